@@ -149,7 +149,7 @@ test(
     expect(await readFile(file)).toEqual(saved);
     expect(await node.run("snapshot", "export", file, `${file}.etcd`)).toMatchObject({
       code: 0,
-      stderr: expect.stringContaining("etcd will answer everybody"),
+      stderr: expect.stringContaining("etcd will accept any client"),
     });
   },
 );

@@ -100,7 +100,7 @@ test("holdfast cluster alarm lists and disarms alarms, with the names of their m
   const json = JSON.parse(await command("alarm", "disarm", "-o", "json"));
   expect(json).toEqual({ alarms: [{ memberID: String(id), alarm: "NOSPACE" }] });
   expect(await command("alarm", "list")).toBe("no alarms\n");
-  expect(await command("alarm", "disarm")).toBe("no alarms to end\n");
+  expect(await command("alarm", "disarm")).toBe("no alarms to disarm\n");
 });
 
 test("an alarm that a client has raised stays until etcdctl alarm disarm", async () => {

@@ -94,7 +94,9 @@ test(
       below: 30,
     });
 
-    expect(output).toMatch(/default +is forced on n[12], which has its data up to revision \d+/);
+    expect(output).toMatch(
+      /default +forces a new quorum on n[12], which has its data up to revision \d+/,
+    );
     expect((await store.put("after", "")).revision).toBeGreaterThan(1e12);
     await expect(watch.next()).rejects.toMatchObject({ code: "COMPACTED" });
     expect(await store.keyspaces.describe("shop")).toMatchObject(guided.settings);

@@ -9,7 +9,7 @@ import type { CallContext, Identity, ReplicaCalls } from "@holdfast/service";
 import type { User } from "@holdfast/state-machine";
 import { FailedLogins } from "./failed-logins.ts";
 import type { JwtTokens } from "./jwt-tokens.ts";
-import { type LogInCaller, matchesHash, matchNothing } from "./passwords.ts";
+import { compareDummyHash, type LogInCaller, matchesHash } from "./passwords.ts";
 import { keyspaceOfToken, Tokens } from "./tokens.ts";
 
 const NOT_ENABLED = precondition("authentication is not enabled");
@@ -94,7 +94,7 @@ export class Authenticator {
     const { auth } = this.#replica;
     const user = auth?.user(userName);
     if (auth === undefined || user === undefined) {
-      await matchNothing(password, caller);
+      await compareDummyHash(password, caller);
       return FAILED;
     }
     if (user.password.length === 0) return NO_PASSWORD;

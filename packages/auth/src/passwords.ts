@@ -53,11 +53,11 @@ export async function matchesHash(
   hash: Uint8Array,
   caller: LogInCaller,
 ): Promise<boolean> {
-  if (!hasAllowedCost(hash)) return matchNothing(password, caller);
+  if (!hasAllowedCost(hash)) return compareDummyHash(password, caller);
   if (hash[0] !== VERSION) {
     // Users of certificates often have an empty password in etcd. bcrypt treats zero bytes like an
     // empty text.
-    if (password === "" || password.startsWith("\0")) return matchNothing(password, caller);
+    if (password === "" || password.startsWith("\0")) return compareDummyHash(password, caller);
     const text = Buffer.from(hash).toString();
     return timingSafeEqual(await inTurn(caller, () => bcryptInThread(password, text)), hash);
   }
@@ -81,7 +81,7 @@ function hasAllowedCost(hash: Uint8Array): boolean {
  * Takes as long as the comparison with a real hash, so that the time does not tell whether a user
  * exists.
  */
-export async function matchNothing(password: string, caller: LogInCaller): Promise<false> {
+export async function compareDummyHash(password: string, caller: LogInCaller): Promise<false> {
   await inTurn(caller, () => derive(password, new Uint8Array(SALT_BYTES), COST));
   return false;
 }

@@ -12,7 +12,7 @@ import type { CaughtUp, SnapshotAges } from "./archive/snapshot-ages.ts";
 import { testTarget } from "./archive/test-target.ts";
 import type { BackupHost, BackupSettings } from "./backup-host.ts";
 import { snapshotFileBytes } from "./snapshot-file/snapshot-bytes.ts";
-import { SnapshotDamagedError } from "./snapshot-file/snapshot-format.ts";
+import { SnapshotFileDamagedError } from "./snapshot-file/snapshot-format.ts";
 import { BackupTargetError, unlessRemoved } from "./store/backup-store.ts";
 
 /**
@@ -226,7 +226,7 @@ export class ArchiveMaintenance {
         for await (const block of checkedBlocks(object, store.read(nameOf(object))))
           yield encodeBlock(block);
       } catch (failure) {
-        if (failure instanceof SnapshotDamagedError) await markDamaged(store, object, failure);
+        if (failure instanceof SnapshotFileDamagedError) await markDamaged(store, object, failure);
         throw failure;
       }
     }

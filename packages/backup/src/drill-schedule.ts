@@ -14,7 +14,7 @@ import { readOwnHistories } from "./archive/read-histories.ts";
 import type { BackupHost, BackupSettings } from "./backup-host.ts";
 import { findOwnHistory } from "./compare-history.ts";
 import { DrillFailedError, runDrill } from "./drill.ts";
-import { SnapshotDamagedError } from "./snapshot-file/snapshot-format.ts";
+import { SnapshotFileDamagedError } from "./snapshot-file/snapshot-format.ts";
 
 /** The interval at which each node checks whether a drill is due, in ms. */
 export const DRILL_CHECK_MS = 60_000;
@@ -126,7 +126,7 @@ export class DrillSchedule {
     } catch (failure) {
       if (signal.aborted) return;
       const isDamage =
-        failure instanceof DrillFailedError || failure instanceof SnapshotDamagedError;
+        failure instanceof DrillFailedError || failure instanceof SnapshotFileDamagedError;
       // One failure may be a short outage, so the next check repeats the drill.
       this.#failures += isDamage ? 2 : 1;
       if (this.isFailing) this.#nextAt = clock.now() + Math.min(DRILL_RETRY_MS, drillEveryMs);

@@ -58,8 +58,8 @@ const COMPARE_AGAIN_MS = 1_000;
  * - the one whose hash the leader has recorded, which also covers leases, sessions, users and
  *   roles.
  *
- * @throws SnapshotDamagedError with the name of the object, DrillFailedError, NotRestorableError,
- * BackupTargetError
+ * @throws SnapshotFileDamagedError with the name of the object, DrillFailedError,
+ * NotRestorableError, BackupTargetError
  */
 export async function runDrill(host: BackupHost, request: DrillRequest): Promise<PassedDrill> {
   const { store, clock } = host;

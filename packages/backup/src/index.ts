@@ -43,7 +43,7 @@ export { RowBatches } from "./row-batches.ts";
 export {
   partOf,
   readIndex,
-  type SnapshotIndex,
+  type SnapshotFileIndex,
 } from "./snapshot-file/cluster-snapshot.ts";
 export { readKeys } from "./snapshot-file/read-keys.ts";
 export {
@@ -55,7 +55,7 @@ export {
   type SnapshotSummary,
 } from "./snapshot-file/read-snapshot-file.ts";
 export { snapshotFileParts } from "./snapshot-file/snapshot-bytes.ts";
-export { SnapshotDamagedError } from "./snapshot-file/snapshot-format.ts";
+export { SnapshotFileDamagedError } from "./snapshot-file/snapshot-format.ts";
 export {
   BackupObjectMissingError,
   type BackupStore,

@@ -10,7 +10,7 @@ import type { BackupHost } from "./backup-host.ts";
 import { RowBatches } from "./row-batches.ts";
 import { decodeSnapshotFile } from "./snapshot-file/read-snapshot-file.ts";
 import { snapshotFileBytes } from "./snapshot-file/snapshot-bytes.ts";
-import { SnapshotDamagedError } from "./snapshot-file/snapshot-format.ts";
+import { SnapshotFileDamagedError } from "./snapshot-file/snapshot-format.ts";
 import { BackupObjectMissingError } from "./store/backup-store.ts";
 
 export interface StateRequest {
@@ -58,8 +58,8 @@ const UNKNOWN_MS_MAX = 3_000;
  * `use` with the result. The state of a revision is that directly after the operation that created
  * the revision.
  *
- * @throws SnapshotDamagedError with the name of the object, NotRestorableError, BackupTargetError,
- * TooLittleMemoryError
+ * @throws SnapshotFileDamagedError with the name of the object, NotRestorableError,
+ * BackupTargetError, TooLittleMemoryError
  */
 export async function withRestoredState<Result>(
   host: BackupHost,
@@ -81,7 +81,7 @@ export async function withRestoredState<Result>(
       });
     } catch (failure) {
       const isUnusable =
-        failure instanceof SnapshotDamagedError || failure instanceof BackupObjectMissingError;
+        failure instanceof SnapshotFileDamagedError || failure instanceof BackupObjectMissingError;
       const mayUseAnother = isLoaded ? failure instanceof OtherHistoryError : isUnusable;
       if (!mayUseAnother || at === snapshots.length - 1) throw failure;
       host.logger.warn(
@@ -195,8 +195,8 @@ class Replay {
         if (object.last > this.#read.index) await this.#applyObject(object);
       } catch (failure) {
         if (failure instanceof BackupObjectMissingError) return false;
-        if (!(failure instanceof SnapshotDamagedError)) throw failure;
-        throw new SnapshotDamagedError(
+        if (!(failure instanceof SnapshotFileDamagedError)) throw failure;
+        throw new SnapshotFileDamagedError(
           `${failure.message}; --revision ${revision} is the last state before it`,
           { cause: failure },
         );
@@ -230,7 +230,7 @@ class Replay {
     const { revision } = this.#state.point;
     const isWhole = this.#state.applied === object.last && !this.#state.isCut;
     if (!isWhole || revision === object.revision) return;
-    throw new SnapshotDamagedError(
+    throw new SnapshotFileDamagedError(
       `the entries of ${name} lead to revision ${revision}, not to the revision in its name`,
     );
   }

@@ -29,7 +29,10 @@ export type LogIndex = number;
 export type Revision = number;
 /** Milliseconds of a monotonic clock. */
 export type Millis = number;
-/** One of the Raft groups of a store. So far there is only group 1 (decision 28). */
+/**
+ * One of the Raft groups of a store. It is always 1, because each keyspace has its own store
+ * (decision 28).
+ */
 export type GroupId = number;
 
 export const FIRST_GROUP: GroupId = 1;

@@ -87,7 +87,7 @@ export class HistoryRecorder {
    *
    * @throws Error if the history is full
    */
-  begin({ client, input }: OperationCall): OperationUnderWay {
+  begin({ client, input }: OperationCall): PendingOperation {
     if (this.#ended.length + this.#underWay.size >= this.#operationsMax) {
       throw new Error(
         `the history is full: it has ${this.#operationsMax} operations; make fewer calls or raise operationsMax`,
@@ -116,7 +116,7 @@ export class HistoryRecorder {
 }
 
 /** Receives the end of a recorded operation. */
-export interface OperationUnderWay {
+export interface PendingOperation {
   answered(output: KeyValueOutput): void;
   /** The failure's `outcome` tells whether the operation was applied. */
   failed(failure: unknown): void;

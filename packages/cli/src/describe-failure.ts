@@ -1,5 +1,5 @@
 import { HoldfastError, messageOf } from "@holdfast/base";
-import { withPathsOfPages } from "./locations.ts";
+import { resolveDocPaths } from "./locations.ts";
 
 const ONLY_COPY =
   "no other member can rebuild this node: back up its directory, then restore the latest snapshot of the cluster with holdfast backup restore-cluster";
@@ -129,7 +129,7 @@ export function failureFields(failure: unknown): {
 
 function nextStep(code: string): string | undefined {
   const next = NEXT_STEPS[code];
-  return next && withPathsOfPages(next);
+  return next && resolveDocPaths(next);
 }
 
 /** Returns the stack trace, because an unexpected failure is a bug. */

@@ -15,7 +15,7 @@ export const OUTPUT_FORMATS = ["simple", "table", "json"] as const;
 export type OutputFormat = (typeof OUTPUT_FORMATS)[number];
 
 /** Options of all commands. */
-export interface GivenGlobals {
+export interface GlobalOptions {
   readonly endpoints?: string | undefined;
   /** From the option or the environment; `undefined` for `default`. */
   readonly keyspace?: string | undefined;
@@ -33,7 +33,7 @@ export interface GivenGlobals {
  * password.
  */
 export async function useAccessOptions(
-  { cacert, cert, key, user, password }: GivenGlobals,
+  { cacert, cert, key, user, password }: GlobalOptions,
   terminal: Terminal,
 ): Promise<void> {
   if (user !== undefined) {
@@ -58,7 +58,7 @@ export function splitUser(text: string): readonly [name: string, password: strin
 
 /** Returns the addresses from the option, the environment, or {@link DEFAULT_ENDPOINTS}. */
 export function endpointsOf(
-  { endpoints }: GivenGlobals,
+  { endpoints }: GlobalOptions,
   { env }: Pick<Terminal, "env">,
 ): readonly string[] {
   const written = endpoints ?? env["HOLDFAST_ENDPOINTS"];
@@ -67,7 +67,7 @@ export function endpointsOf(
 }
 
 /** Returns the timeout for requests to the cluster, in ms. */
-export function timeoutOf({ timeout }: GivenGlobals): number {
+export function timeoutOf({ timeout }: GlobalOptions): number {
   return timeout === undefined
     ? TIMEOUT_MS_DEFAULT
     : wholeNumber("--timeout", timeout, 1, TIMEOUT_MS_MAX);

@@ -1,14 +1,14 @@
 import { existsSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { REPOSITORY, withPathsOfPages } from "./locations.ts";
+import { REPOSITORY, resolveDocPaths } from "./locations.ts";
 
 test("the pages in a text can be opened from every directory", () => {
   const text = "log in; see docs/guides/users.md#log-in";
 
-  const [, page = ""] = /see (.*)#log-in$/.exec(withPathsOfPages(text, "/")) ?? [];
+  const [, page = ""] = /see (.*)#log-in$/.exec(resolveDocPaths(text, "/")) ?? [];
 
   expect(page).toMatch(/^\/.+users\.md$/);
   expect(existsSync(page)).toBe(true);
-  expect(withPathsOfPages(text, fileURLToPath(REPOSITORY).replace(/\/$/, ""))).toBe(text);
+  expect(resolveDocPaths(text, fileURLToPath(REPOSITORY).replace(/\/$/, ""))).toBe(text);
 });

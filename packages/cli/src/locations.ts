@@ -10,7 +10,7 @@ export const REPOSITORY: URL = new URL("../../../", import.meta.url);
  * Makes the names of pages, such as `docs/guides/security.md`, absolute paths unless they are valid
  * from the working directory.
  */
-export function withPathsOfPages(text: string, workingDirectory: string = process.cwd()): string {
+export function resolveDocPaths(text: string, workingDirectory: string = process.cwd()): string {
   const root = resolve(fileURLToPath(REPOSITORY));
   if (workingDirectory === root) return text;
   return text.replaceAll(/\b(?:docs|cluster-configs)\/[\w/-]+\.md\b/g, (page) => join(root, page));

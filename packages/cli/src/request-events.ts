@@ -46,7 +46,7 @@ async function requestJson(
       if (status === 200) return JSON.parse(text);
       const code = CODES[status];
       if (code !== undefined) throw new HttpRequestError(code, errorIn(text));
-      const why = status === 404 ? `its version does not know ${path}` : errorIn(text);
+      const why = status === 404 ? `its version does not support ${path}` : errorIn(text);
       problems.push(`${endpoint}: ${why}`);
     } catch (failure) {
       if (failure instanceof HoldfastError) throw failure;

@@ -13,7 +13,8 @@ export interface StopActions {
   /** Called for the first signal. */
   readonly stop: (signal: string) => void;
   /**
-   * Called for another signal at least a second later, to end the process at once (decision 34).
+   * Called for another signal at least a second later, to end the process at once (decision 34). An
+   * earlier one may be a duplicate that npm has forwarded.
    */
   readonly force: () => void;
   /**

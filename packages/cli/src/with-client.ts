@@ -1,12 +1,12 @@
 import { HoldfastError } from "@holdfast/base";
 import type { ClusterAdmin, GrpcKeyspaces, Holdfast } from "@holdfast/client";
-import { endpointsOf, type GivenGlobals, timeoutOf } from "./global-options.ts";
+import { endpointsOf, type GlobalOptions, timeoutOf } from "./global-options.ts";
 import type { Terminal } from "./terminal.ts";
 
 /** Connects a client for the membership, runs `work` and closes the client. */
 export async function withAdmin<T>(
   terminal: Terminal,
-  globals: GivenGlobals,
+  globals: GlobalOptions,
   work: (admin: ClusterAdmin, call: { readonly timeoutMs: number }) => Promise<T>,
 ): Promise<T> {
   const timeoutMs = timeoutOf(globals);
@@ -68,7 +68,7 @@ export async function foreignAddresses(
 /** Connects an SDK client, runs `work` and closes the client. */
 export async function withStore<T>(
   terminal: Terminal,
-  globals: GivenGlobals,
+  globals: GlobalOptions,
   work: (store: Holdfast) => Promise<T>,
 ): Promise<T> {
   const timeoutMs = timeoutOf(globals);

@@ -8,7 +8,7 @@ export type {
 } from "./core/cluster/cluster-admin.ts";
 export { type AdminCall, ClusterAdmin } from "./core/cluster/cluster-admin.ts";
 export type { FrequentKey, NodeLoad, OperationCounts } from "./core/cluster/node-load.ts";
-export type { CallTerms } from "./core/session/call.ts";
+export type { CallConstraints } from "./core/session/call.ts";
 export { AdminEndpoint } from "./grpc/admin-endpoint.ts";
 export { AuthEndpoint, type PermissionType, type RolePermission } from "./grpc/auth-endpoint.ts";
 export type { EndpointAlarm, EndpointLease } from "./grpc/etcd-endpoint.ts";
@@ -33,4 +33,4 @@ export {
   requestNode,
 } from "./grpc/request-node.ts";
 /** @internal */
-export { SnapshotWriter } from "./snapshot-writer.ts";
+export { SnapshotFileWriter } from "./snapshot-file-writer.ts";

@@ -9,14 +9,14 @@ import type {
 } from "@holdfast/client/core";
 import type { ResolvedNodeConfig } from "@holdfast/config";
 import type { NodeStatus } from "@holdfast/server";
-import type { LoneOptions } from "@holdfast/server/lone";
+import type { StandaloneOptions } from "@holdfast/server/lone";
 
 export type ClusterPlan = ResolvedNodeConfig & {
   readonly enableFaults: boolean;
   readonly mustJoin: boolean;
   readonly tuneMemory?: boolean;
 };
-export type NodePlan = LoneOptions | ClusterPlan;
+export type NodePlan = StandaloneOptions | ClusterPlan;
 
 export function directoryOf(node: NodePlan): string | undefined {
   return "config" in node ? node.node.data : node.data;

@@ -17,13 +17,13 @@ import type { Logger } from "@holdfast/base";
 import { MemoryBudget, SystemRandom } from "@holdfast/base/node";
 import { invalidArgument } from "@holdfast/client/core";
 import type { ClusterConfig } from "@holdfast/config";
-import { LONE_CONFIG, LONE_NODE } from "@holdfast/server/lone";
+import { STANDALONE_CONFIG, STANDALONE_NODE } from "@holdfast/server/lone";
 import type { NodePlan } from "./messages.ts";
 
 /**
  * Fills the empty directory of a store's only member from a file or a continuous backup.
  *
- * @throws DirectoryNotEmptyError, SnapshotDamagedError, TooLittleMemoryError
+ * @throws DirectoryNotEmptyError, SnapshotFileDamagedError, TooLittleMemoryError
  */
 export async function restoreDirectory(
   node: NodePlan,
@@ -66,7 +66,7 @@ function keyspacesError(from: string): Error {
 
 function configOf(node: NodePlan): ClusterConfig {
   if ("config" in node) return node.config;
-  const { name: id, clientAddress: client, peerAddress: peer } = LONE_NODE;
+  const { name: id, clientAddress: client, peerAddress: peer } = STANDALONE_NODE;
   const own = {
     id,
     client,
@@ -76,7 +76,7 @@ function configOf(node: NodePlan): ClusterConfig {
     zone: undefined,
     role: "voter",
   } as const;
-  return { ...(node.settings ?? LONE_CONFIG), nodes: [own] };
+  return { ...(node.settings ?? STANDALONE_CONFIG), nodes: [own] };
 }
 
 async function fileAt(path: string, memory: MemoryBudget) {

@@ -5,7 +5,7 @@ import { SystemClock } from "@holdfast/base/node";
 import { isLocalClaimId, within } from "@holdfast/client/core";
 import type { Node } from "@holdfast/node";
 import type { RunningNode } from "@holdfast/server";
-import { type LoneNode, runLoneNode } from "@holdfast/server/lone";
+import { runStandaloneNode, type StandaloneNode } from "@holdfast/server/lone";
 
 import { memberCalls } from "./member-calls.ts";
 import { directoryOf, type FromMember, type MemberPlan, type ToMember } from "./messages.ts";
@@ -78,7 +78,7 @@ export async function runMember(plan: MemberPlan, port: MessagePort): Promise<vo
 async function startWhenFree(
   { node, restoreFrom, waitForDirectory }: MemberPlan,
   run: Run,
-): Promise<LoneNode | RunningNode> {
+): Promise<StandaloneNode | RunningNode> {
   if (restoreFrom !== undefined) {
     run.waitsFor(`it restores ${restoreFrom}`);
     const { restoreDirectory } = await import("./restore-directory.ts");
@@ -127,8 +127,8 @@ function pause(ms: number, { signal }: Run): Promise<void> {
 async function startNode(
   options: MemberPlan["node"],
   { logger, wallClock }: Run,
-): Promise<LoneNode | RunningNode> {
-  if (!("config" in options)) return runLoneNode({ ...options, wallClock }, logger);
+): Promise<StandaloneNode | RunningNode> {
+  if (!("config" in options)) return runStandaloneNode({ ...options, wallClock }, logger);
   const { runNode } = await import("@holdfast/server");
   const running: Promise<RunningNode> = runNode({
     ...options,

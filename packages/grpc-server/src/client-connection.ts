@@ -50,7 +50,7 @@ import {
   withoutPadding,
 } from "./http2/frames.ts";
 import { HeaderFrames, type StreamHeaders } from "./http2/header-frames.ts";
-import { PingAnswers } from "./http2/ping-answers.ts";
+import { PingAcks } from "./http2/ping-acks.ts";
 import { encodeSettings, readStreamWindow, SETTINGS_ACK } from "./http2/settings.ts";
 import { StoppedStreams } from "./http2/stopped-streams.ts";
 import { ConnectionBudget, WORK_BYTES } from "./limits/connection-budget.ts";
@@ -72,7 +72,8 @@ const GRPC_TYPE = "application/grpc";
 const NOTHING: Buffer = Buffer.alloc(0);
 
 /**
- * The server's side of an HTTP/2 connection of a gRPC client (RFC 9113, decision 36).
+ * The server's side of an HTTP/2 connection of a gRPC client (RFC 9113). Node's `http2` and grpc-js
+ * need too much CPU time for each call (decision 36).
  */
 export class ClientConnection implements StreamConnection {
   readonly peer: string;
@@ -99,7 +100,7 @@ export class ClientConnection implements StreamConnection {
   readonly #held = new Set<ClientStream>();
   readonly #stopped: StoppedStreams;
   readonly #controlFrames = new RateCounter();
-  readonly #pings: PingAnswers;
+  readonly #pings: PingAcks;
   readonly #unserved: UnservedRequests;
   readonly #preface = new Preface();
   #lastStreamId = 0;
@@ -147,7 +148,7 @@ export class ClientConnection implements StreamConnection {
     });
     this.#unserved = new UnservedRequests(() => this.#streams.values(), parts, this.budget);
     this.#readPause = new ReadPause(socket, this.#resumeReading);
-    this.#pings = new PingAnswers(this.#output);
+    this.#pings = new PingAcks(this.#output);
     this.#parts = parts;
     this.#options = { ...CONNECTION_DEFAULTS, ...options };
     this.#pingTimer = setTimeout(() => this.#silent(), this.#options.pingMs).unref();

@@ -16,7 +16,7 @@ import {
   SETTINGS,
   WINDOW_UPDATE,
 } from "../src/http2/frames.ts";
-import { PING_ANSWER_MS } from "../src/http2/ping-answers.ts";
+import { PING_ACK_DELAY_MS } from "../src/http2/ping-acks.ts";
 import { REFUSED_PAUSE_MS } from "../src/limits/read-pause.ts";
 import { HOST, KV, MESSAGE_BYTES_MAX, openServer, request, withPrefix } from "./http2-server.ts";
 import { data, headers, RawClient } from "./raw-client.ts";
@@ -183,7 +183,7 @@ test("pings are answered together after a while", async () => {
     ({ type, payload }) => type === PING && payload.equals(Buffer.from("second  ")),
   );
 
-  expect(performance.now() - since).toBeGreaterThanOrEqual(PING_ANSWER_MS - 5);
+  expect(performance.now() - since).toBeGreaterThanOrEqual(PING_ACK_DELAY_MS - 5);
   const pings = client.received.filter(({ type }) => type === PING);
   expect(pings.slice(-2).map(({ payload }) => payload.toString())).toEqual([
     "first   ",

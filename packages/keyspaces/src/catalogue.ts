@@ -1,6 +1,6 @@
 import { type ClusterId, HoldfastError, isWireId, type StoreId } from "@holdfast/base";
 import type { Membership } from "@holdfast/raft";
-import { COUNT, foundingMembership } from "@holdfast/replica";
+import { bootstrapMembership, COUNT } from "@holdfast/replica";
 import { z } from "zod";
 
 /** The keyspace of clients that choose none. Its group is the system group. */
@@ -167,7 +167,7 @@ export function firstMembership({
   founders = [],
   level,
 }: Pick<Keyspace, "id" | "founders" | "level">): Membership {
-  return foundingMembership(
+  return bootstrapMembership(
     id,
     founders.map((founder) => ({
       ...founder,

@@ -15,7 +15,7 @@ import {
   type ReplicaOptions,
 } from "@holdfast/replica";
 import { DefaultKeyspace } from "./default-keyspace.ts";
-import { GenerationWatch } from "./generation-watch.ts";
+import { GenerationMonitor } from "./generation-monitor.ts";
 import {
   type HealthChecks,
   nodeHealth,
@@ -63,7 +63,7 @@ export class Node {
   readonly #catalogue: KnownCatalogue;
   readonly #named: NamedKeyspaces;
   readonly #default: DefaultKeyspace;
-  readonly #generations: GenerationWatch;
+  readonly #generations: GenerationMonitor;
   #closing: Promise<readonly unknown[]> | undefined;
   #stopping: Promise<void> | undefined;
 
@@ -85,7 +85,7 @@ export class Node {
     const replicas = new LocalReplicas(keyspaces, parts);
     const named = new NamedKeyspaces({ system, links, catalogue, keyspaces, replicas }, parts);
     const ofDefault = new DefaultKeyspace({ system, catalogue, keyspaces, replicas, named }, parts);
-    const generations = new GenerationWatch(system, links, catalogue, parts);
+    const generations = new GenerationMonitor(system, links, catalogue, parts);
     this.readiness = new Readiness({ system, links, catalogue, keyspaces, named }, parts);
     this.recovery = new Recovery({ system, links, catalogue, ofDefault, named }, parts);
     this.router = new Router({ system, links, keyspaces, replicas, named }, parts);

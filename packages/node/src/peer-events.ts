@@ -1,6 +1,6 @@
 import type { NodeLinks, SystemGroup } from "@holdfast/keyspaces";
 import type { PeerEvents } from "@holdfast/replica";
-import type { GenerationWatch } from "./generation-watch.ts";
+import type { GenerationMonitor } from "./generation-monitor.ts";
 import type { NamedKeyspaces } from "./named-keyspaces.ts";
 
 /**
@@ -10,7 +10,7 @@ export function peerEvents(
   system: SystemGroup,
   links: NodeLinks,
   named: NamedKeyspaces,
-  generations: GenerationWatch,
+  generations: GenerationMonitor,
 ): PeerEvents {
   const { requests } = links;
   const isForNode = requests.handles.bind(requests);

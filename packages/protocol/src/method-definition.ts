@@ -10,7 +10,10 @@ export const NESTED_MESSAGES_MAX = 300;
 protobuf.util.recursionLimit = NESTED_MESSAGES_MAX;
 protobuf.Reader.recursionLimit = NESTED_MESSAGES_MAX;
 
-/** 64-bit numbers become decimal strings (decision 35), and enum values their names. */
+/**
+ * 64-bit numbers become decimal strings because a JavaScript number is exact only below 2^53
+ * (decision 35). Enum values become their names.
+ */
 const OPTIONS = { longs: String, enums: String, defaults: true, oneofs: true };
 
 /** The generated functions of a message. */

@@ -1,7 +1,7 @@
 import { assertNever, type MemberId } from "@holdfast/base";
 import { commitWithLeader } from "./early-commit.ts";
 import { onPeerGone, onSelfVoteDurable } from "./election/campaign.ts";
-import { onSnapshotGivenUp, onSnapshotStaged } from "./follower/install-snapshot.ts";
+import { onSnapshotFetchFailed, onSnapshotStaged } from "./follower/install-snapshot.ts";
 import { onChangeMembership } from "./leader/change-membership.ts";
 import { advanceCommit, releaseQuota } from "./leader/commit.ts";
 import { peerOf } from "./leader/leader-role.ts";
@@ -50,7 +50,7 @@ export function handle(state: RaftState, input: Input): void {
     case "snapshot-staged":
       return onSnapshotStaged(state, input.meta);
     case "snapshot-given-up":
-      return onSnapshotGivenUp(state, input.meta);
+      return onSnapshotFetchFailed(state, input.meta);
     case "peer-gone":
       return onPeerGone(state, input.peer);
     case "peer-disconnected":

@@ -30,7 +30,10 @@ export interface Founder {
 }
 
 /** The first membership of a cluster, which writes what all founders read. */
-export function foundingMembership(clusterId: ClusterId, founders: readonly Founder[]): Membership {
+export function bootstrapMembership(
+  clusterId: ClusterId,
+  founders: readonly Founder[],
+): Membership {
   const profiles: MemberProfile[] = founders
     .map(({ name, storeId, peerAddress, clientAddress }) => ({
       id: founderId(clusterId, name, storeId),
@@ -286,7 +289,7 @@ export class Bootstrap {
       return this.#keepWaiting(`${first.name} forms the cluster`);
     }
     const clusterId = randomWireId(random) as ClusterId;
-    const membership = foundingMembership(clusterId, founders);
+    const membership = bootstrapMembership(clusterId, founders);
     logger.info({ clusterId, members: founders.map(({ name }) => name) }, "cluster formed");
     return { clusterId, membership };
   }

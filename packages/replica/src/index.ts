@@ -1,6 +1,6 @@
 export { permittedSteps, untilUsersKnown } from "./apply/permitted-steps.ts";
 export { ReplayedState } from "./apply/replayed-state.ts";
-export { foundingMembership } from "./bootstrap.ts";
+export { bootstrapMembership } from "./bootstrap.ts";
 export { StateDivergedError } from "./corruption-check.ts";
 export { quotaWarning } from "./disk-space/state-size.ts";
 export { type HealingView, isStandby, seconds, stableMs } from "./healing/review-healing.ts";

@@ -11,9 +11,9 @@ import { LogWriter } from "./consensus/log-writer.ts";
 import { ReadIndex } from "./consensus/read-index.ts";
 import { type RecoveredMember, type RecoveryParts, recoverMember } from "./consensus/recovery.ts";
 import { CorruptionCheck } from "./corruption-check.ts";
-import { DiskSpaceWatch } from "./disk-space/disk-space-watch.ts";
-import { SlowDiskWatch } from "./disk-space/slow-disk-watch.ts";
-import { StallWatch } from "./disk-space/stall-watch.ts";
+import { DiskStallDetector } from "./disk-space/disk-stall-detector.ts";
+import { FullDiskGuard } from "./disk-space/full-disk-guard.ts";
+import { SlowDiskMonitor } from "./disk-space/slow-disk-monitor.ts";
 import { MemberLeases } from "./leases/member-leases.ts";
 import { MemberLevels } from "./levels/member-levels.ts";
 import { separateValues } from "./levels/value-separation.ts";
@@ -23,7 +23,7 @@ import { MembershipAdmin } from "./membership/membership-admin.ts";
 import { OwnMembership } from "./membership/removal.ts";
 import type { NodeBudgets, ReplicaMemory } from "./node-budgets.ts";
 import { MemberReports } from "./peers/member-reports.ts";
-import type { NodePlaces } from "./peers/node-places.ts";
+import type { NodeLocalities } from "./peers/node-localities.ts";
 import type { PeerPresence } from "./peers/peer-presence.ts";
 import type { PeerRequests } from "./peers/peer-requests.ts";
 import { PeerSet } from "./peers/peer-set.ts";
@@ -61,7 +61,7 @@ export interface MemberParts extends RecoveryParts {
   readonly self: ConfiguredNode;
   /** All nodes of the cluster file. */
   readonly nodes: readonly ConfiguredNode[];
-  readonly places: NodePlaces;
+  readonly places: NodeLocalities;
   readonly wallClock: () => number;
   readonly options: ReplicaOptions;
   readonly log: WriteAheadLog;
@@ -105,7 +105,7 @@ export class Member {
   readonly stateAge: StateAge;
   readonly ownMembership: OwnMembership;
   readonly clusterClock: ClusterClock;
-  readonly diskSpace: DiskSpaceWatch;
+  readonly diskSpace: FullDiskGuard;
   readonly #parts: MemberParts;
   readonly #reports: MemberReports;
   readonly #limits: LimitsKeeper;
@@ -151,7 +151,7 @@ export class Member {
     const connected = { ...shared, levels, network: this.#network };
     this.stateAge = new StateAge(clock, this.core);
     this.admin = new MembershipAdmin({ ...connected, peerAddress: parts.self.peerAddress });
-    this.diskSpace = new DiskSpaceWatch({ ...connected, admin: this.admin });
+    this.diskSpace = new FullDiskGuard({ ...connected, admin: this.admin });
     this.proposer = new Proposer({
       ...connected,
       diskSpace: this.diskSpace,
@@ -175,7 +175,11 @@ export class Member {
       openEngine: (directory) => parts.openStagingEngine(directory),
     });
     this.#logWriter = new LogWriter({
-      stalls: new StallWatch(context.clock, context.logger, context.options.raft.diskStallMs),
+      stalls: new DiskStallDetector(
+        context.clock,
+        context.logger,
+        context.options.raft.diskStallMs,
+      ),
       ...shared,
       observe: this.#logObserver(),
       directoryOf: (meta) => this.#snapshots.directoryOf(meta),
@@ -417,7 +421,7 @@ export class Member {
   }
 
   #logObserver(): Pick<DiskObserver, "logWritten"> {
-    const slowDisk = new SlowDiskWatch(this.context, this.core, this.admin);
+    const slowDisk = new SlowDiskMonitor(this.context, this.core, this.admin);
     return {
       logWritten: (seconds) => {
         this.#parts.observe.logWritten(seconds);

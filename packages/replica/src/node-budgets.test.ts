@@ -7,7 +7,12 @@ import { describe, expect, test } from "vitest";
 import { replicaOn } from "../test/lone-replica.ts";
 import { ManualTime } from "../test/manual-time.ts";
 import { MemoryDisk } from "../test/memory-disk.ts";
-import { type CountedReplica, DIVIDE_MS, NodeBudgets, type ReplicaMemory } from "./node-budgets.ts";
+import {
+  type CountedReplica,
+  MEMORY_REBALANCE_MS,
+  NodeBudgets,
+  type ReplicaMemory,
+} from "./node-budgets.ts";
 import { type ReplicaOptions, resolveReplicaOptions } from "./replica-options.ts";
 
 const CALL = { deadline: Number.POSITIVE_INFINITY };
@@ -171,7 +176,7 @@ async function start(
     );
     while (puts.length > 0)
       await time.until(Promise.all(puts.splice(0, 10).map((one) => replica.propose(one, CALL))));
-    await time.advance(2 * STATE_LIMITS.flushDelayMs + DIVIDE_MS);
+    await time.advance(2 * STATE_LIMITS.flushDelayMs + MEMORY_REBALANCE_MS);
   };
   const submit = (client: number, operation: Operation) => {
     const header = { session: new Uint8Array(16).fill(client), firstSequence: 1 };

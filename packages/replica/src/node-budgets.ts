@@ -6,7 +6,7 @@ import type { ReplicaOptions } from "./replica-options.ts";
 import { SnapshotRate } from "./snapshot/snapshot-rate.ts";
 
 /** The interval at which a node with several replicas divides its memory again, in ms. */
-export const DIVIDE_MS = 500;
+export const MEMORY_REBALANCE_MS = 500;
 
 const MEMORY_BUDGETS = {
   keyIndex: ({ keyIndex }: ReplicaOptions): number => keyIndex.loadedBytesMax,
@@ -105,7 +105,7 @@ export class NodeBudgets {
       );
       for (const user of users) user.limitMemory(bytesMax);
     }
-    return this.isShared ? DIVIDE_MS : undefined;
+    return this.isShared ? MEMORY_REBALANCE_MS : undefined;
   }
 }
 

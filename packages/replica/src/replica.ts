@@ -21,7 +21,7 @@ import { Maintenance } from "./maintenance/maintenance.ts";
 import { Member } from "./member.ts";
 import { AddressAnnouncement } from "./membership/address-announcement.ts";
 import type { MembershipRequest } from "./membership/leader-request.ts";
-import { MembershipWatch } from "./membership/membership-watch.ts";
+import { MembershipMonitor } from "./membership/membership-monitor.ts";
 import {
   confirmMembership,
   findMemberId,
@@ -29,7 +29,7 @@ import {
   REMOVED_REASON,
 } from "./membership/removal.ts";
 import { NodeBudgets } from "./node-budgets.ts";
-import { NodePlaces } from "./peers/node-places.ts";
+import { NodeLocalities } from "./peers/node-localities.ts";
 import { PeerPresence } from "./peers/peer-presence.ts";
 import { PeerRequests } from "./peers/peer-requests.ts";
 import type { PeerEvents, PeerIdentity, PeerNetwork } from "./ports/peer-network.ts";
@@ -90,7 +90,7 @@ export class Replica implements ReplicaApi {
   /** Tasks that start and stop with the member. */
   #tasks: readonly Task[] = [];
   #maintenance: Maintenance | undefined;
-  #membershipWatch: MembershipWatch | undefined;
+  #membershipWatch: MembershipMonitor | undefined;
   #stateSize: StateSize | undefined;
   readonly #life = new LifeCycle();
   /** Called when this replica has become a member, or has stopped. */
@@ -117,11 +117,11 @@ export class Replica implements ReplicaApi {
       parts.clock,
       parts.logger,
     );
-    this.places = new NodePlaces([...parts.nodes, parts.self]);
+    this.places = new NodeLocalities([...parts.nodes, parts.self]);
     parts.diskSpace.onChange(() => this.#notifyChange());
   }
 
-  readonly places: NodePlaces;
+  readonly places: NodeLocalities;
 
   /** Callbacks for the network. */
   readonly events: PeerEvents = {
@@ -512,7 +512,7 @@ export class Replica implements ReplicaApi {
     const { self, options } = this.#parts;
     const { id, core, admin, readIndex, ownMembership } = member;
     const { electionTimeoutMs } = options.raft;
-    this.#membershipWatch = new MembershipWatch({
+    this.#membershipWatch = new MembershipMonitor({
       ...this.#parts,
       ...cluster,
       self: id,

@@ -3,7 +3,7 @@ import { SNAPSHOT_LIMITS } from "@holdfast/storage";
 import { expect, test } from "vitest";
 import { type OpenState, openState } from "../src/apply/applied-state.ts";
 import type { SnapshotAnswer } from "../src/ports/peer-messages.ts";
-import { PATIENCE_MS, REFETCH_MS } from "../src/snapshot/snapshot-fetcher.ts";
+import { FETCH_IDLE_TIMEOUT_MS, REFETCH_MS } from "../src/snapshot/snapshot-fetcher.ts";
 import { SERVED_IDLE_MS, SERVED_MAX, SERVED_YIELDS_MS } from "../src/snapshot/snapshot-server.ts";
 import { damageSnapshots } from "./damage-snapshots.ts";
 import { fingerprint, stateParts } from "./made-state.ts";
@@ -102,7 +102,7 @@ test("if the leader stops answering, the transfer ends after some time and its d
 
   await fixture.settle();
 
-  expect(fixture.time.now() - since).toBeGreaterThanOrEqual(PATIENCE_MS);
+  expect(fixture.time.now() - since).toBeGreaterThanOrEqual(FETCH_IDLE_TIMEOUT_MS);
   expect(fixture.staged).toEqual([]);
   expect(await fixture.incoming()).toEqual([]);
   expect(fixture.transfers.filter(({ direction }) => direction === "received")).toMatchObject([
@@ -173,7 +173,7 @@ test("a discarded snapshot causes no more requests", async () => {
   await fixture.settle();
   const count = fixture.requests.length;
 
-  await fixture.time.advance(PATIENCE_MS);
+  await fixture.time.advance(FETCH_IDLE_TIMEOUT_MS);
 
   expect(fixture.requests.length).toBe(count);
 });

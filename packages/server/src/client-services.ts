@@ -12,7 +12,7 @@ import type { KeepAliveStreams } from "./grpc/keep-alive-streams.ts";
 import type { WriteAnswers } from "./grpc/write-answers.ts";
 import type { WebSettings } from "./http/web-access.ts";
 import type { NodeCertificates } from "./node-certificates.ts";
-import type { CallLedger } from "./requests/call-ledger.ts";
+import type { CallCounters } from "./requests/call-counters.ts";
 import type { NodeLoad } from "./telemetry/node-load.ts";
 import type { ReplicaMetrics } from "./telemetry/replica-metrics.ts";
 
@@ -55,6 +55,6 @@ export interface ClientServices extends KeyspaceServices {
   readonly authenticator: Authenticator;
   readonly keepAlives: KeepAliveStreams;
   readonly grpcHealth: GrpcHealth;
-  readonly ledger: CallLedger;
+  readonly ledger: CallCounters;
   readonly load: NodeLoad;
 }

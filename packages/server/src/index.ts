@@ -1,5 +1,5 @@
 export type { NodeStatus } from "@holdfast/node";
-export { awaitFounding } from "./await-founding.ts";
+export { awaitBootstrap } from "./await-bootstrap.ts";
 export { checkFiles } from "./check-files.ts";
 export { findPortHolder } from "./client-port/port-holder.ts";
 export type { NodeSupervisor } from "./faults/fault-service.ts";

@@ -3,7 +3,7 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Client } from "@grpc/grpc-js";
-import { readSnapshotFile, SnapshotDamagedError, snapshotFileParts } from "@holdfast/backup";
+import { readSnapshotFile, SnapshotFileDamagedError, snapshotFileParts } from "@holdfast/backup";
 import { crc32c, FIRST_GROUP, type Row } from "@holdfast/base";
 import { SystemEventLoop } from "@holdfast/base/node";
 import { rowLayout } from "@holdfast/state-machine";
@@ -143,7 +143,7 @@ test("a file with one flipped bit is refused, wherever it is", async () => {
     const damaged = Buffer.from(whole);
     damaged[at] = (damaged[at] ?? 0) ^ 0x10;
     await expect(readSnapshotFile(await fileOf(damaged)), `byte ${at}`).rejects.toBeInstanceOf(
-      SnapshotDamagedError,
+      SnapshotFileDamagedError,
     );
   }
 });
@@ -154,7 +154,7 @@ test("an incomplete file is refused, whatever its length", async () => {
   for (let length = 0; length < whole.length; length += 32) {
     const cut = await fileOf(whole.subarray(0, length));
     await expect(readSnapshotFile(cut), `${length} bytes`).rejects.toBeInstanceOf(
-      SnapshotDamagedError,
+      SnapshotFileDamagedError,
     );
   }
 });

@@ -16,7 +16,7 @@ import { CLIENT_DEFINITION } from "@holdfast/protocol";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { ClientPort, type ClientPortOptions } from "../src/client-port/client-port.ts";
 import { OverloadedMethods } from "../src/grpc/overloaded-methods.ts";
-import { CallLedger } from "../src/requests/call-ledger.ts";
+import { CallCounters } from "../src/requests/call-counters.ts";
 
 const HOST = "127.0.0.1";
 const KV = "etcdserverpb.KV";
@@ -29,7 +29,7 @@ const HTTP2_OPENING = Buffer.from("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\x04\0\
  * path.
  */
 async function openPort(options: Partial<ClientPortOptions> = {}) {
-  const ledger = new CallLedger(silentLogger);
+  const ledger = new CallCounters(silentLogger);
   const calls = ledger.method({ service: KV, method: "Put", type: "unary" });
   const waiting: sendUnaryData<object>[] = [];
   let arrived = () => {};

@@ -23,7 +23,8 @@ export function degradationLevel(
   admission: Pick<Admission, "hasRefused">,
 ): DegradationLevel {
   if (lacksQuorum || role === "uninitialized" || role === "stopped") return 4;
-  // Followers with a full disk accept writes (decision 16).
+  // Followers with a full disk accept writes, because a majority with free space can still commit
+  // them (decision 16).
   if (alarms.length > 0 || (role === "leader" && diskFullReason !== undefined)) return 3;
   if (admission.hasRefused("critical", "normal")) return 2;
   return admission.hasRefused("background") ? 1 : 0;

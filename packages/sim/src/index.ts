@@ -3,11 +3,11 @@ export { MUTANTS } from "./mutants/catalogue.ts";
 export { type HuntResult, MUTANT_FAULTS_MS, type Mutant, mutated } from "./mutants/mutant.ts";
 export { describeCluster, FAULT_KINDS, focused, machinesIn, type Plan } from "./plan/plan.ts";
 export {
-  addFigures,
+  addRunStats,
   countRun,
+  emptyRunStats,
   missedSituations,
-  noFigures,
-  type RunFigures,
+  type RunStats,
   replayOf,
   summaryLine,
   violationReport,

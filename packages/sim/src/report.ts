@@ -2,7 +2,7 @@ import { KEYSPACE_SITUATIONS, LIMIT_SITUATIONS, OPERATOR_SITUATIONS, SITUATIONS 
 import { FAULTS_MS_DEFAULT, type RunResult } from "./run-seed.ts";
 
 /** Totals of many runs, as plain data for other processes. */
-export interface RunFigures {
+export interface RunStats {
   runs: number;
   /** Those of the runs that had named keyspaces. */
   keyspaceRuns: number;
@@ -19,7 +19,7 @@ export interface RunFigures {
   marks: Record<string, number>;
 }
 
-export function noFigures(): RunFigures {
+export function emptyRunStats(): RunStats {
   return {
     runs: 0,
     keyspaceRuns: 0,
@@ -34,8 +34,8 @@ export function noFigures(): RunFigures {
   };
 }
 
-export function countRun(figures: RunFigures, run: RunResult): void {
-  addFigures(figures, {
+export function countRun(figures: RunStats, run: RunResult): void {
+  addRunStats(figures, {
     runs: 1,
     keyspaceRuns: Number(flagOf(run.plan) === " --keyspaces"),
     operatorRuns: Number(run.plan.procedures !== ""),
@@ -49,7 +49,7 @@ export function countRun(figures: RunFigures, run: RunResult): void {
   });
 }
 
-export function addFigures(figures: RunFigures, { marks, ...totals }: RunFigures): void {
+export function addRunStats(figures: RunStats, { marks, ...totals }: RunStats): void {
   for (const name of Object.keys(totals) as (keyof typeof totals)[]) figures[name] += totals[name];
   for (const [situation, runs] of Object.entries(marks)) {
     figures.marks[situation] = (figures.marks[situation] ?? 0) + runs;
@@ -57,7 +57,7 @@ export function addFigures(figures: RunFigures, { marks, ...totals }: RunFigures
 }
 
 /** Situations that no run reached. */
-export function missedSituations(figures: RunFigures): readonly string[] {
+export function missedSituations(figures: RunStats): readonly string[] {
   return situationsOf(figures).filter((situation) => figures.marks[situation] === undefined);
 }
 
@@ -66,7 +66,7 @@ function situationsOf({
   keyspaceRuns,
   operatorRuns,
   limitRuns,
-}: RunFigures): readonly string[] {
+}: RunStats): readonly string[] {
   return [
     ...(runs === 0 || runs > keyspaceRuns + operatorRuns + limitRuns ? SITUATIONS : []),
     ...(keyspaceRuns > 0 ? KEYSPACE_SITUATIONS : []),
@@ -82,7 +82,7 @@ function flagOf({ keyspaces, procedures, writeBytes }: RunResult["plan"]): strin
 }
 
 /** The last line of a command's output. */
-export function summaryLine(figures: RunFigures, seconds: number): string {
+export function summaryLine(figures: RunStats, seconds: number): string {
   const { runs, events, violations, virtualMs } = figures;
   const situations = situationsOf(figures).length;
   const reached = situations - missedSituations(figures).length;

@@ -1,9 +1,15 @@
 import { expect, test } from "vitest";
-import { countRun, missedSituations, noFigures, runSeed, violationReport } from "../src/index.ts";
+import {
+  countRun,
+  emptyRunStats,
+  missedSituations,
+  runSeed,
+  violationReport,
+} from "../src/index.ts";
 import { settle } from "./settle.ts";
 
 test("runs with small budgets, small disks and a wrong clock reach all limits, and return from them", async () => {
-  const figures = noFigures();
+  const figures = emptyRunStats();
   for (let seed = 1; seed <= 6; seed++) {
     const run = await runSeed({ seed, hasLimits: true, faultsMs: 20_000, settle });
     expect(run.violation, violationReport(run)).toBeUndefined();

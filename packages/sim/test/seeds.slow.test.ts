@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import {
   countRun,
+  emptyRunStats,
   missedSituations,
-  noFigures,
   runSeed,
   summaryLine,
   violationReport,
@@ -15,7 +15,7 @@ const SEEDS = IS_RELEASE ? 140 : 30;
 const FAULTS_MS = 20_000;
 
 test(`${SEEDS} seeds violate no invariant`, async () => {
-  const figures = noFigures();
+  const figures = emptyRunStats();
   let calls = 0;
   for (let seed = 1; seed <= SEEDS; seed++) {
     const run = await runSeed({ seed, faultsMs: FAULTS_MS, settle });

@@ -1,6 +1,6 @@
 import { type AbsentKeyspace, SETTINGS } from "@holdfast/keyspaces";
 import { INVENTORY_BYTES_MAX, type Inventory, inventoryIn } from "../inventory.ts";
-import { SnapshotDamagedError } from "../snapshot-file/snapshot-format.ts";
+import { SnapshotFileDamagedError } from "../snapshot-file/snapshot-format.ts";
 import { type BackupStore, unlessRemoved } from "../store/backup-store.ts";
 import { decodeRecord, writeRecord } from "./archive-records.ts";
 import type { History } from "./history.ts";
@@ -102,7 +102,7 @@ async function readRecord(store: BackupStore, name: string): Promise<Inventory |
     const record = await unlessRemoved(decodeRecord(name, store.read(name), INVENTORY_BYTES_MAX));
     return record && inventoryIn(name, record);
   } catch (failure) {
-    if (failure instanceof SnapshotDamagedError) return undefined;
+    if (failure instanceof SnapshotFileDamagedError) return undefined;
     throw failure;
   }
 }

@@ -1,5 +1,5 @@
 import { decodeSnapshotFile } from "../snapshot-file/read-snapshot-file.ts";
-import { SnapshotDamagedError } from "../snapshot-file/snapshot-format.ts";
+import { SnapshotFileDamagedError } from "../snapshot-file/snapshot-format.ts";
 import { type BackupStore, unlessRemoved } from "../store/backup-store.ts";
 import { type ArchiveBlock, damaged, decodeBlocks, hashEntries } from "./archive-blocks.ts";
 import { type ArchiveObject, damageMarkOf, nameOf } from "./archive-objects.ts";
@@ -10,7 +10,7 @@ import type { History } from "./history.ts";
  * Checks every byte of a history, and returns its size. Marks the damaged objects, and removes the
  * marks of repaired ones.
  *
- * @throws SnapshotDamagedError with the name of the first damaged object
+ * @throws SnapshotFileDamagedError with the name of the first damaged object
  */
 export async function checkObjects(
   history: History,
@@ -25,13 +25,13 @@ export async function checkObjects(
       yield piece;
     }
   };
-  let damage: SnapshotDamagedError | undefined;
+  let damage: SnapshotFileDamagedError | undefined;
   for (const object of history.objects) {
     try {
       await unlessRemoved(checkObject(object, read(nameOf(object))));
       if (object.isDamaged) await store.remove(damageMarkOf(object));
     } catch (failure) {
-      if (!(failure instanceof SnapshotDamagedError)) throw failure;
+      if (!(failure instanceof SnapshotFileDamagedError)) throw failure;
       await markDamaged(store, object, failure);
       damage ??= failure;
     }
@@ -47,7 +47,7 @@ export async function checkObjects(
 export function markDamaged(
   store: BackupStore,
   object: ArchiveObject,
-  { message }: SnapshotDamagedError,
+  { message }: SnapshotFileDamagedError,
 ): Promise<void> {
   return writeRecord(store, damageMarkOf(object), { message }).catch(() => undefined);
 }
@@ -55,7 +55,7 @@ export function markDamaged(
 /**
  * Decodes an object of the log, and checks that it has exactly the entries in its name.
  *
- * @throws SnapshotDamagedError
+ * @throws SnapshotFileDamagedError
  */
 export async function* checkedBlocks(
   object: ArchiveObject,
@@ -69,7 +69,7 @@ export async function* checkedBlocks(
   if (hash !== object.hash) throw damaged(nameOf(object));
 }
 
-/** @throws SnapshotDamagedError */
+/** @throws SnapshotFileDamagedError */
 export async function checkObject(
   object: ArchiveObject,
   content: AsyncIterable<Uint8Array>,

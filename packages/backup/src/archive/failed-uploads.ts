@@ -1,6 +1,6 @@
 import type { LogIndex } from "@holdfast/base";
 import type { BackupHost } from "../backup-host.ts";
-import { SnapshotDamagedError } from "../snapshot-file/snapshot-format.ts";
+import { SnapshotFileDamagedError } from "../snapshot-file/snapshot-format.ts";
 import { BackupObjectMissingError } from "../store/backup-store.ts";
 import { type ArchiveObject, damageMarkOf, nameOf } from "./archive-objects.ts";
 import { checkObject } from "./check-objects.ts";
@@ -67,7 +67,7 @@ export class FailedUploads {
     } catch (failure) {
       // A former leader may have merged it. The next list shows whether its entries are lost.
       if (failure instanceof BackupObjectMissingError) return object.kind === "recent";
-      if (!(failure instanceof SnapshotDamagedError)) throw failure;
+      if (!(failure instanceof SnapshotFileDamagedError)) throw failure;
       await store.remove(name);
       if (object.isDamaged) await store.remove(damageMarkOf(object));
       logger.warn(

@@ -270,7 +270,8 @@ export class History {
  */
 function precedes(snapshot: ArchiveObject, time: number, { before, after }: Place): boolean {
   const { last = 0, revision = 0, time: since = 0 } = before ?? {};
-  // A snapshot may have a part of the next entry (decision 10).
+  // A snapshot may have a part of the next entry, because large deletions become durable in parts
+  // (decision 10).
   if (snapshot.last <= last && snapshot.revision <= revision) return true;
   const isBetween = snapshot.last <= (after?.last ?? snapshot.last);
   return isBetween && snapshot.time >= since - JUMP_MS_MIN && snapshot.time <= time;

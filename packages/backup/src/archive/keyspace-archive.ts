@@ -1,5 +1,5 @@
 import { checkName, type KeyspaceSettings, SETTINGS } from "@holdfast/keyspaces";
-import { SnapshotDamagedError } from "../snapshot-file/snapshot-format.ts";
+import { SnapshotFileDamagedError } from "../snapshot-file/snapshot-format.ts";
 import { type BackupStore, unlessRemoved } from "../store/backup-store.ts";
 import { decodeRecord, writeRecord } from "./archive-records.ts";
 
@@ -56,7 +56,7 @@ export async function readSettings(
     const { data } = SETTINGS.safeParse(record);
     return data && { ...data, isDropped: record?.["isDropped"] === true };
   } catch (failure) {
-    if (failure instanceof SnapshotDamagedError) return undefined;
+    if (failure instanceof SnapshotFileDamagedError) return undefined;
     throw failure;
   }
 }

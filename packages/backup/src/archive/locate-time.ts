@@ -6,7 +6,7 @@ import { type ClockMark, JUMP_MS_MIN } from "./clock-marks.ts";
  * A clock that is wrong for less than this time cannot mislead a restore, in ms. Times this close
  * to a smaller jump are refused, because nothing tells on which side of it the clock was right.
  */
-export const DOUBT_MS = 900_000;
+export const CLOCK_UNCERTAINTY_MS = 900_000;
 /** A date is in the future if it is this far ahead of the clock of the restoring machine, in ms. */
 const FUTURE_MS_MIN = 5_000;
 
@@ -113,7 +113,7 @@ function placeOutside(
     // Only a snapshot can have this time, and its date may be one of the wrong ones.
     return isSteady || next?.readings[0]?.isFirst ? place : "the clock of a leader has jumped";
   }
-  if (isSteady && next.from - former.to < DOUBT_MS) return place;
+  if (isSteady && next.from - former.to < CLOCK_UNCERTAINTY_MS) return place;
   return `it has no dates from ${isoTime(former.to)} to ${isoTime(next.from)}, because no leader ran or a clock jumped. At the first of these times it had revision ${place.before?.revision}`;
 }
 
@@ -128,7 +128,9 @@ function doubtAbout(
     return `its dates reach ${isoTime(span.to)}, so the clock of the leader or of this machine is wrong`;
   const near = spans.find(({ from, jumpMs }) => {
     const size = Math.abs(jumpMs);
-    return size > 0 && size < DOUBT_MS && Math.abs(time - from) < DOUBT_MS + size;
+    return (
+      size > 0 && size < CLOCK_UNCERTAINTY_MS && Math.abs(time - from) < CLOCK_UNCERTAINTY_MS + size
+    );
   });
   if (near !== undefined)
     return `the clock of a leader jumped by ${Math.round(near.jumpMs / 1000)} s, to ${isoTime(near.from)}`;
@@ -136,7 +138,7 @@ function doubtAbout(
   const ahead = spans
     .slice(0, spans.indexOf(span))
     .find((each) => each.to > dated + JUMP_MS_MIN && !isFuture(each));
-  if (ahead !== undefined && (dated - span.from < DOUBT_MS || time > span.to))
+  if (ahead !== undefined && (dated - span.from < CLOCK_UNCERTAINTY_MS || time > span.to))
     return `the clock of a leader went back from ${isoTime(ahead.to)} to ${isoTime(span.from)}`;
   return undefined;
 }

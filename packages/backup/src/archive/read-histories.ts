@@ -1,4 +1,4 @@
-import { SnapshotDamagedError } from "../snapshot-file/snapshot-format.ts";
+import { SnapshotFileDamagedError } from "../snapshot-file/snapshot-format.ts";
 import { BackupObjectMissingError, type BackupStore } from "../store/backup-store.ts";
 import { directoryOf, earlierHistoriesOf, historyOf, objectsOf } from "./archive-objects.ts";
 import { decodeRecord } from "./archive-records.ts";
@@ -75,7 +75,7 @@ async function readOrigin(store: BackupStore, id: string): Promise<Origin | unde
       ...(typeof follows === "string" && { follows }),
     };
   } catch (failure) {
-    if (failure instanceof BackupObjectMissingError || failure instanceof SnapshotDamagedError)
+    if (failure instanceof BackupObjectMissingError || failure instanceof SnapshotFileDamagedError)
       return undefined;
     throw failure;
   }

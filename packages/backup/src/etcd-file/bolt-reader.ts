@@ -1,4 +1,4 @@
-import { SnapshotDamagedError } from "../snapshot-file/snapshot-format.ts";
+import { SnapshotFileDamagedError } from "../snapshot-file/snapshot-format.ts";
 import {
   BRANCH,
   ELEMENT_BYTES,
@@ -32,8 +32,8 @@ export function looksLikeBolt(source: BoltSource): boolean {
 }
 
 /**
- * Reads the buckets of a database of bbolt. All methods throw {@link SnapshotDamagedError} for a
- * malformed file.
+ * Reads the buckets of a database of bbolt. All methods throw {@link SnapshotFileDamagedError} for
+ * a malformed file.
  */
 export class BoltReader {
   readonly #source: BoltSource;
@@ -127,7 +127,7 @@ function slice(page: Buffer, from: number, bytes: number): Buffer {
   return page.subarray(from, from + bytes);
 }
 
-/** @throws SnapshotDamagedError with `problem`, unless the condition holds */
+/** @throws SnapshotFileDamagedError with `problem`, unless the condition holds */
 export function checkIntact(condition: boolean, problem: string): asserts condition {
-  if (!condition) throw new SnapshotDamagedError(problem);
+  if (!condition) throw new SnapshotFileDamagedError(problem);
 }

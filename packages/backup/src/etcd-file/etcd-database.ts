@@ -26,7 +26,7 @@ import {
   RAISED_REVISION_MAX,
 } from "@holdfast/protocol/commands";
 import { type ImportedPart, ITEM_BYTES, LEASES_MAX, ROOT } from "@holdfast/state-machine";
-import { SnapshotDamagedError } from "../snapshot-file/snapshot-format.ts";
+import { SnapshotFileDamagedError } from "../snapshot-file/snapshot-format.ts";
 import { type BoltReader, checkIntact } from "./bolt-reader.ts";
 
 /** A part ends after the revision with which its keys and values reach this size, in bytes. */
@@ -47,7 +47,7 @@ export class SnapshotUnsupportedError extends HoldfastError {
  * old cluster.
  *
  * @param heldBytesMax The memory for the changes of one revision, and that for the leases.
- * @throws SnapshotDamagedError, SnapshotUnsupportedError, TooLittleMemoryError
+ * @throws SnapshotFileDamagedError, SnapshotUnsupportedError, TooLittleMemoryError
  */
 export function* importedParts(
   database: BoltReader,
@@ -239,7 +239,7 @@ function decoded<Value>(decode: (bytes: Uint8Array) => Value, bytes: Uint8Array)
   try {
     return decode(bytes);
   } catch (cause) {
-    throw new SnapshotDamagedError(`a record is malformed: ${messageOf(cause)}`, { cause });
+    throw new SnapshotFileDamagedError(`a record is malformed: ${messageOf(cause)}`, { cause });
   }
 }
 

@@ -19,7 +19,7 @@ const TOMBSTONE = "t";
  * not compacted. Users and roles are left out, because etcd cannot check the hashes of their
  * passwords. Returns a summary with the size of the new file.
  *
- * @throws SnapshotDamagedError
+ * @throws SnapshotFileDamagedError
  */
 export async function exportForEtcd(
   source: string,

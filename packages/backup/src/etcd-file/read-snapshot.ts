@@ -15,7 +15,11 @@ import {
   type SnapshotListener,
   type SnapshotSummary,
 } from "../snapshot-file/read-snapshot-file.ts";
-import { BLOCK_BYTES, HASH_BYTES, SnapshotDamagedError } from "../snapshot-file/snapshot-format.ts";
+import {
+  BLOCK_BYTES,
+  HASH_BYTES,
+  SnapshotFileDamagedError,
+} from "../snapshot-file/snapshot-format.ts";
 import { type RestoreSpace, TEMPORARY_ENGINE, withDirectory } from "../system-host.ts";
 import { BoltReader, type BoltSource, checkIntact, looksLikeBolt } from "./bolt-reader.ts";
 import { importedParts } from "./etcd-database.ts";
@@ -52,8 +56,8 @@ export async function readSnapshot(
     );
     return { ...summary, crc, fileBytes: file.size };
   }).catch((cause: unknown) => {
-    if (!(cause instanceof SnapshotDamagedError)) throw cause;
-    throw new SnapshotDamagedError(`${path}: ${cause.message}`, { cause });
+    if (!(cause instanceof SnapshotFileDamagedError)) throw cause;
+    throw new SnapshotFileDamagedError(`${path}: ${cause.message}`, { cause });
   });
 }
 

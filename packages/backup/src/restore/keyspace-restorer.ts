@@ -61,7 +61,7 @@ export class KeyspaceRestorer {
    * Resolves when all replicas have the data. The keyspace enters the catalogue only after the last
    * byte was checked.
    *
-   * @throws SnapshotDamagedError, KeyspaceError, OverloadedError, and the errors of `content`
+   * @throws SnapshotFileDamagedError, KeyspaceError, OverloadedError, and the errors of `content`
    */
   async restore(request: KeyspaceRestore): Promise<RestoredRows> {
     let restored: RestoredRows | undefined;

@@ -1,7 +1,7 @@
 import type { Logger, Random } from "@holdfast/base";
 import { encodeGeneration, KeyspaceFiles, restoredGeneration } from "@holdfast/keyspaces";
 import { DataDirectory, type NodePlace, nodeFiles } from "@holdfast/storage";
-import type { SnapshotFileHead } from "../snapshot-file/snapshot-format.ts";
+import type { SnapshotFileHeader } from "../snapshot-file/snapshot-format.ts";
 import { ReplicaRestorer, type RestoredGroup } from "./replica-restorer.ts";
 
 /** Creates the directory of a node from a snapshot. */
@@ -28,7 +28,7 @@ export class NodeRestorer {
   /** Makes the node a member of the new cluster after all rows are written. */
   async initialize(
     group: RestoredGroup,
-    snapshot: SnapshotFileHead,
+    snapshot: SnapshotFileHeader,
     restoredFrom: string,
     restoredAt: number,
   ): Promise<void> {

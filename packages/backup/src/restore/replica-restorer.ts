@@ -4,7 +4,7 @@ import { restoredRow, rowLayout } from "@holdfast/state-machine";
 import { type Engine, StoreDisk } from "@holdfast/storage";
 import { RowBatches } from "../row-batches.ts";
 import type { RowListener, SnapshotSummary } from "../snapshot-file/read-snapshot-file.ts";
-import type { SnapshotFileHead } from "../snapshot-file/snapshot-format.ts";
+import type { SnapshotFileHeader } from "../snapshot-file/snapshot-format.ts";
 
 /** The Raft group that a restore founds. */
 export interface RestoredGroup {
@@ -58,7 +58,7 @@ export class ReplicaRestorer {
    */
   async initialize(
     { clusterId, membership }: RestoredGroup,
-    snapshot: SnapshotFileHead,
+    snapshot: SnapshotFileHeader,
   ): Promise<void> {
     await this.#batches.flush();
     const { appliedIndex: index, appliedTerm: term } = snapshot;

@@ -1,6 +1,6 @@
 import { type ClusterId, hexId, NEWEST_LEVEL, randomBytes, randomWireId } from "@holdfast/base";
 import { encodeCatalogue, KeyspaceFiles } from "@holdfast/keyspaces";
-import { foundingMembership } from "@holdfast/replica";
+import { bootstrapMembership } from "@holdfast/replica";
 import { newStoreId, nodeFiles } from "@holdfast/storage";
 import { encodeMembership } from "@holdfast/transport";
 import { derivedRandom } from "./derived-random.ts";
@@ -118,7 +118,7 @@ async function restoreInto(
   const catalogue = { ...named.catalogue, absent };
   const hasCatalogue = catalogue.keyspaces.length + absent.length > 0;
   const membership = encodeMembership({
-    ...foundingMembership(clusterId, founders),
+    ...bootstrapMembership(clusterId, founders),
     ...(hasCatalogue && { catalogue: encodeCatalogue(catalogue) }),
   });
   // With this copy, a node knows the bound users before its first client.

@@ -4,9 +4,9 @@ import { CLUSTER_MAGIC, LENGTH_BYTES } from "@holdfast/protocol/snapshot-index";
 import { decodeRecord } from "../archive/archive-records.ts";
 import { NotRestorableError } from "../archive/history.ts";
 import { INVENTORY_BYTES_MAX, type Inventory, inventoryIn } from "../inventory.ts";
-import { SnapshotDamagedError } from "./snapshot-format.ts";
+import { SnapshotFileDamagedError } from "./snapshot-format.ts";
 
-export interface SnapshotIndex extends Inventory {
+export interface SnapshotFileIndex extends Inventory {
   /** The snapshots in the order of the file. There is at least one. */
   readonly parts: readonly { readonly keyspace: string; readonly bytes: number }[];
 }
@@ -14,9 +14,9 @@ export interface SnapshotIndex extends Inventory {
 /**
  * Returns `undefined` for all other paths than those of a file with an index.
  *
- * @throws SnapshotDamagedError
+ * @throws SnapshotFileDamagedError
  */
-export async function readIndex(path: string): Promise<SnapshotIndex | undefined> {
+export async function readIndex(path: string): Promise<SnapshotFileIndex | undefined> {
   const file = await open(path).catch(() => undefined);
   try {
     const found = await file?.stat();
@@ -33,14 +33,16 @@ export async function readIndex(path: string): Promise<SnapshotIndex | undefined
 
 /**
  * @param end the last bytes of the file
- * @throws SnapshotDamagedError with `name`
+ * @throws SnapshotFileDamagedError with `name`
  */
 export async function decodeIndex(
   name: string,
   end: Buffer,
   fileBytes: number,
-): Promise<SnapshotIndex> {
-  const damaged = new SnapshotDamagedError(`${name}: it is incomplete, or its index is damaged`);
+): Promise<SnapshotFileIndex> {
+  const damaged = new SnapshotFileDamagedError(
+    `${name}: it is incomplete, or its index is damaged`,
+  );
   if (end.length < LENGTH_BYTES) throw damaged;
   const indexBytes = end.readUInt32BE(end.length - LENGTH_BYTES) + LENGTH_BYTES;
   const content = [end.subarray(-indexBytes, -LENGTH_BYTES)];
@@ -60,7 +62,7 @@ export async function decodeIndex(
  * @throws NotRestorableError
  */
 export function partOf(
-  { parts, keyspaces, absent }: SnapshotIndex,
+  { parts, keyspaces, absent }: SnapshotFileIndex,
   wanted: string | undefined,
 ): { readonly keyspace: string; readonly start: number; readonly bytes: number } {
   const isRenamed =
@@ -73,11 +75,11 @@ export function partOf(
   );
 }
 
-function endOf(parts: SnapshotIndex["parts"]): number {
+function endOf(parts: SnapshotFileIndex["parts"]): number {
   return parts.reduce((sum, { bytes }) => sum + bytes, CLUSTER_MAGIC.length);
 }
 
-function isPart(part: unknown): part is SnapshotIndex["parts"][number] {
+function isPart(part: unknown): part is SnapshotFileIndex["parts"][number] {
   const { keyspace, bytes } = Object(part);
   const isName = typeof keyspace === "string" && keyspaceNameProblem(keyspace) === undefined;
   return isName && Number.isSafeInteger(bytes) && bytes > 0;

@@ -27,7 +27,7 @@ export interface KeysListener extends Pick<SnapshotListener, "progress" | "keysp
  * Reads the latest entries of all keys with a prefix from a snapshot file. Checks the whole file
  * first, so `found` receives no damaged entries.
  *
- * @throws SnapshotDamagedError
+ * @throws SnapshotFileDamagedError
  */
 export async function readKeys(
   file: string,

@@ -21,12 +21,12 @@ import {
   NotASnapshotError,
   paddingBytes,
   SNAPSHOT_FILE_VERSION,
-  SnapshotDamagedError,
-  type SnapshotFileHead,
+  SnapshotFileDamagedError,
+  type SnapshotFileHeader,
 } from "./snapshot-format.ts";
 
 /** The content of a snapshot file. */
-export interface SnapshotSummary extends SnapshotFileHead {
+export interface SnapshotSummary extends SnapshotFileHeader {
   /** Number of keys, without deleted ones. */
   readonly keys: number;
   /** Whether the state has users or roles, or had some. */
@@ -39,7 +39,7 @@ export interface SnapshotSummary extends SnapshotFileHead {
 }
 
 /** Receives the rows, ordered by key. The next rows are read after the promise resolves. */
-export type RowListener = (rows: readonly Row[], head: SnapshotFileHead) => Promise<void>;
+export type RowListener = (rows: readonly Row[], head: SnapshotFileHeader) => Promise<void>;
 
 export interface SnapshotListener {
   readonly rows?: RowListener;
@@ -59,7 +59,7 @@ const END_BYTES: number = BLOCK_BYTES + HASH_BYTES;
  * Reads and checks a snapshot file. `listener` receives rows before the check is complete, so they
  * may still turn out to be damaged.
  *
- * @throws SnapshotDamagedError, NotASnapshotError, EarlierBuildError
+ * @throws SnapshotFileDamagedError, NotASnapshotError, EarlierBuildError
  */
 export function readSnapshotFile(
   path: string,
@@ -71,7 +71,7 @@ export function readSnapshotFile(
 /**
  * Like {@link readSnapshotFile}, for the content of a file in pieces of any size.
  *
- * @throws SnapshotDamagedError with `name`
+ * @throws SnapshotFileDamagedError with `name`
  */
 export function decodeSnapshotFile(
   name: string,
@@ -133,7 +133,7 @@ export async function isSnapshotFile(path: string): Promise<boolean> {
   try {
     for await (const _ of contentOf(path, {})) return true;
   } catch (failure) {
-    if (failure instanceof SnapshotDamagedError) return true;
+    if (failure instanceof SnapshotFileDamagedError) return true;
     if (!(failure instanceof NotASnapshotError)) throw failure;
   }
   return false;
@@ -164,7 +164,7 @@ class SnapshotFileDecoder {
   }
 
   async decode(content: AsyncIterable<Uint8Array>): Promise<SnapshotSummary> {
-    let head: SnapshotFileHead | undefined;
+    let head: SnapshotFileHeader | undefined;
     let fileBytes = 0;
     for await (const piece of content) {
       fileBytes += piece.length;
@@ -197,7 +197,7 @@ class SnapshotFileDecoder {
     return { ...head, keys: this.#keys, hasAuth: this.#hasAuth, rows, crc, fileBytes };
   }
 
-  #headOf(bytes: Buffer): SnapshotFileHead {
+  #headOf(bytes: Buffer): SnapshotFileHeader {
     if (isEarlierHead(bytes)) {
       throw new EarlierBuildError(`the snapshot ${this.#name}`, "restore it with that build");
     }
@@ -209,7 +209,7 @@ class SnapshotFileDecoder {
     );
   }
 
-  async #takeRows(bytes: number, head: SnapshotFileHead): Promise<void> {
+  async #takeRows(bytes: number, head: SnapshotFileHeader): Promise<void> {
     if (bytes <= 0) return;
     const piece = this.#take(bytes);
     this.#rowBytes += bytes;
@@ -228,7 +228,7 @@ class SnapshotFileDecoder {
     }
   }
 
-  #countAndCheck(rows: readonly Row[], head: SnapshotFileHead): void {
+  #countAndCheck(rows: readonly Row[], head: SnapshotFileHeader): void {
     const { metaKey, currentPrefix, currentEnd, authPrefix, authEnd } = this.#layout;
     this.#rows += rows.length;
     for (const { key, value } of rows) {
@@ -256,7 +256,7 @@ class SnapshotFileDecoder {
     return taken;
   }
 
-  #damaged(found: string, cause?: unknown): SnapshotDamagedError {
-    return new SnapshotDamagedError(`${this.#name}: ${found}`, { cause });
+  #damaged(found: string, cause?: unknown): SnapshotFileDamagedError {
+    return new SnapshotFileDamagedError(`${this.#name}: ${found}`, { cause });
   }
 }

@@ -10,7 +10,7 @@ export const HASH_BYTES = 32;
 export const SNAPSHOT_FILE_VERSION = 1;
 
 /** A snapshot file cannot be read or is damaged. */
-export class SnapshotDamagedError extends HoldfastError {
+export class SnapshotFileDamagedError extends HoldfastError {
   readonly code = "SNAPSHOT_DAMAGED";
   readonly outcome = "not-applied";
 }
@@ -24,7 +24,7 @@ export class NotASnapshotError extends HoldfastError {
 /**
  * The first block: which member sent the state, and up to which entry and revision the state goes.
  */
-export interface SnapshotFileHead {
+export interface SnapshotFileHeader {
   readonly clusterId: number;
   /** The member that sent the snapshot. */
   readonly memberId: number;
@@ -38,7 +38,7 @@ export interface SnapshotFileHead {
 }
 
 /** The last block: number, size and checksum of the rows. */
-export interface SnapshotFileEnd {
+export interface SnapshotFileFooter {
   readonly rows: number;
   /** Size of the rows, without the padding. */
   readonly bytes: number;
@@ -52,7 +52,7 @@ const END_MAGIC = Buffer.from("\x89HFSEND\n", "latin1");
 const NUMBERS_AT = 16;
 const CRC_AT = BLOCK_BYTES - 4;
 
-export function encodeHead(head: SnapshotFileHead): Buffer {
+export function encodeHead(head: SnapshotFileHeader): Buffer {
   const { clusterId, memberId, appliedIndex, appliedTerm, revision, compactRevision } = head;
   const numbers = [clusterId, memberId, appliedIndex, appliedTerm, revision, compactRevision + 1];
   return block(HEAD_MAGIC, [...numbers, head.otherKeyspaces]);
@@ -61,7 +61,7 @@ export function encodeHead(head: SnapshotFileHead): Buffer {
 /**
  * Returns `undefined` for malformed bytes, and the version number if this build does not know it.
  */
-export function decodeHead(bytes: Buffer): SnapshotFileHead | number | undefined {
+export function decodeHead(bytes: Buffer): SnapshotFileHeader | number | undefined {
   const version = versionOf(bytes, HEAD_MAGIC);
   if (version !== SNAPSHOT_FILE_VERSION) return version;
   return {
@@ -88,12 +88,12 @@ export function looksLikeSnapshot(start: Buffer, end: Buffer): boolean {
   return magic.equals(HEAD_MAGIC.subarray(0, magic.length)) || end.includes(END_MAGIC);
 }
 
-export function encodeEnd({ rows, bytes, crc }: SnapshotFileEnd): Buffer {
+export function encodeEnd({ rows, bytes, crc }: SnapshotFileFooter): Buffer {
   return block(END_MAGIC, [rows, bytes, crc]);
 }
 
 /** Returns `undefined` for malformed bytes and for unknown versions. */
-export function decodeEnd(bytes: Buffer): SnapshotFileEnd | undefined {
+export function decodeEnd(bytes: Buffer): SnapshotFileFooter | undefined {
   if (versionOf(bytes, END_MAGIC) !== SNAPSHOT_FILE_VERSION) return undefined;
   return { rows: numberAt(bytes, 0), bytes: numberAt(bytes, 1), crc: numberAt(bytes, 2) };
 }

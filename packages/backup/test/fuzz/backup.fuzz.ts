@@ -11,7 +11,7 @@ import { History } from "../../src/archive/history.ts";
 import { decodeIndex } from "../../src/snapshot-file/cluster-snapshot.ts";
 import { decodeSnapshotFile } from "../../src/snapshot-file/read-snapshot-file.ts";
 import { snapshotFileBytes } from "../../src/snapshot-file/snapshot-bytes.ts";
-import { SnapshotDamagedError } from "../../src/snapshot-file/snapshot-format.ts";
+import { SnapshotFileDamagedError } from "../../src/snapshot-file/snapshot-format.ts";
 import { ETCD_FILE_TARGET } from "./etcd-file.fuzz.ts";
 
 const ENTRY = { index: 4, term: 1, kind: "commands", payload: Uint8Array.of(1, 2, 3) } as const;
@@ -28,7 +28,7 @@ function isAccepted(decoding: Promise<unknown>): Promise<boolean> {
   return decoding.then(
     () => true,
     (failure: unknown) =>
-      failure instanceof SnapshotDamagedError ? false : Promise.reject(failure),
+      failure instanceof SnapshotFileDamagedError ? false : Promise.reject(failure),
   );
 }
 

@@ -1,6 +1,6 @@
 import type { AuthEndpoint, PermissionType, RolePermission } from "@holdfast/client";
 import { EXIT } from "../exit-codes.ts";
-import { endpointsOf, type GivenGlobals, splitUser, timeoutOf } from "../global-options.ts";
+import { endpointsOf, type GlobalOptions, splitUser, timeoutOf } from "../global-options.ts";
 import { type KeyOptions, selectKeys } from "../key-arguments.ts";
 import { printable as printableBytes } from "../output/printable.ts";
 import { askNewPassword, type Terminal, write } from "../terminal.ts";
@@ -17,7 +17,7 @@ type Call = { readonly timeoutMs: number };
  */
 async function withAuth(
   terminal: Terminal,
-  globals: GivenGlobals,
+  globals: GlobalOptions,
   work: (auth: AuthEndpoint, call: Call) => Promise<string>,
 ): Promise<number> {
   const call = { timeoutMs: timeoutOf(globals) };
@@ -43,9 +43,9 @@ export function authCommand(
 ) {
   return (
     terminal: Terminal,
-    ...given: readonly [...names: string[], options: GivenGlobals]
+    ...given: readonly [...names: string[], options: GlobalOptions]
   ): Promise<number> => {
-    const options = given.at(-1) as GivenGlobals;
+    const options = given.at(-1) as GlobalOptions;
     const names = given.slice(0, -1) as string[];
     return withAuth(terminal, options, async (auth, call) => {
       const said = await work(auth, call, ...names);
@@ -58,7 +58,7 @@ export function authCommand(
 /** Turns authentication on. As etcdctl does, it first gives the user `root` the role `root`. */
 export function authEnable(
   terminal: Terminal,
-  { addRoot, ...options }: GivenGlobals & { readonly addRoot?: boolean },
+  { addRoot, ...options }: GlobalOptions & { readonly addRoot?: boolean },
 ): Promise<number> {
   // The options --user and --password have set these variables.
   const { HOLDFAST_USER: user, HOLDFAST_PASSWORD: password } = process.env;
@@ -76,7 +76,7 @@ export function authEnable(
 export async function userAdd(
   terminal: Terminal,
   given: string,
-  { noPassword = false, ...options }: GivenGlobals & { readonly noPassword?: boolean },
+  { noPassword = false, ...options }: GlobalOptions & { readonly noPassword?: boolean },
 ): Promise<number> {
   const [name, afterColon] = noPassword ? [given, undefined] : splitUser(given);
   const password = noPassword
@@ -96,7 +96,7 @@ export async function userAdd(
 export async function userPasswd(
   terminal: Terminal,
   name: string,
-  options: GivenGlobals,
+  options: GlobalOptions,
 ): Promise<number> {
   const password = await askNewPassword(terminal, `New password of ${name}`);
   return withAuth(terminal, options, async (auth, call) => {
@@ -120,7 +120,7 @@ export function roleGrantPermission(
   type: string,
   key: string,
   end: string | undefined,
-  options: GivenGlobals & KeyOptions,
+  options: GlobalOptions & KeyOptions,
 ): Promise<number> {
   if (!PERMISSION_TYPES.includes(type)) {
     throw new UsageError(`a permission is read, write or readwrite, found "${type}"`);
@@ -137,7 +137,7 @@ export function roleRevokePermission(
   role: string,
   key: string,
   end: string | undefined,
-  options: GivenGlobals & KeyOptions,
+  options: GlobalOptions & KeyOptions,
 ): Promise<number> {
   const keys = selectKeys(key, { ...options, range: options.range ?? end });
   return withAuth(terminal, options, async (auth, call) => {

@@ -109,7 +109,7 @@ function historyText(history: History, keyspace: string | undefined): string {
     .map((object) => `  damaged: an object in ${object.kind}, of revision ${object.revision}`);
   if (ranges.length === 0) {
     const why =
-      "nothing of it can be restored; if its leader cannot save a snapshot, holdfast cluster events says why";
+      "no state can be restored; if its leader cannot save a snapshot, holdfast cluster events says why";
     return [`${title} has ${history.intact.describe()}`, ...damage, why].join("\n");
   }
   const lines = ranges.flatMap(({ from, to }, at) => [

@@ -1,13 +1,13 @@
-import { endpointsOf, type GivenGlobals, wholeNumber } from "../global-options.ts";
+import { endpointsOf, type GlobalOptions, wholeNumber } from "../global-options.ts";
 import { watchStopSignals } from "../stop-signals.ts";
 import type { Terminal } from "../terminal.ts";
 
-export interface ResilienceOptions extends GivenGlobals {
+export interface ResilienceOptions extends GlobalOptions {
   readonly only?: string | undefined;
   readonly page: string;
 }
 
-export interface ChaosRunOptions extends GivenGlobals {
+export interface ChaosRunOptions extends GlobalOptions {
   readonly dryRun?: boolean | undefined;
   readonly maxNodes?: string | undefined;
   readonly page: string;

@@ -1,5 +1,5 @@
 import { EXIT } from "../exit-codes.ts";
-import type { GivenGlobals } from "../global-options.ts";
+import type { GlobalOptions } from "../global-options.ts";
 import { type KeyOptions, selectKeys } from "../key-arguments.ts";
 import { entryLines } from "../output/entries.ts";
 import { deleteJson } from "../output/etcd-json.ts";
@@ -7,7 +7,7 @@ import { type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
 import { withStore } from "../with-client.ts";
 
-export interface DelOptions extends KeyOptions, GivenGlobals {
+export interface DelOptions extends KeyOptions, GlobalOptions {
   readonly prevKv?: boolean | undefined;
   readonly atomic?: boolean | undefined;
   readonly yes?: boolean | undefined;
@@ -26,7 +26,7 @@ export async function del(terminal: Terminal, key: string, options: DelOptions):
   }
   const { prevKv: previous = false, atomic = true } = options;
   if (previous && !atomic)
-    throw new UsageError("--no-atomic excludes --prev-kv: print the keys with holdfast get first");
+    throw new UsageError("--no-atomic cannot be used with --prev-kv: run holdfast get first");
 
   const answer = await withStore(terminal, options, (store) =>
     store.delete(keys, { previous, atomic }),

@@ -2,13 +2,13 @@ import { countOf } from "@holdfast/base";
 import type { Finding } from "@holdfast/health";
 import { findingsOf } from "@holdfast/health";
 import { EXIT } from "../exit-codes.ts";
-import { endpointsOf, type GivenGlobals, timeoutOf } from "../global-options.ts";
-import { withPathsOfPages } from "../locations.ts";
+import { endpointsOf, type GlobalOptions, timeoutOf } from "../global-options.ts";
+import { resolveDocPaths } from "../locations.ts";
 import { printable } from "../output/printable.ts";
 import { observe } from "../status/observe.ts";
 import { type Terminal, write } from "../terminal.ts";
 
-export interface DoctorOptions extends GivenGlobals {
+export interface DoctorOptions extends GlobalOptions {
   readonly json?: boolean | undefined;
 }
 
@@ -32,7 +32,7 @@ function formatted({ colours }: Terminal, findings: readonly Finding[]): string 
   if (findings.length === 0) return colours.green("no findings");
   const shown = findings.map(({ severity, problem, cause, next }) => {
     const colour = severity === "error" ? colours.red : colours.yellow;
-    return `${colour(`${severity}: ${safe(problem)}`)}\n  cause: ${safe(cause)}\n  next: ${safe(withPathsOfPages(next))}`;
+    return `${colour(`${severity}: ${safe(problem)}`)}\n  cause: ${safe(cause)}\n  next: ${safe(resolveDocPaths(next))}`;
   });
   return [countOf(findings.length, "finding"), ...shown].join("\n\n");
 }

@@ -1,6 +1,6 @@
 import type { Entry, Holdfast } from "@holdfast/client";
 import { EXIT } from "../exit-codes.ts";
-import { type GivenGlobals, wholeNumber } from "../global-options.ts";
+import { type GlobalOptions, wholeNumber } from "../global-options.ts";
 import { entryJson } from "../output/etcd-json.ts";
 import { printable } from "../output/printable.ts";
 import { listenForStopSignal } from "../stop-signals.ts";
@@ -8,7 +8,7 @@ import { type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
 import { withStore } from "../with-client.ts";
 
-export interface ElectOptions extends GivenGlobals {
+export interface ElectOptions extends GlobalOptions {
   readonly listen?: boolean | undefined;
   readonly ttl?: string | undefined;
 }
@@ -80,7 +80,7 @@ async function observe(
   return EXIT.ok;
 }
 
-function leaderLine(leader: Entry | undefined, { output }: GivenGlobals): string {
+function leaderLine(leader: Entry | undefined, { output }: GlobalOptions): string {
   if (output === "json") {
     return JSON.stringify(leader === undefined ? {} : { kv: entryJson(leader) });
   }

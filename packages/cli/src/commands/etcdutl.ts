@@ -44,7 +44,7 @@ export function etcdutlProgram(terminal: Terminal): Command {
     .option("--data-dir <path>", "the new data directory (default: NAME.etcd)")
     .option("--name <name>", "this member's name", "default")
     .option("--initial-cluster <list>", "NAME=URL of each member (default: only this one)")
-    .option("--initial-cluster-token <text>", "another text gives another cluster", "etcd-cluster")
+    .option("--initial-cluster-token <text>", "unique token of the new cluster", "etcd-cluster")
     .option("--initial-advertise-peer-urls <list>", "this member's URLs", "http://localhost:2380")
     .option("--bump-revision <n>", "raise the revision by this number", "0")
     .option("--mark-compacted", "compact the history; needed with --bump-revision")
@@ -99,7 +99,7 @@ async function restore(terminal: Terminal, file: string, flags: RestoreFlags): P
     throw new UsageError("--bump-revision and --mark-compacted need each other: set both");
   if (isTarget(file))
     throw new UsageError(
-      `${file} is no snapshot file: holdfast backup restore-cluster reads a continuous backup`,
+      `${file} is not a snapshot file: holdfast backup restore-cluster reads a continuous backup`,
     );
   const { config, node } = clusterOf(flags);
   const members = config.nodes.map(({ id, peer }) => [id, peer]);

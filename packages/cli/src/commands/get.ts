@@ -1,13 +1,13 @@
 import type { RangeAnswer } from "@holdfast/client";
 import { EXIT } from "../exit-codes.ts";
-import { type GivenGlobals, wholeNumber } from "../global-options.ts";
+import { type GlobalOptions, wholeNumber } from "../global-options.ts";
 import { isSingleKey, type KeyOptions, selectKeys } from "../key-arguments.ts";
 import { entryLines, entryTable } from "../output/entries.ts";
 import { rangeJson } from "../output/etcd-json.ts";
 import { type Terminal, write } from "../terminal.ts";
 import { withStore } from "../with-client.ts";
 
-export interface GetOptions extends KeyOptions, GivenGlobals {
+export interface GetOptions extends KeyOptions, GlobalOptions {
   readonly limit?: string | undefined;
   readonly rev?: string | undefined;
   readonly keysOnly?: boolean | undefined;

@@ -1,7 +1,7 @@
 import { byteCount } from "@holdfast/base";
 import type { GrpcKeyspaces, KeyspaceDescription, KeyspaceSettings } from "@holdfast/client";
 import { EXIT } from "../exit-codes.ts";
-import { endpointsOf, type GivenGlobals, timeoutOf, wholeNumber } from "../global-options.ts";
+import { endpointsOf, type GlobalOptions, timeoutOf, wholeNumber } from "../global-options.ts";
 import { printable } from "../output/printable.ts";
 import { table } from "../output/table.ts";
 import { absentLines } from "../status/absent-keyspaces.ts";
@@ -10,7 +10,7 @@ import { askLine, type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
 import { keyspacesAt } from "../with-client.ts";
 
-export interface SettingsOptions extends GivenGlobals {
+export interface SettingsOptions extends GlobalOptions {
   readonly replicas?: string | undefined;
   readonly quota?: string | undefined;
   readonly leaderZone?: string | undefined;
@@ -30,7 +30,7 @@ export async function keyspaceCreate(
   return show(terminal, options, created, `created the keyspace ${name} on ${nodes}\n`);
 }
 
-export async function keyspaceList(terminal: Terminal, options: GivenGlobals): Promise<number> {
+export async function keyspaceList(terminal: Terminal, options: GlobalOptions): Promise<number> {
   const placement = await (await keyspacesOf(terminal, options)).placement();
   const { keyspaces, absent } = placement;
   const none = "there is only the keyspace default; holdfast keyspace create NAME adds one\n";
@@ -41,7 +41,7 @@ export async function keyspaceList(terminal: Terminal, options: GivenGlobals): P
 export async function keyspaceDescribe(
   terminal: Terminal,
   name: string,
-  options: GivenGlobals,
+  options: GlobalOptions,
 ): Promise<number> {
   const keyspace = await (await keyspacesOf(terminal, options)).describe(name);
   return show(terminal, options, keyspace, details(terminal, keyspace));
@@ -62,7 +62,7 @@ export async function keyspaceUpdate(
 export async function keyspaceDrop(
   terminal: Terminal,
   name: string,
-  options: GivenGlobals & { readonly yes?: boolean | undefined },
+  options: GlobalOptions & { readonly yes?: boolean | undefined },
 ): Promise<number> {
   const keyspaces = await keyspacesOf(terminal, options);
   if (options.yes !== true) {
@@ -79,7 +79,7 @@ export async function keyspaceDrop(
 export async function keyspaceForget(
   terminal: Terminal,
   name: string,
-  options: GivenGlobals,
+  options: GlobalOptions,
 ): Promise<number> {
   await (await keyspacesOf(terminal, options)).forget(name);
   return show(terminal, options, { forgotten: name }, `forgot the keyspace ${name}\n`);
@@ -110,13 +110,13 @@ function quotaBytesOf(text: string): number {
   throw new UsageError(`--quota expects bytes, or a size such as 500MB or 2GiB, found "${text}"`);
 }
 
-function keyspacesOf(terminal: Terminal, options: GivenGlobals): Promise<GrpcKeyspaces> {
+function keyspacesOf(terminal: Terminal, options: GlobalOptions): Promise<GrpcKeyspaces> {
   return keyspacesAt(endpointsOf(options, terminal), timeoutOf(options));
 }
 
 async function show(
   terminal: Terminal,
-  { output }: GivenGlobals,
+  { output }: GlobalOptions,
   json: object,
   text: string,
 ): Promise<number> {

@@ -1,6 +1,6 @@
 import type { EndpointLease, EtcdEndpoint, Holdfast } from "@holdfast/client";
 import { EXIT } from "../exit-codes.ts";
-import { type GivenGlobals, timeoutOf, wholeNumber } from "../global-options.ts";
+import { type GlobalOptions, timeoutOf, wholeNumber } from "../global-options.ts";
 import { bytesJson } from "../output/etcd-json.ts";
 import { printable } from "../output/printable.ts";
 import { listenForStopSignal } from "../stop-signals.ts";
@@ -8,11 +8,11 @@ import { type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
 import { withStore } from "../with-client.ts";
 
-export interface LeaseTtlOptions extends GivenGlobals {
+export interface LeaseTtlOptions extends GlobalOptions {
   readonly keys?: boolean | undefined;
 }
 
-export interface LeaseKeepAliveOptions extends GivenGlobals {
+export interface LeaseKeepAliveOptions extends GlobalOptions {
   readonly once?: boolean | undefined;
 }
 
@@ -25,7 +25,7 @@ const RENEWALS_PER_TTL = 3;
 export async function leaseGrant(
   terminal: Terminal,
   seconds: string,
-  options: GivenGlobals,
+  options: GlobalOptions,
 ): Promise<number> {
   const ttlSeconds = wholeNumber("TTL", seconds, 1, TTL_SECONDS_MAX);
   const id = await withStore(terminal, options, async (store) => {
@@ -45,7 +45,7 @@ export async function leaseGrant(
 export async function leaseRevoke(
   terminal: Terminal,
   hex: string,
-  options: GivenGlobals,
+  options: GlobalOptions,
 ): Promise<number> {
   const id = leaseId(hex);
   await withStore(terminal, options, (store) => store.revokeLease(id));
@@ -69,7 +69,7 @@ export async function leaseTtl(
   return found === undefined ? EXIT.notFound : EXIT.ok;
 }
 
-export async function leaseList(terminal: Terminal, options: GivenGlobals): Promise<number> {
+export async function leaseList(terminal: Terminal, options: GlobalOptions): Promise<number> {
   const ids = await withNode(terminal, options, (node, timeoutMs) => node.leases({ timeoutMs }));
   const text =
     options.output === "json"
@@ -103,7 +103,7 @@ async function renew(
   terminal: Terminal,
   store: Holdfast,
   id: bigint,
-  { output }: GivenGlobals,
+  { output }: GlobalOptions,
 ): Promise<number> {
   const seconds = await store.renewLease(id);
   const text =
@@ -117,7 +117,7 @@ async function renew(
 /** Sends a request to the node that the SDK client is connected to. */
 function withNode<Answer>(
   terminal: Terminal,
-  options: GivenGlobals,
+  options: GlobalOptions,
   request: (node: EtcdEndpoint, timeoutMs: number) => Promise<Answer>,
 ): Promise<Answer> {
   return withStore(terminal, options, async (store) => {

@@ -3,14 +3,14 @@ import { constants } from "node:os";
 import { messageOf, toHex } from "@holdfast/base";
 import type { Lock } from "@holdfast/client";
 import { EXIT } from "../exit-codes.ts";
-import { type GivenGlobals, wholeNumber } from "../global-options.ts";
+import { type GlobalOptions, wholeNumber } from "../global-options.ts";
 import { printable } from "../output/printable.ts";
 import { listenForStopSignal } from "../stop-signals.ts";
 import { type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
 import { withStore } from "../with-client.ts";
 
-export interface LockOptions extends GivenGlobals {
+export interface LockOptions extends GlobalOptions {
   readonly ttl?: string | undefined;
 }
 

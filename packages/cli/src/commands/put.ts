@@ -1,5 +1,5 @@
 import { EXIT } from "../exit-codes.ts";
-import { type GivenGlobals, wholeNumber } from "../global-options.ts";
+import { type GlobalOptions, wholeNumber } from "../global-options.ts";
 import { entryLines } from "../output/entries.ts";
 import { putJson } from "../output/etcd-json.ts";
 import { readAll, type Terminal, write } from "../terminal.ts";
@@ -10,7 +10,7 @@ import { leaseId, TTL_SECONDS_MAX } from "./lease.ts";
 /** etcd's size limit of a request, in bytes. Nodes refuse larger ones. */
 const VALUE_BYTES_MAX = 1536 * 1024;
 
-export interface PutOptions extends GivenGlobals {
+export interface PutOptions extends GlobalOptions {
   readonly prevKv?: boolean | undefined;
   readonly ttl?: string | undefined;
   readonly lease?: string | undefined;

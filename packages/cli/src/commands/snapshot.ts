@@ -1,6 +1,6 @@
 import { rename, rm } from "node:fs/promises";
 import { EXIT } from "../exit-codes.ts";
-import { endpointsOf, type GivenGlobals } from "../global-options.ts";
+import { endpointsOf, type GlobalOptions } from "../global-options.ts";
 import type { ScopeOptions } from "../snapshot/keyspace-access.ts";
 import { onDisk } from "../snapshot/local-file.ts";
 import { progressBar } from "../snapshot/progress-bar.ts";
@@ -26,13 +26,13 @@ export async function snapshotSave(
   options: ScopeOptions,
 ): Promise<number> {
   const { askScope } = await import("../snapshot/keyspace-access.ts");
-  const { fetchSnapshots, SnapshotWriter } = await import("@holdfast/client");
+  const { fetchSnapshots, SnapshotFileWriter } = await import("@holdfast/client");
   const unfinished = `${path}${UNFINISHED}`;
   const scope = await askScope(terminal, options);
   try {
     const endpoints = endpointsOf(options, terminal);
     const progress = (label: string) => progressBar(terminal, label);
-    const failures = await SnapshotWriter.write(unfinished, (file) =>
+    const failures = await SnapshotFileWriter.write(unfinished, (file) =>
       fetchSnapshots({ file, endpoints, scope, progress }),
     );
     const checked = await checkFile(terminal, unfinished);
@@ -62,7 +62,7 @@ export async function snapshotSave(
 export async function snapshotStatus(
   terminal: Terminal,
   file: string,
-  options: GivenGlobals,
+  options: GlobalOptions,
 ): Promise<number> {
   await show(terminal, file, await checkFile(terminal, file), options);
   return EXIT.ok;
@@ -90,7 +90,7 @@ async function show(
   terminal: Terminal,
   file: string,
   checked: CheckedFile,
-  { output }: GivenGlobals,
+  { output }: GlobalOptions,
 ): Promise<void> {
   await write(terminal.out, fileText(terminal, file, checked, output));
   const lacked = lackedKeyspaces(checked);
@@ -127,7 +127,7 @@ export async function snapshotExport(
     if (summary.hasAuth) {
       await write(
         terminal.err,
-        "warning: the export has no users and roles, so etcd will answer everybody: create them and enable authentication before clients can connect\n",
+        "warning: the export has no users and roles, so etcd will accept any client: create them and enable authentication before clients can connect\n",
       );
     }
     await write(

@@ -1,6 +1,6 @@
 import { clusterVerdict, type Verdict } from "@holdfast/health";
 import { EXIT } from "../exit-codes.ts";
-import { endpointsOf, type GivenGlobals, timeoutOf } from "../global-options.ts";
+import { endpointsOf, type GlobalOptions, timeoutOf } from "../global-options.ts";
 import { statusJson } from "../output/etcd-json.ts";
 import { table } from "../output/table.ts";
 import { askCluster } from "../status/ask-cluster.ts";
@@ -13,7 +13,7 @@ import { type Terminal, write } from "../terminal.ts";
  *
  * @returns the exit status: 4 if a keyspace accepts no writes
  */
-export async function status(terminal: Terminal, options: GivenGlobals): Promise<number> {
+export async function status(terminal: Terminal, options: GlobalOptions): Promise<number> {
   const timeoutMs = timeoutOf(options);
   const view = await askCluster(endpointsOf(options, terminal), timeoutMs);
   const { nodes, known } = view;

@@ -1,6 +1,6 @@
 import type { TxnAnswer, TxnBranchAnswer } from "@holdfast/client";
 import { EXIT } from "../exit-codes.ts";
-import type { GivenGlobals } from "../global-options.ts";
+import type { GlobalOptions } from "../global-options.ts";
 import { entryLines } from "../output/entries.ts";
 import { txnJson } from "../output/etcd-json.ts";
 import { readAll, type Terminal, write } from "../terminal.ts";
@@ -15,7 +15,7 @@ const PROMPT = `Three sections with an empty line after each; Ctrl-D ends the in
 `;
 
 /** Runs a transaction from standard input. Succeeds also if its comparisons are false. */
-export async function txn(terminal: Terminal, options: GivenGlobals): Promise<number> {
+export async function txn(terminal: Terminal, options: GlobalOptions): Promise<number> {
   if (terminal.input.isTTY === true) await write(terminal.err, PROMPT);
   const text = new TextDecoder().decode(await readAll(terminal.input, TEXT_BYTES_MAX));
   const request = parseTxn(text);

@@ -1,6 +1,6 @@
 import type { Change, Watch } from "@holdfast/client";
 import { EXIT } from "../exit-codes.ts";
-import { type GivenGlobals, wholeNumber } from "../global-options.ts";
+import { type GlobalOptions, wholeNumber } from "../global-options.ts";
 import { type KeyOptions, selectKeys } from "../key-arguments.ts";
 import { changeLine } from "../output/entries.ts";
 import { changeJson } from "../output/etcd-json.ts";
@@ -8,7 +8,7 @@ import { listenForStopSignal } from "../stop-signals.ts";
 import { type Terminal, write } from "../terminal.ts";
 import { withStore } from "../with-client.ts";
 
-export interface WatchCommandOptions extends KeyOptions, GivenGlobals {
+export interface WatchCommandOptions extends KeyOptions, GlobalOptions {
   readonly rev?: string | undefined;
   readonly prevKv?: boolean | undefined;
   readonly count?: string | undefined;
@@ -40,7 +40,7 @@ export async function watch(
 }
 
 /** Shows in a terminal that the watch has started. */
-async function announce(terminal: Terminal, changes: Watch, { output }: GivenGlobals) {
+async function announce(terminal: Terminal, changes: Watch, { output }: GlobalOptions) {
   if (!terminal.isInteractive || output === "json") return;
   const revision = await changes.startRevision.catch(() => undefined);
   if (revision === undefined) return;
@@ -50,7 +50,7 @@ async function announce(terminal: Terminal, changes: Watch, { output }: GivenGlo
 async function print(
   terminal: Terminal,
   changes: AsyncIterable<Change>,
-  { output, limit }: GivenGlobals & { readonly limit: number },
+  { output, limit }: GlobalOptions & { readonly limit: number },
 ): Promise<void> {
   let printed = 0;
   for await (const change of changes) {

@@ -90,7 +90,7 @@ export class KeySorter implements Disposable {
     const [position = 0, end = 0] = this.#positions.slice(number, number + 2);
     const record = Buffer.allocUnsafe(end - position);
     const length = readSync(this.#file, record, { position });
-    assert(length === record.length, "the temporary file has lost its end");
+    assert(length === record.length, "the temporary file is truncated");
     const valueAt = HEADER_BYTES + record.readUInt32LE(KEY_LENGTH_AT);
     const key = record.subarray(HEADER_BYTES, valueAt);
     return { key, revision, value: record.subarray(valueAt), lease: record.readBigInt64LE() };

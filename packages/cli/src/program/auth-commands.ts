@@ -37,7 +37,7 @@ function addSwitches({ program, action }: Context): void {
     await node.disable(call);
     return "authentication is off";
   });
-  add(auth, "disable", "permit all requests, and end all tokens").action(action(disable));
+  add(auth, "disable", "permit all requests, and invalidate all tokens").action(action(disable));
   const status = authCommand(async (node, call) => {
     const { enabled, authRevision } = await node.status(call);
     return `authentication is ${enabled ? "on" : "off"}, auth revision ${authRevision}`;
@@ -74,7 +74,7 @@ function addUserCommands({ program, action }: Context): void {
   add(user, "add <name>", "add a user without permissions")
     .addOption(noPasswordOption())
     .action(action(userAdd));
-  add(user, "passwd <name>", "set the password of a user, and end the user's tokens").action(
+  add(user, "passwd <name>", "set a user's password, and invalidate their tokens").action(
     action(userPasswd),
   );
   add(user, "delete <name>", "delete a user").action(action(remove));

@@ -73,8 +73,8 @@ function addTolerance({ cluster, action }: Context): void {
 function addTop({ cluster, action }: Context): void {
   cluster
     .command("top")
-    .description("show what the nodes do now, and the keys that clients request most")
-    .option("--once", "measure one interval, print it and end; the default without a terminal")
+    .description("show the current load of each node, and the keys that clients request most")
+    .option("--once", "measure one interval, print it and exit; the default without a terminal")
     .option("--interval <seconds>", "time between two measurements", "2")
     .addHelpText(
       "after",
@@ -184,7 +184,7 @@ function addServe({ program, terminal, action }: Context): void {
     )
     .option("--compaction-mode <mode>", "periodic or revision, instead of the value in the file")
     .option(
-      "--compaction-retention <past>",
+      "--compaction-retention <value>",
       "history to keep, such as 1h or 10000; 0: no automatic compaction",
     )
     .addOption(enableFaultsOption())
@@ -274,7 +274,7 @@ function addCert({ cluster, action }: Context): void {
 function addAlarm(context: Context): void {
   const alarm = context.cluster
     .command("alarm")
-    .description("list or end the alarms that make the cluster refuse writes")
+    .description("list or disarm the alarms that make the cluster refuse writes")
     .usage("list|disarm [OPTIONS]");
   addAlarmList(context, alarm);
   addAlarmDisarm(context, alarm);
@@ -298,7 +298,7 @@ function addAlarmDisarm({ action }: Context, alarm: Command): void {
   alarm
     .command("disarm")
     .description(
-      "end all alarms; the alarm of a full disk ends by itself when the disk has free space",
+      "disarm all alarms; the alarm of a full disk clears itself when the disk has free space",
     )
     .addHelpText(
       "after",

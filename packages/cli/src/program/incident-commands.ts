@@ -14,7 +14,7 @@ function addRecover({ cluster, action }: Context): void {
   cluster
     .command("recover")
     .description("continue all keyspaces on the surviving nodes, after a quorum is lost for good")
-    .option("--lost <names>", "the nodes that will not return, with commas (default: none)")
+    .option("--lost <names>", "comma-separated nodes that will not return (default: none)")
     .option("--dry-run", "only print the plan")
     .option("--yes", "carry out the plan without asking")
     .addHelpText(

@@ -73,7 +73,7 @@ function addDel({ program, action }: Context): void {
     .option("--range <end>", "keys from KEY to END, without END")
     .option("--from-key", "KEY and all keys after it")
     .option("--prev-kv", "print the deleted keys and values")
-    .option("--no-atomic", "delete any number of keys in steps; others see a part meanwhile")
+    .option("--no-atomic", "delete any number of keys in steps; readers may see a partial result")
     .option("--yes", "confirm a deletion that starts at the first key")
     .addHelpText(
       "after",

@@ -101,5 +101,5 @@ export function addSettings(command: Command): Command {
     .option("--quota <size>", "its maximum size on each node, such as 500MB or 2GiB")
     .option("--leader-zone <zone>", "the zone in which its leader should be")
     .option("--rate-limit <n>", "its maximum number of requests per second")
-    .option("--users <list>", "users who get it without choosing it, separated by commas");
+    .option("--users <list>", "users whose requests go to it by default, separated by commas");
 }

@@ -46,15 +46,15 @@ function addList({ member, action }: Context): void {
 function addApply({ member, action }: Context): void {
   member
     .command("apply <file>")
-    .description("bring the members and their roles to those of a cluster file, in safe steps")
+    .description("change the members and their roles to match a cluster file, in safe steps")
     .option("--dry-run", "print the plan, and change nothing")
     .option("--only-remove", "add no node, and change nothing unless a node must leave")
-    .option("--yes", "remove nodes without a question")
+    .option("--yes", "remove nodes without asking")
     .addHelpText(
       "after",
       examples(
         ["holdfast member apply cluster.yaml --dry-run", "shows the steps"],
-        ["holdfast member apply cluster.yaml", "takes them; repeat it after an interruption"],
+        ["holdfast member apply cluster.yaml", "runs them; repeat it after an interruption"],
       ),
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)

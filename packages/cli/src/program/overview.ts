@@ -6,7 +6,7 @@ const SECTIONS = {
     up: "run a cluster of three nodes on this machine",
     "put KEY VALUE": "write a key",
     "get KEY": "read a key or a range",
-    status: "show how the cluster is",
+    status: "show the health of the cluster",
     doctor: "say why it is unhealthy, and what to do",
   },
   Data: {
@@ -25,7 +25,7 @@ const SECTIONS = {
     snapshot: "save all data to a file, or check a file",
     backup: "check a backup; restore keys, a keyspace or a cluster",
     "auth, user, role": "turn authentication on; manage users and permissions",
-    resilience: "run and break the 24 practices of fault tolerance",
+    resilience: "test 24 fault-tolerance practices under faults",
     chaos: "run one scenario of faults",
     "completion SHELL": "print a script that completes commands",
   },

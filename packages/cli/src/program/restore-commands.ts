@@ -98,9 +98,11 @@ function chosenBy(options: RestoreOptions): Restore {
 function refuseOtherOptions(options: RestoreOptions): void {
   const { config, prefix, into, quota, leaderZone, rateLimit, users, replicas } = options;
   if (options.replace === true)
-    throw new UsageError("--replace is for one keyspace: omit it, or --config and --prefix");
+    throw new UsageError("--replace is for one keyspace: omit it, or omit --config and --prefix");
   if ((quota ?? leaderZone ?? rateLimit ?? users) !== undefined || (replicas && !config))
-    throw new UsageError("only a new keyspace takes settings: omit them, or --config and --prefix");
+    throw new UsageError(
+      "only a new keyspace takes settings: omit them, or omit --config and --prefix",
+    );
   if (prefix !== undefined && options.bumpRevision !== undefined)
     throw new UsageError("--bump-revision needs --config");
   if (config !== undefined && into !== undefined) throw new UsageError("--into needs --prefix");

@@ -9,7 +9,7 @@ import {
 import { hexId } from "@holdfast/base";
 import { SystemRandom } from "@holdfast/base/node";
 import { loadClusterConfig, resolveNodeConfig } from "@holdfast/config";
-import { awaitFounding, pinoLogger } from "@holdfast/server";
+import { awaitBootstrap, pinoLogger } from "@holdfast/server";
 import { EXIT } from "../exit-codes.ts";
 import { table } from "../output/table.ts";
 import { type Terminal, write } from "../terminal.ts";
@@ -65,7 +65,7 @@ export async function restoreNodes(
     if (cluster.keyspaces.length > 0)
       await write(
         terminal.err,
-        "\neach keyspace has its own log, so their states are not of one common instant\n",
+        "\neach keyspace has its own log, so their states may be from different points in time\n",
       );
     await write(terminal.err, absentText(from, plan, cluster.snapshot.otherKeyspaces, options));
   }
@@ -84,7 +84,7 @@ async function isNeeded(
     env: terminal.env,
   });
   const reason = (await isEmptyDirectory(resolved.node.data))
-    ? await awaitFounding(resolved, (reasons) => write(terminal.err, `waiting: ${reasons}\n`))
+    ? await awaitBootstrap(resolved, (reasons) => write(terminal.err, `waiting: ${reasons}\n`))
     : `${resolved.node.data} is not empty`;
   if (reason !== undefined) await write(terminal.err, `nothing to restore: ${reason}\n`);
   return reason === undefined;

@@ -85,7 +85,7 @@ export function absentText(
   { at }: SourceOptions,
 ): string {
   if (plan.absent === undefined && unnamed > 0) {
-    return `\nwarning: the snapshot lacks ${unnamed} of the cluster's keyspaces, and does not know their bound users. These users would get default, so keep them away until you have run for each keyspace:\n  holdfast backup restore-keyspace FILE --keyspace NAME --users LIST\n`;
+    return `\nwarning: the snapshot lacks ${unnamed} of the cluster's keyspaces, and does not know their bound users. Their requests would go to the keyspace default, so block these users until you have run this for each keyspace:\n  holdfast backup restore-keyspace FILE --keyspace NAME --users LIST\n`;
   }
   const lines = (plan.absent ?? []).map(({ name, id, reason, problem }) => {
     if (reason === "dropped") return `the keyspace ${name} had been dropped, and stays absent\n`;

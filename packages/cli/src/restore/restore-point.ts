@@ -18,7 +18,7 @@ const TIME = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?(Z|[+-]\d\d
  */
 export function restorePoint({ revision, at }: PointOptions, now: number): RestorePoint {
   if (revision !== undefined && at !== undefined)
-    throw new UsageError("--revision and --at exclude each other");
+    throw new UsageError("--revision cannot be used with --at");
   if (revision !== undefined)
     return { revision: wholeNumber("--revision", revision, 1, Number.MAX_SAFE_INTEGER) };
   if (at === undefined) return {};

@@ -10,7 +10,7 @@ import {
   readIndex,
   readInventory,
   readSettings,
-  type SnapshotIndex,
+  type SnapshotFileIndex,
   snapshotFileOf,
   systemHost,
   withRestoredState,
@@ -130,13 +130,13 @@ function endOf({ cluster, beganAt }: History, histories: readonly History[]): nu
 /**
  * Chooses a snapshot of a file. Returns no fields unless `from` is a file with an index.
  *
- * @throws UsageError, NotRestorableError, SnapshotDamagedError
+ * @throws UsageError, NotRestorableError, SnapshotFileDamagedError
  */
 export async function chooseInFile(
   from: string,
   options: SourceOptions,
 ): Promise<{
-  readonly index?: SnapshotIndex;
+  readonly index?: SnapshotFileIndex;
   readonly keyspace?: string;
   readonly settings?: Settings | undefined;
 }> {

@@ -51,7 +51,7 @@ export async function discoverMembers(
   const founders = members.slice(0, size);
   if (founders.includes(own)) return founders.flatMap((member) => member.split(","));
   throw new FlagError(
-    `--discovery-token: the cluster has its ${size} members already: use a new token, or member add`,
+    `--discovery-token: the cluster has its ${size} members already: use a new token, or holdfast member add`,
   );
 }
 

@@ -1,8 +1,8 @@
 import { findScope, type Scope } from "@holdfast/client";
-import { endpointsOf, type GivenGlobals, timeoutOf } from "../global-options.ts";
+import { endpointsOf, type GlobalOptions, timeoutOf } from "../global-options.ts";
 import type { Terminal } from "../terminal.ts";
 
-export interface ScopeOptions extends GivenGlobals {
+export interface ScopeOptions extends GlobalOptions {
   /** Where the user chose the keyspace, also if it is `default`. */
   readonly keyspaceFrom?: "option" | "environment" | undefined;
 }

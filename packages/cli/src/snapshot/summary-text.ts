@@ -1,4 +1,4 @@
-import type { SnapshotIndex, SnapshotSummary } from "@holdfast/backup";
+import type { SnapshotFileIndex, SnapshotSummary } from "@holdfast/backup";
 import { countOf, hexId } from "@holdfast/base";
 import type { OutputFormat } from "../global-options.ts";
 import { table } from "../output/table.ts";
@@ -30,7 +30,7 @@ type Snapshot = SnapshotSummary & { readonly keyspace: string | undefined };
 
 /** The content of a file with one or more snapshots. */
 export interface CheckedFile {
-  readonly index: SnapshotIndex | undefined;
+  readonly index: SnapshotFileIndex | undefined;
   readonly snapshots: readonly [Snapshot, ...Snapshot[]];
 }
 

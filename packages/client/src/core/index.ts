@@ -1,6 +1,6 @@
 // The client without gRPC, for use with another transport.
 
-export { saveFile } from "../snapshot-writer.ts";
+export { saveFile } from "../snapshot-file-writer.ts";
 export {
   CLIENT_FIELDS,
   type ClientOptions,

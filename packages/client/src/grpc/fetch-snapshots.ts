@@ -2,14 +2,14 @@ import { hexId } from "@holdfast/protocol/runtime";
 import { CLUSTER_MAGIC, encodeIndex } from "@holdfast/protocol/snapshot-index";
 import type { KeyspaceSettings } from "../core/cluster/keyspaces.ts";
 import { RequestError } from "../core/request-error.ts";
-import type { SnapshotWriter } from "../snapshot-writer.ts";
+import type { SnapshotFileWriter } from "../snapshot-file-writer.ts";
 import { EtcdEndpoint } from "./etcd-endpoint.ts";
 import type { Placement } from "./grpc-keyspaces.ts";
 import { inKeyspace, type Scope } from "./keyspace-scope.ts";
 import type { NodeAccess } from "./node-access.ts";
 
 interface Fetch {
-  readonly file: SnapshotWriter;
+  readonly file: SnapshotFileWriter;
   readonly endpoints: readonly string[];
   readonly scope: Scope;
   readonly signal?: AbortSignal;

@@ -1,6 +1,6 @@
 import type { EndpointStatus, StatusSource } from "../core/cluster/cluster-status.ts";
 import { RequestError, refused } from "../core/request-error.ts";
-import { saveFile } from "../snapshot-writer.ts";
+import { saveFile } from "../snapshot-file-writer.ts";
 import { CALL_TIMEOUT_MS, type ClientOptions } from "../start-client.ts";
 import { EtcdEndpoint } from "./etcd-endpoint.ts";
 import { fetchSnapshots } from "./fetch-snapshots.ts";

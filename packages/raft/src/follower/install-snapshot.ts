@@ -71,7 +71,7 @@ export function onSnapshotStaged(state: RaftState, meta: SnapshotMeta): void {
  * Call this when the fetch has failed. The leader repeats its offer with every heartbeat; the next
  * one starts a new fetch.
  */
-export function onSnapshotGivenUp(state: RaftState, meta: SnapshotMeta): void {
+export function onSnapshotFetchFailed(state: RaftState, meta: SnapshotMeta): void {
   const { offer } = state;
   if (offer !== undefined && compareEntryIds(offer.meta.last, meta.last) === 0) {
     state.offer = undefined;

@@ -2,7 +2,7 @@ import { assert, emptyBytes } from "@holdfast/base";
 import { announceRole } from "../announce.ts";
 import type { RaftState } from "../raft-state.ts";
 import { membersOf } from "../types/membership.ts";
-import { ContactRounds } from "./contact-rounds.ts";
+import { HeartbeatRounds } from "./heartbeat-rounds.ts";
 import type { LeaderRole } from "./leader-role.ts";
 import { concludeTransfer } from "./leadership-transfer.ts";
 import { newPeer } from "./peers.ts";
@@ -22,7 +22,7 @@ export function becomeLeader(state: RaftState): void {
     peers: membersOf(state.memberships.effective)
       .filter((id) => id !== state.id)
       .map((id) => newPeer(state, id, next, 0)),
-    rounds: new ContactRounds(state.now),
+    rounds: new HeartbeatRounds(state.now),
     reads: new PendingReads(),
     noopIndex: noop.index,
     announcedDurable: 0,

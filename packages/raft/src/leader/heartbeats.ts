@@ -1,4 +1,4 @@
-import { heldByLive } from "../log/retention.ts";
+import { minLiveMatchIndex } from "../log/retention.ts";
 import type { PeerProgress } from "../progress/peer-progress.ts";
 import type { RaftState } from "../raft-state.ts";
 import { answerConfirmedReads } from "../read-index.ts";
@@ -31,7 +31,7 @@ export function sendHeartbeat(state: RaftState, role: LeaderRole, peer: PeerProg
     epoch: peer.epoch,
     round: role.rounds.latest,
     commit,
-    floor: heldByLive(state, role),
+    floor: minLiveMatchIndex(state, role),
   });
 }
 

@@ -1,7 +1,7 @@
 import type { LogIndex, MemberId, Millis } from "@holdfast/base";
 import type { PeerProgress } from "../progress/peer-progress.ts";
 import type { Proposal, Token } from "../types/input.ts";
-import type { ContactRounds } from "./contact-rounds.ts";
+import type { HeartbeatRounds } from "./heartbeat-rounds.ts";
 import type { PendingReads } from "./pending-reads.ts";
 
 /** State that only a leader has. */
@@ -12,7 +12,7 @@ export interface LeaderRole {
    * leaving.
    */
   peers: readonly PeerProgress[];
-  readonly rounds: ContactRounds;
+  readonly rounds: HeartbeatRounds;
   readonly reads: PendingReads;
   /** The first entry of this leadership. Reads need at least this index. */
   readonly noopIndex: LogIndex;

@@ -1,5 +1,5 @@
 import { assert } from "@holdfast/base";
-import { CatchUpPace } from "../progress/catch-up-pace.ts";
+import { CatchUpThrottle } from "../progress/catch-up-throttle.ts";
 import type { PeerProgress } from "../progress/peer-progress.ts";
 import type { RaftState } from "../raft-state.ts";
 import type { Input } from "../types/input.ts";
@@ -41,7 +41,7 @@ export function onSnapshotOpened(
   }
   assert(index <= log.commit, "a snapshot contains only committed entries");
   peer.offer({ last: { index, term }, membership: memberships.at(index) });
-  peer.pace = new CatchUpPace(state.options);
+  peer.pace = new CatchUpThrottle(state.options);
   sendOffer(state, role, peer);
 }
 

@@ -1,6 +1,6 @@
 import { assert, type LogIndex } from "@holdfast/base";
 import { announceDurable } from "../early-commit.ts";
-import { heldByLive } from "../log/retention.ts";
+import { minLiveMatchIndex } from "../log/retention.ts";
 import type { PeerProgress } from "../progress/peer-progress.ts";
 import type { RaftState } from "../raft-state.ts";
 import { type Entry, entryBytes } from "../types/entry.ts";
@@ -17,7 +17,7 @@ import { continueWaiting } from "./proposals.ts";
 export function replicate(state: RaftState, role: LeaderRole): void {
   continueWaiting(state, role);
   if (role.reads.wantsRound(role.rounds.roundTripMs)) startReadRound(state, role);
-  const floor = heldByLive(state, role);
+  const floor = minLiveMatchIndex(state, role);
   for (const peer of role.peers) {
     sendEntries(state, role, peer, floor);
     sendCommit(state, role, peer);
@@ -119,7 +119,7 @@ export function onEntriesFetched(
   if (first.index !== peer.next || log.termAt(last.index) !== last.term) return;
   // Compacted meanwhile: the term of the entry before these is unknown.
   if (peer.next <= log.compacted.index) return;
-  sendAppend(state, role, peer, entries, heldByLive(state, role));
+  sendAppend(state, role, peer, entries, minLiveMatchIndex(state, role));
 }
 
 function sendAppend(

@@ -76,9 +76,9 @@ function continuesSnapshot({ log, now, options }: RaftState, peer: PeerProgress)
   return !hasCaughtUp && peer.isLive(now, options.snapshotTimeoutMs);
 }
 
-/** See {@link heldByLive}. A follower knows it from its leader. */
+/** See {@link minLiveMatchIndex}. A follower knows it from its leader. */
 function floorOf(state: RaftState): LogIndex {
-  return state.role.kind === "leader" ? heldByLive(state, state.role) : state.floor;
+  return state.role.kind === "leader" ? minLiveMatchIndex(state, state.role) : state.floor;
 }
 
 /**
@@ -102,7 +102,7 @@ function identifiesThisMember(state: RaftState, upTo: LogIndex): boolean {
  * The entries after an offered snapshot stay until its download ends. While that peer catches up,
  * the leader waits `snapshotTimeoutMs` for its answers, not an election timeout.
  */
-export function heldByLive({ log, now, options }: RaftState, role: LeaderRole): LogIndex {
+export function minLiveMatchIndex({ log, now, options }: RaftState, role: LeaderRole): LogIndex {
   let least = log.durable;
   for (const peer of role.peers) {
     if (peer.state === "snapshot") {

@@ -2,7 +2,7 @@ import { assert, type LogIndex, type MemberId, type Millis } from "@holdfast/bas
 import type { RaftOptions } from "../raft-options.ts";
 import type { EntryId } from "../types/entry.ts";
 import type { Epoch, Round, SnapshotMeta } from "../types/message.ts";
-import type { CatchUpPace } from "./catch-up-pace.ts";
+import type { CatchUpThrottle } from "./catch-up-throttle.ts";
 import { InflightWindow } from "./inflight-window.ts";
 
 /** The start of a leader's session with a peer. */
@@ -79,7 +79,7 @@ export class PeerProgress {
    */
   snapshotBytes = 0;
   /** Set from the offer of a snapshot until the peer keeps up. */
-  pace: CatchUpPace | undefined;
+  pace: CatchUpThrottle | undefined;
   leaving: Leaving | undefined;
 
   constructor({ id, epoch, next, round, now }: PeerStart, options: RaftOptions) {

@@ -9,7 +9,7 @@ import type {
   SnapshotMeta,
 } from "@holdfast/raft";
 import type { WalWrite, WriteAheadLog } from "@holdfast/storage";
-import type { StallWatch } from "../disk-space/stall-watch.ts";
+import type { DiskStallDetector } from "../disk-space/disk-stall-detector.ts";
 import type { DiskObserver } from "../ports/observers.ts";
 import type { CoreLoop } from "./core-loop.ts";
 
@@ -21,7 +21,7 @@ export interface LogWriterParts {
   readonly membershipCodec: MembershipCodec;
   readonly clock: Clock;
   readonly observe: Pick<DiskObserver, "logWritten">;
-  readonly stalls?: StallWatch;
+  readonly stalls?: DiskStallDetector;
   /**
    * The maximum payload of one write to the log, in bytes. Half a segment is a second limit. An
    * entry that exceeds them gets a write of its own.

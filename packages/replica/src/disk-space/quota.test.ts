@@ -2,7 +2,7 @@ import { type MemberId, silentLogger } from "@holdfast/base";
 import type { Alarm, AlarmOperation, CompactOperation } from "@holdfast/protocol/commands";
 import { describe, expect, test } from "vitest";
 import { ManualTime } from "../../test/manual-time.ts";
-import { QUOTA_CHECK_MS, QuotaWatch } from "./quota.ts";
+import { QUOTA_CHECK_MS, QuotaMonitor } from "./quota.ts";
 import { quotaWarning } from "./state-size.ts";
 
 const MIB = 1024 * 1024;
@@ -20,7 +20,7 @@ class Fixture {
   isLeader = true;
   fullVoter: MemberId | undefined;
   readonly diskSpace = { diskFullReason: undefined, roomBytes: Number.POSITIVE_INFINITY };
-  readonly watch: QuotaWatch;
+  readonly watch: QuotaMonitor;
   /** Resolves when an open snapshot is closed, which keeps the engine from freeing space. */
   reading: Promise<void> | undefined;
   /** Resolves when the rows in the overlay have reached the engine. */
@@ -35,7 +35,7 @@ class Fixture {
   readonly revisions = { revision: 1, compactRevision: -1, collected: -1 };
 
   constructor(quotaBytes = QUOTA) {
-    this.watch = new QuotaWatch({
+    this.watch = new QuotaMonitor({
       self: SELF,
       options: { quotaBytes },
       clock: this.time,

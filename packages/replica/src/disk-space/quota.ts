@@ -14,7 +14,7 @@ import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { DiskSpace } from "../ports/disk-space.ts";
 import type { NodeSession } from "../propose/node-session.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
-import type { DiskSpaceWatch } from "./disk-space-watch.ts";
+import type { FullDiskGuard } from "./full-disk-guard.ts";
 import {
   longKeyShare,
   quotaShare,
@@ -23,7 +23,7 @@ import {
   warningLevel,
 } from "./state-size.ts";
 
-export interface QuotaWatchParts {
+export interface QuotaMonitorParts {
   readonly self: MemberId;
   readonly options: Pick<ReplicaOptions, "quotaBytes">;
   readonly clock: Clock;
@@ -31,7 +31,7 @@ export interface QuotaWatchParts {
   readonly core: Pick<CoreLoop, "isLeader">;
   readonly session: Pick<NodeSession, "propose">;
   readonly diskSpace: Omit<DiskSpace, "onChange">;
-  readonly disks: Pick<DiskSpaceWatch, "fullVoter">;
+  readonly disks: Pick<FullDiskGuard, "fullVoter">;
   readonly budgets: { readonly meanStateBytes: number };
   readonly state: {
     readonly files: { readonly store: Pick<StateStore, "whenDurable"> };
@@ -74,8 +74,8 @@ const PROPOSAL_MS = 10_000;
  * reached. The leader compacts history. If that is not enough, it raises the alarm NOSPACE, which
  * stops puts, and ends it when there is space again.
  */
-export class QuotaWatch {
-  readonly #parts: QuotaWatchParts;
+export class QuotaMonitor {
+  readonly #parts: QuotaMonitorParts;
   #warnedLevel = 0;
   /**
    * The store's revision at the previous check. The leader compacts only up to it, so that watches
@@ -99,7 +99,7 @@ export class QuotaWatch {
   #isStopped = false;
   readonly #task: RepeatedTask;
 
-  constructor(parts: QuotaWatchParts) {
+  constructor(parts: QuotaMonitorParts) {
     this.#parts = parts;
     this.#task = new RepeatedTask(parts.clock, () => {
       this.#check();

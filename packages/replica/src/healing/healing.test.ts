@@ -10,7 +10,7 @@ import { describe, expect, test } from "vitest";
 import { ManualTime } from "../../test/manual-time.ts";
 import { testContext } from "../../test/test-context.ts";
 import { BEHIND_ENTRIES } from "../membership/membership-changes.ts";
-import { NodePlaces } from "../peers/node-places.ts";
+import { NodeLocalities } from "../peers/node-localities.ts";
 import { Healing } from "./healing.ts";
 import { RETURN_MS } from "./leader-zone.ts";
 import { STABLE_MS } from "./review-healing.ts";
@@ -83,7 +83,7 @@ function leaderOf(given: Given) {
         return new Promise(() => undefined);
       },
     },
-    new NodePlaces(
+    new NodeLocalities(
       ids.map((id) => ({ name: `n${id}`, zone: zones[id - 1], region: given.regions?.[id - 1] })),
     ),
   );

@@ -3,7 +3,7 @@ import type { RaftStatus } from "@holdfast/raft";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { MemberContext } from "../member-context.ts";
 import { BEHIND_ENTRIES, type MembershipChanges } from "../membership/membership-changes.ts";
-import type { NodePlaces } from "../peers/node-places.ts";
+import type { NodeLocalities } from "../peers/node-localities.ts";
 import type { PeerPresence } from "../peers/peer-presence.ts";
 import { LeaderZone } from "./leader-zone.ts";
 import {
@@ -32,7 +32,7 @@ export class Healing {
   readonly #core: Pick<CoreLoop, "status">;
   readonly #presence: Pick<PeerPresence, "isConnected" | "isReadReplica">;
   readonly #changes: Pick<MembershipChanges, "propose" | "serve">;
-  readonly #places: NodePlaces;
+  readonly #places: NodeLocalities;
   readonly #observed = new Map<MemberId, Observed>();
   /** The last check that found each member disconnected. */
   readonly #missedAt = new Map<MemberId, Millis>();
@@ -47,7 +47,7 @@ export class Healing {
     core: Pick<CoreLoop, "status">,
     presence: Pick<PeerPresence, "isConnected" | "isReadReplica">,
     changes: Pick<MembershipChanges, "propose" | "serve">,
-    places: NodePlaces,
+    places: NodeLocalities,
   ) {
     this.#context = context;
     this.#task = new RepeatedTask(context.clock, () => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { ELECTION_MS, LeaseFixture } from "../../test/lease-fixture.ts";
-import { CHECKPOINT_MS, EXPIRIES_UNDER_WAY_MAX } from "./lease-keeper.ts";
+import { CHECKPOINT_MS, EXPIRIES_IN_FLIGHT_MAX } from "./lease-keeper.ts";
 
 const CHECK_MS = 100;
 
@@ -125,7 +125,7 @@ describe("a leader", () => {
 
     fixture.held = true;
     await fixture.time.advance(5_000);
-    expect(fixture.proposed.length).toBe(EXPIRIES_UNDER_WAY_MAX);
+    expect(fixture.proposed.length).toBe(EXPIRIES_IN_FLIGHT_MAX);
     fixture.release();
     await fixture.time.advance(1);
     expect(fixture.machine.leases.count).toBe(0);

@@ -17,7 +17,7 @@ const CHECK_MS = 100;
  * The number of leases and their keys whose end is proposed and not applied yet. Writes of clients
  * wait behind them. The last lease may exceed it.
  */
-export const EXPIRIES_UNDER_WAY_MAX = 1000;
+export const EXPIRIES_IN_FLIGHT_MAX = 1000;
 /** The pause before a proposal to end a lease is repeated, in ms. */
 const RETRY_MS = 500;
 const PROPOSAL_MS = 5_000;
@@ -269,7 +269,7 @@ export class LeaseKeeper implements LeaseObserver {
 
   #expire(term: Term, now: Millis): void {
     if (this.#state.machine.alarms.refusal(ANY_EXPIRY) !== undefined) return;
-    while (this.#underWay < EXPIRIES_UNDER_WAY_MAX) {
+    while (this.#underWay < EXPIRIES_IN_FLIGHT_MAX) {
       const id =
         this.#deadlines.takeDue(now) ?? this.#datedDeadlines.takeDue(this.#context.clock.now());
       if (id === undefined) return;

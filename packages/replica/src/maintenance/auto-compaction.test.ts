@@ -8,7 +8,7 @@ import {
   AutoCompaction,
   RECORDS_MAX,
   REVISION_CHECK_MS,
-  RevisionHistory,
+  RevisionSampler,
 } from "./auto-compaction.ts";
 
 const MINUTE = 60_000;
@@ -106,7 +106,7 @@ describe("periodic compaction", () => {
 
   test("of a year has a limited number of records, which cover the whole year", () => {
     const time = new ManualTime();
-    const history = new RevisionHistory(testContext({ clock: time }), 366 * 24 * HOUR);
+    const history = new RevisionSampler(testContext({ clock: time }), 366 * 24 * HOUR);
     let revision = 1;
     for (let moment = 0; moment <= RECORDS_MAX + 500; moment++) {
       history.record(revision++);

@@ -28,7 +28,7 @@ export class AutoCompaction {
   #fileWork: Promise<void> | undefined;
   #isStopped = false;
   #rule: CompactionRule;
-  #history: RevisionHistory | undefined;
+  #history: RevisionSampler | undefined;
   #succeededAt: Millis = Number.NEGATIVE_INFINITY;
   #isCompacting = false;
   #cancel: Cancel = () => undefined;
@@ -82,9 +82,9 @@ export class AutoCompaction {
     this.start();
   }
 
-  #createHistory(records: readonly RevisionRecord[]): RevisionHistory | undefined {
+  #createHistory(records: readonly RevisionRecord[]): RevisionSampler | undefined {
     if (this.#rule.mode !== "periodic") return undefined;
-    return new RevisionHistory(this.#context, this.#rule.retentionMs, records);
+    return new RevisionSampler(this.#context, this.#rule.retentionMs, records);
   }
 
   #setTimer(): void {
@@ -155,7 +155,7 @@ interface RevisionRecord {
 }
 
 /** Records the store's revision regularly, to find the one that was current a period ago. */
-export class RevisionHistory {
+export class RevisionSampler {
   readonly recordEveryMs: Millis;
   /** The interval of compactions, in ms. The first compaction runs after one whole period. */
   readonly compactEveryMs: Millis;

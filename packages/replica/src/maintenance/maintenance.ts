@@ -1,4 +1,4 @@
-import { QuotaWatch } from "../disk-space/quota.ts";
+import { QuotaMonitor } from "../disk-space/quota.ts";
 import type { StateSize } from "../disk-space/state-size.ts";
 import type { Member } from "../member.ts";
 import type { NodeBudgets } from "../node-budgets.ts";
@@ -14,7 +14,7 @@ import { TableCheck } from "./table-check.ts";
 export class Maintenance {
   readonly #tasks: readonly { start(): void; stop(): void }[];
   readonly compaction: AutoCompaction;
-  readonly quota: QuotaWatch;
+  readonly quota: QuotaMonitor;
 
   /** @param size Returns the size of the active state. */
   constructor(
@@ -24,7 +24,7 @@ export class Maintenance {
     { directories: { revisionTimes }, diskSpace }: Pick<ReplicaParts, "directories" | "diskSpace">,
   ) {
     this.compaction = new AutoCompaction(context, core, state, session, revisionTimes);
-    this.quota = new QuotaWatch({
+    this.quota = new QuotaMonitor({
       ...context,
       core,
       state,

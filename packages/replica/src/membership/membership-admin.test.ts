@@ -3,7 +3,7 @@ import { NO_MEMBERSHIP, type Outcome, type RaftStatus, type RoleName } from "@ho
 import { describe, expect, test } from "vitest";
 import { LinkedRequests } from "../../test/linked-requests.ts";
 import { testContext } from "../../test/test-context.ts";
-import { NodePlaces } from "../peers/node-places.ts";
+import { NodeLocalities } from "../peers/node-localities.ts";
 import { REQUEST_MS_MAX } from "../peers/peer-requests.ts";
 import { LEADER_REQUEST } from "./leader-request.ts";
 import { MembershipAdmin } from "./membership-admin.ts";
@@ -41,7 +41,7 @@ function createFixture(status: Partial<RaftStatus>, leader: MemberId = SELF) {
       isReadReplica: (id) => id === READER,
     },
     requests: own,
-    places: new NodePlaces([]),
+    places: new NodeLocalities([]),
     electionTimeoutMs: 1000,
   });
   return { time, net, own, requests, admin };

@@ -3,7 +3,7 @@ import type { CoreLoop } from "../consensus/core-loop.ts";
 import { Healing } from "../healing/healing.ts";
 import { ClusterVersion } from "../levels/cluster-version.ts";
 import type { MemberContext } from "../member-context.ts";
-import type { NodePlaces } from "../peers/node-places.ts";
+import type { NodeLocalities } from "../peers/node-localities.ts";
 import type { PeerPresence } from "../peers/peer-presence.ts";
 import type { PeerRequests } from "../peers/peer-requests.ts";
 import type { ReplicaCall } from "../replica-api.ts";
@@ -20,7 +20,7 @@ export interface MembershipAdminParts extends MemberContext {
     "isConnected" | "isLost" | "addressOf" | "announcedBy" | "isReadReplica"
   >;
   readonly requests: PeerRequests;
-  readonly places: NodePlaces;
+  readonly places: NodeLocalities;
 }
 
 /**

@@ -14,7 +14,7 @@ import type { Operation, OperationResult, UserName } from "@holdfast/protocol/co
 import type { Outcome } from "@holdfast/raft";
 import { needsSpace, onlyNeedsSpace } from "@holdfast/state-machine";
 import type { CoreLoop } from "../consensus/core-loop.ts";
-import type { DiskSpaceWatch, ProposalPolicy } from "../disk-space/disk-space-watch.ts";
+import type { FullDiskGuard, ProposalPolicy } from "../disk-space/full-disk-guard.ts";
 import type { MemberLevels } from "../levels/member-levels.ts";
 import { firstSweepMs, SWEEP_MS } from "../member-context.ts";
 import type { ForwardRefusal } from "../ports/peer-messages.ts";
@@ -34,7 +34,7 @@ export interface ProposerParts {
   readonly self: MemberId;
   readonly core: Pick<CoreLoop, "leader" | "status" | "request">;
   readonly network: Pick<PeerNetwork, "send">;
-  readonly diskSpace: Pick<DiskSpaceWatch, "proposalPolicy" | "diskFullReason">;
+  readonly diskSpace: Pick<FullDiskGuard, "proposalPolicy" | "diskFullReason">;
   readonly levels: Pick<MemberLevels, "refusalOfBatch">;
   readonly clock: Clock;
   readonly options: Pick<ReplicaOptions, "pendingOperationsMax" | "pendingBytesMax">;

@@ -181,7 +181,7 @@ class TransferGivenUp extends HoldfastError {
 /** The time after which a request for a chunk is repeated, in ms. */
 const CHUNK_WITHIN_MS = 5_000;
 /** The time without any chunk after which a transfer is given up, in ms. */
-export const PATIENCE_MS = 60_000;
+export const FETCH_IDLE_TIMEOUT_MS = 60_000;
 /** The pause before a request is repeated, in ms. It doubles each time, up to the maximum. */
 const RETRY_MS = 50;
 const RETRY_MS_MAX = 1_000;
@@ -305,12 +305,12 @@ class Transfer {
     return request;
   }
 
-  /** Repeats the request until there is an answer, or for {@link PATIENCE_MS}. */
+  /** Repeats the request until there is an answer, or for {@link FETCH_IDLE_TIMEOUT_MS}. */
   async #request(sequence: number): Promise<SnapshotChunk> {
     const { self, clock } = this.#parts;
     const { from, term, epoch, meta } = this.wanted;
     const request = { from: self, to: from, term, epoch, last: meta.last, sequence };
-    const until = clock.now() + PATIENCE_MS;
+    const until = clock.now() + FETCH_IDLE_TIMEOUT_MS;
     for (let retries = 0; ; retries++) {
       this.#checkGivenUp();
       let answer: SnapshotAnswer | undefined;

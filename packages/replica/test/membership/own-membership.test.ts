@@ -1,7 +1,7 @@
 import type { ClusterId, MemberId, StoreId } from "@holdfast/base";
 import { type MemberProfile, type Membership, NO_MEMBERSHIP } from "@holdfast/raft";
 import { expect, test } from "vitest";
-import { foundingMembership, isFounder } from "../../src/bootstrap.ts";
+import { bootstrapMembership, isFounder } from "../../src/bootstrap.ts";
 import { OwnMembership } from "../../src/membership/removal.ts";
 
 const SELF = 4 as MemberId;
@@ -48,7 +48,7 @@ test("a standby that belongs to its cluster from the beginning is a founder", ()
     storeId: name.repeat(16) as StoreId,
     isStandby: name === "n2",
   }));
-  const membership = foundingMembership(clusterId, founders);
+  const membership = bootstrapMembership(clusterId, founders);
   const [standby] = membership.learners;
   const first = membership.profiles.find(({ id }) => id === standby);
   const later = { ...first, id: SELF } as MemberProfile;

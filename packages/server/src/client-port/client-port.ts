@@ -13,7 +13,7 @@ import {
 } from "@holdfast/grpc-server";
 import { endLater } from "@holdfast/protocol";
 import type { HttpServers } from "../http/http-server.ts";
-import type { CallLedger } from "../requests/call-ledger.ts";
+import type { CallCounters } from "../requests/call-counters.ts";
 import { listen, type TlsUse } from "./listen.ts";
 import { type PeekFailure, peekProtocol } from "./peek-protocol.ts";
 import { RECEIVE_BYTES_MAX } from "./shared-limits.ts";
@@ -63,7 +63,7 @@ export interface ClientPortParts {
   readonly overload: Overload;
   /** The servers for HTTP/1.1, which do not listen themselves. */
   readonly http: HttpServers;
-  readonly calls: Pick<CallLedger, "idle">;
+  readonly calls: Pick<CallCounters, "idle">;
   /** Optional: without it, only the limits of each connection apply. */
   readonly shared?: SharedLimits;
   /** Without certificates, the port does not use TLS. */

@@ -1,7 +1,7 @@
 import { type ServerDuplexStream, type StatusObject, status } from "@grpc/grpc-js";
 import type { StreamCall } from "@holdfast/grpc-server";
 import type { AnswerReservation } from "@holdfast/service";
-import type { MethodCalls } from "../requests/call-ledger.ts";
+import type { MethodCalls } from "../requests/call-counters.ts";
 
 /** Memory that a response needs in addition to its bytes, until it is sent. */
 export const RESPONSE_OVERHEAD_BYTES = 1024;

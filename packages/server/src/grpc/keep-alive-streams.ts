@@ -16,7 +16,7 @@ import {
   identityProblem,
   type LeaseService,
 } from "@holdfast/service";
-import type { MethodCalls } from "../requests/call-ledger.ts";
+import type { MethodCalls } from "../requests/call-counters.ts";
 import { RESPONSE_OVERHEAD_BYTES } from "./call-outbox.ts";
 
 export type KeepAliveCall = ServerDuplexStream<WireKeepAliveRequest, WireKeepAliveResponse>;

@@ -1,7 +1,7 @@
 import { type Metadata, type StatusObject, status } from "@grpc/grpc-js";
 import type { Overload } from "@holdfast/grpc-server";
 import type { Admission } from "@holdfast/service";
-import type { CallLedger, MethodCalls } from "../requests/call-ledger.ts";
+import type { CallCounters, MethodCalls } from "../requests/call-counters.ts";
 import { TOO_MANY_REQUESTS } from "./too-many-requests.ts";
 import { requestPriority } from "./unary-call.ts";
 
@@ -20,7 +20,7 @@ export class OverloadedMethods implements Overload {
   readonly #admission: Pick<Admission, "refuses">;
   readonly #calls = new Map<string, MethodCalls>();
 
-  constructor(admission: Pick<Admission, "refuses">, ledger: CallLedger) {
+  constructor(admission: Pick<Admission, "refuses">, ledger: CallCounters) {
     this.#admission = admission;
     for (const calls of ledger.methods()) {
       const { service, method, type } = calls.name;

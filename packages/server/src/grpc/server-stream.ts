@@ -1,7 +1,7 @@
 import { type handleServerStreamingCall, type ServerWritableStream, status } from "@grpc/grpc-js";
 import { statusOfError, type WireStatus } from "@holdfast/protocol";
 import type { CallContext } from "@holdfast/service";
-import type { MethodCalls } from "../requests/call-ledger.ts";
+import type { MethodCalls } from "../requests/call-counters.ts";
 import { abortSignalOf, contextOf } from "./unary-call.ts";
 
 /**

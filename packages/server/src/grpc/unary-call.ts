@@ -17,7 +17,7 @@ import type { UnaryCall } from "@holdfast/grpc-server";
 import { statusOfError, type WireStatus } from "@holdfast/protocol";
 import { OverloadedError, type RequestPhases } from "@holdfast/replica";
 import type { AnswerReservation, CallContext, Caller, Identity } from "@holdfast/service";
-import type { MeasuredCall, MethodCalls } from "../requests/call-ledger.ts";
+import type { MeasuredCall, MethodCalls } from "../requests/call-counters.ts";
 import { TOO_MANY_REQUESTS } from "./too-many-requests.ts";
 
 /** How a unary method runs a request and encodes the result. */

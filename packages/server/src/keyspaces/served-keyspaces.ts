@@ -5,7 +5,7 @@ import { droppedError, type OpenReplica } from "@holdfast/node";
 import type { ClientEdgeParts, ClientServices } from "../client-services.ts";
 import { GrpcHealth } from "../grpc/grpc-health.ts";
 import { KeepAliveStreams } from "../grpc/keep-alive-streams.ts";
-import { CallLedger } from "../requests/call-ledger.ts";
+import { CallCounters } from "../requests/call-counters.ts";
 import type { MetricSources } from "../telemetry/metric-sources.ts";
 import { NodeLoad } from "../telemetry/node-load.ts";
 import { KeyspaceAccess } from "./keyspace-access.ts";
@@ -27,7 +27,7 @@ const NO_TRAFFIC: Traffic = { connections: () => 0, grpcBytes: () => ({ received
 /** Gives each replica of the node its gRPC methods, with its first call. */
 export class ServedKeyspaces {
   /** Counts the calls of `default`, through all its replicas. */
-  readonly ledger: CallLedger;
+  readonly ledger: CallCounters;
   readonly health: GrpcHealth = new GrpcHealth();
   readonly #edge: ClientEdgeParts;
   readonly #traffic: Traffic;
@@ -36,7 +36,7 @@ export class ServedKeyspaces {
 
   constructor(edge: ClientEdgeParts, traffic: Traffic, options: HandlerOptions) {
     const { keyspaces, replicas, router } = edge.node;
-    this.ledger = new CallLedger(edge.logger, replicas.services.meter);
+    this.ledger = new CallCounters(edge.logger, replicas.services.meter);
     this.#edge = edge;
     this.#traffic = traffic;
     this.#options = options;
@@ -104,7 +104,7 @@ export class ServedKeyspaces {
       }),
       keepAlives: new KeepAliveStreams(replica, lease, headers, clock),
       grpcHealth: this.health,
-      ledger: keyspace ? new CallLedger(logger, meter) : this.ledger,
+      ledger: keyspace ? new CallCounters(logger, meter) : this.ledger,
       load: new NodeLoad({
         status: () => replica.status(),
         watches: () => watches.counts(),

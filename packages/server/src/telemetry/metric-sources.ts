@@ -6,7 +6,7 @@ import type { DegradationLevel, RequestMeter } from "@holdfast/service";
 import type { DiskSpaceStatus } from "@holdfast/storage";
 import type { PeerStats } from "@holdfast/transport";
 import type { NodeCertificates } from "../node-certificates.ts";
-import type { CallLedger } from "../requests/call-ledger.ts";
+import type { CallCounters } from "../requests/call-counters.ts";
 import type { EventLoopDelay } from "./event-loop-delay.ts";
 import type { ReplicaMetrics } from "./replica-metrics.ts";
 
@@ -21,7 +21,7 @@ export interface WatchCounts {
 
 export interface MetricSources {
   status(): ReplicaStatus;
-  readonly ledger: CallLedger;
+  readonly ledger: CallCounters;
   readonly meter: RequestMeter;
   readonly eventLoopDelay: EventLoopDelay;
   /** Each request for the metrics resets it. */

@@ -5,7 +5,7 @@ import { DURATION_BUCKETS, ETCD_CLUSTER_VERSION, type RequestMeter } from "@hold
 import type { DiskSpaceStatus } from "@holdfast/storage";
 import { Counter, collectDefaultMetrics, Gauge, type Metric, type Registry } from "prom-client";
 import type { NodeCertificates } from "../node-certificates.ts";
-import type { CallLedger, MethodCalls } from "../requests/call-ledger.ts";
+import type { CallCounters, MethodCalls } from "../requests/call-counters.ts";
 import type { DurationCounts } from "./duration-counts.ts";
 import type { EventLoopDelay } from "./event-loop-delay.ts";
 import type { MetricSources } from "./metric-sources.ts";
@@ -303,7 +303,7 @@ export class NodeMetrics {
     this.#gauge("holdfast_sessions", "Open sessions.", () => read().sessions);
   }
 
-  #proposals(ledger: CallLedger): void {
+  #proposals(ledger: CallCounters): void {
     const writes = () => ledger.methods().filter(({ name }) => WRITES.has(name.method));
     this.#gauge("etcd_server_proposals_pending", "Writes in progress.", () =>
       writes().reduce((sum, { inFlight }) => sum + inFlight, 0),
@@ -320,7 +320,7 @@ export class NodeMetrics {
     );
   }
 
-  #handledCalls(ledger: CallLedger): void {
+  #handledCalls(ledger: CallCounters): void {
     const codes = Object.entries(status).filter(
       (entry): entry is [string, number] => typeof entry[1] === "number",
     );
@@ -357,7 +357,7 @@ export class NodeMetrics {
     );
   }
 
-  #callsInFlight(ledger: CallLedger): void {
+  #callsInFlight(ledger: CallCounters): void {
     const gauge: Gauge<"grpc_service" | "grpc_method"> = new Gauge({
       name: "holdfast_grpc_calls_in_flight",
       help: "Open calls and streams.",

@@ -4,7 +4,7 @@ import { ADMISSION_LIMITS, type AdmissionLimits } from "./admission-limits.ts";
 import { ConcurrencyLimit, type ConcurrencyLimitPorts } from "./concurrency-limit.ts";
 import {
   FairQueue,
-  type RequestTerms,
+  type RequestConstraints,
   type WaitingClient,
   type WaitingRequest,
 } from "./fair-queue.ts";
@@ -141,7 +141,11 @@ export class Admission {
    * If `work` is never called, rejects with OverloadedError or CallAbortedError. Their outcome is
    * `not-applied`.
    */
-  run<Answer>(asker: Asker, terms: RequestTerms, work: () => Promise<Answer>): Promise<Answer> {
+  run<Answer>(
+    asker: Asker,
+    terms: RequestConstraints,
+    work: () => Promise<Answer>,
+  ): Promise<Answer> {
     const { client, priority, signal } = asker;
     if (terms.operations === 0 && this.inFlightMax > 0) {
       this.#renewals ??= new Admission(this.#ports, this.#limits, this.#share?.withoutRate());
@@ -190,7 +194,11 @@ export class Admission {
     );
   }
 
-  #start<Answer>(work: () => Promise<Answer>, asker: Asker, terms: RequestTerms): Promise<Answer> {
+  #start<Answer>(
+    work: () => Promise<Answer>,
+    asker: Asker,
+    terms: RequestConstraints,
+  ): Promise<Answer> {
     this.#share?.started(terms);
     const since = this.#ports.clock.now();
     asker.admittedAt = since;

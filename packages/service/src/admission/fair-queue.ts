@@ -1,7 +1,7 @@
 import type { AbortSignalLike, Millis, Priority } from "@holdfast/base";
 
 /** The properties of a request that decide whether it may wait for its turn. */
-export interface RequestTerms {
+export interface RequestConstraints {
   /** When the caller stops waiting. */
   readonly deadline: Millis;
   /** Size of the keys and values, in bytes. */
@@ -14,7 +14,7 @@ export interface RequestTerms {
 }
 
 /** A request that waits for its turn. */
-export interface WaitingRequest extends RequestTerms {
+export interface WaitingRequest extends RequestConstraints {
   readonly signal: Pick<AbortSignalLike, "aborted">;
   start(): void;
   reject(failure: Error): void;

@@ -1,5 +1,5 @@
 import type { Clock, EventLoop, Millis } from "@holdfast/base";
-import type { RequestTerms } from "./fair-queue.ts";
+import type { RequestConstraints } from "./fair-queue.ts";
 import type { RateLimit } from "./rate-limit.ts";
 
 /**
@@ -77,7 +77,7 @@ export class KeyspaceShare {
     return Math.ceil((perSecond * ms) / 1000 / this.#operationsPerRequest);
   }
 
-  started({ operations = 1, bytes }: RequestTerms): void {
+  started({ operations = 1, bytes }: RequestConstraints): void {
     this.#rate?.take(operations);
     const counted = Math.max(1, operations);
     this.#operationsPerRequest += LATEST_WEIGHT * (counted - this.#operationsPerRequest);

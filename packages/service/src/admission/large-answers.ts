@@ -54,7 +54,7 @@ export interface AnswerReceiver {
   readonly takesParts?: boolean;
 }
 
-export interface AnswerTerms {
+export interface AnswerConstraints {
   /** How long the client waits, in ms. */
   readonly timeoutMs: number;
   /** @default REPLY_BYTES_MAX */
@@ -101,7 +101,7 @@ export class LargeAnswers {
    * Runs a read once or twice. Rejects with OverloadedError if its answer is large and gets no
    * memory in time.
    */
-  read<Answer>(terms: AnswerTerms, attempt: Attempt<Answer>): Promise<Answer> {
+  read<Answer>(terms: AnswerConstraints, attempt: Attempt<Answer>): Promise<Answer> {
     const { timeoutMs, bytesMax = REPLY_BYTES_MAX } = terms;
     const deadline = this.#clock.now() + timeoutMs;
     const budget = new ReservingBudget(bytesMax, this.#limits.smallBytesMax, this.#reserveNow);
@@ -119,14 +119,17 @@ export class LargeAnswers {
    * Waits for a reservation of a known size. Rejects with OverloadedError if there is no memory in
    * time.
    */
-  async reserve(bytes: number, { timeoutMs, receiver }: AnswerTerms): Promise<AnswerReservation> {
+  async reserve(
+    bytes: number,
+    { timeoutMs, receiver }: AnswerConstraints,
+  ): Promise<AnswerReservation> {
     return this.#forSending(
       await this.#reserveLater(bytes, this.#clock.now() + timeoutMs, receiver),
     );
   }
 
   async #readLater<Answer>(
-    terms: AnswerTerms & { readonly bytesMax: number; readonly deadline: Millis },
+    terms: AnswerConstraints & { readonly bytesMax: number; readonly deadline: Millis },
     attempt: Attempt<Answer>,
   ): Promise<Answer> {
     const { bytesMax, deadline, receiver } = terms;

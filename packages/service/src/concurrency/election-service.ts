@@ -8,7 +8,7 @@ import { KeyWatcher } from "./key-watcher.ts";
 import {
   type Claim,
   type LockQueue,
-  type PatientContext,
+  type NoDeadlineContext,
   RecipeRefusedError,
   rangeOfFirst,
 } from "./lock-queue.ts";
@@ -41,7 +41,7 @@ export class ElectionService {
   /** Resolves when the caller leads. If the lease has a claim already, its value is replaced. */
   async campaign(
     request: { readonly name: Uint8Array; readonly lease: bigint; readonly value: Uint8Array },
-    context: PatientContext,
+    context: NoDeadlineContext,
   ): Promise<{ readonly claim: Claim; readonly revision: Revision }> {
     const { claim, isFirst, storeRevision } = await this.#queue.claim(request, context);
     if (isFirst) return { claim, revision: storeRevision };
@@ -79,7 +79,7 @@ export class ElectionService {
    * Yields the leader, its new values and later leaders until the caller cancels the call. May miss
    * a leader that leads briefly.
    */
-  async *observe(name: Uint8Array, context: PatientContext): AsyncGenerator<ElectedLeader> {
+  async *observe(name: Uint8Array, context: NoDeadlineContext): AsyncGenerator<ElectedLeader> {
     const { signal } = context;
     while (!signal.aborted) {
       const { kvs, revision } = await this.#first(name, context);
@@ -97,7 +97,7 @@ export class ElectionService {
     name: Uint8Array,
     leader: KeyValue | undefined,
     revision: Revision,
-    { requireLeader, identity, signal }: PatientContext,
+    { requireLeader, identity, signal }: NoDeadlineContext,
   ): AsyncGenerator<ElectedLeader> {
     const watcher = new KeyWatcher(this.#watches, { requireLeader, identity });
     const aborted = new CallAbortedError("the call was cancelled", "not-applied");

@@ -42,7 +42,7 @@ export class RecipeRefusedError extends HoldfastError {
 /**
  * The context of a call without a deadline on the server, which waits until its caller cancels it.
  */
-export interface PatientContext extends CallContext {
+export interface NoDeadlineContext extends CallContext {
   /** Aborted when the caller has cancelled the call. */
   readonly signal: AbortSignalLike;
 }
@@ -104,7 +104,7 @@ export class LockQueue {
    */
   async claim(
     request: { readonly name: Uint8Array; readonly lease: bigint; readonly value?: Uint8Array },
-    { requireLeader, identity, signal }: PatientContext,
+    { requireLeader, identity, signal }: NoDeadlineContext,
   ): Promise<Claimed> {
     const context = { timeoutMs: STEP_MS, requireLeader, identity };
     const { name, value = EMPTY } = request;
@@ -146,7 +146,7 @@ export class LockQueue {
    * caller cancels the call, removes the claim so that the claims behind it need not wait, unless a
    * later call has taken the claim over.
    */
-  async untilFirst(claim: Claim, expired: string, context: PatientContext): Promise<Revision> {
+  async untilFirst(claim: Claim, expired: string, context: NoDeadlineContext): Promise<Revision> {
     const { signal, requireLeader, identity } = context;
     const step = { timeoutMs: STEP_MS, requireLeader, identity };
     const aborted = abortedError();

@@ -1,7 +1,7 @@
 import type { Revision } from "@holdfast/base";
 import type { CallContext } from "../call-context.ts";
 import type { KvService } from "../kv-service.ts";
-import { type LockQueue, type PatientContext, txnResult } from "./lock-queue.ts";
+import { type LockQueue, type NoDeadlineContext, txnResult } from "./lock-queue.ts";
 
 /** A lock. It is held while `key` exists. */
 export interface HeldLock {
@@ -34,7 +34,7 @@ export class LockService {
    */
   async lock(
     request: { readonly name: Uint8Array; readonly lease: bigint },
-    context: PatientContext,
+    context: NoDeadlineContext,
   ): Promise<HeldLock> {
     const { claim, isFirst, storeRevision } = await this.#queue.claim(request, context);
     const { key } = claim;

@@ -23,7 +23,7 @@ export interface WatchCreateRequest {
  * What a watch keeps of its request. It does not keep the keys, because they are views of the whole
  * received message.
  */
-export type WatchTerms = Omit<WatchCreateRequest, "key" | "rangeEnd" | "watchId">;
+export type WatcherOptions = Omit<WatchCreateRequest, "key" | "rangeEnd" | "watchId">;
 
 /** An event, with the previous pair if the watch wants it and there is one. */
 export interface WatchedEvent {

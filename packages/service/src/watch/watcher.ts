@@ -1,7 +1,7 @@
 import type { HoldfastError, Revision } from "@holdfast/base";
 import type { EventWithBefore, KeyRange } from "@holdfast/state-machine";
 import type { PendingEvent } from "./pending-events.ts";
-import type { WatchTerms } from "./watch-messages.ts";
+import type { WatcherOptions } from "./watch-messages.ts";
 
 /** The stream of a watch, as the hub and the watch see it. */
 export interface WatcherStream {
@@ -35,7 +35,7 @@ export class Watcher {
   readonly id: bigint;
   readonly range: KeyRange;
   readonly stream: WatcherStream;
-  readonly request: WatchTerms;
+  readonly request: WatcherOptions;
   state: "new" | "live" | "behind" | "ended" = "new";
   /**
    * The first revision whose events the watch has not taken. Not updated while the watch is live.
@@ -52,7 +52,7 @@ export class Watcher {
     readonly id: bigint;
     readonly range: KeyRange;
     readonly stream: WatcherStream;
-    readonly request: WatchTerms;
+    readonly request: WatcherOptions;
     readonly nextRevision: Revision;
   }) {
     this.id = parts.id;

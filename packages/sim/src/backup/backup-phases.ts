@@ -15,9 +15,9 @@ import { ensureRefusal } from "../invariants/backup-checker.ts";
 import type { Machine } from "../machine/machine.ts";
 import type { SimulatedCluster } from "../simulated-cluster.ts";
 import { ensure } from "../violation.ts";
-import { type DirectoryCopy, LoneCluster } from "./lone-cluster.ts";
 import type { SimulatedBackups } from "./simulated-backups.ts";
 import { LATE_MS_MAX } from "./simulated-target.ts";
+import { type DirectoryCopy, SingleNodeCluster } from "./single-node-cluster.ts";
 import { StateRecord } from "./state-record.ts";
 
 /**
@@ -48,7 +48,7 @@ export class BackupPhases {
   readonly #run: SimulatedCluster;
   readonly #backups: SimulatedBackups;
   readonly #dice: Dice;
-  readonly #clusters: LoneCluster[] = [];
+  readonly #clusters: SingleNodeCluster[] = [];
   /** For the id of each restored cluster, the history that it has replaced. */
   readonly #replaced = new Map<string, string>();
 
@@ -72,7 +72,7 @@ export class BackupPhases {
     }
   }
 
-  get #running(): readonly LoneCluster[] {
+  get #running(): readonly SingleNodeCluster[] {
     return this.#clusters.filter(({ machine }) => machine.process !== undefined);
   }
 
@@ -95,8 +95,8 @@ export class BackupPhases {
     this.#add(copy).start();
   }
 
-  #add(copy?: DirectoryCopy): LoneCluster {
-    const cluster = new LoneCluster(
+  #add(copy?: DirectoryCopy): SingleNodeCluster {
+    const cluster = new SingleNodeCluster(
       this.#run,
       this.#run.clientSlot + 1 + this.#clusters.length,
       copy,
@@ -135,7 +135,7 @@ export class BackupPhases {
     this.#run.marks.hit("cluster restored");
   }
 
-  async #restoreTo(history: History, revision: number, start: number): Promise<LoneCluster> {
+  async #restoreTo(history: History, revision: number, start: number): Promise<SingleNodeCluster> {
     const cluster = this.#add();
     let applied = 0;
     const [record] = await this.#backups.checker.restore(history, { revision }, async (state) => {

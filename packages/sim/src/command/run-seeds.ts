@@ -1,12 +1,12 @@
 import { type ChildProcess, fork } from "node:child_process";
 import { once } from "node:events";
 import {
-  addFigures,
+  addRunStats,
   countRun,
+  emptyRunStats,
   missedSituations,
-  noFigures,
   planOf,
-  type RunFigures,
+  type RunStats,
   runSeed,
   summaryLine,
   violationReport,
@@ -34,7 +34,7 @@ export interface SeedRange {
 
 /** What a worker process sends. */
 type WorkerMessage =
-  | { readonly kind: "figures"; readonly figures: RunFigures }
+  | { readonly kind: "figures"; readonly figures: RunStats }
   | { readonly kind: "violation"; readonly text: string };
 
 interface WorkerRange extends Omit<SeedRange, "last" | "forMs"> {
@@ -91,7 +91,7 @@ export async function runWorker(json: string): Promise<boolean> {
   process.once("disconnect", () => process.exit());
   const send = (message: WorkerMessage): void => void process.send?.(message);
   const end = performance.now() + (forMs ?? Number.POSITIVE_INFINITY);
-  let figures = noFigures();
+  let figures = emptyRunStats();
   let reportedAt = performance.now();
   for (let seed = first; seed <= (last ?? seed) && performance.now() < end; seed += stride) {
     if (needsBackup && !planOf(seed).backup.isOn) continue;
@@ -106,7 +106,7 @@ export async function runWorker(json: string): Promise<boolean> {
     if (run.violation !== undefined) send({ kind: "violation", text: violationReport(run) });
     if (performance.now() - reportedAt < REPORT_MS) continue;
     send({ kind: "figures", figures });
-    figures = noFigures();
+    figures = emptyRunStats();
     reportedAt = performance.now();
   }
   send({ kind: "figures", figures });
@@ -123,7 +123,7 @@ async function follow(worker: ChildProcess, summary: Summary): Promise<void> {
 
 class Summary {
   readonly #startedAt = performance.now();
-  readonly #total = noFigures();
+  readonly #total = emptyRunStats();
   #violations = 0;
   #printedAt = performance.now();
 
@@ -133,7 +133,7 @@ class Summary {
       if (this.#violations <= VIOLATIONS_PRINTED) process.stdout.write(`${message.text}\n`);
       return;
     }
-    addFigures(this.#total, message.figures);
+    addRunStats(this.#total, message.figures);
     if (performance.now() - this.#printedAt < PROGRESS_MS) return;
     this.#printedAt = performance.now();
     process.stdout.write(`${this.#line()}\n`);

@@ -1,7 +1,7 @@
 import { type ClusterId, randomWireId } from "@holdfast/base";
 import { encodeGeneration, KeyspaceFiles, restoredGeneration } from "@holdfast/keyspaces";
 import type { Node } from "@holdfast/node";
-import { foundingMembership } from "@holdfast/replica";
+import { bootstrapMembership } from "@holdfast/replica";
 import { storesOn } from "../keyspaces/found-store.ts";
 import { writeRestoredStore } from "../keyspaces/restored-store.ts";
 import type { Machine } from "../machine/machine.ts";
@@ -82,7 +82,7 @@ export async function restore(operated: OperatedCluster): Promise<void> {
   const founders = dice.shuffled(members).slice(0, dice.between(1, members.length - 2));
   for (const machine of founders) cluster.wipe(machine);
   const clusterId = randomWireId(dice.random) as ClusterId;
-  const membership = foundingMembership(clusterId, founders);
+  const membership = bootstrapMembership(clusterId, founders);
   await cluster.timeline.pause(MEETING_MS);
   for (const machine of founders) {
     machine.isDead = false;

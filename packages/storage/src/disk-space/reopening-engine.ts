@@ -321,7 +321,8 @@ export class ReopeningSnapshot implements EngineSnapshot {
   }
 
   cursor(stepBytes: number): EngineCursor {
-    // A cursor that is created late is slower (decision 50).
+    // Create the cursor now, because reads become slower once the engine pins the snapshot
+    // (decision 50).
     let cursor = this.#isInvalid ? undefined : this.#inner?.cursor(stepBytes);
     return {
       next: () =>

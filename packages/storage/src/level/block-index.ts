@@ -1,5 +1,5 @@
 import { KEY_TRAILER_BYTES, LevelBytes } from "./level-bytes.ts";
-import { type BlockPlace, entriesEnd, placeIn, RESTART_BYTES } from "./level-table.ts";
+import { type BlockHandle, entriesEnd, placeIn, RESTART_BYTES } from "./level-table.ts";
 
 /** A search reads at most this many entries, one after the other. */
 const GROUP_ENTRIES = 16;
@@ -55,7 +55,7 @@ export class BlockIndex {
    * The only data block that can have the newest version of a key; `undefined` if the key is above
    * all.
    */
-  placeOf(key: Uint8Array): BlockPlace | undefined {
+  placeOf(key: Uint8Array): BlockHandle | undefined {
     const entries = new LevelBytes(this.#entries, this.#starts[2 * this.#groupOf(key) + 1]);
     while (!entries.isAtEnd) {
       entries.varint();

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { codeOf } from "@holdfast/base";
 import { checkLevelLogs } from "./level-logs.ts";
 import { LevelManifest } from "./level-manifest.ts";
-import { checkLevelTable, type TablePace } from "./level-table.ts";
+import { checkLevelTable, type TableThrottle } from "./level-table.ts";
 
 /**
  * Fails if any row of a LevelDB directory is damaged or missing. Call it before LevelDB opens the
@@ -37,7 +37,7 @@ export async function checkLevelFiles(directory: string): Promise<void> {
  *
  * @throws {Error} as {@link checkLevelFiles}.
  */
-export async function checkLevelTablesInUse(directory: string, pace: TablePace): Promise<void> {
+export async function checkLevelTablesInUse(directory: string, pace: TableThrottle): Promise<void> {
   // The manifest is read first: the tables in it are complete and never change. LevelDB may still
   // be writing the others, and name them in the manifest a moment later.
   const tables = (await LevelManifest.read(directory))?.tables;
@@ -53,7 +53,7 @@ async function checkTable(
   directory: string,
   names: ReadonlySet<string>,
   number: number,
-  pace: TablePace,
+  pace: TableThrottle,
 ): Promise<void> {
   const name = [fileName(number, "ldb"), fileName(number, "sst")].find((known) => names.has(known));
   if (name === undefined) {

@@ -1,7 +1,7 @@
 import { type FileHandle, open } from "node:fs/promises";
 import { LevelBytes } from "./level-bytes.ts";
 import { levelChecksum } from "./level-logs.ts";
-import { unsnappy } from "./snappy.ts";
+import { snappyUncompress } from "./snappy.ts";
 
 // LevelDB's table format: blocks with trailers, and a footer that points to the last two blocks.
 export const FOOTER_BYTES = 48;
@@ -14,14 +14,14 @@ export const RESTART_BYTES = 4;
 /** This much is read and verified in one event-loop iteration. */
 const STEP_BYTES = 512 * 1024;
 
-export interface BlockPlace {
+export interface BlockHandle {
   readonly offset: number;
   /** Without the trailer. */
   readonly size: number;
 }
 
 /** Called after each step with the number of bytes read. The caller may delay the next step. */
-export type TablePace = (bytes: number) => Promise<void>;
+export type TableThrottle = (bytes: number) => Promise<void>;
 
 /**
  * Verifies all bytes of a table against LevelDB's checksums. LevelDB's reads skip this check: a
@@ -29,7 +29,7 @@ export type TablePace = (bytes: number) => Promise<void>;
  *
  * @throws {Error} with a message that begins with "corruption", or the system's error.
  */
-export async function checkLevelTable(path: string, pace: TablePace): Promise<void> {
+export async function checkLevelTable(path: string, pace: TableThrottle): Promise<void> {
   const file = await open(path, "r");
   try {
     await new TableCheck(path, file, pace).run();
@@ -41,10 +41,10 @@ export async function checkLevelTable(path: string, pace: TablePace): Promise<vo
 class TableCheck {
   readonly #path: string;
   readonly #file: FileHandle;
-  readonly #pace: TablePace;
+  readonly #pace: TableThrottle;
   #size = 0;
 
-  constructor(path: string, file: FileHandle, pace: TablePace) {
+  constructor(path: string, file: FileHandle, pace: TableThrottle) {
     this.#path = path;
     this.#file = file;
     this.#pace = pace;
@@ -71,7 +71,7 @@ class TableCheck {
   }
 
   /** Reads adjacent blocks together, up to the step size. */
-  async #checkAll(blocks: readonly BlockPlace[]): Promise<void> {
+  async #checkAll(blocks: readonly BlockHandle[]): Promise<void> {
     for (let first = 0; first < blocks.length; ) {
       const from = blocks[first]?.offset ?? 0;
       let last = first;
@@ -84,11 +84,11 @@ class TableCheck {
     }
   }
 
-  async #block(place: BlockPlace): Promise<Uint8Array> {
+  async #block(place: BlockHandle): Promise<Uint8Array> {
     const bytes = await this.#read(place.offset, place.size + TRAILER_BYTES);
     checkBlock(this.#path, bytes, place, place.offset);
     const content = bytes.subarray(0, place.size);
-    return bytes[place.size] === SNAPPY ? unsnappy(content) : content;
+    return bytes[place.size] === SNAPPY ? snappyUncompress(content) : content;
   }
 
   async #read(offset: number, length: number): Promise<Uint8Array> {
@@ -114,7 +114,7 @@ export function readFooter(
   path: string,
   bytes: Uint8Array,
   at: number,
-): { readonly metaIndex: BlockPlace; readonly index: BlockPlace } {
+): { readonly metaIndex: BlockHandle; readonly index: BlockHandle } {
   const magicAt = FOOTER_BYTES - MAGIC.length;
   if (!MAGIC.every((byte, place) => byte === bytes[magicAt + place])) {
     throw damage(path, at, "the footer is invalid");
@@ -133,7 +133,7 @@ export function readFooter(
 export function checkBlock(
   path: string,
   bytes: Uint8Array,
-  { offset, size }: BlockPlace,
+  { offset, size }: BlockHandle,
   from: number,
 ): void {
   const typeAt = offset - from + size;
@@ -153,18 +153,18 @@ function damage(path: string, offset: number, found: string): Error {
   return new Error(`corruption: ${path} is damaged at offset ${offset}: ${found}`);
 }
 
-function endOf(block: BlockPlace | undefined): number {
+function endOf(block: BlockHandle | undefined): number {
   return block === undefined ? 0 : block.offset + block.size + TRAILER_BYTES;
 }
 
-export function placeIn(fields: LevelBytes): BlockPlace {
+export function placeIn(fields: LevelBytes): BlockHandle {
   return { offset: fields.varint(), size: fields.varint() };
 }
 
 /** The blocks that an index block lists, in order. */
-function placesIn(index: Uint8Array): BlockPlace[] {
+function placesIn(index: Uint8Array): BlockHandle[] {
   const entries = new LevelBytes(index.subarray(0, entriesEnd(index)));
-  const places: BlockPlace[] = [];
+  const places: BlockHandle[] = [];
   while (!entries.isAtEnd) {
     entries.varint();
     const keyBytes = entries.varint();

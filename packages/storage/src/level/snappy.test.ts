@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { unsnappy } from "./snappy.ts";
+import { snappyUncompress } from "./snappy.ts";
 
 const literal = (text: string): number[] => [(text.length - 1) << 2, ...Buffer.from(text)];
 const decompressed = (length: number, ...elements: number[][]): string =>
-  Buffer.from(unsnappy(Uint8Array.of(length, ...elements.flat()))).toString();
+  Buffer.from(snappyUncompress(Uint8Array.of(length, ...elements.flat()))).toString();
 
 test("repeats patterns of every short length, also where a copy overlaps its source", () => {
   for (let offset = 1; offset <= 9; offset++) {

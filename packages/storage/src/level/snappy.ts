@@ -42,7 +42,7 @@ export function loadSnappy(): Uncompress {
  *
  * @throws {Error} if the length is impossible.
  */
-export function unsnappyLength(input: Uint8Array): number {
+export function snappyUncompressedLength(input: Uint8Array): number {
   const length = new LevelBytes(input).varint();
   // An upper bound: no byte of input gives more than 64 bytes.
   if (length > input.length * 64) throw new Error("corruption: a compressed block is too long");
@@ -55,8 +55,8 @@ export function unsnappyLength(input: Uint8Array): number {
  * @throws {Error} whose message begins with "corruption" if the input is not a complete valid
  * block.
  */
-export function unsnappy(input: Uint8Array): Uint8Array {
-  const length = unsnappyLength(input);
+export function snappyUncompress(input: Uint8Array): Uint8Array {
+  const length = snappyUncompressedLength(input);
   const uncompress = loadSnappy();
   try {
     return uncompress(input, length);

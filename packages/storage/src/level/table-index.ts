@@ -2,7 +2,7 @@ import { BlockIndex, compareKey } from "./block-index.ts";
 import { BLOOM_FILTER_NAME, BloomFilters } from "./level-bloom.ts";
 import { LevelBytes } from "./level-bytes.ts";
 import {
-  type BlockPlace,
+  type BlockHandle,
   checkBlock,
   entriesEnd,
   FOOTER_BYTES,
@@ -12,7 +12,7 @@ import {
   TRAILER_BYTES,
 } from "./level-table.ts";
 import { ScratchBuffer } from "./scratch-buffer.ts";
-import { unsnappy, unsnappyLength } from "./snappy.ts";
+import { snappyUncompress, snappyUncompressedLength } from "./snappy.ts";
 import type { TableFiles } from "./table-files.ts";
 
 /** The result of a lookup that only LevelDB can answer. */
@@ -67,12 +67,13 @@ export class TableIndex {
     }
     if (place.size > OWN_BLOCK_BYTES_MAX) return ASK_LEVELDB;
     const stored = this.#stored(place);
-    if (isCompressed(stored) && unsnappyLength(stored) > OWN_BLOCK_BYTES_MAX) return ASK_LEVELDB;
+    if (isCompressed(stored) && snappyUncompressedLength(stored) > OWN_BLOCK_BYTES_MAX)
+      return ASK_LEVELDB;
     return findInBlock(this.#content(stored), key);
   }
 
   /** Returns a block with its trailer. The result is valid until the next call. */
-  #stored(place: BlockPlace): Buffer {
+  #stored(place: BlockHandle): Buffer {
     const bytes = this.#read(place.offset, place.size + TRAILER_BYTES);
     checkBlock(this.#path, bytes, place, place.offset);
     return bytes;
@@ -81,7 +82,7 @@ export class TableIndex {
   /** The result is valid until the next read. */
   #content(stored: Buffer): Uint8Array {
     const content = stored.subarray(0, stored.length - TRAILER_BYTES);
-    return isCompressed(stored) ? unsnappy(content) : content;
+    return isCompressed(stored) ? snappyUncompress(content) : content;
   }
 
   #read(offset: number, length: number): Buffer {
@@ -96,7 +97,7 @@ function isCompressed(stored: Buffer): boolean {
 }
 
 /** The meta index has one entry if the table has filters. */
-function filterPlaceIn(metaIndex: Uint8Array): BlockPlace | undefined {
+function filterPlaceIn(metaIndex: Uint8Array): BlockHandle | undefined {
   if (entriesEnd(metaIndex) === 0) return undefined;
   const entry = new LevelBytes(metaIndex);
   entry.varint();

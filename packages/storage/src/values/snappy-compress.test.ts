@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { unsnappy } from "../level/snappy.ts";
+import { snappyUncompress } from "../level/snappy.ts";
 import { snappyBytesMax, snappyInto } from "./snappy-compress.ts";
 
 function compress(input: Uint8Array): Uint8Array {
@@ -21,7 +21,10 @@ const inputs = fc
 
 test("another implementation of Snappy reads what it writes", () => {
   fc.assert(
-    fc.property(inputs, (input) => input.length === 0 || input.equals(unsnappy(compress(input)))),
+    fc.property(
+      inputs,
+      (input) => input.length === 0 || input.equals(snappyUncompress(compress(input))),
+    ),
     { numRuns: 300 },
   );
 });
@@ -31,7 +34,7 @@ test.for([1, 3, 4, 5, 60, 61, 257, 65_535, 65_536, 65_537, 200_000])(
   (length) => {
     const input = randomBytes(length);
 
-    expect(input.equals(unsnappy(compress(input)))).toBe(true);
+    expect(input.equals(snappyUncompress(compress(input)))).toBe(true);
   },
 );
 

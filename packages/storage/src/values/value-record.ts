@@ -1,6 +1,6 @@
 // The records of a value file; see docs/reference/formats/state.md.
 import { type ByteString, crc32c, type Row, toByteString } from "@holdfast/base";
-import { unsnappy, unsnappyLength } from "../level/snappy.ts";
+import { snappyUncompress, snappyUncompressedLength } from "../level/snappy.ts";
 import { snappyBytesMax, snappyInto } from "./snappy-compress.ts";
 import { uint32At, type ValuePointer } from "./value-pointer.ts";
 
@@ -108,7 +108,7 @@ export class ValueRecord {
   /** The size of all its values. */
   get bodyBytes(): number {
     const stored = this.#bytes.subarray(uint32At(this.#bytes, AT.bodyAt));
-    return this.#bytes[AT.isCompressed] === 0 ? stored.length : unsnappyLength(stored);
+    return this.#bytes[AT.isCompressed] === 0 ? stored.length : snappyUncompressedLength(stored);
   }
 
   keys(): ByteString[] {
@@ -125,7 +125,7 @@ export class ValueRecord {
     // The file of another member has valid records too.
     if (uint32At(bytes, 0) !== crc) throw new Error("corruption: another record is in its place");
     const stored = bytes.subarray(uint32At(bytes, AT.bodyAt));
-    this.#body ??= bytes[AT.isCompressed] === 0 ? stored : unsnappy(stored);
+    this.#body ??= bytes[AT.isCompressed] === 0 ? stored : snappyUncompress(stored);
     const value = this.#body.subarray(start, start + valueBytes);
     if (value.length < valueBytes) throw new Error("corruption: a record ends inside a value");
     return 8 * valueBytes >= 7 * value.buffer.byteLength ? value : Buffer.from(value);

@@ -1,7 +1,7 @@
 import type { GroupId, LogIndex } from "@holdfast/base";
 
 /** A frame with the entry `first`. Reading on from it gives the entries up to the next place. */
-export interface EntryPlace {
+export interface EntryPosition {
   readonly first: LogIndex;
   readonly segment: number;
   readonly offset: number;
@@ -23,9 +23,9 @@ const WALK_BYTES = 32 * 1024;
  * two places are in consecutive frames of one segment.
  */
 export class EntryIndex {
-  readonly #placesByGroup = new Map<GroupId, EntryPlace[]>();
+  readonly #placesByGroup = new Map<GroupId, EntryPosition[]>();
   /** Where recent reads ended, newest first. A reader that continues there rereads one frame. */
-  readonly #endsByGroup = new Map<GroupId, readonly EntryPlace[]>();
+  readonly #endsByGroup = new Map<GroupId, readonly EntryPosition[]>();
   #rewrites = 0;
 
   /**
@@ -44,7 +44,7 @@ export class EntryIndex {
   }
 
   /** Entries from `place.first` on were written. `lastBefore` was the last index until then. */
-  appended(group: GroupId, place: EntryPlace, lastBefore: LogIndex): void {
+  appended(group: GroupId, place: EntryPosition, lastBefore: LogIndex): void {
     const places = this.#places(group);
     const supersedes = place.first <= lastBefore;
     if (supersedes) {
@@ -82,7 +82,7 @@ export class EntryIndex {
   /**
    * Call this when a read has ended in the frame at `place`, and no entry was superseded during it.
    */
-  wasRead(group: GroupId, place: EntryPlace): void {
+  wasRead(group: GroupId, place: EntryPosition): void {
     this.#keepEnds(group, ({ first }) => first !== place.first);
     const ends = this.#endsByGroup.get(group) ?? [];
     this.#endsByGroup.set(group, [place, ...ends].slice(0, READERS_MAX));
@@ -104,7 +104,7 @@ export class EntryIndex {
   find(
     group: GroupId,
     range: { readonly from: LogIndex; readonly to: LogIndex; readonly limit: number },
-  ): { readonly places: readonly EntryPlace[]; readonly end: LogIndex } {
+  ): { readonly places: readonly EntryPosition[]; readonly end: LogIndex } {
     const places = this.#places(group);
     let low = 0;
     let high = places.length;
@@ -126,7 +126,7 @@ export class EntryIndex {
   }
 
   /** The end of an earlier read between `place` and `from`, or `place`. */
-  #nearest(group: GroupId, place: EntryPlace, from: LogIndex): EntryPlace {
+  #nearest(group: GroupId, place: EntryPosition, from: LogIndex): EntryPosition {
     let nearest = place;
     for (const end of this.#endsByGroup.get(group) ?? []) {
       if (end.first <= from && end.first > nearest.first) nearest = end;
@@ -134,15 +134,15 @@ export class EntryIndex {
     return nearest;
   }
 
-  #keepEnds(group: GroupId, isKept: (end: EntryPlace) => boolean): void {
+  #keepEnds(group: GroupId, isKept: (end: EntryPosition) => boolean): void {
     const ends = this.#endsByGroup.get(group);
     if (ends !== undefined) this.#endsByGroup.set(group, ends.filter(isKept));
   }
 
-  #places(group: GroupId): EntryPlace[] {
+  #places(group: GroupId): EntryPosition[] {
     const places = this.#placesByGroup.get(group);
     if (places !== undefined) return places;
-    const made: EntryPlace[] = [];
+    const made: EntryPosition[] = [];
     this.#placesByGroup.set(group, made);
     return made;
   }

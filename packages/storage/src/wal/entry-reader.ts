@@ -1,5 +1,5 @@
 import type { GroupId, LogIndex } from "@holdfast/base";
-import type { EntryPlace } from "./entry-index.ts";
+import type { EntryPosition } from "./entry-index.ts";
 import { FRAME_HEADER_BYTES, frameBytes, frameCrc, readFrameHeader } from "./frame.ts";
 import { InvalidPayloadError, SECTOR_BYTES, SectorReader } from "./sectors.ts";
 import type { Segment } from "./segment-files.ts";
@@ -14,7 +14,7 @@ export interface EntryRead {
   readonly from: LogIndex;
   readonly end: LogIndex;
   readonly bytesMax: number;
-  readonly places: readonly { readonly place: EntryPlace; readonly segment: Segment }[];
+  readonly places: readonly { readonly place: EntryPosition; readonly segment: Segment }[];
 }
 
 const WINDOW_BYTES_MIN = 64 * 1024;
@@ -23,7 +23,7 @@ const WINDOW_BYTES_MAX = 1024 * 1024;
 /** The entries, and the frame that contains the last of them, for the next read. */
 export interface EntriesRead {
   readonly entries: readonly WalEntry[];
-  readonly end: EntryPlace | undefined;
+  readonly end: EntryPosition | undefined;
 }
 
 /**
@@ -33,7 +33,7 @@ export interface EntriesRead {
  */
 export async function readEntries(read: EntryRead): Promise<EntriesRead> {
   let reader: SegmentReader | undefined;
-  let end: EntryPlace | undefined;
+  let end: EntryPosition | undefined;
   const found: WalEntry[] = [];
   let room = read.bytesMax;
   for (const [at, { place, segment }] of read.places.entries()) {
@@ -50,7 +50,7 @@ export async function readEntries(read: EntryRead): Promise<EntriesRead> {
 }
 
 /** Creates a reader whose window does not exceed the segment's tail: nothing follows it. */
-function readerOf(segment: Segment, { offset }: EntryPlace, bytesMax: number): SegmentReader {
+function readerOf(segment: Segment, { offset }: EntryPosition, bytesMax: number): SegmentReader {
   const wantedBytes = Math.min(WINDOW_BYTES_MAX, Math.max(WINDOW_BYTES_MIN, bytesMax));
   return new SegmentReader(segment.file, Math.min(wantedBytes, segment.tail - offset));
 }
@@ -70,7 +70,7 @@ function takeWhileFits(found: WalEntry[], more: readonly WalEntry[], roomBefore:
 class PieceReader {
   readonly entries: WalEntry[] = [];
   /** The last frame with entries of this range. */
-  end: EntryPlace | undefined;
+  end: EntryPosition | undefined;
   readonly #group: GroupId;
   readonly #from: LogIndex;
   readonly #end: LogIndex;

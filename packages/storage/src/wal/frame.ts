@@ -1,5 +1,5 @@
 import { crc32c, crc32cOfView } from "@holdfast/base";
-import { markerOf, SECTOR_BYTES, SECTOR_ROOM } from "./sectors.ts";
+import { markerOf, SECTOR_BYTES, SECTOR_PAYLOAD_BYTES } from "./sectors.ts";
 
 /** The version of the format of frames and payloads. */
 export const FRAME_VERSION = 1;
@@ -42,7 +42,7 @@ export interface FrameHeader {
 /** The size of a frame on disk: whole sectors. */
 export function frameBytes(payloadBytes: number): number {
   const more = Math.max(0, payloadBytes - FIRST_ROOM);
-  return SECTOR_BYTES * (1 + Math.ceil(more / SECTOR_ROOM));
+  return SECTOR_BYTES * (1 + Math.ceil(more / SECTOR_PAYLOAD_BYTES));
 }
 
 /**
@@ -62,11 +62,11 @@ export function sealFrame(frame: Uint8Array, header: Omit<FrameHeader, "crc" | "
   view.setUint32(AT.previousCrc, header.previousCrc, true);
   const sectors = frame.length / SECTOR_BYTES;
   const ofHeader = crc32cOfView(view, AT.version, AT.crc, 0);
-  const crc = crc32c(frame, FRAME_HEADER_BYTES, 1 + sectors * SECTOR_ROOM, ofHeader);
+  const crc = crc32c(frame, FRAME_HEADER_BYTES, 1 + sectors * SECTOR_PAYLOAD_BYTES, ofHeader);
   const marker = markerOf(header.segmentNumber);
   for (let sector = sectors - 1; sector > 0; sector--) {
-    const from = 1 + sector * SECTOR_ROOM;
-    frame.copyWithin(from + sector, from, from + SECTOR_ROOM);
+    const from = 1 + sector * SECTOR_PAYLOAD_BYTES;
+    frame.copyWithin(from + sector, from, from + SECTOR_PAYLOAD_BYTES);
     frame[sector * SECTOR_BYTES] = marker;
   }
   frame[0] = marker;
@@ -108,7 +108,7 @@ export function frameCrc(frame: Uint8Array): number {
     const part = frame.subarray(from, from + UNMARKED.length);
     UNMARKED.set(part);
     let end = 0;
-    for (let at = 0; at < part.length; at += SECTOR_BYTES, end += SECTOR_ROOM)
+    for (let at = 0; at < part.length; at += SECTOR_BYTES, end += SECTOR_PAYLOAD_BYTES)
       UNMARKED.copyWithin(end, at + 1, at + SECTOR_BYTES);
     crc = crc32c(UNMARKED, 0, end, crc);
   }

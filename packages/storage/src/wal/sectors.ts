@@ -5,7 +5,7 @@
  */
 export const SECTOR_BYTES = 512;
 /** The bytes of a sector without its marker. */
-export const SECTOR_ROOM: number = SECTOR_BYTES - 1;
+export const SECTOR_PAYLOAD_BYTES: number = SECTOR_BYTES - 1;
 
 const MARKERS = 255;
 const LOW = 0x1_0000_0000;

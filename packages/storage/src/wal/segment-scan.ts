@@ -92,7 +92,8 @@ export interface SegmentEnd {
 const STEP_BYTES = 1024 * 1024;
 
 /**
- * Reads the frames of a segment and finds its end, by the rules of decision 14.
+ * Reads the frames of a segment and finds its end. A missing sector marker in the last frame means
+ * a torn write; a wrong checksum with all markers means damage (decision 14).
  *
  * @throws {LogDamagedError} on damage that no crash explains.
  * @throws {LogVersionError} on a frame of a newer format.

@@ -14,7 +14,10 @@ export interface WalHardState {
   readonly commit: LogIndex;
 }
 
-/** Each segment starts with this record of every group's state at that time (decision 14). */
+/**
+ * Each segment starts with this record of every group's state at that time, so that the log can
+ * remove older segments without reading them (decision 14).
+ */
 export interface WalGroupHead {
   readonly group: GroupId;
   /** `undefined` until the store is initialized. */

@@ -1,6 +1,6 @@
 import type { ClusterAdmin, ClusterMember, EndpointAlarm, EtcdEndpoint } from "@holdfast/client";
 import { EXIT } from "../../exit-codes.ts";
-import type { GivenGlobals } from "../../global-options.ts";
+import type { GlobalOptions } from "../../global-options.ts";
 import { nameOf } from "../../members/find-member.ts";
 import { table } from "../../output/table.ts";
 import { type Terminal, write } from "../../terminal.ts";
@@ -13,7 +13,7 @@ interface Found {
   readonly members: readonly ClusterMember[];
 }
 
-export async function alarmList(terminal: Terminal, options: GivenGlobals): Promise<number> {
+export async function alarmList(terminal: Terminal, options: GlobalOptions): Promise<number> {
   const found = await withAdmin(terminal, options, (admin, call) =>
     atNode(admin, call, (node) => node.alarms(call)),
   );
@@ -22,7 +22,7 @@ export async function alarmList(terminal: Terminal, options: GivenGlobals): Prom
 }
 
 /** Ends all alarms, except those of full disks, which end when the disk has free space. */
-export async function alarmDisarm(terminal: Terminal, options: GivenGlobals): Promise<number> {
+export async function alarmDisarm(terminal: Terminal, options: GlobalOptions): Promise<number> {
   const found = await withAdmin(terminal, options, (admin, call) =>
     atNode(admin, call, async (node) => {
       const ended: EndpointAlarm[] = [];
@@ -32,7 +32,7 @@ export async function alarmDisarm(terminal: Terminal, options: GivenGlobals): Pr
       return ended;
     }),
   );
-  await print(terminal, options, found, "no alarms to end\n");
+  await print(terminal, options, found, "no alarms to disarm\n");
   return EXIT.ok;
 }
 
@@ -50,7 +50,7 @@ async function atNode(
 
 async function print(
   terminal: Terminal,
-  options: GivenGlobals,
+  options: GlobalOptions,
   { alarms, members }: Found,
   none: string,
 ): Promise<void> {

@@ -1,8 +1,8 @@
 import { EXIT } from "../../exit-codes.ts";
-import { endpointsOf, type GivenGlobals, timeoutOf, wholeNumber } from "../../global-options.ts";
+import { endpointsOf, type GlobalOptions, timeoutOf, wholeNumber } from "../../global-options.ts";
 import type { Terminal } from "../../terminal.ts";
 
-export interface BenchFailoverOptions extends GivenGlobals {
+export interface BenchFailoverOptions extends GlobalOptions {
   readonly rounds: string;
 }
 
@@ -18,7 +18,7 @@ export async function benchFailover(
   return failoverCommand({ rounds, json: options.output === "json" });
 }
 
-export interface BenchPutOptions extends GivenGlobals {
+export interface BenchPutOptions extends GlobalOptions {
   readonly seconds: string;
   readonly inFlight: string;
   readonly valueBytes: string;

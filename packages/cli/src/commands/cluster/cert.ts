@@ -1,11 +1,11 @@
 import { loadClusterConfig } from "@holdfast/config";
 import { createMissing, unfitCertificates } from "../../certificates/create-missing.ts";
 import { EXIT } from "../../exit-codes.ts";
-import { type GivenGlobals, wholeNumber } from "../../global-options.ts";
+import { type GlobalOptions, wholeNumber } from "../../global-options.ts";
 import { type Terminal, write } from "../../terminal.ts";
 import { UsageError } from "../../usage-error.ts";
 
-export interface CertOptions extends GivenGlobals {
+export interface CertOptions extends GlobalOptions {
   readonly client?: readonly string[] | undefined;
   readonly days: string;
 }

@@ -1,11 +1,11 @@
 import { EXIT } from "../../exit-codes.ts";
-import { endpointsOf, type GivenGlobals, timeoutOf } from "../../global-options.ts";
+import { endpointsOf, type GlobalOptions, timeoutOf } from "../../global-options.ts";
 import { compactJson } from "../../output/etcd-json.ts";
 import { type Terminal, write } from "../../terminal.ts";
 import { UsageError } from "../../usage-error.ts";
 import { withStore } from "../../with-client.ts";
 
-export interface CompactOptions extends GivenGlobals {
+export interface CompactOptions extends GlobalOptions {
   readonly physical?: boolean | undefined;
 }
 
@@ -39,7 +39,7 @@ export async function compact(
 async function compactPhysically(
   terminal: Terminal,
   revision: number,
-  options: GivenGlobals,
+  options: GlobalOptions,
 ): Promise<{ readonly revision: number }> {
   const address = await withStore(terminal, options, async (store) => store.endpoint);
   const { EtcdEndpoint } = await import("@holdfast/client");

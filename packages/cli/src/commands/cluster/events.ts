@@ -1,13 +1,13 @@
 import type { ClusterEvent } from "@holdfast/health";
 import { EXIT } from "../../exit-codes.ts";
-import { endpointsOf, type GivenGlobals, timeoutOf } from "../../global-options.ts";
+import { endpointsOf, type GlobalOptions, timeoutOf } from "../../global-options.ts";
 import { printable } from "../../output/printable.ts";
 import { requestEvents } from "../../request-events.ts";
 import { listenForStopSignal } from "../../stop-signals.ts";
 import { type Terminal, write } from "../../terminal.ts";
 import { UsageError } from "../../usage-error.ts";
 
-export interface EventsOptions extends GivenGlobals {
+export interface EventsOptions extends GlobalOptions {
   readonly since?: string | undefined;
   readonly node?: string | undefined;
   readonly follow?: boolean | undefined;

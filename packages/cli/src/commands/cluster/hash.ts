@@ -1,7 +1,7 @@
 import { clusterSafety, messageOf } from "@holdfast/base";
 import type { Placement } from "@holdfast/client";
 import { EXIT } from "../../exit-codes.ts";
-import { endpointsOf, type GivenGlobals, timeoutOf } from "../../global-options.ts";
+import { endpointsOf, type GlobalOptions, timeoutOf } from "../../global-options.ts";
 import { type HashAnswer, type HashVerdict, hashVerdict } from "../../hash/hash-verdict.ts";
 import { replicaAddresses } from "../../hash/replica-addresses.ts";
 import { hashJson } from "../../output/etcd-json.ts";
@@ -19,7 +19,7 @@ const HEAD: readonly string[] = ["ENDPOINT", "HASH", "REVISION", "COMPACT REVISI
  *
  * @returns the exit status: 3 if two nodes differ, 4 if not all nodes could be compared
  */
-export async function hash(terminal: Terminal, options: GivenGlobals): Promise<number> {
+export async function hash(terminal: Terminal, options: GlobalOptions): Promise<number> {
   const timeoutMs = timeoutOf(options);
   const given = endpointsOf(options, terminal);
   const endpoints = (await memberAddresses(given, timeoutMs)) ?? given;

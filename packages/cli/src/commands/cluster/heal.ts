@@ -1,11 +1,11 @@
 import { EXIT } from "../../exit-codes.ts";
-import { endpointsOf, type GivenGlobals } from "../../global-options.ts";
+import { endpointsOf, type GlobalOptions } from "../../global-options.ts";
 import { type Terminal, write } from "../../terminal.ts";
 import { findTunnels } from "../../tunnels.ts";
 import { foreignAddresses, leaderAt, withAdmin } from "../../with-client.ts";
 
 /** Prints the leader's decisions about the voters and standbys. */
-export async function healExplain(terminal: Terminal, options: GivenGlobals): Promise<number> {
+export async function healExplain(terminal: Terminal, options: GlobalOptions): Promise<number> {
   const decisions = await withAdmin(terminal, options, async (admin, call) => {
     const members = await admin.members(call);
     const leader = await leaderAt(admin, call);
@@ -23,17 +23,17 @@ export async function healExplain(terminal: Terminal, options: GivenGlobals): Pr
   return EXIT.ok;
 }
 
-export function healPause(terminal: Terminal, options: GivenGlobals): Promise<number> {
+export function healPause(terminal: Terminal, options: GlobalOptions): Promise<number> {
   return setHealing(terminal, options, true);
 }
 
-export function healResume(terminal: Terminal, options: GivenGlobals): Promise<number> {
+export function healResume(terminal: Terminal, options: GlobalOptions): Promise<number> {
   return setHealing(terminal, options, false);
 }
 
 async function setHealing(
   terminal: Terminal,
-  options: GivenGlobals,
+  options: GlobalOptions,
   paused: boolean,
 ): Promise<number> {
   await withAdmin(terminal, options, (admin, call) =>

@@ -2,12 +2,12 @@ import { readFileSync } from "node:fs";
 import { messageOf } from "@holdfast/base";
 import type { AccessOptions } from "@holdfast/client";
 import { EXIT } from "../../exit-codes.ts";
-import { endpointsOf, type GivenGlobals, splitUser, timeoutOf } from "../../global-options.ts";
+import { endpointsOf, type GlobalOptions, splitUser, timeoutOf } from "../../global-options.ts";
 import type { KeysAt } from "../../import/key-digest.ts";
 import { askPassword, type Terminal, write } from "../../terminal.ts";
 import { UsageError } from "../../usage-error.ts";
 
-export interface ImportOptions extends GivenGlobals {
+export interface ImportOptions extends GlobalOptions {
   readonly prefix?: string | undefined;
   readonly follow?: boolean | undefined;
   readonly sourceUser?: string | undefined;
@@ -38,7 +38,7 @@ export async function importFrom(
   return EXIT.ok;
 }
 
-function copiedText({ digest, revision }: KeysAt, { output }: GivenGlobals): string {
+function copiedText({ digest, revision }: KeysAt, { output }: GlobalOptions): string {
   const { keys, hash } = digest;
   if (output === "json") return `${JSON.stringify({ revision, keys, hash })}\n`;
   const count = keys === 1 ? "1 key" : `${keys} keys`;

@@ -1,12 +1,12 @@
 import type { GrpcKeyspaces } from "@holdfast/client";
 import { EXIT } from "../../exit-codes.ts";
-import { endpointsOf, type GivenGlobals, timeoutOf } from "../../global-options.ts";
+import { endpointsOf, type GlobalOptions, timeoutOf } from "../../global-options.ts";
 import { table } from "../../output/table.ts";
 import { askLine, type Terminal, write } from "../../terminal.ts";
 import { UsageError } from "../../usage-error.ts";
 import { keyspacesAt } from "../../with-client.ts";
 
-export interface RecoverOptions extends GivenGlobals {
+export interface RecoverOptions extends GlobalOptions {
   readonly lost?: string | undefined;
   readonly yes?: boolean | undefined;
   readonly dryRun?: boolean | undefined;
@@ -56,8 +56,8 @@ function planText(
   const rows = keyspaces.map(({ name, action, node, revision }) => {
     const texts: Readonly<Record<string, string>> = {
       keep: "keeps its quorum, and stays untouched",
-      force: `is forced on ${node}, which has its data up to revision ${revision}`,
-      wait: "waits for a replica, and is forced if it has no quorum then",
+      force: `forces a new quorum on ${node}, which has its data up to revision ${revision}`,
+      wait: "waits for a replica, then forces a new quorum if it still has none",
       restore: "has no surviving replica, and needs its backup",
     };
     return [name, texts[action] ?? action];
@@ -65,7 +65,7 @@ function planText(
   const mayLose = keyspaces.some(({ action }) => action === "force" || action === "wait");
   const notes = [
     ...keyspaces.flatMap(({ name, problems }) => problems.map((problem) => `${name}: ${problem}`)),
-    ...(mayLose ? ["A forced keyspace loses the writes that only the lost nodes have."] : []),
+    ...(mayLose ? ["Forcing a quorum loses the writes that only the lost nodes have."] : []),
     ...(complete || lost.length === 0
       ? []
       : ["The lost nodes leave the cluster. Make sure that no client can reach them."]),

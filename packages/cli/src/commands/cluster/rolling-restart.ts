@@ -2,13 +2,13 @@ import { clusterSafety } from "@holdfast/base";
 import type { ClusterMember, NodeUp } from "@holdfast/client";
 import type { ClusterView } from "@holdfast/health";
 import { EXIT } from "../../exit-codes.ts";
-import { endpointsOf, type GivenGlobals, timeoutOf } from "../../global-options.ts";
+import { endpointsOf, type GlobalOptions, timeoutOf } from "../../global-options.ts";
 import { nameOf } from "../../members/find-member.ts";
 import { NodesNotReadyError, untilReady, untilSafeToStop } from "../../members/safe-to-stop.ts";
 import { ask, askCluster } from "../../status/ask-cluster.ts";
 import { type Terminal, write } from "../../terminal.ts";
 
-export interface RollingRestartOptions extends GivenGlobals {
+export interface RollingRestartOptions extends GlobalOptions {
   readonly force?: boolean | undefined;
 }
 

@@ -1,7 +1,7 @@
 import { byteCount, messageOf } from "@holdfast/base";
 import type { AdminEndpoint, FrequentKey, NodeLoad } from "@holdfast/client";
 import { EXIT } from "../../exit-codes.ts";
-import { endpointsOf, type GivenGlobals, timeoutOf, wholeNumber } from "../../global-options.ts";
+import { endpointsOf, type GlobalOptions, timeoutOf, wholeNumber } from "../../global-options.ts";
 import { printable } from "../../output/printable.ts";
 import { table } from "../../output/table.ts";
 import {
@@ -15,7 +15,7 @@ import { type Terminal, write } from "../../terminal.ts";
 import { findTunnels } from "../../tunnels.ts";
 import { foreignAddresses, throwIfKeyspaceRefused } from "../../with-client.ts";
 
-export interface TopOptions extends GivenGlobals {
+export interface TopOptions extends GlobalOptions {
   readonly once?: boolean | undefined;
   readonly interval: string;
 }
@@ -70,7 +70,7 @@ export async function top(terminal: Terminal, options: TopOptions): Promise<numb
     while (!(await stop.within(seconds * 1000))) {
       measured = await nodes.measure();
       const text = options.output === "json" ? json(measured) : screen(terminal, measured);
-      await write(terminal.out, isLive ? `${CLEAR}${text}\nCtrl-C ends this\n` : text);
+      await write(terminal.out, isLive ? `${CLEAR}${text}\npress Ctrl-C to exit\n` : text);
       if (!isLive) break;
     }
     return measured.some(({ load }) => load !== undefined) ? EXIT.ok : EXIT.unavailable;

@@ -1,14 +1,14 @@
 import type { AdminCall, ClusterAdmin } from "@holdfast/client";
 import { EXIT } from "../../exit-codes.ts";
-import { endpointsOf, type GivenGlobals, timeoutOf } from "../../global-options.ts";
-import { emptyNode } from "../../members/empty-node.ts";
+import { endpointsOf, type GlobalOptions, timeoutOf } from "../../global-options.ts";
+import { drainReplicas } from "../../members/drain-replicas.ts";
 import { findMember, nameOf } from "../../members/find-member.ts";
 import { untilSafeToStop } from "../../members/safe-to-stop.ts";
 import { askCluster } from "../../status/ask-cluster.ts";
 import { type Terminal, write } from "../../terminal.ts";
 import { keyspacesAt, leaderAt, withAdmin } from "../../with-client.ts";
 
-export interface DrainOptions extends GivenGlobals {
+export interface DrainOptions extends GlobalOptions {
   readonly force?: boolean | undefined;
   readonly keepReplicas?: boolean | undefined;
   readonly undo?: boolean | undefined;
@@ -35,7 +35,7 @@ export async function drain(
     const draining = nameOf(member);
     if (options.keepReplicas !== true && (await hasKeyspaces(admin, call))) {
       const keyspaces = await keyspacesAt(endpointsOf(options, terminal), call.timeoutMs);
-      await emptyNode(keyspaces, draining, show);
+      await drainReplicas(keyspaces, draining, show);
     }
     if (options.force !== true) {
       await show(`checking that the cluster does not need ${draining}`);

@@ -3,12 +3,12 @@ import { mkdir, rename, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import { messageOf } from "@holdfast/base";
 import { formatClusterConfig, type NodeFlags, parseClusterConfig } from "@holdfast/config";
-import { type GivenGlobals, timeoutOf } from "../../global-options.ts";
+import { type GlobalOptions, timeoutOf } from "../../global-options.ts";
 import { type Terminal, write } from "../../terminal.ts";
 import { UsageError } from "../../usage-error.ts";
 import { serve } from "../serve.ts";
 
-export interface JoinOptions extends GivenGlobals, NodeFlags {
+export interface JoinOptions extends GlobalOptions, NodeFlags {
   readonly name: string;
   readonly client: string;
   readonly peer: string;
@@ -61,7 +61,7 @@ async function joinCluster(
   try {
     parseClusterConfig(text, "options");
   } catch (failure) {
-    throw new UsageError(`the node does not fit into the cluster: ${messageOf(failure)}`);
+    throw new UsageError(`the node's settings are invalid for this cluster: ${messageOf(failure)}`);
   }
   // A member that the others refuse would stay a learner until an operator removes it.
   const { checkFiles } = await import("@holdfast/server");

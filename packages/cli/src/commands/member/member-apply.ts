@@ -1,9 +1,9 @@
 import { EXIT } from "../../exit-codes.ts";
-import { endpointsOf, type GivenGlobals, timeoutOf } from "../../global-options.ts";
+import { endpointsOf, type GlobalOptions, timeoutOf } from "../../global-options.ts";
 import { askLine, type Terminal, write } from "../../terminal.ts";
 import { UsageError } from "../../usage-error.ts";
 
-export interface MemberApplyOptions extends GivenGlobals {
+export interface MemberApplyOptions extends GlobalOptions {
   readonly dryRun?: boolean | undefined;
   readonly onlyRemove?: boolean | undefined;
   readonly yes?: boolean | undefined;

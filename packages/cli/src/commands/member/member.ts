@@ -2,24 +2,24 @@ import { assert } from "@holdfast/base";
 import type { ClusterMember, MembershipChange } from "@holdfast/client";
 import { isWildcardHost, parseAddress } from "@holdfast/config/address";
 import { EXIT } from "../../exit-codes.ts";
-import type { GivenGlobals } from "../../global-options.ts";
+import type { GlobalOptions } from "../../global-options.ts";
 import { findMember, nameOf } from "../../members/find-member.ts";
 import { memberJson, membersJson, memberTable } from "../../members/show-members.ts";
 import { type Terminal, write } from "../../terminal.ts";
 import { UsageError } from "../../usage-error.ts";
 import { leaderAt, withAdmin } from "../../with-client.ts";
 
-export interface MemberListOptions extends GivenGlobals {
+export interface MemberListOptions extends GlobalOptions {
   readonly serializable?: boolean | undefined;
 }
 
-export interface MemberAddOptions extends GivenGlobals {
+export interface MemberAddOptions extends GlobalOptions {
   readonly peer: string;
   readonly client?: string | undefined;
   readonly learner?: boolean | undefined;
 }
 
-export interface MemberUpdateOptions extends GivenGlobals {
+export interface MemberUpdateOptions extends GlobalOptions {
   readonly peer?: string | undefined;
   readonly client?: string | undefined;
 }
@@ -67,14 +67,14 @@ export function memberAdd(
 export function memberRemove(
   terminal: Terminal,
   given: string,
-  options: GivenGlobals,
+  options: GlobalOptions,
 ): Promise<number> {
   return changeMembers(terminal, options, {
     plan: (members) => ({ kind: "remove", id: findMember(members, given).id }),
     describe: (member) => ({
       done: `${nameOf(member)} is removed`,
       next: member.isStarted
-        ? "stop its node, and remove its directory and the cluster file that join may have written beside it"
+        ? "stop its node, and remove its directory and the cluster file that holdfast member join may have written beside it"
         : undefined,
     }),
   });
@@ -84,7 +84,7 @@ export function memberRemove(
 export function memberPromote(
   terminal: Terminal,
   given: string,
-  options: GivenGlobals,
+  options: GlobalOptions,
 ): Promise<number> {
   return changeMembers(terminal, options, {
     plan: (members) => ({ kind: "promote", id: findMember(members, given).id }),
@@ -142,7 +142,7 @@ interface ChangeCommand {
 /** Changes the membership and prints the result. */
 async function changeMembers(
   terminal: Terminal,
-  options: GivenGlobals,
+  options: GlobalOptions,
   { plan, describe }: ChangeCommand,
 ): Promise<number> {
   const { member, members, leader } = await withAdmin(terminal, options, async (admin, call) => {

@@ -1,6 +1,6 @@
 import type { ClusterAdmin, ClusterMember } from "@holdfast/client";
 import { EXIT } from "../../exit-codes.ts";
-import type { GivenGlobals } from "../../global-options.ts";
+import type { GlobalOptions } from "../../global-options.ts";
 import { findMember, nameOf } from "../../members/find-member.ts";
 import { type Terminal, write } from "../../terminal.ts";
 import { leaderAt, withAdmin } from "../../with-client.ts";
@@ -18,7 +18,7 @@ interface Transfer {
 export async function moveLeader(
   terminal: Terminal,
   given: string | undefined,
-  options: GivenGlobals,
+  options: GlobalOptions,
 ): Promise<number> {
   const transfer = await withAdmin(terminal, options, (admin, call) => move(admin, given, call));
   const { leader, before } = transfer;

@@ -1,7 +1,7 @@
 import type { PointQuery, RangeQuery } from "@holdfast/protocol/commands";
 import type { Millis, Revision } from "@holdfast/protocol/runtime";
 import { hasCode } from "../request-error.ts";
-import { type CallTerms, same, TIMEOUT_MS_MAX } from "../session/call.ts";
+import { type CallConstraints, same, TIMEOUT_MS_MAX } from "../session/call.ts";
 import type { ReadAnswer } from "../session/read-queue.ts";
 import { SessionClient } from "../session/session-client.ts";
 import type { NodeResilience } from "./resilience.ts";
@@ -68,7 +68,7 @@ export class ReadBalancer {
    */
   async read<Result>(
     query: PointQuery | RangeQuery,
-    terms: CallTerms,
+    terms: CallConstraints,
     toResult: (answer: ReadAnswer) => Result,
   ): Promise<Result> {
     const answer = await this.#read(query, { ...terms, needsQuorum: false, serializable: true });
@@ -76,7 +76,7 @@ export class ReadBalancer {
     return toResult(answer);
   }
 
-  async #read(query: PointQuery | RangeQuery, terms: CallTerms): Promise<ReadAnswer> {
+  async #read(query: PointQuery | RangeQuery, terms: CallConstraints): Promise<ReadAnswer> {
     const { clock } = this.#main.ports;
     const reader = this.#choose();
     const startedAt = clock.now();

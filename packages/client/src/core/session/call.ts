@@ -16,7 +16,7 @@ interface CallSignal extends AbortSignalLike {
 }
 
 /** The conditions under which a call ends without a result. */
-export interface CallTerms {
+export interface CallConstraints {
   readonly timeoutMs: number;
   readonly signal?: CallSignal | undefined;
   /**
@@ -46,7 +46,7 @@ export class Call<Kind extends string, Request, Answer> {
   readonly request: Request;
   /** The approximate size, for the limits of queues and batches. */
   readonly bytes: number;
-  readonly terms: CallTerms;
+  readonly terms: CallConstraints;
   readonly deadline: Millis;
   /** Fulfilled with what `toResult` returns. */
   readonly promise: Promise<unknown>;
@@ -67,7 +67,7 @@ export class Call<Kind extends string, Request, Answer> {
   constructor(
     kind: Kind,
     request: Request,
-    { bytes, terms, now }: { readonly bytes: number; readonly terms: CallTerms; now: Millis },
+    { bytes, terms, now }: { readonly bytes: number; readonly terms: CallConstraints; now: Millis },
     toResult: (answer: Answer) => unknown,
   ) {
     const { timeoutMs } = terms;
@@ -127,7 +127,7 @@ export function latestDeadline(
 
 /** Returns the highest priority of the calls, for the message that they share. */
 export function highestPriority(
-  calls: Iterable<{ readonly terms: Pick<CallTerms, "priority"> }>,
+  calls: Iterable<{ readonly terms: Pick<CallConstraints, "priority"> }>,
 ): Priority {
   let highest: Priority | undefined;
   for (const { terms } of calls) {

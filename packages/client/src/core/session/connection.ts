@@ -30,13 +30,13 @@ import { RetryTurns } from "../transactions/retry-turns.ts";
 import type { ChangeSink } from "../watch/watch.ts";
 import { Watch, type WatchOptions, type WatchPorts } from "../watch/watch.ts";
 import { AddressBook } from "./address-book.ts";
-import { type CallTerms, same } from "./call.ts";
+import { type CallConstraints, same } from "./call.ts";
 import type { ReadAnswer } from "./read-queue.ts";
 import type { SessionClient } from "./session-client.ts";
 
 /** The span of one call. */
 export interface CallSpan {
-  /** See {@link CallTerms.traceParent}. */
+  /** See {@link CallConstraints.traceParent}. */
   readonly traceParent: string;
   /** Ends the span when the call has ended. Returns the same promise. */
   endWith<Result>(call: Promise<Result>): Promise<Result>;
@@ -89,7 +89,7 @@ export class Connection {
   readonly timeoutMs: number;
   readonly #priority: Priority;
   /** The terms of calls without options. */
-  readonly #defaultTerms: CallTerms;
+  readonly #defaultTerms: CallConstraints;
   readonly #watching: HoldfastOptions["watching"];
   readonly #startSpan: HoldfastOptions["startSpan"];
   readonly #watches = new Set<Watch>();
@@ -236,7 +236,7 @@ export class Connection {
     await closed;
   }
 
-  #terms(options: CallOptions): CallTerms {
+  #terms(options: CallOptions): CallConstraints {
     if (options === NO_OPTIONS) return this.#defaultTerms;
     const { signal, timeoutMs, priority = this.#priority } = options;
     return {

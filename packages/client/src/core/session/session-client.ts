@@ -21,7 +21,7 @@ import { NodeHealth } from "../resilience/node-health.ts";
 import { QuorumBreaker } from "../resilience/quorum-breaker.ts";
 import type { Resilience } from "../resilience/resilience.ts";
 import { RetryBudget } from "../resilience/retry-budget.ts";
-import { Call, type CallTerms, DeadlineTimer, same, TIMEOUT_MS_MAX } from "./call.ts";
+import { Call, type CallConstraints, DeadlineTimer, same, TIMEOUT_MS_MAX } from "./call.ts";
 import { ClusterIdentity } from "./cluster-identity.ts";
 import { type ReadAnswer, ReadCall, ReadQueue } from "./read-queue.ts";
 import { RequestDispatcher, SESSION_ID_BYTES } from "./request-dispatcher.ts";
@@ -208,7 +208,7 @@ export class SessionClient {
   /**
    * Connects; resolves when a node has accepted the stream. If this fails, the client is closed.
    */
-  async open(terms: CallTerms): Promise<void> {
+  async open(terms: CallConstraints): Promise<void> {
     const call: ConnectCall = new Call("connect", undefined, this.#start(0, terms), same);
     this.#connecting.add(call);
     try {
@@ -238,7 +238,7 @@ export class SessionClient {
    */
   write<Result>(
     operation: Operation,
-    terms: CallTerms,
+    terms: CallConstraints,
     toResult: (result: OperationResult) => Result,
   ): Promise<Result> {
     const start = this.#start(operationBytes(operation), terms);
@@ -254,7 +254,7 @@ export class SessionClient {
    */
   read<Result>(
     query: PointQuery | RangeQuery,
-    terms: CallTerms,
+    terms: CallConstraints,
     toResult: (answer: ReadAnswer) => Result,
   ): Promise<Result> {
     const keyBytes =
@@ -347,7 +347,7 @@ export class SessionClient {
     this.read(pointQuery(PROBED_KEY), terms, same).catch(() => this.#breaker.succeeded());
   }
 
-  #start(bytes: number, terms: CallTerms) {
+  #start(bytes: number, terms: CallConstraints) {
     return { bytes, terms, now: this.ports.clock.now() };
   }
 

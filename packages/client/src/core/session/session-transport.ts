@@ -25,7 +25,7 @@ export interface RequestFrame {
   readonly timeoutMs: number;
   readonly serializable: boolean;
   readonly priority: Priority;
-  /** See {@link CallTerms.traceParent}. */
+  /** See {@link CallConstraints.traceParent}. */
   readonly commandTraces: readonly string[];
   readonly queryTraces: readonly string[];
 }

@@ -12,7 +12,7 @@ import {
 import type { MembershipRequest } from "@holdfast/replica";
 import type { ClusterMember } from "@holdfast/service";
 import type { ClientServices } from "../../client-services.ts";
-import type { MethodCalls } from "../../requests/call-ledger.ts";
+import type { MethodCalls } from "../../requests/call-counters.ts";
 import { unaryCall } from "../unary-call.ts";
 import { checkedAddress, memberIdOf } from "./cluster-handlers.ts";
 

@@ -17,7 +17,7 @@ import {
 } from "@holdfast/protocol";
 import type { ClusterMember, MembershipChange } from "@holdfast/service";
 import type { ClientServices } from "../../client-services.ts";
-import type { CallLedger, MethodCalls } from "../../requests/call-ledger.ts";
+import type { CallCounters, MethodCalls } from "../../requests/call-counters.ts";
 import { unaryCall } from "../unary-call.ts";
 
 /** etcdserverpb.Cluster. As in etcd, the revision in its headers is 0. */
@@ -124,6 +124,6 @@ function invalidUrls(why: string): RefusedRequestError {
   return new RefusedRequestError("INVALID_MEMBER_URLS", why);
 }
 
-function clusterMethod(ledger: CallLedger, method: string): MethodCalls {
+function clusterMethod(ledger: CallCounters, method: string): MethodCalls {
   return ledger.method({ service: "etcdserverpb.Cluster", method, type: "unary" });
 }

@@ -17,7 +17,7 @@ import {
   type LockService,
   RecipeRefusedError,
 } from "@holdfast/service";
-import type { CallLedger, MethodCalls } from "../../requests/call-ledger.ts";
+import type { CallCounters, MethodCalls } from "../../requests/call-counters.ts";
 import { RefusedCallError, serverStream } from "../server-stream.ts";
 import { unaryCall } from "../unary-call.ts";
 
@@ -25,7 +25,7 @@ import { unaryCall } from "../unary-call.ts";
 export function lockHandlers(
   locks: LockService,
   headers: Headers,
-  ledger: CallLedger,
+  ledger: CallCounters,
 ): LockHandlers & UntypedServiceImplementation {
   return {
     Lock: unaryCall({
@@ -56,7 +56,7 @@ export function lockHandlers(
 export function electionHandlers(
   elections: ElectionService,
   headers: Headers,
-  ledger: CallLedger,
+  ledger: CallCounters,
 ): ElectionHandlers & UntypedServiceImplementation {
   const header = (revision: number): WireHeader => encodeHeader(headers.at(revision));
   const leaderResponse = ({ kv, revision }: ElectedLeader): WireLeaderResponse => ({
@@ -164,10 +164,10 @@ function wireStatusOf(refused: RecipeRefusedError): WireStatus {
   return { code: status[refused.status], details: refused.message };
 }
 
-function lockMethod(ledger: CallLedger, method: string): MethodCalls {
+function lockMethod(ledger: CallCounters, method: string): MethodCalls {
   return ledger.method({ service: "v3lockpb.Lock", method, type: "unary" });
 }
 
-function electionMethod(ledger: CallLedger, method: string): MethodCalls {
+function electionMethod(ledger: CallCounters, method: string): MethodCalls {
   return ledger.method({ service: "v3electionpb.Election", method, type: "unary" });
 }

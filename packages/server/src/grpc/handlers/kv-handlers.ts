@@ -35,7 +35,7 @@ import {
 import { whyUnstreamable } from "@holdfast/service";
 import { isReadOnlyTxn } from "@holdfast/state-machine";
 import type { ClientServices } from "../../client-services.ts";
-import type { CallLedger, MethodCalls } from "../../requests/call-ledger.ts";
+import type { CallCounters, MethodCalls } from "../../requests/call-counters.ts";
 import { isLarge, LargeKvResponse } from "../large-kv-responses.ts";
 import { RefusedCallError, serverStream } from "../server-stream.ts";
 import { StreamedRanges } from "../streamed-ranges.ts";
@@ -226,6 +226,6 @@ function rangeStreamCall({
   });
 }
 
-function kvMethod(ledger: CallLedger, method: string): MethodCalls {
+function kvMethod(ledger: CallCounters, method: string): MethodCalls {
   return ledger.method({ service: "etcdserverpb.KV", method, type: "unary" });
 }

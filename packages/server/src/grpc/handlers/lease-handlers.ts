@@ -12,7 +12,7 @@ import {
   type WireHeader,
 } from "@holdfast/protocol";
 import type { ClientServices } from "../../client-services.ts";
-import type { CallLedger, MethodCalls } from "../../requests/call-ledger.ts";
+import type { CallCounters, MethodCalls } from "../../requests/call-counters.ts";
 import { encodeInSlices } from "../encode-in-slices.ts";
 import { contextOf, unaryCall } from "../unary-call.ts";
 
@@ -117,6 +117,6 @@ function asEncoded<Response>(bytes: Buffer): Response {
   return bytes as Response;
 }
 
-function leaseMethod(ledger: CallLedger, method: string): MethodCalls {
+function leaseMethod(ledger: CallCounters, method: string): MethodCalls {
   return ledger.method({ service: "etcdserverpb.Lease", method, type: "unary" });
 }

@@ -27,7 +27,7 @@ import {
 import type { Alarm, OperationResult } from "@holdfast/protocol/commands";
 import { type AlarmService, type CallContext, ETCD_CLUSTER_VERSION } from "@holdfast/service";
 import type { ClientServices } from "../../client-services.ts";
-import type { CallLedger, MethodCalls } from "../../requests/call-ledger.ts";
+import type { CallCounters, MethodCalls } from "../../requests/call-counters.ts";
 import { serverStream } from "../server-stream.ts";
 import { unaryCall } from "../unary-call.ts";
 
@@ -244,6 +244,6 @@ function transferTarget(id: string): MemberId {
   throw new RefusedRequestError("BAD_TRANSFER_TARGET", `there is no member ${hexId(BigInt(id))}`);
 }
 
-function maintenanceMethod(ledger: CallLedger, method: string): MethodCalls {
+function maintenanceMethod(ledger: CallCounters, method: string): MethodCalls {
   return ledger.method({ service: "etcdserverpb.Maintenance", method, type: "unary" });
 }

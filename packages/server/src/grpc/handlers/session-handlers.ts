@@ -21,7 +21,7 @@ import type {
   SessionSink,
   SessionStream,
 } from "@holdfast/service";
-import type { CallLedger } from "../../requests/call-ledger.ts";
+import type { CallCounters } from "../../requests/call-counters.ts";
 import { CallOutbox } from "../call-outbox.ts";
 import { nested } from "../large-kv-responses.ts";
 import { identityOf } from "../unary-call.ts";
@@ -67,7 +67,7 @@ export function withoutLargeCopies(service: ServiceDefinition): ServiceDefinitio
 /** holdfast.v1.Session */
 export function sessionHandlers(
   sessions: SessionService,
-  ledger: CallLedger,
+  ledger: CallCounters,
   audit?: AuditLog,
 ): SessionHandlers & UntypedServiceImplementation {
   const calls = ledger.method({

@@ -11,7 +11,7 @@ const ROUND_TRIP_MEMORY_MS = 5_000;
  * when the round began. This confirms reads, and shows that the leader still has contact with a
  * quorum (docs/design/raft.md).
  */
-export class ContactRounds {
+export class HeartbeatRounds {
   /** The latest round sent. Round 0 is the election. */
   #latest: Round = 0;
   #confirmed: Round = 0;

@@ -4,7 +4,7 @@ import type { ConfiguredNode } from "../ports/peer-network.ts";
 type Place = Pick<ConfiguredNode, "name" | "zone" | "region">;
 
 /** Where the nodes are, by their names: as they announce it, or as the cluster file says. */
-export class NodePlaces {
+export class NodeLocalities {
   readonly zones: Map<string, string> = new Map();
   readonly regions: Map<string, string> = new Map();
   readonly #configured: readonly Place[];

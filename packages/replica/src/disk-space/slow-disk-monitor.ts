@@ -17,7 +17,7 @@ export const SLOW_FOR_MS = 5_000;
  * has stored the entries of each write before the leader has. If all disks are slow, the leadership
  * stays. The core reacts to stalled disks itself.
  */
-export class SlowDiskWatch {
+export class SlowDiskMonitor {
   readonly #context: MemberContext;
   readonly #core: Pick<CoreLoop, "isLeader" | "status">;
   readonly #admin: Pick<MembershipAdmin, "request">;

@@ -119,7 +119,7 @@ export class MethodCalls {
 }
 
 /** Counts the calls on the client port. */
-export class CallLedger {
+export class CallCounters {
   readonly #methods: MethodCalls[] = [];
   readonly #logger: Logger;
   readonly #meter: RequestMeter | undefined;

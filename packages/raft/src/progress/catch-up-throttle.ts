@@ -18,7 +18,7 @@ const SMALL_PARTS = 4;
  * How much the clients may write while one peer receives a snapshot and the log after it
  * (decision 11).
  */
-export class CatchUpPace {
+export class CatchUpThrottle {
   readonly #options: RaftOptions;
   readonly #burstBytes: number;
   /** Negative after an entry that was larger than the rest. */

@@ -12,15 +12,16 @@ import { openPeerTls } from "./node-certificates.ts";
 const HELLO_MS = 2_000;
 
 /**
- * Applies the rule of decision 28 for a node with an empty directory that does not run yet: only
+ * Applies the bootstrap rule to a node with an empty directory that does not run yet: only
  * the node with the smallest name creates a cluster, and only after all others have responded that
  * they are uninitialized. They wait for it meanwhile. Like them, it waits without a time limit.
+ * The rule keeps wiped nodes from creating a second, empty cluster (decision 28).
  *
  * @param waiting Called with the failed requests when they change.
  * @returns why this node must not create a cluster; `undefined` if it must
  * @throws CertificateError
  */
-export async function awaitFounding(
+export async function awaitBootstrap(
   { config, node }: ResolvedNodeConfig,
   waiting: (reasons: string) => unknown,
 ): Promise<string | undefined> {

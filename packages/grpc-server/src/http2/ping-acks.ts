@@ -9,12 +9,12 @@ import { ACK, encodeFrame, PING } from "./frames.ts";
  * If data waits for the client's window, the server does answer at once: `grpc-go` enlarges its
  * windows only if the answers show that the connection could transfer more.
  */
-export const PING_ANSWER_MS = 100;
+export const PING_ACK_DELAY_MS = 100;
 /** Maximum number of pings that wait for their answer. */
 const PINGS_MAX = 16;
 
 /** Collects the pings of a client and answers them together. */
-export class PingAnswers {
+export class PingAcks {
   readonly #output: FrameOutput;
   /** The payloads of the pings without an answer. */
   #payloads: Buffer[] = [];
@@ -27,7 +27,7 @@ export class PingAnswers {
   /** @param isWindowFull whether data waits for the client's window */
   add(payload: Buffer, isWindowFull: boolean): void {
     if (this.#payloads.push(Buffer.from(payload)) >= PINGS_MAX || isWindowFull) this.#answer();
-    else this.#timer ??= setTimeout(() => this.#answer(), PING_ANSWER_MS).unref();
+    else this.#timer ??= setTimeout(() => this.#answer(), PING_ACK_DELAY_MS).unref();
   }
 
   stop(): void {

@@ -3,7 +3,7 @@ import { type Membership, NO_MEMBERSHIP, type RaftStatus } from "@holdfast/raft"
 import { expect, test } from "vitest";
 import { ManualTime } from "../../test/manual-time.ts";
 import type { ConfiguredNode, PeerIdentity } from "../ports/peer-network.ts";
-import { MembershipWatch } from "./membership-watch.ts";
+import { MembershipMonitor } from "./membership-monitor.ts";
 
 const SELF = 1 as MemberId;
 const CLUSTER = 7 as ClusterId;
@@ -171,7 +171,7 @@ function watched(
 ) {
   const time = new ManualTime();
   const changes: string[] = [];
-  const watch: MembershipWatch = new MembershipWatch({
+  const watch: MembershipMonitor = new MembershipMonitor({
     self: SELF,
     core: { leader, status: () => ({ membership }) as RaftStatus },
     own: { membershipToAsk: (current) => current },

@@ -3,7 +3,7 @@ import { NO_MEMBERSHIP, type RaftStatus } from "@holdfast/raft";
 import { expect, test } from "vitest";
 import { ManualTime } from "../../test/manual-time.ts";
 import type { PeerMessage } from "../ports/peer-messages.ts";
-import { DiskSpaceWatch, REPORT_EVERY_MS, SETTLE_MS } from "./disk-space-watch.ts";
+import { FullDiskGuard, REPORT_EVERY_MS, SETTLE_MS } from "./full-disk-guard.ts";
 
 const [SELF, SECOND, THIRD, LEARNER] = [1, 2, 3, 4] as MemberId[] as [
   MemberId,
@@ -31,7 +31,7 @@ function createFixture() {
       { id: LEARNER, state: "replicate", match: 14, next: 15 },
     ],
   } as unknown as RaftStatus;
-  const watch = new DiskSpaceWatch({
+  const watch = new FullDiskGuard({
     self: SELF,
     clock: time,
     logger: silentLogger,

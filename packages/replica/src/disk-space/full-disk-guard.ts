@@ -19,7 +19,7 @@ import type { PeerNetwork } from "../ports/peer-network.ts";
  */
 export type ProposalPolicy = "accept" | "hold" | "refuse";
 
-export interface DiskSpaceWatchParts {
+export interface FullDiskGuardParts {
   readonly self: MemberId;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -56,8 +56,8 @@ interface Report {
  * that has the longest log (decision 16). If no majority has disk space, or no voter takes over,
  * the leader refuses puts.
  */
-export class DiskSpaceWatch {
-  readonly #parts: DiskSpaceWatchParts;
+export class FullDiskGuard {
+  readonly #parts: FullDiskGuardParts;
   /** The latest report of each voter, since the last change of leader. */
   readonly #reports = new Map<MemberId, Report>();
   /** When this member last tried to transfer its leadership to each voter. */
@@ -67,7 +67,7 @@ export class DiskSpaceWatch {
   #isTransferring = false;
   readonly #task: RepeatedTask;
 
-  constructor(parts: DiskSpaceWatchParts) {
+  constructor(parts: FullDiskGuardParts) {
     this.#parts = parts;
     this.#task = new RepeatedTask(parts.clock, () => {
       this.#check();

@@ -2,12 +2,12 @@ import { EventEmitter } from "node:events";
 import { status } from "@grpc/grpc-js";
 import { silentLogger } from "@holdfast/base";
 import { expect, test } from "vitest";
-import { CallLedger } from "./call-ledger.ts";
+import { CallCounters } from "./call-counters.ts";
 
 const PUT = { service: "etcdserverpb.KV", method: "Put", type: "unary" } as const;
 
 test("calls are in flight from their start to their end and then counted by code", () => {
-  const ledger = new CallLedger(silentLogger);
+  const ledger = new CallCounters(silentLogger);
   const puts = ledger.method(PUT);
 
   puts.started();
@@ -21,7 +21,7 @@ test("calls are in flight from their start to their end and then counted by code
 });
 
 test("a code that gRPC does not know is counted as unknown", () => {
-  const puts = new CallLedger(silentLogger).method(PUT);
+  const puts = new CallCounters(silentLogger).method(PUT);
 
   puts.started();
   puts.ended(99 as status);
@@ -30,7 +30,7 @@ test("a code that gRPC does not know is counted as unknown", () => {
 });
 
 test("each message of a stream is counted, and one message of each other call", () => {
-  const ledger = new CallLedger(silentLogger);
+  const ledger = new CallCounters(silentLogger);
   const watches = ledger.method({ ...PUT, method: "Watch", type: "bidi_stream" });
   const puts = ledger.method(PUT);
   const stream = new EventEmitter();
@@ -44,7 +44,7 @@ test("each message of a stream is counted, and one message of each other call", 
 });
 
 test("idle resolves with the last call of any method, and at once when there is none", async () => {
-  const ledger = new CallLedger(silentLogger);
+  const ledger = new CallCounters(silentLogger);
   const puts = ledger.method(PUT);
   const ranges = ledger.method({ ...PUT, method: "Range" });
   await ledger.idle();

@@ -3,12 +3,17 @@ import type { RaftStatus } from "@holdfast/raft";
 import { expect, test } from "vitest";
 import { ManualTime } from "../../test/manual-time.ts";
 import { testContext } from "../../test/test-context.ts";
-import { SLOW_FOR_MS, SLOW_WRITE_MS, SLOW_WRITES_MIN, SlowDiskWatch } from "./slow-disk-watch.ts";
+import {
+  SLOW_FOR_MS,
+  SLOW_WRITE_MS,
+  SLOW_WRITES_MIN,
+  SlowDiskMonitor,
+} from "./slow-disk-monitor.ts";
 
 function createFixture({ isLeader = true } = {}) {
   const time = new ManualTime();
   const state = { transfers: 0, isOthersFaster: true };
-  const watch = new SlowDiskWatch(
+  const watch = new SlowDiskMonitor(
     testContext({ clock: time, electionTimeoutMs: 1000 }),
     {
       isLeader,

@@ -10,7 +10,7 @@ const POLL_MS = 250;
  *
  * @throws NodesNotReadyError if no replica moves for {@link NODES_WAIT_MS}. The node stays drained.
  */
-export async function emptyNode(
+export async function drainReplicas(
   keyspaces: Keyspaces,
   name: string,
   show: (line: string) => unknown,

@@ -19,12 +19,12 @@ import { Resources } from "./resources.ts";
 import type { NodeEnd, RunningNode } from "./run-node.ts";
 import { GarbageLimit } from "./runtime/garbage-limit.ts";
 
-export interface LoneOptions {
+export interface StandaloneOptions {
   /** The node's directory. Default: the node keeps everything in memory. */
   readonly data?: string | undefined;
   /** The address of the client port, `host:port`. Default: no port. */
   readonly listen?: string | undefined;
-  /** Its nodes are ignored. Default: {@link LONE_CONFIG}. */
+  /** Its nodes are ignored. Default: {@link STANDALONE_CONFIG}. */
   readonly settings?: ClusterConfig | undefined;
   /** Returns the time in ms since 1970. Default: `Date.now`. */
   readonly wallClock?: () => number;
@@ -33,12 +33,12 @@ export interface LoneOptions {
 }
 
 /** The owner must also call `stop` after `stopped` has resolved. */
-export type LoneNode = Pick<RunningNode, "node" | "stop" | "stopped" | "onStatus">;
+export type StandaloneNode = Pick<RunningNode, "node" | "stop" | "stopped" | "onStatus">;
 
 /** The client address of a node without a port. */
 export const NO_ADDRESS = "embedded";
 const NAME = "n1";
-export const LONE_NODE: NodeParts["self"] = {
+export const STANDALONE_NODE: NodeParts["self"] = {
   name: NAME,
   peerAddress: NO_PEER_ADDRESS,
   clientAddress: NO_ADDRESS,
@@ -46,7 +46,7 @@ export const LONE_NODE: NodeParts["self"] = {
 /** The time for the calls in flight on the port during a stop, in ms. */
 const DRAIN_MS = 500;
 
-export const LONE_CONFIG: ClusterConfig = {
+export const STANDALONE_CONFIG: ClusterConfig = {
   cluster: "embedded",
   raft: { heartbeatMs: 100, electionTimeoutMs: 1000, leaderZone: undefined },
   limits: CLUSTER_LIMITS,
@@ -61,7 +61,10 @@ export const LONE_CONFIG: ClusterConfig = {
  * LevelDB, gRPC and HTTP only if it needs them, because that takes longer than the rest of its
  * start. Rejects after a failure, when everything is closed.
  */
-export async function runLoneNode(options: LoneOptions, output: Logger): Promise<LoneNode> {
+export async function runStandaloneNode(
+  options: StandaloneOptions,
+  output: Logger,
+): Promise<StandaloneNode> {
   const events = new EventLog(NAME, output);
   const logger = new EventLogger(output.child({ node: NAME }), events, () => NAME);
   const resources = new Resources();
@@ -91,7 +94,13 @@ export async function runLoneNode(options: LoneOptions, output: Logger): Promise
 }
 
 async function startNode(
-  { data, listen, settings = LONE_CONFIG, wallClock = Date.now, tuneMemory }: LoneOptions,
+  {
+    data,
+    listen,
+    settings = STANDALONE_CONFIG,
+    wallClock = Date.now,
+    tuneMemory,
+  }: StandaloneOptions,
   {
     logger,
     events,
@@ -116,7 +125,7 @@ async function startNode(
       ? undefined
       : new (await import("./telemetry/replica-metrics.ts")).ReplicaMetrics();
   const writeAnswers = new WriteAnswers(memory.part(1 / 8, ENCODING_BYTES_MAX));
-  const self = { ...LONE_NODE, clientAddress: listen ?? NO_ADDRESS };
+  const self = { ...STANDALONE_NODE, clientAddress: listen ?? NO_ADDRESS };
   const node = await Node.open({
     wallClock,
     backups,

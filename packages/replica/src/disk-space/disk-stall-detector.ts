@@ -1,7 +1,7 @@
 import { type Clock, type Logger, type Millis, RepeatedTask } from "@holdfast/base";
 
 /** Reports a write to the log that does not end. No metric shows a write before its end. */
-export class StallWatch {
+export class DiskStallDetector {
   readonly #clock: Clock;
   readonly #logger: Logger;
   readonly #stallMs: Millis;

@@ -29,7 +29,7 @@ const ASK_MS: Millis = 1_000;
  * Only a *response* can supersede a node, because it comes from an address that the node has for
  * its cluster. A caller may be a copy that somebody has forced or restored elsewhere.
  */
-export class GenerationWatch {
+export class GenerationMonitor {
   readonly #system: SystemGroup;
   readonly #links: NodeLinks;
   readonly #catalogue: KnownCatalogue;

@@ -10,7 +10,7 @@ import {
   silentLogger,
 } from "@holdfast/base";
 import type { AuthChange, Operation } from "@holdfast/protocol/commands";
-import { foundingMembership, resolveReplicaOptions } from "@holdfast/replica";
+import { bootstrapMembership, resolveReplicaOptions } from "@holdfast/replica";
 import { StateDirectories, WriteAheadLog } from "@holdfast/storage";
 import type { DiskCopy } from "@holdfast/storage/faults";
 import { encodeMembership } from "@holdfast/transport";
@@ -26,7 +26,7 @@ import { StateRecord } from "./state-record.ts";
 
 /** The data directory of a stopped node. */
 export interface DirectoryCopy {
-  readonly of: LoneCluster;
+  readonly of: SingleNodeCluster;
   readonly disk: DiskCopy;
   readonly storeId: StoreId;
 }
@@ -38,7 +38,7 @@ const OPERATIONS_MAX = 12;
  * A further cluster that shares the backup target of a run. It has one node, so no other member
  * repairs what happens to its disk.
  */
-export class LoneCluster {
+export class SingleNodeCluster {
   record: StateRecord = new StateRecord();
   /** The id of the history from which it was restored. */
   restoredFrom: string | undefined;
@@ -96,7 +96,7 @@ export class LoneCluster {
     await new StateDirectories(files).keepOnly(stateDirectory);
     await (await openEngine(stateDirectory)).writeDurably(rows);
     const clusterId = randomWireId(machine.dice.random) as ClusterId;
-    const membership = encodeMembership(foundingMembership(clusterId, [machine]));
+    const membership = encodeMembership(bootstrapMembership(clusterId, [machine]));
     const reset = { index, term, membership, stateDirectory };
     await log.append([
       {

@@ -5,7 +5,7 @@ import { messageOf } from "@holdfast/protocol/runtime";
 import { malformedAnswerError, RequestError, refused } from "./core/request-error.ts";
 
 /** Writes snapshots to a new file. All failures of the file have the code `FILE_UNUSABLE`. */
-export class SnapshotWriter {
+export class SnapshotFileWriter {
   readonly #path: string;
   readonly #file: FileHandle;
   #size = 0;
@@ -18,13 +18,13 @@ export class SnapshotWriter {
   /** Resolves when what `fill` has written is durable. */
   static async write<Result>(
     path: string,
-    fill: (writer: SnapshotWriter) => Promise<Result>,
+    fill: (writer: SnapshotFileWriter) => Promise<Result>,
   ): Promise<Result> {
     // Another user may have created this file in a shared directory, and could read it.
     await onDisk(path, rm(path, { force: true }));
     const file = await onDisk(path, open(path, "ax", 0o600));
     try {
-      const result = await fill(new SnapshotWriter(path, file));
+      const result = await fill(new SnapshotFileWriter(path, file));
       await onDisk(path, file.sync());
       return result;
     } finally {
@@ -61,11 +61,11 @@ export class SnapshotWriter {
 /** Replaces the file at `path` in one step, or leaves it unchanged. Calls may overlap. */
 export async function saveFile(
   path: string,
-  fill: (writer: SnapshotWriter) => Promise<unknown>,
+  fill: (writer: SnapshotFileWriter) => Promise<unknown>,
 ): Promise<void> {
   const unfinished = `${path}.${randomUUID().slice(0, 8)}.part`;
   try {
-    await SnapshotWriter.write(unfinished, fill);
+    await SnapshotFileWriter.write(unfinished, fill);
     await onDisk(path, rename(unfinished, path));
     // Windows cannot sync a directory.
     if (process.platform === "win32") return;

@@ -18,7 +18,7 @@ import {
 import { majority } from "./plan-change.ts";
 import type { OwnMembership } from "./removal.ts";
 
-export interface MembershipWatchParts {
+export interface MembershipMonitorParts {
   readonly self: MemberId;
   readonly core: Pick<CoreLoop, "leader" | "status">;
   readonly own: Pick<OwnMembership, "membershipToAsk">;
@@ -31,7 +31,7 @@ export interface MembershipWatchParts {
   /** The interval of the requests, in ms. */
   readonly everyMs: Millis;
   removed(): void;
-  /** Called when {@link MembershipWatch.foreignReason} has changed. */
+  /** Called when {@link MembershipMonitor.foreignReason} has changed. */
   changed(): void;
 }
 
@@ -49,8 +49,8 @@ interface Answer extends PeerIdentity {
  * and otherwise a quorum.
  * - Its data directory is that of another cluster (decision 28).
  */
-export class MembershipWatch {
-  readonly #parts: MembershipWatchParts;
+export class MembershipMonitor {
+  readonly #parts: MembershipMonitorParts;
   readonly #task: RepeatedTask;
   #isStopped = false;
   /** Whether a member of this cluster has answered, or was the leader, since the start. */
@@ -60,7 +60,7 @@ export class MembershipWatch {
   /** Resolves when a member of this cluster has answered, or all first requests have ended. */
   readonly settled: Promise<void>;
 
-  constructor(parts: MembershipWatchParts) {
+  constructor(parts: MembershipMonitorParts) {
     this.#parts = parts;
     this.#task = new RepeatedTask(parts.clock, async () => {
       await this.#review();
