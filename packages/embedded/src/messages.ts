@@ -9,7 +9,7 @@ import type {
 } from "@holdfast/client/core";
 import type { ResolvedNodeConfig } from "@holdfast/config";
 import type { NodeStatus } from "@holdfast/server";
-import type { StandaloneOptions } from "@holdfast/server/lone";
+import type { StandaloneOptions } from "@holdfast/server/standalone";
 
 export type ClusterPlan = ResolvedNodeConfig & {
   readonly enableFaults: boolean;

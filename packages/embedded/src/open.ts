@@ -9,7 +9,7 @@ import {
   TIMEOUT_MS_MAX,
   within,
 } from "@holdfast/client/core";
-import { NO_ADDRESS } from "@holdfast/server/lone";
+import { NO_ADDRESS } from "@holdfast/server/standalone";
 import type { EmbeddedMember } from "./embedded-member.ts";
 import type { NodePlan } from "./messages.ts";
 import { checkOpenOptions, clientOptionsOf, type OpenOptions } from "./open-options.ts";

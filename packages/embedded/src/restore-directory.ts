@@ -17,7 +17,7 @@ import type { Logger } from "@holdfast/base";
 import { MemoryBudget, SystemRandom } from "@holdfast/base/node";
 import { invalidArgument } from "@holdfast/client/core";
 import type { ClusterConfig } from "@holdfast/config";
-import { STANDALONE_CONFIG, STANDALONE_NODE } from "@holdfast/server/lone";
+import { STANDALONE_CONFIG, STANDALONE_NODE } from "@holdfast/server/standalone";
 import type { NodePlan } from "./messages.ts";
 
 /**

@@ -5,7 +5,7 @@ import { SystemClock } from "@holdfast/base/node";
 import { isLocalClaimId, within } from "@holdfast/client/core";
 import type { Node } from "@holdfast/node";
 import type { RunningNode } from "@holdfast/server";
-import { runStandaloneNode, type StandaloneNode } from "@holdfast/server/lone";
+import { runStandaloneNode, type StandaloneNode } from "@holdfast/server/standalone";
 
 import { memberCalls } from "./member-calls.ts";
 import { directoryOf, type FromMember, type MemberPlan, type ToMember } from "./messages.ts";

@@ -175,11 +175,7 @@ export class Member {
       openEngine: (directory) => parts.openStagingEngine(directory),
     });
     this.#logWriter = new LogWriter({
-      stalls: new DiskStallDetector(
-        context.clock,
-        context.logger,
-        context.options.raft.diskStallMs,
-      ),
+      stalls: new DiskStallDetector(clock, context.logger, options.raft.diskStallMs),
       ...shared,
       observe: this.#logObserver(),
       directoryOf: (meta) => this.#snapshots.directoryOf(meta),
