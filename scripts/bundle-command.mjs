@@ -90,6 +90,22 @@ function runsInFailover(moduleIds) {
   return 3 * moduleIds.filter((id) => FAILOVER_PACKAGES.test(id)).length > moduleIds.length;
 }
 
+const TOOLS = /\/packages\/(chaos|checker|sim|testkit)\/dist\//;
+const SERVING = /\/packages\/(cli|embedded|server)\/dist\//;
+
+/** Throws if a file of the store loads a tool, other than with `import()` in the tool's command. */
+function checkToolsAreApart(chunks) {
+  const has = (pattern) => (chunk) => chunk.moduleIds.some((id) => pattern.test(id));
+  const loaded = new Set(chunks.filter(has(SERVING)));
+  for (const { imports } of loaded)
+    for (const chunk of chunks) if (imports.includes(chunk.fileName)) loaded.add(chunk);
+  const tool = [...loaded].find(has(TOOLS));
+  if (tool !== undefined)
+    throw new Error(
+      `a serving node would load the tools in ${tool.fileName}: use import() for them`,
+    );
+}
+
 const { version } = JSON.parse(readFileSync(at("package.json"), "utf8"));
 const build = { version, commit: findCommit(root) };
 
@@ -116,6 +132,7 @@ const { output } = await bundle.write({
   banner: bundlerCheck("holdfast"),
 });
 await bundle.close();
+checkToolsAreApart(output);
 for (const [copy, source] of copies) cpSync(source, copy, { recursive: true });
 const bundled = [...packagesOf(output), ...JSON.parse(readFileSync(CONSOLE_PACKAGES, "utf8"))];
 writeFileSync(join(DIRECTORY, "THIRD-PARTY-LICENSES.txt"), licencesOf(bundled));
