@@ -12,6 +12,7 @@ catalog:
   "@opentelemetry/sdk-trace-base": 2.12.2
   "@opentelemetry/sdk-trace-node": 2.12.2
   "@peculiar/x509": 3.1.0
+  "@preact/signals": 2.12.0
   "@types/cli-progress": 3.11.6
   "@types/ws": 8.18.2
   bcryptjs: 3.0.3
@@ -23,10 +24,10 @@ catalog:
   hysnappy: 1.1.1
   jose: 6.3.1
   level: 10.0.0
+  leven: 4.1.0
   msgpackr: 2.1.3
   picocolors: 1.1.1
   pino: 10.4.0
-  pino-pretty: 13.2.0
   preact: 11.3.0
   prom-client: 15.1.3
   protobufjs: 7.6.6

@@ -1,5 +1,5 @@
 // Checks that references in comments and documents resolve: to pages, headings, decisions, rules of
-// docs/design/raft.md and invariants.
+// docs/design/raft.md and invariants. rumdl checks the links of Markdown pages.
 import { execFileSync } from "node:child_process";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -57,7 +57,7 @@ function problemsOf(path, line) {
       (id) => invariants.has(id),
       "docs/design/testing.md has no invariant",
     ),
-    ...(path.endsWith(".md") ? brokenLinks(path, line) : brokenPaths(line)),
+    ...(path.endsWith(".md") ? [] : brokenPaths(line)),
     ...(path === "docs/reference/failures.md" ? missingTest(path, line) : []),
   ];
 }
@@ -68,16 +68,6 @@ function missing(line, pattern, exists, what) {
     .filter((id) => id !== "")
     .filter((id) => !exists(id))
     .map((id) => `${what} ${id}`);
-}
-
-/** Returns the relative links in a line of a Markdown page that do not resolve. */
-function brokenLinks(path, line) {
-  return [...line.matchAll(/\]\(([^)\s]+)\)/g)]
-    .map(([, target]) => target)
-    .filter((target) => !/^[a-z]+:/.test(target))
-    .filter(
-      (target) => !resolves(target.startsWith("#") ? path + target : join(dirname(path), target)),
-    );
 }
 
 /** Returns whether `FILE` or `FILE#HEADING` exists, relative to the repository's root. */

@@ -2,7 +2,6 @@ export type { AbortSignalLike } from "./abort.ts";
 export { assert, assertNever, InvariantViolation } from "./assert.ts";
 export { backoffMs } from "./backoff.ts";
 export { BUILD, buildName, ETCD_VERSION } from "./build.ts";
-export { byteCount } from "./byte-count.ts";
 export { BytePool, type Grant, type PoolOwner, type Reservation } from "./byte-pool.ts";
 export {
   type ByteString,
@@ -16,7 +15,6 @@ export {
   toHex,
 } from "./bytes.ts";
 export type { Cancel, Clock, EventLoop } from "./clock.ts";
-export { countOf } from "./count-of.ts";
 export { accelerateCrc32c, crc32c, crc32cOfView } from "./crc32c.ts";
 export {
   addressList,
@@ -46,6 +44,7 @@ export {
   SECOND_LEVEL,
   THIRD_LEVEL,
 } from "./feature-level.ts";
+export { alternatives, byteCount, countOf } from "./format.ts";
 export {
   type BootId,
   type ClusterId,

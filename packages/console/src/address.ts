@@ -1,4 +1,4 @@
-import { Observable } from "./observable.ts";
+import { type Signal, signal } from "@preact/signals";
 import { chosenKeyspace } from "./requests.ts";
 
 /** The page and its parameters, as in `/console#/data?prefix=orders/`. So every view has a link. */
@@ -7,7 +7,7 @@ export interface Address {
   readonly parameters: URLSearchParams;
 }
 
-export const address: Observable<Address> = new Observable(current());
+export const address: Signal<Address> = signal(current());
 addEventListener("hashchange", () => {
   address.value = current();
 });

@@ -3,7 +3,6 @@ import { address } from "./address.ts";
 import { ClusterPoller, cluster } from "./cluster-poller.ts";
 import { bestReport } from "./cluster-state.ts";
 import { LogIn } from "./log-in.tsx";
-import { useValue } from "./observable.ts";
 import { PAGES, type Page } from "./pages.ts";
 import { logOut, recognizeVisitor, visitor } from "./requests.ts";
 
@@ -11,7 +10,7 @@ const RETRY_MS = 1_000;
 
 /** The frame of all pages. It shows nothing of the cluster before a log-in, if one is needed. */
 export function App() {
-  const { kind } = useValue(visitor);
+  const { kind } = visitor.value;
   const [refusal, setRefusal] = useState<string>();
   useEffect(() => {
     const recognize = (): void => {
@@ -38,8 +37,8 @@ export function App() {
 
 function Frame() {
   const page = useCurrentPage();
-  const state = useValue(cluster);
-  const user = useValue(visitor);
+  const state = cluster.value;
+  const user = visitor.value;
   useEffect(() => {
     const poller = new ClusterPoller();
     poller.start();
@@ -78,7 +77,7 @@ function Frame() {
 }
 
 function useCurrentPage(): Page {
-  const { path } = useValue(address);
+  const { path } = address.value;
   return PAGES.find((page) => page.path === path) ?? (PAGES[0] as Page);
 }
 

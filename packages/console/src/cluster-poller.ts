@@ -1,7 +1,7 @@
+import { type Signal, signal } from "@preact/signals";
 import type { ClusterState, SeenNode } from "./cluster-state.ts";
 import { bestReport, progressOf } from "./cluster-state.ts";
 import type { LoadSample, NodeReport } from "./node-report.ts";
-import { Observable } from "./observable.ts";
 import { gateway, get, RequestFailure } from "./requests.ts";
 
 /** The interval between two requests to the same node, in ms. */
@@ -47,11 +47,9 @@ const SILENT: SeenNode = {
 /** The HTTP status of nodes without `/events`. */
 const NOT_FOUND = 404;
 
-export const cluster: Observable<ClusterState> = new Observable<ClusterState>({ nodes: [] });
+export const cluster: Signal<ClusterState> = signal({ nodes: [] });
 /** The latest events, the newest first. */
-export const events: Observable<readonly ClusterEvent[]> = new Observable<readonly ClusterEvent[]>(
-  [],
-);
+export const events: Signal<readonly ClusterEvent[]> = signal([]);
 
 /**
  * Asks all nodes for their state, each once in a second, directly: so the page also works when the

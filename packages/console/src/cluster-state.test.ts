@@ -165,7 +165,7 @@ test("an alarm names its cause and the next step", () => {
   expect(problemsOf(cluster)).toMatchObject([
     {
       code: "alarm-nospace",
-      cause: expect.stringContaining("the quota or the disk of n1"),
+      cause: putsRefused,
       next: expect.stringContaining("#alarms"),
     },
   ]);
@@ -184,6 +184,16 @@ test.each<[string, Partial<NodeReport>]>([
 
   expect(summaryOf(cluster).state).toBe("warning");
   expect(problemsOf(cluster)).toMatchObject([{ code }]);
+});
+
+test("the only node in reach reports its own clock and disk", () => {
+  const limits = [{ keyspace: "default", limit: "disk", share: 0.9 }];
+  const [down, reports] = [["n1", "n3"], { n2: { clockOffsetSeconds: 30, limits } }];
+
+  expect(problemsOf(clusterOf({ down, connected: down, reports })).slice(2)).toMatchObject([
+    { cause: "n2: the disk is 90 % full" },
+    { problem: "the clock of n2 is 30.0 s ahead of the others" },
+  ]);
 });
 
 test("if no node responds, the state is unknown", () => {

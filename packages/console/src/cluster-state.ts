@@ -1,3 +1,4 @@
+import { alternatives, countOf } from "@holdfast/base";
 import type { EndpointStatus } from "@holdfast/client";
 import { type Tolerance, toleranceMembers, votesNow } from "@holdfast/client/tolerance";
 import {
@@ -8,7 +9,7 @@ import {
   findingsOf,
   clusterTolerance as toleranceOf,
 } from "@holdfast/health";
-import { alternatives, countOf, duration } from "./format.ts";
+import { duration } from "./format.ts";
 import { keyspacesSummary } from "./keyspace-state.ts";
 import type { LoadSample, NodeReport, ReportedKeyspace, ReportedMember } from "./node-report.ts";
 
@@ -257,7 +258,7 @@ export function problemsOf(cluster: ClusterState): readonly Finding[] {
       status,
       before: none,
       after: none,
-      clockOffsetMs: (status.description?.clockOffsetSeconds ?? 0) * 1000,
+      clockOffsetMs: undefined,
       allowsFaults: false,
     }));
   const cutOff = cluster.nodes.filter(isCutOff).map(({ name }) => name);

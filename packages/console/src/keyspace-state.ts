@@ -1,5 +1,4 @@
-import { clusterSafety, lastCopies } from "@holdfast/base";
-import { countOf } from "./format.ts";
+import { clusterSafety, countOf, lastCopies } from "@holdfast/base";
 import type { ReportedKeyspace } from "./node-report.ts";
 
 /** The health of a keyspace, unless an alarm matters more. */

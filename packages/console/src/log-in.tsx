@@ -1,10 +1,9 @@
 import { useState } from "preact/hooks";
-import { useValue } from "./observable.ts";
 import { logIn, visitor } from "./requests.ts";
 
 /** Asks for a user of the cluster, or of a named keyspace. */
 export function LogIn({ keyspace = "" }: { readonly keyspace?: string }) {
-  const who = useValue(visitor);
+  const who = visitor.value;
   const [failure, setFailure] = useState("");
   const [isBusy, setBusy] = useState(false);
   const submit = async (event: SubmitEvent): Promise<void> => {

@@ -1,5 +1,5 @@
+import { type Signal, signal } from "@preact/signals";
 import type { NodeReport } from "./node-report.ts";
-import { Observable } from "./observable.ts";
 
 /** Who uses the console: unknown until the node has said whether authentication is on. */
 export type Visitor =
@@ -9,18 +9,16 @@ export type Visitor =
   /** Authentication is off. */
   | { readonly kind: "anyone" };
 
-export const visitor: Observable<Visitor> = new Observable<Visitor>({ kind: "unknown" });
+export const visitor: Signal<Visitor> = signal({ kind: "unknown" });
 
 /**
  * The node that answers the requests of the pages: the one that serves the console, as long as it
  * responds. Empty: that one.
  */
-export const gateway: Observable<string> = new Observable("");
+export const gateway: Signal<string> = signal("");
 
 /** A named keyspace that has refused the visitor. Each keyspace has its own users. */
-export const lockedKeyspace: Observable<string | undefined> = new Observable<string | undefined>(
-  undefined,
-);
+export const lockedKeyspace: Signal<string | undefined> = signal(undefined);
 
 /** The browser forgets it when the tab is closed. */
 const TOKEN_KEY = "holdfast-token";

@@ -1,4 +1,10 @@
-import { type ClusterSafety, clusterSafety, countOf, lastCopies } from "@holdfast/base";
+import {
+  alternatives,
+  type ClusterSafety,
+  clusterSafety,
+  countOf,
+  lastCopies,
+} from "@holdfast/base";
 import type { ClusterMember, EndpointStatus, NodeUp, Placement } from "@holdfast/client";
 import {
   faultTolerance,
@@ -185,12 +191,6 @@ export function lossesOf({
   }
   const losses = `any ${countOf(nodes, "node")}`;
   return zones.length === 0 ? losses : `${losses}, or zone ${alternatives(zones)}`;
-}
-
-/** Formats a list, such as `a, b or c`. */
-function alternatives(names: readonly string[]): string {
-  const last = names.at(-1) ?? "";
-  return names.length < 2 ? last : `${names.slice(0, -1).join(", ")} or ${last}`;
 }
 
 /** Returns a verdict if a cluster with a quorum and a leader refuses writes. */

@@ -71,7 +71,13 @@ function certificates({ name, status, after }: NodeObservation): readonly Findin
       .filter(
         (warning) => !warning.startsWith(DNS_WARNING) && !warning.startsWith(SHARED_CA_WARNING),
       )
-      .map((cause) => ({ code: "certificate", severity: "warning", problem, cause, next }));
+      .map((cause) => ({
+        code: "certificate",
+        severity: cause.includes("has expired") ? "error" : "warning",
+        problem,
+        cause,
+        next,
+      }));
   }
   return ["client", "peer"].flatMap((port): readonly Finding[] => {
     const days = after.get(`holdfast_certificate_expiry_days{port="${port}"}`);
@@ -149,8 +155,8 @@ function overloadOf(name: string, level: number): readonly Finding[] {
 }
 
 /** Errors that other rules explain. */
-const EXPLAINED = /^(etcdserver: no leader$|memberID:\d+ alarm:)/;
-const EXPLAINED_BY_METRICS = /^(NOSPACE: |the state takes \d+%)/;
+const EXPLAINED = /^(etcdserver: no leader$|memberID:\d+ alarm:|the state takes \d+%)/;
+const EXPLAINED_BY_METRICS = /^NOSPACE: /;
 
 function problems({ name, status, after }: NodeObservation): readonly Finding[] {
   return status.errors

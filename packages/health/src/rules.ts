@@ -64,6 +64,9 @@ function alarms({ nodes, view }: Observation): readonly Finding[] {
     const member = view.known?.members.find((each) => String(each.id) === id);
     const shown = member?.name || `member ${BigInt(id).toString(16)}`;
     const isCorrupt = alarm === "CORRUPT";
+    const reason = nodes
+      .map(({ status }) => status.description?.putsRefusedReason)
+      .find((text) => text?.startsWith("alarm NOSPACE"));
     return [
       {
         code: `alarm-${alarm.toLowerCase()}`,
@@ -71,7 +74,7 @@ function alarms({ nodes, view }: Observation): readonly Finding[] {
         problem: `the alarm ${alarm} is active, so the cluster refuses ${isCorrupt ? "writes" : "puts"}`,
         cause: isCorrupt
           ? `the data of ${shown} differ from those of the others`
-          : `the quota or the disk of ${shown} is full, or a client raised the alarm`,
+          : (reason ?? `the quota or the disk of ${shown} is full, or a client raised the alarm`),
         next: `holdfast ${isCorrupt ? "hash" : "status"}, then docs/guides/recover.md#alarms`,
       },
     ];
@@ -154,7 +157,14 @@ function clocks({ nodes }: Observation): readonly Finding[] {
   );
   const sorted = offsets.toSorted((a, b) => a.ms - b.ms);
   const median = sorted[Math.floor(sorted.length / 2)]?.ms ?? 0;
-  return offsets
+  // Without metrics, a node's own comparison with the majority remains.
+  const reported = nodes
+    .filter(({ clockOffsetMs }) => clockOffsetMs === undefined)
+    .map(({ name, status }) => ({
+      name,
+      ms: median + (status.description?.clockOffsetSeconds ?? 0) * 1000,
+    }));
+  return [...offsets, ...reported]
     .filter(({ ms }) => Math.abs(ms - median) > CLOCK_MS_MAX)
     .map(({ name, ms }) => {
       const seconds = (Math.abs(ms - median) / 1000).toFixed(1);
@@ -303,19 +313,23 @@ function quota({ nodes }: Observation): readonly Finding[] {
   ];
 }
 
-/** Other rules cover the quota and the disk. Each node reports the replicated limits. */
+/**
+ * With metrics, other rules cover the quota and the disk. Each node reports the replicated limits.
+ */
 function limits({ nodes }: Observation): readonly Finding[] {
-  const all = nodes.flatMap(({ status }) => limitWarnings(status));
+  const all = nodes.flatMap(({ name, status, after }) =>
+    limitWarnings(status)
+      .filter(({ limit }) => after.size === 0 || (limit !== "quota" && limit !== "disk"))
+      .map((one) => (one.limit === "disk" ? { ...one, text: `${name}: ${one.text}` } : one)),
+  );
   const distinct = new Map(all.map((warning) => [warning.text.replace(/\d+ %/, ""), warning]));
-  return [...distinct.values()]
-    .filter(({ limit }) => limit !== "quota" && limit !== "disk")
-    .map(({ limit, text, refusal, next }) => ({
-      code: `limit-${limit}`,
-      severity: refusal === undefined ? "warning" : "error",
-      problem: refusal ?? "a limit is nearly reached",
-      cause: text,
-      next,
-    }));
+  return [...distinct.values()].map(({ limit, text, refusal, next }) => ({
+    code: `limit-${limit}`,
+    severity: refusal === undefined ? "warning" : "error",
+    problem: refusal ?? "a limit is nearly reached",
+    cause: text,
+    next,
+  }));
 }
 
 function openFiles({ nodes }: Observation): readonly Finding[] {

@@ -1,7 +1,7 @@
+import { byteCount } from "@holdfast/base";
 import { useEffect, useState } from "preact/hooks";
 import { cluster } from "../cluster-poller.ts";
-import { byteCount, number } from "../format.ts";
-import { useValue } from "../observable.ts";
+import { number } from "../format.ts";
 import { callChosen, chosenKeyspace } from "../requests.ts";
 import { useKeptFocus } from "../use-kept-focus.ts";
 import { bytesOf, fromBase64, keyName, textOf, toBase64 } from "./bytes.ts";
@@ -19,7 +19,7 @@ const CHANGES_SHOWN = 20;
  */
 export function KeyDetails({ id, close }: { readonly id: string; readonly close: string }) {
   const { changes, since, isRead, failure } = useKeyHistory(id);
-  const state = useValue(cluster);
+  const state = cluster.value;
   // The nodes remember the times of revisions only for `default`.
   const timeOf = (revision: number, before: string, after = ""): string =>
     chosenKeyspace() === "" ? before + whenCreatedExactly(revision, state) + after : "";

@@ -1,5 +1,5 @@
+import { type Signal, signal } from "@preact/signals";
 import { cluster } from "../cluster-poller.ts";
-import { Observable } from "../observable.ts";
 import { call, RequestFailure } from "../requests.ts";
 
 /** The load ends by itself after this time, in ms. */
@@ -40,7 +40,7 @@ export class WriteLoad {
   checked: { readonly writes: number; readonly at: number } | undefined;
   /** The writes that wait for their acknowledgement, with the time of their first attempt. */
   readonly waiting = new Map<string, number>();
-  readonly changed: Observable<number> = new Observable(0);
+  readonly changed: Signal<number> = signal(0);
   readonly #prefix = `chaos-lab/${crypto.randomUUID()}/`;
   readonly #keys: string[] = [];
   #node = "";

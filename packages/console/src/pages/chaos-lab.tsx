@@ -12,7 +12,6 @@ import {
   supervisedNodes,
 } from "../lab/node-faults.ts";
 import { WriteLoad } from "../lab/write-load.ts";
-import { useValue } from "../observable.ts";
 import { RequestFailure } from "../requests.ts";
 import { StateIcon } from "../state-icon.tsx";
 import { useKeptFocus } from "../use-kept-focus.ts";
@@ -24,7 +23,7 @@ const NO_FAULTS: OwnFaults = { isCutOff: false, isSlow: false };
  * Lets the user break nodes while the page writes, and shows that no acknowledged write is lost.
  */
 export function ChaosLab() {
-  const state = useValue(cluster);
+  const state = cluster.value;
   const [load, setLoad] = useState<WriteLoad>();
   const [marks, setMarks] = useState<readonly Mark[]>([]);
   const [supervised, setSupervised] = useState<readonly string[]>([]);

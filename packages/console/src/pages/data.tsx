@@ -11,7 +11,6 @@ import { whenCreated } from "../data/revision-time.ts";
 import { usePolled } from "../data/use-polled.ts";
 import { number } from "../format.ts";
 import { LogIn } from "../log-in.tsx";
-import { useValue } from "../observable.ts";
 import { callChosen, chosenKeyspace, lockedKeyspace } from "../requests.ts";
 
 const KEYS_PER_STEP = 100;
@@ -28,10 +27,10 @@ interface Keys {
 }
 
 export function Data() {
-  const { parameters } = useValue(address);
+  const { parameters } = address.value;
   const prefix = parameters.get("prefix") ?? "";
   const keyspace = chosenKeyspace();
-  const isLocked = useValue(lockedKeyspace) === keyspace;
+  const isLocked = lockedKeyspace.value === keyspace;
   const shown = parameters.get("kind") ?? "";
   return (
     <>
@@ -67,7 +66,7 @@ export function Data() {
 }
 
 function KeyspaceChoice({ keyspace, kind }: { readonly keyspace: string; readonly kind: string }) {
-  const known = keyspacesOf(useValue(cluster)).map(({ name }) => name);
+  const known = keyspacesOf(cluster.value).map(({ name }) => name);
   const names = [...new Set(["", ...known, keyspace])];
   if (names.length === 1) return null;
   return (
@@ -119,7 +118,7 @@ function Content({
 /** The keys with a prefix, as they are now. */
 function KeyList({ prefix, selected }: { readonly prefix: string; readonly selected: string }) {
   const [limit, setLimit] = useState(KEYS_PER_STEP);
-  const state = useValue(cluster);
+  const state = cluster.value;
   const keyspace = chosenKeyspace();
   const hasLeader =
     keyspace === ""

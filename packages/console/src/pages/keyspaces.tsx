@@ -1,19 +1,19 @@
+import { byteCount, countOf } from "@holdfast/base";
 import { linkTo } from "../address.ts";
 import { cluster, events } from "../cluster-poller.ts";
 import { bestReport, isWorking, keyspacesOf, type SeenNode } from "../cluster-state.ts";
 import { EventRows } from "../event-rows.tsx";
-import { byteCount, countOf, number } from "../format.ts";
+import { number } from "../format.ts";
 import { CONDITIONS, conditionOf, keyspacesSummary, moveOf } from "../keyspace-state.ts";
 import type { ReportedKeyspace } from "../node-report.ts";
-import { useValue } from "../observable.ts";
 import { StateIcon } from "../state-icon.tsx";
 
 const EVENTS_SHOWN = 15;
 
 /** Shows which node holds which replica, and what moves. */
 export function Keyspaces() {
-  const state = useValue(cluster);
-  const happened = useValue(events).filter(({ kind }) => kind === "keyspace");
+  const state = cluster.value;
+  const happened = events.value.filter(({ kind }) => kind === "keyspace");
   const report = bestReport(state);
   const keyspaces = keyspacesOf(state);
   if (report === undefined) return <p class="waiting">Asking the nodes…</p>;

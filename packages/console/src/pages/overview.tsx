@@ -1,3 +1,4 @@
+import { byteCount } from "@holdfast/base";
 import type { Finding } from "@holdfast/health";
 import { useMemo, useState } from "preact/hooks";
 import { type ClusterEvent, cluster, events } from "../cluster-poller.ts";
@@ -11,10 +12,9 @@ import {
   summaryOf,
 } from "../cluster-state.ts";
 import { EventRows } from "../event-rows.tsx";
-import { byteCount, duration, number } from "../format.ts";
+import { duration, number } from "../format.ts";
 import { LoadChart } from "../load-chart.tsx";
 import { loadSeries } from "../load-series.ts";
-import { useValue } from "../observable.ts";
 import { StateIcon } from "../state-icon.tsx";
 
 const RANGES = [
@@ -24,8 +24,8 @@ const RANGES = [
 const EVENTS_SHOWN = 10;
 
 export function Overview() {
-  const state = useValue(cluster);
-  const latest = useValue(events);
+  const state = cluster.value;
+  const latest = events.value;
   if (state.nodes.length === 0) return <p class="waiting">Asking the nodes…</p>;
   return (
     <>

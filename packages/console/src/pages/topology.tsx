@@ -1,3 +1,4 @@
+import { alternatives, countOf } from "@holdfast/base";
 import { useState } from "preact/hooks";
 import { type ClusterEvent, cluster, events } from "../cluster-poller.ts";
 import {
@@ -8,8 +9,7 @@ import {
   roleOf,
 } from "../cluster-state.ts";
 import { EventRows } from "../event-rows.tsx";
-import { alternatives, countOf, duration, number, timeOfDay } from "../format.ts";
-import { useValue } from "../observable.ts";
+import { duration, number, timeOfDay } from "../format.ts";
 import { clusterAt } from "../topology/past-cluster.ts";
 import { Timeline } from "../topology/timeline.tsx";
 
@@ -34,8 +34,8 @@ interface ShownNode {
 }
 
 export function Topology() {
-  const state = useValue(cluster);
-  const happened = useValue(events);
+  const state = cluster.value;
+  const happened = events.value;
   const [second, choose] = useState<number>();
   const { title, details, nodes } =
     second === undefined ? present(state) : past(second, state, happened);
