@@ -1,4 +1,3 @@
-import { type Signal, signal } from "@preact/signals";
 import { cluster } from "../cluster-poller.ts";
 import { call, RequestFailure } from "../requests.ts";
 
@@ -40,7 +39,6 @@ export class WriteLoad {
   checked: { readonly writes: number; readonly at: number } | undefined;
   /** The writes that wait for their acknowledgement, with the time of their first attempt. */
   readonly waiting = new Map<string, number>();
-  readonly changed: Signal<number> = signal(0);
   readonly #prefix = `chaos-lab/${crypto.randomUUID()}/`;
   readonly #keys: string[] = [];
   #node = "";
@@ -63,13 +61,11 @@ export class WriteLoad {
     await checks;
     clearTimeout(timer);
     await this.#check();
-    this.#announce();
     await this.#persistently("/v3/lease/revoke", { ID: this.#lease }, 1);
   }
 
   end(): void {
     this.#isEnding = true;
-    this.#announce();
   }
 
   async #work(): Promise<void> {
@@ -88,7 +84,6 @@ export class WriteLoad {
       const at = performance.now();
       this.#keys.push(key);
       this.acknowledged.push({ at, tookMs: at - began });
-      this.#announce();
       await pause(PAUSE_MS);
     }
   }
@@ -149,10 +144,6 @@ export class WriteLoad {
         if (!(failure instanceof RequestFailure)) throw failure;
       }
     }
-  }
-
-  #announce(): void {
-    this.changed.value++;
   }
 }
 
