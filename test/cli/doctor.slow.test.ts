@@ -109,5 +109,5 @@ test("node-down, no-quorum, crash", { timeout: 2 * TEST_MS }, async () => {
   second.resume();
   await first.start();
 
-  await found("crash", "n1 ended without a stop");
+  await found("crash", "n1 crashed or was killed");
 });

@@ -37,6 +37,12 @@ test("each restore changes nothing with --dry-run, and restores without it", asy
   expect([await run("get a"), await run("get a --keyspace copy")]).toEqual(["1\n", "1\n"]);
   expect(await run(`${keyspace} --dry-run`, 3)).toContain("KEYSPACE_EXISTS");
   expect(await run(`${nodes} --dry-run`, 3)).toContain("DIRECTORY_NOT_EMPTY");
+
+  for (const line of ["put ab old", `snapshot save ${file}2`, "del a", "put ab new"])
+    await run(line);
+  await run(`backup restore-keys ${file}2 --keyspace default --only a`);
+  expect([await run("get a"), await run("get ab")]).toEqual(["1\n", "new\n"]);
+
   await writeFile(file, (await readFile(file)).subarray(0, -1));
   expect(await run(`${keyspace}2 --dry-run`, 3)).toContain("SNAPSHOT_DAMAGED");
   await expect.poll(() => run("get brief", 2)).toBeDefined();

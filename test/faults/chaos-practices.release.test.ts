@@ -1,29 +1,18 @@
-import { CHAPTERS } from "@holdfast/chaos";
+import { readdirSync, readFileSync } from "node:fs";
+import { basename } from "node:path";
+import { byScenario, CHAPTERS } from "@holdfast/chaos";
 import { expect, onTestFinished, test, vi } from "vitest";
 
-/** These practices need the whole machine, or repeat what other tests do. */
-const ONLY_IN_SOAK = new Set([
-  "balancing",
-  "circuit-breaker",
-  "continuous-monitoring",
-  "decentralized",
-  "degradation",
-  "documentation",
-  "failover",
-  "immutable",
-  "isolation",
-  "recovery",
-  "replication",
-  "scaling",
-  "sessions",
-  "shutdown",
-  "tenants",
-  "zones",
-]);
-const IS_RELEASE = process.env["TESTS"] === "release";
 const SLOW_OPENING = new URL("slow-state-opening.mjs", import.meta.url);
 const PRACTICES = CHAPTERS.flatMap(({ practices }) => practices);
-const tested = PRACTICES.filter(({ id }) => IS_RELEASE || !ONLY_IN_SOAK.has(id));
+const OF_PRACTICES = readFileSync(
+  new URL("../../packages/chaos/src/practices.ts", import.meta.url),
+  "utf8",
+);
+const OTHER_SCENARIOS = readdirSync(new URL("../../cluster-configs/chaos", import.meta.url))
+  .map((file) => basename(file, ".yaml"))
+  .filter((name) => !OF_PRACTICES.includes(`byScenario("${name}")`));
+const tested = [...PRACTICES, ...OTHER_SCENARIOS.map((name) => ({ name, run: byScenario(name) }))];
 
 // The budgets depend on the speed of the machine, so `holdfast resilience` checks them, and not
 // this test.

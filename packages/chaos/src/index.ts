@@ -16,6 +16,6 @@ export {
 export { median } from "./percentiles.ts";
 export { showFullQuota } from "./practices/isolation.ts";
 export { showSpreadLeaders, showSpreadReplicas } from "./practices/spreading.ts";
-export { CHAPTERS } from "./practices.ts";
+export { byScenario, CHAPTERS } from "./practices.ts";
 export { putLoadCommand } from "./put-load.ts";
 export { resilienceCommand } from "./resilience-command.ts";

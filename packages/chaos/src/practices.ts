@@ -99,7 +99,7 @@ export const CHAPTERS: readonly {
 export const PRACTICES: readonly Practice[] = CHAPTERS.flatMap(({ practices }) => practices);
 
 /** Tests a practice with one of the scenarios in `cluster-configs/chaos`. */
-function byScenario(name: string): Practice["run"] {
+export function byScenario(name: string): Practice["run"] {
   return async (print) => runScenario(await readScenario(scenarioPath(name)), print);
 }
 

@@ -51,7 +51,7 @@ function temporaryFile(name: string, text: string): string {
   return join(directory, name);
 }
 
-test("the help lists all commands on one screen, and each command shows examples", async () => {
+test("the help lists all commands on one screen, and that of get shows examples", async () => {
   const all = await holdfast(["--help"]);
   const one = await holdfast(["get", "--help"]);
 
@@ -81,6 +81,7 @@ test.each([
 test.each([
   { given: ["put", "k", "v", "--ttl", "0"], says: "--ttl expects a whole number from 1" },
   { given: ["put", "k", "v", "--ttl", "1", "--lease", "1"], says: "cannot be used with" },
+  { given: ["backup", "restore-keys", "a.db"], says: "give --only KEY or --prefix PREFIX" },
   { given: ["backup", "restore-keyspace", "a.db"], says: "name the new keyspace" },
   { given: ["nonsense"], says: "error USAGE: unknown command 'nonsense'" },
   { given: ["get"], says: "error USAGE: missing required argument 'key'" },

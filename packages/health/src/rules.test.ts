@@ -230,7 +230,7 @@ const FAULTS: readonly (readonly [code: string, problem: RegExp, given: Given])[
     { members: [member(1, { clientAddress: "10.0.0.1:2379" }), member(2), member(3)] },
   ],
   ["stall", /^n2 did not run for a while$/, { others: { events: [event("stall", 3)] } }],
-  ["crash", /^n2 ended without a stop$/, { others: { events: [event("crash", 3)] } }],
+  ["crash", /^n2 crashed or was killed$/, { others: { events: [event("crash", 3)] } }],
   [
     "elections",
     /^the leader changed 5 times/,
@@ -341,6 +341,17 @@ test("without a quorum, the findings name the missing nodes", () => {
 
   expect(findings.map(({ code }) => code)).toEqual(["no-quorum", "node-down", "node-down"]);
   expect(findings[0]?.cause).toMatch(/^1 of 3 nodes takes part; writes stop until 1 more node/);
+});
+
+test("doctor says that a silent node may still have its process", () => {
+  const silent = { ...down(3), reason: "no response in time" };
+  const members = [member(1), member(2), gone(3)];
+
+  expect(
+    findingsOf(observation({ nodes: [node(1), node(2)], down: [silent], members })),
+  ).toMatchObject([
+    { code: "node-down", next: expect.stringMatching(/^its process may be paused/) },
+  ]);
 });
 
 test("doctor does not advise to start a node that is no member", () => {

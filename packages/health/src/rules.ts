@@ -75,7 +75,7 @@ function alarms({ nodes, view }: Observation): readonly Finding[] {
         cause: isCorrupt
           ? `the data of ${shown} differ from those of the others`
           : (reason ?? `the quota or the disk of ${shown} is full, or a client raised the alarm`),
-        next: `holdfast ${isCorrupt ? "hash" : "status"}, then docs/guides/recover.md#alarms`,
+        next: `holdfast ${isCorrupt ? "cluster hash" : "status"}, then docs/guides/recover.md#alarms`,
       },
     ];
   });
@@ -99,10 +99,15 @@ function nodesDown({ view }: Observation): readonly Finding[] {
       return [{ code: "client-address", severity: "warning", problem, cause, next }];
     }
     const { diskNeededBy } = safetyOf(view).of(shown);
-    const next =
+    // The system refuses a connection to a process that has ended.
+    const ifSilent = cause.includes("no response in time")
+      ? "its process may be paused or hung, or the network drops its packets; if it has ended, "
+      : "";
+    const start =
       diskNeededBy.length === 0
         ? "start the node; if its machine is lost: docs/guides/members.md#replace-a-node"
         : `start the node with its directory, which may have the only copy of writes to ${diskNeededBy.join(", ")}; if it is lost: docs/guides/recover.md#lost-quorum`;
+    const next = ifSilent + start;
     return [{ code: "node-down", severity: "error", problem: `${shown} is down`, cause, next }];
   });
 }
@@ -267,7 +272,7 @@ function incidents({ events, now }: Observation): readonly Finding[] {
       code: kind,
       severity: "warning",
       problem:
-        kind === "stall" ? `${node} did not run for a while` : `${node} ended without a stop`,
+        kind === "stall" ? `${node} did not run for a while` : `${node} crashed or was killed`,
       cause: `${time}: ${text}`,
       next:
         kind === "stall"
@@ -359,7 +364,7 @@ function faults({ nodes }: Observation): readonly Finding[] {
       severity: "warning",
       problem: `clients can inject faults into ${namesOf(open)}`,
       cause: "--enable-faults is only for tests: docs/guides/inject-faults.md",
-      next: "restart without this option",
+      next: "restart without this option; npm start sets it, and holdfast up does not",
     },
   ];
 }

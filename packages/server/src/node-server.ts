@@ -237,7 +237,7 @@ async function openMachine(
   );
   const hasCrashed = await events.open(self.data);
   if (hasCrashed)
-    logger.warn({ event: "crash" }, "the last process of this node ended without a stop");
+    logger.warn({ event: "crash" }, "the last process of this node crashed or was killed");
   logOpenAccess(config, self, start, logger);
   const audit = resources.add(config.audit && new AuditLog(config.audit, self.id, logger));
   await audit?.open();

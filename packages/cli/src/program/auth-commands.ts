@@ -22,7 +22,7 @@ function addSwitches({ program, action }: Context): void {
   const auth = program
     .command("auth")
     .description("turn authentication on or off")
-    .usage("enable|disable|status [OPTIONS]")
+
     .addHelpText(
       "after",
       examples([
@@ -49,7 +49,7 @@ function addUserCommands({ program, action }: Context): void {
   const user = program
     .command("user")
     .description("add, change, delete or list users")
-    .usage("add|passwd|delete|list|get|grant-role|revoke-role [ARGUMENTS] [OPTIONS]")
+
     .addHelpText(
       "after",
       examples(
@@ -95,7 +95,7 @@ function addRoleCommands({ program, action }: Context): void {
   const role = program
     .command("role")
     .description("add, change, delete or list roles and their permissions")
-    .usage("add|delete|list|get|grant-permission|revoke-permission [ARGUMENTS] [OPTIONS]")
+
     .addHelpText(
       "after",
       examples(

@@ -274,8 +274,7 @@ function addCert({ cluster, action }: Context): void {
 function addAlarm(context: Context): void {
   const alarm = context.cluster
     .command("alarm")
-    .description("list or disarm the alarms that make the cluster refuse writes")
-    .usage("list|disarm [OPTIONS]");
+    .description("list or disarm the alarms that make the cluster refuse writes");
   addAlarmList(context, alarm);
   addAlarmDisarm(context, alarm);
 }

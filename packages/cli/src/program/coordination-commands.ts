@@ -12,8 +12,7 @@ export function addCoordinationCommands(context: Context): void {
 function addLease({ program, action }: Context): void {
   const lease = program
     .command("lease")
-    .description("grant, revoke, show, list or keep alive leases")
-    .usage("grant|revoke|ttl|list|keep-alive [ARGUMENTS] [OPTIONS]");
+    .description("grant, revoke, show, list or keep alive leases");
   lease
     .command("grant <seconds>")
     .description("grant a lease that expires after SECONDS unless it is kept alive")

@@ -55,8 +55,7 @@ export function useKeyspace(program: Command, command: Command, { env }: Termina
 export function addKeyspaceCommands({ program, action }: Context): void {
   const keyspace = program
     .command("keyspace")
-    .description("manage separate stores on the same nodes")
-    .usage("create|list|describe|update|drop|forget [ARGUMENTS] [OPTIONS]");
+    .description("manage separate stores on the same nodes");
   const add = (usage: string, description: string, example: readonly [string, string]): Command =>
     keyspace
       .command(usage)

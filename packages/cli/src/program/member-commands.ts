@@ -190,8 +190,7 @@ function addRollingRestart({ cluster, action }: Context): void {
 function addHeal({ cluster, action }: Context): void {
   const heal = cluster
     .command("heal")
-    .description("explain, pause or resume the replacement of failed voters by standbys")
-    .usage("explain|pause|resume [OPTIONS]");
+    .description("explain, pause or resume the replacement of failed voters by standbys");
   heal
     .command("explain")
     .description(

@@ -21,13 +21,19 @@ export function addRestoreCommands(backup: Command, { action }: Context): void {
     addSourceOptions(backup.command(name))
       .addHelpText("after", examples(...shown) + GLOBAL_OPTIONS_HELP)
       .action(action(run));
-  add("restore-keys", keys, [
-    "holdfast backup restore-keys backup.db --prefix cart/ --dry-run",
-    "shows which keys it would create or replace; it never deletes a key",
-  ])
+  add(
+    "restore-keys",
+    keys,
+    ["holdfast backup restore-keys backup.db --only cart/7", "restores one deleted key"],
+    [
+      "holdfast backup restore-keys backup.db --prefix cart/ --dry-run",
+      "shows which keys it would create or replace; it never deletes a key",
+    ],
+  )
     .description("write some keys back to the running cluster")
-    .requiredOption("--prefix <prefix>", "the keys that start with PREFIX")
-    .option("--into <prefix>", "replace PREFIX in the written keys");
+    .addOption(new Option("--only <key>", "exactly this key; or give --prefix").conflicts("prefix"))
+    .option("--prefix <prefix>", "all keys that start with PREFIX")
+    .option("--into <text>", "replace KEY or PREFIX in the written keys");
   const ofKeyspace = add(
     "restore-keyspace",
     keyspace,

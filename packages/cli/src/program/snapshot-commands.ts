@@ -10,8 +10,7 @@ export function addSnapshotCommands(context: Context): void {
   const { program } = context;
   const snapshot = program
     .command("snapshot")
-    .description("save all data to a file, or check a file; holdfast backup restores it")
-    .usage("save|status|export [ARGUMENTS] [OPTIONS]");
+    .description("save all data to a file, or check a file; holdfast backup restores it");
   addSave(snapshot, context);
   addStatus(snapshot, context);
   addFormerRestore(snapshot, context);

@@ -1,6 +1,7 @@
 import { EXIT } from "../exit-codes.ts";
 import { printable } from "../output/printable.ts";
 import { type Terminal, write } from "../terminal.ts";
+import { UsageError } from "../usage-error.ts";
 import { withStore } from "../with-client.ts";
 import type { RestoreOptions } from "./restore-options.ts";
 import type { RestoredKeys } from "./restore-prefix.ts";
@@ -8,13 +9,17 @@ import { restorePrefix } from "./restore-prefix.ts";
 import { chooseInFile, findArchivedState } from "./restore-source.ts";
 import { StateReader } from "./state-reader.ts";
 
-/** Writes the keys with a prefix to the running cluster. */
+/** Writes one key, or the keys with a prefix, to the running cluster. */
 export async function restoreKeys(
   terminal: Terminal,
   from: string,
   options: RestoreOptions,
 ): Promise<number> {
-  const { prefix = "", into = prefix, dryRun: isDryRun = false, output } = options;
+  const prefix = options.only ?? options.prefix;
+  if (prefix === undefined)
+    throw new UsageError("choose the keys: give --only KEY or --prefix PREFIX");
+  const isOneKey = options.only !== undefined;
+  const { into = prefix, dryRun: isDryRun = false, output } = options;
   const { keyspace } = await chooseInFile(from, options);
   const archived = await findArchivedState(terminal, from, options);
   const reader = new StateReader(terminal, from, { archived, keyspace });
@@ -23,23 +28,25 @@ export async function restoreKeys(
   };
   const keys = await reader.withFile((file, listener) =>
     withStore(terminal, options, (store) =>
-      restorePrefix({ ...listener, store, file, prefix, into, isDryRun, restored }),
+      restorePrefix({ ...listener, store, file, prefix, isOneKey, into, isDryRun, restored }),
     ),
   );
   const text =
     output === "json"
       ? `${JSON.stringify({ ...keys, restored: reader.source })}\n`
-      : reader.sourceLine + summary(keys, { prefix, isDryRun });
+      : reader.sourceLine +
+        summary(keys, `${isOneKey ? "is named" : "starts with"} ${prefix}`, isDryRun);
   await write(terminal.out, text);
   return EXIT.ok;
 }
 
 function summary(
   { created, replaced, equal, leased, expired }: RestoredKeys,
-  { prefix, isDryRun }: { readonly prefix: string; readonly isDryRun: boolean },
+  selection: string,
+  isDryRun: boolean,
 ): string {
   if (created + replaced + equal + leased + expired === 0) {
-    return `no key starts with ${prefix} in this snapshot; nothing to restore\n`;
+    return `no key ${selection} in this snapshot; nothing to restore\n`;
   }
   const would = isDryRun ? "would be " : "";
   const left = leased === 0 ? "" : `; ${leased} with a lease left out`;

@@ -8,6 +8,7 @@ export const BUMP_MAX = 1_000_000_000_000_000;
 
 export interface RestoreOptions extends SettingsOptions, SourceOptions {
   readonly bumpRevision?: string | undefined;
+  readonly only?: string | undefined;
   readonly prefix?: string | undefined;
   readonly into?: string | undefined;
   readonly dryRun?: boolean | undefined;

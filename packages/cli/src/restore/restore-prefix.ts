@@ -13,6 +13,8 @@ export interface PrefixRestore {
   /** Chooses the snapshot in a file that has several. */
   readonly keyspace: string | undefined;
   readonly prefix: string;
+  /** Leaves out the keys that are longer than the prefix. */
+  readonly isOneKey: boolean;
   /** Replaces the prefix in the restored keys. */
   readonly into: string;
   /** Writes nothing. */
@@ -47,7 +49,8 @@ export async function restorePrefix(request: PrefixRestore): Promise<RestoredKey
   await readKeys(file, oldPrefix, {
     keyspace: request.keyspace,
     progress,
-    found: async (entries) => {
+    found: async (all) => {
+      const entries = all.filter(({ key }) => !request.isOneKey || key.length === oldPrefix.length);
       const unowned = entries.filter(({ lease, lifetime }) => lease === 0n || lifetime);
       counts.leased += entries.length - unowned.length;
       const now = Date.now();

@@ -53,7 +53,7 @@ export class EventLog {
   /**
    * Reads the file in the node's directory, which must be locked. Further calls do nothing.
    *
-   * @returns whether the last process of this node ended without a stop
+   * @returns whether the last process of this node crashed or was killed
    */
   async open(directory: string): Promise<boolean> {
     if (this.#path !== undefined) return false;
