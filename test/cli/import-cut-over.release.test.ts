@@ -218,7 +218,9 @@ test.each([
       await asRoot(source, ...steps);
       source.nodes[0]?.killNow();
       await source.nodes[0]?.exited();
-      await source.start();
+      // With authentication, etcd does not tell an anonymous client of its leader.
+      await source.nodes[0]?.start();
+      await eventually(() => asRoot(source, "get a").then(() => true), SOON);
       await asRoot(source, "put b 1", "lease grant 600");
     });
 

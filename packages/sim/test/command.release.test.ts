@@ -7,7 +7,8 @@ import { expect, onTestFinished, test } from "vitest";
 
 const COMMAND_PATH = fileURLToPath(new URL("../dist/command/main.js", import.meta.url));
 /** A simulated violation within a few seconds. */
-const FAILING = ["--seed", "4", "--mutant", "a-new-leader-expires-all-leases"];
+const MUTANT = ["--mutant", "a-new-leader-expires-all-leases"];
+const SEEDS_MAX = 60;
 
 function sim(...args: readonly string[]) {
   const { status, stdout, stderr } = spawnSync(process.execPath, [COMMAND_PATH, ...args], {
@@ -31,13 +32,15 @@ test("seeds run in several processes", () => {
 
 test("a failing run is simplified, and its plan repeats the violation", () => {
   const plan = join(newDirectory(), "plan.json");
-  const [, , ...mutant] = FAILING;
+  // Each change of the code may change the seeds that show the bug.
+  const seeds = Array.from({ length: SEEDS_MAX }, (_, at) => String(at + 1));
+  const seed = seeds.find((one) => sim("--seed", one, ...MUTANT).status === 1) ?? "none";
 
-  expect(sim(...FAILING, "--shrink", plan, "--shrink-seconds", "5")).toMatchObject({
+  expect(sim("--seed", seed, ...MUTANT, "--shrink", plan, "--shrink-seconds", "5")).toMatchObject({
     status: 1,
     stdout: expect.stringContaining("violation: I21"),
   });
-  expect(sim("--plan", plan, ...mutant).status).toBe(1);
+  expect(sim("--plan", plan, ...MUTANT).status).toBe(1);
   expect(sim("--plan", plan)).toMatchObject({
     status: 0,
     stdout: expect.stringContaining("ok: no violation"),
