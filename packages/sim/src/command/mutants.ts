@@ -65,11 +65,12 @@ export async function detectInProcess({ name }: Mutant): Promise<HuntResult> {
 }
 
 /**
- * Runs the mutant's seeds in this process until one violates an invariant. Prints the result as
- * JSON, and always returns true.
+ * Runs the mutant's seeds in this process until one violates an invariant of `seenBy`. Prints the
+ * result as JSON, and always returns true.
  */
 export async function detectMutant(name: string): Promise<boolean> {
-  const { seeds, focus, hasKeyspaces, hasLimits, hasValueFiles } = mutantNamed(name);
+  const mutant = mutantNamed(name);
+  const { seeds, focus, hasKeyspaces, hasLimits, hasValueFiles } = mutant;
   const adjust = focus && ((drawn: Plan) => focused(drawn, focus));
   let result: HuntResult = { name, seenBy: undefined, message: undefined, seeds };
   for (let seed = 1; seed <= seeds; seed++) {
@@ -85,7 +86,7 @@ export async function detectMutant(name: string): Promise<boolean> {
     });
     if (violation === undefined) continue;
     result = { name, seenBy: violation.invariant, message: violation.message, seeds: seed };
-    break;
+    if (isDetected(mutant, result)) break;
   }
   process.stdout.write(JSON.stringify(result));
   return true;

@@ -188,6 +188,12 @@ const NODE_MUTANTS: readonly Mutant[] = [
     instead: "new RequestError({ ...detailsOf(error), outcome: 'not-applied' })",
     seenBy: ["I18", "I14"],
     seeds: 200,
+    // Short timeouts open the circuit breaker while other writes wait in a stalled cluster.
+    focus: {
+      nodes: 3,
+      faults: { pause: 1_500, diskStall: 1_500 },
+      workload: { clients: 3, concurrency: 8, timeoutMs: 100, thinkMs: 200, readShare: 0.2 },
+    },
   },
   {
     name: "the-node-reports-a-sent-write-as-not-applied",
