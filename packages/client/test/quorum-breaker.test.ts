@@ -41,6 +41,20 @@ test("after an outage of 5 s calls fail at once, and they succeed within 1 s aft
   expect(late.value).toBeDefined();
 });
 
+test("the breaker does not tell a write with an unknown outcome that it was not sent", async () => {
+  const fixture = await connectedWithSession();
+  fixture.cluster.set({ kind: "paused" });
+
+  const errors = (await putFor(fixture, 6_000)).flatMap(({ error }) => error ?? []);
+
+  const unknown = errors
+    .filter(({ outcome }) => outcome === "unknown")
+    .map(String)
+    .join();
+  expect(unknown).toContain("no call has succeeded");
+  expect(unknown).not.toContain("not sent");
+});
+
 test("calls survive an outage that is as long as an election", async () => {
   const fixture = await connectedWithSession();
   const { time, cluster } = fixture;

@@ -36,7 +36,7 @@ export class QuorumBreaker {
     const seconds = Math.floor((this.#clock.now() - (this.#failingSince ?? 0)) / 1000);
     return new RequestError({
       code: code === "NO_QUORUM" ? code : "UNAVAILABLE",
-      message: `no call has succeeded for ${seconds} s, so this one was not sent: ${message}`,
+      message: `no call has succeeded for ${seconds} s, so this one does not wait: ${message}`,
       outcome: "not-applied",
       retryable: true,
       cause: this.#reason,
