@@ -76,6 +76,20 @@ test("the wait for a node that has not joined says what a removed node needs", (
   });
 });
 
+test.each([
+  ["waits for a starting node, which may have the last copy", true, "wait"],
+  ["does not wait for a keyspace that has no copy", false, "done"],
+])("the last step %s", (_, isBehind, kind) => {
+  const state = cluster("ABC", { shop: "A" });
+  const keyspaces = state.keyspaces.map((shop) => ({
+    ...shop,
+    replicas: 3,
+    members: shop.members.map((one) => ({ ...one, role: "joining" as const, isBehind })),
+  }));
+
+  expect(nextMemberStep(file("ABC"), { ...state, keyspaces }).kind).toBe(kind);
+});
+
 test("a file is refused if a keyspace would lose a voter", () => {
   expect(() => planMembers(file("ABCxy"), cluster("ABCDE", { shop: "ABCDE" }))).toThrow(
     '"shop" needs 5 nodes for its voters, but the file leaves 3',

@@ -214,7 +214,11 @@ function whyUnfinished(wanted: readonly WantedNode[], state: MemberState): strin
   const { near, remote } = hostsOf(wanted);
   const unfinished = state.keyspaces.filter(({ members, replicas }) => {
     // Only a restore brings back a keyspace without any replica, and that needs the new nodes.
-    if (members.every(({ role }) => role === "joining" || role === "unreachable")) return false;
+    // A node that still starts also reports no replica, although it may have the last copy.
+    const isLost = members.every(
+      ({ role, isBehind }) => role === "unreachable" || (role === "joining" && !isBehind),
+    );
+    if (isLost) return false;
     const count = (nodes: readonly string[], ...roles: readonly string[]): number =>
       members.filter(({ node, role }) => nodes.includes(node) && roles.includes(role)).length;
     return (
