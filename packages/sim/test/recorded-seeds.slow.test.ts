@@ -54,3 +54,14 @@ test("a new client gets a lock although each write takes more than a second", as
 
   expect(run.violation, violationReport(run)).toBeUndefined();
 });
+
+test("after a recovery, the growth waits for a keyspace whose only node restarts", async () => {
+  const run = await runSeed({
+    seed: 1798882457155,
+    hasOperator: true,
+    hasValueFiles: true,
+    settle,
+  });
+
+  expect(run.violation, violationReport(run)).toBeUndefined();
+});
