@@ -30,7 +30,7 @@ export interface ExperimentOptions extends ClusterOptions {
 }
 
 export interface LoadOptions extends Pick<ExperimentOptions, "writesPerSecond" | "outageMs"> {
-  /** No key may have it yet. */
+  /** The prefix of all keys of the load. The cluster must have no such key yet. */
   readonly prefix: string;
   /**
    * For each of these nodes, the load has etcd clients that use only that node, and as many clients

@@ -244,7 +244,7 @@ export function roleOf(node: SeenNode, leader: SeenNode | undefined): string {
   return role === "leader" ? "former leader" : role;
 }
 
-/** The summary says these, or {@link connectionProblems} does in the words of a browser. */
+/** The summary or {@link connectionProblems} already shows the findings with these codes. */
 const SHOWN_ELSEWHERE = ["no-quorum", "no-leader", "unreachable", "client-address"];
 
 /** Returns the findings of `holdfast doctor` that the reports allow, the worst first. */

@@ -162,7 +162,7 @@ function clocks({ nodes }: Observation): readonly Finding[] {
   );
   const sorted = offsets.toSorted((a, b) => a.ms - b.ms);
   const median = sorted[Math.floor(sorted.length / 2)]?.ms ?? 0;
-  // Without metrics, a node's own comparison with the majority remains.
+  // Without metrics, the rule uses the offset from the majority that the node reports.
   const reported = nodes
     .filter(({ clockOffsetMs }) => clockOffsetMs === undefined)
     .map(({ name, status }) => ({

@@ -13,7 +13,7 @@ interface Waiting {
 }
 
 interface Call {
-  /** Those of its admitted requests, oldest first. */
+  /** The reservations of its admitted requests, oldest first. */
   readonly grants: Set<Reservation>;
   waiting?: Waiting | undefined;
   cancelWait?: Cancel;
