@@ -34,6 +34,8 @@ const REVIEW_MS: Millis = 1_000;
 const AFTER_MOVES_MS: Millis = 250;
 /** The longest pause between two transfers of a keyspace's leadership, in ms. */
 const TRANSFER_PAUSE_MS_MAX = 300_000;
+/** A move waits at most this long for the writes of the replica that leaves, in ms. */
+const LAST_WRITES_MS_MAX: Millis = 10_000;
 /** A keyspace avoids a node on which its replica has failed for this many times `deadAfterMs`. */
 const AVOIDED_DEAD_TIMES = 5;
 
@@ -54,6 +56,8 @@ export class Controller {
   >();
   /** When a node has last reported a lasting failure of its replica of a keyspace. */
   readonly #failedAt = new Map<string, Millis>();
+  /** The nodes of each keyspace, and since when this node has known them. */
+  #placements = new Map<ClusterId, { readonly nodes: string; readonly at: Millis }>();
   #isRunning = false;
 
   constructor(group: SystemGroup, catalogue: KnownCatalogue, links: NodeLinks, host: KeyspaceHost) {
@@ -62,6 +66,7 @@ export class Controller {
     this.#links = links;
     this.#host = host;
     this.#steps = new RepeatedTask(host.clock, () => this.#step());
+    catalogue.onChange(() => this.#notePlacements());
     for (const declared of [CHANGE_CATALOGUE, RELEASE_NAME])
       links.requests.handle(declared, (request, { deadline }) => this.#serve(request, deadline));
   }
@@ -181,6 +186,17 @@ export class Controller {
     this.#transfers.set(keyspace, { at, to, pauseMs: Math.min(pauseMs, TRANSFER_PAUSE_MS_MAX) });
   }
 
+  #notePlacements(): void {
+    const at = this.#host.clock.now();
+    this.#placements = new Map(
+      this.#catalogue.current.keyspaces.map((keyspace) => {
+        const nodes = keyspace.nodes.join();
+        const known = this.#placements.get(keyspace.id);
+        return [keyspace.id, known?.nodes === nodes ? known : { nodes, at }];
+      }),
+    );
+  }
+
   /**
    * See {@link NodeView.failed}. The node itself forgets the failure when it deletes the replica.
    */
@@ -234,6 +250,11 @@ export class Controller {
       allowsStandbys: this.#links.committedVersion >= SECOND_LEVEL,
       isPaused: membership.healingPaused === true,
       deadAfterMs: healing.deadAfterMs,
+      justPlaced: new Set(
+        [...this.#placements].flatMap(([id, { at }]) =>
+          now < at + LAST_WRITES_MS_MAX ? [id] : [],
+        ),
+      ),
       justTransferred: new Set(
         [...this.#transfers].flatMap(([id, { at, pauseMs }]) => (now < at + pauseMs ? [id] : [])),
       ),

@@ -30,6 +30,11 @@ export interface ReplicaReport {
   readonly storeId?: StoreId | undefined;
   /** Present while the replica runs as a member of its group. */
   readonly member?: MemberReport | undefined;
+  /**
+   * False once the node knows that the replica must leave, and all its writes have their results.
+   * Versions before 0.3.0 send none.
+   */
+  readonly isInUse?: boolean | undefined;
   /** Why the replica does not run, and for how long it has not. */
   readonly problem?: { readonly text: string; readonly forMs: Millis } | undefined;
 }
@@ -92,6 +97,7 @@ export const REPORT: PeerNotification<NodeReport> = {
         keyspace: KEYSPACE_ID,
         storeId: STORE_ID.optional(),
         member: MEMBER_REPORT.optional(),
+        isInUse: z.boolean().optional(),
         problem: z.object({ text: z.string(), forMs: z.number() }).optional(),
       }),
     ),

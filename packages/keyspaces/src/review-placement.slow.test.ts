@@ -18,6 +18,9 @@ class Model {
   gone: readonly string[] = [];
   readonly changes: Record<string, Partial<NodeView>> = {};
   readonly groups = new Map<ClusterId, { leader: string; members: readonly GroupMember[] }>();
+  readonly justPlaced = new Set<ClusterId>();
+  /** The nodes whose replicas have writes without a result. */
+  readonly writing = new Set<string>();
   #lastId = 0;
 
   /** @param zones One letter for each node: a capital in the region without voters. */
@@ -119,6 +122,7 @@ class Model {
       allowsStandbys: this.allowsStandbys,
       deadAfterMs: DEAD_MS,
       justTransferred: new Set(),
+      justPlaced: this.justPlaced,
     });
   }
 
@@ -183,6 +187,7 @@ class Model {
         .filter(({ node }) => node === name)
         .map(({ id }) => ({
           keyspace,
+          isInUse: this.writing.has(name),
           member: { ...same, id, members, isLeader: leader === name },
         })),
     );
@@ -198,6 +203,24 @@ test("new keyspaces use all zones and nodes, and their leaders spread", () => {
   expect(model.replicaCounts).toEqual([3, 3, 3, 3, 3, 3]);
   model.settle();
   expect(model.leaderCounts).toEqual([1, 1, 1, 1, 1, 1]);
+});
+
+test.each([
+  ["its writes have their results", "writing"],
+  ["the time for its writes has passed", "justPlaced"],
+] as const)("a replica stays on a drained node until %s", (_, reason) => {
+  const model = new Model("abca", 1);
+  model.justPlaced.add(1 as ClusterId);
+  model.writing.add("n2");
+  model.drain("n2");
+  model.step();
+
+  expect(model.review()).toEqual({
+    decisions: ["keyspace k1: n2 finishes its writes before it leaves"],
+    moves: [],
+  });
+  model[reason].clear();
+  expect(model.settled()).toBe("n1,n3,n4 /");
 });
 
 test("leaders stay in their leader zone", () => {

@@ -23,6 +23,8 @@ export interface PlacementView {
   readonly deadAfterMs: Millis;
   /** The keyspaces whose leadership the controller has transferred a short time ago. */
   readonly justTransferred: ReadonlySet<ClusterId>;
+  /** The keyspaces whose nodes have changed a short time ago. */
+  readonly justPlaced: ReadonlySet<ClusterId>;
 }
 
 /**
@@ -160,6 +162,7 @@ class Review {
       return !isPlacedOn(keyspace, node) || !(isStandby || group.replicas.get(node)?.member);
     });
     if (abandoned !== undefined) {
+      if (this.#awaitsWrites(keyspace, abandoned.node, group)) return;
       return this.#ask(
         keyspace,
         { kind: "remove-learner", member: abandoned.id },
@@ -266,7 +269,15 @@ class Review {
         `the leadership moves to ${successor.node}, because ${leaving?.node} leaves`,
       );
     }
+    if (leaving !== undefined && this.#awaitsWrites(keyspace, leaving.node, group)) return;
     this.#ask(keyspace, { kind: "add", node, replaces: leaving?.id }, `${node} joins as a learner`);
+  }
+
+  /** Whether a replica stays for now. After its removal, its writes would get no results. */
+  #awaitsWrites(keyspace: Keyspace, node: string, { replicas }: GroupView): boolean {
+    if (!this.#view.justPlaced.has(keyspace.id) || !replicas.get(node)?.isInUse) return false;
+    this.#note(keyspace, `${node} finishes its writes before it leaves`);
+    return true;
   }
 
   /** Gives the standbys on the wanted nodes their votes. At most as many voters lose theirs. */

@@ -81,7 +81,10 @@ export class NamedKeyspace extends HostedKeyspace<GroupNetwork> {
   }
 
   override review(): void {
+    const wasVoter = this.#shouldVote;
     this.#entry = this.#keyspace ?? this.#entry;
+    // The controller waits for this report before it removes the replica.
+    if (wasVoter && !this.#shouldVote) this.changed();
     super.review();
   }
 
@@ -95,8 +98,13 @@ export class NamedKeyspace extends HostedKeyspace<GroupNetwork> {
       keyspace: this.#id,
       storeId: this.#storeId,
       member: this.open && memberReport(this.open.replica.status()),
+      isInUse: this.open && (this.#shouldVote || this.open.replica.hasPendingWrites),
       problem: this.failure && { text: messageOf(this.failure.cause), forMs: this.failingMs },
     };
+  }
+
+  get #shouldVote(): boolean {
+    return this.#entry?.nodes.includes(this.#host.self.name) === true;
   }
 
   protected options(): ReplicaOptions {

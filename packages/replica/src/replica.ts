@@ -396,9 +396,10 @@ export class Replica implements ReplicaApi {
     return this.#serving()?.hasJoined === true;
   }
 
-  /** The number of operations that were proposed here and have no result yet. */
-  get pendingOperations(): number {
-    return this.#member?.proposer.pendingOperations ?? 0;
+  /** Whether an operation that this replica has accepted has no result yet. */
+  get hasPendingWrites(): boolean {
+    const member = this.#member;
+    return member !== undefined && member.session.openBytes + member.proposer.pendingBytes > 0;
   }
 
   /** The leader needs its connections to all members. Other nodes log theirs without an event. */

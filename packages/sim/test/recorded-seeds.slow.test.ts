@@ -65,3 +65,9 @@ test("after a recovery, the growth waits for a keyspace whose only node restarts
 
   expect(run.violation, violationReport(run)).toBeUndefined();
 });
+
+test("a move waits for a write that a lagging replica has accepted", async () => {
+  const run = await runSeed({ seed: 1798882457150, hasKeyspaces: true, settle });
+
+  expect(run.violation, violationReport(run)).toBeUndefined();
+});

@@ -123,6 +123,7 @@ function use(catalogue: Catalogue, views: readonly NodeView[]): void {
     isPaused: false,
     allowsStandbys: true,
     deadAfterMs: 3,
+    justPlaced: new Set(catalogue.keyspaces.map(({ id }) => id)),
     justTransferred: new Set(),
   });
   const placed = moves.flatMap((move) => ("placed" in move ? [move.placed] : []));

@@ -122,10 +122,6 @@ export class Proposer {
     });
   }
 
-  get pendingOperations(): number {
-    return this.#operations;
-  }
-
   get isBehind(): boolean {
     return this.#parts.isBehind();
   }
