@@ -462,7 +462,8 @@ export class Member {
   #separateValues(applied: LogIndex): void {
     const { engine } = this.state.files;
     const { membership, membershipIndex } = this.core.status();
-    if (membershipIndex <= applied && separateValues(engine, membership)) this.#separating = engine;
+    if (membershipIndex <= applied && separateValues(engine, membership, this.#parts.options))
+      this.#separating = engine;
   }
 
   /** The log now continues from the snapshot. */

@@ -93,6 +93,7 @@ export class SnapshotFixture {
       fail: (failure) => this.failures.push(failure),
     });
     this.fetcher = new SnapshotFetcher({
+      options: { quotaBytes: -1 },
       chunksMax: 4,
       ...shared,
       self: FOLLOWER,

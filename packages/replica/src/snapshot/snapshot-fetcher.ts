@@ -23,10 +23,12 @@ import { separateValues } from "../levels/value-separation.ts";
 import type { SnapshotObserver } from "../ports/observers.ts";
 import type { SnapshotAnswer } from "../ports/peer-messages.ts";
 import type { PeerNetwork, SnapshotSource } from "../ports/peer-network.ts";
+import type { ReplicaOptions } from "../replica-options.ts";
 import { readApplied } from "./state-meta.ts";
 
 export interface SnapshotFetcherParts {
   readonly self: MemberId;
+  readonly options: Pick<ReplicaOptions, "quotaBytes">;
   readonly clock: Clock;
   readonly eventLoop: EventLoop;
   readonly logger: Logger;
@@ -244,7 +246,7 @@ class Transfer {
     const { openEngine, network, directories, eventLoop } = this.#parts;
     const engine = await openEngine(directory);
     try {
-      separateValues(engine, this.wanted.meta.membership);
+      separateValues(engine, this.wanted.meta.membership, this.#parts.options);
       this.#source = network.snapshotSource(this.wanted.from);
       // Each batch costs a sync, so it is as large as the memory allows.
       const batchBytes = Math.max(
