@@ -48,25 +48,30 @@ const HIGHLIGHTS: readonly (readonly [
 export async function publish({ rounds = "3", seconds = "5" }: Given): Promise<readonly Row[]> {
   const given = { vs: "etcd", rounds, seconds };
   const deployed = { ...given, tls: true, cold: true };
-  const run: PublishedRun = {
-    conditions: `Commit \`${git("rev-parse", "--short", "HEAD")}\`, Node.js ${process.versions.node}, ${availableParallelism()} cores, \`--rounds ${rounds} --seconds ${seconds}\`.`,
-    sections: {
-      everyday: await measureEveryday({ rounds }),
-      loopback: await measureStore(given),
-      distant: await measureStore({ ...deployed, rtt: "60" }),
-      cold: await measureStore(deployed),
-    },
+  const measurements: Record<Section, () => Promise<readonly Row[]>> = {
+    everyday: () => measureEveryday({ rounds }),
+    loopback: () => measureStore(given),
+    distant: () => measureStore({ ...deployed, rtt: "60" }),
+    cold: () => measureStore(deployed),
   };
+  const conditions = `Commit \`${git("rev-parse", "--short", "HEAD")}\`, Node.js ${process.versions.node}, ${availableParallelism()} cores, \`--rounds ${rounds} --seconds ${seconds}\`.`;
   const rounded = (_: string, value: unknown) =>
     typeof value === "number" ? Number(value.toPrecision(6)) : value;
-  await writeFile(RUN_FILE, `${JSON.stringify(run, rounded)}\n`);
+  const sections: Record<string, readonly Row[]> = {};
+  for (const [name, measure] of Object.entries(measurements)) {
+    sections[name] = await measure();
+    // The failure of a later section must not lose these figures.
+    await writeFile(RUN_FILE, `${JSON.stringify({ conditions, sections }, rounded)}\n`);
+  }
   for (const [path, text] of await publishedFiles()) await writeFile(path, text);
-  return Object.values(run.sections).flat();
+  return Object.values(sections).flat();
 }
 
 /** Returns the text that each document must have for the saved run, by its absolute path. */
 export async function publishedFiles(): Promise<ReadonlyMap<string, string>> {
-  const { conditions, sections }: PublishedRun = JSON.parse(await readFile(RUN_FILE, "utf8"));
+  const saved = await readFile(RUN_FILE, "utf8");
+  // JSON has null for a figure that is not finite.
+  const { conditions, sections }: PublishedRun = JSON.parse(saved, (_, v) => v ?? Number.NaN);
   const highlights = HIGHLIGHTS.map((highlight) => highlightOf(sections, highlight));
   const head = ["| case | etcd | Holdfast | better |", "| --- | ---: | ---: | --- |"];
   const summary = [...head, ...highlights.map(({ line }) => line)].join("\n");
@@ -85,6 +90,8 @@ function highlightOf(
 ) {
   const row = sections[section].find(({ title }) => title.startsWith(titleStart));
   if (row === undefined) throw new Error(`the section ${section} has no row "${titleStart}"`);
+  if (row.failed?.measured || row.failed?.against)
+    throw new Error(`requests failed in "${row.title}", so it has no winner: repeat the run`);
   const ratio = median(ratiosOf(row) ?? []);
   const advantage = unit === undefined ? ratio : 1 / ratio;
   const figures = [row.against ?? [], row.measured].map(median).map((figure) => {
