@@ -100,7 +100,9 @@ test(
     expect((await store.put("after", "")).revision).toBeGreaterThan(1e12);
     await expect(watch.next()).rejects.toMatchObject({ code: "COMPACTED" });
     expect(await store.keyspaces.describe("shop")).toMatchObject(guided.settings);
-    expect(await guided.operate("recover", "--lost", "n3,n4,n5")).not.toContain("is forced");
+    expect(await guided.operate("recover", "--lost", "n3,n4,n5")).not.toContain(
+      "forces a new quorum on",
+    );
 
     await Promise.all(lost.map((node) => node.start()));
     for (const node of lost) {

@@ -1,4 +1,5 @@
 import { byteCount } from "@holdfast/base";
+import { limitWarnings } from "./limit-warnings.ts";
 import type { Finding, NodeObservation } from "./observation.ts";
 
 /** A durable write to the log should take less than this, in seconds. */
@@ -155,11 +156,15 @@ function overloadOf(name: string, level: number): readonly Finding[] {
 }
 
 /** Errors that other rules explain. */
-const EXPLAINED = /^(etcdserver: no leader$|memberID:\d+ alarm:|the state takes \d+%)/;
+const EXPLAINED = /^(etcdserver: no leader$|memberID:\d+ alarm:)/;
+const QUOTA_WARNING = /^the state takes \d+%/;
 const EXPLAINED_BY_METRICS = /^NOSPACE: /;
 
 function problems({ name, status, after }: NodeObservation): readonly Finding[] {
+  // A node of version 0.2.0 reports no limits.
+  const knowsQuota = after.size > 0 || limitWarnings(status).some(({ limit }) => limit === "quota");
   return status.errors
+    .filter((error) => !knowsQuota || !QUOTA_WARNING.test(error))
     .filter((error) => !EXPLAINED.test(error))
     .filter((error) => after.size === 0 || !EXPLAINED_BY_METRICS.test(error))
     .map((error) => ({

@@ -372,3 +372,12 @@ test("a limit that all nodes report is one finding, with its remedy", () => {
     { code: "limit-leases", severity: "warning", next: expect.stringContaining("revoke leases") },
   ]);
 });
+
+test("doctor shows the quota warning of a node that has neither metrics nor limits", () => {
+  const cause = "the state takes 85% of its quota of 1000 bytes";
+  const former = node(3, {}, { status: { errors: [cause] }, before: new Map(), after: new Map() });
+
+  expect(findingsOf(observation({ nodes: [node(1), node(2), former] }))).toContainEqual(
+    expect.objectContaining({ cause }),
+  );
+});

@@ -1,4 +1,4 @@
-import { alternatives, countOf } from "@holdfast/base";
+import { alternatives } from "@holdfast/base";
 import { useState } from "preact/hooks";
 import { type ClusterEvent, cluster, events } from "../cluster-poller.ts";
 import {
@@ -102,7 +102,7 @@ function past(second: number, state: ClusterState, happened: readonly ClusterEve
   const writes =
     writesPerSecond === undefined
       ? "the nodes that run now have not recorded the load"
-      : `${countOf(writesPerSecond, "write")} per second`;
+      : `${number(writesPerSecond)} ${writesPerSecond === 1 ? "write" : "writes"} per second`;
   return {
     title: leader === undefined ? `No leader at ${time}` : `${leader} led at ${time}`,
     details: [`Term ${term}`, writes],
