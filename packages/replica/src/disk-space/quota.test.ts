@@ -171,6 +171,19 @@ test("long keys raise the alarm without waiting for a check, until their memory 
   expect(fixture.automatic).toEqual([]);
 });
 
+test("an alarm of the quota lasts two seconds, also if the space returns at once", async () => {
+  const fixture = new Fixture();
+  fixture.liveBytes = 1200;
+  fixture.bytes = 1200;
+  await fixture.checks(1);
+  fixture.bytes = 100;
+
+  await fixture.checks(3);
+  expect(fixture.automatic).toHaveLength(1);
+  await fixture.checks(1);
+  expect(fixture.automatic).toEqual([]);
+});
+
 describe("a full state", () => {
   async function full(): Promise<Fixture> {
     const fixture = new Fixture();

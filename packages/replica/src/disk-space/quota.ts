@@ -57,6 +57,11 @@ const FULL = 1;
 const FULL_IN_ANY_CASE = 1.1;
 /** Below this share the alarm ends. The distance to {@link FULL} prevents frequent changes. */
 const CLEAR_BELOW = 0.85;
+/**
+ * An alarm of the quota lasts at least this long, in ms. A small quota can fill and empty between
+ * two checks, and a refused client must still find the alarm.
+ */
+const ALARM_MS_MIN = 2_000;
 /** Lower than any collected revision. */
 const NONE_FREED: Revision = -1;
 /** The minimum time between two compactions of the history, and of the engine, in ms. */
@@ -95,6 +100,7 @@ export class QuotaMonitor {
   /** The end and the duration of the last compaction of the engine. */
   #engineCompacted = { at: Number.NEGATIVE_INFINITY, tookMs: 0 };
   #historyCompactedAt: Millis = Number.NEGATIVE_INFINITY;
+  #raisedAt: Millis = Number.NEGATIVE_INFINITY;
   #isProposing = false;
   #isStopped = false;
   readonly #task: RepeatedTask;
@@ -187,7 +193,8 @@ export class QuotaMonitor {
     const { alarms, compactRevision } = state.machine;
     const { fullVoter } = disks;
     const active = alarms.automatic().find(({ kind }) => kind === "nospace");
-    if (active !== undefined && !this.#isOverQuota && fullVoter === undefined)
+    const mayClear = !this.#isOverQuota && clock.now() - this.#raisedAt >= ALARM_MS_MIN;
+    if (active !== undefined && mayClear && fullVoter === undefined)
       return this.#alarmOperation("clear", active.member);
     if (fullVoter !== undefined && !this.#isFull)
       return this.#alarmOperation("raise", BigInt(fullVoter), "no majority has disk space");
@@ -198,9 +205,9 @@ export class QuotaMonitor {
       return { kind: "compact", revision };
     }
     if (share < FULL || this.#isFull) return undefined;
-    return this.#isAllFreed() || share >= FULL_IN_ANY_CASE
-      ? this.#alarmOperation("raise", BigInt(self), "the quota is used up")
-      : undefined;
+    if (!this.#isAllFreed() && share < FULL_IN_ANY_CASE) return undefined;
+    this.#raisedAt = clock.now();
+    return this.#alarmOperation("raise", BigInt(self), "the quota is used up");
   }
 
   #alarmOperation(
