@@ -17,7 +17,7 @@ const (
 	leaseSeconds   = 3600
 	grantsInFlight = 50
 	// expiryLead is the time for granting the leases that end together, and for putting their keys.
-	expiryLead    = 10 * time.Second
+	expiryLead    = 20 * time.Second
 	expiryTimeout = time.Minute
 )
 
