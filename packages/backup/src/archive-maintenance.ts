@@ -1,4 +1,11 @@
-import { FIRST_GROUP, type Millis, messageOf, needRows, type Steps } from "@holdfast/base";
+import {
+  FIRST_GROUP,
+  type Millis,
+  messageOf,
+  needRows,
+  type Steps,
+  THIRD_LEVEL,
+} from "@holdfast/base";
 import type { ArchivePoint, Replica } from "@holdfast/replica";
 import { decodeMeta, hashStateSteps, rowLayout, type StatePoint } from "@holdfast/state-machine";
 import { encodeBlock } from "./archive/archive-blocks.ts";
@@ -200,9 +207,16 @@ export class ArchiveMaintenance {
    * are there twice.
    */
   async #merge(history: History): Promise<void> {
+    const { membership, membershipIndex, committed } = this.#replica.status();
+    const hasUploadNames = membership.clusterVersion >= THIRD_LEVEL;
+    // The cluster may still return to a version that cannot read such names.
+    if (hasUploadNames && membershipIndex > committed) return;
     for (const run of history.intact.recentRuns()) {
       const { first, hashBefore } = run[0] as ArchiveObject;
-      const merged = nameOf({ ...(run.at(-1) as ArchiveObject), kind: "log", first, hashBefore });
+      // The removal of a failed upload may arrive late, and must not delete the next one.
+      const unique = hasUploadNames && { upload: Math.abs(this.#host.wallTime()).toFixed(0) };
+      const last = run.at(-1) as ArchiveObject;
+      const merged = nameOf({ ...last, kind: "log", first, hashBefore, ...unique });
       // A former leader may still merge the same objects. The check of the history finds real
       // losses.
       await unlessRemoved(

@@ -1,7 +1,10 @@
 import { expect, test } from "vitest";
 import { encodeBlock } from "../src/archive/archive-blocks.ts";
 import { nameOf } from "../src/archive/archive-objects.ts";
+import { FailedUploads } from "../src/archive/failed-uploads.ts";
 import { History } from "../src/archive/history.ts";
+import { readHistory } from "../src/archive/read-histories.ts";
+import { SnapshotAges } from "../src/archive/snapshot-ages.ts";
 import {
   entriesOf,
   HISTORY,
@@ -191,3 +194,18 @@ test.each([-1e9, 1e9])("a merged object without clock marks hides no jump by %i 
 
   await expect(archive.restore({ time: start + 1_000 })).rejects.toThrow("dates of a wrong clock");
 });
+
+test.each(["1", "3"])(
+  "of two uploads of the same entries, the failed upload %s is removed",
+  async (upload) => {
+    const archive = await TestArchive.create();
+    const { store, host } = archive;
+    const whole = await archive.log(2, 5, { kind: "log", upload: "2" });
+    await store.write(nameOf({ ...objectFor("log", 2, 5), upload }), [Uint8Array.of(1)]);
+    const history = await readHistory(store, HISTORY);
+
+    await new FailedUploads(host, await SnapshotAges.read(host, history)).remove(history, 5);
+
+    expect(await store.list("")).toEqual([whole]);
+  },
+);

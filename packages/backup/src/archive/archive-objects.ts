@@ -27,6 +27,8 @@ export interface ArchiveObject {
   readonly hash: number;
   /** All entries were committed before this time, in ms since 1970. */
   readonly time: number;
+  /** Digits that distinguish the uploads of a merged object, from feature level 3 on. */
+  readonly upload?: string;
   /** Whether a mark beside the object says that a drill or a merge has found it damaged. */
   readonly isDamaged?: boolean;
 }
@@ -40,7 +42,7 @@ const DAMAGE_MARK = ".damaged";
 const DIGITS = 16;
 const DIRECTORY = /^([0-9a-f]{1,14})(\.[0-9a-f]{8})?\//;
 const NAME =
-  /^[^/]+\/(snapshots|log|recent|hashes|drills)\/(\d{16})-(\d{16})-(\d{16})-([0-9a-f]{8})-([0-9a-f]{8})-(\d{4}-\d\d-\d\dT\d\d)(\d\d)(\d\d\.\d{3}Z)\.v1$/;
+  /^[^/]+\/(snapshots|log|recent|hashes|drills)\/(\d{16})-(\d{16})-(\d{16})-([0-9a-f]{8})-([0-9a-f]{8})-(\d{4}-\d\d-\d\dT\d\d)(\d\d)(\d\d\.\d{3}Z)(?:-(\d{1,16}))?\.v1$/;
 /** Earlier builds ended a name with the time. */
 const EARLIER_NAME = /^[^/]+\/[a-z]+\/\d{16}-[^/]+Z$/;
 
@@ -71,19 +73,28 @@ export function nameOf(object: ArchiveObject): string {
   const { history, kind, first, last, revision, hashBefore, hash, time } = object;
   const numbers = [first, last, revision].map((number) => String(number).padStart(DIGITS, "0"));
   const fields = [...numbers, hex32(hashBefore), hex32(hash), isoTime(time).replaceAll(":", "")];
+  if (object.upload !== undefined) fields.push(object.upload);
   return `${directoryOf(history)}${kind}/${fields.join("-")}.v1`;
 }
 
 /** Returns `undefined` for other files, which may lie beside the backup. */
 export function objectOf(name: string): ArchiveObject | undefined {
   const history = historyOf(name);
-  const [, kind, first, last, revision, before, hash, hour, minute, second] = NAME.exec(name) ?? [];
+  const [, kind, first, last, revision, before, hash, hour, minute, second, upload] =
+    NAME.exec(name) ?? [];
   const time = Date.parse(`${hour}:${minute}:${second}`);
   if (history === undefined || Number.isNaN(time) || Number(first) > Number(last)) return undefined;
   const numbers = { first: Number(first), last: Number(last), revision: Number(revision) };
   if (!Object.values(numbers).every(Number.isSafeInteger)) return undefined;
   const hashes = { hashBefore: Number(`0x${before}`), hash: Number(`0x${hash}`) };
-  return { history, kind: kind as ArchiveKind, ...numbers, ...hashes, time };
+  return {
+    history,
+    kind: kind as ArchiveKind,
+    ...numbers,
+    ...hashes,
+    time,
+    ...(upload && { upload }),
+  };
 }
 
 export function damageMarkOf(object: ArchiveObject): string {

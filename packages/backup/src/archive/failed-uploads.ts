@@ -87,13 +87,22 @@ function doubtfulSnapshots(history: History, ages: SnapshotAges): readonly Archi
     .filter((each) => each.last > hashed || (each.last === hashed && !ages.has(each)));
 }
 
-/** A leader removes the parts of a merged object only after its upload. */
+/**
+ * A leader removes the parts of a merged object only after its upload. That proves nothing about
+ * another upload of the same entries.
+ */
 function doubtfulEntries(history: History, archived: LogIndex): readonly ArchiveObject[] {
   const recent = history.all("recent").filter(({ last }) => last <= archived);
   const hasParts = ({ first, last }: ArchiveObject): boolean =>
     last >= (recent[0]?.last ?? 0) &&
     recent.some((part) => part.first >= first && part.last <= last);
-  return [...history.all("log").filter(hasParts), ...recent];
+  const merged = history.all("log");
+  const isRepeated = ({ first, last }: ArchiveObject, at: number): boolean =>
+    [merged[at - 1], merged[at + 1]].some(
+      (other) => other && other.first <= first && other.last >= last,
+    );
+  const doubtful = merged.filter((each, at) => hasParts(each) || isRepeated(each, at));
+  return [...doubtful, ...recent];
 }
 
 function without(history: History, objects: readonly ArchiveObject[]): History {
