@@ -13,9 +13,9 @@ test("an exception that nothing catches ends a node with a line in its log", asy
   await using node = new RunningCommand(["serve", "--config", path, "--node", "n1"], {
     env: { NODE_OPTIONS: `--import=${THROWING}` },
   });
-  await node.prints(/"node serves"/);
-  // The node logs nothing later by itself.
-  await node.prints(/"became the leader"/);
+  // The node logs nothing later by itself. A line that is still being written could come last.
+  await node.prints(/"ready to serve client requests"/);
+  await node.prints(/"the limits of the keyspace follow its smallest member"/);
 
   node.signal("SIGUSR2");
 
