@@ -40,6 +40,13 @@ const SNAPSHOT_OPEN_MS = 60_000;
 /** What the log says if a job fails, and the job. */
 type Job = readonly [problem: string, run: () => Promise<void>];
 
+/** What belongs to one term of the leader. */
+interface TermParts {
+  readonly uploads: FailedUploads;
+  readonly ages: SnapshotAges;
+  readonly confirmLeadership: () => Promise<boolean>;
+}
+
 /** The slow work of a leader on its history: snapshots, hashes, merges and retention. */
 export class ArchiveMaintenance {
   readonly #replica: Replica;
@@ -47,6 +54,7 @@ export class ArchiveMaintenance {
   readonly #settings: () => BackupSettings;
   readonly #uploads: FailedUploads;
   readonly #ages: SnapshotAges;
+  readonly #confirmLeadership: () => Promise<boolean>;
   readonly #startedAt: Millis;
   #saveAgesAt: Millis = 0;
   /** The problems of the last run. */
@@ -62,8 +70,9 @@ export class ArchiveMaintenance {
     replica: Replica,
     host: BackupHost,
     settings: () => BackupSettings,
-    { uploads, ages }: { readonly uploads: FailedUploads; readonly ages: SnapshotAges },
+    { uploads, ages, confirmLeadership }: TermParts,
   ) {
+    this.#confirmLeadership = confirmLeadership;
     this.#ages = ages;
     this.#startedAt = host.clock.now();
     this.#uploads = uploads;
@@ -220,7 +229,10 @@ export class ArchiveMaintenance {
       // A former leader may still merge the same objects. The check of the history finds real
       // losses.
       await unlessRemoved(
-        this.#writeAndConfirm(merged, this.#concatenated(run)).then(() => this.#remove(run)),
+        this.#writeAndConfirm(merged, this.#concatenated(run)).then(async () => {
+          // A later leader may have taken the running upload for a failed one, and then removes it.
+          if (await this.#confirmLeadership()) await this.#remove(run);
+        }),
       );
     }
   }

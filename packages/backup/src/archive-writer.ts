@@ -33,6 +33,8 @@ import { compareHistory, findOwnHistory, hasOtherEntries } from "./compare-histo
 export const ARCHIVE_EVERY_MS = 400;
 /** The pause after a failed write, in ms. */
 const RETRY_MS = 1_000;
+/** How long a leader waits for a quorum before it leaves an object in place, in ms. */
+const CONFIRM_MS_MAX = 5_000;
 /**
  * The pause between two checks of the backup grows with its objects, because a check lists them
  * all. In ms.
@@ -171,6 +173,15 @@ export class ArchiveWriter {
     return point?.isLeader ? point : undefined;
   }
 
+  /** Returns whether a quorum confirms that no later term had a leader before this call. */
+  async #confirmLeadership(term: Term): Promise<boolean> {
+    const deadline = this.#host.clock.now() + CONFIRM_MS_MAX;
+    return this.#replica.barrier({ deadline }).then(
+      () => this.#leaderPoint()?.term === term,
+      () => false,
+    );
+  }
+
   #reset(): void {
     this.#leaveHistory();
     this.#failing.clear();
@@ -301,7 +312,8 @@ export class ArchiveWriter {
       (await findOwnHistory(earlier, this.#replica, host)) ?? (await this.#begin(cluster, earlier));
     const archived = history.newest ?? { ...point, last: point.index };
     const ages = await SnapshotAges.read(host, history);
-    const uploads = new FailedUploads(host, ages);
+    const confirmLeadership = (): Promise<boolean> => this.#confirmLeadership(point.term);
+    const uploads = new FailedUploads(host, ages, confirmLeadership);
     return {
       term: point.term,
       uploads,
@@ -314,7 +326,11 @@ export class ArchiveWriter {
         clusterName: this.#settings().clusterName,
         time: history.beganAt,
       },
-      maintenance: new ArchiveMaintenance(this.#replica, host, this.#settings, { uploads, ages }),
+      maintenance: new ArchiveMaintenance(this.#replica, host, this.#settings, {
+        uploads,
+        ages,
+        confirmLeadership,
+      }),
       history: history.intact,
       archived,
       needed: archived.last,

@@ -203,8 +203,9 @@ test.each(["1", "3"])(
     const whole = await archive.log(2, 5, { kind: "log", upload: "2" });
     await store.write(nameOf({ ...objectFor("log", 2, 5), upload }), [Uint8Array.of(1)]);
     const history = await readHistory(store, HISTORY);
+    const ages = await SnapshotAges.read(host, history);
 
-    await new FailedUploads(host, await SnapshotAges.read(host, history)).remove(history, 5);
+    await new FailedUploads(host, ages, async () => true).remove(history, 5);
 
     expect(await store.list("")).toEqual([whole]);
   },

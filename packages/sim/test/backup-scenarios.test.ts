@@ -1,6 +1,7 @@
 import { type History, readHistories, withRestoredState } from "@holdfast/backup";
 import { expect, test } from "vitest";
 import type { SimulatedBackups } from "../src/backup/simulated-backups.ts";
+import type { HeldRequest } from "../src/backup/simulated-target.ts";
 import type { Machine } from "../src/machine/machine.ts";
 import { Scenario } from "./scenario.ts";
 
@@ -14,7 +15,7 @@ const BACKUP = {
 /** A cluster with a backup, and the true times of its revisions. */
 async function start(nodes: number, changes: Partial<typeof BACKUP> = {}) {
   const scenario = await Scenario.start({ nodes, backup: { ...BACKUP, ...changes } });
-  const { checker, clocks } = scenario.backups as SimulatedBackups;
+  const { checker, clocks, target } = scenario.backups as SimulatedBackups;
   const { host } = checker;
   const client = scenario.connect();
   const history = async () => (await scenario.call(readHistories(host.store)))[0] as History;
@@ -22,6 +23,7 @@ async function start(nodes: number, changes: Partial<typeof BACKUP> = {}) {
   return {
     scenario,
     clocks,
+    target,
     history,
     /** Returns the revision, and a time between it and the next one. */
     async write() {
@@ -148,4 +150,59 @@ test("the plan of a recovery names the later writes of the backup", async () => 
   expect(plan?.keyspaces[0]?.problems.join()).toContain(
     `--revision ${revision} --prefix '' --dry-run`,
   );
+});
+
+/** Three nodes whose target holds the first upload and the first removal of a merged object. */
+async function startBeforeMerge() {
+  const { scenario, target, write, restore } = await start(3, { snapshotEveryMs: 60_000 });
+  const [upload, removal] = [target.hold("write", /\/log\//), target.hold("remove", /\/log\//)];
+  const { revision, time } = await write();
+  await write();
+  return {
+    ...{ scenario, target, upload, removal },
+    transfer: () =>
+      scenario.operate((replica, call) => replica.transferLeadership(undefined, call)),
+    /** Releases the requests in this order, with enough time for the effects of each. */
+    async expectNoLossAfter(...requests: readonly HeldRequest[]) {
+      for (const request of requests) {
+        request.release();
+        await scenario.run(200);
+      }
+      expect(await restore(time)).toBe(revision);
+    },
+  };
+}
+
+test("no entry is lost if a new leader takes a running merge for a failed one", async () => {
+  const { scenario, upload, removal, transfer, expectNoLossAfter } = await startBeforeMerge();
+  await scenario.until(() => upload.hasArrived);
+
+  await transfer();
+  await scenario.until(() => removal.hasArrived);
+
+  await expectNoLossAfter(upload, removal);
+});
+
+test("no entry is lost if a former leader takes a running merge for a failed one", async () => {
+  const { scenario, target, upload, removal, transfer, expectNoLossAfter } =
+    await startBeforeMerge();
+  const list = target.hold("list", /\/$/);
+  await scenario.until(() => list.hasArrived);
+
+  await transfer();
+  await scenario.until(() => upload.hasArrived);
+
+  await expectNoLossAfter(list, upload, removal);
+});
+
+test("the late removal of a failed upload does not delete its repetition", async () => {
+  const { scenario, upload, removal, transfer, expectNoLossAfter } = await startBeforeMerge();
+  await scenario.until(() => upload.hasArrived);
+  await transfer();
+  await scenario.until(() => removal.hasArrived);
+
+  await transfer();
+  await scenario.run(5_000);
+
+  await expectNoLossAfter(removal);
 });

@@ -71,9 +71,3 @@ test("a move waits for a write that a lagging replica has accepted", async () =>
 
   expect(run.violation, violationReport(run)).toBeUndefined();
 });
-
-test("the late removal of a failed upload does not delete its repetition", async () => {
-  const run = await runSeed({ seed: 1798891688222, hasValueFiles: true, settle });
-
-  expect(run.violation, violationReport(run)).toBeUndefined();
-});

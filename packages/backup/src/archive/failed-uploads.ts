@@ -18,10 +18,12 @@ const READS_AT_ONCE = 16;
 export class FailedUploads {
   readonly #host: BackupHost;
   readonly #ages: SnapshotAges;
+  readonly #confirmLeadership: () => Promise<boolean>;
   /** The names of the doubtful objects that this leader has written or read to their end. */
   #whole = new Set<string>();
 
-  constructor(host: BackupHost, ages: SnapshotAges) {
+  constructor(host: BackupHost, ages: SnapshotAges, confirmLeadership: () => Promise<boolean>) {
+    this.#confirmLeadership = confirmLeadership;
     this.#ages = ages;
     this.#host = host;
   }
@@ -68,6 +70,8 @@ export class FailedUploads {
       // A former leader may have merged it. The next list shows whether its entries are lost.
       if (failure instanceof BackupObjectMissingError) return object.kind === "recent";
       if (!(failure instanceof SnapshotFileDamagedError)) throw failure;
+      // A running upload of a later leader looks the same.
+      if (!(await this.#confirmLeadership())) return false;
       await store.remove(name);
       if (object.isDamaged) await store.remove(damageMarkOf(object));
       logger.warn(

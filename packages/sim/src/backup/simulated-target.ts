@@ -27,6 +27,14 @@ export interface TargetObserver {
   removes(name: string): void;
 }
 
+/** A request that waits until a test releases it. */
+export interface HeldRequest {
+  readonly method: "list" | "write" | "remove";
+  readonly names: RegExp;
+  hasArrived: boolean;
+  release(): void;
+}
+
 /**
  * The target of backups. It loses, delays, repeats and refuses writes, and its lists are not
  * atomic. It has the deviations of the servers in docs/guides/backup.md.
@@ -35,6 +43,7 @@ export class SimulatedTarget {
   /** Whether single requests go wrong. */
   isFaulty = false;
   readonly #objects = new Map<string, readonly Uint8Array[]>();
+  readonly #holds = new Set<HeldRequest>();
   readonly #timeline: Timeline;
   readonly #dice: Dice;
   readonly #plan: BackupPlan;
@@ -65,6 +74,26 @@ export class SimulatedTarget {
     for (const name of names) this.#objects.delete(name);
   }
 
+  /** Holds the next such request. As on rclone, the first bytes of a held upload are visible. */
+  hold(method: HeldRequest["method"], names: RegExp): HeldRequest {
+    const held = {
+      method,
+      names,
+      hasArrived: false,
+      release: (): void => void this.#holds.delete(held),
+    };
+    this.#holds.add(held);
+    return held;
+  }
+
+  /** Resolves at the release; `undefined` if the request is not held. */
+  #held(method: HeldRequest["method"], name: string): Promise<void> | undefined {
+    const held = [...this.#holds].find((each) => each.method === method && each.names.test(name));
+    if (held === undefined) return undefined;
+    this.#holds.delete(held);
+    return new Promise((release) => Object.assign(held, { hasArrived: true, release }));
+  }
+
   /** The access of one process. Its requests take effect even if it ends meanwhile. */
   storeOf(time: ProcessTime, observer: TargetObserver): BackupStore {
     return {
@@ -72,6 +101,8 @@ export class SimulatedTarget {
       write: (name, content) => this.#write(time, observer, name, content),
       read: (name) => this.#read(time, name),
       list: async (prefix) => {
+        const held = this.#held("list", prefix);
+        if (held !== undefined) await held;
         const part = (areRecent: boolean): Promise<readonly string[]> =>
           this.#request(time, () =>
             this.#listed(prefix).filter((name) => name.includes("/recent/") === areRecent),
@@ -81,7 +112,9 @@ export class SimulatedTarget {
       remove: (name) =>
         this.#request(time, () => {
           observer.removes(name);
-          this.#objects.delete(name);
+          const remove = (): void => void this.#objects.delete(name);
+          const held = this.#held("remove", name);
+          return held === undefined ? remove() : held.then(remove);
         }),
     };
   }
@@ -116,6 +149,11 @@ export class SimulatedTarget {
       this.#objects.set(name, pieces);
       observer.stored(name);
     };
+    const held = this.#held("write", name);
+    if (held !== undefined) {
+      this.#tear(name, pieces, observer);
+      await held;
+    }
     await this.#request(time, () => {
       const fault = this.#drawFault(name);
       if (fault === "delayed" || fault === "repeated")
@@ -144,7 +182,10 @@ export class SimulatedTarget {
     yield* pieces;
   }
 
-  async #request<Result>(time: ProcessTime, serve: () => Result): Promise<Result> {
+  async #request<Result>(
+    time: ProcessTime,
+    serve: () => Result | Promise<Result>,
+  ): Promise<Result> {
     const { latencyMs, faultProbability } = this.#plan;
     const isSlow = this.isFaulty && this.#dice.chance(faultProbability / 4);
     await this.#timeline.pause(this.#dice.fraction() * (isSlow ? LATE_MS_MAX : 2 * latencyMs));
