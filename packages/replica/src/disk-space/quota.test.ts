@@ -177,9 +177,11 @@ test("an alarm of the quota lasts two seconds, also if the space returns at once
   fixture.bytes = 1200;
   await fixture.checks(1);
   fixture.bytes = 100;
+  const { compactRevision } = fixture.revisions;
 
-  await fixture.checks(3);
+  for (let left = 3; left > 0; left--) await fixture.write(0, 100);
   expect(fixture.automatic).toHaveLength(1);
+  expect(fixture.revisions.compactRevision).toBe(compactRevision);
   await fixture.checks(1);
   expect(fixture.automatic).toEqual([]);
 });

@@ -193,9 +193,9 @@ export class QuotaMonitor {
     const { alarms, compactRevision } = state.machine;
     const { fullVoter } = disks;
     const active = alarms.automatic().find(({ kind }) => kind === "nospace");
-    const mayClear = !this.#isOverQuota && clock.now() - this.#raisedAt >= ALARM_MS_MIN;
-    if (active !== undefined && mayClear && fullVoter === undefined)
-      return this.#alarmOperation("clear", active.member);
+    const mayClear = clock.now() - this.#raisedAt >= ALARM_MS_MIN;
+    if (active !== undefined && !this.#isOverQuota && fullVoter === undefined)
+      return mayClear ? this.#alarmOperation("clear", active.member) : undefined;
     if (fullVoter !== undefined && !this.#isFull)
       return this.#alarmOperation("raise", BigInt(fullVoter), "no majority has disk space");
     const needsSpace = Math.max(share, diskShare) >= COMPACT_HISTORY_FROM || active !== undefined;
