@@ -44,7 +44,7 @@ type Job = readonly [problem: string, run: () => Promise<void>];
 interface TermParts {
   readonly uploads: FailedUploads;
   readonly ages: SnapshotAges;
-  readonly confirmLeadership: () => Promise<boolean>;
+  readonly confirmLeadership: () => Promise<void>;
 }
 
 /** The slow work of a leader on its history: snapshots, hashes, merges and retention. */
@@ -54,7 +54,7 @@ export class ArchiveMaintenance {
   readonly #settings: () => BackupSettings;
   readonly #uploads: FailedUploads;
   readonly #ages: SnapshotAges;
-  readonly #confirmLeadership: () => Promise<boolean>;
+  readonly #confirmLeadership: () => Promise<void>;
   readonly #startedAt: Millis;
   #saveAgesAt: Millis = 0;
   /** The problems of the last run. */
@@ -62,6 +62,8 @@ export class ArchiveMaintenance {
   #retryMs: Millis = 0;
   #retryAt: Millis = 0;
   #mergeAt: Millis = 0;
+  /** The parts of the last merged object, until their removal has succeeded. */
+  #mergedParts: readonly ArchiveObject[] = [];
   #running: Promise<void> | undefined;
   #isStopped = false;
   #isTargetTested = false;
@@ -220,7 +222,9 @@ export class ArchiveMaintenance {
     const hasUploadNames = membership.clusterVersion >= THIRD_LEVEL;
     // The cluster may still return to a version that cannot read such names.
     if (hasUploadNames && membershipIndex > committed) return;
-    for (const run of history.intact.recentRuns()) {
+    await this.#removeMergedParts();
+    // Version 0.2.0 ignores such names. Only a later object shows it that it lacks entries.
+    for (const run of history.intact.recentRuns({ keepsNewest: hasUploadNames })) {
       const { first, hashBefore } = run[0] as ArchiveObject;
       // The removal of a failed upload may arrive late, and must not delete the next one.
       const unique = hasUploadNames && { upload: Math.abs(this.#host.wallTime()).toFixed(0) };
@@ -229,12 +233,20 @@ export class ArchiveMaintenance {
       // A former leader may still merge the same objects. The check of the history finds real
       // losses.
       await unlessRemoved(
-        this.#writeAndConfirm(merged, this.#concatenated(run)).then(async () => {
-          // A later leader may have taken the running upload for a failed one, and then removes it.
-          if (await this.#confirmLeadership()) await this.#remove(run);
+        this.#writeAndConfirm(merged, this.#concatenated(run)).then(() => {
+          this.#mergedParts = run;
+          return this.#removeMergedParts();
         }),
       );
     }
+  }
+
+  async #removeMergedParts(): Promise<void> {
+    if (this.#mergedParts.length === 0) return;
+    // A later leader may have taken the running upload for a failed one, and then removes it.
+    await this.#confirmLeadership();
+    await this.#remove(this.#mergedParts);
+    this.#mergedParts = [];
   }
 
   async #expire(history: History): Promise<void> {

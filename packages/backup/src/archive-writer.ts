@@ -33,7 +33,7 @@ import { compareHistory, findOwnHistory, hasOtherEntries } from "./compare-histo
 export const ARCHIVE_EVERY_MS = 400;
 /** The pause after a failed write, in ms. */
 const RETRY_MS = 1_000;
-/** How long a leader waits for a quorum before it leaves an object in place, in ms. */
+/** How long a quorum may take to confirm the leader's term, in ms. */
 const CONFIRM_MS_MAX = 5_000;
 /**
  * The pause between two checks of the backup grows with its objects, because a check lists them
@@ -173,13 +173,12 @@ export class ArchiveWriter {
     return point?.isLeader ? point : undefined;
   }
 
-  /** Returns whether a quorum confirms that no later term had a leader before this call. */
-  async #confirmLeadership(term: Term): Promise<boolean> {
-    const deadline = this.#host.clock.now() + CONFIRM_MS_MAX;
-    return this.#replica.barrier({ deadline }).then(
-      () => this.#leaderPoint()?.term === term,
-      () => false,
-    );
+  /** Throws unless a quorum confirms that no later term had a leader before this call. */
+  async #confirmLeadership(term: Term): Promise<void> {
+    await this.#replica.barrier({ deadline: this.#host.clock.now() + CONFIRM_MS_MAX });
+    if (this.#leaderPoint()?.term === term) return;
+    if (this.#progress?.term === term) this.#leaveHistory();
+    throw new Error(`this node no longer leads in term ${term}`);
   }
 
   #reset(): void {
@@ -312,7 +311,7 @@ export class ArchiveWriter {
       (await findOwnHistory(earlier, this.#replica, host)) ?? (await this.#begin(cluster, earlier));
     const archived = history.newest ?? { ...point, last: point.index };
     const ages = await SnapshotAges.read(host, history);
-    const confirmLeadership = (): Promise<boolean> => this.#confirmLeadership(point.term);
+    const confirmLeadership = (): Promise<void> => this.#confirmLeadership(point.term);
     const uploads = new FailedUploads(host, ages, confirmLeadership);
     return {
       term: point.term,

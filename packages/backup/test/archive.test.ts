@@ -205,8 +205,21 @@ test.each(["1", "3"])(
     const history = await readHistory(store, HISTORY);
     const ages = await SnapshotAges.read(host, history);
 
-    await new FailedUploads(host, ages, async () => true).remove(history, 5);
+    await new FailedUploads(host, ages, async () => undefined).remove(history, 5);
 
     expect(await store.list("")).toEqual([whole]);
   },
 );
+
+test("without a confirmation of the leader, the check of uploads fails and removes nothing", async () => {
+  const { store, host } = await TestArchive.create();
+  const name = nameOf(objectFor("snapshots", 1, 5));
+  await store.write(name, [Uint8Array.of(1)]);
+  const history = await readHistory(store, HISTORY);
+  const ages = await SnapshotAges.read(host, history);
+  const uploads = new FailedUploads(host, ages, () => Promise.reject(new Error("no quorum")));
+
+  await expect(uploads.remove(history, 5)).rejects.toThrow("no quorum");
+
+  expect(await store.list("")).toEqual([name]);
+});

@@ -158,6 +158,7 @@ async function startBeforeMerge() {
   const [upload, removal] = [target.hold("write", /\/log\//), target.hold("remove", /\/log\//)];
   const { revision, time } = await write();
   await write();
+  await write();
   return {
     ...{ scenario, target, upload, removal },
     transfer: () =>
@@ -197,6 +198,8 @@ test("no entry is lost if a former leader takes a running merge for a failed one
 
 test("the late removal of a failed upload does not delete its repetition", async () => {
   const { scenario, upload, removal, transfer, expectNoLossAfter } = await startBeforeMerge();
+  // No merge crosses a change of the leader, so all later leaders merge the same objects.
+  await transfer();
   await scenario.until(() => upload.hasArrived);
   await transfer();
   await scenario.until(() => removal.hasArrived);
@@ -205,4 +208,16 @@ test("the late removal of a failed upload does not delete its repetition", async
   await scenario.run(5_000);
 
   await expectNoLossAfter(removal);
+});
+
+test("a merge leaves the newest object, so that version 0.2.0 notices what it cannot read", async () => {
+  const { scenario, history, write } = await start(1, { snapshotEveryMs: 60_000 });
+  await write();
+  await write();
+  const { revision } = await write();
+
+  await scenario.run(20_000);
+
+  expect((await history()).all("log")).not.toEqual([]);
+  expect((await history()).all("recent").at(-1)).toMatchObject({ revision });
 });

@@ -18,11 +18,11 @@ const READS_AT_ONCE = 16;
 export class FailedUploads {
   readonly #host: BackupHost;
   readonly #ages: SnapshotAges;
-  readonly #confirmLeadership: () => Promise<boolean>;
+  readonly #confirmLeadership: () => Promise<void>;
   /** The names of the doubtful objects that this leader has written or read to their end. */
   #whole = new Set<string>();
 
-  constructor(host: BackupHost, ages: SnapshotAges, confirmLeadership: () => Promise<boolean>) {
+  constructor(host: BackupHost, ages: SnapshotAges, confirmLeadership: () => Promise<void>) {
     this.#confirmLeadership = confirmLeadership;
     this.#ages = ages;
     this.#host = host;
@@ -71,7 +71,7 @@ export class FailedUploads {
       if (failure instanceof BackupObjectMissingError) return object.kind === "recent";
       if (!(failure instanceof SnapshotFileDamagedError)) throw failure;
       // A running upload of a later leader looks the same.
-      if (!(await this.#confirmLeadership())) return false;
+      await this.#confirmLeadership();
       await store.remove(name);
       if (object.isDamaged) await store.remove(damageMarkOf(object));
       logger.warn(

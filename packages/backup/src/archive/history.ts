@@ -190,14 +190,19 @@ export class History {
    * Returns lists of recent objects that can be merged: each object continues the one before, and
    * one clock has dated them. The name of a merged object keeps only the last date.
    */
-  recentRuns(): readonly (readonly ArchiveObject[])[] {
+  recentRuns({
+    keepsNewest = false,
+  }: {
+    readonly keepsNewest?: boolean;
+  } = {}): readonly (readonly ArchiveObject[])[] {
     const marked = new Set(this.marks.map(({ last }) => last));
     const continues = (before: ArchiveObject, next: ArchiveObject): boolean =>
       endKey(before) === startKey(next) &&
       !marked.has(before.last) &&
       next.time >= before.time - JUMP_MS_MIN;
     const runs: ArchiveObject[][] = [];
-    for (const object of this.#chains.flat().filter(({ kind }) => kind === "recent")) {
+    const recent = this.#chains.flat().filter(({ kind }) => kind === "recent");
+    for (const object of keepsNewest ? recent.slice(0, -1) : recent) {
       const before = runs.at(-1)?.at(-1);
       if (before !== undefined && continues(before, object)) runs.at(-1)?.push(object);
       else runs.push([object]);
