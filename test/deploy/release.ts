@@ -28,6 +28,8 @@ interface Load {
   readonly acknowledged: number;
   readonly failed: readonly string[];
   readonly longestGapMs: number;
+  /** When that gap began, for a comparison with the controller's log. */
+  readonly gapFrom: string;
   readonly revision: number;
 }
 
@@ -239,9 +241,15 @@ export class Release {
 
   /** Stops the clients, and expects all acknowledged writes. */
   async expectAllWrites(): Promise<void> {
-    for (const { keyspace, acknowledged, failed, longestGapMs } of await this.stopWriting())
+    for (const {
+      keyspace,
+      acknowledged,
+      failed,
+      longestGapMs,
+      gapFrom,
+    } of await this.stopWriting())
       show(
-        `${this.namespace}, ${keyspace}: ${acknowledged} writes, ${failed.length} failed, longest gap ${longestGapMs} ms`,
+        `${this.namespace}, ${keyspace}: ${acknowledged} writes, ${failed.length} failed, longest gap ${longestGapMs} ms from ${gapFrom}`,
       );
     expect(await this.#askWriter("lost")).toEqual([]);
   }

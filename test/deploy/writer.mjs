@@ -22,7 +22,10 @@ async function write(store, load) {
     try {
       load.revision = (await store.put(key, key)).revision;
       load.keys.push(key);
-      load.longestGapMs = Math.max(load.longestGapMs, Date.now() - load.writtenAt);
+      if (Date.now() - load.writtenAt > load.longestGapMs) {
+        load.longestGapMs = Date.now() - load.writtenAt;
+        load.gapFrom = new Date(load.writtenAt).toISOString();
+      }
       load.writtenAt = Date.now();
     } catch (failure) {
       load.failed.push(`${new Date().toISOString()} ${failure.message}`);
@@ -43,8 +46,8 @@ const routes = {
     return [];
   },
   async report() {
-    return loads.map(({ keyspace, keys, failed, longestGapMs, revision }) => {
-      return { keyspace, acknowledged: keys.length, failed, longestGapMs, revision };
+    return loads.map(({ keyspace, keys, failed, longestGapMs, gapFrom, revision }) => {
+      return { keyspace, acknowledged: keys.length, failed, longestGapMs, gapFrom, revision };
     });
   },
   async stop() {
