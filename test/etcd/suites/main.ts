@@ -9,6 +9,10 @@ import { includes, isListed, type Outcome, outcomesIn, surprisesIn } from "./out
 import { HOLDFAST_ETCD, hasNamespaces, SuiteRunner } from "./suite-runner.ts";
 
 const SUITES = ["common", "e2e", "robustness"];
+/**
+ * These tests measure latencies or rates under their own load, so no other test runs beside them.
+ */
+const TIMED = /^e2e\/(TestWatchDelay|TestCtlV3ConsistentMemberList)/;
 const USAGE = `Runs etcd's own test suites against holdfast-etcd. Needs Go and curl.
 
 npm run test:etcd-suites -- [OPTIONS] [TESTS...]
@@ -73,11 +77,11 @@ export async function main(args: readonly string[]): Promise<number> {
     jobs: new Semaphore(jobs),
   };
   print(`the logs are in ${results}`);
-  const reports = await Promise.all(
-    selected.map(({ names: all, ...suite }) =>
-      runSuite({ ...suite, names: all.filter((_, at) => at % shards === shard - 1) }, settings),
-    ),
-  );
+  const reports = [];
+  for (const { names: all, ...suite } of selected) {
+    const ofShard = all.filter((_, at) => at % shards === shard - 1);
+    reports.push(await runSuite({ ...suite, names: ofShard }, settings));
+  }
   const surprises = reports.flatMap((report) => report.surprises);
   print(["", ...surprises, ...reports.map(({ counts }) => counts)].join("\n"));
   return surprises.length > 0 ? 1 : 0;
@@ -106,8 +110,12 @@ async function runSuite({ suite, runner, names }: Selection, settings: Settings)
   await mkdir(join(settings.results, suite), { recursive: true });
   const inScope = names.filter((name) => !isListed(name, OUT_OF_SCOPE));
   const tests = await Promise.all(
-    inScope.map((name) => settings.jobs.run(() => runTest(name, runner, settings))),
+    inScope
+      .filter((name) => !TIMED.test(name))
+      .map((name) => settings.jobs.run(() => runTest(name, runner, settings))),
   );
+  for (const name of inScope)
+    if (TIMED.test(name)) tests.push(await runTest(name, runner, settings));
   const cases = tests.flatMap((test) => [...test.values()]);
   return {
     surprises: tests.flatMap((test) => surprisesIn(test, EXPECTED_FAILURES)),
