@@ -59,7 +59,9 @@ describe.each(KINDS)("a backup in %s", { timeout: TEST_MS }, (kind) => {
       lease.abandon();
       await expect.poll(() => store.get("owner"), POLL).toBeUndefined();
     }
-    await node.putAndArchive("a", "b", "c");
+    await node.putAndArchive("a", "b");
+    // A merge leaves out the newest object.
+    await node.putAndArchive("c");
     await node.restart();
     await expect.poll(() => namesWith("/log/", node), POLL).not.toEqual([]);
 
