@@ -125,14 +125,16 @@ export const PARTS: readonly Part[] = [
     setupSeconds: 200,
     watches: /^packages\/(protocol|service|state-machine|auth)\//,
   },
+  // Most of these tests have 10 s with the start of their cluster. On two cores, that is too short
+  // for two clusters at once.
   {
     name: "etcd-common-1",
-    command: "npm run test:etcd-suites -- common --jobs 2 --shard 1/2",
+    command: "npm run test:etcd-suites -- common --shard 1/2",
     ...SUITES,
   },
   {
     name: "etcd-common-2",
-    command: "npm run test:etcd-suites -- common --jobs 2 --shard 2/2",
+    command: "npm run test:etcd-suites -- common --shard 2/2",
     ...SUITES,
   },
   { name: "etcd-e2e", command: "npm run test:etcd-suites -- e2e --jobs 2", ...SUITES },
