@@ -234,6 +234,16 @@ test("whenDurable() waits for the running batch and for the rows after it", asyn
   expect(await second).toBe(2);
 });
 
+test("flush() does not wait for later writes", async () => {
+  const { store } = openStore();
+  store.onDurable((index) => index < 100 && entry(store, index + 1, { a: "next" }));
+  entry(store, 1, { a: "1" });
+
+  await store.flush();
+
+  expect(store.durableIndex).toBe(1);
+});
+
 test("a scan finds enough rows despite deletions in memory", async () => {
   const { store } = openStore();
   const keys = Array.from({ length: 300 }, (_, at) => `k${at.toString().padStart(3, "0")}`);

@@ -218,9 +218,12 @@ export class StateStore implements RowWriter {
    * @throws {StateFailedError} if a batch could not be written.
    */
   async flush(): Promise<void> {
+    const newest = this.#generations.find(({ rows }) => rows.size > 0);
     for (;;) {
       await this.#flushing;
       if (this.#failure !== undefined) throw new StateFailedError({ cause: this.#failure });
+      // Later writes must not extend the wait: under load it would never end.
+      if (newest !== undefined && !this.#generations.includes(newest)) return;
       this.#startFlush();
       if (this.#flushing === undefined) return;
     }
