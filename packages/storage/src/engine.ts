@@ -31,8 +31,13 @@ export interface Engine extends EngineReads {
   separateValues?(prefix: ByteString): void;
   /** Takes a snapshot of all rows synchronously. It keeps deleted rows on disk: close it soon. */
   snapshot(): EngineSnapshot;
-  /** The approximate size on disk. */
+  /** The approximate size on disk, without {@link pinnedBytes}. */
   approximateBytes(): Promise<number>;
+  /**
+   * The size of the obsolete files that open snapshots keep on disk, no older than the last
+   * {@link approximateBytes}. Absent if the engine has no files.
+   */
+  readonly pinnedBytes?: number | undefined;
   /**
    * The memory that the engine needs because keys are long, as of the last batch or
    * {@link approximateBytes}. Deleted rows count until a compaction. Absent if it needs none.

@@ -107,6 +107,10 @@ export class ReopeningEngine implements Engine {
     return this.#inner.longKeyBytes;
   }
 
+  get pinnedBytes(): number | undefined {
+    return this.#inner.pinnedBytes;
+  }
+
   get waitedMs(): number | undefined {
     return this.#inner.waitedMs;
   }

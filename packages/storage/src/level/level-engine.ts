@@ -5,7 +5,12 @@ import { type ByteString, type Row, type RowScan, Semaphore } from "@holdfast/ba
 import { Level } from "level";
 import type { CompactionResult, Engine, EngineSnapshot, RowChange } from "../engine.ts";
 import { toOpeningError, toStorageError } from "./level-errors.ts";
-import { checkLevelFiles, checkLevelTablesInUse, currentLog } from "./level-files.ts";
+import {
+  checkLevelFiles,
+  checkLevelTablesInUse,
+  currentLog,
+  obsoleteTables,
+} from "./level-files.ts";
 import { LevelJobs } from "./level-jobs.ts";
 import { type LevelParts, LevelSnapshot, readRow, toBuffer } from "./level-snapshot.ts";
 import { ScratchBuffer } from "./scratch-buffer.ts";
@@ -44,8 +49,7 @@ export interface LevelEngineOptions {
   /** Limits how many of `jobs` the reads and writes of this engine use. Default: all. */
   readonly gate?: Pick<Semaphore, "run">;
   /**
-   * Awaited before each batch. If it rejects, the batch fails as if the disk had reported this. For
-   * injected faults.
+   * Awaited before each batch. If it rejects, the batch fails as if the disk had reported this.
    */
   readonly beforeWrite?: (() => Promise<void>) | undefined;
 }
@@ -120,6 +124,7 @@ export async function openLevelEngine(
 }
 
 class LevelEngine implements Engine {
+  pinnedBytes = 0;
   readonly #parts: LevelParts;
   readonly #jobs: LevelJobs;
   /** The failure of a batch; no other batch is written after it. */
@@ -211,6 +216,10 @@ class LevelEngine implements Engine {
       approximateSize(from: Buffer, to: Buffer): Promise<number>;
     };
     await gate.run(() => this.#parts.tables.update());
+    const isPinned = [...this.#snapshots].some(({ holdsTables }) => holdsTables);
+    this.pinnedBytes = isPinned
+      ? await gate.run(async () => totalBytes(directory, await obsoleteTables(directory)))
+      : 0;
     const tables = gate.run(() => database.approximateSize(Buffer.alloc(0), LAST_KEY));
     return (await tables) + (await gate.run(() => otherBytes(directory)));
   }
@@ -299,7 +308,11 @@ async function otherBytes(directory: string): Promise<number> {
   const names = (await readdir(directory)).filter((name) =>
     /^MANIFEST-|^CURRENT$|\.log$/.test(name),
   );
-  // A log may be deleted in between: its rows are then in a table.
+  return totalBytes(directory, names);
+}
+
+async function totalBytes(directory: string, names: readonly string[]): Promise<number> {
+  // LevelDB may delete a file in between.
   const sizes = names.map((name) =>
     stat(join(directory, name)).then(
       ({ size }) => size,

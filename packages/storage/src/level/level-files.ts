@@ -62,6 +62,17 @@ async function checkTable(
   await checkLevelTable(join(directory, name), pace);
 }
 
+/** The names of the tables that compactions have replaced, but that are still on disk. */
+export async function obsoleteTables(directory: string): Promise<readonly string[]> {
+  const live = new Set((await LevelManifest.read(directory))?.tables.keys());
+  // Higher numbers are the output of a running compaction.
+  const newest = [...live].reduce((max, number) => Math.max(max, number), 0);
+  return (await readdir(directory)).filter((name) => {
+    const number = Number.parseInt(name, 10);
+    return /\.(ldb|sst)$/.test(name) && number < newest && !live.has(number);
+  });
+}
+
 /** The number of the log that LevelDB writes to. */
 export async function currentLog(directory: string): Promise<number> {
   const logs = (await readdir(directory)).filter((name) => /^\d+\.log$/.test(name));

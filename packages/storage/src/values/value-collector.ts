@@ -13,7 +13,7 @@ const GARBAGE_SHARE = { values: 1 / 3, rows: 1 / 4 } as const;
 const FULL_FILE_SHARE = 31 / 32;
 /** LevelDB is at rest if it gets less than this share of `garbageBytes` during the delay. */
 const RESTING_SHARE = 1 / 8;
-/** Copying pauses while readers keep more than this many files' worth of retired bytes. */
+/** Background collection skips pinned files while readers keep this many retired files. */
 const HELD_FILES_MAX = 2;
 /** One step looks up the rows of at most this many records. */
 const STEP_RECORDS_MAX = 256;
@@ -63,7 +63,7 @@ export class ValueCollector {
     const last = [...this.#listed.keys()].at(-1) ?? 0;
     // LevelDB compacts first, because the copies may need the space that it frees.
     const { heldUntil } = await this.#compactRows(onStart);
-    await this.#copyWhile(() => true, last);
+    await this.#copyWhile((number) => number <= last);
     if (!this.#files.isHeld) await this.#files.removed();
     if (heldUntil === undefined && !this.#files.isHeld) return { heldUntil };
     return { heldUntil: Promise.all([heldUntil, this.#files.removed()]).then(() => undefined) };
@@ -98,7 +98,10 @@ export class ValueCollector {
   async #collect(deletedBefore: number): Promise<void> {
     const restingBytes = RESTING_SHARE * this.#parts.limits.garbageBytes;
     const isResting = this.#deletedBytes - deletedBefore < restingBytes;
-    await this.#copyWhile(() => this.#hasDeadValues());
+    await this.#copyWhile(
+      (number, use) => this.#freesSpaceSoon(number, use),
+      () => this.#hasDeadValues(),
+    );
     if (!isResting || this.#isStopped) return;
     this.#rowsBytes = await this.#rows.approximateBytes();
     if (!this.#hasDeadRows()) return;
@@ -117,12 +120,19 @@ export class ValueCollector {
     return result ?? { heldUntil: undefined };
   }
 
-  /** Empties the files up to number `last`, those with the lowest share of live values first. */
-  #copyWhile(isDue: () => boolean, last: number = Number.POSITIVE_INFINITY): Promise<void> {
+  /** Empties the eligible files, those with the lowest share of live values first. */
+  #copyWhile(
+    isEligible: (number: number, use: FileUse) => boolean,
+    isDue = () => true,
+  ): Promise<void> {
     return this.#turns.run(async () => {
       while (!this.#isStopped && isDue()) {
+        if (!this.#files.isHeld) await this.#files.removed();
         const [emptiest] = [...this.#listed]
-          .filter(([number, use]) => number <= last && use.liveBytes < FULL_FILE_SHARE * use.bytes)
+          .filter(
+            ([number, use]) =>
+              use.liveBytes < FULL_FILE_SHARE * use.bytes && isEligible(number, use),
+          )
           .sort(([, a], [, b]) => a.liveBytes / a.bytes - b.liveBytes / b.bytes);
         if (emptiest === undefined || !(await this.#mayCopy(emptiest[1]))) return;
         await this.#empty(emptiest[0]);
@@ -130,11 +140,14 @@ export class ValueCollector {
     });
   }
 
-  async #mayCopy({ bytes, liveBytes }: FileUse): Promise<boolean> {
+  /** A copy frees nothing while readers keep its source. */
+  #freesSpaceSoon(number: number, { bytes }: FileUse): boolean {
+    const heldBytesMax = HELD_FILES_MAX * Math.max(bytes, this.#parts.limits.fileBytes);
+    return this.#files.retiredBytes <= heldBytesMax || !this.#files.isPinned(number);
+  }
+
+  async #mayCopy({ liveBytes }: FileUse): Promise<boolean> {
     const { files, limits } = this.#parts;
-    if (!this.#files.isHeld) await this.#files.removed();
-    // A copy frees nothing while readers keep its source.
-    if (this.#files.retiredBytes > HELD_FILES_MAX * Math.max(bytes, limits.fileBytes)) return false;
     const freeBytes = await files.freeBytes();
     return freeBytes === undefined || freeBytes >= liveBytes + limits.stepBytes;
   }

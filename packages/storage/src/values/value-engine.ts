@@ -58,6 +58,10 @@ export class ValueEngine implements Engine {
     return this.#rows.longKeyBytes;
   }
 
+  get pinnedBytes(): number {
+    return (this.#rows.pinnedBytes ?? 0) + this.#files.retiredBytes;
+  }
+
   get waitedMs(): number | undefined {
     const { waitedMs } = this.#rows;
     return waitedMs === undefined ? undefined : waitedMs + (this.#waits?.waitedMs ?? 0);
@@ -91,7 +95,7 @@ export class ValueEngine implements Engine {
   async approximateBytes(): Promise<number> {
     const rowsBytes = await this.#rows.approximateBytes();
     const listed = this.#writer.list?.files ?? new Map();
-    return rowsBytes + totalOf(listed, "bytes") + this.#files.retiredBytes;
+    return rowsBytes + totalOf(listed, "bytes");
   }
 
   compact(onStart?: () => void): Promise<CompactionResult> {

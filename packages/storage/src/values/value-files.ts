@@ -18,12 +18,18 @@ interface Run {
   readonly pointers: ValuePointer[];
 }
 
+interface Reader {
+  /** Later files did not exist when it began, so it cannot see them. */
+  readonly lastNumber: number;
+  readonly ended: Promise<void>;
+  end(): void;
+}
+
 /** The open value files of a state. Each read verifies its record (decision 84). */
 export class ValueFiles {
   readonly #parts: ValueParts;
   readonly #open = new Map<number, StoreFile>();
-  /** For each reader, a promise of its end and the function that resolves that promise. */
-  readonly #readers = new Map<Promise<void>, () => void>();
+  readonly #readers = new Set<Reader>();
   /** The sizes of the files that stay only for readers, by the end of their removal. */
   readonly #retired = new Map<Promise<void>, number>();
   readonly #calls = new Set<Promise<unknown>>();
@@ -72,13 +78,18 @@ export class ValueFiles {
     await Promise.all(this.#retired.keys());
   }
 
+  isPinned(number: number): boolean {
+    return this.#readersOf(number).length > 0;
+  }
+
   /** Keeps the current files on disk until the returned function is called. */
   hold(): () => void {
     let end = (): void => undefined;
-    const reader = new Promise<void>((resolve) => {
+    const ended = new Promise<void>((resolve) => {
       end = resolve;
     });
-    this.#readers.set(reader, end);
+    const reader = { lastNumber: this.#lastNumber, ended, end };
+    this.#readers.add(reader);
     return () => {
       this.#readers.delete(reader);
       end();
@@ -105,11 +116,12 @@ export class ValueFiles {
     return this.#call(() => this.#file(number).sync());
   }
 
-  /** Removes a file once the current readers have ended. No durable row may point to it. */
+  /** Removes a file once its readers have ended. No durable row may point to it. */
   retire(number: number, bytes: number): void {
-    const held = Math.min(1, this.#readers.size);
+    const readers = this.#readersOf(number);
+    const held = Math.min(1, readers.length);
     this.#held += held;
-    const removed = Promise.all(this.#readers.keys())
+    const removed = Promise.all(readers.map(({ ended }) => ended))
       .then(() => {
         this.#held -= held;
         return this.#call(() => this.#remove(number));
@@ -164,9 +176,13 @@ export class ValueFiles {
   async close(): Promise<void> {
     this.#isClosed = true;
     // Nobody closes the snapshots of an engine that was reopened.
-    for (const end of this.#readers.values()) end();
+    for (const { end } of this.#readers) end();
     await Promise.allSettled(this.#calls);
     await Promise.all(Array.from(this.#open.values(), (file) => file.close()));
+  }
+
+  #readersOf(number: number): readonly Reader[] {
+    return [...this.#readers].filter(({ lastNumber }) => number <= lastNumber);
   }
 
   async #recover(listed: FileList["files"]): Promise<void> {

@@ -33,6 +33,8 @@ test.each(["is pinned", "has a cursor"])(
 
       expect(await bytesIn(directory)).toBeGreaterThan(MIB);
       expect(result?.heldUntil).toBeDefined();
+      expect(await engine.approximateBytes()).toBeLessThan(MIB);
+      expect(engine.pinnedBytes).toBeGreaterThan(MIB);
     } finally {
       await engine.close();
       await rm(directory, { recursive: true });

@@ -244,6 +244,20 @@ test("a requested compaction frees all garbage, or names the snapshot that keeps
   expect(await valueBytesIn(files)).toBeLessThan(26_000);
 });
 
+test("a snapshot pins only the files that it can see, and they do not count as state", async () => {
+  const { engine, files, rows } = await startSpread();
+  const before = await valueBytesIn(files);
+  const snapshot = engine.snapshot();
+
+  for (let round = 0; round < 5; round++) await engine.writeDurably(rows);
+  await engine.compact();
+
+  await expectRows(snapshot, rows);
+  expect(engine.pinnedBytes / before).toBeCloseTo(1, 1);
+  expect(await valueBytesIn(files)).toBeLessThan(2.1 * before);
+  expect(await engine.approximateBytes()).toBeLessThan(await valueBytesIn(files));
+});
+
 test("a step of a collection limits the size of its values before their compression", async () => {
   const inner = new MemoryEngine();
   const { engine } = await openValues(inner, new MemoryFiles());
