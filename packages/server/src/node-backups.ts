@@ -22,8 +22,16 @@ export function nodeBackups(
   const record = (isMountPoint: boolean) =>
     storage.identity().record({ backupDirectory: { target, isMountPoint } });
   const hasUsedTarget = recorded() !== undefined;
+  const roomBytes = (): number => {
+    const { freeBytes = Number.POSITIVE_INFINITY, reserveBytes = 0 } = storage.space?.status ?? {};
+    return freeBytes - reserveBytes;
+  };
+  const dataVolume = { path: storage.path, roomBytes };
   return new KeyspaceBackups(
-    systemHost(openBackupStore(target, { recorded, record }, memory.scale), logger, { memory }),
+    systemHost(openBackupStore(target, { recorded, record }, memory.scale), logger, {
+      memory,
+      dataVolume,
+    }),
     () => ({
       ...(settings().backup ?? backup),
       clusterName,
