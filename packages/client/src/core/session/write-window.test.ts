@@ -78,3 +78,26 @@ describe("limits", () => {
       expect(error).toMatchObject({ code: "INVALID_REQUEST", outcome: "not-applied" });
   });
 });
+
+test.each([
+  { limit: "the sequence window", limits: { window: 32 } },
+  { limit: "the bytes in flight", limits: { inFlightBytesMax: 1 } },
+  { limit: "the queue", limits: { window: 32, queueOperationsMax: 40 } },
+  { limit: "the node's stream", limits: { batchBytesMax: 100 } },
+])("keep-alives and lock releases overtake writes that fill $limit", async ({ limits }) => {
+  const { time, cluster, client } = await connectedWithSession(limits);
+  cluster.set({ kind: "silent" });
+  for (let n = 0; n < 100; n++) {
+    track(client.put(`k${n}`, "v"));
+    await time.settle();
+  }
+  const sent = cluster.requests.length;
+
+  for (const call of [() => client.renewLease(1n), () => client.revokeLease(1n)]) {
+    track<unknown>(call());
+    await time.settle();
+  }
+
+  expect(cluster.requests.length).toBe(sent + 2);
+  expect(cluster.requests.length).toBeLessThan(64);
+});

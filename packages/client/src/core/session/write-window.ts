@@ -20,6 +20,13 @@ export class WriteCall extends Call<"write", Operation, OperationResult> {
 
 /** The sequence of the operation that opens the session. */
 const OPENING_SEQUENCE = 1;
+/** This share of the sequence window is reserved for urgent calls. */
+const URGENT_WINDOW_SHARE = 1 / 16;
+/**
+ * A node stops reading a stream at 64 requests in flight. Beyond this many batches, bulk data waits
+ * in the client instead, where urgent calls can overtake it.
+ */
+const BULK_BATCHES_MAX = 48;
 const NO_CALLS: readonly WriteCall[] = Object.freeze([]);
 
 /**
@@ -83,8 +90,8 @@ export class WriteWindow {
    * or could not be encoded.
    */
   readonly #alone = new Set<WriteCall>();
-  /** The queued renewals of leases. */
-  readonly #renewals = new Set<WriteCall>();
+  /** The queued lease renewals and revocations. They never share a batch with other calls. */
+  readonly #urgent = new Set<WriteCall>();
   /** The numbers of the barriers that have not ended, in rising order. */
   readonly #barriers = new Set<number>();
   #lastBarrier = 0;
@@ -96,7 +103,7 @@ export class WriteWindow {
   #waitingBytes = 0;
   #inFlightBytes = 0;
   #window: number;
-  /** A smaller window for all calls except renewals; 0 unless the keyspace has a rate limit. */
+  /** A smaller window for all calls except urgent ones; 0 unless the keyspace has a rate limit. */
   #inFlightMax = 0;
   #batchBytesMax: number;
 
@@ -181,10 +188,10 @@ export class WriteWindow {
   /** Queues a call, or returns the reason for refusing it. */
   add(call: WriteCall): RequestError | undefined {
     const { queueOperationsMax, queueBytesMax } = this.#limits;
-    if (this.#waiting.size >= queueOperationsMax) {
+    if ((isUrgent(call) ? this.#urgent : this.#waiting).size >= queueOperationsMax) {
       return overloadedError(`${queueOperationsMax} writes are already queued`);
     }
-    if (this.#waitingBytes + call.bytes > queueBytesMax) {
+    if (!isUrgent(call) && this.#waitingBytes + call.bytes > queueBytesMax) {
       return overloadedError(`${queueBytesMax} bytes of writes are already queued`);
     }
     call.barrier = this.#lastBarrier;
@@ -346,15 +353,21 @@ export class WriteWindow {
   #queue(call: WriteCall): void {
     this.#waiting.add(call);
     this.#waitingBytes += call.bytes;
-    if (call.request.kind === "lease-renew") this.#renewals.add(call);
+    if (isUrgent(call)) this.#urgent.add(call);
   }
 
-  /** Renewals overtake the calls that wait for a rate limit, because their leases would expire. */
   #takeNextCalls(): readonly WriteCall[] {
-    if (this.#inFlightMax === 0) return this.#takeCalls(this.#waiting, this.#window);
-    const renewals = this.#takeCalls(this.#renewals, this.#window);
-    if (renewals.length > 0) return renewals;
-    return this.#takeCalls(this.#waiting, Math.min(this.#inFlightMax, this.#window / 2));
+    const window = this.#window;
+    const urgent = this.#urgent.size > 0 ? this.#takeCalls(this.#urgent, window) : NO_CALLS;
+    if (urgent.length > 0) return urgent;
+    if (this.#batches.size >= BULK_BATCHES_MAX && this.#inFlightBytes > this.#batchBytesMax)
+      return NO_CALLS;
+    return this.#takeCalls(
+      this.#waiting,
+      this.#inFlightMax === 0
+        ? window - Math.floor(URGENT_WINDOW_SHARE * window)
+        : Math.min(this.#inFlightMax, window / 2),
+    );
   }
 
   #takeCalls(queued: Iterable<WriteCall>, window: number): readonly WriteCall[] {
@@ -380,7 +393,9 @@ export class WriteWindow {
 
   #fitsInFlight(call: WriteCall, batchBytes: number): boolean {
     const inFlight = this.#inFlightBytes + batchBytes;
-    return inFlight === 0 || inFlight + call.bytes <= this.#limits.inFlightBytesMax;
+    return (
+      inFlight === 0 || inFlight + call.bytes <= this.#limits.inFlightBytesMax || isUrgent(call)
+    );
   }
 
   /** Removes a batch of which nothing was applied, and queues its calls again, except `without`. */
@@ -390,8 +405,13 @@ export class WriteWindow {
   }
 
   #unqueue(call: WriteCall): void {
-    if (call.request.kind === "lease-renew") this.#renewals.delete(call);
+    if (isUrgent(call)) this.#urgent.delete(call);
     if (this.#waiting.delete(call)) this.#waitingBytes -= call.bytes;
     this.#alone.delete(call);
   }
+}
+
+/** The SDK releases a lock by revoking its lease. */
+function isUrgent({ request: { kind } }: WriteCall): boolean {
+  return kind === "lease-renew" || kind === "lease-revoke";
 }
