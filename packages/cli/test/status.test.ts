@@ -329,6 +329,14 @@ test("a cluster with an alarm that refuses puts is not healthy", () => {
   });
 });
 
+test("a cluster that throttles writes is degraded", () => {
+  const warning = "writes are throttled so that n3 can catch up";
+
+  const { sentence } = clusterVerdict({ nodes: [up(1, { errors: [warning] }), up(2), up(3)] });
+
+  expect(sentence).toMatch(new RegExp(`^DEGRADED: .*; ${warning}$`));
+});
+
 test("a follower with a full disk does not count as working", () => {
   const full = { errors: ["NOSPACE: data/n2 is nearly full"] };
 

@@ -13,7 +13,7 @@ import {
   toleranceMembers,
   votesNow,
 } from "@holdfast/client/tolerance";
-import { clockProblem, limitWarnings } from "./limit-warnings.ts";
+import { clockProblem, isThrottleWarning, limitWarnings } from "./limit-warnings.ts";
 
 export type Condition =
   | "HEALTHY"
@@ -348,7 +348,7 @@ function problemsOf(answering: readonly NodeUp[], behind: ReadonlySet<number>): 
     .join("");
 }
 
-/** Lists what the keyspaces refuse, and the nodes whose clocks the others overrule. */
+/** Lists what the keyspaces refuse or throttle, and the nodes whose clocks the others overrule. */
 function refusalsOf(answering: readonly NodeUp[], placement: Placement | undefined): string {
   const alarms = (placement?.keyspaces ?? [])
     .filter(({ alarms }) => alarms.length > 0)
@@ -361,7 +361,10 @@ function refusalsOf(answering: readonly NodeUp[], placement: Placement | undefin
     const problem = clockProblem(node);
     return problem === undefined ? [] : `the clock of ${node.endpoint} is ${problem}`;
   });
-  return [...new Set([...alarms, ...limits, ...clocks])].map((text) => `; ${text}`).join("");
+  const throttles = answering.flatMap(({ errors }) => errors.filter(isThrottleWarning));
+  return [...new Set([...alarms, ...limits, ...throttles, ...clocks])]
+    .map((text) => `; ${text}`)
+    .join("");
 }
 
 /** Lists the members that work but do not respond to this process. */

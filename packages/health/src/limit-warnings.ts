@@ -60,3 +60,8 @@ export function clockProblem({ description }: NodeUp): string | undefined {
     seconds < 86_400 ? `${Math.round(seconds)} s` : `${(seconds / 86_400).toFixed(1)} days`;
   return `${time} ${offset > 0 ? "ahead of" : "behind"} the majority`;
 }
+
+/** Whether a status error says that the leader throttles writes for a member (decision 11). */
+export function isThrottleWarning(error: string): boolean {
+  return error.startsWith("writes are throttled");
+}

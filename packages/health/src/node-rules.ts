@@ -1,5 +1,5 @@
 import { byteCount } from "@holdfast/base";
-import { limitWarnings } from "./limit-warnings.ts";
+import { isThrottleWarning, limitWarnings } from "./limit-warnings.ts";
 import type { Finding, NodeObservation } from "./observation.ts";
 
 /** A durable write to the log should take less than this, in seconds. */
@@ -167,13 +167,24 @@ function problems({ name, status, after }: NodeObservation): readonly Finding[] 
     .filter((error) => !knowsQuota || !QUOTA_WARNING.test(error))
     .filter((error) => !EXPLAINED.test(error))
     .filter((error) => after.size === 0 || !EXPLAINED_BY_METRICS.test(error))
-    .map((error) => ({
-      code: "node-problem",
-      severity: "error",
-      problem: `${name} reports a problem`,
-      cause: error,
-      next: "holdfast status, and the log of that node",
-    }));
+    .map((error) =>
+      isThrottleWarning(error)
+        ? {
+            code: "write-throttle",
+            severity: "warning",
+            problem: error,
+            cause:
+              "the cluster needs that member for fault tolerance, and clients write faster than it receives data",
+            next: "wait, or raise limits.snapshotBytesPerSecond if it is set",
+          }
+        : {
+            code: "node-problem",
+            severity: "error",
+            problem: `${name} reports a problem`,
+            cause: error,
+            next: "holdfast status, and the log of that node",
+          },
+    );
 }
 
 function audit({ name, after }: NodeObservation): readonly Finding[] {

@@ -52,6 +52,8 @@ export interface MemberReport {
   readonly revision: number;
   readonly stateBytes: number;
   readonly alarms: readonly string[];
+  /** Set while its disk is too full to take over the leadership. New in version 0.4.0. */
+  readonly isDiskLow?: boolean | undefined;
 }
 
 /** A member in the membership of a keyspace. While a node replaces its store, it has two. */
@@ -83,6 +85,7 @@ const MEMBER_REPORT: z.ZodType<MemberReport> = z.object({
   revision: COUNT,
   stateBytes: z.number(),
   alarms: z.array(z.string()),
+  isDiskLow: z.boolean().optional(),
 });
 
 export const REPORT: PeerNotification<NodeReport> = {
@@ -151,6 +154,7 @@ export function memberReport(status: ReplicaStatus): MemberReport | undefined {
     revision,
     stateBytes,
     alarms: [...new Set(status.alarms.map(({ kind }) => kind))],
+    ...(status.isDiskLow && { isDiskLow: true }),
   };
 }
 

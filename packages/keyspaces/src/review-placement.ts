@@ -321,7 +321,7 @@ class Review {
     const transfer = balanceLeaders(
       leaders,
       settled.filter(({ id }) => !justTransferred.has(id)),
-      ready,
+      ready.filter(({ report }) => !report?.replicas.some(({ member }) => member?.isDiskLow)),
     );
     if (transfer === undefined) return;
     const { keyspace, from, to, why } = transfer;

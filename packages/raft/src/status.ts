@@ -1,4 +1,5 @@
 import type { LogIndex, MemberId, Millis, Term } from "@holdfast/base";
+import { isNeeded } from "./leader/needed-peers.ts";
 import { isSnapshotUrgent } from "./log/retention.ts";
 import { knownLeader, type RaftState } from "./raft-state.ts";
 import type { RoleName } from "./types/effects.ts";
@@ -13,6 +14,10 @@ export interface PeerStatus {
   readonly isLive: boolean;
   /** Whether its snapshot will soon slow the clients, or makes the log exceed `retainBytesMax`. */
   readonly isSnapshotUrgent: boolean;
+  /** Whether the cluster needs it for its fault tolerance. */
+  readonly isNeeded: boolean;
+  /** Whether writes are being throttled so that it can catch up. */
+  readonly isThrottling: boolean;
 }
 
 /** A core's state at one moment. */
@@ -66,6 +71,8 @@ export function statusOf(state: RaftState): RaftStatus {
       next: peer.next,
       isLive: peer.isLive(state.now, state.options.electionTimeoutMs),
       isSnapshotUrgent: isSnapshotUrgent(state, peer),
+      isNeeded: role.kind === "leader" && isNeeded(state, role, peer),
+      isThrottling: peer.pace?.isThrottling(state.now) === true,
     })),
     currentAt: currentAt(state),
   };

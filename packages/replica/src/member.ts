@@ -31,7 +31,7 @@ import type { DiskSpace } from "./ports/disk-space.ts";
 import type { DiskObserver, SnapshotObserver } from "./ports/observers.ts";
 import type { PeerMessage, SnapshotAnswer, SnapshotRequest } from "./ports/peer-messages.ts";
 import type { ConfiguredNode, PeerNetwork } from "./ports/peer-network.ts";
-import { NodeSession } from "./propose/node-session.ts";
+import { ProposalLanes } from "./propose/proposal-lanes.ts";
 import { Proposer } from "./propose/proposer.ts";
 import { PhaseTimes } from "./propose/request-phases.ts";
 import type { ArchivePoint, ReplicaCall } from "./replica-api.ts";
@@ -98,7 +98,7 @@ export class Member {
   readonly core: CoreLoop;
   readonly admin: MembershipAdmin;
   readonly proposer: Proposer;
-  readonly session: NodeSession;
+  readonly session: ProposalLanes;
   readonly readIndex: ReadIndex;
   readonly state: ActiveState;
   readonly leases: MemberLeases;
@@ -155,6 +155,7 @@ export class Member {
     this.proposer = new Proposer({
       ...connected,
       diskSpace: this.diskSpace,
+      leases: { find: (lease) => this.state.machine.leases.find(lease) },
       retryMs: electionTimeoutMs,
       isBehind: () =>
         this.state.files.store.full && this.stateAge.ageMs(this.state.applied) > BEHIND_MS,
@@ -182,7 +183,7 @@ export class Member {
       installed: (meta) => this.#snapshotInstalled(meta),
     });
     const working = { ...connected, state: this.state, proposer: this.proposer };
-    this.session = new NodeSession(context, this.proposer, this.state, levels);
+    this.session = new ProposalLanes(context, this.proposer, this.state, levels);
     this.readIndex = new ReadIndex(context, this.core, this.state);
     this.#reports = new MemberReports({
       ...working,
@@ -277,6 +278,11 @@ export class Member {
   /** Snapshots yield to the requests of clients (decision 11). */
   countRequest(): void {
     this.#parts.budgets.snapshotRate.requests++;
+  }
+
+  /** Aborts the snapshots that fault tolerance does not depend on. Returns their number. */
+  abortSnapshots(): number {
+    return this.state.abortClientSnapshots() + this.#snapshots.abortOptional();
   }
 
   snapshotRequested(request: SnapshotRequest): Promise<SnapshotAnswer> {
@@ -462,8 +468,7 @@ export class Member {
   #separateValues(applied: LogIndex): void {
     const { engine } = this.state.files;
     const { membership, membershipIndex } = this.core.status();
-    if (membershipIndex <= applied && separateValues(engine, membership, this.#parts.options))
-      this.#separating = engine;
+    if (membershipIndex <= applied && separateValues(engine, membership)) this.#separating = engine;
   }
 
   /** The log now continues from the snapshot. */

@@ -54,6 +54,8 @@ export interface ReadCall extends ReplicaCall {
 
 /** Operations that a client has encoded for its own session. The caller has validated them. */
 export interface SessionBatch {
+  /** Whether it bypasses backpressure (decision 22). Default: false. */
+  readonly isUrgent?: boolean;
   /**
    * The encoded {@link import("@holdfast/state-machine").CommandBatch}. It is not encoded again.
    */
@@ -278,6 +280,8 @@ export interface ReplicaStatus {
   readonly rebuildReason: string | undefined;
   /** See {@link import("./ports/disk-space.ts").DiskSpace.diskFullReason}. */
   readonly diskFullReason: string | undefined;
+  /** Whether its disk is too full to take over the leadership (decision 16). */
+  readonly isDiskLow?: boolean;
   /** The alarms in the applied state of this node. */
   readonly alarms: readonly Alarm[];
   /** Whether a leader has raised one of them. */

@@ -48,6 +48,18 @@ export class NoSpaceError extends HoldfastError {
   readonly outcome = "not-applied";
 }
 
+/** A snapshot pinned disk space that writes needed (decision 16). */
+export class SnapshotAbortedError extends HoldfastError {
+  readonly code = "SNAPSHOT_ABORTED";
+  readonly outcome = "not-applied";
+
+  constructor() {
+    super(
+      "snapshot aborted: it pinned obsolete files on a nearly full disk. Retry over a faster link or on another member, or free disk space",
+    );
+  }
+}
+
 /** The cluster writes formats that this build cannot read. The node does not start. */
 export class BuildTooOldError extends HoldfastError {
   readonly code = "BUILD_TOO_OLD";

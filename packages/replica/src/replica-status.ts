@@ -1,6 +1,6 @@
 import { FIRST_GROUP } from "@holdfast/base";
 import { isVoter, NO_MEMBERSHIP, type RaftStatus } from "@holdfast/raft";
-import { isStandby } from "./healing/review-healing.ts";
+import { isStandby, nameOf } from "./healing/review-healing.ts";
 import type { LifeCycle } from "./life-cycle.ts";
 import type { Member } from "./member.ts";
 import { findMemberId, loggedMemberships } from "./membership/removal.ts";
@@ -68,15 +68,26 @@ export function replicaStatus(
     stateBytes: known.stateBytes,
     liveBytes: known.liveBytes,
     notServingReason: known.notServingReason,
-    peerProblems: known.peerProblems,
+    peerProblems: withThrottleWarning(known.peerProblems, raft),
     quotaBytes: options.quotaBytes,
     lacksQuorum: known.lacksQuorum || isForeign,
     rebuildReason: role === "uninitialized" || isNewVoter ? rebuildReason : undefined,
     diskFullReason: diskSpace.diskFullReason,
+    isDiskLow: member?.diskSpace.isLow === true,
     stateAgeMs: member?.stateAge.ageMs(member.state.applied) ?? Number.POSITIVE_INFINITY,
     hasJoined: member?.hasJoined === true && !isForeign,
     electionTimeoutMs: options.raft.electionTimeoutMs,
   };
+}
+
+function isThrottling(peer: RaftStatus["peers"][number]): boolean {
+  return peer.isThrottling;
+}
+
+function withThrottleWarning(problems: readonly string[], raft?: RaftStatus): readonly string[] {
+  if (raft?.peers.some(isThrottling) !== true) return problems;
+  const names = raft.peers.filter(isThrottling).map(({ id }) => nameOf(raft.membership, id));
+  return [...problems, `writes are throttled so that ${names.join(", ")} can catch up`];
 }
 
 /** The core has no learner role: it reports learners as followers. */

@@ -322,7 +322,7 @@ export class Replica implements ReplicaApi {
 
   async defragment(call: ReplicaCall): Promise<void> {
     await this.untilCollected(this.status().compactRevision, call);
-    await this.#maintenance?.quota.freeSpace();
+    await this.#maintenance?.quota.reclaimer.reclaimAll();
   }
 
   usage(): LimitUsage {

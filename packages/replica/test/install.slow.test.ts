@@ -205,6 +205,7 @@ test("a proposal that was applied in the snapshot gets its result when it is sen
     levels: { refusalOfBatch: () => undefined },
     phases: new PhaseTimes(time),
     options: { pendingOperationsMax: 100, pendingBytesMax: 1_000_000 },
+    leases: { find: () => undefined },
     retryMs: 1_000,
     isBehind: () => false,
   });

@@ -95,6 +95,7 @@ export function createFixture() {
     clock: time,
     phases: new PhaseTimes(time),
     options: { pendingOperationsMax: 1000, pendingBytesMax: 1_000_000 },
+    leases: { find: () => undefined },
     retryMs: 1000,
     isBehind: () => state.behind,
   });

@@ -85,6 +85,8 @@ export class SnapshotFixture {
             match: 0,
             next: 1,
             isLive: true,
+            isNeeded: true,
+            isThrottling: false,
             isSnapshotUrgent: id === this.urgent,
           })),
         }),

@@ -1,5 +1,6 @@
 import type { Clock, Millis } from "@holdfast/base";
-import type { ReadCall, ReplicaApi, ReplicaCall } from "@holdfast/replica";
+import { type Operation, type OperationResult, operationBytes } from "@holdfast/protocol/commands";
+import { isUrgent, type ReadCall, type ReplicaApi, type ReplicaCall } from "@holdfast/replica";
 import { Admission, type Caller } from "./admission/admission.ts";
 import type { AdmissionLimits } from "./admission/admission-limits.ts";
 import type { KeyspaceShare } from "./admission/keyspace-share.ts";
@@ -43,6 +44,7 @@ export class ReplicaCalls {
   /** Streamed answers may take minutes, so they must not use the reservations of the others. */
   readonly streamedAnswers: LargeAnswers;
   readonly #clock: Clock;
+  readonly #replica: ReplicaApi;
   readonly #limitMs: number;
 
   constructor(ports: {
@@ -58,6 +60,7 @@ export class ReplicaCalls {
   }) {
     const { clock, replica, limits } = ports;
     this.#clock = clock;
+    this.#replica = replica;
     this.#limitMs = requestLimitMs(replica.status().electionTimeoutMs);
     this.admission = new Admission({ clock, status: () => replica.status() }, limits, ports.share);
     this.answers = ports.answers ?? new LargeAnswers(clock);
@@ -65,17 +68,25 @@ export class ReplicaCalls {
   }
 
   /**
-   * Runs `work` when the node admits the request (decision 22). See {@link Admission.run}.
-   *
-   * @param bytes The size of the keys and values of the request.
+   * Runs a read when the node admits it (decision 22). See {@link Admission.run}.
    */
   admit<Answer>(
     { caller }: CallContext,
     { deadline }: ReplicaCall,
-    bytes: number,
     work: () => Promise<Answer>,
   ): Promise<Answer> {
-    return caller === undefined ? work() : this.admission.run(caller, { deadline, bytes }, work);
+    return caller === undefined ? work() : this.admission.run(caller, { deadline, bytes: 0 }, work);
+  }
+
+  /** Proposes an operation when the node admits it. */
+  propose(operation: Operation, context: CallContext): Promise<OperationResult> {
+    const call = this.call(context);
+    const work = () => this.#replica.propose(operation, call);
+    if (context.caller === undefined) return work();
+    const terms = { deadline: call.deadline, bytes: operationBytes(operation) };
+    const { admission } = this;
+    const lane = isUrgent(operation, this.#replica.leases) ? admission.urgent : admission;
+    return lane.run(context.caller, terms, work);
   }
 
   call(context: CallContext): ReplicaCall {

@@ -6,7 +6,6 @@ import {
   type Operation,
   type OperationLimits,
   type OperationResult,
-  operationBytes,
   type PutOperation,
   type RangeAnswer,
   type RangeQuery,
@@ -141,15 +140,11 @@ export class KvService {
         budget.reset();
         return compute(point, budget);
       };
-      return calls.admit(context, call, 0, () => this.#replica.read(steps, call));
+      return calls.admit(context, call, () => this.#replica.read(steps, call));
     });
   }
 
   #propose(operation: Operation, context: CallContext): RequestRefusal | Promise<OperationResult> {
-    const refusal = validateOperation(operation, this.#limits);
-    if (refusal !== undefined) return refusal;
-    const call = this.#calls.call(context);
-    const bytes = operationBytes(operation);
-    return this.#calls.admit(context, call, bytes, () => this.#replica.propose(operation, call));
+    return validateOperation(operation, this.#limits) ?? this.#calls.propose(operation, context);
   }
 }

@@ -81,7 +81,7 @@ export class LeaseService {
     const operation = { kind: "lease-grant", id, ttlSeconds } as const;
     const refusal = validateOperation(operation, this.#limits);
     if (refusal !== undefined) return refusal;
-    return this.#propose(operation, context).then((result) => {
+    return this.#calls.propose(operation, context).then((result) => {
       const { revision } = result;
       return result.kind === "lease-grant" ? { kind: "granted", id, ttlSeconds, revision } : result;
     });
@@ -91,7 +91,7 @@ export class LeaseService {
   async revoke(id: bigint, context: CallContext): Promise<OperationResult> {
     if (id === 0n) return this.#notFound();
     const operation = { kind: "lease-revoke", id, expiry: undefined } as const;
-    return await this.#propose(operation, context);
+    return await this.#calls.propose(operation, context);
   }
 
   /** Resolves with the new time to live in seconds; 0 if the lease does not exist. */
@@ -125,11 +125,6 @@ export class LeaseService {
     const ids = this.#replica.leases.all();
     await this.#checkPermission({ kind: "lease-keys", ids }, context);
     return ids;
-  }
-
-  #propose(operation: Operation, context: CallContext): Promise<OperationResult> {
-    const call = this.#calls.call(context);
-    return this.#calls.admit(context, call, 0, () => this.#replica.propose(operation, call));
   }
 
   /** Rejects if the user lacks a permission for a key of a lease. */

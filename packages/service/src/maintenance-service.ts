@@ -28,7 +28,8 @@ import type { Headers } from "./response-header.ts";
 export const ETCD_CLUSTER_VERSION = "3.7.0";
 
 const FULL = "the data have reached limits.quotaBytes; delete keys, or raise the quota";
-const DISKS_FULL = "no majority of the voters has disk space; delete keys, or free disk space";
+const DISKS_FULL =
+  "no majority of the voters has disk space; delete keys, or free disk space, and restart any voter that is down";
 const LONG_KEYS =
   "very long keys have used up their memory; delete them, or give the smallest member more";
 const RAISED = "a client raised it; `holdfast cluster alarm disarm` ends it";

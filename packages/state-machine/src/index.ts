@@ -4,6 +4,7 @@ export type { AppliedEvent, PublishedRevisions } from "./apply/publication.ts";
 export { type Access, KeySet, NOBODY, type Read } from "./auth/access.ts";
 export { type Auth, ROOT, type User } from "./auth/auth-table.ts";
 export type { CollectionPart } from "./collect/collection.ts";
+export { type CompactionEstimate, HistorySurvey } from "./collect/history-survey.ts";
 export { hashKvSteps, hashStateSteps } from "./hash/hash-kv.ts";
 export { nextRollingHash } from "./hash/rolling-hash.ts";
 export { KEY_INDEX_LIMITS, type KeyIndexLimits } from "./key-index/key-index-limits.ts";

@@ -9,6 +9,10 @@ export const EXPECTED_FAILURES: readonly Exception[] = [
     tests: ["common/TestMember*/StrictReconfigCheck/NoWaitForQuorum/Peer*"],
   },
   {
+    why: "The test rewrites one key until a quota of 52 KiB is full. Holdfast compresses the values and compacts their history in time, so the puts go on.",
+    tests: ["common/TestAlarm"],
+  },
+  {
     why: "After a compaction, etcd answers HashKV for that revision with the hash of the removed history. Holdfast hashes the data that it has.",
     tests: ["common/TestVerifyHashKVAfterCompactAndDefrag"],
   },

@@ -1,10 +1,15 @@
+import type { CatchUpThrottle } from "../progress/catch-up-throttle.ts";
+import type { PeerProgress } from "../progress/peer-progress.ts";
 import type { RaftState } from "../raft-state.ts";
 import type { Refusal } from "../types/effects.ts";
 import { ENTRY_OVERHEAD_BYTES } from "../types/entry.ts";
 import type { Proposal } from "../types/input.ts";
 import type { LeaderRole } from "./leader-role.ts";
+import { isNeeded } from "./needed-peers.ts";
 
-/** Entries up to this size, such as renewals of leases, may overtake those that wait. */
+/** Urgent proposals may exceed the limit for uncommitted entries by this much. */
+const URGENT_RESERVE_BYTES = 1024 * 1024;
+/** Entries up to this size may overtake those that wait. */
 const SMALL_ENTRY_BYTES = 2048;
 /** A proposal waits for this part of an election timeout. After a whole one it is sent again. */
 const WAITS_PER_TIMEOUT = 2;
@@ -25,6 +30,9 @@ function proposeOne(state: RaftState, role: LeaderRole, proposal: Proposal): voi
   const { uncommitted, waiting } = role;
   const bytes = bytesOf(proposal);
   const isNext = waiting.bytes === 0 && mayAppend(state, role, IN_ORDER);
+  const excess = uncommitted.bytes + bytes - state.uncommittedBytesMax;
+  if ((!isNext || excess > 0) && excess <= URGENT_RESERVE_BYTES && proposal.isUrgent?.())
+    return append(state, role, proposal, IN_ORDER);
   const overtakes = !isNext && bytes <= SMALL_ENTRY_BYTES && mayAppend(state, role, OVERTAKING);
   const ahead = uncommitted.bytes + (overtakes ? 0 : waiting.bytes);
   if (ahead > 0 && ahead + bytes > state.uncommittedBytesMax)
@@ -57,10 +65,19 @@ export function refuseWaiting(state: RaftState, { waiting }: LeaderRole): void {
 
 type Order = typeof IN_ORDER | typeof OVERTAKING;
 
-function mayAppend({ now }: RaftState, { peers }: LeaderRole, order: Order): boolean {
-  for (const { pace, answering } of peers)
-    if (answering && pace?.allows(now, order) === false) return false;
+function mayAppend(state: RaftState, role: LeaderRole, order: Order): boolean {
+  for (const peer of role.peers)
+    if (peer.answering && throttleOf(state, role, peer)?.admit(state.now, order) === false)
+      return false;
   return true;
+}
+
+function throttleOf(
+  state: RaftState,
+  role: LeaderRole,
+  peer: PeerProgress,
+): CatchUpThrottle | undefined {
+  return peer.pace !== undefined && isNeeded(state, role, peer) ? peer.pace : undefined;
 }
 
 function append(state: RaftState, role: LeaderRole, proposal: Proposal, order: Order): void {
@@ -69,7 +86,7 @@ function append(state: RaftState, role: LeaderRole, proposal: Proposal, order: O
   const { index } = log.append(term, "commands", proposal.payload);
   role.uncommitted.bytes += bytes;
   role.uncommitted.entries.push({ index, bytes });
-  for (const { pace } of role.peers) pace?.written(bytes, now, order);
+  for (const peer of role.peers) throttleOf(state, role, peer)?.written(bytes, now, order);
   outbox.outcomes.push({ kind: "accepted", token: proposal.token, id: { index, term } });
 }
 

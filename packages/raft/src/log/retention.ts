@@ -1,5 +1,6 @@
 import type { LogIndex } from "@holdfast/base";
 import type { LeaderRole } from "../leader/leader-role.ts";
+import { isNeeded } from "../leader/needed-peers.ts";
 import type { PeerProgress } from "../progress/peer-progress.ts";
 import { knowsOwnStore, type RaftState } from "../raft-state.ts";
 import { isVoter, membersOf } from "../types/membership.ts";
@@ -23,7 +24,8 @@ export function onStateDurable(state: RaftState, applied: LogIndex, isDiskTight 
   const beyondBytes = Math.min(ready, log.beyondTrailing(trailingBytes));
   const trailing = Math.max(ready - options.trailingEntries, beyondBytes);
   const hardLimit = Math.min(ready, log.beyondTrailing(retainedBytesMax(state)));
-  const upTo = Math.max(Math.min(trailing, floorOf(state)), hardLimit);
+  const floor = isDiskTight ? neededFloorOf(state) : floorOf(state);
+  const upTo = Math.max(Math.min(trailing, floor), hardLimit);
   // Compacts in steps, because each compaction is written to the log.
   const step = upTo <= beyondBytes ? 1 : Math.max(1, Math.floor(options.trailingEntries / 4));
   if (upTo < log.compacted.index + step || !identifiesThisMember(state, upTo)) return;
@@ -81,6 +83,15 @@ function floorOf(state: RaftState): LogIndex {
   return state.role.kind === "leader" ? minLiveMatchIndex(state, state.role) : state.floor;
 }
 
+/** On a nearly full disk, only the leader retains entries for slow peers, and only if needed. */
+function neededFloorOf(state: RaftState): LogIndex {
+  const { role } = state;
+  if (role.kind !== "leader") return state.log.durable;
+  return minLiveMatchIndex(state, {
+    peers: role.peers.filter((one) => isNeeded(state, role, one)),
+  });
+}
+
 /**
  * Whether the log still identifies this member after compaction to `upTo`. A joining member starts
  * with the membership that names it and its store, and then receives older memberships. It must
@@ -102,7 +113,10 @@ function identifiesThisMember(state: RaftState, upTo: LogIndex): boolean {
  * The entries after an offered snapshot stay until its download ends. While that peer catches up,
  * the leader waits `snapshotTimeoutMs` for its answers, not an election timeout.
  */
-export function minLiveMatchIndex({ log, now, options }: RaftState, role: LeaderRole): LogIndex {
+export function minLiveMatchIndex(
+  { log, now, options }: RaftState,
+  role: Pick<LeaderRole, "peers">,
+): LogIndex {
   let least = log.durable;
   for (const peer of role.peers) {
     if (peer.state === "snapshot") {

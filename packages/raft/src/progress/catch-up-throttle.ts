@@ -13,6 +13,8 @@ const SLOWEST_PEER_MS = 1_024_000;
 const STALL_TIMEOUTS = 2;
 /** Small entries may overtake with this part of the allowance. */
 const SMALL_PARTS = 4;
+/** Rejected clients back off, so the status reports throttling for this long afterward, in ms. */
+const REPORTED_FOR_MS = 10_000;
 
 /**
  * How much the clients may write while one peer receives a snapshot and the log after it
@@ -27,6 +29,7 @@ export class CatchUpThrottle {
   #smallBytes: number;
   /** The peer counts as stuck from this time on. */
   #stuckAt: Millis = Number.NEGATIVE_INFINITY;
+  #delayedAt: Millis = Number.NEGATIVE_INFINITY;
 
   constructor(options: RaftOptions) {
     this.#options = options;
@@ -50,8 +53,17 @@ export class CatchUpThrottle {
     this.#stuckAt = Math.min(until, now + STALL_TIMEOUTS * electionTimeoutMs);
   }
 
-  allows(now: Millis, { overtakes }: { readonly overtakes: boolean }): boolean {
-    return now >= this.#stuckAt || (overtakes ? this.#smallBytes : this.#allowedBytes) > 0;
+  /** Whether a proposal has recently had to wait. */
+  isThrottling(now: Millis): boolean {
+    return now - this.#delayedAt < REPORTED_FOR_MS;
+  }
+
+  /** Returns whether a proposal may be appended now, and records a delay if not. */
+  admit(now: Millis, { overtakes }: { readonly overtakes: boolean }): boolean {
+    if (now >= this.#stuckAt || (overtakes ? this.#smallBytes : this.#allowedBytes) > 0)
+      return true;
+    this.#delayedAt = now;
+    return false;
   }
 
   written(bytes: number, now: Millis, { overtakes }: { readonly overtakes: boolean }): void {

@@ -9,6 +9,11 @@ export type Token = number;
 export interface Proposal {
   readonly token: Token;
   readonly payload: Uint8Array;
+  /**
+   * Whether it bypasses backpressure, as a lease renewal must (decision 22). Called only under
+   * backpressure, so it may decode the payload. Default: false.
+   */
+  readonly isUrgent?: () => boolean;
 }
 
 /** Sequence number of a write; writes become durable in this order. */
@@ -26,7 +31,7 @@ export type Input =
   | { readonly kind: "persisted"; readonly seq: WriteSeq }
   /**
    * The applied state is durable up to `index`: this member no longer needs the log up to there.
-   * With `isDiskTight`, it keeps little of the log for members that are absent.
+   * With `isDiskTight`, it keeps little of the log for members that are absent or slow.
    */
   | { readonly kind: "state-durable"; readonly index: LogIndex; readonly isDiskTight?: boolean }
   /** Reply to a fetch; `undefined` if the entries could not be read. */

@@ -198,6 +198,10 @@ export class AppliedState {
     return this.#backups.open(deadline);
   }
 
+  abortClientSnapshots(): number {
+    return this.#backups.abortAll();
+  }
+
   /**
    * Stops all work and closes the files. With `flush`, it first makes the applied entries durable,
    * unless the disk is full: then the next start applies them again.
@@ -320,6 +324,11 @@ export class ActiveState {
   /** See {@link AppliedState.openClientSnapshot}. */
   async openClientSnapshot(deadline: Millis): Promise<ClientSnapshot> {
     return this.#withCurrent((state) => state.openClientSnapshot(deadline));
+  }
+
+  /** See {@link ClientSnapshots.abortAll}. */
+  abortClientSnapshots(): number {
+    return this.#current.abortClientSnapshots();
   }
 
   /**

@@ -58,6 +58,7 @@ function createFixture() {
       },
     },
     network: { send: (to, messages) => sent.push(...messages.map((message) => ({ to, message }))) },
+    requests: { listen: () => undefined, notify: () => undefined },
     electionTimeoutMs: 1000,
   });
   watch.start();

@@ -4,14 +4,32 @@ import {
   type MemberId,
   type Millis,
   RepeatedTask,
+  type Revision,
   THIRD_LEVEL,
 } from "@holdfast/base";
+import { z } from "zod";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { MembershipAdmin } from "../membership/membership-admin.ts";
 import { majority } from "../membership/plan-change.ts";
 import type { PeerPresence } from "../peers/peer-presence.ts";
+import type { PeerRequests } from "../peers/peer-requests.ts";
+import type { PeerNotification } from "../peers/request-declaration.ts";
 import type { DiskSpace } from "../ports/disk-space.ts";
 import type { PeerNetwork } from "../ports/peer-network.ts";
+import { SPACE_LEVELS } from "./space-policy.ts";
+
+export interface DiskUsage {
+  /** The used share of the size that the member's disk allows its state. */
+  readonly share: number;
+  /** `share` reflects the compactions up to this revision. Absent while space is being freed. */
+  readonly reclaimedUpTo?: Revision | undefined;
+}
+
+/** A follower repeats it to the leader while its disk is low on space. New in version 0.4.0. */
+export const DISK_USAGE: PeerNotification<DiskUsage> = {
+  name: "disk-usage",
+  request: z.object({ share: z.number().min(0).max(1), reclaimedUpTo: z.int().optional() }),
+};
 
 /**
  * What a leader does with proposals: it accepts them, holds them while it transfers its leadership
@@ -28,6 +46,7 @@ export interface FullDiskGuardParts {
   readonly presence: Pick<PeerPresence, "isConnected">;
   readonly admin: Pick<MembershipAdmin, "request">;
   readonly network: Pick<PeerNetwork, "send">;
+  readonly requests: Pick<PeerRequests, "listen" | "notify">;
   readonly electionTimeoutMs: Millis;
 }
 
@@ -60,9 +79,11 @@ export class FullDiskGuard {
   readonly #parts: FullDiskGuardParts;
   /** The latest report of each voter, since the last change of leader. */
   readonly #reports = new Map<MemberId, Report>();
+  readonly #usages = new Map<MemberId, DiskUsage & { readonly at: Millis }>();
+  #usage: DiskUsage = { share: 0 };
   /** When this member last tried to transfer its leadership to each voter. */
   readonly #triedAt = new Map<MemberId, Millis>();
-  /** Since when this member leads with a full disk. */
+  /** Since when this member leads with a full or nearly full disk. */
   #fullSince: Millis | undefined;
   #isTransferring = false;
   readonly #task: RepeatedTask;
@@ -71,11 +92,12 @@ export class FullDiskGuard {
     this.#parts = parts;
     this.#task = new RepeatedTask(parts.clock, () => {
       this.#check();
-      return this.diskFullReason === undefined && this.#reportsOnlyFullDisks
-        ? undefined
-        : REPORT_EVERY_MS;
+      return !this.isLow && this.#reportsOnlyFullDisks ? undefined : REPORT_EVERY_MS;
     });
     parts.diskSpace.onChange(() => void this.#task.runNow());
+    parts.requests.listen(DISK_USAGE, (usage, from) => {
+      if (this.#isVoter(from)) this.#usages.set(from, { ...usage, at: parts.clock.now() });
+    });
   }
 
   start(): void {
@@ -88,6 +110,7 @@ export class FullDiskGuard {
 
   leaderChanged(): void {
     this.#reports.clear();
+    this.#usages.clear();
     this.#triedAt.clear();
     this.#fullSince = undefined;
     void this.#task.runNow();
@@ -97,6 +120,29 @@ export class FullDiskGuard {
   reported(from: MemberId, hasSpace: boolean): void {
     if (!this.#isLeader || !this.#otherVoters().includes(from)) return;
     this.#reports.set(from, { hasSpace, at: this.#parts.clock.now() });
+  }
+
+  /** Call this after each measurement of this member's disk. */
+  measured(usage: DiskUsage): void {
+    const wasLow = this.isLow;
+    this.#usage = usage;
+    if (this.isLow && !wasLow) void this.#task.runNow();
+  }
+
+  /** Whether this member's disk is too full to take over the leadership. */
+  get isLow(): boolean {
+    return this.#usage.share >= SPACE_LEVELS.low || this.diskFullReason !== undefined;
+  }
+
+  /**
+   * The used share of the fullest disk in the quorum with the most space. A voter counts as empty
+   * if it is silent, or has not freed the history up to `compactRevision` yet.
+   */
+  quorumShare(compactRevision: Revision): number {
+    const shares = [this.#usage, ...this.#otherVoters().map((id) => this.#usageOf(id))]
+      .map(({ share, reclaimedUpTo = -Infinity }) => (reclaimedUpTo >= compactRevision ? share : 0))
+      .sort((a, b) => a - b);
+    return shares[majority(shares.length) - 1] ?? 0;
   }
 
   get diskFullReason(): string | undefined {
@@ -136,6 +182,14 @@ export class FullDiskGuard {
     return undefined;
   }
 
+  #usageOf(id: MemberId): DiskUsage {
+    const usage = this.#usages.get(id);
+    if (usage !== undefined && this.#parts.clock.now() - usage.at <= REPORT_VALID_MS) return usage;
+    // Members before version 0.4.0 report only a full disk.
+    const isFull = this.#hasSpace(id) === false;
+    return { share: isFull ? SPACE_LEVELS.full : 0, reclaimedUpTo: Infinity };
+  }
+
   /** Whether only a full disk is reported again. Leaders before version 0.3.0 need all reports. */
   get #reportsOnlyFullDisks(): boolean {
     return this.#parts.core.status().membership.clusterVersion >= THIRD_LEVEL;
@@ -151,16 +205,17 @@ export class FullDiskGuard {
   }
 
   #check(): void {
-    const { self, clock, core, network } = this.#parts;
+    const { self, clock, core, network, requests } = this.#parts;
     const { leader } = core;
     const hasSpace = this.diskFullReason === undefined;
     if (leader !== self) {
       if (leader !== undefined) {
+        if (this.isLow) requests.notify(leader, DISK_USAGE, this.#usage);
         network.send(leader, [{ kind: "disk-space", from: self, hasSpace: hasSpace }]);
       }
       return;
     }
-    if (hasSpace) this.#fullSince = undefined;
+    if (hasSpace && this.#usage.share < SPACE_LEVELS.critical) this.#fullSince = undefined;
     else {
       this.#fullSince ??= clock.now();
       this.#transferLeadership();
@@ -186,10 +241,15 @@ export class FullDiskGuard {
       });
   }
 
-  /** The voter with disk space that has the longest log. */
+  /**
+   * The voter with disk space that has the longest log. One that is low on space takes over only
+   * from a full disk, so that similar disks do not pass the leadership around.
+   */
   #successor(): MemberId | undefined {
     const able = this.#parts.core.status().peers.filter(({ id }) => this.#canTakeOver(id));
-    return able.sort((one, other) => other.match - one.match)[0]?.id;
+    able.sort((one, other) => other.match - one.match);
+    const roomy = able.find(({ id }) => this.#usageOf(id).share < SPACE_LEVELS.low);
+    return (this.diskFullReason === undefined ? roomy : (roomy ?? able[0]))?.id;
   }
 
   #canTakeOver(id: MemberId): boolean {

@@ -17,9 +17,15 @@ class Fixture {
   bytes = 0;
   liveBytes = 0;
   longKeyBytes = 0;
+  pinnedBytes = 0;
+  diskShare = 0;
   isLeader = true;
   fullVoter: MemberId | undefined;
-  readonly diskSpace = { diskFullReason: undefined, roomBytes: Number.POSITIVE_INFINITY };
+  readonly diskSpace = {
+    diskFullReason: undefined,
+    roomBytes: Number.POSITIVE_INFINITY,
+    usedShare: 0,
+  };
   readonly watch: QuotaMonitor;
   /** Resolves when an open snapshot is closed, which keeps the engine from freeing space. */
   reading: Promise<void> | undefined;
@@ -29,7 +35,7 @@ class Fixture {
   compacting = Promise.resolve();
   /** Resolves when the compaction of another keyspace ends. */
   neighbour = Promise.resolve();
-  readonly files = { store: { whenDurable: () => this.flushing } };
+  readonly files = { store: { whenDurable: () => this.flushing, flush: () => this.flushing } };
   automatic: Alarm[] = [];
   byClients: Alarm[] = [];
   readonly revisions = { revision: 1, compactRevision: -1, collected: -1 };
@@ -46,6 +52,11 @@ class Fixture {
       budgets: { meanStateBytes: 0 },
       size: () => this,
       state: this,
+      abortSnapshots: () => 0,
+      planCompaction: async (_, revision) =>
+        revision > Math.max(0, this.revisions.compactRevision)
+          ? { revision, freedShare: 1 - this.liveBytes / this.bytes }
+          : undefined,
       session: {
         propose: (operation) =>
           Promise.resolve(this.#apply(operation as CompactOperation | AlarmOperation)),
@@ -62,14 +73,23 @@ class Fixture {
     return { ...this.revisions, alarms, limits: { revisionBytes: 60 * MIB, items: 1 } };
   }
 
+  measured({ share }: { readonly share: number }): void {
+    this.diskShare = share;
+  }
+
+  quorumShare(): number {
+    return this.fullVoter === undefined ? this.diskShare : 1;
+  }
+
   async compact(onStart?: () => void) {
     this.done.push("freed space");
     await this.neighbour;
     onStart?.();
     await this.compacting;
-    if (this.reading !== undefined) return { heldUntil: this.reading };
-    this.bytes = Math.min(this.bytes, this.liveBytes);
-    return { heldUntil: undefined };
+    const freed = Math.max(0, this.bytes - this.liveBytes);
+    this.bytes -= freed;
+    this.pinnedBytes = this.reading === undefined ? 0 : this.pinnedBytes + freed;
+    return { heldUntil: this.reading };
   }
 
   /** Writes or deletes keys, which takes `bytes` more on disk. */
@@ -171,21 +191,6 @@ test("long keys raise the alarm without waiting for a check, until their memory 
   expect(fixture.automatic).toEqual([]);
 });
 
-test("an alarm of the quota lasts two seconds, also if the space returns at once", async () => {
-  const fixture = new Fixture();
-  fixture.liveBytes = 1200;
-  fixture.bytes = 1200;
-  await fixture.checks(1);
-  fixture.bytes = 100;
-  const { compactRevision } = fixture.revisions;
-
-  for (let left = 3; left > 0; left--) await fixture.write(0, 100);
-  expect(fixture.automatic).toHaveLength(1);
-  expect(fixture.revisions.compactRevision).toBe(compactRevision);
-  await fixture.checks(1);
-  expect(fixture.automatic).toEqual([]);
-});
-
 describe("a full state", () => {
   async function full(): Promise<Fixture> {
     const fixture = new Fixture();
@@ -210,31 +215,21 @@ describe("a full state", () => {
     expect(fixture.automatic).toEqual([]);
   });
 
-  test.each([1050, 1200])(
-    "at %i of 1000 frees its space when an open snapshot is closed, without further deletions",
-    async (bytes) => {
-      const fixture = new Fixture();
-      const close = fixture.openSnapshot();
-      await fixture.write(920, 300);
-      await fixture.checks(10);
-      await fixture.write(bytes - 920, 300);
-      await fixture.checks(100);
-      // While some space is left, history that an open snapshot holds is no reason to refuse
-      // writes.
-      expect(fixture.automatic).toHaveLength(bytes < 1100 ? 0 : 1);
-      // Once per compaction of the history.
-      expect(fixture.done.filter((one) => one === "freed space")).toHaveLength(2);
+  test("frees pinned files when their snapshot is closed, without further deletions", async () => {
+    const fixture = new Fixture();
+    fixture.diskSpace.usedShare = 0.85;
+    const close = fixture.openSnapshot();
+    await fixture.write(920, 300);
+    await fixture.checks(100);
+    expect(fixture.done).toEqual(["compact 11", "freed space"]);
+    expect(fixture.pinnedBytes).toBe(620);
 
-      close();
-      await fixture.checks(10);
-      expect(fixture.automatic).toEqual([]);
-      expect(fixture.bytes).toBe(300);
+    close();
+    await fixture.checks(100);
 
-      fixture.done.length = 0;
-      await fixture.checks(100);
-      expect(fixture.done).toEqual([]);
-    },
-  );
+    expect(fixture.done).toEqual(["compact 11", "freed space", "freed space"]);
+    expect(fixture.pinnedBytes).toBe(0);
+  });
 
   test("keeps the alarm as it is between 85 % and 100 %", async () => {
     const fixture = await full();
@@ -308,12 +303,13 @@ test.each([
     fixture.revisions.collected = 0;
     await fixture.write(bytes, bytes);
     await fixture.checks(6);
-    expect(compactions()).toBe(1);
+    const before = compactions();
+    expect(before).toBeGreaterThan(0);
 
-    fixture.revisions.collected = fixture.revisions.revision;
+    fixture.revisions.collected++;
     await fixture.checks(10);
 
-    expect(compactions() > 1).toBe(isRepeated);
+    expect(compactions() > before).toBe(isRepeated);
   },
 );
 
@@ -355,8 +351,8 @@ test("a defragmentation ends only when an open snapshot no longer holds the spac
   await fixture.write(500, 100);
   const close = fixture.openSnapshot();
   let bytesAtEnd: number | undefined;
-  void fixture.watch.freeSpace().then(() => {
-    bytesAtEnd = fixture.bytes;
+  void fixture.watch.reclaimer.reclaimAll().then(() => {
+    bytesAtEnd = fixture.bytes + fixture.pinnedBytes;
   });
   await fixture.checks(10);
   expect(bytesAtEnd).toBeUndefined();

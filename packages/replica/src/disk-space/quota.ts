@@ -8,13 +8,14 @@ import {
   type Revision,
 } from "@holdfast/base";
 import type { Alarm, AlarmOperation, CompactOperation } from "@holdfast/protocol/commands";
-import type { StateMachine } from "@holdfast/state-machine";
-import type { StateStore } from "@holdfast/storage";
+import type { CompactionEstimate, StateMachine } from "@holdfast/state-machine";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { DiskSpace } from "../ports/disk-space.ts";
 import type { NodeSession } from "../propose/node-session.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
 import type { FullDiskGuard } from "./full-disk-guard.ts";
+import { diskShare, isWorthCompacting, SPACE_LEVELS, shareToFree } from "./space-policy.ts";
+import { SpaceReclaimer, type SpaceReclaimerDeps } from "./space-reclaimer.ts";
 import {
   longKeyShare,
   quotaShare,
@@ -31,10 +32,10 @@ export interface QuotaMonitorParts {
   readonly core: Pick<CoreLoop, "isLeader">;
   readonly session: Pick<NodeSession, "propose">;
   readonly diskSpace: Omit<DiskSpace, "onChange">;
-  readonly disks: Pick<FullDiskGuard, "fullVoter">;
+  readonly disks: Pick<FullDiskGuard, "fullVoter" | "quorumShare" | "measured">;
   readonly budgets: { readonly meanStateBytes: number };
   readonly state: {
-    readonly files: { readonly store: Pick<StateStore, "whenDurable"> };
+    readonly files: SpaceReclaimerDeps["state"]["files"];
     readonly machine: Pick<
       StateMachine,
       "revision" | "compactRevision" | "collected" | "limits"
@@ -43,74 +44,52 @@ export interface QuotaMonitorParts {
     };
   };
   /** Returns the size of the active state; `undefined` before it is open. */
-  size(): Pick<StateSize, "bytes" | "longKeyBytes" | "compact"> | undefined;
+  size(): Pick<StateSize, "bytes" | "pinnedBytes" | "longKeyBytes" | "compact"> | undefined;
+  /** Finds the smallest compaction up to `upTo` that frees this share of the state. */
+  planCompaction(share: number, upTo: Revision): Promise<CompactionEstimate | undefined>;
+  /** Aborts the snapshots that fault tolerance does not depend on. Returns their number. */
+  abortSnapshots(): number;
 }
 
 export const QUOTA_CHECK_MS: Millis = 500;
-/** From this share of the quota on, members free the disk space of deleted rows. */
-const COMPACT_ENGINE_FROM = 0.8;
-/** From this share on, the leader compacts history. */
-const COMPACT_HISTORY_FROM = 0.9;
-/** From this share on, the leader raises the alarm, unless disk space is still being freed. */
-const FULL = 1;
-/** From this share on, the leader raises the alarm in any case. */
-const FULL_IN_ANY_CASE = 1.1;
-/** Below this share the alarm ends. The distance to {@link FULL} prevents frequent changes. */
-const CLEAR_BELOW = 0.85;
 /**
- * An alarm of the quota lasts at least this long, in ms. A small quota can fill and empty between
- * two checks, and a refused client must still find the alarm.
+ * The check interval while a forced compaction is in progress, in ms. Writes continue meanwhile.
  */
-const ALARM_MS_MIN = 2_000;
-/** Lower than any collected revision. */
-const NONE_FREED: Revision = -1;
-/** The minimum time between two compactions of the history, and of the engine, in ms. */
+const BUSY_CHECK_MS: Millis = 50;
+/** The minimum pause before routine work is repeated, in ms. */
 const PAUSE_MS = 2_000;
+/** Routine work also pauses this many times as long as it took, to leave the disk to clients. */
+const PAUSE_FACTOR = 20;
 /**
- * The pause after a compaction of the engine is at least this many times as long as the compaction,
- * unless an alarm stops the writes.
+ * During an alarm, the leader waits this long for followers to reclaim a compaction, in ms. One
+ * with no space at all may never apply it.
  */
-const PAUSE_PER_COMPACTION = 20;
+const RECLAIM_WAIT_MS = 15_000;
 const PROPOSAL_MS = 10_000;
 
 /**
- * Keeps the state within its quota, its disk and the memory for long keys (decision 16).
- * Every member warns its operator, and frees the disk space of deleted rows before a limit is
- * reached. The leader compacts history. If that is not enough, it raises the alarm NOSPACE, which
- * stops puts, and ends it when there is space again.
+ * Keeps the state within its quota, its disk and the memory for long keys (decision 16). The
+ * remedies escalate: members reclaim deleted rows and abort snapshots that pin space, then the
+ * leader compacts history, and finally it raises the NOSPACE alarm until there is space again.
  */
 export class QuotaMonitor {
+  readonly reclaimer: SpaceReclaimer;
   readonly #parts: QuotaMonitorParts;
-  #warnedLevel = 0;
-  /**
-   * The store's revision at the previous check. The leader compacts only up to it, so that watches
-   * that are up to date do not lose events.
-   */
-  #previousRevision: Revision = 0;
-  /** Up to this revision the engine has freed the space of the collected history. */
-  #freedUpTo: Revision = NONE_FREED;
-  /** Set while open snapshots keep the engine from freeing all space. */
-  #heldUntil: Promise<void> | undefined;
-  /** The last compaction of the engine, until it has ended. */
-  #compacting: Promise<void> | undefined;
-  /**
-   * Whether the state has reached its quota, and has not fallen below {@link CLEAR_BELOW} since.
-   */
-  #isOverQuota = false;
-  /** The end and the duration of the last compaction of the engine. */
-  #engineCompacted = { at: Number.NEGATIVE_INFINITY, tookMs: 0 };
-  #historyCompactedAt: Millis = Number.NEGATIVE_INFINITY;
-  #raisedAt: Millis = Number.NEGATIVE_INFINITY;
-  #isProposing = false;
-  #isStopped = false;
   readonly #task: RepeatedTask;
+  #warnedLevel = 0;
+  /** Compactions stop at `previous`, at least one check ago, so current watches lose no events. */
+  #revisions = { previous: 0, latest: 0, at: Number.NEGATIVE_INFINITY };
+  /** Whether the state has reached its quota, and has not fallen below the `clear` level since. */
+  #isOverQuota = false;
+  /** The last plan that found too little history to compact. */
+  #futilePlan = { upTo: -1, retryAt: Number.NEGATIVE_INFINITY };
+  readonly #inProgress = new Set<"alarm" | "compact">();
+  #isStopped = false;
 
   constructor(parts: QuotaMonitorParts) {
     this.#parts = parts;
-    this.#task = new RepeatedTask(parts.clock, () => {
-      this.#check();
-      return QUOTA_CHECK_MS;
-    });
+    this.reclaimer = new SpaceReclaimer(parts);
+    this.#task = new RepeatedTask(parts.clock, () => this.#check());
   }
 
   start(): void {
@@ -124,21 +103,9 @@ export class QuotaMonitor {
 
   /** Call this after each batch of the engine. Long keys can fill the memory between two checks. */
   flushed(): void {
-    const { self, core } = this.#parts;
-    if (this.#longKeyShare < FULL || !core.isLeader || this.#isFull || this.#isProposing) return;
+    if (this.#longKeyShare < SPACE_LEVELS.full) return;
     this.#isOverQuota = true;
-    const why = "the memory for long keys is used up";
-    void this.#propose(this.#alarmOperation("raise", BigInt(self), why));
-  }
-
-  /** Frees the disk space of all history that is collected, and resolves when it is free. */
-  async freeSpace(): Promise<void> {
-    await this.#compacting?.catch(() => undefined);
-    // Callers that have waited together share the next compaction.
-    await (this.#compacting ?? this.#compactEngine());
-    if (this.#heldUntil === undefined) return;
-    await this.#heldUntil;
-    await (this.#compacting ?? this.#compactEngine());
+    this.#raise(this.#parts.self, "the memory for long keys is used up");
   }
 
   get #bytes(): number {
@@ -149,30 +116,35 @@ export class QuotaMonitor {
     return longKeyShare(this.#parts.size()?.longKeyBytes ?? 0, this.#parts.state.machine.limits);
   }
 
-  #check(): void {
+  /** Whether a leader or a client has raised the alarm. */
+  get #hasAlarm(): boolean {
+    return this.#parts.state.machine.alarms.all().some(({ kind }) => kind === "nospace");
+  }
+
+  /** Whether the effect of the last compaction is known. */
+  get #isReclaimed(): boolean {
+    return this.reclaimer.last.revision >= this.#parts.state.machine.compactRevision;
+  }
+
+  #check(): Millis {
     this.flushed();
-    const { options, core, state, diskSpace, budgets } = this.#parts;
+    const { options, core, state, diskSpace, budgets, clock } = this.#parts;
+    const { latest, at } = this.#revisions;
+    if (clock.now() - at > QUOTA_CHECK_MS - BUSY_CHECK_MS)
+      this.#revisions = { previous: latest, latest: state.machine.revision, at: clock.now() };
     const bytes = this.#bytes;
     const usedQuota = quotaShare(bytes, options.quotaBytes);
     const share = Math.max(usedQuota, this.#longKeyShare);
-    this.#isOverQuota = share >= (this.#isOverQuota ? CLEAR_BELOW : FULL);
+    this.#isOverQuota = share >= (this.#isOverQuota ? SPACE_LEVELS.clear : SPACE_LEVELS.full);
     diskSpace.isSmallKeyspace = bytes < budgets.meanStateBytes;
-    const { roomBytes = Number.POSITIVE_INFINITY } = diskSpace;
-    // The state can grow to its quota, or until the disk has no room.
-    const diskShare = roomBytes === 0 ? FULL : bytes / (bytes + roomBytes);
     this.#warn(usedQuota);
-    if (Math.max(share, diskShare) >= COMPACT_ENGINE_FROM || this.#isFull) this.#freeSpaceIfDue();
-    if (core.isLeader && !this.#isProposing) {
-      // If only the leader's disk is full, another voter takes over, and the history stays.
-      const operation = this.#remedy(share, roomBytes === 0 ? 0 : diskShare);
-      if (operation !== undefined) void this.#propose(operation);
+    const highest = Math.max(share, this.#checkDisk());
+    this.#reclaimIfDue(highest);
+    if (core.isLeader) {
+      this.#checkAlarm(share);
+      this.#compactIfDue(share);
     }
-    this.#previousRevision = state.machine.revision;
-  }
-
-  /** Whether a leader or a client has raised the alarm. */
-  get #isFull(): boolean {
-    return this.#parts.state.machine.alarms.all().some(({ kind }) => kind === "nospace");
+    return !this.#isReclaimed && highest >= SPACE_LEVELS.critical ? BUSY_CHECK_MS : QUOTA_CHECK_MS;
   }
 
   #warn(share: number): void {
@@ -187,114 +159,136 @@ export class QuotaMonitor {
     this.#warnedLevel = level;
   }
 
-  /** The next operation that a leader should propose. */
-  #remedy(share: number, diskShare: number): CompactOperation | AlarmOperation | undefined {
-    const { self, clock, state, disks } = this.#parts;
-    const { alarms, compactRevision } = state.machine;
-    const { fullVoter } = disks;
-    const active = alarms.automatic().find(({ kind }) => kind === "nospace");
-    const mayClear = clock.now() - this.#raisedAt >= ALARM_MS_MIN;
-    if (active !== undefined && !this.#isOverQuota && fullVoter === undefined)
-      return mayClear ? this.#alarmOperation("clear", active.member) : undefined;
-    if (fullVoter !== undefined && !this.#isFull)
-      return this.#alarmOperation("raise", BigInt(fullVoter), "no majority has disk space");
-    const needsSpace = Math.max(share, diskShare) >= COMPACT_HISTORY_FROM || active !== undefined;
-    const hasPaused = clock.now() - this.#historyCompactedAt >= PAUSE_MS;
-    const revision = this.#previousRevision;
-    if (needsSpace && hasPaused && revision > Math.max(compactRevision, 0)) {
-      return { kind: "compact", revision };
+  /** Returns the used share of the size that this member's disk allows. */
+  #checkDisk(): number {
+    const { diskSpace, disks, logger, clock } = this.#parts;
+    const { roomBytes = Number.POSITIVE_INFINITY, usedShare = 0 } = diskSpace;
+    const share = diskShare(this.#bytes, roomBytes);
+    const pinnedBytes = this.#parts.size()?.pinnedBytes ?? 0;
+    const mustAbort = Math.max(share, usedShare) >= SPACE_LEVELS.low && pinnedBytes > roomBytes;
+    const snapshots = mustAbort ? this.#parts.abortSnapshots() : 0;
+    if (snapshots > 0) {
+      const fields = { event: "disk", snapshots, pinnedBytes, roomBytes };
+      logger.warn(fields, "aborted snapshots that pinned disk space needed for writes");
+      // LevelDB deletes unpinned tables only at its next compaction.
+      this.reclaimer.needsAnotherPass = true;
     }
-    if (share < FULL || this.#isFull) return undefined;
-    if (!this.#isAllFreed() && share < FULL_IN_ANY_CASE) return undefined;
-    this.#raisedAt = clock.now();
-    return this.#alarmOperation("raise", BigInt(self), "the quota is used up");
+    const { revision, endedAt } = this.reclaimer.last;
+    // Free space is polled, so it shows the effect of a remedy only after a moment.
+    const isSettled = snapshots === 0 && clock.now() - endedAt >= QUOTA_CHECK_MS;
+    disks.measured({ share, reclaimedUpTo: isSettled ? revision : undefined });
+    return share;
   }
 
-  #alarmOperation(
-    action: "raise" | "clear",
-    member: Alarm["member"],
-    why?: string,
-  ): AlarmOperation {
-    const { options, logger } = this.#parts;
-    const { quotaBytes } = options;
-    const figures = { event: "alarm", stateBytes: this.#bytes, quotaBytes };
-    if (action === "raise") logger.warn(figures, `${why}: raising alarm NOSPACE`);
-    else logger.info(figures, "there is space again: ending alarm NOSPACE");
-    return { kind: "alarm", action: `leader-${action}`, alarm: { member, kind: "nospace" } };
-  }
-
-  #isAllFreed(): boolean {
-    const { compactRevision, collected } = this.#parts.state.machine;
-    return (
-      collected >= compactRevision && this.#freedUpTo >= collected && this.#heldUntil === undefined
-    );
-  }
-
-  #freeSpaceIfDue(): void {
-    const { state, logger } = this.#parts;
-    const isDone = state.machine.collected <= this.#freedUpTo;
-    if (isDone || this.#compacting !== undefined || this.#isEngineResting()) return;
-    // The next check tries again.
-    this.#compactEngine().catch((failure: unknown) => {
+  #reclaimIfDue(share: number): void {
+    const { clock, logger, state, diskSpace } = this.#parts;
+    const { isDue, last, needsAnotherPass } = this.reclaimer;
+    const isDiskLow = (diskSpace.usedShare ?? 0) >= SPACE_LEVELS.low;
+    if (share < SPACE_LEVELS.low && !this.#hasAlarm && !(needsAnotherPass && isDiskLow)) return;
+    const isPressing = share >= SPACE_LEVELS.critical || this.#hasAlarm;
+    const isNew = state.machine.collected > last.revision;
+    const pauseMs = Math.max(PAUSE_MS, isPressing ? 0 : PAUSE_FACTOR * last.tookMs);
+    const mustPause = !(isPressing && isNew) && clock.now() - last.endedAt < pauseMs;
+    if (!isDue || mustPause) return;
+    this.reclaimer.run().catch((error: unknown) => {
       if (this.#isStopped) return;
-      logger.warn({ why: messageOf(failure) }, "could not free the disk space of deleted rows");
+      logger.warn({ why: messageOf(error) }, "could not free the disk space of deleted rows");
     });
   }
 
-  #compactEngine(): Promise<void> {
-    const { clock, state } = this.#parts;
-    const size = this.#parts.size();
-    const { collected } = state.machine;
-    let startedAt: Millis | undefined;
-    // The garbage collection has deleted the rows only in the overlay so far.
-    this.#compacting = state.files.store
-      .whenDurable()
-      .then(async () => {
-        startedAt = clock.now();
-        // The wait for the compaction of another keyspace must not lengthen the pause.
-        const result = await size?.compact(() => {
-          startedAt = clock.now();
-        });
-        if (result === undefined) return;
-        this.#freedUpTo = collected;
-        this.#heldUntil = result.heldUntil?.then(() => {
-          this.#heldUntil = undefined;
-          this.#freedUpTo = NONE_FREED;
-        });
-      })
-      .finally(() => {
-        this.#compacting = undefined;
-        const at = clock.now();
-        this.#engineCompacted = { at, tookMs: at - (startedAt ?? at) };
-      });
-    return this.#compacting;
+  #checkAlarm(share: number): void {
+    const { self, state, disks } = this.#parts;
+    const { fullVoter } = disks;
+    const active = state.machine.alarms.automatic().find(({ kind }) => kind === "nospace");
+    if (fullVoter !== undefined) this.#raise(fullVoter, "no majority has disk space");
+    else if (share >= SPACE_LEVELS.overrun) this.#raise(self, "the quota is used up");
+    else if (active !== undefined && !this.#isOverQuota) this.#clear(active);
   }
 
-  /**
-   * The long pause leaves the disk to the clients' writes. During an alarm it would only delay
-   * their return.
-   */
-  #isEngineResting(): boolean {
-    const { clock, diskSpace } = this.#parts;
-    const { at, tookMs } = this.#engineCompacted;
-    const isFull = this.#isFull || diskSpace.diskFullReason !== undefined;
-    return clock.now() - at < Math.max(PAUSE_MS, isFull ? 0 : PAUSE_PER_COMPACTION * tookMs);
+  #compactIfDue(share: number): void {
+    const { clock } = this.#parts;
+    const isBlocked = this.#isOverQuota && this.#hasAlarm;
+    const isOfQuota = (share >= SPACE_LEVELS.critical || isBlocked) && this.#isReclaimed;
+    const used = isOfQuota ? share : this.#quorumDiskShare();
+    if (!isOfQuota && used < SPACE_LEVELS.critical) return;
+    const { upTo, retryAt } = this.#futilePlan;
+    const hasNewHistory = this.#revisions.previous > upTo;
+    const isDue = this.#hasAlarm
+      ? hasNewHistory
+      : used >= SPACE_LEVELS.full || (hasNewHistory && clock.now() >= retryAt);
+    if (isDue) this.#attempt("compact", () => this.#compact(used, isOfQuota ? "quota" : "disk"));
   }
 
-  async #propose(operation: CompactOperation | AlarmOperation): Promise<void> {
-    const { clock, session, logger } = this.#parts;
-    this.#isProposing = true;
-    if (operation.kind === "compact") this.#historyCompactedAt = clock.now();
-    try {
-      await session.propose(operation, { deadline: clock.now() + PROPOSAL_MS });
-    } catch (failure) {
-      const { kind } = operation;
-      logger.warn(
-        { kind, why: messageOf(failure) },
-        "could not keep the state below its quota yet",
-      );
-    } finally {
-      this.#isProposing = false;
+  #quorumDiskShare(): number {
+    const { clock, state, disks } = this.#parts;
+    const hasWaited = clock.now() - this.reclaimer.last.endedAt >= RECLAIM_WAIT_MS;
+    const isStuck = hasWaited && this.#hasAlarm && this.#isReclaimed;
+    return disks.quorumShare(isStuck ? Number.NEGATIVE_INFINITY : state.machine.compactRevision);
+  }
+
+  async #compact(usedShare: number, cause: "quota" | "disk"): Promise<void> {
+    const { self, clock, core, state, logger } = this.#parts;
+    const { compactRevision } = state.machine;
+    const upTo = this.#revisions.previous;
+    const startedAt = clock.now();
+    const plan = await this.#parts.planCompaction(shareToFree(usedShare), upTo);
+    if (!core.isLeader || state.machine.compactRevision !== compactRevision) return;
+    const { freedShare = 0 } = plan ?? {};
+    if (cause === "quota" && usedShare * (1 - freedShare) >= SPACE_LEVELS.full)
+      this.#raise(self, "the quota is used up");
+    if (plan === undefined || !(this.#hasAlarm || isWorthCompacting(freedShare, usedShare))) {
+      const pauseMs = Math.max(PAUSE_MS, PAUSE_FACTOR * (clock.now() - startedAt));
+      this.#futilePlan = { upTo: plan === undefined ? upTo : -1, retryAt: clock.now() + pauseMs };
+      return;
     }
+    const { revision } = plan;
+    const result = await this.#propose({ kind: "compact", revision });
+    if (result.kind !== "compact") return;
+    this.#task.wake(BUSY_CHECK_MS);
+    const retainedRevisions = result.revision - revision;
+    logger.warn(
+      { event: cause, revision, retainedRevisions, usedPercent: Math.floor(100 * usedShare) },
+      cause === "quota"
+        ? "compacted history beyond the configured retention: the quota is nearly used up"
+        : "compacted history beyond the configured retention: no quorum has enough disk space",
+    );
+  }
+
+  #raise(member: MemberId, why: string): void {
+    if (this.#hasAlarm || !this.#parts.core.isLeader) return;
+    this.#attempt("alarm", () => {
+      this.#parts.logger.warn(this.#alarmFields(), `${why}: raising alarm NOSPACE`);
+      const alarm = { member: BigInt(member), kind: "nospace" } as const;
+      return this.#propose({ kind: "alarm", action: "leader-raise", alarm });
+    });
+  }
+
+  #clear({ member, kind }: Alarm): void {
+    this.#attempt("alarm", () => {
+      this.#parts.logger.info(this.#alarmFields(), "there is space again: ending alarm NOSPACE");
+      return this.#propose({ kind: "alarm", action: "leader-clear", alarm: { member, kind } });
+    });
+  }
+
+  #alarmFields() {
+    return { event: "alarm", stateBytes: this.#bytes, quotaBytes: this.#parts.options.quotaBytes };
+  }
+
+  #propose(operation: CompactOperation | AlarmOperation) {
+    const { clock, session } = this.#parts;
+    return session.propose(operation, { deadline: clock.now() + PROPOSAL_MS });
+  }
+
+  /** Runs one remedy of each kind at a time. After a failure, a later check retries. */
+  #attempt(kind: "alarm" | "compact", remedy: () => Promise<unknown>): void {
+    if (this.#inProgress.has(kind)) return;
+    this.#inProgress.add(kind);
+    remedy()
+      .catch((error: unknown) => {
+        if (this.#isStopped) return;
+        const fields = { kind, why: messageOf(error) };
+        this.#parts.logger.warn(fields, "could not keep the state below its quota yet");
+      })
+      .finally(() => this.#inProgress.delete(kind));
   }
 }

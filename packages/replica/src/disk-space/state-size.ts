@@ -72,6 +72,10 @@ export class StateSize {
     return this.#bytes;
   }
 
+  get pinnedBytes(): number {
+    return this.#engine.pinnedBytes ?? 0;
+  }
+
   get longKeyBytes(): number {
     return this.#engine.longKeyBytes ?? 0;
   }

@@ -60,6 +60,8 @@ function leaderOf(given: Given) {
     next: LAST_INDEX,
     isLive: connected.has(id),
     isSnapshotUrgent: false,
+    isNeeded: true,
+    isThrottling: false,
   });
   const healing = new Healing(
     testContext({

@@ -14,7 +14,7 @@ import { TimeToLiveRequests } from "./time-to-live-requests.ts";
 export interface MemberLeasesParts extends MemberContext {
   readonly core: CoreLoop;
   readonly clusterClock: ClusterClock;
-  readonly session: NodeSession;
+  readonly session: Pick<NodeSession, "propose">;
   readonly state: ActiveState;
   readonly requests: PeerRequests;
 }

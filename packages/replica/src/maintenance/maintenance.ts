@@ -1,3 +1,5 @@
+import { FIRST_GROUP } from "@holdfast/base";
+import { HistorySurvey, rowLayout } from "@holdfast/state-machine";
 import { QuotaMonitor } from "../disk-space/quota.ts";
 import type { StateSize } from "../disk-space/state-size.ts";
 import type { Member } from "../member.ts";
@@ -18,11 +20,12 @@ export class Maintenance {
 
   /** @param size Returns the size of the active state. */
   constructor(
-    { context, core, state, session, diskSpace: disks }: Member,
+    member: Member,
     budgets: NodeBudgets,
     size: () => StateSize | undefined,
     { directories: { revisionTimes }, diskSpace }: Pick<ReplicaParts, "directories" | "diskSpace">,
   ) {
+    const { context, core, state, session, diskSpace: disks } = member;
     this.compaction = new AutoCompaction(context, core, state, session, revisionTimes);
     this.quota = new QuotaMonitor({
       ...context,
@@ -33,6 +36,14 @@ export class Maintenance {
       diskSpace,
       disks,
       budgets,
+      abortSnapshots: () => member.abortSnapshots(),
+      planCompaction: async (share, upTo) => {
+        const range = { after: state.machine.compactRevision, upTo };
+        const survey = new HistorySurvey(rowLayout(FIRST_GROUP), context.random, range);
+        // Each step is a read of its own, so the survey pins no files and yields to clients.
+        while (await state.read(() => survey.advance()));
+        return survey.compactionFor(share);
+      },
     });
     this.#tasks = [
       new TableCheck(context, () => state.files.engine, budgets.tableChecks),

@@ -9,7 +9,13 @@ export type PeerMessage =
    * A batch for the leader. It belongs to a session, so it is safe to send it twice. There is no
    * reply: the sender knows the result when it applies the batch (decision 29).
    */
-  | { readonly kind: "forward"; readonly from: MemberId; readonly batch: Uint8Array }
+  | {
+      readonly kind: "forward";
+      readonly from: MemberId;
+      readonly batch: Uint8Array;
+      /** Lets it overtake bulk messages in the sender's queue. Not sent on the wire. */
+      readonly isUrgent?: boolean | undefined;
+    }
   | {
       readonly kind: "forward-refused";
       readonly from: MemberId;

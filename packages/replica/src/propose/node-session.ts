@@ -28,6 +28,7 @@ import {
   RequestTooLargeError,
 } from "../replica-errors.ts";
 import type { PendingBatch, Proposer } from "./proposer.ts";
+import { URGENT_BATCH_BYTES_MAX } from "./urgent-operations.ts";
 
 interface Caller {
   readonly operation: Operation;
@@ -64,10 +65,16 @@ const BATCHES_IN_FLIGHT_MAX = 8;
  * They wait at most this long, in ms. Between distant members, the next result takes a round trip.
  */
 const BATCH_WAIT_MS_MAX = 5;
+/**
+ * Larger operations never share a batch with smaller ones, so that small writes can overtake bulk
+ * writes that the leader throttles (decision 11).
+ */
+const SMALL_OPERATION_BYTES = 1024;
 
 /**
  * The session in which this node proposes operations that have no session, such as those of etcd
- * clients. All operations of an event-loop iteration form one batch (decision 24).
+ * clients. The operations of an event-loop iteration are batched (decision 24). A member has a
+ * second session for urgent operations, with its own queue and sequence window (decision 22).
  *
  * The session is opened in the log for the first operation. After the cluster has ended it because
  * it was idle, the next operation opens another one. Operations wait outside of batches while no
@@ -78,6 +85,7 @@ export class NodeSession {
   readonly #proposer: Proposer;
   readonly #state: Pick<ActiveState, "applied">;
   readonly #levels: Pick<MemberLevels, "refusal">;
+  readonly #isUrgent: boolean;
   readonly #open = new RenewedSet<Caller>();
   /** The size of the operations without a result. */
   openBytes = 0;
@@ -93,7 +101,9 @@ export class NodeSession {
     proposer: Proposer,
     state: Pick<ActiveState, "applied">,
     levels: Pick<MemberLevels, "refusal">,
+    lane: "normal" | "urgent" = "normal",
   ) {
+    this.#isUrgent = lane === "urgent";
     this.#context = context;
     this.#sweeps = new RepeatedTask(context.clock, () => {
       this.#sweep();
@@ -153,7 +163,7 @@ export class NodeSession {
     if (this.openBytes + bytes > pendingBytesMax) {
       return new OverloadedError(`at most ${pendingBytesMax} bytes of operations can be under way`);
     }
-    if (this.#proposer.isBehind)
+    if (this.#proposer.isBehind && !this.#isUrgent)
       return new OverloadedError("this node is behind in applying entries");
     if (call.requireLeader === true && !this.#proposer.hasLeader) {
       return new NoLeaderError("no leader is known");
@@ -199,7 +209,7 @@ export class NodeSession {
     const bytes = encodeBatch({ session: session.id, firstSequence, ackedBelow, operations });
     const fits =
       firstSequence + callers.length <= ackedBelow + SESSION_WINDOW &&
-      this.#proposer.hasCapacity(callers.length, bytes.length);
+      this.#proposer.hasCapacity(callers.length, bytes.length, this.#isUrgent);
     if (!fits) return false;
     session.nextSequence += callers.length;
     session.inFlight.add(firstSequence);
@@ -208,6 +218,7 @@ export class NodeSession {
       firstSequence,
       count: callers.length,
       bytes,
+      isUrgent: this.#isUrgent,
       deadline: Math.max(...callers.map(({ call }) => call.deadline)),
       timesSent: 0,
       timesRefused: 0,
@@ -235,11 +246,17 @@ export class NodeSession {
   /** The oldest waiting callers whose operations fit into one entry. */
   #nextCallers(): readonly Caller[] {
     const { batchOperationsMax, entryBytesMax } = this.#context.options;
+    // Operation sizes are estimates, so urgent batches leave a margin.
+    const bytesMax = Math.min(
+      entryBytesMax,
+      this.#isUrgent ? URGENT_BATCH_BYTES_MAX / 2 : Infinity,
+    );
     const next: Caller[] = [];
     let bytes = 0;
     for (const caller of this.#waiting) {
       if (next.length === batchOperationsMax) break;
-      if (next.length > 0 && bytes + caller.bytes > entryBytesMax) break;
+      if (isSmall(caller) !== isSmall(next[0] ?? caller)) continue;
+      if (next.length > 0 && bytes + caller.bytes > bytesMax) break;
       if (!this.#checkWritable(caller)) continue;
       bytes += caller.bytes;
       next.push(caller);
@@ -267,6 +284,7 @@ export class NodeSession {
       firstSequence: OPENING_SEQUENCE,
       count: 1,
       bytes: encodeBatch({ session: session.id, ...opening, operations }),
+      isUrgent: this.#isUrgent,
       deadline: clock.now() + OPENING_MS_MAX,
       timesSent: 0,
       timesRefused: 0,
@@ -372,6 +390,10 @@ export class NodeSession {
     caller.call.signal?.removeEventListener("abort", caller.abort);
     return true;
   }
+}
+
+function isSmall({ bytes }: Caller): boolean {
+  return bytes <= SMALL_OPERATION_BYTES;
 }
 
 function newSession(random: Random): Session {

@@ -19,7 +19,7 @@ import type { MemberLevels } from "../levels/member-levels.ts";
 import { firstSweepMs, SWEEP_MS } from "../member-context.ts";
 import type { ForwardRefusal } from "../ports/peer-messages.ts";
 import type { PeerNetwork } from "../ports/peer-network.ts";
-import type { ReplicaCall, SessionBatch } from "../replica-api.ts";
+import type { ReplicaCall, ReplicaLeases, SessionBatch } from "../replica-api.ts";
 import {
   CallAbortedError,
   NoLeaderError,
@@ -29,6 +29,7 @@ import {
 } from "../replica-errors.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
 import type { PhaseTimes, RequestPhases } from "./request-phases.ts";
+import { isUrgentBatch, URGENT_RESERVE } from "./urgent-operations.ts";
 
 export interface ProposerParts {
   readonly self: MemberId;
@@ -41,6 +42,7 @@ export interface ProposerParts {
   /** The time after which a forwarded batch without a result is sent again, in ms. */
   readonly retryMs: Millis;
   readonly phases: PhaseTimes;
+  readonly leases: Pick<ReplicaLeases, "find">;
   /** Whether applying is so far behind that this member refuses proposals (decision 26). */
   isBehind(): boolean;
 }
@@ -53,6 +55,8 @@ export interface PendingBatch {
   /** See `CommandBatch.user`. */
   readonly user?: UserName | undefined;
   readonly bytes: Uint8Array;
+  /** Whether it bypasses backpressure (decision 22). */
+  readonly isUrgent?: boolean | undefined;
   /** The latest deadline of its callers. */
   readonly deadline: Millis;
   /** How many times the batch was proposed or forwarded. */
@@ -147,11 +151,12 @@ export class Proposer {
   }
 
   /** Whether `count` more operations with `bytes` can be pending. */
-  hasCapacity(count: number, bytes: number): boolean {
+  hasCapacity(count: number, bytes: number, isUrgent = false): boolean {
     const { pendingOperationsMax } = this.#parts.options;
     return (
-      this.#operations + count <= pendingOperationsMax &&
-      this.#bytes + bytes <= this.pendingBytesMax
+      this.#operations + count <=
+        pendingOperationsMax + (isUrgent ? URGENT_RESERVE.operations : 0) &&
+      this.#bytes + bytes <= this.pendingBytesMax + (isUrgent ? URGENT_RESERVE.bytes : 0)
     );
   }
 
@@ -159,7 +164,7 @@ export class Proposer {
   submit(batch: SessionBatch, call: ReplicaCall): Promise<readonly OperationResult[]> {
     const refusal = this.#refusal(batch, call);
     if (refusal !== undefined) return Promise.reject(refusal);
-    const { bytes, session, firstSequence, count, user } = batch;
+    const { bytes, session, firstSequence, count, user, isUrgent } = batch;
     return new Promise((resolve, reject) => {
       const abort = (): void => {
         reject(new CallAbortedError("the batch was cancelled", "unknown"));
@@ -172,6 +177,7 @@ export class Proposer {
         count,
         user,
         bytes,
+        isUrgent,
         deadline: call.deadline,
         timesSent: 0,
         timesRefused: 0,
@@ -230,7 +236,7 @@ export class Proposer {
     const proposalPolicy = this.#policyFor(bytes);
     if (proposalPolicy !== "accept") {
       this.#refuse(peer, header, proposalPolicy === "refuse" ? "no-space" : "not-leader");
-    } else if (this.#parts.isBehind()) this.#refuse(peer, header, "overloaded");
+    } else if (this.isBehind && !this.#isUrgent(bytes)) this.#refuse(peer, header, "overloaded");
     else {
       this.#propose(bytes, (outcome) => {
         if (outcome.kind === "refused") this.#refuse(peer, header, forwardRefusal(outcome));
@@ -259,11 +265,11 @@ export class Proposer {
     }
   }
 
-  #refusal({ bytes, count }: SessionBatch, call: ReplicaCall): HoldfastError | undefined {
+  #refusal({ bytes, count, isUrgent }: SessionBatch, call: ReplicaCall): HoldfastError | undefined {
     if (call.signal?.aborted === true) {
       return new CallAbortedError("the call was cancelled", "not-applied");
     }
-    if (this.isBehind || !this.hasCapacity(count, bytes.length)) {
+    if ((this.isBehind && !isUrgent) || !this.hasCapacity(count, bytes.length, isUrgent)) {
       return new OverloadedError("too many operations are under way on this node");
     }
     if (call.requireLeader === true && !this.hasLeader) {
@@ -279,7 +285,13 @@ export class Proposer {
    */
   #policyFor(batch: Uint8Array): ProposalPolicy {
     const policy = this.#parts.diskSpace.proposalPolicy;
+    if (policy === "hold" && this.#isUrgent(batch)) return "accept";
     return policy === "refuse" && !onlyNeedsSpace(batch) ? "accept" : policy;
+  }
+
+  /** The leader classifies a batch itself, because forwarded batches carry no priority. */
+  #isUrgent(batch: Uint8Array): boolean {
+    return isUrgentBatch(batch, this.#parts.leases);
   }
 
   get #diskFullError(): NoSpaceError {
@@ -305,7 +317,9 @@ export class Proposer {
     if (policy !== "accept") return;
     batch.timesSent++;
     if (to !== self) {
-      network.send(to, [{ kind: "forward", from: self, batch: batch.bytes }]);
+      network.send(to, [
+        { kind: "forward", from: self, batch: batch.bytes, isUrgent: batch.isUrgent },
+      ]);
       return;
     }
     this.#propose(batch.bytes, (outcome) => {
@@ -317,7 +331,10 @@ export class Proposer {
   /** Has the core append a batch to the log of this leader. */
   #propose(payload: Uint8Array, settle: (outcome: Outcome) => void): void {
     this.#parts.core.request(
-      (token) => ({ kind: "propose", proposals: [{ token, payload }] }),
+      (token) => ({
+        kind: "propose",
+        proposals: [{ token, payload, isUrgent: () => this.#isUrgent(payload) }],
+      }),
       settle,
     );
   }
@@ -342,6 +359,8 @@ export class Proposer {
       case "not-leader":
         return;
       case "overloaded":
+        // The sweep resends it. Leaders before version 0.4.0 shed urgent batches too.
+        if (batch.isUrgent) return;
         return this.#failIfInNoLog(key, batch, new OverloadedError(LEADER_OVERLOADED));
       case "no-space":
         return this.#failIfInNoLog(key, batch, new NoSpaceError(ALL_DISKS_FULL));
@@ -381,7 +400,8 @@ export class Proposer {
     const { acceptedInTerm, sentAt, deadline, timesSent, timesRefused } = batch;
     const { core, self, retryMs } = this.#parts;
     if (acceptedInTerm === core.status().term && core.leader === self) return false;
-    const forTransfer = timesSent > timesRefused ? Math.floor(this.#bytes / BYTES_PER_RETRY) : 0;
+    const forTransfer =
+      timesSent > timesRefused && !batch.isUrgent ? Math.floor(this.#bytes / BYTES_PER_RETRY) : 0;
     const forAnswer = 2 ** Math.min(Math.max(timesSent - 1, 0), RETRY_DOUBLINGS_MAX);
     const transferMs = Math.min(
       retryMs * Math.min(forTransfer, TRANSFER_RETRIES_MAX),

@@ -17,7 +17,12 @@ import {
   SnapshotReader,
   type StateStore,
 } from "@holdfast/storage";
-import { OverloadedError, ReplicaStoppedError, RequestTimedOutError } from "../replica-errors.ts";
+import {
+  OverloadedError,
+  ReplicaStoppedError,
+  RequestTimedOutError,
+  SnapshotAbortedError,
+} from "../replica-errors.ts";
 import { readMeta } from "./state-meta.ts";
 
 /**
@@ -46,6 +51,7 @@ export interface ClientSnapshot {
    *
    * @throws {ReplicaStoppedError} if this member no longer uses the state.
    * @throws {RequestTimedOutError} if the snapshot was closed because nobody read from it.
+   * @throws {SnapshotAbortedError} if writes needed the disk space that it pinned.
    */
   next(): Promise<SnapshotChunk>;
   /** Releases disk space. May be repeated. */
@@ -87,6 +93,12 @@ export class ClientSnapshots {
     } finally {
       this.#opening.delete(opening);
     }
+  }
+
+  /** Releases the disk space that the open snapshots pin. Returns their number. */
+  abortAll(): number {
+    for (const snapshot of this.#open) snapshot.abort(new SnapshotAbortedError());
+    return this.#open.size;
   }
 
   /** Resolves when all snapshots are closed. */
@@ -150,7 +162,7 @@ class OpenSnapshot implements ClientSnapshot {
   readonly #closed: () => void;
   #reading: Promise<unknown> = Promise.resolve();
   #closing: Promise<void> | undefined;
-  #isIdle = false;
+  #abortReason: Error | undefined;
   #cancelIdle: Cancel = () => undefined;
 
   constructor(parts: OpenSnapshotParts, closed: () => void) {
@@ -170,7 +182,7 @@ class OpenSnapshot implements ClientSnapshot {
   async next(): Promise<SnapshotChunk> {
     this.#cancelIdle();
     await this.#parts.pace.pass(SNAPSHOT_LIMITS.chunkBytes);
-    if (this.#closing !== undefined) throw this.#isIdle ? idle() : stateClosed();
+    if (this.#closing !== undefined) throw this.#abortReason ?? stateClosed();
     const reading = this.#reader.next();
     this.#reading = reading.catch((failure: unknown) => {
       if (damageIn(failure) !== undefined) this.#parts.fail(failure);
@@ -178,6 +190,12 @@ class OpenSnapshot implements ClientSnapshot {
     const chunk = await reading;
     this.#startIdleTimer();
     return chunk;
+  }
+
+  abort(reason: Error): void {
+    this.#abortReason ??= reason;
+    // The owner gets a failure from its own call of `close`.
+    this.close().catch(() => undefined);
   }
 
   close(): Promise<void> {
@@ -195,10 +213,7 @@ class OpenSnapshot implements ClientSnapshot {
 
   #startIdleTimer(): void {
     if (this.#closing !== undefined) return;
-    this.#cancelIdle = this.#parts.clock.timer(CLIENT_IDLE_MS, () => {
-      this.#isIdle = true;
-      void this.close();
-    });
+    this.#cancelIdle = this.#parts.clock.timer(CLIENT_IDLE_MS, () => this.abort(idle()));
   }
 }
 

@@ -246,7 +246,7 @@ class Transfer {
     const { openEngine, network, directories, eventLoop } = this.#parts;
     const engine = await openEngine(directory);
     try {
-      separateValues(engine, this.wanted.meta.membership, this.#parts.options);
+      separateValues(engine, this.wanted.meta.membership);
       this.#source = network.snapshotSource(this.wanted.from);
       // Each batch costs a sync, so it is as large as the memory allows.
       const batchBytes = Math.max(

@@ -156,6 +156,17 @@ export class SnapshotServer {
     return this.#transfers.get(peer)?.isSent === false;
   }
 
+  /** Ends the transfers that fault tolerance does not depend on. Returns their number. */
+  abortOptional(): number {
+    const { peers } = this.#parts.core.status();
+    const optional = [...this.#transfers.keys()].filter(
+      (peer) =>
+        !peers.some(({ id, isNeeded, state }) => id === peer && isNeeded && state === "snapshot"),
+    );
+    for (const peer of optional) this.#end(peer);
+    return optional.length;
+  }
+
   /** Ends all transfers, because this member no longer leads. */
   endAll(): void {
     for (const peer of [...this.#transfers.keys()]) this.#end(peer);

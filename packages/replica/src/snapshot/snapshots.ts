@@ -69,6 +69,11 @@ export class Snapshots {
     return this.#server.isSendingTo(peer);
   }
 
+  /** See {@link SnapshotServer.abortOptional}. */
+  abortOptional(): number {
+    return this.#server.abortOptional();
+  }
+
   /** Call this when this member no longer leads. */
   leadershipLost(): void {
     this.#server.endAll();

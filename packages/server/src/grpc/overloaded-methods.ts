@@ -10,6 +10,8 @@ import { requestPriority } from "./unary-call.ts";
  * are refused only later.
  */
 const REFUSED_EARLY = "etcdserverpb.KV";
+/** Only the body shows whether such a call releases a lock, which must not be shed. */
+const MAY_RELEASE_LOCK = "DeleteRange";
 
 /**
  * Refuses calls to an overloaded node as soon as their headers arrive. {@link Admission.run} would
@@ -24,7 +26,7 @@ export class OverloadedMethods implements Overload {
     this.#admission = admission;
     for (const calls of ledger.methods()) {
       const { service, method, type } = calls.name;
-      if (service === REFUSED_EARLY && type === "unary") {
+      if (service === REFUSED_EARLY && type === "unary" && method !== MAY_RELEASE_LOCK) {
         this.#calls.set(`/${service}/${method}`, calls);
       }
     }

@@ -79,11 +79,7 @@ export class Admission {
   readonly #concurrency: ConcurrencyLimit;
   readonly #queue: FairQueue;
   readonly #share: KeyspaceShare | undefined;
-  /**
-   * Admits batches of only lease renewals, which must not queue behind requests that wait for the
-   * rate limit.
-   */
-  #renewals: Admission | undefined;
+  #urgent: Admission | undefined;
   #underWay = 0;
   #underWayBytes = 0;
   #criticalUnderWay = 0;
@@ -106,6 +102,14 @@ export class Admission {
     this.#queue = new FairQueue(share?.node.waiting);
   }
 
+  /**
+   * Admits keep-alives and lock releases, which wait for neither bulk writes nor the rate limit.
+   */
+  get urgent(): Admission {
+    this.#urgent ??= new Admission(this.#ports, this.#limits, this.#share?.withoutRate());
+    return this.#urgent;
+  }
+
   /** See {@link KeyspaceShare.inFlightMax}. */
   get inFlightMax(): number {
     return this.#share?.inFlightMax ?? 0;
@@ -113,7 +117,7 @@ export class Admission {
 
   /** Returns the number of requests with this priority that wait. */
   waiting(priority: Priority): number {
-    return this.#queue.requestsWith(priority) + (this.#renewals?.waiting(priority) ?? 0);
+    return this.#queue.requestsWith(priority);
   }
 
   /**
@@ -121,7 +125,7 @@ export class Admission {
    * seconds.
    */
   hasRefused(...priorities: readonly Priority[]): boolean {
-    if (this.#renewals?.hasRefused(...priorities)) return true;
+    if (this.#urgent?.hasRefused(...priorities)) return true;
     const since = this.#ports.clock.now() - OVERLOADED_MS;
     return priorities.some((priority) => (this.#refusedAt.get(priority) ?? -Infinity) > since);
   }
@@ -147,10 +151,6 @@ export class Admission {
     work: () => Promise<Answer>,
   ): Promise<Answer> {
     const { client, priority, signal } = asker;
-    if (terms.operations === 0 && this.inFlightMax > 0) {
-      this.#renewals ??= new Admission(this.#ports, this.#limits, this.#share?.withoutRate());
-      return this.#renewals.run(asker, terms, work);
-    }
     if (this.#startsNow(priority)) return this.#start(work, asker, terms);
     if (!this.#canServe("normal")) this.#concurrency.reached();
     // Otherwise the end of another request starts this one.

@@ -7,8 +7,7 @@ export interface RequestConstraints {
   /** Size of the keys and values, in bytes. */
   readonly bytes: number;
   /**
-   * The operations that count for the share of the keyspace. Default: 1. With 0, the rate limit
-   * does not apply.
+   * The operations that count for the share of the keyspace. Default: 1.
    */
   readonly operations?: number;
 }

@@ -47,9 +47,8 @@ function keyspaceWith(perSecond: number | undefined, hasNeighbours = true) {
     const asker = { client, priority: "normal", signal: { aborted: false } } as const;
     const terms = { deadline: time.now() + 5_000, bytes: 0, operations };
     const work = async () => served.push({ client, iteration: time.now() });
-    admissions[node]
-      ?.run(asker, terms, work)
-      .catch(({ message }) => refused.push(`${client}: ${message}`));
+    const lane = client === "renewal" ? admissions[node]?.urgent : admissions[node];
+    lane?.run(asker, terms, work).catch(({ message }) => refused.push(`${client}: ${message}`));
   };
   const servedOf = (name: string): number => served.filter(({ client }) => client === name).length;
   return { time, settings, served, servedOf, refused, ask };
@@ -81,7 +80,7 @@ test("a quiet client and renewals are served during a flood", async () => {
   for (let at = 0; at < 1_000; at++) {
     ask("flood");
     if (at % 100 === 0) for (const node of [0, 1]) ask("quiet", node);
-    ask("renewal", 0, 0);
+    ask("renewal");
     await time.advance(4);
   }
 

@@ -31,6 +31,7 @@ import {
   validateQuery,
 } from "@holdfast/protocol/commands";
 import {
+  isUrgent,
   type ReadPoint,
   type ReplicaApi,
   ReplicaStoppedError,
@@ -269,9 +270,16 @@ export class SessionStream {
         audited?.([], failure);
         ended(messageOf(failure));
       };
-      const proposed = { bytes, session: this.#session, firstSequence, count, user };
-      const counted = opens || batch.operations.every(isRenewal) ? 0 : count;
-      this.#propose(proposed, counted, request, caller).then(async (results) => {
+      const { leases } = this.#ports.replica;
+      const proposed = {
+        bytes,
+        session: this.#session,
+        firstSequence,
+        count,
+        user,
+        isUrgent: opens || batch.operations.every((operation) => isUrgent(operation, leases)),
+      };
+      this.#propose(proposed, request, caller).then(async (results) => {
         const refusal = foreignSessionError(results);
         if (refusal !== undefined) return failed(refusal);
         const encoding = encode(results);
@@ -410,17 +418,13 @@ export class SessionStream {
     return { client: this.#name, priority, signal: this.#signal, since, traceParents };
   }
 
-  #propose(
-    batch: SessionBatch,
-    operations: number,
-    { timeoutMs }: SessionRequest,
-    caller: RequestCaller,
-  ) {
+  #propose(batch: SessionBatch, { timeoutMs }: SessionRequest, caller: RequestCaller) {
     const { replica, calls } = this.#ports;
     const deadline = calls.deadline(timeoutMs || Number.POSITIVE_INFINITY);
     const call = { deadline, progress: caller };
-    const terms = { deadline, bytes: batch.bytes.length, operations };
-    return calls.admission.run(caller, terms, () => replica.submit(batch, call));
+    const terms = { deadline, bytes: batch.bytes.length, operations: batch.count };
+    const lane = batch.isUrgent ? calls.admission.urgent : calls.admission;
+    return lane.run(caller, terms, () => replica.submit(batch, call));
   }
 
   #settleFailed(inFlight: RequestInFlight, part: Part, failure: unknown): void {
@@ -519,10 +523,6 @@ function describerOf(batch: CommandBatch, commands: Uint8Array): () => RequestDe
     const { operations } = decodeBatch(commands);
     return { method, operations: count, keyOf: (at) => operations[at] && firstKey(operations[at]) };
   };
-}
-
-function isRenewal({ kind }: Operation): boolean {
-  return kind === "lease-renew";
 }
 
 function isTxn({ kind }: Operation): boolean {

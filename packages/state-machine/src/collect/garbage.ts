@@ -28,6 +28,10 @@ const HISTORY_ROWS = 1000;
 export interface HistoryGarbage {
   /** The events that no read can reach. */
   readonly events: EventReference[];
+  /** For each event, the lowest compact revision that releases it. */
+  readonly releasedAt: Revision[];
+  /** The current versions of the page's keys. */
+  readonly live: EventReference[];
   /** The `history` rows that refer to no other events. */
   readonly rowKeys: ByteString[];
   /** Where the next page starts; `undefined` after the last page. */
@@ -57,7 +61,13 @@ export function* historyGarbage(
   const mayHaveMore = isFullScan(scan, rows);
   // The next page starts with the last row of this one.
   if (mayHaveMore && rows.length === 1) rows = yield* needScan({ from, to: scan.to, limit: 2 });
-  const garbage: HistoryGarbage = { events: [], rowKeys: [], resume: undefined };
+  const garbage: HistoryGarbage = {
+    events: [],
+    releasedAt: [],
+    live: [],
+    rowKeys: [],
+    resume: undefined,
+  };
   for (const [at, row] of rows.entries()) {
     // The next row decides whether the version of a `history` row is dead.
     const needsNextPage = mayHaveMore && at > 0 && at === rows.length - 1;
@@ -69,7 +79,9 @@ export function* historyGarbage(
       addHistory(garbage, { layout, row, next: rows[at + 1] }, bounds);
       continue;
     }
-    const { earlier, modRevision } = decodeCurrent(row.value);
+    const current = decodeCurrent(row.value);
+    const { earlier, modRevision } = current;
+    garbage.live.push(current);
     if (earlier !== undefined) addListed(garbage, { earlier, until: modRevision }, bounds);
   }
   return garbage;
@@ -92,6 +104,7 @@ function addHistory(
     const isOldDeletion = event.tombstone && revision < compactRevision;
     if (!isSuperseded && !isOldDeletion) return;
     garbage.events.push(event);
+    garbage.releasedAt.push(isSuperseded && !isOldDeletion ? later.revision : revision + 1);
   }
   garbage.rowKeys.push(row.key);
 }
@@ -109,7 +122,9 @@ function addListed(
   const versions = decodeEarlierVersions(earlier);
   for (const [at, version] of versions.entries()) {
     const replacedAt = versions[at + 1]?.modRevision ?? until;
-    if (replacedAt > collected && replacedAt <= compactRevision) garbage.events.push(version);
+    if (replacedAt <= collected || replacedAt > compactRevision) continue;
+    garbage.events.push(version);
+    garbage.releasedAt.push(replacedAt);
   }
 }
 

@@ -21,6 +21,7 @@ export const STREAM_NAMES: readonly StreamName[] = ["raft", "heartbeat"];
 /** The stream that a message is sent on. */
 export function streamNameOf(peerMessage: PeerMessage): StreamName {
   if (peerMessage.kind === "keyspace") return streamNameOf(peerMessage.message);
+  if (peerMessage.kind === "forward" && peerMessage.isUrgent) return "heartbeat";
   if (peerMessage.kind !== "raft") return "raft";
   switch (peerMessage.message.kind) {
     case "append-request":

@@ -1,0 +1,85 @@
+import type { Clock, Millis, Revision } from "@holdfast/base";
+import type { StateMachine } from "@holdfast/state-machine";
+import type { StateStore } from "@holdfast/storage";
+import type { StateSize } from "./state-size.ts";
+
+export interface SpaceReclaimerDeps {
+  readonly clock: Clock;
+  readonly state: {
+    readonly files: { readonly store: Pick<StateStore, "flush" | "whenDurable"> };
+    readonly machine: Pick<StateMachine, "collected">;
+  };
+  /** Returns the size of the active state; `undefined` before it is open. */
+  size(): Pick<StateSize, "compact"> | undefined;
+}
+
+/** Compacts the engine, one pass at a time, so that collected history leaves the disk. */
+export class SpaceReclaimer {
+  readonly #deps: SpaceReclaimerDeps;
+  /** The last pass, whether or not it succeeded. `revision` is the collected one at its start. */
+  last: { readonly revision: Revision; readonly endedAt: Millis; readonly tookMs: Millis } = {
+    revision: -1,
+    endedAt: Number.NEGATIVE_INFINITY,
+    tookMs: 0,
+  };
+  /** Set when another pass would free space without further garbage collection. */
+  needsAnotherPass = false;
+  /** Resolves when the snapshots that pinned files during the last pass are closed. */
+  #heldUntil: Promise<void> | undefined;
+  #running: Promise<void> | undefined;
+
+  constructor(deps: SpaceReclaimerDeps) {
+    this.#deps = deps;
+  }
+
+  /** Whether no pass is running and one would free space. */
+  get isDue(): boolean {
+    if (this.#running !== undefined) return false;
+    return this.needsAnotherPass || this.#deps.state.machine.collected > this.last.revision;
+  }
+
+  /** Starts a pass, or joins the running one. */
+  run(): Promise<void> {
+    this.#running ??= this.#pass().finally(() => {
+      this.#running = undefined;
+    });
+    return this.#running;
+  }
+
+  /** Resolves when all collected history has left the disk, including pinned files. */
+  async reclaimAll(): Promise<void> {
+    await this.#running?.catch(() => undefined);
+    await this.run();
+    if (this.#heldUntil === undefined) return;
+    await this.#heldUntil;
+    await this.run();
+  }
+
+  async #pass(): Promise<void> {
+    const { clock, state } = this.#deps;
+    const size = this.#deps.size();
+    const revision = state.machine.collected;
+    let startedAt: Millis | undefined;
+    const start = (): void => {
+      startedAt = clock.now();
+    };
+    this.needsAnotherPass = false;
+    try {
+      // Garbage collection has deleted the rows only in the overlay so far.
+      const { store } = state.files;
+      await Promise.all([store.whenDurable(), store.flush()]);
+      start();
+      // Waiting for another keyspace's compaction must not count as work.
+      const result = await size?.compact(start);
+      this.#heldUntil = result?.heldUntil?.then(() => {
+        this.needsAnotherPass = true;
+      });
+    } catch (error) {
+      this.needsAnotherPass = true;
+      throw error;
+    } finally {
+      const endedAt = clock.now();
+      this.last = { revision, endedAt, tookMs: endedAt - (startedAt ?? endedAt) };
+    }
+  }
+}

@@ -1,0 +1,28 @@
+import { fromByteString } from "@holdfast/base";
+import { encodeBatch, type Operation } from "@holdfast/protocol/commands";
+import type { Lease } from "@holdfast/state-machine";
+import { expect, test } from "vitest";
+import { put } from "../../test/proposal-fixture.ts";
+import { isUrgentBatch } from "./urgent-operations.ts";
+
+const LEASES = { find: (id: bigint) => (id === 0x2an ? ({ id } as Lease) : undefined) };
+const RENEW = { kind: "lease-renew", ids: [1n] } as const;
+
+function remove(key: string, end = "") {
+  const range = { key: fromByteString(key), rangeEnd: fromByteString(end) };
+  return { kind: "delete-range", ...range, prevKv: false } as const;
+}
+
+test.each<[string, boolean, Operation[]]>([
+  ["a keep-alive", true, [RENEW]],
+  ["a revocation", true, [{ kind: "lease-revoke", id: 1n, expiry: undefined }]],
+  ["an unlock", true, [remove("lock/2a")]],
+  ["a resignation", true, [{ kind: "txn", compares: [], success: [remove("e/2a")], failure: [] }]],
+  ["a deletion that names no lease", false, [remove("item/2b")]],
+  ["a range deletion", false, [remove("lock/2a", "m")]],
+  ["a keep-alive beside a put", false, [RENEW, put("k")]],
+])("%s is urgent: %s", (_, expected, operations) => {
+  const header = { session: new Uint8Array(16), firstSequence: 2, ackedBelow: 1 };
+
+  expect(isUrgentBatch(encodeBatch({ ...header, operations }), LEASES)).toBe(expected);
+});
