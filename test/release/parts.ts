@@ -177,6 +177,12 @@ export const PARTS: readonly Part[] = [
     watches: CLUSTER,
   },
   {
+    name: "bystanders",
+    files: /faults\/bystanders/,
+    tools: ["loop"],
+    watches: /\/(disk-space|propose|admission)\//,
+  },
+  {
     name: "faults",
     files: /^test\/(faults|support)\//,
     tools: [...ETCD, ...KERNEL],

@@ -124,7 +124,17 @@ export const LIMIT_SITUATIONS = [
   "leader with a wrong clock",
 ] as const;
 
+/** Situations of the runs with a bystander. */
+export const BYSTANDER_SITUATIONS = [
+  "slow snapshot reader",
+  "slow learner added",
+  "one disk filled gradually",
+  "snapshot aborted for disk space",
+  "bulk write throttled",
+] as const;
+
 export type Situation = (
+  | typeof BYSTANDER_SITUATIONS
   | typeof LIMIT_SITUATIONS
   | typeof SITUATIONS
   | typeof OPERATOR_SITUATIONS

@@ -6,6 +6,7 @@ import { describeNodes, leaderOf, membersOf, statusOf, votersOf } from "./cluste
 import { Nemesis } from "./faults/nemesis.ts";
 import { KeyspacePhases } from "./keyspaces/keyspace-phases.ts";
 import type { SimulatedKeyspaces } from "./keyspaces/simulated-keyspaces.ts";
+import { BystanderPhases } from "./limits/bystander-phases.ts";
 import { LimitPhases } from "./limits/limit-phases.ts";
 import { LEADER_ZONE, type Machine, zoneOf } from "./machine/machine.ts";
 import type { SimulatedCluster } from "./simulated-cluster.ts";
@@ -68,6 +69,10 @@ export async function runPhases(cluster: SimulatedCluster): Promise<void> {
   await requireSettled(cluster, FORMATION_FACTOR * patience(cluster), "after the start");
   cluster.marks.hit("cluster formed");
   await completed(cluster, cluster.clients.userClients.prepare());
+  if (cluster.plan.pressures !== "") {
+    await new BystanderPhases(cluster).run();
+    return requireEqualStates(cluster);
+  }
   if (cluster.plan.writeBytes > 0) return runWithLimits(cluster);
   if (cluster.keyspaces !== undefined) return runWithKeyspaces(cluster, cluster.keyspaces);
   const nemesis = startFaults(cluster);

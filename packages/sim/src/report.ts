@@ -1,4 +1,10 @@
-import { KEYSPACE_SITUATIONS, LIMIT_SITUATIONS, OPERATOR_SITUATIONS, SITUATIONS } from "./marks.ts";
+import {
+  BYSTANDER_SITUATIONS,
+  KEYSPACE_SITUATIONS,
+  LIMIT_SITUATIONS,
+  OPERATOR_SITUATIONS,
+  SITUATIONS,
+} from "./marks.ts";
 import { FAULTS_MS_DEFAULT, type RunResult } from "./run-seed.ts";
 
 /** Totals of many runs, as plain data for other processes. */
@@ -10,6 +16,7 @@ export interface RunStats {
   operatorRuns: number;
   /** Those that had limits. They count as neither. */
   limitRuns: number;
+  bystanderRuns: number;
   events: number;
   virtualMs: number;
   elections: number;
@@ -25,6 +32,7 @@ export function emptyRunStats(): RunStats {
     keyspaceRuns: 0,
     operatorRuns: 0,
     limitRuns: 0,
+    bystanderRuns: 0,
     events: 0,
     virtualMs: 0,
     elections: 0,
@@ -40,6 +48,7 @@ export function countRun(figures: RunStats, run: RunResult): void {
     keyspaceRuns: Number(flagOf(run.plan) === " --keyspaces"),
     operatorRuns: Number(run.plan.procedures !== ""),
     limitRuns: Number(run.plan.writeBytes > 0),
+    bystanderRuns: Number(run.plan.pressures !== ""),
     events: run.events,
     virtualMs: run.virtualMs,
     elections: run.elections,
@@ -66,16 +75,21 @@ function situationsOf({
   keyspaceRuns,
   operatorRuns,
   limitRuns,
+  bystanderRuns,
 }: RunStats): readonly string[] {
   return [
-    ...(runs === 0 || runs > keyspaceRuns + operatorRuns + limitRuns ? SITUATIONS : []),
+    ...(runs === 0 || runs > keyspaceRuns + operatorRuns + limitRuns + bystanderRuns
+      ? SITUATIONS
+      : []),
     ...(keyspaceRuns > 0 ? KEYSPACE_SITUATIONS : []),
     ...(operatorRuns > 0 ? OPERATOR_SITUATIONS : []),
     ...(limitRuns > 0 ? LIMIT_SITUATIONS : []),
+    ...(bystanderRuns > 0 ? BYSTANDER_SITUATIONS : []),
   ];
 }
 
-function flagOf({ keyspaces, procedures, writeBytes }: RunResult["plan"]): string {
+function flagOf({ keyspaces, procedures, pressures, writeBytes }: RunResult["plan"]): string {
+  if (pressures !== "") return " --bystander";
   if (writeBytes > 0) return " --limits";
   if (procedures !== "") return " --operator";
   return keyspaces > 0 ? " --keyspaces" : "";

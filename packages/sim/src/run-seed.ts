@@ -2,6 +2,7 @@ import type { Millis } from "@holdfast/base";
 import { RandomStreams } from "./dice.ts";
 import { runProcedures } from "./operator/procedures.ts";
 import { runPhases } from "./phases.ts";
+import { withBystander } from "./plan/bystander-plan.ts";
 import { withKeyspaces } from "./plan/keyspace-plan.ts";
 import { withLimits } from "./plan/limits-plan.ts";
 import { withOperator } from "./plan/operator-plan.ts";
@@ -30,6 +31,8 @@ export interface RunSettings {
   readonly hasOperator?: boolean | undefined;
   /** Whether the machines have little memory and small disks, which clients use up. */
   readonly hasLimits?: boolean | undefined;
+  /** Whether a client within its limits runs beside slow background work and filling disks. */
+  readonly hasBystander?: boolean | undefined;
   /** Whether the states keep values in value files. It combines with the other settings. */
   readonly hasValueFiles?: boolean | undefined;
   /** Changes the plan of the seed. */
@@ -67,12 +70,16 @@ export interface RunResult {
 export function planOf(
   seed: number,
   faultsMs: Millis = FAULTS_MS_DEFAULT,
-  kind: Pick<RunSettings, "hasKeyspaces" | "hasOperator" | "hasLimits" | "hasValueFiles"> = {},
+  kind: Pick<
+    RunSettings,
+    "hasKeyspaces" | "hasOperator" | "hasLimits" | "hasBystander" | "hasValueFiles"
+  > = {},
 ): Plan {
   const streams = new RandomStreams(seed);
   const dice = streams.stream("plan");
   const drawn = drawPlan(dice, faultsMs);
   const plan = kind.hasValueFiles ? withValueFiles(drawn, streams.stream("values")) : drawn;
+  if (kind.hasBystander) return withBystander(plan, dice);
   if (kind.hasLimits) return withLimits(plan, dice);
   if (kind.hasOperator) return withOperator(plan, dice);
   return kind.hasKeyspaces ? withKeyspaces(plan, dice) : plan;

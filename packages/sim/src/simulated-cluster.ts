@@ -34,6 +34,7 @@ import { isOfDisk, MachineDisk } from "./machine/machine-disk.ts";
 import { ProcessTime } from "./machine/process-time.ts";
 import { Marks } from "./marks.ts";
 import { Network } from "./network/network.ts";
+import { bystanderOptions } from "./plan/bystander-plan.ts";
 import { memoryOf } from "./plan/limits-plan.ts";
 import { type FaultKind, levelsOfBuild, machinesIn, NEXT_LEVEL, type Plan } from "./plan/plan.ts";
 import { rootIn } from "./plan/workload-plan.ts";
@@ -233,6 +234,7 @@ export class SimulatedCluster {
     const limits = {
       ...{ raft, batchOperationsMax, readBytesMax, sessionIdleMs, state, levels },
       ...memoryOf(machine.slot, this.plan),
+      ...bystanderOptions(this.plan),
       keyIndex: { ...KEY_INDEX_LIMITS, ...KEY_INDEXES[machine.slot % KEY_INDEXES.length] },
       healing: {
         deadAfterMs: this.plan.deadAfterMs,

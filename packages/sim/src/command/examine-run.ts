@@ -29,6 +29,7 @@ export interface Examination {
   readonly hasKeyspaces: boolean;
   readonly hasOperator: boolean;
   readonly hasLimits: boolean;
+  readonly hasBystander: boolean;
   readonly hasValueFiles: boolean;
   readonly isVerbose: boolean;
   /** The file for the plan of a simpler run. */
@@ -73,6 +74,7 @@ function runFirst({
   hasKeyspaces,
   hasOperator,
   hasLimits,
+  hasBystander,
   hasValueFiles,
   isVerbose,
 }: Examination) {
@@ -90,6 +92,7 @@ function runFirst({
     hasLimits: hasLimits || planted?.hasLimits,
     hasValueFiles: hasValueFiles || planted?.hasValueFiles,
     hasOperator: hasOperator || focus?.procedures !== undefined,
+    hasBystander: hasBystander || focus?.pressures !== undefined,
     faultsMs: faultsMs ?? (mutant === undefined ? undefined : MUTANT_FAULTS_MS),
     adjust: focus && ((drawn: Plan) => focused(drawn, focus)),
   });

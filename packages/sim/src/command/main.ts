@@ -29,6 +29,7 @@ one run:
   --keyspaces            clusters with named keyspaces. Default: a fifth of new seeds, and no seed that you name
   --operator             an operator replaces disks, scales and recovers. Default: each seventh new seed
   --limits               little memory, small disks and a wrong clock. Default: each sixth new seed
+  --bystander            slow snapshot readers, slow learners and filling disks. Default: each eleventh new seed
   --values               tiny value files, also with the options above. Default: half of the new seeds
   --faults-ms <ms>       how long faults occur, in simulated time. Default: 40000, with a mutant 20000
 
@@ -44,6 +45,7 @@ const NEW_SEEDS = 100;
 const KEYSPACES_EVERY = 5;
 const OPERATOR_EVERY = 7;
 const LIMITS_EVERY = 6;
+const BYSTANDER_EVERY = 11;
 
 const OPTIONS = {
   minutes: { type: "string" },
@@ -52,6 +54,7 @@ const OPTIONS = {
   keyspaces: { type: "boolean" },
   operator: { type: "boolean" },
   limits: { type: "boolean" },
+  bystander: { type: "boolean" },
   values: { type: "boolean" },
   jobs: { type: "string" },
   seed: { type: "string" },
@@ -99,6 +102,7 @@ function runOne(values: Values): Promise<boolean> {
     hasKeyspaces: values.keyspaces === true,
     hasOperator: values.operator === true,
     hasLimits: values.limits === true,
+    hasBystander: values.bystander === true,
     hasValueFiles: values.values === true,
     shrinkSeconds: wholeNumber("--shrink-seconds", values["shrink-seconds"] ?? "120", 0, 86_400),
     ...{ plan, mutant, isVerbose: verbose, shrink },
@@ -120,10 +124,12 @@ function runMany(values: Values, jobs: number | undefined): Promise<boolean> {
   });
 }
 
-function kindsOf({ keyspaces, operator, limits, values, backups, seeds }: Values) {
-  const chosen = [keyspaces, operator, limits, backups].filter(Boolean).length;
+function kindsOf({ keyspaces, operator, limits, bystander, values, backups, seeds }: Values) {
+  const chosen = [keyspaces, operator, limits, bystander, backups].filter(Boolean).length;
   if (chosen > 1)
-    throw new UsageError("use only one of --keyspaces, --operator, --limits and --backups");
+    throw new UsageError(
+      "use only one of --keyspaces, --operator, --limits, --bystander and --backups",
+    );
   const isMixed = chosen === 0 && seeds === undefined;
   const every = (isChosen: boolean | undefined, mixed: number): number | undefined => {
     if (isMixed) return mixed;
@@ -133,6 +139,7 @@ function kindsOf({ keyspaces, operator, limits, values, backups, seeds }: Values
     keyspacesEvery: every(keyspaces, KEYSPACES_EVERY),
     operatorEvery: every(operator, OPERATOR_EVERY),
     limitsEvery: every(limits, LIMITS_EVERY),
+    bystanderEvery: every(bystander, BYSTANDER_EVERY),
     valueFilesShare: values ? 1 : Number(isMixed) / 2,
   };
 }

@@ -81,6 +81,7 @@ export async function detectMutant(name: string): Promise<boolean> {
       hasLimits,
       hasValueFiles,
       hasOperator: focus?.procedures !== undefined,
+      hasBystander: focus?.pressures !== undefined,
       adjust,
       settle,
     });

@@ -28,6 +28,8 @@ export interface SeedRange {
   readonly operatorEvery: number | undefined;
   /** The same for runs with limits. */
   readonly limitsEvery: number | undefined;
+  /** The same for runs with a bystander. */
+  readonly bystanderEvery: number | undefined;
   /** The share of the seeds that run with value files, from 0 to 1. */
   readonly valueFilesShare: number;
 }
@@ -86,6 +88,7 @@ export async function runWorker(json: string): Promise<boolean> {
     keyspacesEvery,
     operatorEvery,
     limitsEvery,
+    bystanderEvery,
     valueFilesShare,
   }: WorkerRange = JSON.parse(json);
   process.once("disconnect", () => process.exit());
@@ -95,12 +98,15 @@ export async function runWorker(json: string): Promise<boolean> {
   let reportedAt = performance.now();
   for (let seed = first; seed <= (last ?? seed) && performance.now() < end; seed += stride) {
     if (needsBackup && !planOf(seed).backup.isOn) continue;
-    const [hasKeyspaces, hasOperator, hasLimits] = [keyspacesEvery, operatorEvery, limitsEvery].map(
-      (every) => every !== undefined && seed % every === 0,
-    );
+    const [hasKeyspaces, hasOperator, hasLimits, hasBystander] = [
+      keyspacesEvery,
+      operatorEvery,
+      limitsEvery,
+      bystanderEvery,
+    ].map((every) => every !== undefined && seed % every === 0);
     // A prime, so that each of the other kinds of runs has both.
     const hasValueFiles = (seed % 13) / 13 < valueFilesShare;
-    const kind = { hasOperator, hasLimits, hasKeyspaces, hasValueFiles };
+    const kind = { hasOperator, hasLimits, hasBystander, hasKeyspaces, hasValueFiles };
     const run = await runSeed({ ...kind, seed, faultsMs, settle });
     countRun(figures, run);
     if (run.violation !== undefined) send({ kind: "violation", text: violationReport(run) });

@@ -57,13 +57,15 @@ export class MachineDisk {
     return this.#parts.volumeBytes ?? 0;
   }
 
+  get freeBytes(): number {
+    return Math.max(0, this.volumeBytes - this.foreignBytes - this.#disk.usedBytes);
+  }
+
   /** The log and the monitor respect the free space. No write fails for lack of it. */
   boot(): Boot {
     const boot = this.#disk.boot();
     if (this.volumeBytes === 0) return boot;
-    const freeBytes = async (): Promise<number> =>
-      Math.max(0, this.volumeBytes - this.foreignBytes - this.#disk.usedBytes);
-    return { ...boot, files: { ...boot.files, freeBytes } };
+    return { ...boot, files: { ...boot.files, freeBytes: async () => this.freeBytes } };
   }
 
   crash(crash: Crash): void {

@@ -1,5 +1,6 @@
 import { BACKUP_MUTANTS } from "./backup-mutants.ts";
 import { BANK_MUTANTS } from "./bank-mutants.ts";
+import { BYSTANDER_MUTANTS } from "./bystander-mutants.ts";
 import { KEYSPACE_MUTANTS } from "./keyspace-mutants.ts";
 import { LIMIT_MUTANTS } from "./limit-mutants.ts";
 import type { Mutant } from "./mutant.ts";
@@ -575,5 +576,6 @@ export const MUTANTS: readonly Mutant[] = [
   ...KEYSPACE_MUTANTS,
   ...OPERATOR_MUTANTS,
   ...LIMIT_MUTANTS,
+  ...BYSTANDER_MUTANTS,
   ...VALUE_MUTANTS,
 ];

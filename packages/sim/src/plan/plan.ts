@@ -91,6 +91,8 @@ export interface Plan {
   readonly zones: number;
   /** What an operator does, in this order and separated by spaces. Empty in other runs. */
   readonly procedures: string;
+  /** The resource pressure beside a bystander, separated by spaces. Empty in other runs. */
+  readonly pressures: string;
   /** The memory of the smallest machine for one write, in bytes. 0 in runs without limits. */
   readonly writeBytes: number;
   /** The size of each disk. 0 in runs without limits. */
@@ -205,6 +207,7 @@ export function drawPlan(dice: Dice, faultsMs: Millis): Plan {
     hasLeaderZone,
     keyspaces: 0,
     procedures: "",
+    pressures: "",
     zones: 0,
     writeBytes: 0,
     diskBytes: 0,
@@ -313,6 +316,8 @@ function faultInterval(
 export interface PlanFocus {
   /** For runs with an operator. */
   readonly procedures?: string;
+  /** For runs with a bystander. */
+  readonly pressures?: string;
   readonly nodes?: number;
   readonly standbys?: number;
   readonly spares?: number;
@@ -336,6 +341,7 @@ export function focused(plan: Plan, focus: PlanFocus): Plan {
     ...{ nodes, standbys, deadAfterMs, hasLeaderZone, underWayMax, sessionIdleMs },
     spares: focus.spares ?? plan.spares,
     procedures: focus.procedures ?? plan.procedures,
+    pressures: focus.pressures ?? plan.pressures,
     faults: { ...plan.faults, ...faults },
     workload: { ...plan.workload, ...workload },
     backup: { ...plan.backup, ...focus.backup },

@@ -1,5 +1,6 @@
 import { messageOf } from "@holdfast/base";
 import { resolveRaftOptions } from "@holdfast/raft";
+import { VALUE_LIMITS } from "@holdfast/storage";
 import { RandomStreams } from "../dice.ts";
 import { drawPlan, FAULT_KINDS, machinesIn, type Plan } from "../plan/plan.ts";
 
@@ -12,9 +13,9 @@ export interface Candidate {
 /** The file is not a plan, or a plan of another version. */
 export class PlanFileError extends Error {}
 
-const FORMAT = "holdfast-sim-plan-8";
+const FORMAT = "holdfast-sim-plan-9";
 const MACHINES_MAX = 20;
-/** All plans have the same fields. */
+/** All plans have the same fields, except for the optional `values`. */
 const EXAMPLE = drawPlan(new RandomStreams(0).stream("plan"), 0);
 /** Mean times between events. If one is missing, there are no such events. */
 const INTERVALS = new Set([
@@ -35,7 +36,8 @@ export function parsePlanFile(text: string): Candidate {
   if (format !== FORMAT) fail(`its format is ${JSON.stringify(format)}, not "${FORMAT}"`);
   if (typeof seed !== "number" || !Number.isSafeInteger(seed))
     return fail("seed is not an integer");
-  checkFields(objectOf(found, "plan"), EXAMPLE, "plan");
+  const fields = objectOf(found, "plan");
+  checkFields(fields, "values" in fields ? { ...EXAMPLE, values: VALUE_LIMITS } : EXAMPLE, "plan");
   const plan = found as Plan;
   const machines = machinesIn(plan);
   if (plan.nodes < 1) fail("it has no nodes");
