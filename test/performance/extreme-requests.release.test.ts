@@ -1,5 +1,7 @@
-import { randomInt } from "node:crypto";
+import { randomBytes, randomInt } from "node:crypto";
+import { statfs } from "node:fs/promises";
 import { setTimeout } from "node:timers/promises";
+import { codeOf } from "@holdfast/base";
 import { eventually, reportFigure } from "@holdfast/testkit";
 import { expect, test } from "vitest";
 import { requireTool } from "../support/require-tool.ts";
@@ -13,6 +15,8 @@ const KEYSPACES = ["a", "b", "c"];
 const REQUESTS_AT_ONCE = 2;
 /** The mean time between two faults, in ms. */
 const FAULT_MS = 20_000;
+/** Puts stop below this much free space: the default reserve and its margin. */
+const FULL_BELOW_MIB = 64 + 96;
 
 test("small nodes on small volumes outlast valid requests of extreme shapes, and then accept writes again", {
   timeout: LOAD_MS + 600_000,
@@ -48,12 +52,33 @@ test("small nodes on small volumes outlast valid requests of extreme shapes, and
     await (randomInt(2) === 0 ? node?.kill() : node?.stop());
     await node?.start();
   };
+  const leastFreeMiB = cluster.nodes.map(() => Number.POSITIVE_INFINITY);
+  const measureVolumes = async (): Promise<void> => {
+    for (const [at, { data }] of cluster.nodes.entries()) {
+      const { bavail, bsize } = await statfs(data);
+      leastFreeMiB[at] = Math.min(leastFreeMiB[at] ?? 0, (bavail * bsize) / 2 ** 20);
+    }
+  };
+  // The other clients also delete, and long keys raise NOSPACE too, so they may never fill a
+  // volume.
+  let fillers = 0;
+  const fill = async (): Promise<void> => {
+    await setTimeout(250);
+    await measureVolumes();
+    if (performance.now() < end - LOAD_MS / 2) return;
+    await store
+      .put(`filler/${fillers++}`, randomBytes(1_000_000))
+      .catch((error: unknown) => codeOf(error) ?? Promise.reject(error));
+  };
 
   const loops = clients.flatMap((client) =>
     Array.from({ length: REQUESTS_AT_ONCE }, () => repeat(() => client.sendAny())),
   );
-  await Promise.all([...loops, repeat(disturb)]);
+  await Promise.all([...loops, repeat(disturb), repeat(fill)]);
+  await context.annotate(`least free MiB: ${leastFreeMiB.map(Math.round).join(", ")}`);
+  expect(Math.max(...leastFreeMiB), "every volume has filled").toBeLessThan(FULL_BELOW_MIB);
   const deleting = { within: 300_000, what: "the deletion of all data" };
+  await eventually(() => store.delete({ prefix: "filler/" }), deleting);
   await Promise.all(
     clients.map((client) => eventually(() => client.cleanUp().then(() => true), deleting)),
   );
