@@ -191,6 +191,23 @@ test("long keys raise the alarm without waiting for a check, until their memory 
   expect(fixture.automatic).toEqual([]);
 });
 
+test.each([
+  { mib: 80, alarms: 0 },
+  { mib: 100, alarms: 1 },
+])(
+  "$mib of 64 MiB raise $alarms alarms while history is being reclaimed",
+  async ({ mib, alarms }) => {
+    const fixture = new Fixture(64 * MIB);
+    fixture.compacting = new Promise(() => undefined);
+    await fixture.write(60 * MIB, 25 * MIB);
+    await fixture.checks(10);
+
+    await fixture.write((mib - 60) * MIB, 25 * MIB);
+
+    expect(fixture.automatic).toHaveLength(alarms);
+  },
+);
+
 describe("a full state", () => {
   async function full(): Promise<Fixture> {
     const fixture = new Fixture();

@@ -14,7 +14,13 @@ import type { DiskSpace } from "../ports/disk-space.ts";
 import type { NodeSession } from "../propose/node-session.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
 import type { FullDiskGuard } from "./full-disk-guard.ts";
-import { diskShare, isWorthCompacting, SPACE_LEVELS, shareToFree } from "./space-policy.ts";
+import {
+  diskShare,
+  isOverrun,
+  isWorthCompacting,
+  SPACE_LEVELS,
+  shareToFree,
+} from "./space-policy.ts";
 import { SpaceReclaimer, type SpaceReclaimerDeps } from "./space-reclaimer.ts";
 import {
   longKeyShare,
@@ -141,7 +147,7 @@ export class QuotaMonitor {
     const highest = Math.max(share, this.#checkDisk());
     this.#reclaimIfDue(highest);
     if (core.isLeader) {
-      this.#checkAlarm(share);
+      this.#checkAlarm();
       this.#compactIfDue(share);
     }
     return !this.#isReclaimed && highest >= SPACE_LEVELS.critical ? BUSY_CHECK_MS : QUOTA_CHECK_MS;
@@ -196,12 +202,12 @@ export class QuotaMonitor {
     });
   }
 
-  #checkAlarm(share: number): void {
-    const { self, state, disks } = this.#parts;
+  #checkAlarm(): void {
+    const { self, state, disks, options } = this.#parts;
     const { fullVoter } = disks;
     const active = state.machine.alarms.automatic().find(({ kind }) => kind === "nospace");
     if (fullVoter !== undefined) this.#raise(fullVoter, "no majority has disk space");
-    else if (share >= SPACE_LEVELS.overrun) this.#raise(self, "the quota is used up");
+    else if (isOverrun(this.#bytes, options.quotaBytes)) this.#raise(self, "the quota is used up");
     else if (active !== undefined && !this.#isOverQuota) this.#clear(active);
   }
 

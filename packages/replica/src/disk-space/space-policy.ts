@@ -10,10 +10,12 @@ export const SPACE_LEVELS = {
   critical: 0.9,
   /** The leader raises the alarm, unless a compaction can help. */
   full: 1,
-  /** The leader raises the alarm in any case. */
-  overrun: 1.1,
 } as const;
 
+/**
+ * Reclaiming copies a value file before it deletes it, so a small quota needs a fixed allowance.
+ */
+const OVERRUN = { share: 0.1, bytes: 32 * 1024 * 1024 };
 /** Until writes are at stake, history stays unless it takes this share of the state. */
 const WORTHWHILE_SHARE = 0.02;
 
@@ -23,6 +25,16 @@ export function diskShare(
   roomBytes: number = Number.POSITIVE_INFINITY,
 ): number {
   return roomBytes === 0 ? SPACE_LEVELS.full : stateBytes / (stateBytes + roomBytes);
+}
+
+/**
+ * Whether a state is so far over its quota that puts must stop even though a compaction can help.
+ */
+export function isOverrun(stateBytes: number, quotaBytes: number): boolean {
+  return (
+    quotaBytes >= 0 &&
+    stateBytes - quotaBytes >= Math.max(OVERRUN.bytes, OVERRUN.share * quotaBytes)
+  );
 }
 
 /** The share of the state that a compaction must free. */
