@@ -54,6 +54,16 @@ export function equalBytes(a: Uint8Array, b: Uint8Array): boolean {
   return a.length === b.length && compareBytes(a, b) === 0;
 }
 
+/** Decodes UTF-8 for display. Returns invalid input unchanged. */
+export function toText(bytes: ByteString): string {
+  try {
+    // The core has no `TextDecoder`.
+    return decodeURIComponent(toHex(fromByteString(bytes)).replace(/../g, "%$&"));
+  } catch {
+    return bytes;
+  }
+}
+
 export function toHex(bytes: Uint8Array): string {
   let text = "";
   for (const byte of bytes) text += byte.toString(16).padStart(2, "0");

@@ -13,6 +13,7 @@ export {
   sliceByteString,
   toByteString,
   toHex,
+  toText,
 } from "./bytes.ts";
 export type { Cancel, Clock, EventLoop } from "./clock.ts";
 export { accelerateCrc32c, crc32c, crc32cOfView } from "./crc32c.ts";
@@ -39,6 +40,7 @@ export {
   EarlierBuildError,
   type FeatureLevel,
   FIRST_LEVEL,
+  FOURTH_LEVEL,
   NEWEST_LEVEL,
   newerBuildMessage,
   SECOND_LEVEL,
@@ -72,6 +74,7 @@ export { endOfPause, RepeatedTask, TICK_MS } from "./repeated-task.ts";
 export {
   commitPart,
   isFullScan,
+  needMemory,
   needRows,
   needScan,
   pause,
@@ -86,4 +89,5 @@ export {
 } from "./rows.ts";
 export { type ClusterSafety, clusterSafety, type KeyspaceCopies, lastCopies } from "./safety.ts";
 export { Semaphore } from "./semaphore.ts";
+export { dynamicShare, keyspaceShare } from "./shares.ts";
 export { isRevisionJump, startRevision } from "./start-revision.ts";

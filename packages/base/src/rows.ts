@@ -50,6 +50,11 @@ export type RowNeed =
    */
   | { readonly kind: "pause"; readonly ifDue?: true }
   /**
+   * Announces how much memory the current entry is about to hold. The driver may wait for other
+   * keyspaces to finish their large writes. Only used when applying entries.
+   */
+  | { readonly kind: "memory"; readonly bytes: number }
+  /**
    * Marks a commit point: the store may flush what was written so far without what follows. The
    * driver resumes the computation when the store has memory for more. Only used when applying
    * entries.
@@ -73,6 +78,11 @@ export function* needRows(keys: readonly ByteString[]): Steps<readonly (Uint8Arr
 /** Requests a range of rows inside {@link Steps}. */
 export function* needScan(scan: RowScan): Steps<readonly Row[]> {
   return (yield { kind: "scan", scan }) as readonly Row[];
+}
+
+/** Waits inside {@link Steps} until the current entry may hold this many bytes. */
+export function* needMemory(bytes: number): Steps<void> {
+  yield { kind: "memory", bytes };
 }
 
 /** Ends a slice of work inside {@link Steps}. */

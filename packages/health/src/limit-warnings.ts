@@ -35,10 +35,19 @@ export function limitWarnings({ description }: NodeUp): readonly LimitWarning[] 
   const disk = all.find(({ limit }) => limit === "disk");
   return all
     .filter((one) => one.limit !== "disk" || one === disk)
-    .map(({ keyspace, limit, share }) => {
+    .map(({ keyspace, limit, share, user }) => {
       const [used, refused, next] = LIMITS[limit] ?? [limit, undefined, "docs/reference/limits.md"];
       const percent = `${Math.floor(100 * share)} %`;
       const who = `the keyspace ${keyspace}`;
+      if (limit === "user-leases") {
+        const name = user ? `user ${JSON.stringify(user)}` : "one user";
+        return {
+          limit,
+          text: `${name} holds ${percent} of its lease share in ${who}`,
+          refusal: share >= 1 ? `${who} rejects new leases from ${name}` : undefined,
+          next: `check that user's applications for a lease leak, ${MORE_MEMORY}`,
+        };
+      }
       return {
         limit,
         text:

@@ -17,7 +17,8 @@ import { SlowDiskMonitor } from "./disk-space/slow-disk-monitor.ts";
 import { MemberLeases } from "./leases/member-leases.ts";
 import { MemberLevels } from "./levels/member-levels.ts";
 import { separateValues } from "./levels/value-separation.ts";
-import { LimitsKeeper, limitsOf } from "./limits/limits-keeper.ts";
+import { LimitsKeeper } from "./limits/limits-keeper.ts";
+import type { Holdings } from "./limits/node-shares.ts";
 import type { MemberContext } from "./member-context.ts";
 import { MembershipAdmin } from "./membership/membership-admin.ts";
 import { OwnMembership } from "./membership/removal.ts";
@@ -187,10 +188,11 @@ export class Member {
     this.readIndex = new ReadIndex(context, this.core, this.state);
     this.#reports = new MemberReports({
       ...working,
-      ownLimits: () => limitsOf(options.writeBytesMax, parts.budgets.shares),
+      ownLimits: () => this.#limits.offer(),
       received: () => this.#limits.check(),
     });
-    this.#limits = new LimitsKeeper({ ...working, session: this.session, reports: this.#reports });
+    const sources = { reports: this.#reports, others: () => parts.budgets.holdings(this) };
+    this.#limits = new LimitsKeeper({ ...working, ...sources, session: this.session });
     this.clusterClock = new ClusterClock(context, this.core, this.#reports);
     const { session, clusterClock } = this;
     this.leases = new MemberLeases({ ...working, session, clusterClock });
@@ -269,6 +271,16 @@ export class Member {
 
   get stateBytes(): number {
     return this.#parts.stateBytes();
+  }
+
+  get holdings(): Holdings {
+    const { machine, engine } = this.state.files;
+    return {
+      leases: machine.leases.count,
+      sessions: machine.sessionCount,
+      longKeyBytes: engine.longKeyBytes ?? 0,
+      poolBytes: machine.limits?.shares?.poolBytes ?? 0,
+    };
   }
 
   shareChanged(): void {

@@ -13,7 +13,7 @@ import {
   NodeBudgets,
   type ReplicaMemory,
 } from "./node-budgets.ts";
-import { type ReplicaOptions, resolveReplicaOptions } from "./replica-options.ts";
+import { BUILD_LEVELS, type ReplicaOptions, resolveReplicaOptions } from "./replica-options.ts";
 
 const CALL = { deadline: Number.POSITIVE_INFINITY };
 const BUDGET = 256 * 1024;
@@ -59,21 +59,96 @@ test("a replica uses the memory that another leaves, and returns half when the o
   expect(budgets.used("logCache")[0]).toBeGreaterThan(0.9 * BUDGET);
 });
 
-test("each replica of a small node has its share of the leases", async () => {
-  const time = new ManualTime();
-  const raft = resolveRaftOptions();
-  const options = resolveReplicaOptions({ raft, writeBytesMax: 10 * ITEM_BYTES });
-  const budgets = new NodeBudgets(time, options);
-  const [first, second] = [
-    await start(time, budgets, options),
-    await start(time, budgets, options),
-  ];
-  await time.advance(1_000);
-  const granted = async ({ propose }: typeof first) =>
-    (await propose(grants(10))).filter(({ kind }) => kind === "lease-grant").length;
+describe("four replicas on a node with memory for 320 leases or deleted keys", () => {
+  async function startAll() {
+    const time = new ManualTime();
+    const raft = resolveRaftOptions();
+    const options = resolveReplicaOptions({ raft, writeBytesMax: 320 * ITEM_BYTES });
+    const budgets = new NodeBudgets(time, options);
+    const next = () => start(time, budgets, options);
+    const all = [await next(), await next(), await next(), await next()] as const;
+    await time.advance(1_000);
+    return { time, budgets, all };
+  }
+  type Started = Awaited<ReturnType<typeof start>>;
+  const leasesOf = ({ replica }: Started) => replica.leases.counts().leases;
 
-  expect([await granted(first), await granted(second)]).toEqual([5, 5]);
-  expect(first.replica.usage()).toMatchObject({ leases: 1 });
+  test("one uses the leases that the others leave idle, and each keeps a minimum", async () => {
+    const { time, all } = await startAll();
+    const exhaust = async (one: Started): Promise<number> => {
+      for (const all = grants(320); all.length > 0; ) await one.propose(all.splice(0, 20));
+      await time.advance(1_000);
+      return leasesOf(one);
+    };
+
+    for (const one of all) await exhaust(one);
+    expect(all.map(leasesOf)).toEqual([280, 35, 10, 10]);
+
+    await all[0].propose(
+      times(280, (at) => ({ kind: "lease-revoke", id: BigInt(at + 1), expiry: undefined })),
+    );
+    await time.advance(1_000);
+    expect(await exhaust(all[1])).toBe(263);
+    expect(all[1].replica.usage()).toMatchObject({ leases: 1 });
+  });
+
+  test("simultaneous bursts cannot each take the idle leases", async () => {
+    const { time, all } = await startAll();
+
+    const calls = all.flatMap(({ replica }) =>
+      grants(320).map((one) => replica.propose(one, CALL)),
+    );
+    await time.until(Promise.all(calls));
+
+    for (const one of all) expect(leasesOf(one)).toBeLessThanOrEqual(320 / 4 + 1);
+  });
+
+  test("one uses the sessions that the others leave idle", async () => {
+    const { time, all } = await startAll();
+
+    for (let client = 1; client <= 200; client++)
+      await time.until(all[0].submit(client, { kind: "session-open" }));
+
+    expect(all[0].replica.status().sessions).toBeGreaterThanOrEqual(200);
+  });
+
+  test("each deletes as much as a lone replica, but only small deletes run concurrently", async () => {
+    const { time, budgets, all } = await startAll();
+    for (const { propose } of all) await propose(times(320, (at) => put(`k${at}`, "")));
+    const [small, ...large] = all;
+    let release = (): void => undefined;
+    void budgets.largeWrites.run(() => new Promise<void>((resolve) => (release = resolve)));
+
+    const deletes = large.map(({ replica }) => replica.propose(del("k", "l"), CALL));
+    expect(await small.propose([del("k9", "l")])).toMatchObject([{ deleted: 11 }]);
+    await time.advance(1_000);
+    expect(large.map(({ replica }) => replica.status().revision)).toEqual([321, 321, 321]);
+
+    release();
+    expect(await time.until(Promise.all(deletes))).toMatchObject(Array(3).fill({ deleted: 320 }));
+    await time.advance(1_000);
+    expect(budgets.largeWrites.isIdle).toBe(true);
+  });
+});
+
+test("at cluster version 2, a node rejects what it could not apply before proposing it", async () => {
+  const time = new ManualTime();
+  const options = resolveReplicaOptions({
+    raft: resolveRaftOptions(),
+    levels: { ...BUILD_LEVELS, newest: 2 },
+    writeBytesMax: 10 * ITEM_BYTES,
+    heldBytesMax: 20 * ITEM_BYTES,
+  });
+  const { propose, submit } = await start(time, new NodeBudgets(time, options), options);
+  await propose([...grants(10), ...times(21, (at) => put(`k${at}`, ""))]);
+  await propose(times(10, (at) => put(`m${at}`.padEnd(200), "", { lease: 1n })));
+  const tooMany = { code: "TOO_MANY_KEYS", outcome: "not-applied" };
+
+  await expect(propose([del("k", "l")])).rejects.toMatchObject(tooMany);
+  await expect(time.until(submit(1, txn([], [del("m", "n")])))).rejects.toMatchObject(tooMany);
+  await expect(propose([put("n", "", { lease: 1n })])).rejects.toMatchObject(tooMany);
+  await expect(propose(grants(11).slice(10))).rejects.toMatchObject({ code: "NO_MEMORY" });
+  expect(await propose([del("k3", "l")])).toMatchObject([{ deleted: 7 }]);
 });
 
 test("the uncommitted entries of a leader count against the budget of its node", async () => {

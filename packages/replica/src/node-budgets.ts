@@ -1,6 +1,7 @@
 import { type Clock, type MemoryUser, RateLimiter, RepeatedTask, Semaphore } from "@holdfast/base";
 import { ChunkPool } from "@holdfast/storage";
 import type { Slices } from "./apply/slices.ts";
+import { type Holdings, LARGEST_WRITES } from "./limits/node-shares.ts";
 import { TABLE_CHECK_BYTES_PER_SECOND } from "./maintenance/table-check.ts";
 import type { ReplicaOptions } from "./replica-options.ts";
 import { SnapshotRate } from "./snapshot/snapshot-rate.ts";
@@ -24,7 +25,8 @@ export interface CountedReplica {
   readonly memory: ReplicaMemory;
   /** The size of its state on disk. */
   readonly stateBytes: number;
-  /** Called when the node has more or fewer replicas. */
+  readonly holdings: Holdings;
+  /** Called when the replicas of the node or their holdings have changed. */
   shareChanged(): void;
 }
 
@@ -44,11 +46,14 @@ export class NodeBudgets {
   readonly tableChecks: RateLimiter;
   /** Hashes that must skip garbage take turns, because each keeps up to 32 MiB of its keys. */
   readonly hashTurns: Semaphore = new Semaphore(1);
+  /** Writes above {@link concurrentWriteBytes} are applied one at a time. */
+  readonly largeWrites: Semaphore = new Semaphore(1);
   /** Returns the number of replicas that the node should run, also those that are not open yet. */
   plannedReplicas: () => number = () => 0;
   readonly #options: ReplicaOptions;
   readonly #replicas = new Set<CountedReplica>();
   readonly #task: RepeatedTask;
+  #announced = "";
 
   /** @param options The node may change this object while it runs. */
   constructor(clock: Clock, options: ReplicaOptions) {
@@ -70,6 +75,16 @@ export class NodeBudgets {
     return Math.max(this.#replicas.size, this.plannedReplicas());
   }
 
+  /** The memory for one write that all replicas may use at the same time. */
+  get concurrentWriteBytes(): number {
+    const { size } = this.#replicas;
+    return size <= LARGEST_WRITES ? Number.POSITIVE_INFINITY : this.#options.writeBytesMax / size;
+  }
+
+  holdings(except?: CountedReplica): readonly Holdings[] {
+    return [...this.#replicas].filter((one) => one !== except).map(({ holdings }) => holdings);
+  }
+
   get isShared(): boolean {
     return this.#replicas.size > 1;
   }
@@ -83,15 +98,17 @@ export class NodeBudgets {
 
   add(replica: CountedReplica): void {
     this.#replicas.add(replica);
-    if (this.isShared) this.#changed();
+    if (this.isShared) void this.#task.runNow();
   }
 
   delete(replica: CountedReplica): void {
-    if (this.#replicas.delete(replica)) this.#changed();
+    if (this.#replicas.delete(replica)) void this.#task.runNow();
   }
 
-  #changed(): void {
-    void this.#task.runNow();
+  #announceHoldings(): void {
+    const holdings = JSON.stringify(this.holdings());
+    if (holdings === this.#announced) return;
+    this.#announced = holdings;
     for (const replica of this.#replicas) replica.shareChanged();
   }
 
@@ -105,6 +122,7 @@ export class NodeBudgets {
       );
       for (const user of users) user.limitMemory(bytesMax);
     }
+    this.#announceHoldings();
     return this.isShared ? MEMORY_REBALANCE_MS : undefined;
   }
 }

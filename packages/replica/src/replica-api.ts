@@ -114,6 +114,8 @@ export interface ReplicaLeases {
    * Grants, revocations and renewals count since this node started or last installed a snapshot.
    */
   counts(): LeaseCounts;
+  /** The name of the user with the most leases, as UTF-8 bytes. */
+  topOwner(): string | undefined;
 }
 
 /**

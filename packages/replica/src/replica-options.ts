@@ -156,13 +156,6 @@ export interface ReplicaOptions {
    */
   readonly writeBytesMax: number;
   /**
-   * The same for the smallest possible node. A leader assumes it of a member that has never
-   * reported.
-   *
-   * @default 16 MiB
-   */
-  readonly writeBytesMin: number;
-  /**
    * See `StateMachineOptions.heldBytesMax`.
    *
    * @default Infinity
@@ -246,7 +239,6 @@ export function resolveReplicaOptions(
     snapshotChunksMax: 32,
     resultBytesMax: REPLY_BYTES_MAX,
     writeBytesMax: 1024 * MIB,
-    writeBytesMin: 16 * MIB,
     heldBytesMax: Number.POSITIVE_INFINITY,
     sessionIdleMs: 3_600_000,
     hashCheckMs: 0,

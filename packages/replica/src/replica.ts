@@ -17,6 +17,7 @@ import { StateSize } from "./disk-space/state-size.ts";
 import type { HealingView } from "./healing/review-healing.ts";
 import { LifeCycle, type ReplicaEnd } from "./life-cycle.ts";
 import { type LimitUsage, usageOf } from "./limits/limit-usage.ts";
+import { checkMemory } from "./limits/memory-check.ts";
 import { Maintenance } from "./maintenance/maintenance.ts";
 import { Member } from "./member.ts";
 import { AddressAnnouncement } from "./membership/address-announcement.ts";
@@ -209,11 +210,13 @@ export class Replica implements ReplicaApi {
   }
 
   propose(operation: Operation, call: ReplicaCall): Promise<OperationResult> {
-    return this.#serving()?.session.propose(operation, call) ?? this.#notServing();
+    const propose = () => this.#serving()?.session.propose(operation, call) ?? this.#notServing();
+    return checkMemory(this.#serving(), this.budgets, operation, call)?.then(propose) ?? propose();
   }
 
   submit(batch: SessionBatch, call: ReplicaCall): Promise<readonly OperationResult[]> {
-    return this.#serving()?.proposer.submit(batch, call) ?? this.#notServing();
+    const submit = () => this.#serving()?.proposer.submit(batch, call) ?? this.#notServing();
+    return checkMemory(this.#serving(), this.budgets, batch, call)?.then(submit) ?? submit();
   }
 
   async read<Result>(
@@ -300,6 +303,7 @@ export class Replica implements ReplicaApi {
     remainingMs: (id, call) =>
       this.#serving()?.leases.timeToLive.remainingMs(id, call) ?? this.#notServing(),
     counts: () => this.#serving()?.leases.counts() ?? NO_LEASES,
+    topOwner: () => this.#serving()?.state.machine.leases.topOwner?.user,
   };
 
   /**

@@ -20,11 +20,13 @@ test("the names and fields of the requests between members never change", async 
       }),
   );
 
-  // The second file has the shapes that have gained optional fields or variants.
-  const first = readFileSync(new URL("golden/requests-1.txt", import.meta.url), "utf8");
-  const extended = lines.filter((line) => !first.includes(line));
-  await expect(extended.join("")).toMatchFileSnapshot("golden/requests-2.txt");
-  expect(shapesOf(lines.join(""))).toMatchObject(shapesOf(first));
+  // Each later file has the shapes that have gained optional fields or variants.
+  const released = [1, 2].map((at) =>
+    readFileSync(new URL(`golden/requests-${at}.txt`, import.meta.url), "utf8"),
+  );
+  const extended = lines.filter((line) => !released.join("").includes(line));
+  await expect(extended.join("")).toMatchFileSnapshot("golden/requests-3.txt");
+  for (const text of released) expect(shapesOf(lines.join(""))).toMatchObject(shapesOf(text));
 });
 
 /** Turns lists of variants into objects, so that `toMatchObject` allows further ones. */

@@ -46,6 +46,7 @@ export class MemoryRows implements RowWriter {
       case "scan":
         return this.#scan(need.scan);
       case "pause":
+      case "memory":
       case "commit":
         return undefined;
     }

@@ -181,6 +181,7 @@ export class SingleReplica implements ReplicaApi {
       const result = await this.propose({ kind: "lease-renew", ids: [id] }, call);
       return result.kind === "lease-renew" ? (result.ttls[0] ?? 0) : 0;
     },
+    topOwner: () => undefined,
     remainingMs: async (id, call) => {
       await this.#untilLeader(call);
       const lease = this.#machine.leases.find(id);

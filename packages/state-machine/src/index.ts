@@ -17,6 +17,7 @@ export {
   type LeaseObserver,
   openMs,
 } from "./leases/lease-table.ts";
+export { type Excess, MemoryDemand } from "./limits/memory-demand.ts";
 export { ITEM_BYTES } from "./limits/revision-memory.ts";
 export { accessOf, alarmFailure, needsNoUser, needsSpace } from "./operation-table.ts";
 export { type HistoryPage, historyPageSteps } from "./read/history-page.ts";

@@ -45,7 +45,10 @@ export interface ApplyContext {
   /** The session of the operation's batch. */
   readonly session: ByteString;
   readonly sessions: { expire(operation: SessionExpireOperation, caller: ByteString): Steps<void> };
-  readonly alarms: { apply(operation: AlarmOperation): boolean | ApplyFailure };
+  readonly alarms: {
+    apply(operation: AlarmOperation): boolean | ApplyFailure;
+    refusal(operation: Operation): ApplyFailure | undefined;
+  };
   readonly auth: { apply(change: AuthChange): ApplyFailure | undefined };
 }
 

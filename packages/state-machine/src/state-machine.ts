@@ -155,7 +155,10 @@ export class StateMachine {
   }
 
   /** Includes the changes that the current entry has made so far. */
-  get leases(): Pick<LeaseTable, "count" | "counts" | "find" | "countMax" | "all" | "observe"> {
+  get leases(): Pick<
+    LeaseTable,
+    "count" | "counts" | "find" | "countMax" | "all" | "observe" | "sharedFor" | "topOwner"
+  > {
     return this.#leases;
   }
 
@@ -439,6 +442,7 @@ export class StateMachine {
       case "answered":
         return yield* sessionBatch.recall(sequence);
       case "new": {
+        this.#leases.beginOperation(this.#auth.isEnabled ? operation.user : undefined);
         const refusal =
           (this.#auth.isEnabled ? yield* this.#auth.refusal(operation) : undefined) ??
           this.#alarmRefusal(operation);

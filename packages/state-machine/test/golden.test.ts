@@ -4,6 +4,7 @@ import { readGolden } from "@holdfast/protocol/samples";
 import { expect, test } from "vitest";
 import { StateMachine } from "../src/index.ts";
 import { decodeLease, encodeLease } from "../src/rows/lease-row.ts";
+import { decodeLimits, encodeLimits } from "../src/rows/limits-row.ts";
 import { RowEncoder } from "../src/rows/row-encoder.ts";
 import {
   ALARM_LOG,
@@ -59,6 +60,24 @@ test("the row of a lease with a date never changes", () => {
 
   expect(Buffer.from(encodeLease(new RowEncoder(), lease))).toEqual(row);
   expect(decodeLease(row)).toEqual(lease);
+});
+
+test("the rows of a lease with an owner and of limits with shares never change", () => {
+  const lease = {
+    ttlSeconds: 60,
+    remainingSeconds: 59,
+    renewedIndex: 2,
+    keys: 1,
+    isReserved: true,
+    owner: "app",
+  } as const;
+  const limits = { revisionBytes: 3, items: 4, shares: { poolBytes: 5, leases: 6, sessions: 7 } };
+  const leaseRow = Buffer.from("013c3b020130617070", "hex");
+  const limitsRow = Buffer.from("020304050607", "hex");
+
+  expect(Buffer.from(encodeLease(new RowEncoder(), lease))).toEqual(leaseRow);
+  expect(Buffer.from(encodeLimits(limits))).toEqual(limitsRow);
+  expect([decodeLease(leaseRow), decodeLimits(limitsRow)]).toEqual([lease, limits]);
 });
 
 test("the rows of a log with times to live never change", () => {

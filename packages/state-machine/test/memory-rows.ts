@@ -133,6 +133,7 @@ export function answerOf(need: RowNeed, rows: SortedRows): RowAnswer {
     case "scan":
       return rows.scan(need.scan);
     case "pause":
+    case "memory":
     case "commit":
       return undefined;
   }

@@ -23,6 +23,7 @@ export type TestStoreOptions = Pick<
   | "earlierBytesMax"
   | "revisionDeletionsMax"
   | "partDeletions"
+  | "heldBytesMax"
   | "keyIndexLimits"
   | "published"
 >;

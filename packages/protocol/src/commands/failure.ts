@@ -1,4 +1,4 @@
-import type { Revision } from "@holdfast/base";
+import type { ByteString, Revision } from "@holdfast/base";
 
 /** The operation did nothing. */
 export interface FailedResult {
@@ -14,7 +14,9 @@ export type ApplyFailure =
    * that is already compacted.
    */
   | { readonly reason: "compacted"; readonly compactRevision: Revision }
-  | { readonly reason: Exclude<(typeof FAILURE_REASONS)[number], "compacted"> };
+  /** `user` is set if the caller has used up its own share of the leases. */
+  | { readonly reason: "too-many-leases"; readonly user?: ByteString }
+  | { readonly reason: Exclude<(typeof FAILURE_REASONS)[number], "compacted" | "too-many-leases"> };
 
 /** Encoded as the position in this list, so new reasons are added at the end. */
 export const FAILURE_REASONS = [

@@ -1,4 +1,4 @@
-import type { Revision } from "@holdfast/base";
+import { type ByteString, type Revision, toText } from "@holdfast/base";
 import type { ApplyFailure } from "./failure.ts";
 import { AUTH_NAMES_MAX, LEASE_IDS_MAX, PERMISSIONS_MAX } from "./validate/operation-limits.ts";
 
@@ -167,10 +167,17 @@ const FAILURES: Readonly<Record<ApplyFailure["reason"], readonly [RefusalCode, s
 };
 
 /** Returns the status and message of a failed operation. */
-export function describeFailure({ reason }: Pick<ApplyFailure, "reason">): {
+export function describeFailure({
+  reason,
+  user,
+}: Pick<ApplyFailure, "reason"> & { readonly user?: ByteString }): {
   readonly code: RefusalCode;
   readonly message: string;
 } {
   const [code, message] = FAILURES[reason];
-  return { code, message };
+  if (user === undefined) return { code, message };
+  return {
+    code,
+    message: `holdfast: user ${JSON.stringify(toText(user))} holds too many leases, and the rest are kept for other users: revoke some, or give the members more memory`,
+  };
 }

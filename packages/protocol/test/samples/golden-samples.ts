@@ -117,6 +117,14 @@ export const BATCHES: Readonly<Record<string, CommandBatch>> = {
     put("n", "", { amount: 0, ttlSeconds: 60, writtenAtMs: 7 }),
   ]),
   limits: batch(4, 3, [{ kind: "set-limits", revisionBytes: 5_000_000_000, items: 26_214 }]),
+  shares: batch(4, 3, [
+    {
+      kind: "set-limits",
+      revisionBytes: 7,
+      items: 26_214,
+      shares: { poolBytes: 5_000_000_000, leases: 100_000, sessions: 273 },
+    },
+  ]),
 };
 
 export const QUERIES: Readonly<Record<string, readonly RangeQuery[]>> = {
@@ -213,6 +221,9 @@ export const RESULTS: Readonly<Record<string, readonly OperationResult[]>> = {
     { kind: "failed", revision: 4, failure: { reason: "foreign-session" } },
   ],
   limits: [{ kind: "set-limits", revision: 4 }],
+  "user-leases": [
+    { kind: "failed", revision: 4, failure: { reason: "too-many-leases", user: "app" } },
+  ],
   "too-many-deletions": [
     { kind: "failed", revision: 5_000_000_000, failure: { reason: "too-many-deletions" } },
     { kind: "failed", revision: 4, failure: { reason: "malformed" } },

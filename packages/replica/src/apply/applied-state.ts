@@ -40,6 +40,7 @@ import { PrefetchedRows } from "./prefetched-rows.ts";
 import { type Aborted, Reader } from "./reader.ts";
 import { runSteps } from "./run-steps.ts";
 import { Slices } from "./slices.ts";
+import { WritePermit } from "./write-permit.ts";
 
 export interface OpenStateParts {
   readonly clock: Clock;
@@ -81,7 +82,7 @@ export async function openState(directory: string, parts: OpenStateParts): Promi
       recentPrefix,
       chunks: parts.budgets?.chunks,
     });
-    const rows = new PrefetchedRows(store);
+    const rows = new PrefetchedRows(store, parts.budgets && new WritePermit(parts.budgets));
     const machine = new StateMachine({
       group,
       writer: rows,

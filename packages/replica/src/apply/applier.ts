@@ -145,8 +145,8 @@ export class Applier {
   }
 
   #finish(entry: Entry, results: readonly OperationResult[], user: UserName | undefined): void {
-    const { store, proposer } = this.#parts;
-    store.markCommitPoint(entry.index);
+    const { rows, proposer } = this.#parts;
+    rows.markCommitPoint(entry.index);
     this.#applied = entry.index;
     const header = entry.kind === "commands" ? decodeBatchHeader(entry.payload) : undefined;
     if (header === undefined) return;

@@ -1,6 +1,7 @@
 import type { ByteString, LogIndex, Row, RowScan, RowWriter } from "@holdfast/base";
 import type { RowReads, StateStore } from "@holdfast/storage";
 import type { RowSource } from "./run-steps.ts";
+import type { WritePermit } from "./write-permit.ts";
 
 /** Rows that are read before the entries that need them are applied. */
 export interface Prefetch {
@@ -18,16 +19,24 @@ export interface Prefetch {
 export class PrefetchedRows implements RowWriter, RowSource {
   /** Reads in the thread pool make LevelDB compact its tables (decision 51). */
   readonly readsInSlices = true;
+  permit: WritePermit | undefined;
   readonly #store: StateStore;
   readonly #reads: RowReads;
   readonly #fetches = new Set<Fetch>();
   #resume: () => void = () => undefined;
   #mayWait = true;
+  /** Whether the writer is paused at a commit point, because the store is full. */
+  #isAtCommitPoint = false;
 
-  constructor(store: StateStore) {
+  constructor(store: StateStore, permit?: WritePermit) {
+    this.permit = permit;
     this.#store = store;
     this.#reads = store.applyReads();
-    store.onSpace(() => this.#resume());
+    store.onSpace(() => {
+      if (this.#isAtCommitPoint) this.permit?.release();
+      this.#isAtCommitPoint = false;
+      this.#resume();
+    });
   }
 
   put(key: ByteString, value: Uint8Array): void {
@@ -45,8 +54,16 @@ export class PrefetchedRows implements RowWriter, RowSource {
   }
 
   /** Marks the end of an entry, or of a part of it that may become durable without the rest. */
-  commit(appliedIndex: LogIndex): Promise<void> | undefined {
+  markCommitPoint(appliedIndex: LogIndex): void {
     this.#store.markCommitPoint(appliedIndex);
+    // A large write holds its memory until the store is back within its own limit.
+    this.#isAtCommitPoint = this.#store.full;
+    if (!this.#isAtCommitPoint) this.permit?.release();
+  }
+
+  /** Marks a commit point, and waits for space if the store is full. */
+  commit(appliedIndex: LogIndex): Promise<void> | undefined {
+    this.markCommitPoint(appliedIndex);
     return this.#store.full ? this.untilSpace() : undefined;
   }
 
@@ -61,6 +78,8 @@ export class PrefetchedRows implements RowWriter, RowSource {
   /** Ends the current wait for space, and prevents later ones: the disk may stay full. */
   stopWaiting(): void {
     this.#mayWait = false;
+    this.permit?.release();
+    this.permit = undefined;
     this.#resume();
   }
 

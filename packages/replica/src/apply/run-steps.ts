@@ -10,6 +10,7 @@ import {
   type Steps,
 } from "@holdfast/base";
 import type { Slices } from "./slices.ts";
+import type { WritePermit } from "./write-permit.ts";
 
 /**
  * Fast reads of this many rows always wait for the next slice. Reads in the thread pool make
@@ -37,6 +38,8 @@ export interface RowSource {
    * more. Absent if the computation only reads.
    */
   commit?(appliedIndex: LogIndex): Promise<void> | undefined;
+  /** Absent if the computation only reads, or must not wait for other keyspaces. */
+  readonly permit?: WritePermit | undefined;
   /** Whether rows that are not in memory should be read off the event loop. */
   readonly readsNeedThreadPool: boolean;
   /**
@@ -81,13 +84,16 @@ function runSync<Result>(
     const { value: need } = step;
     const found = need.kind === "rows" ? readSync(need.keys, source, slices) : undefined;
     const isAnswered =
-      need.kind === "rows"
-        ? found?.length === need.keys.length
-        : need.kind === "pause" && need.ifDue === true && !slices.checkOver();
+      need.kind === "rows" ? found?.length === need.keys.length : needsNoWait(need, source, slices);
     if (!isAnswered) return { need, found };
     step = steps.next(found);
   }
   return step;
+}
+
+function needsNoWait(need: RowNeed, source: RowSource, slices: Slices): boolean {
+  if (need.kind === "memory") return source.permit?.isNeeded(need.bytes) !== true;
+  return need.kind === "pause" && need.ifDue === true && !slices.checkOver();
 }
 
 async function runAsync<Result>(
@@ -140,6 +146,9 @@ async function complete(
       return source.scan(need.scan);
     case "pause":
       return slices.next().then(() => undefined);
+    case "memory":
+      await source.permit?.acquire();
+      return undefined;
     case "commit":
       assert(source.commit !== undefined, "only applied entries write");
       await source.commit(need.appliedIndex);

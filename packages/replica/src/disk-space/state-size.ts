@@ -17,7 +17,7 @@ const LONG_KEY_BYTES_MIN = 6 * 1024 * 1024;
  * it take several times as much. The share must exceed the keys of one deletion, up to an eighth
  * when they are escaped: those stay in the history until the next write.
  */
-const LONG_KEY_SHARE = 1 / 6;
+export const LONG_KEY_SHARE: number = 1 / 6;
 
 /** The used share of the memory for long keys on the smallest member; 0 while that is unknown. */
 export function longKeyShare(longKeyBytes: number, limits: StateMachine["limits"]): number {

@@ -9,6 +9,7 @@ export type LimitName =
   | "disk"
   | "long-keys"
   | "leases"
+  | "user-leases"
   | "lease-keys"
   | "sessions"
   | "watches";
@@ -45,6 +46,7 @@ function stateUsage(machine: StateMachine): LimitUsage {
   }
   return {
     leases: leases.count / leases.countMax,
+    "user-leases": machine.auth.isEnabled ? (leases.topOwner?.share ?? 0) : 0,
     "lease-keys": largest,
     sessions: sessionCount / sessionsMax,
   };

@@ -16,7 +16,12 @@ interface ReportBody extends KeyspaceLimits {
 export const MEMBER_REPORT: PeerRequest<undefined, ReportBody> = {
   name: "member-report",
   request: z.undefined(),
-  response: z.object({ wallMs: COUNT, revisionBytes: COUNT, items: COUNT }),
+  response: z.object({
+    wallMs: COUNT,
+    revisionBytes: COUNT,
+    items: COUNT,
+    shares: z.object({ poolBytes: COUNT, leases: COUNT, sessions: COUNT }).optional(),
+  }),
   repeatMs: 500,
 };
 

@@ -101,12 +101,22 @@ export class WatchFixture {
     limits: Partial<WatchLimits> = {},
     replica: SingleReplica = new SingleReplica(),
     clock: Clock = new SystemClock(),
+    memory = { bytes: 0, replicaCount: () => 1 },
   ) {
     this.replica = replica;
     const { layout } = replica;
     const random = new SeededRandom(1);
     const logger = silentLogger;
-    this.watches = new WatchService({ replica, clock, eventLoop, random, logger, layout, limits });
+    this.watches = new WatchService({
+      replica,
+      clock,
+      eventLoop,
+      random,
+      logger,
+      layout,
+      limits,
+      memory,
+    });
   }
 
   /** Opens a client with its own stream. */

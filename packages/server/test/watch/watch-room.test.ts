@@ -26,3 +26,17 @@ test("the keys of watches have their own size limit, and ended watches do not co
   stream.create(watch(key));
   expect(last()).toMatchObject({ kind: "full" });
 });
+
+test("a keyspace uses the watch memory that the others leave idle, and each keeps a minimum", () => {
+  const memory = { bytes: 0, replicaCount: () => 4 };
+  const limits = { nodeBytesMax: 64 * 640 };
+
+  const created = [1, 2, 3, 4].map(() => {
+    const fixture = new WatchFixture(limits, undefined, undefined, memory);
+    const { stream } = fixture.open();
+    for (let at = 0; at < 64; at++) stream.create(watch("k"));
+    return fixture.watches.hub.watchers;
+  });
+
+  expect(created).toEqual([56, 7, 2, 2]);
+});

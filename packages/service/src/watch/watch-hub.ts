@@ -1,6 +1,7 @@
 import {
   type Clock,
   type EventLoop,
+  keyspaceShare,
   type Logger,
   type Revision,
   toByteString,
@@ -90,15 +91,11 @@ export class WatchHub {
     return Math.max(this.watchers / watchesMax, this.#keyBytes / keyBytesMax, this.#memoryShare);
   }
 
-  /**
-   * A keyspace can always get an equal part of the node's memory for watches, and more while half
-   * of it is unused (decision 81).
-   */
+  /** The used ratio of this keyspace's share of the node's watch memory (decision 81). */
   get #memoryShare(): number {
     const { nodeBytesMax } = this.#limits;
     const own = WATCH_BYTES * this.watchers + this.#keyBytes;
-    const equalPart = nodeBytesMax / Math.max(1, this.#memory.replicaCount());
-    return own / Math.max(equalPart, nodeBytesMax / 2 - (this.#memory.bytes - own));
+    return own / keyspaceShare(nodeBytesMax, this.#memory.bytes - own, this.#memory.replicaCount());
   }
 
   /** Why this node cannot take another watch of this range; `undefined` if it can. */

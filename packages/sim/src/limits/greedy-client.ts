@@ -51,7 +51,7 @@ export class GreedyClient {
     const bytesMax = dice.pick([100, 4_000, 8_000]);
     this.#every(dice.logarithmic(30, 200), () => this.put(dice.below(bytesMax), 0n));
     this.#every(100, () => this.put(0, dice.pick(this.#granted.slice(0, 3)) ?? 0n));
-    this.#every(dice.logarithmic(100, 1_000), () => this.grant(dice.pick(TTL_SECONDS) ?? 0));
+    this.#every(dice.logarithmic(80, 300), () => this.grant(dice.pick(TTL_SECONDS) ?? 0));
     this.#every(dice.logarithmic(2_000, 10_000), () => {
       const folder = `${PREFIX}${dice.below(FOLDERS)}`;
       return this.#delete(folder, `${folder}0`);

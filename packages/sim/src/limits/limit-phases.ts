@@ -126,7 +126,9 @@ export class LimitPhases {
     for (const { name, slot, process } of machines) {
       const replicas = process?.node?.replicas.all ?? [];
       const leases = replicas.reduce((sum, { replica }) => sum + replica.leases.counts().leases, 0);
-      const max = (memoryOf(slot, plan).writeBytesMax ?? 0) / ITEM_BYTES;
+      const pool = (memoryOf(slot, plan).writeBytesMax ?? 0) / ITEM_BYTES;
+      // In simultaneous bursts, each further keyspace can take its allowance from the same room.
+      const max = pool * (2 - 1 / (1 + plan.keyspaces));
       if (leases > max)
         this.#cluster.fail(new Violation("I62", `${name} holds ${leases} leases, above ${max}`));
     }

@@ -6,16 +6,16 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
   {
     name: "limits-follow-the-memory-of-the-leader",
     file: KEEPER,
-    code: "Math.min(own.revisionBytes, ...all.map(({ revisionBytes }) => revisionBytes))",
-    instead: "own.revisionBytes",
+    code: "reports.of(id) ?? assumed ?? []",
+    instead: "[]",
     seenBy: ["stop"],
     quick: true,
   },
   {
     name: "limits-let-one-keyspace-take-all-leases",
-    file: KEEPER,
-    code: "Math.floor(share / ITEM_BYTES)",
-    instead: "Math.floor(writeBytes / ITEM_BYTES)",
+    file: "replica/dist/limits/node-shares.js",
+    code: 'totalOf(others, "leases")',
+    instead: "0",
     seenBy: ["I62"],
   },
   {

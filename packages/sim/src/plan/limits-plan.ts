@@ -18,7 +18,6 @@ export function memoryOf(slot: number, { writeBytes, nodes }: Plan): Partial<Rep
   const factor = nodes === 1 ? 1 : (MEMORY_FACTORS[slot % MEMORY_FACTORS.length] ?? 1);
   const writeBytesMax = factor * writeBytes;
   return {
-    writeBytesMin: writeBytes,
     writeBytesMax,
     heldBytesMax: 3 * writeBytesMax,
     // Like a real entry, it must fit into a segment.

@@ -3,13 +3,14 @@ import type { DeleteRangeOperation } from "@holdfast/protocol/commands";
 import { deletionBytes, ITEM_BYTES } from "../limits/revision-memory.ts";
 import { scanCurrent } from "../read/current-rows.ts";
 import { PAGE_ROWS } from "../read/range-plan.ts";
+import type { RowSource } from "../read/state-point.ts";
 import { countKeys } from "../read/versions-at.ts";
 import { isEmptyRange, type KeyRange, keyRange } from "../rows/row-layout.ts";
 import type { RevisionWriter } from "./revision-writer.ts";
 
 /**
  * Whether a transaction would delete more than one revision may, in all chosen branches together:
- * by the number of keys, or by their memory (decision 81).
+ * by the number of keys, or by their memory (decision 81). If it fits, this waits for that memory.
  *
  * Counts the keys as they were before the transaction. A key in several ranges counts once, because
  * only the first deletion finds it. Keys that the transaction itself puts are not counted, because
@@ -20,34 +21,41 @@ export function* exceedsDeletionLimit(
   writer: RevisionWriter,
 ): Steps<boolean> {
   const ranges = mergeRanges(operations.map(keyRange));
-  let left = writer.deletionsMax;
+  let count = 0;
   for (const range of ranges) {
     if (writer.isLoaded(range.from) && isOneKey(range)) {
       // The record of a single key was prefetched.
-      left -= writer.find(range.from) === undefined ? 0 : 1;
+      count += writer.find(range.from) === undefined ? 0 : 1;
     } else {
-      left -= yield* countKeys(writer, range, writer.revision);
+      count += yield* countKeys(writer, range, writer.revision);
     }
-    if (left < 0) return true;
+    if (count > writer.deletionsMax) return true;
     if (writer.work.spend()) yield* pause();
   }
-  const count = writer.deletionsMax - left;
   // A client must be able to delete any key.
   if (count <= 1) return false;
   if (count * ITEM_BYTES > writer.limits.revisionBytes) return true;
-  return !writer.limits.allows(yield* bytesOfRanges(ranges, writer));
+  const bytes = yield* bytesOfRanges(ranges, writer, writer.limits.revisionBytes);
+  if (!writer.limits.allowsDeletion(count, bytes)) return true;
+  yield* writer.reserve(bytes);
+  return false;
 }
 
 /**
- * Stops above the limit. Single keys do not count, because the limit of the request covers them.
+ * The memory for deleting these ranges. Stops above `bytesMax`. Single keys do not count, because
+ * the limit of the request covers them.
  */
-function* bytesOfRanges(ranges: readonly KeyRange[], writer: RevisionWriter): Steps<number> {
+export function* bytesOfRanges(
+  ranges: readonly KeyRange[],
+  source: RowSource,
+  bytesMax: number,
+): Steps<number> {
   const scan = { limit: PAGE_ROWS, reverse: false, withValues: false };
   let bytes = 0;
   for (const range of ranges) {
     let rest = isOneKey(range) ? undefined : range;
-    while (rest !== undefined && bytes <= writer.limits.revisionBytes) {
-      const page = yield* scanCurrent(writer, rest, scan);
+    while (rest !== undefined && bytes <= bytesMax) {
+      const page = yield* scanCurrent(source, rest, scan);
       for (const { key } of page.rows) bytes += deletionBytes(key);
       rest = page.rest;
     }

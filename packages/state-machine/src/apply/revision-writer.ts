@@ -2,6 +2,7 @@ import {
   assert,
   type ByteString,
   fromByteString,
+  needMemory,
   pauseIfDue,
   type Revision,
   type RowWriter,
@@ -297,13 +298,21 @@ export class RevisionWriter implements RowSource {
     return this.#unpublishedBytes >= UNPUBLISHED_BYTES_TARGET;
   }
 
+  /** Waits until the node has this many bytes for the running operation. */
+  reserve(bytes: number): Steps<void> {
+    return needMemory(this.#partBytes + bytes);
+  }
+
+  get #partBytes(): number {
+    return this.#deletedBytes + VALUE_COPIES * this.#copiedBytes;
+  }
+
   /** Returns true once when the changes so far should become durable before the next operation. */
   takePartEnd(): boolean {
-    const bytes = this.#deletedBytes + VALUE_COPIES * this.#copiedBytes;
     const isFull =
       this.#deletions >= this.#partDeletions ||
       !this.mayCopy ||
-      bytes > this.limits.revisionBytes / 4;
+      this.#partBytes > this.limits.revisionBytes / 4;
     if (isFull) this.beginPart();
     return isFull;
   }

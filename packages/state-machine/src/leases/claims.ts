@@ -1,8 +1,8 @@
 import { isClaimId, type Operation } from "@holdfast/protocol/commands";
 
 /**
- * While a keyspace has fewer leases of claims, it accepts a further claim in spite of the alarm
- * `NOSPACE` and of its limit for leases. So a client can take a lock to clean up (decision 81).
+ * The number of claims that a keyspace accepts beyond its lease limits or during `NOSPACE`, so that
+ * a client can take a lock to clean up (decision 81).
  */
 export const RESERVED_CLAIMS_MAX = 1024;
 /** The size of the key and the value of such a claim, in bytes. */

@@ -8,7 +8,13 @@ import {
   type RowWriter,
   type Steps,
 } from "@holdfast/base";
-import { isClaimId, type Operation, REVISION_DELETIONS_MAX } from "@holdfast/protocol/commands";
+import {
+  type ApplyFailure,
+  isClaimId,
+  type Operation,
+  REVISION_DELETIONS_MAX,
+  type UserName,
+} from "@holdfast/protocol/commands";
 import type { WorkMeter } from "../apply/work-meter.ts";
 import type { LimitsTable } from "../limits/limits-table.ts";
 import { ITEM_BYTES, longKeyBytes } from "../limits/revision-memory.ts";
@@ -28,6 +34,7 @@ import { RowEncoder } from "../rows/row-encoder.ts";
 import type { RowLayout } from "../rows/row-layout.ts";
 import { isClaim, RESERVED_CLAIMS_MAX } from "./claims.ts";
 import { LeaseChecks } from "./lease-checks.ts";
+import { LeaseOwners } from "./lease-owners.ts";
 
 /** Maximum number of leases, however much memory the members have. */
 export const LEASES_MAX = 100_000;
@@ -78,6 +85,11 @@ export class LeaseTable {
   readonly #limits: LimitsTable;
   /** The shared leases that have lost their last key in the running operation. */
   readonly #emptied = new Set<MutableLease>();
+  readonly #owners = new LeaseOwners();
+  readonly #reserve = new LeaseOwners();
+  /** The owner of the leases that the running operation creates. */
+  #owner: UserName | undefined;
+  /** Before feature level 4, every claim counts against the reserve. */
   #claims = 0;
   #entry: LogIndex = 0;
   /** All keys of some leases. Members may know those of different leases: a start loads none. */
@@ -105,14 +117,28 @@ export class LeaseTable {
    * From this number of leases on, the state machine creates no further ones, except for claims.
    */
   get countMax(): number {
-    return Math.min(LEASES_MAX, this.#limits.items);
+    return Math.min(LEASES_MAX, this.#limits.shares?.leases ?? this.#limits.items);
+  }
+
+  /** See {@link LeaseOwners.top}. */
+  get topOwner(): ReturnType<LeaseOwners["top"]> {
+    return this.#owners.top(this.countMax);
+  }
+
+  /** Why the running operation may not create a lease outside the reserve. */
+  limitFailure(): ApplyFailure | undefined {
+    const [reason, user] = ["too-many-leases", this.#owner] as const;
+    if (!this.#owners.hasRoom(user, this.countMax))
+      return user !== undefined && this.#owners.countOf(user) > 0 ? { reason, user } : { reason };
+    return this.count < Math.min(LEASES_MAX, this.#limits.items) ? undefined : { reason };
   }
 
   /** Whether an operation belongs to a claim for which the reserve has room. */
   isReserved(operation: Operation): boolean {
     if (this.#limits.current === undefined || !isClaim(operation)) return false;
-    if (operation.kind !== "put") return this.#claims < RESERVED_CLAIMS_MAX;
-    return (this.#leases.get(operation.lease)?.keys ?? 0) === 0;
+    if (operation.kind === "put") return (this.#leases.get(operation.lease)?.keys ?? 0) === 0;
+    if (this.#limits.shares === undefined) return this.#claims < RESERVED_CLAIMS_MAX;
+    return this.#reserve.hasRoom(this.#owner, RESERVED_CLAIMS_MAX);
   }
 
   find(id: bigint): Lease | undefined {
@@ -145,7 +171,7 @@ export class LeaseTable {
       for (const { key, value } of rows) {
         const lease = { id: idOfLease(this.#layout, key), ...decodeLease(value) };
         this.#leases.set(lease.id, lease);
-        if (isClaimId(lease.id)) this.#claims++;
+        this.#account(lease, 1);
         if (lease.isOpen) this.#open.set(ttlClass(lease.ttlSeconds), lease);
       }
       grown?.();
@@ -159,9 +185,15 @@ export class LeaseTable {
     this.#entry = index;
   }
 
-  /** Whether {@link share} stays within the limit of leases. */
-  canShare(ttlSeconds: number): boolean {
-    return this.count < this.countMax || this.#hasRoom(this.#open.get(ttlClass(ttlSeconds)));
+  /** @param user `undefined` while authentication is off */
+  beginOperation(user: UserName | undefined): void {
+    this.#owner = this.#limits.shares === undefined ? undefined : user;
+  }
+
+  /** The open shared lease that has room for a key with this TTL. */
+  sharedFor(ttlSeconds: number): Lease | undefined {
+    const lease = this.#open.get(ttlClass(ttlSeconds));
+    return this.#hasRoom(lease) ? lease : undefined;
   }
 
   /**
@@ -178,9 +210,8 @@ export class LeaseTable {
       while (this.#leases.has(id)) id++;
       lease = { id, ttlSeconds: 0, remainingSeconds: 0, renewedIndex: 0, keys: 0, isOpen: true };
       if (this.#limits.current !== undefined) lease.isShared = true;
-      this.#leases.set(id, lease);
+      this.#create(lease);
       this.#open.set(ttlClass(ttlSeconds), lease);
-      this.counts.granted++;
     }
     const before = lease.writtenAtMs;
     if (writtenAtMs !== undefined) lease.writtenAtMs = Math.max(before ?? 0, writtenAtMs);
@@ -196,12 +227,17 @@ export class LeaseTable {
     return lease.id;
   }
 
-  grant(id: bigint, ttlSeconds: number, index: LogIndex): void {
-    const lease = { id, ttlSeconds, remainingSeconds: ttlSeconds, renewedIndex: index, keys: 0 };
-    this.#leases.set(id, lease);
+  grant(id: bigint, ttlSeconds: number, index: LogIndex, isReserved = false): void {
+    const lease: MutableLease = {
+      id,
+      ttlSeconds,
+      remainingSeconds: ttlSeconds,
+      renewedIndex: index,
+      keys: 0,
+    };
+    if (isReserved && this.#limits.shares !== undefined) lease.isReserved = true;
+    this.#create(lease);
     this.#changed.add(lease);
-    if (isClaimId(id)) this.#claims++;
-    this.counts.granted++;
     this.#observer?.begun(lease);
   }
 
@@ -271,7 +307,7 @@ export class LeaseTable {
     if (lease === undefined) return;
     if (lease.isOpen) this.#close(lease);
     this.#leases.delete(id);
-    if (isClaimId(id)) this.#claims--;
+    this.#account(lease, -1);
     this.#knownKeys.delete(id);
     this.#changed.delete(lease);
     this.checks.ended(id);
@@ -302,6 +338,18 @@ export class LeaseTable {
       if (work.spend()) yield* pause();
     }
     this.#changed.clear();
+  }
+
+  #create(lease: MutableLease): void {
+    if (this.#owner !== undefined) lease.owner = this.#owner;
+    this.#leases.set(lease.id, lease);
+    this.#account(lease, 1);
+    this.counts.granted++;
+  }
+
+  #account({ id, owner, isReserved }: Lease, by: 1 | -1): void {
+    if (isClaimId(id)) this.#claims += by;
+    (isReserved ? this.#reserve : this.#owners).add(owner, by);
   }
 
   #restart(lease: MutableLease, index: LogIndex): void {

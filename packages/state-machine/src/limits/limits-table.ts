@@ -31,13 +31,17 @@ export class LimitsTable {
     return this.current?.items ?? Number.POSITIVE_INFINITY;
   }
 
+  get shares(): KeyspaceLimits["shares"] {
+    return this.current?.shares;
+  }
+
   *load(): Steps<void> {
     const [row] = yield* needRows([this.#layout.limitsKey]);
     this.current = row && decodeLimits(row);
   }
 
-  set({ revisionBytes, items }: KeyspaceLimits): void {
-    this.current = { revisionBytes, items };
+  set({ revisionBytes, items, shares }: KeyspaceLimits): void {
+    this.current = { revisionBytes, items, ...(shares && { shares }) };
     this.#rows.put(this.#layout.limitsKey, encodeLimits(this.current));
   }
 
@@ -54,6 +58,14 @@ export class LimitsTable {
     throw TooLittleMemoryError.beyond(
       `writes of ${has} MiB, but an earlier one needs ${needs} MiB`,
     );
+  }
+
+  /**
+   * Like {@link allows}, for deleted keys. Version 0.2.0 ignored key lengths, and an entry that it
+   * committed must not stop a member with the same memory.
+   */
+  allowsDeletion(keys: number, bytes: number): boolean {
+    return this.allows(this.current === undefined ? Math.min(bytes, keys * ITEM_BYTES) : bytes);
   }
 
   /** @throws TooLittleMemoryError if this process cannot hold this many leases and sessions */

@@ -5,13 +5,13 @@ export const LEASE_GRANT: OperationRules<"lease-grant"> = {
   access: none,
   needsNoUser: () => false,
   refusedBy: () => ["corrupt", "nospace"],
-  apply(grant, { writer, entry }) {
+  apply(grant, { writer, entry, alarms }) {
     const { id, ttlSeconds } = grant;
     const { leases } = writer;
     if (leases.find(id) !== undefined) return writer.failed({ reason: "lease-exists" });
-    if (leases.count >= leases.countMax && !leases.isReserved(grant))
-      return writer.failed({ reason: "too-many-leases" });
-    leases.grant(id, ttlSeconds, entry.index);
+    const failure = alarms.refusal(grant) ?? leases.limitFailure();
+    if (failure !== undefined && !leases.isReserved(grant)) return writer.failed(failure);
+    leases.grant(id, ttlSeconds, entry.index, failure !== undefined);
     return { kind: "lease-grant", revision: writer.revision };
   },
 };

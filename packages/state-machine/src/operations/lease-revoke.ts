@@ -29,8 +29,9 @@ export const LEASE_REVOKE: OperationRules<"lease-revoke"> = {
     if (expiry !== undefined && (isRenewed || expiry.term !== entry.term)) {
       return writer.failed({ reason: "expiry-overtaken" });
     }
-    const { count, isAll, first } = yield* keysThatFit(lease, writer);
+    const { count, bytes, isAll, first } = yield* keysThatFit(lease, writer);
     if (!isAll && expiry === undefined) return writer.failed({ reason: "too-many-deletions" });
+    yield* writer.reserve(bytes);
     let page = first;
     for (let left = count; left > 0; left -= page.keys.length) {
       if (left < count) page = yield* attachedPage(writer.layout, id, page);
@@ -46,17 +47,23 @@ export const LEASE_REVOKE: OperationRules<"lease-revoke"> = {
 function* keysThatFit(
   lease: Lease,
   { leases, limits, layout }: RevisionWriter,
-): Steps<{ readonly count: number; readonly isAll: boolean; readonly first: AttachedKeys }> {
+): Steps<{
+  readonly count: number;
+  readonly bytes: number;
+  readonly isAll: boolean;
+  readonly first: AttachedKeys;
+}> {
   const keys = leases.knownKeys(lease);
   const first = keys === undefined ? yield* attachedPage(layout, lease.id) : { keys, more: false };
   let [count, bytes] = [0, 0];
   for (let page = first; ; page = yield* attachedPage(layout, lease.id, page)) {
     for (const key of page.keys) {
       bytes += deletionBytes(key);
-      if (count > 0 && !limits.allows(bytes)) return { count, isAll: false, first };
+      if (count > 0 && !limits.allowsDeletion(count + 1, bytes))
+        return { count, bytes, isAll: false, first };
       count++;
     }
-    if (!page.more) return { count, isAll: true, first };
+    if (!page.more) return { count, bytes, isAll: true, first };
   }
 }
 

@@ -65,14 +65,14 @@ export function* copyFailure(
 ): Steps<ApplyFailure | undefined> {
   const tooMany = { reason: "too-many-copies" } as const;
   if (!writer.mayCopy) return tooMany;
-  // One value is no larger than the request that wrote it.
-  if (puts.length === 1) return undefined;
   let bytes = 0;
-  for (const put of puts) {
+  // One value is no larger than the request that wrote it.
+  for (const put of puts.length === 1 ? [] : puts) {
     bytes += (yield* writer.read(toByteString(put.key)))?.value.length ?? 0;
     if (bytes > REVISION_COPIED_BYTES_MAX || !writer.limits.allows(VALUE_COPIES * bytes))
       return tooMany;
   }
+  yield* writer.reserve(VALUE_COPIES * bytes);
   return undefined;
 }
 
@@ -119,6 +119,13 @@ function keyFailure(put: PutOperation, writer: RevisionWriter): ApplyFailure | u
   return { reason: "key-not-found" };
 }
 
+/** Why a put with a TTL cannot get a shared lease. */
+function ttlFailure(put: PutOperation, writer: RevisionWriter): ApplyFailure | undefined {
+  if (put.ttlSeconds === undefined || writer.leases.sharedFor(put.ttlSeconds)) return undefined;
+  const keepsLease = put.amount !== undefined && writer.find(toByteString(put.key)) !== undefined;
+  return keepsLease ? undefined : writer.leases.limitFailure();
+}
+
 /**
  * Returns why the key cannot be attached to the lease. A lease has a maximum size, because one
  * revision must be able to delete all its keys.
@@ -128,10 +135,8 @@ function leaseFailure(
   writer: RevisionWriter,
   attached?: Map<bigint, number>,
 ): ApplyFailure | undefined {
-  if (put.ttlSeconds !== undefined && !writer.leases.canShare(put.ttlSeconds)) {
-    const keepsLease = put.amount !== undefined && writer.find(toByteString(put.key)) !== undefined;
-    if (!keepsLease) return { reason: "too-many-leases" };
-  }
+  const failure = ttlFailure(put, writer);
+  if (failure !== undefined) return failure;
   if (put.lease === 0n) return undefined;
   const lease = writer.leases.find(put.lease);
   if (lease === undefined || writer.leases.isEnding(lease)) return { reason: "lease-not-found" };

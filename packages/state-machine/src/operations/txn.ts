@@ -12,6 +12,7 @@ import type {
 } from "@holdfast/protocol/commands";
 import { exceedsDeletionLimit } from "../apply/revision-deletions.ts";
 import type { RevisionWriter } from "../apply/revision-writer.ts";
+import { VALUE_COPIES } from "../limits/revision-memory.ts";
 import { type Needs, none, type OperationRules } from "../operation-rules.ts";
 import { addCompareKeys } from "../read/compare-steps.ts";
 import { readRange } from "../read/range-steps.ts";
@@ -175,6 +176,9 @@ function* executeOperation(
     case "delete-range":
       return yield* deleteRange(operation, writer);
     case "range": {
+      // The size of the values is unknown until they are in memory.
+      if (operation.query.sortTarget === "value")
+        yield* writer.reserve(VALUE_COPIES * writer.budget.search.bytesMax);
       const range = yield* readRange(operation.query, writer, writer);
       assert(!("kind" in range), "ranges in a transaction are checked before they are read");
       return { kind: "range", range };

@@ -1,4 +1,12 @@
-import { type ByteString, isFullScan, type LogIndex, needScan, type Steps } from "@holdfast/base";
+import {
+  type ByteString,
+  fromByteString,
+  isFullScan,
+  type LogIndex,
+  needScan,
+  type Steps,
+  toByteString,
+} from "@holdfast/base";
 import { RowDecoder } from "./row-decoder.ts";
 import type { RowEncoder } from "./row-encoder.ts";
 import { KEY_SCAN_BYTES, type RowLayout } from "./row-layout.ts";
@@ -27,6 +35,10 @@ export interface LeaseRecord {
   readonly isShared?: true;
   /** The sum of `longKeyBytes` of the keys that were attached while the state had limits. */
   readonly longKeyBytes?: number;
+  /** The user whose share the lease counts against. It gives that user no permissions. */
+  readonly owner?: ByteString;
+  /** Set if the lease was granted from the lock reserve. */
+  readonly isReserved?: true;
 }
 
 /** The value of an `attachment` row. Its data is in the key. */
@@ -38,26 +50,31 @@ const OPEN = 1;
 const DATED = 2;
 const SHARED = 4;
 const LONG_KEYS = 8;
+const OWNED = 16;
+const RESERVED = 32;
 const ID_BYTES = 8;
 const ATTACHMENT_ROWS = 500;
 
 export function encodeLease(encoder: RowEncoder, lease: LeaseRecord): Uint8Array {
   encoder
-    .begin(BYTES_MAX)
+    .begin(BYTES_MAX + (lease.owner?.length ?? 0))
     .byte(VERSION)
     .varint(lease.ttlSeconds)
     .varint(lease.remainingSeconds)
     .varint(lease.renewedIndex)
     .varint(lease.keys);
-  const { isOpen, writtenAtMs, isShared, longKeyBytes } = lease;
+  const { isOpen, writtenAtMs, isShared, longKeyBytes, owner, isReserved } = lease;
   const flags =
     (isOpen ? OPEN : 0) |
     (writtenAtMs === undefined ? 0 : DATED) |
     (isShared ? SHARED : 0) |
-    (longKeyBytes ? LONG_KEYS : 0);
+    (longKeyBytes ? LONG_KEYS : 0) |
+    (owner === undefined ? 0 : OWNED) |
+    (isReserved ? RESERVED : 0);
   if (flags !== 0) encoder.byte(flags);
   if (writtenAtMs !== undefined) encoder.varint(writtenAtMs);
   if (longKeyBytes) encoder.varint(longKeyBytes);
+  if (owner !== undefined) encoder.raw(fromByteString(owner));
   return encoder.finish();
 }
 
@@ -78,6 +95,8 @@ export function decodeLease(row: Uint8Array): LeaseRecord {
     ...((flags & DATED) !== 0 && { writtenAtMs: decoder.varint() }),
     ...((flags & SHARED) !== 0 && { isShared: true }),
     ...((flags & LONG_KEYS) !== 0 && { longKeyBytes: decoder.varint() }),
+    ...((flags & OWNED) !== 0 && { owner: toByteString(decoder.rest()) }),
+    ...((flags & RESERVED) !== 0 && { isReserved: true }),
   };
 }
 

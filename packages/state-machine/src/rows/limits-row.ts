@@ -3,19 +3,31 @@ import { RowDecoder } from "./row-decoder.ts";
 import { RowEncoder } from "./row-encoder.ts";
 
 const VERSION = 1;
-const BYTES_MAX = 1 + 2 * 8;
+/** Older builds would ignore trailing fields, but they reject an unknown version. */
+const VERSION_WITH_SHARES = 2;
+const BYTES_MAX = 1 + 5 * 8;
 
-export function encodeLimits({ revisionBytes, items }: KeyspaceLimits): Uint8Array {
-  return new RowEncoder()
+export function encodeLimits({ revisionBytes, items, shares }: KeyspaceLimits): Uint8Array {
+  const encoder = new RowEncoder()
     .begin(BYTES_MAX)
-    .byte(VERSION)
+    .byte(shares === undefined ? VERSION : VERSION_WITH_SHARES)
     .varint(revisionBytes)
-    .varint(items)
-    .finish();
+    .varint(items);
+  if (shares !== undefined)
+    encoder.varint(shares.poolBytes).varint(shares.leases).varint(shares.sessions);
+  return encoder.finish();
 }
 
 /** @throws DamagedRowError on bytes that {@link encodeLimits} never makes */
 export function decodeLimits(row: Uint8Array): KeyspaceLimits {
-  const decoder = new RowDecoder(row, "limits").version(VERSION);
-  return { revisionBytes: decoder.varint(), items: decoder.varint() };
+  const hasShares = row[0] !== VERSION;
+  const decoder = new RowDecoder(row, "limits").version(hasShares ? VERSION_WITH_SHARES : VERSION);
+  const limits = { revisionBytes: decoder.varint(), items: decoder.varint() };
+  if (!hasShares) return limits;
+  const shares = {
+    poolBytes: decoder.varint(),
+    leases: decoder.varint(),
+    sessions: decoder.varint(),
+  };
+  return { ...limits, shares };
 }

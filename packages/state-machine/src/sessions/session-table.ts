@@ -81,7 +81,7 @@ export class SessionTable {
 
   /** From this number of sessions on, no client can open another one. */
   get countMax(): number {
-    return Math.min(SESSIONS_MAX, this.#limits.items);
+    return Math.min(SESSIONS_MAX, this.#limits.shares?.sessions ?? this.#limits.items);
   }
 
   has(id: ByteString): boolean {
@@ -163,7 +163,9 @@ export class SessionTable {
     if (appliedIndex !== undefined && appliedIndex < this.#endedUpTo) return "session-expired";
     const isOfNode = batch.firstSequence === NODES_OPENING_SEQUENCE;
     // The replicated limit can fall below the number of sessions, and only a node can end them.
-    const max = isOfNode ? SESSIONS_MAX + NODES_SESSIONS_MAX : this.countMax;
+    const max = isOfNode
+      ? SESSIONS_MAX + NODES_SESSIONS_MAX
+      : Math.min(this.countMax, this.#limits.items);
     if (this.#sessions.size >= max) return "too-many-sessions";
     const answered = new AnsweredRuns();
     const { ackedBelow, user: owner = NOBODY } = batch;

@@ -57,6 +57,20 @@ describe("a deletion", () => {
   });
 });
 
+test.each([
+  ["a range delete", del("k", "l")],
+  ["a lease revocation", revoke(1n)],
+])("before the first limits, %s needs no more memory than in 0.2.0", (_, operation) => {
+  const apply = (keys: number) => {
+    const store = TestStore.withSession({ heldBytesMax: KEYS_MAX * ITEM_BYTES });
+    store.send([grant(1n), ...puts(keys, LONG, { lease: 1n })]);
+    return store.do(operation);
+  };
+
+  expect(apply(KEYS_MAX)).toMatchObject({ deleted: KEYS_MAX });
+  expect(() => apply(KEYS_MAX + 1)).toThrow("an earlier one needs");
+});
+
 test("the limits outlast a restart, and their row never changes", () => {
   const { machine, rows } = limited().restarted();
   const row = rows.published.all().find(({ key }) => key === "\x00\x01\x09");

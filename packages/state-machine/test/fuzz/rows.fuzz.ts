@@ -12,6 +12,7 @@ import { decodeCurrent, encodeCurrent } from "../../src/rows/current-row.ts";
 import { decodeEarlierVersions } from "../../src/rows/earlier-versions.ts";
 import { decodeHistory } from "../../src/rows/history-row.ts";
 import { decodeLease, encodeLease } from "../../src/rows/lease-row.ts";
+import { decodeLimits, encodeLimits } from "../../src/rows/limits-row.ts";
 import { decodeMeta, encodeMeta, NewerStateError } from "../../src/rows/meta-row.ts";
 import { decodePage, encodePage } from "../../src/rows/page-row.ts";
 import { DamagedRowError } from "../../src/rows/row-decoder.ts";
@@ -114,11 +115,23 @@ export const ROW_TARGETS: readonly FuzzTarget[] = [
         keys: 2,
         longKeyBytes: 70_000,
         isShared: true,
+        isReserved: true,
+        owner: "app",
         writtenAtMs: 1_800_000_000_000,
       }),
     ],
     read: decodeLease,
     write: (lease) => encodeLease(encoder, lease),
+  }),
+  bytesTarget({
+    name: "limits-row",
+    inputCount,
+    refusals,
+    examples: [undefined, { poolBytes: 2 ** 33, leases: 70_000, sessions: 3 }].map((shares) =>
+      encodeLimits({ revisionBytes: 2 ** 24, items: 300, shares }),
+    ),
+    read: decodeLimits,
+    write: encodeLimits,
   }),
   bytesTarget({
     name: "alarm-row",

@@ -54,6 +54,8 @@ export interface NodeDescription {
     readonly keyspace: string;
     readonly limit: string;
     readonly share: number;
+    /** For `user-leases`: the user with the most leases. Empty unless the caller is root. */
+    readonly user?: string;
   }[];
   /** By how much its wall clock is ahead of the majority; negative if it is behind. */
   readonly clockOffsetSeconds?: number;

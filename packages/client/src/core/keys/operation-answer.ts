@@ -227,13 +227,16 @@ function failureDetails(failure: ApplyFailure): RequestErrorDetails {
       return detailsOf(readRefusedError(failure));
     case "future-revision":
       return detailsOf(readRefusedError({ reason: failure.reason }));
+    case "too-many-leases": {
+      const message = describeFailure(failure).message.replace("holdfast: ", "");
+      return { code: "OVERLOADED", message, outcome: "not-applied", retryable: true };
+    }
     case "too-many-alarms":
-    case "too-many-leases":
     case "too-many-sessions":
     case "sequence-beyond-window":
       return {
         code: "OVERLOADED",
-        message: "the cluster has reached a limit for sessions, leases or alarms; retry later",
+        message: "the cluster has reached a limit for sessions or alarms; retry later",
         outcome: "not-applied",
         retryable: true,
       };

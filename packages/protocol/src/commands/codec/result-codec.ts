@@ -1,3 +1,4 @@
+import { fromByteString, toByteString } from "@holdfast/base";
 import { type AnyResult, BATCH_FORMATS, formatOf, type OperationResult } from "../command.ts";
 import { type ApplyFailure, FAILURE_REASONS, type FailedResult } from "../failure.ts";
 import {
@@ -9,7 +10,15 @@ import {
 import type { RangeResult } from "../query.ts";
 import { compactedRefusal, futureRefusal, type ReadRefusal } from "../refusal.ts";
 import { decodeMessage, encodeMessage, type MessageField, wholeNumber } from "./message-codec.ts";
-import { choiceAt, countAt, type Fields, fieldsOf, integerAt, readEach } from "./message-fields.ts";
+import {
+  bytesAt,
+  choiceAt,
+  countAt,
+  type Fields,
+  fieldsOf,
+  integerAt,
+  readEach,
+} from "./message-fields.ts";
 import { rangeFields, readRange } from "./pair-codec.ts";
 import { hasPointForm, readPointResults } from "./point-codec.ts";
 
@@ -21,8 +30,14 @@ const REFUSAL_REASONS: readonly ReadRefusal["reason"][] = ["compacted", "future-
 const FAILED: ResultFormat<FailedResult> = {
   tag: 6,
   encode(tag, { revision, failure }) {
-    const fields = [tag, wholeNumber(revision), FAILURE_REASONS.indexOf(failure.reason)];
+    const fields: MessageField[] = [
+      tag,
+      wholeNumber(revision),
+      FAILURE_REASONS.indexOf(failure.reason),
+    ];
     if (failure.reason === "compacted") fields.push(wholeNumber(failure.compactRevision));
+    if (failure.reason === "too-many-leases" && failure.user !== undefined)
+      fields.push(fromByteString(failure.user));
     return fields;
   },
   decode: (fields) => ({
@@ -100,6 +115,8 @@ function readResult(value: unknown): OperationResult {
 function readFailure(fields: Fields): ApplyFailure {
   fieldsOf(fields, "failure", 3, 4);
   const reason = choiceAt(fields, 2, "reason", FAILURE_REASONS);
+  if (reason === "too-many-leases")
+    return { reason, ...(fields.length > 3 && { user: toByteString(bytesAt(fields, 3, "user")) }) };
   return reason === "compacted"
     ? { reason, compactRevision: integerAt(fields, 3, "compact revision") }
     : { reason };

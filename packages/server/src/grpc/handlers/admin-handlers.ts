@@ -69,8 +69,11 @@ export function adminHandlers(
       calls: method("DescribeNode"),
       failed: detailedStatus,
       // An operator may restart the node right after a change of its files.
-      serve: () => certificates.refresh(),
-      encode: () => describeNode(services),
+      serve: async (_, { identity }) => {
+        await certificates.refresh();
+        return identity !== undefined && services.replica.auth?.isRoot(identity.name) === true;
+      },
+      encode: (isRoot) => describeNode(services, isRoot),
     }),
     DescribeLoad: unaryCall({
       calls: method("DescribeLoad"),
@@ -102,7 +105,7 @@ function visibleKeyspaces({ keyspace, edge }: ClientServices) {
   return keyspace === undefined ? edge.node.keyspaces : undefined;
 }
 
-function describeNode(services: ClientServices) {
+function describeNode(services: ClientServices, isRoot: boolean) {
   const { headers, maintenance, keyspace, replica } = services;
   const { node, certificates, memory } = services.edge;
   const keyspaces = visibleKeyspaces(services);
@@ -115,7 +118,7 @@ function describeNode(services: ClientServices) {
     restart_problems: [...certificates.refusals()],
     keyspace: keyspace?.().name ?? "",
     limits: (keyspace === undefined ? node.replicas.all : [{ services }])
-      .flatMap((open) => limitsInUse(open.services))
+      .flatMap((open) => limitsInUse(open.services, { namesUsers: isRoot }))
       .filter(({ share }) => share >= WARNING_SHARE),
     clock_offset_seconds: (replica.clusterClock?.offsetMs() ?? 0) / 1000,
     ...(keyspace === undefined && {
