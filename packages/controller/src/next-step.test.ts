@@ -5,6 +5,8 @@ import { LEADERLESS_MS_MAX, nextStep, type Observation, type ObservedPod } from 
 const NAMES = [..."abcdefg"];
 const OUTDATED = { isOutdated: true };
 const DOWN = { phase: "down", node: "silent" } as const;
+const FULL = { problem: "NOSPACE" };
+const OUTDATED_FULL = { ...OUTDATED, ...FULL };
 const EMPTY = { phase: "running", node: "uninitialized" } as const;
 
 /** A working cluster that `c` leads, with one pod for each argument. */
@@ -57,6 +59,24 @@ test.each<[string, readonly Partial<ObservedPod>[], object]>([
   ["one at a time", [{ phase: "terminating" }, OUTDATED, {}], waits("a stops")],
   ["an outdated probe", [{ node: "silent" }, OUTDATED, {}], waits("a is not ready")],
   ["a full disk", [{ problem: "NOSPACE" }, OUTDATED, {}], waits("NOSPACE")],
+  ["two full disks", [OUTDATED_FULL, OUTDATED_FULL, OUTDATED], { kind: "evict-pod", name: "b" }],
+  ["a full leader last", [OUTDATED_FULL, {}, OUTDATED_FULL], { kind: "evict-pod", name: "a" }],
+  [
+    "a full disk beside an updated one",
+    [OUTDATED_FULL, FULL, {}],
+    { kind: "evict-pod", name: "a" },
+  ],
+  ["a full disk that the quorum needs", [OUTDATED_FULL, DOWN, {}], waits("b is not ready")],
+  [
+    "one full disk at a time",
+    [OUTDATED_FULL, { phase: "terminating" }, {}, {}, {}],
+    waits("b stops"),
+  ],
+  [
+    "a full pod that could not return",
+    [{ ...OUTDATED_FULL, restartProblem: "no key" }, {}, {}],
+    waits("no key"),
+  ],
   ["a needed pod that is not ready", [DOWN, { ...OUTDATED, phase: "running" }, {}], waits("b is")],
   ["a restore", [{ ...OUTDATED, ...DOWN, phase: "initializing" }, {}, {}], waits("initializing")],
   ["a pod that could not return", [{ ...OUTDATED, restartProblem: "no key" }], waits("no key")],

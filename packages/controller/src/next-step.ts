@@ -71,15 +71,20 @@ export function nextStep(seen: Observation): Step {
   );
   if (stopping !== undefined) return wait(`${stopping.name} stops`);
 
+  const fullPodStep = replaceFullPod(seen, cluster);
+  if (fullPodStep?.kind === "evict-pod") return fullPodStep;
+
   const wanted = seen.nodes.slice(0, seen.declaredSize);
   const step = nextMemberStep(wanted, cluster);
   const problems = podProblems(seen);
   if (step.kind === "set-voters" && !areFewerVotersSafe(step.names, cluster, pods))
     return wait(...problems);
   if (step.kind !== "wait" && step.kind !== "done") return step;
-  if (problems.length > 0) return wait(...problems);
+  if (problems.length > 0) return fullPodStep ?? wait(...problems);
   if (planMembers(wanted, cluster).length > 0) return step;
-  return replaceReadyPod(seen, cluster) ?? waitForSurplusPod(wanted, pods) ?? step;
+  return (
+    replaceReadyPod(pods, cluster, pods.filter(works)) ?? waitForSurplusPod(wanted, pods) ?? step
+  );
 }
 
 /** The service may send clients to the pod of a removed member until that pod has stopped. */
@@ -141,22 +146,44 @@ function replaceBrokenPod({ pods, cluster, leaderlessMs, size }: Observation): S
   const canStop = ({ name, node }: ObservedPod): boolean => {
     if (node === "uninitialized") return true;
     if (cluster === undefined) return leaderlessMs >= LEADERLESS_MS_MAX && !isReplacing;
-    return keyspacesThatNeed(name, cluster, pods).length === 0;
+    return keyspacesThatNeed(name, cluster, pods.filter(works)).length === 0;
   };
   const pod =
     outdated.find(({ phase, node }) => phase === "down" && node === "silent") ??
-    outdated.find((one) => ["running", "ready"].includes(one.phase) && !works(one) && canStop(one));
+    outdated.find(
+      (one) => ["running", "ready"].includes(one.phase) && !responds(one) && canStop(one),
+    );
   return pod && { kind: pod.phase === "ready" ? "evict-pod" : "delete-pod", name: pod.name };
 }
 
-function replaceReadyPod({ pods }: Observation, cluster: MemberState): Step | undefined {
-  const outdated = pods.filter(({ isOutdated }) => isOutdated);
+/**
+ * New settings may be the fix for NOSPACE. Restarting a full node stops no puts, because it accepts
+ * none. For reads and deletes, the other full nodes still count towards the quorum.
+ */
+function replaceFullPod({ pods, size }: Observation, cluster: MemberState): Step | undefined {
+  // One at a time.
+  if (pods.filter(({ phase }) => phase === "ready").length < size) return undefined;
+  const responding = pods.filter(responds);
+  return replaceReadyPod(
+    responding.filter((pod) => !works(pod)),
+    cluster,
+    responding,
+  );
+}
+
+/** @param available The pods that count towards a quorum. */
+function replaceReadyPod(
+  candidates: readonly ObservedPod[],
+  cluster: MemberState,
+  available: readonly ObservedPod[],
+): Step | undefined {
+  const outdated = candidates.filter(({ isOutdated }) => isOutdated);
   // Each transfer of the leadership delays writes.
   const pod = outdated.findLast(({ isLeader }) => !isLeader) ?? outdated[0];
   if (pod === undefined) return undefined;
   const { name, restartProblem } = pod;
   if (restartProblem) return wait(`${name} would not work after a restart: ${restartProblem}`);
-  const needing = keyspacesThatNeed(name, cluster, pods);
+  const needing = keyspacesThatNeed(name, cluster, available);
   if (needing.length === 0) return { kind: "evict-pod", name };
   return wait(`writes to ${needing.join(", ")} would stop without ${name}`);
 }
@@ -164,9 +191,9 @@ function replaceReadyPod({ pods }: Observation, cluster: MemberState): Step | un
 function keyspacesThatNeed(
   node: string,
   { members, keyspaces }: MemberState,
-  pods: readonly ObservedPod[],
+  available: readonly ObservedPod[],
 ): readonly string[] {
-  const working = pods.filter(works).map(({ name }) => name);
+  const working = available.map(({ name }) => name);
   // During a joint change, each half needs its own majority.
   const halves = ["old", "new"].map((otherHalf): KeyspaceCopies => {
     const voters = members.filter(({ isLearner, becomesVoter, jointHalf }) =>
@@ -191,8 +218,13 @@ function keyspacesThatNeed(
   return [...new Set(clusterSafety(replicated).of(node).processNeededBy)];
 }
 
-function works({ phase, node, problem }: ObservedPod): boolean {
-  return phase === "ready" && node === "confirmed" && problem === undefined;
+function responds({ phase, node }: ObservedPod): boolean {
+  return phase === "ready" && node === "confirmed";
+}
+
+/** The only problem that a responding pod reports is a full disk. */
+function works(pod: ObservedPod): boolean {
+  return responds(pod) && pod.problem === undefined;
 }
 
 function podProblems({ nodes, size, pods }: Observation): readonly string[] {
