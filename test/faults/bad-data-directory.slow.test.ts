@@ -8,7 +8,7 @@ import { sharedCluster } from "../support/shared-cluster.ts";
 
 const cluster = sharedCluster({ nodes: 1, expectsErrors: true });
 const WRITES = 20;
-const WHAT_TO_DO = /remove the node's whole directory|back up its directory/;
+const WHAT_TO_DO = /Keep the data directory|back up its directory/;
 const isRoot = process.getuid?.() === 0;
 
 let node: NodeProcess;

@@ -4,6 +4,10 @@ import { resolveDocPaths } from "./locations.ts";
 const ONLY_COPY =
   "no other member can rebuild this node: back up its directory, then restore the latest snapshot of the cluster with holdfast backup restore-cluster";
 
+/** Clients may have written keys to the target that the source of an import lacks. */
+const IMPORT_AGAIN =
+  "back up this cluster with holdfast snapshot save, run holdfast del PREFIX --prefix, and import again";
+
 const NEXT_STEPS: Readonly<Record<string, string>> = {
   DAMAGED_STATE: ONLY_COPY, // A row of the state machine.
   IDENTITY_LOST: ONLY_COPY,
@@ -47,14 +51,11 @@ const NEXT_STEPS: Readonly<Record<string, string>> = {
     "check the target: its directory must be mounted, or its bucket must exist and accept the credentials",
   DIRECTORY_NOT_EMPTY:
     "choose a new or empty directory: holdfast backup restore-cluster never overwrites data",
-  KEYS_EXIST:
-    "import another --prefix, or delete these keys first: holdfast del PREFIX --prefix; an import that was interrupted leaves some",
-  KEYS_DIFFER:
-    "stop all clients that write to either cluster, delete the copied keys with holdfast del PREFIX --prefix, and import again",
+  KEYS_EXIST: `import another --prefix, or into an empty keyspace. If an interrupted import left these keys, ${IMPORT_AGAIN}`,
+  KEYS_DIFFER: `stop all clients that write to either cluster, ${IMPORT_AGAIN}`,
   CANNOT_SORT:
     "set TMPDIR to a directory with room for all keys and values, or import them in parts with --prefix",
-  SOURCE_COMPACTED:
-    "delete the copied keys with holdfast del PREFIX --prefix, pause the automatic compaction of the source, and import again",
+  SOURCE_COMPACTED: `pause auto-compaction on the source, ${IMPORT_AGAIN}`,
   SOURCE_REFUSED: "log in with --source-user NAME, and check the options that start with --source-",
   SOURCE_INCOMPLETE:
     "the source does not serve this range as etcd does: import its keys in parts with --prefix",
@@ -62,9 +63,9 @@ const NEXT_STEPS: Readonly<Record<string, string>> = {
     "check the address; if the source uses TLS, --source-cacert names the file with its CA",
   OVERLOADED: "try again in a moment",
   NO_SPACE:
-    "reads and deletions still work: delete keys; holdfast status names the limit that is reached",
+    "holdfast status shows whether the quota, a disk or memory ran out; reads and deletions still work",
   CORRUPT:
-    "holdfast cluster alarm list shows the member: rebuild it, then run holdfast cluster alarm disarm",
+    "keep all data directories, and compare the members with holdfast cluster hash: docs/guides/recover.md#alarms",
   CHANGE_IN_PROGRESS: "holdfast member list shows the change in progress; try again when it ends",
   MEMBER_NAME_TAKEN: "choose another name, or remove that member first",
   PEER_ADDRESS_TAKEN: "choose another address, or remove that member first",
@@ -73,9 +74,9 @@ const NEXT_STEPS: Readonly<Record<string, string>> = {
     "check that its node is running, and try again when holdfast status shows a small lag",
   QUORUM_NOT_CONNECTED: "first start the nodes that holdfast status shows as down",
   NODE_CRITICAL:
-    "first start the nodes that holdfast status shows as down, or add a node; --force accepts that writes stop",
+    "first start the nodes that holdfast status shows as down, or add a node; otherwise writes would stop",
   NODES_NOT_READY: "see holdfast status; start the node if it is down, then run the command again",
-  RESTART_UNSAFE: "correct the files on its machine, or use --force if the node need not return",
+  RESTART_UNSAFE: "correct the files on its machine, then run the command again",
   KEYSPACE_NOT_FOUND: "holdfast keyspace list shows the keyspaces",
   LAST_VOTER: "a cluster needs a voter; to end the cluster, stop its node",
   BAD_TRANSFER_TARGET: "choose a voter from holdfast member list",

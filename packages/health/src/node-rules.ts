@@ -42,7 +42,8 @@ function space({ name, after }: NodeObservation): readonly Finding[] {
   const reserve = after.get("holdfast_disk_reserve_bytes") ?? 0;
   const isFull = after.get("holdfast_disk_short") === 1;
   if (!isFull && !(free < reserve + LOW_BYTES)) return [];
-  const next = "delete keys, or free disk space on that machine: docs/guides/recover.md#alarms";
+  const next =
+    "add or free disk space on that machine, outside the data directory: docs/guides/recover.md#alarms";
   const cause = `${byteCount(free)} are free; below ${byteCount(reserve)} the node has no room for puts`;
   return [
     isFull

@@ -192,7 +192,7 @@ function withoutLost(
       "KEYSPACE_EXISTS",
       holder.report === undefined
         ? `${holder.name} has not reported whether it has a replica of "${lost.name}": try again`
-        : `${holder.name} still runs a replica of "${lost.name}": use holdfast cluster recover if it lacks a quorum, or drop it to discard its data`,
+        : `${holder.name} still runs a replica of "${lost.name}": use holdfast cluster recover if it lacks a quorum, or restore under another name`,
     );
   }
   // Such a replica might return, and serve beside the restored keyspace.
@@ -202,7 +202,7 @@ function withoutLost(
   if (unknown !== undefined) {
     throw new KeyspaceError(
       "KEYSPACE_EXISTS",
-      `${unknown.name} is unreachable, and may have a replica of "${lost.name}": start it, or run holdfast cluster recover --lost ${unknown.name}`,
+      `${unknown.name} is unreachable, and may have a replica of "${lost.name}": start it. Only if its disk is lost for good, run holdfast cluster recover --lost ${unknown.name}`,
     );
   }
   return {
@@ -222,7 +222,7 @@ function create(
     const replace = restored ? ". If it has lost all its replicas, add --replace instead" : "";
     throw new KeyspaceError(
       "KEYSPACE_EXISTS",
-      `there is a keyspace "${name}" already: choose another name, or drop it first${replace}`,
+      `there is a keyspace "${name}" already: choose another name${replace}`,
     );
   }
   const former = catalogue.absent?.find((each) => each.name === name);
@@ -346,7 +346,7 @@ function noPlace(
       )
     : new KeyspaceError(
         "TOO_MANY_REPLICAS",
-        `${needs}, but ${condition}too few have room: a node runs at most ${max} replicas, including that of "default". ${remedy} a node, or drop a keyspace`,
+        `${needs}, but ${condition}too few have room: a node runs at most ${max} replicas, including that of "default". ${remedy} a node`,
       );
 }
 

@@ -55,7 +55,7 @@ export async function finishRebuild(
       } else {
         logger.warn(
           { event, why, path: `${path}/damaged` },
-          "this node votes again, and keeps its former store: examine and then remove it",
+          "this node votes again, and keeps its former store: it may have the only copy of some writes",
         );
       }
     },

@@ -79,7 +79,11 @@ export class StateFailedError extends HoldfastError {
   readonly outcome = "unknown";
 
   constructor(options: { readonly cause: unknown }) {
-    super("the applied state could not be written to disk, so this member has stopped", options);
+    const why = messageOf(options.cause);
+    super(
+      `the applied state could not be written to disk, so this member has stopped: ${why}`,
+      options,
+    );
   }
 }
 

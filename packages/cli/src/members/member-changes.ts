@@ -101,7 +101,7 @@ export class MemberChanges implements Disposable {
       }
       if (now - activeAt >= NODES_WAIT_MS || now - changedAt >= COPY_WAIT_MS) {
         throw new NodesNotReadyError(
-          `no progress for ${Math.round((now - changedAt) / 1000)} s (${line})\nstart the missing nodes, or see holdfast cluster heal explain; then repeat the command\nif most nodes of a keyspace have lost their disks, run holdfast cluster recover first`,
+          `no progress for ${Math.round((now - changedAt) / 1000)} s (${line})\nstart the missing nodes, or see holdfast cluster heal explain; then repeat the command\nif most nodes of a keyspace have lost their disks for good, holdfast cluster recover shows a plan and what it would lose`,
         );
       }
       await pause(POLL_MS);

@@ -73,7 +73,7 @@ function checkIsFree(
 ): void {
   const mayHaveCopy = existing?.members.some(({ role }) => role !== "joining" && role !== "failed");
   if (name === "default" || (existing && (options.replace !== true || mayHaveCopy))) {
-    const message = `the keyspace ${name} exists: drop it, or choose another name with --into`;
+    const message = `the keyspace ${name} exists: choose another name with --into`;
     throw new RequestError({
       code: "KEYSPACE_EXISTS",
       message,

@@ -75,7 +75,7 @@ test("a full disk is logged once, with the path, the free space, the reserve and
 
   expect(space.diskFullReason).toBe(
     "data/n1 is nearly full: 0.0 MiB are free, and 0.0 MiB are needed (limits.diskReserveBytes and a margin). " +
-      "Reads and deletions continue: delete keys, or free disk space",
+      "Reads and deletions continue: add or free disk space",
   );
   expect({ changes, lines }).toEqual({
     changes: 1,

@@ -181,7 +181,7 @@ export class DiskSpaceMonitor {
 
   #explain(reason: string | undefined): string | undefined {
     if (reason === undefined) return undefined;
-    return `${this.#parts.path} is nearly full: ${reason}. Reads and deletions continue: delete keys, or free disk space`;
+    return `${this.#parts.path} is nearly full: ${reason}. Reads and deletions continue: add or free disk space`;
   }
 }
 

@@ -7,16 +7,23 @@ const EXPLANATIONS: Readonly<Record<string, string>> = {
   EIO: "the disk reports an error",
   EISDIR: "there is a directory where a file is expected",
   ELOOP: "its symbolic links form a loop",
-  EMFILE: "this process has reached its limit of open files: raise ulimit -n",
-  ENFILE: "this machine has reached its limit of open files",
+  EMFILE: "this process has run out of file descriptors: raise ulimit -n",
+  ENFILE: "this machine has run out of file descriptors: raise fs.file-max",
+  ENOMEM: "this process has run out of memory or address space",
   ENOTDIR: "there is a file where a directory is expected",
   EPERM: "this user has no permission to read and write it, and needs it (chown -R)",
   EROFS: "its file system is read-only",
 };
 
-const RESTORE =
-  "Restore it if it was moved or its owner changed; " +
-  "otherwise remove the node's whole directory, and the cluster rebuilds it as a new store";
+/** LevelDB reports only the text of an error code. */
+const LEVEL_TEXTS: readonly (readonly [code: string, text: RegExp])[] = [
+  ["ENFILE", /too many open files in system$/i],
+  ["EMFILE", /(too many open files|no file descriptors available)$/i],
+  ["ENOMEM", /cannot allocate memory$/i],
+];
+
+/** None of these errors proves corruption, or that another copy exists. */
+const KEEP_DATA = "Keep the data directory, fix the cause, and start again";
 
 /** A file or directory of the store is missing, inaccessible or of the wrong kind. */
 export class FilesUnusableError extends HoldfastError {
@@ -27,7 +34,7 @@ export class FilesUnusableError extends HoldfastError {
   constructor(
     path: string,
     why: string,
-    { cause, next = RESTORE }: { readonly cause: unknown; readonly next?: string },
+    { cause, next = KEEP_DATA }: { readonly cause: unknown; readonly next?: string },
   ) {
     super(`${path} cannot be used: ${why}. ${next}`, { cause });
   }
@@ -48,6 +55,8 @@ export function explainLevelFailure(failure: unknown, directory: string): FilesU
   let innermost = failure;
   while (innermost instanceof Error && innermost.cause instanceof Error)
     innermost = innermost.cause;
-  const why = EXPLANATIONS[codeOf(innermost)] ?? messageOf(innermost);
+  const message = messageOf(innermost);
+  const code = LEVEL_TEXTS.find(([, text]) => text.test(message))?.[0] ?? codeOf(innermost);
+  const why = EXPLANATIONS[code] ?? message;
   return new FilesUnusableError(directory, why, { cause: failure });
 }

@@ -6,7 +6,8 @@ import { expect, onTestFinished, test } from "vitest";
 import { FilesUnusableError } from "../../src/files/files-unusable.ts";
 import { nodeFiles } from "../../src/files/node-files.ts";
 import { openLevelEngine } from "../../src/level/level-engine.ts";
-import { StateDamagedError } from "../../src/storage-errors.ts";
+import { toOpeningError } from "../../src/level/level-errors.ts";
+import { StateDamagedError, StateFailedError } from "../../src/storage-errors.ts";
 
 const A_DIRECTORY = "there is a directory where a file is expected";
 const A_FILE = "there is a file where a directory is expected";
@@ -25,7 +26,7 @@ async function refusal(attempt: Promise<unknown>): Promise<string> {
     (reason: unknown) => reason,
   );
   expect(failure).toBeInstanceOf(FilesUnusableError);
-  expect(String(failure)).toContain("remove the node's whole directory");
+  expect(String(failure)).toContain("Keep the data directory");
   return String(failure);
 }
 
@@ -85,4 +86,16 @@ test("a file in place of the applied state's directory is refused with its path"
   writeFileSync(directory, "x");
 
   expect(await refusal(openLevelEngine(directory))).toContain(directory);
+});
+
+test.each([
+  ["IO error: 000007.log: Too many open files", "ulimit -n"],
+  ["IO error: 000007.log: Too many open files in system", "fs.file-max"],
+  ["IO error: 000007.ldb: Cannot allocate memory", "out of memory"],
+  ["process.resourceUsage is not a function", "is not a function"],
+])("%s: the error names the cause and suggests no deletion", (text, expected) => {
+  const { message } = new StateFailedError({ cause: toOpeningError(new Error(text), "state.1") });
+
+  expect(message).toContain(expected);
+  expect(message).not.toMatch(/remove|delete|wipe/i);
 });

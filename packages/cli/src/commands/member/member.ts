@@ -74,7 +74,7 @@ export function memberRemove(
     describe: (member) => ({
       done: `${nameOf(member)} is removed`,
       next: member.isStarted
-        ? "stop its node, and remove its directory and the cluster file that holdfast member join may have written beside it"
+        ? "stop its node. Once holdfast status says HEALTHY, you can remove its directory and the cluster file that holdfast member join may have written beside it"
         : undefined,
     }),
   });
