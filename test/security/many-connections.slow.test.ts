@@ -1,5 +1,6 @@
 import { execFileSync } from "node:child_process";
 import type { Socket } from "node:net";
+import { descriptorShares } from "@holdfast/base/node";
 import { UniqueWrites } from "@holdfast/chaos";
 import { eventually, type NodeProcess } from "@holdfast/testkit";
 import { beforeAll, expect, test } from "vitest";
@@ -16,7 +17,7 @@ const openFilesMax = Number(execFileSync("sh", ["-c", "ulimit -n"], { encoding: 
  * The number of connections that a node accepts. Each uses two open files, one of them in this
  * process.
  */
-const ALL = Math.min(IDLE_MAX, Math.floor(openFilesMax / 2)) - 50;
+const ALL = Math.min(IDLE_MAX, descriptorShares(openFilesMax).client) - 50;
 /** The number in CI. `npm run test:release` opens all. */
 const SOME = Math.min(400, ALL);
 const count = process.env["TESTS"] === "release" ? ALL : SOME;

@@ -1,5 +1,6 @@
-import { readdir, writeFile } from "node:fs/promises";
+import { readdir } from "node:fs/promises";
 import { dirname } from "node:path";
+import { writeFileDurably } from "@holdfast/base/node";
 import { ConfigError } from "@holdfast/config";
 import { count, describeBudget, type Practice, runPractice } from "./practice.ts";
 import { PRACTICES } from "./practices.ts";
@@ -46,7 +47,7 @@ export async function chaosRun(options: ChaosOptions): Promise<number> {
   print(line.shown?.found ?? "");
   for (const budget of line.shown?.budgets ?? []) print(describeBudget(budget));
   const command = `npx --no holdfast chaos run ${name}`;
-  await writeFile(page, resultPage({ title: practice.name, command, lines: [line] }));
+  await writeFileDurably(page, resultPage({ title: practice.name, command, lines: [line] }));
   print(`${line.verdict}\nchart: ${page}`);
   return line.verdict === "PASS" ? 0 : 1;
 }

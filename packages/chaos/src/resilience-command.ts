@@ -1,5 +1,5 @@
-import { writeFile } from "node:fs/promises";
 import { messageOf } from "@holdfast/base";
+import { writeFileDurably } from "@holdfast/base/node";
 import { ConfigError } from "@holdfast/config";
 import {
   count,
@@ -53,7 +53,7 @@ export async function resilienceCommand(options: ResilienceOptions): Promise<num
   const withVerdict = (verdict: Verdict): number =>
     lines.filter((line) => line.verdict === verdict).length;
   const command = `npx --no holdfast resilience${options.only === undefined ? "" : ` --only ${options.only}`}`;
-  await writeFile(options.page, resultPage({ title: "Resilience", command, lines }));
+  await writeFileDurably(options.page, resultPage({ title: "Resilience", command, lines }));
   const total = `${withVerdict("PASS")} passed, ${withVerdict("FAIL")} failed`;
   if (options.json)
     process.stdout.write(`${JSON.stringify(lines.map(withoutCharts), undefined, 2)}\n`);

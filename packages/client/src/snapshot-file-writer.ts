@@ -1,7 +1,6 @@
 import { createHash, randomUUID } from "node:crypto";
-import { type FileHandle, open, rename, rm } from "node:fs/promises";
-import { dirname } from "node:path";
-import { messageOf } from "@holdfast/protocol/runtime";
+import { type FileHandle, open, rm } from "node:fs/promises";
+import { messageOf, renameDurably } from "@holdfast/protocol/runtime";
 import { malformedAnswerError, RequestError, refused } from "./core/request-error.ts";
 
 /** Writes snapshots to a new file. All failures of the file have the code `FILE_UNUSABLE`. */
@@ -66,14 +65,7 @@ export async function saveFile(
   const unfinished = `${path}.${randomUUID().slice(0, 8)}.part`;
   try {
     await SnapshotFileWriter.write(unfinished, fill);
-    await onDisk(path, rename(unfinished, path));
-    // Windows cannot sync a directory.
-    if (process.platform === "win32") return;
-    const directory = await onDisk(path, open(dirname(path)));
-    await onDisk(
-      path,
-      directory.sync().finally(() => directory.close()),
-    );
+    await onDisk(path, renameDurably(unfinished, path));
   } finally {
     await rm(unfinished, { force: true }).catch(() => undefined);
   }

@@ -1,10 +1,12 @@
-import { closeSync, openSync, readdirSync, readFileSync } from "node:fs";
+import { closeSync, fstatSync, openSync, readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { setFlagsFromString } from "node:v8";
 import { compileFunction, constants } from "node:vm";
 
 const PARAMETERS = ["exports", "require", "module", "__filename", "__dirname"];
+/** Smaller files wait in memory. Kept open, they would take over 100 file descriptors. */
+const KEPT_OPEN_BYTES_MIN = 32 * 1024;
 
 /**
  * V8 compiles all functions of a file that starts with this line at once, instead of at their first
@@ -25,7 +27,8 @@ export function loadBundle(main) {
     if (known !== undefined) return known.exports;
     const module = { exports: {} };
     loaded.set(file, module);
-    const run = compile(file, readOnce(opened.get(file)));
+    const run = compile(file, opened.get(file)());
+    opened.delete(file);
     run.call(module.exports, module.exports, requireFor(file, load), module, file, dirname(file));
     return module.exports;
   };
@@ -36,7 +39,15 @@ function openFiles(directory) {
   const paths = readdirSync(directory)
     .filter((name) => name.endsWith(".js"))
     .map((name) => join(directory, name));
-  return new Map(paths.map((path) => [path, openSync(path)]));
+  return new Map(paths.map((path) => [path, openFile(path)]));
+}
+
+/** Returns a function that returns the file's text. Call it at most once. */
+function openFile(path) {
+  const descriptor = openSync(path);
+  if (fstatSync(descriptor).size >= KEPT_OPEN_BYTES_MIN) return () => readOnce(descriptor);
+  const text = readOnce(descriptor);
+  return () => text;
 }
 
 function readOnce(opened) {

@@ -33,6 +33,7 @@ export {
 export {
   addressesOfName,
   lookUpName,
+  renameDurably,
   SystemClock,
   SystemEventLoop,
   SystemRandom,

@@ -1,7 +1,15 @@
 import { AuditLog, JwtTokens } from "@holdfast/auth";
 import { KeyspaceRestorer } from "@holdfast/backup";
 import { addressOf, type Logger } from "@holdfast/base";
-import { MemoryBudget, SystemClock, SystemEventLoop, SystemRandom } from "@holdfast/base/node";
+import {
+  type DescriptorShares,
+  descriptorShares,
+  MemoryBudget,
+  openFilesLimit,
+  SystemClock,
+  SystemEventLoop,
+  SystemRandom,
+} from "@holdfast/base/node";
 import { type ClusterConfig, isLoopbackAddress, type NodeConfig } from "@holdfast/config";
 import { type Joining, Node } from "@holdfast/node";
 import type { ConfiguredNode } from "@holdfast/replica";
@@ -19,7 +27,6 @@ import { ENCODING_BYTES_MAX, WriteAnswers } from "./grpc/write-answers.ts";
 import { nodeBackups } from "./node-backups.ts";
 import { NodeCertificates } from "./node-certificates.ts";
 import { replicaOptions, serviceOptions } from "./node-options.ts";
-import { type ConnectionLimits, connectionLimits, openFilesLimit } from "./open-files.ts";
 import { Resources } from "./resources.ts";
 import { GarbageLimit } from "./runtime/garbage-limit.ts";
 import { ReplicaMetrics } from "./telemetry/replica-metrics.ts";
@@ -327,10 +334,10 @@ export function logOpenAccess(
   }
 }
 
-function checkedConnectionLimits(memory: MemoryBudget, logger: Logger): ConnectionLimits {
+function checkedConnectionLimits(memory: MemoryBudget, logger: Logger): DescriptorShares {
   const bytesMax = memory.part(1 / 4, CLIENT_PORT_DEFAULTS.connectionsMax * CONNECTION_BYTES);
   const withinMemory = Math.floor(bytesMax / CONNECTION_BYTES);
-  const connections = connectionLimits();
+  const connections = descriptorShares();
   if (connections.client < withinMemory) {
     logger.warn(
       { openFilesMax: openFilesLimit(), clientConnectionsMax: connections.client },

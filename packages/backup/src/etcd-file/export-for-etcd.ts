@@ -1,5 +1,6 @@
-import { type FileHandle, open, rename, rm } from "node:fs/promises";
+import { type FileHandle, open, rm } from "node:fs/promises";
 import { FIRST_GROUP, type Revision, type Row } from "@holdfast/base";
+import { renameDurably } from "@holdfast/base/node";
 import { encodeStoredEvent, encodeStoredLease } from "@holdfast/protocol";
 import { type BlockEvent, exportedRow, rowLayout } from "@holdfast/state-machine";
 import {
@@ -34,7 +35,7 @@ export async function exportForEtcd(
     const { size: fileBytes } = await file.stat();
     await file.sync();
     await file.close();
-    await rename(unfinished, target);
+    await renameDurably(unfinished, target);
     return { ...summary, fileBytes };
   } catch (failure) {
     await file.close();

@@ -1,5 +1,5 @@
 import { readdir, rename, rm, rmdir } from "node:fs/promises";
-import { dirname, join, resolve } from "node:path";
+import { join, resolve } from "node:path";
 import { codeOf, HoldfastError } from "@holdfast/base";
 import {
   explainIfUnusable,
@@ -46,7 +46,7 @@ export class StagedDirectory {
     });
     if (names.every((name) => NO_DATA.includes(name))) return;
     throw new DirectoryNotEmptyError(
-      `${this.#path} is not empty: a snapshot can be restored only to nodes without data. Move its files away, or choose another directory`,
+      `${this.#path} is not empty: a snapshot can be restored only to nodes without data. Choose another directory, or move its files aside and keep them: they may be newer than the snapshot`,
     );
   }
 
@@ -70,7 +70,6 @@ export class StagedDirectory {
   async finish(): Promise<void> {
     await rmdir(this.staging);
     await nodeFiles(this.#path).syncDirectory("");
-    if (!this.#existed) await nodeFiles(dirname(this.#path)).syncDirectory("");
   }
 
   /** Deletes what the restore has created, and nothing else. */

@@ -7,9 +7,16 @@ import type { Cancel, Clock, EventLoop } from "../clock.ts";
 import type { Millis } from "../ids.ts";
 import type { Random } from "../random.ts";
 
+export {
+  makeDirectoryDurably,
+  renameDurably,
+  syncParentDirectory,
+  writeFileDurably,
+} from "./durable-files.ts";
 export { addressesOfName, lookUpName, nameProblem, nameProblems } from "./host-names.ts";
 export { Listeners } from "./listeners.ts";
 export { MemoryBudget } from "./memory-budget.ts";
+export { type DescriptorShares, descriptorShares, openFilesLimit } from "./open-files.ts";
 
 // Tests of applications replace the global timers, and the functions of this module too. The SDK
 // needs the real ones.

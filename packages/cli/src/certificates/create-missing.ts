@@ -1,9 +1,10 @@
 import { X509Certificate } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
-import { mkdir, readFile, writeFile } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import { checkServerIdentity } from "node:tls";
 import { endpointsOf, messageOf } from "@holdfast/base";
+import { makeDirectoryDurably, writeFileDurably } from "@holdfast/base/node";
 import {
   type CertificateRequest,
   createAuthority,
@@ -76,7 +77,7 @@ export function unfitCertificates({ nodes, tls }: ClusterConfig): readonly strin
   return (["client", "peer"] as const).flatMap((port) => {
     const { certFile, trustedCaFile } = tls[port] ?? {};
     if (certFile === undefined || !existsSync(certFile)) return [];
-    const replace = "delete it and its key, and run this command again";
+    const replace = "move it and its key aside, and run this command again";
     if (trustedCaFile !== undefined && !existsSync(trustedCaFile)) {
       return `${certFile} exists, but its CA ${trustedCaFile} does not: restore the CA. Otherwise ${replace}`;
     }
@@ -131,10 +132,10 @@ async function save(
   { certFile, keyFile }: CertificateFile,
   issued: IssuedCertificate,
 ): Promise<void> {
-  await mkdir(dirname(certFile), { recursive: true });
-  await mkdir(dirname(keyFile), { recursive: true });
-  await writeFile(keyFile, issued.key, { mode: 0o600, flush: true });
-  await writeFile(certFile, issued.certificate, { flush: true });
+  await makeDirectoryDurably(dirname(certFile));
+  await makeDirectoryDurably(dirname(keyFile));
+  await writeFileDurably(keyFile, issued.key, 0o600);
+  await writeFileDurably(certFile, issued.certificate);
 }
 
 /** @throws UsageError if only one of the files exists */
@@ -143,7 +144,7 @@ function exist({ certFile, keyFile }: CertificateFile): boolean {
   if (!existsSync(found)) return false;
   if (existsSync(missing)) return true;
   throw new UsageError(
-    `${found} exists, but ${missing} does not: restore it, or delete the other file`,
+    `${found} exists, but ${missing} does not: restore it, or move the other file aside`,
   );
 }
 

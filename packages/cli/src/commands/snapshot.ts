@@ -1,4 +1,5 @@
-import { rename, rm } from "node:fs/promises";
+import { rm } from "node:fs/promises";
+import { renameDurably } from "@holdfast/base/node";
 import { EXIT } from "../exit-codes.ts";
 import { endpointsOf, type GlobalOptions } from "../global-options.ts";
 import type { ScopeOptions } from "../snapshot/keyspace-access.ts";
@@ -38,7 +39,7 @@ export async function snapshotSave(
     const checked = await checkFile(terminal, unfinished);
     const isComplete = scope.chosen !== undefined || lackedKeyspaces(checked) === undefined;
     const file = isComplete ? path : `${path}${INCOMPLETE}`;
-    await onDisk(file, () => rename(unfinished, file));
+    await onDisk(file, () => renameDurably(unfinished, file));
     await show(terminal, file, checked, options);
     if (options.keyspace !== undefined && checked.index === undefined)
       await write(

@@ -1,14 +1,13 @@
 import { createServer, type Server } from "node:http";
 import type { Socket } from "node:net";
 import type { Logger } from "@holdfast/base";
-import { Listeners } from "@holdfast/base/node";
+import { descriptorShares, Listeners } from "@holdfast/base/node";
 import { type CertificateFiles, TlsHandshakes } from "@holdfast/certificates";
 import type { LogIns, SharedLimits } from "@holdfast/grpc-server";
 import { listen } from "../client-port/listen.ts";
 import type { HttpServers } from "./http-server.ts";
 import { queueRequests } from "./request-queue.ts";
 
-const CONNECTIONS_MAX = 256;
 const SERVED = /^\/(metrics|health|livez|readyz)\b/;
 const HANDSHAKES = { protocols: ["http/1.1"], timeoutMs: 5_000 };
 
@@ -40,7 +39,11 @@ export class MetricsPort {
     const handshakes = files && new TlsHandshakes(files, logger, serve, HANDSHAKES);
     // Starts the time limits of requests.
     this.#server.emit("listening");
-    const options = { connectionsMax: CONNECTIONS_MAX, noDelay: true, allowHalfOpen: true };
+    const options = {
+      connectionsMax: descriptorShares().metrics,
+      noDelay: true,
+      allowHalfOpen: true,
+    };
     this.#listeners = new Listeners(logger, options);
     return listen(this.#listeners, list, false, (socket, tls) => {
       this.#sockets.add(socket);

@@ -8,6 +8,7 @@ import {
   type Random,
   type StoreId,
 } from "@holdfast/base";
+import { syncParentDirectory } from "@holdfast/base/node";
 import type { Engine } from "../engine.ts";
 import { explainIfUnusable, FilesUnusableError } from "../files/files-unusable.ts";
 import { nodeFiles } from "../files/node-files.ts";
@@ -201,8 +202,8 @@ const OWNER_ONLY = 0o700;
 const NEXT = "Set the node's data directory to a path in which this user may create directories";
 
 /**
- * Creates a directory for this user only, with its missing parents. Other nodes may create the same
- * parents at the same time.
+ * Durably creates a directory for this user only, with its missing parents. Other nodes may create
+ * the same parents at the same time.
  *
  * The recursive `mkdir` of Node.js never returns if the system reports ENOENT for an existing
  * parent, as Linux does below `/proc`.
@@ -223,6 +224,7 @@ export async function makeDirectory(path: string): Promise<void> {
 async function tryToMake(path: string): Promise<unknown> {
   try {
     await mkdir(path, { mode: OWNER_ONLY });
+    await syncParentDirectory(path);
   } catch (failure) {
     if (codeOf(failure) !== "EEXIST" || !(await isDirectory(path))) return failure;
   }
@@ -249,7 +251,7 @@ function cannotCreate(path: string, failure: unknown): unknown {
 async function checkIsNotRestoring(path: string): Promise<void> {
   if (!(await isDirectory(join(path, RESTORING)))) return;
   throw new WrongDirectoryError(
-    `a restore to ${path} has not finished: wait for it, or empty the directories of all nodes and restore again`,
+    `a restore to ${path} has not finished: wait for it. If it was interrupted, restore all nodes again into new directories`,
   );
 }
 

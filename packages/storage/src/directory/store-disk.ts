@@ -1,11 +1,13 @@
 import { join } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import type { Clock, GroupId, Logger } from "@holdfast/base";
+import { descriptorShares } from "@holdfast/base/node";
 import { DiskSpaceMonitor } from "../disk-space/disk-space-monitor.ts";
 import { ReopeningEngine } from "../disk-space/reopening-engine.ts";
 import { ReservedSpace } from "../disk-space/reserved-space.ts";
 import { DiskWaits } from "../disk-waits.ts";
 import type { Engine } from "../engine.ts";
+import { DescriptorCache } from "../files/descriptor-cache.ts";
 import { nodeFiles } from "../files/node-files.ts";
 import type { Files } from "../files.ts";
 import { type LevelEngineOptions, openLevelEngine } from "../level/level-engine.ts";
@@ -59,6 +61,7 @@ export interface SharedDisk {
   readonly reservedSpace: ReservedSpace;
   readonly jobs: LevelJobs;
   readonly stagingJobs: LevelJobs;
+  readonly valueDescriptors: DescriptorCache;
 }
 
 export async function openSharedDisk(files: Files, logger: Logger): Promise<SharedDisk> {
@@ -66,6 +69,7 @@ export async function openSharedDisk(files: Files, logger: Logger): Promise<Shar
     reservedSpace: await ReservedSpace.open({ files, logger }),
     jobs: new LevelJobs(threadPoolSize() - LOG_THREADS),
     stagingJobs: new LevelJobs(1),
+    valueDescriptors: new DescriptorCache(descriptorShares().valueFiles),
   };
 }
 
@@ -159,11 +163,12 @@ export class StoreDisk implements ReplicaDisk {
     directory: string,
     options: StoreSizes & { readonly jobs: LevelJobs },
   ): Promise<Engine> {
-    const { clock, logger } = this.#parts;
+    const { clock, logger, faults, checkWriter } = this.#parts;
+    const files = nodeFiles(this.#parts.path, checkWriter, this.#shared.valueDescriptors);
     const path = this.#at(directory);
     const gate = options.jobs.createGate(options.jobsLeftFree);
     return ValueEngine.open(await openLevelEngine(path, { ...options, gate }), {
-      ...{ files: this.#files, directory, path, clock, logger },
+      ...{ files: faults?.wrap(files) ?? files, directory, path, clock, logger },
       eventLoop: { next: () => setImmediate() },
       gate,
       waits: new DiskWaits(),

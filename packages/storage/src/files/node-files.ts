@@ -1,8 +1,10 @@
 import * as fs from "node:fs";
 import { mkdir, readdir, rename, rm, statfs, unlink } from "node:fs/promises";
-import { join } from "node:path";
+import { basename, dirname, join } from "node:path";
+import { codeOf } from "@holdfast/base";
 import type { Files, OpenOptions, StoreFile } from "../files.ts";
-import { DiskFullError, spaceLimitOf } from "../storage-errors.ts";
+import { DiskFullError, StateDamagedError, spaceLimitOf } from "../storage-errors.ts";
+import type { DescriptorCache } from "./descriptor-cache.ts";
 import { explainIfUnusable } from "./files-unusable.ts";
 
 /**
@@ -26,8 +28,13 @@ const LOCAL_FILE_SYSTEMS: ReadonlySet<number> = new Set([
  * Any lack of disk space rejects with {@link DiskFullError}.
  *
  * @param checkWriter Runs before and after each write, and throws to fail it.
+ * @param cache Bounds the open descriptors. Only for files that are never renamed.
  */
-export function nodeFiles(rootDirectory: string, checkWriter?: () => void): Files {
+export function nodeFiles(
+  rootDirectory: string,
+  checkWriter?: () => void,
+  cache?: DescriptorCache,
+): Files {
   const at = (path: string): string => join(rootDirectory, path);
   let isLocal = false;
   return {
@@ -40,7 +47,7 @@ export function nodeFiles(rootDirectory: string, checkWriter?: () => void): File
     makeDirectory: async (directory) => {
       await mkdir(at(directory), { recursive: true }).catch((cause) => fail(cause, at(directory)));
     },
-    open: (path, options) => openNodeFile(at(path), options, checkWriter),
+    open: (path, options) => openNodeFile(at(path), options, checkWriter, cache),
     rename: (from, to) => rename(at(from), at(to)).catch((cause) => fail(cause, at(to))),
     unlink: (path) => unlink(at(path)).catch(ignoreMissing),
     removeDirectory: (directory) => rm(at(directory), { recursive: true, force: true }),
@@ -63,6 +70,7 @@ async function openNodeFile(
   path: string,
   options: OpenOptions,
   checkWriter?: () => void,
+  cache?: DescriptorCache,
 ): Promise<StoreFile> {
   const through = options.durableWrites ? WRITE_THROUGH : 0;
   const flags = fs.constants.O_RDWR | (options.create ? fs.constants.O_CREAT : 0) | through;
@@ -71,10 +79,22 @@ async function openNodeFile(
       cause === null ? resolve(opened) : reject(toStorageError(cause, path)),
     );
   });
-  return new NodeFile(path, descriptor, options.durableWrites && through === 0, {
-    partBytesMax: options.partBytesMax,
-    checkWriter,
-  });
+  const fileOf = (opened: number) =>
+    new NodeFile(path, opened, options.durableWrites && through === 0, {
+      partBytesMax: options.partBytesMax,
+      checkWriter,
+    });
+  const file = fileOf(descriptor);
+  return cache?.wrap(file, () => fileOf(reopen(path, flags))) ?? file;
+}
+
+function reopen(path: string, flags: number): number {
+  try {
+    return fs.openSync(path, flags & ~fs.constants.O_CREAT);
+  } catch (error) {
+    if (codeOf(error) !== "ENOENT") throw explainIfUnusable(error, path);
+    throw new StateDamagedError(dirname(path), { cause: `${basename(path)} is missing` });
+  }
 }
 
 interface WriteOptions {
@@ -159,6 +179,10 @@ class NodeFile implements StoreFile {
   close(): Promise<void> {
     this.#closing ??= this.#settle((done) => fs.close(this.#descriptor, done));
     return this.#closing;
+  }
+
+  closeSync(): void {
+    fs.closeSync(this.#descriptor);
   }
 
   #readOnce(bytes: Uint8Array, from: number, offset: number): Promise<number> {

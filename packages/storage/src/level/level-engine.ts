@@ -1,7 +1,8 @@
 import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
-import { type ByteString, type Row, type RowScan, Semaphore } from "@holdfast/base";
+import { type ByteString, damageIn, type Row, type RowScan, Semaphore } from "@holdfast/base";
+import { syncParentDirectory } from "@holdfast/base/node";
 import { Level } from "level";
 import type { CompactionResult, Engine, EngineSnapshot, RowChange } from "../engine.ts";
 import { toOpeningError, toStorageError } from "./level-errors.ts";
@@ -17,6 +18,7 @@ import { ScratchBuffer } from "./scratch-buffer.ts";
 import { loadSnappy } from "./snappy.ts";
 import { toStored } from "./stored-values.ts";
 import { INDEX_BYTES_MAX, TableReader } from "./table-reader.ts";
+import { resetUnfinishedDatabase } from "./unfinished-database.ts";
 
 /** LevelDB's settings for the applied state. */
 export interface LevelEngineOptions {
@@ -99,9 +101,12 @@ export async function openLevelEngine(
   // A process that cannot read compressed tables must fail now, not after it has accepted writes.
   loadSnappy();
   // Check first, because the constructor of `Level` starts to open the database.
-  await checkLevelFiles(directory).catch((failure: unknown) => {
-    throw toOpeningError(failure, directory);
-  });
+  try {
+    await resetUnfinishedDatabase(directory);
+    await checkLevelFiles(directory);
+  } catch (error) {
+    throw toOpeningError(error, directory);
+  }
   const database: Database = new Level<Buffer, Buffer>(directory, {
     ...BINARY,
     cacheSize: options.cacheSize ?? LEVEL_SIZES.cacheSize,
@@ -111,6 +116,9 @@ export async function openLevelEngine(
   });
   try {
     await database.open();
+    // LevelDB syncs neither its rename of `CURRENT` nor the directory that it has created.
+    await syncParentDirectory(join(directory, "CURRENT"));
+    await syncParentDirectory(directory);
     if ((await database.get(PLACEHOLDER)) === undefined) {
       await database.put(PLACEHOLDER, PLACEHOLDER, { sync: true });
     }
@@ -268,7 +276,7 @@ class LevelEngine implements Engine {
     try {
       await checkLevelTablesInUse(this.#parts.directory, pace);
     } catch (failure) {
-      throw toStorageError(failure, this.#parts.directory);
+      throw damageIn(failure) ?? toStorageError(failure, this.#parts.directory);
     }
   }
 

@@ -1,8 +1,9 @@
 import { close, closeSync, openSync, readSync } from "node:fs";
+import { descriptorShares } from "@holdfast/base/node";
 import { DiskWaits } from "../disk-waits.ts";
 
 /** Maximum number of open tables in a process. Further ones are opened for each read. */
-export const OPEN_TABLES_MAX = 256;
+export const OPEN_TABLES_MAX: number = descriptorShares().tables;
 /**
  * The time after which all tables are closed, in ms. An open file keeps its disk space after
  * LevelDB has removed it.

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
-import { mkdir, rename, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import { messageOf } from "@holdfast/base";
+import { makeDirectoryDurably, renameDurably, writeFileDurably } from "@holdfast/base/node";
 import { formatClusterConfig, type NodeFlags, parseClusterConfig } from "@holdfast/config";
 import { type GlobalOptions, timeoutOf } from "../../global-options.ts";
 import { type Terminal, write } from "../../terminal.ts";
@@ -78,7 +78,7 @@ async function joinCluster(
 
 /** Writes a file so that a crash leaves all of it or nothing. */
 async function writeWhole(path: string, text: string): Promise<void> {
-  await mkdir(dirname(path), { recursive: true });
-  await writeFile(`${path}.new`, text, { flush: true });
-  await rename(`${path}.new`, path);
+  await makeDirectoryDurably(dirname(path));
+  await writeFileDurably(`${path}.new`, text);
+  await renameDurably(`${path}.new`, path);
 }

@@ -1,14 +1,12 @@
 import { expect, test } from "vitest";
-import { connectionLimits, openFilesLimit } from "./open-files.ts";
+import { descriptorShares, openFilesLimit } from "./open-files.ts";
 
 test.each([
-  [1_048_576, { client: 10_000, peer: 256 }],
-  [20_000, { client: 10_000, peer: 256 }],
-  [1_024, { client: 512, peer: 128 }],
-  [256, { client: 128, peer: 32 }],
-  [Number.POSITIVE_INFINITY, { client: 10_000, peer: 256 }],
-])("with %d open files", (openFiles, expected) => {
-  expect(connectionLimits(openFiles)).toEqual(expected);
+  [20_000, { client: 10_000, peer: 256, metrics: 256, tables: 256, valueFiles: 1_250 }],
+  [4_096, { client: 2_048, peer: 256, metrics: 128, tables: 128, valueFiles: 256 }],
+  [256, { client: 64, peer: 32, metrics: 8, tables: 8, valueFiles: 16 }],
+])("with %d open files", (limit, expected) => {
+  expect(descriptorShares(limit)).toEqual(expected);
 });
 
 test("reads the limit from the format of Linux", () => {

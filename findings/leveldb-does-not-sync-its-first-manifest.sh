@@ -1,0 +1,20 @@
+#!/usr/bin/env bash
+# classic-level 3.0.0 (LevelDB 1.20): a new database syncs the file CURRENT, but not the manifest that it names.
+#
+# A power cut during the first open can therefore leave CURRENT pointing at an empty MANIFEST-000001. LevelDB does not
+# recreate such a database, although it never held data.
+#
+# Seen on Node 20.20 on Linux (each .dbtmp file is renamed to CURRENT):
+#   synced: 000001.dbtmp MANIFEST-000002 000002.dbtmp
+#
+# Needs node, npm and strace. Exit status 0: the behaviour is as described; 1: it has changed.
+set -euo pipefail
+folder=$(mktemp -d)
+trap 'rm -rf "$folder"' EXIT
+cd "$folder"
+npm init -y >/dev/null
+npm install --silent --no-audit --no-fund classic-level@3.0.0 >/dev/null 2>&1
+strace -f -y -o trace -e trace=fsync,fdatasync node -e 'new (require("classic-level").ClassicLevel)("db").open()'
+synced=$(grep -oE '[0-9]+\.dbtmp|MANIFEST-[0-9]+' trace | xargs)
+echo "synced: $synced"
+[ "$synced" = "000001.dbtmp MANIFEST-000002 000002.dbtmp" ]
