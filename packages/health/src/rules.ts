@@ -298,6 +298,19 @@ function backupErrors({ events }: Observation): readonly Finding[] {
   ];
 }
 
+/** The scrub repairs the store, but whatever deleted the file may do so again. */
+function deletedFiles({ events }: Observation): readonly Finding[] {
+  const reports = events.filter(({ kind }) => kind === "scrub");
+  const lastByNode = new Map(reports.map((event) => [event.node, event]));
+  return [...lastByNode.values()].map(({ node, time, text }) => ({
+    code: "file-deleted",
+    severity: "warning",
+    problem: `another process deleted a value file on ${node}`,
+    cause: `${time}: ${text}`,
+    next: "exclude the data directory from cleanup jobs: docs/guides/recover.md#damaged-data",
+  }));
+}
+
 function quota({ nodes }: Observation): readonly Finding[] {
   const shares = nodes.flatMap(({ name, after }) => {
     const max = after.get("etcd_server_quota_backend_bytes") ?? -1;
@@ -349,7 +362,7 @@ function openFiles({ nodes }: Observation): readonly Finding[] {
       code: "open-files",
       severity: "warning",
       problem: `${namesOf(low)} may open few files, and so accept fewer client connections`,
-      cause: `the limit is ${Math.min(...low.map(({ max }) => max))}, and half of it serves clients`,
+      cause: `the limit is ${Math.min(...low.map(({ max }) => max))}, and at most half of it serves clients`,
       next: `set LimitNOFILE=${OPEN_FILES_MIN} in the unit file, or ulimit -n ${OPEN_FILES_MIN}`,
     },
   ];
@@ -388,6 +401,7 @@ const RULES: readonly Rule[] = [
   versions,
   incidents,
   backupErrors,
+  deletedFiles,
   healingPaused,
   layout,
   noAuthentication,

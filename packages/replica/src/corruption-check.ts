@@ -59,7 +59,7 @@ export interface CorruptionCheckParts {
 export const CHECK_MS = 1_000;
 /** The interval of comparisons of the rolling hash, in ms. */
 export const ROLLING_EVERY_MS = 5_000;
-/** Members hash unchanged data only this often, in ms. That also verifies their value files. */
+/** Members hash unchanged data only this often, in ms. */
 export const UNCHANGED_EVERY_MS = 86_400_000;
 /** The time that members have to compute their hashes, in ms. */
 const ANSWERS_MS = 60_000;

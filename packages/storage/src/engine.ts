@@ -51,8 +51,9 @@ export interface Engine extends EngineReads {
    */
   compact?(onStart?: () => void): Promise<CompactionResult>;
   /**
-   * Reads all tables and checks their checksums while other reads and writes continue. After each
-   * step, awaits `pace` with the number of bytes read. Absent if the engine has no checksums.
+   * Reads all tables and checks their checksums while other reads and writes continue. Then reads
+   * values from where the previous call stopped. After each step, awaits `pace` with the number of
+   * bytes read. Absent if the engine has no checksums.
    *
    * @throws {StateDamagedError}
    */

@@ -11,8 +11,8 @@ export const TABLE_CHECK_BYTES_PER_SECOND: number = 4 * 1024 * 1024;
 export const TABLE_CHECK_REST_MS: Millis = 10_000;
 
 /**
- * Verifies the checksums of LevelDB's tables continuously, because a disk may damage the tables
- * while the node runs, and reads do not verify them.
+ * The scrub: continuously verifies LevelDB's tables and the value files. Reads do not verify
+ * tables, and some values are never read.
  */
 export class TableCheck {
   readonly #context: MemberContext;
@@ -50,7 +50,7 @@ export class TableCheck {
       // Ignore failures of a state that was replaced meanwhile, because its files are removed.
       if (this.#isStopped || engine !== this.#engine()) return;
       if (damageIn(failure) !== undefined) return fail(failure);
-      logger.warn({ why: messageOf(failure) }, "could not verify the tables of the state");
+      logger.warn({ why: messageOf(failure) }, "scrub failed; retrying");
     }
   }
 

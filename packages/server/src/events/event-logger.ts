@@ -75,7 +75,7 @@ export class EventLogger implements Logger {
     if (typeof keyspace !== "string") return this.#events.record({ severity, kind, text });
     if (severity !== "error" && ROUTINE_IN_KEYSPACES.has(kind)) return;
     // Readers conclude from kinds such as `failure` what happened to the cluster or to the node.
-    const ownKind = kind === "backup" ? kind : "keyspace";
+    const ownKind = kind === "backup" || kind === "scrub" ? kind : "keyspace";
     this.#events.record({ severity, kind: ownKind, text: `keyspace ${keyspace}: ${text}` });
   }
 

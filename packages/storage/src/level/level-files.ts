@@ -41,12 +41,35 @@ export async function checkLevelTablesInUse(directory: string, pace: TableThrott
   // The manifest is read first: the tables in it are complete and never change. LevelDB may still
   // be writing the others, and name them in the manifest a moment later.
   const tables = (await LevelManifest.read(directory))?.tables;
-  for (const name of await readdir(directory)) {
+  const names = new Set(await readdir(directory));
+  await checkNoTableIsMissing(directory, tables?.keys() ?? [], names);
+  for (const name of names) {
     if (!/^\d+\.(ldb|sst)$/.test(name) || tables?.has(Number.parseInt(name, 10)) !== true) continue;
     await checkLevelTable(join(directory, name), pace).catch((failure: unknown) => {
       if (codeOf(failure) !== "ENOENT") throw failure;
     });
   }
+}
+
+async function checkNoTableIsMissing(
+  directory: string,
+  tables: Iterable<number>,
+  names: ReadonlySet<string>,
+): Promise<void> {
+  const absent = [...tables].filter((number) => tableName(names, number) === undefined);
+  if (absent.length === 0) return;
+  // LevelDB drops a table from the manifest before it deletes the file.
+  const latest = await LevelManifest.read(directory);
+  const missing = absent.find((number) => latest?.tables.has(number));
+  if (missing !== undefined) throw missingTable(directory, missing);
+}
+
+function tableName(names: ReadonlySet<string>, number: number): string | undefined {
+  return [fileName(number, "ldb"), fileName(number, "sst")].find((name) => names.has(name));
+}
+
+function missingTable(directory: string, number: number): Error {
+  return new Error(`corruption: ${join(directory, fileName(number, "ldb"))} is missing`);
 }
 
 async function checkTable(
@@ -55,10 +78,8 @@ async function checkTable(
   number: number,
   pace: TableThrottle,
 ): Promise<void> {
-  const name = [fileName(number, "ldb"), fileName(number, "sst")].find((known) => names.has(known));
-  if (name === undefined) {
-    throw new Error(`corruption: ${join(directory, fileName(number, "ldb"))} is missing`);
-  }
+  const name = tableName(names, number);
+  if (name === undefined) throw missingTable(directory, number);
   await checkLevelTable(join(directory, name), pace);
 }
 

@@ -1,7 +1,7 @@
-import { type Cancel, damageIn, messageOf, type Row, Semaphore } from "@holdfast/base";
+import { type Cancel, codeOf, damageIn, messageOf, type Row, Semaphore } from "@holdfast/base";
 import type { CompactionResult, Engine } from "../engine.ts";
 import { type FileUse, totalOf } from "./file-list.ts";
-import type { ValueFiles } from "./value-files.ts";
+import { nameOf, type ValueFiles } from "./value-files.ts";
 import type { ValueParts } from "./value-options.ts";
 import { decodePointer, isPointer } from "./value-pointer.ts";
 import { RECORD_HEADER_BYTES, recordBytesAt, ValueRecord } from "./value-record.ts";
@@ -67,6 +67,36 @@ export class ValueCollector {
     if (!this.#files.isHeld) await this.#files.removed();
     if (heldUntil === undefined && !this.#files.isHeld) return { heldUntil };
     return { heldUntil: Promise.all([heldUntil, this.#files.removed()]).then(() => undefined) };
+  }
+
+  /**
+   * Copies the live values out of files that another process has deleted. The open descriptor may
+   * be the last copy, so stopping the member for a rebuild could lose them.
+   *
+   * @throws {StateDamagedError} if such a file is no longer open, or the directory is gone too.
+   */
+  async recoverDeletedFiles(): Promise<void> {
+    const { files, directory, path, logger } = this.#parts;
+    // The newest goes first, so that no copy is appended to a deleted file.
+    const numbers = [...this.#listed.keys()].reverse();
+    if (numbers.length === 0) return;
+    const names = new Set(await files.list(directory));
+    for (const number of numbers.filter((one) => !names.has(nameOf(one)))) {
+      await this.#turns.run(async () => {
+        const use = this.#listed.get(number);
+        if (this.#isStopped || use === undefined) return;
+        const fields = { event: "scrub", file: `${path}/${nameOf(number)}` };
+        logger.error(
+          fields,
+          "a value file is missing: keep the node running until it is recovered",
+        );
+        if (((await files.freeBytes()) ?? use.bytes) < use.bytes) return;
+        await this.#empty(number).catch((error: unknown) => {
+          throw codeOf(error) === "ENOENT" ? this.#files.damage(number, "is missing") : error;
+        });
+        if (!this.#listed.has(number)) logger.warn(fields, "recovered a deleted value file");
+      });
+    }
   }
 
   /** Resolves when the current step has ended. */

@@ -7,6 +7,7 @@ import { ValueFiles } from "./value-files.ts";
 import type { ValueParts } from "./value-options.ts";
 import { POINTER_BYTES } from "./value-pointer.ts";
 import { ValueReads, ValueSnapshot } from "./value-reads.ts";
+import { ValueScrub } from "./value-scrub.ts";
 import { ValueWriter } from "./value-writer.ts";
 
 /**
@@ -19,6 +20,7 @@ export class ValueEngine implements Engine {
   readonly #writer: ValueWriter;
   readonly #collector: ValueCollector;
   readonly #reads: ValueReads;
+  readonly #scrub: ValueScrub;
   readonly #waits: ValueParts["waits"];
 
   private constructor(
@@ -33,6 +35,7 @@ export class ValueEngine implements Engine {
     this.#writer = new ValueWriter(rows, files, list, parts);
     this.#reads = new ValueReads(rows, files, this.#writer);
     this.#collector = new ValueCollector(rows, files, this.#writer, parts);
+    this.#scrub = new ValueScrub(this, this.#writer, this.#collector, parts);
     this.#collector.check();
   }
 
@@ -102,10 +105,9 @@ export class ValueEngine implements Engine {
     return this.#collector.compact(onStart);
   }
 
-  /** Values need no pass of their own: each read verifies them, and the periodic hash reads all. */
   async verify(pace: (bytes: number) => Promise<void>): Promise<void> {
     if (damageIn(this.#writer.failure) !== undefined) throw this.#writer.failure;
-    await this.#rows.verify?.(pace);
+    await this.#scrub.runRound(this.#rows, pace);
   }
 
   async close(): Promise<void> {

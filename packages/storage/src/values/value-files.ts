@@ -247,7 +247,7 @@ export class ValueFiles {
   }
 }
 
-function nameOf(number: number): string {
+export function nameOf(number: number): string {
   return `${String(number).padStart(6, "0")}.values`;
 }
 

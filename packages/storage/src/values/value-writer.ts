@@ -17,7 +17,7 @@ import {
   rowsByRecord,
 } from "./value-record.ts";
 
-/** A file may grow to the size of all files divided by this, because each file stays open. */
+/** A file may grow to the size of all files divided by this, so that most files can stay open. */
 const FILES_PER_STATE = 256;
 /** Offsets have 32 bits. */
 const FILE_BYTES_MAX = 1024 ** 3;

@@ -1,4 +1,4 @@
-import { mkdtemp, rm } from "node:fs/promises";
+import { mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fromByteString, type Row, SeededRandom, silentLogger, toByteString } from "@holdfast/base";
@@ -336,6 +336,65 @@ describe("damage", () => {
       await expect(engine.getMany(keys)).rejects.toThrow(StateDamagedError);
       await expect(engine.scan(ALL)).rejects.toThrow("000001.values is damaged at offset");
     }
+  });
+
+  test("the scrub reports a corrupt value in any file", async () => {
+    for (const name of ["000001.values", "000020.values"]) {
+      const { engine, files } = await startSpread();
+      await engine.verify(async () => undefined);
+      const file = await files.open(`${DIRECTORY}/${name}`, {
+        create: false,
+        durableWrites: false,
+      });
+      await file.writeAt(100, new Uint8Array(8));
+
+      await expect(engine.verify(async () => undefined)).rejects.toThrow(`${name} is damaged`);
+    }
+  });
+
+  test("an interrupted scrub resumes, and ends although writes outpace it", async () => {
+    const { engine } = await startSpread();
+    const later = rowsOf(1_000, 1_000).slice(200);
+    let scrubbedBytes = 0;
+    const interrupt = async (bytes: number) => {
+      scrubbedBytes += bytes;
+      await engine.writeDurably(later.splice(0, 10));
+      throw new Error("interrupted");
+    };
+
+    while (later.length > 0 && (await engine.verify(interrupt).catch(() => true)));
+
+    expect(later).not.toHaveLength(0);
+    expect(scrubbedBytes).toBeGreaterThanOrEqual(200_000);
+  });
+
+  test("the scrub recovers deleted files from their open descriptors", async () => {
+    const path = await realDirectory();
+    const files = nodeFiles(path);
+    const open = async () =>
+      (await openValues(await openLevelEngine(join(path, DIRECTORY)), files)).engine;
+    const [engine, rows] = [await open(), rowsOf(22, 1_000)];
+    await engine.writeDurably(rows);
+    for (const name of await files.list(DIRECTORY))
+      if (name.endsWith(".values")) await files.unlink(`${DIRECTORY}/${name}`);
+
+    await engine.verify(async () => undefined);
+
+    await engine.close();
+    const reopened = await open();
+    await expectRows(reopened, rows);
+    await reopened.close();
+  });
+
+  test("the scrub reports a deleted table", async () => {
+    const path = await realDirectory();
+    const engine = await openLevelEngine(path);
+    onTestFinished(() => engine.close());
+    await engine.writeDurably(rowsOf(1, 10));
+    await engine.compact?.();
+    for (const name of await readdir(path)) if (name.endsWith(".ldb")) await rm(join(path, name));
+
+    await expect(engine.verify?.(async () => undefined)).rejects.toThrow(".ldb is missing");
   });
 
   test("the file of another store gives no answer", async () => {
