@@ -183,6 +183,13 @@ export const PARTS: readonly Part[] = [
     watches: /\/(disk-space|propose|admission)\//,
   },
   {
+    name: "power-cuts",
+    files: /faults\/power-cuts/,
+    tools: ["loop", "xfs", "strace", "eatmydata"],
+    setupSeconds: 15,
+    watches: /^packages\/storage\/|durable-files/,
+  },
+  {
     name: "faults",
     files: /^test\/(faults|support)\//,
     tools: [...ETCD, ...KERNEL],

@@ -43,6 +43,9 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
   iptables: { probe: ["iptables", "-L", "-n"], debian: ["iptables"], needs: ROOT },
   tmpfs: { probe: ["unshare", "--mount", "mount", "-t", "tmpfs", "tmpfs", "/tmp"], needs: ROOT },
   loop: { probe: ["losetup", "--find"], debian: ["mount", "e2fsprogs"], needs: ROOT },
+  xfs: { probe: ["xfs_io", "-V"], debian: ["xfsprogs"] },
+  eatmydata: { probe: ["eatmydata", "true"], debian: ["eatmydata"] },
+  strace: debian("strace"),
   tbf: {
     probe: ["unshare", "--net", "tc", "qdisc", "add", "dev", "lo", "root", "tbf", ...ANY_RATE],
     debian: ["iproute2"],
