@@ -10,10 +10,9 @@ import type { LeaderRole } from "./leader-role.ts";
 export function isNeeded(state: RaftState, { peers }: LeaderRole, peer: PeerProgress): boolean {
   const { effective } = state.memberships;
   if (isVoter(effective, peer.id)) return true;
-  const promotion = effective.promotions.find(({ learner }) => learner === peer.id);
-  if (promotion === undefined) return false;
+  if (effective.promotions.every(({ learner }) => learner !== peer.id)) return false;
   // An even count remains when an operator removes a failed voter before adding its replacement.
-  if (promotion.replaces !== undefined || effective.voters.length % 2 === 0) return true;
+  if (effective.voters.length % 2 === 0) return true;
   return peers.some(
     (one) => isVoter(effective, one.id) && !one.isLive(state.now, state.options.electionTimeoutMs),
   );
