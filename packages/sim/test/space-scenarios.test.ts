@@ -9,7 +9,7 @@ const VERSIONS = 100;
 
 /** Stores 1 MB: the versions of this many keys. */
 async function startWithHistory(keys: number) {
-  const cluster = await Scenario.start({ diskBytes: 8_000_000, segmentBytes: 64 * 1024 });
+  const cluster = await Scenario.start({ diskBytes: 20_000_000, segmentBytes: 64 * 1024 });
   const client = cluster.connect();
   for (let at = 0; at < VERSIONS; at++) await cluster.call(client.put(`k/${at % keys}`, VALUE));
   await cluster.run(6_000);
@@ -41,7 +41,7 @@ test("leadership leaves a nearly full disk, and history stays", async () => {
 test("history stays while one follower is full and the other restarts", async () => {
   const { cluster, client, compactRevision } = await startWithHistory(10);
   const [full, other] = cluster.followers;
-  leaveRoom(full, -1_500_000);
+  leaveRoom(full, -500_000);
 
   cluster.turnOff(other, false);
   await cluster.run(20_000);
@@ -75,5 +75,15 @@ test("history stays near the quota if compacting it would free next to nothing",
   useQuota(cluster, 0.95);
   await cluster.run(10_000);
 
+  expect(compactRevision()).toBe(-1);
+});
+
+test("history stays if all disks lack more space than a compaction could free", async () => {
+  const { cluster, compactRevision } = await startWithHistory(10);
+
+  for (const machine of cluster.machines) leaveRoom(machine, -4_000_000);
+  await cluster.run(20_000);
+
+  expect(statusOf(cluster.leader)?.alarms).toHaveLength(1);
   expect(compactRevision()).toBe(-1);
 });

@@ -23,12 +23,18 @@ export interface DiskUsage {
   readonly share: number;
   /** `share` reflects the compactions up to this revision. Absent while space is being freed. */
   readonly reclaimedUpTo?: Revision | undefined;
+  /** The disk lacks more space than all states on it take, so no compaction can help. */
+  readonly needsOperator?: boolean | undefined;
 }
 
 /** A follower repeats it to the leader while its disk is low on space. New in version 0.4.0. */
 export const DISK_USAGE: PeerNotification<DiskUsage> = {
   name: "disk-usage",
-  request: z.object({ share: z.number().min(0).max(1), reclaimedUpTo: z.int().optional() }),
+  request: z.object({
+    share: z.number().min(0).max(1),
+    reclaimedUpTo: z.int().optional(),
+    needsOperator: z.boolean().optional(),
+  }),
 };
 
 /**
@@ -136,13 +142,18 @@ export class FullDiskGuard {
 
   /**
    * The used share of the fullest disk in the quorum with the most space. A voter counts as empty
-   * if it is silent, or has not freed the history up to `compactRevision` yet.
+   * if it is silent, or has not freed the history up to `compactRevision` yet. Returns 0 if
+   * compaction cannot help any quorum.
    */
   quorumShare(compactRevision: Revision): number {
     const shares = [this.#usage, ...this.#otherVoters().map((id) => this.#usageOf(id))]
-      .map(({ share, reclaimedUpTo = -Infinity }) => (reclaimedUpTo >= compactRevision ? share : 0))
+      .map(({ share, reclaimedUpTo = -Infinity, needsOperator }) => {
+        if (needsOperator) return Number.MAX_VALUE;
+        return reclaimedUpTo >= compactRevision ? share : 0;
+      })
       .sort((a, b) => a - b);
-    return shares[majority(shares.length) - 1] ?? 0;
+    const share = shares[majority(shares.length) - 1] ?? 0;
+    return share > SPACE_LEVELS.full ? 0 : share;
   }
 
   get diskFullReason(): string | undefined {
@@ -187,7 +198,7 @@ export class FullDiskGuard {
     if (usage !== undefined && this.#parts.clock.now() - usage.at <= REPORT_VALID_MS) return usage;
     // Members before version 0.4.0 report only a full disk.
     const isFull = this.#hasSpace(id) === false;
-    return { share: isFull ? SPACE_LEVELS.full : 0, reclaimedUpTo: Infinity };
+    return { share: isFull ? SPACE_LEVELS.full : 0 };
   }
 
   /** Whether only a full disk is reported again. Leaders before version 0.3.0 need all reports. */

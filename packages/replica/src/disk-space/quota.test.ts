@@ -49,7 +49,7 @@ class Fixture {
       core: this,
       disks: this,
       diskSpace: this.diskSpace,
-      budgets: { meanStateBytes: 0 },
+      budgets: { meanStateBytes: 0, replicaCount: 1 },
       size: () => this,
       state: this,
       abortSnapshots: () => 0,
@@ -207,6 +207,17 @@ test.each([
     expect(fixture.automatic).toHaveLength(alarms);
   },
 );
+
+test("no further history is compacted while the engine fails to free space", async () => {
+  const fixture = new Fixture();
+  fixture.compacting = Promise.reject(new Error("too many open files"));
+  fixture.compacting.catch(() => undefined);
+  await fixture.write(920, 300);
+
+  for (let left = 20; left > 0; left--) await fixture.write(1, 300);
+
+  expect(fixture.done.filter((one) => one.startsWith("compact"))).toHaveLength(1);
+});
 
 describe("a full state", () => {
   async function full(): Promise<Fixture> {

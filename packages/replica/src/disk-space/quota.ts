@@ -39,7 +39,7 @@ export interface QuotaMonitorParts {
   readonly session: Pick<NodeSession, "propose">;
   readonly diskSpace: Omit<DiskSpace, "onChange">;
   readonly disks: Pick<FullDiskGuard, "fullVoter" | "quorumShare" | "measured">;
-  readonly budgets: { readonly meanStateBytes: number };
+  readonly budgets: { readonly meanStateBytes: number; readonly replicaCount: number };
   readonly state: {
     readonly files: SpaceReclaimerDeps["state"]["files"];
     readonly machine: Pick<
@@ -167,11 +167,14 @@ export class QuotaMonitor {
 
   /** Returns the used share of the size that this member's disk allows. */
   #checkDisk(): number {
-    const { diskSpace, disks, logger, clock } = this.#parts;
-    const { roomBytes = Number.POSITIVE_INFINITY, usedShare = 0 } = diskSpace;
+    const { diskSpace, disks, logger, clock, budgets } = this.#parts;
+    const { roomBytes = Number.POSITIVE_INFINITY, usedShare = 0, deficitBytes = 0 } = diskSpace;
     const share = diskShare(this.#bytes, roomBytes);
     const pinnedBytes = this.#parts.size()?.pinnedBytes ?? 0;
-    const mustAbort = Math.max(share, usedShare) >= SPACE_LEVELS.low && pinnedBytes > roomBytes;
+    // On a low disk, garbage stays in pinned files, where it counts against the quota.
+    const pinnedBytesMax = this.#isOverQuota ? 0 : roomBytes;
+    const mustAbort =
+      Math.max(share, usedShare) >= SPACE_LEVELS.low && pinnedBytes > pinnedBytesMax;
     const snapshots = mustAbort ? this.#parts.abortSnapshots() : 0;
     if (snapshots > 0) {
       const fields = { event: "disk", snapshots, pinnedBytes, roomBytes };
@@ -182,7 +185,8 @@ export class QuotaMonitor {
     const { revision, endedAt } = this.reclaimer.last;
     // Free space is polled, so it shows the effect of a remedy only after a moment.
     const isSettled = snapshots === 0 && clock.now() - endedAt >= QUOTA_CHECK_MS;
-    disks.measured({ share, reclaimedUpTo: isSettled ? revision : undefined });
+    const needsOperator = deficitBytes > budgets.meanStateBytes * budgets.replicaCount;
+    disks.measured({ share, needsOperator, reclaimedUpTo: isSettled ? revision : undefined });
     return share;
   }
 
@@ -214,7 +218,9 @@ export class QuotaMonitor {
   #compactIfDue(share: number): void {
     const { clock } = this.#parts;
     const isBlocked = this.#isOverQuota && this.#hasAlarm;
-    const isOfQuota = (share >= SPACE_LEVELS.critical || isBlocked) && this.#isReclaimed;
+    // More compaction is no remedy for an engine that fails to free the last one.
+    const isMeasured = this.#isReclaimed && !this.reclaimer.last.hasFailed;
+    const isOfQuota = (share >= SPACE_LEVELS.critical || isBlocked) && isMeasured;
     const used = isOfQuota ? share : this.#quorumDiskShare();
     if (!isOfQuota && used < SPACE_LEVELS.critical) return;
     const { upTo, retryAt } = this.#futilePlan;

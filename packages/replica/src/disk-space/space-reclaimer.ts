@@ -17,10 +17,16 @@ export interface SpaceReclaimerDeps {
 export class SpaceReclaimer {
   readonly #deps: SpaceReclaimerDeps;
   /** The last pass, whether or not it succeeded. `revision` is the collected one at its start. */
-  last: { readonly revision: Revision; readonly endedAt: Millis; readonly tookMs: Millis } = {
+  last: {
+    readonly revision: Revision;
+    readonly endedAt: Millis;
+    readonly tookMs: Millis;
+    readonly hasFailed: boolean;
+  } = {
     revision: -1,
     endedAt: Number.NEGATIVE_INFINITY,
     tookMs: 0,
+    hasFailed: false,
   };
   /** Set when another pass would free space without further garbage collection. */
   needsAnotherPass = false;
@@ -64,6 +70,7 @@ export class SpaceReclaimer {
       startedAt = clock.now();
     };
     this.needsAnotherPass = false;
+    let hasFailed = false;
     try {
       // Garbage collection has deleted the rows only in the overlay so far.
       const { store } = state.files;
@@ -76,10 +83,11 @@ export class SpaceReclaimer {
       });
     } catch (error) {
       this.needsAnotherPass = true;
+      hasFailed = true;
       throw error;
     } finally {
       const endedAt = clock.now();
-      this.last = { revision, endedAt, tookMs: endedAt - (startedAt ?? endedAt) };
+      this.last = { revision, hasFailed, endedAt, tookMs: endedAt - (startedAt ?? endedAt) };
     }
   }
 }

@@ -7,6 +7,8 @@ export interface DiskSpace {
   readonly diskFullReason: string | undefined;
   /** The space that is left for puts, in bytes. Default: infinite. */
   readonly roomBytes?: number;
+  /** How many bytes a full disk must free. Default: 0. */
+  readonly deficitBytes?: number;
   /** From 0 to 1, which means that there is no room. Default: 0. */
   readonly usedShare?: number;
   /**

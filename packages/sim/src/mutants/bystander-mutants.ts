@@ -18,7 +18,7 @@ const BUGS: readonly Omit<Mutant, "seeds" | "seenBy">[] = [
   {
     name: "bystander-a-reader-may-fill-the-disk",
     file: "replica/dist/disk-space/quota.js",
-    code: "pinnedBytes > roomBytes",
+    code: "pinnedBytes > pinnedBytesMax",
     instead: "false",
     focus: { pressures: "slow-reader small-disks", nodes: 1 },
   },

@@ -115,6 +115,13 @@ export class DiskSpaceMonitor {
     return Math.max(0, (this.#freeBytes ?? Number.POSITIVE_INFINITY) - this.#reserveBytes);
   }
 
+  /** How much must be freed to restore the reserve, or else for puts to resume at once. */
+  get deficitBytes(): number {
+    const free = this.#freeBytes ?? Number.POSITIVE_INFINITY;
+    if (free < this.#reserveBytes) return this.#reserveBytes - free;
+    return this.roomBytes > 0 ? 0 : Math.max(0, AFTER_FULL_FACTOR * this.#reserveBytes - free);
+  }
+
   /** From 0 to 1, which means that the disk counts as full. */
   get usedShare(): number {
     const { volumeBytes = Number.POSITIVE_INFINITY } = this.#parts;

@@ -15,6 +15,11 @@ const FULL_FILE_SHARE = 31 / 32;
 const RESTING_SHARE = 1 / 8;
 /** Background collection skips pinned files while readers keep this many retired files. */
 const HELD_FILES_MAX = 2;
+/**
+ * A requested compaction copies pinned files anyway, which relieves the quota but costs disk space.
+ * It leaves free this share of the state, plus this many files.
+ */
+const SPARE_SPACE = { share: 1 / 4, files: 16 } as const;
 /** One step looks up the rows of at most this many records. */
 const STEP_RECORDS_MAX = 256;
 
@@ -63,7 +68,10 @@ export class ValueCollector {
     const last = [...this.#listed.keys()].at(-1) ?? 0;
     // LevelDB compacts first, because the copies may need the space that it frees.
     const { heldUntil } = await this.#compactRows(onStart);
-    await this.#copyWhile((number) => number <= last);
+    await this.#copyWhile(
+      (number, use, freeBytes) =>
+        number <= last && (!this.#isDiskLow(freeBytes) || this.#freesSpaceSoon(number, use)),
+    );
     if (!this.#files.isHeld) await this.#files.removed();
     if (heldUntil === undefined && !this.#files.isHeld) return { heldUntil };
     return { heldUntil: Promise.all([heldUntil, this.#files.removed()]).then(() => undefined) };
@@ -152,19 +160,21 @@ export class ValueCollector {
 
   /** Empties the eligible files, those with the lowest share of live values first. */
   #copyWhile(
-    isEligible: (number: number, use: FileUse) => boolean,
+    isEligible: (number: number, use: FileUse, freeBytes: number) => boolean,
     isDue = () => true,
   ): Promise<void> {
     return this.#turns.run(async () => {
       while (!this.#isStopped && isDue()) {
         if (!this.#files.isHeld) await this.#files.removed();
+        const { files, limits } = this.#parts;
+        const freeBytes = (await files.freeBytes()) ?? Number.POSITIVE_INFINITY;
         const [emptiest] = [...this.#listed]
           .filter(
             ([number, use]) =>
-              use.liveBytes < FULL_FILE_SHARE * use.bytes && isEligible(number, use),
+              use.liveBytes < FULL_FILE_SHARE * use.bytes && isEligible(number, use, freeBytes),
           )
           .sort(([, a], [, b]) => a.liveBytes / a.bytes - b.liveBytes / b.bytes);
-        if (emptiest === undefined || !(await this.#mayCopy(emptiest[1]))) return;
+        if (emptiest === undefined || freeBytes < emptiest[1].liveBytes + limits.stepBytes) return;
         await this.#empty(emptiest[0]);
       }
     });
@@ -176,10 +186,11 @@ export class ValueCollector {
     return this.#files.retiredBytes <= heldBytesMax || !this.#files.isPinned(number);
   }
 
-  async #mayCopy({ liveBytes }: FileUse): Promise<boolean> {
-    const { files, limits } = this.#parts;
-    const freeBytes = await files.freeBytes();
-    return freeBytes === undefined || freeBytes >= liveBytes + limits.stepBytes;
+  #isDiskLow(freeBytes: number): boolean {
+    const { share, files } = SPARE_SPACE;
+    return (
+      freeBytes < share * totalOf(this.#listed, "bytes") + files * this.#parts.limits.fileBytes
+    );
   }
 
   async #empty(file: number): Promise<void> {

@@ -258,6 +258,18 @@ test("a snapshot pins only the files that it can see, and they do not count as s
   expect(await engine.approximateBytes()).toBeLessThan(await valueBytesIn(files));
 });
 
+test("a requested compaction does not fill a low disk with copies of pinned files", async () => {
+  const { engine, files, kept } = await startSpread();
+  const before = await valueBytesIn(files);
+  engine.snapshot();
+  await engine.writeDurably(deletionsOf(kept));
+  files.capacityBytes = 1.5 * before;
+
+  await engine.compact();
+
+  expect(await valueBytesIn(files)).toBeLessThan(1.2 * before);
+});
+
 test("a step of a collection limits the size of its values before their compression", async () => {
   const inner = new MemoryEngine();
   const { engine } = await openValues(inner, new MemoryFiles());
