@@ -68,6 +68,7 @@ export class MemoryCluster implements SessionTransport {
   stateAgeMs = 1;
   /** The window in `SessionStarted`. */
   window = 8192;
+  inFlightBytesMax = 0;
   degradationLevel = 0;
   /** The nodes refuse a larger deletion before they propose it, as those of version 0.2.0 do. */
   deletionsMax: number | undefined;
@@ -195,13 +196,14 @@ class MemoryStream implements SessionStream {
   }
 
   sendStarted(): void {
-    const { window, addresses, degradationLevel } = this.#cluster;
+    const { window, inFlightBytesMax, addresses, degradationLevel } = this.#cluster;
     this.#reply({
       kind: "started",
       protocol: 1,
       clusterId: this.#cluster.clusterIds.get(this.address) ?? 1,
       memberId: 1,
       window,
+      inFlightBytesMax,
       requestBytesMax: 0,
       degradationLevel,
       endpoints: addresses,

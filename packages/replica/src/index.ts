@@ -43,7 +43,7 @@ export type {
 } from "./ports/peer-network.ts";
 export { otherAddressesOf } from "./ports/peer-network.ts";
 export type { RequestPhases } from "./propose/request-phases.ts";
-export { isUrgent } from "./propose/urgent-operations.ts";
+export { areUrgent, isUrgent } from "./propose/urgent-operations.ts";
 export { Replica } from "./replica.ts";
 export type {
   ArchivePoint,

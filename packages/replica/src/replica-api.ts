@@ -94,7 +94,7 @@ export const NO_LEASES: LeaseCounts = Object.freeze({
  */
 export interface ReplicaLeases {
   /** Finds a lease in the applied state of this node. */
-  find(id: bigint): { readonly ttlSeconds: number } | undefined;
+  find(id: bigint): { readonly ttlSeconds: number; readonly keys: number } | undefined;
   /**
    * Returns all leases of the applied state. The leader sorts them by remaining time, unless there
    * are too many to sort.

@@ -72,6 +72,7 @@ function decodeKnown({
       window: started.window,
       requestBytesMax: started.request_bytes_max,
       inFlightMax: started.in_flight_max,
+      inFlightBytesMax: started.in_flight_bytes_max,
       endpoints: started.endpoints,
       zones: started.zones,
       leaderEndpoint: started.leader_endpoint,

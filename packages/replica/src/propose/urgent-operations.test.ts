@@ -1,12 +1,13 @@
 import { fromByteString } from "@holdfast/base";
 import { encodeBatch, type Operation } from "@holdfast/protocol/commands";
-import type { Lease } from "@holdfast/state-machine";
 import { expect, test } from "vitest";
 import { put } from "../../test/proposal-fixture.ts";
 import { isUrgentBatch } from "./urgent-operations.ts";
 
-const LEASES = { find: (id: bigint) => (id === 0x2an ? ({ id } as Lease) : undefined) };
+const LEASES = { find: (id: bigint) => (id === 0x2an ? { keys: 1 } : undefined) };
 const RENEW = { kind: "lease-renew", ids: [1n] } as const;
+const REVOKE = { kind: "lease-revoke", id: 1n, expiry: undefined } as const;
+const SCAN = { ...remove("a", "z"), target: "mod", result: "equal", operand: 0n } as const;
 
 function remove(key: string, end = "") {
   const range = { key: fromByteString(key), rangeEnd: fromByteString(end) };
@@ -15,7 +16,14 @@ function remove(key: string, end = "") {
 
 test.each<[string, boolean, Operation[]]>([
   ["a keep-alive", true, [RENEW]],
-  ["a revocation", true, [{ kind: "lease-revoke", id: 1n, expiry: undefined }]],
+  ["a revocation", true, [{ ...REVOKE, id: 0x2an }]],
+  ["revoking an unknown lease", false, [REVOKE]],
+  ["a keep-alive beside a late revocation", true, [RENEW, REVOKE]],
+  [
+    "an unlock that scans a range",
+    false,
+    [{ kind: "txn", compares: [SCAN], success: [remove("e/2a")], failure: [] }],
+  ],
   ["an unlock", true, [remove("lock/2a")]],
   ["a resignation", true, [{ kind: "txn", compares: [], success: [remove("e/2a")], failure: [] }]],
   ["a deletion that names no lease", false, [remove("item/2b")]],

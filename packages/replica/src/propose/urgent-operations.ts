@@ -1,6 +1,5 @@
 import { toByteString } from "@holdfast/base";
 import { decodeBatch, MalformedCommandError, type Operation } from "@holdfast/protocol/commands";
-import type { ReplicaLeases } from "../replica-api.ts";
 
 /**
  * An urgent batch has at most this size. It fits the largest lease renewal, or 1,024 small ones.
@@ -12,7 +11,12 @@ const LOCK_KEY_BYTES_MAX = 1024;
 /** etcd's lock and election recipes name each key after its lease. */
 const LEASE_SUFFIX = /\/(-?)([0-9a-f]{1,16})$/;
 
-type Leases = Pick<ReplicaLeases, "find">;
+/** Revoking a lease with more keys is bulk work. */
+const REVOKED_KEYS_MAX = 128;
+
+interface Leases {
+  find(id: bigint): { readonly keys: number } | undefined;
+}
 
 /**
  * Whether an operation must not wait behind bulk writes (decision 22): a keep-alive, a lock
@@ -26,7 +30,10 @@ export function isUrgent(operation: Operation, leases: Leases): boolean {
       return true;
     case "lease-revoke":
       // Mass expiry is bulk work.
-      return operation.expiry === undefined;
+      return (
+        operation.expiry === undefined &&
+        (leases.find(operation.id)?.keys ?? Infinity) <= REVOKED_KEYS_MAX
+      );
     case "delete-range":
       return operation.rangeEnd.length === 0 && isLockKey(operation.key, leases);
     case "txn": {
@@ -36,7 +43,8 @@ export function isUrgent(operation: Operation, leases: Leases): boolean {
       return (
         step?.kind === "delete-range" &&
         compares.every(
-          ({ target, key }) => target !== "value" && key.length <= LOCK_KEY_BYTES_MAX,
+          ({ target, key, rangeEnd }) =>
+            target !== "value" && rangeEnd.length === 0 && key.length <= LOCK_KEY_BYTES_MAX,
         ) &&
         isUrgent(step, leases)
       );
@@ -46,13 +54,22 @@ export function isUrgent(operation: Operation, leases: Leases): boolean {
   }
 }
 
-/** Whether an encoded batch has only urgent operations, or opens a session that they may need. */
+/** Whether a batch has only urgent operations, or opens a session that they may need. */
+export function areUrgent(operations: readonly Operation[], leases: Leases): boolean {
+  // A release whose lease has just ended must not hold up the keep-alives in its batch.
+  const anyLease = { find: () => ({ keys: 0 }) };
+  return (
+    operations[0]?.kind === "session-open" ||
+    (operations.every((one) => isUrgent(one, anyLease)) &&
+      operations.some((one) => isUrgent(one, leases)))
+  );
+}
+
+/** {@link areUrgent} for an encoded batch. */
 export function isUrgentBatch(batch: Uint8Array, leases: Leases): boolean {
   if (batch.length > URGENT_BATCH_BYTES_MAX) return false;
   try {
-    return decodeBatch(batch).operations.every(
-      (operation) => operation.kind === "session-open" || isUrgent(operation, leases),
-    );
+    return areUrgent(decodeBatch(batch).operations, leases);
   } catch (error) {
     if (error instanceof MalformedCommandError) return false;
     throw error;

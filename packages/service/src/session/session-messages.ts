@@ -57,6 +57,8 @@ export interface SessionStartedReply extends SessionMembers {
    * The number of writes, and of reads, that the client may have in flight; 0 without a rate limit.
    */
   readonly inFlightMax: number;
+  /** See {@link SessionLimits.bytesMax}. */
+  readonly inFlightBytesMax: number;
   readonly degradationLevel: DegradationLevel;
 }
 

@@ -31,7 +31,7 @@ import {
   validateQuery,
 } from "@holdfast/protocol/commands";
 import {
-  isUrgent,
+  areUrgent,
   type ReadPoint,
   type ReplicaApi,
   ReplicaStoppedError,
@@ -175,6 +175,7 @@ export class SessionStream {
       memberId: status.memberId ?? 0,
       window: SESSION_WINDOW,
       inFlightMax: calls.admission.inFlightMax,
+      inFlightBytesMax: this.#ports.limits.bytesMax,
       requestBytesMax: this.#ports.operationLimits.requestBytesMax,
       ...members,
       degradationLevel: degradationLevel(status, calls.admission),
@@ -277,7 +278,7 @@ export class SessionStream {
         firstSequence,
         count,
         user,
-        isUrgent: opens || batch.operations.every((operation) => isUrgent(operation, leases)),
+        isUrgent: areUrgent(batch.operations, leases),
       };
       this.#propose(proposed, request, caller).then(async (results) => {
         const refusal = foreignSessionError(results);

@@ -101,3 +101,16 @@ test.each([
   expect(cluster.requests.length).toBe(sent + 2);
   expect(cluster.requests.length).toBeLessThan(64);
 });
+
+test("writes stay below the size at which a small node stops reading the stream", async () => {
+  const { time, cluster, client } = await connectedWithSession({ batchOperationsMax: 1 });
+  cluster.inFlightBytesMax = 50_000;
+  cluster.breakStreams();
+  await time.pass(100);
+  cluster.set({ kind: "silent" });
+
+  for (let n = 0; n < 20; n++) track(client.put(`k${n}`, "v".repeat(10_000)));
+  await time.settle();
+
+  expect(cluster.requests.length).toBe(4);
+});

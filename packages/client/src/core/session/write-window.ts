@@ -20,7 +20,7 @@ export class WriteCall extends Call<"write", Operation, OperationResult> {
 
 /** The sequence of the operation that opens the session. */
 const OPENING_SEQUENCE = 1;
-/** This share of the sequence window is reserved for urgent calls. */
+/** This share of the sequence window, and of a node's byte limit, is reserved for urgent calls. */
 const URGENT_WINDOW_SHARE = 1 / 16;
 /**
  * A node stops reading a stream at 64 requests in flight. Beyond this many batches, bulk data waits
@@ -106,12 +106,14 @@ export class WriteWindow {
   /** A smaller window for all calls except urgent ones; 0 unless the keyspace has a rate limit. */
   #inFlightMax = 0;
   #batchBytesMax: number;
+  #inFlightBytesMax: number;
 
   constructor(session: Uint8Array, limits: ClientLimits) {
     this.#session = session;
     this.#limits = limits;
     this.#window = limits.window;
     this.#batchBytesMax = limits.batchBytesMax;
+    this.#inFlightBytesMax = limits.inFlightBytesMax;
   }
 
   get session(): Uint8Array {
@@ -165,9 +167,12 @@ export class WriteWindow {
     readonly window: number;
     readonly requestBytesMax: number;
     readonly inFlightMax?: number;
+    readonly inFlightBytesMax?: number;
   }): void {
     this.#inFlightMax = allowed.inFlightMax ?? 0;
-    const { window, batchBytesMax } = this.#limits;
+    const { window, batchBytesMax, inFlightBytesMax } = this.#limits;
+    const nodeBytesMax = allowed.inFlightBytesMax || Number.POSITIVE_INFINITY;
+    this.#inFlightBytesMax = Math.min(inFlightBytesMax, (1 - URGENT_WINDOW_SHARE) * nodeBytesMax);
     this.#window = allowed.window > 0 ? Math.min(window, allowed.window) : window;
     this.#batchBytesMax =
       allowed.requestBytesMax > 0
@@ -393,9 +398,7 @@ export class WriteWindow {
 
   #fitsInFlight(call: WriteCall, batchBytes: number): boolean {
     const inFlight = this.#inFlightBytes + batchBytes;
-    return (
-      inFlight === 0 || inFlight + call.bytes <= this.#limits.inFlightBytesMax || isUrgent(call)
-    );
+    return inFlight === 0 || inFlight + call.bytes <= this.#inFlightBytesMax || isUrgent(call);
   }
 
   /** Removes a batch of which nothing was applied, and queues its calls again, except `without`. */

@@ -141,6 +141,7 @@ class CallSink implements SessionSink {
           window: reply.window,
           request_bytes_max: reply.requestBytesMax,
           in_flight_max: reply.inFlightMax,
+          in_flight_bytes_max: reply.inFlightBytesMax,
           endpoints: [...reply.endpoints],
           zones: [...reply.zones],
           leader_endpoint: reply.leaderEndpoint,
