@@ -192,7 +192,7 @@ export const PARTS: readonly Part[] = [
   {
     name: "faults",
     files: /^test\/(faults|support)\//,
-    tools: [...ETCD, ...KERNEL],
+    tools: [...ETCD, ...KERNEL, "prlimit"],
     watches: /^packages\/(storage|replica|node)\//,
   },
   { name: "extremes", files: /performance\/extreme-requests/, tools: [...ETCD, "loop"] },
