@@ -66,6 +66,7 @@ function createFixture() {
     time,
     state,
     sent,
+    status,
     transferTargets,
     watch,
     setFullReason: (diskFullReason: string | undefined) => {
@@ -192,4 +193,16 @@ test("a leader with disk space refuses puts only if every quorum needs a full di
   watch.reported(THIRD, false);
 
   expect([watch.proposalPolicy, watch.fullVoter]).toEqual(["refuse", SECOND]);
+});
+
+test("a leader that is low on space does not transfer to a voter that awaits a snapshot", async () => {
+  const { watch, status, transferTargets, time } = createFixture();
+  Object.assign(status.peers[0] ?? {}, { state: "snapshot", match: 0 });
+  watch.reported(SECOND, true);
+  watch.reported(THIRD, false);
+
+  watch.measured({ share: 0.95 });
+  await time.advance(SETTLE_MS + REPORT_EVERY_MS);
+
+  expect(transferTargets).toEqual([]);
 });

@@ -259,7 +259,10 @@ export class FullDiskGuard {
   #successor(): MemberId | undefined {
     const able = this.#parts.core.status().peers.filter(({ id }) => this.#canTakeOver(id));
     able.sort((one, other) => other.match - one.match);
-    const roomy = able.find(({ id }) => this.#usageOf(id).share < SPACE_LEVELS.low);
+    // A transfer blocks writes until its target has caught up.
+    const roomy = able.find(
+      ({ id, state }) => state === "replicate" && this.#usageOf(id).share < SPACE_LEVELS.low,
+    );
     return (this.diskFullReason === undefined ? roomy : (roomy ?? able[0]))?.id;
   }
 
