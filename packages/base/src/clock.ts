@@ -24,4 +24,6 @@ export interface EventLoop {
   defer(task: () => void): void;
   /** Resolves after the event loop has polled its sockets. Use it between slices of long work. */
   next(): Promise<void>;
+  /** The total CPU time of the process. Absent where work takes no time, as in the simulator. */
+  cpuMs?(): Millis;
 }

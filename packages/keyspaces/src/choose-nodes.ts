@@ -15,6 +15,8 @@ export interface NodeView {
   readonly missingMs: Millis | undefined;
   /** Whether it has been healthy for long enough to get a replica or a leadership. */
   readonly isStable: boolean;
+  /** A degraded node gets no leaderships (decision 86). */
+  readonly isDegraded?: boolean | undefined;
   /** Such a node never votes, so it gets no replicas. */
   readonly isReadReplica: boolean;
   /** Whether it is in a region without voters of `default`. Such a node gets only standbys. */

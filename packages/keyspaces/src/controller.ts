@@ -236,6 +236,7 @@ export class Controller {
         zone: healing.zoneOf(name),
         missingMs,
         isStable: condition === "healthy" && forMs >= stableMs(healing),
+        isDegraded: healing.isDegraded?.(name),
         isReadReplica: this.#system.isReadReplica(id),
         isRemote: healing.isRemote(name),
         replicasMax: this.#links.named(name)?.report?.replicasMax,

@@ -25,6 +25,7 @@ export type { KeyspaceState } from "./keyspace-state.ts";
 export { Keyspaces } from "./keyspaces.ts";
 export { KnownCatalogue } from "./known-catalogue.ts";
 export { NodeLinks } from "./node-links.ts";
+export { type Eviction, type LinkVitals, PROBE, type Probe, type Vitals } from "./probe.ts";
 export {
   decodeGeneration,
   encodeGeneration,

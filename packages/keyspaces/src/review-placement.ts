@@ -321,7 +321,10 @@ class Review {
     const transfer = balanceLeaders(
       leaders,
       settled.filter(({ id }) => !justTransferred.has(id)),
-      ready.filter(({ report }) => !report?.replicas.some(({ member }) => member?.isDiskLow)),
+      ready.filter(
+        ({ report, isDegraded }) =>
+          !isDegraded && !report?.replicas.some(({ member }) => member?.isDiskLow),
+      ),
     );
     if (transfer === undefined) return;
     const { keyspace, from, to, why } = transfer;

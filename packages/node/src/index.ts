@@ -5,6 +5,7 @@ export { Node } from "./node.ts";
 export type { Joining, NodeParts } from "./node-parts.ts";
 export type { NodeStatus } from "./node-status.ts";
 export type { OpenReplica } from "./open-replica.ts";
+export type { DegradedNode } from "./outliers/find-outliers.ts";
 export type { RecoveryPlan } from "./recovery/recovery.ts";
 export {
   type Attempt,

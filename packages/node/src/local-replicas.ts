@@ -1,4 +1,4 @@
-import { assert, type BootId, randomBytes, toHex } from "@holdfast/base";
+import { assert, type BootId, type Millis, randomBytes, toHex } from "@holdfast/base";
 import { DEFAULT_KEYSPACE, type Keyspace, type Keyspaces } from "@holdfast/keyspaces";
 import {
   NodeBudgets,
@@ -42,6 +42,10 @@ export class LocalReplicas {
   readonly options: ReplicaOptions;
   readonly budgets: NodeBudgets;
   readonly services: NodeServices;
+  /** Called after each WAL write of any replica. */
+  walWritten: (tookMs: Millis, bytes: number) => void = () => undefined;
+  /** Whether leadership should stay away from a node. */
+  isDegraded: (node: string) => boolean = () => false;
   readonly #keyspaces: Keyspaces;
   readonly #parts: NodeParts;
   readonly #open = new Set<OpenReplica>();
@@ -76,6 +80,7 @@ export class LocalReplicas {
   create<Network extends PeerNetwork>(plan: ReplicaPlan<Network>): OpenReplica<Network> {
     const { keyspace, disk, joining, logger } = plan;
     const { clock, eventLoop, random, membershipCodec, backups, observerOf } = this.#parts;
+    const observe = { ...UNOBSERVED, ...observerOf?.(keyspace?.().name ?? DEFAULT_KEYSPACE) };
     const replica = new Replica(
       {
         self: plan.self,
@@ -93,7 +98,14 @@ export class LocalReplicas {
         random,
         logger,
         membershipCodec,
-        observe: { ...UNOBSERVED, ...observerOf?.(keyspace?.().name ?? DEFAULT_KEYSPACE) },
+        observe: {
+          ...observe,
+          logWritten: (seconds, bytes) => {
+            observe.logWritten(seconds, bytes);
+            this.walWritten(seconds * 1000, bytes);
+          },
+        },
+        isDegraded: (node) => this.isDegraded(node),
         log: disk.log,
         recovered: plan.recovered,
         directories: disk.directories,

@@ -27,6 +27,8 @@ import { LocalReplicas } from "./local-replicas.ts";
 import { NamedKeyspaces } from "./named-keyspaces.ts";
 import type { NodeParts } from "./node-parts.ts";
 import { type NodeStatus, statusOf } from "./node-status.ts";
+import { LeaderEviction } from "./outliers/leader-eviction.ts";
+import { OutlierDetector } from "./outliers/outlier-detector.ts";
 import { peerEvents } from "./peer-events.ts";
 import { Readiness } from "./readiness.ts";
 import { recordForcedStart } from "./recovery/forced-start.ts";
@@ -52,6 +54,7 @@ export class Node {
   readonly links: NodeLinks;
   readonly keyspaces: Keyspaces;
   readonly replicas: LocalReplicas;
+  readonly outliers: OutlierDetector;
   readonly router: Router;
   readonly readiness: Readiness;
   readonly recovery: Recovery;
@@ -88,17 +91,22 @@ export class Node {
     const generations = new GenerationMonitor(system, links, catalogue, parts);
     this.readiness = new Readiness({ system, links, catalogue, keyspaces, named }, parts);
     this.recovery = new Recovery({ system, links, catalogue, ofDefault, named }, parts);
-    this.router = new Router({ system, links, keyspaces, replicas, named }, parts);
+    const outliers = new OutlierDetector({ system, links, replicas }, parts);
+    const eviction = new LeaderEviction({ links, replicas, outliers }, parts);
+    outliers.onReview((statuses) => eviction.review(statuses));
+    this.outliers = outliers;
+    this.router = new Router({ system, links, keyspaces, replicas, named, outliers }, parts);
     this.endpoint = {
       identity: () => system.identity(),
       helloIdentity: () => system.helloIdentity(),
-      events: peerEvents(system, links, named, generations),
+      events: peerEvents({ system, links, named, generations, outliers }),
     };
     this.failed = new Promise((resolve) =>
       ofDefault.onChange(() => {
         if (ofDefault.fatal !== undefined) resolve(ofDefault.fatal.cause);
         else if (ofDefault.isRemoved) {
           generations.stop();
+          outliers.stop();
           void Promise.all([keyspaces.stop(), named.stop()]);
         }
       }),
@@ -261,6 +269,7 @@ export class Node {
 
   async #close(): Promise<readonly unknown[]> {
     this.router.drain();
+    this.outliers.stop();
     for (const part of [this.readiness, this.recovery, this.#generations, this.links.requests])
       part.stop();
     const [failures] = await Promise.all([

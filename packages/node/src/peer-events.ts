@@ -2,20 +2,25 @@ import type { NodeLinks, SystemGroup } from "@holdfast/keyspaces";
 import type { PeerEvents } from "@holdfast/replica";
 import type { GenerationMonitor } from "./generation-monitor.ts";
 import type { NamedKeyspaces } from "./named-keyspaces.ts";
+import type { OutlierDetector } from "./outliers/outlier-detector.ts";
+
+interface Receivers {
+  readonly system: SystemGroup;
+  readonly links: NodeLinks;
+  readonly named: NamedKeyspaces;
+  readonly generations: GenerationMonitor;
+  readonly outliers: OutlierDetector;
+}
 
 /**
  * Passes what arrives from other nodes to `default`, to a named keyspace, or to the node itself.
  */
-export function peerEvents(
-  system: SystemGroup,
-  links: NodeLinks,
-  named: NamedKeyspaces,
-  generations: GenerationMonitor,
-): PeerEvents {
+export function peerEvents({ system, links, named, generations, outliers }: Receivers): PeerEvents {
   const { requests } = links;
   const isForNode = requests.handles.bind(requests);
   return {
     received: (messages) => {
+      outliers.frameReceived();
       // A request must have one receiver, because the other one would refuse it.
       system.events.received(
         messages.some(isForNode) ? messages.filter((one) => !isForNode(one)) : messages,
@@ -32,9 +37,11 @@ export function peerEvents(
     disconnected: (peer) => {
       system.events.disconnected(peer);
       links.disconnected(peer);
+      outliers.connectionChanged();
     },
     gone: (peer) => {
       system.events.gone(peer);
+      outliers.peerExited(peer);
       for (const { network } of named.all) network.nodeGone(peer);
     },
     identityRequested: async (caller) =>

@@ -1,4 +1,4 @@
-import { backoffMs, type ClusterId } from "@holdfast/base";
+import { backoffMs, type ClusterId, type Millis } from "@holdfast/base";
 import {
   DEFAULT_KEYSPACE,
   isPlacedOn,
@@ -8,11 +8,13 @@ import {
   type NodeLinks,
   type SystemGroup,
 } from "@holdfast/keyspaces";
-import { NoLeaderError } from "@holdfast/replica";
+import { NoLeaderError, type ReplicaStatus } from "@holdfast/replica";
 import type { CallContext } from "@holdfast/service";
 import type { LocalReplicas } from "./local-replicas.ts";
 import type { NamedKeyspaces } from "./named-keyspaces.ts";
 import type { OpenReplica } from "./open-replica.ts";
+import { namesOf, type OutlierDetector, stalenessOf } from "./outliers/outlier-detector.ts";
+import { type ServingMode, servingMode } from "./outliers/serving-mode.ts";
 
 /**
  * When no node has taken a call, the pause before the next round doubles from the first value to
@@ -21,6 +23,13 @@ import type { OpenReplica } from "./open-replica.ts";
 const PAUSE_MS = { first: 10, max: 250 };
 /** How often a call that is safe to repeat may lose its replica. */
 const REPEATS_MAX = 8;
+/** Leaving the mode `local` ends streams, so the reason must outlast delayed peer reports. */
+const LEAVE_AFTER_MS: Millis = 500;
+const MODE_MESSAGES: Record<ServingMode, string> = {
+  local: "serving clients from the local replica again",
+  forwarding: "forwarding clients to a peer: the local replica cannot serve promptly",
+  isolated: "shedding clients: this node is cut off from the quorum",
+};
 
 /** A keyspace whose name is created again is another destination. */
 export interface Destination {
@@ -77,6 +86,7 @@ interface RouterParts {
   readonly keyspaces: Keyspaces;
   readonly replicas: LocalReplicas;
   readonly named: NamedKeyspaces;
+  readonly outliers: OutlierDetector;
 }
 
 /**
@@ -88,6 +98,9 @@ export class Router {
   readonly #host: KeyspaceHost;
   /** The replicas that join or leave their group, while other nodes serve their clients. */
   readonly #moving = new WeakSet<OpenReplica>();
+  /** Only for the replicas whose mode is not `local`. */
+  readonly #modes = new WeakMap<OpenReplica, ServingMode>();
+  readonly #leavingSince = new WeakMap<OpenReplica, Millis>();
   readonly #moveListeners: ((open: OpenReplica) => void)[] = [];
   readonly #routes = new Map<string, readonly string[]>();
   #isDraining = false;
@@ -102,22 +115,34 @@ export class Router {
       for (const open of parts.replicas.all) this.#review(open);
     });
     parts.replicas.onOpen((open) => open.replica.onChange(() => this.#review(open)));
+    parts.outliers.onChange(() => this.#routes.clear());
+    parts.outliers.onReview((statuses) => {
+      for (const [open, status] of statuses) this.#reviewMode(open, status);
+    });
   }
 
   /**
    * Returns the replica that should run a call on this node; `undefined` if the node should
    * {@link forward} it.
+   *
+   * @param allowsStale A serializable read needs neither the WAL nor the leader.
    */
-  local(name: string, isOfMember: boolean): OpenReplica | undefined {
+  local(name: string, isOfMember: boolean, allowsStale = false): OpenReplica | undefined {
     const { system, keyspaces, replicas } = this.#parts;
     const open = name === DEFAULT_KEYSPACE ? replicas.default : this.#serving(name);
     if (open === undefined || isOfMember) return open;
     if (this.#moving.has(open)) return undefined;
+    if (!allowsStale && this.#modes.get(open) === "forwarding") return undefined;
     if (!system.isRecovering) return open;
     // A node that knows no former member cannot connect. Its replica gives the client the reason.
     if (open === replicas.default) return system.memberId === undefined ? open : undefined;
     // A keyspace without users of its own needs those of `default`.
     return open.replica.auth?.isEnabled || keyspaces.remembersAuthOff ? open : undefined;
+  }
+
+  /** Whether the local replica is stale, no peer can take its calls, and others may have a quorum. */
+  isIsolated(name: string): boolean {
+    return this.#modeOf(name) === "isolated";
   }
 
   /**
@@ -185,16 +210,71 @@ export class Router {
     for (const listener of this.#moveListeners) listener(open);
   }
 
-  /** The other nodes that can serve a keyspace, its leader first if this node knows it. */
+  #modeOf(name: string): ServingMode | undefined {
+    const open = this.local(name, true);
+    return open && this.#modes.get(open);
+  }
+
+  #reviewMode(open: OpenReplica, status: ReplicaStatus): void {
+    const current = this.#modes.get(open) ?? "local";
+    const next = open.replica.isServing ? this.#nextMode(current, open.name, status) : "local";
+    if (next === current) return void this.#leavingSince.delete(open);
+    const now = this.#host.clock.now();
+    const since = this.#leavingSince.get(open) ?? now;
+    this.#leavingSince.set(open, since);
+    if (current === "local" && now - since < LEAVE_AFTER_MS) return;
+    this.#leavingSince.delete(open);
+    open.services.logger.info({ mode: next }, MODE_MESSAGES[next]);
+    if (next === "local") return void this.#modes.delete(open);
+    this.#modes.set(open, next);
+    for (const listener of this.#moveListeners) listener(open);
+    // Lock waiters watch too. One that missed its turn would block the whole queue.
+    open.services.watches.endStreams("this replica is stale");
+  }
+
+  #nextMode(current: ServingMode, name: string, status: ReplicaStatus): ServingMode {
+    const { outliers } = this.#parts;
+    const { membership, leader, role } = status;
+    const { cause, peer } = outliers.own ?? {};
+    const staleness = stalenessOf(status);
+    if (current === "local" && cause === undefined && staleness <= 1) return current;
+    const voters = namesOf(membership.voters, membership);
+    const silent = voters.filter((node) => outliers.hasGoneSilent(node));
+    const isLinkToLeader = membership.profiles.some(
+      (one) => one.id === leader && one.name === peer,
+    );
+    return servingMode(current, {
+      staleness,
+      isSlow: role !== "leader" && (cause === "disk" || cause === "apply" || isLinkToLeader),
+      hasTarget: this.#targets(name).length > 0,
+      mayBeInMinority: 2 * silent.length > voters.length,
+    });
+  }
+
+  /** The peers that serve a keyspace faster than a degraded or stale local replica. */
+  #targets(name: string): readonly string[] {
+    const { outliers } = this.#parts;
+    return this.#route(name).filter(
+      (node) => node !== outliers.own?.peer && outliers.servesPromptly(node, name),
+    );
+  }
+
+  /** The other nodes that can serve a keyspace: its leader first, and degraded nodes last. */
   #route(name: string): readonly string[] {
-    const { links, keyspaces } = this.#parts;
+    const { links, keyspaces, outliers, system } = this.#parts;
     let route = this.#routes.get(name);
     if (route === undefined) {
+      const { leader } = system.replica.status();
       const nodes =
         name === DEFAULT_KEYSPACE
-          ? links.nodes.filter(({ problem }) => problem === undefined)
+          ? links.nodes
+              .filter(({ problem }) => problem === undefined)
+              .sort((a, b) => Number(b.id === leader) - Number(a.id === leader))
           : keyspaces.route(name);
-      route = nodes.map((node) => node.name).filter((node) => node !== this.#host.self.name);
+      route = nodes
+        .map((node) => node.name)
+        .filter((node) => node !== this.#host.self.name)
+        .sort((a, b) => Number(outliers.isHealthy(b)) - Number(outliers.isHealthy(a)));
       this.#routes.set(name, route);
     }
     return route;
@@ -246,7 +326,9 @@ export class Router {
   async #offer(keyspace: Destination, call: ClientCall): Promise<Attempt> {
     const open = this.accept(keyspace, call.isOfMember);
     if (open !== undefined && call.runHere(open)) return "ended";
-    for (const node of this.#route(keyspace.name)) {
+    const { name } = keyspace;
+    const isForwarding = this.#modeOf(name) === "forwarding";
+    for (const node of isForwarding ? this.#targets(name) : this.#route(name)) {
       const attempt = await call.runOn(node, keyspace);
       if (attempt !== "unserved") return attempt;
     }

@@ -13,7 +13,6 @@ import { type RecoveredMember, type RecoveryParts, recoverMember } from "./conse
 import { CorruptionCheck } from "./corruption-check.ts";
 import { DiskStallDetector } from "./disk-space/disk-stall-detector.ts";
 import { FullDiskGuard } from "./disk-space/full-disk-guard.ts";
-import { SlowDiskMonitor } from "./disk-space/slow-disk-monitor.ts";
 import { MemberLeases } from "./leases/member-leases.ts";
 import { MemberLevels } from "./levels/member-levels.ts";
 import { separateValues } from "./levels/value-separation.ts";
@@ -63,6 +62,7 @@ export interface MemberParts extends RecoveryParts {
   /** All nodes of the cluster file. */
   readonly nodes: readonly ConfiguredNode[];
   readonly places: NodeLocalities;
+  readonly isDegraded?: (node: string) => boolean;
   readonly wallClock: () => number;
   readonly options: ReplicaOptions;
   readonly log: WriteAheadLog;
@@ -107,6 +107,7 @@ export class Member {
   readonly ownMembership: OwnMembership;
   readonly clusterClock: ClusterClock;
   readonly diskSpace: FullDiskGuard;
+  readonly diskStalls: DiskStallDetector;
   readonly #parts: MemberParts;
   readonly #reports: MemberReports;
   readonly #limits: LimitsKeeper;
@@ -176,8 +177,9 @@ export class Member {
       chunksMax: options.snapshotChunksMax,
       openEngine: (directory) => parts.openStagingEngine(directory),
     });
+    this.diskStalls = new DiskStallDetector(clock, logger, options.raft.diskStallMs);
     this.#logWriter = new LogWriter({
-      stalls: new DiskStallDetector(clock, context.logger, options.raft.diskStallMs),
+      stalls: this.diskStalls,
       ...shared,
       observe: this.#logObserver(),
       directoryOf: (meta) => this.#snapshots.directoryOf(meta),
@@ -435,12 +437,10 @@ export class Member {
   }
 
   #logObserver(): Pick<DiskObserver, "logWritten"> {
-    const slowDisk = new SlowDiskMonitor(this.context, this.core, this.admin);
     return {
-      logWritten: (seconds) => {
-        this.#parts.observe.logWritten(seconds);
+      logWritten: (seconds, bytes) => {
+        this.#parts.observe.logWritten(seconds, bytes);
         this.#phases.logWritten(seconds * 1000);
-        slowDisk.written(seconds * 1000);
       },
     };
   }

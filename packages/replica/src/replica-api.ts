@@ -251,6 +251,8 @@ export interface ReplicaStatus {
    * this node has not heard from a leader since it started.
    */
   readonly stateAgeMs: Millis;
+  /** The age of the WAL write in progress; 0 if there is none. */
+  readonly walPendingMs: Millis;
   /**
    * Whether the applied state contains everything from before this node became a member. Until
    * then, this node does not know whether authentication is on.

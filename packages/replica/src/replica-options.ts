@@ -35,6 +35,8 @@ export interface ReplicaParts {
   readonly rebuildReason?: string | undefined;
   /** Whether it belongs to a named keyspace. Then its removal needs no operator. */
   readonly isMovable?: boolean;
+  /** Whether leadership should stay away from a node (decision 86). Default: from none. */
+  readonly isDegraded?: (node: string) => boolean;
   readonly options: ReplicaOptions;
   readonly clock: Clock;
   /** Returns the time in ms since 1970. */

@@ -15,6 +15,7 @@ const NOTHING_APPLIED = {
   sessions: 0,
   alarms: [],
   hasLeaderAlarm: false,
+  walPendingMs: 0,
 } as const;
 
 /** The parts of the status that Replica itself knows. */
@@ -75,6 +76,7 @@ export function replicaStatus(
     diskFullReason: diskSpace.diskFullReason,
     isDiskLow: member?.diskSpace.isLow === true,
     stateAgeMs: member?.stateAge.ageMs(member.state.applied) ?? Number.POSITIVE_INFINITY,
+    walPendingMs: applied.walPendingMs,
     hasJoined: member?.hasJoined === true && !isForeign,
     electionTimeoutMs: options.raft.electionTimeoutMs,
   };
@@ -107,7 +109,8 @@ function appliedStatus(
   const { revision, compactRevision, sessionCount: sessions, alarms } = machine;
   const all = alarms.all();
   const hasLeaderAlarm = all.length > 0 && alarms.automatic().length > 0;
-  return { applied, revision, compactRevision, sessions, alarms: all, hasLeaderAlarm };
+  const walPendingMs = member.diskStalls.pendingMs;
+  return { applied, revision, compactRevision, sessions, alarms: all, hasLeaderAlarm, walPendingMs };
 }
 
 /**

@@ -69,6 +69,11 @@ export class SystemEventLoop implements EventLoop {
     setImmediate(task);
   }
 
+  cpuMs(): number {
+    const { user, system } = process.cpuUsage();
+    return (user + system) / 1000;
+  }
+
   next(): Promise<void> {
     return new Promise((resolve) => {
       setImmediate(resolve);

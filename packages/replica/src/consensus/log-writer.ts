@@ -76,7 +76,7 @@ export class LogWriter {
         stalls?.begun(start);
         await log.append(this.#allWalWrites(batches));
         stalls?.ended();
-        observe.logWritten((clock.now() - start) / 1000);
+        observe.logWritten((clock.now() - start) / 1000, payloadBytes(batches));
         for (const { install } of batches) if (install !== undefined) installed(install);
         const last = batches.at(-1);
         if (last !== undefined) core.enqueue({ kind: "persisted", seq: last.seq });
@@ -147,6 +147,12 @@ function splitBySize(entries: readonly Entry[], bytesMax: number): readonly (rea
     }
   }
   return runs;
+}
+
+function payloadBytes(batches: readonly PersistBatch[]): number {
+  let bytes = 0;
+  for (const { entries } of batches) for (const { payload } of entries) bytes += payload.length;
+  return bytes;
 }
 
 function limitCommit(hardState: HardState, run: readonly Entry[]): HardState {

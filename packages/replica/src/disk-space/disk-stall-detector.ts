@@ -17,6 +17,11 @@ export class DiskStallDetector {
     this.#stallMs = stallMs;
   }
 
+  /** The age of the write in progress; 0 if there is none. */
+  get pendingMs(): Millis {
+    return this.#since === undefined ? 0 : this.#clock.now() - this.#since;
+  }
+
   begun(now: Millis): void {
     this.#since = now;
     this.#task.wake(this.#stallMs);

@@ -22,13 +22,15 @@ const CHECK_MS: Millis = 500;
  */
 const ELECTION_TIMEOUTS_MIN = 3;
 
+type HealingContext = MemberContext & Pick<HealingView, "isDegraded">;
+
 /**
  * Replaces failed voters by standbys, on the leader (decision 37). It counts only the time that
  * this leader has observed itself: not the time before it took over, and not the time in which its
  * own process was paused.
  */
 export class Healing {
-  readonly #context: MemberContext;
+  readonly #context: HealingContext;
   readonly #core: Pick<CoreLoop, "status">;
   readonly #presence: Pick<PeerPresence, "isConnected" | "isReadReplica">;
   readonly #changes: Pick<MembershipChanges, "propose" | "serve">;
@@ -43,7 +45,7 @@ export class Healing {
   readonly #task: RepeatedTask;
 
   constructor(
-    context: MemberContext,
+    context: HealingContext,
     core: Pick<CoreLoop, "status">,
     presence: Pick<PeerPresence, "isConnected" | "isReadReplica">,
     changes: Pick<MembershipChanges, "propose" | "serve">,
@@ -176,6 +178,7 @@ export class Healing {
         clock.now() - (this.#missedAt.get(id) ?? Number.NEGATIVE_INFINITY) <=
         electionTimeoutMs + CHECK_MS,
       zoneOf: (name) => this.#zoneOf(name),
+      isDegraded: this.#context.isDegraded,
       isRemote: (name) => this.#places.isRemote(name, membership),
     };
   }

@@ -61,6 +61,7 @@ export class LeaderZone {
       );
     }
     const successor = membership.voters.find((id) => {
+      if (view.isDegraded?.(nameOf(membership, id))) return false;
       const { condition, forMs } = view.observed(id);
       return this.#zoneOf(id) === zone && condition === "healthy" && forMs >= stableMs(view);
     });

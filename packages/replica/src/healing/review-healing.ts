@@ -16,6 +16,8 @@ export interface Observed {
 
 /** What the leader knows about the members besides their profiles. */
 export interface HealingView {
+  /** Affects only the placement of leaders, never the membership (decision 86). */
+  readonly isDegraded?: ((node: string) => boolean) | undefined;
   /** Whether the last change of the membership is not complete. */
   readonly isChanging: boolean;
   readonly deadAfterMs: Millis;

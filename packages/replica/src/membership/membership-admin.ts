@@ -21,6 +21,7 @@ export interface MembershipAdminParts extends MemberContext {
   >;
   readonly requests: PeerRequests;
   readonly places: NodeLocalities;
+  readonly isDegraded?: (node: string) => boolean;
 }
 
 /**

@@ -6,7 +6,7 @@ export const SLOW_APPLY_MS = 100;
 /** Receives measurements of the disk. */
 export interface DiskObserver {
   /** Called when a durable write to the log has taken `seconds`. */
-  logWritten(seconds: number): void;
+  logWritten(seconds: number, payloadBytes: number): void;
   /** Called when a durable write to the applied state has taken `seconds`. */
   stateWritten(seconds: number): void;
   /** Called when applying an entry has taken longer than {@link SLOW_APPLY_MS}. */

@@ -75,6 +75,10 @@ export function kindOf({ kind }: RoutedMethod, { request }: RoutedCall): CallKin
   return kind === "claim" && Number((request as { lease: string }).lease) === 0 ? "write" : kind;
 }
 
+export function isSerializable({ request }: RoutedCall): boolean {
+  return (request as { serializable?: boolean } | undefined)?.serializable === true;
+}
+
 const ENCODED: unique symbol = Symbol("the bytes of a request");
 type Request = { [ENCODED]?: Buffer };
 

@@ -113,7 +113,12 @@ export class WatchService {
     this.#isDraining = true;
     this.#leaderMonitor.stop();
     this.hub.stop();
-    const stopping = new ReplicaStoppedError("this node is stopping", "not-applied");
+    this.endStreams("this node is stopping");
+  }
+
+  /** Ends the open streams with an error after which clients resume them. */
+  endStreams(reason: string): void {
+    const stopping = new ReplicaStoppedError(reason, "not-applied");
     for (const stream of [...this.#streams.keys()]) stream.failed(stopping);
   }
 

@@ -22,6 +22,7 @@ export const STREAM_NAMES: readonly StreamName[] = ["raft", "heartbeat"];
 export function streamNameOf(peerMessage: PeerMessage): StreamName {
   if (peerMessage.kind === "keyspace") return streamNameOf(peerMessage.message);
   if (peerMessage.kind === "forward" && peerMessage.isUrgent) return "heartbeat";
+  if (peerMessage.kind === "notification" && peerMessage.name === "probe") return "heartbeat";
   if (peerMessage.kind !== "raft") return "raft";
   switch (peerMessage.message.kind) {
     case "append-request":

@@ -1,0 +1,205 @@
+import type { Millis } from "@holdfast/base";
+import type { Vitals } from "@holdfast/keyspaces";
+
+/** Root causes first: a starved process also reports slow fsyncs and round trips. */
+export const DEGRADED_CAUSES = ["cpu", "disk", "network", "link", "apply"] as const;
+
+/** A node that is much slower than its peers, or is cut off from one of them. */
+export interface DegradedNode {
+  readonly name: string;
+  readonly cause: (typeof DEGRADED_CAUSES)[number];
+  /** The evidence, for operators. */
+  readonly detail: string;
+  /** For the cause `link`: the node at the other end. */
+  readonly peer?: string;
+}
+
+/** The latest vitals of each node by its name, with the time since they arrived. */
+export type ClusterVitals = ReadonlyMap<string, Vitals & { readonly ageMs: Millis }>;
+
+/** An outlier is this many times slower than its peers. */
+export const OUTLIER_RATIO = 4;
+/** Latencies below these values are noise, whatever the ratio. */
+export const NOISE_MS = { stallMs: 40, fsyncMs: 15, applyMs: 2_000, excessMs: 40 } as const;
+/** A disk this slow is an outlier even if the peers have too few writes for a comparison. */
+const STALLED_DISK_MS: Millis = 2_000;
+/** A node is known to run if any node has heard from it within this time. */
+const ALIVE_MS: Millis = 1_000;
+/** An I/O completion waits for about this many event-loop iterations. */
+const LAG_FACTOR = 2;
+
+interface Link {
+  readonly ends: readonly [string, string];
+  /** Infinite for a cut link. */
+  readonly excessMs: Millis;
+  /** The excess that event-loop lag at its ends does not explain. */
+  readonly networkMs: Millis;
+}
+
+/**
+ * Compares each node with its peers (decision 86). Returns the outliers of this moment, one entry
+ * for each; `Verdicts` adds hysteresis. A node that nobody hears is down, not an outlier.
+ *
+ * @param degraded A bad link is attributed to the end that is already degraded.
+ */
+export function findOutliers(
+  cluster: ClusterVitals,
+  degraded: readonly string[] = [],
+): readonly DegradedNode[] {
+  const links = linksOf(cluster);
+  const found = new Map<string, DegradedNode>();
+  const add = (outlier: DegradedNode | undefined): void => {
+    if (outlier !== undefined && !found.has(outlier.name)) found.set(outlier.name, outlier);
+  };
+  for (const name of cluster.keys()) add(starved(name, cluster) ?? slowDisk(name, cluster));
+  for (const name of new Set(links.flatMap(({ ends }) => ends))) add(slowNetwork(name, links));
+  const unexplained = links.filter(({ ends }) => !ends.some((end) => found.has(end)));
+  const leader = [...cluster.values()].find((vitals) => vitals.leader !== undefined)?.leader;
+  for (const link of unexplained) add(badLink(link, unexplained, degraded, leader));
+  for (const name of cluster.keys()) add(slowApply(name, cluster));
+  return [...found.values()];
+}
+
+/** The round-trip time from a voter to its nearest quorum; infinite if it is unknown. */
+export function quorumRttMs(
+  name: string,
+  voters: readonly string[],
+  cluster: ClusterVitals,
+): Millis {
+  const rtts = (cluster.get(name)?.links ?? [])
+    .flatMap(({ peer, rttMs }) => (voters.includes(peer) ? (rttMs ?? []) : []))
+    .sort(ascending);
+  return rtts[(voters.length >> 1) - 1] ?? Number.POSITIVE_INFINITY;
+}
+
+/** The part of a latency that the event-loop lag of these nodes explains. */
+export function lagAllowanceMs(names: readonly string[], cluster: ClusterVitals): Millis {
+  return LAG_FACTOR * names.reduce((sum, name) => sum + (cluster.get(name)?.lagMs ?? 0), 0);
+}
+
+function starved(name: string, cluster: ClusterVitals): DegradedNode | undefined {
+  const evidence = compare(name, "stallMs", cluster);
+  if (evidence === undefined) return undefined;
+  return { name, cause: "cpu", detail: `its event loop stalls for ${evidence}` };
+}
+
+function slowDisk(name: string, cluster: ClusterVitals): DegradedNode | undefined {
+  const evidence = compare(name, "fsyncMs", cluster, lagAllowanceMs([name], cluster));
+  if (evidence !== undefined) return { name, cause: "disk", detail: `WAL fsync takes ${evidence}` };
+  const ownMs = cluster.get(name)?.fsyncMs ?? 0;
+  if (ownMs < STALLED_DISK_MS || peerMedian(name, "fsyncMs", cluster) !== undefined)
+    return undefined;
+  return { name, cause: "disk", detail: `WAL fsync has stalled for ${format(ownMs)}` };
+}
+
+function slowApply(name: string, cluster: ClusterVitals): DegradedNode | undefined {
+  const evidence = compare(name, "applyMs", cluster);
+  if (evidence === undefined) return undefined;
+  return { name, cause: "apply", detail: `its apply lag is ${evidence}` };
+}
+
+type Signal = "stallMs" | "fsyncMs" | "applyMs";
+
+/** Describes the difference if the node is an outlier in this signal. */
+function compare(
+  name: string,
+  signal: Signal,
+  cluster: ClusterVitals,
+  allowanceMs = 0,
+): string | undefined {
+  const ownMs = cluster.get(name)?.[signal] ?? 0;
+  if (ownMs - allowanceMs < NOISE_MS[signal]) return undefined;
+  const peersMs = peerMedian(name, signal, cluster);
+  if (peersMs === undefined || ownMs - allowanceMs < OUTLIER_RATIO * peersMs) return undefined;
+  return `${format(ownMs)}, against ${format(peersMs)} on its peers`;
+}
+
+/** The upper median, so that a slow majority has no outlier. */
+function peerMedian(name: string, signal: Signal, cluster: ClusterVitals): Millis | undefined {
+  const values = [...cluster].flatMap(([peer, vitals]) =>
+    peer === name ? [] : (vitals[signal] ?? []),
+  );
+  return values.sort(ascending)[values.length >> 1];
+}
+
+/** A node's network is at fault if most of its links are bad, while the other links are not. */
+function slowNetwork(name: string, links: readonly Link[]): DegradedNode | undefined {
+  const own = links.filter(({ ends }) => ends.includes(name));
+  const ownMedian = medianLink(own);
+  if (own.length < 2 || !ownMedian || ownMedian.networkMs < NOISE_MS.excessMs) return undefined;
+  const othersMedian = medianLink(links.filter((link) => !own.includes(link)));
+  if (!othersMedian || ownMedian.networkMs <= OUTLIER_RATIO * othersMedian.networkMs)
+    return undefined;
+  const detail = Number.isFinite(ownMedian.excessMs)
+    ? `delay or packet loss adds ${format(ownMedian.excessMs)} to its round trips, against ${format(othersMedian.excessMs)} between its peers`
+    : "it cannot reach most of its peers";
+  return { name, cause: "network", detail };
+}
+
+function medianLink(links: readonly Link[]): Link | undefined {
+  return links.toSorted((a, b) => ascending(a.networkMs, b.networkMs))[(links.length - 1) >> 1];
+}
+
+/** Either end may be at fault. Blaming the follower avoids a leadership transfer. */
+function badLink(
+  link: Link,
+  links: readonly Link[],
+  degraded: readonly string[],
+  leader: string | undefined,
+): DegradedNode | undefined {
+  if (link.networkMs < NOISE_MS.excessMs) return undefined;
+  const [first, second] = link.ends;
+  const name =
+    link.ends.find((end) => degraded.includes(end)) ?? (second === leader ? first : second);
+  const peer = name === first ? second : first;
+  if (!Number.isFinite(link.excessMs))
+    return {
+      name,
+      cause: "link",
+      peer,
+      detail: `its link to ${peer} is down, but both nodes are up`,
+    };
+  // A single link is weaker evidence than most links of a node, so it needs twice the ratio.
+  const others = links.filter((other) => other !== link).map(({ excessMs }) => excessMs);
+  if (others.length === 0 || link.networkMs < 2 * OUTLIER_RATIO * Math.max(...others))
+    return undefined;
+  const detail = `delay or packet loss adds ${format(link.excessMs)} to its round trips to ${peer}`;
+  return { name, cause: "link", peer, detail };
+}
+
+function aliveNodes(cluster: ClusterVitals): ReadonlySet<string> {
+  const alive = new Set<string>();
+  for (const [name, { ageMs, links }] of cluster) {
+    if (ageMs < ALIVE_MS) alive.add(name);
+    for (const { peer, silentMs } of links) if (ageMs + silentMs < ALIVE_MS) alive.add(peer);
+  }
+  return alive;
+}
+
+/** Merges what both ends report about each link. The worse report counts. */
+function linksOf(cluster: ClusterVitals): readonly Link[] {
+  const alive = aliveNodes(cluster);
+  const merged = new Map<string, Link>();
+  const add = (from: string, to: string, excessMs: Millis): void => {
+    const ends = from < to ? ([from, to] as const) : ([to, from] as const);
+    const key = ends.join(" ");
+    if (excessMs <= (merged.get(key)?.excessMs ?? -1)) return;
+    const networkMs = Math.max(0, excessMs - lagAllowanceMs(ends, cluster));
+    merged.set(key, { ends, excessMs, networkMs });
+  };
+  for (const [name, { links, unreachable }] of cluster) {
+    for (const { peer, excessMs } of links) if (excessMs !== undefined) add(name, peer, excessMs);
+    for (const peer of unreachable)
+      if (alive.has(name) && alive.has(peer)) add(name, peer, Number.POSITIVE_INFINITY);
+  }
+  return [...merged.values()];
+}
+
+/** Unlike a subtraction, this also orders two infinite values. */
+function ascending(a: number, b: number): number {
+  return Number(a > b) - Number(a < b);
+}
+
+function format(ms: Millis): string {
+  return ms < 1_000 ? `${Math.round(ms)} ms` : `${(ms / 1_000).toFixed(1)} s`;
+}

@@ -1,0 +1,58 @@
+import type { Millis } from "@holdfast/base";
+import type { LinkVitals, Probe } from "@holdfast/keyspaces";
+import { SampleWindow } from "./sample-window.ts";
+
+/** A link that stays slower for this long has a new route, and gets a new baseline. */
+export const BASELINE_MS: Millis = 3_600_000;
+/** Round trips up to this multiple of the baseline are normal jitter. */
+const JITTER_FACTOR = 2;
+
+/** Measures the round trips to one peer. The baseline survives the peer's restarts. */
+export class LinkMeter {
+  /** The peer's latest probe. */
+  probe: Probe;
+  receivedAt: Millis;
+  readonly #roundTrips = new SampleWindow();
+  #echo: Probe["echo"];
+  #baseline = { ms: Number.POSITIVE_INFINITY, confirmedAt: 0 };
+
+  constructor(first: Probe, now: Millis) {
+    this.probe = first;
+    this.receivedAt = now;
+  }
+
+  /** Returns how much longer the probe was in transit than the previous one. */
+  received(probe: Probe, ownBootId: string, now: Millis): Millis {
+    const { bootId, sentAt, echo } = probe;
+    const isSameProcess = bootId === this.probe.bootId;
+    if (isSameProcess && sentAt < this.probe.sentAt) return 0;
+    const transitMs = now - sentAt;
+    const delayMs = isSameProcess ? transitMs - (this.receivedAt - this.probe.sentAt) : 0;
+    if (this.#echo?.bootId !== bootId || transitMs > this.#echo.transitMs)
+      this.#echo = { bootId, transitMs };
+    if (echo?.bootId === ownBootId)
+      this.#roundTrips.add(Math.max(0, transitMs + echo.transitMs), now);
+    this.probe = probe;
+    this.receivedAt = now;
+    return delayMs;
+  }
+
+  takeEcho(): Probe["echo"] {
+    const echo = this.#echo;
+    this.#echo = undefined;
+    return echo;
+  }
+
+  /** @param isBusy Probes queue behind bulk replication, so only the fastest ones count. */
+  measure(peer: string, isBusy: boolean, now: Millis): LinkVitals {
+    const silentMs = now - this.receivedAt;
+    const rttMs = this.#roundTrips.sustained("min", now);
+    if (rttMs === undefined) return { peer, silentMs };
+    const baseline = this.#baseline;
+    if (rttMs < baseline.ms || now - baseline.confirmedAt > BASELINE_MS) baseline.ms = rttMs;
+    const normalMs = JITTER_FACTOR * baseline.ms;
+    if (rttMs <= normalMs) baseline.confirmedAt = now;
+    const slowMs = isBusy ? rttMs : (this.#roundTrips.sustained("max", now) ?? rttMs);
+    return { peer, silentMs, rttMs, excessMs: Math.max(0, slowMs - normalMs) };
+  }
+}

@@ -1,0 +1,76 @@
+import type { LogIndex, Millis } from "@holdfast/base";
+import type { Vitals } from "@holdfast/keyspaces";
+import type { Replica, ReplicaStatus } from "@holdfast/replica";
+import { SampleWindow } from "./sample-window.ts";
+
+/** A WAL write is allowed the time that its size takes at 20 MB/s. */
+const DISK_BYTES_PER_MS = 20_000;
+/** More WAL bytes than this within the window count as bulk replication. */
+const BULK_BYTES = 2_000_000;
+const BULK_WINDOW_MS: Millis = 1_000;
+/** Bulk replication affects the sustained round-trip time for this long. */
+const BUSY_MS: Millis = 3_000;
+/** A node slices its work, so CPU time explains no more lag than this. */
+const OWN_WORK_MS_MAX: Millis = 500;
+/** A WAL write that is pending for this long is sampled before it completes. */
+const PENDING_WRITE_MS: Millis = 1_000;
+
+/** Measures this node's event loop, disk and apply lag, in a way that discounts its own load. */
+export class NodeMeter {
+  readonly #lag = new SampleWindow();
+  readonly #stalls = new SampleWindow();
+  readonly #fsyncs = new SampleWindow();
+  readonly #applies = new SampleWindow();
+  /** For each replica, a commit index and the time at which it was seen. */
+  readonly #commits = new WeakMap<Replica, { readonly index: LogIndex; readonly at: Millis }>();
+  #written = { bytes: 0, since: 0 };
+  #busyUntil: Millis = 0;
+  #cpuMs: Millis = 0;
+
+  /**
+   * Records how late a timer fired, and returns the part that counts as a stall.
+   *
+   * @param cpuMs The total CPU time of the process.
+   */
+  timerFired(lateMs: Millis, cpuMs: Millis, now: Millis): Millis {
+    const stallMs = Math.max(0, lateMs - Math.min(cpuMs - this.#cpuMs, OWN_WORK_MS_MAX));
+    this.#cpuMs = cpuMs;
+    this.#lag.add(lateMs, now);
+    this.#stalls.add(stallMs, now);
+    return stallMs;
+  }
+
+  walWritten(tookMs: Millis, bytes: number, now: Millis): void {
+    this.#fsyncs.add(Math.max(0, tookMs - bytes / DISK_BYTES_PER_MS), now);
+    if (now - this.#written.since > BULK_WINDOW_MS) this.#written = { bytes: 0, since: now };
+    this.#written.bytes += bytes;
+    if (this.#written.bytes > BULK_BYTES) this.#busyUntil = now + BUSY_MS;
+  }
+
+  sampleReplica(replica: Replica, status: ReplicaStatus, now: Millis): void {
+    const { committed, applied, walPendingMs, role } = status;
+    if (walPendingMs >= PENDING_WRITE_MS) this.#fsyncs.add(walPendingMs, now);
+    const commit = this.#commits.get(replica);
+    // A replica that has yet to catch up for the first time is expected to lag.
+    if (role === "stopped" || (commit === undefined && status.stateAgeMs > PENDING_WRITE_MS))
+      return;
+    if (commit !== undefined && applied < commit.index) this.#applies.add(now - commit.at, now);
+    else if (commit?.index !== committed) {
+      this.#applies.add(0, now);
+      this.#commits.set(replica, { index: committed, at: now });
+    }
+  }
+
+  isBusy(now: Millis): boolean {
+    return now < this.#busyUntil;
+  }
+
+  measure(now: Millis): Pick<Vitals, "lagMs" | "stallMs" | "fsyncMs" | "applyMs"> {
+    return {
+      lagMs: this.#lag.sustained("max", now) ?? 0,
+      stallMs: this.#stalls.sustained("max", now),
+      fsyncMs: this.#fsyncs.sustained("mean", now),
+      applyMs: this.#applies.sustained("max", now),
+    };
+  }
+}

@@ -1,0 +1,42 @@
+import type { Millis } from "@holdfast/base";
+
+const BUCKET_MS: Millis = 1_000;
+const BUCKETS = 5;
+const SUSTAINED_BUCKETS = 3;
+const EXPIRY_MS: Millis = 45_000;
+
+interface Bucket {
+  readonly startedAt: Millis;
+  count: number;
+  min: number;
+  mean: number;
+  max: number;
+}
+
+/** The samples of a latency, in one-second buckets. Seconds without a sample take no bucket. */
+export class SampleWindow {
+  readonly #buckets: Bucket[] = [];
+
+  add(value: number, now: Millis): void {
+    const bucket = this.#buckets.at(-1);
+    if (bucket === undefined || now - bucket.startedAt >= BUCKET_MS) {
+      this.#buckets.push({ startedAt: now, count: 1, min: value, mean: value, max: value });
+      if (this.#buckets.length > BUCKETS) this.#buckets.shift();
+      return;
+    }
+    bucket.mean += (value - bucket.mean) / ++bucket.count;
+    bucket.min = Math.min(bucket.min, value);
+    bucket.max = Math.max(bucket.max, value);
+  }
+
+  /**
+   * The value that three of the last five buckets reach, so a single spike does not affect it.
+   * `undefined` if there are fewer than three recent buckets.
+   */
+  sustained(statistic: "min" | "mean" | "max", now: Millis): number | undefined {
+    const values: number[] = [];
+    for (const bucket of this.#buckets)
+      if (now - bucket.startedAt < EXPIRY_MS) values.push(bucket[statistic]);
+    return values.sort((a, b) => b - a)[SUSTAINED_BUCKETS - 1];
+  }
+}

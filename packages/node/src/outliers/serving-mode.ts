@@ -1,0 +1,29 @@
+/**
+ * What a node does with the calls for one of its replicas: it serves them, forwards them to a
+ * peer, or sheds them because no peer is reachable.
+ */
+export type ServingMode = "local" | "forwarding" | "isolated";
+
+/** In election timeouts. A normal election takes up to two. */
+const STALENESS = { recovered: 0.5, forwarding: 2, isolated: 3 };
+
+export interface ServingConditions {
+  /** How far the replica may be behind, in election timeouts. */
+  readonly staleness: number;
+  /** Whether the node is degraded in a way that a forwarded call avoids. */
+  readonly isSlow: boolean;
+  /** Whether a connected peer has an up-to-date replica. */
+  readonly hasTarget: boolean;
+  /** Whether the voters that this node cannot reach may have a quorum of their own. */
+  readonly mayBeInMinority: boolean;
+}
+
+/** Chooses the mode of a replica (decision 86). If no replica can serve, calls wait locally. */
+export function servingMode(
+  current: ServingMode,
+  { staleness, isSlow, hasTarget, mayBeInMinority }: ServingConditions,
+): ServingMode {
+  const staleAbove = current === "local" ? STALENESS.forwarding : STALENESS.recovered;
+  if (hasTarget && (isSlow || staleness > staleAbove)) return "forwarding";
+  return mayBeInMinority && staleness > STALENESS.isolated ? "isolated" : "local";
+}

@@ -1,0 +1,84 @@
+import type { Millis } from "@holdfast/base";
+import { DEGRADED_CAUSES, type DegradedNode } from "./find-outliers.ts";
+
+/** An outlier is marked as degraded after this long. */
+export const CONFIRM_MS: Millis = 1_500;
+/** A bad link waits longer, because it is often the first symptom of a bad node. */
+const CONFIRM_LINK_MS: Millis = 4_000;
+/** A degraded node must be no outlier for this long to recover. Each relapse doubles the time. */
+export const RECOVERY_MS = { first: 10_000, max: 160_000 } as const;
+/** Degrading again within this time after a recovery is a relapse. */
+const RELAPSE_MS: Millis = 60_000;
+
+interface Verdict {
+  node: DegradedNode;
+  /** When the node was last an outlier, for any cause and for `node.cause`. */
+  seenAt: Millis;
+  causeSeenAt: Millis;
+  readonly recoveryMs: Millis;
+}
+
+export interface ClusterNodes {
+  readonly all: readonly string[];
+  readonly voters: readonly string[];
+}
+
+/** Turns momentary outliers into stable verdicts, for at most a minority of nodes and of voters. */
+export class Verdicts {
+  #outlierSince = new Map<string, Millis>();
+  readonly #verdicts = new Map<string, Verdict>();
+
+  /** Returns the degraded nodes. */
+  update(outliers: readonly DegradedNode[], nodes: ClusterNodes, now: Millis): DegradedNode[] {
+    const before = this.#outlierSince;
+    this.#outlierSince = new Map(outliers.map(({ name }) => [name, before.get(name) ?? now]));
+    for (const outlier of outliers) this.#record(outlier, now);
+    for (const [name, { seenAt, recoveryMs }] of this.#verdicts) {
+      if (!nodes.all.includes(name) || now - seenAt > recoveryMs + RELAPSE_MS)
+        this.#verdicts.delete(name);
+    }
+    const degraded: DegradedNode[] = [];
+    // A current outlier displaces a node that is only waiting out its recovery time.
+    const ranked = [...this.#verdicts.values()]
+      .filter(({ seenAt, recoveryMs }) => now - seenAt < recoveryMs)
+      .sort((a, b) => b.seenAt - a.seenAt || compareNodes(a.node, b.node));
+    for (const { node } of ranked) {
+      const marked = [...degraded, node];
+      if (isMinority(marked, nodes.all) && isMinority(marked, nodes.voters)) degraded.push(node);
+    }
+    return degraded.sort(compareNodes);
+  }
+
+  /** The verdict on a process does not apply to its successor. */
+  forget(name: string): void {
+    this.#verdicts.delete(name);
+  }
+
+  #record(node: DegradedNode, now: Millis): void {
+    const verdict = this.#verdicts.get(node.name);
+    if (verdict !== undefined && now - verdict.seenAt < verdict.recoveryMs) {
+      verdict.seenAt = now;
+      const isSymptom = compareNodes(node, verdict.node) > 0;
+      if (isSymptom && now - verdict.causeSeenAt < RECOVERY_MS.first) return;
+      verdict.node = node;
+      verdict.causeSeenAt = now;
+      return;
+    }
+    const forMs = now - (this.#outlierSince.get(node.name) ?? now);
+    if (forMs < (node.cause === "link" ? CONFIRM_LINK_MS : CONFIRM_MS)) return;
+    const recoveryMs = verdict
+      ? Math.min(2 * verdict.recoveryMs, RECOVERY_MS.max)
+      : RECOVERY_MS.first;
+    this.#verdicts.set(node.name, { node, seenAt: now, causeSeenAt: now, recoveryMs });
+  }
+}
+
+/** Orders by cause and then by name, so that all nodes choose the same minority. */
+function compareNodes(a: DegradedNode, b: DegradedNode): number {
+  const byCause = DEGRADED_CAUSES.indexOf(a.cause) - DEGRADED_CAUSES.indexOf(b.cause);
+  return byCause || Number(a.name > b.name) - Number(a.name < b.name);
+}
+
+function isMinority(marked: readonly DegradedNode[], names: readonly string[]): boolean {
+  return 2 * marked.filter(({ name }) => names.includes(name)).length < names.length;
+}
