@@ -2,7 +2,8 @@ import type { ClusterConfig, NodeConfig } from "@holdfast/config";
 import { type Cluster, type ClusterOptions, type Launch, startCluster } from "@holdfast/testkit";
 import { etcdTool } from "./etcd-tools.ts";
 
-export interface EtcdOptions extends Pick<ClusterOptions, "hosts" | "start" | "within"> {
+export interface EtcdOptions
+  extends Pick<ClusterOptions, "directory" | "hosts" | "start" | "within"> {
   /** @default 1 */
   readonly nodes?: number;
   /** Additional flags of etcd. */

@@ -14,11 +14,11 @@ import type { Side } from "./take-turns.ts";
 
 const OBJECTS = { keys: 50_000, objectBytes: 2048 };
 /** With twice as many gets, 60 sessions and five watches. */
-const LOAD = "everyday:20";
-const WARM_UP_SECONDS = 20;
+export const LOAD = "everyday:20";
+export const WARM_UP_SECONDS = 20;
 const LOCK_SECONDS = 5;
 /** The time in which a store finishes the background work of its start and its writes, in ms. */
-const SETTLE_MS = 15_000;
+export const SETTLE_MS = 15_000;
 const IDLE_STORE = `import { createRequire } from "node:module";
   const { open } = createRequire(process.argv[1])("holdfast");
   const store = await open({ data: process.argv[2] });
@@ -104,7 +104,10 @@ async function idleEmbeddedMs(checkout: string, seconds: number): Promise<number
 }
 
 /** What the average process uses in each of the next seconds. Linux only. */
-async function costOf(processes: Processes, seconds: number) {
+export async function costOf(
+  processes: Processes,
+  seconds: number,
+): Promise<Record<"cpuMs" | "readKiB" | "writtenKiB", number>> {
   const before = await totalsOf(processes);
   await setTimeout(1000 * seconds);
   const after = await totalsOf(processes);

@@ -72,6 +72,7 @@ export interface Data {
 }
 
 export interface GoProgram extends AsyncDisposable {
+  readonly path: string;
   connect(store: Reachable, data?: Data): LoadProcess;
   /** Starts the relay for a `network` of `overload/clients/relay.go`. */
   relay(network: object): Promise<Disposable>;
@@ -101,6 +102,7 @@ export async function goProgram(): Promise<GoProgram> {
       "-runs=-",
     ]);
   return {
+    path,
     connect,
     relay: async (network) => {
       const relay = new LoadProcess(path, [`-relay=${JSON.stringify(network)}`]);

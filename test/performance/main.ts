@@ -1,5 +1,6 @@
 import { measureEmbedded } from "./embedded.ts";
 import { measureEveryday } from "./everyday.ts";
+import { measureGray } from "./gray/measure-gray.ts";
 import { measureGrowth } from "./growth.ts";
 import { measureIdleKeyspaces, measureIsolation, measureScaling } from "./keyspaces.ts";
 import { measureLargeData } from "./large-data.ts";
@@ -85,6 +86,11 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
     baseline: () => "capacity",
     run: ({ times = 5, clients = 200, seconds = 15 }) =>
       measureOverload({ times: Number(times), clients: Number(clients), seconds: Number(seconds) }),
+  },
+  gray: {
+    about: "one slow or half-connected node, beside etcd; needs root, and an hour without --only",
+    options: ["only", "store", "seconds", "rounds"],
+    run: measureGray,
   },
   pauses: {
     about: "how long each kind of large request holds the event loop",

@@ -9,6 +9,12 @@ export const OPTIONS = {
     value: "NAME",
     help: "only this row, such as go:put:256",
   },
+  store: {
+    type: "string",
+    multiple: true,
+    value: "NAME",
+    help: "only this store: holdfast, etcd, or a release such as 0.3.0",
+  },
   rounds: { type: "string", value: "N", help: "how often each figure is measured" },
   seconds: { type: "string", value: "N", help: "the length of each measurement" },
   large: { type: "boolean", help: "millions of keys instead of the other rows; needs 20 GB" },

@@ -59,6 +59,7 @@ const ROUTER_BYTE = 254;
 const CLIENTS_BYTE = 253;
 const TABLE_LOCK_WAIT_S = "10";
 const QUEUE_MS = 400;
+const DIVERTED_TABLE = 100;
 let opened = 0;
 
 /**
@@ -116,7 +117,7 @@ export class PrivateNetwork implements AsyncDisposable {
   async setFaults(faults: readonly LinkFault[]): Promise<void> {
     const rules = faults.map(({ from, to, loss = 1 }) => {
       const share = loss < 1 ? ` -m statistic --mode random --probability ${loss}` : "";
-      return `-A FORWARD -s ${this.#address(from)} -d ${this.#address(to)}${share} -j DROP`;
+      return `-A FORWARD -s ${this.address(from)} -d ${this.address(to)}${share} -j DROP`;
     });
     const table = ["*filter", ":FORWARD ACCEPT [0:0]", ...rules, "COMMIT", ""].join("\n");
     await this.#router.run(["iptables-restore", "-w", TABLE_LOCK_WAIT_S], table);
@@ -130,6 +131,29 @@ export class PrivateNetwork implements AsyncDisposable {
     this.#limited.add(place);
     const rate = ["rate", `${kbit}kbit`, "burst", "4kb", "latency", `${QUEUE_MS}ms`];
     await this.#router.run(["tc", "qdisc", "replace", "dev", place, "root", "tbf", ...rate]);
+  }
+
+  /** A command prefix that runs the command in the router's namespace. */
+  get enterRouter(): readonly string[] {
+    return this.#router.enter;
+  }
+
+  /**
+   * Routes these paths, and no others, through a TUN device in the router's namespace. The packets
+   * that its owner writes back continue to their destination.
+   */
+  async divert(device: string, paths: readonly Omit<LinkFault, "loss">[]): Promise<void> {
+    // Reverse path filtering would drop the returning packets.
+    await this.#router.run(["sh", "-c", "echo 0 | tee /proc/sys/net/ipv4/conf/*/rp_filter"]);
+    await this.#router.run(["ip", "rule", "flush", "table", String(DIVERTED_TABLE)]);
+    const commands = [
+      `link set ${device} up`,
+      `route replace default dev ${device} table ${DIVERTED_TABLE}`,
+      ...paths.map(
+        ({ from, to }) => `rule add iif ${from} to ${this.address(to)} table ${DIVERTED_TABLE}`,
+      ),
+    ];
+    await this.#router.run(["ip", "-batch", "-"], commands.join("\n"));
   }
 
   /** Ends all faults and bandwidth limits. */
@@ -149,7 +173,7 @@ export class PrivateNetwork implements AsyncDisposable {
     }
   }
 
-  #address(place: Place): string {
+  address(place: Place): string {
     if (place === CLIENTS) return `${this.#prefix}.${CLIENTS_BYTE}`;
     const host = this.hosts[Number(place.slice(1)) - 1];
     if (host === undefined) throw new Error(`the network has no place ${place}`);
@@ -159,7 +183,7 @@ export class PrivateNetwork implements AsyncDisposable {
   /** Connects each place with the router. */
   async #connect(): Promise<void> {
     const gateway = `${this.#prefix}.${ROUTER_BYTE}`;
-    const clients = this.#address(CLIENTS);
+    const clients = this.address(CLIENTS);
     const uplink = this.#uplink;
     await runTool(
       ["ip", "-batch", "-"],
@@ -173,14 +197,14 @@ export class PrivateNetwork implements AsyncDisposable {
     const atRouter = [`address add ${gateway}/32 dev lo`, ...interfaceTo(CLIENTS, clients)];
     for (const [at, member] of this.#members.entries()) {
       const place = `n${at + 1}`;
-      const ip = this.#address(place);
+      const ip = this.address(place);
       atRouter.push(`link add ${place} type veth peer name uplink netns ${member.pid}`);
       atRouter.push(...interfaceTo(place, ip));
     }
     await this.#router.run(["ip", "-batch", "-"], atRouter.join("\n"));
     const connecting = this.#members.map(async (member, at) => {
       const own = [
-        `address add ${this.#address(`n${at + 1}`)}/32 dev uplink`,
+        `address add ${this.address(`n${at + 1}`)}/32 dev uplink`,
         "link set uplink up",
         `route add default via ${gateway} dev uplink onlink`,
       ];

@@ -93,7 +93,17 @@ func main() {
 	password := flag.String("password", "", "log in as root with this password")
 	isRandom := flag.Bool("random", false, "put random bytes, which no store can compress")
 	links := flag.String("relay", "", "instead of a load, delay the traffic between members: a network of relay.go, as JSON")
+	tun := flag.String("tun", "", "instead of a load, delay and drop packets: a router of tun.go, as JSON")
+	gray := flag.String("gray", "", "instead of the runs, record the clients of gray.go: a plan, as JSON")
 	flag.Parse()
+	if *tun != "" {
+		routePackets(*tun)
+		return
+	}
+	if *gray != "" {
+		recordGray(*gray)
+		return
+	}
 	if *links != "" {
 		relay(*links)
 		return
