@@ -9,15 +9,17 @@ export interface LinkVitals {
   readonly silentMs: Millis;
   /** The round-trip time without queueing and retransmissions. Absent until it is measured. */
   readonly rttMs?: Millis | undefined;
-  /** By how much slow round trips exceed what is normal for this link. */
+  /** By how much the fastest and the slowest round trips exceed what is normal for this link. */
+  readonly delayMs?: Millis | undefined;
   readonly excessMs?: Millis | undefined;
 }
 
 /** A node's measurements of itself. Latencies are sustained values: see `SampleWindow`. */
 export interface Vitals {
-  /** Event-loop lag, whatever its cause. */
+  /** The mean and the peak event-loop lag, whatever its cause. */
   readonly lagMs: Millis;
-  /** The part of the lag that the process's own CPU time does not explain. */
+  readonly peakLagMs: Millis;
+  /** The part of the peak lag that the process's own CPU time does not explain. */
   readonly stallMs?: Millis | undefined;
   /** WAL fsync latency. Absent without recent writes. */
   readonly fsyncMs?: Millis | undefined;
@@ -67,11 +69,12 @@ export const PROBE: PeerNotification<Probe> = {
     isSuspicious: z.boolean(),
     vitals: z.object({
       lagMs: MS,
+      peakLagMs: MS,
       stallMs: MS.optional(),
       fsyncMs: MS.optional(),
       applyMs: MS.optional(),
       links: z.array(
-        z.object({ peer: z.string(), silentMs: MS, rttMs: MS.optional(), excessMs: MS.optional() }),
+        z.object({ peer: z.string(), silentMs: MS, rttMs: MS.optional(), delayMs: MS.optional(), excessMs: MS.optional() }),
       ),
       unreachable: z.array(z.string()),
       leader: z.string().optional(),

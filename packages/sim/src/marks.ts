@@ -133,8 +133,16 @@ export const BYSTANDER_SITUATIONS = [
   "bulk write throttled",
 ] as const;
 
+/** Situations of the runs with a gray failure. */
+export const GRAY_SITUATIONS = [
+  "routed around a gray failure",
+  "gray failure began gradually",
+  "healthy node died beside a degraded one",
+] as const;
+
 export type Situation = (
   | typeof BYSTANDER_SITUATIONS
+  | typeof GRAY_SITUATIONS
   | typeof LIMIT_SITUATIONS
   | typeof SITUATIONS
   | typeof OPERATOR_SITUATIONS

@@ -6,6 +6,7 @@ import { describeNodes, leaderOf, membersOf, statusOf, votersOf } from "./cluste
 import { Nemesis } from "./faults/nemesis.ts";
 import { KeyspacePhases } from "./keyspaces/keyspace-phases.ts";
 import type { SimulatedKeyspaces } from "./keyspaces/simulated-keyspaces.ts";
+import { GrayPhases } from "./gray/gray-phases.ts";
 import { BystanderPhases } from "./limits/bystander-phases.ts";
 import { LimitPhases } from "./limits/limit-phases.ts";
 import { LEADER_ZONE, type Machine, zoneOf } from "./machine/machine.ts";
@@ -73,6 +74,7 @@ export async function runPhases(cluster: SimulatedCluster): Promise<void> {
     await new BystanderPhases(cluster).run();
     return requireEqualStates(cluster);
   }
+  if (cluster.plan.grayFault !== "") return runWithGrayFailure(cluster);
   if (cluster.plan.writeBytes > 0) return runWithLimits(cluster);
   if (cluster.keyspaces !== undefined) return runWithKeyspaces(cluster, cluster.keyspaces);
   const nemesis = startFaults(cluster);
@@ -148,6 +150,22 @@ async function runWithLimits(cluster: SimulatedCluster): Promise<void> {
   await phases.requireWayBack();
   await phases.requireLastingKeys();
   await requireEqualStates(cluster);
+  for (const { clients } of [cluster, ...(cluster.keyspaces?.tenants.values() ?? [])])
+    checkHistory(cluster, clients.history);
+}
+
+async function runWithGrayFailure(cluster: SimulatedCluster): Promise<void> {
+  await new LimitPhases(cluster, patience(cluster)).createKeyspaces();
+  cluster.clients.start();
+  await new GrayPhases(cluster).run();
+  cluster.keyspaces?.stopClients();
+  await requireCallsToEnd(cluster);
+  await requireLeasesToEnd(cluster);
+  await requireEqualStates(cluster);
+  await completed(cluster, cluster.clients.leaseClients.check());
+  await completed(cluster, cluster.clients.sdkClients.checkUniqueWrites());
+  await requireCompleteWatches(cluster);
+  cluster.clients.lockChecker.check();
   for (const { clients } of [cluster, ...(cluster.keyspaces?.tenants.values() ?? [])])
     checkHistory(cluster, clients.history);
 }

@@ -1,5 +1,6 @@
 import {
   BYSTANDER_SITUATIONS,
+  GRAY_SITUATIONS,
   KEYSPACE_SITUATIONS,
   LIMIT_SITUATIONS,
   OPERATOR_SITUATIONS,
@@ -17,6 +18,7 @@ export interface RunStats {
   /** Those that had limits. They count as neither. */
   limitRuns: number;
   bystanderRuns: number;
+  grayRuns: number;
   events: number;
   virtualMs: number;
   elections: number;
@@ -33,6 +35,7 @@ export function emptyRunStats(): RunStats {
     operatorRuns: 0,
     limitRuns: 0,
     bystanderRuns: 0,
+    grayRuns: 0,
     events: 0,
     virtualMs: 0,
     elections: 0,
@@ -49,6 +52,7 @@ export function countRun(figures: RunStats, run: RunResult): void {
     operatorRuns: Number(run.plan.procedures !== ""),
     limitRuns: Number(run.plan.writeBytes > 0),
     bystanderRuns: Number(run.plan.pressures !== ""),
+    grayRuns: Number(run.plan.grayFault !== ""),
     events: run.events,
     virtualMs: run.virtualMs,
     elections: run.elections,
@@ -76,20 +80,23 @@ function situationsOf({
   operatorRuns,
   limitRuns,
   bystanderRuns,
+  grayRuns,
 }: RunStats): readonly string[] {
   return [
-    ...(runs === 0 || runs > keyspaceRuns + operatorRuns + limitRuns + bystanderRuns
+    ...(runs === 0 || runs > keyspaceRuns + operatorRuns + limitRuns + bystanderRuns + grayRuns
       ? SITUATIONS
       : []),
     ...(keyspaceRuns > 0 ? KEYSPACE_SITUATIONS : []),
     ...(operatorRuns > 0 ? OPERATOR_SITUATIONS : []),
     ...(limitRuns > 0 ? LIMIT_SITUATIONS : []),
     ...(bystanderRuns > 0 ? BYSTANDER_SITUATIONS : []),
+    ...(grayRuns > 0 ? GRAY_SITUATIONS : []),
   ];
 }
 
-function flagOf({ keyspaces, procedures, pressures, writeBytes }: RunResult["plan"]): string {
+function flagOf({ keyspaces, procedures, pressures, grayFault, writeBytes }: RunResult["plan"]): string {
   if (pressures !== "") return " --bystander";
+  if (grayFault !== "") return " --gray";
   if (writeBytes > 0) return " --limits";
   if (procedures !== "") return " --operator";
   return keyspaces > 0 ? " --keyspaces" : "";

@@ -3,6 +3,7 @@ import { RandomStreams } from "./dice.ts";
 import { runProcedures } from "./operator/procedures.ts";
 import { runPhases } from "./phases.ts";
 import { withBystander } from "./plan/bystander-plan.ts";
+import { withGrayFailure } from "./plan/gray-plan.ts";
 import { withKeyspaces } from "./plan/keyspace-plan.ts";
 import { withLimits } from "./plan/limits-plan.ts";
 import { withOperator } from "./plan/operator-plan.ts";
@@ -33,6 +34,8 @@ export interface RunSettings {
   readonly hasLimits?: boolean | undefined;
   /** Whether a client within its limits runs beside slow background work and filling disks. */
   readonly hasBystander?: boolean | undefined;
+  /** Whether one node is slow or half-connected, instead of random faults. */
+  readonly hasGrayFailure?: boolean | undefined;
   /** Whether the states keep values in value files. It combines with the other settings. */
   readonly hasValueFiles?: boolean | undefined;
   /** Changes the plan of the seed. */
@@ -72,7 +75,7 @@ export function planOf(
   faultsMs: Millis = FAULTS_MS_DEFAULT,
   kind: Pick<
     RunSettings,
-    "hasKeyspaces" | "hasOperator" | "hasLimits" | "hasBystander" | "hasValueFiles"
+    "hasKeyspaces" | "hasOperator" | "hasLimits" | "hasBystander" | "hasGrayFailure" | "hasValueFiles"
   > = {},
 ): Plan {
   const streams = new RandomStreams(seed);
@@ -80,6 +83,7 @@ export function planOf(
   const drawn = drawPlan(dice, faultsMs);
   const plan = kind.hasValueFiles ? withValueFiles(drawn, streams.stream("values")) : drawn;
   if (kind.hasBystander) return withBystander(plan, dice);
+  if (kind.hasGrayFailure) return withGrayFailure(plan, dice);
   if (kind.hasLimits) return withLimits(plan, dice);
   if (kind.hasOperator) return withOperator(plan, dice);
   return kind.hasKeyspaces ? withKeyspaces(plan, dice) : plan;

@@ -48,6 +48,8 @@ test("three idle members send heartbeats, and share a few timers for all other w
     // The reports of clocks and limits.
     request: 0.6,
     response: 0.6,
+    // The probes of decision 86.
+    notification: 0.6,
   });
   // Four ticks of each node, and the election timers.
   expect(timers).toBeLessThanOrEqual(14);

@@ -14,6 +14,11 @@ export interface DegradedNode {
   readonly peer?: string;
 }
 
+export interface Outlier extends DegradedNode {
+  /** The latency that makes it an outlier. Infinite for a cut link. */
+  readonly severityMs: Millis;
+}
+
 /** The latest vitals of each node by its name, with the time since they arrived. */
 export type ClusterVitals = ReadonlyMap<string, Vitals & { readonly ageMs: Millis }>;
 
@@ -22,7 +27,7 @@ export const OUTLIER_RATIO = 4;
 /** Latencies below these values are noise, whatever the ratio. */
 export const NOISE_MS = { stallMs: 40, fsyncMs: 15, applyMs: 2_000, excessMs: 40 } as const;
 /** A disk this slow is an outlier even if the peers have too few writes for a comparison. */
-const STALLED_DISK_MS: Millis = 2_000;
+export const STALLED_DISK_MS: Millis = 2_000;
 /** A node is known to run if any node has heard from it within this time. */
 const ALIVE_MS: Millis = 1_000;
 /** An I/O completion waits for about this many event-loop iterations. */
@@ -45,10 +50,10 @@ interface Link {
 export function findOutliers(
   cluster: ClusterVitals,
   degraded: readonly string[] = [],
-): readonly DegradedNode[] {
+): readonly Outlier[] {
   const links = linksOf(cluster);
-  const found = new Map<string, DegradedNode>();
-  const add = (outlier: DegradedNode | undefined): void => {
+  const found = new Map<string, Outlier>();
+  const add = (outlier: Outlier | undefined): void => {
     if (outlier !== undefined && !found.has(outlier.name)) found.set(outlier.name, outlier);
   };
   for (const name of cluster.keys()) add(starved(name, cluster) ?? slowDisk(name, cluster));
@@ -73,49 +78,49 @@ export function quorumRttMs(
 }
 
 /** The part of a latency that the event-loop lag of these nodes explains. */
-export function lagAllowanceMs(names: readonly string[], cluster: ClusterVitals): Millis {
-  return LAG_FACTOR * names.reduce((sum, name) => sum + (cluster.get(name)?.lagMs ?? 0), 0);
+export function lagAllowanceMs(names: readonly string[], cluster: ClusterVitals, lag: "lagMs" | "peakLagMs" = "lagMs"): Millis {
+  return LAG_FACTOR * names.reduce((sum, name) => sum + (cluster.get(name)?.[lag] ?? 0), 0);
 }
 
-function starved(name: string, cluster: ClusterVitals): DegradedNode | undefined {
-  const evidence = compare(name, "stallMs", cluster);
-  if (evidence === undefined) return undefined;
-  return { name, cause: "cpu", detail: `its event loop stalls for ${evidence}` };
-}
-
-function slowDisk(name: string, cluster: ClusterVitals): DegradedNode | undefined {
-  const evidence = compare(name, "fsyncMs", cluster, lagAllowanceMs([name], cluster));
-  if (evidence !== undefined) return { name, cause: "disk", detail: `WAL fsync takes ${evidence}` };
-  const ownMs = cluster.get(name)?.fsyncMs ?? 0;
-  if (ownMs < STALLED_DISK_MS || peerMedian(name, "fsyncMs", cluster) !== undefined)
+/** A CPU shortage that all nodes share hits the busiest one hardest, so the peers' lag counts. */
+function starved(name: string, cluster: ClusterVitals): Outlier | undefined {
+  const found = compare(name, "stallMs", cluster);
+  if (!found || found.ownMs < OUTLIER_RATIO * (peerMedian(name, "peakLagMs", cluster) ?? 0))
     return undefined;
-  return { name, cause: "disk", detail: `WAL fsync has stalled for ${format(ownMs)}` };
+  const detail = `its event loop stalls for ${found.evidence}`;
+  return { name, cause: "cpu", detail, severityMs: found.ownMs };
 }
 
-function slowApply(name: string, cluster: ClusterVitals): DegradedNode | undefined {
-  const evidence = compare(name, "applyMs", cluster);
-  if (evidence === undefined) return undefined;
-  return { name, cause: "apply", detail: `its apply lag is ${evidence}` };
+function slowDisk(name: string, cluster: ClusterVitals): Outlier | undefined {
+  const severityMs = cluster.get(name)?.fsyncMs ?? 0;
+  const found = compare(name, "fsyncMs", cluster, lagAllowanceMs([name], cluster));
+  if (found) return { name, cause: "disk", detail: `WAL fsync takes ${found.evidence}`, severityMs };
+  if (severityMs < STALLED_DISK_MS || peerMedian(name, "fsyncMs", cluster) !== undefined)
+    return undefined;
+  const detail = `WAL fsync has stalled for ${format(severityMs)}`;
+  return { name, cause: "disk", detail, severityMs };
+}
+
+function slowApply(name: string, cluster: ClusterVitals): Outlier | undefined {
+  const found = compare(name, "applyMs", cluster);
+  if (found === undefined) return undefined;
+  const detail = `its apply lag is ${found.evidence}`;
+  return { name, cause: "apply", detail, severityMs: found.ownMs };
 }
 
 type Signal = "stallMs" | "fsyncMs" | "applyMs";
 
 /** Describes the difference if the node is an outlier in this signal. */
-function compare(
-  name: string,
-  signal: Signal,
-  cluster: ClusterVitals,
-  allowanceMs = 0,
-): string | undefined {
+function compare(name: string, signal: Signal, cluster: ClusterVitals, allowanceMs = 0) {
   const ownMs = cluster.get(name)?.[signal] ?? 0;
   if (ownMs - allowanceMs < NOISE_MS[signal]) return undefined;
   const peersMs = peerMedian(name, signal, cluster);
   if (peersMs === undefined || ownMs - allowanceMs < OUTLIER_RATIO * peersMs) return undefined;
-  return `${format(ownMs)}, against ${format(peersMs)} on its peers`;
+  return { ownMs, evidence: `${format(ownMs)}, against ${format(peersMs)} on its peers` };
 }
 
 /** The upper median, so that a slow majority has no outlier. */
-function peerMedian(name: string, signal: Signal, cluster: ClusterVitals): Millis | undefined {
+function peerMedian(name: string, signal: Signal | "peakLagMs", cluster: ClusterVitals): Millis | undefined {
   const values = [...cluster].flatMap(([peer, vitals]) =>
     peer === name ? [] : (vitals[signal] ?? []),
   );
@@ -123,7 +128,7 @@ function peerMedian(name: string, signal: Signal, cluster: ClusterVitals): Milli
 }
 
 /** A node's network is at fault if most of its links are bad, while the other links are not. */
-function slowNetwork(name: string, links: readonly Link[]): DegradedNode | undefined {
+function slowNetwork(name: string, links: readonly Link[]): Outlier | undefined {
   const own = links.filter(({ ends }) => ends.includes(name));
   const ownMedian = medianLink(own);
   if (own.length < 2 || !ownMedian || ownMedian.networkMs < NOISE_MS.excessMs) return undefined;
@@ -133,7 +138,7 @@ function slowNetwork(name: string, links: readonly Link[]): DegradedNode | undef
   const detail = Number.isFinite(ownMedian.excessMs)
     ? `delay or packet loss adds ${format(ownMedian.excessMs)} to its round trips, against ${format(othersMedian.excessMs)} between its peers`
     : "it cannot reach most of its peers";
-  return { name, cause: "network", detail };
+  return { name, cause: "network", detail, severityMs: ownMedian.networkMs };
 }
 
 function medianLink(links: readonly Link[]): Link | undefined {
@@ -146,7 +151,7 @@ function badLink(
   links: readonly Link[],
   degraded: readonly string[],
   leader: string | undefined,
-): DegradedNode | undefined {
+): Outlier | undefined {
   if (link.networkMs < NOISE_MS.excessMs) return undefined;
   const [first, second] = link.ends;
   const name =
@@ -157,14 +162,14 @@ function badLink(
       name,
       cause: "link",
       peer,
-      detail: `its link to ${peer} is down, but both nodes are up`,
+      detail: `its link to ${peer} is down, but both nodes are up`, severityMs: link.networkMs,
     };
   // A single link is weaker evidence than most links of a node, so it needs twice the ratio.
   const others = links.filter((other) => other !== link).map(({ excessMs }) => excessMs);
   if (others.length === 0 || link.networkMs < 2 * OUTLIER_RATIO * Math.max(...others))
     return undefined;
   const detail = `delay or packet loss adds ${format(link.excessMs)} to its round trips to ${peer}`;
-  return { name, cause: "link", peer, detail };
+  return { name, cause: "link", peer, detail, severityMs: link.networkMs };
 }
 
 function aliveNodes(cluster: ClusterVitals): ReadonlySet<string> {
@@ -180,15 +185,15 @@ function aliveNodes(cluster: ClusterVitals): ReadonlySet<string> {
 function linksOf(cluster: ClusterVitals): readonly Link[] {
   const alive = aliveNodes(cluster);
   const merged = new Map<string, Link>();
-  const add = (from: string, to: string, excessMs: Millis): void => {
+  const add = (from: string, to: string, excessMs: Millis, delayMs = 0): void => {
     const ends = from < to ? ([from, to] as const) : ([to, from] as const);
     const key = ends.join(" ");
     if (excessMs <= (merged.get(key)?.excessMs ?? -1)) return;
-    const networkMs = Math.max(0, excessMs - lagAllowanceMs(ends, cluster));
+    const networkMs = Math.max(0, delayMs - lagAllowanceMs(ends, cluster), excessMs - lagAllowanceMs(ends, cluster, "peakLagMs"));
     merged.set(key, { ends, excessMs, networkMs });
   };
   for (const [name, { links, unreachable }] of cluster) {
-    for (const { peer, excessMs } of links) if (excessMs !== undefined) add(name, peer, excessMs);
+    for (const { peer, excessMs, delayMs } of links) if (excessMs !== undefined) add(name, peer, excessMs, delayMs);
     for (const peer of unreachable)
       if (alive.has(name) && alive.has(peer)) add(name, peer, Number.POSITIVE_INFINITY);
   }

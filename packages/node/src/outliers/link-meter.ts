@@ -3,16 +3,18 @@ import type { LinkVitals, Probe } from "@holdfast/keyspaces";
 import { SampleWindow } from "./sample-window.ts";
 
 /** A link that stays slower for this long has a new route, and gets a new baseline. */
-export const BASELINE_MS: Millis = 3_600_000;
+const BASELINE_MS: Millis = 3_600_000;
 /** Round trips up to this multiple of the baseline are normal jitter. */
 const JITTER_FACTOR = 2;
+/** Long enough for several probes of an idle cluster. */
+const EXPIRY_MS: Millis = 45_000;
 
 /** Measures the round trips to one peer. The baseline survives the peer's restarts. */
 export class LinkMeter {
   /** The peer's latest probe. */
   probe: Probe;
   receivedAt: Millis;
-  readonly #roundTrips = new SampleWindow();
+  readonly #roundTrips = new SampleWindow(EXPIRY_MS);
   #echo: Probe["echo"];
   #baseline = { ms: Number.POSITIVE_INFINITY, confirmedAt: 0 };
 
@@ -53,6 +55,6 @@ export class LinkMeter {
     const normalMs = JITTER_FACTOR * baseline.ms;
     if (rttMs <= normalMs) baseline.confirmedAt = now;
     const slowMs = isBusy ? rttMs : (this.#roundTrips.sustained("max", now) ?? rttMs);
-    return { peer, silentMs, rttMs, excessMs: Math.max(0, slowMs - normalMs) };
+    return { peer, silentMs, rttMs, delayMs: Math.max(0, rttMs - normalMs), excessMs: Math.max(0, slowMs - normalMs) };
   }
 }

@@ -1,6 +1,7 @@
 import type { LogIndex, Millis } from "@holdfast/base";
 import type { Vitals } from "@holdfast/keyspaces";
 import type { Replica, ReplicaStatus } from "@holdfast/replica";
+import { STALLED_DISK_MS } from "./find-outliers.ts";
 import { SampleWindow } from "./sample-window.ts";
 
 /** A WAL write is allowed the time that its size takes at 20 MB/s. */
@@ -12,13 +13,15 @@ const BULK_WINDOW_MS: Millis = 1_000;
 const BUSY_MS: Millis = 3_000;
 /** A node slices its work, so CPU time explains no more lag than this. */
 const OWN_WORK_MS_MAX: Millis = 500;
-/** A WAL write that is pending for this long is sampled before it completes. */
-const PENDING_WRITE_MS: Millis = 1_000;
+/** A replica whose state is this recent has caught up. */
+const CAUGHT_UP_MS: Millis = 1_000;
+/** A starved process may take one sample in many seconds. */
+const LAG_EXPIRY_MS: Millis = 60_000;
 
 /** Measures this node's event loop, disk and apply lag, in a way that discounts its own load. */
 export class NodeMeter {
-  readonly #lag = new SampleWindow();
-  readonly #stalls = new SampleWindow();
+  readonly #lag = new SampleWindow(LAG_EXPIRY_MS);
+  readonly #stalls = new SampleWindow(LAG_EXPIRY_MS);
   readonly #fsyncs = new SampleWindow();
   readonly #applies = new SampleWindow();
   /** For each replica, a commit index and the time at which it was seen. */
@@ -48,11 +51,10 @@ export class NodeMeter {
   }
 
   sampleReplica(replica: Replica, status: ReplicaStatus, now: Millis): void {
-    const { committed, applied, walPendingMs, role } = status;
-    if (walPendingMs >= PENDING_WRITE_MS) this.#fsyncs.add(walPendingMs, now);
+    const { committed, applied, role } = status;
     const commit = this.#commits.get(replica);
     // A replica that has yet to catch up for the first time is expected to lag.
-    if (role === "stopped" || (commit === undefined && status.stateAgeMs > PENDING_WRITE_MS))
+    if (role === "stopped" || (commit === undefined && status.stateAgeMs > CAUGHT_UP_MS))
       return;
     if (commit !== undefined && applied < commit.index) this.#applies.add(now - commit.at, now);
     else if (commit?.index !== committed) {
@@ -65,11 +67,13 @@ export class NodeMeter {
     return now < this.#busyUntil;
   }
 
-  measure(now: Millis): Pick<Vitals, "lagMs" | "stallMs" | "fsyncMs" | "applyMs"> {
+  /** @param pendingMs The age of the oldest WAL write in progress. */
+  measure(pendingMs: Millis, now: Millis): Pick<Vitals, "lagMs" | "peakLagMs" | "stallMs" | "fsyncMs" | "applyMs"> {
     return {
-      lagMs: this.#lag.sustained("max", now) ?? 0,
+      lagMs: this.#lag.sustained("mean", now) ?? 0,
+      peakLagMs: this.#lag.sustained("max", now) ?? 0,
       stallMs: this.#stalls.sustained("max", now),
-      fsyncMs: this.#fsyncs.sustained("mean", now),
+      fsyncMs: pendingMs >= STALLED_DISK_MS ? pendingMs : this.#fsyncs.sustained("mean", now),
       applyMs: this.#applies.sustained("max", now),
     };
   }

@@ -6,7 +6,7 @@ import { isReserved, type ReplicaStatus } from "@holdfast/replica";
 import type { LocalReplicas } from "../local-replicas.ts";
 import type { OpenReplica } from "../open-replica.ts";
 import { EvictionBackoff } from "./eviction-backoff.ts";
-import { type ClusterVitals, type DegradedNode, findOutliers, NOISE_MS } from "./find-outliers.ts";
+import { type ClusterVitals, type DegradedNode, findOutliers, NOISE_MS, type Outlier } from "./find-outliers.ts";
 import { LinkMeter } from "./link-meter.ts";
 import { NodeMeter } from "./node-meter.ts";
 import { Verdicts } from "./verdicts.ts";
@@ -22,7 +22,7 @@ const ANOMALY_MS: Millis = 30;
 /** How long nodes probe at the fast rate after an anomaly, and after a change of connections. */
 const FAST_FOR_MS = { anomaly: 1_500, connection: 3_000 };
 /** Older vitals are ignored. */
-const VITALS_AGE_MS_MAX: Millis = 15_000;
+const VITALS_AGE_MS_MAX: Millis = 30_000;
 
 interface OutlierDetectorParts {
   readonly system: SystemGroup;
@@ -51,7 +51,7 @@ export class OutlierDetector {
   readonly #verdicts = new Verdicts();
   readonly #changeListeners: (() => void)[] = [];
   readonly #reviewListeners: ((statuses: ReplicaStatuses) => void)[] = [];
-  #outliers: readonly DegradedNode[] = [];
+  #outliers: readonly Outlier[] = [];
   #dueAt: Millis = Number.POSITIVE_INFINITY;
   #probedAt: Millis = Number.NEGATIVE_INFINITY;
   #frames = 0;
@@ -228,7 +228,7 @@ export class OutlierDetector {
     const system = statuses.get(replicas.default);
     const isBusy = this.#meter.isBusy(now);
     return {
-      ...this.#meter.measure(now),
+      ...this.#meter.measure(Math.max(...[...statuses.values()].map((one) => one.walPendingMs)), now),
       links: [...this.#peers]
         .filter(([name]) => !unreachable.includes(name))
         .map(([name, peer]) => peer.measure(name, isBusy, now)),
@@ -257,19 +257,22 @@ export class OutlierDetector {
   }
 
   #setDegraded(degraded: readonly DegradedNode[]): void {
-    const keyOf = (nodes: readonly DegradedNode[]): string =>
-      nodes.map(({ name, cause }) => `${name} ${cause}`).join();
-    const hasChanged = keyOf(degraded) !== keyOf(this.degraded);
-    const causeBefore = this.own?.cause;
+    const { logger, self } = this.#host;
+    const before = this.degraded;
+    const wasDegraded = this.own !== undefined;
     this.degraded = degraded;
-    if (!hasChanged) return;
-    const { logger } = this.#host;
-    const { cause, detail } = this.own ?? {};
-    if (cause !== causeBefore) {
-      if (cause === undefined)
-        logger.info({ event: "degraded" }, "this node is no longer degraded");
-      else logger.warn({ event: "degraded", cause, why: detail }, "this node is degraded");
+    const added = degraded.filter(
+      ({ name, cause }) => !before.some((one) => one.name === name && one.cause === cause),
+    );
+    if (added.length === 0 && degraded.length === before.length) return;
+    // The leader logs too, because a hung disk or a starved process delays the node's own log.
+    const isLeader = this.cluster.get(self.name)?.leader === self.name;
+    for (const { name, cause, detail: why } of added) {
+      if (name === self.name) logger.warn({ event: "degraded", cause, why }, "this node is degraded");
+      else if (isLeader) logger.warn({ event: "degraded-peer", peer: name, cause, why }, "a peer is degraded");
     }
+    if (wasDegraded && this.own === undefined)
+      logger.info({ event: "degraded" }, "this node is no longer degraded");
     for (const listener of this.#changeListeners) listener();
   }
 }

@@ -3,7 +3,6 @@ import type { Millis } from "@holdfast/base";
 const BUCKET_MS: Millis = 1_000;
 const BUCKETS = 5;
 const SUSTAINED_BUCKETS = 3;
-const EXPIRY_MS: Millis = 45_000;
 
 interface Bucket {
   readonly startedAt: Millis;
@@ -16,6 +15,11 @@ interface Bucket {
 /** The samples of a latency, in one-second buckets. Seconds without a sample take no bucket. */
 export class SampleWindow {
   readonly #buckets: Bucket[] = [];
+  readonly #expiryMs: Millis;
+
+  constructor(expiryMs: Millis = 15_000) {
+    this.#expiryMs = expiryMs;
+  }
 
   add(value: number, now: Millis): void {
     const bucket = this.#buckets.at(-1);
@@ -36,7 +40,7 @@ export class SampleWindow {
   sustained(statistic: "min" | "mean" | "max", now: Millis): number | undefined {
     const values: number[] = [];
     for (const bucket of this.#buckets)
-      if (now - bucket.startedAt < EXPIRY_MS) values.push(bucket[statistic]);
+      if (now - bucket.startedAt < this.#expiryMs) values.push(bucket[statistic]);
     return values.sort((a, b) => b - a)[SUSTAINED_BUCKETS - 1];
   }
 }

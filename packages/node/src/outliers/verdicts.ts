@@ -1,5 +1,5 @@
 import type { Millis } from "@holdfast/base";
-import { DEGRADED_CAUSES, type DegradedNode } from "./find-outliers.ts";
+import { DEGRADED_CAUSES, type DegradedNode, type Outlier } from "./find-outliers.ts";
 
 /** An outlier is marked as degraded after this long. */
 export const CONFIRM_MS: Millis = 1_500;
@@ -9,9 +9,11 @@ const CONFIRM_LINK_MS: Millis = 4_000;
 export const RECOVERY_MS = { first: 10_000, max: 160_000 } as const;
 /** Degrading again within this time after a recovery is a relapse. */
 const RELAPSE_MS: Millis = 60_000;
+const DISPLACE_FACTOR = 2;
 
 interface Verdict {
   node: DegradedNode;
+  severityMs: Millis;
   /** When the node was last an outlier, for any cause and for `node.cause`. */
   seenAt: Millis;
   causeSeenAt: Millis;
@@ -25,11 +27,12 @@ export interface ClusterNodes {
 
 /** Turns momentary outliers into stable verdicts, for at most a minority of nodes and of voters. */
 export class Verdicts {
+  #degraded: readonly DegradedNode[] = [];
   #outlierSince = new Map<string, Millis>();
   readonly #verdicts = new Map<string, Verdict>();
 
   /** Returns the degraded nodes. */
-  update(outliers: readonly DegradedNode[], nodes: ClusterNodes, now: Millis): DegradedNode[] {
+  update(outliers: readonly Outlier[], nodes: ClusterNodes, now: Millis): DegradedNode[] {
     const before = this.#outlierSince;
     this.#outlierSince = new Map(outliers.map(({ name }) => [name, before.get(name) ?? now]));
     for (const outlier of outliers) this.#record(outlier, now);
@@ -38,15 +41,18 @@ export class Verdicts {
         this.#verdicts.delete(name);
     }
     const degraded: DegradedNode[] = [];
-    // A current outlier displaces a node that is only waiting out its recovery time.
+    // A current outlier displaces a recovering node, or one whose fault is much milder.
+    const weightOf = ({ node, severityMs }: Verdict): number =>
+      severityMs * (this.#degraded.some(({ name }) => name === node.name) ? DISPLACE_FACTOR : 1);
     const ranked = [...this.#verdicts.values()]
       .filter(({ seenAt, recoveryMs }) => now - seenAt < recoveryMs)
-      .sort((a, b) => b.seenAt - a.seenAt || compareNodes(a.node, b.node));
+      .sort((a, b) => b.seenAt - a.seenAt || weightOf(b) - weightOf(a) || compareNodes(a.node, b.node));
     for (const { node } of ranked) {
       const marked = [...degraded, node];
       if (isMinority(marked, nodes.all) && isMinority(marked, nodes.voters)) degraded.push(node);
     }
-    return degraded.sort(compareNodes);
+    this.#degraded = degraded.sort(compareNodes);
+    return degraded;
   }
 
   /** The verdict on a process does not apply to its successor. */
@@ -54,10 +60,11 @@ export class Verdicts {
     this.#verdicts.delete(name);
   }
 
-  #record(node: DegradedNode, now: Millis): void {
+  #record({ severityMs, ...node }: Outlier, now: Millis): void {
     const verdict = this.#verdicts.get(node.name);
     if (verdict !== undefined && now - verdict.seenAt < verdict.recoveryMs) {
       verdict.seenAt = now;
+      verdict.severityMs = severityMs;
       const isSymptom = compareNodes(node, verdict.node) > 0;
       if (isSymptom && now - verdict.causeSeenAt < RECOVERY_MS.first) return;
       verdict.node = node;
@@ -69,7 +76,7 @@ export class Verdicts {
     const recoveryMs = verdict
       ? Math.min(2 * verdict.recoveryMs, RECOVERY_MS.max)
       : RECOVERY_MS.first;
-    this.#verdicts.set(node.name, { node, seenAt: now, causeSeenAt: now, recoveryMs });
+    this.#verdicts.set(node.name, { node, severityMs, seenAt: now, causeSeenAt: now, recoveryMs });
   }
 }
 

@@ -30,6 +30,7 @@ export interface Examination {
   readonly hasOperator: boolean;
   readonly hasLimits: boolean;
   readonly hasBystander: boolean;
+  readonly hasGrayFailure: boolean;
   readonly hasValueFiles: boolean;
   readonly isVerbose: boolean;
   /** The file for the plan of a simpler run. */
@@ -75,6 +76,7 @@ function runFirst({
   hasOperator,
   hasLimits,
   hasBystander,
+  hasGrayFailure,
   hasValueFiles,
   isVerbose,
 }: Examination) {
@@ -93,6 +95,7 @@ function runFirst({
     hasValueFiles: hasValueFiles || planted?.hasValueFiles,
     hasOperator: hasOperator || focus?.procedures !== undefined,
     hasBystander: hasBystander || focus?.pressures !== undefined,
+    hasGrayFailure: hasGrayFailure || focus?.grayFault !== undefined,
     faultsMs: faultsMs ?? (mutant === undefined ? undefined : MUTANT_FAULTS_MS),
     adjust: focus && ((drawn: Plan) => focused(drawn, focus)),
   });

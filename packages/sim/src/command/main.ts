@@ -30,6 +30,7 @@ one run:
   --operator             an operator replaces disks, scales and recovers. Default: each seventh new seed
   --limits               little memory, small disks and a wrong clock. Default: each sixth new seed
   --bystander            slow snapshot readers, slow learners and filling disks. Default: each eleventh new seed
+  --gray                 one slow or half-connected node. Default: each seventeenth new seed
   --values               tiny value files, also with the options above. Default: half of the new seeds
   --faults-ms <ms>       how long faults occur, in simulated time. Default: 40000, with a mutant 20000
 
@@ -46,6 +47,7 @@ const KEYSPACES_EVERY = 5;
 const OPERATOR_EVERY = 7;
 const LIMITS_EVERY = 6;
 const BYSTANDER_EVERY = 11;
+const GRAY_EVERY = 17;
 
 const OPTIONS = {
   minutes: { type: "string" },
@@ -55,6 +57,7 @@ const OPTIONS = {
   operator: { type: "boolean" },
   limits: { type: "boolean" },
   bystander: { type: "boolean" },
+  gray: { type: "boolean" },
   values: { type: "boolean" },
   jobs: { type: "string" },
   seed: { type: "string" },
@@ -103,6 +106,7 @@ function runOne(values: Values): Promise<boolean> {
     hasOperator: values.operator === true,
     hasLimits: values.limits === true,
     hasBystander: values.bystander === true,
+    hasGrayFailure: values.gray === true,
     hasValueFiles: values.values === true,
     shrinkSeconds: wholeNumber("--shrink-seconds", values["shrink-seconds"] ?? "120", 0, 86_400),
     ...{ plan, mutant, isVerbose: verbose, shrink },
@@ -124,11 +128,11 @@ function runMany(values: Values, jobs: number | undefined): Promise<boolean> {
   });
 }
 
-function kindsOf({ keyspaces, operator, limits, bystander, values, backups, seeds }: Values) {
-  const chosen = [keyspaces, operator, limits, bystander, backups].filter(Boolean).length;
+function kindsOf({ keyspaces, operator, limits, bystander, gray, values, backups, seeds }: Values) {
+  const chosen = [keyspaces, operator, limits, bystander, gray, backups].filter(Boolean).length;
   if (chosen > 1)
     throw new UsageError(
-      "use only one of --keyspaces, --operator, --limits, --bystander and --backups",
+      "use only one of --keyspaces, --operator, --limits, --bystander, --gray and --backups",
     );
   const isMixed = chosen === 0 && seeds === undefined;
   const every = (isChosen: boolean | undefined, mixed: number): number | undefined => {
@@ -140,6 +144,7 @@ function kindsOf({ keyspaces, operator, limits, bystander, values, backups, seed
     operatorEvery: every(operator, OPERATOR_EVERY),
     limitsEvery: every(limits, LIMITS_EVERY),
     bystanderEvery: every(bystander, BYSTANDER_EVERY),
+    grayEvery: every(gray, GRAY_EVERY),
     valueFilesShare: values ? 1 : Number(isMixed) / 2,
   };
 }

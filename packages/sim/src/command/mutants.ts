@@ -82,6 +82,7 @@ export async function detectMutant(name: string): Promise<boolean> {
       hasValueFiles,
       hasOperator: focus?.procedures !== undefined,
       hasBystander: focus?.pressures !== undefined,
+      hasGrayFailure: focus?.grayFault !== undefined,
       adjust,
       settle,
     });

@@ -30,6 +30,8 @@ export interface SeedRange {
   readonly limitsEvery: number | undefined;
   /** The same for runs with a bystander. */
   readonly bystanderEvery: number | undefined;
+  /** The same for runs with a gray failure. */
+  readonly grayEvery: number | undefined;
   /** The share of the seeds that run with value files, from 0 to 1. */
   readonly valueFilesShare: number;
 }
@@ -89,6 +91,7 @@ export async function runWorker(json: string): Promise<boolean> {
     operatorEvery,
     limitsEvery,
     bystanderEvery,
+    grayEvery,
     valueFilesShare,
   }: WorkerRange = JSON.parse(json);
   process.once("disconnect", () => process.exit());
@@ -98,15 +101,16 @@ export async function runWorker(json: string): Promise<boolean> {
   let reportedAt = performance.now();
   for (let seed = first; seed <= (last ?? seed) && performance.now() < end; seed += stride) {
     if (needsBackup && !planOf(seed).backup.isOn) continue;
-    const [hasKeyspaces, hasOperator, hasLimits, hasBystander] = [
+    const [hasKeyspaces, hasOperator, hasLimits, hasBystander, hasGrayFailure] = [
       keyspacesEvery,
       operatorEvery,
       limitsEvery,
       bystanderEvery,
+      grayEvery,
     ].map((every) => every !== undefined && seed % every === 0);
     // A prime, so that each of the other kinds of runs has both.
     const hasValueFiles = (seed % 13) / 13 < valueFilesShare;
-    const kind = { hasOperator, hasLimits, hasBystander, hasKeyspaces, hasValueFiles };
+    const kind = { hasOperator, hasLimits, hasBystander, hasGrayFailure, hasKeyspaces, hasValueFiles };
     const run = await runSeed({ ...kind, seed, faultsMs, settle });
     countRun(figures, run);
     if (run.violation !== undefined) send({ kind: "violation", text: violationReport(run) });

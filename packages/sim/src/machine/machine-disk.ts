@@ -44,6 +44,7 @@ export class MachineDisk {
   #stalledUntil: Millis = 0;
   /** Writes that began during a stall wait until then. */
   #heldUntil: Millis = 0;
+  #slowdown = { byMs: 0, until: 0 };
 
   constructor(parts: MachineDiskParts) {
     this.#parts = parts;
@@ -92,6 +93,10 @@ export class MachineDisk {
     this.#disk.flipByte(path);
   }
 
+  slowDown(byMs: Millis, forMs: Millis): void {
+    this.#slowdown = { byMs, until: this.#parts.timeline.now + forMs };
+  }
+
   stall(until: Millis): void {
     this.#stalledUntil = Math.max(this.#stalledUntil, until);
   }
@@ -112,7 +117,8 @@ export class MachineDisk {
 
   #write(of: Changed, ended: () => void): void {
     const { timeline, dice, writeMs, rowsMs, process, atCrashPoint } = this.#parts;
-    const usual = of === "rows" ? writeMs + rowsMs : writeMs;
+    const extraMs = timeline.now < this.#slowdown.until ? this.#slowdown.byMs : 0;
+    const usual = extraMs + (of === "rows" ? writeMs + rowsMs : writeMs);
     const writer = process();
     const begun = Math.max(timeline.now, this.#stalledUntil);
     this.#heldUntil = Math.max(this.#heldUntil, this.#stalledUntil);

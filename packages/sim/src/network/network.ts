@@ -22,6 +22,7 @@ interface Link {
   /** The number of the current connection. Messages of earlier ones do not arrive. */
   connection: number;
   lastArrival: Millis;
+  slowdown?: { readonly until: Millis; delayMs(dice: Dice): Millis };
 }
 
 /**
@@ -78,6 +79,13 @@ export class Network {
     this.#linkChanges(until);
   }
 
+  /** Adds a delay to each message from or to a machine. */
+  slowDown(machine: number, delayMs: (dice: Dice) => Millis, forMs: Millis): void {
+    const slowdown = { until: this.#timeline.now + forMs, delayMs };
+    for (const link of this.#links)
+      if (link.from === machine || link.to === machine) link.slowdown = slowdown;
+  }
+
   heal(from: number, to: number): void {
     const link = this.#link(from, to);
     link.cutUntil = 0;
@@ -101,7 +109,7 @@ export class Network {
       return delivery.fails?.("lost");
     const distanceMs =
       (this.#plan.distanceMs ?? 0) * (DISTANCES[(from + to) % DISTANCES.length] ?? 0);
-    const at = Math.max(this.#timeline.now + distanceMs + this.#latency(), link.lastArrival);
+    const at = Math.max(this.#timeline.now + distanceMs + this.#latency(link), link.lastArrival);
     link.lastArrival = at;
     const { connection } = link;
     this.#timeline.at(at, () => {
@@ -112,8 +120,9 @@ export class Network {
     if (this.faulty) this.#dice.fraction();
   }
 
-  #latency(): Millis {
+  #latency({ slowdown }: Link): Millis {
     const usual = this.#plan.latencyMs * (0.5 + this.#dice.exponential(0.5));
+    if (slowdown && this.#timeline.now < slowdown.until) return usual + slowdown.delayMs(this.#dice);
     const isSlow = this.faulty && this.#dice.chance(this.#plan.slowProbability);
     return isSlow ? usual * this.#dice.logarithmic(100, 1000) : usual;
   }

@@ -93,6 +93,8 @@ export interface Plan {
   readonly procedures: string;
   /** The resource pressure beside a bystander, separated by spaces. Empty in other runs. */
   readonly pressures: string;
+  /** The name of the gray failure. Empty in other runs. */
+  readonly grayFault: string;
   /** The memory of the smallest machine for one write, in bytes. 0 in runs without limits. */
   readonly writeBytes: number;
   /** The size of each disk. 0 in runs without limits. */
@@ -208,6 +210,7 @@ export function drawPlan(dice: Dice, faultsMs: Millis): Plan {
     keyspaces: 0,
     procedures: "",
     pressures: "",
+    grayFault: "",
     zones: 0,
     writeBytes: 0,
     diskBytes: 0,
@@ -318,6 +321,8 @@ export interface PlanFocus {
   readonly procedures?: string;
   /** For runs with a bystander. */
   readonly pressures?: string;
+  /** For runs with a gray failure. */
+  readonly grayFault?: string;
   readonly nodes?: number;
   readonly standbys?: number;
   readonly spares?: number;
@@ -342,6 +347,7 @@ export function focused(plan: Plan, focus: PlanFocus): Plan {
     spares: focus.spares ?? plan.spares,
     procedures: focus.procedures ?? plan.procedures,
     pressures: focus.pressures ?? plan.pressures,
+    grayFault: focus.grayFault ?? plan.grayFault,
     faults: { ...plan.faults, ...faults },
     workload: { ...plan.workload, ...workload },
     backup: { ...plan.backup, ...focus.backup },

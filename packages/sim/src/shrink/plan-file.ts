@@ -13,7 +13,7 @@ export interface Candidate {
 /** The file is not a plan, or a plan of another version. */
 export class PlanFileError extends Error {}
 
-const FORMAT = "holdfast-sim-plan-9";
+const FORMAT = "holdfast-sim-plan-10";
 const MACHINES_MAX = 20;
 /** All plans have the same fields, except for the optional `values`. */
 const EXAMPLE = drawPlan(new RandomStreams(0).stream("plan"), 0);
