@@ -15,6 +15,15 @@ export interface CallStatus {
   readonly metadata?: Metadata;
 }
 
+/**
+ * Ends a call with HTTP/2's REFUSED_STREAM, which gRPC libraries retry once, even for a write. Use
+ * it only for a call that has had no effect.
+ */
+export const UNPROCESSED: CallStatus = Object.freeze({
+  code: status.UNAVAILABLE,
+  details: "the server has not processed the call",
+});
+
 export interface CallConnection {
   /** The client's address and port. */
   readonly peer: string;
@@ -26,6 +35,10 @@ export interface CallConnection {
   readonly budget: ConnectionBudget;
   /** The TCP port to which the client has connected. */
   readonly localPort?: number | undefined;
+  /** The latest `user-agent` header on a gRPC connection. */
+  readonly userAgent?: string | undefined;
+  /** Sends GOAWAY on a gRPC connection. Its open calls continue. */
+  drain?(): void;
 }
 
 /** What the server knows about a call besides its requests. */

@@ -6,6 +6,7 @@ export {
   type ResponseWriter,
   StreamCall,
   StreamedResponse,
+  UNPROCESSED,
   UnaryCall,
 } from "./calls.ts";
 export { ClientConnection } from "./client-connection.ts";

@@ -110,7 +110,15 @@ function appliedStatus(
   const all = alarms.all();
   const hasLeaderAlarm = all.length > 0 && alarms.automatic().length > 0;
   const walPendingMs = member.diskStalls.pendingMs;
-  return { applied, revision, compactRevision, sessions, alarms: all, hasLeaderAlarm, walPendingMs };
+  return {
+    applied,
+    revision,
+    compactRevision,
+    sessions,
+    alarms: all,
+    hasLeaderAlarm,
+    walPendingMs,
+  };
 }
 
 /**

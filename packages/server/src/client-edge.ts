@@ -138,6 +138,7 @@ export class ClientEdge {
       {
         methods,
         overload: dispatch,
+        handshakeDelayMs: () => dispatch.shedder.handshakeDelayMs,
         http,
         shared,
         calls,

@@ -59,7 +59,9 @@ function reactionRows({ transfers, marks }: Trial, { allows = {} }: Fault): read
   );
 }
 
-/** The SDK cannot use etcd, so all clients compete with etcd's best: `clientv3` on healthy nodes. */
+/**
+ * The SDK cannot use etcd, so all clients compete with etcd's best: `clientv3` on healthy nodes.
+ */
 function etcdRows(trials: Trials, etcd: Trials | undefined): readonly Row[] {
   const ratios = new Map<string, readonly number[]>();
   for (const [fault, ours] of trials) {

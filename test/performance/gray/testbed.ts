@@ -93,7 +93,9 @@ export class Testbed implements AsyncDisposable {
     return (isOn) => network.divert(device, isOn ? paths : []);
   }
 
-  /** The matching lines of all nodes, oldest first. Unlike polling, this costs the nodes nothing. */
+  /**
+   * The matching lines of all nodes, oldest first. Unlike polling, this costs the nodes nothing.
+   */
   async logged(pattern: RegExp): Promise<readonly LogLine[]> {
     const found: LogLine[] = [];
     for (const node of this.cluster.nodes) {

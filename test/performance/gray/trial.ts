@@ -131,5 +131,5 @@ function describeSeries(trial: Trial, title: string, all: readonly Sample[]): st
   const early = failures(all).filter(({ at }) => at < trial.onset + 1000 * GRACE_SECONDS);
   const latency = [0.5, 0.99].map((share) => percentile(samples, share).toFixed(0)).join("/");
   const example = failed[0] === undefined ? "" : `: ${failed[0].error}`;
-  return `${title.padEnd(24)} p50/p99 ${latency} ms, ${failed.length} of ${samples.length} failed (and ${early.length} in the first ${GRACE_SECONDS} s)${example}`;
+  return `${title.padEnd(24)} p50/p99 ${latency} ms, ${failed.length} of ${samples.length} failed (and ${early.length} before second ${GRACE_SECONDS})${example}`;
 }

@@ -61,6 +61,8 @@ export interface ClientPortParts {
   /** {@link import("../keyspaces/keyspace-dispatch.ts").KeyspaceDispatch} has their handlers. */
   readonly methods: ServedMethods;
   readonly overload: Overload;
+  /** How long a new gRPC connection waits for the server's preface, in ms. Default: 0. */
+  readonly handshakeDelayMs?: () => number;
   /** The servers for HTTP/1.1, which do not listen themselves. */
   readonly http: HttpServers;
   readonly calls: Pick<CallCounters, "idle">;
@@ -219,7 +221,7 @@ export class ClientPort {
     peekProtocol(socket, this.#options.peekTimeoutMs, (outcome) => {
       switch (outcome) {
         case "http2":
-          this.#serveGrpc(socket);
+          this.#acceptGrpc(socket);
           break;
         case "http1":
           http.emit("connection", socket);
@@ -237,6 +239,13 @@ export class ClientPort {
           this.#gaveUp(socket, outcome);
       }
     });
+  }
+
+  #acceptGrpc(socket: Socket): void {
+    const delayMs = this.#parts.handshakeDelayMs?.() ?? 0;
+    if (delayMs === 0) return this.#serveGrpc(socket);
+    const timer = setTimeout(() => this.#serveGrpc(socket), delayMs);
+    socket.once("close", () => clearTimeout(timer));
   }
 
   #serveGrpc(socket: Socket): void {

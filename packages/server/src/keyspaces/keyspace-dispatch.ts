@@ -13,6 +13,7 @@ import {
 import { DEFAULT_KEYSPACE, KeyspaceError } from "@holdfast/keyspaces";
 import { mayRepeat, type Node } from "@holdfast/node";
 import { TOO_MANY_REQUESTS } from "../grpc/too-many-requests.ts";
+import { ClientShedder } from "./client-shedder.ts";
 import type { Forwarder } from "./forwarder.ts";
 import { OF_THE_CLUSTER } from "./keyspace-access.ts";
 import { onPort } from "./keyspace-ports.ts";
@@ -58,6 +59,7 @@ export class KeyspaceDispatch implements Overload {
   readonly status: StatusObject = TOO_MANY_REQUESTS;
   /** The methods of the client port. */
   readonly methods: ServedMethods;
+  readonly shedder: ClientShedder;
   readonly #node: Node;
   readonly #served: ServedKeyspaces;
   readonly #forwarder: Forwarder;
@@ -74,6 +76,7 @@ export class KeyspaceDispatch implements Overload {
     forwarder: Forwarder,
     self?: Pick<NodeConfig, "client" | "keyspacePorts">,
   ) {
+    this.shedder = new ClientShedder(node);
     this.#node = node;
     this.#served = served;
     this.#forwarder = forwarder;
@@ -118,7 +121,8 @@ export class KeyspaceDispatch implements Overload {
 
   refuses(path: string, peer: string, metadata: Metadata, connection: CallConnection): boolean {
     const choice = this.#choose({ metadata, connection });
-    if (typeof choice !== "string") return false;
+    // Calls that hang in an isolated replica fill its queue, and clients do not retry an overload.
+    if (typeof choice !== "string" || this.#node.router.isIsolated(choice)) return false;
     const open = this.#node.router.local(choice, false);
     return open !== undefined && this.#served.of(open).overload.refuses(path, peer, metadata);
   }
@@ -144,6 +148,7 @@ export class KeyspaceDispatch implements Overload {
 
   #serve(choice: Choice, method: RoutedMethod, call: RoutedCall, respond: Respond): void {
     if (typeof choice !== "string") return refuse(call, respond, unservedStatus(choice));
+    if (this.shedder.shed(choice, method.path, call, respond)) return;
     const { router } = this.#node;
     const port = this.#ports.get(call.connection.localPort);
     if (port !== undefined) call.keyspacePort = port.endpoints;

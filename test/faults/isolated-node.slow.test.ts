@@ -1,0 +1,151 @@
+import { once } from "node:events";
+import { type ClientHttp2Session, connect as connectHttp2, constants } from "node:http2";
+import type { ServiceDefinition } from "@grpc/grpc-js";
+import { connect } from "@holdfast/client";
+import { CLIENT_DEFINITION } from "@holdfast/protocol";
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
+import { goProgram } from "../performance/load-process.ts";
+import { framed } from "../support/grpc-call.ts";
+import { requireTool } from "../support/require-tool.ts";
+import { sharedCluster, untilAllCaughtUp } from "../support/shared-cluster.ts";
+
+const password = "secret";
+const NO_LEADER = "14 etcdserver: no leader";
+const SHED = { key: btoa("shed") };
+const STALE = { key: btoa("kept"), serializable: true };
+
+const cluster = sharedCluster({ enableFaults: true });
+const isolated = () => cluster().node("n1");
+let token = "";
+
+function post(path: string, request: object): Promise<Response> {
+  const headers = token === "" ? {} : { authorization: token };
+  const body = JSON.stringify(request);
+  return fetch(`http://${isolated().client}/v3/${path}`, { method: "POST", headers, body });
+}
+
+function open(address = isolated().client): ClientHttp2Session {
+  const session = connectHttp2(`http://${address}`);
+  onTestFinished(() => session.destroy());
+  return session;
+}
+
+/** Resolves with the gRPC status or the HTTP/2 reset, which a gRPC library would hide. */
+function call(
+  session: ClientHttp2Session,
+  name: string,
+  request: object,
+  headers = {},
+): Promise<string> {
+  const method = Object.values(CLIENT_DEFINITION)
+    .flatMap((service) => Object.values(service as ServiceDefinition))
+    .find((one) => one?.path?.endsWith(`.${name}`)) as ServiceDefinition[string];
+  const stream = session.request({
+    ":method": "POST",
+    ":path": method.path,
+    "content-type": "application/grpc",
+    token,
+    ...headers,
+  });
+  stream.resume().end(framed(method.requestSerialize(request)));
+  return new Promise((resolve) => {
+    const note = ({ "grpc-status": code, "grpc-message": text }: Record<string, unknown>) =>
+      code !== undefined && resolve(code === "0" ? "OK" : `${code} ${decodeURI(String(text))}`);
+    stream.on("response", note).on("trailers", note);
+    stream.on("error", () => resolve(`reset ${stream.rstCode}`));
+  });
+}
+
+beforeAll(async () => {
+  await post("kv/put", { key: STALE.key, value: btoa("old") });
+  await post("auth/user/add", { name: "root", password });
+  await post("auth/role/add", { name: "root" });
+  await post("auth/user/grant", { user: "root", role: "root" });
+  await post("auth/enable", {});
+  const login = await post("auth/authenticate", { name: "root", password });
+  ({ token } = (await login.json()) as { token: string });
+  vi.stubEnv("HOLDFAST_USER", "root").stubEnv("HOLDFAST_PASSWORD", password);
+  await cluster().partition(isolated());
+  await isolated().untilLogged("shedding clients");
+  await cluster().leader();
+});
+
+afterAll(() => void vi.unstubAllEnvs());
+
+test.each([
+  [{ "user-agent": "app grpc-go/1.83.2" }, "14 there is no connection available"],
+  [{ "user-agent": "grpc-go/1.83.2", hasleader: "true" }, NO_LEADER],
+  [{ "user-agent": "grpc-java-netty/1.82.0" }, `reset ${constants.NGHTTP2_REFUSED_STREAM}`],
+  [{ "user-agent": "grpc-python/1.86.1" }, NO_LEADER],
+])("a write with %j gets GOAWAY, and then %s", async (headers, expected) => {
+  const seen: string[] = [];
+  const session = open().on("goaway", () => seen.push("GOAWAY"));
+  seen.push(await call(session, "KV/Put", SHED, headers));
+  expect(seen).toEqual(["GOAWAY", expected]);
+});
+
+test("only calls that need a quorum are shed, even on the same connection", async () => {
+  const calls = [
+    ["KV/Range", SHED, NO_LEADER],
+    ["KV/Txn", { success: [{ request_range: STALE }, { request_put: SHED }] }, NO_LEADER],
+    ["KV/Txn", { success: Array(300).fill({ request_put: SHED }) }, NO_LEADER],
+    ["Watch/Watch", { create_request: SHED }, NO_LEADER],
+    ["Lease/LeaseKeepAlive", { ID: 1 }, NO_LEADER],
+    ["Lock/Lock", { name: SHED.key }, NO_LEADER],
+    ["Cluster/MemberList", { linearizable: true }, NO_LEADER],
+    ["Auth/Authenticate", { name: "app", password }, NO_LEADER],
+    ["Auth/Authenticate", { name: "root", password }, "OK"],
+    ["Cluster/MemberList", {}, "OK"],
+    ["Maintenance/Status", {}, "OK"],
+    ["KV/Range", STALE, "OK"],
+    ["KV/Txn", { success: [{ request_range: STALE }] }, "OK"],
+  ] as const;
+  const session = open();
+  const results = calls.map(async ([name, request]) => [name, await call(session, name, request)]);
+  expect(await Promise.all(results)).toEqual(calls.map(([name, , expected]) => [name, expected]));
+});
+
+test("the handshake takes longer than the 250 ms after which pick_first moves on", async () => {
+  const start = performance.now();
+  await once(open(), "remoteSettings");
+  expect(performance.now() - start).toBeGreaterThan(250);
+});
+
+test("the gateway rejects writes and serves serializable reads", async () => {
+  const write = await post("kv/txn", { success: [{ request_put: SHED }] });
+  expect([write.status, await write.json()]).toMatchObject([
+    503,
+    { message: "etcdserver: no leader" },
+  ]);
+  expect(await (await post("kv/range", STALE)).json()).toMatchObject({ count: "1" });
+});
+
+test("an SDK that reaches only this node gets stale reads and a clear error", async () => {
+  const limits = { addressesMax: 1 };
+  await using client = await connect(isolated().client, { user: "root", password, limits });
+  expect((await client.get("kept", { serializable: true }))?.text()).toBe("old");
+  await expect(client.put("shed", "", { timeoutMs: 1500 })).rejects.toThrow(/members are needed/);
+});
+
+test("concurrent writes of clientv3 with all endpoints succeed", async (context) => {
+  requireTool("go", context);
+  await using program = await goProgram();
+  const { endpoints } = cluster();
+  const { outcomes } = await program.load({ endpoints, password }, "put:32", { seconds: 1.5 });
+  expect(Object.keys(outcomes)).toEqual(["OK"]);
+});
+
+test("after the partition, no shed write has run, and calls wait through an election", async () => {
+  await cluster().heal();
+  await untilAllCaughtUp(cluster());
+  await isolated().untilLogged("serving clients from the local replica again");
+  const read = await post("kv/range", SHED);
+  expect(Object.keys((await read.json()) as object)).toEqual(["header"]);
+
+  const leader = await cluster().leader();
+  leader.pause();
+  const reads = cluster()
+    .others(leader)
+    .map(({ client }) => call(open(client), "KV/Range", SHED));
+  expect(await Promise.all(reads)).toEqual(["OK", "OK"]);
+});
