@@ -18,7 +18,7 @@ export const LOAD = "everyday:20";
 export const WARM_UP_SECONDS = 20;
 const LOCK_SECONDS = 5;
 /** The time in which a store finishes the background work of its start and its writes, in ms. */
-export const SETTLE_MS = 15_000;
+const SETTLE_MS = 15_000;
 const IDLE_STORE = `import { createRequire } from "node:module";
   const { open } = createRequire(process.argv[1])("holdfast");
   const store = await open({ data: process.argv[2] });

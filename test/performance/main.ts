@@ -88,7 +88,8 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
       measureOverload({ times: Number(times), clients: Number(clients), seconds: Number(seconds) }),
   },
   gray: {
-    about: "one slow or half-connected node, beside etcd; needs root, and an hour without --only",
+    about:
+      "one slow or half-connected node, beside etcd; needs root, and 75 minutes without --only",
     options: ["only", "store", "seconds", "rounds"],
     run: measureGray,
   },

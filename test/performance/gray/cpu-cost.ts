@@ -1,6 +1,6 @@
 import { setTimeout } from "node:timers/promises";
 import { Deployment } from "../deployment.ts";
-import { costOf, LOAD, SETTLE_MS, WARM_UP_SECONDS } from "../everyday.ts";
+import { costOf, LOAD, WARM_UP_SECONDS } from "../everyday.ts";
 import { type GoProgram, THIS_CHECKOUT } from "../load-process.ts";
 import { type Row, show } from "../report.ts";
 import { checkoutOf } from "./testbed.ts";
@@ -8,6 +8,8 @@ import { checkoutOf } from "./testbed.ts";
 /** The last release without outlier detection. */
 const BASELINE = "0.3.0";
 const RATIO_MAX = 1.05;
+/** The second cluster is younger, so the background work of a start must be over in both. In ms. */
+const SETTLE_MS = 60_000;
 const OBJECTS = { keys: 1000, objectBytes: 2048 };
 
 /** Both clusters run at the same time, so that the machine's noise affects them alike. */

@@ -16,7 +16,8 @@ const SUITES = [
   { name: "faults", faults: FAULTS, seconds: 12, withEtcd: true },
   { name: "false-positives", faults: FALSE_POSITIVES, seconds: 600, withEtcd: false },
 ] as const;
-const CPU = { name: "cpu", rounds: 3, seconds: 30 } as const;
+/** Idle CPU comes in bursts: windows of 20 s differ by half. */
+const CPU = { name: "cpu", rounds: 3, seconds: 120 } as const;
 const NAMES = [...SUITES, CPU, ...FAULTS, ...FALSE_POSITIVES].map(({ name }) => name);
 const STORES = ["holdfast", "etcd", ...RELEASES.map(({ version }) => version)];
 
