@@ -1,5 +1,6 @@
 import { type Clock, type EventLoop, messageOf } from "@holdfast/base";
 import {
+  declaredQueries,
   decodeBatch,
   decodeQueries,
   encodeRangeResults,
@@ -50,6 +51,8 @@ export class MemoryCluster implements SessionTransport {
   /** The members' addresses in `SessionStarted`. */
   addresses: readonly string[];
   readonly seen: SeenFrame[] = [];
+  /** The nodes that received latency probes, which `seen` omits. */
+  readonly probed: string[] = [];
   readonly machine = new MemoryMachine();
   readonly #clock: Clock;
   readonly #eventLoop: EventLoop;
@@ -57,13 +60,15 @@ export class MemoryCluster implements SessionTransport {
   readonly #down = new Set<string>();
   readonly #streams = new Set<MemoryStream>();
   /** Delays of the nodes' replies, in ms. */
-  readonly delaysMs = new Map<string, number>();
+  readonly delaysMs = new Map<string, number | (() => number)>();
   /** The zones of the members in `SessionStarted`. */
   readonly zones = new Map<string, string>();
   /** The cluster ids of the nodes in `SessionStarted`; 1 for all others. */
   readonly clusterIds = new Map<string, number>();
   /** The leader's address in `SessionStarted`. */
   leader = "";
+  /** The degraded nodes in `SessionStarted`. */
+  degraded: readonly string[] = [];
   /** The age of the nodes' state in their replies to serializable reads. */
   stateAgeMs = 1;
   /** The window in `SessionStarted`. */
@@ -97,7 +102,7 @@ export class MemoryCluster implements SessionTransport {
   replyLater(address: string, task: () => void): void {
     const delayMs = this.delaysMs.get(address);
     if (delayMs === undefined) this.later(task);
-    else this.#clock.timer(delayMs, task);
+    else this.#clock.timer(typeof delayMs === "number" ? delayMs : delayMs(), task);
   }
 
   behaviorOf(address: string): NodeBehavior {
@@ -166,7 +171,8 @@ class MemoryStream implements SessionStream {
     if (this.#isOver) return;
     this.#cluster.later(() => {
       if (this.#isOver || this.#cluster.isDown(this.address)) return;
-      this.#cluster.seen.push({ address: this.address, frame });
+      if (frame.kind === "request" && declaredQueries(frame.queries) === 0) this.#cluster.probed.push(this.address);
+ else       this.#cluster.seen.push({ address: this.address, frame });
       this.#serve(frame);
     });
   }
@@ -209,6 +215,7 @@ class MemoryStream implements SessionStream {
       endpoints: addresses,
       zones: addresses.map((address) => this.#cluster.zones.get(address) ?? ""),
       leaderEndpoint: this.#cluster.leader,
+degradedEndpoints: this.#cluster.degraded,
     });
   }
 

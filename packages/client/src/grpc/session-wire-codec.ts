@@ -76,6 +76,7 @@ function decodeKnown({
       endpoints: started.endpoints,
       zones: started.zones,
       leaderEndpoint: started.leader_endpoint,
+      degradedEndpoints: started.degraded_endpoints,
       degradationLevel: started.degradation_level,
     };
   }

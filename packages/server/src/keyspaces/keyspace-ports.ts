@@ -23,14 +23,14 @@ export function showKeyspacePorts(
   { node: { keyspaces }, settings, certificates }: ClientEdgeParts,
 ): Respond {
   const { keyspace = "", keyspacePort = "" } = call;
-  const endpointsFor = (shared: string | undefined = ""): string => {
+  const endpointsFor = (shared: string | undefined = "", fallback = keyspacePort): string => {
     const node = keyspaces
       .nodes()
       .find(({ clientAddress }) => mainAddress(clientAddress) === mainAddress(shared));
     const port = settings?.().nodes.find(({ id }) => id === node?.name)?.keyspacePorts?.[keyspace];
     return node !== undefined && typeof port === "number"
       ? onPort(node.clientAddress, port)
-      : keyspacePort;
+      : fallback;
   };
   const addressFor = (shared = ""): string => shared && mainAddress(endpointsFor(shared));
   if (call instanceof StreamCall) {
@@ -41,7 +41,7 @@ export function showKeyspacePorts(
       const endpoints = started.endpoints?.map(addressFor);
       write(
         {
-          started: { ...started, endpoints, leader_endpoint: addressFor(started.leader_endpoint) },
+          started: { ...started, endpoints, leader_endpoint: addressFor(started.leader_endpoint), degraded_endpoints: started.degraded_endpoints?.flatMap((one) => mainAddress(endpointsFor(one, "")) || []) },
         },
         ...others,
       );

@@ -12,6 +12,7 @@ export interface MembershipPollerParts {
   /** The zones of the nodes by their names. */
   readonly zones: Pick<ReadonlyMap<string, string>, "get">;
   readonly addressesOf?: AddressesOf | undefined;
+  readonly isDegraded?: ((node: string) => boolean) | undefined;
   /** Called when the members, the leader or the degradation level of this node have changed. */
   changed(members: SessionMembers): void;
   /** Called when this node has stopped, for example because it was removed. */
@@ -39,7 +40,7 @@ export class MembershipPoller {
   }
 
   members(): SessionMembers {
-    const { replica, zones, addressesOf } = this.#parts;
+    const { replica, zones, addressesOf, isDegraded } = this.#parts;
     const { membership, leader } = replica.status();
     const joined = membership.profiles
       .filter((profile) => !isReserved(profile))
@@ -51,6 +52,7 @@ export class MembershipPoller {
       endpoints: joined.map(({ clientAddress }) => mainAddress(clientAddress)),
       zones: joined.map(({ name }) => zones.get(name) ?? ""),
       leaderEndpoint: mainAddress(this.#leaderEndpoint),
+degradedEndpoints: joined.filter(({ name }) => isDegraded?.(name)).map(({ clientAddress }) => mainAddress(clientAddress)),
     };
   }
 

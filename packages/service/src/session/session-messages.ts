@@ -45,6 +45,8 @@ export interface SessionMembers {
   readonly zones: readonly string[];
   /** The endpoint of the latest leader; empty if this node has known none. */
   readonly leaderEndpoint: string;
+  /** The endpoints of degraded nodes. */
+  readonly degradedEndpoints: readonly string[];
 }
 
 export interface SessionStartedReply extends SessionMembers {

@@ -10,6 +10,8 @@ interface SessionServicePorts extends SessionPorts {
   /** The zones of the nodes by their names. */
   readonly zones?: Pick<ReadonlyMap<string, string>, "get">;
   readonly addressesOf?: AddressesOf | undefined;
+  /** Whether clients should avoid the node with this name. */
+  readonly isDegraded?: (node: string) => boolean;
 }
 
 /**
@@ -23,7 +25,7 @@ export class SessionService {
   readonly #closer: SessionCloser;
   #isDraining = false;
 
-  constructor({ zones = new Map(), addressesOf, ...ports }: SessionServicePorts) {
+  constructor({ zones = new Map(), addressesOf, isDegraded, ...ports }: SessionServicePorts) {
     const { clock } = ports;
     this.#ports = ports;
     this.#members = new MembershipPoller({
@@ -32,6 +34,7 @@ export class SessionService {
       admission: ports.calls.admission,
       zones,
       addressesOf,
+isDegraded,
       changed: (members) => {
         for (const stream of this.#streams) stream.changed(members);
       },

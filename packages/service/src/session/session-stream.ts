@@ -17,6 +17,7 @@ import {
   decodeQueries,
   describeFailure,
   encodeBatch,
+  encodeRangeResults,
   encodeRangeResultsSteps,
   encodeResults,
   type Operation,
@@ -358,6 +359,7 @@ export class SessionStream {
     try {
       const { read, answer } = answerTo(request.queries, layout, limits);
       if (!request.serializable) this.#checkQuorum();
+      if (!request.serializable && countOf(read) === 0) return this.#probe(request, inFlight);
       const caller = this.#callerOf(request, request.queryTraces);
       const audited = this.#owner.audit?.([read]);
       let ageMs = 0;
@@ -406,6 +408,21 @@ export class SessionStream {
     } catch (failure) {
       this.#settleFailed(inFlight, part, failure);
     }
+  }
+
+  /**
+   * Responds to a latency probe. It skips admission: a queue would send the clients of a busy
+   * leader to followers, which only forward their load.
+   */
+  #probe({ readId, timeoutMs }: SessionRequest, inFlight: RequestInFlight): void {
+    const { replica, calls } = this.#ports;
+    replica.barrier({ deadline: calls.deadline(timeoutMs || Number.POSITIVE_INFINITY) }).then(
+      () => {
+        if (this.#canReply()) this.#sink.readResults(readId, encodeRangeResults([]), 0);
+        this.#settle(inFlight);
+      },
+      (error: unknown) => this.#settleFailed(inFlight, { firstSequence: 0, readId }, error),
+    );
   }
 
   #callerOf(

@@ -36,7 +36,7 @@ const BACKOFF_MS = { min: 50, max: 4000 } as const;
 /**
  * Spreads serializable reads over the nodes in the client's zone, or over all nodes if none is
  * there. The reads of one event-loop iteration go to the same node. A slower node gets fewer of
- * them. If a node fails, the client's session repeats its reads on the node to which it is
+ * them, and one that the client avoids gets none. If a node fails, the client's session repeats its reads on the node to which it is
  * connected.
  */
 export class ReadBalancer {
@@ -84,11 +84,14 @@ export class ReadBalancer {
       try {
         const seen = Math.max(this.#seen, this.#main.latestRevision);
         const answer = await reader.session.read(query, terms, same);
-        note(reader, clock.now() - startedAt);
+        const ms = clock.now() - startedAt;
+ note(reader, ms);
+ this.#main.slowNodes.noteCall(reader.address, ms, true);
         if (answer.revision >= seen) return answer;
       } catch (failure) {
         // `CLOSED`: the balancer has given up this node.
         if (!hasCode(failure, "UNAVAILABLE", "CLOSED")) throw failure;
+        this.#main.slowNodes.suspect(reader.address);
       }
     }
     const timeoutMs = Math.max(1, terms.timeoutMs - (clock.now() - startedAt));
@@ -125,7 +128,10 @@ export class ReadBalancer {
    * Draws one of the connected nodes. A node that takes twice as long gets a quarter of the reads.
    */
   #draw(): Reader | undefined {
-    const ready = this.#readers.filter(({ session }) => session.address !== undefined);
+    // What was measured before a node recovered must not limit its share afterwards.
+    for (const reader of this.#readers)
+ if (this.#main.slowNodes.isAvoided(reader.address)) reader.latencyMs = undefined;
+    const ready = this.#readers.filter(({ address, session }) => session.address !== undefined && !this.#main.slowNodes.isAvoided(address));
     const fastestMs = Math.min(
       ...ready.map(({ latencyMs = Number.POSITIVE_INFINITY }) => latencyMs),
     );

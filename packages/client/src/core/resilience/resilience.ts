@@ -27,7 +27,7 @@ export interface Resilience {
 
 export interface NodeResilience {
   readonly address: string;
-  /** While it is open, the client uses other nodes. */
+  /** Open while the node is unreachable, slow or degraded. The client then uses other nodes. */
   readonly breaker: BreakerState;
   /**
    * The number of serializable reads that it has answered, after the client has connected to all

@@ -183,6 +183,7 @@ export class Connection {
       addresses,
       limits,
       sink,
+      monitor: this.#session.watchMonitor,
       knownAddresses: () => this.#session.addresses,
       preferredAddresses: () => this.#session.replicaAddresses,
       acceptsCluster: (address, id) => this.#session.cluster.check(address, id) === undefined,

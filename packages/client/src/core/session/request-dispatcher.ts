@@ -23,16 +23,8 @@ import { StallDetector } from "../resilience/stall-detector.ts";
 import { highestPriority, latestDeadline } from "./call.ts";
 import type { ReadCall, ReadGroup, ReadQueue } from "./read-queue.ts";
 import type { SessionLink, SessionPorts } from "./session-link.ts";
-import type {
-  FailureReply,
-  ReadResultsReply,
-  ResultsReply,
-  SessionReply,
-  StartedReply,
-} from "./session-transport.ts";
+import { type FailureReply, type ReadResultsReply, type ResultsReply, SESSION_ID_BYTES, type SessionReply, type StartedReply } from "./session-transport.ts";
 import type { WriteBatch, WriteCall, WriteWindow } from "./write-window.ts";
-
-export const SESSION_ID_BYTES = 16;
 
 interface DispatcherParts {
   readonly budget: RetryBudget;
@@ -247,9 +239,12 @@ export class RequestDispatcher {
 
   #sendFrame(batch: WriteBatch | undefined, group: ReadGroup | undefined): void {
     const calls = callsOf(batch, group);
-    if (batch !== undefined) batch.awaitsReply = true;
     if (batch?.isOpening === true) this.#writes.openingSent();
     const now = this.#ports.clock.now();
+    if (batch !== undefined) {
+ batch.awaitsReply = true;
+ batch.sentAt = now;
+}
     if (group !== undefined) {
       group.awaitsReply = true;
       group.sentAt = now;
@@ -288,6 +283,7 @@ export class RequestDispatcher {
       return;
     }
     this.#sessionUsedAt = this.#ports.clock.now();
+    this.#link.responded(batch.sentAt, false);
     this.#quorumAnswered();
     if (batch.isOpening) {
       this.#settleOpening(batch, results[0]);
@@ -343,6 +339,7 @@ export class RequestDispatcher {
       return;
     }
     this.#reads.remove(group);
+    this.#link.responded(group.sentAt, group.serializable);
     if (!group.serializable) this.#quorumAnswered();
     // The node may have read its state at any time since the request was sent.
     const sinceMs = Math.ceil(this.#ports.clock.now() - group.sentAt);

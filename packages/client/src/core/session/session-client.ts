@@ -21,10 +21,12 @@ import { NodeHealth } from "../resilience/node-health.ts";
 import { QuorumBreaker } from "../resilience/quorum-breaker.ts";
 import type { Resilience } from "../resilience/resilience.ts";
 import { RetryBudget } from "../resilience/retry-budget.ts";
+import { SlowNodes } from "../resilience/slow-nodes.ts";
+import { WatchMonitor } from "../resilience/watch-monitor.ts";
 import { Call, type CallConstraints, DeadlineTimer, same, TIMEOUT_MS_MAX } from "./call.ts";
 import { ClusterIdentity } from "./cluster-identity.ts";
 import { type ReadAnswer, ReadCall, ReadQueue } from "./read-queue.ts";
-import { RequestDispatcher, SESSION_ID_BYTES } from "./request-dispatcher.ts";
+import { RequestDispatcher } from "./request-dispatcher.ts";
 import {
   END_SESSION_MS,
   type KeyspaceRoute,
@@ -32,7 +34,7 @@ import {
   type SessionMember,
   type SessionPorts,
 } from "./session-link.ts";
-import { SESSION_PROTOCOL, type StartedReply } from "./session-transport.ts";
+import { SESSION_ID_BYTES, SESSION_PROTOCOL, type StartedReply } from "./session-transport.ts";
 import { WriteCall, WriteWindow } from "./write-window.ts";
 
 export interface SessionClientOptions {
@@ -80,6 +82,8 @@ export class SessionClient {
   readonly ports: SessionPorts & BackoffPorts;
   readonly limits: ClientLimits;
   readonly cluster: ClusterIdentity;
+  readonly slowNodes: SlowNodes;
+  readonly watchMonitor: WatchMonitor;
   /**
    * Called when the client has moved to another cluster or its keyspace is gone, with the error of
    * its open writes.
@@ -110,8 +114,15 @@ export class SessionClient {
     this.#deadlines = new DeadlineTimer(ports.clock, (now) => this.#expireCalls(now));
     this.#health = new NodeHealth(ports.clock, ports.random);
     const budget = new RetryBudget(ports.clock, ports.random, limits);
+    const probePorts = { ...ports, cluster: this.cluster };
+    this.slowNodes = new SlowNodes(probePorts, () => {
+      this.#link.reviewNode();
+      this.watchMonitor.review();
+    });
+    this.watchMonitor = new WatchMonitor(probePorts, this.slowNodes, () => this.address);
     this.#link = new SessionLink(ports, addresses, limits, {
       health: this.#health,
+      slowNodes: this.slowNodes,
       budget,
       cluster: this.cluster,
       route: options.route,
@@ -128,7 +139,10 @@ export class SessionClient {
         sessionId: this.#writes.session,
       }),
       started: (reply) => this.#started(reply),
-      received: (reply) => this.#dispatcher.received(reply),
+      received: (reply) => {
+this.#dispatcher.received(reply);
+if (reply.kind === "started") this.watchMonitor.review();
+},
       disconnected: () => {
         this.#dispatcher.disconnected();
         const { lastFailure } = this.#link;
@@ -193,7 +207,7 @@ export class SessionClient {
   get resilience(): Resilience {
     const nodes = this.addresses.map((address) => ({
       address,
-      breaker: this.#health.breaker(address),
+      breaker: this.slowNodes.isAvoided(address) ? "open" : this.#health.breaker(address),
       reads: 0,
       readMs: undefined,
     }));
@@ -303,6 +317,7 @@ export class SessionClient {
     }
     this.#deadlines.stop();
     this.#dispatcher.stop();
+    this.slowNodes.clear();
     const leftMs = deadline - clock.now();
     if (this.#writes.mayEndSession && leftMs > 0) await this.#link.endSession(leftMs);
     else this.#link.close();
@@ -320,6 +335,7 @@ export class SessionClient {
 
   #leaveCluster(error: RequestError): void {
     this.#breaker.succeeded();
+    this.slowNodes.clear();
     this.#dispatcher.clusterChanged();
     this.onClusterChanged?.(error);
   }
@@ -391,6 +407,7 @@ export class SessionClient {
     for (const call of this.#connecting) call.answer(undefined);
     this.#connecting.clear();
     this.#dispatcher.started(reply);
+    this.watchMonitor.review();
   }
 
   #failCalls(error: RequestError, isAffected: (call: AnyCall) => boolean): readonly AnyCall[] {

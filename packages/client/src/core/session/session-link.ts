@@ -10,6 +10,7 @@ import type { ClientLimits } from "../client-limits.ts";
 import { detailsOf, RequestError, withKnownCode } from "../request-error.ts";
 import type { NodeHealth } from "../resilience/node-health.ts";
 import type { RetryBudget } from "../resilience/retry-budget.ts";
+import type { SlowNodes } from "../resilience/slow-nodes.ts";
 import { AddressBook } from "./address-book.ts";
 import type { ClusterIdentity } from "./cluster-identity.ts";
 import type {
@@ -74,6 +75,10 @@ export interface KeyspaceRoute {
   entry(): string | undefined;
 }
 
+/** `leave` a slow node, or `return` to the home node. */
+type Move = "stay" | "leave" | "return";
+type DelayRange = ClientLimits["backoffMs"];
+
 /** One attempt to connect, and its stream. A reply of an earlier attempt is ignored. */
 interface Attempt {
   readonly address: string;
@@ -90,6 +95,7 @@ interface Attempt {
  * - A reply, or a stream that lasted {@link STEADY_MS}, resets the pauses.
  * - The home node is the leader, because every other node forwards writes to it. Until a node names
  *   the leader, it is the first node of the client. A client returns to it later.
+ * - The link leaves a slow node, even the leader, and does not return before it has recovered.
  * - A node of another cluster gets no request.
  * - If every address refuses with an error that is not retryable, and no reply came in between, all
  *   calls fail, because a retry would fail too.
@@ -100,6 +106,7 @@ export class SessionLink {
   readonly #events: LinkEvents;
   readonly #book: AddressBook;
   readonly #health: NodeHealth;
+  readonly #slowNodes: SlowNodes;
   readonly #budget: RetryBudget;
   readonly #cluster: ClusterIdentity;
   readonly #route: KeyspaceRoute | undefined;
@@ -128,7 +135,9 @@ export class SessionLink {
    * use. `reply` is set once the node has accepted it.
    */
   #secondStream: { readonly attempt: Attempt; reply: StartedReply | undefined } | undefined;
-  #cancelHomeTimer: Cancel = noop;
+  #cancelMoveTimer: Cancel = noop;
+  /** What {@link #plannedMove} returned when the next move was scheduled. */
+  #plan: Move = "stay";
   #isClosed = false;
   /** Set while the link makes no attempts, because the keyspace does not exist. */
   #isSuspended = false;
@@ -141,12 +150,14 @@ export class SessionLink {
     limits: ClientLimits,
     {
       health,
+      slowNodes,
       budget,
       cluster,
       route,
       ...events
     }: LinkEvents & {
       readonly health: NodeHealth;
+      readonly slowNodes: SlowNodes;
       readonly budget: RetryBudget;
       readonly cluster: ClusterIdentity;
       readonly route?: KeyspaceRoute | undefined;
@@ -154,6 +165,7 @@ export class SessionLink {
   ) {
     this.#ports = ports;
     this.#health = health;
+    this.#slowNodes = slowNodes;
     this.#budget = budget;
     this.#cluster = cluster;
     this.#limits = limits;
@@ -265,9 +277,23 @@ export class SessionLink {
     if (attempt !== undefined) this.#lose(attempt, unavailable(attempt.address, why));
   }
 
+  /** Call this with each result, and the time at which its request was sent. */
+  responded(sentAt: Millis, isSerializable: boolean): void {
+    const { address } = this;
+    if (address !== undefined)
+      this.#slowNodes.noteCall(address, this.#ports.clock.now() - sentAt, isSerializable);
+  }
+
+  /** Call this when the set of avoided nodes may have changed. */
+  reviewNode(): void {
+    if (this.isReady && this.#plannedMove() !== this.#plan) this.#scheduleMove(TO_LEADER_MS);
+  }
+
   /** Leaves a node that keeps its connection open but does not reply. */
   stalled(silentMs: Millis): void {
-    if (this.#attempt !== undefined) this.#health.failed(this.#attempt.address);
+    if (this.#attempt === undefined) return;
+    this.#health.failed(this.#attempt.address);
+    this.#slowNodes.suspect(this.#attempt.address);
     this.move(`no response for ${silentMs} ms`);
   }
 
@@ -282,7 +308,7 @@ export class SessionLink {
     this.#noteUnavailable(attempt.address, refusal);
     const next = this.#book.all.find((address) => !this.#isUnavailable(address));
     if (next === undefined || this.#secondStream !== undefined) return;
-    this.#cancelReturnHome();
+    this.#cancelMove();
     // The requests in flight may wait in vain on this node.
     this.#openSecond(next, { waitsForReplies: false });
   }
@@ -318,7 +344,7 @@ export class SessionLink {
 
   /** The node closes the stream when it has ended the session. */
   #endAndForget({ stream }: Attempt): void {
-    this.#cancelReturnHome();
+    this.#cancelMove();
     stream?.send({ kind: "end" });
     this.#ports.clock.timer(END_SESSION_MS, () => stream?.close());
     this.#attempt = undefined;
@@ -333,7 +359,7 @@ export class SessionLink {
 
   close(): void {
     this.#isClosed = true;
-    this.#cancelReturnHome();
+    this.#cancelMove();
     this.#cancelPause?.();
     if (this.#attempt !== undefined) this.#drop(this.#attempt);
     this.#sessionEnded();
@@ -350,7 +376,7 @@ export class SessionLink {
       return Promise.resolve();
     }
     this.#isClosed = true;
-    this.#cancelReturnHome();
+    this.#cancelMove();
     stream.send({ kind: "end" });
     return new Promise((resolve) => {
       const cancel = this.#ports.clock.timer(waitMs, () => this.close());
@@ -380,7 +406,9 @@ export class SessionLink {
     const isDetour =
       this.#route !== undefined &&
       (this.#members.length === 0 || !reply.endpoints.includes(attempt.address));
-    const toLeaderMs = isDetour ? AT_ONCE_MS : TO_LEADER_MS;
+    const wasOnLeader = attempt.startedAt !== undefined && attempt.address === this.#home;
+    const followMs = wasOnLeader ? FOLLOW_TRANSFER_MS : TO_LEADER_MS;
+    const toLeaderMs = isDetour ? AT_ONCE_MS : followMs;
     const hasNewLeader = this.#learn(reply) || isDetour;
     this.#health.keepOnly(this.#book.all);
     attempt.degradationLevel = reply.degradationLevel;
@@ -388,7 +416,9 @@ export class SessionLink {
     // limit have changed.
     if (attempt.startedAt !== undefined) {
       this.#events.received(reply);
-      if (hasNewLeader) this.#scheduleReturn(toLeaderMs);
+      // A move off a slow node continues: a restart would only delay it.
+      if (hasNewLeader && this.#plan !== "leave") this.#scheduleMove(toLeaderMs);
+      else this.reviewNode();
       return;
     }
     attempt.cancelOpening();
@@ -397,7 +427,7 @@ export class SessionLink {
     this.#failureByAddress.clear();
     this.#notStarted.clear();
     this.#unavailable.delete(attempt.address);
-    this.#scheduleReturn(hasNewLeader ? toLeaderMs : RETURN_HOME_MS);
+    this.#scheduleMove(hasNewLeader ? toLeaderMs : RETURN_HOME_MS);
     this.#events.started(reply);
   }
 
@@ -437,11 +467,14 @@ export class SessionLink {
   }
 
   /** Returns whether the node named another leader than before. */
-  #learn({ endpoints, zones, leaderEndpoint }: StartedReply): boolean {
+  #learn({ endpoints, zones, leaderEndpoint, degradedEndpoints = [] }: StartedReply): boolean {
     const reported = endpoints.map((address, at) => ({ address, zone: zones[at] ?? "" }));
     // A node that has not joined a cluster knows no members.
     if (endpoints.length > 0) this.#members = reported;
     this.updateAddresses();
+    // Nodes without a replica of the keyspace are no alternative: they only forward.
+    const serving = this.#book.all.filter((one) => this.#route === undefined || endpoints.includes(one));
+    this.#slowNodes.update(serving, leaderEndpoint, degradedEndpoints);
     if (leaderEndpoint === this.#home || !this.#book.all.includes(leaderEndpoint)) return false;
     this.#home = leaderEndpoint;
     return true;
@@ -502,7 +535,9 @@ export class SessionLink {
     this.#drop(attempt);
     if (startedAt === undefined) this.#notStarted.add(attempt.address);
     this.updateAddresses();
-    this.#book.advance((address) => this.#health.breaker(address) === "open");
+    // After a full round of failures, a slow node is better than none.
+    const mayChoose = this.#failedAttempts < this.#book.size;
+    this.#book.advance((address) => this.#health.breaker(address) === "open" || (mayChoose && this.#slowNodes.isAvoided(address)));
     this.#failedAttempts += 1;
     this.#events.disconnected();
     this.#cancelPause = this.#ports.clock.timer(this.#pauseMs(), () => {
@@ -513,15 +548,31 @@ export class SessionLink {
   }
 
   /** The delay is random, so that the clients of a node that failed do not all return at once. */
-  #scheduleReturn({ min, max }: ClientLimits["backoffMs"] = RETURN_HOME_MS): void {
-    this.#cancelReturnHome();
+  #scheduleMove(returnMs: DelayRange, leaveMs: DelayRange = LEAVE_MS): void {
+    this.#cancelMove();
     const { current, all } = this.#book;
     if (!all.includes(this.#home)) this.#home = current;
-    if (this.#home === current) return;
+    this.#plan = this.#plannedMove();
+    if (this.#plan === "stay") return;
+    const { min, max } = this.#plan === "leave" ? leaveMs : returnMs;
     const delayMs = min + below(this.#ports.random, max - min);
-    this.#cancelHomeTimer = this.#ports.clock.timer(delayMs, () =>
-      this.#openSecond(this.#home, { waitsForReplies: true }),
+    this.#cancelMoveTimer = this.#ports.clock.timer(delayMs, () =>
+      this.#openSecond(this.#plan === "leave" ? this.#betterNode() : this.#home, { waitsForReplies: true }),
     );
+  }
+
+  #plannedMove(): Move {
+    const { current } = this.#book;
+    if (this.#slowNodes.isAvoided(current)) return "leave";
+    return this.#home === current || this.#slowNodes.isAvoided(this.#home) ? "stay" : "return";
+  }
+
+  #betterNode(): string {
+    const { preferred } = this.#slowNodes;
+    const reachable = preferred.filter((address) => !this.#isUnavailable(address));
+    if (reachable.includes(this.#home)) return this.#home;
+    const choices = reachable.length > 0 ? reachable : preferred;
+    return choices[this.#ports.random.uint32() % choices.length] ?? this.#home;
   }
 
   #openSecond(address: string, { waitsForReplies }: { readonly waitsForReplies: boolean }): void {
@@ -535,10 +586,13 @@ export class SessionLink {
         else if (reply.kind !== "started") this.#secondFailed(address);
         else if (this.#cluster.check(address, reply.clusterId) !== undefined)
           this.#secondFailed(address);
+        // Nodes with different views must not send the client back and forth.
+        else if (waitsForReplies && reply.degradedEndpoints?.includes(address))
+          this.#scheduleMove(RETURN_HOME_MS, LEAVE_RETRY_MS);
         else {
           attempt.cancelOpening();
-          this.#cancelHomeTimer();
-          this.#cancelHomeTimer = this.#ports.clock.timer(IDLE_WAIT_MS, () =>
+          this.#cancelMoveTimer();
+          this.#cancelMoveTimer = this.#ports.clock.timer(IDLE_WAIT_MS, () =>
             this.#switchToSecond(),
           );
           secondStream.reply = reply;
@@ -554,7 +608,7 @@ export class SessionLink {
   }
 
   #secondFailed(address: string): void {
-    this.#scheduleReturn();
+    this.#scheduleMove(RETURN_HOME_MS, LEAVE_RETRY_MS);
     this.#noteUnavailable(address);
   }
 
@@ -575,15 +629,15 @@ export class SessionLink {
     this.#received(attempt, reply);
   }
 
-  #cancelReturnHome(): void {
-    this.#cancelHomeTimer();
+  #cancelMove(): void {
+    this.#cancelMoveTimer();
     this.#secondStream?.attempt.cancelOpening();
     this.#secondStream?.attempt.stream?.close();
     this.#secondStream = undefined;
   }
 
   #drop(attempt: Attempt): void {
-    this.#cancelReturnHome();
+    this.#cancelMove();
     attempt.cancelOpening();
     attempt.stream?.close();
     this.#attempt = undefined;
@@ -612,6 +666,11 @@ const RETURN_HOME_MS = { min: 30_000, max: 60_000 } as const;
  * arrive at once.
  */
 const TO_LEADER_MS = { min: 1000, max: 10_000 } as const;
+/** The same delay when the connected node has handed over its leadership: it may be sick. */
+const FOLLOW_TRANSFER_MS = { min: 100, max: 1000 } as const;
+/** The delay before a client leaves a slow node, and before each further attempt, in ms. */
+const LEAVE_MS = { min: 0, max: 250 } as const;
+const LEAVE_RETRY_MS = { min: 500, max: 2000 } as const;
 const AT_ONCE_MS = { min: 0, max: 1 } as const;
 
 /** After this time, in ms, a returning client switches even if replies are outstanding. */

@@ -3,6 +3,8 @@ import type { Outcome, Priority } from "@holdfast/protocol/runtime";
 /** The version of the Session protocol that this client speaks. */
 export const SESSION_PROTOCOL = 1;
 
+export const SESSION_ID_BYTES = 16;
+
 /** A message from the client on a Session stream. The first one is a `start`. */
 export type SessionFrame = StartFrame | RequestFrame | EndFrame;
 
@@ -59,6 +61,8 @@ export interface StartedReply {
   readonly zones: readonly string[];
   /** The endpoint of the latest leader; empty if the node has known none. */
   readonly leaderEndpoint: string;
+  /** The endpoints of degraded nodes. Servers before 0.4.0 report none. */
+  readonly degradedEndpoints?: readonly string[];
   /** What the node refuses (docs/reference/diagnostics.md#degradation-level). */
   readonly degradationLevel: number;
 }

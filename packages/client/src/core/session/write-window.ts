@@ -43,6 +43,8 @@ export class WriteBatch {
   openCallCount: number;
   /** A node has a copy and has not replied. */
   awaitsReply = false;
+  /** When the latest copy was sent, in ms. */
+  sentAt = 0;
   /** A copy was lost or its outcome is unknown, so that the operations may have been applied. */
   isUncertain = false;
 

@@ -1,4 +1,4 @@
-import type { Revision } from "@holdfast/protocol/runtime";
+import type { Cancel, Revision } from "@holdfast/protocol/runtime";
 import type { ClientLimits } from "../client-limits.ts";
 import { BOOLEAN, COUNT, type Fields, oneOf, SIGNAL } from "../fields.ts";
 import { Entry, logAsJson, readable, textOf } from "../keys/entry.ts";
@@ -8,6 +8,7 @@ import { abortedError, closedError, isTemporary, RequestError } from "../request
 import { Backoff, type BackoffPorts } from "../resilience/backoff.ts";
 import { RetryBudget } from "../resilience/retry-budget.ts";
 import { RetryTimer } from "../resilience/retry-timer.ts";
+import type { MonitoredWatch, WatchMonitor } from "../resilience/watch-monitor.ts";
 import type { AddressBook } from "../session/address-book.ts";
 import { clusterChangedError } from "../session/cluster-identity.ts";
 import type { OpenWatch, ReportedChange, WatchRequest, WatchTransport } from "./watch-transport.ts";
@@ -117,11 +118,13 @@ interface PendingNext {
 
 /** The watch stops reading from the node while this many changes are queued. */
 const QUEUED_CHANGES_MAX = 1024;
+/** How long a watch waits for a progress notification before it leaves a slow node, in ms. */
+const PROGRESS_WAIT_MS = 500;
 
 /**
  * The changes of the selected keys, each once and in order. Ends with `break` or `close`.
  *
- * If a node fails, the watch continues on the next one after the last received change. If no node
+ * If a node fails or is slow, the watch continues on the next one after the last received change. If no node
  * has capacity for it, it waits. It fails only if the next changes were compacted (`COMPACTED`), if
  * a node refuses it (`WATCH_REFUSED`, or `PERMISSION_DENIED` and `NOT_AUTHENTICATED` because of its
  * user), if another cluster has replaced its own (`CLUSTER_CHANGED`), if its keyspace is gone
@@ -132,7 +135,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   readonly #addresses: AddressBook;
   readonly #knownAddresses: () => readonly string[];
   readonly #preferredAddresses: (() => readonly string[]) | undefined;
-  /** The preferred addresses that the watch has tried since a node last accepted it. */
+  /** The addresses that the watch has tried since a node last accepted it. */
   readonly #tried = new Set<string>();
   readonly #signal: AbortSignal | undefined;
   readonly #request: Omit<WatchRequest, "startRevision">;
@@ -146,6 +149,9 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   #nextRevision: Revision;
   #queue = new ChangeQueue();
   #stream: OpenWatch | undefined;
+  readonly #monitor: WatchMonitor | undefined;
+  #monitored: MonitoredWatch | undefined;
+  #cancelMove: Cancel | undefined;
   /** Nodes that refused the watch for lack of capacity or of a log-in, in this round. */
   #refusals = 0;
   #firstClusterId: number | undefined;
@@ -187,6 +193,8 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
       readonly acceptsCluster?: (address: string, clusterId: number) => boolean;
       /** Gets the changes in place of the callers of `next`. */
       readonly sink?: ChangeSink | undefined;
+      /** Default: the watch leaves only a node that fails. */
+      readonly monitor?: WatchMonitor;
       closed(watch: Watch): void;
     },
   ) {
@@ -194,6 +202,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     this.#ports = ports;
     this.#backoff = new Backoff(ports, "a watch");
     this.#sink = parts.sink;
+    this.#monitor = parts.monitor;
     this.#signal = options.signal;
     this.#addresses = addresses;
     this.#knownAddresses = () => parts.knownAddresses();
@@ -262,6 +271,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     this.#retry.stop();
     this.#signal?.removeEventListener("abort", this.#abort);
     this.#stream?.close();
+    this.#stopMonitoring();
     this.#closed(this);
     this.#notStarted(this.#failure ?? closedError("not-applied"));
     this.#answer();
@@ -290,6 +300,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     this.#isPaused = false;
     const request = { ...this.#request, startRevision: this.#nextRevision };
     const address = this.#nextAddress();
+    this.#monitored = this.#monitor?.add(address, { move: () => this.#move() });
     this.#stream = this.#ports.transport.open(address, request, {
       acceptsCluster: (clusterId) => this.#acceptsCluster(address, clusterId),
       created: (revision) => {
@@ -311,11 +322,38 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   }
 
   #nextAddress(): string {
-    const untried = this.#preferredAddresses?.().filter((one) => !this.#tried.has(one)) ?? [];
-    if (untried.length === 0) return this.#addresses.current;
-    const address = untried[this.#ports.random.uint32() % untried.length] as string;
+    const isAvoided = (one: string): boolean => this.#monitor?.isAvoided(one) === true;
+    const isCandidate = (one: string): boolean => !this.#tried.has(one) && !isAvoided(one);
+    const { current, all } = this.#addresses;
+    let untried = this.#preferredAddresses?.().filter(isCandidate) ?? [];
+    if (untried.length === 0 && isAvoided(current)) untried = all.filter(isCandidate);
+    const address =
+      untried.length === 0 ? current : (untried[this.#ports.random.uint32() % untried.length] as string);
     this.#tried.add(address);
     return address;
+  }
+
+  #move(): void {
+    if (this.#cancelMove !== undefined) return;
+    // The last change of a quiet watch may be compacted, so it needs a recent revision to resume.
+    this.requestProgress();
+    this.#cancelMove = this.#ports.clock.timer(PROGRESS_WAIT_MS, () => {
+      this.#cancelMove = undefined;
+      // The consumer is the bottleneck, and the stream may buffer changes that are compacted.
+      if (this.#isPaused) return;
+      this.#stream?.close();
+      this.#stopMonitoring();
+      this.#addresses.adopt(this.#knownAddresses());
+      this.#tried.clear();
+      this.#open();
+    });
+  }
+
+  #stopMonitoring(): void {
+    this.#monitored?.close();
+    this.#monitored = undefined;
+    this.#cancelMove?.();
+    this.#cancelMove = undefined;
   }
 
   #keepsCluster(address: string, clusterId: number): boolean {
@@ -325,6 +363,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   }
 
   #refusedByNode(refusal: RequestError): void {
+    this.#stopMonitoring();
     this.#refusals = (this.#refusals + 1) % this.#addresses.size;
     if (this.#refusals > 0) this.#retryOnNextNode();
     else if (!isTemporary(refusal)) this.fail(refusal);
@@ -332,6 +371,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   }
 
   #retryOnNextNode(): void {
+    this.#stopMonitoring();
     if (this.#isOver) return;
     this.#addresses.adopt(this.#knownAddresses());
     this.#addresses.advance();
@@ -340,6 +380,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
 
   #changed(changes: readonly ReportedChange[], revision: Revision): void {
     if (this.#isOver) return;
+    this.#monitored?.received();
     if (this.#sink === undefined) for (const change of changes) this.#queue.add(new Change(change));
     const last = changes.at(-1)?.kv.modRevision ?? revision;
     this.#nextRevision = Math.max(this.#nextRevision, last + 1);

@@ -1,0 +1,105 @@
+import type { Cancel, Millis } from "@holdfast/protocol/runtime";
+import { NodeProbe, PROBE_TIMEOUT_MS, type ProbePorts } from "./node-probe.ts";
+
+/** Enough rounds to notice 10% packet loss. */
+const ROUNDS = 40;
+/** The number of peers that take turns as the reference. */
+const REFERENCES_MAX = 2;
+/** The pause between rounds, in ms. A client with little traffic also probes little. */
+export const PROBE_PAUSE_MS = { busy: 50, quiet: 250, max: 1000 } as const;
+/** The pause is at least this many round trips, so that probes back off on a loaded cluster. */
+const PAUSE_ROUND_TRIPS = 10;
+/** Smaller differences are scheduling noise, in ms. */
+const NOISE_MS = 25;
+
+export function isMuchSlower(ms: Millis, referenceMs: Millis): boolean {
+  return ms > 2 * referenceMs + NOISE_MS;
+}
+
+/** `unknown`: the node, or all of its peers, could not be measured. */
+export type ComparisonResult = "slow" | "normal" | "unknown";
+
+interface ComparisonOptions {
+  readonly address: string;
+  /** In order of preference. */
+  readonly peers: readonly string[];
+  /** The node is slow once it has lost this many rounds. A timeout counts twice. */
+  readonly lossesMax: number;
+  /** When the client last received a response or a watch event. */
+  activeAt(): Millis;
+  /** `referenceMs` is the latest latency of a peer. */
+  done(result: ComparisonResult, referenceMs: Millis): void;
+}
+
+interface Reference {
+  readonly probe: NodeProbe;
+  wins: number;
+}
+
+/**
+ * Decides whether a node is slower than its peers. Each round probes the node and one peer at the
+ * same moment, so that a slow cluster or a blocked client affects both alike.
+ */
+export class NodeComparison {
+  readonly #ports: ProbePorts;
+  readonly #options: ComparisonOptions;
+  readonly #probe: NodeProbe;
+  #references: readonly Reference[];
+  #rounds = 0;
+  #referenceMs: Millis = 0;
+  #cancelPause: Cancel;
+  #isStopped = false;
+
+  constructor(ports: ProbePorts, options: ComparisonOptions) {
+    this.#ports = ports;
+    this.#options = options;
+    this.#probe = new NodeProbe(ports, options.address);
+    this.#references = options.peers.map((peer) => ({ probe: new NodeProbe(ports, peer), wins: 0 }));
+    this.#cancelPause = ports.clock.timer(0, () => void this.#round());
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    this.#cancelPause();
+    this.#probe.close();
+    for (const { probe } of this.#references) probe.close();
+  }
+
+  async #round(): Promise<void> {
+    const turn = this.#rounds++ % Math.min(REFERENCES_MAX, this.#references.length);
+    const reference = this.#references[turn];
+    if (reference === undefined) return this.#finish("unknown");
+    const [ms, referenceMs] = await Promise.all([this.#probe.measure(), reference.probe.measure()]);
+    if (this.#isStopped) return;
+    if (ms === undefined) return this.#finish("unknown");
+    this.#score(reference, ms, referenceMs);
+    const losses = this.#references.reduce((sum, { wins }) => sum + wins, 0);
+    if (losses >= this.#options.lossesMax) return this.#finish("slow");
+    if (this.#rounds === ROUNDS) return this.#finish("normal");
+    this.#cancelPause = this.#ports.clock.timer(this.#pauseMs(), () => void this.#round());
+  }
+
+  #score(reference: Reference, ms: Millis, referenceMs: Millis | undefined): void {
+    if (referenceMs === undefined || referenceMs >= PROBE_TIMEOUT_MS) {
+      reference.probe.close();
+      this.#references = this.#references.filter((other) => other !== reference);
+    } else if (isMuchSlower(referenceMs, ms)) {
+      // A peer that is just as erratic is no better place to go.
+      reference.wins = 0;
+    } else {
+      this.#referenceMs = referenceMs;
+      if (isMuchSlower(ms, referenceMs)) reference.wins += ms >= PROBE_TIMEOUT_MS ? 2 : 1;
+    }
+  }
+
+  #pauseMs(): Millis {
+    const { busy, quiet, max } = PROBE_PAUSE_MS;
+    const isBusy = this.#ports.clock.now() - this.#options.activeAt() < quiet;
+    return Math.min(max, Math.max(isBusy ? busy : quiet, PAUSE_ROUND_TRIPS * this.#referenceMs));
+  }
+
+  #finish(result: ComparisonResult): void {
+    this.stop();
+    this.#options.done(result, this.#referenceMs);
+  }
+}

@@ -1,0 +1,132 @@
+import type { Cancel, Millis } from "@holdfast/protocol/runtime";
+import { PROBE_PAUSE_MS } from "./node-comparison.ts";
+import { NodeProbe, type ProbePorts } from "./node-probe.ts";
+import type { SlowNodes } from "./slow-nodes.ts";
+
+/** The probe interval for a node whose watches are silent, in ms. */
+const IDLE_PROBE_MS = 3000;
+/** Busy watches add one probe for this many responses, at most four a second. */
+const RESPONSES_PER_PROBE = 8;
+/** After a slow probe, up to this many responses each trigger another one. */
+const FOLLOW_UPS = 20;
+
+interface MovableWatch {
+  /** Continues on another node. */
+  move(): void;
+}
+
+/** A watch's registration with the node that serves it. */
+export interface MonitoredWatch {
+  received(): void;
+  close(): void;
+}
+
+/**
+ * Probes the nodes that serve a client's watches, and moves the watches off slow ones. A watch
+ * cannot tell by itself whether its events are late, or whether silence means that nothing changed.
+ */
+export class WatchMonitor {
+  readonly #ports: ProbePorts;
+  readonly #slowNodes: SlowNodes;
+  readonly #sessionAddress: () => string | undefined;
+  readonly #nodes = new Map<string, WatchedNode>();
+
+  constructor(ports: ProbePorts, slowNodes: SlowNodes, sessionAddress: () => string | undefined) {
+    this.#ports = ports;
+    this.#slowNodes = slowNodes;
+    this.#sessionAddress = sessionAddress;
+  }
+
+  isAvoided(address: string): boolean {
+    return this.#slowNodes.isAvoided(address);
+  }
+
+  add(address: string, watch: MovableWatch): MonitoredWatch {
+    const node =
+      this.#nodes.get(address) ??
+      new WatchedNode(this.#ports, this.#slowNodes, { address, review: () => this.review() });
+    this.#nodes.set(address, node);
+    node.watches.add(watch);
+    return {
+      received: () => node.received(),
+      close: () => {
+        if (!node.watches.delete(watch) || node.watches.size > 0) return;
+        node.stop();
+        this.#nodes.delete(address);
+      },
+    };
+  }
+
+  /** Moves the watches off avoided nodes, once the session proves a better node reachable. */
+  review(): void {
+    const connected = this.#sessionAddress();
+    if (connected === undefined || this.isAvoided(connected)) return;
+    for (const [address, { watches }] of this.#nodes)
+      if (this.isAvoided(address)) for (const watch of watches) watch.move();
+  }
+}
+
+class WatchedNode {
+  readonly watches = new Set<MovableWatch>();
+  readonly #ports: ProbePorts;
+  readonly #slowNodes: SlowNodes;
+  readonly #address: string;
+  readonly #review: () => void;
+  readonly #probe: NodeProbe;
+  /** `undefined` while a probe is in flight. */
+  #cancelTimer: Cancel | undefined;
+  #checkedAt: Millis;
+  #responses = 0;
+  #followUps = 0;
+
+  constructor(
+    ports: ProbePorts,
+    slowNodes: SlowNodes,
+    { address, review }: { readonly address: string; readonly review: () => void },
+  ) {
+    this.#ports = ports;
+    this.#slowNodes = slowNodes;
+    this.#address = address;
+    this.#review = review;
+    this.#probe = new NodeProbe(ports, address);
+    this.#checkedAt = ports.clock.now();
+    this.#schedule(IDLE_PROBE_MS);
+  }
+
+  received(): void {
+    this.#slowNodes.noteWatchEvent();
+    const sinceMs = this.#ports.clock.now() - this.#checkedAt;
+    const isDue =
+      this.#followUps > 0
+        ? sinceMs >= PROBE_PAUSE_MS.busy
+        : ++this.#responses >= RESPONSES_PER_PROBE && sinceMs >= PROBE_PAUSE_MS.quiet;
+    if (isDue && this.#cancelTimer !== undefined) void this.#check();
+  }
+
+  stop(): void {
+    this.#cancelTimer?.();
+    this.#probe.close();
+  }
+
+  #schedule(delayMs: Millis): void {
+    this.#cancelTimer = this.#ports.clock.timer(delayMs, () => void this.#check());
+  }
+
+  async #check(): Promise<void> {
+    const { clock } = this.#ports;
+    this.#cancelTimer?.();
+    this.#cancelTimer = undefined;
+    // The session's own calls already measure its node.
+    const isMeasured = this.#slowNodes.hasServedCall(this.#address, PROBE_PAUSE_MS.quiet);
+    const isNeeded = this.#slowNodes.hasChoice && !isMeasured;
+    const ms = isNeeded ? await this.#probe.measure() : undefined;
+    if (this.watches.size === 0) return;
+    const isSuspicious = ms !== undefined && this.#slowNodes.observe(this.#address, ms);
+    this.#followUps = isSuspicious ? FOLLOW_UPS : Math.max(0, this.#followUps - 1);
+    this.#responses = 0;
+    // After a failure, events must not cause a reconnect each.
+    this.#checkedAt = clock.now() + (isNeeded && ms === undefined ? IDLE_PROBE_MS : 0);
+    this.#schedule(isSuspicious ? PROBE_PAUSE_MS.quiet : IDLE_PROBE_MS);
+    this.#review();
+  }
+}

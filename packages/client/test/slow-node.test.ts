@@ -1,0 +1,151 @@
+import { SeededRandom } from "@holdfast/base";
+import { describe, expect, test } from "vitest";
+import { Holdfast } from "../src/core/holdfast.ts";
+import type { WatchListener, WatchTransport } from "../src/core/watch/watch-transport.ts";
+import { type ClientFixture, connectedWithSession, N1, N2, N3, track, versionOf } from "./client-fixture.ts";
+
+type Delay = (fixture: ClientFixture) => () => number;
+
+const lossy: Delay = () => {
+  const random = new SeededRandom(1);
+  return () => (random.uint32() % 100 < 19 ? 200 : 1);
+};
+const FAULTS: readonly (readonly [string, Delay])[] = [
+  ["50 ms of delay each way", () => () => 100],
+  ["10% packet loss each way", lossy],
+  ["pauses of 600 ms a second", ({ time }) => () => Math.max(1, 600 - (time.clock.now() % 1000))],
+  ["a cut link", () => () => 3_600_000],
+];
+
+async function onLeader(): Promise<ClientFixture> {
+  const fixture = await connectedWithSession();
+  fixture.cluster.leader = N1;
+  fixture.cluster.reportMembers();
+  await fixture.time.settle();
+  return fixture;
+}
+
+/** Sends 10 puts and 10 serializable gets a second. Returns the nodes that received any. */
+async function load({ time, cluster, client }: ClientFixture, seconds: number) {
+  cluster.seen.length = 0;
+  for (let call = 0; call < 10 * seconds; call++) {
+    track(client.put("a", "1"));
+    track(client.get("a", { serializable: true }));
+    await time.pass(100);
+  }
+  const nodes = (serializable: boolean) => [...new Set(
+    cluster.seen.filter(({ frame }) => frame.kind === "request" && frame.serializable === serializable).map(({ address }) => address),
+  )].sort();
+  return { puts: nodes(false), gets: nodes(true) };
+}
+
+describe("calls", () => {
+  test.for(FAULTS)("avoid a leader with %s until it recovers", async ([, delay]) => {
+    const fixture = await onLeader();
+    fixture.cluster.delaysMs.set(N1, delay(fixture));
+    await load(fixture, 6);
+
+    const { puts, gets } = await load(fixture, 20);
+    expect(puts).not.toContain(N1);
+    expect(gets).toEqual([N2, N3]);
+
+    fixture.cluster.delaysMs.clear();
+    await load(fixture, 35);
+    expect(fixture.session.address).toBe(N1);
+    expect(await versionOf(fixture, "a")).toBe(610);
+  });
+
+  test("cause no probes on a healthy cluster", async () => {
+    const fixture = await onLeader();
+    await load(fixture, 10);
+
+    expect(fixture.cluster.probed).toEqual([]);
+  });
+
+  test("stay on the leader, and stop probing, if all nodes are slow", async () => {
+    const fixture = await onLeader();
+    const random = new SeededRandom(1);
+    for (const node of [N1, N2, N3]) fixture.cluster.delaysMs.set(node, () => 40 + (random.uint32() % 40));
+    expect((await load(fixture, 35)).puts).toEqual([N1]);
+    fixture.cluster.probed.length = 0;
+
+    expect((await load(fixture, 20)).puts).toEqual([N1]);
+    expect(fixture.cluster.probed).toEqual([]);
+  });
+
+  test("use a slow node if the others are down", async () => {
+    const fixture = await onLeader();
+    fixture.cluster.delaysMs.set(N1, 100);
+    await load(fixture, 4);
+    fixture.cluster.kill(N2, N3);
+
+    expect((await load(fixture, 1)).puts).toEqual([N1]);
+  });
+});
+
+describe("an idle client", () => {
+  test("follows a leadership transfer within a second", async () => {
+    const { time, cluster, session } = await onLeader();
+    cluster.leader = N3;
+    cluster.reportMembers();
+    await time.pass(1000);
+
+    expect(session.address).toBe(N3);
+  });
+
+  test("avoids a node for as long as the cluster reports it as degraded", async () => {
+    const { time, cluster, session } = await onLeader();
+    cluster.degraded = [N1];
+    cluster.reportMembers();
+    for (const ms of [250, 120_000]) {
+      await time.pass(ms);
+      expect([N2, N3]).toContain(session.address);
+    }
+
+    cluster.degraded = [];
+    cluster.reportMembers();
+    await time.pass(10_000);
+    expect(session.address).toBe(N1);
+  });
+});
+
+test("a client that only holds a lease leaves a slow node", async () => {
+  const { time, cluster, session, client } = await onLeader();
+  track(client.lease({ ttlSeconds: 10 }));
+  await time.settle();
+  cluster.delaysMs.set(N1, 100);
+  await time.pass(9000);
+
+  expect([N2, N3]).toContain(session.address);
+});
+
+test.for(FAULTS)("a client that only watches leaves a node with %s", async ([name, delay]) => {
+  const fixture = await onLeader();
+  const { time, cluster, session } = fixture;
+  const opened: { address: string; from: number; listener: WatchListener }[] = [];
+  const ignore = () => undefined;
+  const transport: WatchTransport = {
+    open: (address, { startRevision }, listener) => {
+      opened.push({ address, from: startRevision, listener });
+      return { pause: ignore, resume: ignore, requestProgress: ignore, close: ignore };
+    },
+    close: ignore,
+  };
+  const watching = { ports: { ...session.ports, transport }, limits: session.limits };
+  const client = new Holdfast(session, { status: () => Promise.reject(new Error()) }, { timeoutMs: 5000, watching });
+  client.watch("a", { from: 1 });
+  const { address = "", listener } = opened[0] ?? {};
+  cluster.delaysMs.set(address, delay(fixture));
+
+  let revision = 0;
+  for (let ms = 0; ms < 9000; ms += 25) {
+    if (opened.length === 1 && name !== "a cut link") listener?.changed([], ++revision);
+    await time.pass(25);
+  }
+
+  expect(opened.map(({ from }) => from)).toEqual([1, revision + 1]);
+  expect(opened[1]?.address).not.toBe(address);
+  void client.close();
+  await time.pass(2000);
+  expect(cluster.streams).toBe(0);
+});
