@@ -47,10 +47,20 @@ groups:
           summary: "{{ $labels.instance }} does not respond, or its replica of default has failed."
           next: "Read the last lines of its log, and start it again."
 
+      # Peers report a degraded node too. The alerts for its symptoms stay silent.
+      - alert: HoldfastNodeDegraded
+        expr: max by (job, member, cause) (holdfast_member_degraded{job="holdfast"}) == 1
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.member }} is much slower than its peers, or cut off from them. Cause: {{ $labels.cause }}."
+          next: "`holdfast doctor` shows the measurement. See docs/guides/troubleshoot.md#a-degraded-node."
+
       - alert: HoldfastOverloaded
         expr: >-
-          holdfast_degradation_level{job="holdfast"} >= 1 < 3
-          or holdfast_keyspace_degradation_level{job="holdfast"} >= 1 < 3
+          (holdfast_degradation_level{job="holdfast"} >= 1 < 3
+          or holdfast_keyspace_degradation_level{job="holdfast"} >= 1 < 3)
+          unless on (job, instance) holdfast_degraded{job="holdfast"} == 1
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -65,7 +75,9 @@ groups:
           next: "Look for a slow disk, a busy processor or lost packets, then for a too short raft.electionTimeoutMs."
 
       - alert: HoldfastSlowDisk
-        expr: histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket{job="holdfast"}[5m])) > 0.1
+        expr: >-
+          histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket{job="holdfast"}[5m])) > 0.1
+          unless on (job, instance) holdfast_degraded{job="holdfast"} == 1
         for: 10m
         labels: { severity: warning }
         annotations:
@@ -86,6 +98,7 @@ groups:
         expr: >-
           (scalar(max(etcd_server_proposals_committed_total{job="holdfast"}))
           - etcd_server_proposals_applied_total{job="holdfast"}) > 5000
+          unless on (job, instance) holdfast_degraded{job="holdfast"} == 1
         for: 5m
         labels: { severity: warning }
         annotations:

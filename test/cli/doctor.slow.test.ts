@@ -43,7 +43,7 @@ function found(
 }
 
 const FAULTS: readonly (readonly [code: string, faults: Faults, problem: string])[] = [
-  ["slow-disk", { disk: { delayMs: 200 } }, "the disk of n1 is slow"],
+  ["slow-disk", { disk: { delayMs: 200 } }, "n1 is degraded: slow disk"],
   ["disk-full", { disk: { full: true } }, "the disk of n1 is full"],
   ["clock", { clockOffsetMs: -3_600_000 }, "the clock of n1 is 3600.0 s behind the others"],
   ["stall", { stallMs: 2_000 }, "n1 did not run for a while"],

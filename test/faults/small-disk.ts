@@ -32,6 +32,12 @@ export class SmallDisk implements AsyncDisposable {
     return new SmallDisk(path);
   }
 
+  /** Blocks all writes to an image until the result is disposed. */
+  freeze(): Disposable {
+    run("fsfreeze", "--freeze", this.path);
+    return { [Symbol.dispose]: () => run("fsfreeze", "--unfreeze", this.path) };
+  }
+
   async freeBytes(): Promise<number> {
     const { bavail, bsize } = await statfs(this.path);
     return bavail * bsize;

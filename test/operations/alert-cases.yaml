@@ -268,6 +268,21 @@ tests:
           - { labels: '{alertname="HoldfastBackupSnapshotOld"}', value: 1 }
           - { labels: '{alertname="HoldfastBackupNotTested"}', value: 1 }
 
+  - name: a degraded node raises one alert with its root cause
+    interval: 1m
+    input_series:
+      - { series: 'holdfast_degraded{job="holdfast", instance="n2"}', values: "1x20" }
+      - { series: 'holdfast_degradation_level{job="holdfast", instance="n2"}', values: "2x20" }
+      - series: 'holdfast_member_degraded{job="holdfast", instance="n1", member="n2", cause="disk"}'
+        values: "1x20"
+      - series: 'holdfast_member_degraded{job="holdfast", instance="n2", member="n2", cause="disk"}'
+        values: "1x20"
+    promql_expr_test:
+      - expr: count by (alertname, member, cause) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - { labels: '{alertname="HoldfastNodeDegraded", member="n2", cause="disk"}', value: 1 }
+
   - name: one keyspace is in trouble, and a node that is cut off misjudges another
     interval: 1m
     input_series:

@@ -25,6 +25,8 @@ const DASHBOARD = new URL(
 const SERIES = /\b(etcd|grpc|holdfast|process|nodejs)_\w+(?=\{)/g;
 /** Only clusters with TLS have this series. */
 const ONLY_WITH_TLS = "holdfast_certificate_expiry_days";
+/** `frozen-disk.release.test.ts` checks this series. */
+const ONLY_WHILE_DEGRADED = "holdfast_member_degraded";
 
 test("Prometheus raises each alert in the cases for it, and none for a healthy cluster", async (context) => {
   requireTool("promtool", context);
@@ -35,7 +37,7 @@ test("Prometheus raises each alert in the cases for it, and none for a healthy c
 });
 
 test.each([
-  { who: "alerts", file: ALERTS, missing: [ONLY_WITH_TLS] },
+  { who: "alerts", file: ALERTS, missing: [ONLY_WHILE_DEGRADED, ONLY_WITH_TLS] },
   { who: "dashboard", file: DASHBOARD, missing: [] },
 ])("a node has all series that the $who read", async ({ file, missing }) => {
   const [node] = cluster().nodes;

@@ -21,6 +21,8 @@ export interface Scenario {
   readonly budgets: {
     /** The longest time without an acknowledged write, in ms. */
     readonly gapMs?: number | undefined;
+    /** The median write latency, in ms. */
+    readonly p50Ms?: number | undefined;
     /** The 99th percentile of the duration of a write, in ms. */
     readonly p99Ms?: number | undefined;
     /** @default 0 */
@@ -80,6 +82,7 @@ const scenario: z.ZodType<Scenario> = z.strictObject({
   repeat: z.int().min(1).max(REPEAT_MAX).default(1),
   budgets: z.strictObject({
     gapMs: duration.optional(),
+    p50Ms: duration.optional(),
     p99Ms: duration.optional(),
     failedWrites: z.int().min(0).default(0),
   }),

@@ -18,6 +18,7 @@ export { Lock } from "./core/claims/lock.ts";
 export { CLIENT_LIMITS, type ClientLimits } from "./core/client-limits.ts";
 export type {
   EndpointStatus,
+  DegradedNodeReport,
   NodeDescription,
   NodeDown,
   NodeUp,

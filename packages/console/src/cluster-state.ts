@@ -5,6 +5,7 @@ import {
   type ClusterView,
   type Condition,
   clusterVerdict,
+causeOf, degradedNodes,
   type Finding,
   findingsOf,
   clusterTolerance as toleranceOf,
@@ -194,6 +195,13 @@ function servingSummary(
   if (condition === "KEYSPACE DOWN" || keyspaces.state === "bad")
     return bad("Not all keyspaces take writes.", keyspaces.sentence);
   const isWhole = tolerance.failedNodes.length === 0;
+  const [degraded] = degradedNodes(viewOf(cluster).nodes);
+  if (isWhole && degraded !== undefined)
+    return {
+      state: "warning",
+      sentence: `Degraded. ${degraded.name}: ${causeOf(degraded)}.`,
+      detail: `${leader.name} leads. ${whenLeaderFails(cluster, leader, tolerance)}`,
+    };
   if (isWhole && condition === "DEGRADED")
     return {
       state: "warning",
@@ -270,7 +278,9 @@ export function problemsOf(cluster: ClusterState): readonly Finding[] {
     isOpen: false,
     now: Date.now(),
   }).filter(({ code }) => !SHOWN_ELSEWHERE.includes(code));
-  return [...cluster.nodes.flatMap(connectionProblems), ...mergeKeyspaces(found)].toSorted((a, b) =>
+  const degraded = degradedNodes(view.nodes).map(({ name }) => name);
+  const unexplained = cluster.nodes.filter(({ name }) => !degraded.includes(name));
+  return [...unexplained.flatMap(connectionProblems), ...mergeKeyspaces(found)].toSorted((a, b) =>
     a.severity.localeCompare(b.severity),
   );
 }

@@ -13,6 +13,7 @@ import {
   toleranceMembers,
   votesNow,
 } from "@holdfast/client/tolerance";
+import { causeOf, degradedNodes, isDegraded } from "./degraded-nodes.ts";
 import { clockProblem, isThrottleWarning, limitWarnings } from "./limit-warnings.ts";
 
 export type Condition =
@@ -94,7 +95,7 @@ export function clusterVerdict({ nodes, known, behind = NONE, placement }: Clust
   if (!hasQuorum) {
     return bad(
       "NO QUORUM",
-      `${workingOfTotal} ${takePart}; writes stop until ${missingNodes(tolerance)} back${problemsOf(answering, behind)}`,
+      `${workingOfTotal} ${takePart}; writes stop until ${missingNodes(tolerance)} back${problemsOf(answering, behind, known)}`,
     );
   }
   const leader = leaderOf(answering);
@@ -112,14 +113,14 @@ export function clusterVerdict({ nodes, known, behind = NONE, placement }: Clust
       .map((name) => `; the keyspace ${name} is not restored`)
       .join("") +
     refusalsOf(answering, placement);
-  const isHealthy = isWhole && keyspaces === "";
+  const isHealthy = isWhole && keyspaces === "" && degradedNodes(answering).length === 0;
   const term = Math.max(...answering.map(({ raftTerm }) => raftTerm));
   const condition = isHealthy ? "HEALTHY" : "DEGRADED";
   const sentence = `${condition}: can lose ${lossesOf({ ...withKeyspaces(tolerance, placement), ...(isHealthy && { criticalNodes: [] }) })}; ${workingOfTotal} ${takePart}, leader ${leaderAddress}, term ${leader?.raftTerm ?? term}`;
   return {
     condition,
     state: isHealthy ? "good" : "degraded",
-    sentence: `${sentence}${missingOf(voters, answering)}${problemsOf(answering, behind)}${outOfReach(answering, known)}${keyspaces}`,
+    sentence: `${sentence}${missingOf(voters, answering)}${problemsOf(answering, behind, known)}${outOfReach(answering, known)}${keyspaces}`,
     acceptsWrites: true,
   };
 }
@@ -249,8 +250,9 @@ function seenMembers(
 ): readonly SeenMember[] {
   const members =
     known === undefined ? membersSeen(nodes, answering) : membersKnown(known, answering);
-  const isBehind = ({ id }: SeenMember): boolean =>
-    behind.has(id) && answering.some((node) => node.memberId === id && !isFull(node));
+  const isolated = degradedNodes(answering).flatMap(({ name, cause }) => cause === "isolated" ? name : []);
+  const isBehind = ({ id, member }: SeenMember): boolean =>
+    (behind.has(id) || isolated.includes(member.name)) && answering.some((node) => node.memberId === id && !isFull(node));
   // At least a majority is up to date, because a majority has all committed entries.
   return workingUntilQuorum(
     members.map((each) => (isBehind(each) ? withWorking(each, false) : each)),
@@ -333,18 +335,21 @@ function isFull({ errors }: NodeUp): boolean {
 function missingOf(voters: readonly SeenMember[], answering: readonly NodeUp[]): string {
   const names = voters
     .filter(({ id, member }) => !member.isWorking && answering.every((up) => up.memberId !== id))
+    .filter(({ member }) => !isDegraded(answering, member.name))
     .map(({ member }) => member.name);
   if (names.length === 0) return "";
   return `; ${names.join(", ")} ${names.length === 1 ? "is" : "are"} missing`;
 }
 
-/** Lists the responding nodes that do not count as working, with the reason. */
-function problemsOf(answering: readonly NodeUp[], behind: ReadonlySet<number>): string {
+/** Lists the degraded nodes, and the responding ones that do not count as working. */
+function problemsOf(answering: readonly NodeUp[], behind: ReadonlySet<number>, known: KnownMembers | undefined): string {
   return answering
     .map((node) => {
       if (isFull(node)) return `; ${node.endpoint} has a full disk`;
-      return behind.has(node.memberId) ? `; ${node.endpoint} does not catch up` : "";
+      const name = known?.members.find(({ id }) => id === node.memberId)?.name;
+      return behind.has(node.memberId) && !isDegraded(answering, name) ? `; ${node.endpoint} does not catch up` : "";
     })
+    .concat(degradedNodes(answering).map((one) => `; ${one.name} is degraded: ${causeOf(one)}`))
     .join("");
 }
 
@@ -371,6 +376,7 @@ function refusalsOf(answering: readonly NodeUp[], placement: Placement | undefin
 function outOfReach(answering: readonly NodeUp[], known: KnownMembers | undefined): string {
   const names = (known?.members ?? [])
     .filter(({ id, isConnected }) => isConnected && answering.every((node) => node.memberId !== id))
+    .filter(({ name }) => !isDegraded(answering, name))
     .map(({ name }) => name);
   return names.length === 0 ? "" : `; ${names.join(", ")} cannot be reached from here`;
 }

@@ -11,6 +11,7 @@ export {
   type Verdict,
   withKeyspaces,
 } from "./cluster-verdict.ts";
+export { causeOf, degradedNodes, unexplainedErrors } from "./degraded-nodes.ts";
 export { keyspaceTolerance } from "./keyspace-tolerance.ts";
 export { clockProblem, limitWarnings } from "./limit-warnings.ts";
 export type {

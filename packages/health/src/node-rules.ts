@@ -1,4 +1,6 @@
 import { byteCount } from "@holdfast/base";
+import type { ClusterView } from "./cluster-verdict.ts";
+import { isDegraded, unexplainedErrors } from "./degraded-nodes.ts";
 import { isThrottleWarning, limitWarnings } from "./limit-warnings.ts";
 import type { Finding, NodeObservation } from "./observation.ts";
 
@@ -14,8 +16,11 @@ const DNS_WARNING = "DNS ";
 const SHARED_CA_WARNING = "the peer port accepts";
 
 /** Returns the findings about one node by itself. */
-export function nodeFindings(node: NodeObservation): readonly Finding[] {
-  return RULES.flatMap((rule) => rule(node));
+export function nodeFindings(node: NodeObservation, view: ClusterView): readonly Finding[] {
+  // Whatever degrades a node also delays its fsyncs and fills its queues.
+  const symptoms = isDegraded(view.nodes, node.name) ? [disk, overload] : [];
+  const status = { ...node.status, errors: unexplainedErrors(node.status, node.name, view.nodes) };
+  return RULES.filter((rule) => !symptoms.includes(rule)).flatMap((rule) => rule({ ...node, status }));
 }
 
 /** Compares the writes to the log during the observation. */

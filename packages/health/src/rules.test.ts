@@ -381,3 +381,48 @@ test("doctor shows the quota warning of a node that has neither metrics nor limi
     expect.objectContaining({ cause }),
   );
 });
+
+function seeing(cause: string | undefined, status: Partial<NodeUp> = {}, degradationLevel = 0) {
+  const degradedNodes = cause === undefined ? [] : [{ name: "n2", cause, detail: "the measurement", peer: "n1" }];
+  const description = { ...build("0.4.0").status.description, degradedNodes, degradationLevel };
+  return { status: { ...status, description } };
+}
+
+test.each([
+  ["disk", "slow-disk", "slow disk"],
+  ["cpu", "slow-cpu", "starved of CPU or paused"],
+  ["network", "slow-network", "slow or lossy network"],
+  ["link", "peer-unreachable", "bad link to n1"],
+  ["isolated", "peer-unreachable", "cut off from its peers"],
+])("the root cause %s replaces the findings about its symptoms", (cause, code, text) => {
+  const peers = seeing(cause === "isolated" ? undefined : cause);
+  const errors = ["etcdserver: no leader", "no leader: an election is under way"];
+  const symptoms = {
+    'etcd_network_active_peers{Local="2",Remote="1"}': 0,
+    etcd_disk_wal_fsync_duration_seconds_count: 110,
+    etcd_disk_wal_fsync_duration_seconds_sum: 5,
+  };
+  const nodes = [
+    node(1, { 'etcd_network_active_peers{Local="1",Remote="2"}': 0 }, peers),
+    node(2, symptoms, seeing(cause, { leaderId: 0, errors }, 2)),
+    node(3, {}, peers),
+  ];
+  const seen = observation({ nodes, others: { events: [event("stall", 1)] } });
+
+  expect(findingsOf({ ...seen, view: { ...seen.view, behind: new Set([2]) } })).toMatchObject([
+    { code, problem: `n2 is degraded: ${text}`, cause: "the measurement" },
+  ]);
+});
+
+test("peers name the cause of a node that is too starved to respond", () => {
+  const nodes = [node(1, {}, seeing("cpu")), node(3, {}, seeing("cpu"))];
+  const silent = { ...down(2), reason: "no response in time" };
+
+  expect(findingsOf(observation({ nodes, down: [silent] }))).toMatchObject([{ code: "slow-cpu" }]);
+});
+
+test("a description that timed out is not another version", () => {
+  const nodes = [node(1, {}, build("0.4.0")), node(2), node(3, {}, build("0.4.0"))];
+
+  expect(findingsOf(observation({ nodes }))).toEqual([]);
+});

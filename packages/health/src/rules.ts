@@ -8,6 +8,7 @@ import {
   isOfNamedKeyspace,
   safetyOf,
 } from "./cluster-verdict.ts";
+import { causeOf, degradedNodes, isDegraded } from "./degraded-nodes.ts";
 import { keyspaceFindings } from "./keyspace-rules.ts";
 import { limitWarnings } from "./limit-warnings.ts";
 import { nodeFindings } from "./node-rules.ts";
@@ -28,7 +29,7 @@ export function findingsOf(observation: Observation): readonly Finding[] {
   const rules = isOfNamedKeyspace(observation.view.nodes) ? KEYSPACE_RULES : RULES;
   const found = [
     ...rules.flatMap((rule) => rule(observation)),
-    ...observation.nodes.flatMap(nodeFindings),
+    ...observation.nodes.flatMap((node) => nodeFindings(node, observation.view)),
     ...keyspaceFindings(observation.view),
     ...backupFindings(observation),
   ];
@@ -81,6 +82,35 @@ function alarms({ nodes, view }: Observation): readonly Finding[] {
   });
 }
 
+const REMEDIES: Readonly<Record<string, readonly [code: string, next: string]>> = {
+  disk: ["slow-disk", "check its disk for throttling, errors and other users (iostat -x 1)"],
+  cpu: ["slow-cpu", "check its CPU limit, other processes on its machine, and swapping"],
+  network: ["slow-network", "check its network for delay and packet loss (mtr)"],
+  link: ["peer-unreachable", "check the route and the firewall between the two nodes"],
+  isolated: ["peer-unreachable", "check its network, its firewall and its peer address"],
+  apply: ["behind", "check its load with holdfast cluster top, and its disk reads"],
+};
+
+/** One finding for each degraded node. The other rules leave out its symptoms. */
+function degraded(observation: Observation): readonly Finding[] {
+  return degradedNodes(observation.view.nodes).map((node): Finding => {
+    const [code, next] = REMEDIES[node.cause] ?? ["node-problem", "read its log"];
+    const isLink = code === "peer-unreachable";
+    // A dial error may reveal a wrong address or a rejected certificate.
+    const broken = brokenLinks(observation).find(
+      ({ name, member, reason }) => isLink && reason && [name, member.name].includes(node.name),
+    );
+    const dial = broken ? `; ${broken.name} cannot connect to ${broken.reason}` : "";
+    return {
+      code,
+      severity: isLink ? "error" : "warning",
+      problem: `${node.name} is degraded: ${causeOf(node)}`,
+      cause: node.detail + dial,
+      next: `${next}: docs/guides/troubleshoot.md#a-degraded-node`,
+    };
+  });
+}
+
 function nodesDown({ view }: Observation): readonly Finding[] {
   const { nodes, known } = view;
   return nodes.flatMap((node): readonly Finding[] => {
@@ -88,6 +118,7 @@ function nodesDown({ view }: Observation): readonly Finding[] {
     const member = known?.members.find(({ clientAddress }) => clientAddress === node.endpoint);
     const shown = member?.name || node.endpoint;
     const cause = node.reason.split("\n")[0] ?? "";
+    if (isDegraded(nodes, shown) && !cause.includes("connection refused")) return [];
     if (member === undefined && known?.isConfirmed === true) {
       const problem = `${shown} does not respond, and no member has this address`;
       const next = "remove it from --endpoints or HOLDFAST_ENDPOINTS; do not start a former member";
@@ -114,7 +145,7 @@ function nodesDown({ view }: Observation): readonly Finding[] {
 
 function behind({ view, nodes }: Observation): readonly Finding[] {
   return nodes
-    .filter(({ status }) => view.behind?.has(status.memberId))
+    .filter(({ name, status }) => view.behind?.has(status.memberId) && !isDegraded(view.nodes, name))
     .map(({ name }) => ({
       code: "behind",
       severity: "warning",
@@ -124,26 +155,33 @@ function behind({ view, nodes }: Observation): readonly Finding[] {
     }));
 }
 
+function links(observation: Observation): readonly Finding[] {
+  const { nodes } = observation.view;
+  return brokenLinks(observation)
+    .filter(({ name, member }) => !isDegraded(nodes, name) && !isDegraded(nodes, member.name))
+    .map(({ name, member, reason }) => ({
+      code: "peer-unreachable",
+      severity: "error",
+      problem: `${name} cannot connect to ${member.name} at ${member.peerAddress}`,
+      cause: reason ?? "the network between them drops packets, or the address is wrong",
+      next: `check the firewall; if the address is wrong: holdfast member update ${member.name} --peer HOST:PORT`,
+    }));
+}
+
 /** Pairs of responding nodes without a connection. */
-function links({ nodes, view, events }: Observation): readonly Finding[] {
+function brokenLinks({ nodes, view, events }: Observation) {
   const members = view.known?.members ?? [];
   return nodes.flatMap(({ name, after }) =>
     members
       .filter((member) => nodes.some(({ status }) => status.memberId === member.id))
       .filter((member) => isDisconnected(after, member))
-      .map((member): Finding => {
+      .map((member) => {
         const about = `(peer ${member.name})`;
         const tried = events.findLast(
           ({ node, kind, text }) => node === name && kind === "connection" && text.includes(about),
         );
         const [, reason] = tried?.text.split(`${about}: `) ?? [];
-        return {
-          code: "peer-unreachable",
-          severity: "error",
-          problem: `${name} cannot connect to ${member.name} at ${member.peerAddress}`,
-          cause: reason ?? "the network between them drops packets, or the address is wrong",
-          next: `check the firewall; if the address is wrong: holdfast member update ${member.name} --peer HOST:PORT`,
-        };
+return { name, member, reason };
       }),
   );
 }
@@ -185,7 +223,9 @@ function clocks({ nodes }: Observation): readonly Finding[] {
 }
 
 function versions({ nodes }: Observation): readonly Finding[] {
-  const builds = nodes.map(({ name, status }) => {
+  // Among Holdfast nodes, a missing description is a request that timed out, not an etcd server.
+  const described = nodes.filter(({ status }) => status.description !== undefined);
+  const builds = (described.length > 0 ? described : nodes).map(({ name, status }) => {
     const { description } = status;
     return `${name}: ${description === undefined ? `etcd ${status.version}` : buildName(description)}`;
   });
@@ -241,7 +281,7 @@ function noAuthentication({ isOpen, view }: Observation): readonly Finding[] {
 }
 
 /** Problems of the recent past that the nodes no longer show. */
-function incidents({ events, now }: Observation): readonly Finding[] {
+function incidents({ events, now, view }: Observation): readonly Finding[] {
   const since = (minutes: number, kind: string) =>
     events.filter(
       (event) => event.kind === kind && Date.parse(event.time) > now - minutes * MINUTE_MS,
@@ -260,9 +300,10 @@ function incidents({ events, now }: Observation): readonly Finding[] {
             next: "holdfast cluster events --since 15m shows why each election began",
           },
         ];
+  const stalls = since(10, "stall").filter(({ node }) => !isDegraded(view.nodes, node));
   // The last one of each node.
   const last = new Map(
-    [...since(10, "stall"), ...since(10, "crash")].map((event) => [
+    [...stalls, ...since(10, "crash")].map((event) => [
       `${event.kind} ${event.node}`,
       event,
     ]),
@@ -387,12 +428,13 @@ function namesOf(nodes: readonly { readonly name: string }[]): string {
 }
 
 /** The other rules use metrics, events and settings of `default`. */
-const KEYSPACE_RULES: readonly Rule[] = [writesRefused, alarms, nodesDown, behind, limits, layout];
+const KEYSPACE_RULES: readonly Rule[] = [writesRefused, alarms, nodesDown, degraded, behind, limits, layout];
 
 const RULES: readonly Rule[] = [
   writesRefused,
   alarms,
   nodesDown,
+  degraded,
   links,
   behind,
   quota,

@@ -5,7 +5,12 @@ import type { Readiness } from "./readiness.ts";
 export type HealthChecks = Pick<HealthService, keyof HealthService> & {
   /** Checks that all replicas of a starting node have caught up and vote. */
   checkReplicas?(): Promise<HealthFinding>;
+  /** Names this node and the root cause while it is degraded or isolated. */
+  readonly degradation?: HealthFinding;
 };
+
+/** The read timeout on a degraded node, in ms. Probers commonly give up after one second. */
+const DEGRADED_READ_MS = 750;
 
 /** A node without a replica judges by the reports of the nodes to which it would forward. */
 export function reportedHealth(state: KeyspaceState | undefined, hasRoute: boolean): HealthChecks {
@@ -31,7 +36,7 @@ export function reportedHealth(state: KeyspaceState | undefined, hasRoute: boole
 export function nodeHealth(
   own: HealthChecks,
   readiness: Readiness,
-  isAbsent: boolean,
+  { isAbsent, degradation }: { readonly isAbsent: boolean; readonly degradation: HealthFinding },
 ): HealthChecks {
   const absence = isAbsent ? "the replica of default has failed, and recovers" : undefined;
   return {
@@ -41,7 +46,8 @@ export function nodeHealth(
     checkAuthentication: () => own.checkAuthentication(),
     checkLeader: () => own.checkLeader(),
     checkAlarms: (excluded) => own.checkAlarms(excluded),
-    checkReads: (options) => own.checkReads(options),
+    checkReads: (options) => own.checkReads(degradation === undefined ? options : { ...options, timeoutMs: DEGRADED_READ_MS }),
+degradation,
     checkReplicas: () => readiness.check(),
   };
 }

@@ -14,6 +14,7 @@ import { KeyspaceDispatch } from "./keyspaces/keyspace-dispatch.ts";
 import { healthOf } from "./keyspaces/keyspace-health.ts";
 import { onPort } from "./keyspaces/keyspace-ports.ts";
 import { type HandlerOptions, ServedKeyspaces } from "./keyspaces/served-keyspaces.ts";
+import { degradedMetrics } from "./telemetry/degraded-metrics.ts";
 import { EventLoopDelay, logStalls } from "./telemetry/event-loop-delay.ts";
 import { keyspaceMetrics, limitMetrics } from "./telemetry/keyspace-metrics.ts";
 import { LoadHistory } from "./telemetry/load-history.ts";
@@ -98,7 +99,7 @@ export class ClientEdge {
       isAbsent: () => node.isAbsent,
       standbyLagSeconds: () => standbyLagSeconds(node),
       degradationLevel: () => node.services.maintenance.degradationLevel(),
-      keyspaceSeries: async () => (await limitMetrics(node)) + (await keyspaceMetrics(node)),
+      keyspaceSeries: async () => (await degradedMetrics(node)) + (await limitMetrics(node)) + (await keyspaceMetrics(node)),
     });
     node.onStatus(() => this.metrics.noteLeader(node.replicas.default.replica.status().leader));
   }

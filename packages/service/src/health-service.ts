@@ -6,7 +6,7 @@ import { alarmsKnownTo } from "./maintenance-service.ts";
 /** A description of the problem; `undefined` if there is none. */
 export type HealthFinding = string | undefined;
 
-/** The timeout of a read, in ms. */
+/** The default timeout of a read, in ms. */
 const CHECK_MS = 5_000;
 
 /**
@@ -64,9 +64,9 @@ export class HealthService {
   }
 
   /** Checks that reads work. A linearizable read needs a quorum. */
-  async checkReads(options: { readonly linearizable: boolean }): Promise<HealthFinding> {
+  async checkReads(options: { readonly linearizable: boolean; readonly timeoutMs?: number }): Promise<HealthFinding> {
     try {
-      const context = { timeoutMs: CHECK_MS, requireLeader: options.linearizable };
+      const context = { timeoutMs: options.timeoutMs ?? CHECK_MS, requireLeader: options.linearizable };
       if (options.linearizable) await this.#replica.barrier(this.#calls.call(context));
       else await this.#replica.read(noSteps, this.#calls.read(context, false, undefined));
       return undefined;

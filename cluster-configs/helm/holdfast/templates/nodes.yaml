@@ -91,6 +91,7 @@ volumeMounts:
             httpGet: { path: /livez, port: metrics }
             timeoutSeconds: 5
             failureThreshold: 30
+          # No include=degraded: a pod on a slower machine would block every rollout.
           readinessProbe:
             httpGet: { path: "/readyz{{ if .Values.rootPassword.secretName }}?include=authentication{{ end }}", port: metrics }
             periodSeconds: 2

@@ -1,7 +1,7 @@
 import { codeOf } from "@holdfast/base";
 import type { EndpointStatus } from "@holdfast/client";
 import type { ClusterView, KnownMembers } from "@holdfast/health";
-import { isOfNamedKeyspace } from "@holdfast/health";
+import { degradedNodes, isOfNamedKeyspace } from "@holdfast/health";
 import { keyspacesAt, throwIfKeyspaceRefused } from "../with-client.ts";
 import { membersBehind } from "./members-behind.ts";
 
@@ -22,6 +22,13 @@ export async function askCluster(
   return { nodes, known, behind, ...(await askPlacement(nodes, timeoutMs)) };
 }
 
+/** Returns whom to ask about the whole cluster: only the leader while some node is degraded. */
+export function reliableEndpoints(nodes: readonly EndpointStatus[]): readonly string[] {
+  const leaders = nodes.filter((node) => node.kind === "up" && node.isLeader);
+  const chosen = leaders.length > 0 && degradedNodes(nodes).length > 0 ? leaders : nodes;
+  return chosen.map(({ endpoint }) => endpoint);
+}
+
 async function askPlacement(
   nodes: readonly EndpointStatus[],
   timeoutMs: number,
@@ -29,7 +36,7 @@ async function askPlacement(
   const knowing = nodes.filter((node) => node.kind === "up" && node.description?.hasKeyspaces);
   if (knowing.length === 0) return {};
   const keyspaces = await keyspacesAt(
-    knowing.map(({ endpoint }) => endpoint),
+    reliableEndpoints(knowing),
     timeoutMs,
   );
   return keyspaces.placement().then(
@@ -52,7 +59,7 @@ async function askAll(
     return { nodes: given, known: undefined };
   }
   const known = await knownMembers(
-    up.map(({ endpoint }) => endpoint),
+    reliableEndpoints(up),
     timeoutMs,
   );
   // A node without a replica of the keyspace returns the status of another node.

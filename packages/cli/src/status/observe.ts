@@ -7,7 +7,7 @@ import type {
   Observation,
 } from "@holdfast/health";
 import { requestEvents } from "../request-events.ts";
-import { askCluster } from "./ask-cluster.ts";
+import { askCluster, reliableEndpoints } from "./ask-cluster.ts";
 
 /** How long the nodes are observed, in ms. */
 const OBSERVED_MS = 3_000;
@@ -17,6 +17,8 @@ const OBSERVED_MS = 3_000;
  */
 const LEASES = 6;
 const EVENTS_MS = 3_600_000;
+/** A slower response would look like clock skew, in ms. */
+const CLOCK_SAMPLE_MS_MAX = 1_000;
 const NO_METRICS: Metrics = new Map();
 
 interface Sample {
@@ -33,13 +35,14 @@ export async function observe(
   const up = view.nodes.filter(isUp);
   const addresses = up.map(({ endpoint }) => endpoint);
   const before = await Promise.all(addresses.map((address) => sample(address, timeoutMs)));
-  await writeALittle(addresses, timeoutMs);
+  const reliable = reliableEndpoints(up);
+  await writeALittle(reliable, timeoutMs);
   const [after, faults, events, healing, isOpen] = await Promise.all([
     Promise.all(addresses.map((address) => sample(address, timeoutMs))),
     Promise.all(addresses.map((address) => allowsFaults(address, timeoutMs))),
-    recentEvents(addresses, timeoutMs),
+    recentEvents(reliable, timeoutMs),
     healingDecisions(up, timeoutMs),
-    isOpenToAll(addresses, timeoutMs),
+    isOpenToAll(reliable, timeoutMs),
   ]);
   const nodes = up.map(
     (status, at): NodeObservation => ({
@@ -67,8 +70,9 @@ async function sample(address: string, timeoutMs: number): Promise<Sample> {
   const askedAt = Date.now();
   const metrics = await requestMetrics(address, timeoutMs).catch(() => NO_METRICS);
   const clock = metrics.get("holdfast_clock_seconds");
-  const middle = (askedAt + Date.now()) / 2;
-  return { metrics, clockOffsetMs: clock === undefined ? undefined : clock * 1000 - middle };
+  const tookMs = Date.now() - askedAt;
+  const isUsable = clock !== undefined && tookMs < CLOCK_SAMPLE_MS_MAX;
+  return { metrics, clockOffsetMs: isUsable ? clock * 1000 - askedAt - tookMs / 2 : undefined };
 }
 
 /** Leases change neither keys nor revisions, and these end by themselves. */

@@ -1,6 +1,6 @@
 import { buildName, byteCount, hexId } from "@holdfast/base";
 import type { ClusterMember, EndpointStatus, NodeUp } from "@holdfast/client";
-import { clockProblem, isUninitialized, type KnownMembers, limitWarnings } from "@holdfast/health";
+import { causeOf, degradedNodes, unexplainedErrors, clockProblem, isUninitialized, type KnownMembers, limitWarnings } from "@holdfast/health";
 
 export const STATUS_HEAD: readonly string[] = [
   "ENDPOINT",
@@ -25,8 +25,10 @@ export function statusRow(
   all: readonly EndpointStatus[],
   known?: KnownMembers,
 ): readonly string[] {
+  const member = known?.members.find(({ id, clientAddress }) => node.kind === "up" ? id === node.memberId : clientAddress === node.endpoint);
+  const degraded = degradedNodes(all).find(({ name }) => name === member?.name);
+  const rootCause = degraded && `${causeOf(degraded)}: ${degraded.detail}`;
   if (node.kind === "down") {
-    const member = known?.members.find(({ clientAddress }) => clientAddress === node.endpoint);
     const works = member?.isConnected === true;
     const unknown = STATUS_HEAD.slice(4, -1).map(() => "-");
     return [
@@ -35,25 +37,25 @@ export function statusRow(
       zoneOf(member),
       works ? "unreachable" : "down",
       ...unknown,
-      `${works ? "works, but cannot be reached from here: " : ""}${firstLine(node.reason)}`,
+      rootCause ?? `${works ? "works, but cannot be reached from here: " : ""}${firstLine(node.reason)}`,
     ];
   }
   const furthest = Math.max(...all.map((other) => (other.kind === "up" ? other.raftIndex : 0)));
   return [
     node.endpoint,
     isUninitialized(node) ? "-" : node.memberId.toString(16),
-    zoneOf(known?.members.find(({ id }) => id === node.memberId)),
+    zoneOf(member),
     roleOf(node, all, known),
     String(node.raftTerm),
     String(node.revision),
     String(node.raftAppliedIndex),
     `${Math.max(0, furthest - node.raftAppliedIndex)}${standbyLag(node)}`,
-    versionOf(node),
+    versionOf(node, all),
     byteCount(node.stateBytes),
     memoryOf(node),
     [
-      ...overload(node),
-      ...node.errors.map((error) => problemOf(firstLine(error), known)),
+      ...(rootCause === undefined ? overload(node) : [rootCause]),
+      ...unexplainedErrors(node, member?.name, all).map((error) => problemOf(firstLine(error), known)),
       ...(node.description?.warnings ?? []),
       ...limits(node),
     ].join("; "),
@@ -121,9 +123,11 @@ function roleOf(
   return leaderId === 0 ? "no leader" : "follower";
 }
 
-/** Nodes of etcd have no `description`. */
-function versionOf({ description, version }: NodeUp): string {
-  return description === undefined ? `etcd ${version}` : buildName(description);
+/** A node without a `description` is an etcd server, or was too slow to send one. */
+function versionOf({ description, version, clusterId }: NodeUp, all: readonly EndpointStatus[]): string {
+  if (description !== undefined) return buildName(description);
+  const isHoldfast = all.some((one) => one.kind === "up" && one.clusterId === clusterId && one.description);
+  return isHoldfast ? "-" : `etcd ${version}`;
 }
 
 function zoneOf(member: ClusterMember | undefined): string {

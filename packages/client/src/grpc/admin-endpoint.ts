@@ -126,6 +126,7 @@ export class AdminEndpoint implements AdminNode {
       memoryBudgetBytes: Number(wire.memory_budget_bytes),
       limits: wire.limits,
       clockOffsetSeconds: wire.clock_offset_seconds,
+degradedNodes: wire.degraded_nodes,
       hasKeyspaces: wire.has_keyspaces,
       keyspace: wire.keyspace || undefined,
     };
@@ -229,6 +230,7 @@ interface WireNodeDescription {
   readonly memory_budget_bytes: string;
   readonly limits: NonNullable<NodeDescription["limits"]>;
   readonly clock_offset_seconds: number;
+  readonly degraded_nodes: NonNullable<NodeDescription["degradedNodes"]>;
   readonly has_keyspaces: boolean;
   readonly keyspace: string;
 }

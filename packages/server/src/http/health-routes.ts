@@ -5,11 +5,14 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 /** Returns the checks of the keyspace that a request chooses. */
 export type HealthOf = (request: FastifyRequest) => Promise<HealthChecks>;
 
-/** With `?include=authentication`, a load balancer sends no clients to an open cluster. */
-const AUTHENTICATION: HealthCheck = {
-  name: "authentication",
-  find: (health) => health.checkAuthentication(),
-};
+/**
+ * The checks that `?include=` adds. A degraded node is ready by default: otherwise a permanently
+ * slower machine would block every rolling update.
+ */
+const OPTIONAL_CHECKS: readonly HealthCheck[] = [
+  { name: "authentication", find: (health) => health.checkAuthentication() },
+  { name: "degraded", find: (health) => health.degradation },
+];
 
 /** Adds `/health`, `/livez` and `/readyz`, with etcd's responses. */
 export function healthRoutes(
@@ -50,7 +53,8 @@ function checkRoutes(
   app.get(path, async (request, reply) => {
     const excluded = parameters(request, "exclude");
     const wanted = checks.filter(({ name }) => !excluded.includes(name));
-    if (parameters(request, "include").includes(AUTHENTICATION.name)) wanted.push(AUTHENTICATION);
+    const included = parameters(request, "include");
+    wanted.push(...OPTIONAL_CHECKS.filter(({ name }) => included.includes(name)));
     return answerChecks(request, reply, await healthOf(request), wanted);
   });
   for (const check of checks) {
@@ -71,12 +75,15 @@ async function answerChecks(
     if (findings[at] !== undefined) return `[-]${name} failed: ${findings[at]}\n`;
     return isOwn ? "" : `[+]${name} ok\n`;
   });
+  const { degradation } = health;
+  const warns = request.routeOptions.url === "/readyz" && degradation && !findings.includes(degradation);
+  const warning = warns ? `[!]${degradation}\n` : "";
   reply.type("text/plain; charset=utf-8").header("x-content-type-options", "nosniff");
   if (findings.some((finding) => finding !== undefined)) {
-    return reply.code(503).send(`${lines.join("")}\n`);
+    return reply.code(503).send(`${lines.join("")}${warning}\n`);
   }
   const isVerbose = "verbose" in (request.query as object);
-  return reply.send(isVerbose ? `${lines.join("")}ok\n` : "ok\n");
+  return reply.send(`${isVerbose ? lines.join("") : ""}${warning}ok\n`);
 }
 
 /** Returns all values of a query parameter. */

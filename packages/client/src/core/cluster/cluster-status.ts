@@ -59,10 +59,23 @@ export interface NodeDescription {
   }[];
   /** By how much its wall clock is ahead of the majority; negative if it is behind. */
   readonly clockOffsetSeconds?: number;
+  /** The degraded nodes of the cluster, as this node sees them. */
+  readonly degradedNodes?: readonly DegradedNodeReport[];
   /** Whether the cluster has named keyspaces. Only `default` says so. */
   readonly hasKeyspaces?: boolean;
   /** The named keyspace that has responded, perhaps from another node. */
   readonly keyspace?: string | undefined;
+}
+
+/** A node that runs, but is much slower than its peers or cut off from them. */
+export interface DegradedNodeReport {
+  readonly name: string;
+  /** `disk`, `cpu`, `network`, `link`, `apply` or `isolated`. */
+  readonly cause: string;
+  /** The measurement, as human-readable text. */
+  readonly detail: string;
+  /** For `link`: the node at the other end. */
+  readonly peer?: string | undefined;
 }
 
 export interface NodeDown {
