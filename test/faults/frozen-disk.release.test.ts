@@ -13,7 +13,7 @@ const PROBE_MS = 3_000;
 const SOON = { timeout: 30_000, interval: 250 };
 
 test("a node with a frozen disk responds to probes, and is named as the root cause", { timeout: 180_000 }, async (context) => {
-  requireTool("mount", context);
+  requireTool("loop", context);
   await using directory = await temporaryDirectory();
   await using disk = await SmallDisk.mountImage(join(directory.path, "n2"), 4 * 1024 ** 3);
   await using cluster = await startCluster({ directory: directory.path });

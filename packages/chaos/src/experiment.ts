@@ -176,6 +176,7 @@ export class Experiment<Cluster extends Target = LocalCluster> implements AsyncD
       failed: this.writes.failed.length,
       lost: lost.length,
       longestGapMs: longestGap(writes, durationMs),
+      p50Ms: times.length === 0 ? Number.NaN : percentile(times, 50),
       p99Ms: times.length === 0 ? Number.NaN : percentile(times, 99),
       violation: verdict.kind === "legal" ? difference : verdict.text,
       checked: history.length,

@@ -25,6 +25,7 @@ export interface Outcome {
   readonly lost: number;
   /** The longest time without an acknowledged write. */
   readonly longestGapMs: number;
+  readonly p50Ms: number;
   readonly p99Ms: number;
   /**
    * Why the recorded calls are not linearizable, or the members differ; `undefined` if all is

@@ -158,13 +158,14 @@ async function waitWithinBudgets(
 }
 
 function shownBy({ what, budgets }: Scenario, outcome: Outcome): Shown {
-  const { gapMs, p99Ms, failedWrites } = budgets;
+  const { gapMs, p50Ms, p99Ms, failedWrites } = budgets;
   return {
     did: what,
     found: describeOutcome(outcome),
     isCorrect: isCorrect(outcome) && outcome.failed <= failedWrites,
     budgets: [
       ...(gapMs === undefined ? [] : [gapBudget(outcome, gapMs)]),
+...(p50Ms === undefined ? [] : [{ what: "the median write", ms: outcome.p50Ms, limitMs: p50Ms }]),
       ...(p99Ms === undefined
         ? []
         : [{ what: "99 % of the writes", ms: outcome.p99Ms, limitMs: p99Ms }]),

@@ -114,7 +114,7 @@ test("a client that only holds a lease leaves a slow node", async () => {
   track(client.lease({ ttlSeconds: 10 }));
   await time.settle();
   cluster.delaysMs.set(N1, 100);
-  await time.pass(9000);
+  await time.pass(10_000);
 
   expect([N2, N3]).toContain(session.address);
 });

@@ -3,6 +3,13 @@ import { NodeProbe, PROBE_TIMEOUT_MS, type ProbePorts } from "./node-probe.ts";
 
 /** Enough rounds to notice 10% packet loss. */
 const ROUNDS = 40;
+/** The lost rounds that make a node slow, once enough rounds have shown its peers' jitter. */
+const LOSSES = 3;
+const ROUNDS_MIN = 8;
+/** This many timeouts need no further rounds. */
+const TIMEOUTS = 2;
+/** A lost round counts only if it is also much slower than this quantile of the peers. */
+const JITTER_QUANTILE = 0.85;
 /** The number of peers that take turns as the reference. */
 const REFERENCES_MAX = 2;
 /** The pause between rounds, in ms. A client with little traffic also probes little. */
@@ -23,17 +30,18 @@ interface ComparisonOptions {
   readonly address: string;
   /** In order of preference. */
   readonly peers: readonly string[];
-  /** The node is slow once it has lost this many rounds. A timeout counts twice. */
-  readonly lossesMax: number;
+  /** A node that was slow stays so if it loses a single round. */
+  readonly wasSlow: boolean;
   /** When the client last received a response or a watch event. */
   activeAt(): Millis;
-  /** `referenceMs` is the latest latency of a peer. */
+  /** `referenceMs` is the lower latency of the last round. */
   done(result: ComparisonResult, referenceMs: Millis): void;
 }
 
 interface Reference {
   readonly probe: NodeProbe;
-  wins: number;
+  /** The node's latencies in the rounds that it lost against this peer. */
+  lossesMs: Millis[];
 }
 
 /**
@@ -45,6 +53,7 @@ export class NodeComparison {
   readonly #options: ComparisonOptions;
   readonly #probe: NodeProbe;
   #references: readonly Reference[];
+  readonly #peerLatenciesMs: Millis[] = [];
   #rounds = 0;
   #referenceMs: Millis = 0;
   #cancelPause: Cancel;
@@ -54,7 +63,7 @@ export class NodeComparison {
     this.#ports = ports;
     this.#options = options;
     this.#probe = new NodeProbe(ports, options.address);
-    this.#references = options.peers.map((peer) => ({ probe: new NodeProbe(ports, peer), wins: 0 }));
+    this.#references = options.peers.map((peer) => ({ probe: new NodeProbe(ports, peer), lossesMs: [] }));
     this.#cancelPause = ports.clock.timer(0, () => void this.#round());
   }
 
@@ -73,8 +82,7 @@ export class NodeComparison {
     if (this.#isStopped) return;
     if (ms === undefined) return this.#finish("unknown");
     this.#score(reference, ms, referenceMs);
-    const losses = this.#references.reduce((sum, { wins }) => sum + wins, 0);
-    if (losses >= this.#options.lossesMax) return this.#finish("slow");
+    if (this.#isSlow()) return this.#finish("slow");
     if (this.#rounds === ROUNDS) return this.#finish("normal");
     this.#cancelPause = this.#ports.clock.timer(this.#pauseMs(), () => void this.#round());
   }
@@ -83,13 +91,22 @@ export class NodeComparison {
     if (referenceMs === undefined || referenceMs >= PROBE_TIMEOUT_MS) {
       reference.probe.close();
       this.#references = this.#references.filter((other) => other !== reference);
-    } else if (isMuchSlower(referenceMs, ms)) {
-      // A peer that is just as erratic is no better place to go.
-      reference.wins = 0;
-    } else {
-      this.#referenceMs = referenceMs;
-      if (isMuchSlower(ms, referenceMs)) reference.wins += ms >= PROBE_TIMEOUT_MS ? 2 : 1;
+      return;
     }
+    this.#peerLatenciesMs.push(referenceMs);
+    this.#referenceMs = Math.min(ms, referenceMs);
+    if (isMuchSlower(ms, referenceMs)) reference.lossesMs.push(ms);
+    // A peer that is just as erratic is no better place to go.
+    else if (isMuchSlower(referenceMs, ms)) reference.lossesMs = [];
+  }
+
+  #isSlow(): boolean {
+    const losses = this.#references.flatMap(({ lossesMs }) => lossesMs);
+    if (this.#options.wasSlow) return losses.length > 0;
+    if (losses.filter((ms) => ms >= PROBE_TIMEOUT_MS).length >= TIMEOUTS) return true;
+    const sorted = this.#peerLatenciesMs.toSorted((a, b) => a - b);
+    const jitterMs = sorted[Math.floor(JITTER_QUANTILE * sorted.length)] ?? 0;
+    return this.#rounds >= ROUNDS_MIN && losses.filter((ms) => isMuchSlower(ms, jitterMs)).length >= LOSSES;
   }
 
   #pauseMs(): Millis {

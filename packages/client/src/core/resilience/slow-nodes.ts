@@ -4,14 +4,12 @@ import type { ProbePorts } from "./node-probe.ts";
 
 /** Two separate slow responses within this time start a comparison, in ms. */
 const SUSPICION_MS = 10_000;
-/** The lost rounds that mark a node as slow. A single one keeps it marked. */
-const LOSSES_MAX = 3;
 /** The pause after a comparison that found nothing: this many round trips, within bounds in ms. */
 const COOLDOWN = { roundTrips: 100, min: 2000, max: 30_000 } as const;
 /** The pause before a slow node is compared again, in ms. It doubles each time. */
 const RECHECK_MS = { min: 5000, max: 60_000 } as const;
 /** How long a comparison affects the expected latency and the recheck backoff, in ms. */
-const MEMORY_MS = 300_000;
+const MEMORY_MS = 120_000;
 /** The weight of the latest response in the moving average. */
 const LATENCY_WEIGHT = 0.1;
 
@@ -130,7 +128,7 @@ export class SlowNodes {
     record.comparison = new NodeComparison(this.#ports, {
       address,
       peers: [...peers.slice(first), ...peers.slice(0, first)],
-      lossesMax: record.isSlow ? 1 : LOSSES_MAX,
+      wasSlow: record.isSlow,
       activeAt: () => this.#activeAt,
       done: (result, referenceMs) => this.#compared(record, result, referenceMs),
     });
