@@ -73,14 +73,14 @@ test("peer-unreachable", { timeout: TEST_MS }, async () => {
   await first.injectFaults({ links: { n2: { send: { blocked: true } } } });
   onTestFinished(() => first.endFaults());
 
-  const { cause } = await found(
-    "peer-unreachable",
-    `n1 cannot connect to n2 at ${second.peer}`,
-    // The node says so once it has tried all addresses.
-    ({ cause }) => cause.startsWith(second.peer),
-  );
-
-  expect(cause).toMatch(/: no /);
+  // Either end may get the blame. The dial error appears once the node has tried all addresses.
+  const links = async () => (await findings()).filter(({ code }) => code === "peer-unreachable");
+  await expect.poll(links, { timeout: WITHIN_MS }).toMatchObject([
+    {
+      problem: expect.stringMatching(/^n[12] is degraded: bad link to n[12]$/),
+      cause: expect.stringContaining(`n1 cannot connect to ${second.peer}: no `),
+    },
+  ]);
 });
 
 test("healing-paused", { timeout: TEST_MS }, async () => {

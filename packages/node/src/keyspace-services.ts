@@ -49,6 +49,8 @@ export interface ServiceOptions {
   readonly watchLimits?: Partial<WatchLimits>;
   /** The size limit of a read that is not streamed, in bytes. Default: REPLY_BYTES_MAX. */
   readonly replyBytesMax?: number;
+  /** Whether SDK clients should avoid the node with this name. */
+  readonly isDegraded?: (node: string) => boolean;
   /** Default: the node exports no traces. */
   readonly trace?: TraceRequest | undefined;
   /** Encodes the results of a batch of the SDK. Default: in one step. */
@@ -165,6 +167,7 @@ export class NodeServices {
         zones,
         addressesOf,
         encode,
+isDegraded: this.#options.isDegraded,
         operationLimits: limits,
         limits: sessionLimits,
       }),

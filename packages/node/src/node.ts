@@ -27,6 +27,7 @@ import { LocalReplicas } from "./local-replicas.ts";
 import { NamedKeyspaces } from "./named-keyspaces.ts";
 import type { NodeParts } from "./node-parts.ts";
 import { type NodeStatus, statusOf } from "./node-status.ts";
+import type { DegradedNode } from "./outliers/find-outliers.ts";
 import { LeaderEviction } from "./outliers/leader-eviction.ts";
 import { OutlierDetector } from "./outliers/outlier-detector.ts";
 import { peerEvents } from "./peer-events.ts";
@@ -41,6 +42,8 @@ import { Router } from "./router.ts";
 const CATCH_UP = { timeoutMs: 5_000, pauseMs: 20 };
 /** How long a health check waits to learn whether an unknown keyspace exists, in ms. */
 const LOOK_UP_MS = 1_000;
+
+type ReportedNode = Omit<DegradedNode, "cause"> & { readonly cause: DegradedNode["cause"] | "isolated" };
 
 /**
  * One node: a set of keyspaces, of which `default` is one (decision 71). It opens no socket and
@@ -164,6 +167,19 @@ export class Node {
     return this.#system.isAbsent;
   }
 
+  /** The degraded nodes, for operators. An isolated node knows only about itself. */
+  get degradedNodes(): readonly ReportedNode[] {
+    if (!this.router.isIsolated(DEFAULT_KEYSPACE)) return this.outliers.degraded;
+    const detail = "it reaches neither a quorum nor a peer that can serve its clients";
+    return [{ name: this.#parts.self.name, cause: "isolated", detail }];
+  }
+
+  /** Names this node and the root cause while it is degraded or isolated. */
+  get degradation(): string | undefined {
+    const own = this.degradedNodes.find(({ name }) => name === this.#parts.self.name);
+    return own && `${own.name} is degraded (${own.cause}): ${own.detail}`;
+  }
+
   /** Calls `listener` with the current status, then after each change. */
   onStatus(listener: (status: NodeStatus) => void): void {
     const report = (): void => {
@@ -201,7 +217,7 @@ export class Node {
   async health(name: string): Promise<HealthChecks> {
     const { keyspaces, router, services } = this;
     if (name === DEFAULT_KEYSPACE || this.supersededReason !== undefined)
-      return nodeHealth(services.health, this.readiness, this.isAbsent);
+      return nodeHealth(services.health, this.readiness, this);
     try {
       await keyspaces.require(
         name,

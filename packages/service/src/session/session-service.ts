@@ -11,7 +11,7 @@ interface SessionServicePorts extends SessionPorts {
   readonly zones?: Pick<ReadonlyMap<string, string>, "get">;
   readonly addressesOf?: AddressesOf | undefined;
   /** Whether clients should avoid the node with this name. */
-  readonly isDegraded?: (node: string) => boolean;
+  readonly isDegraded?: ((node: string) => boolean) | undefined;
 }
 
 /**
