@@ -35,6 +35,7 @@ test("a node with a frozen disk responds to probes, and is named as the root cau
     for (const node of ["n1", "n2", "n3"])
       await expect.poll(() => get("/metrics", node), SOON).toContain('holdfast_member_degraded{member="n2",cause="disk"} 1');
 
+    await expect.poll(() => store.resilience.nodes, SOON).toContainEqual(expect.objectContaining({ address: cluster.node("n2").client, breaker: "open" }));
     expect(await get("/livez")).toBe("200 ok\n");
     expect(await get("/readyz")).toMatch(/^503 .*\[!\]n2 is degraded \(disk\): WAL fsync/s);
     expect(await get("/health")).toMatch(/^503 /);
@@ -49,5 +50,6 @@ test("a node with a frozen disk responds to probes, and is named as the root cau
   // The mark outlasts the fault, and must not keep the node out of service.
   await expect.poll(() => get("/readyz"), SOON).toMatch(/^200 \[!\]n2 is degraded/);
   expect(await get("/readyz?include=degraded")).toMatch(/^503 .*degraded failed: n2/s);
-  await expect.poll(() => get("/readyz?include=degraded"), SOON).toBe("200 ok\n");
+  // The detector needs new fsyncs to see the recovery.
+  await expect.poll(() => writeAll().then(() => get("/readyz?include=degraded")), SOON).toBe("200 ok\n");
 });

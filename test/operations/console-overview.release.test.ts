@@ -5,7 +5,7 @@ import { isInstalled, requireTool } from "../support/require-tool.ts";
 import { repair, sharedCluster } from "../support/shared-cluster.ts";
 import { openBrowser, openConsole } from "./open-browser.ts";
 
-const cluster = sharedCluster(() => (isInstalled("chromium") ? {} : undefined));
+const cluster = sharedCluster(() => (isInstalled("chromium") ? { enableFaults: true } : undefined));
 const errors: string[] = [];
 
 let browser: Browser | undefined;
@@ -129,4 +129,21 @@ test("the last of three nodes explains why writes wait", async (context) => {
   await untilStated(page, "No quorum. Writes wait until 1 more node works.");
   await repair(cluster());
   await page.close();
+});
+
+test("names a degraded node and the root cause", { timeout: 120_000 }, async (context) => {
+  requireTool("chromium", context);
+  await repair(cluster());
+  const leader = await cluster().leader();
+  const [sick] = cluster().others(leader) as [NodeProcess];
+  const page = await openPage(leader);
+  await using store = await cluster().connect();
+
+  await sick.injectFaults({ disk: { stalled: true } });
+  context.onTestFinished(() => sick.endFaults());
+  await store.put("degraded", "1");
+
+  await page.getByRole("heading", { name: `${sick.id} is degraded: slow disk` }).waitFor();
+  expect(await page.locator(".problem").count()).toBe(1);
+  await page.screenshot({ path: "/tmp/w/sdk-shot.png" });
 });

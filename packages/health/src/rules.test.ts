@@ -421,6 +421,17 @@ test("peers name the cause of a node that is too starved to respond", () => {
   expect(findingsOf(observation({ nodes, down: [silent] }))).toMatchObject([{ code: "slow-cpu" }]);
 });
 
+test.each([[1, ["slow-cpu"]], [5, ["node-down", "stall"]]])("a silent node that stalled %i minutes ago gets %j", (ago, codes) => {
+  const given = {
+    nodes: [node(1), node(3)],
+    down: [{ ...down(2), reason: "no response in time" }],
+    members: [member(1), gone(2), member(3)],
+    others: { events: [event("stall", ago)] },
+  };
+
+  expect(findingsOf(observation(given)).map(({ code }) => code)).toEqual(codes);
+});
+
 test("a description that timed out is not another version", () => {
   const nodes = [node(1, {}, build("0.4.0")), node(2), node(3, {}, build("0.4.0"))];
 

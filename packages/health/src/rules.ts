@@ -12,7 +12,7 @@ import { causeOf, degradedNodes, isDegraded } from "./degraded-nodes.ts";
 import { keyspaceFindings } from "./keyspace-rules.ts";
 import { limitWarnings } from "./limit-warnings.ts";
 import { nodeFindings } from "./node-rules.ts";
-import type { Finding, NodeObservation, Observation } from "./observation.ts";
+import type { ClusterEvent, Finding, NodeObservation, Observation } from "./observation.ts";
 
 type Rule = (observation: Observation) => readonly Finding[];
 
@@ -82,9 +82,11 @@ function alarms({ nodes, view }: Observation): readonly Finding[] {
   });
 }
 
+const RUNBOOK = "docs/guides/troubleshoot.md#a-degraded-node";
+const CPU_REMEDY = "check its CPU limit, other processes on its machine, and swapping";
 const REMEDIES: Readonly<Record<string, readonly [code: string, next: string]>> = {
   disk: ["slow-disk", "check its disk for throttling, errors and other users (iostat -x 1)"],
-  cpu: ["slow-cpu", "check its CPU limit, other processes on its machine, and swapping"],
+  cpu: ["slow-cpu", CPU_REMEDY],
   network: ["slow-network", "check its network for delay and packet loss (mtr)"],
   link: ["peer-unreachable", "check the route and the firewall between the two nodes"],
   isolated: ["peer-unreachable", "check its network, its firewall and its peer address"],
@@ -106,19 +108,47 @@ function degraded(observation: Observation): readonly Finding[] {
       severity: isLink ? "error" : "warning",
       problem: `${node.name} is degraded: ${causeOf(node)}`,
       cause: node.detail + dial,
-      next: `${next}: docs/guides/troubleshoot.md#a-degraded-node`,
+      next: `${next}: ${RUNBOOK}`,
     };
   });
 }
 
-function nodesDown({ view }: Observation): readonly Finding[] {
+/** A node can be too starved to report its vitals. Its peers still have its last stall event. */
+function silentAfterStall({ view, events, now }: Observation): readonly ClusterEvent[] {
+  return view.nodes.flatMap((node) => {
+    if (node.kind === "up" || !node.reason.includes("no response in time")) return [];
+    const name = view.known?.members.find((one) => one.clientAddress === node.endpoint)?.name;
+    const stall = events.findLast((event) => event.kind === "stall" && event.node === name);
+    return stall !== undefined && Date.parse(stall.time) > now - 2 * MINUTE_MS ? stall : [];
+  });
+}
+
+function starved(observation: Observation): readonly Finding[] {
+  return silentAfterStall(observation)
+    .filter(({ node }) => !isDegraded(observation.view.nodes, node))
+    .map(({ node, time, text }) => ({
+      code: "slow-cpu",
+      severity: "error",
+      problem: `${node} does not respond: starved of CPU or paused`,
+      cause: `${time}: ${text}`,
+      next: `${CPU_REMEDY}: ${RUNBOOK}`,
+    }));
+}
+
+/** Whether another finding has the root cause for which a node is slow or silent. */
+function isExplained(observation: Observation, name: string): boolean {
+  return isDegraded(observation.view.nodes, name) || silentAfterStall(observation).some(({ node }) => node === name);
+}
+
+function nodesDown(observation: Observation): readonly Finding[] {
+  const { view } = observation;
   const { nodes, known } = view;
   return nodes.flatMap((node): readonly Finding[] => {
     if (node.kind === "up") return [];
     const member = known?.members.find(({ clientAddress }) => clientAddress === node.endpoint);
     const shown = member?.name || node.endpoint;
     const cause = node.reason.split("\n")[0] ?? "";
-    if (isDegraded(nodes, shown) && !cause.includes("connection refused")) return [];
+    if (isExplained(observation, shown) && !cause.includes("connection refused")) return [];
     if (member === undefined && known?.isConfirmed === true) {
       const problem = `${shown} does not respond, and no member has this address`;
       const next = "remove it from --endpoints or HOLDFAST_ENDPOINTS; do not start a former member";
@@ -281,7 +311,8 @@ function noAuthentication({ isOpen, view }: Observation): readonly Finding[] {
 }
 
 /** Problems of the recent past that the nodes no longer show. */
-function incidents({ events, now, view }: Observation): readonly Finding[] {
+function incidents(observation: Observation): readonly Finding[] {
+const { events, now } = observation;
   const since = (minutes: number, kind: string) =>
     events.filter(
       (event) => event.kind === kind && Date.parse(event.time) > now - minutes * MINUTE_MS,
@@ -300,7 +331,7 @@ function incidents({ events, now, view }: Observation): readonly Finding[] {
             next: "holdfast cluster events --since 15m shows why each election began",
           },
         ];
-  const stalls = since(10, "stall").filter(({ node }) => !isDegraded(view.nodes, node));
+  const stalls = since(10, "stall").filter(({ node }) => !isExplained(observation, node));
   // The last one of each node.
   const last = new Map(
     [...stalls, ...since(10, "crash")].map((event) => [
@@ -428,13 +459,14 @@ function namesOf(nodes: readonly { readonly name: string }[]): string {
 }
 
 /** The other rules use metrics, events and settings of `default`. */
-const KEYSPACE_RULES: readonly Rule[] = [writesRefused, alarms, nodesDown, degraded, behind, limits, layout];
+const KEYSPACE_RULES: readonly Rule[] = [writesRefused, alarms, nodesDown, degraded, starved, behind, limits, layout];
 
 const RULES: readonly Rule[] = [
   writesRefused,
   alarms,
   nodesDown,
   degraded,
+  starved,
   links,
   behind,
   quota,

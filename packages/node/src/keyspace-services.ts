@@ -49,8 +49,6 @@ export interface ServiceOptions {
   readonly watchLimits?: Partial<WatchLimits>;
   /** The size limit of a read that is not streamed, in bytes. Default: REPLY_BYTES_MAX. */
   readonly replyBytesMax?: number;
-  /** Whether SDK clients should avoid the node with this name. */
-  readonly isDegraded?: (node: string) => boolean;
   /** Default: the node exports no traces. */
   readonly trace?: TraceRequest | undefined;
   /** Encodes the results of a batch of the SDK. Default: in one step. */
@@ -88,6 +86,8 @@ export interface KeyspaceServices extends ServedReplica {
 export class NodeServices {
   /** Counts the requests of all keyspaces, and samples the keys of `default`. */
   readonly meter: RequestMeter;
+  /** Whether SDK clients should avoid the node with this name. */
+  isDegraded: (node: string) => boolean = () => false;
   readonly #host: KeyspaceHost;
   readonly #keyspaces: Keyspaces;
   readonly #budgets: NodeBudgets;
@@ -167,7 +167,7 @@ export class NodeServices {
         zones,
         addressesOf,
         encode,
-isDegraded: this.#options.isDegraded,
+isDegraded: (node) => this.isDegraded(node),
         operationLimits: limits,
         limits: sessionLimits,
       }),

@@ -44,7 +44,7 @@ export class LocalReplicas {
   readonly services: NodeServices;
   /** Called after each WAL write of any replica. */
   walWritten: (tookMs: Millis, bytes: number) => void = () => undefined;
-  /** Whether leadership and SDK clients should stay away from a node. */
+  /** Whether leadership should stay away from a node. */
   isDegraded: (node: string) => boolean = () => false;
   readonly #keyspaces: Keyspaces;
   readonly #parts: NodeParts;
@@ -57,7 +57,7 @@ export class LocalReplicas {
     this.#parts = parts;
     this.options = { ...parts.replicaOptions };
     this.budgets = new NodeBudgets(parts.clock, this.options);
-    this.services = new NodeServices(keyspaces, this.budgets, parts, { ...parts.serviceOptions, isDegraded: (node) => this.isDegraded(node) });
+    this.services = new NodeServices(keyspaces, this.budgets, parts, parts.serviceOptions);
   }
 
   get all(): readonly OpenReplica[] {

@@ -98,6 +98,8 @@ export class Node {
     const eviction = new LeaderEviction({ links, replicas, outliers }, parts);
     outliers.onReview((statuses) => eviction.review(statuses));
     this.outliers = outliers;
+    // Confirmed verdicts only: a momentary outlier would move every client.
+    replicas.services.isDegraded = (node) => outliers.degraded.some(({ name }) => name === node);
     this.router = new Router({ system, links, keyspaces, replicas, named, outliers }, parts);
     this.endpoint = {
       identity: () => system.identity(),

@@ -41,6 +41,11 @@ export class WatchMonitor {
     return this.#slowNodes.isAvoided(address);
   }
 
+  /** Call this when a node has not accepted a watch. If it is silent, later watches avoid it. */
+  failedToOpen(address: string): void {
+    this.#slowNodes.suspect(address);
+  }
+
   add(address: string, watch: MovableWatch): MonitoredWatch {
     const node =
       this.#nodes.get(address) ??

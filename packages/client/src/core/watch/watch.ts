@@ -314,7 +314,10 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
       compacted: (revision) => this.fail(new CompactedError(revision)),
       refused: (refusal) =>
         this.fail(typeof refusal === "string" ? refusedError(refusal) : refusal),
-      ended: () => this.#retryOnNextNode(),
+      ended: () => {
+if (this.#tried.has(address)) this.#monitor?.failedToOpen(address);
+this.#retryOnNextNode();
+},
       // The node may belong to another cluster, with other users.
       notLoggedIn: (refusal) => this.#refusedByNode(refusal),
       overloaded: (reason) => this.#refusedByNode(overloadedError(reason)),
