@@ -145,5 +145,4 @@ test("names a degraded node and the root cause", { timeout: 120_000 }, async (co
 
   await page.getByRole("heading", { name: `${sick.id} is degraded: slow disk` }).waitFor();
   expect(await page.locator(".problem").count()).toBe(1);
-  await page.screenshot({ path: "/tmp/w/sdk-shot.png" });
 });

@@ -165,7 +165,9 @@ function shownBy({ what, budgets }: Scenario, outcome: Outcome): Shown {
     isCorrect: isCorrect(outcome) && outcome.failed <= failedWrites,
     budgets: [
       ...(gapMs === undefined ? [] : [gapBudget(outcome, gapMs)]),
-...(p50Ms === undefined ? [] : [{ what: "the median write", ms: outcome.p50Ms, limitMs: p50Ms }]),
+      ...(p50Ms === undefined
+        ? []
+        : [{ what: "the median write", ms: outcome.p50Ms, limitMs: p50Ms }]),
       ...(p99Ms === undefined
         ? []
         : [{ what: "99 % of the writes", ms: outcome.p99Ms, limitMs: p99Ms }]),

@@ -17,8 +17,8 @@ export { Leadership } from "./core/claims/election.ts";
 export { Lock } from "./core/claims/lock.ts";
 export { CLIENT_LIMITS, type ClientLimits } from "./core/client-limits.ts";
 export type {
-  EndpointStatus,
   DegradedNodeReport,
+  EndpointStatus,
   NodeDescription,
   NodeDown,
   NodeUp,

@@ -171,8 +171,9 @@ class MemoryStream implements SessionStream {
     if (this.#isOver) return;
     this.#cluster.later(() => {
       if (this.#isOver || this.#cluster.isDown(this.address)) return;
-      if (frame.kind === "request" && declaredQueries(frame.queries) === 0) this.#cluster.probed.push(this.address);
- else       this.#cluster.seen.push({ address: this.address, frame });
+      if (frame.kind === "request" && declaredQueries(frame.queries) === 0)
+        this.#cluster.probed.push(this.address);
+      else this.#cluster.seen.push({ address: this.address, frame });
       this.#serve(frame);
     });
   }
@@ -215,7 +216,7 @@ class MemoryStream implements SessionStream {
       endpoints: addresses,
       zones: addresses.map((address) => this.#cluster.zones.get(address) ?? ""),
       leaderEndpoint: this.#cluster.leader,
-degradedEndpoints: this.#cluster.degraded,
+      degradedEndpoints: this.#cluster.degraded,
     });
   }
 

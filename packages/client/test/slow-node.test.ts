@@ -2,7 +2,15 @@ import { SeededRandom } from "@holdfast/base";
 import { describe, expect, test } from "vitest";
 import { Holdfast } from "../src/core/holdfast.ts";
 import type { WatchListener, WatchTransport } from "../src/core/watch/watch-transport.ts";
-import { type ClientFixture, connectedWithSession, N1, N2, N3, track, versionOf } from "./client-fixture.ts";
+import {
+  type ClientFixture,
+  connectedWithSession,
+  N1,
+  N2,
+  N3,
+  track,
+  versionOf,
+} from "./client-fixture.ts";
 
 type Delay = (fixture: ClientFixture) => () => number;
 
@@ -13,7 +21,12 @@ const lossy: Delay = () => {
 const FAULTS: readonly (readonly [string, Delay])[] = [
   ["50 ms of delay each way", () => () => 100],
   ["10% packet loss each way", lossy],
-  ["pauses of 600 ms a second", ({ time }) => () => Math.max(1, 600 - (time.clock.now() % 1000))],
+  [
+    "pauses of 600 ms a second",
+    ({ time }) =>
+      () =>
+        Math.max(1, 600 - (time.clock.now() % 1000)),
+  ],
   ["a cut link", () => () => 3_600_000],
 ];
 
@@ -33,9 +46,14 @@ async function load({ time, cluster, client }: ClientFixture, seconds: number) {
     track(client.get("a", { serializable: true }));
     await time.pass(100);
   }
-  const nodes = (serializable: boolean) => [...new Set(
-    cluster.seen.filter(({ frame }) => frame.kind === "request" && frame.serializable === serializable).map(({ address }) => address),
-  )].sort();
+  const nodes = (serializable: boolean) =>
+    [
+      ...new Set(
+        cluster.seen
+          .filter(({ frame }) => frame.kind === "request" && frame.serializable === serializable)
+          .map(({ address }) => address),
+      ),
+    ].sort();
   return { puts: nodes(false), gets: nodes(true) };
 }
 
@@ -65,7 +83,8 @@ describe("calls", () => {
   test("stay on the leader, and stop probing, if all nodes are slow", async () => {
     const fixture = await onLeader();
     const random = new SeededRandom(1);
-    for (const node of [N1, N2, N3]) fixture.cluster.delaysMs.set(node, () => 40 + (random.uint32() % 40));
+    for (const node of [N1, N2, N3])
+      fixture.cluster.delaysMs.set(node, () => 40 + (random.uint32() % 40));
     expect((await load(fixture, 35)).puts).toEqual([N1]);
     fixture.cluster.probed.length = 0;
 
@@ -132,7 +151,11 @@ test.for(FAULTS)("a client that only watches leaves a node with %s", async ([nam
     close: ignore,
   };
   const watching = { ports: { ...session.ports, transport }, limits: session.limits };
-  const client = new Holdfast(session, { status: () => Promise.reject(new Error()) }, { timeoutMs: 5000, watching });
+  const client = new Holdfast(
+    session,
+    { status: () => Promise.reject(new Error()) },
+    { timeoutMs: 5000, watching },
+  );
   client.watch("a", { from: 1 });
   const { address = "", listener } = opened[0] ?? {};
   cluster.delaysMs.set(address, delay(fixture));

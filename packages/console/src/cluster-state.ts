@@ -4,8 +4,9 @@ import { type Tolerance, toleranceMembers, votesNow } from "@holdfast/client/tol
 import {
   type ClusterView,
   type Condition,
+  causeOf,
   clusterVerdict,
-causeOf, degradedNodes,
+  degradedNodes,
   type Finding,
   findingsOf,
   clusterTolerance as toleranceOf,
@@ -200,7 +201,7 @@ function servingSummary(
     return {
       state: "warning",
       sentence: `Degraded. ${degraded.name}: ${causeOf(degraded)}.`,
-      detail: `${leader.name} leads. ${whenLeaderFails(cluster, leader, tolerance)}`,
+      detail: `${leader.name} leads. If another node fails, writes may have to wait for ${degraded.name}.`,
     };
   if (isWhole && condition === "DEGRADED")
     return {

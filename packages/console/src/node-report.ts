@@ -2,7 +2,8 @@ import type { NodeDescription, Placement } from "@holdfast/client";
 import type { ClusterMember, KeyspaceDescription } from "@holdfast/client/core";
 
 /** What a node tells the console about itself, as JSON. */
-export interface NodeReport extends Pick<NodeDescription, "limits" | "clockOffsetSeconds" | "degradedNodes"> {
+export interface NodeReport
+  extends Pick<NodeDescription, "limits" | "clockOffsetSeconds" | "degradedNodes"> {
   readonly name: string;
   readonly version: string;
   /** 0 until the node has joined a cluster. */

@@ -250,9 +250,12 @@ function seenMembers(
 ): readonly SeenMember[] {
   const members =
     known === undefined ? membersSeen(nodes, answering) : membersKnown(known, answering);
-  const isolated = degradedNodes(answering).flatMap(({ name, cause }) => cause === "isolated" ? name : []);
+  const isolated = degradedNodes(answering).flatMap(({ name, cause }) =>
+    cause === "isolated" ? name : [],
+  );
   const isBehind = ({ id, member }: SeenMember): boolean =>
-    (behind.has(id) || isolated.includes(member.name)) && answering.some((node) => node.memberId === id && !isFull(node));
+    (behind.has(id) || isolated.includes(member.name)) &&
+    answering.some((node) => node.memberId === id && !isFull(node));
   // At least a majority is up to date, because a majority has all committed entries.
   return workingUntilQuorum(
     members.map((each) => (isBehind(each) ? withWorking(each, false) : each)),
@@ -342,12 +345,18 @@ function missingOf(voters: readonly SeenMember[], answering: readonly NodeUp[]):
 }
 
 /** Lists the degraded nodes, and the responding ones that do not count as working. */
-function problemsOf(answering: readonly NodeUp[], behind: ReadonlySet<number>, known: KnownMembers | undefined): string {
+function problemsOf(
+  answering: readonly NodeUp[],
+  behind: ReadonlySet<number>,
+  known: KnownMembers | undefined,
+): string {
   return answering
     .map((node) => {
       if (isFull(node)) return `; ${node.endpoint} has a full disk`;
       const name = known?.members.find(({ id }) => id === node.memberId)?.name;
-      return behind.has(node.memberId) && !isDegraded(answering, name) ? `; ${node.endpoint} does not catch up` : "";
+      return behind.has(node.memberId) && !isDegraded(answering, name)
+        ? `; ${node.endpoint} does not catch up`
+        : "";
     })
     .concat(degradedNodes(answering).map((one) => `; ${one.name} is degraded: ${causeOf(one)}`))
     .join("");

@@ -23,8 +23,14 @@ export function isDegraded(nodes: readonly EndpointStatus[], name: string | unde
 }
 
 /** Returns a node's errors without the symptoms of its degradation. */
-export function unexplainedErrors({ errors }: NodeUp, name: string | undefined, nodes: readonly EndpointStatus[]): readonly string[] {
-  return isDegraded(nodes, name) ? errors.filter((error) => !/^(etcdserver: )?no leader/.test(error)) : errors;
+export function unexplainedErrors(
+  { errors }: NodeUp,
+  name: string | undefined,
+  nodes: readonly EndpointStatus[],
+): readonly string[] {
+  return isDegraded(nodes, name)
+    ? errors.filter((error) => !/^(etcdserver: )?no leader/.test(error))
+    : errors;
 }
 
 const CAUSES: Readonly<Record<string, string>> = {

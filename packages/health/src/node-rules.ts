@@ -20,7 +20,9 @@ export function nodeFindings(node: NodeObservation, view: ClusterView): readonly
   // Whatever degrades a node also delays its fsyncs and fills its queues.
   const symptoms = isDegraded(view.nodes, node.name) ? [disk, overload] : [];
   const status = { ...node.status, errors: unexplainedErrors(node.status, node.name, view.nodes) };
-  return RULES.filter((rule) => !symptoms.includes(rule)).flatMap((rule) => rule({ ...node, status }));
+  return RULES.filter((rule) => !symptoms.includes(rule)).flatMap((rule) =>
+    rule({ ...node, status }),
+  );
 }
 
 /** Compares the writes to the log during the observation. */

@@ -383,7 +383,8 @@ test("doctor shows the quota warning of a node that has neither metrics nor limi
 });
 
 function seeing(cause: string | undefined, status: Partial<NodeUp> = {}, degradationLevel = 0) {
-  const degradedNodes = cause === undefined ? [] : [{ name: "n2", cause, detail: "the measurement", peer: "n1" }];
+  const degradedNodes =
+    cause === undefined ? [] : [{ name: "n2", cause, detail: "the measurement", peer: "n1" }];
   const description = { ...build("0.4.0").status.description, degradedNodes, degradationLevel };
   return { status: { ...status, description } };
 }
@@ -421,7 +422,10 @@ test("peers name the cause of a node that is too starved to respond", () => {
   expect(findingsOf(observation({ nodes, down: [silent] }))).toMatchObject([{ code: "slow-cpu" }]);
 });
 
-test.each([[1, ["slow-cpu"]], [5, ["node-down", "stall"]]])("a silent node that stalled %i minutes ago gets %j", (ago, codes) => {
+test.each([
+  [1, ["slow-cpu"]],
+  [5, ["node-down", "stall"]],
+])("a silent node that stalled %i minutes ago gets %j", (ago, codes) => {
   const given = {
     nodes: [node(1), node(3)],
     down: [{ ...down(2), reason: "no response in time" }],

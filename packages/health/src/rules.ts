@@ -137,14 +137,17 @@ function starved(observation: Observation): readonly Finding[] {
 
 /** Whether another finding has the root cause for which a node is slow or silent. */
 function isExplained(observation: Observation, name: string): boolean {
-  return isDegraded(observation.view.nodes, name) || silentAfterStall(observation).some(({ node }) => node === name);
+  return (
+    isDegraded(observation.view.nodes, name) ||
+    silentAfterStall(observation).some(({ node }) => node === name)
+  );
 }
 
 function nodesDown(observation: Observation): readonly Finding[] {
   const { view } = observation;
   const { nodes, known } = view;
-  return nodes.flatMap((node): readonly Finding[] => {
-    if (node.kind === "up") return [];
+  const down = nodes.filter((node) => node.kind === "down");
+  return down.flatMap((node): readonly Finding[] => {
     const member = known?.members.find(({ clientAddress }) => clientAddress === node.endpoint);
     const shown = member?.name || node.endpoint;
     const cause = node.reason.split("\n")[0] ?? "";
@@ -175,7 +178,9 @@ function nodesDown(observation: Observation): readonly Finding[] {
 
 function behind({ view, nodes }: Observation): readonly Finding[] {
   return nodes
-    .filter(({ name, status }) => view.behind?.has(status.memberId) && !isDegraded(view.nodes, name))
+    .filter(
+      ({ name, status }) => view.behind?.has(status.memberId) && !isDegraded(view.nodes, name),
+    )
     .map(({ name }) => ({
       code: "behind",
       severity: "warning",
@@ -211,7 +216,7 @@ function brokenLinks({ nodes, view, events }: Observation) {
           ({ node, kind, text }) => node === name && kind === "connection" && text.includes(about),
         );
         const [, reason] = tried?.text.split(`${about}: `) ?? [];
-return { name, member, reason };
+        return { name, member, reason };
       }),
   );
 }
@@ -312,7 +317,7 @@ function noAuthentication({ isOpen, view }: Observation): readonly Finding[] {
 
 /** Problems of the recent past that the nodes no longer show. */
 function incidents(observation: Observation): readonly Finding[] {
-const { events, now } = observation;
+  const { events, now } = observation;
   const since = (minutes: number, kind: string) =>
     events.filter(
       (event) => event.kind === kind && Date.parse(event.time) > now - minutes * MINUTE_MS,
@@ -334,10 +339,7 @@ const { events, now } = observation;
   const stalls = since(10, "stall").filter(({ node }) => !isExplained(observation, node));
   // The last one of each node.
   const last = new Map(
-    [...stalls, ...since(10, "crash")].map((event) => [
-      `${event.kind} ${event.node}`,
-      event,
-    ]),
+    [...stalls, ...since(10, "crash")].map((event) => [`${event.kind} ${event.node}`, event]),
   );
   const single = [...last.values()].map(
     ({ kind, node, text, time }): Finding => ({
@@ -459,7 +461,16 @@ function namesOf(nodes: readonly { readonly name: string }[]): string {
 }
 
 /** The other rules use metrics, events and settings of `default`. */
-const KEYSPACE_RULES: readonly Rule[] = [writesRefused, alarms, nodesDown, degraded, starved, behind, limits, layout];
+const KEYSPACE_RULES: readonly Rule[] = [
+  writesRefused,
+  alarms,
+  nodesDown,
+  degraded,
+  starved,
+  behind,
+  limits,
+  layout,
+];
 
 const RULES: readonly Rule[] = [
   writesRefused,

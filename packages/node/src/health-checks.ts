@@ -46,8 +46,11 @@ export function nodeHealth(
     checkAuthentication: () => own.checkAuthentication(),
     checkLeader: () => own.checkLeader(),
     checkAlarms: (excluded) => own.checkAlarms(excluded),
-    checkReads: (options) => own.checkReads(degradation === undefined ? options : { ...options, timeoutMs: DEGRADED_READ_MS }),
-degradation,
+    checkReads: (options) =>
+      own.checkReads(
+        degradation === undefined ? options : { ...options, timeoutMs: DEGRADED_READ_MS },
+      ),
+    degradation,
     checkReplicas: () => readiness.check(),
   };
 }

@@ -167,7 +167,7 @@ export class NodeServices {
         zones,
         addressesOf,
         encode,
-isDegraded: (node) => this.isDegraded(node),
+        isDegraded: (node) => this.isDegraded(node),
         operationLimits: limits,
         limits: sessionLimits,
       }),

@@ -43,7 +43,9 @@ const CATCH_UP = { timeoutMs: 5_000, pauseMs: 20 };
 /** How long a health check waits to learn whether an unknown keyspace exists, in ms. */
 const LOOK_UP_MS = 1_000;
 
-type ReportedNode = Omit<DegradedNode, "cause"> & { readonly cause: DegradedNode["cause"] | "isolated" };
+type ReportedNode = Omit<DegradedNode, "cause"> & {
+  readonly cause: DegradedNode["cause"] | "isolated";
+};
 
 /**
  * One node: a set of keyspaces, of which `default` is one (decision 71). It opens no socket and

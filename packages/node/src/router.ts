@@ -140,7 +140,9 @@ export class Router {
     return open.replica.auth?.isEnabled || keyspaces.remembersAuthOff ? open : undefined;
   }
 
-  /** Whether the local replica is stale, no peer can take its calls, and others may have a quorum. */
+  /**
+   * Whether the local replica is stale, no peer can take its calls, and others may have a quorum.
+   */
   isIsolated(name: string): boolean {
     return this.#modeOf(name) === "isolated";
   }

@@ -99,7 +99,8 @@ export class ClientEdge {
       isAbsent: () => node.isAbsent,
       standbyLagSeconds: () => standbyLagSeconds(node),
       degradationLevel: () => node.services.maintenance.degradationLevel(),
-      keyspaceSeries: async () => (await degradedMetrics(node)) + (await limitMetrics(node)) + (await keyspaceMetrics(node)),
+      keyspaceSeries: async () =>
+        (await degradedMetrics(node)) + (await limitMetrics(node)) + (await keyspaceMetrics(node)),
     });
     node.onStatus(() => this.metrics.noteLeader(node.replicas.default.replica.status().leader));
   }

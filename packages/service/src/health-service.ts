@@ -64,9 +64,15 @@ export class HealthService {
   }
 
   /** Checks that reads work. A linearizable read needs a quorum. */
-  async checkReads(options: { readonly linearizable: boolean; readonly timeoutMs?: number }): Promise<HealthFinding> {
+  async checkReads(options: {
+    readonly linearizable: boolean;
+    readonly timeoutMs?: number;
+  }): Promise<HealthFinding> {
     try {
-      const context = { timeoutMs: options.timeoutMs ?? CHECK_MS, requireLeader: options.linearizable };
+      const context = {
+        timeoutMs: options.timeoutMs ?? CHECK_MS,
+        requireLeader: options.linearizable,
+      };
       if (options.linearizable) await this.#replica.barrier(this.#calls.call(context));
       else await this.#replica.read(noSteps, this.#calls.read(context, false, undefined));
       return undefined;

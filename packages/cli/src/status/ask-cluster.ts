@@ -35,10 +35,7 @@ async function askPlacement(
 ): Promise<Pick<ClusterView, "placement" | "placementFailure">> {
   const knowing = nodes.filter((node) => node.kind === "up" && node.description?.hasKeyspaces);
   if (knowing.length === 0) return {};
-  const keyspaces = await keyspacesAt(
-    reliableEndpoints(knowing),
-    timeoutMs,
-  );
+  const keyspaces = await keyspacesAt(reliableEndpoints(knowing), timeoutMs);
   return keyspaces.placement().then(
     (placement) => ({ placement }),
     (placementFailure: unknown) => ({ placementFailure }),
@@ -58,10 +55,7 @@ async function askAll(
     if (refusal !== undefined) throw refusal.failure;
     return { nodes: given, known: undefined };
   }
-  const known = await knownMembers(
-    reliableEndpoints(up),
-    timeoutMs,
-  );
+  const known = await knownMembers(reliableEndpoints(up), timeoutMs);
   // A node without a replica of the keyspace returns the status of another node.
   const shown =
     known !== undefined && isOfNamedKeyspace(up)

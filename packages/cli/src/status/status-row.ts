@@ -1,6 +1,14 @@
 import { buildName, byteCount, hexId } from "@holdfast/base";
 import type { ClusterMember, EndpointStatus, NodeUp } from "@holdfast/client";
-import { causeOf, degradedNodes, unexplainedErrors, clockProblem, isUninitialized, type KnownMembers, limitWarnings } from "@holdfast/health";
+import {
+  causeOf,
+  clockProblem,
+  degradedNodes,
+  isUninitialized,
+  type KnownMembers,
+  limitWarnings,
+  unexplainedErrors,
+} from "@holdfast/health";
 
 export const STATUS_HEAD: readonly string[] = [
   "ENDPOINT",
@@ -25,7 +33,9 @@ export function statusRow(
   all: readonly EndpointStatus[],
   known?: KnownMembers,
 ): readonly string[] {
-  const member = known?.members.find(({ id, clientAddress }) => node.kind === "up" ? id === node.memberId : clientAddress === node.endpoint);
+  const member = known?.members.find(({ id, clientAddress }) =>
+    node.kind === "up" ? id === node.memberId : clientAddress === node.endpoint,
+  );
   const degraded = degradedNodes(all).find(({ name }) => name === member?.name);
   const rootCause = degraded && `${causeOf(degraded)}: ${degraded.detail}`;
   if (node.kind === "down") {
@@ -37,7 +47,8 @@ export function statusRow(
       zoneOf(member),
       works ? "unreachable" : "down",
       ...unknown,
-      rootCause ?? `${works ? "works, but cannot be reached from here: " : ""}${firstLine(node.reason)}`,
+      rootCause ??
+        `${works ? "works, but cannot be reached from here: " : ""}${firstLine(node.reason)}`,
     ];
   }
   const furthest = Math.max(...all.map((other) => (other.kind === "up" ? other.raftIndex : 0)));
@@ -55,7 +66,9 @@ export function statusRow(
     memoryOf(node),
     [
       ...(rootCause === undefined ? overload(node) : [rootCause]),
-      ...unexplainedErrors(node, member?.name, all).map((error) => problemOf(firstLine(error), known)),
+      ...unexplainedErrors(node, member?.name, all).map((error) =>
+        problemOf(firstLine(error), known),
+      ),
       ...(node.description?.warnings ?? []),
       ...limits(node),
     ].join("; "),
@@ -124,9 +137,14 @@ function roleOf(
 }
 
 /** A node without a `description` is an etcd server, or was too slow to send one. */
-function versionOf({ description, version, clusterId }: NodeUp, all: readonly EndpointStatus[]): string {
+function versionOf(
+  { description, version, clusterId }: NodeUp,
+  all: readonly EndpointStatus[],
+): string {
   if (description !== undefined) return buildName(description);
-  const isHoldfast = all.some((one) => one.kind === "up" && one.clusterId === clusterId && one.description);
+  const isHoldfast = all.some(
+    (one) => one.kind === "up" && one.clusterId === clusterId && one.description,
+  );
   return isHoldfast ? "-" : `etcd ${version}`;
 }
 

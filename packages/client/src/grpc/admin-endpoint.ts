@@ -126,7 +126,7 @@ export class AdminEndpoint implements AdminNode {
       memoryBudgetBytes: Number(wire.memory_budget_bytes),
       limits: wire.limits,
       clockOffsetSeconds: wire.clock_offset_seconds,
-degradedNodes: wire.degraded_nodes,
+      degradedNodes: wire.degraded_nodes,
       hasKeyspaces: wire.has_keyspaces,
       keyspace: wire.keyspace || undefined,
     };

@@ -76,7 +76,8 @@ async function answerChecks(
     return isOwn ? "" : `[+]${name} ok\n`;
   });
   const { degradation } = health;
-  const warns = request.routeOptions.url === "/readyz" && degradation && !findings.includes(degradation);
+  const warns =
+    request.routeOptions.url === "/readyz" && degradation && !findings.includes(degradation);
   const warning = warns ? `[!]${degradation}\n` : "";
   reply.type("text/plain; charset=utf-8").header("x-content-type-options", "nosniff");
   if (findings.some((finding) => finding !== undefined)) {

@@ -41,7 +41,14 @@ export function showKeyspacePorts(
       const endpoints = started.endpoints?.map(addressFor);
       write(
         {
-          started: { ...started, endpoints, leader_endpoint: addressFor(started.leader_endpoint), degraded_endpoints: started.degraded_endpoints?.flatMap((one) => mainAddress(endpointsFor(one, "")) || []) },
+          started: {
+            ...started,
+            endpoints,
+            leader_endpoint: addressFor(started.leader_endpoint),
+            degraded_endpoints: started.degraded_endpoints?.flatMap(
+              (one) => mainAddress(endpointsFor(one, "")) || [],
+            ),
+          },
         },
         ...others,
       );

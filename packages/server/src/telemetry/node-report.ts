@@ -42,7 +42,7 @@ export function nodeReport(
       .flatMap((open) => limitsInUse(open.services))
       .filter(({ share }) => share >= WARNING_SHARE),
     clockOffsetSeconds: (replica.clusterClock?.offsetMs() ?? 0) / 1000,
-degradedNodes: node.degradedNodes,
+    degradedNodes: node.degradedNodes,
     absentKeyspaces: node.keyspaces.absent.map(({ name, reason, replicas }) => ({
       name,
       reason,

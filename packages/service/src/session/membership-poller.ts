@@ -52,7 +52,9 @@ export class MembershipPoller {
       endpoints: joined.map(({ clientAddress }) => mainAddress(clientAddress)),
       zones: joined.map(({ name }) => zones.get(name) ?? ""),
       leaderEndpoint: mainAddress(this.#leaderEndpoint),
-degradedEndpoints: joined.filter(({ name }) => isDegraded?.(name)).map(({ clientAddress }) => mainAddress(clientAddress)),
+      degradedEndpoints: joined
+        .filter(({ name }) => isDegraded?.(name))
+        .map(({ clientAddress }) => mainAddress(clientAddress)),
     };
   }
 

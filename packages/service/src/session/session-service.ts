@@ -34,7 +34,7 @@ export class SessionService {
       admission: ports.calls.admission,
       zones,
       addressesOf,
-isDegraded,
+      isDegraded,
       changed: (members) => {
         for (const stream of this.#streams) stream.changed(members);
       },

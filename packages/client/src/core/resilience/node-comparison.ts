@@ -63,7 +63,10 @@ export class NodeComparison {
     this.#ports = ports;
     this.#options = options;
     this.#probe = new NodeProbe(ports, options.address);
-    this.#references = options.peers.map((peer) => ({ probe: new NodeProbe(ports, peer), lossesMs: [] }));
+    this.#references = options.peers.map((peer) => ({
+      probe: new NodeProbe(ports, peer),
+      lossesMs: [],
+    }));
     this.#cancelPause = ports.clock.timer(0, () => void this.#round());
   }
 
@@ -106,7 +109,10 @@ export class NodeComparison {
     if (losses.filter((ms) => ms >= PROBE_TIMEOUT_MS).length >= TIMEOUTS) return true;
     const sorted = this.#peerLatenciesMs.toSorted((a, b) => a - b);
     const jitterMs = sorted[Math.floor(JITTER_QUANTILE * sorted.length)] ?? 0;
-    return this.#rounds >= ROUNDS_MIN && losses.filter((ms) => isMuchSlower(ms, jitterMs)).length >= LOSSES;
+    return (
+      this.#rounds >= ROUNDS_MIN &&
+      losses.filter((ms) => isMuchSlower(ms, jitterMs)).length >= LOSSES
+    );
   }
 
   #pauseMs(): Millis {

@@ -36,8 +36,8 @@ const BACKOFF_MS = { min: 50, max: 4000 } as const;
 /**
  * Spreads serializable reads over the nodes in the client's zone, or over all nodes if none is
  * there. The reads of one event-loop iteration go to the same node. A slower node gets fewer of
- * them, and one that the client avoids gets none. If a node fails, the client's session repeats its reads on the node to which it is
- * connected.
+ * them, and one that the client avoids gets none. If a node fails, the client's session repeats its
+ * reads on the node to which it is connected.
  */
 export class ReadBalancer {
   readonly #main: SessionClient;
@@ -85,8 +85,8 @@ export class ReadBalancer {
         const seen = Math.max(this.#seen, this.#main.latestRevision);
         const answer = await reader.session.read(query, terms, same);
         const ms = clock.now() - startedAt;
- note(reader, ms);
- this.#main.slowNodes.noteCall(reader.address, ms, true);
+        note(reader, ms);
+        this.#main.slowNodes.noteCall(reader.address, ms, true);
         if (answer.revision >= seen) return answer;
       } catch (failure) {
         // `CLOSED`: the balancer has given up this node.
@@ -130,8 +130,11 @@ export class ReadBalancer {
   #draw(): Reader | undefined {
     // What was measured before a node recovered must not limit its share afterwards.
     for (const reader of this.#readers)
- if (this.#main.slowNodes.isAvoided(reader.address)) reader.latencyMs = undefined;
-    const ready = this.#readers.filter(({ address, session }) => session.address !== undefined && !this.#main.slowNodes.isAvoided(address));
+      if (this.#main.slowNodes.isAvoided(reader.address)) reader.latencyMs = undefined;
+    const ready = this.#readers.filter(
+      ({ address, session }) =>
+        session.address !== undefined && !this.#main.slowNodes.isAvoided(address),
+    );
     const fastestMs = Math.min(
       ...ready.map(({ latencyMs = Number.POSITIVE_INFINITY }) => latencyMs),
     );

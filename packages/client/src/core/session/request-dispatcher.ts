@@ -23,7 +23,14 @@ import { StallDetector } from "../resilience/stall-detector.ts";
 import { highestPriority, latestDeadline } from "./call.ts";
 import type { ReadCall, ReadGroup, ReadQueue } from "./read-queue.ts";
 import type { SessionLink, SessionPorts } from "./session-link.ts";
-import { type FailureReply, type ReadResultsReply, type ResultsReply, SESSION_ID_BYTES, type SessionReply, type StartedReply } from "./session-transport.ts";
+import {
+  type FailureReply,
+  type ReadResultsReply,
+  type ResultsReply,
+  SESSION_ID_BYTES,
+  type SessionReply,
+  type StartedReply,
+} from "./session-transport.ts";
 import type { WriteBatch, WriteCall, WriteWindow } from "./write-window.ts";
 
 interface DispatcherParts {
@@ -242,9 +249,9 @@ export class RequestDispatcher {
     if (batch?.isOpening === true) this.#writes.openingSent();
     const now = this.#ports.clock.now();
     if (batch !== undefined) {
- batch.awaitsReply = true;
- batch.sentAt = now;
-}
+      batch.awaitsReply = true;
+      batch.sentAt = now;
+    }
     if (group !== undefined) {
       group.awaitsReply = true;
       group.sentAt = now;

@@ -140,9 +140,9 @@ export class SessionClient {
       }),
       started: (reply) => this.#started(reply),
       received: (reply) => {
-this.#dispatcher.received(reply);
-if (reply.kind === "started") this.watchMonitor.review();
-},
+        this.#dispatcher.received(reply);
+        if (reply.kind === "started") this.watchMonitor.review();
+      },
       disconnected: () => {
         this.#dispatcher.disconnected();
         const { lastFailure } = this.#link;

@@ -12,15 +12,27 @@ import type { NodeHealth } from "../resilience/node-health.ts";
 import type { RetryBudget } from "../resilience/retry-budget.ts";
 import type { SlowNodes } from "../resilience/slow-nodes.ts";
 import { AddressBook } from "./address-book.ts";
+import { type Attempt, newAttempt } from "./attempt.ts";
 import type { ClusterIdentity } from "./cluster-identity.ts";
+import type { LinkEvents } from "./link-events.ts";
+import {
+  AT_ONCE_MS,
+  betterNode,
+  type DelayRange,
+  FOLLOW_TRANSFER_MS,
+  LEAVE_MS,
+  LEAVE_RETRY_MS,
+  type Move,
+  planMove,
+  RETURN_HOME_MS,
+  TO_LEADER_MS,
+} from "./session-moves.ts";
 import type {
   FailureReply,
   RequestFrame,
   SessionReply,
-  SessionStream,
   SessionTransport,
   StartedReply,
-  StartFrame,
 } from "./session-transport.ts";
 
 export interface SessionPorts {
@@ -37,55 +49,12 @@ export interface SessionMember {
   readonly zone: string;
 }
 
-/** How the link calls its owner. */
-export interface LinkEvents {
-  /** The first frame of each new stream. */
-  startFrame(): StartFrame;
-  /** Called when a node has accepted the stream, so that requests may be sent. */
-  started(reply: StartedReply): void;
-  received(reply: SessionReply): void;
-  /** Called when the stream is lost. The requests without a reply may be lost too. */
-  disconnected(): void;
-  /** Called when each known node has refused the client with an error that is not retryable. */
-  refusedByAll(error: RequestError): void;
-  /**
-   * Called when, within the last seconds, a node said that there is no quorum, and all others said
-   * so too or were unreachable.
-   */
-  noQuorum(error: RequestError): void;
-  /**
-   * Called when a given address has answered for another cluster, and no other address is usable.
-   * The owner must restart or close the link. Without this function the link refuses the node.
-   */
-  readonly clusterChanged: ((address: string, clusterId: number) => void) | undefined;
-  /**
-   * Called when the keyspace does not exist. The link connects again only after
-   * {@link SessionLink.wake}.
-   */
-  keyspaceMissing(error: RequestError): void;
-  /** Whether all requests have a reply. */
-  isIdle(): boolean;
-}
-
 /** For a client that has chosen a keyspace. Nodes without a replica forward its requests. */
 export interface KeyspaceRoute {
   /**
    * A working node of the right cluster. It leads to the keyspace when all known nodes are gone.
    */
   entry(): string | undefined;
-}
-
-/** `leave` a slow node, or `return` to the home node. */
-type Move = "stay" | "leave" | "return";
-type DelayRange = ClientLimits["backoffMs"];
-
-/** One attempt to connect, and its stream. A reply of an earlier attempt is ignored. */
-interface Attempt {
-  readonly address: string;
-  stream: SessionStream | undefined;
-  startedAt: Millis | undefined;
-  degradationLevel: number | undefined;
-  cancelOpening: Cancel;
 }
 
 /**
@@ -136,7 +105,7 @@ export class SessionLink {
    */
   #secondStream: { readonly attempt: Attempt; reply: StartedReply | undefined } | undefined;
   #cancelMoveTimer: Cancel = noop;
-  /** What {@link #plannedMove} returned when the next move was scheduled. */
+  /** What {@link planMove} returned when the next move was scheduled. */
   #plan: Move = "stay";
   #isClosed = false;
   /** Set while the link makes no attempts, because the keyspace does not exist. */
@@ -286,7 +255,8 @@ export class SessionLink {
 
   /** Call this when the set of avoided nodes may have changed. */
   reviewNode(): void {
-    if (this.isReady && this.#plannedMove() !== this.#plan) this.#scheduleMove(TO_LEADER_MS);
+    if (this.isReady && planMove(this.#book.current, this.#home, this.#slowNodes) !== this.#plan)
+      this.#scheduleMove(TO_LEADER_MS);
   }
 
   /** Leaves a node that keeps its connection open but does not reply. */
@@ -473,7 +443,9 @@ export class SessionLink {
     if (endpoints.length > 0) this.#members = reported;
     this.updateAddresses();
     // Nodes without a replica of the keyspace are no alternative: they only forward.
-    const serving = this.#book.all.filter((one) => this.#route === undefined || endpoints.includes(one));
+    const serving = this.#book.all.filter(
+      (one) => this.#route === undefined || endpoints.includes(one),
+    );
     this.#slowNodes.update(serving, leaderEndpoint, degradedEndpoints);
     if (leaderEndpoint === this.#home || !this.#book.all.includes(leaderEndpoint)) return false;
     this.#home = leaderEndpoint;
@@ -537,7 +509,11 @@ export class SessionLink {
     this.updateAddresses();
     // After a full round of failures, a slow node is better than none.
     const mayChoose = this.#failedAttempts < this.#book.size;
-    this.#book.advance((address) => this.#health.breaker(address) === "open" || (mayChoose && this.#slowNodes.isAvoided(address)));
+    this.#book.advance(
+      (address) =>
+        this.#health.breaker(address) === "open" ||
+        (mayChoose && this.#slowNodes.isAvoided(address)),
+    );
     this.#failedAttempts += 1;
     this.#events.disconnected();
     this.#cancelPause = this.#ports.clock.timer(this.#pauseMs(), () => {
@@ -552,33 +528,32 @@ export class SessionLink {
     this.#cancelMove();
     const { current, all } = this.#book;
     if (!all.includes(this.#home)) this.#home = current;
-    this.#plan = this.#plannedMove();
+    this.#plan = planMove(this.#book.current, this.#home, this.#slowNodes);
     if (this.#plan === "stay") return;
     const { min, max } = this.#plan === "leave" ? leaveMs : returnMs;
     const delayMs = min + below(this.#ports.random, max - min);
-    this.#cancelMoveTimer = this.#ports.clock.timer(delayMs, () =>
-      this.#openSecond(this.#plan === "leave" ? this.#betterNode() : this.#home, { waitsForReplies: true }),
-    );
-  }
-
-  #plannedMove(): Move {
-    const { current } = this.#book;
-    if (this.#slowNodes.isAvoided(current)) return "leave";
-    return this.#home === current || this.#slowNodes.isAvoided(this.#home) ? "stay" : "return";
-  }
-
-  #betterNode(): string {
-    const { preferred } = this.#slowNodes;
-    const reachable = preferred.filter((address) => !this.#isUnavailable(address));
-    if (reachable.includes(this.#home)) return this.#home;
-    const choices = reachable.length > 0 ? reachable : preferred;
-    return choices[this.#ports.random.uint32() % choices.length] ?? this.#home;
+    this.#cancelMoveTimer = this.#ports.clock.timer(delayMs, () => {
+      const address = betterNode(
+        this.#slowNodes,
+        this.#home,
+        (one) => this.#isUnavailable(one),
+        this.#ports.random,
+      );
+      this.#openSecond(this.#plan === "leave" ? address : this.#home, { waitsForReplies: true });
+    });
   }
 
   #openSecond(address: string, { waitsForReplies }: { readonly waitsForReplies: boolean }): void {
     const attempt = newAttempt(address);
     const secondStream = { attempt, reply: undefined as StartedReply | undefined };
     this.#secondStream = secondStream;
+    const accepted = (reply: StartedReply): void => {
+      attempt.cancelOpening();
+      this.#cancelMoveTimer();
+      this.#cancelMoveTimer = this.#ports.clock.timer(IDLE_WAIT_MS, () => this.#switchToSecond());
+      secondStream.reply = reply;
+      if (!waitsForReplies || this.#events.isIdle()) this.#switchToSecond();
+    };
     this.#connect(attempt, {
       received: (reply) => {
         if (this.#attempt === attempt) this.#received(attempt, reply);
@@ -589,16 +564,7 @@ export class SessionLink {
         // Nodes with different views must not send the client back and forth.
         else if (waitsForReplies && reply.degradedEndpoints?.includes(address))
           this.#scheduleMove(RETURN_HOME_MS, LEAVE_RETRY_MS);
-        else {
-          attempt.cancelOpening();
-          this.#cancelMoveTimer();
-          this.#cancelMoveTimer = this.#ports.clock.timer(IDLE_WAIT_MS, () =>
-            this.#switchToSecond(),
-          );
-          secondStream.reply = reply;
-          if (waitsForReplies) this.#switchIfIdle();
-          else this.#switchToSecond();
-        }
+        else accepted(reply);
       },
       failed: (why) => {
         if (this.#secondStream === secondStream) this.#secondFailed(address);
@@ -658,33 +624,8 @@ const STEADY_MS = 5000;
 /** How long a node counts as unavailable after it was unreachable or had no quorum, in ms. */
 const UNAVAILABLE_MS = 5000;
 
-/** The delay before a client returns to its home node, in ms. */
-const RETURN_HOME_MS = { min: 30_000, max: 60_000 } as const;
-
-/**
- * The delay before a client moves to a new leader, in ms. It is random, so that not all clients
- * arrive at once.
- */
-const TO_LEADER_MS = { min: 1000, max: 10_000 } as const;
-/** The same delay when the connected node has handed over its leadership: it may be sick. */
-const FOLLOW_TRANSFER_MS = { min: 100, max: 1000 } as const;
-/** The delay before a client leaves a slow node, and before each further attempt, in ms. */
-const LEAVE_MS = { min: 0, max: 250 } as const;
-const LEAVE_RETRY_MS = { min: 500, max: 2000 } as const;
-const AT_ONCE_MS = { min: 0, max: 1 } as const;
-
 /** After this time, in ms, a returning client switches even if replies are outstanding. */
 const IDLE_WAIT_MS = 1000;
-
-function newAttempt(address: string): Attempt {
-  return {
-    address,
-    stream: undefined,
-    startedAt: undefined,
-    degradationLevel: undefined,
-    cancelOpening: noop,
-  };
-}
 
 function isStreamFailure(reply: SessionReply): reply is FailureReply {
   return reply.kind === "failure" && reply.firstSequence === 0 && reply.readId === 0;

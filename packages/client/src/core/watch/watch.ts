@@ -124,11 +124,12 @@ const PROGRESS_WAIT_MS = 500;
 /**
  * The changes of the selected keys, each once and in order. Ends with `break` or `close`.
  *
- * If a node fails or is slow, the watch continues on the next one after the last received change. If no node
- * has capacity for it, it waits. It fails only if the next changes were compacted (`COMPACTED`), if
- * a node refuses it (`WATCH_REFUSED`, or `PERMISSION_DENIED` and `NOT_AUTHENTICATED` because of its
- * user), if another cluster has replaced its own (`CLUSTER_CHANGED`), if its keyspace is gone
- * (`KEYSPACE_NOT_FOUND`), or by its signal (`ABORTED`).
+ * If a node fails or is slow, the watch continues on the next one after the last received change.
+ * If no node has capacity for it, it waits. It fails only if the next changes were compacted
+ * (`COMPACTED`), if a node refuses it (`WATCH_REFUSED`, or `PERMISSION_DENIED` and
+ * `NOT_AUTHENTICATED` because of its user), if another cluster has replaced its own
+ * (`CLUSTER_CHANGED`), if its keyspace is gone (`KEYSPACE_NOT_FOUND`), or by its signal
+ * (`ABORTED`).
  */
 export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   readonly #ports: WatchPorts;
@@ -315,9 +316,9 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
       refused: (refusal) =>
         this.fail(typeof refusal === "string" ? refusedError(refusal) : refusal),
       ended: () => {
-if (this.#tried.has(address)) this.#monitor?.failedToOpen(address);
-this.#retryOnNextNode();
-},
+        if (this.#tried.has(address)) this.#monitor?.failedToOpen(address);
+        this.#retryOnNextNode();
+      },
       // The node may belong to another cluster, with other users.
       notLoggedIn: (refusal) => this.#refusedByNode(refusal),
       overloaded: (reason) => this.#refusedByNode(overloadedError(reason)),
@@ -331,7 +332,9 @@ this.#retryOnNextNode();
     let untried = this.#preferredAddresses?.().filter(isCandidate) ?? [];
     if (untried.length === 0 && isAvoided(current)) untried = all.filter(isCandidate);
     const address =
-      untried.length === 0 ? current : (untried[this.#ports.random.uint32() % untried.length] as string);
+      untried.length === 0
+        ? current
+        : (untried[this.#ports.random.uint32() % untried.length] as string);
     this.#tried.add(address);
     return address;
   }

@@ -120,7 +120,9 @@ function describeNode(services: ClientServices, isRoot: boolean) {
     limits: (keyspace === undefined ? node.replicas.all : [{ services }])
       .flatMap((open) => limitsInUse(open.services, { namesUsers: isRoot }))
       .filter(({ share }) => share >= WARNING_SHARE),
-degraded_nodes: node.degradedNodes.filter(({ name }) => keyspace?.().nodes.includes(name) ?? true).map((one) => ({ ...one, peer: one.peer ?? "" })),
+    degraded_nodes: node.degradedNodes
+      .filter(({ name }) => keyspace?.().nodes.includes(name) ?? true)
+      .map((one) => ({ ...one, peer: one.peer ?? "" })),
     clock_offset_seconds: (replica.clusterClock?.offsetMs() ?? 0) / 1000,
     ...(keyspace === undefined && {
       standby_lag_seconds: standbyLagSeconds(node),

@@ -145,7 +145,7 @@ class CallSink implements SessionSink {
           endpoints: [...reply.endpoints],
           zones: [...reply.zones],
           leader_endpoint: reply.leaderEndpoint,
-degraded_endpoints: [...reply.degradedEndpoints],
+          degraded_endpoints: [...reply.degradedEndpoints],
           degradation_level: reply.degradationLevel,
         },
       },
