@@ -1,4 +1,5 @@
 import type { Cancel, Millis } from "@holdfast/protocol/runtime";
+import { RequestError } from "../request-error.ts";
 import type { SessionStream } from "./session-transport.ts";
 
 /** One attempt to connect, and its stream. A reply of an earlier attempt is ignored. */
@@ -18,4 +19,15 @@ export function newAttempt(address: string): Attempt {
     degradationLevel: undefined,
     cancelOpening: () => undefined,
   };
+}
+
+/** The error of a failed attempt. */
+export function unavailable(address: string, reason: string, cause?: unknown): RequestError {
+  return new RequestError({
+    code: "UNAVAILABLE",
+    message: `${address}: ${reason}`,
+    outcome: "not-applied",
+    retryable: true,
+    cause,
+  });
 }

@@ -12,7 +12,7 @@ import type { NodeHealth } from "../resilience/node-health.ts";
 import type { RetryBudget } from "../resilience/retry-budget.ts";
 import type { SlowNodes } from "../resilience/slow-nodes.ts";
 import { AddressBook } from "./address-book.ts";
-import { type Attempt, newAttempt } from "./attempt.ts";
+import { type Attempt, newAttempt, unavailable } from "./attempt.ts";
 import type { ClusterIdentity } from "./cluster-identity.ts";
 import type { LinkEvents } from "./link-events.ts";
 import {
@@ -629,16 +629,6 @@ const IDLE_WAIT_MS = 1000;
 
 function isStreamFailure(reply: SessionReply): reply is FailureReply {
   return reply.kind === "failure" && reply.firstSequence === 0 && reply.readId === 0;
-}
-
-function unavailable(address: string, reason: string, cause?: unknown): RequestError {
-  return new RequestError({
-    code: "UNAVAILABLE",
-    message: `${address}: ${reason}`,
-    outcome: "not-applied",
-    retryable: true,
-    cause,
-  });
 }
 
 function noop(): void {
