@@ -1,4 +1,5 @@
 what: delay the leader's peer traffic by 50 ms each way, which triggers no election
+writesPerSecond: 50
 steps:
   - { do: wait, forMs: 5000 }
   - do: faults

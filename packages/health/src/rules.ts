@@ -99,10 +99,10 @@ function degraded(observation: Observation): readonly Finding[] {
     const [code, next] = REMEDIES[node.cause] ?? ["node-problem", "read its log"];
     const isLink = code === "peer-unreachable";
     // A dial error may reveal a wrong address or a rejected certificate.
-    const broken = brokenLinks(observation).find(
+    const broken = brokenLinks(observation).filter(
       ({ name, member, reason }) => isLink && reason && [name, member.name].includes(node.name),
     );
-    const dial = broken ? `; ${broken.name} cannot connect to ${broken.reason}` : "";
+    const dial = broken.map(({ name, reason }) => `; ${name} cannot connect to ${reason}`).join("");
     return {
       code,
       severity: isLink ? "error" : "warning",
