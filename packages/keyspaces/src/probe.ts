@@ -74,7 +74,13 @@ export const PROBE: PeerNotification<Probe> = {
       fsyncMs: MS.optional(),
       applyMs: MS.optional(),
       links: z.array(
-        z.object({ peer: z.string(), silentMs: MS, rttMs: MS.optional(), delayMs: MS.optional(), excessMs: MS.optional() }),
+        z.object({
+          peer: z.string(),
+          silentMs: MS,
+          rttMs: MS.optional(),
+          delayMs: MS.optional(),
+          excessMs: MS.optional(),
+        }),
       ),
       unreachable: z.array(z.string()),
       leader: z.string().optional(),

@@ -206,7 +206,7 @@ describe("HTTP", () => {
     await kv("Put", { key: Buffer.from("a") });
     await kv("Put", {}).catch(() => undefined);
     edge.metrics.noteLeader(MEMBER);
-    replicaMetrics.observerOf("default")?.logWritten(0.003);
+    replicaMetrics.observerOf("default")?.logWritten(0.003, 100);
 
     const response = await fetch(`${url}/metrics`);
     const lines = (await response.text()).split("\n");

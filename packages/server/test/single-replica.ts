@@ -277,6 +277,7 @@ export class SingleReplica implements ReplicaApi {
       rebuildReason: undefined,
       diskFullReason: this.diskFullReason,
       stateAgeMs: 0,
+      walPendingMs: 0,
       membershipIndex: 0,
       hasJoined: this.hasJoined,
       alarms: this.#machine.alarms.all(),

@@ -94,7 +94,13 @@ function situationsOf({
   ];
 }
 
-function flagOf({ keyspaces, procedures, pressures, grayFault, writeBytes }: RunResult["plan"]): string {
+function flagOf({
+  keyspaces,
+  procedures,
+  pressures,
+  grayFault,
+  writeBytes,
+}: RunResult["plan"]): string {
   if (pressures !== "") return " --bystander";
   if (grayFault !== "") return " --gray";
   if (writeBytes > 0) return " --limits";

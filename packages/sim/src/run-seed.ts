@@ -75,7 +75,12 @@ export function planOf(
   faultsMs: Millis = FAULTS_MS_DEFAULT,
   kind: Pick<
     RunSettings,
-    "hasKeyspaces" | "hasOperator" | "hasLimits" | "hasBystander" | "hasGrayFailure" | "hasValueFiles"
+    | "hasKeyspaces"
+    | "hasOperator"
+    | "hasLimits"
+    | "hasBystander"
+    | "hasGrayFailure"
+    | "hasValueFiles"
   > = {},
 ): Plan {
   const streams = new RandomStreams(seed);

@@ -9,13 +9,16 @@ test.each([
   ["loss", 3, 0],
   ["frozen-disk", 5, 0],
   ["cut-link", 3, 3],
-])("the cluster routes around %s on %i nodes with %i keyspaces", async (grayFault, nodes, keyspaces) => {
-  const adjust = (plan: Plan) => ({ ...focused(plan, { grayFault, nodes }), keyspaces });
-  const run = await runSeed({ seed: 1, hasGrayFailure: true, adjust, settle });
+])(
+  "the cluster routes around %s on %i nodes with %i keyspaces",
+  async (grayFault, nodes, keyspaces) => {
+    const adjust = (plan: Plan) => ({ ...focused(plan, { grayFault, nodes }), keyspaces });
+    const run = await runSeed({ seed: 1, hasGrayFailure: true, adjust, settle });
 
-  expect(run.violation, violationReport(run)).toBeUndefined();
-  expect([...run.marks.keys()]).toContain("routed around a gray failure");
-});
+    expect(run.violation, violationReport(run)).toBeUndefined();
+    expect([...run.marks.keys()]).toContain("routed around a gray failure");
+  },
+);
 
 describe("under light traffic", () => {
   async function start(changes: Partial<Plan> = {}) {

@@ -24,20 +24,37 @@ function outliersOf(changes: Changes, links: Record<string, number>): string {
     };
   };
   const cluster = new Map(NAMES.map((name) => [name, vitalsOf(name)]));
-  return findOutliers(cluster).map(({ name, cause }) => `${name} ${cause}`).join();
+  return findOutliers(cluster)
+    .map(({ name, cause }) => `${name} ${cause}`)
+    .join();
 }
 
 const IDLE = { fsyncMs: undefined };
 
 test.each<[string, string, Changes, Record<string, number>]>([
   ["one slow disk", "a disk", { a: { fsyncMs: 30 } }, {}],
-  ["a much slower disk among slow ones", "a disk", { a: { fsyncMs: 900 }, b: { fsyncMs: 150 } }, {}],
+  [
+    "a much slower disk among slow ones",
+    "a disk",
+    { a: { fsyncMs: 900 }, b: { fsyncMs: 150 } },
+    {},
+  ],
   ["a slow majority", "", { a: { fsyncMs: 200 }, b: { fsyncMs: 200 } }, {}],
   ["a large ratio below the noise floor", "", { a: { fsyncMs: 12 } }, {}],
   ["a slow disk beside idle ones", "", { a: { fsyncMs: 200 }, b: IDLE, c: IDLE }, {}],
   ["a stalled disk beside idle ones", "a disk", { a: { fsyncMs: 3_000 }, b: IDLE, c: IDLE }, {}],
-  ["a saturated leader", "", { b: { lagMs: 40, peakLagMs: 60, fsyncMs: 70 } }, { ab: 120, bc: 120 }],
-  ["a starved process", "b cpu", { b: { lagMs: 95, stallMs: 90, fsyncMs: 400 } }, { ab: 500, bc: 500 }],
+  [
+    "a saturated leader",
+    "",
+    { b: { lagMs: 40, peakLagMs: 60, fsyncMs: 70 } },
+    { ab: 120, bc: 120 },
+  ],
+  [
+    "a starved process",
+    "b cpu",
+    { b: { lagMs: 95, stallMs: 90, fsyncMs: 400 } },
+    { ab: 500, bc: 500 },
+  ],
   ["an oversubscribed host", "", { a: { peakLagMs: 40 }, b: { stallMs: 90 } }, {}],
   ["delay on all links of a node", "b network", {}, { ab: 100, bc: 100 }],
   ["delay on all links", "", {}, { ab: 100, bc: 100, ac: 100 }],

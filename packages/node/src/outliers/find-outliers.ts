@@ -78,7 +78,11 @@ export function quorumRttMs(
 }
 
 /** The part of a latency that the event-loop lag of these nodes explains. */
-export function lagAllowanceMs(names: readonly string[], cluster: ClusterVitals, lag: "lagMs" | "peakLagMs" = "lagMs"): Millis {
+export function lagAllowanceMs(
+  names: readonly string[],
+  cluster: ClusterVitals,
+  lag: "lagMs" | "peakLagMs" = "lagMs",
+): Millis {
   return LAG_FACTOR * names.reduce((sum, name) => sum + (cluster.get(name)?.[lag] ?? 0), 0);
 }
 
@@ -94,7 +98,8 @@ function starved(name: string, cluster: ClusterVitals): Outlier | undefined {
 function slowDisk(name: string, cluster: ClusterVitals): Outlier | undefined {
   const severityMs = cluster.get(name)?.fsyncMs ?? 0;
   const found = compare(name, "fsyncMs", cluster, lagAllowanceMs([name], cluster));
-  if (found) return { name, cause: "disk", detail: `WAL fsync takes ${found.evidence}`, severityMs };
+  if (found)
+    return { name, cause: "disk", detail: `WAL fsync takes ${found.evidence}`, severityMs };
   if (severityMs < STALLED_DISK_MS || peerMedian(name, "fsyncMs", cluster) !== undefined)
     return undefined;
   const detail = `WAL fsync has stalled for ${format(severityMs)}`;
@@ -120,7 +125,11 @@ function compare(name: string, signal: Signal, cluster: ClusterVitals, allowance
 }
 
 /** The upper median, so that a slow majority has no outlier. */
-function peerMedian(name: string, signal: Signal | "peakLagMs", cluster: ClusterVitals): Millis | undefined {
+function peerMedian(
+  name: string,
+  signal: Signal | "peakLagMs",
+  cluster: ClusterVitals,
+): Millis | undefined {
   const values = [...cluster].flatMap(([peer, vitals]) =>
     peer === name ? [] : (vitals[signal] ?? []),
   );
@@ -162,7 +171,8 @@ function badLink(
       name,
       cause: "link",
       peer,
-      detail: `its link to ${peer} is down, but both nodes are up`, severityMs: link.networkMs,
+      detail: `its link to ${peer} is down, but both nodes are up`,
+      severityMs: link.networkMs,
     };
   // A single link is weaker evidence than most links of a node, so it needs twice the ratio.
   const others = links.filter((other) => other !== link).map(({ excessMs }) => excessMs);
@@ -189,11 +199,16 @@ function linksOf(cluster: ClusterVitals): readonly Link[] {
     const ends = from < to ? ([from, to] as const) : ([to, from] as const);
     const key = ends.join(" ");
     if (excessMs <= (merged.get(key)?.excessMs ?? -1)) return;
-    const networkMs = Math.max(0, delayMs - lagAllowanceMs(ends, cluster), excessMs - lagAllowanceMs(ends, cluster, "peakLagMs"));
+    const networkMs = Math.max(
+      0,
+      delayMs - lagAllowanceMs(ends, cluster),
+      excessMs - lagAllowanceMs(ends, cluster, "peakLagMs"),
+    );
     merged.set(key, { ends, excessMs, networkMs });
   };
   for (const [name, { links, unreachable }] of cluster) {
-    for (const { peer, excessMs, delayMs } of links) if (excessMs !== undefined) add(name, peer, excessMs, delayMs);
+    for (const { peer, excessMs, delayMs } of links)
+      if (excessMs !== undefined) add(name, peer, excessMs, delayMs);
     for (const peer of unreachable)
       if (alive.has(name) && alive.has(peer)) add(name, peer, Number.POSITIVE_INFINITY);
   }

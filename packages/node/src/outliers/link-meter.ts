@@ -55,6 +55,12 @@ export class LinkMeter {
     const normalMs = JITTER_FACTOR * baseline.ms;
     if (rttMs <= normalMs) baseline.confirmedAt = now;
     const slowMs = isBusy ? rttMs : (this.#roundTrips.sustained("max", now) ?? rttMs);
-    return { peer, silentMs, rttMs, delayMs: Math.max(0, rttMs - normalMs), excessMs: Math.max(0, slowMs - normalMs) };
+    return {
+      peer,
+      silentMs,
+      rttMs,
+      delayMs: Math.max(0, rttMs - normalMs),
+      excessMs: Math.max(0, slowMs - normalMs),
+    };
   }
 }

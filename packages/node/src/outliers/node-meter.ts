@@ -54,8 +54,7 @@ export class NodeMeter {
     const { committed, applied, role } = status;
     const commit = this.#commits.get(replica);
     // A replica that has yet to catch up for the first time is expected to lag.
-    if (role === "stopped" || (commit === undefined && status.stateAgeMs > CAUGHT_UP_MS))
-      return;
+    if (role === "stopped" || (commit === undefined && status.stateAgeMs > CAUGHT_UP_MS)) return;
     if (commit !== undefined && applied < commit.index) this.#applies.add(now - commit.at, now);
     else if (commit?.index !== committed) {
       this.#applies.add(0, now);
@@ -68,7 +67,10 @@ export class NodeMeter {
   }
 
   /** @param pendingMs The age of the oldest WAL write in progress. */
-  measure(pendingMs: Millis, now: Millis): Pick<Vitals, "lagMs" | "peakLagMs" | "stallMs" | "fsyncMs" | "applyMs"> {
+  measure(
+    pendingMs: Millis,
+    now: Millis,
+  ): Pick<Vitals, "lagMs" | "peakLagMs" | "stallMs" | "fsyncMs" | "applyMs"> {
     return {
       lagMs: this.#lag.sustained("mean", now) ?? 0,
       peakLagMs: this.#lag.sustained("max", now) ?? 0,

@@ -6,7 +6,13 @@ import { isReserved, type ReplicaStatus } from "@holdfast/replica";
 import type { LocalReplicas } from "../local-replicas.ts";
 import type { OpenReplica } from "../open-replica.ts";
 import { EvictionBackoff } from "./eviction-backoff.ts";
-import { type ClusterVitals, type DegradedNode, findOutliers, NOISE_MS, type Outlier } from "./find-outliers.ts";
+import {
+  type ClusterVitals,
+  type DegradedNode,
+  findOutliers,
+  NOISE_MS,
+  type Outlier,
+} from "./find-outliers.ts";
 import { LinkMeter } from "./link-meter.ts";
 import { NodeMeter } from "./node-meter.ts";
 import { Verdicts } from "./verdicts.ts";
@@ -228,7 +234,10 @@ export class OutlierDetector {
     const system = statuses.get(replicas.default);
     const isBusy = this.#meter.isBusy(now);
     return {
-      ...this.#meter.measure(Math.max(...[...statuses.values()].map((one) => one.walPendingMs)), now),
+      ...this.#meter.measure(
+        Math.max(...[...statuses.values()].map((one) => one.walPendingMs)),
+        now,
+      ),
       links: [...this.#peers]
         .filter(([name]) => !unreachable.includes(name))
         .map(([name, peer]) => peer.measure(name, isBusy, now)),
@@ -268,8 +277,10 @@ export class OutlierDetector {
     // The leader logs too, because a hung disk or a starved process delays the node's own log.
     const isLeader = this.cluster.get(self.name)?.leader === self.name;
     for (const { name, cause, detail: why } of added) {
-      if (name === self.name) logger.warn({ event: "degraded", cause, why }, "this node is degraded");
-      else if (isLeader) logger.warn({ event: "degraded-peer", peer: name, cause, why }, "a peer is degraded");
+      if (name === self.name)
+        logger.warn({ event: "degraded", cause, why }, "this node is degraded");
+      else if (isLeader)
+        logger.warn({ event: "degraded-peer", peer: name, cause, why }, "a peer is degraded");
     }
     if (wasDegraded && this.own === undefined)
       logger.info({ event: "degraded" }, "this node is no longer degraded");

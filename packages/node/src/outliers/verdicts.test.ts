@@ -6,18 +6,28 @@ function observer(all = "abc", voters = all) {
   const verdicts = new Verdicts();
   let now = 0;
   return (names: string, forMs: number, worst = ""): string => {
-    const outliers = [...names].map((name) => ({ name, cause: "disk", detail: "", severityMs: name === worst ? 900 : 30 }) as const);
+    const outliers = [...names].map(
+      (name) =>
+        ({ name, cause: "disk", detail: "", severityMs: name === worst ? 900 : 30 }) as const,
+    );
     const nodes = { all: [...all], voters: [...voters] };
     verdicts.update(outliers, nodes, now);
     now += forMs;
-    return verdicts.update(outliers, nodes, now).map(({ name }) => name).join("");
+    return verdicts
+      .update(outliers, nodes, now)
+      .map(({ name }) => name)
+      .join("");
   };
 }
 
 test("a brief outlier is not degraded", () => {
   const observe = observer();
 
-  expect([observe("a", CONFIRM_MS - 1), observe("", 1), observe("a", CONFIRM_MS - 1)]).toEqual(["", "", ""]);
+  expect([observe("a", CONFIRM_MS - 1), observe("", 1), observe("a", CONFIRM_MS - 1)]).toEqual([
+    "",
+    "",
+    "",
+  ]);
 });
 
 test("a relapse doubles the recovery time", () => {

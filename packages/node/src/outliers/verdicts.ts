@@ -46,7 +46,9 @@ export class Verdicts {
       severityMs * (this.#degraded.some(({ name }) => name === node.name) ? DISPLACE_FACTOR : 1);
     const ranked = [...this.#verdicts.values()]
       .filter(({ seenAt, recoveryMs }) => now - seenAt < recoveryMs)
-      .sort((a, b) => b.seenAt - a.seenAt || weightOf(b) - weightOf(a) || compareNodes(a.node, b.node));
+      .sort(
+        (a, b) => b.seenAt - a.seenAt || weightOf(b) - weightOf(a) || compareNodes(a.node, b.node),
+      );
     for (const { node } of ranked) {
       const marked = [...degraded, node];
       if (isMinority(marked, nodes.all) && isMinority(marked, nodes.voters)) degraded.push(node);

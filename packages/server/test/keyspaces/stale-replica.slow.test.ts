@@ -13,43 +13,61 @@ async function logIn(address: string, keyspace: string, name: string) {
   return clientAt(address, { ...choose(keyspace), token });
 }
 
-test.each(["shop", "default"])("a node with a hung disk forwards the calls and streams of %s, with authentication", async (keyspace) => {
-  const [sick = "", healthy = ""] = cluster.config.nodes.map(({ client }) => client);
-  const router = cluster.nodes[0]?.node.router;
-  const admin = clientAt(healthy, choose(keyspace));
-  await eventually(() => router?.local(keyspace, false), { within: 60_000 });
-  for (const name of ["root", "guest"]) await admin.call("Auth/UserAdd", { name, password: "secret" });
-  await admin.call("Auth/UserGrantRole", { user: "root", role: "root" });
-  await admin.call("Auth/AuthEnable");
-  const [client, other] = [await logIn(sick, keyspace, "root"), await logIn(healthy, keyspace, "root")];
-  const { header } = await client.put("key", "before");
-  const watch = await client.watch("key");
-  const { ID } = await client.call("Lease/LeaseGrant", { TTL: 600 });
-  const held = await other.call("Lock/Lock", { name: bytes("lock") });
-  const waiting = client.call("Lock/Lock", { name: bytes("lock"), lease: ID });
-  const claims = { key: bytes("lock/"), range_end: bytes("lock0") };
-  await eventually(async () => (await client.call("KV/Range", claims)).kvs.length === 2);
+test.each(["shop", "default"])(
+  "a node with a hung disk forwards the calls and streams of %s, with authentication",
+  async (keyspace) => {
+    const [sick = "", healthy = ""] = cluster.config.nodes.map(({ client }) => client);
+    const router = cluster.nodes[0]?.node.router;
+    const admin = clientAt(healthy, choose(keyspace));
+    await eventually(() => router?.local(keyspace, false), { within: 60_000 });
+    for (const name of ["root", "guest"])
+      await admin.call("Auth/UserAdd", { name, password: "secret" });
+    await admin.call("Auth/UserGrantRole", { user: "root", role: "root" });
+    await admin.call("Auth/AuthEnable");
+    const [client, other] = [
+      await logIn(sick, keyspace, "root"),
+      await logIn(healthy, keyspace, "root"),
+    ];
+    const { header } = await client.put("key", "before");
+    const watch = await client.watch("key");
+    const { ID } = await client.call("Lease/LeaseGrant", { TTL: 600 });
+    const held = await other.call("Lock/Lock", { name: bytes("lock") });
+    const waiting = client.call("Lock/Lock", { name: bytes("lock"), lease: ID });
+    const claims = { key: bytes("lock/"), range_end: bytes("lock0") };
+    await eventually(async () => (await client.call("KV/Range", claims)).kvs.length === 2);
 
-  const { token = "" } = keyspace === "default" ? await admin.call("Auth/Authenticate", { name: "root", password: "secret" }) : {};
-  const inject = (faults: object) =>
-    fetch(`http://${sick}/faults`, { method: "PUT", body: JSON.stringify(faults), headers: token ? { authorization: token } : {} });
-  expect((await inject({ disk: { stalled: true } })).status).toBe(200);
-  onTestFinished(async () => void (await inject({})));
-  await other.put("key", "during");
+    const { token = "" } =
+      keyspace === "default"
+        ? await admin.call("Auth/Authenticate", { name: "root", password: "secret" })
+        : {};
+    const inject = (faults: object) =>
+      fetch(`http://${sick}/faults`, {
+        method: "PUT",
+        body: JSON.stringify(faults),
+        headers: token ? { authorization: token } : {},
+      });
+    expect((await inject({ disk: { stalled: true } })).status).toBe(200);
+    onTestFinished(async () => void (await inject({})));
+    await other.put("key", "during");
 
-  expect((await watch.ended).code).toBe(status.UNAVAILABLE);
-  const resumed = await client.watch("key", Number(header.revision) + 1);
-  expect(String((await resumed.next()).events[0].kv.value)).toBe("during");
-  await client.put("key", "forwarded");
-  const read = async (serializable: boolean) =>
-    (await client.call("KV/Range", { key: bytes("key"), serializable })).kvs[0].version;
-  expect([await read(false), await read(true)]).toEqual(["3", "1"]);
-  expect((await client.open("Lease/LeaseKeepAlive", { ID }).next()).TTL).toBe("600");
-  await other.call("Lock/Unlock", { key: held.key });
-  expect(String((await waiting).key)).toBe(`lock/${BigInt(ID).toString(16)}`);
-  await expect(clientAt(sick, choose(keyspace)).get("key")).rejects.toThrow("user name is empty");
-  await expect((await logIn(sick, keyspace, "guest")).get("key")).rejects.toThrow("permission denied");
-  const fresh = await logIn(sick, keyspace, "root");
-  expect((await fresh.call("KV/Range", { key: bytes("key"), serializable: true })).count).toBe("1");
-  expect((await fresh.call("Maintenance/Status")).version).toBeDefined();
-});
+    expect((await watch.ended).code).toBe(status.UNAVAILABLE);
+    const resumed = await client.watch("key", Number(header.revision) + 1);
+    expect(String((await resumed.next()).events[0].kv.value)).toBe("during");
+    await client.put("key", "forwarded");
+    const read = async (serializable: boolean) =>
+      (await client.call("KV/Range", { key: bytes("key"), serializable })).kvs[0].version;
+    expect([await read(false), await read(true)]).toEqual(["3", "1"]);
+    expect((await client.open("Lease/LeaseKeepAlive", { ID }).next()).TTL).toBe("600");
+    await other.call("Lock/Unlock", { key: held.key });
+    expect(String((await waiting).key)).toBe(`lock/${BigInt(ID).toString(16)}`);
+    await expect(clientAt(sick, choose(keyspace)).get("key")).rejects.toThrow("user name is empty");
+    await expect((await logIn(sick, keyspace, "guest")).get("key")).rejects.toThrow(
+      "permission denied",
+    );
+    const fresh = await logIn(sick, keyspace, "root");
+    expect((await fresh.call("KV/Range", { key: bytes("key"), serializable: true })).count).toBe(
+      "1",
+    );
+    expect((await fresh.call("Maintenance/Status")).version).toBeDefined();
+  },
+);

@@ -110,7 +110,14 @@ export async function runWorker(json: string): Promise<boolean> {
     ].map((every) => every !== undefined && seed % every === 0);
     // A prime, so that each of the other kinds of runs has both.
     const hasValueFiles = (seed % 13) / 13 < valueFilesShare;
-    const kind = { hasOperator, hasLimits, hasBystander, hasGrayFailure, hasKeyspaces, hasValueFiles };
+    const kind = {
+      hasOperator,
+      hasLimits,
+      hasBystander,
+      hasGrayFailure,
+      hasKeyspaces,
+      hasValueFiles,
+    };
     const run = await runSeed({ ...kind, seed, faultsMs, settle });
     countRun(figures, run);
     if (run.violation !== undefined) send({ kind: "violation", text: violationReport(run) });

@@ -17,13 +17,21 @@ export interface GrayFault {
 }
 
 export type GrayFaultName =
-  | "delay" | "loss" | "pauses" | "cpu-quota" | "slow-disk" | "frozen-disk" | "cut-link" | "isolation";
+  | "delay"
+  | "loss"
+  | "pauses"
+  | "cpu-quota"
+  | "slow-disk"
+  | "frozen-disk"
+  | "cut-link"
+  | "isolation";
 
 export const GRAY_FAULTS: Readonly<Record<GrayFaultName, GrayFault>> = {
   delay: {
     cause: "network",
     isMasked: false,
-    inject: ({ network }, { slot }, degree, forMs) => network.slowDown(slot, () => 50 * degree, forMs),
+    inject: ({ network }, { slot }, degree, forMs) =>
+      network.slowDown(slot, () => 50 * degree, forMs),
   },
   loss: {
     cause: "network",
@@ -46,7 +54,8 @@ export const GRAY_FAULTS: Readonly<Record<GrayFaultName, GrayFault>> = {
   "cut-link": {
     cause: "link",
     isMasked: true,
-    inject: (cluster, victim, _, forMs) => cut(cluster, victim, leaderOf(cluster.machines) as Machine, forMs),
+    inject: (cluster, victim, _, forMs) =>
+      cut(cluster, victim, leaderOf(cluster.machines) as Machine, forMs),
   },
   isolation: {
     cause: undefined,

@@ -82,11 +82,21 @@ export class GrayPhases {
     const { cause } = this.#fault;
     const expected = cause === undefined ? "" : `${victim.name} ${cause}`;
     for (const observer of healthy) {
-      const found = verdictsOf(observer).map((one) => `${one.name} ${one.cause}`).join();
-      ensure(found === expected, "I66", () => `${observer.name} reports "${found}", not "${expected}"`);
+      const found = verdictsOf(observer)
+        .map((one) => `${one.name} ${one.cause}`)
+        .join();
+      ensure(
+        found === expected,
+        "I66",
+        () => `${observer.name} reports "${found}", not "${expected}"`,
+      );
     }
     const isIsolated = victim.process?.node?.router.isIsolated("default");
-    ensure(isIsolated === (cause === undefined), "I66", () => `${victim.name} sheds: ${isIsolated}`);
+    ensure(
+      isIsolated === (cause === undefined),
+      "I66",
+      () => `${victim.name} sheds: ${isIsolated}`,
+    );
     this.#cluster.marks.hit("routed around a gray failure");
   }
 
@@ -128,7 +138,10 @@ export class GrayPhases {
       machine,
       timeoutMs,
       async (kv, _, caller) =>
-        kv.put({ kind: "put", key, value: key, ...flags }, { timeoutMs, requireLeader: false, caller }),
+        kv.put(
+          { kind: "put", key, value: key, ...flags },
+          { timeoutMs, requireLeader: false, caller },
+        ),
       { keyspace, kind: "write" },
     );
   }

@@ -122,7 +122,8 @@ export class Network {
 
   #latency({ slowdown }: Link): Millis {
     const usual = this.#plan.latencyMs * (0.5 + this.#dice.exponential(0.5));
-    if (slowdown && this.#timeline.now < slowdown.until) return usual + slowdown.delayMs(this.#dice);
+    if (slowdown && this.#timeline.now < slowdown.until)
+      return usual + slowdown.delayMs(this.#dice);
     const isSlow = this.faulty && this.#dice.chance(this.#plan.slowProbability);
     return isSlow ? usual * this.#dice.logarithmic(100, 1000) : usual;
   }
