@@ -43,6 +43,8 @@ test("a member with a corrupt value that nobody reads is rebuilt", async () => {
 
   const file = await open(path, "r+");
   await file.write("bit rot", 5_500_000).finally(() => file.close());
+  // A restart begins a new pass. The first one may be over already.
+  await cluster.restart(cluster.node("n1"));
 
   await cluster.node("n1").untilLogged("000001.values is damaged");
   await cluster.node("n1").untilLogged("this node votes again");

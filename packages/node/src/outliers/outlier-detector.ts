@@ -191,8 +191,7 @@ export class OutlierDetector {
     const isUnsettled = hasStale || this.degraded.length > 0 || this.#ownStale > 0;
     if (isFast || isDue || isUnsettled) this.#review(statuses, now);
     if (isFast) this.#probeFastUntil(now);
-    else if (isUnsettled || this.#parts.system.membership.profiles.length > 1)
-      this.#schedule(SAMPLE_MS);
+    else if (isUnsettled || this.#parts.links.addresses.length > 1) this.#schedule(SAMPLE_MS);
   }
 
   get #ownStale(): number {

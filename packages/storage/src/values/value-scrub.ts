@@ -11,6 +11,8 @@ const STEP = { rows: 128, bytes: 256 * 1024 } as const;
 const ROUND_BYTES = 256 * 1024 * 1024;
 /** How often a long round looks for deleted files, in ms. */
 const LIST_FILES_MS: Millis = 10_000;
+/** The pause between two passes over the values, in ms. Reads verify values meanwhile. */
+const PASS_PAUSE_MS: Millis = 600_000;
 
 type Pace = (bytes: number) => Promise<void>;
 
@@ -25,6 +27,7 @@ export class ValueScrub {
   readonly #parts: ValueParts;
   /** The current pass resumes below this key. */
   #cursor: ByteString | undefined;
+  #nextPassAt: Millis = Number.NEGATIVE_INFINITY;
 
   constructor(
     reads: Pick<EngineReads, "scan">,
@@ -56,6 +59,7 @@ export class ValueScrub {
     };
     await this.#collector.recoverDeletedFiles();
     await rows.verify?.(afterStep);
+    if (clock.now() < this.#nextPassAt) return;
     const endBytes = readBytes + Math.max(readBytes, ROUND_BYTES);
     while (readBytes < endBytes && (await this.#step(afterStep)));
   }
@@ -73,7 +77,10 @@ export class ValueScrub {
       bytesMax: Math.min(STEP.bytes, stepBytes),
     });
     this.#cursor = rows.at(-1)?.key;
-    if (rows.length === 0) return false;
+    if (rows.length === 0) {
+      this.#nextPassAt = this.#parts.clock.now() + PASS_PAUSE_MS;
+      return false;
+    }
     // Small rows cost more CPU time than their size suggests.
     await pace(Math.max(scannedBytes(rows), rows.length * valueBytesMin));
     return true;

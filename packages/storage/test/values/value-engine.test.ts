@@ -350,15 +350,17 @@ describe("damage", () => {
     }
   });
 
-  test("the scrub reports a corrupt value in any file", async () => {
+  test("the scrub reports a corrupt value in any file, after the pause between passes", async () => {
     for (const name of ["000001.values", "000020.values"]) {
-      const { engine, files } = await startSpread();
+      const { engine, files, clock } = await startSpread();
       await engine.verify(async () => undefined);
       const file = await files.open(`${DIRECTORY}/${name}`, {
         create: false,
         durableWrites: false,
       });
       await file.writeAt(100, new Uint8Array(8));
+      await expect(engine.verify(async () => undefined)).resolves.toBeUndefined();
+      clock.advance(600_000);
 
       await expect(engine.verify(async () => undefined)).rejects.toThrow(`${name} is damaged`);
     }
