@@ -53,9 +53,11 @@ test("each node has the series that etcd's alert rules and dashboard read", asyn
   }
 });
 
-/** A node without TLS has this series, but no sample of it. */
-const CERTIFICATE_DAYS = "holdfast_certificate_expiry_days";
-const CERTIFICATE_SAMPLE = `${CERTIFICATE_DAYS}{port="client"} 60`;
+/** A healthy node without TLS has these series, but no samples of them. */
+const ABSENT_SAMPLES: Readonly<Record<string, string>> = {
+  holdfast_certificate_expiry_days: '{port="client"} 60',
+  holdfast_member_degraded: '{member="n1",cause="disk"} 1',
+};
 
 test("docs/reference/metrics.md lists each series of a node, with its type and labels", async () => {
   const [node] = cluster().nodes;
@@ -121,8 +123,8 @@ function documented(markdown: string): readonly string[] {
 function exposed(text: string): readonly string[] {
   return [...text.matchAll(/^# TYPE (\w+) (\w+)\n(.*)/gm)]
     .filter(([, name = ""]) => !/^(process|nodejs)_/.test(name))
-    .map(([, name, type, sample = ""]) => {
-      const shown = name === CERTIFICATE_DAYS ? CERTIFICATE_SAMPLE : sample;
+    .map(([, name = "", type, sample = ""]) => {
+      const shown = ABSENT_SAMPLES[name] ?? sample;
       const labels = [...shown.matchAll(/(\w+)="/g)].map(([, label]) => label);
       return [name, type, ...labels.filter((label) => label !== "le").sort()].join(" ");
     })

@@ -178,7 +178,7 @@ export const PARTS: readonly Part[] = [
   },
   {
     name: "bystanders",
-    files: /faults\/bystanders/,
+    files: /faults\/(bystanders|frozen-disk)/,
     tools: ["loop"],
     watches: /\/(disk-space|propose|admission)\//,
   },

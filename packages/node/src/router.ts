@@ -124,15 +124,13 @@ export class Router {
   /**
    * Returns the replica that should run a call on this node; `undefined` if the node should
    * {@link forward} it.
-   *
-   * @param allowsStale A serializable read needs neither the WAL nor the leader.
    */
-  local(name: string, isOfMember: boolean, allowsStale = false): OpenReplica | undefined {
+  local(name: string, isOfMember: boolean): OpenReplica | undefined {
     const { system, keyspaces, replicas } = this.#parts;
     const open = name === DEFAULT_KEYSPACE ? replicas.default : this.#serving(name);
     if (open === undefined || isOfMember) return open;
     if (this.#moving.has(open)) return undefined;
-    if (!allowsStale && this.#modes.get(open) === "forwarding") return undefined;
+    if (this.#modes.get(open) === "forwarding" && open.replica.isServing) return undefined;
     if (!system.isRecovering) return open;
     // A node that knows no former member cannot connect. Its replica gives the client the reason.
     if (open === replicas.default) return system.memberId === undefined ? open : undefined;
@@ -150,8 +148,15 @@ export class Router {
   /**
    * Returns the replica for a call that another node has forwarded; `undefined` if it stays
    * unserved.
+   *
+   * @param allowsStale Whether an isolated replica may serve the call.
    */
-  accept({ name, id }: Destination, isOfMember: boolean): OpenReplica | undefined {
+  accept(
+    { name, id }: Destination,
+    isOfMember: boolean,
+    allowsStale = false,
+  ): OpenReplica | undefined {
+    if (!isOfMember && !allowsStale && this.isIsolated(name)) return undefined;
     const open = this.#isDraining ? undefined : this.local(name, isOfMember);
     return open?.replica.isServing && open.replica.responder().clusterId === id ? open : undefined;
   }
@@ -214,7 +219,7 @@ export class Router {
 
   #modeOf(name: string): ServingMode | undefined {
     const open = this.local(name, true);
-    return open && this.#modes.get(open);
+    return open?.replica.isServing ? this.#modes.get(open) : undefined;
   }
 
   #reviewMode(open: OpenReplica, status: ReplicaStatus): void {

@@ -104,6 +104,9 @@ export class OutlierDetector {
 
   /** Whether a peer is connected, and reports that its replica of a keyspace is up to date. */
   servesPromptly(node: string, keyspace: string): boolean {
+    // With these causes the peer forwards too, and would reject a forwarded call.
+    const { cause } = this.degraded.find(({ name }) => name === node) ?? {};
+    if (cause === "disk" || cause === "apply" || cause === "link") return false;
     const isConnected = this.#parts.links.named(node) !== undefined;
     return isConnected && this.cluster.get(node)?.stale.includes(keyspace) === false;
   }
@@ -134,6 +137,7 @@ export class OutlierDetector {
   }
 
   stop(): void {
+    this.degraded = [];
     void this.#task.stop();
   }
 

@@ -11,6 +11,7 @@ import type { Router } from "@holdfast/node";
 import { NOT_HERE, originOf } from "./forwarded-headers.ts";
 import { FORWARDING_WINDOW_BYTES } from "./forwarding-link.ts";
 import {
+  isSerializable,
   type Respond,
   type RoutedCall,
   type RoutedMethod,
@@ -93,7 +94,11 @@ export class ForwardedConnections {
     const origin = originOf(call.metadata);
     const open =
       origin &&
-      this.#router.accept({ name: origin.keyspace, id: origin.id as ClusterId }, isOfMember);
+      this.#router.accept(
+        { name: origin.keyspace, id: origin.id as ClusterId },
+        isOfMember,
+        isSerializable(call),
+      );
     if (origin === undefined || open === undefined) return refuse(call, respond, NOT_HERE);
     const { peer, certificateName, keyspacePort, takesParts } = origin;
     const connection = { peer, certificateName, budget: call.connection.budget };

@@ -21,7 +21,6 @@ import {
   forwardable,
   type Handler,
   handlerOf,
-  isSerializable,
   KEYSPACE_HEADER,
   kindOf,
   type Respond,
@@ -152,7 +151,7 @@ export class KeyspaceDispatch implements Overload {
     const { router } = this.#node;
     const port = this.#ports.get(call.connection.localPort);
     if (port !== undefined) call.keyspacePort = port.endpoints;
-    const open = router.local(choice, method.isOfMember, isSerializable(call));
+    const open = router.local(choice, method.isOfMember);
     if (open === undefined) return this.#forwarder.forward(choice, method, call, respond);
     const served = this.#served.of(open);
     if (!mayRepeat(kindOf(method, call), "stopped"))

@@ -56,7 +56,7 @@ test.each(["shop", "default"])(
     await client.put("key", "forwarded");
     const read = async (serializable: boolean) =>
       (await client.call("KV/Range", { key: bytes("key"), serializable })).kvs[0].version;
-    expect([await read(false), await read(true)]).toEqual(["3", "1"]);
+    expect([await read(false), await read(true)]).toEqual(["3", "3"]);
     expect((await client.open("Lease/LeaseKeepAlive", { ID }).next()).TTL).toBe("600");
     await other.call("Lock/Unlock", { key: held.key });
     expect(String((await waiting).key)).toBe(`lock/${BigInt(ID).toString(16)}`);

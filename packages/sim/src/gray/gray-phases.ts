@@ -1,7 +1,7 @@
 import { fromByteString, type Millis, messageOf } from "@holdfast/base";
 import type { Keyspace } from "@holdfast/keyspaces";
 import type { DegradedNode } from "@holdfast/node";
-import { leaderOf } from "../cluster-status.ts";
+import { leaderOf, statusOf } from "../cluster-status.ts";
 import type { Dice } from "../dice.ts";
 import type { Machine } from "../machine/machine.ts";
 import type { SimulatedCluster } from "../simulated-cluster.ts";
@@ -97,6 +97,9 @@ export class GrayPhases {
       "I66",
       () => `${victim.name} sheds: ${isIsolated}`,
     );
+    const id = statusOf(victim)?.clusterId;
+    const accepted = id && victim.process?.node?.router.accept({ name: "default", id }, false);
+    ensure(!(isIsolated && accepted), "I66", () => `${victim.name} accepts forwarded calls`);
     this.#cluster.marks.hit("routed around a gray failure");
   }
 
