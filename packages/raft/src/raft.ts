@@ -1,4 +1,5 @@
-import { assert, type LogIndex, type MemoryUser, type Millis, type Term } from "@holdfast/base";
+import { confirmedReadIndex } from "./read-index.ts";
+import { assert, type LogIndex, type MemberId, type MemoryUser, type Millis, type Term } from "@holdfast/base";
 import { createState, type RaftParts } from "./create-state.ts";
 import { handle } from "./handle.ts";
 import { checkDeeply, checkInvariants } from "./invariants.ts";
@@ -60,6 +61,15 @@ export class Raft {
   get hasEntriesUnderWay(): boolean {
     const { role, log } = this.#state;
     return role.kind === "leader" && log.applicable < log.last.index;
+  }
+
+  /**
+   * The read index for a request that `sender` made in `senderTerm`, if this member leads that term
+   * and the two are a quorum. No later leader can then have preceded the request (decision 30).
+   * Otherwise `undefined`, and the caller needs a `read-index` input.
+   */
+  confirmedReadIndex(sender: MemberId, senderTerm: Term): LogIndex | undefined {
+    return confirmedReadIndex(this.#state, sender, senderTerm);
   }
 
   /** Entries from memory; `undefined` if the caller must read them from the log on disk. */

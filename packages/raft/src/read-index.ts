@@ -1,4 +1,4 @@
-import { type LogIndex, SECOND_LEVEL } from "@holdfast/base";
+import { type LogIndex, type MemberId, SECOND_LEVEL, type Term } from "@holdfast/base";
 import type { LeaderRole } from "./leader/leader-role.ts";
 import type { ReadOrigin } from "./leader/pending-reads.ts";
 import { areQuorum } from "./quorum.ts";
@@ -65,6 +65,18 @@ export function addRead(state: RaftState, role: LeaderRole, origin: ReadOrigin):
   if (isConfirmed && (mayWait || index === readable)) answerRead(state, origin, index);
   else if (role.reads.count >= state.options.pendingReadsMax) answerRead(state, origin, undefined);
   else role.reads.add({ origin, index });
+}
+
+/** See {@link import("./raft.ts").Raft.confirmedReadIndex}. */
+export function confirmedReadIndex(
+  state: RaftState,
+  sender: MemberId,
+  senderTerm: Term,
+): LogIndex | undefined {
+  const { role, memberships, id, term } = state;
+  if (role.kind !== "leader" || senderTerm !== term) return undefined;
+  if (!areQuorum(memberships.effective, [id, sender])) return undefined;
+  return Math.max(readableIndex(state, role), role.announcedDurable);
 }
 
 function readableIndex({ log }: RaftState, { noopIndex }: LeaderRole): LogIndex {

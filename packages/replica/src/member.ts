@@ -196,8 +196,8 @@ export class Member {
     const sources = { reports: this.#reports, others: () => parts.budgets.holdings(this) };
     this.#limits = new LimitsKeeper({ ...working, ...sources, session: this.session });
     this.clusterClock = new ClusterClock(context, this.core, this.#reports);
-    const { session, clusterClock } = this;
-    this.leases = new MemberLeases({ ...working, session, clusterClock });
+    const { session, clusterClock, readIndex } = this;
+    this.leases = new MemberLeases({ ...working, session, clusterClock, readIndex });
     this.#corruptionCheck = new CorruptionCheck({
       ...working,
       session: this.session,

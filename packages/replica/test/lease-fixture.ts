@@ -49,6 +49,10 @@ export class LeaseFixture {
     return this.ledTerm !== undefined;
   }
 
+  get term(): number {
+    return this.ledTerm ?? 0;
+  }
+
   status(): RaftStatus {
     return { term: this.ledTerm, lastIndex: this.machine.applied.index } as RaftStatus;
   }

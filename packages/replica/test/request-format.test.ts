@@ -3,12 +3,13 @@ import { expect, test } from "vitest";
 import { z } from "zod";
 import { HASHES, VERDICT } from "../src/corruption-check.ts";
 import { DISK_USAGE } from "../src/disk-space/full-disk-guard.ts";
+import { RENEW_LEASES } from "../src/leases/leader-renewals.ts";
 import { LEASE_TIMES } from "../src/leases/time-to-live-requests.ts";
 import { LEADER_REQUEST } from "../src/membership/leader-request.ts";
 import { MEMBER_REPORT } from "../src/peers/member-reports.ts";
 
 test("the names and fields of the requests between members never change", async () => {
-  const lines = [HASHES, VERDICT, LEASE_TIMES, LEADER_REQUEST, MEMBER_REPORT, DISK_USAGE].flatMap(
+  const lines = [HASHES, VERDICT, LEASE_TIMES, LEADER_REQUEST, MEMBER_REPORT, DISK_USAGE, RENEW_LEASES].flatMap(
     (declared) =>
       Object.entries(declared).flatMap(([part, schema]) => {
         if (!(schema instanceof z.ZodType)) return [];

@@ -4,6 +4,7 @@ import type { Identity } from "@holdfast/service";
 import { BackupPhases } from "./backup/backup-phases.ts";
 import { describeNodes, leaderOf, membersOf, statusOf, votersOf } from "./cluster-status.ts";
 import { Nemesis } from "./faults/nemesis.ts";
+import { LEASE_RACES, LeaseRaces } from "./gray/lease-races.ts";
 import { GrayPhases } from "./gray/gray-phases.ts";
 import { KeyspacePhases } from "./keyspaces/keyspace-phases.ts";
 import type { SimulatedKeyspaces } from "./keyspaces/simulated-keyspaces.ts";
@@ -74,6 +75,7 @@ export async function runPhases(cluster: SimulatedCluster): Promise<void> {
     await new BystanderPhases(cluster).run();
     return requireEqualStates(cluster);
   }
+  if (cluster.plan.grayFault === LEASE_RACES) return new LeaseRaces(cluster).run();
   if (cluster.plan.grayFault !== "") return runWithGrayFailure(cluster);
   if (cluster.plan.writeBytes > 0) return runWithLimits(cluster);
   if (cluster.keyspaces !== undefined) return runWithKeyspaces(cluster, cluster.keyspaces);

@@ -64,8 +64,8 @@ const WRITE = { "append-request": 2, "append-accepted": 2, "leader-durable": 2 }
 test.for([
   ["put", "leader", WRITE],
   ["put", "follower", { ...WRITE, forward: 1 }],
-  ["renewal", "leader", WRITE],
-  ["renewal", "follower", { ...WRITE, forward: 1 }],
+  ["renewal", "leader", { "heartbeat-request": 2, "heartbeat-response": 2 }],
+  ["renewal", "follower", { request: 1, response: 1 }],
   ["get", "leader", { "heartbeat-request": 2, "heartbeat-response": 2 }],
   ["get", "follower", { "read-index-request": 1, "read-index-response": 1 }],
 ] as const)("a %s on a %s needs no timer, and the messages %o", async ([kind, role, expected]) => {
@@ -86,6 +86,6 @@ test.for([
     .filter(([, count]) => count !== 0);
   expect(Object.fromEntries(added)).toEqual(expected);
   // Each node flushes its state once a second, after any number of writes.
-  const flushes = kind === "get" ? 0 : 3;
+  const flushes = kind === "put" ? 3 : 0;
   expect(busy.timers - idle.timers - flushes).toBeLessThan(0.5);
 });

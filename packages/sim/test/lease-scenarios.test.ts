@@ -53,3 +53,18 @@ test("the time in which all nodes are paused does not count against a lease", as
 
   expect(await keys()).toEqual(["abandoned", "renewed"]);
 });
+
+test("SDK renewals write no log entries, except to keep their session open", async () => {
+  const cluster = await Scenario.start({ sessionIdleMs: 330_000 });
+  const client = cluster.connect();
+  const lease = await cluster.call(client.lease({ ttlSeconds: TTL_MS / 1000 }));
+  const applied = () => cluster.leader.process?.replica?.status().applied ?? Number.NaN;
+  await cluster.run(TTL_MS);
+  const before = applied();
+
+  await cluster.run(450_000);
+
+  expect(applied() - before).toBe(1);
+  expect(lease.lost.aborted).toBe(false);
+  await cluster.call(client.put("key", "", { lease: lease.id }));
+});

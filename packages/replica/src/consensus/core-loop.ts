@@ -69,6 +69,11 @@ export class CoreLoop {
     return this.#raft.status();
   }
 
+  /** See {@link Raft.confirmedReadIndex}. */
+  confirmedReadIndex(sender: MemberId, senderTerm: Term): LogIndex | undefined {
+    return this.#isStopped ? undefined : this.#raft.confirmedReadIndex(sender, senderTerm);
+  }
+
   /** See {@link Raft.applied}. */
   applied(index: LogIndex): void {
     this.#raft.applied(index);

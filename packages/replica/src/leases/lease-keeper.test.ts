@@ -297,3 +297,29 @@ describe("a key with a time to live", () => {
     expect(fixture.has(lease)).toBe(false);
   });
 });
+
+describe("a renewal in memory", () => {
+  test("restarts the TTL, and postpones the checkpoint", async () => {
+    const fixture = await keeping();
+    fixture.grant(7n, 100);
+    for (let round = 0; round < 4; round++) {
+      await fixture.time.advance(CHECKPOINT_MS / 2);
+      expect(fixture.keeper.extend(7n)).toBe(100);
+    }
+
+    expect(fixture.keeper.remainingMs(7n)).toBe(100_000);
+    expect(fixture.proposed).toEqual([]);
+  });
+
+  test("needs the log while the state has a shorter remaining TTL, as after an import", async () => {
+    const fixture = await keeping();
+    fixture.grant(7n, 30);
+    const renewedIndex = fixture.machine.applied.index;
+    fixture.apply({ kind: "lease-checkpoint", leases: [{ id: 7n, renewedIndex, remainingSeconds: 5 }] });
+    expect(fixture.keeper.extend(7n)).toBeUndefined();
+
+    fixture.renew(7n);
+
+    expect(fixture.keeper.extend(7n)).toBe(30);
+  });
+});

@@ -42,7 +42,7 @@ const ANY_EXPIRY: LeaseRevokeOperation = { kind: "lease-revoke", id: 0n, expiry:
  * A new leader takes over the leases after it has applied an entry of its own term, because only
  * then does it know all earlier renewals. It gives these leases their remaining time plus an
  * election timeout. A lease that is granted or renewed later gets its whole time to live, from the
- * moment when the operation is applied here. The leader ends an expired lease with a proposal,
+ * moment when the operation is applied here, or from {@link extend}. The leader ends an expired lease with a proposal,
  * which has no effect if a renewal precedes it in the log.
  *
  * Nobody renews keys with a time to live. So their time also runs during a stall, and a new leader
@@ -50,7 +50,7 @@ const ANY_EXPIRY: LeaseRevokeOperation = { kind: "lease-revoke", id: 0n, expiry:
  */
 export class LeaseKeeper implements LeaseObserver {
   readonly #context: KeeperContext;
-  readonly #core: Pick<CoreLoop, "isLeader" | "status">;
+  readonly #core: Pick<CoreLoop, "isLeader" | "term" | "status">;
   readonly #state: Pick<ActiveState, "machine">;
   readonly #session: Pick<NodeSession, "propose">;
   #time: RunningTime;
@@ -58,6 +58,11 @@ export class LeaseKeeper implements LeaseObserver {
   /** The deadlines of the leases with a date, on the clock that does not stop. */
   readonly #datedDeadlines = new DeadlineQueue();
   readonly #checkpoints = new DeadlineQueue();
+  /**
+   * The `renewedIndex` of each lease for which this leader has proposed an expiry or a checkpoint.
+   * Such a proposal may commit at any later time, and only a logged renewal invalidates it.
+   */
+  readonly #proposedFor = new Map<bigint, LogIndex>();
   /** The term in which this leader keeps the leases; `undefined` if it does not. */
   #term: Term | undefined;
   #isTakingOver = false;
@@ -76,7 +81,7 @@ export class LeaseKeeper implements LeaseObserver {
 
   constructor(
     context: KeeperContext,
-    core: Pick<CoreLoop, "isLeader" | "status">,
+    core: Pick<CoreLoop, "isLeader" | "term" | "status">,
     state: Pick<ActiveState, "machine">,
     session: Pick<NodeSession, "propose">,
   ) {
@@ -134,16 +139,34 @@ export class LeaseKeeper implements LeaseObserver {
    * not know it.
    */
   remainingMs(id: bigint): Millis | undefined {
-    if (this.#term === undefined || this.#isTakingOver || this.#ownTerm() !== this.#term) {
-      return undefined;
-    }
-    if (this.#lacksDate(id)) return undefined;
+    if (!this.#isActive || this.#lacksDate(id)) return undefined;
     const at = this.#deadlines.at(id);
     const datedAt = this.#datedDeadlines.at(id) ?? Number.POSITIVE_INFINITY;
     if (at !== undefined)
       return Math.max(0, Math.min(at - this.#time.now(), datedAt - this.#context.clock.now()));
     // A lease that is about to end has no deadline.
     return this.#state.machine.leases.find(id) === undefined ? -1 : 0;
+  }
+
+  /**
+   * Restarts the TTL of a lease in memory, which is always safe. Returns the TTL in seconds if the
+   * next leader would honor it too, or `undefined` if the renewal needs a log entry. The caller must
+   * confirm leadership before it acknowledges the renewal.
+   */
+  extend(id: bigint): number | undefined {
+    const lease = this.#state.machine.leases.find(id);
+    if (!this.#isActive || lease === undefined) return undefined;
+    const { ttlSeconds, remainingSeconds, renewedIndex, writtenAtMs } = lease;
+    if (writtenAtMs !== undefined || ttlSeconds === 0) return undefined;
+    this.begun(lease);
+    // A former leader's checkpoint may still be in flight.
+    if (this.#isInherited(lease)) return undefined;
+    if (this.#proposedFor.get(id) === renewedIndex) return undefined;
+    return remainingSeconds === ttlSeconds ? ttlSeconds : undefined;
+  }
+
+  get #isActive(): boolean {
+    return this.#term !== undefined && !this.#isTakingOver && this.#ownTerm() === this.#term;
   }
 
   /** Whether the clocks of a majority may soon shorten a lease. Version 0.2.0 sends no clock. */
@@ -186,6 +209,7 @@ export class LeaseKeeper implements LeaseObserver {
     this.#deadlines.delete(id);
     this.#datedDeadlines.delete(id);
     this.#checkpoints.delete(id);
+    this.#proposedFor.delete(id);
   }
 
   #check(): void {
@@ -205,7 +229,7 @@ export class LeaseKeeper implements LeaseObserver {
 
   /** The term that this member leads; `undefined` if it is not the leader. */
   #ownTerm(): Term | undefined {
-    return this.#core.isLeader ? this.#core.status().term : undefined;
+    return this.#core.isLeader ? this.#core.term : undefined;
   }
 
   async #takeOver(term: Term, now: Millis): Promise<void> {
@@ -265,6 +289,7 @@ export class LeaseKeeper implements LeaseObserver {
     this.#deadlines.clear();
     this.#datedDeadlines.clear();
     this.#checkpoints.clear();
+    this.#proposedFor.clear();
   }
 
   #expire(term: Term, now: Millis): void {
@@ -284,6 +309,7 @@ export class LeaseKeeper implements LeaseObserver {
     const lease = this.#state.machine.leases.find(id);
     if (lease === undefined) return;
     const expiry = { renewedIndex: lease.renewedIndex, term };
+    this.#proposedFor.set(id, expiry.renewedIndex);
     const weight = 1 + lease.keys;
     this.#underWay += weight;
     try {
@@ -320,6 +346,7 @@ export class LeaseKeeper implements LeaseObserver {
       // Set here in case this checkpoint is lost. When it is applied, `checkpointed` sets it again.
       this.#checkpoints.set(id, now + (lease.isOpen ? RETRY_MS : CHECKPOINT_MS));
       const remainingSeconds = Math.ceil(Math.max(0, at - now) / 1000);
+      this.#proposedFor.set(id, lease.renewedIndex);
       leases.push({ id, renewedIndex: lease.renewedIndex, remainingSeconds });
     }
     if (leases.length === 0) return;

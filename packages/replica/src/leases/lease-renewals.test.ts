@@ -27,6 +27,8 @@ function createFixture(commitMs = 0) {
         return answers.shift() ?? renewed;
       },
     },
+    // A leader that needs the log for every renewal.
+    { renew: async () => [] },
   );
   const renew = (id: bigint) => renewals.renew(id, { deadline: time.now() + 7_000 });
   const renewLed = (id: bigint) =>

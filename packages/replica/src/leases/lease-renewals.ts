@@ -4,12 +4,13 @@ import type { CoreLoop } from "../consensus/core-loop.ts";
 import { LeaderMonitor } from "../leader-monitor.ts";
 import type { MemberContext } from "../member-context.ts";
 import type { NodeSession } from "../propose/node-session.ts";
+import type { LeaderRenewals } from "./leader-renewals.ts";
 import type { ReplicaCall } from "../replica-api.ts";
 import { OverloadedError, RequestTimedOutError } from "../replica-errors.ts";
 
 /**
  * The longest time that renewals wait for the result of earlier ones, in ms. They then share one
- * entry (decision 13).
+ * request (decision 13).
  */
 const GATHER_MS_MAX: Millis = 50;
 /** The maximum number of times that renewals are proposed if their result is lost. */
@@ -27,28 +28,32 @@ interface Caller {
 type Renewals = readonly (readonly [bigint, readonly Caller[]])[];
 
 /**
- * Renews leases for the clients of this node, many with one log entry. They wait only while others
- * are in flight.
+ * Renews leases for the clients of this node: in the leader's memory if possible, or else through the log.
+ * Renewals are batched, but wait only while others are in flight.
  */
 export class LeaseRenewals {
   readonly #context: MemberContext;
   readonly #session: Pick<NodeSession, "propose">;
+  readonly #leader: Pick<LeaderRenewals, "renew">;
   readonly #leaderMonitor: LeaderMonitor;
   #gathered = new Map<bigint, Caller[]>();
   #pending = 0;
-  /** The number of proposals without a result. */
+  /** The number of batches without a result. */
   #inFlight = 0;
   #isDeferred = false;
   #cancel: Cancel | undefined;
+  #failure: HoldfastError | undefined;
 
   constructor(
     context: MemberContext,
     core: Pick<CoreLoop, "leader">,
     session: Pick<NodeSession, "propose">,
+    leader: Pick<LeaderRenewals, "renew">,
   ) {
     const { clock, electionTimeoutMs } = context;
     this.#context = context;
     this.#session = session;
+    this.#leader = leader;
     this.#leaderMonitor = new LeaderMonitor(
       clock,
       () => electionTimeoutMs,
@@ -85,6 +90,7 @@ export class LeaseRenewals {
 
   /** Fails the renewals that are not proposed yet. The session fails the others. */
   failAll(failure: HoldfastError): void {
+    this.#failure = failure;
     this.#leaderMonitor.stop();
     for (const callers of this.#take().values()) {
       for (const { reject } of callers) reject(failure);
@@ -122,6 +128,18 @@ export class LeaseRenewals {
 
   async #renewAll(renewals: Renewals): Promise<void> {
     this.#inFlight++;
+    const ttls = await this.#leader.renew(renewals.map(([id]) => id));
+    for (const [index, [, callers]] of renewals.entries()) {
+      const ttlSeconds = ttls[index];
+      if (ttlSeconds) for (const { resolve } of callers) resolve(ttlSeconds);
+    }
+    const remaining = renewals.filter((_, index) => !ttls[index]);
+    if (remaining.length > 0) await this.#renewInLog(remaining);
+    this.#inFlight--;
+    this.#schedule();
+  }
+
+  async #renewInLog(renewals: Renewals): Promise<void> {
     try {
       const ttls = await this.#propose(renewals);
       for (const [index, [, callers]] of renewals.entries()) {
@@ -130,11 +148,10 @@ export class LeaseRenewals {
     } catch (failure) {
       for (const [, callers] of renewals) for (const { reject } of callers) reject(failure);
     }
-    this.#inFlight--;
-    this.#schedule();
   }
 
   async #propose(renewals: Renewals): Promise<readonly number[]> {
+    if (this.#failure !== undefined) throw this.#failure;
     const { clock } = this.#context;
     const ids = renewals.map(([id]) => id);
     let deadline = 0;

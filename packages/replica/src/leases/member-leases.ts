@@ -4,19 +4,16 @@ import type { ActiveState } from "../apply/applied-state.ts";
 import type { ClusterClock } from "../cluster-clock.ts";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { MemberContext } from "../member-context.ts";
-import type { PeerRequests } from "../peers/peer-requests.ts";
+import { LeaderRenewals, type LeaderRenewalsParts } from "./leader-renewals.ts";
 import type { NodeSession } from "../propose/node-session.ts";
 import type { LeaseCounts } from "../replica-api.ts";
 import { LeaseKeeper, wallRemainingMs } from "./lease-keeper.ts";
 import { LeaseRenewals } from "./lease-renewals.ts";
 import { TimeToLiveRequests } from "./time-to-live-requests.ts";
 
-export interface MemberLeasesParts extends MemberContext {
-  readonly core: CoreLoop;
+export interface MemberLeasesParts extends LeaderRenewalsParts {
   readonly clusterClock: ClusterClock;
   readonly session: Pick<NodeSession, "propose">;
-  readonly state: ActiveState;
-  readonly requests: PeerRequests;
 }
 
 /** Sorting more leases would block the event loop too long. */
@@ -33,6 +30,7 @@ export class MemberLeases {
   readonly renewals: LeaseRenewals;
   readonly timeToLive: TimeToLiveRequests;
   readonly #keeper: LeaseKeeper;
+  readonly #leaderRenewals: LeaderRenewals;
   readonly #context: MemberContext;
   #isStopped = false;
   readonly #core: CoreLoop;
@@ -43,7 +41,8 @@ export class MemberLeases {
     this.#core = parts.core;
     this.#state = parts.state;
     this.#keeper = new LeaseKeeper(parts, parts.core, parts.state, parts.session);
-    this.renewals = new LeaseRenewals(parts, parts.core, parts.session);
+    this.#leaderRenewals = new LeaderRenewals(parts, this.#keeper);
+    this.renewals = new LeaseRenewals(parts, parts.core, parts.session, this.#leaderRenewals);
     this.timeToLive = new TimeToLiveRequests({
       ...parts,
       keeper: this.#keeper,
@@ -55,6 +54,7 @@ export class MemberLeases {
   leaderChanged(): void {
     if (this.#core.isLeader) this.#keeper.start();
     else this.#keeper.stop();
+    this.#leaderRenewals.abandon();
   }
 
   /** Waits until the keys whose time to live is over by this member's wall clock are deleted. */
@@ -96,13 +96,15 @@ export class MemberLeases {
 
   counts(): LeaseCounts {
     const { leases } = this.#state.machine;
-    const { granted, revoked, renewed } = leases.counts;
+    const { granted, revoked } = leases.counts;
+    const renewed = leases.counts.renewed + this.#leaderRenewals.renewedCount;
     return { leases: leases.count, granted, revoked, renewed, expired: this.#keeper.expiredCount };
   }
 
   failAll(failure: HoldfastError): void {
     this.stop();
     this.renewals.failAll(failure);
+    this.#leaderRenewals.abandon();
     this.timeToLive.failAll(failure);
   }
 }

@@ -3,6 +3,7 @@ import { editValue, type FuzzTarget, mutateBytes, pick, scenarioTarget } from "@
 import { type CommandBatch, encodeBatch, MalformedCommandError } from "@holdfast/protocol/commands";
 import { LogRegressedError, NO_MEMBERSHIP } from "@holdfast/raft";
 import { HASHES } from "../../src/corruption-check.ts";
+import { RENEW_LEASES } from "../../src/leases/leader-renewals.ts";
 import { LEASE_TIMES } from "../../src/leases/time-to-live-requests.ts";
 import { LEADER_REQUEST, type LeaderRequest } from "../../src/membership/leader-request.ts";
 import type { PeerMessage } from "../../src/ports/peer-messages.ts";
@@ -118,6 +119,7 @@ function number(random: Random): number {
 function request(random: Random): { readonly name: string; readonly body: unknown } {
   const [name, body] = pick<[string, unknown]>(random, [
     [LEADER_REQUEST.name, leaderRequest(random)],
+    [RENEW_LEASES.name, { term: number(random), ids: [BigInt(number(random)), -1n] }],
     [LEASE_TIMES.name, [BigInt(number(random)), -1n]],
     [HASHES.name, { id: number(random), index: number(random), revision: number(random) }],
     [pick(random, STRINGS), number(random)],

@@ -427,7 +427,7 @@ export class NodeMetrics {
     );
     this.#total(
       "etcd_debugging_lease_renewed_total",
-      "Leases renewed, as applied by this member.",
+      "Lease renewals that this member has applied, or served as the leader.",
       () => read().renewed,
     );
     this.#total(

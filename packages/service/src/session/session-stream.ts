@@ -68,6 +68,7 @@ import {
   type SessionSink,
   type SessionStartRequest,
 } from "./session-messages.ts";
+import { SessionRenewals } from "./session-renewals.ts";
 
 export interface SessionPorts {
   readonly clock: Clock;
@@ -121,6 +122,7 @@ export class SessionStream {
   readonly #ports: SessionPorts;
   readonly #sink: SessionSink;
   readonly #owner: StreamOwner;
+  readonly #renewals: SessionRenewals;
   #state: "waiting" | "open" | "draining" | "ended" = "waiting";
   #session: Uint8Array = new Uint8Array(0);
   #name = "";
@@ -138,6 +140,7 @@ export class SessionStream {
     this.#ports = ports;
     this.#sink = sink;
     this.#owner = owner;
+    this.#renewals = new SessionRenewals(ports, owner.identity);
   }
 
   /** Handles the first message of the client. */
@@ -281,9 +284,11 @@ export class SessionStream {
         user,
         isUrgent: areUrgent(batch.operations, leases),
       };
-      this.#propose(proposed, request, caller).then(async (results) => {
+      const renewed = this.#renewals.leasesOf(batch.operations);
+      this.#propose(proposed, renewed, request, caller).then(async (results) => {
         const refusal = foreignSessionError(results);
         if (refusal !== undefined) return failed(refusal);
+        if (renewed === undefined) this.#renewals.logged();
         const encoding = encode(results);
         const encoded = encoding instanceof Promise ? await encoding : encoding;
         if (this.#canReply()) this.#sink.results(firstSequence, encoded);
@@ -436,13 +441,15 @@ export class SessionStream {
     return { client: this.#name, priority, signal: this.#signal, since, traceParents };
   }
 
-  #propose(batch: SessionBatch, { timeoutMs }: SessionRequest, caller: RequestCaller) {
+  #propose(batch: SessionBatch, renewed: readonly bigint[] | undefined, { timeoutMs }: SessionRequest, caller: RequestCaller) {
     const { replica, calls } = this.#ports;
     const deadline = calls.deadline(timeoutMs || Number.POSITIVE_INFINITY);
     const call = { deadline, progress: caller };
     const terms = { deadline, bytes: batch.bytes.length, operations: batch.count };
     const lane = batch.isUrgent ? calls.admission.urgent : calls.admission;
-    return lane.run(caller, terms, () => replica.submit(batch, call));
+    const submit = () => replica.submit(batch, call);
+    if (renewed === undefined) return lane.run(caller, terms, submit);
+    return lane.run(caller, terms, async () => (await this.#renewals.renew(renewed, call)) ?? submit());
   }
 
   #settleFailed(inFlight: RequestInFlight, part: Part, failure: unknown): void {

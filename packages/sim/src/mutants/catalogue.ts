@@ -1,6 +1,7 @@
 import { BACKUP_MUTANTS } from "./backup-mutants.ts";
 import { BANK_MUTANTS } from "./bank-mutants.ts";
 import { BYSTANDER_MUTANTS } from "./bystander-mutants.ts";
+import { LEASE_MUTANTS } from "./lease-mutants.ts";
 import { GRAY_MUTANTS } from "./gray-mutants.ts";
 import { KEYSPACE_MUTANTS } from "./keyspace-mutants.ts";
 import { LIMIT_MUTANTS } from "./limit-mutants.ts";
@@ -579,5 +580,6 @@ export const MUTANTS: readonly Mutant[] = [
   ...LIMIT_MUTANTS,
   ...BYSTANDER_MUTANTS,
   ...GRAY_MUTANTS,
+  ...LEASE_MUTANTS,
   ...VALUE_MUTANTS,
 ];

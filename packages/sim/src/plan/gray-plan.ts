@@ -1,6 +1,7 @@
 import { resolveRaftOptions } from "@holdfast/raft";
 import type { Dice } from "../dice.ts";
 import { GRAY_FAULTS } from "../gray/gray-faults.ts";
+import { LEASE_RACES } from "../gray/lease-races.ts";
 import type { Plan } from "./plan.ts";
 
 /** Replaces a plan's random faults with one gray failure in an otherwise fast cluster. */
@@ -9,7 +10,7 @@ export function withGrayFailure(plan: Plan, dice: Dice): Plan {
     ...plan,
     ...{ nodes: dice.pick([3, 3, 5]), standbys: 0, spares: 0, keyspaces: dice.pick([0, 3]) },
     ...{ hasLeaderZone: false, addsFormats: false, rowsMs: 0, underWayMax: 100 },
-    grayFault: dice.pick(Object.keys(GRAY_FAULTS)) as string,
+    grayFault: dice.pick([...Object.keys(GRAY_FAULTS), LEASE_RACES]) as string,
     clockDrift: 0.0005,
     deadAfterMs: 600_000,
     segmentBytes: 256 * 1024,
