@@ -58,6 +58,12 @@ test.each<[string, string, Changes, Record<string, number>]>([
   ["an oversubscribed host", "", { a: { peakLagMs: 40 }, b: { stallMs: 90 } }, {}],
   ["delay on all links of a node", "b network", {}, { ab: 100, bc: 100 }],
   ["delay on all links", "", {}, { ab: 100, bc: 100, ac: 100 }],
+  [
+    "jitter on all links of an oversubscribed host",
+    "",
+    { a: { peakLagMs: 10 }, c: { peakLagMs: 10 } },
+    { ab: 75, bc: 75, ac: 37 },
+  ],
   ["one slow link", "a link", {}, { ab: 100 }],
   ["one cut link", "c link", {}, { bc: CUT }],
   ["a dead node", "", { c: { ageMs: 3_000 } }, { ac: CUT, bc: CUT }],

@@ -24,6 +24,8 @@ export type ClusterVitals = ReadonlyMap<string, Vitals & { readonly ageMs: Milli
 
 /** An outlier is this many times slower than its peers. */
 export const OUTLIER_RATIO = 4;
+/** The same before the lag allowance, which can hide jitter that all links share. */
+const RAW_OUTLIER_RATIO = 2.5;
 /** Latencies below these values are noise, whatever the ratio. */
 export const NOISE_MS = { stallMs: 40, fsyncMs: 15, applyMs: 2_000, excessMs: 40 } as const;
 /** A disk this slow is an outlier even if the peers have too few writes for a comparison. */
@@ -144,6 +146,7 @@ function slowNetwork(name: string, links: readonly Link[]): Outlier | undefined 
   const othersMedian = medianLink(links.filter((link) => !own.includes(link)));
   if (!othersMedian || ownMedian.networkMs <= OUTLIER_RATIO * othersMedian.networkMs)
     return undefined;
+  if (ownMedian.excessMs < RAW_OUTLIER_RATIO * othersMedian.excessMs) return undefined;
   const detail = Number.isFinite(ownMedian.excessMs)
     ? `delay or packet loss adds ${format(ownMedian.excessMs)} to its round trips, against ${format(othersMedian.excessMs)} between its peers`
     : "it cannot reach most of its peers";
