@@ -1,11 +1,18 @@
-import { confirmedReadIndex } from "./read-index.ts";
-import { assert, type LogIndex, type MemberId, type MemoryUser, type Millis, type Term } from "@holdfast/base";
+import {
+  assert,
+  type LogIndex,
+  type MemberId,
+  type MemoryUser,
+  type Millis,
+  type Term,
+} from "@holdfast/base";
 import { createState, type RaftParts } from "./create-state.ts";
 import { handle } from "./handle.ts";
 import { checkDeeply, checkInvariants } from "./invariants.ts";
 import { replicate } from "./leader/replicate.ts";
 import { releaseApplied } from "./log/retention.ts";
 import type { RaftState } from "./raft-state.ts";
+import { confirmedReadIndex } from "./read-index.ts";
 import { type RaftStatus, statusOf } from "./status.ts";
 import { takeEffects } from "./take-effects.ts";
 import { nextDeadline } from "./tick.ts";

@@ -9,16 +9,23 @@ import { LEADER_REQUEST } from "../src/membership/leader-request.ts";
 import { MEMBER_REPORT } from "../src/peers/member-reports.ts";
 
 test("the names and fields of the requests between members never change", async () => {
-  const lines = [HASHES, VERDICT, LEASE_TIMES, LEADER_REQUEST, MEMBER_REPORT, DISK_USAGE, RENEW_LEASES].flatMap(
-    (declared) =>
-      Object.entries(declared).flatMap(([part, schema]) => {
-        if (!(schema instanceof z.ZodType)) return [];
-        const { $schema: _, ...shape } = z.toJSONSchema(schema, {
-          io: "input",
-          unrepresentable: "any",
-        });
-        return `${declared.name} ${part} ${JSON.stringify(shape)}\n`;
-      }),
+  const lines = [
+    HASHES,
+    VERDICT,
+    LEASE_TIMES,
+    LEADER_REQUEST,
+    MEMBER_REPORT,
+    DISK_USAGE,
+    RENEW_LEASES,
+  ].flatMap((declared) =>
+    Object.entries(declared).flatMap(([part, schema]) => {
+      if (!(schema instanceof z.ZodType)) return [];
+      const { $schema: _, ...shape } = z.toJSONSchema(schema, {
+        io: "input",
+        unrepresentable: "any",
+      });
+      return `${declared.name} ${part} ${JSON.stringify(shape)}\n`;
+    }),
   );
 
   // Each later file has the shapes that have gained optional fields or variants.

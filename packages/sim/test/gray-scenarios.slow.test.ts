@@ -20,12 +20,15 @@ test.each([
   },
 );
 
-test.each([3, 5])("renewals that race with the log keep their guarantees on %i nodes", async (nodes) => {
-  const adjust = (plan: Plan) => focused(plan, { grayFault: "lease-races", nodes });
-  const run = await runSeed({ seed: nodes, hasGrayFailure: true, adjust, settle });
+test.each([3, 5])(
+  "renewals that race with the log keep their guarantees on %i nodes",
+  async (nodes) => {
+    const adjust = (plan: Plan) => focused(plan, { grayFault: "lease-races", nodes });
+    const run = await runSeed({ seed: nodes, hasGrayFailure: true, adjust, settle });
 
-  expect(run.violation, violationReport(run)).toBeUndefined();
-});
+    expect(run.violation, violationReport(run)).toBeUndefined();
+  },
+);
 
 describe("under light traffic", () => {
   async function start(changes: Partial<Plan> = {}) {

@@ -55,7 +55,7 @@ test("the time in which all nodes are paused does not count against a lease", as
 });
 
 test("SDK renewals write no log entries, except to keep their session open", async () => {
-  const cluster = await Scenario.start({ sessionIdleMs: 330_000 });
+  const cluster = await Scenario.start();
   const client = cluster.connect();
   const lease = await cluster.call(client.lease({ ttlSeconds: TTL_MS / 1000 }));
   const applied = () => cluster.leader.process?.replica?.status().applied ?? Number.NaN;

@@ -141,7 +141,7 @@ export const ETCD_FLAGS: readonly EtcdFlag[] = [
   ...flags("no effect", "Holdfast shortens its log by size, and keeps no snapshot files.", { integer: "snapshot-count snapshot-catchup-entries max-snapshots max-wals" }),
   ...flags("no effect", "It tunes bbolt, and Holdfast uses LevelDB.", { text: "backend-bbolt-freelist-type", integer: "backend-batch-limit compaction-batch-limit bootstrap-defrag-threshold-megabytes", duration: "backend-batch-interval compaction-sleep-interval", boolean: "memory-mlock txn-mode-write-with-shared-buffer stop-grpc-service-on-defrag" }),
   ...flags("no effect", "Holdfast always verifies its files, and compares the hashes of the members.", { boolean: "initial-corrupt-check compact-hash-check-enabled", duration: "compact-hash-check-time" }),
-  ...flags("no effect", "Holdfast writes each renewal of a lease to its log.", { boolean: "enable-lease-checkpoint enable-lease-checkpoint-persist" }),
+  ...flags("no effect", "Holdfast always checkpoints long leases.", { boolean: "enable-lease-checkpoint enable-lease-checkpoint-persist" }),
   ...flags("no effect", "The checks for corruption are always on, and the other gates concern etcd's implementation.", { list: "feature-gates" }),
   ...flags("no effect", "Holdfast slows down a client that sends too many pings, and keeps its connection.", { duration: "grpc-keepalive-min-time" }),
   ...flags("no effect", "Holdfast detects broken peer connections with pings.", { duration: "raft-read-timeout raft-write-timeout" }),

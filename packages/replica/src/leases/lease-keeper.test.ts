@@ -315,7 +315,10 @@ describe("a renewal in memory", () => {
     const fixture = await keeping();
     fixture.grant(7n, 30);
     const renewedIndex = fixture.machine.applied.index;
-    fixture.apply({ kind: "lease-checkpoint", leases: [{ id: 7n, renewedIndex, remainingSeconds: 5 }] });
+    fixture.apply({
+      kind: "lease-checkpoint",
+      leases: [{ id: 7n, renewedIndex, remainingSeconds: 5 }],
+    });
     expect(fixture.keeper.extend(7n)).toBeUndefined();
 
     fixture.renew(7n);

@@ -42,8 +42,8 @@ const ANY_EXPIRY: LeaseRevokeOperation = { kind: "lease-revoke", id: 0n, expiry:
  * A new leader takes over the leases after it has applied an entry of its own term, because only
  * then does it know all earlier renewals. It gives these leases their remaining time plus an
  * election timeout. A lease that is granted or renewed later gets its whole time to live, from the
- * moment when the operation is applied here, or from {@link extend}. The leader ends an expired lease with a proposal,
- * which has no effect if a renewal precedes it in the log.
+ * moment when the operation is applied here, or from {@link extend}. The leader ends an expired
+ * lease with a proposal, which has no effect if a renewal precedes it in the log.
  *
  * Nobody renews keys with a time to live. So their time also runs during a stall, and a new leader
  * takes it from the wall clocks of a majority (decision 76).
@@ -150,8 +150,8 @@ export class LeaseKeeper implements LeaseObserver {
 
   /**
    * Restarts the TTL of a lease in memory, which is always safe. Returns the TTL in seconds if the
-   * next leader would honor it too, or `undefined` if the renewal needs a log entry. The caller must
-   * confirm leadership before it acknowledges the renewal.
+   * next leader would honor it too, or `undefined` if the renewal needs a log entry. The caller
+   * must confirm leadership before it acknowledges the renewal.
    */
   extend(id: bigint): number | undefined {
     const lease = this.#state.machine.leases.find(id);

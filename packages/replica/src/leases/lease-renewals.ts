@@ -4,9 +4,9 @@ import type { CoreLoop } from "../consensus/core-loop.ts";
 import { LeaderMonitor } from "../leader-monitor.ts";
 import type { MemberContext } from "../member-context.ts";
 import type { NodeSession } from "../propose/node-session.ts";
-import type { LeaderRenewals } from "./leader-renewals.ts";
 import type { ReplicaCall } from "../replica-api.ts";
 import { OverloadedError, RequestTimedOutError } from "../replica-errors.ts";
+import type { LeaderRenewals } from "./leader-renewals.ts";
 
 /**
  * The longest time that renewals wait for the result of earlier ones, in ms. They then share one
@@ -28,8 +28,8 @@ interface Caller {
 type Renewals = readonly (readonly [bigint, readonly Caller[]])[];
 
 /**
- * Renews leases for the clients of this node: in the leader's memory if possible, or else through the log.
- * Renewals are batched, but wait only while others are in flight.
+ * Renews leases for the clients of this node: in the leader's memory if possible, or else through
+ * the log. Renewals are batched, but wait only while others are in flight.
  */
 export class LeaseRenewals {
   readonly #context: MemberContext;

@@ -5,35 +5,27 @@ import {
   type Logger,
   messageOf,
   SECOND_LEVEL,
-  type Steps,
   toHex,
 } from "@holdfast/base";
 import {
   BATCH_ARRAYS_MAX,
   type CommandBatch,
-  declaredQueries,
   decodeBatch,
   decodeBatchHeader,
-  decodeQueries,
   describeFailure,
   encodeBatch,
   encodeRangeResults,
-  encodeRangeResultsSteps,
   encodeResults,
   type Operation,
   type OperationLimits,
   type OperationResult,
-  type RangeAnswer,
-  type RangeQuery,
   SESSION_ID_BYTES,
   SESSION_WINDOW,
   type UserName,
   validateBatch,
-  validateQuery,
 } from "@holdfast/protocol/commands";
 import {
   areUrgent,
-  type ReadPoint,
   type ReplicaApi,
   ReplicaStoppedError,
   type SessionBatch,
@@ -42,11 +34,9 @@ import {
   accessOf,
   isNodeSession,
   needsNoUser,
-  pointReadsSteps,
   type Read,
   type ResponseBudget,
   type RowLayout,
-  rangeSteps,
 } from "@holdfast/state-machine";
 import type { Caller } from "../admission/admission.ts";
 import type { AnswerReservation } from "../admission/large-answers.ts";
@@ -68,6 +58,7 @@ import {
   type SessionSink,
   type SessionStartRequest,
 } from "./session-messages.ts";
+import { answerTo } from "./session-queries.ts";
 import { SessionRenewals } from "./session-renewals.ts";
 
 export interface SessionPorts {
@@ -441,7 +432,12 @@ export class SessionStream {
     return { client: this.#name, priority, signal: this.#signal, since, traceParents };
   }
 
-  #propose(batch: SessionBatch, renewed: readonly bigint[] | undefined, { timeoutMs }: SessionRequest, caller: RequestCaller) {
+  #propose(
+    batch: SessionBatch,
+    renewed: readonly bigint[] | undefined,
+    { timeoutMs }: SessionRequest,
+    caller: RequestCaller,
+  ) {
     const { replica, calls } = this.#ports;
     const deadline = calls.deadline(timeoutMs || Number.POSITIVE_INFINITY);
     const call = { deadline, progress: caller };
@@ -449,7 +445,11 @@ export class SessionStream {
     const lane = batch.isUrgent ? calls.admission.urgent : calls.admission;
     const submit = () => replica.submit(batch, call);
     if (renewed === undefined) return lane.run(caller, terms, submit);
-    return lane.run(caller, terms, async () => (await this.#renewals.renew(renewed, call)) ?? submit());
+    return lane.run(
+      caller,
+      terms,
+      async () => (await this.#renewals.renew(renewed, call)) ?? submit(),
+    );
   }
 
   #settleFailed(inFlight: RequestInFlight, part: Part, failure: unknown): void {
@@ -573,59 +573,4 @@ function describe(failure: unknown) {
   }
   const message = "the request failed unexpectedly; see the node's log";
   return { code: "INTERNAL", message, outcome: "unknown" as const, retryable: false };
-}
-
-/**
- * Decodes and checks the queries of a request. Returns what they read, and the computation that
- * answers all of them from one view of the state.
- *
- * @throws {SessionRefusedError}
- * @throws {import("@holdfast/protocol/commands").MalformedCommandError}
- */
-function answerTo(
-  bytes: Uint8Array,
-  layout: RowLayout,
-  { queriesMax }: SessionLimits,
-): {
-  readonly read: Read;
-  readonly answer: (point: ReadPoint, budget: ResponseBudget) => Steps<Uint8Array>;
-} {
-  const declared = declaredQueries(bytes);
-  if (declared > queriesMax) {
-    throw new SessionRefusedError(
-      "TOO_MANY_QUERIES",
-      `a request has ${declared} queries; the limit is ${queriesMax}`,
-    );
-  }
-  const queries = decodeQueries(bytes, { queriesMax });
-  if ("kind" in queries) {
-    return {
-      read: queries,
-      answer: (point, budget) => pointReadsSteps(queries.keys, point, layout, budget),
-    };
-  }
-  for (const [at, query] of queries.entries()) {
-    const refusal = validateQuery(query);
-    if (refusal !== undefined) {
-      throw new SessionRefusedError("INVALID_REQUEST", `query ${at}: ${refusal.message}`);
-    }
-  }
-  return {
-    read: queries,
-    answer: (point, budget) => answerQueries(queries, point, layout, budget),
-  };
-}
-
-/** @throws {import("@holdfast/state-machine").AnswerTooLargeError} */
-function* answerQueries(
-  queries: readonly RangeQuery[],
-  point: ReadPoint,
-  layout: RowLayout,
-  budget: ResponseBudget,
-): Steps<Uint8Array> {
-  const answers: RangeAnswer[] = [];
-  for (const query of queries) {
-    answers.push(yield* rangeSteps(query, point, layout, budget));
-  }
-  return yield* encodeRangeResultsSteps(answers);
 }

@@ -159,12 +159,18 @@ export class LeaseRaces {
   async #call<Response>(machine: Machine, request: Request<Response>) {
     const { timeline } = this.#cluster;
     const calledAt = timeline.now;
-    const response = await this.#cluster.runUntilResolved(this.#send(machine, request), 3 * CALL_MS);
+    const response = await this.#cluster.runUntilResolved(
+      this.#send(machine, request),
+      3 * CALL_MS,
+    );
     return { calledAt, respondedAt: timeline.now, response };
   }
 
   /** Bypasses the network and the router. Resolves with `undefined` if the call fails. */
-  async #send<Response>(machine: Machine, request: Request<Response>): Promise<Response | undefined> {
+  async #send<Response>(
+    machine: Machine,
+    request: Request<Response>,
+  ): Promise<Response | undefined> {
     const { time, replica } = machine.process as Process;
     try {
       return await new Promise<Response | undefined>((resolve) =>

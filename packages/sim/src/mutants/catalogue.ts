@@ -1,9 +1,9 @@
 import { BACKUP_MUTANTS } from "./backup-mutants.ts";
 import { BANK_MUTANTS } from "./bank-mutants.ts";
 import { BYSTANDER_MUTANTS } from "./bystander-mutants.ts";
-import { LEASE_MUTANTS } from "./lease-mutants.ts";
 import { GRAY_MUTANTS } from "./gray-mutants.ts";
 import { KEYSPACE_MUTANTS } from "./keyspace-mutants.ts";
+import { LEASE_MUTANTS } from "./lease-mutants.ts";
 import { LIMIT_MUTANTS } from "./limit-mutants.ts";
 import type { Mutant } from "./mutant.ts";
 import { OPERATOR_MUTANTS } from "./operator-mutants.ts";

@@ -1,0 +1,73 @@
+import type { Steps } from "@holdfast/base";
+import {
+  declaredQueries,
+  decodeQueries,
+  encodeRangeResultsSteps,
+  type RangeAnswer,
+  type RangeQuery,
+  validateQuery,
+} from "@holdfast/protocol/commands";
+import type { ReadPoint } from "@holdfast/replica";
+import {
+  pointReadsSteps,
+  type Read,
+  type ResponseBudget,
+  type RowLayout,
+  rangeSteps,
+} from "@holdfast/state-machine";
+import { type SessionLimits, SessionRefusedError } from "./session-messages.ts";
+
+/**
+ * Decodes and checks the queries of a request. Returns what they read, and the computation that
+ * answers all of them from one view of the state.
+ *
+ * @throws {SessionRefusedError}
+ * @throws {import("@holdfast/protocol/commands").MalformedCommandError}
+ */
+export function answerTo(
+  bytes: Uint8Array,
+  layout: RowLayout,
+  { queriesMax }: SessionLimits,
+): {
+  readonly read: Read;
+  readonly answer: (point: ReadPoint, budget: ResponseBudget) => Steps<Uint8Array>;
+} {
+  const declared = declaredQueries(bytes);
+  if (declared > queriesMax) {
+    throw new SessionRefusedError(
+      "TOO_MANY_QUERIES",
+      `a request has ${declared} queries; the limit is ${queriesMax}`,
+    );
+  }
+  const queries = decodeQueries(bytes, { queriesMax });
+  if ("kind" in queries) {
+    return {
+      read: queries,
+      answer: (point, budget) => pointReadsSteps(queries.keys, point, layout, budget),
+    };
+  }
+  for (const [at, query] of queries.entries()) {
+    const refusal = validateQuery(query);
+    if (refusal !== undefined) {
+      throw new SessionRefusedError("INVALID_REQUEST", `query ${at}: ${refusal.message}`);
+    }
+  }
+  return {
+    read: queries,
+    answer: (point, budget) => answerQueries(queries, point, layout, budget),
+  };
+}
+
+/** @throws {import("@holdfast/state-machine").AnswerTooLargeError} */
+function* answerQueries(
+  queries: readonly RangeQuery[],
+  point: ReadPoint,
+  layout: RowLayout,
+  budget: ResponseBudget,
+): Steps<Uint8Array> {
+  const answers: RangeAnswer[] = [];
+  for (const query of queries) {
+    answers.push(yield* rangeSteps(query, point, layout, budget));
+  }
+  return yield* encodeRangeResultsSteps(answers);
+}
