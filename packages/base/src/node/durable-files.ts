@@ -1,6 +1,7 @@
 import { type FileHandle, mkdir, open, rename } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 import { codeOf } from "../error.ts";
+import { PLATFORM } from "./platform.ts";
 
 /** Creates or overwrites a file, then fsyncs it and its directory. The write is not atomic. */
 export async function writeFileDurably(path: string, text: string, mode?: number): Promise<void> {
@@ -33,7 +34,7 @@ export async function makeDirectoryDurably(path: string): Promise<void> {
  * synced: on Windows, without read permission, or on a file system without directory fsync.
  */
 export async function syncParentDirectory(path: string): Promise<void> {
-  if (process.platform === "win32") return;
+  if (!PLATFORM.syncsDirectories) return;
   try {
     const directory = await open(dirname(path));
     await syncIfSupported(directory).finally(() => directory.close());

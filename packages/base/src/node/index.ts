@@ -17,6 +17,15 @@ export { addressesOfName, lookUpName, nameProblem, nameProblems } from "./host-n
 export { Listeners } from "./listeners.ts";
 export { MemoryBudget } from "./memory-budget.ts";
 export { type DescriptorShares, descriptorShares, openFilesLimit } from "./open-files.ts";
+export {
+  assertCanPauseProcesses,
+  assertRuntimeRunsNodes,
+  diskReadCount,
+  PLATFORM,
+  requestStop,
+  STOP_MESSAGE,
+  UnsupportedPlatformError,
+} from "./platform.ts";
 
 // Tests of applications replace the global timers, and the functions of this module too. The SDK
 // needs the real ones.

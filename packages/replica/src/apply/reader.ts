@@ -11,7 +11,7 @@ import type { StateStore, View } from "@holdfast/storage";
 import { CallAbortedError, OverloadedError } from "../replica-errors.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
 import { type RowSource, runSteps } from "./run-steps.ts";
-import { Slices } from "./slices.ts";
+import { Slices, YieldingSlices } from "./slices.ts";
 
 /** Whether the caller of a read has cancelled it. */
 export type Aborted = Pick<AbortSignalLike, "aborted">;
@@ -30,6 +30,7 @@ export class Reader {
   readonly #store: StateStore;
   readonly #options: Pick<ReplicaOptions, "sliceMs" | "pendingReadsMax" | "longReadsMax">;
   readonly #slices: Slices;
+  readonly #longSlices: Slices;
   readonly #turns = new Turns(GATHERING_MAX);
   #longReads = 0;
 
@@ -43,6 +44,7 @@ export class Reader {
     this.#store = store;
     this.#options = options;
     this.#slices = new Slices(clock, eventLoop, options.sliceMs, busy);
+    this.#longSlices = new YieldingSlices(clock, eventLoop, options.sliceMs, busy);
   }
 
   /**
@@ -69,7 +71,7 @@ export class Reader {
 
   #readNow<Result>(begin: () => Steps<Result>, signal?: Aborted): Result | Promise<Result> {
     const rows = new ReadRows(this.#store, this.#turns, this.#takeView, signal);
-    const result = runSteps(begin(), rows, this.#slices);
+    const result = runSteps(begin(), rows, this.#slices, this.#longSlices);
     if (!(result instanceof Promise)) return result;
     return result.finally(() => {
       if (rows.close()) this.#longReads--;

@@ -54,14 +54,17 @@ export interface RowSource {
  * single rows, none of them is slow to read, and the slice is long enough. Otherwise it continues
  * in later event-loop iterations. Most writes end synchronously, and a promise would cost more than
  * such a write.
+ *
+ * @param laterSlices The slices after the first wait.
  */
 export function runSteps<Result>(
   steps: Steps<Result>,
   source: RowSource,
   slices: Slices,
+  laterSlices: Slices = slices,
 ): Result | Promise<Result> {
   const stop = runSync(steps, undefined, source, slices);
-  return "need" in stop ? runAsync(steps, stop, source, slices) : stop.value;
+  return "need" in stop ? runAsync(steps, stop, source, laterSlices) : stop.value;
 }
 
 type Values = readonly (Uint8Array | undefined)[];

@@ -1,7 +1,7 @@
 import type { Clock } from "@holdfast/base";
 import { expect, test } from "vitest";
 import { ManualTime } from "../../test/manual-time.ts";
-import { Slices } from "./slices.ts";
+import { Slices, YieldingSlices } from "./slices.ts";
 
 test("all waiting tasks share one slice per iteration, in the order of their requests", async () => {
   const { time, slices, work } = createFixture();
@@ -68,11 +68,31 @@ test("idle slices do not use the event loop", async () => {
   expect(time.iterations).toBe(iterations);
 });
 
-function createFixture() {
+test.for([
+  { otherWorkMs: 0, sliceMs: 0.5 },
+  { otherWorkMs: 8, sliceMs: 2 },
+  { otherWorkMs: 100, sliceMs: 5 },
+])(
+  "after $otherWorkMs ms of other work, a long read gets $sliceMs ms",
+  async ({ otherWorkMs, sliceMs }) => {
+    const { time, slices, work } = createFixture(YieldingSlices);
+    let workedMs = 0;
+    void slices.next().then(() => {
+      for (; !slices.checkOver(); workedMs += 0.25) work(0.25);
+    });
+
+    work(otherWorkMs);
+    await time.runDeferred();
+
+    expect(workedMs).toBe(sliceMs);
+  },
+);
+
+function createFixture(Kind = Slices) {
   const time = new ManualTime();
   let now = 0;
   const clock: Clock = { now: () => now, timer: time.timer.bind(time) };
-  const slices = new Slices(clock, time, 5);
+  const slices = new Kind(clock, time, 5);
   return {
     time,
     slices,

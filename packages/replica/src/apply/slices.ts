@@ -38,7 +38,7 @@ export class Slices {
   checkOver(): boolean {
     const now = this.#clock.now();
     if (this.#end === undefined) {
-      this.#end = now + this.#sliceMs / Math.max(1, this.#busy.size);
+      this.#end = now + this.lengthMs(now) / Math.max(1, this.#busy.size);
       this.#schedule();
     }
     return now >= this.#end;
@@ -49,6 +49,11 @@ export class Slices {
     this.#busy.add(this);
     this.#schedule();
     return new Promise((resume) => this.#waiting.add(resume));
+  }
+
+  /** The length of the slice that begins now. */
+  protected lengthMs(_now: Millis): Millis {
+    return this.#sliceMs;
   }
 
   #schedule(): void {
@@ -69,5 +74,36 @@ export class Slices {
     }
     if (this.#waiting.size > 0) this.#schedule();
     else this.#busy.delete(this);
+  }
+}
+
+/** The shortest slice of {@link YieldingSlices}, as a share of the longest. */
+const YIELDING_SHARE = 0.1;
+/** Beside other work, long reads get this share of its time. */
+const BUSY_SHARE = 0.25;
+
+/**
+ * Slices for long reads. A write passes through several event-loop iterations, and would wait for
+ * a whole slice in each. So these slices are short. They grow with the time that other work takes,
+ * so that a busy node does not starve long reads.
+ */
+export class YieldingSlices extends Slices {
+  #yieldedAt: Millis = 0;
+  readonly #clock: Clock;
+
+  constructor(clock: Clock, eventLoop: EventLoop, sliceMs: Millis, busy?: Set<Slices>) {
+    super(clock, eventLoop, sliceMs, busy);
+    this.#clock = clock;
+  }
+
+  override next(): Promise<void> {
+    this.#yieldedAt = this.#clock.now();
+    return super.next();
+  }
+
+  protected override lengthMs(now: Millis): Millis {
+    const longestMs = super.lengthMs(now);
+    const otherWorkMs = this.waitingCount > 0 ? now - this.#yieldedAt : 0;
+    return Math.min(longestMs, Math.max(YIELDING_SHARE * longestMs, BUSY_SHARE * otherWorkMs));
   }
 }

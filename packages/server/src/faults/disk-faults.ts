@@ -56,7 +56,7 @@ export class DiskFaults {
       name: file.name,
       size: () => file.size(),
       readAt: (offset, length) => file.readAt(offset, length),
-      readAtSync: (offset, length) => file.readAtSync(offset, length),
+      readAtSync: (offset, length, scratch) => file.readAtSync(offset, length, scratch),
       writeAt: async (offset, bytes) => {
         await write();
         // A full disk still accepts writes to space that the file has.

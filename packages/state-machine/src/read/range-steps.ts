@@ -1,4 +1,11 @@
-import { emptyBytes, fromByteString, pauseIfDue, type Steps, toByteString } from "@holdfast/base";
+import {
+  emptyBytes,
+  fromByteString,
+  pause,
+  pauseIfDue,
+  type Steps,
+  toByteString,
+} from "@holdfast/base";
 import type { KeyValue, RangeQuery, RangeResult, ReadRefusal } from "@holdfast/protocol/commands";
 import { isEmptyRange, keyRange, type RowLayout } from "../rows/row-layout.ts";
 import { readCurrent } from "./current-rows.ts";
@@ -10,6 +17,8 @@ import { orderOf, sortSteps } from "./sort-steps.ts";
 import { type RowSource, revisionRefusal, type StatePoint, sourceAt } from "./state-point.ts";
 
 const NO_BYTES: Uint8Array = emptyBytes();
+/** A read of this many values from their blocks lets other requests go first (decision 4). */
+const LONG_READ_VALUES = 64;
 
 /**
  * Reads a range as in etcd. All rows must come from one view, created in the same event-loop
@@ -132,6 +141,7 @@ export function* withValues(
 ): Steps<readonly FoundKey[]> {
   const missing = found.filter((one) => one.value === undefined);
   if (missing.length === 0) return found;
+  if (missing.length >= LONG_READ_VALUES) yield* pause();
   const full: FoundKey[] = [];
   let at = 0;
   while (at < found.length) {

@@ -10,7 +10,7 @@ import type { Engine } from "../engine.ts";
 import { DescriptorCache } from "../files/descriptor-cache.ts";
 import { nodeFiles } from "../files/node-files.ts";
 import type { Files } from "../files.ts";
-import { type LevelEngineOptions, openLevelEngine } from "../level/level-engine.ts";
+import { LEVEL_SIZES, type LevelEngineOptions, openLevelEngine } from "../level/level-engine.ts";
 import { LevelJobs } from "../level/level-jobs.ts";
 import type { ReplicaDisk } from "../node-storage.ts";
 import { StateDirectories } from "../snapshot/state-directories.ts";
@@ -173,6 +173,7 @@ export class StoreDisk implements ReplicaDisk {
       gate,
       waits: new DiskWaits(),
       limits: VALUE_LIMITS,
+      pointerCacheBytes: (options.cacheSize ?? LEVEL_SIZES.cacheSize) / 2,
     });
   }
 

@@ -62,10 +62,10 @@ class CachedFile implements StoreFile {
     return this.#use((file) => file.readAt(offset, length));
   }
 
-  readAtSync(offset: number, length: number): Uint8Array {
+  readAtSync(offset: number, length: number, scratch?: Uint8Array): Uint8Array {
     const file = this.#acquire();
     try {
-      return file.readAtSync(offset, length);
+      return file.readAtSync(offset, length, scratch);
     } finally {
       this.#release();
     }

@@ -2,16 +2,11 @@ import * as fs from "node:fs";
 import { mkdir, readdir, rename, rm, statfs, unlink } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { codeOf } from "@holdfast/base";
+import { PLATFORM } from "@holdfast/base/node";
 import type { Files, OpenOptions, StoreFile } from "../files.ts";
 import { DiskFullError, StateDamagedError, spaceLimitOf } from "../storage-errors.ts";
 import type { DescriptorCache } from "./descriptor-cache.ts";
 import { explainIfUnusable } from "./files-unusable.ts";
-
-/**
- * For files with `durableWrites`: on Linux `O_DSYNC` makes each write durable, and on other systems
- * a sync follows each write (decision 14).
- */
-const WRITE_THROUGH = process.platform === "linux" ? fs.constants.O_DSYNC : 0;
 
 /**
  * ext4, XFS, tmpfs and overlayfs, whose free space Linux has in memory. The thread pool would cost
@@ -39,8 +34,8 @@ export function nodeFiles(
   let isLocal = false;
   return {
     durability:
-      WRITE_THROUGH === 0
-        ? `write + fdatasync${process.platform === "darwin" ? " (F_FULLFSYNC)" : ""}`
+      PLATFORM.writeThroughFlag === 0
+        ? `write + fdatasync${PLATFORM.needsFullFsync ? " (F_FULLFSYNC)" : ""}`
         : "O_DSYNC",
     list: (directory) =>
       readdir(at(directory)).catch((cause) => emptyIfMissing(cause, at(directory))),
@@ -72,7 +67,7 @@ async function openNodeFile(
   checkWriter?: () => void,
   cache?: DescriptorCache,
 ): Promise<StoreFile> {
-  const through = options.durableWrites ? WRITE_THROUGH : 0;
+  const through = options.durableWrites ? PLATFORM.writeThroughFlag : 0;
   const flags = fs.constants.O_RDWR | (options.create ? fs.constants.O_CREAT : 0) | through;
   const descriptor = await new Promise<number>((resolve, reject) => {
     fs.open(path, flags, 0o600, (cause, opened) =>
@@ -142,8 +137,8 @@ class NodeFile implements StoreFile {
     return bytes.subarray(0, filled);
   }
 
-  readAtSync(offset: number, length: number): Uint8Array {
-    const bytes = unfilledBytes(length);
+  readAtSync(offset: number, length: number, scratch?: Uint8Array): Uint8Array {
+    const bytes = scratch ?? unfilledBytes(length);
     let filled = 0;
     try {
       for (let read = 1; filled < length && read > 0; filled += read)
@@ -170,9 +165,7 @@ class NodeFile implements StoreFile {
   }
 
   sync(): Promise<void> {
-    // On macOS Node implements fsync with F_FULLFSYNC. fdatasync would leave the data in the disk's
-    // cache.
-    const sync = process.platform === "darwin" ? fs.fsync : fs.fdatasync;
+    const sync = PLATFORM.needsFullFsync ? fs.fsync : fs.fdatasync;
     return this.#settle((done) => sync(this.#descriptor, done));
   }
 
@@ -215,6 +208,7 @@ function unfilledBytes(length: number): Uint8Array {
 }
 
 async function syncDirectory(path: string): Promise<void> {
+  if (!PLATFORM.syncsDirectories) return;
   const directory = await new Promise<number>((resolve, reject) => {
     fs.open(path, fs.constants.O_RDONLY, (cause, opened) =>
       cause === null ? resolve(opened) : reject(toStorageError(cause, path)),

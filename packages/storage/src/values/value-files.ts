@@ -10,6 +10,11 @@ const NAME = /^\d+\.values$/;
 /** Records that follow each other are read together, up to this size. */
 const JOINED_READ_BYTES_MAX = 256 * 1024;
 
+/** Synchronous reads of records up to this size reuse one buffer, and copy only the value. */
+const SMALL_RECORD_BYTES_MAX = 16 * 1024;
+/** No value fills most of it, so {@link ValueRecord.valueAt} never returns a view of it. */
+const SMALL_RECORD = new Uint8Array(2 * SMALL_RECORD_BYTES_MAX);
+
 /** The records of some pointers, which one read fetches. */
 interface Run {
   readonly file: number;
@@ -142,14 +147,19 @@ export class ValueFiles {
 
   /** @throws {StateDamagedError} */
   valueSync(pointer: ValuePointer): Uint8Array {
-    const read = () => this.#file(pointer.file).readAtSync(pointer.offset, pointer.recordBytes);
+    const { file, offset, recordBytes } = pointer;
+    const scratch = recordBytes <= SMALL_RECORD_BYTES_MAX ? SMALL_RECORD : undefined;
+    const read = () => this.#file(file).readAtSync(offset, recordBytes, scratch);
     const bytes = this.#parts.waits?.timed(read) ?? read();
     return this.verified(pointer, () => new ValueRecord(bytes).valueAt(pointer));
   }
 
   /** @throws {StateDamagedError} */
   async values(pointers: readonly ValuePointer[]): Promise<Uint8Array[]> {
-    return (await Promise.all(runsOf(pointers).map((run) => this.#readRun(run)))).flat();
+    const sorted = pointers.toSorted((a, b) => a.file - b.file || a.offset - b.offset);
+    const values = (await Promise.all(runsOf(sorted).map((run) => this.#readRun(run)))).flat();
+    const byPointer = new Map(sorted.map((pointer, at) => [pointer, values[at]]));
+    return pointers.map((pointer) => byPointer.get(pointer) as Uint8Array);
   }
 
   read(number: number, offset: number, length: number): Promise<Uint8Array> {

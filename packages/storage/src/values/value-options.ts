@@ -20,6 +20,9 @@ export interface ValueLimits {
 
 const MIB = 1024 * 1024;
 
+/** The pointer cache grows up to this size, which holds about 250,000 pointers. */
+export const POINTER_CACHE_BYTES: number = 16 * MIB;
+
 export const VALUE_LIMITS: ValueLimits = Object.freeze({
   valueBytesMin: 1024,
   fileBytes: 16 * MIB,
@@ -42,4 +45,6 @@ export interface ValueParts {
   /** Absent if the files are not on a real disk. */
   readonly waits?: DiskWaits;
   readonly limits: ValueLimits;
+  /** @default POINTER_CACHE_BYTES */
+  readonly pointerCacheBytes?: number;
 }

@@ -9,18 +9,29 @@ import type { ValueWriter } from "./value-writer.ts";
 export class ValueReads implements EngineReads {
   readonly #rows: EngineReads;
   readonly #files: ValueFiles;
-  readonly #writer: Pick<ValueWriter, "list">;
+  readonly #writer: Pick<ValueWriter, "list" | "pointers">;
 
-  constructor(rows: EngineReads, files: ValueFiles, writer: Pick<ValueWriter, "list">) {
+  constructor(
+    rows: EngineReads,
+    files: ValueFiles,
+    writer: Pick<ValueWriter, "list" | "pointers">,
+  ) {
     this.#rows = rows;
     this.#files = files;
     this.#writer = writer;
   }
 
-  getSync(key: ByteString): Uint8Array | undefined {
+  /** @param version The version of the pointer cache that a snapshot was taken at. */
+  getSync(key: ByteString, version?: number): Uint8Array | undefined {
+    const { pointers } = this.#writer;
+    const isCurrent = version === undefined || version === pointers.version;
+    const cached = isCurrent ? pointers.get(key) : undefined;
+    if (cached !== undefined) return this.#files.valueSync(cached);
     const stored = this.#rows.getSync(key);
     const pointer = this.#pointerIn(key, stored);
-    return pointer === undefined ? stored : this.#files.valueSync(pointer);
+    if (pointer === undefined) return stored;
+    if (isCurrent) pointers.set(key, pointer);
+    return this.#files.valueSync(pointer);
   }
 
   async getMany(keys: readonly ByteString[]): Promise<readonly (Uint8Array | undefined)[]> {
@@ -71,13 +82,19 @@ export class ValueSnapshot implements EngineSnapshot {
   readonly #rows: EngineSnapshot;
   readonly #reads: ValueReads;
   readonly #release: () => void;
+  readonly #version: number;
   #running = 0;
   #isClosed = false;
 
-  constructor(rows: EngineSnapshot, files: ValueFiles, writer: Pick<ValueWriter, "list">) {
+  constructor(
+    rows: EngineSnapshot,
+    files: ValueFiles,
+    writer: Pick<ValueWriter, "list" | "pointers">,
+  ) {
     this.#rows = rows;
     this.#reads = new ValueReads(rows, files, writer);
     this.#release = files.hold();
+    this.#version = writer.pointers.version;
   }
 
   get readsNeedThreadPool(): boolean {
@@ -85,7 +102,8 @@ export class ValueSnapshot implements EngineSnapshot {
   }
 
   getSync(key: ByteString): Uint8Array | undefined {
-    return this.#reads.getSync(key);
+    if (this.#isClosed) throw new Error("the snapshot is closed");
+    return this.#reads.getSync(key, this.#version);
   }
 
   getMany(keys: readonly ByteString[]): Promise<readonly (Uint8Array | undefined)[]> {

@@ -7,8 +7,9 @@ import {
   type FileUse,
   totalOf,
 } from "./file-list.ts";
+import { PointerCache } from "./pointer-cache.ts";
 import type { ValueFiles } from "./value-files.ts";
-import type { ValueParts } from "./value-options.ts";
+import { POINTER_CACHE_BYTES, type ValueParts } from "./value-options.ts";
 import { decodePointer, encodePointer, isPointer, type ValuePointer } from "./value-pointer.ts";
 import {
   encodeRecord,
@@ -41,6 +42,7 @@ export class ValueWriter {
   list: FileList | undefined;
   /** Damage, or a failed batch of LevelDB. The writer then refuses all further batches. */
   failure: unknown;
+  readonly pointers: PointerCache;
   readonly #rows: Engine;
   readonly #files: ValueFiles;
   readonly #parts: ValueParts;
@@ -53,6 +55,7 @@ export class ValueWriter {
     this.#files = files;
     this.list = list;
     this.#parts = parts;
+    this.pointers = new PointerCache(parts.pointerCacheBytes ?? POINTER_CACHE_BYTES);
   }
 
   /** Calls `changes` when the earlier batches are durable. No other batch comes in between. */
@@ -128,6 +131,13 @@ export class ValueWriter {
     await this.#commit(isChanged ? replacing(changes, prefix, separable) : changes);
     this.list = list;
     for (const [number, { bytes }] of emptied) this.#files.retire(number, bytes);
+    this.#cachePointers(large, separable);
+  }
+
+  #cachePointers(large: readonly Row[], separable: Separable): void {
+    this.pointers.endBatch();
+    for (const { key } of large)
+      this.pointers.set(key, decodePointer(separable.get(key) as Uint8Array));
   }
 
   /** Subtracts the values that the changes replace. Returns the size of their rows in LevelDB. */
@@ -136,6 +146,7 @@ export class ValueWriter {
     let count = 0;
     for (const key of separable.keys()) {
       if (++count % SLICE.reads === 0) await this.#parts.eventLoop.next();
+      this.pointers.invalidate(key);
       const stored = this.#rows.getSync(key);
       if (stored === undefined) continue;
       replacedBytes += key.length + stored.length;

@@ -1,0 +1,75 @@
+// What differs between operating systems and JavaScript runtimes. README.md has the support matrix.
+import type { ChildProcess } from "node:child_process";
+import { constants } from "node:fs";
+import { HoldfastError } from "../error.ts";
+
+const { platform } = process;
+
+export const PLATFORM: {
+  /**
+   * Windows has no `sh`, file modes or signals: `kill` terminates a process, and nothing pauses it.
+   */
+  readonly isPosix: boolean;
+  /** Windows cannot fsync a directory (nodejs/node#3879). NTFS journals directory changes. */
+  readonly syncsDirectories: boolean;
+  /** The `open` flag that makes each write durable; 0 if an fsync must follow (decision 14). */
+  readonly writeThroughFlag: number;
+  /** On macOS only `fsync` uses F_FULLFSYNC; `fdatasync` leaves data in the drive's cache. */
+  readonly needsFullFsync: boolean;
+  /** How a process claims a data directory besides LevelDB's lock (decision 65). */
+  readonly directoryClaim: "abstract-socket" | "flock" | "none";
+  /** What to do about EACCES and EPERM. */
+  readonly permissionRemedy: string;
+} = Object.freeze({
+  isPosix: platform !== "win32",
+  syncsDirectories: platform !== "win32",
+  writeThroughFlag: platform === "linux" ? constants.O_DSYNC : 0,
+  needsFullFsync: platform === "darwin",
+  directoryClaim:
+    platform === "linux" ? "abstract-socket" : /darwin|bsd/.test(platform) ? "flock" : "none",
+  permissionRemedy:
+    platform === "win32"
+      ? "check its permissions, and whether another program such as a virus scanner has it open"
+      : "this user needs read and write access (chown -R)",
+});
+
+/** This operating system or runtime lacks a feature. */
+export class UnsupportedPlatformError extends HoldfastError {
+  readonly code = "UNSUPPORTED_PLATFORM";
+  readonly outcome = "not-applied";
+}
+
+/** @throws UnsupportedPlatformError on Windows */
+export function assertCanPauseProcesses(): void {
+  if (PLATFORM.isPosix) return;
+  throw new UnsupportedPlatformError(
+    "Windows cannot pause a process: kill or partition the node instead, or use WSL",
+  );
+}
+
+/** @throws UnsupportedPlatformError for a runtime that can run the SDK, but not a node */
+export function assertRuntimeRunsNodes(versions: NodeJS.Dict<string> = process.versions): void {
+  const { bun } = versions;
+  if (bun === undefined || bun.localeCompare("1.4", "en", { numeric: true }) >= 0) return;
+  throw new UnsupportedPlatformError(
+    `Bun ${bun} cannot run a Holdfast node: upgrade to Bun 1.4 or later, or use Node.js. connect() works on this version`,
+  );
+}
+
+/**
+ * Rises when any thread of this process reads from a disk instead of the page cache. `undefined` on
+ * Deno, which lacks `process.resourceUsage`.
+ */
+export function diskReadCount(): number | undefined {
+  const usage = (process as Partial<NodeJS.Process>).resourceUsage?.();
+  return usage && usage.fsRead + usage.majorPageFault;
+}
+
+/** Takes the place of SIGTERM on Windows. */
+export const STOP_MESSAGE = "holdfast:stop";
+
+/** Asks a node to stop gracefully. On Windows, a child without an IPC channel is terminated. */
+export function requestStop(child: ChildProcess): void {
+  if (PLATFORM.isPosix || !child.connected) child.kill("SIGTERM");
+  else child.send(STOP_MESSAGE, () => undefined);
+}
