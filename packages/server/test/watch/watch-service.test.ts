@@ -189,3 +189,17 @@ test("watches that have waited for a slow client get recent events from memory, 
   expect(fixture.watches.counts()).toMatchObject({ behind: 0, events: unread + 2 * watches });
   expect(fixture.replica.counts.reads).toBe(reads);
 });
+
+test("the first watch of a node gets the latest revisions from memory", async () => {
+  const fixture = new WatchFixture();
+  for (let at = 0; at < 100; at++) await fixture.put("lock");
+  const { reads } = fixture.replica.counts;
+  const one = fixture.open();
+  const request = watch("lock", { startRevision: fixture.revision - 2 });
+
+  one.stream.create(request);
+  await settle([one]);
+
+  expect(one.client.received(0n).flat()).toEqual(fixture.expected(request, request.startRevision));
+  expect(fixture.replica.counts.reads).toBe(reads);
+});

@@ -21,6 +21,11 @@ import type { Watcher } from "./watcher.ts";
 
 /** The memory of a watch without its keys. */
 const WATCH_BYTES = 640;
+/**
+ * The recent events that a node without watches keeps, so that the first waiter for a lock needs
+ * no history scan. More would slow the garbage collector down.
+ */
+const UNWATCHED_EVENTS_MAX = 32;
 
 /** What the watches of all keyspaces of a node hold. */
 interface WatchMemory {
@@ -133,7 +138,16 @@ export class WatchHub {
   }
 
   #published(published: PublishedRevisions): void {
-    const revisions = this.watchers > 0 ? withOwnPreviousValues(published) : published;
+    const eventsMax = this.watchers > 0 ? Number.POSITIVE_INFINITY : UNWATCHED_EVENTS_MAX;
+    const isKept = (published.events?.length ?? 0) <= eventsMax;
+    const revisions = isKept ? withOwnPreviousValues(published) : published;
+    this.#deliver(revisions);
+    this.#revision = revisions.revision;
+    if (isKept) this.#recent.add(revisions, eventsMax);
+    else this.#recent.restartAfter(revisions.revision);
+  }
+
+  #deliver(revisions: PublishedRevisions): void {
     const { revision, compactRevision, events } = revisions;
     // A recovery skips revisions and compacts them at once. Clients may have seen them on lost
     // nodes.
@@ -155,11 +169,6 @@ export class WatchHub {
         });
       }
     }
-    this.#revision = revision;
-    // Events that stay in memory slow the garbage collector down, so a node without watches keeps
-    // none.
-    if (this.watchers > 0) this.#recent.add(revisions);
-    else this.#recent.restartAfter(revision);
   }
 
   #fallBehind(watcher: Watcher, next: Revision): void {
@@ -226,14 +235,14 @@ class RecentRevisions {
     this.#first = revision + 1;
   }
 
-  add({ revision, compactRevision, events }: PublishedRevisions): void {
+  add({ revision, compactRevision, events }: PublishedRevisions, eventsMax: number): void {
     this.#first = Math.max(this.#first, compactRevision);
     if (events === undefined) return this.restartAfter(revision);
     for (const event of events) {
       this.#events.push(event);
       this.#bytes += weightOf(event);
     }
-    this.#dropOld();
+    this.#dropOld(Math.min(eventsMax, this.#limits.recentEventsMax));
   }
 
   /** Drops all events. The next ones follow `revision`. */
@@ -261,9 +270,9 @@ class RecentRevisions {
     for (let at = low; at < this.#events.length; at++) yield this.#events[at] as AppliedEvent;
   }
 
-  #dropOld(): void {
-    const { recentBytesMax, recentEventsMax } = this.#limits;
-    while (this.#bytes > recentBytesMax || this.#events.length - this.#begin > recentEventsMax) {
+  #dropOld(eventsMax: number): void {
+    const { recentBytesMax } = this.#limits;
+    while (this.#bytes > recentBytesMax || this.#events.length - this.#begin > eventsMax) {
       const dropped = this.#events[this.#begin] as AppliedEvent;
       this.#begin += 1;
       this.#bytes -= weightOf(dropped);
