@@ -30,9 +30,12 @@ export class RaftLog {
   #commit: LogIndex;
   #durable: LogIndex;
 
-  constructor(restored: RestoredLog, { cacheBytesMax, trailingBytes }: RaftOptions) {
+  constructor(
+    restored: RestoredLog,
+    { cacheBytesMax, trailingBytes, trailingEntries }: RaftOptions,
+  ) {
     this.#runs = new TermRuns(restored.compacted, restored.termRuns, restored.lastIndex);
-    this.#tail = new Tail(cacheBytesMax);
+    this.#tail = new Tail(cacheBytesMax, trailingEntries);
     this.#trailing = new TrailingBytes(trailingBytes);
     this.#commit = Math.max(restored.commit, restored.compacted.index);
     this.#durable = restored.lastIndex;

@@ -10,11 +10,8 @@ const TRIM_AT = 1024;
  * enough to cause full garbage collections (decision 46).
  */
 export const UNNEEDED_BYTES_MAX: number = 1024 * 1024;
-/**
- * Entries that are smaller on average never leave early. The log on disk keeps fewer of those than
- * the memory does (`trailingEntries`), and a backup that is late needs them.
- */
-const LARGE_ENTRY_BYTES = 4 * 1024;
+/** Small payloads are packed into slabs of this size. */
+const SLAB_BYTES = 32 * 1024;
 
 /**
  * The end of the log in memory: all entries that are not durable yet, and as many earlier ones as
@@ -26,9 +23,13 @@ export class Tail {
   /** Number of evicted slots at the start of `#entries`. */
   #head = 0;
   #bytes = 0;
+  readonly #trailingEntries: number;
+  #slab = new Uint8Array(0);
+  #slabUsed = 0;
 
-  constructor(bytesMax: number) {
+  constructor(bytesMax: number, trailingEntries: number) {
     this.bytesMax = bytesMax;
+    this.#trailingEntries = trailingEntries;
   }
 
   get bytes(): number {
@@ -43,7 +44,7 @@ export class Tail {
   push(entry: Entry): void {
     const last = this.#entries.at(-1);
     assert(last === undefined || last.index + 1 === entry.index, "the tail has no gap");
-    this.#entries.push(entry);
+    this.#entries.push(this.#packed(entry));
     this.#bytes += entryBytes(entry);
   }
 
@@ -67,12 +68,31 @@ export class Tail {
   }
 
   /**
-   * Drops the oldest large entries up to `unneeded`, which are durable, while the tail exceeds
-   * {@link UNNEEDED_BYTES_MAX}.
+   * Drops the oldest entries up to `unneeded`, which are durable, while the tail exceeds
+   * {@link UNNEEDED_BYTES_MAX}. Entries stay if they are so small that memory holds more of them
+   * than the log on disk does, because a late backup needs them.
    */
   release(unneeded: LogIndex): void {
     const count = this.#entries.length - this.#head;
-    if (this.#bytes >= count * LARGE_ENTRY_BYTES) this.#drop(unneeded, UNNEEDED_BYTES_MAX);
+    if (this.#bytes * this.#trailingEntries >= count * this.bytesMax)
+      this.#drop(unneeded, UNNEEDED_BYTES_MAX);
+  }
+
+  /**
+   * A small payload is usually a view of a much larger network buffer. The tail, and the watch
+   * events that are decoded from it, would pin that buffer without counting it.
+   */
+  #packed(entry: Entry): Entry {
+    const { length, buffer } = entry.payload;
+    if (length > SLAB_BYTES / 2 || buffer.byteLength <= 2 * length) return entry;
+    if (this.#slabUsed + length > this.#slab.length) {
+      this.#slab = new Uint8Array(SLAB_BYTES);
+      this.#slabUsed = 0;
+    }
+    const payload = this.#slab.subarray(this.#slabUsed, this.#slabUsed + length);
+    payload.set(entry.payload);
+    this.#slabUsed += length;
+    return { ...entry, payload };
   }
 
   #drop(upTo: LogIndex, bytesMax: number): void {

@@ -189,7 +189,7 @@ describe("log replication (Raft, section 5.3)", () => {
   test("small entries stay in memory, where a late backup finds them after their compaction", () => {
     const cluster = new RaftCluster();
     const { id, raft } = cluster.elect();
-    for (let at = 0; at < 700; at++) cluster.propose(id, "v".repeat(UNNEEDED_BYTES_MAX / 512));
+    for (let at = 0; at < 1400; at++) cluster.propose(id, "v".repeat(UNNEEDED_BYTES_MAX / 1024));
     cluster.advance(1_000);
 
     raft.applied(raft.status().commit);
