@@ -1,3 +1,4 @@
+import { measureControlPlane } from "./control-plane.ts";
 import { measureEmbedded } from "./embedded.ts";
 import { measureEveryday } from "./everyday.ts";
 import { measureGray } from "./gray/measure-gray.ts";
@@ -36,6 +37,12 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
     options: ["vs", "rounds", "seconds"],
     baseline: ({ vs = "etcd" }) => vs,
     run: measureEveryday,
+  },
+  "control-plane": {
+    about: "lease renewals, lists, updates, locks and memory, against 0.3.0 and etcd",
+    options: ["only", "store", "rounds", "seconds"],
+    baseline: () => "baseline",
+    run: measureControlPlane,
   },
   publish: {
     about: "everyday and store against etcd; writes the figures of the README and of its page",
@@ -147,8 +154,8 @@ function choose(name: string, given: Given): Benchmark {
 
 function usage(): string {
   const cases = Object.entries(BENCHMARKS).flatMap(([name, { about, options }]) => [
-    `  ${name.padEnd(11)}${about}`,
-    ...(options ? [`${"".padEnd(13)}${options.map((one) => `--${one}`).join(" ")}`] : []),
+    `  ${name.padEnd(15)}${about}`,
+    ...(options ? [`${"".padEnd(17)}${options.map((one) => `--${one}`).join(" ")}`] : []),
   ]);
   const options = Object.entries(OPTIONS).map(([name, option]) => {
     const written = `--${name} ${"value" in option ? option.value : ""}`;

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log"
 	"math"
 	"sync"
 	"time"
@@ -44,6 +45,29 @@ func grantLeases(client *clientv3.Client, count int, seconds func() int64) ([]cl
 	}
 	granting.Wait()
 	return ids, errors.Join(failures...)
+}
+
+// keepAlive grants leases with the TTL of a session, and renews them until the program ends. It fails if one is lost.
+func keepAlive(connected []*clientv3.Client, count int) error {
+	for granted := 0; granted < count; granted += leaseCount {
+		client := connected[granted/leaseCount%len(connected)]
+		ids, err := grantLeases(client, min(leaseCount, count-granted), func() int64 { return everydaySessionSeconds })
+		if err != nil {
+			return err
+		}
+		for _, id := range ids {
+			responses, err := client.KeepAlive(context.Background(), id)
+			if err != nil {
+				return err
+			}
+			go func() {
+				for range responses {
+				}
+				log.Fatalf("lease %x expired despite its keep-alives", id)
+			}()
+		}
+	}
+	return nil
 }
 
 // expire lets leases with one key each end in the same second. Its only latency is the time from the start of that second

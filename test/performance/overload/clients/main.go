@@ -79,7 +79,7 @@ func main() {
 	runs := flag.String("runs", "put:32,put:1000/s",
 		"separated by commas: put, get, serializable, mixed (puts and gets), renew (leases) or a pattern of patterns.go, and the number in flight or the rate per second; "+
 			"watch and the number of watchers; follow and the rate of puts whose changes are watched; failover and the process id of the leader; mutex and the number of sessions; fill or objects and the number of keys. "+
-			"list or keylist (whole lists of the objects) or grouplist (a fifth) and 1; beside and the rate of puts beside a client that lists; everyday and the rate of puts; expire and the number of leases; a kind of holdings.go and their number. "+
+			"list or keylist (whole lists of the objects) or grouplist (a fifth) and 1; beside and the rate of puts beside a client that lists; everyday and the rate of puts; expire or keepalive and the number of leases; a kind of holdings.go and their number. "+
 			"With -, each line of standard input has one run and its length in seconds")
 	keys := flag.Int("keys", 10000, "number of keys that requests choose from")
 	valueBytes := flag.Int("value", 256, "size of each value, in bytes")
@@ -264,6 +264,9 @@ func (run *load) on(connected []*clientv3.Client, amount string, duration time.D
 	case "keylist":
 		run.listAll(connected, clientv3.WithKeysOnly())
 		return time.Since(start).Seconds(), nil
+	case "keepalive":
+		err := keepAlive(connected, int(number))
+		return time.Since(start).Seconds(), err
 	case "expire":
 		err := run.expire(connected, int(number))
 		return time.Since(start).Seconds(), err
