@@ -48,18 +48,18 @@ test("shows the leader, and the next one after its death", async (context) => {
   requireTool("chromium", context);
   const [served] = cluster().others(await cluster().leader()) as [NodeProcess];
   const page = await openPage(served);
-  await untilStated(page, "Healthy. 1 node may fail.");
+  await untilStated(page, "Healthy. Tolerates 1 node failure.");
   const leader = await untilLeaderShown(page);
 
   await leader.kill();
 
   await untilRole(page, leader, "down");
   expect(await untilLeaderShown(page)).not.toBe(leader);
-  await untilStated(page, "Degraded. No other node may fail.");
+  await untilStated(page, "Degraded. Cannot tolerate another failure.");
   await page.getByText(`${leader.id} is down`).waitFor();
   await page.getByRole("listitem").filter({ hasText: "became the leader" }).first().waitFor();
   await repair(cluster());
-  await untilStated(page, "Healthy. 1 node may fail.");
+  await untilStated(page, "Healthy. Tolerates 1 node failure.");
   await page.close();
 });
 
@@ -101,7 +101,7 @@ test("continues with another node when the one that served it dies", async (cont
   requireTool("chromium", context);
   const [served] = cluster().nodes as [NodeProcess];
   const page = await openPage(served);
-  await untilStated(page, "Healthy. 1 node may fail.");
+  await untilStated(page, "Healthy. Tolerates 1 node failure.");
 
   await served.kill();
 

@@ -93,7 +93,7 @@ const REPORT: NodeReport = {
 test("a whole cluster says who leads and what happens if that node fails", () => {
   expect(summaryOf(clusterOf({}))).toEqual({
     state: "good",
-    sentence: "Healthy. 1 node may fail.",
+    sentence: "Healthy. Tolerates 1 node failure.",
     detail:
       "n1 leads. If it fails, n2 or n3 takes over within 2 s, and no acknowledged write is lost.",
   });
@@ -104,7 +104,7 @@ test("with one of three nodes down, no more may fail", () => {
 
   expect(summaryOf(cluster)).toEqual({
     state: "warning",
-    sentence: "Degraded. No other node may fail.",
+    sentence: "Degraded. Cannot tolerate another failure.",
     detail: "n1 leads. If it fails, writes stop until it is back.",
   });
   expect(problemsOf(cluster).map(({ problem }) => problem)).toEqual(["n3 is down"]);
@@ -145,7 +145,7 @@ test("the leader of the latest term counts, and the former one is recognizable",
 test("a node that only this browser cannot reach still works", () => {
   const cluster = clusterOf({ down: ["n2"], connected: ["n2"] });
 
-  expect(summaryOf(cluster).sentence).toBe("Healthy. 1 node may fail.");
+  expect(summaryOf(cluster).sentence).toBe("Healthy. Tolerates 1 node failure.");
   expect(problemsOf(cluster)).toMatchObject([
     { severity: "warning", problem: "this browser cannot reach n2" },
   ]);
@@ -203,7 +203,9 @@ test("if no node responds, the state is unknown", () => {
 test("a node that responds only to this browser does not count", () => {
   const cluster = clusterOf({ cutOff: ["n3"] });
 
-  expect(summaryOf(cluster)).toMatchObject({ sentence: "Degraded. No other node may fail." });
+  expect(summaryOf(cluster)).toMatchObject({
+    sentence: "Degraded. Cannot tolerate another failure.",
+  });
   expect(cluster.nodes.map((node) => roleOf(node, leaderOf(cluster)))).toEqual([
     "leader",
     "follower",
@@ -226,7 +228,7 @@ function withSlowNodes(...slow: readonly string[]): ClusterState {
 test("a voter that does not catch up cannot take over", () => {
   expect(summaryOf(withSlowNodes()).state).toBe("good");
   expect(summaryOf(withSlowNodes("n3"))).toMatchObject({
-    sentence: "Degraded. No other node may fail.",
+    sentence: "Degraded. Cannot tolerate another failure.",
     detail: "n1 leads. If it fails, writes stop until it is back.",
   });
   expect(problemsOf(withSlowNodes("n3"))).toMatchObject([
@@ -235,5 +237,7 @@ test("a voter that does not catch up cannot take over", () => {
 });
 
 test("a majority that applies slowly is still a quorum", () => {
-  expect(summaryOf(withSlowNodes("n2", "n3")).sentence).toBe("Degraded. No other node may fail.");
+  expect(summaryOf(withSlowNodes("n2", "n3")).sentence).toBe(
+    "Degraded. Cannot tolerate another failure.",
+  );
 });

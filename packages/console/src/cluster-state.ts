@@ -210,12 +210,11 @@ function servingSummary(
       detail: keyspacesOf(cluster).length > 0 ? keyspaces.sentence : `${leader.name} leads.`,
     };
   const spare = Math.min(tolerance.nodes, keyspaces.spareNodes);
-  const none = isWhole ? "No node" : "No other node";
-  const some = countOf(spare, isWhole ? "node" : "more node");
-  const may = `${spare === 0 ? none : some} may fail.`;
+  const none = isWhole ? "Cannot tolerate a node failure." : "Cannot tolerate another failure.";
+  const some = `Tolerates ${countOf(spare, isWhole ? "node failure" : "more node failure")}.`;
   return {
     state: isWhole ? "good" : "warning",
-    sentence: `${isWhole ? "Healthy" : "Degraded"}. ${may}`,
+    sentence: `${isWhole ? "Healthy" : "Degraded"}. ${spare === 0 ? none : some}`,
     detail: `${leader.name} leads. ${whenLeaderFails(cluster, leader, tolerance)}`,
   };
 }

@@ -101,12 +101,19 @@ function chartOptions(
         label,
         stroke: colour(name),
         width: 1.5,
-        points: { show: false },
+        // A single busy second between idle ones has no line.
+        points: { show: false, filter: isolatedPoints, size: 4, fill: colour(name) },
         ...(isArea ? { fill: `${colour(name)}22` } : {}),
       })),
     ],
     hooks: { setCursor: [({ cursor }) => hovered(cursor.idx ?? null)] },
   };
+}
+
+function isolatedPoints({ data }: uPlot, series: number): number[] {
+  const values = data[series] ?? [];
+  const has = (at: number): boolean => typeof values[at] === "number";
+  return [...values.keys()].filter((at) => has(at) && !has(at - 1) && !has(at + 1));
 }
 
 /** Leaves some room above the line, and avoids a line at the top of an idle chart. */

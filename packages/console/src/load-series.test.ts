@@ -42,3 +42,13 @@ test("a second without a report is a gap, and the latest second waits for all no
   expect(seconds).toEqual([100, 101, 102, 103]);
   expect(writes[0]?.values).toEqual([0, null, null, 0]);
 });
+
+test("an idle second has no latency, and no node shares a color with an operation", () => {
+  const nodes = Array.from({ length: 7 }, () => nodeWith([[100, 0, 0, 0, 0, 0, 1, 0]]));
+
+  const { latency, loopDelay } = loadSeries(nodes, 300);
+
+  expect(latency.flatMap(({ values }) => values)).toEqual([null, null, null]);
+  for (const { colour } of latency)
+    expect(loopDelay.map((node) => node.colour)).not.toContain(colour);
+});

@@ -11,7 +11,8 @@ export interface LoadSeries {
   readonly loopDelay: readonly Series[];
 }
 
-const COLOURS = 6;
+/** Nodes have their own palette, so that no color means both a node and an operation. */
+const NODE_COLOURS = ["series-3", "series-4", "series-6", "series-5", "series-7"];
 /** The charts wait this long for the load of a node. */
 const LATE_SECONDS = 3;
 
@@ -50,15 +51,18 @@ export function loadSeries(nodes: readonly SeenNode[], range: number): LoadSerie
     latency: [
       {
         label: "slowest",
-        colour: "series-3",
-        values: combined((all) => Math.max(...all.map((s) => s[5]))),
+        colour: "muted",
+        // An idle second has no latency, rather than one of zero.
+        values: combined((all) =>
+          all.some((s) => s[1] + s[2] > 0) ? Math.max(...all.map((s) => s[5])) : null,
+        ),
       },
       { label: "reads", colour: "series-2", values: average(1, 3) },
       { label: "writes", colour: "series-1", values: average(2, 4) },
     ],
     loopDelay: nodes.map(({ name }, at) => ({
       label: name,
-      colour: `series-${(at % COLOURS) + 1}`,
+      colour: NODE_COLOURS[at % NODE_COLOURS.length] as string,
       values: seconds.map((_, second) => samples[at]?.[second]?.[6] ?? null),
     })),
   };

@@ -91,7 +91,7 @@ function present(state: ClusterState): Shown {
     };
   });
   const details = [`Term ${term}`, `${number(committed)} committed entries`];
-  if (zones.length > 0) details.push(`one whole zone may fail: ${alternatives(zones)}`);
+  if (zones.length > 0) details.push(`tolerates the loss of one zone: ${alternatives(zones)}`);
   return { title: leader === undefined ? "No leader" : `${leader.name} leads`, details, nodes };
 }
 

@@ -40,8 +40,8 @@ export function verdictOf(simulation: Simulation): Verdict {
     headline: `n${leader.id} leads`,
     detail:
       spare === 0
-        ? "No further node may fail now."
-        : `${spare} more ${spare === 1 ? "node" : "nodes"} may fail, and the writes continue.`,
+        ? "Cannot tolerate another failure."
+        : `Tolerates ${spare} more node ${spare === 1 ? "failure" : "failures"}.`,
   };
 }
 
