@@ -14,6 +14,7 @@ const TEST_MS = 120_000;
 const cluster = sharedCluster({ enableFaults: true, expectsErrors: true });
 
 interface Finding {
+  readonly severity: string;
   readonly code: string;
   readonly problem: string;
   readonly cause: string;
@@ -24,7 +25,7 @@ const endpoints = () => ["--endpoints", cluster().endpoints.join(",")];
 async function findings(): Promise<readonly Finding[]> {
   const { code, stdout } = await holdfast([...endpoints(), "doctor", "--json"]);
   const found = (JSON.parse(stdout) as { readonly findings: readonly Finding[] }).findings;
-  expect(code).toBe(found.length === 0 ? 0 : 1);
+  expect(code).toBe(found.some(({ severity }) => severity === "error") ? 5 : 0);
   return found;
 }
 

@@ -111,7 +111,7 @@ describe.concurrent("holdfast", () => {
 
     expect(code).toBe(0);
     expect(stdout).toMatch(
-      /^HEALTHY: can lose any 1 node; 3 of 3 nodes take part, leader 127\.0\.0\.1:/,
+      /^HEALTHY: can lose any 1 node; 3 of 3 nodes take part, leader n\d, term/,
     );
     for (const endpoint of cluster().endpoints) expect(stdout).toContain(endpoint);
   });

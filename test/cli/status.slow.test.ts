@@ -42,7 +42,7 @@ test("status reports a healthy cluster of which this process can reach only one 
 
   expect(status).toMatchObject({ code: 0, stderr: "" });
   expect(status.stdout).toMatch(
-    /^HEALTHY: can lose any 1 node, or zone east; 3 of 3 nodes take part, leader 127\.0\.0\.1:1, term \d+; n\d, n\d cannot be reached from here\n/,
+    /^HEALTHY: can lose any 1 node, or zone east; 3 of 3 nodes take part, leader n\d, term \d+; n\d, n\d cannot be reached from here\n/,
   );
   expect(status.stdout).toContain("works, but cannot be reached from here: connection refused");
 });

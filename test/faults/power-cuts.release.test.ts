@@ -111,6 +111,7 @@ describe.each(["ext4", "xfs"])("power cuts on %s", (fileSystem) => {
     await client.put("other", "replaces the snapshot");
     await expectDurable(() => run(...save, saved));
     await expectDurable(() => run(...save, ofDefault, "--keyspace", "default"));
+    await expectDurable(() => run("kv", "export", "keys.jsonl", `--endpoints=${source.endpoints}`));
     await expectDurable(() => client.saveSnapshot(join(disk.path, "sdk.db")));
     await expectDurable(() => run("snapshot", "export", ofDefault, "etcd.db"));
     await expectDurable(() => run("etcdutl", "snapshot", "restore", ofDefault, "--data-dir=a/b/c"));

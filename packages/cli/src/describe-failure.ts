@@ -45,6 +45,7 @@ const NEXT_STEPS: Readonly<Record<string, string>> = {
     "save a snapshot with holdfast snapshot save, and begin a new backup with another backup.target",
   NOT_A_SNAPSHOT:
     "name a file that holdfast snapshot save wrote; a continuous backup, such as file:///PATH, is for holdfast backup",
+  MALFORMED_FILE: "fix that line and import again; see docs/reference/formats/key-export.md",
   CLUSTER_NOT_CHOSEN: "repeat the command with one of these options",
   NOT_RESTORABLE: "holdfast backup status TARGET shows what can be restored",
   BACKUP_TARGET_UNUSABLE:

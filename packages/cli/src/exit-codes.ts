@@ -10,15 +10,19 @@ export const EXIT: {
   readonly conflict: 3;
   /** The cluster did not respond or cannot serve requests. Trying again may help. */
   readonly unavailable: 4;
-} = Object.freeze({ ok: 0, usage: 1, notFound: 2, conflict: 3, unavailable: 4 });
+  /** `doctor` has found an error, or with `--strict` a warning. */
+  readonly unhealthy: 5;
+} = Object.freeze({ ok: 0, usage: 1, notFound: 2, conflict: 3, unavailable: 4, unhealthy: 5 });
 
 const USAGE_CODES = new Set([
   "USAGE",
   "FILE_UNUSABLE",
   "FILES_UNUSABLE",
   "NOT_A_SNAPSHOT",
+  "MALFORMED_FILE",
   "CONFIG_INVALID",
   "TOO_LITTLE_MEMORY",
+  "UNSUPPORTED_PLATFORM",
   "INVALID_ARGUMENT",
   "INVALID_KEYSPACE",
   "REQUEST_TOO_LARGE",
@@ -28,6 +32,7 @@ const USAGE_CODES = new Set([
 ]);
 const CONFLICT_CODES = new Set([
   "COMPACTED",
+  "CONFLICT",
   "FUTURE_REVISION",
   "KEY_NOT_FOUND",
   "LEASE_NOT_FOUND",

@@ -1,3 +1,4 @@
+import { durationMs } from "@holdfast/config/duration";
 import { askPassword, type Terminal } from "./terminal.ts";
 import { UsageError } from "./usage-error.ts";
 
@@ -66,11 +67,18 @@ export function endpointsOf(
   return written.split(",").map((address) => address.trim());
 }
 
-/** Returns the timeout for requests to the cluster, in ms. */
+/**
+ * Returns the request timeout in ms. A number without a unit is in ms.
+ *
+ * @throws UsageError
+ */
 export function timeoutOf({ timeout }: GlobalOptions): number {
-  return timeout === undefined
-    ? TIMEOUT_MS_DEFAULT
-    : wholeNumber("--timeout", timeout, 1, TIMEOUT_MS_MAX);
+  if (timeout === undefined) return TIMEOUT_MS_DEFAULT;
+  const ms = durationMs(/^\d+$/.test(timeout) ? `${timeout}ms` : timeout) ?? 0;
+  if (ms >= 1 && ms <= TIMEOUT_MS_MAX) return ms;
+  throw new UsageError(
+    `--timeout expects a duration from 1ms to 1h, such as 2s, found "${timeout}"`,
+  );
 }
 
 /** @throws UsageError with the name and the limits of the option */

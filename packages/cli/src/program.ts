@@ -41,7 +41,7 @@ export function makeProgram(terminal: Terminal, finish: (exitCode: number) => vo
     .option("--endpoints <list>", "HOST:PORT,… (HOLDFAST_ENDPOINTS; default: those of up)")
     .option("--keyspace <name>", "a keyspace instead of default (HOLDFAST_KEYSPACE)")
     .addOption(new Option("-o, --output <format>", "simple, table or json").choices(OUTPUT_FORMATS))
-    .option("--timeout <ms>", "timeout for requests to the cluster (default: 5000)")
+    .option("--timeout <time>", "request timeout, such as 500ms or 2s (default: 5s)")
     .option("--user <name>", "log in as NAME or NAME:PASSWORD (HOLDFAST_USER)")
     .option("--password <text>", "its password (HOLDFAST_PASSWORD; default: ask for it)")
     .option("--cacert <file>", "use TLS, and trust these CAs (HOLDFAST_CACERT)")

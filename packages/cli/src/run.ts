@@ -2,6 +2,7 @@ import { CommanderError } from "commander";
 import { describeFailure } from "./describe-failure.ts";
 import { EXIT, exitCodeOf } from "./exit-codes.ts";
 import { withPresentSpelling } from "./program/former-spellings.ts";
+import { synonymError } from "./program/suggestions.ts";
 import { makeProgram } from "./program.ts";
 import { type Terminal, write } from "./terminal.ts";
 
@@ -23,6 +24,11 @@ export async function run(given: readonly string[], terminal: Terminal): Promise
         exitCode = code;
       });
   const args = isEtcdutl ? given.slice(1) : withPresentSpelling(program, given);
+  const unknown = isEtcdutl ? undefined : synonymError(program, args);
+  if (unknown !== undefined) {
+    await write(terminal.err, unknown);
+    return EXIT.usage;
+  }
   try {
     await program.parseAsync(args, { from: "user" });
     return exitCode;

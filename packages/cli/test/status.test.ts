@@ -135,7 +135,7 @@ test("a removed node is shown as removed and does not count", () => {
   const verdict = clusterVerdict({ nodes: [removed, up(1), up(2)], known: members });
 
   expect(verdict.sentence).toContain("HEALTHY: can lose no node; 2 of 2 nodes take part");
-  expect(statusRow(removed, [removed], members)[3]).toBe("removed");
+  expect(statusRow(removed, [removed], members)[4]).toBe("removed");
 });
 
 test("with a list of the members, a voter that does not respond counts, and unknown nodes do not", () => {
@@ -157,10 +157,11 @@ test("members that only this process cannot reach do not change the verdict", ()
     condition: "HEALTHY",
     state: "good",
     sentence:
-      "HEALTHY: can lose any 1 node; 3 of 3 nodes take part, leader 127.0.0.1:1, term 2; n1, n3 cannot be reached from here",
+      "HEALTHY: can lose any 1 node; 3 of 3 nodes take part, leader n1, term 2; n1, n3 cannot be reached from here",
     acceptsWrites: true,
   });
   expect(statusRow(down(3), nodes, members)).toEqual([
+    "n3",
     "127.0.0.1:3",
     "3",
     "-",
@@ -227,8 +228,8 @@ test("a row shows the zone of the node", () => {
   const { members } = known([1]);
   const zoned = known([], [], { members: members.map((member) => ({ ...member, zone: "east" })) });
 
-  expect(statusRow(up(1), [up(1)], zoned)[2]).toBe("east");
-  expect(statusRow(down(1), [up(1)], zoned)[2]).toBe("east");
+  expect(statusRow(up(1), [up(1)], zoned)[3]).toBe("east");
+  expect(statusRow(down(1), [up(1)], zoned)[3]).toBe("east");
 });
 
 test("a row shows the lag of the node", () => {
@@ -236,6 +237,7 @@ test("a row shows the lag of the node", () => {
   const behind = up(0xab, { errors: ["disk is nearly full"] });
 
   expect(statusRow(behind, [ahead, behind])).toEqual([
+    "-",
     "127.0.0.1:171",
     "ab",
     "-",
@@ -253,6 +255,7 @@ test("a row shows the lag of the node", () => {
 
 test("the row of a node that is down has all columns", () => {
   expect(statusRow(down(2), [up(1), down(2)])).toEqual([
+    "-",
     "127.0.0.1:2",
     "-",
     "-",
@@ -351,11 +354,11 @@ test("a follower with a full disk does not count as working", () => {
 
   expect(one).toMatchObject({ state: "degraded", acceptsWrites: true });
   expect(one.sentence).toMatch(
-    /^DEGRADED: can lose no node \(critical: n1, n3\); 2 of 3 .*; 127.0.0.1:2 has a full disk$/,
+    /^DEGRADED: can lose no node \(critical: n1, n3\); 2 of 3 .*; n2 has a full disk$/,
   );
   expect(two).toMatchObject({ state: "bad", acceptsWrites: false });
   expect(two.sentence).toMatch(
-    /^NO SPACE: .* on 127.0.0.1:2 or 127.0.0.1:3; reads and deletions still work$/,
+    /^NO SPACE: .* on n2 or n3; reads and deletions still work$/,
   );
 });
 
@@ -369,7 +372,7 @@ test("a follower that does not catch up does not count as working", () => {
   });
 
   expect(verdict.sentence).toMatch(
-    /^DEGRADED: can lose no node \(critical: n1, n2\); 2 of 3 .*; 127.0.0.1:3 does not catch up$/,
+    /^DEGRADED: can lose no node \(critical: n1, n2\); 2 of 3 .*; n3 does not catch up$/,
   );
   expect(verdict.acceptsWrites).toBe(true);
 });

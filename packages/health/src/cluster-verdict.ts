@@ -102,7 +102,7 @@ export function clusterVerdict({ nodes, known, behind = NONE, placement }: Clust
   const leaderAddress = leader?.endpoint ?? addressOfLeader(answering, known);
   if (leaderAddress === undefined)
     return bad("NO LEADER", `${workingOfTotal} ${takePart}; writes wait for an election`);
-  const refusal = refusalOfPuts(answering, leader, tolerance);
+  const refusal = refusalOfPuts(answering, leader, tolerance, known);
   if (refusal !== undefined) return refusal;
   const isWhole = working === total;
   const named = clusterSafety(servingKeyspaces(placement));
@@ -112,11 +112,11 @@ export function clusterVerdict({ nodes, known, behind = NONE, placement }: Clust
     notRestored(placement)
       .map((name) => `; the keyspace ${name} is not restored`)
       .join("") +
-    refusalsOf(answering, placement);
+    refusalsOf(answering, placement, known);
   const isHealthy = isWhole && keyspaces === "" && degradedNodes(answering).length === 0;
   const term = Math.max(...answering.map(({ raftTerm }) => raftTerm));
   const condition = isHealthy ? "HEALTHY" : "DEGRADED";
-  const sentence = `${condition}: can lose ${lossesOf({ ...withKeyspaces(tolerance, placement), ...(isHealthy && { criticalNodes: [] }) })}; ${workingOfTotal} ${takePart}, leader ${leaderAddress}, term ${leader?.raftTerm ?? term}`;
+  const sentence = `${condition}: can lose ${lossesOf({ ...withKeyspaces(tolerance, placement), ...(isHealthy && { criticalNodes: [] }) })}; ${workingOfTotal} ${takePart}, leader ${nameAt(leaderAddress, leader?.memberId, known)}, term ${leader?.raftTerm ?? term}`;
   return {
     condition,
     state: isHealthy ? "good" : "degraded",
@@ -199,11 +199,14 @@ function refusalOfPuts(
   answering: readonly NodeUp[],
   leader: NodeUp | undefined,
   { missing }: Tolerance,
+  known: KnownMembers | undefined,
 ): Verdict | undefined {
   // A leader with a full disk stays the leader only if no other voter with free space can take
   // over.
   if (missing > 0 || (leader !== undefined && isFull(leader))) {
-    const full = fullVoters(answering).map(({ endpoint }) => endpoint);
+    const full = fullVoters(answering).map(({ endpoint, memberId }) =>
+      nameAt(endpoint, memberId, known),
+    );
     return bad(
       "NO SPACE",
       `puts are refused until keys are deleted, or disk space is freed on ${full.join(" or ")}; reads and deletions still work`,
@@ -352,10 +355,10 @@ function problemsOf(
 ): string {
   return answering
     .map((node) => {
-      if (isFull(node)) return `; ${node.endpoint} has a full disk`;
-      const name = known?.members.find(({ id }) => id === node.memberId)?.name;
+      const name = nameAt(node.endpoint, node.memberId, known);
+      if (isFull(node)) return `; ${name} has a full disk`;
       return behind.has(node.memberId) && !isDegraded(answering, name)
-        ? `; ${node.endpoint} does not catch up`
+        ? `; ${name} does not catch up`
         : "";
     })
     .concat(degradedNodes(answering).map((one) => `; ${one.name} is degraded: ${causeOf(one)}`))
@@ -363,7 +366,11 @@ function problemsOf(
 }
 
 /** Lists what the keyspaces refuse or throttle, and the nodes whose clocks the others overrule. */
-function refusalsOf(answering: readonly NodeUp[], placement: Placement | undefined): string {
+function refusalsOf(
+  answering: readonly NodeUp[],
+  placement: Placement | undefined,
+  known: KnownMembers | undefined,
+): string {
   const alarms = (placement?.keyspaces ?? [])
     .filter(({ alarms }) => alarms.length > 0)
     .map(
@@ -373,7 +380,9 @@ function refusalsOf(answering: readonly NodeUp[], placement: Placement | undefin
   const limits = answering.flatMap(limitWarnings).flatMap(({ refusal }) => refusal ?? []);
   const clocks = answering.flatMap((node) => {
     const problem = clockProblem(node);
-    return problem === undefined ? [] : `the clock of ${node.endpoint} is ${problem}`;
+    return problem === undefined
+      ? []
+      : `the clock of ${nameAt(node.endpoint, node.memberId, known)} is ${problem}`;
   });
   const throttles = answering.flatMap(({ errors }) => errors.filter(isThrottleWarning));
   return [...new Set([...alarms, ...limits, ...throttles, ...clocks])]
@@ -439,6 +448,18 @@ function addressOfLeader(
   const [follower] = latestFirst(nodes.filter(({ leaderId }) => leaderId !== 0));
   return known?.members.find(({ id }) => id === follower?.leaderId && id !== follower.memberId)
     ?.clientAddress;
+}
+
+/** Falls back to the address if the member list is unknown. */
+function nameAt(
+  address: string,
+  memberId: number | undefined,
+  known: KnownMembers | undefined,
+): string {
+  const member = known?.members.find(({ id, clientAddress }) =>
+    memberId === undefined ? clientAddress === address : id === memberId,
+  );
+  return member?.name || address;
 }
 
 function latestFirst(nodes: readonly NodeUp[]): readonly NodeUp[] {

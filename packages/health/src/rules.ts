@@ -436,7 +436,7 @@ function openFiles({ nodes }: Observation): readonly Finding[] {
       code: "open-files",
       severity: "warning",
       problem: `${namesOf(low)} may open few files, and so accept fewer client connections`,
-      cause: `the limit is ${Math.min(...low.map(({ max }) => max))}, and at most half of it serves clients`,
+      cause: `the limit is ${Math.min(...low.map(({ max }) => max))}, and storage reserves at least half of it`,
       next: `set LimitNOFILE=${OPEN_FILES_MIN} in the unit file, or ulimit -n ${OPEN_FILES_MIN}`,
     },
   ];

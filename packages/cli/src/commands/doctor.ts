@@ -10,14 +10,13 @@ import { type Terminal, write } from "../terminal.ts";
 
 export interface DoctorOptions extends GlobalOptions {
   readonly json?: boolean | undefined;
+  readonly strict?: boolean | undefined;
 }
-
-const FINDINGS = 1;
 
 /**
  * Prints what an operator should act on, with the cause and the next step.
  *
- * @returns the exit status: 0 without findings, otherwise 1
+ * @returns the exit status: 5 if there is an error, or with `--strict` any finding
  */
 export async function doctor(terminal: Terminal, options: DoctorOptions): Promise<number> {
   const observation = await observe(endpointsOf(options, terminal), timeoutOf(options));
@@ -25,7 +24,10 @@ export async function doctor(terminal: Terminal, options: DoctorOptions): Promis
   const isJson = options.json === true || options.output === "json";
   const text = isJson ? JSON.stringify({ findings }) : formatted(terminal, findings);
   await write(terminal.out, `${text}\n`);
-  return findings.length === 0 ? EXIT.ok : FINDINGS;
+  const hasFailed = findings.some(
+    ({ severity }) => severity === "error" || options.strict === true,
+  );
+  return hasFailed ? EXIT.unhealthy : EXIT.ok;
 }
 
 function formatted({ colours }: Terminal, findings: readonly Finding[]): string {

@@ -4,12 +4,15 @@ import { type GlobalOptions, wholeNumber } from "../global-options.ts";
 import { isSingleKey, type KeyOptions, selectKeys } from "../key-arguments.ts";
 import { entryLines, entryTable } from "../output/entries.ts";
 import { rangeJson } from "../output/etcd-json.ts";
+import { printable } from "../output/printable.ts";
 import { type Terminal, write } from "../terminal.ts";
+import { UsageError } from "../usage-error.ts";
 import { withStore } from "../with-client.ts";
 
 export interface GetOptions extends KeyOptions, GlobalOptions {
   readonly limit?: string | undefined;
   readonly rev?: string | undefined;
+  readonly raw?: boolean | undefined;
   readonly keysOnly?: boolean | undefined;
   readonly countOnly?: boolean | undefined;
   readonly serializable?: boolean | undefined;
@@ -22,6 +25,8 @@ export interface GetOptions extends KeyOptions, GlobalOptions {
  */
 export async function get(terminal: Terminal, key: string, options: GetOptions): Promise<number> {
   const keys = selectKeys(key, options);
+  if (options.raw === true && (options.output ?? "simple") !== "simple")
+    throw new UsageError(`--raw cannot be used with -o ${options.output}`);
   const selection = {
     limit: wholeNumber("--limit", options.limit ?? "0", 0, Number.MAX_SAFE_INTEGER),
     revision: wholeNumber("--rev", options.rev ?? "0", 0, Number.MAX_SAFE_INTEGER),
@@ -34,9 +39,14 @@ export async function get(terminal: Terminal, key: string, options: GetOptions):
 
   if (selection.serializable) await write(terminal.err, ageNote(answer.stateAgeMs));
   await write(terminal.out, formatted(terminal, answer, options));
-  return isSingleKey(options) && answer.count === 0 && !selection.countOnly
-    ? EXIT.notFound
-    : EXIT.ok;
+  if (!isSingleKey(options) || answer.count > 0 || selection.countOnly) return EXIT.ok;
+  // Scripts branch on the exit status, and expect no output.
+  if (terminal.isInteractive)
+    await write(
+      terminal.err,
+      `key not found: ${printable(Buffer.from(key))}\n  next: add --prefix to list the keys that start with it\n`,
+    );
+  return EXIT.notFound;
 }
 
 /** Nodes hear from their leader several times a second. */
@@ -61,8 +71,9 @@ function formatted(
   if (output === "table") return entryTable(terminal, answer);
   const [first] = answer.entries;
   if (isSingleKey(options) && !keysOnly) {
-    // Without escapes, so that other programs can read it. A newline follows.
-    return first === undefined ? "" : Buffer.concat([first.value, Buffer.from("\n")]);
+    // Without escapes, so that other programs can read it.
+    if (first === undefined) return "";
+    return options.raw === true ? first.value : Buffer.concat([first.value, Buffer.from("\n")]);
   }
   const isTable = output === undefined && terminal.isInteractive && !keysOnly;
   return isTable ? entryTable(terminal, answer) : entryLines(answer.entries, { keysOnly });

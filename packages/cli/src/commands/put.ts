@@ -1,7 +1,10 @@
+import { HoldfastError } from "@holdfast/base";
+import type { Comparison, Holdfast, PutAnswer, TxnRequestOperation } from "@holdfast/client";
 import { EXIT } from "../exit-codes.ts";
 import { type GlobalOptions, wholeNumber } from "../global-options.ts";
 import { entryLines } from "../output/entries.ts";
 import { putJson } from "../output/etcd-json.ts";
+import { printable } from "../output/printable.ts";
 import { readAll, type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
 import { withStore } from "../with-client.ts";
@@ -14,17 +17,26 @@ export interface PutOptions extends GlobalOptions {
   readonly prevKv?: boolean | undefined;
   readonly ttl?: string | undefined;
   readonly lease?: string | undefined;
+  readonly ifAbsent?: boolean | undefined;
+  readonly ifValue?: string | undefined;
+  readonly ifRevision?: string | undefined;
 }
 
-/** Writes a key. Reads the value `-` from standard input. */
+class ConflictError extends HoldfastError {
+  readonly code = "CONFLICT";
+  readonly outcome = "not-applied";
+}
+
+/** Writes a key. A missing value, or `-`, is read from standard input. */
 export async function put(
   terminal: Terminal,
   key: string,
-  value: string,
+  value: string | undefined,
   options: PutOptions,
 ): Promise<number> {
   if (key === "") throw new UsageError("a key must not be empty");
-  const bytes = value === "-" ? await readAll(terminal.input, VALUE_BYTES_MAX) : value;
+  const bytes = await readValue(terminal, value);
+  const compare = conditionsOf(key, options);
   const previous = options.prevKv ?? false;
   const { ttl, lease } = options;
   const lifetime =
@@ -33,7 +45,9 @@ export async function put(
       : { ttlSeconds: wholeNumber("--ttl", ttl, 1, TTL_SECONDS_MAX) };
 
   const answer = await withStore(terminal, options, (store) =>
-    store.put(key, bytes, { previous, ...lifetime }),
+    compare.length === 0
+      ? store.put(key, bytes, { previous, ...lifetime })
+      : putIf(store, compare, { kind: "put", key, value: bytes, previous, ...lifetime }),
   );
 
   const replaced = answer.previous === undefined ? [] : [answer.previous];
@@ -43,4 +57,52 @@ export async function put(
       : `OK, revision ${answer.revision}\n${entryLines(replaced, { keysOnly: false })}`;
   await write(terminal.out, text);
   return EXIT.ok;
+}
+
+async function readValue(
+  { input }: Terminal,
+  argument: string | undefined,
+): Promise<string | Uint8Array> {
+  if (argument === "-") return readAll(input, VALUE_BYTES_MAX);
+  if (argument !== undefined) return argument;
+  const piped = input.isTTY === true ? undefined : await readAll(input, VALUE_BYTES_MAX);
+  // `holdfast put key $UNSET` in a script must not erase the value.
+  if (piped !== undefined && piped.length > 0) return piped;
+  throw new UsageError(
+    'missing value: pass it as an argument or on standard input; use "" for an empty one',
+  );
+}
+
+function conditionsOf(
+  key: string,
+  { ifAbsent, ifValue, ifRevision }: PutOptions,
+): readonly Comparison[] {
+  const revision = ifAbsent === true ? "0" : ifRevision;
+  return [
+    ...(ifValue === undefined ? [] : [{ key, value: ifValue }]),
+    ...(revision === undefined
+      ? []
+      : [{ key, modRevision: wholeNumber("--if-revision", revision, 0, Number.MAX_SAFE_INTEGER) }]),
+  ];
+}
+
+/** @throws ConflictError */
+async function putIf(
+  store: Holdfast,
+  compare: readonly Comparison[],
+  put: TxnRequestOperation & { readonly kind: "put"; readonly key: string },
+): Promise<PutAnswer> {
+  const { answers } = await store.txn({
+    compare,
+    then: [put],
+    else: [{ kind: "range", keys: put.key, keysOnly: true }],
+  });
+  const [answer] = answers;
+  if (answer?.kind === "put") return answer;
+  const current = answer?.kind === "range" ? answer.entries[0] : undefined;
+  const state =
+    current === undefined
+      ? "does not exist"
+      : `was last modified at revision ${current.modRevision}`;
+  throw new ConflictError(`condition not met: ${printable(Buffer.from(put.key))} ${state}`);
 }

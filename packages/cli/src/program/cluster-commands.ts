@@ -115,10 +115,7 @@ function addCompact({ cluster, action }: Context): void {
       "after",
       examples(
         ["holdfast cluster compact 1000", "later reads of revisions before 1000 fail"],
-        [
-          "holdfast cluster compact 1000 --physical --timeout 60000",
-          "also wait for the disk space",
-        ],
+        ["holdfast cluster compact 1000 --physical --timeout 1m", "also wait for the disk space"],
       ),
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)

@@ -38,10 +38,11 @@ function addDoctor({ program, action }: Context): void {
       "find problems of the nodes, with their causes and what to do; takes a few seconds",
     )
     .option("--json", "print the findings as JSON, as -o json does")
+    .option("--strict", "exit with status 5 for warnings too")
     .addHelpText(
       "after",
       examples(
-        ["holdfast doctor", "exit status 0 without findings, otherwise 1"],
+        ["holdfast doctor", "exit status 5 if it finds an error; warnings alone exit with 0"],
         ["holdfast doctor --json", "each finding has a stable code, for scripts"],
       ),
     )

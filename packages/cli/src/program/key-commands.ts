@@ -4,6 +4,8 @@ import { get } from "../commands/get.ts";
 import { put } from "../commands/put.ts";
 import { txn } from "../commands/txn.ts";
 import { watch } from "../commands/watch.ts";
+import type { ExportOptions } from "../kv/export-keys.ts";
+import type { ImportFileOptions } from "../kv/import-file.ts";
 import { type Context, examples, GLOBAL_OPTIONS_HELP } from "./context.ts";
 
 /** Adds the commands that read and write keys. */
@@ -13,6 +15,7 @@ export function addKeyCommands(context: Context): void {
   addDel(context);
   addTxn(context);
   addWatch(context);
+  addKv(context);
 }
 
 function addGet({ program, action }: Context): void {
@@ -24,6 +27,15 @@ function addGet({ program, action }: Context): void {
     .option("--from-key", "KEY and all keys after it")
     .option("--limit <n>", "at most this many keys; 0: all")
     .option("--rev <n>", "read at this revision")
+    .addOption(
+      new Option("--raw", "print the exact bytes of the value, without a newline").conflicts([
+        "prefix",
+        "range",
+        "fromKey",
+        "keysOnly",
+        "countOnly",
+      ]),
+    )
     .option("--keys-only", "without the values")
     .option("--count-only", "only the number of keys")
     .option("--serializable", "read the data of one node, which may be old; works without a leader")
@@ -38,6 +50,7 @@ function addGet({ program, action }: Context): void {
           "holdfast get user/ --prefix --limit 10",
           "a table on a terminal, KEY<tab>VALUE in a pipe",
         ],
+        ["holdfast get logo --raw > logo.png", "a value into a file"],
         ["holdfast get greeting -o json", "with the revisions, and etcd's field names"],
       ),
     )
@@ -47,17 +60,26 @@ function addGet({ program, action }: Context): void {
 
 function addPut({ program, action }: Context): void {
   program
-    .command("put <key> <value>")
-    .description("write a key; with the value - read the value from standard input")
+    .command("put <key> [value]")
+    .description("write a key; without VALUE, or with -, read it from standard input")
     .option("--prev-kv", "print the previous value")
     .option("--lease <id>", "delete the key when this lease ends")
     .addOption(new Option("--ttl <seconds>", "delete the key after this time").conflicts("lease"))
+    .addOption(
+      new Option("--if-absent", "only if the key does not exist").conflicts([
+        "ifValue",
+        "ifRevision",
+      ]),
+    )
+    .option("--if-value <value>", "only if the key has this value")
+    .option("--if-revision <n>", "only if the key was last modified at this revision; 0: absent")
     .addHelpText(
       "after",
       examples(
         ["holdfast put greeting hello", "prints OK when a majority has written it to disk"],
         ["holdfast put session abc --ttl 60", "the key expires after a minute"],
-        ["holdfast put logo - < logo.png", "a value from a file"],
+        ["holdfast put logo < logo.png", "a value from a file, byte for byte"],
+        ["holdfast put color blue --if-value red", "compare-and-set; exit status 3 on a conflict"],
         ["holdfast put offset -- -5", "a value that starts with a dash"],
       ),
     )
@@ -133,4 +155,44 @@ function addWatch({ program, action }: Context): void {
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(watch));
+}
+
+function addKv({ program, action }: Context): void {
+  const kv = program.command("kv").description("export keys to an editable file, or import them");
+  kv.command("export <file>")
+    .description("write the keys of one revision as JSON Lines; - is standard output")
+    .option("--prefix <prefix>", "only keys that start with PREFIX")
+    .option("--skip-leased", "omit keys with a lease or TTL (default: export their remaining TTL)")
+    .addHelpText(
+      "after",
+      examples(
+        [
+          "holdfast kv export config.jsonl --prefix config/",
+          'one line per key: {"key":"config/a","value":"1"}',
+        ],
+        ["holdfast kv export - | gzip > keys.jsonl.gz", "all keys, but no history, users or roles"],
+      ),
+    )
+    .addHelpText("after", GLOBAL_OPTIONS_HELP)
+    .action(
+      action(async (terminal, file: string, options: ExportOptions) =>
+        (await import("../kv/export-keys.ts")).exportKeys(terminal, file, options),
+      ),
+    );
+  kv.command("import <file>")
+    .description("validate a file from kv export, then put its keys; - is standard input")
+    .option("--dry-run", "only validate the file")
+    .addHelpText(
+      "after",
+      examples([
+        "holdfast kv import config.jsonl",
+        "overwrites the listed keys and deletes none; each TTL restarts",
+      ]),
+    )
+    .addHelpText("after", GLOBAL_OPTIONS_HELP)
+    .action(
+      action(async (terminal, file: string, options: ImportFileOptions) =>
+        (await import("../kv/import-file.ts")).importFile(terminal, file, options),
+      ),
+    );
 }

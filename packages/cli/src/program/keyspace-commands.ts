@@ -15,7 +15,7 @@ import { type Context, examples, GLOBAL_OPTIONS_HELP } from "./context.ts";
  * The commands that act on one keyspace, with their subcommands. All others refuse `--keyspace`.
  */
 const ON_A_KEYSPACE: readonly string[] = [
-  ...["get", "put", "del", "txn", "watch", "lease", "lock", "elect", "status", "doctor"],
+  ...["get", "put", "del", "txn", "kv", "watch", "lease", "lock", "elect", "status", "doctor"],
   ...["cluster import", "cluster bench put", "cluster tolerance", "cluster top", "cluster hash"],
   ...["cluster compact", "cluster alarm", "member list", "member move-leader", "auth", "user"],
   ...["role", "snapshot save", "snapshot restore", "snapshot export", "backup"],

@@ -13,6 +13,7 @@ const SECTIONS = {
     "del KEY": "delete a key or a range",
     "watch KEY": "print the changes of a key or a range",
     txn: "run a transaction",
+    kv: "export keys to an editable file, or import them",
     lease: "grant, renew or revoke leases",
     "lock NAME": "hold a lock while a command runs",
     "elect NAME": "campaign in an election, or watch it",
@@ -46,7 +47,7 @@ export function overview(program: Command): string {
     program.description(),
     ...sections,
     "",
-    "holdfast COMMAND --help has details and examples. Exit status: 1 wrong usage,",
-    "2 not found, 3 refused in the current state, 4 cluster unavailable.\n",
+    "holdfast COMMAND --help has details and examples. Exit status: 1 usage error,",
+    "2 not found, 3 conflict, 4 cluster unavailable, 5 doctor found an error.\n",
   ].join("\n");
 }

@@ -11,6 +11,7 @@ import {
 } from "@holdfast/health";
 
 export const STATUS_HEAD: readonly string[] = [
+  "NODE",
   "ENDPOINT",
   "MEMBER",
   "ZONE",
@@ -40,8 +41,9 @@ export function statusRow(
   const rootCause = degraded && `${causeOf(degraded)}: ${degraded.detail}`;
   if (node.kind === "down") {
     const works = member?.isConnected === true;
-    const unknown = STATUS_HEAD.slice(4, -1).map(() => "-");
+    const unknown = STATUS_HEAD.slice(5, -1).map(() => "-");
     return [
+      member?.name || "-",
       node.endpoint,
       member?.id.toString(16) ?? "-",
       zoneOf(member),
@@ -53,6 +55,7 @@ export function statusRow(
   }
   const furthest = Math.max(...all.map((other) => (other.kind === "up" ? other.raftIndex : 0)));
   return [
+    member?.name || "-",
     node.endpoint,
     isUninitialized(node) ? "-" : node.memberId.toString(16),
     zoneOf(member),

@@ -49,7 +49,9 @@ function copiedText({ digest, revision }: KeysAt, { output }: GlobalOptions): st
 function sourceAddresses(source: string): readonly string[] {
   const [, list] = /^etcd:\/\/([^/]+)\/?$/.exec(source) ?? [];
   if (list !== undefined) return list.split(",");
-  throw new UsageError(`the source must be etcd://HOST:PORT[,HOST:PORT...], found "${source}"`);
+  throw new UsageError(
+    `the source must be etcd://HOST:PORT[,HOST:PORT...], found "${source}"; for a file, use holdfast kv import`,
+  );
 }
 
 /** The environment and the global options are for the target. */

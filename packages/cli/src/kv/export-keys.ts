@@ -1,0 +1,164 @@
+import { lstat, open, rm } from "node:fs/promises";
+import { countOf, Semaphore } from "@holdfast/base";
+import { renameDurably } from "@holdfast/base/node";
+import { type Entry, EtcdEndpoint, type Holdfast } from "@holdfast/client";
+import { EXIT } from "../exit-codes.ts";
+import { type GlobalOptions, timeoutOf } from "../global-options.ts";
+import { onDisk } from "../snapshot/local-file.ts";
+import { progressBar } from "../snapshot/progress-bar.ts";
+import { type Terminal, write } from "../terminal.ts";
+import { UsageError } from "../usage-error.ts";
+import { withStore } from "../with-client.ts";
+import { batchesOf } from "./batches.ts";
+import { formatRecord } from "./key-record.ts";
+
+export interface ExportOptions extends GlobalOptions {
+  readonly prefix?: string | undefined;
+  readonly skipLeased?: boolean | undefined;
+}
+
+interface Summary {
+  readonly revision: number;
+  keys: number;
+  withTtl: number;
+  skipped: number;
+}
+
+type Sink = (lines: string) => Promise<void>;
+
+const TTL_REQUESTS_MAX = 32;
+
+/** Streams the keys of one revision to a file, or to standard output for `-`. */
+export async function exportKeys(
+  terminal: Terminal,
+  path: string,
+  options: ExportOptions,
+): Promise<number> {
+  const isStdout = path === "-";
+  // The progress bar must not overwrite exported lines.
+  const screen = isStdout ? { ...terminal, isInteractive: !terminal.isInteractive } : terminal;
+  const run = (sink: Sink) =>
+    withStore(terminal, options, (store) => streamKeys(screen, store, sink, options));
+  const summary = await (isStdout ? run(toStream(terminal.out)) : toFile(path, run));
+  const text = options.output === "json" ? JSON.stringify(summary) : describe(summary);
+  await write(isStdout ? terminal.err : terminal.out, `${text}\n`);
+  return EXIT.ok;
+}
+
+async function streamKeys(
+  screen: Terminal,
+  store: Holdfast,
+  sink: Sink,
+  options: ExportOptions,
+): Promise<Summary> {
+  const keys = { prefix: options.prefix ?? "" };
+  const { revision, count } = await store.range(keys, { countOnly: true });
+  const summary = { revision, keys: 0, withTtl: 0, skipped: 0 };
+  using leases = new LeaseTtls(store, timeoutOf(options));
+  const bar = progressBar(screen, "exporting", "keys");
+  try {
+    for await (const entries of batchesOf(
+      store.list(keys, { revision }),
+      (entry) => entry.keyBytes,
+    )) {
+      const ttls = options.skipLeased ? new Map<bigint, number>() : await leases.of(entries);
+      const kept = entries.filter(({ lease }) => lease === 0n || ttls.has(lease));
+      const lines = kept.map(({ keyBytes: key, value, lease }) =>
+        formatRecord({ key, value, ttlSeconds: ttls.get(lease) }),
+      );
+      await sink(lines.join(""));
+      summary.keys += kept.length;
+      summary.withTtl += kept.filter(({ lease }) => lease !== 0n).length;
+      summary.skipped += entries.length - kept.length;
+      bar.update(summary.keys + summary.skipped, count);
+    }
+    return summary;
+  } finally {
+    bar.stop();
+  }
+}
+
+/** Asks by lease ID, because a key may have been rewritten since the exported revision. */
+class LeaseTtls implements Disposable {
+  readonly #store: Holdfast;
+  readonly #timeoutMs: number;
+  readonly #nodes = new Map<string, EtcdEndpoint>();
+  readonly #requests = new Semaphore(TTL_REQUESTS_MAX);
+
+  constructor(store: Holdfast, timeoutMs: number) {
+    this.#store = store;
+    this.#timeoutMs = timeoutMs;
+  }
+
+  /** The remaining seconds of the entries' leases. An expired lease is absent. */
+  async of(entries: readonly Entry[]): Promise<ReadonlyMap<bigint, number>> {
+    const leased = new Map(
+      entries.filter(({ lease }) => lease !== 0n).map((one) => [one.lease, one]),
+    );
+    const ttls = new Map<bigint, number>();
+    const lookUp = async ({ lease, keyBytes }: Entry): Promise<void> => {
+      const found = await this.#request(lease).catch(async () => {
+        // This read waits until the SDK has failed over.
+        await this.#store.get(keyBytes);
+        return this.#request(lease);
+      });
+      if (found !== undefined) ttls.set(lease, Math.max(1, found.remainingSeconds));
+    };
+    await Promise.all([...leased.values()].map((entry) => this.#requests.run(() => lookUp(entry))));
+    return ttls;
+  }
+
+  [Symbol.dispose](): void {
+    for (const node of this.#nodes.values()) node.close();
+  }
+
+  #request(lease: bigint) {
+    const address = this.#store.endpoint ?? this.#store.endpoints[0] ?? "";
+    const node = this.#nodes.get(address) ?? new EtcdEndpoint(address);
+    this.#nodes.set(address, node);
+    return node.timeToLive(lease, { timeoutMs: this.#timeoutMs });
+  }
+}
+
+/**
+ * Unlike `write`, this fails on an error: a full disk must not leave a silently truncated export.
+ */
+function toStream(stream: NodeJS.WritableStream): Sink {
+  return (lines) =>
+    onDisk(
+      "standard output",
+      () =>
+        new Promise((resolve, reject) => {
+          stream.write(lines, (error) => (error ? reject(error) : resolve()));
+        }),
+    );
+}
+
+/** Replaces `path` atomically, so that a failed export keeps the previous file. */
+async function toFile(path: string, run: (sink: Sink) => Promise<Summary>): Promise<Summary> {
+  if ((await lstat(path).catch(() => undefined))?.isFile() === false)
+    throw new UsageError(`${path} is not a regular file; use - for standard output`);
+  const partial = `${path}.part`;
+  const file = await onDisk(partial, () => open(partial, "w", 0o600));
+  try {
+    const summary = await run((lines) => onDisk(partial, () => file.writeFile(lines)));
+    await onDisk(path, async () => {
+      await file.sync();
+      await file.close();
+      await renameDurably(partial, path);
+    });
+    return summary;
+  } catch (error) {
+    await file.close();
+    await rm(partial, { force: true });
+    throw error;
+  }
+}
+
+function describe({ keys, revision, withTtl, skipped }: Summary): string {
+  return [
+    `exported ${countOf(keys, "key")} at revision ${revision}`,
+    ...(withTtl > 0 ? [`${withTtl} with a TTL`] : []),
+    ...(skipped > 0 ? [`skipped ${countOf(skipped, "leased key")}`] : []),
+  ].join("; ");
+}

@@ -1,0 +1,91 @@
+import { messageOf } from "@holdfast/base";
+import { asText } from "../output/printable.ts";
+
+/** One line of a key export: docs/reference/formats/key-export.md. */
+export interface KeyRecord {
+  readonly key: Uint8Array;
+  readonly value: Uint8Array;
+  readonly ttlSeconds?: number | undefined;
+}
+
+export class MalformedRecordError extends Error {}
+
+/** etcd's maximum lease TTL. */
+const TTL_SECONDS_MAX = 9_000_000_000;
+const FIELDS = ["key", "value", "ttlSeconds"];
+
+/** Returns one line of JSON, including its newline. */
+export function formatRecord({ key, value, ttlSeconds }: KeyRecord): string {
+  return `${JSON.stringify({ key: formatBytes(key), value: formatBytes(value), ttlSeconds })}\n`;
+}
+
+/**
+ * Returns `undefined` for a blank line. Accepts the BOM and CRLF that Windows editors add.
+ *
+ * @throws MalformedRecordError
+ */
+export function parseRecord(line: Uint8Array): KeyRecord | undefined {
+  const text = asText(line)?.trim();
+  if (text === undefined) throw new MalformedRecordError("not UTF-8");
+  if (text === "") return undefined;
+  const fields = parseObject(text);
+  const unknown = Object.keys(fields).find((name) => !FIELDS.includes(name));
+  if (unknown !== undefined)
+    throw new MalformedRecordError(
+      `unknown field ${JSON.stringify(unknown.slice(0, 40))}; expected ${FIELDS.join(", ")}`,
+    );
+  const key = parseBytes("key", fields["key"]);
+  if (key.length === 0) throw new MalformedRecordError('"key" must not be empty');
+  return {
+    key,
+    value: parseBytes("value", fields["value"]),
+    ttlSeconds: parseTtl(fields["ttlSeconds"]),
+  };
+}
+
+function formatBytes(bytes: Uint8Array): string | { readonly base64: string } {
+  return asText(bytes) ?? { base64: Buffer.from(bytes).toString("base64") };
+}
+
+function parseObject(text: string): Readonly<Record<string, unknown>> {
+  let parsed: unknown;
+  try {
+    parsed = JSON.parse(text);
+  } catch (error) {
+    throw new MalformedRecordError(`invalid JSON: ${messageOf(error)}`);
+  }
+  if (isObject(parsed)) return parsed;
+  throw new MalformedRecordError('expected an object such as {"key":"a","value":"1"}');
+}
+
+function parseBytes(name: string, field: unknown): Uint8Array {
+  if (typeof field === "string") {
+    // The encoder would silently replace it.
+    if (/\p{Surrogate}/u.test(field))
+      throw new MalformedRecordError(`"${name}" has an unpaired surrogate; use {"base64":"…"}`);
+    return Buffer.from(field);
+  }
+  const base64 = isObject(field) && Object.keys(field).length === 1 ? field["base64"] : undefined;
+  if (typeof base64 !== "string")
+    throw new MalformedRecordError(`"${name}" must be a string or {"base64":"…"}`);
+  const bytes = Buffer.from(base64, "base64");
+  // The decoder skips invalid characters.
+  if (bytes.toString("base64") === base64) return bytes;
+  throw new MalformedRecordError(`"${name}" is not padded base64`);
+}
+
+function parseTtl(field: unknown): number | undefined {
+  if (field === undefined) return undefined;
+  if (
+    typeof field === "number" &&
+    Number.isInteger(field) &&
+    field >= 1 &&
+    field <= TTL_SECONDS_MAX
+  )
+    return field;
+  throw new MalformedRecordError(`"ttlSeconds" must be an integer from 1 to ${TTL_SECONDS_MAX}`);
+}
+
+function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === "object" && value !== null && !Array.isArray(value);
+}

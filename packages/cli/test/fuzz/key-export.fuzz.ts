@@ -1,0 +1,33 @@
+import { deepStrictEqual } from "node:assert";
+import { HoldfastError } from "@holdfast/base";
+import { type FuzzTarget, mutateBytes } from "@holdfast/base/fuzz";
+import { formatRecord } from "../../src/kv/key-record.ts";
+import { readRecords } from "../../src/kv/read-records.ts";
+
+const EXAMPLES = [
+  '{"key":"a","value":"1"}\n{"key":"b","value":"","ttlSeconds":60}\r\n',
+  '\n{"key":{"base64":"/wA="},"value":"\\u0000\\ud83d\\ude00"}',
+].map((text) => Buffer.from(text));
+
+export const KEY_EXPORT_TARGETS: readonly FuzzTarget[] = [
+  {
+    name: "key-export",
+    inputCount: 1_000,
+    make: (random) => mutateBytes(random, EXAMPLES),
+    /** A file is rejected, or its records survive a round trip in chunks of any size. */
+    async check(input) {
+      const lines = await linesOf([input]).catch((error: unknown) => {
+        if (error instanceof HoldfastError && error.code === "MALFORMED_FILE") return [];
+        throw error;
+      });
+      const bytes = Array.from(Buffer.from(lines.join("")), (byte) => Uint8Array.of(byte));
+      deepStrictEqual(await linesOf(bytes), lines);
+    },
+  },
+];
+
+async function linesOf(chunks: readonly Uint8Array[]): Promise<readonly string[]> {
+  const lines: string[] = [];
+  for await (const record of readRecords(chunks)) lines.push(formatRecord(record));
+  return lines;
+}
