@@ -14,11 +14,13 @@ catalog:
   "@peculiar/x509": 3.1.0
   "@preact/signals": 2.12.0
   "@types/cli-progress": 3.11.6
+  "@types/cross-spawn": 6.0.6
   "@types/ws": 8.18.2
   bcryptjs: 3.0.3
   cli-progress: 3.12.0
   cli-table3: 0.6.5
   commander: 14.0.3
+  cross-spawn: 7.0.6
   fastify: 5.12.8
   grpc-health-check: 2.1.0
   hysnappy: 1.1.1

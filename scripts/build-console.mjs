@@ -6,7 +6,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { isAbsolute, join, relative } from "node:path";
 import { gzipSync } from "node:zlib";
 import { CONSOLE_PACKAGES, packagesOf } from "./licences-of.mjs";
-import { root } from "./source-files.mjs";
+import { root, withSlashes } from "./source-files.mjs";
 
 const SOURCE = join(root, "packages/console/src");
 const GENERATED = join(SOURCE, "generated");
@@ -68,7 +68,7 @@ async function buildConsole() {
   writeFileSync(CONSOLE_PACKAGES, JSON.stringify(packagesOf(output)));
   const modules = output
     .flatMap(({ moduleIds = [] }) => moduleIds)
-    .filter((id) => isAbsolute(id) && !id.includes("/node_modules/"))
+    .filter((id) => isAbsolute(id) && !withSlashes(id).includes("/node_modules/"))
     .map((id) => relative(root, id.split("?")[0]))
     .filter((path) => existsSync(join(root, path)));
   const inputs = [...new Set([...ALWAYS_READ, ...modules])].sort();

@@ -8,7 +8,7 @@ import { COMPILE_AT_LOAD } from "../packages/holdfast/bin/load-bundle.mjs";
 import { bundlerCheck } from "./bundler-check.mjs";
 import { findCommit } from "./find-commit.mjs";
 import { CONSOLE_PACKAGES, licencesOf, packagesOf } from "./licences-of.mjs";
-import { root } from "./source-files.mjs";
+import { dependencyDirectory, root, withSlashes } from "./source-files.mjs";
 
 const at = (path) => fileURLToPath(new URL(`../packages/holdfast/${path}`, import.meta.url));
 const DIRECTORY = at("bundle");
@@ -41,7 +41,8 @@ const copies = new Map();
 /** Lets bundled packages find these files. */
 const filesOfPackages = {
   name: "files-of-packages",
-  transform(code, id) {
+  transform(code, nativeId) {
+    const id = withSlashes(nativeId);
     if (id.endsWith("/auth/dist/hash-thread.js")) {
       return code.replace('"bcryptjs"', '"./files/bcryptjs/umd/index.js"');
     }
@@ -87,7 +88,9 @@ const FAILOVER_PACKAGES =
  * mostly of libraries.
  */
 function runsInFailover(moduleIds) {
-  return 3 * moduleIds.filter((id) => FAILOVER_PACKAGES.test(id)).length > moduleIds.length;
+  return (
+    3 * moduleIds.filter((id) => FAILOVER_PACKAGES.test(withSlashes(id))).length > moduleIds.length
+  );
 }
 
 const TOOLS = /\/packages\/(chaos|checker|sim|testkit)\/dist\//;
@@ -95,7 +98,7 @@ const SERVING = /\/packages\/(cli|embedded|server)\/dist\//;
 
 /** Throws if a file of the store loads a tool, other than with `import()` in the tool's command. */
 function checkToolsAreApart(chunks) {
-  const has = (pattern) => (chunk) => chunk.moduleIds.some((id) => pattern.test(id));
+  const has = (pattern) => (chunk) => chunk.moduleIds.some((id) => pattern.test(withSlashes(id)));
   const loaded = new Set(chunks.filter(has(SERVING)));
   for (const { imports } of loaded)
     for (const chunk of chunks) if (imports.includes(chunk.fileName)) loaded.add(chunk);
@@ -133,6 +136,8 @@ const { output } = await bundle.write({
 });
 await bundle.close();
 checkToolsAreApart(output);
+if (copies.size === 0)
+  throw new Error("the bundle lacks LevelDB's addon: no module of classic-level matched");
 for (const [copy, source] of copies) cpSync(source, copy, { recursive: true });
 const bundled = [...packagesOf(output), ...JSON.parse(readFileSync(CONSOLE_PACKAGES, "utf8"))];
 writeFileSync(join(DIRECTORY, "THIRD-PARTY-LICENSES.txt"), licencesOf(bundled));
@@ -145,5 +150,5 @@ for (const { fileName, moduleIds } of output) {
 writeFileSync(join(DIRECTORY, "package.json"), '{ "type": "commonjs" }\n');
 // A thread loads this package, so it stays a file of its own.
 for (const file of ["umd/index.js", "LICENSE"]) {
-  cpSync(at(`../auth/node_modules/bcryptjs/${file}`), join(FILES, "bcryptjs", file));
+  cpSync(join(dependencyDirectory("bcryptjs", "auth"), file), join(FILES, "bcryptjs", file));
 }

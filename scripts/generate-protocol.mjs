@@ -7,18 +7,23 @@ import { fromBinary, toBinary } from "@bufbuild/protobuf";
 import { FileDescriptorProtoSchema, FileDescriptorSetSchema } from "@bufbuild/protobuf/wkt";
 import { loadSync } from "@grpc/proto-loader";
 import protobuf from "protobufjs";
-import { root } from "./source-files.mjs";
+import { dependencyDirectory, root, withSlashes } from "./source-files.mjs";
 
 const protocol = join(root, "packages/protocol");
 const generated = join(protocol, "src/generated");
-const protos = readdirSync(join(root, "proto"), { recursive: true }).filter((path) =>
-  path.endsWith(".proto"),
-);
+const protos = readdirSync(join(root, "proto"), { recursive: true })
+  .map(withSlashes)
+  .filter((path) => path.endsWith(".proto"));
 
 rmSync(generated, { recursive: true, force: true });
+// The links in node_modules/.bin are shell scripts, which Windows cannot run.
 execFileSync(
-  join(protocol, "node_modules/.bin/proto-loader-gen-types"),
+  process.execPath,
   [
+    join(
+      dependencyDirectory("@grpc/proto-loader", "protocol"),
+      "build/bin/proto-loader-gen-types.js",
+    ),
     "--keepCase",
     "--longs=String",
     "--enums=String",
@@ -134,8 +139,13 @@ export const ${name}: PackageDefinition = {\n${members.join("")}};`;
 function compile(files) {
   const flags = ["--as-file-descriptor-set", "--exclude-source-info", "--output=-"];
   const compiled = execFileSync(
-    join(root, "node_modules/.bin/buf"),
-    ["build", ...flags, ...files.map((path) => `--path=${path}`)],
+    process.execPath,
+    [
+      join(dependencyDirectory("@bufbuild/buf"), "bin/buf"),
+      "build",
+      ...flags,
+      ...files.map((path) => `--path=${path}`),
+    ],
     {
       cwd: join(root, "proto"),
       // The default is in the home directory, which may be read-only.

@@ -2,7 +2,7 @@
 // the code.
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join, relative } from "node:path";
-import { root } from "./source-files.mjs";
+import { root, withSlashes } from "./source-files.mjs";
 
 /**
  * The build of the console lists its packages here, because the command contains the console as
@@ -21,7 +21,7 @@ const COPYRIGHT_HEADER = /^\/\/ Copyright.*(?:\n\/\/.*)*/gm;
  */
 export function packagesOf(output) {
   const modules = output.flatMap(({ modules = {} }) => Object.keys(modules));
-  const directories = new Set(modules.flatMap((id) => PACKAGE.exec(id) ?? []));
+  const directories = new Set(modules.flatMap((id) => PACKAGE.exec(withSlashes(id)) ?? []));
   return [...directories].map((directory) => relative(root, directory));
 }
 
@@ -39,7 +39,7 @@ export function licencesOf(directories) {
 function licenceOf(directory) {
   const read = (file) => readFileSync(join(directory, file), "utf8").trim();
   const { name, version, license, author } = JSON.parse(read("package.json"));
-  const files = readdirSync(directory, { recursive: true }).sort();
+  const files = readdirSync(directory, { recursive: true }).map(withSlashes).sort();
   const readAll = (pattern) =>
     files
       .filter((file) => pattern.test(file) && statSync(join(directory, file)).isFile())

@@ -1,17 +1,18 @@
 // pack.mjs [DIRECTORY]
 // Writes the packages for npm, `holdfast` and `@holdfast/client`, the Helm chart and its controller
 // into a directory. The same commit gives the same bytes.
-import { execFileSync } from "node:child_process";
+
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
+import { join, posix, resolve } from "node:path";
+import spawn from "cross-spawn";
 import { rolldown } from "rolldown";
 import { bundleTypes } from "./bundle-types.mjs";
 import { bundlerCheck } from "./bundler-check.mjs";
 import { licencesOf, packagesOf } from "./licences-of.mjs";
-import { root } from "./source-files.mjs";
+import { dependencyDirectory, root, withSlashes } from "./source-files.mjs";
 
-const read = (path) => JSON.parse(readFileSync(join(root, path), "utf8"));
+const read = (path) => JSON.parse(readFileSync(resolve(root, path), "utf8"));
 const { engines, license } = read("package.json");
 
 /**
@@ -44,7 +45,7 @@ const COMMAND_FILES = [
 async function writeCommand(directory) {
   for (const path of COMMAND_FILES.filter((path) => !path.startsWith("!"))) {
     // Running an example leaves its data behind.
-    const filter = (file) => !/\/(\.data|\.next|node_modules)$/.test(file);
+    const filter = (file) => !/\/(\.data|\.next|node_modules)$/.test(withSlashes(file));
     cpSync(join(root, path), join(directory, path), { recursive: true, dereference: true, filter });
   }
   const entries = await writeTypes("holdfast", directory, "./packages/holdfast/bundle");
@@ -57,7 +58,7 @@ async function writeCommand(directory) {
     description: read("package.json").description,
     type,
     bin: Object.fromEntries(
-      Object.entries(bin).map(([name, path]) => [name, join("packages/holdfast", path)]),
+      Object.entries(bin).map(([name, path]) => [name, posix.join("packages/holdfast", path)]),
     ),
     ...entries,
     files: COMMAND_FILES,
@@ -77,7 +78,7 @@ async function writeClient(directory) {
   writeFileSync(join(directory, "THIRD-PARTY-LICENSES.txt"), licencesOf(packagesOf(output)));
   cpSync(join(from, "npm-readme.md"), join(directory, "README.md"));
   const installed = Object.entries(CLIENT_DEPENDENCIES).map(([dependency, user]) => {
-    const { version } = read(`packages/${user}/node_modules/${dependency}/package.json`);
+    const { version } = read(join(dependencyDirectory(dependency, user), "package.json"));
     return [dependency, `^${version}`];
   });
   return {
@@ -175,8 +176,12 @@ try {
     writeFileSync(join(directory, "package.json"), `${JSON.stringify(manifest, undefined, 2)}\n`);
     cpSync(join(root, "LICENSE"), join(directory, "LICENSE"));
     const args = ["pack", "--silent", "--pack-destination", target];
-    const name = execFileSync("npm", args, { cwd: directory, encoding: "utf8" }).trim();
-    console.log(join(target, name));
+    const { status, stdout, stderr, error } = spawn.sync("npm", args, {
+      cwd: directory,
+      encoding: "utf8",
+    });
+    if (status !== 0) throw new Error(`npm pack failed: ${error ?? stderr}`);
+    console.log(join(target, stdout.trim()));
   }
 } finally {
   rmSync(work, { recursive: true, force: true });

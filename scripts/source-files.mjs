@@ -1,6 +1,6 @@
 // Lists the hand-written source files for the check scripts.
-import { readdirSync } from "node:fs";
-import { join } from "node:path";
+import { existsSync, readdirSync } from "node:fs";
+import { join, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 
 /** The repository's directory. */
@@ -17,4 +17,18 @@ export function sourceFiles(directory) {
       return /\.(ts|tsx|mts|mjs|js)$/.test(entry.name) ? [path] : [];
     })
     .sort();
+}
+
+/** Bundlers and `readdir` return backslashes on Windows. */
+export function withSlashes(path) {
+  return path.replaceAll(sep, "/");
+}
+
+/**
+ * The directory of a dependency of `packages/<user>`, wherever the package manager has put it.
+ * `require.resolve` would need the dependency to export its manifest.
+ */
+export function dependencyDirectory(name, user = "..") {
+  const places = [join(root, "packages", user), root].map((at) => join(at, "node_modules", name));
+  return places.find(existsSync) ?? places[0];
 }

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync, statfsSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { relative } from "node:path";
+import { fileURLToPath } from "node:url";
 import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { useCachedPrograms } from "./support/cache.ts";
@@ -31,7 +32,7 @@ function temporaryDirectories(): { readonly TMPDIR?: string } {
 const stalls = ["--import", new URL("support/random-stalls.mjs", import.meta.url).href];
 const execArgv = STALLS === undefined ? [] : stalls;
 
-const ROOT = new URL("..", import.meta.url).pathname;
+const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const WORKERS = Math.max(3, availableParallelism() - 1);
 /** The tests that download packages may need the certificates of a proxy. */
 const FOR_DOWNLOADS = { NODE_EXTRA_CA_CERTS: process.env["NODE_EXTRA_CA_CERTS"] ?? "" };

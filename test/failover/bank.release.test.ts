@@ -1,3 +1,4 @@
+import { fileURLToPath } from "node:url";
 import { SystemRandom } from "@holdfast/base/node";
 import * as client from "@holdfast/client";
 import { Bank, MUTANTS } from "@holdfast/sim";
@@ -88,7 +89,7 @@ test.each(["a-transaction-ignores-changed-keys", "a-transaction-ignores-deletion
       ".",
       "%2E",
     );
-    const index = new URL("../../packages/client/src/index.ts", import.meta.url).pathname;
+    const index = fileURLToPath(new URL("../../packages/client/src/index.ts", import.meta.url));
     const sdk = await import(/* @vite-ignore */ `${index}?mutant=${mutation}`);
 
     const run = runBank(sdk, `${name}/`, (untilMore) => untilMore(Number.POSITIVE_INFINITY));

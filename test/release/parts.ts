@@ -59,6 +59,13 @@ export const PARTS: readonly Part[] = [
     watches: /^(examples|scripts)\/|^packages\/(holdfast|embedded)\/|^README/,
   },
   {
+    name: "platforms",
+    files: /^test\/platforms\//,
+    tools: ["wine", "mingw"],
+    setupSeconds: 180,
+    watches: /node\/platform\.ts/,
+  },
+  {
     name: "upgrades",
     files: /operations\/(releases\/|former-procedures)/,
     tools: ["holdfast-0.3.0", "holdfast-0.2.0", "holdfast-0.1.0"],

@@ -1,8 +1,9 @@
-import { relative } from "node:path";
+import { normalize, relative } from "node:path";
+import { fileURLToPath } from "node:url";
 import type { Plugin } from "vitest/config";
 
 const MARK = "?mutant=";
-const ROOT = new URL("../..", import.meta.url).pathname;
+const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 
 /** Replaces one line of a source file. A test gives it as JSON in the path of an import. */
 interface Mutation {
@@ -32,7 +33,7 @@ export function mutantPlugin(): Plugin {
       if (mark < 0) return undefined;
       const json = decodeURIComponent(id.slice(mark + MARK.length));
       const { file, line, instead }: Mutation = JSON.parse(json);
-      if (relative(ROOT, id.slice(0, mark)) !== file) return undefined;
+      if (relative(ROOT, id.slice(0, mark)) !== normalize(file)) return undefined;
       const [before, after, ...more] = code.split(line);
       if (before === undefined || after === undefined || more.length > 0) {
         throw new Error(`${file} does not have exactly one "${line}"`);

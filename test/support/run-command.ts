@@ -98,6 +98,7 @@ export class RunningCommand extends Subprocess {
       env: { HOLDFAST_ENDPOINTS: undefined, ...env },
       input,
       cwd,
+      isHoldfast: true,
     });
   }
 }

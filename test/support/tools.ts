@@ -62,6 +62,8 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
   "systemd-notify": debian("systemd-notify", "systemd"),
   zsh: debian("zsh"),
   fish: debian("fish"),
+  wine: debian("wine", "wine", "wine64"),
+  mingw: debian("x86_64-w64-mingw32-ld", "binutils-mingw-w64-x86-64"),
   chromium: debian("chromium"),
   promtool: debian("promtool", "prometheus"),
   podman: debian(

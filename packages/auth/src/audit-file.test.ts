@@ -21,7 +21,8 @@ async function openFile(
   return { file, path: used };
 }
 
-test("only the owner can read the file", async () => {
+test("only the owner can read the file", async ({ skip }) => {
+  skip(process.platform === "win32", "needs POSIX file modes");
   const { file, path } = await openFile();
   await file.close();
 
@@ -52,7 +53,8 @@ test("lines that wait for the disk are limited, and the file says how many are m
   expect(text).toMatch(/lost 4\n$/);
 });
 
-test("a full disk neither prevents the start nor delays the end", async () => {
+test("a full disk neither prevents the start nor delays the end", async ({ skip }) => {
+  skip(process.platform !== "linux", "needs Linux: /dev/full");
   const { file } = await openFile("/dev/full");
   for (let at = 0; at < LINES; at++) file.add(LINE);
   await file.close();

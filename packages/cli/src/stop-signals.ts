@@ -1,4 +1,5 @@
 import { isatty } from "node:tty";
+import { STOP_MESSAGE } from "@holdfast/base/node";
 
 /**
  * npm forwards a signal that this process has already received. The copy arrives within this time,
@@ -33,8 +34,13 @@ export function watchStopSignals(actions: StopActions): () => void {
     if (signal === "SIGHUP" && actions.reload !== undefined && hasTerminals) actions.reload();
     else stopping(signal);
   };
+  const onMessage = (message: unknown): void => {
+    if (message === STOP_MESSAGE) stopping("SIGTERM");
+  };
   for (const signal of STOP_SIGNALS) process.on(signal, handler);
+  process.on("message", onMessage);
   return () => {
+    process.off("message", onMessage);
     for (const signal of STOP_SIGNALS) process.off(signal, handler);
   };
 }

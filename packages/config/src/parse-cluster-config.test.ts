@@ -1,4 +1,5 @@
 import { readdirSync } from "node:fs";
+import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { ConfigError } from "./config-error.ts";
 import { loadClusterConfig, parseClusterConfig } from "./parse-cluster-config.ts";
@@ -38,7 +39,7 @@ const directory = new URL("../../../cluster-configs/", import.meta.url);
 test.each(readdirSync(directory).filter((name) => name.endsWith(".yaml")))(
   "cluster-configs/%s is valid",
   async (name) => {
-    const config = await loadClusterConfig(new URL(name, directory).pathname);
+    const config = await loadClusterConfig(fileURLToPath(new URL(name, directory)));
 
     expect(config.nodes.length).toBeGreaterThan(0);
     expect(config.cluster).toBe(name.replace(".yaml", ""));
@@ -46,7 +47,7 @@ test.each(readdirSync(directory).filter((name) => name.endsWith(".yaml")))(
 );
 
 test("three-nodes.yaml has the same ports as etcd's examples", async () => {
-  const config = await loadClusterConfig(new URL("three-nodes.yaml", directory).pathname);
+  const config = await loadClusterConfig(fileURLToPath(new URL("three-nodes.yaml", directory)));
 
   expect(config.nodes.map(({ client }) => client)).toEqual([
     "127.0.0.1:2379",

@@ -1,6 +1,6 @@
 import { resolve } from "node:path";
 import { HoldfastError, mainAddress } from "@holdfast/base";
-import { SystemClock } from "@holdfast/base/node";
+import { assertRuntimeRunsNodes, SystemClock } from "@holdfast/base/node";
 import {
   abortedError,
   type Holdfast,
@@ -56,6 +56,7 @@ export async function open(options: OpenOptions = {}): Promise<EmbeddedStore> {
   const cancel = clock.timer(timeoutMs, () => late.abort());
   let shared: SharedMember | undefined;
   try {
+    assertRuntimeRunsNodes();
     signal.throwIfAborted();
     // The application may change its working directory later. The import would slow the start of a
     // store in memory.

@@ -16,7 +16,8 @@ function cachedFile(): string {
   return path;
 }
 
-test("a long read of a cached file is no wait for the disk", () => {
+test("a long read of a cached file is no wait for the disk", ({ skip }) => {
+  skip(process.platform !== "linux", "needs Linux: other systems count disk reads differently");
   const path = cachedFile();
   const before = process.resourceUsage();
   const waits = new DiskWaits();
@@ -27,7 +28,8 @@ test("a long read of a cached file is no wait for the disk", () => {
   expect(waits.waitedMs > 0).toBe(process.resourceUsage().fsRead > before.fsRead);
 });
 
-test.runIf(process.platform === "linux")("a read from the disk is one", () => {
+test("a read from the disk is one", ({ skip }) => {
+  skip(process.platform !== "linux", "needs Linux: GNU dd evicts the page cache");
   const path = cachedFile();
   execFileSync("dd", [`if=${path}`, "iflag=nocache", "count=0", "status=none"]);
   const waits = new DiskWaits();

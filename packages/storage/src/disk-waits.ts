@@ -1,4 +1,5 @@
 import type { Millis } from "@holdfast/base";
+import { diskReadCount } from "@holdfast/base/node";
 
 /** A shorter read never counts as a wait for the disk, in ms. */
 const NOTABLE_MS: Millis = 0.5;
@@ -9,7 +10,7 @@ const NOTABLE_MS: Millis = 0.5;
  */
 export class DiskWaits {
   waitedMs: Millis = 0;
-  #diskReads = diskReads();
+  #diskReads = diskReadCount();
 
   timed<Result>(read: () => Result): Result {
     const start = performance.now();
@@ -17,14 +18,9 @@ export class DiskWaits {
     const tookMs = performance.now() - start;
     if (tookMs < NOTABLE_MS) return result;
     const before = this.#diskReads;
-    this.#diskReads = diskReads();
-    if (this.#diskReads > before) this.waitedMs += tookMs;
+    this.#diskReads = diskReadCount();
+    // Without the counter, every slow read counts.
+    if (before === undefined || this.#diskReads !== before) this.waitedMs += tookMs;
     return result;
   }
-}
-
-/** Rises when any thread of this process reads from a disk instead of the system's cache. */
-function diskReads(): number {
-  const { fsRead, majorPageFault } = process.resourceUsage();
-  return fsRead + majorPageFault;
 }

@@ -42,7 +42,10 @@ test("the directory of another cluster or node is refused", async () => {
   await (await DataDirectory.open(place, random)).close();
 });
 
-test("new directories are accessible to their user only, and an existing one loses the access of other users", async () => {
+test("new directories are accessible to their user only, and an existing one loses the access of other users", async ({
+  skip,
+}) => {
+  skip(process.platform === "win32", "needs POSIX file modes");
   const place = await freshPlace();
   await (await DataDirectory.open(place, random)).close();
   expect((await stat(place.path)).mode & 0o777).toBe(0o700);
@@ -70,8 +73,13 @@ test("a directory that cannot be created is refused with its path and the reason
   const root = join(path, "..");
   await mkdir(root);
   await writeFile(join(root, "file"), "x");
-  await symlink(join(root, "nowhere", "at", "all"), join(root, "link"));
-  const places = [join(root, "file", "n1"), join(root, "link"), "/proc/holdfast/n1", "/proc/1/x/y"];
+  const places = [join(root, "file", "n1")];
+  // Windows reserves symbolic links for administrators.
+  if (process.platform !== "win32") {
+    await symlink(join(root, "nowhere", "at", "all"), join(root, "link"));
+    places.push(join(root, "link"));
+  }
+  if (process.platform === "linux") places.push("/proc/holdfast/n1", "/proc/1/x/y");
 
   for (const place of places) {
     const failure = await refusal({ ...names, path: place });

@@ -1,5 +1,6 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import type { Socket } from "node:net";
+import { PLATFORM } from "@holdfast/base/node";
 
 /**
  * Each line of the input replaces the list of processes. A dying process may still create a file,
@@ -13,7 +14,8 @@ while read -r line; do pids=$line; done
 /**
  * A shell that kills processes and deletes a directory when this process ends, however it ends: the
  * system then closes the shell's input. The processes cannot do this themselves, because they may
- * be paused.
+ * be paused. Windows needs no shell: it ends the children of a process itself, but leaves the
+ * directory.
  */
 export class Cleaner {
   readonly #directory: string;
@@ -27,7 +29,7 @@ export class Cleaner {
 
   /** Starts the shell unless it runs. */
   start(): void {
-    if (this.#shell !== undefined) return;
+    if (this.#shell !== undefined || !PLATFORM.isPosix) return;
     // In its own process group, it survives a signal to the group of the test.
     const shell = spawn("/bin/sh", ["-c", SCRIPT, "holdfast-cleaner", this.#directory], {
       detached: true,
@@ -36,7 +38,8 @@ export class Cleaner {
     });
     // Without a shell, a cluster still cleans up when it stops and when this process exits.
     this.#closed = new Promise((resolve) => shell.on("exit", resolve).on("error", resolve));
-    (shell.stdin as Socket).on("error", () => undefined).unref();
+    // Bun's pipe has no `unref`, and needs none.
+    (shell.stdin.on("error", () => undefined) as Partial<Socket>).unref?.();
     shell.unref();
     this.#shell = shell;
   }

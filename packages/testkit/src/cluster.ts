@@ -2,6 +2,7 @@ import { rmSync } from "node:fs";
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { assertRuntimeRunsNodes } from "@holdfast/base/node";
 import { type ConnectOptions, connect, type Holdfast, type NodeUp } from "@holdfast/client";
 import {
   type AuditConfig,
@@ -105,6 +106,7 @@ export interface ClusterOptions {
  * `await using` kills the processes and deletes temporary files.
  */
 export async function startCluster(options: ClusterOptions = {}): Promise<Cluster> {
+  if (options.program === undefined) assertRuntimeRunsNodes();
   const { nodes = 3 } = options;
   if (!Number.isInteger(nodes) || nodes < 1)
     throw new Error(`nodes must be a whole number of at least 1, not ${nodes}`);
@@ -197,6 +199,8 @@ export class Cluster implements AsyncDisposable {
   /**
    * Freezes a node until `resume` or `heal`. Its connections stay open, as those of a machine that
    * hangs.
+   *
+   * @throws Error with the code `UNSUPPORTED_PLATFORM` on Windows
    */
   pause(node: NodeOrId): void {
     this.node(node).pause();

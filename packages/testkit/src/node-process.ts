@@ -1,5 +1,6 @@
 import { readFile, rm } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
+import { PLATFORM, UnsupportedPlatformError } from "@holdfast/base/node";
 import {
   type EndpointStatus,
   EtcdEndpoint,
@@ -101,6 +102,7 @@ export class NodeProcess {
       name: `${this.id} at ${this.client}`,
       logPath: options.logPath,
       cleaner: options.cleaner,
+      isHoldfast: this.#isHoldfast,
     });
     this.#process = started;
     this.#isPaused = false;
@@ -110,6 +112,10 @@ export class NodeProcess {
       const output = started.lastLines;
       process.stderr.write(`${this.id} exited with code ${code}. Its last output:\n${output}\n`);
     });
+  }
+
+  get #isHoldfast(): boolean {
+    return this.#options.app === undefined && this.#options.launch === undefined;
   }
 
   #launchHoldfast(): Launch {
@@ -135,18 +141,22 @@ export class NodeProcess {
     this.signal("SIGKILL");
   }
 
-  /** Sends SIGSTOP. The connections stay open. */
+  /** Sends SIGSTOP. The connections stay open. @throws on Windows */
   pause(): void {
     this.signal("SIGSTOP");
   }
 
-  /** Sends SIGCONT. */
+  /** Sends SIGCONT if the node is paused. */
   resume(): void {
-    this.signal("SIGCONT");
+    if (this.isPaused) this.signal("SIGCONT");
   }
 
-  /** Sends SIGTERM and waits for the exit. */
+  /** Stops the node gracefully, and waits for the exit. @throws for an `app` on Windows */
   async stop(): Promise<ExitStatus> {
+    if (!PLATFORM.isPosix && !this.#isHoldfast)
+      throw new UnsupportedPlatformError(
+        "Windows cannot send SIGTERM to an application: use kill()",
+      );
     this.signal("SIGTERM");
     return this.exited();
   }
@@ -225,7 +235,7 @@ export class NodeProcess {
   }
 
   signal(signal: NodeJS.Signals): void {
-    if (signal === "SIGSTOP" || signal === "SIGCONT") this.#isPaused = signal === "SIGSTOP";
     this.#process?.signal(signal);
+    if (signal === "SIGSTOP" || signal === "SIGCONT") this.#isPaused = signal === "SIGSTOP";
   }
 }

@@ -1,6 +1,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { channel } from "node:diagnostics_channel";
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
+import { assertCanPauseProcesses, PLATFORM, requestStop } from "@holdfast/base/node";
 import { Cleaner } from "./cleaner.ts";
 import { eventually } from "./eventually.ts";
 
@@ -20,6 +21,8 @@ export interface SubprocessOptions extends Launch {
   readonly input?: string | undefined;
   /** Appends all output to this file. Default: `stdout` and `stderr` collect it. */
   readonly logPath?: string;
+  /** Whether the program is `holdfast`, which can stop gracefully on Windows too. */
+  readonly isHoldfast?: boolean;
   /** Default: the cleaner of all processes that belong to no cluster. */
   readonly cleaner?: Cleaner;
 }
@@ -61,10 +64,12 @@ export class Subprocess implements AsyncDisposable {
     this.name = options.name ?? command.join(" ");
     this.#log = logPath === undefined ? undefined : openSync(logPath, "a+");
     const output = this.#log ?? "pipe";
+    const ipc = options.isHoldfast === true && !PLATFORM.isPosix ? (["ipc"] as const) : [];
     const child = spawn(program, args, {
       cwd,
       env: { ...process.env, ...env },
-      stdio: [input === undefined ? "ignore" : "pipe", output, output],
+      stdio: [input === undefined ? "ignore" : "pipe", output, output, ...ipc],
+      windowsHide: true,
     }).on("error", () => undefined);
     if (child.pid === undefined) {
       this.#closeLog();
@@ -109,8 +114,11 @@ export class Subprocess implements AsyncDisposable {
       .join("\n");
   }
 
+  /** @throws UnsupportedPlatformError for SIGSTOP and SIGCONT on Windows */
   signal(signal: NodeJS.Signals): void {
-    this.#child.kill(signal);
+    if (signal === "SIGSTOP" || signal === "SIGCONT") assertCanPauseProcesses();
+    if (signal === "SIGTERM") requestStop(this.#child);
+    else this.#child.kill(signal);
   }
 
   /** Sends SIGKILL and waits for the exit. */

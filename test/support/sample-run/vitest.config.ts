@@ -1,8 +1,9 @@
+import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
 
 // The run that test-report.slow.test.ts examines.
 export default defineConfig({
-  root: new URL("../../..", import.meta.url).pathname,
+  root: fileURLToPath(new URL("../../..", import.meta.url)),
   test: {
     include: ["test/support/sample-run/sample.ts"],
     setupFiles: ["test/support/show-logs.ts"],

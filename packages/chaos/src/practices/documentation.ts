@@ -1,7 +1,9 @@
 import { execFile } from "node:child_process";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
+import { PLATFORM, UnsupportedPlatformError } from "@holdfast/base/node";
 import { type ClusterConfig, parseClusterConfig } from "@holdfast/config";
 import { Cluster, freePorts, temporaryDirectory } from "@holdfast/testkit";
 import type { Shown } from "../practice.ts";
@@ -15,12 +17,16 @@ const COMMAND_MS_MAX = 30_000;
  * commands as they are written.
  */
 export async function showDocumentation(page: URL, print: (line: string) => void): Promise<Shown> {
+  if (!PLATFORM.isPosix)
+    throw new UnsupportedPlatformError(
+      "this practice runs POSIX shell commands: use WSL on Windows",
+    );
   const [, section = ""] = /^## Start\n(.*?)^#/ms.exec(await readFile(page, "utf8")) ?? [];
   const [, file = ""] = /```yaml\n(.*?)```/s.exec(section) ?? [];
   const commands = section.match(/(?<=^ *)holdfast .+$/gm) ?? [];
   const temporary = await temporaryDirectory();
   const { path: directory } = temporary;
-  const config = await onThisMachine(parseClusterConfig(file, page.pathname), directory);
+  const config = await onThisMachine(parseClusterConfig(file, fileURLToPath(page)), directory);
   await using cluster = new Cluster(config, { directory, temporary });
   await cluster.start();
 

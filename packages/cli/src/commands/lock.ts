@@ -1,7 +1,8 @@
-import { spawn } from "node:child_process";
 import { constants } from "node:os";
 import { messageOf, toHex } from "@holdfast/base";
 import type { Lock } from "@holdfast/client";
+// Unlike Node's own, it starts `.cmd` scripts such as `npm` on Windows.
+import spawn from "cross-spawn";
 import { EXIT } from "../exit-codes.ts";
 import { type GlobalOptions, wholeNumber } from "../global-options.ts";
 import { printable } from "../output/printable.ts";

@@ -1,3 +1,4 @@
+import { assertRuntimeRunsNodes } from "@holdfast/base/node";
 import {
   formatClusterConfig,
   loadClusterConfig,
@@ -30,6 +31,7 @@ export async function serve(terminal: Terminal, options: ServeOptions): Promise<
   let ending: EndingNode = { node: options.node, logLevel: check ? "silent" : options.logLevel };
   const report = (failure: unknown) => reportFatal(terminal, failure, ending);
   try {
+    assertRuntimeRunsNodes();
     const readConfig = async () =>
       resolveNodeConfig({
         config: await loadClusterConfig(options.config),

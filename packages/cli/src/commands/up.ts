@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+import { assertRuntimeRunsNodes } from "@holdfast/base/node";
 import {
   type ClusterConfig,
   ConfigError,
@@ -42,6 +43,7 @@ export async function up(
   file: string | undefined,
   options: UpOptions,
 ): Promise<number> {
+  assertRuntimeRunsNodes();
   const path = file ?? defaultFile();
   const config = await checkedConfig(path, terminal.env, options);
   // Before anything is written, such as certificates and the logs of the nodes.

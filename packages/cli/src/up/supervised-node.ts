@@ -1,5 +1,6 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { backoffMs } from "@holdfast/base";
+import { PLATFORM, requestStop } from "@holdfast/base/node";
 import type { NodeConfig, ProcessFault } from "@holdfast/config";
 import type { NodeLog } from "./node-log.ts";
 
@@ -28,7 +29,7 @@ export type NodeMessage =
       readonly fault: ProcessFault | undefined;
     };
 
-/** The time between SIGTERM and SIGKILL, in ms. A stop may take three seconds in total. */
+/** The time between the stop request and SIGKILL, in ms. A stop may take three seconds in total. */
 const KILL_AFTER_MS = 2500;
 
 /** The command that starts a node. */
@@ -88,6 +89,7 @@ export class SupervisedNode {
     const { command, argumentsOf, env } = this.#launch;
     const child = spawn(command, argumentsOf(this.config.id), {
       detached: true,
+      windowsHide: true,
       stdio: ["ignore", "pipe", "pipe", "ipc"],
       env,
     });
@@ -134,17 +136,19 @@ export class SupervisedNode {
 
   #continue(): void {
     clearTimeout(this.#resume);
-    this.#child?.kill("SIGCONT");
+    if (PLATFORM.isPosix) this.#child?.kill("SIGCONT");
   }
 
-  /** Sends SIGTERM, and SIGKILL after 2.5 s. Resolves when the process has ended. */
+  /**
+   * Requests a graceful stop, and sends SIGKILL after 2.5 s. Resolves when the process has ended.
+   */
   async stop(): Promise<void> {
     this.#stopping = true;
     clearTimeout(this.#restart);
     this.#continue();
     const child = this.#child;
     if (child !== undefined) {
-      child.kill("SIGTERM");
+      requestStop(child);
       const kill = setTimeout(() => child.kill("SIGKILL"), KILL_AFTER_MS);
       await this.#ended;
       clearTimeout(kill);

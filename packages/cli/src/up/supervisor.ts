@@ -236,7 +236,7 @@ export class Supervisor {
 
 /** The log is next to the data directory, because a node refuses a directory with other files. */
 export function logPath(data: string): string {
-  return `${data.replace(/\/+$/, "")}.log`;
+  return `${data.replace(/[\\/]+$/, "")}.log`;
 }
 
 function since(before: Leader | undefined): string {

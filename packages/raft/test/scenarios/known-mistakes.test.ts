@@ -1,9 +1,10 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 
-const scenarios = new URL(".", import.meta.url).pathname;
-const root = new URL("../../../..", import.meta.url).pathname;
+const scenarios = fileURLToPath(new URL(".", import.meta.url));
+const root = fileURLToPath(new URL("../../../..", import.meta.url));
 
 interface Row {
   readonly id: string;

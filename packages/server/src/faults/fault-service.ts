@@ -1,4 +1,5 @@
 import type { Cancel, Clock, Logger, Millis, Random } from "@holdfast/base";
+import { PLATFORM } from "@holdfast/base/node";
 import {
   ConfigError,
   FAULTS_MS_MAX,
@@ -101,6 +102,12 @@ export class FaultService {
       throw new ConfigError("faults", [problem]);
     }
     const fault = text === undefined ? undefined : parseProcessFault(text);
+    if (fault?.state === "paused" && !PLATFORM.isPosix) {
+      const expected = "killed, because Windows cannot pause a process";
+      throw new ConfigError("faults", [
+        { path: "state", line: undefined, expected, found: "paused" },
+      ]);
+    }
     logger.warn({ of: node, fault }, "the fault of a process was replaced");
     supervisor.setFault(node, fault);
   }

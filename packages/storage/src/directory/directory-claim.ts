@@ -3,6 +3,7 @@ import { constants } from "node:fs";
 import { type FileHandle, open, readFile } from "node:fs/promises";
 import { createServer } from "node:net";
 import { codeOf } from "@holdfast/base";
+import { PLATFORM } from "@holdfast/base/node";
 import { explainIfUnusable } from "../files/files-unusable.ts";
 import { inUse } from "./directory-lock.ts";
 
@@ -24,14 +25,14 @@ type Release = () => Promise<void>;
  * @throws DirectoryInUseError, FilesUnusableError
  */
 export async function claimDirectory(path: string): Promise<Release> {
-  if (process.platform === "win32") return async () => undefined;
-  const flags = /darwin|bsd/.test(process.platform) ? O_EXLOCK | constants.O_NONBLOCK : 0;
+  if (PLATFORM.directoryClaim === "none") return async () => undefined;
+  const flags = PLATFORM.directoryClaim === "flock" ? O_EXLOCK | constants.O_NONBLOCK : 0;
   const directory = await open(path, constants.O_RDONLY | flags).catch(async (failure: unknown) => {
     throw codeOf(failure) === "EAGAIN"
       ? await inUse(path, failure)
       : explainIfUnusable(failure, path);
   });
-  return process.platform === "linux" ? bindName(path, directory) : () => directory.close();
+  return flags === 0 ? bindName(path, directory) : () => directory.close();
 }
 
 /** Binds an abstract socket. While `directory` is open, no other directory gets its inode. */

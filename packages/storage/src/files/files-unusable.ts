@@ -1,8 +1,9 @@
 import { codeOf, HoldfastError, messageOf } from "@holdfast/base";
+import { PLATFORM } from "@holdfast/base/node";
 
 /** Explanations by the system's error code. */
 const EXPLANATIONS: Readonly<Record<string, string>> = {
-  EACCES: "this user has no permission to read and write it, and needs it (chown -R)",
+  EACCES: `permission denied: ${PLATFORM.permissionRemedy}`,
   EEXIST: "there is a file where a directory is expected",
   EIO: "the disk reports an error",
   EISDIR: "there is a directory where a file is expected",
@@ -11,7 +12,7 @@ const EXPLANATIONS: Readonly<Record<string, string>> = {
   ENFILE: "this machine has run out of file descriptors: raise fs.file-max",
   ENOMEM: "this process has run out of memory or address space",
   ENOTDIR: "there is a file where a directory is expected",
-  EPERM: "this user has no permission to read and write it, and needs it (chown -R)",
+  EPERM: `permission denied: ${PLATFORM.permissionRemedy}`,
   EROFS: "its file system is read-only",
 };
 

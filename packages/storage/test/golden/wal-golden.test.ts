@@ -1,5 +1,6 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import type { ClusterId } from "@holdfast/base";
 import { beforeAll, expect, test } from "vitest";
 import { MemoryFiles } from "../../src/memory/memory-files.ts";
@@ -8,7 +9,7 @@ import { append, entries, entry, hardState, openLog, readAll } from "../log-fixt
 
 // The bytes of format 1. A changed format needs a new version and a new directory next to this one.
 // HOLDFAST_WRITE_GOLDEN=1 writes missing files and never changes existing ones.
-const directory = new URL("wal-v1", import.meta.url).pathname;
+const directory = fileURLToPath(new URL("wal-v1", import.meta.url));
 const membership = Uint8Array.of(0xa1, 0x01, 0x02);
 
 /** Every part of a write, over two segments. */
