@@ -6,6 +6,7 @@ import {
   descriptorShares,
   MemoryBudget,
   openFilesLimit,
+  PLATFORM,
   SystemClock,
   SystemEventLoop,
   SystemRandom,
@@ -29,6 +30,7 @@ import { NodeCertificates } from "./node-certificates.ts";
 import { replicaOptions, serviceOptions } from "./node-options.ts";
 import { Resources } from "./resources.ts";
 import { GarbageLimit } from "./runtime/garbage-limit.ts";
+import { MemoryTrimmer } from "./runtime/memory-trimmer.ts";
 import { ReplicaMetrics } from "./telemetry/replica-metrics.ts";
 import type { RequestTraces } from "./telemetry/request-traces.ts";
 
@@ -123,6 +125,8 @@ export class NodeServer {
     });
     resources.add({ close: () => network.stop() });
     resources.add({ close: () => node.stop() });
+    if (!parts.start.isEmbedded && PLATFORM.isNode)
+      resources.add(new MemoryTrimmer(clock, node.replicas.budgets.chunks));
     const edge = new ClientEdge(
       {
         node,

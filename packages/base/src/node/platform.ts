@@ -6,6 +6,8 @@ import { HoldfastError } from "../error.ts";
 const { platform } = process;
 
 export const PLATFORM: {
+  /** Bun and Deno emulate Node's API, but not its control over V8's garbage collector. */
+  readonly isNode: boolean;
   /**
    * Windows has no `sh`, file modes or signals: `kill` terminates a process, and nothing pauses it.
    */
@@ -21,6 +23,7 @@ export const PLATFORM: {
   /** What to do about EACCES and EPERM. */
   readonly permissionRemedy: string;
 } = Object.freeze({
+  isNode: !("bun" in process.versions || "deno" in process.versions),
   isPosix: platform !== "win32",
   syncsDirectories: platform !== "win32",
   writeThroughFlag: platform === "linux" ? constants.O_DSYNC : 0,

@@ -1,8 +1,8 @@
 import { PerformanceObserver } from "node:perf_hooks";
-import { getHeapStatistics, setFlagsFromString } from "node:v8";
-import { runInNewContext } from "node:vm";
-import type { MemoryBudget } from "@holdfast/base/node";
-import { limitAllocator } from "./allocator.ts";
+import { getHeapStatistics } from "node:v8";
+import { type MemoryBudget, PLATFORM } from "@holdfast/base/node";
+import { loadAllocator } from "./allocator.ts";
+import { type Collect, exposeCollector } from "./v8-flags.ts";
 
 /** The share of the memory for data that dead buffers may take. */
 const GARBAGE_SHARE = 3 / 16;
@@ -22,8 +22,6 @@ const GARBAGE_BYTES_MIN = 4 * 1024 * 1024;
  */
 const CHECK_MS = 5;
 const CHECKS = 200;
-
-type Collect = (options?: { readonly type: "minor" }) => void;
 
 /**
  * Collects dead buffers before they exceed a small budget. V8 sizes its heap for the container, but
@@ -47,7 +45,10 @@ export class GarbageLimit {
 
   /** Returns `undefined` if V8's own limits suit the budget. */
   static async start(budget: MemoryBudget): Promise<GarbageLimit | undefined> {
-    return budget.scale < 1 ? new GarbageLimit(budget, await limitAllocator()) : undefined;
+    if (budget.scale >= 1 || !PLATFORM.isNode) return undefined;
+    const allocator = await loadAllocator();
+    allocator?.limit();
+    return new GarbageLimit(budget, allocator?.trim);
   }
 
   private constructor(budget: MemoryBudget, trim: (() => void) | undefined) {
@@ -112,10 +113,4 @@ export class GarbageLimit {
     this.#liveBytes = buffers;
     this.#liveTotal = buffers + heap;
   }
-}
-
-/** The flag affects only contexts that are created later, so an application gets no new global. */
-function exposeCollector(): Collect {
-  setFlagsFromString("--expose-gc");
-  return runInNewContext("gc");
 }

@@ -1,5 +1,5 @@
 import { setFlagsFromString } from "node:v8";
-import type { RunningNode } from "../run-node.ts";
+import { runInNewContext } from "node:vm";
 
 /**
  * Growth of the heap until the next full garbage collection, in per cent of its size after the last
@@ -19,6 +19,15 @@ const GROWTH_PERCENT = 200;
  */
 export function letHeapGrow(scale: number): void {
   setFlagsFromString(`--heap-growing-percent=${Math.round(GROWTH_PERCENT * Math.max(scale, 0.5))}`);
+}
+
+/** V8's `gc`. Without options it runs a full collection. */
+export type Collect = (options?: { readonly type: "minor" }) => void;
+
+/** The flag affects only contexts that are created later, so an application gets no new global. */
+export function exposeCollector(): Collect {
+  setFlagsFromString("--expose-gc");
+  return runInNewContext("gc");
 }
 
 /**
@@ -55,7 +64,7 @@ const INLINED_BYTES = 200;
  * It also inlines less. A put runs some 500 functions, and with the default their compilation takes
  * more than half of a node's CPU time in its first seconds.
  */
-export function optimizeEarlier(node: Pick<RunningNode, "onApplied">): void {
+export function optimizeEarlier(node: { onApplied(listener: () => void): void }): void {
   if (!process.versions.v8.startsWith("11.")) return;
   setFlagsFromString(`--interrupt-budget=${INTERRUPT_BUDGET.early}`);
   setFlagsFromString(`--max-inlined-bytecode-size-cumulative=${INLINED_BYTES}`);

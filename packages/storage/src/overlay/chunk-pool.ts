@@ -37,6 +37,11 @@ export class ChunkPool {
     return this.#free.pop() ?? new Chunk(CHUNK_WORDS);
   }
 
+  /** Leaves the free chunks to the garbage collector. */
+  clear(): void {
+    this.#free.length = 0;
+  }
+
   /** Nothing may read the chunk or a view of it afterwards. */
   give(chunk: Chunk): void {
     const hasRoom = 4 * CHUNK_WORDS * this.#free.length < this.#chunkBytesMax;
