@@ -28,7 +28,7 @@ const CHECKS = {
       const store = await open({ data: "state" });
       assert.equal((await store.get("key/99")).value.length, 5_000);
       assert.equal((await store.add("reopened", 1)).value, round);
-      await assert.rejects(runToEnd(script, "crash"), /DIRECTORY_IN_USE/);
+      await assert.rejects(runToEnd(script, "crash"), /serves one node at a time/);
       await store.close();
     }
   },
@@ -83,7 +83,7 @@ const CHECKS = {
 
     // No Windows process can send Ctrl-C to a single other one.
     if (IS_WINDOWS) up.send("holdfast:stop");
-    else up.kill("SIGINT");
+    else process.kill(up.pid, "SIGINT");
     const [code] = await once(up, "close");
     assert.match(up.output, /all nodes have stopped/);
     assert.equal(code, 0);

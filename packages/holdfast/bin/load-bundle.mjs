@@ -58,7 +58,8 @@ function readOnce(opened) {
 }
 
 function compile(file, text) {
-  const isEager = text.startsWith(COMPILE_AT_LOAD);
+  // Bun has no V8.
+  const isEager = text.startsWith(COMPILE_AT_LOAD) && !("bun" in process.versions);
   if (isEager) setFlagsFromString("--no-lazy");
   try {
     return compileFunction(text, PARAMETERS, {

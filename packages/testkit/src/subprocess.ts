@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { channel } from "node:diagnostics_channel";
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
-import { assertCanPauseProcesses, PLATFORM, requestStop } from "@holdfast/base/node";
+import { assertCanPauseProcesses, PLATFORM, requestStop, signalChild } from "@holdfast/base/node";
 import { Cleaner } from "./cleaner.ts";
 import { eventually } from "./eventually.ts";
 
@@ -118,7 +118,7 @@ export class Subprocess implements AsyncDisposable {
   signal(signal: NodeJS.Signals): void {
     if (signal === "SIGSTOP" || signal === "SIGCONT") assertCanPauseProcesses();
     if (signal === "SIGTERM") requestStop(this.#child);
-    else this.#child.kill(signal);
+    else signalChild(this.#child, signal);
   }
 
   /** Sends SIGKILL and waits for the exit. */

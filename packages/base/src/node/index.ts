@@ -24,6 +24,7 @@ export {
   PLATFORM,
   requestStop,
   STOP_MESSAGE,
+  signalChild,
   UnsupportedPlatformError,
 } from "./platform.ts";
 

@@ -1,7 +1,7 @@
 // What differs between operating systems and JavaScript runtimes. README.md has the support matrix.
 import type { ChildProcess } from "node:child_process";
 import { constants } from "node:fs";
-import { HoldfastError } from "../error.ts";
+import { codeOf, HoldfastError } from "../error.ts";
 
 const { platform } = process;
 
@@ -68,11 +68,25 @@ export function diskReadCount(): number | undefined {
   return usage && usage.fsRead + usage.majorPageFault;
 }
 
+/**
+ * Like `child.kill`, which on Deno works only once and replaces the exit code
+ * (findings/deno-signals-a-child-only-once.sh). Does nothing after the child's exit.
+ */
+export function signalChild(child: ChildProcess | undefined, signal: NodeJS.Signals): void {
+  if (child?.pid === undefined || child.exitCode !== null || child.signalCode !== null) return;
+  if (!("deno" in process.versions)) return void child.kill(signal);
+  try {
+    process.kill(child.pid, signal);
+  } catch (error) {
+    if (codeOf(error) !== "ESRCH") throw error;
+  }
+}
+
 /** Takes the place of SIGTERM on Windows. */
 export const STOP_MESSAGE = "holdfast:stop";
 
 /** Asks a node to stop gracefully. On Windows, a child without an IPC channel is terminated. */
 export function requestStop(child: ChildProcess): void {
-  if (PLATFORM.isPosix || !child.connected) child.kill("SIGTERM");
+  if (PLATFORM.isPosix || !child.connected) signalChild(child, "SIGTERM");
   else child.send(STOP_MESSAGE, () => undefined);
 }

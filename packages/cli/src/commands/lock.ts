@@ -1,5 +1,6 @@
 import { constants } from "node:os";
 import { messageOf, toHex } from "@holdfast/base";
+import { signalChild } from "@holdfast/base/node";
 import type { Lock } from "@holdfast/client";
 // Unlike Node's own, it starts `.cmd` scripts such as `npm` on Windows.
 import spawn from "cross-spawn";
@@ -102,8 +103,8 @@ function runWhile(
     const child = spawn(program, args, { stdio: "inherit", env: { ...env, ...variables } });
     let kill: NodeJS.Timeout | undefined;
     const end = (): void => {
-      child.kill("SIGTERM");
-      kill = setTimeout(() => child.kill("SIGKILL"), KILL_AFTER_MS);
+      signalChild(child, "SIGTERM");
+      kill = setTimeout(() => signalChild(child, "SIGKILL"), KILL_AFTER_MS);
     };
     signal.addEventListener("abort", end, { once: true });
     const settle = (): void => {

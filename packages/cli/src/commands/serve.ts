@@ -1,4 +1,3 @@
-import { assertRuntimeRunsNodes } from "@holdfast/base/node";
 import {
   formatClusterConfig,
   loadClusterConfig,
@@ -31,7 +30,6 @@ export async function serve(terminal: Terminal, options: ServeOptions): Promise<
   let ending: EndingNode = { node: options.node, logLevel: check ? "silent" : options.logLevel };
   const report = (failure: unknown) => reportFatal(terminal, failure, ending);
   try {
-    assertRuntimeRunsNodes();
     const readConfig = async () =>
       resolveNodeConfig({
         config: await loadClusterConfig(options.config),

@@ -1,6 +1,7 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { HoldfastError, type Logger, messageOf, type Outcome } from "@holdfast/base";
+import { assertRuntimeRunsNodes } from "@holdfast/base/node";
 import type { ClusterConfig, ResolvedNodeConfig } from "@holdfast/config";
 import type { NodeSupervisor, RunningNode, StartOptions } from "@holdfast/server";
 import { EXIT } from "../exit-codes.ts";
@@ -54,6 +55,7 @@ export async function serveNode(
   resolved: ResolvedNodeConfig,
   { report, endsWhenRemoved = false, ...options }: ServeNodeOptions,
 ): Promise<number> {
+  assertRuntimeRunsNodes();
   const endNow = (failure: unknown) => {
     send({ kind: "failed", message: messageOf(failure) });
     report(failure);

@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { backoffMs } from "@holdfast/base";
-import { PLATFORM, requestStop } from "@holdfast/base/node";
+import { PLATFORM, requestStop, signalChild } from "@holdfast/base/node";
 import type { NodeConfig, ProcessFault } from "@holdfast/config";
 import type { NodeLog } from "./node-log.ts";
 
@@ -123,20 +123,20 @@ export class SupervisedNode {
     if (this.#stopping) return;
     this.#continue();
     if (fault?.state === "paused") {
-      this.#child?.kill("SIGSTOP");
+      signalChild(this.#child, "SIGSTOP");
       this.#resume = setTimeout(() => this.#continue(), fault.forMs);
     } else if (this.#child === undefined) {
       clearTimeout(this.#restart);
       this.#restart = setTimeout(() => this.start(), fault?.forMs ?? 0);
     } else if (fault !== undefined) {
       this.#downForMs = fault.forMs;
-      this.#child.kill("SIGKILL");
+      signalChild(this.#child, "SIGKILL");
     }
   }
 
   #continue(): void {
     clearTimeout(this.#resume);
-    if (PLATFORM.isPosix) this.#child?.kill("SIGCONT");
+    if (PLATFORM.isPosix) signalChild(this.#child, "SIGCONT");
   }
 
   /**
@@ -149,7 +149,7 @@ export class SupervisedNode {
     const child = this.#child;
     if (child !== undefined) {
       requestStop(child);
-      const kill = setTimeout(() => child.kill("SIGKILL"), KILL_AFTER_MS);
+      const kill = setTimeout(() => signalChild(child, "SIGKILL"), KILL_AFTER_MS);
       await this.#ended;
       clearTimeout(kill);
     }
@@ -160,7 +160,7 @@ export class SupervisedNode {
   kill(): void {
     this.#stopping = true;
     clearTimeout(this.#restart);
-    this.#child?.kill("SIGKILL");
+    signalChild(this.#child, "SIGKILL");
   }
 
   #scheduleRestart(how: string, ranForMs: number): void {
