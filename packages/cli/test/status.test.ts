@@ -357,9 +357,7 @@ test("a follower with a full disk does not count as working", () => {
     /^DEGRADED: can lose no node \(critical: n1, n3\); 2 of 3 .*; n2 has a full disk$/,
   );
   expect(two).toMatchObject({ state: "bad", acceptsWrites: false });
-  expect(two.sentence).toMatch(
-    /^NO SPACE: .* on n2 or n3; reads and deletions still work$/,
-  );
+  expect(two.sentence).toMatch(/^NO SPACE: .* on n2 or n3; reads and deletions still work$/);
 });
 
 test("a follower that does not catch up does not count as working", () => {

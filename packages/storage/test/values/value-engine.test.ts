@@ -444,7 +444,8 @@ describe("damage", () => {
 test("point reads of the engine and of an older snapshot each see their own version", async () => {
   const { engine } = await openValues(new MemoryEngine(), new MemoryFiles());
   const [before, after] = [rowsOf(2, 1_000, 1), rowsOf(1, 1_000, 2)];
-  const valuesIn = (reads: EngineReads) => before.map(({ key }) => reads.getSync(key)).map((value) => value && Uint8Array.from(value));
+  const valuesIn = (reads: EngineReads) =>
+    before.map(({ key }) => reads.getSync(key)).map((value) => value && Uint8Array.from(value));
   await engine.writeDurably(before);
   const snapshot = engine.snapshot();
   onTestFinished(() => snapshot.close());
