@@ -23,7 +23,7 @@ test("join adds a node without changes on the others, and starts it again after 
   await using first = new RunningCommand([...command, "--data", data, "--zone", "c"]);
   await eventually(votes, { within: STARTS_WITHIN_MS, what: "n4 votes" });
   const { stdout: status } = await holdfast(["--endpoints", address, "status"]);
-  expect(status).toMatch(new RegExp(`^${client} +[0-9a-f]+ +c `, "m"));
+  expect(status).toMatch(new RegExp(`^n4 +${client} +[0-9a-f]+ +c `, "m"));
   first.signal("SIGTERM");
   expect(await first.exited).toBe(0);
   // The node at this address is not needed any more.

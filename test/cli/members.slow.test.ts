@@ -124,7 +124,7 @@ test("a learner is added, receives the data, does not vote, is promoted and remo
   expect(written).toMatchObject({ code: 0, stderr: "" });
   expect(await prints("get", "through")).toContain("a learner");
   expect(status).toMatch(/^HEALTHY: can lose any 1 node; 3 of 3 nodes take part/);
-  expect(status).toMatch(new RegExp(`^${node.client} +[0-9a-f]+ +standby `, "m"));
+  expect(status).toMatch(new RegExp(`^${node.id} +${node.client} +[0-9a-f]+ +standby `, "m"));
   expect(promoted).toMatch(new RegExp(`^${node.id} votes now\\n`));
   expect(removed).toContain(`${node.id} is removed\n`);
   expect(rowsOf(removed).map(([, name]) => name)).toEqual(["n1", "n2", "n3"]);

@@ -14,8 +14,8 @@ function run(endpoint: string, ...args: readonly string[]): Promise<CommandResul
 test("status shows the zone of each node", async () => {
   const { stdout } = await run(cluster().endpoints[0] ?? "", "status");
 
-  const zones = cluster().nodes.map(({ client }) =>
-    new RegExp(`^${client} +[0-9a-f]+ +(\\w+) `, "m").exec(stdout)?.at(1),
+  const zones = cluster().nodes.map(({ id, client }) =>
+    new RegExp(`^${id} +${client} +[0-9a-f]+ +(\\w+) `, "m").exec(stdout)?.at(1),
   );
   expect(zones).toEqual(["east", "west", "west"]);
 });

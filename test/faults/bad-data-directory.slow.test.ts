@@ -107,7 +107,7 @@ test("a log that this user may not read is refused, and the error says so", asyn
   // Without these capabilities, the modes of files apply to root too.
   const enter = isRoot ? ["setpriv", "--bounding-set=-dac_override,-dac_read_search"] : [];
 
-  expect(await startRefused(enter)).toContain("this user has no permission to read and write it");
+  expect(await startRefused(enter)).toContain("this user needs read and write access");
 });
 
 test.each(isAll ? SERVED : SERVED.slice(0, 1))(
