@@ -12,9 +12,10 @@ const CHECKS_PER_TRIM = 15;
 /** The used part of the young generation at which a check collects it. */
 const YOUNG_BYTES = 2 * 1024 * 1024;
 /**
- * Node 20's default. With the 64 KiB of later versions, one surviving buffer pins eight times more.
+ * The slabs of `Buffer.allocUnsafe`. Under light load a single surviving buffer pins a whole slab.
+ * Under heavy load small slabs cost a list 5% of its CPU time.
  */
-const BUFFER_POOL_BYTES = 8 * 1024;
+const BUFFER_POOL_BYTES = { light: 8 * 1024, heavy: Buffer.poolSize };
 
 /**
  * Keeps a lightly loaded node small (decision 79). V8 enlarges the young generation with the total
@@ -32,7 +33,6 @@ export class MemoryTrimmer {
   #lightChecks = 0;
 
   constructor(clock: Clock, chunks: ChunkPool) {
-    Buffer.poolSize = BUFFER_POOL_BYTES;
     this.#chunks = chunks;
     this.#task = new RepeatedTask(clock, () => {
       this.#check();
@@ -51,6 +51,7 @@ export class MemoryTrimmer {
     this.#cpuMs = (user + system) / 1000;
     const isLight = this.#cpuMs - beforeMs <= LIGHT_CPU_SHARE * CHECK_MS;
     this.#lightChecks = isLight ? this.#lightChecks + 1 : 0;
+    Buffer.poolSize = isLight ? BUFFER_POOL_BYTES.light : BUFFER_POOL_BYTES.heavy;
     if (!isLight) return;
     if (youngBytes() > YOUNG_BYTES) {
       this.#collect ??= exposeCollector();
