@@ -45,6 +45,7 @@ export class BystanderPhases {
     const client = this.#client;
     await cluster.runUntilResolved(client.grantLeases(), REQUEST_MS);
     this.#repeat(1_500, () => client.keepAlive());
+    this.#repeat(1_500, () => client.keepAliveThroughLog());
     this.#repeat(BULK_LOAD.everyMs, () => client.lockAndUnlock());
     this.#repeat(500, () => client.compact());
     this.#startBulkWriters();

@@ -44,6 +44,16 @@ export class Bystander {
     ensure(!ttls.includes(0), "I64", () => "a lease expired despite its keep-alives");
   }
 
+  /** Takes the path of each renewal after an election, or in a mixed-version cluster. */
+  async keepAliveThroughLog(): Promise<void> {
+    await this.#write("logged keep-alive", () => {
+      const { replica, time } = this.#endpoint.process ?? {};
+      const call = { deadline: (time?.now() ?? 0) + CALL_MS };
+      if (replica === undefined) throw new Error("the node does not run");
+      return replica.propose({ kind: "lease-renew", ids: this.#leases }, call);
+    });
+  }
+
   async lockAndUnlock(): Promise<void> {
     const [lease = 0n] = this.#leases;
     const name = `lock/${lease.toString(16)}`;

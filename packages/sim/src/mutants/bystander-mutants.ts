@@ -56,5 +56,5 @@ export const BYSTANDER_MUTANTS: readonly Mutant[] = BUGS.map((bug) => ({
   ...bug,
   from: "decisions 11, 16, 22 and 84",
   seenBy: ["I64"],
-  seeds: 10,
+  seeds: 20,
 }));
