@@ -51,7 +51,7 @@ test.each([
 ])("a node is restored to a directory %s", async (_what, name, place) => {
   await mkdir(at("elsewhere"));
   await mkdir(at("volume/lost+found"), { recursive: true });
-  await symlink(at("elsewhere"), at("link"), "junction");
+  if (name === "link") await symlink(at("elsewhere"), at("link"), "junction");
 
   await expect(restore([`${directory}/${name}`])).resolves.toMatchObject({ revision: 6 });
 

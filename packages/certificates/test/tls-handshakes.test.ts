@@ -35,7 +35,7 @@ async function openPort({
   readonly timeoutMs?: number;
 } = {}) {
   const directory = await mkdtemp(join(tmpdir(), "holdfast-tls-"));
-  onTestFinished(() => rm(directory, { recursive: true, force: true }));
+  onTestFinished(() => rm(directory, { recursive: true, force: true, maxRetries: 5 }));
   const paths = {
     certFile: join(directory, "node.crt"),
     keyFile: join(directory, "node.key"),

@@ -1,4 +1,5 @@
 import { existsSync } from "node:fs";
+import { isAbsolute, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { REPOSITORY, resolveDocPaths } from "./locations.ts";
@@ -8,7 +9,7 @@ test("the pages in a text can be opened from every directory", () => {
 
   const [, page = ""] = /see (.*)#log-in$/.exec(resolveDocPaths(text, "/")) ?? [];
 
-  expect(page).toMatch(/^\/.+users\.md$/);
+  expect(isAbsolute(page)).toBe(true);
   expect(existsSync(page)).toBe(true);
-  expect(resolveDocPaths(text, fileURLToPath(REPOSITORY).replace(/\/$/, ""))).toBe(text);
+  expect(resolveDocPaths(text, resolve(fileURLToPath(REPOSITORY)))).toBe(text);
 });

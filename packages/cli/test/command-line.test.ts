@@ -131,7 +131,10 @@ test("a malformed transaction is refused with the number of its line, before any
   expect(exitCode).toBe(1);
 });
 
-test("nodes are not started if a port is in use, and the error names the process", async () => {
+test("nodes are not started if a port is in use, and the error names the process", async ({
+  skip,
+}) => {
+  skip(process.platform !== "linux", "needs Linux: /proc names the process");
   const port = await listen(0);
   const file = temporaryFile(
     "cluster.yaml",

@@ -34,7 +34,8 @@ test("evictions do not disturb reads in flight", async () => {
   expect(await Promise.all(reads)).toEqual([0, 1, 2, 3, 4]);
 });
 
-test("only unsynced and recently used files stay open", async () => {
+test("only unsynced and recently used files stay open", async ({ skip }) => {
+  skip(process.platform === "win32", "needs POSIX: deletes open files");
   const { files, deleteAll } = await openFiles();
   await files[0]?.writeAt(1, Uint8Array.of(1));
   for (const file of files) file.readAtSync(0, 1);

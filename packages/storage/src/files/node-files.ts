@@ -45,7 +45,9 @@ export function nodeFiles(
     open: (path, options) => openNodeFile(at(path), options, checkWriter, cache),
     rename: (from, to) => rename(at(from), at(to)).catch((cause) => fail(cause, at(to))),
     unlink: (path) => unlink(at(path)).catch(ignoreMissing),
-    removeDirectory: (directory) => rm(at(directory), { recursive: true, force: true }),
+    // Windows fails this while a file is open, such as a table that a recent read has used.
+    removeDirectory: (directory) =>
+      rm(at(directory), { recursive: true, force: true, maxRetries: 5 }),
     syncDirectory: (directory) => syncDirectory(at(directory)),
     freeBytes: async () => {
       try {

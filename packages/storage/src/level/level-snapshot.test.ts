@@ -124,7 +124,8 @@ const READS: Record<string, (snapshot: EngineSnapshot) => Promise<unknown>> = {
 };
 
 describe.each([0, 2])("after %i batches, a table that cannot be opened fails", (batches) => {
-  test.each(Object.entries(READS))("%s", async (_, read) => {
+  test.for(Object.entries(READS))("%s", async ([, read], { skip }) => {
+    skip(process.platform === "win32", "needs POSIX: deletes open files");
     const directory = await mkdtemp(join(tmpdir(), "holdfast-snapshot-"));
     const first = await openLevelEngine(directory);
     // The row with the empty key gets a table of its own, which is the only one that the next

@@ -4,7 +4,8 @@ import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { OPEN_TABLE_MS, OPEN_TABLES_MAX, TableFiles } from "./table-files.ts";
 
-test("keeps a limited number of files open, for a limited time", async () => {
+test("keeps a limited number of files open, for a limited time", async ({ skip }) => {
+  skip(process.platform === "win32", "needs POSIX: deletes open files");
   const directory = await mkdtemp(join(tmpdir(), "holdfast-table-files-"));
   const paths = Array.from({ length: OPEN_TABLES_MAX + 2 }, (_, at) => join(directory, `${at}`));
   for (const path of paths) await writeFile(path, "ab");

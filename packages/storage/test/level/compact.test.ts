@@ -63,7 +63,8 @@ test("LevelDB frees the space of deleted rows when no snapshot needs them", asyn
     expect(await engine.compact?.()).toEqual({ heldUntil: undefined });
     await later.close();
     expect(await engine.approximateBytes()).toBeLessThan(MIB);
-    expect(await bytesIn(directory)).toBeLessThan(MIB);
+    // Windows lists a deleted file until it is closed.
+    await expect.poll(() => bytesIn(directory)).toBeLessThan(MIB);
   } finally {
     await engine.close();
     await rm(directory, { recursive: true });

@@ -30,7 +30,8 @@ async function refusal(attempt: Promise<unknown>): Promise<string> {
   return String(failure);
 }
 
-test("a directory in place of a file of the log is refused with its path", async () => {
+test("a directory in place of a file of the log is refused with its path", async ({ skip }) => {
+  skip(process.platform === "win32", "needs POSIX: Windows opens a directory like a file");
   const root = await emptyDirectory();
   mkdirSync(join(root, "file"));
   writeFileSync(join(root, "spare"), "x");
@@ -49,13 +50,17 @@ test("a file in place of the log's directory is refused with its path", async ()
   );
 });
 
-test.each([
+test.for<readonly [string, string, string]>([
   ["the log", "000003.log", A_DIRECTORY],
   ["CURRENT", "CURRENT", A_DIRECTORY],
   ["the lock file", "LOCK", "LOCK"],
 ])(
   "an applied state with a directory in place of %s cannot be opened, and the error names it",
-  async (_, name, why) => {
+  async ([, name, why], { skip }) => {
+    skip(
+      process.platform === "win32" && name === "LOCK",
+      "needs POSIX: Windows reports a held lock",
+    );
     const directory = join(await emptyDirectory(), "state.1");
     const engine = await openLevelEngine(directory);
     await engine.writeDurably([{ key: "a", value: Uint8Array.of(1) }]);

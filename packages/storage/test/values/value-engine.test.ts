@@ -382,7 +382,8 @@ describe("damage", () => {
     expect(scrubbedBytes).toBeGreaterThanOrEqual(200_000);
   });
 
-  test("the scrub recovers deleted files from their open descriptors", async () => {
+  test("the scrub recovers deleted files from their open descriptors", async ({ skip }) => {
+    skip(process.platform === "win32", "needs POSIX: deletes open files");
     const path = await realDirectory();
     const files = nodeFiles(path);
     const open = async () =>
@@ -400,7 +401,8 @@ describe("damage", () => {
     await reopened.close();
   });
 
-  test("the scrub reports a deleted table", async () => {
+  test("the scrub reports a deleted table", async ({ skip }) => {
+    skip(process.platform === "win32", "needs POSIX: deletes open files");
     const path = await realDirectory();
     const engine = await openLevelEngine(path);
     onTestFinished(() => engine.close());
