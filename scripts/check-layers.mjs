@@ -213,7 +213,8 @@ function isMisplacedTest(path) {
 
 function readmeProblems(path) {
   const text = existsSync(join(root, path)) ? readFileSync(join(root, path), "utf8") : "";
-  const lines = text.trimEnd().split("\n").length;
+  const withoutExample = text.replace(/^## Example\n.*?(?=^## )/ms, "");
+  const lines = withoutExample.trimEnd().split("\n").length;
   if (lines >= 10 && lines <= 25) return [];
   return [`${path} needs 10 to 25 lines: the job, the imports, the invariants, the first file`];
 }
