@@ -180,7 +180,7 @@ const FULL_FILE = planFile({ seed: 7, plan: FULL });
 
 test.each<[string, string, string, string]>([
   ["without JSON", "{", "", "it is not JSON"],
-  ["of another version", "plan-9", "plan-1", 'its format is "holdfast-sim-plan-1"'],
+  ["of another version", "plan-10", "plan-1", 'its format is "holdfast-sim-plan-1"'],
   ["without a seed", '"seed": 7', '"seed": "7"', "seed is not an integer"],
   ["without nodes", '"nodes": 5', '"nodes": 0', "it has no nodes"],
   ["with too many machines", '"nodes": 5', '"nodes": 50', "it has 53 machines, more than 20"],
