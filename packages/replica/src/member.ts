@@ -27,7 +27,7 @@ import type { NodeLocalities } from "./peers/node-localities.ts";
 import type { PeerPresence } from "./peers/peer-presence.ts";
 import type { PeerRequests } from "./peers/peer-requests.ts";
 import { PeerSet } from "./peers/peer-set.ts";
-import type { DiskSpace } from "./ports/disk-space.ts";
+import { type DiskSpace, isDiskTight } from "./ports/disk-space.ts";
 import type { DiskObserver, SnapshotObserver } from "./ports/observers.ts";
 import type { PeerMessage, SnapshotAnswer, SnapshotRequest } from "./ports/peer-messages.ts";
 import type { ConfiguredNode, PeerNetwork } from "./ports/peer-network.ts";
@@ -265,6 +265,16 @@ export class Member {
     this.#corruptionCheck.start();
     this.#reports.start();
     this.#advanced(this.state.applied);
+    const recovered = this.state.applied;
+    this.#compactOnTightDisk(recovered);
+    this.#parts.diskSpace.onChange(() => this.#compactOnTightDisk(recovered));
+  }
+
+  /** A full disk may stop all flushes of the state, which otherwise trigger log compaction. */
+  #compactOnTightDisk(recovered: LogIndex): void {
+    if (!isDiskTight(this.#parts.diskSpace)) return;
+    const index = Math.max(recovered, this.state.files.store.durableIndex);
+    this.core.enqueue({ kind: "state-durable", index, isDiskTight: true });
   }
 
   received(messages: readonly PeerMessage[]): void {

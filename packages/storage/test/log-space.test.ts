@@ -2,6 +2,7 @@ import { silentLogger } from "@holdfast/base";
 import { expect, test } from "vitest";
 import { MemoryFiles } from "../src/memory/memory-files.ts";
 import { DiskFullError } from "../src/storage-errors.ts";
+import type { WalWrite } from "../src/wal/wal-records.ts";
 import { WriteAheadLog } from "../src/wal/write-ahead-log.ts";
 import { append, entry, openLog, readAll, SECTOR } from "./log-fixture.ts";
 import { ManualClock, realEventLoop } from "./manual-time.ts";
@@ -97,9 +98,9 @@ test("an append that needs a segment waits for disk space and loses nothing", as
   const files = new MemoryFiles({ capacityBytes: SEGMENT + 1_000 });
   const clock = new ManualClock();
   const log = await openLimited(files, { clock });
-  await appendAll(log, 1, 7);
+  await appendAll(log, 1, 6);
   let isDone = false;
-  const waiting = log.append([append(entry(8, 1, LARGE))]).then(() => {
+  const waiting = log.append([append(entry(7, 1, LARGE))]).then(() => {
     isDone = true;
   });
   await settled();
@@ -112,7 +113,73 @@ test("an append that needs a segment waits for disk space and loses nothing", as
   await waiting;
 
   const { log: again } = await openLog(files.clone());
-  expect(await readAll(again)).toHaveLength(8);
+  expect(await readAll(again)).toHaveLength(7);
+});
+
+/** Fills a disk of three segments, and returns an append that waits for a fourth. */
+async function blockedAppend(last: (index: number) => readonly WalWrite[]) {
+  const files = new MemoryFiles({ capacityBytes: 3 * SEGMENT + 1_000 });
+  const clock = new ManualClock();
+  const log = await openLimited(files, { clock });
+  const state = { isDone: true, index: 0 };
+  while (state.isDone) {
+    state.isDone = false;
+    // Entries of one sector fill the segments completely.
+    const writes = [append(entry(++state.index)), ...last(state.index)];
+    log.append(writes).then(
+      () => Object.assign(state, { isDone: true }),
+      () => undefined,
+    );
+    await settled();
+  }
+  const retry = async (): Promise<void> => {
+    for (let count = 0; count < 2; count++) {
+      clock.advance(250);
+      await settled();
+    }
+  };
+  return { files, log, state, retry };
+}
+
+function compaction(index: number) {
+  return { group: 1, compact: { index, term: 1, membership: new Uint8Array(100) } };
+}
+
+test("a compaction overtakes an append that waits for disk space, and frees a segment for it", async () => {
+  const { files, log, state, retry } = await blockedAppend(() => []);
+
+  log.announceCompaction(compaction(25));
+  await retry();
+
+  expect(state.isDone).toBe(true);
+  const { log: reopened } = await openLog(files.clone());
+  expect(await readAll(reopened)).toHaveLength(state.index - 25);
+});
+
+test("a compaction that frees no segment leaves the reserved sectors to a later one", async () => {
+  const { log, state, retry } = await blockedAppend(() => []);
+  log.announceCompaction(compaction(3));
+  await retry();
+  expect(state.isDone).toBe(false);
+
+  log.announceCompaction(compaction(25));
+  await retry();
+
+  expect(state.isDone).toBe(true);
+});
+
+test("the compactions that were overtaken are skipped", async () => {
+  const { files, log, state, retry } = await blockedAppend((index) =>
+    index > 2 ? [compaction(2)] : [],
+  );
+  log.announceCompaction(compaction(25));
+  await retry();
+
+  await log.append([compaction(20), compaction(25), append(entry(state.index + 1))]);
+
+  const { log: reopened } = await openLog(files.clone());
+  expect(reopened.head(1).compacted.index).toBe(25);
+  expect(reopened.lastIndex(1)).toBe(state.index + 1);
 });
 
 test("a waiting append fails when the member stops", async () => {

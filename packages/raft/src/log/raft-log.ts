@@ -25,6 +25,8 @@ export class RaftLog {
   readonly #runs: TermRuns;
   readonly #tail: Tail;
   readonly #trailing: TrailingBytes;
+  /** The last index at startup. {@link beyondTrailing} does not know the sizes up to here. */
+  readonly lastRestored: LogIndex;
   /** Entries that have not been handed out for writing. */
   #unflushed: Entry[] = [];
   #commit: LogIndex;
@@ -39,6 +41,7 @@ export class RaftLog {
     this.#trailing = new TrailingBytes(trailingBytes);
     this.#commit = Math.max(restored.commit, restored.compacted.index);
     this.#durable = restored.lastIndex;
+    this.lastRestored = restored.lastIndex;
     assert(
       this.#commit <= restored.lastIndex,
       "the log has lost durable entries: it ends before the commit index",

@@ -21,7 +21,9 @@ export function onStateDurable(state: RaftState, applied: LogIndex, isDiskTight 
   }
   const ready = Math.min(applied, log.applicable);
   const trailingBytes = options.trailingBytes * (isDiskTight ? TIGHT_DISK_SHARE : 1);
-  const beyondBytes = Math.min(ready, log.beyondTrailing(trailingBytes));
+  // Entries from before a restart have unknown sizes, so they may be what fills the disk.
+  const unmeasured = isDiskTight ? log.lastRestored : 0;
+  const beyondBytes = Math.min(ready, Math.max(unmeasured, log.beyondTrailing(trailingBytes)));
   const trailing = Math.max(ready - options.trailingEntries, beyondBytes);
   const hardLimit = Math.min(ready, log.beyondTrailing(retainedBytesMax(state)));
   const floor = isDiskTight ? neededFloorOf(state) : floorOf(state);

@@ -177,3 +177,22 @@ describe("installing a snapshot (Raft, figure 13)", () => {
     expect(cluster.network).toMatchObject([{ kind: "append-accepted", match: 6 }]);
   });
 });
+
+test.each([
+  { isDiskTight: false, isCompacted: false },
+  { isDiskTight: true, isCompacted: true },
+])("a restarted member compacts its recovered log only on a tight disk: %o", (row) => {
+  const cluster = new RaftCluster();
+  const leader = cluster.elect();
+  for (let at = 0; at < 30; at++) cluster.propose(leader.id, `v${at}`);
+  cluster.advance(500);
+  const { commit: index } = leader.raft.status();
+  const { id } = cluster.node(leader.id === 1 ? 2 : 1);
+  cluster.crash(id);
+  cluster.restart(id);
+  cluster.advance(500);
+
+  cluster.step(id, { kind: "state-durable", index, isDiskTight: row.isDiskTight });
+
+  expect(cluster.node(id).raft.status().compacted).toBe(row.isCompacted ? index : 0);
+});

@@ -54,6 +54,10 @@ export class LogWriter {
 
   /** Enqueues `persisted` in the core when the batch is durable. */
   write(batch: PersistBatch): void {
+    if (batch.compact !== undefined) {
+      const compact = this.#logStart(batch.compact.upTo, batch.compact.membership);
+      this.#parts.log.announceCompaction({ group: FIRST_GROUP, compact });
+    }
     this.#queue.push(batch);
     this.#writing ??= this.#writeQueue();
   }

@@ -167,11 +167,13 @@ export class SegmentFiles {
   /**
    * Returns a file of at least `bytesMin` for the segment `number`. Uses a spare, or waits until
    * one can be created.
+   *
+   * @param freeSpace Called after each attempt that found too little disk space.
    */
-  async take(number: number, bytesMin = 0): Promise<Segment> {
+  async take(number: number, bytesMin = 0, freeSpace?: () => Promise<void>): Promise<Segment> {
     const { files, directory, segmentBytes } = this.#options;
     const usual = Math.min(number === 1 ? FIRST_SEGMENT_BYTES : Infinity, this.usualBytes);
-    await this.#waitForSpare(bytesMin <= usual ? usual : segmentBytes);
+    await this.#waitForSpare(bytesMin <= usual ? usual : segmentBytes, freeSpace);
     const fitting = this.#spares.findIndex(
       (one) => one.size >= bytesMin && !hasSameMarker(one, number),
     );
@@ -238,7 +240,7 @@ export class SegmentFiles {
    * Waits until there is a spare, and creates one of `bytes` if there is none. Waiting for disk
    * space is safe because no part of the next frame was written yet.
    */
-  async #waitForSpare(bytes: number): Promise<void> {
+  async #waitForSpare(bytes: number, freeSpace?: () => Promise<void>): Promise<void> {
     for (;;) {
       const making = this.#work.then(() => this.#createSpareIfNone(bytes));
       this.#work = making.catch(() => undefined);
@@ -250,7 +252,8 @@ export class SegmentFiles {
         if (!isNoRoom || !this.#mayWait) throw failure;
         this.#reportShortage(failure);
       }
-      await this.#pause();
+      await freeSpace?.();
+      if (this.#mayWait) await this.#pause();
     }
   }
 

@@ -76,3 +76,9 @@ export interface WalRecovered {
   /** An incomplete last write, which was removed. It was never acknowledged. */
   readonly torn: { readonly file: string; readonly offset: number } | undefined;
 }
+
+/** A write that only compacts the log. */
+export interface WalCompaction {
+  readonly group: GroupId;
+  readonly compact: NonNullable<WalWrite["compact"]>;
+}

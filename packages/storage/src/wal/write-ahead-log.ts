@@ -10,6 +10,7 @@ import { SEGMENT_BYTES_MIN, type Segment, SegmentFiles } from "./segment-files.t
 import type { FrameExpected } from "./segment-scan.ts";
 import {
   encodedSegmentRecordSize,
+  encodedWriteSize,
   encodeSegmentRecord,
   encodeWrite,
   type SegmentRecord,
@@ -21,7 +22,13 @@ import {
   type WalStats,
   type WriteAheadLogOptions,
 } from "./wal-options.ts";
-import type { WalEntry, WalGroupHead, WalRecovered, WalWrite } from "./wal-records.ts";
+import type {
+  WalCompaction,
+  WalEntry,
+  WalGroupHead,
+  WalRecovered,
+  WalWrite,
+} from "./wal-records.ts";
 
 const PLACES_PER_READ = 1024;
 /** After a failure to recycle a segment this many calls pass before the next attempt. */
@@ -49,6 +56,9 @@ export class WriteAheadLog {
   #retireCallsToSkip = 0;
   #failure: unknown;
   #frames = 0;
+  #announced: WalCompaction | undefined;
+  /** The last compaction that was written ahead of its append. */
+  #overtaking: WalCompaction | undefined;
 
   private constructor(files: SegmentFiles, options: ResolvedWalOptions, recovered: RecoveredLog) {
     this.#files = files;
@@ -182,6 +192,15 @@ export class WriteAheadLog {
   }
 
   /**
+   * Announces a compaction of durable entries that the current or a later append contains. If an
+   * append waits for disk space meanwhile, the compaction is written first, so that its segments
+   * can be recycled. Otherwise a WAL that fills its own disk could never shrink (decision 16).
+   */
+  announceCompaction(compaction: WalCompaction): void {
+    this.#announced = compaction;
+  }
+
+  /**
    * Reads the entries from `from` to `to` inclusive: at least one, then as many as fit into
    * `bytesMax`. It may return fewer.
    *
@@ -237,11 +256,54 @@ export class WriteAheadLog {
 
   async #appendFrame(frame: PlannedFrame): Promise<void> {
     const size = frameBytes(frame.bytes);
-    const staged = this.#stage(frame.writes);
-    const fits = (segment: Segment): boolean => segment.tail + size <= segment.size;
     let segment = this.#segments.at(-1);
-    if (segment === undefined || !fits(segment)) segment = await this.#beginSegment(size);
-    assert(fits(segment), "a frame fits into its segment");
+    if (segment === undefined || segment.tail + size + this.#reservedBytes() > segment.size)
+      segment = await this.#beginSegment(size);
+    assert(segment.tail + size <= segment.size, "a frame fits into its segment");
+    await this.#commitFrame(segment, this.#withoutOvertaken(frame));
+  }
+
+  /** The space at the end of the current segment that is kept for an announced compaction. */
+  #reservedBytes(): number {
+    const mayHaveToWait = this.#options.clock !== undefined && !this.#files.spareReady;
+    return mayHaveToWait ? this.#segmentFrameBytes() : 0;
+  }
+
+  /** Writes the announced compaction if it frees a segment: there may be room for only one. */
+  async #compactEarly(): Promise<void> {
+    const write = this.#announced;
+    const current = this.#segments.at(-1);
+    if (write === undefined || current === undefined) return;
+    const { group, compact } = write;
+    const last = this.lastIndex(group);
+    if (compact.index <= this.head(group).compacted.index || compact.index > last) return;
+    const from = compact.index + 1;
+    const [needed] =
+      from > last ? [] : this.#index.find(group, { from, to: from, limit: 1 }).places;
+    const freedBytes = this.#segments
+      .filter(({ number }) => number < (needed?.segment ?? current.number))
+      .reduce((sum, { size }) => sum + size, 0);
+    const bytes = encodedWriteSize(write);
+    if (freedBytes < this.segmentBytes || current.tail + frameBytes(bytes) > current.size) return;
+    await this.#commitFrame(current, { writes: [write], bytes });
+    this.#overtaking = write;
+    this.#retire();
+  }
+
+  /** Drops the compactions that {@link #compactEarly} has superseded. */
+  #withoutOvertaken(frame: PlannedFrame): PlannedFrame {
+    if (this.#overtaking === undefined) return frame;
+    const { group, compact } = this.#overtaking;
+    const writes = frame.writes.map((write) =>
+      write.group === group && (write.compact?.index ?? Infinity) < compact.index
+        ? { ...write, compact: undefined }
+        : write,
+    );
+    return { writes, bytes: writes.reduce((sum, write) => sum + encodedWriteSize(write), 0) };
+  }
+
+  async #commitFrame(segment: Segment, frame: PlannedFrame): Promise<void> {
+    const staged = this.#stage(frame.writes);
     const offset = segment.tail;
     await this.#writeFrame(segment, "writes", frame.bytes, (out) => {
       for (const write of frame.writes) encodeWrite(out, write);
@@ -272,7 +334,8 @@ export class WriteAheadLog {
 
   async #beginSegment(frameSize: number): Promise<Segment> {
     const number = (this.#segments.at(-1)?.number ?? 0) + 1;
-    const segment = await this.#files.take(number, this.#segmentFrameBytes() + frameSize);
+    const bytesMin = this.#segmentFrameBytes() + frameSize;
+    const segment = await this.#files.take(number, bytesMin, () => this.#compactEarly());
     const record = this.#segmentRecord(segment.size);
     await this.#writeFrame(segment, "segment", encodedSegmentRecordSize(record), (out) => {
       encodeSegmentRecord(out, record);
