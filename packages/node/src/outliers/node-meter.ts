@@ -29,6 +29,7 @@ export class NodeMeter {
   #written = { bytes: 0, since: 0 };
   #busyUntil: Millis = 0;
   #cpuMs: Millis = 0;
+  #lastStallMs: Millis = 0;
 
   /**
    * Records how late a timer fired, and returns the part that counts as a stall.
@@ -38,6 +39,7 @@ export class NodeMeter {
   timerFired(lateMs: Millis, cpuMs: Millis, now: Millis): Millis {
     const stallMs = Math.max(0, lateMs - Math.min(cpuMs - this.#cpuMs, OWN_WORK_MS_MAX));
     this.#cpuMs = cpuMs;
+    this.#lastStallMs = stallMs;
     this.#lag.add(lateMs, now);
     this.#stalls.add(stallMs, now);
     return stallMs;
@@ -71,11 +73,14 @@ export class NodeMeter {
     pendingMs: Millis,
     now: Millis,
   ): Pick<Vitals, "lagMs" | "peakLagMs" | "stallMs" | "fsyncMs" | "applyMs"> {
+    const isWriteStalled = pendingMs >= STALLED_DISK_MS;
+    // A starved process takes too few samples for a sustained value, so its disk would be blamed.
+    const isStarved = isWriteStalled && this.#lastStallMs >= pendingMs / 2;
     return {
       lagMs: this.#lag.sustained("mean", now) ?? 0,
       peakLagMs: this.#lag.sustained("max", now) ?? 0,
-      stallMs: this.#stalls.sustained("max", now),
-      fsyncMs: pendingMs >= STALLED_DISK_MS ? pendingMs : this.#fsyncs.sustained("mean", now),
+      stallMs: isStarved ? this.#lastStallMs : this.#stalls.sustained("max", now),
+      fsyncMs: isWriteStalled ? pendingMs : this.#fsyncs.sustained("mean", now),
       applyMs: this.#applies.sustained("max", now),
     };
   }
