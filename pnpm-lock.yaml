@@ -146,43 +146,43 @@ importers:
         version: 0.8.1
       '@holdfast/backup':
         specifier: workspace:*
-        version: link:packages/backup
+        version: link:packages/store/backup
       '@holdfast/base':
         specifier: workspace:*
-        version: link:packages/base
+        version: link:packages/shared/base
       '@holdfast/certificates':
         specifier: workspace:*
-        version: link:packages/certificates
+        version: link:packages/shared/certificates
       '@holdfast/chaos':
         specifier: workspace:*
-        version: link:packages/chaos
+        version: link:packages/testing/chaos
       '@holdfast/checker':
         specifier: workspace:*
-        version: link:packages/checker
+        version: link:packages/testing/checker
       '@holdfast/cli':
         specifier: workspace:*
-        version: link:packages/cli
+        version: link:packages/ops/cli
       '@holdfast/client':
         specifier: workspace:*
         version: link:packages/client
       '@holdfast/config':
         specifier: workspace:*
-        version: link:packages/config
+        version: link:packages/shared/config
       '@holdfast/protocol':
         specifier: workspace:*
-        version: link:packages/protocol
+        version: link:packages/shared/protocol
       '@holdfast/sim':
         specifier: workspace:*
-        version: link:packages/sim
+        version: link:packages/testing/sim
       '@holdfast/state-machine':
         specifier: workspace:*
-        version: link:packages/state-machine
+        version: link:packages/store/state-machine
       '@holdfast/storage':
         specifier: workspace:*
         version: link:packages/storage
       '@holdfast/testkit':
         specifier: workspace:*
-        version: link:packages/testkit
+        version: link:packages/testing/testkit
       '@keyv/test-suite':
         specifier: 2.1.2
         version: 2.1.2(@opentelemetry/api@1.9.1)(@types/node@20.19.43)(keyv@5.6.0)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
@@ -259,160 +259,82 @@ importers:
         specifier: 'catalog:'
         version: 4.6.7
 
-  packages/auth:
+  packages/client:
     dependencies:
       '@grpc/grpc-js':
         specifier: 'catalog:'
         version: 1.14.7
-      '@holdfast/base':
-        specifier: workspace:*
-        version: link:../base
-      '@holdfast/config':
-        specifier: workspace:*
-        version: link:../config
-      '@holdfast/grpc-server':
-        specifier: workspace:*
-        version: link:../grpc-server
       '@holdfast/protocol':
         specifier: workspace:*
-        version: link:../protocol
-      '@holdfast/replica':
+        version: link:../shared/protocol
+      '@opentelemetry/api':
+        specifier: 'catalog:'
+        version: 1.9.1
+      '@standard-schema/spec':
+        specifier: 1.1.0
+        version: 1.1.0
+    devDependencies:
+      '@holdfast/base':
         specifier: workspace:*
-        version: link:../replica
-      '@holdfast/service':
+        version: link:../shared/base
+      '@holdfast/certificates':
         specifier: workspace:*
-        version: link:../service
+        version: link:../shared/certificates
       '@holdfast/state-machine':
         specifier: workspace:*
-        version: link:../state-machine
-      '@holdfast/storage':
-        specifier: workspace:*
-        version: link:../storage
-      bcryptjs:
-        specifier: 'catalog:'
-        version: 3.0.3
-      jose:
-        specifier: 'catalog:'
-        version: 6.3.1
-    devDependencies:
-      '@holdfast/testkit':
-        specifier: workspace:*
-        version: link:../testkit
+        version: link:../store/state-machine
 
-  packages/backup:
+  packages/holdfast:
     dependencies:
-      '@aws-sdk/client-s3':
-        specifier: 'catalog:'
-        version: 3.1193.0
-      '@holdfast/base':
-        specifier: workspace:*
-        version: link:../base
-      '@holdfast/config':
-        specifier: workspace:*
-        version: link:../config
-      '@holdfast/keyspaces':
-        specifier: workspace:*
-        version: link:../keyspaces
-      '@holdfast/protocol':
-        specifier: workspace:*
-        version: link:../protocol
-      '@holdfast/raft':
-        specifier: workspace:*
-        version: link:../raft
-      '@holdfast/replica':
-        specifier: workspace:*
-        version: link:../replica
-      '@holdfast/state-machine':
-        specifier: workspace:*
-        version: link:../state-machine
-      '@holdfast/storage':
-        specifier: workspace:*
-        version: link:../storage
-      '@holdfast/transport':
-        specifier: workspace:*
-        version: link:../transport
-    devDependencies:
-      '@holdfast/testkit':
-        specifier: workspace:*
-        version: link:../testkit
-
-  packages/base: {}
-
-  packages/certificates:
-    dependencies:
-      '@holdfast/base':
-        specifier: workspace:*
-        version: link:../base
-      '@peculiar/x509':
-        specifier: 'catalog:'
-        version: 3.1.0(@peculiar/asn1-schema@3.1.1(asn1js@4.1.0))(asn1js@4.1.0)
-      reflect-metadata:
-        specifier: 'catalog:'
-        version: 0.2.2
-
-  packages/chaos:
-    dependencies:
-      '@holdfast/base':
-        specifier: workspace:*
-        version: link:../base
-      '@holdfast/checker':
-        specifier: workspace:*
-        version: link:../checker
       '@holdfast/client':
         specifier: workspace:*
         version: link:../client
-      '@holdfast/config':
+      '@holdfast/embedded':
         specifier: workspace:*
-        version: link:../config
+        version: link:../store/embedded
       '@holdfast/testkit':
         specifier: workspace:*
-        version: link:../testkit
-      yaml:
-        specifier: 'catalog:'
-        version: 2.9.1
-      zod:
-        specifier: 'catalog:'
-        version: 4.6.7
+        version: link:../testing/testkit
+    optionalDependencies:
+      '@node-rs/crc32':
+        specifier: 1.10.8
+        version: 1.10.8
+      koffi:
+        specifier: 3.3.6
+        version: 3.3.6
+      msgpackr-extract:
+        specifier: 3.0.7
+        version: 3.0.7
 
-  packages/checker:
-    dependencies:
-      '@holdfast/base':
-        specifier: workspace:*
-        version: link:../base
-    devDependencies:
-      '@holdfast/testkit':
-        specifier: workspace:*
-        version: link:../testkit
-
-  packages/cli:
+  packages/ops/cli:
     dependencies:
       '@holdfast/backup':
         specifier: workspace:*
-        version: link:../backup
+        version: link:../../store/backup
       '@holdfast/base':
         specifier: workspace:*
-        version: link:../base
+        version: link:../../shared/base
       '@holdfast/certificates':
         specifier: workspace:*
-        version: link:../certificates
+        version: link:../../shared/certificates
       '@holdfast/chaos':
         specifier: workspace:*
-        version: link:../chaos
+        version: link:../../testing/chaos
       '@holdfast/client':
         specifier: workspace:*
-        version: link:../client
+        version: link:../../client
       '@holdfast/config':
         specifier: workspace:*
-        version: link:../config
+        version: link:../../shared/config
       '@holdfast/health':
         specifier: workspace:*
         version: link:../health
       '@holdfast/server':
         specifier: workspace:*
-        version: link:../server
+        version: link:../../store/server
       '@holdfast/storage':
         specifier: workspace:*
-        version: link:../storage
+        version: link:../../storage
       cli-progress:
         specifier: 'catalog:'
         version: 3.12.0
@@ -431,7 +353,7 @@ importers:
     devDependencies:
       '@holdfast/testkit':
         specifier: workspace:*
-        version: link:../testkit
+        version: link:../../testing/testkit
       '@types/cli-progress':
         specifier: 'catalog:'
         version: 3.11.6
@@ -439,60 +361,20 @@ importers:
         specifier: 'catalog:'
         version: 6.0.6
 
-  packages/client:
-    dependencies:
-      '@grpc/grpc-js':
-        specifier: 'catalog:'
-        version: 1.14.7
-      '@holdfast/protocol':
-        specifier: workspace:*
-        version: link:../protocol
-      '@opentelemetry/api':
-        specifier: 'catalog:'
-        version: 1.9.1
-      '@standard-schema/spec':
-        specifier: 1.1.0
-        version: 1.1.0
-    devDependencies:
-      '@holdfast/base':
-        specifier: workspace:*
-        version: link:../base
-      '@holdfast/certificates':
-        specifier: workspace:*
-        version: link:../certificates
-      '@holdfast/state-machine':
-        specifier: workspace:*
-        version: link:../state-machine
-
-  packages/config:
+  packages/ops/console:
     dependencies:
       '@holdfast/base':
         specifier: workspace:*
-        version: link:../base
-      leven:
-        specifier: 'catalog:'
-        version: 4.1.0
-      yaml:
-        specifier: 'catalog:'
-        version: 2.9.1
-      zod:
-        specifier: 'catalog:'
-        version: 4.6.7
-
-  packages/console:
-    dependencies:
-      '@holdfast/base':
-        specifier: workspace:*
-        version: link:../base
+        version: link:../../shared/base
       '@holdfast/client':
         specifier: workspace:*
-        version: link:../client
+        version: link:../../client
       '@holdfast/health':
         specifier: workspace:*
         version: link:../health
       '@holdfast/raft':
         specifier: workspace:*
-        version: link:../raft
+        version: link:../../raft
     devDependencies:
       '@preact/signals':
         specifier: 'catalog:'
@@ -507,49 +389,70 @@ importers:
         specifier: 'catalog:'
         version: 1.6.32
 
-  packages/controller:
+  packages/ops/health:
     dependencies:
       '@holdfast/base':
         specifier: workspace:*
-        version: link:../base
+        version: link:../../shared/base
+      '@holdfast/client':
+        specifier: workspace:*
+        version: link:../../client
+
+  packages/ops/kubernetes-controller:
+    dependencies:
+      '@holdfast/base':
+        specifier: workspace:*
+        version: link:../../shared/base
       '@holdfast/certificates':
         specifier: workspace:*
-        version: link:../certificates
+        version: link:../../shared/certificates
       '@holdfast/client':
         specifier: workspace:*
-        version: link:../client
+        version: link:../../client
       '@holdfast/config':
         specifier: workspace:*
-        version: link:../config
+        version: link:../../shared/config
 
-  packages/embedded:
+  packages/raft:
     dependencies:
-      '@holdfast/backup':
+      '@holdfast/base':
         specifier: workspace:*
-        version: link:../backup
+        version: link:../shared/base
+    devDependencies:
+      '@holdfast/testkit':
+        specifier: workspace:*
+        version: link:../testing/testkit
+
+  packages/shared/base: {}
+
+  packages/shared/certificates:
+    dependencies:
       '@holdfast/base':
         specifier: workspace:*
         version: link:../base
-      '@holdfast/client':
-        specifier: workspace:*
-        version: link:../client
-      '@holdfast/config':
-        specifier: workspace:*
-        version: link:../config
-      '@holdfast/node':
-        specifier: workspace:*
-        version: link:../node
-      '@holdfast/server':
-        specifier: workspace:*
-        version: link:../server
-      '@holdfast/service':
-        specifier: workspace:*
-        version: link:../service
-      '@holdfast/storage':
-        specifier: workspace:*
-        version: link:../storage
+      '@peculiar/x509':
+        specifier: 'catalog:'
+        version: 3.1.0(@peculiar/asn1-schema@3.1.1(asn1js@4.1.0))(asn1js@4.1.0)
+      reflect-metadata:
+        specifier: 'catalog:'
+        version: 0.2.2
 
-  packages/grpc-server:
+  packages/shared/config:
+    dependencies:
+      '@holdfast/base':
+        specifier: workspace:*
+        version: link:../base
+      leven:
+        specifier: 'catalog:'
+        version: 4.1.0
+      yaml:
+        specifier: 'catalog:'
+        version: 2.9.1
+      zod:
+        specifier: 'catalog:'
+        version: 4.6.7
+
+  packages/shared/grpc-http2:
     dependencies:
       '@grpc/grpc-js':
         specifier: 'catalog:'
@@ -565,86 +468,7 @@ importers:
         specifier: workspace:*
         version: link:../protocol
 
-  packages/health:
-    dependencies:
-      '@holdfast/base':
-        specifier: workspace:*
-        version: link:../base
-      '@holdfast/client':
-        specifier: workspace:*
-        version: link:../client
-
-  packages/holdfast:
-    dependencies:
-      '@holdfast/client':
-        specifier: workspace:*
-        version: link:../client
-      '@holdfast/embedded':
-        specifier: workspace:*
-        version: link:../embedded
-      '@holdfast/testkit':
-        specifier: workspace:*
-        version: link:../testkit
-    optionalDependencies:
-      '@node-rs/crc32':
-        specifier: 1.10.8
-        version: 1.10.8
-      koffi:
-        specifier: 3.3.6
-        version: 3.3.6
-      msgpackr-extract:
-        specifier: 3.0.7
-        version: 3.0.7
-
-  packages/keyspaces:
-    dependencies:
-      '@holdfast/base':
-        specifier: workspace:*
-        version: link:../base
-      '@holdfast/raft':
-        specifier: workspace:*
-        version: link:../raft
-      '@holdfast/replica':
-        specifier: workspace:*
-        version: link:../replica
-      '@holdfast/storage':
-        specifier: workspace:*
-        version: link:../storage
-      zod:
-        specifier: 'catalog:'
-        version: 4.6.7
-
-  packages/node:
-    dependencies:
-      '@holdfast/backup':
-        specifier: workspace:*
-        version: link:../backup
-      '@holdfast/base':
-        specifier: workspace:*
-        version: link:../base
-      '@holdfast/keyspaces':
-        specifier: workspace:*
-        version: link:../keyspaces
-      '@holdfast/protocol':
-        specifier: workspace:*
-        version: link:../protocol
-      '@holdfast/raft':
-        specifier: workspace:*
-        version: link:../raft
-      '@holdfast/replica':
-        specifier: workspace:*
-        version: link:../replica
-      '@holdfast/service':
-        specifier: workspace:*
-        version: link:../service
-      '@holdfast/state-machine':
-        specifier: workspace:*
-        version: link:../state-machine
-      '@holdfast/storage':
-        specifier: workspace:*
-        version: link:../storage
-
-  packages/protocol:
+  packages/shared/protocol:
     dependencies:
       '@bufbuild/protobuf':
         specifier: 'catalog:'
@@ -666,42 +490,218 @@ importers:
         specifier: 'catalog:'
         version: 0.8.1
 
-  packages/raft:
+  packages/storage:
     dependencies:
       '@holdfast/base':
         specifier: workspace:*
-        version: link:../base
-    devDependencies:
-      '@holdfast/testkit':
-        specifier: workspace:*
-        version: link:../testkit
+        version: link:../shared/base
+      hysnappy:
+        specifier: 'catalog:'
+        version: 1.1.1
+      level:
+        specifier: 'catalog:'
+        version: 10.0.0
+    optionalDependencies:
+      '@node-rs/crc32':
+        specifier: 1.10.8
+        version: 1.10.8
 
-  packages/replica:
+  packages/store/api:
     dependencies:
       '@holdfast/base':
         specifier: workspace:*
-        version: link:../base
+        version: link:../../shared/base
       '@holdfast/protocol':
         specifier: workspace:*
-        version: link:../protocol
-      '@holdfast/raft':
+        version: link:../../shared/protocol
+      '@holdfast/replica':
         specifier: workspace:*
-        version: link:../raft
+        version: link:../replica
+      '@holdfast/state-machine':
+        specifier: workspace:*
+        version: link:../state-machine
+
+  packages/store/auth:
+    dependencies:
+      '@grpc/grpc-js':
+        specifier: 'catalog:'
+        version: 1.14.7
+      '@holdfast/api':
+        specifier: workspace:*
+        version: link:../api
+      '@holdfast/base':
+        specifier: workspace:*
+        version: link:../../shared/base
+      '@holdfast/config':
+        specifier: workspace:*
+        version: link:../../shared/config
+      '@holdfast/grpc-http2':
+        specifier: workspace:*
+        version: link:../../shared/grpc-http2
+      '@holdfast/protocol':
+        specifier: workspace:*
+        version: link:../../shared/protocol
+      '@holdfast/replica':
+        specifier: workspace:*
+        version: link:../replica
       '@holdfast/state-machine':
         specifier: workspace:*
         version: link:../state-machine
       '@holdfast/storage':
         specifier: workspace:*
-        version: link:../storage
+        version: link:../../storage
+      bcryptjs:
+        specifier: 'catalog:'
+        version: 3.0.3
+      jose:
+        specifier: 'catalog:'
+        version: 6.3.1
+    devDependencies:
+      '@holdfast/testkit':
+        specifier: workspace:*
+        version: link:../../testing/testkit
+
+  packages/store/backup:
+    dependencies:
+      '@aws-sdk/client-s3':
+        specifier: 'catalog:'
+        version: 3.1193.0
+      '@holdfast/base':
+        specifier: workspace:*
+        version: link:../../shared/base
+      '@holdfast/config':
+        specifier: workspace:*
+        version: link:../../shared/config
+      '@holdfast/keyspaces':
+        specifier: workspace:*
+        version: link:../keyspaces
+      '@holdfast/protocol':
+        specifier: workspace:*
+        version: link:../../shared/protocol
+      '@holdfast/raft':
+        specifier: workspace:*
+        version: link:../../raft
+      '@holdfast/replica':
+        specifier: workspace:*
+        version: link:../replica
+      '@holdfast/state-machine':
+        specifier: workspace:*
+        version: link:../state-machine
+      '@holdfast/storage':
+        specifier: workspace:*
+        version: link:../../storage
+      '@holdfast/transport':
+        specifier: workspace:*
+        version: link:../../transport
+    devDependencies:
+      '@holdfast/testkit':
+        specifier: workspace:*
+        version: link:../../testing/testkit
+
+  packages/store/embedded:
+    dependencies:
+      '@holdfast/api':
+        specifier: workspace:*
+        version: link:../api
+      '@holdfast/backup':
+        specifier: workspace:*
+        version: link:../backup
+      '@holdfast/base':
+        specifier: workspace:*
+        version: link:../../shared/base
+      '@holdfast/client':
+        specifier: workspace:*
+        version: link:../../client
+      '@holdfast/config':
+        specifier: workspace:*
+        version: link:../../shared/config
+      '@holdfast/replica-host':
+        specifier: workspace:*
+        version: link:../replica-host
+      '@holdfast/server':
+        specifier: workspace:*
+        version: link:../server
+      '@holdfast/storage':
+        specifier: workspace:*
+        version: link:../../storage
+
+  packages/store/keyspaces:
+    dependencies:
+      '@holdfast/base':
+        specifier: workspace:*
+        version: link:../../shared/base
+      '@holdfast/raft':
+        specifier: workspace:*
+        version: link:../../raft
+      '@holdfast/replica':
+        specifier: workspace:*
+        version: link:../replica
+      '@holdfast/storage':
+        specifier: workspace:*
+        version: link:../../storage
       zod:
         specifier: 'catalog:'
         version: 4.6.7
 
-  packages/server:
+  packages/store/replica:
+    dependencies:
+      '@holdfast/base':
+        specifier: workspace:*
+        version: link:../../shared/base
+      '@holdfast/protocol':
+        specifier: workspace:*
+        version: link:../../shared/protocol
+      '@holdfast/raft':
+        specifier: workspace:*
+        version: link:../../raft
+      '@holdfast/state-machine':
+        specifier: workspace:*
+        version: link:../state-machine
+      '@holdfast/storage':
+        specifier: workspace:*
+        version: link:../../storage
+      zod:
+        specifier: 'catalog:'
+        version: 4.6.7
+
+  packages/store/replica-host:
+    dependencies:
+      '@holdfast/api':
+        specifier: workspace:*
+        version: link:../api
+      '@holdfast/backup':
+        specifier: workspace:*
+        version: link:../backup
+      '@holdfast/base':
+        specifier: workspace:*
+        version: link:../../shared/base
+      '@holdfast/keyspaces':
+        specifier: workspace:*
+        version: link:../keyspaces
+      '@holdfast/protocol':
+        specifier: workspace:*
+        version: link:../../shared/protocol
+      '@holdfast/raft':
+        specifier: workspace:*
+        version: link:../../raft
+      '@holdfast/replica':
+        specifier: workspace:*
+        version: link:../replica
+      '@holdfast/state-machine':
+        specifier: workspace:*
+        version: link:../state-machine
+      '@holdfast/storage':
+        specifier: workspace:*
+        version: link:../../storage
+
+  packages/store/server:
     dependencies:
       '@grpc/grpc-js':
         specifier: 'catalog:'
         version: 1.14.7
+      '@holdfast/api':
+        specifier: workspace:*
+        version: link:../api
       '@holdfast/auth':
         specifier: workspace:*
         version: link:../auth
@@ -710,46 +710,43 @@ importers:
         version: link:../backup
       '@holdfast/base':
         specifier: workspace:*
-        version: link:../base
+        version: link:../../shared/base
       '@holdfast/certificates':
         specifier: workspace:*
-        version: link:../certificates
+        version: link:../../shared/certificates
       '@holdfast/config':
         specifier: workspace:*
-        version: link:../config
+        version: link:../../shared/config
       '@holdfast/console':
         specifier: workspace:*
-        version: link:../console
-      '@holdfast/grpc-server':
+        version: link:../../ops/console
+      '@holdfast/grpc-http2':
         specifier: workspace:*
-        version: link:../grpc-server
+        version: link:../../shared/grpc-http2
       '@holdfast/keyspaces':
         specifier: workspace:*
         version: link:../keyspaces
-      '@holdfast/node':
-        specifier: workspace:*
-        version: link:../node
       '@holdfast/protocol':
         specifier: workspace:*
-        version: link:../protocol
+        version: link:../../shared/protocol
       '@holdfast/raft':
         specifier: workspace:*
-        version: link:../raft
+        version: link:../../raft
       '@holdfast/replica':
         specifier: workspace:*
         version: link:../replica
-      '@holdfast/service':
+      '@holdfast/replica-host':
         specifier: workspace:*
-        version: link:../service
+        version: link:../replica-host
       '@holdfast/state-machine':
         specifier: workspace:*
         version: link:../state-machine
       '@holdfast/storage':
         specifier: workspace:*
-        version: link:../storage
+        version: link:../../storage
       '@holdfast/transport':
         specifier: workspace:*
-        version: link:../transport
+        version: link:../../transport
       '@opentelemetry/api':
         specifier: 'catalog:'
         version: 1.9.1
@@ -783,7 +780,7 @@ importers:
     devDependencies:
       '@holdfast/testkit':
         specifier: workspace:*
-        version: link:../testkit
+        version: link:../../testing/testkit
       '@types/ws':
         specifier: 'catalog:'
         version: 8.18.2
@@ -798,99 +795,102 @@ importers:
         specifier: 3.3.6
         version: 3.3.6
 
-  packages/service:
+  packages/store/state-machine:
     dependencies:
       '@holdfast/base':
         specifier: workspace:*
-        version: link:../base
+        version: link:../../shared/base
       '@holdfast/protocol':
         specifier: workspace:*
-        version: link:../protocol
-      '@holdfast/replica':
-        specifier: workspace:*
-        version: link:../replica
-      '@holdfast/state-machine':
-        specifier: workspace:*
-        version: link:../state-machine
+        version: link:../../shared/protocol
 
-  packages/sim:
+  packages/testing/chaos:
     dependencies:
-      '@holdfast/backup':
-        specifier: workspace:*
-        version: link:../backup
       '@holdfast/base':
         specifier: workspace:*
-        version: link:../base
+        version: link:../../shared/base
       '@holdfast/checker':
         specifier: workspace:*
         version: link:../checker
       '@holdfast/client':
         specifier: workspace:*
-        version: link:../client
-      '@holdfast/keyspaces':
-        specifier: workspace:*
-        version: link:../keyspaces
-      '@holdfast/node':
-        specifier: workspace:*
-        version: link:../node
-      '@holdfast/protocol':
-        specifier: workspace:*
-        version: link:../protocol
-      '@holdfast/raft':
-        specifier: workspace:*
-        version: link:../raft
-      '@holdfast/replica':
-        specifier: workspace:*
-        version: link:../replica
-      '@holdfast/service':
-        specifier: workspace:*
-        version: link:../service
-      '@holdfast/state-machine':
-        specifier: workspace:*
-        version: link:../state-machine
-      '@holdfast/storage':
-        specifier: workspace:*
-        version: link:../storage
-      '@holdfast/transport':
-        specifier: workspace:*
-        version: link:../transport
-
-  packages/state-machine:
-    dependencies:
-      '@holdfast/base':
-        specifier: workspace:*
-        version: link:../base
-      '@holdfast/protocol':
-        specifier: workspace:*
-        version: link:../protocol
-
-  packages/storage:
-    dependencies:
-      '@holdfast/base':
-        specifier: workspace:*
-        version: link:../base
-      hysnappy:
-        specifier: 'catalog:'
-        version: 1.1.1
-      level:
-        specifier: 'catalog:'
-        version: 10.0.0
-    optionalDependencies:
-      '@node-rs/crc32':
-        specifier: 1.10.8
-        version: 1.10.8
-
-  packages/testkit:
-    dependencies:
-      '@holdfast/base':
-        specifier: workspace:*
-        version: link:../base
-      '@holdfast/client':
-        specifier: workspace:*
-        version: link:../client
+        version: link:../../client
       '@holdfast/config':
         specifier: workspace:*
-        version: link:../config
+        version: link:../../shared/config
+      '@holdfast/testkit':
+        specifier: workspace:*
+        version: link:../testkit
+      yaml:
+        specifier: 'catalog:'
+        version: 2.9.1
+      zod:
+        specifier: 'catalog:'
+        version: 4.6.7
+
+  packages/testing/checker:
+    dependencies:
+      '@holdfast/base':
+        specifier: workspace:*
+        version: link:../../shared/base
+    devDependencies:
+      '@holdfast/testkit':
+        specifier: workspace:*
+        version: link:../testkit
+
+  packages/testing/sim:
+    dependencies:
+      '@holdfast/api':
+        specifier: workspace:*
+        version: link:../../store/api
+      '@holdfast/backup':
+        specifier: workspace:*
+        version: link:../../store/backup
+      '@holdfast/base':
+        specifier: workspace:*
+        version: link:../../shared/base
+      '@holdfast/checker':
+        specifier: workspace:*
+        version: link:../checker
+      '@holdfast/client':
+        specifier: workspace:*
+        version: link:../../client
+      '@holdfast/keyspaces':
+        specifier: workspace:*
+        version: link:../../store/keyspaces
+      '@holdfast/protocol':
+        specifier: workspace:*
+        version: link:../../shared/protocol
+      '@holdfast/raft':
+        specifier: workspace:*
+        version: link:../../raft
+      '@holdfast/replica':
+        specifier: workspace:*
+        version: link:../../store/replica
+      '@holdfast/replica-host':
+        specifier: workspace:*
+        version: link:../../store/replica-host
+      '@holdfast/state-machine':
+        specifier: workspace:*
+        version: link:../../store/state-machine
+      '@holdfast/storage':
+        specifier: workspace:*
+        version: link:../../storage
+      '@holdfast/transport':
+        specifier: workspace:*
+        version: link:../../transport
+
+  packages/testing/testkit:
+    dependencies:
+      '@holdfast/base':
+        specifier: workspace:*
+        version: link:../../shared/base
+      '@holdfast/client':
+        specifier: workspace:*
+        version: link:../../client
+      '@holdfast/config':
+        specifier: workspace:*
+        version: link:../../shared/config
 
   packages/transport:
     dependencies:
@@ -899,29 +899,29 @@ importers:
         version: 1.14.7
       '@holdfast/base':
         specifier: workspace:*
-        version: link:../base
+        version: link:../shared/base
       '@holdfast/certificates':
         specifier: workspace:*
-        version: link:../certificates
-      '@holdfast/grpc-server':
+        version: link:../shared/certificates
+      '@holdfast/grpc-http2':
         specifier: workspace:*
-        version: link:../grpc-server
+        version: link:../shared/grpc-http2
       '@holdfast/protocol':
         specifier: workspace:*
-        version: link:../protocol
+        version: link:../shared/protocol
       '@holdfast/raft':
         specifier: workspace:*
         version: link:../raft
       '@holdfast/replica':
         specifier: workspace:*
-        version: link:../replica
+        version: link:../store/replica
       msgpackr:
         specifier: 'catalog:'
         version: 2.1.3
     devDependencies:
       '@holdfast/testkit':
         specifier: workspace:*
-        version: link:../testkit
+        version: link:../testing/testkit
 
 packages:
 

@@ -1,4 +1,4 @@
-packages: ["packages/*"]
+packages: ["packages/*", "packages/{ops,shared,store,testing}/*"]
 catalog:
   "@aws-sdk/client-s3": 3.1193.0
   "@bufbuild/protobuf": 2.17.0

@@ -8,6 +8,14 @@ export const root = fileURLToPath(new URL("..", import.meta.url));
 
 const EXCLUDED_DIRECTORIES = new Set(["node_modules", "dist", "bundle", "generated", ".next"]);
 
+/** The directories of the workspace's packages, relative to the root. Some are in a group. */
+export function packageDirectories(directory = "packages") {
+  if (existsSync(join(root, directory, "package.json"))) return [directory];
+  return readdirSync(join(root, directory), { withFileTypes: true })
+    .filter((entry) => entry.isDirectory() && !EXCLUDED_DIRECTORIES.has(entry.name))
+    .flatMap(({ name }) => packageDirectories(`${directory}/${name}`));
+}
+
 /** The paths of all source files under `directory`, relative to the root, in order. */
 export function sourceFiles(directory) {
   return readdirSync(join(root, directory), { withFileTypes: true })

@@ -45,7 +45,8 @@ type Group = NonNullable<TestProjectInlineConfiguration["test"]> & { include: st
  */
 const GROUPS: readonly Group[] = [
   {
-    // scripts/with-image.sh and scripts/test-chart.sh give these tests their surroundings.
+    // scripts/test/with-image.sh and scripts/test/test-chart.sh give these tests their
+    // surroundings.
     name: "deploy",
     include: ["test/deploy/*.test.ts"],
     maxWorkers: 1,
@@ -59,7 +60,10 @@ const GROUPS: readonly Group[] = [
     // Real time does not matter to these tests, so CI gives them only the CPU time that others
     // leave.
     name: "simulator",
-    include: ["packages/sim/test/*.{slow,release}.test.ts", "packages/raft/test/mutants/*.test.ts"],
+    include: [
+      "packages/testing/sim/test/*.{slow,release}.test.ts",
+      "packages/raft/test/mutants/*.test.ts",
+    ],
     maxWorkers: WORKERS,
     testTimeout: 1_800_000,
     sequence: { groupOrder: 1 },
@@ -80,7 +84,7 @@ const GROUPS: readonly Group[] = [
     // These tests measure times, or rebuild nodes many times.
     name: "alone",
     include: [
-      "packages/server/test/limits/large-answers.*test.ts",
+      "packages/store/server/test/limits/large-answers.*test.ts",
       "test/failover/{all-killed,one-node-killed}.*test.ts",
       "test/faults/{chaos-*,flipped-bytes,full-disk,partitions,slow-requests}.*test.ts",
       "test/operations/recover.*test.ts",
@@ -186,6 +190,6 @@ export default defineConfig({
       { name: "release", description: "a test of a slow file that only the release run includes" },
     ],
     sequence: { sequencer: LongestFirst },
-    reporters: ["default", "./scripts/closing-line-reporter.mjs"],
+    reporters: ["default", "./scripts/test/closing-line-reporter.mjs"],
   },
 });

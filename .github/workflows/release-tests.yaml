@@ -23,7 +23,7 @@ jobs:
       fail-fast: false
       matrix:
         part: ${{ fromJSON(needs.parts.outputs.names) }}
-        # scripts/with-kubernetes.sh needs cgroup v1, which these machines lack.
+        # scripts/test/with-kubernetes.sh needs cgroup v1, which these machines lack.
         exclude: [{ part: chart }, { part: chart-changes }, { part: chart-faults }]
     runs-on: ubuntu-24.04
     # The tests need root, namespaces and Debian's packages. Podman cannot store images on an overlay.

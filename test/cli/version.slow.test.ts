@@ -9,7 +9,7 @@ import { sharedCluster } from "../support/shared-cluster.ts";
 
 const cluster = sharedCluster({ nodes: 1 });
 const COMMIT = "0123456789abcdef0123456789abcdef01234567";
-const SCRIPTS = fileURLToPath(new URL("../../scripts/", import.meta.url));
+const SCRIPTS = fileURLToPath(new URL("../../scripts/build/", import.meta.url));
 
 test("the command, a node's log, its status and its metrics have the same version and commit", async () => {
   const [node] = cluster().nodes;

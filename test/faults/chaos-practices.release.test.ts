@@ -6,7 +6,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 const SLOW_OPENING = new URL("slow-state-opening.mjs", import.meta.url);
 const PRACTICES = CHAPTERS.flatMap(({ practices }) => practices);
 const OF_PRACTICES = readFileSync(
-  new URL("../../packages/chaos/src/practices.ts", import.meta.url),
+  new URL("../../packages/testing/chaos/src/practices.ts", import.meta.url),
   "utf8",
 );
 const OTHER_SCENARIOS = readdirSync(new URL("../../cluster-configs/chaos", import.meta.url))

@@ -13,7 +13,7 @@ const POLL = { timeout: 60_000, interval: 200 };
 const PATIENT = { timeoutMs: POLL.timeout, callTimeoutMs: POLL.timeout };
 const HOUR_MS = 3_600_000;
 const ETCD_SNAPSHOT = new URL(
-  "../../packages/backup/test/golden/etcd-3.7.4.db.gz",
+  "../../packages/store/backup/test/golden/etcd-3.7.4.db.gz",
   import.meta.url,
 );
 

@@ -114,7 +114,7 @@ test("each package has the .proto files, our licence, and the notices of all tha
     const notices = (await read(/THIRD-PARTY-LICENSES\.txt$/)).split(/^## (?=\S+ \d)/m).slice(1);
     const bundled = basename(path).includes("client")
       ? ["protobufjs", "long"]
-      : [...CONSOLE_LIBRARIES, ...(await librariesOf(["cli", "storage"]))];
+      : [...CONSOLE_LIBRARIES, ...(await librariesOf(["ops/cli", "storage"]))];
     expect(notices.map((notice) => notice.split(" ")[0])).toEqual(expect.arrayContaining(bundled));
     expect(notices.filter((notice) => !/copyright/i.test(notice))).toEqual([]);
   }
@@ -262,6 +262,6 @@ async function run(command: string, args: readonly string[]): Promise<void> {
 
 /** Returns the paths of the packages. */
 async function pack(directory: string): Promise<readonly string[]> {
-  await promisify(execFile)(process.execPath, [join(ROOT, "scripts/pack.mjs"), directory]);
+  await promisify(execFile)(process.execPath, [join(ROOT, "scripts/release/pack.mjs"), directory]);
   return (await readdir(directory)).sort().map((name) => join(directory, name));
 }

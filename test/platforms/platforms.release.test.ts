@@ -23,7 +23,7 @@ let wine: Wine | undefined;
 
 beforeAll(async () => {
   directory = await temporaryDirectory();
-  await run(process.execPath, [join(ROOT, "scripts/pack.mjs"), directory.path]);
+  await run(process.execPath, [join(ROOT, "scripts/release/pack.mjs"), directory.path]);
   const name = (await readdir(directory.path)).find((one) => /^holdfast-\d/.test(one));
   archive = join(directory.path, name ?? "");
   if (isInstalled("wine") && isInstalled("mingw"))

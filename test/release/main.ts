@@ -69,7 +69,8 @@ async function runSample(): Promise<boolean> {
     ({ command, watches }) => command && changedPaths.some((path) => watches?.test(path)),
   );
   return (
-    (whole.length === 0 || (run("node scripts/pack.mjs") && (await runParts(whole)))) && hasPassed
+    (whole.length === 0 || (run("node scripts/release/pack.mjs") && (await runParts(whole)))) &&
+    hasPassed
   );
 }
 

@@ -28,13 +28,13 @@ const KERNEL = ["netns", "iptables", "faketime"];
 const KUBERNETES = ["podman", "netns", "iptables"];
 const CHART = [...KUBERNETES, "promtool", "rclone", "holdfast-0.2.0"];
 const SUITES = { tools: ["pinned-etcd", "netns", "curl"] };
-const CLUSTER = /^packages\/(raft|replica|node|keyspaces|transport)\//;
+const CLUSTER = /^packages\/(raft|transport|store\/(replica|replica-host|keyspaces))\//;
 
 export const PARTS: readonly Part[] = [
   {
     name: "simulator",
-    files: /^packages\/(sim|raft)\//,
-    watches: /^packages\/(sim|raft|replica|node|keyspaces|service)\//,
+    files: /^packages\/(testing\/sim|raft)\//,
+    watches: /^packages\/(testing\/sim|raft|store\/(replica|replica-host|keyspaces|api))\//,
   },
   { name: "new-seeds", command: "npm run sim -- --minutes 20" },
   { name: "mutants", command: "npm run sim -- --mutants" },
@@ -43,7 +43,7 @@ export const PARTS: readonly Part[] = [
     files: /backup|restore-at-first-start/,
     tools: [...ETCD, "weed", "garage", "rclone"],
     setupSeconds: 30,
-    watches: /^packages\/backup\/|^packages\/cli\/src\/snapshot\//,
+    watches: /^packages\/store\/backup\/|^packages\/ops\/cli\/src\/snapshot\//,
   },
   { name: "packages", files: /^packages\//, watches: /^packages\// },
   {
@@ -51,12 +51,12 @@ export const PARTS: readonly Part[] = [
     files: /console|foreign-page/,
     tools: ["chromium"],
     setupSeconds: 30,
-    watches: /^packages\/console\//,
+    watches: /^packages\/ops\/console\//,
   },
   {
     name: "npm",
     files: /operations\/(packages|install-instructions)|^test\/embedded\//,
-    watches: /^(examples|scripts)\/|^packages\/(holdfast|embedded)\/|^README/,
+    watches: /^(examples|scripts)\/|^packages\/(holdfast|store\/embedded)\/|^README/,
   },
   {
     name: "platforms",
@@ -88,26 +88,26 @@ export const PARTS: readonly Part[] = [
   {
     name: "image",
     files: /deploy\/image/,
-    command: `bash scripts/with-image.sh ${VITEST} deploy/image`,
+    command: `bash scripts/test/with-image.sh ${VITEST} deploy/image`,
     tools: ["podman", "netns", "iptables", "etcdctl", "chromium"],
   },
   {
     name: "chart",
     files: /deploy\/chart-install/,
-    command: "bash scripts/test-chart.sh chart-install",
+    command: "bash scripts/test/test-chart.sh chart-install",
     tools: KUBERNETES,
-    watches: /^cluster-configs\/helm\/|^packages\/controller\//,
+    watches: /^cluster-configs\/helm\/|^packages\/ops\/kubernetes-controller\//,
   },
   {
     name: "chart-changes",
     files: /deploy\/chart-changes/,
-    command: "bash scripts/test-chart.sh chart-changes",
+    command: "bash scripts/test/test-chart.sh chart-changes",
     tools: CHART,
   },
   {
     name: "chart-faults",
     files: /^test\/deploy\//,
-    command: "bash scripts/test-chart.sh chart-losses chart-random chart-values",
+    command: "bash scripts/test/test-chart.sh chart-losses chart-random chart-values",
     tools: CHART,
   },
   {
@@ -130,7 +130,7 @@ export const PARTS: readonly Part[] = [
     ],
     tools: ["pinned-etcd", "debian-etcd", "netns", "systemd-notify"],
     setupSeconds: 200,
-    watches: /^packages\/(protocol|service|state-machine|auth)\//,
+    watches: /^packages\/(shared\/protocol|store\/(api|state-machine|auth))\//,
   },
   // Most of these tests have 10 s with the start of their cluster. On two cores, that is too short
   // for two clusters at once.
@@ -156,26 +156,26 @@ export const PARTS: readonly Part[] = [
     files: /^test\/clients\//,
     tools: [...ETCD, "grpcurl", "curl"],
     setupSeconds: 10,
-    watches: /^proto\/|^packages\/(client|grpc-server|server)\//,
+    watches: /^proto\/|^packages\/(client|shared\/grpc-http2|store\/server)\//,
   },
   {
     name: "command",
     files: /^test\/cli\//,
     tools: [...ETCD, "systemd-notify"],
-    watches: /^packages\/cli\//,
+    watches: /^packages\/ops\/cli\//,
   },
   {
     name: "security",
     files: /^test\/security\//,
     tools: ETCD,
-    watches: /^packages\/(auth|certificates|grpc-server)\//,
+    watches: /^packages\/(store\/auth|shared\/(certificates|grpc-http2))\//,
   },
   { name: "failover", files: /^test\/failover\//, tools: ETCD, watches: CLUSTER },
   {
     name: "chaos",
     files: /faults\/(chaos|random-faults|tenants)/,
     tools: [...ETCD, ...KERNEL],
-    watches: /^packages\/chaos\//,
+    watches: /^packages\/testing\/chaos\//,
   },
   {
     name: "network",
@@ -200,7 +200,7 @@ export const PARTS: readonly Part[] = [
     name: "faults",
     files: /^test\/(faults|support)\//,
     tools: [...ETCD, ...KERNEL, "prlimit"],
-    watches: /^packages\/(storage|replica|node)\//,
+    watches: /^packages\/(storage|store\/(replica|replica-host))\//,
   },
   { name: "extremes", files: /performance\/extreme-requests/, tools: [...ETCD, "loop"] },
   {

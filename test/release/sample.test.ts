@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { type Candidate, chooseSample } from "./sample.ts";
 
-const PAGES = { name: "console", watches: /^packages\/console\//, setupSeconds: 30 };
+const PAGES = { name: "console", watches: /^packages\/ops\/console\//, setupSeconds: 30 };
 const FAULTS = { name: "faults", watches: /^packages\/storage\// };
 const CANDIDATES: readonly Candidate[] = [
   { file: "page-1", part: PAGES, seconds: 20 },
@@ -17,7 +17,7 @@ const sample = (changedPaths: readonly string[], seed = "") =>
     .sort();
 
 test("a change chooses the files that watch it, and their tools count once", () => {
-  expect(sample(["packages/console/src/main.tsx"])).toEqual(["page-1", "page-2"]);
+  expect(sample(["packages/ops/console/src/main.tsx"])).toEqual(["page-1", "page-2"]);
   expect(sample(["packages/storage/src/index.ts"])).toEqual(["disk-1", "disk-2"]);
 });
 

@@ -1,4 +1,4 @@
-// node scripts/run-from-source.mjs test/operations/releases/write-fixture.ts VERSION
+// node scripts/test/run-from-source.mjs test/operations/releases/write-fixture.ts VERSION
 // Run this once for each new release. Never write the fixture of a release again.
 import { execFileSync } from "node:child_process";
 import { writeFile } from "node:fs/promises";

@@ -19,6 +19,7 @@ The targets client-port* start a node. They need Linux and the built command (np
 
 const USAGE_ERROR = 64;
 const PACKAGES = fileURLToPath(new URL("../../../packages/", import.meta.url));
+const GROUPS = ["ops", "shared", "store", "testing"];
 const FAILURES = join(tmpdir(), "holdfast-fuzz");
 const RUN_INPUTS = 200;
 
@@ -58,7 +59,10 @@ export async function main(args: readonly string[]): Promise<number> {
 
 /** The targets in the arrays that the packages' `*.fuzz.ts` files export. */
 async function packageTargets(): Promise<readonly FuzzTarget[]> {
-  const files = readdirSync(PACKAGES).flatMap((name) => {
+  const names = readdirSync(PACKAGES).flatMap((name) =>
+    GROUPS.includes(name) ? filesIn(join(PACKAGES, name)).map((one) => join(name, one)) : name,
+  );
+  const files = names.flatMap((name) => {
     const directory = join(PACKAGES, name, "test/fuzz");
     return filesIn(directory).map((file) => join(directory, file));
   });

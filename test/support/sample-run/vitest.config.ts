@@ -7,6 +7,6 @@ export default defineConfig({
   test: {
     include: ["test/support/sample-run/sample.ts"],
     setupFiles: ["test/support/show-logs.ts"],
-    reporters: ["default", "./scripts/closing-line-reporter.mjs"],
+    reporters: ["default", "./scripts/test/closing-line-reporter.mjs"],
   },
 });

@@ -8,8 +8,8 @@ async function openState({ files, openEngine }: Boot) {
   return openEngine("state.1");
 }
 
-// Found by packages/replica/test/install-crash.slow.test.ts (power cut at change 1, seed 2): the
-// batches of the first state were synced, but the name of its directory was not.
+// Found by packages/store/replica/test/install-crash.slow.test.ts (power cut at change 1, seed 2):
+// the batches of the first state were synced, but the name of its directory was not.
 test.each([
   { how: "in the run that created it", kills: 0 },
   { how: "in the next run", kills: 1 },

@@ -1,7 +1,7 @@
 import { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import type { Cancel, Clock, Logger, MemberId, Random } from "@holdfast/base";
-import type { ClientSocket } from "@holdfast/grpc-server";
+import type { ClientSocket } from "@holdfast/grpc-http2";
 import type {
   NodeNetwork,
   PeerEndpoint,

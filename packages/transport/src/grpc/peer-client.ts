@@ -7,7 +7,7 @@ import {
   type CallStatus,
   type OpenCall,
   OutgoingConnection,
-} from "@holdfast/grpc-server";
+} from "@holdfast/grpc-http2";
 import type { PeerLimits } from "../peer-limits.ts";
 import {
   encodeWireFrame,

@@ -1,6 +1,6 @@
 import { status } from "@grpc/grpc-js";
 import { type BootId, type Cancel, type Clock, type Logger, messageOf } from "@holdfast/base";
-import type { CallStatus, OpenCall } from "@holdfast/grpc-server";
+import type { CallStatus, OpenCall } from "@holdfast/grpc-http2";
 import type { PeerIdentity, PeerMessage } from "@holdfast/replica";
 import type { PeerLimits } from "../peer-limits.ts";
 import type { PeerCounters } from "../peer-stats.ts";

@@ -14,7 +14,7 @@ import {
   type ClientSocket,
   NEVER_OVERLOADED,
   ServedMethods,
-} from "@holdfast/grpc-server";
+} from "@holdfast/grpc-http2";
 import type { PeerEvents, PeerIdentity } from "@holdfast/replica";
 import { MalformedPeerDataError } from "../codec/peer-fields.ts";
 import { HeldSocket } from "../faults/held-socket.ts";

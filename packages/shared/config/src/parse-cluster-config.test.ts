@@ -1,0 +1,304 @@
+import { readdirSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+import { expect, test } from "vitest";
+import { ConfigError } from "./config-error.ts";
+import { loadClusterConfig, parseClusterConfig } from "./parse-cluster-config.ts";
+
+const N1 = '{ id: n1, client: "127.0.0.1:1001", peer: "127.0.0.1:1002", data: .data/n1 }';
+const N2 = '{ id: n2, client: "127.0.0.1:2001", peer: "127.0.0.1:2002", data: .data/n2 }';
+
+function file(lines: {
+  readonly raft?: string;
+  readonly limits?: string;
+  readonly compaction?: string;
+  readonly nodes?: readonly string[];
+}): string {
+  const { raft, limits, compaction, nodes = [N1, N2] } = lines;
+  return [
+    "cluster: demo",
+    ...(raft === undefined ? [] : [`raft: ${raft}`]),
+    ...(limits === undefined ? [] : [`limits: ${limits}`]),
+    ...(compaction === undefined ? [] : [`compaction: ${compaction}`]),
+    "nodes:",
+    ...nodes.map((node) => `  - ${node}`),
+  ].join("\n");
+}
+
+function refusal(text: string): string {
+  try {
+    parseClusterConfig(text, "demo.yaml");
+  } catch (failure) {
+    if (failure instanceof ConfigError) return failure.message;
+    throw failure;
+  }
+  return "accepted";
+}
+
+const directory = new URL("../../../../cluster-configs/", import.meta.url);
+
+test.each(readdirSync(directory).filter((name) => name.endsWith(".yaml")))(
+  "cluster-configs/%s is valid",
+  async (name) => {
+    const config = await loadClusterConfig(fileURLToPath(new URL(name, directory)));
+
+    expect(config.nodes.length).toBeGreaterThan(0);
+    expect(config.cluster).toBe(name.replace(".yaml", ""));
+  },
+);
+
+test("three-nodes.yaml has the same ports as etcd's examples", async () => {
+  const config = await loadClusterConfig(fileURLToPath(new URL("three-nodes.yaml", directory)));
+
+  expect(config.nodes.map(({ client }) => client)).toEqual([
+    "127.0.0.1:2379",
+    "127.0.0.1:22379",
+    "127.0.0.1:32379",
+  ]);
+  expect(config.nodes.map(({ peer }) => peer)).toEqual([
+    "127.0.0.1:2380",
+    "127.0.0.1:22380",
+    "127.0.0.1:32380",
+  ]);
+  expect(config.raft).toEqual({ heartbeatMs: 100, electionTimeoutMs: 1000 });
+});
+
+test("limits have defaults", () => {
+  const written = "{ diskReserveBytes: 0, snapshotBytesPerSecond: 1048576, quotaBytes: -1 }";
+  const absent = parseClusterConfig(file({}), "demo.yaml");
+  const given = parseClusterConfig(file({ limits: written }), "demo.yaml");
+
+  expect(absent.limits).toEqual({
+    diskReserveBytes: 67_108_864,
+    snapshotBytesPerSecond: 0,
+    memoryBytes: 0,
+    quotaBytes: 2_147_483_648,
+    rangeBytesMax: 2_147_483_648,
+    hashCheckMs: 600_000,
+    stallLimitMs: 30_000,
+    slowRequestMs: 300,
+    keyIndexBytes: 536_870_912,
+  });
+  expect(given.limits).toEqual({
+    diskReserveBytes: 0,
+    snapshotBytesPerSecond: 1_048_576,
+    memoryBytes: 0,
+    quotaBytes: -1,
+    rangeBytesMax: 2_147_483_648,
+    hashCheckMs: 600_000,
+    stallLimitMs: 30_000,
+    slowRequestMs: 300,
+    keyIndexBytes: 536_870_912,
+  });
+});
+
+test.each([
+  { written: undefined, read: { mode: "periodic", retentionMs: 3_600_000 } },
+  { written: "{ mode: periodic }", read: { mode: "periodic", retentionMs: 3_600_000 } },
+  { written: "{ retention: 2 }", read: { mode: "periodic", retentionMs: 7_200_000 } },
+  { written: "{ retention: 1h30m }", read: { mode: "periodic", retentionMs: 5_400_000 } },
+  { written: "{ retention: 2500ms }", read: { mode: "periodic", retentionMs: 2_500 } },
+  { written: '{ mode: periodic, retention: "0" }', read: { mode: "off" } },
+  { written: "{ mode: revision, retention: 5000 }", read: { mode: "revision", revisions: 5000 } },
+  { written: "{ mode: revision, retention: 0 }", read: { mode: "off" } },
+])("compaction $written means $read", ({ written, read }) => {
+  const given = written === undefined ? {} : { compaction: written };
+
+  expect(parseClusterConfig(file(given), "demo.yaml").compaction).toEqual(read);
+});
+
+test.each([
+  { written: "{ mode: hourly }", says: "compaction.mode: expected one of periodic, revision" },
+  { written: "{ mode: revision }", says: "compaction.retention: expected the number of revisions" },
+  { written: "{ mode: revision, retention: 1h }", says: "compaction.retention: expected 0 for no" },
+  { written: "{ retention: 10ms }", says: "compaction.retention: expected 0 for no compaction" },
+  { written: "{ retention: soon }", says: 'found "soon"' },
+  { written: "{ keep: 1h }", says: "only the fields mode, retention" },
+])("compaction $written is rejected", ({ written, says }) => {
+  expect(refusal(file({ compaction: written }))).toContain(says);
+});
+
+test("optional fields have defaults", () => {
+  const config = parseClusterConfig(file({ raft: "{ heartbeatMs: 50 }" }), "demo.yaml");
+
+  expect(config.raft).toEqual({
+    heartbeatMs: 50,
+    electionTimeoutMs: 1000,
+    leaderZone: undefined,
+  });
+  expect(config.nodes[0]).toEqual({
+    id: "n1",
+    client: "127.0.0.1:1001",
+    peer: "127.0.0.1:1002",
+    listen: { client: "127.0.0.1:1001", peer: "127.0.0.1:1002" },
+    data: ".data/n1",
+    zone: undefined,
+    role: "voter",
+  });
+  expect(config.healing).toEqual({ deadAfterMs: 60_000 });
+});
+
+test("a node may listen on other addresses than it advertises", () => {
+  const listen = '{ client: "0.0.0.0:2379", peer: "[::]:2380" }';
+  const nodes = [N1, N2].map((node) => node.replace("data:", `listen: ${listen}, data:`));
+
+  const config = parseClusterConfig(file({ nodes }), "demo.yaml");
+
+  expect(config.nodes[0]).toMatchObject({
+    client: "127.0.0.1:1001",
+    peer: "127.0.0.1:1002",
+    listen: { client: "0.0.0.0:2379", peer: "[::]:2380" },
+  });
+});
+
+test.each([
+  {
+    wrong: "an invalid port",
+    text: file({ nodes: [N1.replace("1001", "65536")] }),
+    says: 'demo.yaml:3: nodes[0].client: expected host:port that others can dial, such as 127.0.0.1:2379 or [::1]:2379, the port from 1 to 65535, found "127.0.0.1:65536"',
+  },
+  {
+    wrong: "an address without a port",
+    text: file({ nodes: [N1, N2.replace("127.0.0.1:2002", "localhost")] }),
+    says: /^demo\.yaml:4: nodes\[1\]\.peer: expected host:port .*, found "localhost"$/,
+  },
+  {
+    wrong: "a wildcard address for clients",
+    text: file({ nodes: [N1.replace("127.0.0.1:1001", "0.0.0.0:1001")] }),
+    says: 'nodes[0].client: expected host:port that others can dial; to listen on all interfaces, set listen.client or listen.peer, found "0.0.0.0:1001"',
+  },
+  {
+    wrong: "a listen address without a port",
+    text: file({ nodes: [N1.replace("data:", "listen: { peer: eth0 }, data:")] }),
+    says: /^demo\.yaml:3: nodes\[0\]\.listen\.peer: expected host:port of this machine.*found "eth0"$/,
+  },
+  {
+    wrong: "one port for clients and peers",
+    text: file({ nodes: [N1.replace("data:", 'listen: { client: "[::]:1002" }, data:')] }),
+    says: /nodes\[0\]\.listen\.peer: expected a port of its own, found 127\.0\.0\.1:1002/,
+  },
+  {
+    wrong: "one port for two keyspaces",
+    text: file({ nodes: [N1.replace("data:", "keyspacePorts: { a: 7, b: 7 }, data:")] }),
+    says: /nodes\[0\]\.keyspacePorts\.b: expected a port of its own, found 7/,
+  },
+  {
+    wrong: "a port for the keyspace default",
+    text: file({ nodes: [N1.replace("data:", "keyspacePorts: { default: 7 }, data:")] }),
+    says: /keyspacePorts\.default: expected names of keyspaces other than default/,
+  },
+  {
+    wrong: "an unknown key",
+    text: file({ raft: "{ heartbeatMS: 100 }" }),
+    says: 'demo.yaml:2: raft.heartbeatMS: expected only the fields heartbeatMs, electionTimeoutMs, leaderZone, found "heartbeatMS" (did you mean heartbeatMs?)',
+  },
+  {
+    wrong: "an unknown key at the top",
+    text: `${file({})}\nport: 1`,
+    says: 'demo.yaml:5: port: expected only the fields cluster, logLevel, raft, limits, compaction, healing, tls, clients, http, audit, jwt, backup, nodes, found "port"',
+  },
+  {
+    wrong: "a missing key",
+    text: file({ nodes: [N1.replace(", data: .data/n1", "")] }),
+    says: "demo.yaml:3: nodes[0].data: expected the path of a directory, at most 1024 characters, found nothing",
+  },
+  {
+    wrong: "a time that is not a number",
+    text: file({ raft: '{ heartbeatMs: "100ms" }' }),
+    says: 'demo.yaml:2: raft.heartbeatMs: expected a whole number of milliseconds from 1 to 10000, found "100ms"',
+  },
+  {
+    wrong: "an election timeout of less than three heartbeats",
+    text: file({ raft: "{ heartbeatMs: 100, electionTimeoutMs: 299 }" }),
+    says: "demo.yaml:2: raft.electionTimeoutMs: expected at least 3 heartbeats, that is 300, found 299",
+  },
+  {
+    wrong: "a disk reserve that is not a number",
+    text: file({ limits: "{ diskReserveBytes: 64MiB }" }),
+    says: 'demo.yaml:2: limits.diskReserveBytes: expected a whole number of bytes from 0 to 1099511627776, found "64MiB"',
+  },
+  {
+    wrong: "an id used twice",
+    text: file({ nodes: [N1, N2.replace("id: n2", "id: n1")] }),
+    says: "demo.yaml:4: nodes[1].id: expected an id of its own, found n1, as in nodes[0].id",
+  },
+  {
+    wrong: "an address used twice under two names",
+    text: file({ nodes: [N1, N2.replace("127.0.0.1:2001", "localhost:1002")] }),
+    says: "demo.yaml:4: nodes[1].client: expected an address of its own, found localhost:1002, as in nodes[0].peer",
+  },
+  {
+    wrong: "a directory used twice",
+    text: file({ nodes: [N1, N2.replace(".data/n2", "./.data/x/../n1")] }),
+    says: /nodes\[1\]\.data: expected a directory of its own, .*while nodes\[0\]\.data is \.data\/n1/,
+  },
+  {
+    wrong: "a directory inside another node's",
+    text: file({ nodes: [N1, N2.replace(".data/n2", ".data/n1/n2")] }),
+    says: /nodes\[1\]\.data: expected a directory of its own, not inside another node's/,
+  },
+  {
+    wrong: "a cluster of standbys",
+    text: file({ nodes: [N1, N2].map((node) => node.replace("data:", "role: standby, data:")) }),
+    says: "demo.yaml:3: nodes: expected at least one voter, and at most 3 standbys and read replicas, found 2 standbys and read replicas among 2 nodes",
+  },
+  {
+    wrong: "a replacement after less than three seconds",
+    text: `${file({})}\nhealing: { deadAfterMs: 2999 }`,
+    says: "demo.yaml:5: healing.deadAfterMs: expected a whole number of milliseconds from 3000 to 2592000000, found 2999",
+  },
+  {
+    wrong: "a leader zone without nodes",
+    text: file({ raft: "{ leaderZone: west }" }),
+    says: "demo.yaml:2: raft.leaderZone: expected the zone of a node in this file, found west",
+  },
+  {
+    wrong: "no nodes",
+    text: "cluster: demo\nnodes: []",
+    says: "demo.yaml:2: nodes: expected a list of 1 to 31 nodes, found a list of 0",
+  },
+  {
+    wrong: "text that is not YAML",
+    text: "cluster: demo\nnodes: [",
+    says: /^demo\.yaml:2: expected valid YAML, found an error: /,
+  },
+  {
+    wrong: "a key written twice",
+    text: "cluster: demo\ncluster: other\nnodes: []",
+    says: /^demo\.yaml:2: expected valid YAML, found an error: Map keys must be unique/,
+  },
+  { wrong: "an empty file", text: "", says: /^demo\.yaml: expected only the fields cluster/ },
+])("rejects $wrong and names the place", ({ text, says }) => {
+  expect(refusal(text)).toMatch(says);
+});
+
+test("reports all problems of a file at once", () => {
+  const text = file({ raft: "{ heartbeatMs: 0 }", nodes: [N1.replace("id: n1", "id: 1")] });
+
+  expect(refusal(text).split("\n")).toHaveLength(2);
+});
+
+test("names a missing file", async () => {
+  await expect(loadClusterConfig("no-such-file.yaml")).rejects.toThrow(
+    /^no-such-file\.yaml: expected a file that can be read, found none$/,
+  );
+});
+
+test("a node may have several addresses, with URLs, sockets and free ports", () => {
+  const node = (listen: string) =>
+    `cluster: c\nnodes: [{ id: a, data: a, client: ["http://a:1", "unix:///s"], peer: ["b:2", "a:2"], listen: ${listen} }]`;
+
+  expect(parseClusterConfig(node('{ client: "a:0", peer: "a:0" }'), "f").nodes).toMatchObject([
+    { client: "http://a:1,unix:///s", peer: "a:2,b:2", listen: { client: "a:0" } },
+  ]);
+  expect(refusal(node('{ metrics: "https://a:3" }'))).toContain("because a:3 uses TLS");
+  expect(refusal(node('{ peer: "https://a:2" }'))).toContain("tls.peer decides");
+  expect(refusal(node('{ peer: "unix:///s" }'))).toContain("a port of its own");
+});
+
+test("all nodes have a region, or none has", () => {
+  const text = (more: string) =>
+    `cluster: c\nnodes: [{ id: a, data: a, client: "a:1", peer: "a:2", region: east }, { id: b, data: b, client: "b:1", peer: "b:2"${more} }]`;
+
+  expect(parseClusterConfig(text(", region: west"), "f").nodes[1]?.region).toBe("west");
+  expect(refusal(text(""))).toContain("nodes[1]: expected a region, because other nodes have one");
+});

@@ -1,0 +1,31 @@
+// Original file: proto/etcd/rpc.proto
+
+import type { ResponseHeader as _etcdserverpb_ResponseHeader, ResponseHeader__Output as _etcdserverpb_ResponseHeader__Output } from '../etcdserverpb/ResponseHeader.ts';
+import type { KeyValue as _mvccpb_KeyValue, KeyValue__Output as _mvccpb_KeyValue__Output } from '../mvccpb/KeyValue.ts';
+import type { Long } from '@grpc/proto-loader';
+
+export interface RangeResponse {
+  'header'?: (_etcdserverpb_ResponseHeader | null);
+  'kvs'?: (_mvccpb_KeyValue)[];
+  /**
+   * The range has more pairs than the limit.
+   */
+  'more'?: (boolean);
+  /**
+   * The number of keys in the range, regardless of the limit and the revision bounds.
+   */
+  'count'?: (number | string | Long);
+}
+
+export interface RangeResponse__Output {
+  'header': (_etcdserverpb_ResponseHeader__Output | null);
+  'kvs': (_mvccpb_KeyValue__Output)[];
+  /**
+   * The range has more pairs than the limit.
+   */
+  'more': (boolean);
+  /**
+   * The number of keys in the range, regardless of the limit and the revision bounds.
+   */
+  'count': (string);
+}

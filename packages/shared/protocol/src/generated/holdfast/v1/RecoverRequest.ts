@@ -1,0 +1,24 @@
+// Original file: proto/holdfast/v1/keyspaces.proto
+
+
+export interface RecoverRequest {
+  /**
+   * The names of the nodes that are lost for good.
+   */
+  'lost'?: (string)[];
+  /**
+   * Empty: only return the plan. Otherwise carry out the plan with this id, and return the state after it.
+   */
+  'plan_id'?: (string);
+}
+
+export interface RecoverRequest__Output {
+  /**
+   * The names of the nodes that are lost for good.
+   */
+  'lost': (string)[];
+  /**
+   * Empty: only return the plan. Otherwise carry out the plan with this id, and return the state after it.
+   */
+  'plan_id': (string);
+}

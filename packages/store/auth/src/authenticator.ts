@@ -1,0 +1,238 @@
+import { createHmac, randomBytes, timingSafeEqual } from "node:crypto";
+import { type Metadata, status } from "@grpc/grpc-js";
+import type { CallContext, Identity, ReplicaCalls } from "@holdfast/api";
+import { type Clock, toByteString } from "@holdfast/base";
+import type { AuthorizedCall } from "@holdfast/grpc-http2";
+import { invalid, precondition, type WireStatus } from "@holdfast/protocol";
+import { AUTH_NAME_BYTES_MAX, type UserName } from "@holdfast/protocol/commands";
+import type { ReplicaApi } from "@holdfast/replica";
+import type { User } from "@holdfast/state-machine";
+import { FailedLogins } from "./failed-logins.ts";
+import type { JwtTokens } from "./jwt-tokens.ts";
+import { compareDummyHash, type LogInCaller, matchesHash } from "./passwords.ts";
+import { keyspaceOfToken, Tokens } from "./tokens.ts";
+
+const NOT_ENABLED = precondition("authentication is not enabled");
+const FAILED = invalid("authentication failed, invalid user ID or password");
+/** etcd sends UNKNOWN here. */
+const NO_PASSWORD: WireStatus = {
+  code: status.UNKNOWN,
+  details: "auth: authentication failed, password was given for no password user",
+};
+
+/** No user has a revision below 0, so every node refuses this identity as an invalid token. */
+const INVALID_TOKEN: Identity = { name: "", since: -1 };
+/** No user has an empty name, so every node denies this identity all permissions. */
+const NO_USER: Identity = { name: "" };
+
+/** Users whose last password is remembered. */
+const REMEMBERED_MAX = 10_000;
+
+export interface AuthenticatorOptions {
+  /** Default: only the tokens of the cluster are valid. */
+  readonly jwt?: JwtTokens | undefined;
+  /** How long a new token is valid, in ms. Default: an hour. */
+  readonly tokenMs?: number | undefined;
+  /** Whether the CommonName of a client's certificate names its user. Default: true. */
+  readonly certificateUsers?: boolean | undefined;
+  /** Default: the users are those of `default`. */
+  readonly keyspace?: { readonly name: string; readonly id: number } | undefined;
+  /** Returns the named keyspace to which a user is bound. */
+  readonly keyspaceOf?: (user: string) => string | undefined;
+  /**
+   * For a named keyspace: returns what checks the log-ins while only `default` has authentication
+   * on.
+   */
+  readonly cluster?: (() => Authenticator) | undefined;
+}
+
+interface Credentials {
+  readonly name: string;
+  readonly password: string;
+}
+
+/** Checks passwords and tokens. */
+export class Authenticator {
+  readonly #replica: ReplicaApi;
+  readonly #calls: ReplicaCalls;
+  readonly #tokens: Tokens;
+  readonly #jwt: JwtTokens | undefined;
+  readonly #options: AuthenticatorOptions;
+  readonly #failedLogins: FailedLogins;
+  /**
+   * An HMAC of the last correct password of each user. clientv3 logs in for every stream that it
+   * opens, and a comparison with the hash would take 50 ms each time.
+   */
+  readonly #known = new Map<UserName, { readonly user: User; readonly mac: Buffer }>();
+  readonly #key: Buffer = randomBytes(32);
+
+  constructor(
+    replica: ReplicaApi,
+    calls: ReplicaCalls,
+    clock: Clock,
+    options: AuthenticatorOptions = {},
+  ) {
+    this.#replica = replica;
+    this.#calls = calls;
+    this.#tokens = new Tokens(() => Date.now(), options.keyspace);
+    this.#jwt = options.jwt;
+    this.#options = options;
+    this.#failedLogins = new FailedLogins(clock);
+  }
+
+  /** Returns a token, or why there is none. */
+  async logIn({ name, password }: Credentials, context: CallContext): Promise<string | WireStatus> {
+    await this.#catchUp(name, context);
+    if (this.#replica.auth?.isEnabled !== true)
+      return this.#logInWhileOff({ name, password }, context);
+    const userName = nameOf(name);
+    // The node would remember the name with its failures.
+    if (userName.length > AUTH_NAME_BYTES_MAX) return FAILED;
+    const address = context.caller?.client.replace(/:\d+$/, "") ?? "";
+    const caller = { address, signal: context.caller?.signal };
+    await this.#failedLogins.begin(name, caller);
+    const { auth } = this.#replica;
+    const user = auth?.user(userName);
+    if (auth === undefined || user === undefined) {
+      await compareDummyHash(password, caller);
+      return FAILED;
+    }
+    if (user.password.length === 0) return NO_PASSWORD;
+    if (!(await this.#matches({ name: userName, user }, password, caller))) return FAILED;
+    this.#failedLogins.succeeded(name, address);
+    return this.#tokens.sign(
+      { name: userName, since: user.since },
+      auth.secret,
+      this.#options.tokenMs,
+    );
+  }
+
+  /**
+   * Waits for the latest users. Without a quorum, `root` logs in with this replica's copy instead,
+   * because the operator must be able to examine, save and recover the cluster.
+   */
+  async #catchUp(name: string, context: CallContext): Promise<void> {
+    const mayUseCopy = (): boolean => {
+      const { lacksQuorum, hasJoined } = this.#replica.status();
+      return name === "root" && lacksQuorum && hasJoined;
+    };
+    if (mayUseCopy()) return;
+    const timeoutMs = name === "root" ? context.timeoutMs / 2 : context.timeoutMs;
+    try {
+      // When the leader dies, clientv3 opens its watches again, and logs in for them with their
+      // requirement of a leader. The watches wait for the next leader, so the log-in waits too.
+      await this.#replica.barrier({
+        ...this.#calls.call({ ...context, timeoutMs }),
+        requireLeader: false,
+      });
+    } catch (failure) {
+      // The caller chooses the timeout, so the failure alone proves nothing.
+      if (!mayUseCopy()) throw failure;
+    }
+  }
+
+  async #logInWhileOff(given: Credentials, context: CallContext): Promise<string | WireStatus> {
+    const { keyspace, keyspaceOf } = this.#options;
+    const cluster = this.#options.cluster?.();
+    // After etcd's usual answer, the client would continue without a token, and so in `default`.
+    if (keyspace !== undefined && keyspaceOf?.(given.name) === keyspace.name) {
+      const details = `holdfast: this user is bound to the keyspace "${keyspace.name}", which has authentication off: enable it there`;
+      return { code: status.FAILED_PRECONDITION, details };
+    }
+    if (cluster === undefined) return NOT_ENABLED;
+    return cluster.#replica.auth?.isEnabled ? cluster.logIn(given, context) : NOT_ENABLED;
+  }
+
+  /** The named keyspace to which the credentials of a call lead. That keyspace verifies them. */
+  keyspaceOf(call: Omit<AuthorizedCall, "identity">): string | undefined {
+    const token = tokenOf(call.metadata);
+    const named = token === undefined ? undefined : keyspaceOfToken(token);
+    if (named !== undefined) return named;
+    const user = token === undefined ? this.#certificateUser(call) : this.#jwt?.claimedUser(token);
+    return user === undefined ? undefined : this.#options.keyspaceOf?.(user);
+  }
+
+  /**
+   * Verifies the call's token if it is a new one of the identity provider. {@link identify} needs
+   * the result.
+   *
+   * @returns `undefined` if there is nothing to do
+   */
+  verifyJwt({ metadata }: AuthorizedCall): Promise<void> | undefined {
+    if (this.#jwt === undefined || this.#replica.auth?.isEnabled !== true) return undefined;
+    const token = tokenOf(metadata);
+    return token?.split(".").length === 3 ? this.#jwt.verify(token) : undefined;
+  }
+
+  /**
+   * The user of a call, from its token or from the certificate of the client; `undefined` if it has
+   * neither, or authentication is off.
+   */
+  identify(call: AuthorizedCall): Identity | undefined {
+    const token = tokenOf(call.metadata);
+    const { auth } = this.#replica;
+    if (auth?.isEnabled !== true) return undefined;
+    if (token === undefined) {
+      const user = this.#certificateUser(call);
+      if (user === undefined) return undefined;
+      return this.#isBoundElsewhere(user) ? NO_USER : { name: nameOf(user) };
+    }
+    const jwtUser = this.#jwt?.userOf(token);
+    if (jwtUser !== undefined) {
+      if (this.#isBoundElsewhere(jwtUser)) return NO_USER;
+      const name = nameOf(jwtUser);
+      const since = auth.user(name)?.since;
+      return since === undefined ? { name } : { name, since };
+    }
+    return this.#tokens.verify(token, auth.secret) ?? INVALID_TOKEN;
+  }
+
+  #certificateUser({ metadata, connection }: Omit<AuthorizedCall, "identity">): string | undefined {
+    if (connection.certificateName === undefined || this.#options.certificateUsers === false)
+      return undefined;
+    // A browser sends its user's certificate with the requests of every web page.
+    return metadata.get("origin").length > 0 ? undefined : connection.certificateName;
+  }
+
+  /**
+   * A certificate or a JWT proves only a name, and another keyspace may have a different user with
+   * that name.
+   */
+  #isBoundElsewhere(user: string): boolean {
+    const bound = this.#options.keyspaceOf?.(user);
+    return bound !== undefined && bound !== this.#options.keyspace?.name;
+  }
+
+  async #matches(
+    { name, user }: { readonly name: UserName; readonly user: User },
+    password: string,
+    caller: LogInCaller,
+  ): Promise<boolean> {
+    const mac = createHmac("sha256", this.#key).update(password).digest();
+    const known = this.#known.get(name);
+    if (known?.user.password === user.password && timingSafeEqual(known.mac, mac)) return true;
+    if (!(await matchesHash(password, user.password, caller))) return false;
+    const [oldest] = this.#known.keys();
+    if (this.#known.size >= REMEMBERED_MAX && oldest !== undefined) this.#known.delete(oldest);
+    this.#known.set(name, { user, mac });
+    return true;
+  }
+}
+
+/** The token of a call; `undefined` if it has none. */
+export function tokenOf(metadata: Metadata): string | undefined {
+  const given = metadata.get("token")[0] ?? metadata.get("authorization")[0];
+  return given === undefined ? undefined : String(given).replace(/^Bearer /, "");
+}
+
+/**
+ * Converts a name to a string with one character for each UTF-8 byte, so that names are ordered by
+ * their bytes, as in etcd.
+ */
+export function nameOf(text: string): UserName {
+  return toByteString(Buffer.from(text));
+}
+
+export function textOf(name: UserName): string {
+  return Buffer.from(name, "latin1").toString();
+}

@@ -1,0 +1,133 @@
+import { RateLimit } from "@holdfast/api";
+import { assert, type BootId, type Millis, randomBytes, toHex } from "@holdfast/base";
+import { DEFAULT_KEYSPACE, type Keyspace, type Keyspaces } from "@holdfast/keyspaces";
+import {
+  NodeBudgets,
+  type PeerNetwork,
+  Replica,
+  type ReplicaOptions,
+  type ReplicaParts,
+} from "@holdfast/replica";
+import type { ReplicaDisk } from "@holdfast/storage";
+import { NodeServices } from "./keyspace-services.ts";
+import type { Joining, NodeParts } from "./node-parts.ts";
+import { OpenReplica } from "./open-replica.ts";
+
+/** What differs between the replicas of a node. */
+export interface ReplicaPlan<Network>
+  extends Pick<
+    ReplicaParts,
+    "self" | "nodes" | "rebuildReason" | "options" | "clock" | "logger" | "recovered"
+  > {
+  /** Returns the current entry in the catalogue. `default` has none. */
+  readonly keyspace: (() => Keyspace) | undefined;
+  readonly disk: ReplicaDisk;
+  readonly joining: Joining;
+  /** Runs after the log has recorded that the store is a member, and before the member votes. */
+  recordMember(): Promise<void>;
+  connect(replica: Replica): Network;
+}
+
+const UNOBSERVED: ReplicaParts["observe"] = {
+  logWritten: () => undefined,
+  stateWritten: () => undefined,
+  appliedSlowly: () => undefined,
+  snapshotsUnderWay: () => undefined,
+  snapshotEnded: () => undefined,
+};
+
+/** Creates the replicas of a node, and knows those that are open. */
+export class LocalReplicas {
+  /** The current options of the node, from which each keyspace derives its own. */
+  readonly options: ReplicaOptions;
+  readonly budgets: NodeBudgets;
+  readonly services: NodeServices;
+  /** Called after each WAL write of any replica. */
+  walWritten: (tookMs: Millis, bytes: number) => void = () => undefined;
+  /** Whether leadership should stay away from a node. */
+  isDegraded: (node: string) => boolean = () => false;
+  readonly #keyspaces: Keyspaces;
+  readonly #parts: NodeParts;
+  readonly #open = new Set<OpenReplica>();
+  readonly #listeners: ((open: OpenReplica) => void)[] = [];
+  #default: OpenReplica | undefined;
+
+  constructor(keyspaces: Keyspaces, parts: NodeParts) {
+    this.#keyspaces = keyspaces;
+    this.#parts = parts;
+    this.options = { ...parts.replicaOptions };
+    this.budgets = new NodeBudgets(parts.clock, this.options);
+    this.services = new NodeServices(keyspaces, this.budgets, parts, parts.serviceOptions);
+  }
+
+  get all(): readonly OpenReplica[] {
+    return [...this.#open];
+  }
+
+  /** The latest replica of `default`. If it is closed, its services say why. */
+  get default(): OpenReplica {
+    assert(this.#default !== undefined, "the node must have opened default");
+    return this.#default;
+  }
+
+  /** Calls `listener` with each open replica, and with each later one before it starts. */
+  onOpen(listener: (open: OpenReplica) => void): void {
+    this.#listeners.push(listener);
+    for (const open of this.#open) listener(open);
+  }
+
+  /** Creates a replica with its services and its backup. The caller starts and closes it. */
+  create<Network extends PeerNetwork>(plan: ReplicaPlan<Network>): OpenReplica<Network> {
+    const { keyspace, disk, joining, logger } = plan;
+    const { clock, eventLoop, random, membershipCodec, backups, observerOf } = this.#parts;
+    const observe = { ...UNOBSERVED, ...observerOf?.(keyspace?.().name ?? DEFAULT_KEYSPACE) };
+    const replica = new Replica(
+      {
+        self: plan.self,
+        bootId: toHex(randomBytes(random, 16)) as BootId,
+        nodes: plan.nodes,
+        bootstrap: joining.bootstrap,
+        mustJoin: joining.mustJoin,
+        keepsPeerAddress: joining.keepsPeerAddress,
+        rebuildReason: plan.rebuildReason,
+        isMovable: keyspace !== undefined,
+        options: plan.options,
+        clock: plan.clock,
+        wallClock: this.#parts.wallClock,
+        eventLoop,
+        random,
+        logger,
+        membershipCodec,
+        observe: {
+          ...observe,
+          logWritten: (seconds, bytes) => {
+            observe.logWritten(seconds, bytes);
+            this.walWritten(seconds * 1000, bytes);
+          },
+        },
+        isDegraded: (node) => this.isDegraded(node),
+        log: disk.log,
+        recovered: plan.recovered,
+        directories: disk.directories,
+        diskSpace: disk.space,
+        openEngine: (directory) => plan.recordMember().then(() => disk.openEngine(directory)),
+        openStagingEngine: (directory) => disk.openStagingEngine(directory),
+      },
+      this.budgets,
+    );
+    const rate = keyspace && new RateLimit(clock, replica, () => keyspace().requestsPerSecond);
+    const open = new OpenReplica({
+      disk,
+      replica,
+      network: plan.connect(replica),
+      services: this.services.create({ keyspace, replica, logger }, rate),
+      backup: backups?.create(replica, logger, keyspace, () => this.#keyspaces.recoveredAt),
+      keyspaces: this.#keyspaces,
+    });
+    if (keyspace === undefined) this.#default = open;
+    this.#open.add(open);
+    open.onClose(() => this.#open.delete(open));
+    for (const listener of this.#listeners) listener(open);
+    return open;
+  }
+}

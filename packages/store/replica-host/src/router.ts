@@ -1,0 +1,344 @@
+import type { CallContext } from "@holdfast/api";
+import { backoffMs, type ClusterId, type Millis } from "@holdfast/base";
+import {
+  DEFAULT_KEYSPACE,
+  isPlacedOn,
+  KeyspaceError,
+  type KeyspaceHost,
+  type Keyspaces,
+  type NodeLinks,
+  type SystemGroup,
+} from "@holdfast/keyspaces";
+import { NoLeaderError, type ReplicaStatus } from "@holdfast/replica";
+import type { LocalReplicas } from "./local-replicas.ts";
+import type { NamedKeyspaces } from "./named-keyspaces.ts";
+import type { OpenReplica } from "./open-replica.ts";
+import { namesOf, type OutlierDetector, stalenessOf } from "./outliers/outlier-detector.ts";
+import { type ServingMode, servingMode } from "./outliers/serving-mode.ts";
+
+/**
+ * When no node has taken a call, the pause before the next round doubles from the first value to
+ * the second, in ms.
+ */
+const PAUSE_MS = { first: 10, max: 250 };
+/** How often a call that is safe to repeat may lose its replica. */
+const REPEATS_MAX = 8;
+/** Leaving the mode `local` ends streams, so the reason must outlast delayed peer reports. */
+const LEAVE_AFTER_MS: Millis = 500;
+const MODE_MESSAGES: Record<ServingMode, string> = {
+  local: "serving clients from the local replica again",
+  forwarding: "forwarding clients to a peer: the local replica cannot serve promptly",
+  isolated: "shedding clients: this node is cut off from the quorum",
+};
+
+/** A keyspace whose name is created again is another destination. */
+export interface Destination {
+  readonly name: string;
+  readonly id: ClusterId;
+}
+
+/**
+ * What a second run of a call would do. A `read` changes nothing. A `claim` of a lock or an
+ * election takes the first one over. A `write` might be applied twice.
+ */
+export type CallKind = "read" | "claim" | "write";
+
+/**
+ * Why a call that may have started has no result: its replica `stopped`, or the connection was
+ * `lost`.
+ */
+export type Interruption = "stopped" | "lost";
+
+/**
+ * `ended`: the client has its response. `unserved`: the node has certainly not started the call.
+ */
+export type Attempt = "ended" | "unserved" | Interruption;
+
+/** A call of a client, over gRPC or in the simulator. */
+export interface ClientCall {
+  readonly kind: CallKind;
+  /** Whether it describes one member. Then even a replica that joins or leaves answers it. */
+  readonly isOfMember: boolean;
+  isCancelled(): boolean;
+  /** Returns the time that the client still waits. */
+  context(): CallContext;
+  /** Gives the call to a replica on this node. Returns false if that is no longer possible. */
+  runHere(open: OpenReplica): boolean;
+  /** Sends the call to another node, which asks its {@link Router.accept}. */
+  runOn(node: string, keyspace: Destination): Promise<Attempt>;
+}
+
+/**
+ * Whether another replica may run a call again. After a lost connection, the first run may
+ * continue.
+ */
+export function mayRepeat(kind: CallKind, interruption: Interruption): boolean {
+  return kind === "read" || (kind === "claim" && interruption === "stopped");
+}
+
+export function droppedError(name: string): KeyspaceError {
+  return new KeyspaceError("KEYSPACE_NOT_FOUND", `the keyspace "${name}" was dropped`);
+}
+
+interface RouterParts {
+  readonly system: SystemGroup;
+  readonly links: NodeLinks;
+  readonly keyspaces: Keyspaces;
+  readonly replicas: LocalReplicas;
+  readonly named: NamedKeyspaces;
+  readonly outliers: OutlierDetector;
+}
+
+/**
+ * Finds the replica for each call of a client: on this node, or on another one (decision 70). The
+ * receiver never forwards a call again, so there are no loops.
+ */
+export class Router {
+  readonly #parts: RouterParts;
+  readonly #host: KeyspaceHost;
+  /** The replicas that join or leave their group, while other nodes serve their clients. */
+  readonly #moving = new WeakSet<OpenReplica>();
+  /** Only for the replicas whose mode is not `local`. */
+  readonly #modes = new WeakMap<OpenReplica, ServingMode>();
+  readonly #leavingSince = new WeakMap<OpenReplica, Millis>();
+  readonly #moveListeners: ((open: OpenReplica) => void)[] = [];
+  readonly #routes = new Map<string, readonly string[]>();
+  #isDraining = false;
+  #drainReason: string | undefined;
+
+  constructor(parts: RouterParts, host: KeyspaceHost) {
+    this.#parts = parts;
+    this.#host = host;
+    parts.links.onChange(() => this.#routes.clear());
+    parts.keyspaces.onChange(() => {
+      this.#routes.clear();
+      for (const open of parts.replicas.all) this.#review(open);
+    });
+    parts.replicas.onOpen((open) => open.replica.onChange(() => this.#review(open)));
+    parts.outliers.onChange(() => this.#routes.clear());
+    parts.outliers.onReview((statuses) => {
+      for (const [open, status] of statuses) this.#reviewMode(open, status);
+    });
+  }
+
+  /**
+   * Returns the replica that should run a call on this node; `undefined` if the node should
+   * {@link forward} it.
+   */
+  local(name: string, isOfMember: boolean): OpenReplica | undefined {
+    const { system, keyspaces, replicas } = this.#parts;
+    const open = name === DEFAULT_KEYSPACE ? replicas.default : this.#serving(name);
+    if (open === undefined || isOfMember) return open;
+    if (this.#moving.has(open)) return undefined;
+    if (this.#modes.get(open) === "forwarding" && open.replica.isServing) return undefined;
+    if (!system.isRecovering) return open;
+    // A node that knows no former member cannot connect. Its replica gives the client the reason.
+    if (open === replicas.default) return system.memberId === undefined ? open : undefined;
+    // A keyspace without users of its own needs those of `default`.
+    return open.replica.auth?.isEnabled || keyspaces.remembersAuthOff ? open : undefined;
+  }
+
+  /**
+   * Whether the local replica is stale, no peer can take its calls, and others may have a quorum.
+   */
+  isIsolated(name: string): boolean {
+    return this.#modeOf(name) === "isolated";
+  }
+
+  /**
+   * Returns the replica for a call that another node has forwarded; `undefined` if it stays
+   * unserved.
+   *
+   * @param allowsStale Whether an isolated replica may serve the call.
+   */
+  accept(
+    { name, id }: Destination,
+    isOfMember: boolean,
+    allowsStale = false,
+  ): OpenReplica | undefined {
+    if (!isOfMember && !allowsStale && this.isIsolated(name)) return undefined;
+    const open = this.#isDraining ? undefined : this.local(name, isOfMember);
+    return open?.replica.isServing && open.replica.responder().clusterId === id ? open : undefined;
+  }
+
+  /**
+   * Offers a call to the replicas of a keyspace until one has run it.
+   *
+   * @param chosen A name, or the keyspace in which the call has already run.
+   * @returns the interruption that the client must get, if it has no response yet
+   * @throws KeyspaceError, NoLeaderError if no replica has started the call
+   */
+  async forward(chosen: string | Destination, call: ClientCall): Promise<Interruption | undefined> {
+    const keyspace = typeof chosen === "string" ? await this.#find(chosen, call) : chosen;
+    for (let repeats = 0; repeats <= REPEATS_MAX; repeats++) {
+      const attempt = await this.#runOnce(keyspace, call);
+      if (attempt === "ended") return undefined;
+      if (!mayRepeat(call.kind, attempt)) return attempt;
+    }
+    return "stopped";
+  }
+
+  /** Calls `listener` when the streams of a replica should continue on another node. */
+  onMove(listener: (open: OpenReplica) => void): void {
+    this.#moveListeners.push(listener);
+  }
+
+  /**
+   * Call this when the node begins to stop. Its named keyspaces take no new calls. Clients get
+   * `reason`.
+   */
+  drain(reason?: string): void {
+    this.#drainReason ??= reason;
+    this.#isDraining = true;
+  }
+
+  #serving(name: string): OpenReplica | undefined {
+    const keyspace = this.#parts.keyspaces.find(name);
+    if (keyspace === undefined || keyspace.isRestoring || this.#isDraining) return undefined;
+    const open = this.#parts.named.get(keyspace.id);
+    if (!open?.replica.isServing) return undefined;
+    return this.#moving.has(open) && !isPlacedOn(keyspace, this.#host.self.name) ? undefined : open;
+  }
+
+  /**
+   * A removed replica never learns the outcome of its last writes. So it sends its clients away
+   * when its move begins.
+   */
+  #review(open: OpenReplica): void {
+    const nodes = this.#parts.keyspaces.find(open.name)?.nodes;
+    if (nodes === undefined) return;
+    const { name: self, memberId, role, membership } = open.replica.status();
+    const isLeaving =
+      !nodes.includes(self) || membership.promotions.some(({ replaces }) => replaces === memberId);
+    this.#moving.delete(open);
+    if (!isLeaving && role !== "learner") return;
+    if (!this.#route(open.name).some((node) => nodes.includes(node))) return;
+    this.#moving.add(open);
+    for (const listener of this.#moveListeners) listener(open);
+  }
+
+  #modeOf(name: string): ServingMode | undefined {
+    const open = this.local(name, true);
+    return open?.replica.isServing ? this.#modes.get(open) : undefined;
+  }
+
+  #reviewMode(open: OpenReplica, status: ReplicaStatus): void {
+    const current = this.#modes.get(open) ?? "local";
+    const next = open.replica.isServing ? this.#nextMode(current, open.name, status) : "local";
+    if (next === current) return void this.#leavingSince.delete(open);
+    const now = this.#host.clock.now();
+    const since = this.#leavingSince.get(open) ?? now;
+    this.#leavingSince.set(open, since);
+    if (current === "local" && now - since < LEAVE_AFTER_MS) return;
+    this.#leavingSince.delete(open);
+    open.services.logger.info({ mode: next }, MODE_MESSAGES[next]);
+    if (next === "local") return void this.#modes.delete(open);
+    this.#modes.set(open, next);
+    for (const listener of this.#moveListeners) listener(open);
+    // Lock waiters watch too. One that missed its turn would block the whole queue.
+    open.services.watches.endStreams("this replica is stale");
+  }
+
+  #nextMode(current: ServingMode, name: string, status: ReplicaStatus): ServingMode {
+    const { outliers } = this.#parts;
+    const { membership, leader, role } = status;
+    const { cause, peer } = outliers.own ?? {};
+    const staleness = stalenessOf(status);
+    if (current === "local" && cause === undefined && staleness <= 1) return current;
+    const voters = namesOf(membership.voters, membership);
+    const silent = voters.filter((node) => outliers.hasGoneSilent(node));
+    const isLinkToLeader = membership.profiles.some(
+      (one) => one.id === leader && one.name === peer,
+    );
+    return servingMode(current, {
+      staleness,
+      isSlow: role !== "leader" && (cause === "disk" || cause === "apply" || isLinkToLeader),
+      hasTarget: this.#targets(name).length > 0,
+      mayBeInMinority: 2 * silent.length > voters.length,
+    });
+  }
+
+  /** The peers that serve a keyspace faster than a degraded or stale local replica. */
+  #targets(name: string): readonly string[] {
+    const { outliers } = this.#parts;
+    return this.#route(name).filter(
+      (node) => node !== outliers.own?.peer && outliers.servesPromptly(node, name),
+    );
+  }
+
+  /** The other nodes that can serve a keyspace: its leader first, and degraded nodes last. */
+  #route(name: string): readonly string[] {
+    const { links, keyspaces, outliers, system } = this.#parts;
+    let route = this.#routes.get(name);
+    if (route === undefined) {
+      const { leader } = system.replica.status();
+      const nodes =
+        name === DEFAULT_KEYSPACE
+          ? links.nodes
+              .filter(({ problem }) => problem === undefined)
+              .sort((a, b) => Number(b.id === leader) - Number(a.id === leader))
+          : keyspaces.route(name);
+      route = nodes
+        .map((node) => node.name)
+        .filter((node) => node !== this.#host.self.name)
+        .sort((a, b) => Number(outliers.isHealthy(b)) - Number(outliers.isHealthy(a)));
+      this.#routes.set(name, route);
+    }
+    return route;
+  }
+
+  async #find(name: string, call: ClientCall): Promise<Destination> {
+    const { system, keyspaces, replicas } = this.#parts;
+    if (name !== DEFAULT_KEYSPACE)
+      return keyspaces.require(name, replicas.default.services.calls.call(call.context()));
+    const { clusterId: id } = system.identity();
+    if (id === undefined) throw new NoLeaderError("this node belongs to no cluster");
+    return { name, id };
+  }
+
+  /** Offers a call to the replicas until one starts it. */
+  async #runOnce(keyspace: Destination, call: ClientCall): Promise<"ended" | Interruption> {
+    const { keyspaces, replicas } = this.#parts;
+    const { clock } = this.#host;
+    const { name, id } = keyspace;
+    const { timeoutMs, requireLeader } = call.context();
+    // A client of `default` can use any other node.
+    const isBrief = requireLeader || name === DEFAULT_KEYSPACE;
+    const deadline = replicas.default.services.calls.deadline(
+      isBrief ? Math.min(timeoutMs, replicas.options.raft.electionTimeoutMs) : timeoutMs,
+    );
+    for (let retries = 0; !call.isCancelled(); retries++) {
+      const pauseMs = backoffMs(retries, PAUSE_MS.first, PAUSE_MS.max);
+      if (name !== DEFAULT_KEYSPACE && keyspaces.find(name)?.id !== id) throw droppedError(name);
+      const attempt = await this.#offer(keyspace, call);
+      if (attempt !== "ended") this.#routes.delete(name);
+      if (attempt !== "unserved") return attempt;
+      // The client gets the reason before its own deadline.
+      if (this.#isDraining || clock.now() + pauseMs >= deadline) throw this.#unserved(name);
+      await new Promise<void>((resume) => clock.timer(pauseMs, resume));
+    }
+    return "ended";
+  }
+
+  #unserved(name: string): NoLeaderError {
+    if (this.#drainReason !== undefined) return new NoLeaderError(this.#drainReason);
+    // The caller is not authenticated yet, so the details stay in the log.
+    const own = this.#parts.system.isRecovering
+      ? ", and the replica of default on this node has failed: see its log"
+      : "";
+    return new NoLeaderError(`no node serves the keyspace "${name}"${own}`);
+  }
+
+  /** Tries each replica once: the one on this node, the leader, the others. */
+  async #offer(keyspace: Destination, call: ClientCall): Promise<Attempt> {
+    const open = this.accept(keyspace, call.isOfMember);
+    if (open !== undefined && call.runHere(open)) return "ended";
+    const { name } = keyspace;
+    const isForwarding = this.#modeOf(name) === "forwarding";
+    for (const node of isForwarding ? this.#targets(name) : this.#route(name)) {
+      const attempt = await call.runOn(node, keyspace);
+      if (attempt !== "unserved") return attempt;
+    }
+    return "unserved";
+  }
+}

@@ -1,0 +1,56 @@
+import { status } from "@grpc/grpc-js";
+import { messageOf } from "@holdfast/base";
+import { excerpt, fullStatus } from "@holdfast/grpc-http2";
+import type { WireStatus } from "@holdfast/protocol";
+import { OverloadedError } from "@holdfast/replica";
+import type { FastifyReply } from "fastify";
+import { TOO_MANY_REQUESTS } from "../grpc/too-many-requests.ts";
+
+/** The HTTP status for each gRPC code, as in etcd's gateway. */
+const HTTP_STATUSES: ReadonlyMap<status, number> = new Map([
+  [status.OK, 200],
+  [status.CANCELLED, 499],
+  [status.UNKNOWN, 500],
+  [status.INVALID_ARGUMENT, 400],
+  [status.DEADLINE_EXCEEDED, 504],
+  [status.NOT_FOUND, 404],
+  [status.ALREADY_EXISTS, 409],
+  [status.PERMISSION_DENIED, 403],
+  [status.RESOURCE_EXHAUSTED, 429],
+  [status.FAILED_PRECONDITION, 400],
+  [status.ABORTED, 409],
+  [status.OUT_OF_RANGE, 400],
+  [status.UNIMPLEMENTED, 501],
+  [status.INTERNAL, 500],
+  [status.UNAVAILABLE, 503],
+  [status.DATA_LOSS, 500],
+  [status.UNAUTHENTICATED, 401],
+]);
+
+export function httpStatusOf(code: status): number {
+  return HTTP_STATUSES.get(code) ?? 500;
+}
+
+/** Returns the status for a request that the node could not read. */
+export function statusOfUnread(failure: unknown): WireStatus {
+  if (failure instanceof OverloadedError) return TOO_MANY_REQUESTS;
+  // The decoder repeats a value of the wrong type, which may be a password.
+  const details = excerpt(
+    messageOf(failure).replace(/(password from JSON).*/is, "$1: expected a string"),
+  );
+  return { code: status.INVALID_ARGUMENT, details };
+}
+
+/** Returns the JSON body for a failed call. */
+export function failureBody(failure: WireStatus): {
+  readonly code: number;
+  readonly message: string;
+  readonly details: readonly never[];
+} {
+  const { code, details } = fullStatus(failure);
+  return { code, message: details, details: [] };
+}
+
+export function hasClientLeft(reply: FastifyReply): boolean {
+  return reply.raw.destroyed || reply.request.raw.socket.destroyed;
+}

@@ -1,0 +1,94 @@
+import type { ServedMethod, ServedMethods, SharedLimits } from "@holdfast/grpc-http2";
+import { createSharedLimits, RECEIVE_BYTES_MAX } from "../client-port/shared-limits.ts";
+import type { GatewayCodec } from "./gateway-codec.ts";
+
+/** The HTTP paths of each method, below `/v3`. A method that is not listed has no JSON form. */
+export const GATEWAY_PATHS: Readonly<Record<string, readonly string[]>> = {
+  "/etcdserverpb.KV/Range": ["/kv/range"],
+  "/etcdserverpb.KV/Put": ["/kv/put"],
+  "/etcdserverpb.KV/DeleteRange": ["/kv/deleterange"],
+  "/etcdserverpb.KV/Txn": ["/kv/txn"],
+  "/etcdserverpb.KV/Compact": ["/kv/compaction"],
+  "/etcdserverpb.Watch/Watch": ["/watch"],
+  "/etcdserverpb.Lease/LeaseGrant": ["/lease/grant"],
+  "/etcdserverpb.Lease/LeaseRevoke": ["/lease/revoke", "/kv/lease/revoke"],
+  "/etcdserverpb.Lease/LeaseKeepAlive": ["/lease/keepalive"],
+  "/etcdserverpb.Lease/LeaseTimeToLive": ["/lease/timetolive", "/kv/lease/timetolive"],
+  "/etcdserverpb.Lease/LeaseLeases": ["/lease/leases", "/kv/lease/leases"],
+  "/etcdserverpb.Cluster/MemberAdd": ["/cluster/member/add"],
+  "/etcdserverpb.Cluster/MemberRemove": ["/cluster/member/remove"],
+  "/etcdserverpb.Cluster/MemberUpdate": ["/cluster/member/update"],
+  "/etcdserverpb.Cluster/MemberList": ["/cluster/member/list"],
+  "/etcdserverpb.Cluster/MemberPromote": ["/cluster/member/promote"],
+  "/etcdserverpb.Maintenance/Alarm": ["/maintenance/alarm"],
+  "/etcdserverpb.Maintenance/Status": ["/maintenance/status"],
+  "/etcdserverpb.Maintenance/Defragment": ["/maintenance/defragment"],
+  "/etcdserverpb.Maintenance/Hash": ["/maintenance/hash"],
+  "/etcdserverpb.Maintenance/HashKV": ["/maintenance/hashkv"],
+  "/etcdserverpb.Maintenance/Snapshot": ["/maintenance/snapshot"],
+  "/etcdserverpb.Maintenance/MoveLeader": ["/maintenance/transfer-leadership"],
+  "/etcdserverpb.Maintenance/Downgrade": ["/maintenance/downgrade"],
+  "/etcdserverpb.Auth/AuthEnable": ["/auth/enable"],
+  "/etcdserverpb.Auth/AuthDisable": ["/auth/disable"],
+  "/etcdserverpb.Auth/AuthStatus": ["/auth/status"],
+  "/etcdserverpb.Auth/Authenticate": ["/auth/authenticate"],
+  "/etcdserverpb.Auth/UserAdd": ["/auth/user/add"],
+  "/etcdserverpb.Auth/UserGet": ["/auth/user/get"],
+  "/etcdserverpb.Auth/UserList": ["/auth/user/list"],
+  "/etcdserverpb.Auth/UserDelete": ["/auth/user/delete"],
+  "/etcdserverpb.Auth/UserChangePassword": ["/auth/user/changepw"],
+  "/etcdserverpb.Auth/UserGrantRole": ["/auth/user/grant"],
+  "/etcdserverpb.Auth/UserRevokeRole": ["/auth/user/revoke"],
+  "/etcdserverpb.Auth/RoleAdd": ["/auth/role/add"],
+  "/etcdserverpb.Auth/RoleGet": ["/auth/role/get"],
+  "/etcdserverpb.Auth/RoleList": ["/auth/role/list"],
+  "/etcdserverpb.Auth/RoleDelete": ["/auth/role/delete"],
+  "/etcdserverpb.Auth/RoleGrantPermission": ["/auth/role/grant"],
+  "/etcdserverpb.Auth/RoleRevokePermission": ["/auth/role/revoke"],
+  "/v3lockpb.Lock/Lock": ["/lock/lock"],
+  "/v3lockpb.Lock/Unlock": ["/lock/unlock"],
+  "/v3electionpb.Election/Campaign": ["/election/campaign"],
+  "/v3electionpb.Election/Proclaim": ["/election/proclaim"],
+  "/v3electionpb.Election/Leader": ["/election/leader"],
+  "/v3electionpb.Election/Observe": ["/election/observe"],
+  "/v3electionpb.Election/Resign": ["/election/resign"],
+};
+
+/** The prefixes that clients of etcd 3.2 and 3.3 use. */
+const OLDER_PREFIX = /^\/v3(alpha|beta)\//;
+
+/** Replaces the prefix of an older etcd client. */
+export function currentPath(url: string): string {
+  return url.replace(OLDER_PREFIX, "/v3/");
+}
+
+/** The methods of the JSON gateway, over HTTP and WebSockets. */
+export class GatewayMethods {
+  readonly codecOf: GatewayCodec;
+  readonly shared: SharedLimits;
+  /** The size limit of a request, the same as for a gRPC message. */
+  readonly requestBytesMax: number;
+  readonly #methods: ServedMethods;
+
+  constructor(
+    methods: ServedMethods,
+    codecOf: GatewayCodec,
+    shared: SharedLimits = createSharedLimits(),
+    requestBytesMax: number = RECEIVE_BYTES_MAX,
+  ) {
+    this.requestBytesMax = requestBytesMax;
+    this.shared = shared;
+    this.#methods = methods;
+    this.codecOf = codecOf;
+  }
+
+  /** Finds a method by its full gRPC path, such as `/etcdserverpb.KV/Range`. */
+  get(path: string): ServedMethod | undefined {
+    return this.#methods.get(path);
+  }
+
+  /** Whether the method returns a stream of responses. */
+  isStream(path: string): boolean {
+    return this.get(path)?.definition.responseStream === true;
+  }
+}

@@ -1,0 +1,167 @@
+import { once } from "node:events";
+import type { IncomingMessage, ServerResponse } from "node:http";
+import type { UntypedHandleCall } from "@grpc/grpc-js";
+import {
+  ConnectionBudget,
+  describeConnection,
+  type ResponseWriter,
+  type SharedLimits,
+  StreamCall,
+} from "@holdfast/grpc-http2";
+import type { WireStatus } from "@holdfast/protocol";
+import type { FastifyReply, FastifyRequest } from "fastify";
+import { TOO_MANY_REQUESTS } from "../grpc/too-many-requests.ts";
+import { failureBody, hasClientLeft, httpStatusOf, statusOfUnread } from "./gateway-calls.ts";
+import { type MethodCodec, metadataOf, wholeText } from "./gateway-codec.ts";
+import { JSON_TYPE, oneObject } from "./gateway-unary.ts";
+import { JsonSequence, RequestPacer } from "./json-sequence.ts";
+import { wholeBody } from "./whole-body.ts";
+
+interface StreamLimits {
+  /** The size limit of one request, in bytes. */
+  readonly requestBytesMax: number;
+  readonly shared: SharedLimits;
+}
+
+interface Exchange {
+  readonly request: FastifyRequest;
+  readonly reply: FastifyReply;
+}
+
+/**
+ * Runs the gRPC handler of a streaming method for a JSON request. Each response is a line of JSON.
+ * If the method takes a stream of requests, the body contains them one after another.
+ */
+export async function serveStream(
+  handler: UntypedHandleCall,
+  codec: MethodCodec,
+  {
+    request,
+    reply,
+    requestStream,
+    requestBytesMax,
+    shared,
+  }: Exchange & StreamLimits & { readonly requestStream: boolean },
+): Promise<void> {
+  // The handlers use only those members of a gRPC call that a StreamCall has.
+  const serve = handler as unknown as (call: StreamCall) => void;
+  reply.hijack();
+  const writer = new LineWriter(reply, codec);
+  const body = request.body as IncomingMessage | undefined;
+  try {
+    const metadata = metadataOf(request.headers);
+    const connection = describeConnection(request.socket);
+    const first = requestStream
+      ? undefined
+      : await codec.request(
+          await oneObject(body && (await wholeBody(body, shared, requestBytesMax))),
+        );
+    // The client may have left while its request arrived. No later event would report that.
+    if (hasClientLeft(reply)) return;
+    const call = new StreamCall(first, writer, { metadata, connection });
+    reply.raw.once("close", () => call.cancel());
+    serve(call);
+    if (requestStream) await readRequests(call, body, { codec, writer, requestBytesMax, shared });
+  } catch (failure) {
+    writer.end(statusOfUnread(failure));
+  }
+}
+
+/**
+ * Passes the requests to the handler while they arrive. The end of the body closes the client's
+ * half of the stream.
+ */
+async function readRequests(
+  call: StreamCall,
+  body: IncomingMessage | undefined,
+  {
+    codec,
+    writer,
+    requestBytesMax,
+    shared,
+  }: StreamLimits & { readonly codec: MethodCodec; readonly writer: LineWriter },
+): Promise<void> {
+  const sequence = new JsonSequence(requestBytesMax);
+  const decoder = new TextDecoder();
+  const decode = (piece: Buffer): string => decoder.decode(piece, { stream: true });
+  const { budget } = call.connection;
+  const pacer = new RequestPacer(budget);
+  const reservation = budget.open(
+    shared.requests.open(() => {
+      writer.end(TOO_MANY_REQUESTS);
+      call.cancel();
+      body?.destroy();
+    }),
+  );
+  try {
+    for await (const piece of body ?? []) {
+      await pacer.step((piece as Buffer).length);
+      if (call.isOver) continue;
+      for await (const json of sequence.read(piece as Buffer, decode)) {
+        await pacer.step();
+        await call.pushRequest(await codec.request(json));
+      }
+      reservation.resize(sequence.begunLength);
+    }
+    if (call.isOver) return;
+    sequence.end();
+    call.push(null);
+  } catch (failure) {
+    if (call.cancelled) return;
+    writer.end(statusOfUnread(failure));
+    call.cancel();
+  } finally {
+    reservation.release();
+  }
+}
+
+/**
+ * Writes each response as a line. It sends the HTTP headers with the first line, so that a call
+ * that fails earlier gets the status of its error.
+ */
+class LineWriter implements ResponseWriter {
+  readonly #response: ServerResponse;
+  readonly #headers: Record<string, string>;
+  readonly #codec: MethodCodec;
+  #isOver = false;
+
+  constructor(reply: FastifyReply, codec: MethodCodec) {
+    this.#response = reply.raw;
+    // Fastify does not send the headers of a hijacked reply.
+    this.#headers = {
+      ...(reply.getHeaders() as Record<string, string>),
+      "content-type": JSON_TYPE,
+    };
+    this.#codec = codec;
+  }
+
+  async write(message: object): Promise<void> {
+    const text = await wholeText(this.#codec.response(message));
+    if (this.#isOver || this.#response.destroyed) return;
+    this.#begin(200);
+    if (this.#response.write(`{"result":${text}}\n`)) return;
+    const budget = ConnectionBudget.of(this.#response.req.socket);
+    budget.hold(text.length);
+    const waiting = new AbortController();
+    const { signal } = waiting;
+    await Promise.race([
+      once(this.#response, "drain", { signal }),
+      once(this.#response, "close", { signal }),
+    ]);
+    waiting.abort();
+    budget.hold(-text.length);
+  }
+
+  end(failure: WireStatus | undefined): void {
+    if (this.#isOver) return;
+    this.#isOver = true;
+    this.#begin(failure === undefined ? 200 : httpStatusOf(failure.code));
+    this.#response.end(
+      failure === undefined ? "" : `${JSON.stringify({ error: failureBody(failure) })}\n`,
+    );
+  }
+
+  #begin(httpStatus: number): void {
+    if (!this.#response.headersSent) this.#response.writeHead(httpStatus, this.#headers);
+  }
+}

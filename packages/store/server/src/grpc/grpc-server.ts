@@ -1,0 +1,70 @@
+import type { ServiceDefinition } from "@grpc/grpc-js";
+import { authorization, logIns } from "@holdfast/auth";
+import { type Authorization, ServedMethods } from "@holdfast/grpc-http2";
+import { CLIENT_DEFINITION, withCommonKvMessages } from "@holdfast/protocol";
+import type { ClientServices } from "../client-services.ts";
+import { BoundedRequests, TXN_PATH } from "./bounded-requests.ts";
+import { acceptEncoded } from "./encode-in-slices.ts";
+import { adminHandlers } from "./handlers/admin-handlers.ts";
+import { authHandlers } from "./handlers/auth-handlers.ts";
+import { clusterHandlers } from "./handlers/cluster-handlers.ts";
+import { electionHandlers, lockHandlers } from "./handlers/concurrency-handlers.ts";
+import { keyspaceHandlers } from "./handlers/keyspace-handlers.ts";
+import { kvHandlers } from "./handlers/kv-handlers.ts";
+import { LARGE_LEASE_RESPONSES, leaseHandlers } from "./handlers/lease-handlers.ts";
+import { maintenanceHandlers } from "./handlers/maintenance-handlers.ts";
+import { sessionHandlers, withoutLargeCopies } from "./handlers/session-handlers.ts";
+import { watchHandlers } from "./handlers/watch-handlers.ts";
+import { LARGE_KV_RESPONSES } from "./large-kv-responses.ts";
+import { addLazyReflection } from "./lazy-reflection.ts";
+import { decodingLongTransactions } from "./long-transactions.ts";
+
+/**
+ * Creates the gRPC services of one keyspace. `restrict` may refuse more calls than its permissions
+ * do.
+ */
+export function createGrpcServices(
+  services: ClientServices,
+  restrict: (own: Authorization) => Authorization = (own) => own,
+): ServedMethods {
+  const { replica, calls, authenticator, locks, elections, sessions, headers, ledger } = services;
+  const { audit } = services.edge;
+  const bounded = new BoundedRequests();
+  const methods = new ServedMethods(
+    restrict(authorization(replica, calls, authenticator)),
+    (method, handler) => {
+      const audited = audit?.wrap(method, handler) ?? handler;
+      return method.path === TXN_PATH ? decodingLongTransactions(audited) : audited;
+    },
+    logIns(replica, authenticator),
+  );
+  const kv = bounded.deferLongTransactions(service("etcdserverpb.KV"));
+  methods.addService(acceptEncoded(kv, LARGE_KV_RESPONSES), kvHandlers(services, kv));
+  methods.addService(service("etcdserverpb.Cluster"), clusterHandlers(services));
+  const lease = service("etcdserverpb.Lease");
+  methods.addService(acceptEncoded(lease, LARGE_LEASE_RESPONSES), leaseHandlers(services, lease));
+  methods.addService(service("etcdserverpb.Maintenance"), maintenanceHandlers(services));
+  const watch = service("etcdserverpb.Watch");
+  methods.addService(acceptEncoded(watch, ["Watch"]), watchHandlers(services));
+  methods.addService(service("v3lockpb.Lock"), lockHandlers(locks, headers, ledger));
+  methods.addService(
+    service("v3electionpb.Election"),
+    electionHandlers(elections, headers, ledger),
+  );
+  methods.addService(service("etcdserverpb.Auth"), authHandlers(services));
+  methods.addService(service("holdfast.v1.Admin"), adminHandlers(services));
+  methods.addService(service("holdfast.v1.Keyspaces"), keyspaceHandlers(services));
+  methods.addService(
+    withoutLargeCopies(service("holdfast.v1.Session")),
+    sessionHandlers(sessions, ledger, audit),
+  );
+  methods.addService(service("grpc.health.v1.Health"), services.grpcHealth.handlers);
+  addLazyReflection(methods, services.logger);
+  return methods;
+
+  function service(name: string): ServiceDefinition {
+    const generated = CLIENT_DEFINITION[name] as ServiceDefinition;
+    const isKv = name === "etcdserverpb.KV";
+    return bounded.boundService(name, isKv ? withCommonKvMessages(generated) : generated);
+  }
+}

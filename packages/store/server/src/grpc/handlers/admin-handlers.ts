@@ -1,0 +1,189 @@
+import { Metadata, type StatusObject, type UntypedServiceImplementation } from "@grpc/grpc-js";
+import type { ClusterMember } from "@holdfast/api";
+import { BUILD, type HoldfastError } from "@holdfast/base";
+import { nameProblems } from "@holdfast/base/node";
+import {
+  type AdminHandlers,
+  RefusedRequestError,
+  type WireAdminMember,
+  type WireMembershipRequestRead,
+  type WireStatus,
+} from "@holdfast/protocol";
+import type { MembershipRequest } from "@holdfast/replica";
+import { limitsInUse, standbyLagSeconds, WARNING_SHARE } from "@holdfast/replica-host";
+import type { ClientServices } from "../../client-services.ts";
+import type { MethodCalls } from "../../requests/call-counters.ts";
+import { unaryCall } from "../unary-call.ts";
+import { checkedAddress, memberIdOf } from "./cluster-handlers.ts";
+
+/**
+ * holdfast.v1.Admin: etcd's Cluster service with all that Holdfast knows about a member, leadership
+ * transfers, the node's build, and its stop.
+ */
+export function adminHandlers(
+  services: ClientServices,
+): AdminHandlers & UntypedServiceImplementation {
+  const { cluster, ledger, logger, load } = services;
+  const { node, certificates, stopNode, clusterFile } = services.edge;
+  const keyspaces = visibleKeyspaces(services);
+  const method = (name: string): MethodCalls =>
+    ledger.method({ service: "holdfast.v1.Admin", method: name, type: "unary" });
+  const wireMembers = (members: readonly ClusterMember[]): WireAdminMember[] =>
+    members.map((member) => ({
+      ...wireMember(member),
+      region: node.keyspaces.regionOf(member.name) ?? "",
+      peer_url: certificates.urlOf("peer", member.peerAddress),
+      client_url: certificates.urlOf("client", member.clientEndpoints),
+    }));
+  return {
+    ListMembers: unaryCall({
+      calls: method("ListMembers"),
+      failed: detailedStatus,
+      serve: async ({ serializable }, context) => {
+        // The error names the missing nodes, unlike a timeout.
+        if (!serializable) cluster.checkQuorum();
+        return cluster.members({ ...context, linearizable: !serializable });
+      },
+      encode: (members) => ({ members: wireMembers(members) }),
+    }),
+    ChangeMembership: unaryCall({
+      calls: method("ChangeMembership"),
+      failed: detailedStatus,
+      serve: (request, context) => cluster.change(requestOf(request), context),
+      encode: ({ member, members }) => ({ id: member, members: wireMembers(members) }),
+    }),
+    MoveLeader: unaryCall({
+      calls: method("MoveLeader"),
+      failed: detailedStatus,
+      serve: ({ target_id }, context) =>
+        cluster.moveLeader(target_id === "0" ? undefined : memberIdOf(target_id), context),
+      encode: (leader) => ({ leader_id: leader }),
+    }),
+    ExplainHealing: unaryCall({
+      calls: method("ExplainHealing"),
+      failed: detailedStatus,
+      serve: () => cluster.explainHealing(),
+      encode: (decisions) => ({ decisions: [...decisions, ...(keyspaces?.explain() ?? [])] }),
+    }),
+    DescribeNode: unaryCall({
+      calls: method("DescribeNode"),
+      failed: detailedStatus,
+      // An operator may restart the node right after a change of its files.
+      serve: async (_, { identity }) => {
+        await certificates.refresh();
+        return identity !== undefined && services.replica.auth?.isRoot(identity.name) === true;
+      },
+      encode: (isRoot) => describeNode(services, isRoot),
+    }),
+    DescribeLoad: unaryCall({
+      calls: method("DescribeLoad"),
+      failed: detailedStatus,
+      serve: () => load.describe(),
+      encode: (described) => described,
+    }),
+    StopNode: unaryCall({
+      calls: method("StopNode"),
+      failed: detailedStatus,
+      serve: async ({ force }, context) => {
+        if (!force) await cluster.checkStop(context, keyspaces);
+        logger.info({ force }, "an operator stops this node");
+        stopNode();
+      },
+      encode: () => ({}),
+    }),
+    GetClusterFile: unaryCall({
+      calls: method("GetClusterFile"),
+      failed: detailedStatus,
+      serve: clusterFile,
+      encode: (text) => ({ text }),
+    }),
+  };
+}
+
+/** The users of a named keyspace learn nothing about the others. */
+function visibleKeyspaces({ keyspace, edge }: ClientServices) {
+  return keyspace === undefined ? edge.node.keyspaces : undefined;
+}
+
+function describeNode(services: ClientServices, isRoot: boolean) {
+  const { headers, maintenance, keyspace, replica } = services;
+  const { node, certificates, memory } = services.edge;
+  const keyspaces = visibleKeyspaces(services);
+  return {
+    ...BUILD,
+    puts_refused: maintenance.putsRefusedReason() ?? "",
+    degradation_level: maintenance.degradationLevel(),
+    boot_id: headers.replicaStatus().bootId,
+    warnings: [...certificates.warnings(), ...nameProblems()],
+    restart_problems: [...certificates.refusals()],
+    keyspace: keyspace?.().name ?? "",
+    limits: (keyspace === undefined ? node.replicas.all : [{ services }])
+      .flatMap((open) => limitsInUse(open.services, { namesUsers: isRoot }))
+      .filter(({ share }) => share >= WARNING_SHARE),
+    degraded_nodes: node.degradedNodes
+      .filter(({ name }) => keyspace?.().nodes.includes(name) ?? true)
+      .map((one) => ({ ...one, peer: one.peer ?? "" })),
+    clock_offset_seconds: (replica.clusterClock?.offsetMs() ?? 0) / 1000,
+    ...(keyspace === undefined && {
+      standby_lag_seconds: standbyLagSeconds(node),
+      memory_used_bytes: memory.usedBytes(),
+      memory_budget_bytes: memory.bytes,
+    }),
+    has_keyspaces: keyspaces !== undefined && keyspaces.list().length + keyspaces.absent.length > 0,
+  };
+}
+
+function requestOf(wire: WireMembershipRequestRead): MembershipRequest {
+  const { add, remove, promote, update, healing, voters } = wire;
+  if (add) {
+    const { name, learner } = add;
+    const peerAddress = checkedAddress(add.peer_address);
+    const clientAddress = optionalAddress(add.client_address);
+    return { kind: "add", name, peerAddress, clientAddress, learner };
+  }
+  if (remove) return { kind: "remove", id: memberIdOf(remove.id) };
+  if (promote) return { kind: "promote", id: memberIdOf(promote.id) };
+  if (update) {
+    const peerAddress = optionalAddress(update.peer_address);
+    const clientAddress = optionalAddress(update.client_address);
+    return { kind: "update", id: memberIdOf(update.id), peerAddress, clientAddress };
+  }
+  if (voters) return { kind: "set-voters", ids: voters.ids.map(memberIdOf) };
+  if (healing) return { kind: healing.paused ? "pause-healing" : "resume-healing" };
+  throw new RefusedRequestError("EMPTY_REQUEST_OP", "the request contains no change");
+}
+
+function optionalAddress(address: string): string {
+  return address === "" ? "" : checkedAddress(address);
+}
+
+function wireMember(member: ClusterMember): WireAdminMember {
+  return {
+    id: member.id,
+    name: member.name,
+    peer_address: member.peerAddress,
+    client_address: member.clientAddress,
+    learner: member.isLearner,
+    promoting: member.becomesVoter,
+    replaces: member.replaces ?? 0,
+    started: member.isStarted,
+    connection: member.isConnected ? "CONNECTED" : "DISCONNECTED",
+    zone: member.zone,
+    read_replica: member.isReadReplica,
+    joint_half: JOINT_HALVES[member.jointHalf],
+  };
+}
+
+const JOINT_HALVES = { both: "BOTH", new: "NEW", old: "OLD" } as const;
+
+/** Returns the full message and the outcome, because etcd's texts say little about the cause. */
+export function detailedStatus(
+  failure: HoldfastError,
+  { code }: WireStatus,
+): Partial<StatusObject> {
+  const metadata = new Metadata();
+  metadata.set("holdfast-code", failure.code);
+  metadata.set("holdfast-outcome", failure.outcome);
+  metadata.set("holdfast-retryable", String(failure.retryable));
+  return { code, details: failure.message, metadata };
+}

@@ -1,0 +1,275 @@
+import { randomBytes } from "node:crypto";
+import { status, type UntypedServiceImplementation } from "@grpc/grpc-js";
+import { type CallContext, type Identity, rootProblem } from "@holdfast/api";
+import { hashPassword, nameOf, textOf } from "@holdfast/auth";
+import { Semaphore } from "@holdfast/base";
+import type { AuthorizedCall } from "@holdfast/grpc-http2";
+import {
+  type AuthHandlers,
+  encodeHeader,
+  invalid,
+  statusOfFailure,
+  statusOfResult,
+  type WireStatus,
+} from "@holdfast/protocol";
+import {
+  AUTH_NAME_BYTES_MAX,
+  type AuthChange,
+  type OperationResult,
+  type Permission,
+  type PermissionType,
+} from "@holdfast/protocol/commands";
+import { type Auth, isEmptyRange, keyRange } from "@holdfast/state-machine";
+import type { ClientServices } from "../../client-services.ts";
+import { unaryCall } from "../unary-call.ts";
+
+const PASSWORD_BYTES_MAX = 1_024;
+const SECRET_BYTES = 32;
+
+/** The response of a call, or why there is none. */
+type Answer<Response> = Response | WireStatus | OperationResult;
+
+/** Creates the handlers of etcd's `Auth` service. */
+export function authHandlers(
+  services: ClientServices,
+): AuthHandlers & UntypedServiceImplementation {
+  const { authenticator } = services;
+  const methods = new AuthMethods(services);
+  const logIn: AuthHandlers["Authenticate"] = methods.handler(
+    "Authenticate",
+    async (request, context) => {
+      const refusal = tooLong("password", request.password, PASSWORD_BYTES_MAX);
+      if (refusal !== undefined) return refusal;
+      const token = await authenticator.logIn(request, context);
+      return typeof token === "string" ? { token } : token;
+    },
+  );
+  return {
+    Authenticate: (call, respond) =>
+      logIn(call, (failure, response) => {
+        if (failure === null) (call as unknown as AuthorizedCall).connection.budget.logIn();
+        respond(failure, response);
+      }),
+    AuthEnable: methods.change("AuthEnable", () => ({
+      action: "enable",
+      secret: randomBytes(SECRET_BYTES),
+    })),
+    AuthDisable: methods.change("AuthDisable", () => ({ action: "disable" })),
+    AuthStatus: methods.read("AuthStatus", ({ isEnabled, revision }) => ({
+      enabled: isEnabled,
+      authRevision: revision,
+    })),
+    ...userHandlers(methods),
+    ...roleHandlers(methods),
+  };
+}
+
+function userHandlers(methods: AuthMethods) {
+  const newPasswords = new Semaphore(1);
+  return {
+    UserAdd: methods.change("UserAdd", async ({ name, password, options }: WireUserAdd) => {
+      const user = nameOf(name);
+      const hasPassword = options?.no_password !== true;
+      const refusal =
+        invalidName("user", name) ??
+        (hasPassword && tooLong("password", password, PASSWORD_BYTES_MAX));
+      if (refusal) return refusal;
+      // Nobody may log in with an empty password, but such a user can use a certificate, and get a
+      // password later.
+      const secret = password || randomBytes(SECRET_BYTES).toString("hex");
+      const hash = hasPassword ? await hashPassword(secret, newPasswords) : NO_HASH;
+      return { action: "user-add", user, password: hash };
+    }),
+    UserGet: methods.read("UserGet", (auth, { name }: Named, { identity }) => {
+      const user = nameOf(name);
+      if (isHidden(auth, identity, () => identity?.name === user)) return DENIED;
+      const found = auth.user(user);
+      return found === undefined
+        ? statusOfFailure({ reason: "user-not-found" })
+        : { roles: found.roles.map(textOf) };
+    }),
+    UserList: methods.read("UserList", (auth, _request, { identity }) =>
+      rootProblem(auth, identity) === undefined ? { users: auth.users().map(textOf) } : DENIED,
+    ),
+    UserDelete: methods.change("UserDelete", ({ name }: Named) => ({
+      action: "user-delete",
+      user: nameOf(name),
+    })),
+    UserChangePassword: methods.change(
+      "UserChangePassword",
+      async ({ name, password }: Named & { readonly password: string }) => {
+        const invalidReason = invalidPassword(password);
+        if (invalidReason !== undefined) return invalidReason;
+        const hash = await hashPassword(password, newPasswords);
+        return { action: "user-password", user: nameOf(name), password: hash };
+      },
+    ),
+    UserGrantRole: methods.change(
+      "UserGrantRole",
+      ({ user, role }: { readonly user: string; readonly role: string }) => ({
+        action: "user-grant",
+        user: nameOf(user),
+        role: nameOf(role),
+      }),
+    ),
+    UserRevokeRole: methods.change("UserRevokeRole", ({ name, role }: Named & OfRole) => ({
+      action: "user-revoke",
+      user: nameOf(name),
+      role: nameOf(role),
+    })),
+  };
+}
+
+function roleHandlers(methods: AuthMethods) {
+  return {
+    RoleAdd: methods.change(
+      "RoleAdd",
+      ({ name }: Named) => invalidName("role", name) ?? { action: "role-add", role: nameOf(name) },
+    ),
+    RoleGet: methods.read("RoleGet", (auth, request: OfRole, { identity }) => {
+      const role = nameOf(request.role);
+      const isOwn = () => auth.user(identity?.name ?? "")?.roles.includes(role) === true;
+      if (isHidden(auth, identity, isOwn)) return DENIED;
+      const found = auth.permissions(role);
+      return found === undefined
+        ? statusOfFailure({ reason: "role-not-found" })
+        : { perm: found.map(wirePermission) };
+    }),
+    RoleList: methods.read("RoleList", (auth, _request, { identity }) =>
+      rootProblem(auth, identity) === undefined ? { roles: auth.roles().map(textOf) } : DENIED,
+    ),
+    RoleDelete: methods.change("RoleDelete", ({ role }: OfRole) => ({
+      action: "role-delete",
+      role: nameOf(role),
+    })),
+    RoleGrantPermission: methods.change(
+      "RoleGrantPermission",
+      ({ name, perm }: Named & { readonly perm: WirePermission | null }) => {
+        if (perm === null) return invalid("permission not given");
+        const { key, range_end: rangeEnd, permType } = perm;
+        if (key.length === 0 || isEmptyRange(keyRange({ key, rangeEnd }))) {
+          return statusOfFailure({ reason: "invalid-auth-management" });
+        }
+        const type = permType.toLowerCase() as PermissionType;
+        return { action: "role-grant", role: nameOf(name), permission: { type, key, rangeEnd } };
+      },
+    ),
+    RoleRevokePermission: methods.change(
+      "RoleRevokePermission",
+      ({ role, key, range_end: rangeEnd }: OfRole & Omit<WirePermission, "permType">) => ({
+        action: "role-revoke",
+        role: nameOf(role),
+        range: { key, rangeEnd },
+      }),
+    ),
+  };
+}
+
+interface Named {
+  readonly name: string;
+}
+
+interface OfRole {
+  readonly role: string;
+}
+
+interface WireUserAdd extends Named {
+  readonly password: string;
+  readonly options: { readonly no_password: boolean } | null;
+}
+
+interface WirePermission {
+  readonly permType: "READ" | "WRITE" | "READWRITE";
+  readonly key: Uint8Array;
+  readonly range_end: Uint8Array;
+}
+
+/**
+ * Creates handlers from functions that return the fields of a response. The handlers add the
+ * header.
+ */
+class AuthMethods {
+  readonly #services: ClientServices;
+
+  constructor(services: ClientServices) {
+    this.#services = services;
+  }
+
+  handler<Request, Response extends object>(
+    method: keyof AuthHandlers & string,
+    serve: (request: Request, context: CallContext) => Promise<Answer<Response>>,
+  ) {
+    const { headers, ledger } = this.#services;
+    return unaryCall({
+      calls: ledger.method({ service: "etcdserverpb.Auth", method, type: "unary" }),
+      serve: (request: Request, context) => serve(request, context),
+      refusal: (answer: Answer<Response>) => {
+        if ("details" in answer) return answer as WireStatus;
+        return "kind" in answer ? statusOfResult(answer as OperationResult) : undefined;
+      },
+      encode: (answer) => {
+        const header = encodeHeader(headers.at(headers.replicaStatus().revision));
+        return { ...("kind" in answer ? {} : answer), header } as Response;
+      },
+    });
+  }
+
+  /** For a method that changes users or roles. */
+  change<Request>(
+    method: keyof AuthHandlers & string,
+    changeOf: (request: Request) => AuthChange | WireStatus | Promise<AuthChange | WireStatus>,
+  ) {
+    const { replica, calls } = this.#services;
+    return this.handler<Request, object>(method, async (request, context) => {
+      const change = await changeOf(request);
+      if ("details" in change) return change;
+      return replica.propose({ kind: "auth", change }, calls.call(context));
+    });
+  }
+
+  /** For a method that reads users or roles, with all changes that were committed before. */
+  read<Request, Response extends object>(
+    method: keyof AuthHandlers & string,
+    read: (auth: Auth, request: Request, context: CallContext) => Response | WireStatus,
+  ) {
+    const { replica, calls } = this.#services;
+    return this.handler<Request, Response>(method, async (request, context) => {
+      await replica.barrier(calls.call(context));
+      const { auth } = replica;
+      return auth === undefined ? DENIED : read(auth, request, context);
+    });
+  }
+}
+
+const NO_HASH: Uint8Array = new Uint8Array(0);
+const DENIED = statusOfFailure({ reason: "permission-denied" });
+
+/** Whether the caller may not see the entry of a user or a role. */
+function isHidden(auth: Auth, identity: Identity | undefined, isOwn: () => boolean): boolean {
+  return auth.isEnabled && !(identity !== undefined && (auth.isRoot(identity.name) || isOwn()));
+}
+
+function invalidName(kind: "user" | "role", name: string): WireStatus | undefined {
+  return name === ""
+    ? invalid(`${kind} name is empty`)
+    : tooLong(`${kind} name`, name, AUTH_NAME_BYTES_MAX);
+}
+
+function invalidPassword(password: string): WireStatus | undefined {
+  if (password === "") {
+    const details = "holdfast: the new password is empty: give one";
+    return { code: status.INVALID_ARGUMENT, details };
+  }
+  return tooLong("password", password, PASSWORD_BYTES_MAX);
+}
+
+function tooLong(what: string, text: string, bytesMax: number): WireStatus | undefined {
+  if (Buffer.byteLength(text) <= bytesMax) return undefined;
+  const details = `holdfast: a ${what} may have at most ${bytesMax} bytes`;
+  return { code: status.INVALID_ARGUMENT, details };
+}
+
+function wirePermission({ type, key, rangeEnd }: Permission) {
+  const permType = type.toUpperCase() as "READ" | "WRITE" | "READWRITE";
+  return { permType, key, range_end: rangeEnd };
+}

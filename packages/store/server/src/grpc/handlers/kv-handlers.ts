@@ -1,0 +1,231 @@
+import {
+  type handleServerStreamingCall,
+  type ServiceDefinition,
+  status,
+  type UntypedServiceImplementation,
+} from "@grpc/grpc-js";
+import { whyUnstreamable } from "@holdfast/api";
+import { assert } from "@holdfast/base";
+import { StreamedResponse } from "@holdfast/grpc-http2";
+import {
+  decodeCompaction,
+  decodeDeleteRange,
+  decodePut,
+  decodeRange,
+  decodeTxn,
+  encodeDeleteRange,
+  encodeHeader,
+  encodeKeyValue,
+  encodePut,
+  encodeRange,
+  encodeTxn,
+  isSerializableTxn,
+  type KVHandlers,
+  statusOfRefusal,
+  statusOfResult,
+  type WireHeader,
+  type WireRangeRequest,
+  type WireRangeStreamResponse,
+} from "@holdfast/protocol";
+import {
+  isReadRefusal,
+  type OperationResult,
+  type RangeAnswer,
+  type ReadRefusal,
+} from "@holdfast/protocol/commands";
+import { isReadOnlyTxn } from "@holdfast/state-machine";
+import type { ClientServices } from "../../client-services.ts";
+import type { CallCounters, MethodCalls } from "../../requests/call-counters.ts";
+import { isLarge, LargeKvResponse } from "../large-kv-responses.ts";
+import { RefusedCallError, serverStream } from "../server-stream.ts";
+import { StreamedRanges } from "../streamed-ranges.ts";
+import { unaryCall } from "../unary-call.ts";
+import type { WriteAnswers } from "../write-answers.ts";
+
+type RangeResponse = ReturnType<typeof encodeRange>;
+type DeleteRangeResponse = ReturnType<typeof encodeDeleteRange>;
+type TxnResponse = ReturnType<typeof encodeTxn>;
+type Served = Pick<KVHandlers, "Range" | "RangeStream" | "Put" | "DeleteRange" | "Txn" | "Compact">;
+
+/**
+ * etcdserverpb.KV. gRPC answers UNIMPLEMENTED for other methods. The serializers of `service`
+ * encode large responses.
+ */
+export function kvHandlers(
+  services: ClientServices,
+  service: ServiceDefinition,
+): Served & UntypedServiceImplementation {
+  const { kv, headers, ledger } = services;
+  const header = (revision: number): WireHeader => encodeHeader(headers.at(revision));
+  const { encodeReadsIfLarge, encodeResultIfLarge } = encodersOfLarge(
+    service,
+    header,
+    services.edge.writeAnswers,
+  );
+  return {
+    Range: rangeCall(services, service),
+    RangeStream: rangeStreamCall(services),
+    Put: unaryCall({
+      calls: kvMethod(ledger, "Put"),
+      serve: (request, context) => kv.put(decodePut(request), context),
+      refusal: statusOfResult,
+      encode: (result) => {
+        assert(result.kind === "put", "the result of a put is a put");
+        return encodePut(header(result.revision), result);
+      },
+    }),
+    DeleteRange: unaryCall({
+      calls: kvMethod(ledger, "DeleteRange"),
+      serve: (request, context) => {
+        const result = kv.deleteRange(decodeDeleteRange(request), context);
+        return result instanceof Promise
+          ? result.then<OperationResult | Buffer>(encodeResultIfLarge)
+          : result;
+      },
+      refusal: (result) => (Buffer.isBuffer(result) ? undefined : statusOfResult(result)),
+      encode: (result) => {
+        if (Buffer.isBuffer(result)) return result as unknown as DeleteRangeResponse;
+        assert(result.kind === "delete-range", "the result of a deletion is a deletion");
+        return encodeDeleteRange(header(result.revision), result);
+      },
+    }),
+    Txn: unaryCall({
+      calls: kvMethod(ledger, "Txn"),
+      serve: (request, context) => {
+        const serializable = isSerializableTxn(request);
+        const txn = decodeTxn(request);
+        const result = kv.txn(txn, { ...context, serializable });
+        const encode = isReadOnlyTxn(txn) ? encodeReadsIfLarge : encodeResultIfLarge;
+        return result instanceof Promise
+          ? result.then<OperationResult | ReadRefusal | Buffer>(encode)
+          : result;
+      },
+      refusal: (result) => (Buffer.isBuffer(result) ? undefined : statusOfResult(result)),
+      encode: (result) => {
+        if (Buffer.isBuffer(result)) return result as unknown as TxnResponse;
+        assert(result.kind === "txn", "the result of a transaction is a transaction");
+        return encodeTxn(header(result.revision), result);
+      },
+    }),
+    Compact: unaryCall({
+      calls: kvMethod(ledger, "Compact"),
+      serve: (request, context) => {
+        const { physical } = request;
+        return kv.compact(decodeCompaction(request), { ...context, physical });
+      },
+      refusal: statusOfResult,
+      encode: (result) => {
+        assert(result.kind === "compact", "the result of a compaction is a compaction");
+        return { header: header(result.revision) };
+      },
+    }),
+  };
+}
+
+/**
+ * Range: a small response is encoded at once, a large one in slices, and one that is too large for
+ * memory while it is sent.
+ */
+function rangeCall(services: ClientServices, service: ServiceDefinition): Served["Range"] {
+  const { kv, headers, ledger } = services;
+  const large = new LargeKvResponse(service);
+  const streamed = new StreamedRanges(services, service);
+  const encodeIfLarge = (answer: RangeAnswer): RangeAnswer | Promise<Buffer> =>
+    isReadRefusal(answer) || !isLarge(answer)
+      ? answer
+      : large.range(encodeHeader(headers.at(answer.revision)), answer);
+  return unaryCall({
+    calls: kvMethod(ledger, "Range"),
+    serve: (request, context) => {
+      const query = decodeRange(request);
+      const read = { ...context, serializable: request.serializable };
+      const found = kv.range(query, read);
+      if (!(found instanceof Promise)) return found;
+      return found.then<RangeAnswer | Buffer, StreamedResponse | ReadRefusal>(
+        encodeIfLarge,
+        (failure) => streamed.insteadOf(failure, query, read),
+      );
+    },
+    refusal: (range) => (isEncoded(range) ? undefined : statusOfResult(range)),
+    encode: (range) => {
+      if (isEncoded(range)) return range as unknown as RangeResponse;
+      assert(!("kind" in range), "the result of a range is a range");
+      return encodeRange(encodeHeader(headers.at(range.revision)), range);
+    },
+  });
+}
+
+/**
+ * Whether the server sends a response as it is. `acceptEncoded` makes the serializer return a
+ * buffer unchanged.
+ */
+function isEncoded(response: object): response is Buffer | StreamedResponse {
+  return Buffer.isBuffer(response) || response instanceof StreamedResponse;
+}
+
+/** Returns functions that encode a large result in parts, and return a small one unchanged. */
+function encodersOfLarge(
+  service: ServiceDefinition,
+  header: (revision: number) => WireHeader,
+  writes: WriteAnswers,
+) {
+  const large = new LargeKvResponse(service);
+  return {
+    encodeReadsIfLarge: (result: OperationResult | ReadRefusal) =>
+      result.kind === "txn" && isLarge(result)
+        ? large.txn(header(result.revision), result)
+        : result,
+    encodeResultIfLarge: <Result extends OperationResult | ReadRefusal>(
+      result: Result,
+    ): Result | OperationResult | Promise<Buffer> => {
+      if (result.kind === "txn" && isLarge(result)) {
+        return writes.encode(result, () => large.txn(header(result.revision), result));
+      }
+      if (result.kind === "delete-range" && isLarge(result)) {
+        return writes.encode(result, () => large.deleteRange(header(result.revision), result));
+      }
+      return result;
+    },
+  };
+}
+
+/**
+ * RangeStream: a range of any size, in chunks. The last chunk has the header, `more` and `count`,
+ * so that all chunks together are the response of Range.
+ */
+function rangeStreamCall({
+  kv,
+  headers,
+  ledger,
+}: ClientServices): handleServerStreamingCall<WireRangeRequest, WireRangeStreamResponse> {
+  return serverStream({
+    calls: ledger.method({
+      service: "etcdserverpb.KV",
+      method: "RangeStream",
+      type: "server_stream",
+    }),
+    serve: async function* (request: WireRangeRequest, context) {
+      const query = decodeRange(request);
+      const reason = whyUnstreamable(query);
+      if (reason !== undefined) {
+        throw new RefusedCallError({ code: status.UNIMPLEMENTED, details: reason });
+      }
+      const { serializable } = request;
+      const chunks = kv.rangeStream(query, { ...context, serializable });
+      if ("kind" in chunks) throw new RefusedCallError(statusOfRefusal(chunks));
+      for await (const chunk of chunks) {
+        if ("kind" in chunk) throw new RefusedCallError(statusOfRefusal(chunk));
+        const { kvs, end } = chunk;
+        const range_response =
+          end === undefined
+            ? { kvs: kvs.map(encodeKeyValue) }
+            : encodeRange(encodeHeader(headers.at(end.revision)), { ...end, kvs });
+        yield { range_response } satisfies WireRangeStreamResponse;
+      }
+    },
+  });
+}
+
+function kvMethod(ledger: CallCounters, method: string): MethodCalls {
+  return ledger.method({ service: "etcdserverpb.KV", method, type: "unary" });
+}

@@ -1,0 +1,102 @@
+import { type handleServerStreamingCall, type ServerWritableStream, status } from "@grpc/grpc-js";
+import type { CallContext } from "@holdfast/api";
+import { statusOfError, type WireStatus } from "@holdfast/protocol";
+import type { MethodCalls } from "../requests/call-counters.ts";
+import { abortSignalOf, contextOf } from "./unary-call.ts";
+
+/**
+ * A method that returns a stream of messages, and creates them only as fast as the client reads.
+ */
+export interface StreamMethod<Request, Response> {
+  readonly calls: MethodCalls;
+  /**
+   * Creates the messages. After the client has left, the generator is closed at its next message.
+   * `signal` is aborted at once, for a generator that waits long between messages.
+   */
+  serve(request: Request, context: CallContext, signal: AbortSignal): AsyncIterable<Response>;
+}
+
+/** Thrown by a generator to end its stream with a status. */
+export class RefusedCallError extends Error {
+  readonly status: WireStatus;
+
+  constructor(refused: WireStatus) {
+    super(refused.details);
+    this.status = refused;
+  }
+}
+
+/** Maximum number of messages of one stream that wait to be sent. */
+const UNTAKEN_MESSAGES_MAX = 2;
+
+/**
+ * Returns the gRPC handler of a method. It counts the calls, waits for the client, and maps errors
+ * to etcd's statuses.
+ */
+export function serverStream<Request, Response>(
+  method: StreamMethod<Request, Response>,
+): handleServerStreamingCall<Request, Response> {
+  return (call) => {
+    method.calls.started();
+    void send(method, call).then((code) => method.calls.ended(code));
+  };
+}
+
+async function send<Request, Response>(
+  method: StreamMethod<Request, Response>,
+  call: ServerWritableStream<Request, Response>,
+): Promise<status> {
+  const writer = new StreamWriter(call);
+  try {
+    for await (const message of method.serve(call.request, contextOf(call), abortSignalOf(call))) {
+      if (!(await writer.write(message))) return status.CANCELLED;
+    }
+    if (call.cancelled) return status.CANCELLED;
+    call.end();
+    return status.OK;
+  } catch (failure) {
+    if (call.cancelled) return status.CANCELLED;
+    const final = statusOf(method, failure);
+    call.emit("error", final);
+    return final.code;
+  }
+}
+
+function statusOf<Request, Response>(
+  { calls }: StreamMethod<Request, Response>,
+  failure: unknown,
+): WireStatus {
+  if (failure instanceof RefusedCallError) return failure.status;
+  return statusOfError(failure) ?? calls.unexpected(failure);
+}
+
+/**
+ * Writes messages to a call. At most {@link UNTAKEN_MESSAGES_MAX} wait to be sent, because the
+ * client reads slowly.
+ */
+class StreamWriter<Response> {
+  readonly #call: ServerWritableStream<unknown, Response>;
+  #untaken = 0;
+  #wake: () => void = () => undefined;
+
+  constructor(call: ServerWritableStream<unknown, Response>) {
+    this.#call = call;
+    call.on("cancelled", () => this.#wake());
+  }
+
+  /** Resolves when the next message may be written; `false` if the client has left. */
+  async write(message: Response): Promise<boolean> {
+    if (this.#call.cancelled) return false;
+    this.#untaken++;
+    this.#call.write(message, () => {
+      this.#untaken--;
+      this.#wake();
+    });
+    while (this.#untaken >= UNTAKEN_MESSAGES_MAX && !this.#call.cancelled) {
+      await new Promise<void>((resolve) => {
+        this.#wake = resolve;
+      });
+    }
+    return !this.#call.cancelled;
+  }
+}

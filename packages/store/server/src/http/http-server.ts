@@ -1,0 +1,209 @@
+import type { Server } from "node:http";
+import { status } from "@grpc/grpc-js";
+import { ETCD_CLUSTER_VERSION } from "@holdfast/api";
+import { ETCD_VERSION, type Logger } from "@holdfast/base";
+import { excerpt, ServedMethods, type SharedLimits } from "@holdfast/grpc-http2";
+import type { ReplicaStatus } from "@holdfast/replica";
+import { type FastifyInstance, type FastifyReply, fastify } from "fastify";
+import type { EventLog } from "../events/event-log.ts";
+import type { FaultService } from "../faults/fault-service.ts";
+import { failureBody } from "../gateway/gateway-calls.ts";
+import { gatewayCodec } from "../gateway/gateway-codec.ts";
+import { currentPath, GatewayMethods } from "../gateway/gateway-methods.ts";
+import { gatewayRoutes } from "../gateway/gateway-routes.ts";
+import { gatewaySocketServer } from "../gateway/gateway-sockets.ts";
+import type { NodeMetrics } from "../telemetry/node-metrics.ts";
+import { consoleRoutes, type NodeReportSource, nodeReportRoute } from "./console-routes.ts";
+import { eventRoutes } from "./event-routes.ts";
+import { faultRoutes } from "./fault-routes.ts";
+import { type HealthOf, healthRoutes } from "./health-routes.ts";
+import { metricsRoute } from "./metrics-route.ts";
+import { queueRequests } from "./request-queue.ts";
+import type { WebAccess } from "./web-access.ts";
+
+/** The size limit of a request body outside the gateway, in bytes. */
+const BODY_BYTES_MAX = 1024 * 1024;
+/** The time in which a whole request must arrive, in ms. */
+const REQUEST_MS_MAX = 30_000;
+
+/**
+ * Probes and scrapers use these routes under names that the node cannot know. The routes return no
+ * keys.
+ */
+const ROUTES_FOR_ANY_HOST = /^\/(health|livez|readyz|metrics|version)\b/;
+/**
+ * Besides the gateway, a keyspace's own port has only these routes. The others concern the whole
+ * node.
+ */
+const ROUTES_OF_A_KEYSPACE = /^\/(health|livez|readyz|version)\b/;
+
+const CORS_HEADERS: Readonly<Record<string, string>> = {
+  "access-control-allow-headers": "accept, content-type, authorization, holdfast-keyspace",
+  "access-control-allow-methods": "POST, GET, OPTIONS, PUT, DELETE",
+  vary: "origin",
+};
+
+export interface HttpParts extends NodeReportSource {
+  readonly healthOf: HealthOf;
+  /** Whether a port serves only one keyspace. */
+  isKeyspacePort(port: number | undefined): boolean;
+  /** Returns the status of the replica of `default`. */
+  status(): ReplicaStatus;
+  readonly metrics: NodeMetrics;
+  readonly methods: ServedMethods;
+  readonly shared: SharedLimits;
+  /** The size limit of a request to the gateway, in bytes. */
+  readonly messageBytesMax: number;
+  readonly hasGateway: boolean;
+  readonly access: WebAccess;
+  readonly logger: Logger;
+  /** Adds `/faults`. */
+  readonly faults?: FaultService | undefined;
+  /** Adds `/events`. */
+  readonly events?: EventLog | undefined;
+}
+
+export interface HttpServers {
+  readonly http: Server;
+  /**
+   * Serves connections that may become a WebSocket of the gateway, and passes other requests to
+   * `http`.
+   */
+  readonly sockets: Server;
+}
+
+/**
+ * Creates the HTTP/1.1 servers of the client port: health, version, metrics, the JSON gateway, and
+ * the console.
+ *
+ * The servers do not listen. The client port passes its connections with `emit("connection", …)`.
+ */
+export async function createHttpServers(parts: HttpParts): Promise<HttpServers> {
+  const served = parts.hasGateway ? parts.methods : new ServedMethods();
+  const methods = new GatewayMethods(
+    served,
+    await gatewayCodec(),
+    parts.shared,
+    parts.messageBytesMax,
+  );
+  const app = fastify({
+    bodyLimit: BODY_BYTES_MAX,
+    requestTimeout: REQUEST_MS_MAX,
+    schemaController: {
+      compilersFactory: { buildValidator: withoutSchemas, buildSerializer: withoutSchemas },
+    },
+    // The default response repeats the whole URL.
+    frameworkErrors: (_failure, _request, reply: FastifyReply) =>
+      reply.code(400).send({ error: "the URL is not valid" }),
+    rewriteUrl: ({ url = "/" }) => currentPath(url),
+  });
+  closeLateUpgrades(app);
+  refuseForeignPages(app, parts.access);
+  refuseUnknownPaths(app, parts);
+  app.setErrorHandler((failure, request, reply) => {
+    const { statusCode } = failure as { readonly statusCode?: number };
+    if (statusCode !== undefined && statusCode < 500) {
+      return reply.code(statusCode).send({ error: excerpt((failure as Error).message) });
+    }
+    parts.logger.error(
+      { failure, route: request.routeOptions.url },
+      "an HTTP request failed unexpectedly",
+    );
+    return reply.code(500).send({ error: "the request failed unexpectedly; see the node's log" });
+  });
+  healthRoutes(app, parts.healthOf, (isHealthy) => parts.metrics.noteHealth(isHealthy));
+  if (parts.hasGateway) await app.register(gatewayRoutes, { prefix: "/v3", methods });
+  app.get("/version", () => ({
+    etcdserver: ETCD_VERSION,
+    etcdcluster: parts.status().clusterId === undefined ? "not_decided" : ETCD_CLUSTER_VERSION,
+    storage: ETCD_CLUSTER_VERSION,
+  }));
+  // Of etcd's variables only these, which the metrics show too. The command line may contain
+  // secrets.
+  app.get("/debug/vars", () => {
+    const { term, committed: commit, applied } = parts.status();
+    return { "raft.status": { term, commit, applied } };
+  });
+  metricsRoute(app, parts.metrics);
+  const { faults, events } = parts;
+  const { authorize } = parts.methods;
+  if (events !== undefined) await app.register(eventRoutes, { events, authorize });
+  consoleRoutes(app, parts);
+  await app.register(nodeReportRoute, { report: parts.report, authorize });
+  if (faults !== undefined) {
+    await app.register((scope) => faultRoutes(scope, faults, parts.access, authorize));
+  }
+  await app.ready();
+  const servers = {
+    http: app.server,
+    sockets: gatewaySocketServer(app.server, methods, parts.access),
+  };
+  for (const server of Object.values(servers))
+    queueRequests(server, parts.methods.logIns, parts.shared);
+  return servers;
+}
+
+/**
+ * fastify would otherwise load its compilers for schemas at once, and delay the first response by
+ * their start.
+ */
+function withoutSchemas(): never {
+  throw new Error("the routes have no schemas");
+}
+
+/**
+ * Refuses foreign web pages. Other pages get the CORS headers, and answers to their preflight
+ * requests.
+ */
+function refuseForeignPages(app: FastifyInstance, access: WebAccess): void {
+  app.addHook("onRequest", async ({ raw, url, method, headers, is404 }, reply) => {
+    const isForAnyHost = is404 || ROUTES_FOR_ANY_HOST.test(url);
+    const details = access.checkOrigin(raw) ?? (isForAnyHost ? undefined : access.checkHost(raw));
+    if (details !== undefined) {
+      const failure = { code: status.PERMISSION_DENIED, details };
+      return reply.code(403).send(isOfGateway(url) ? failureBody(failure) : { error: details });
+    }
+    if (headers.origin !== undefined) {
+      reply.headers(CORS_HEADERS).header("access-control-allow-origin", headers.origin);
+    }
+    return method === "OPTIONS" ? reply.code(200).send() : undefined;
+  });
+}
+
+/**
+ * Answers unknown paths with plain text, as etcd does. Clients of API v2 take a 404 with JSON for a
+ * missing key.
+ *
+ * A not-found handler would run too late: fastify first parses the body, and reports its errors as
+ * JSON.
+ */
+function refuseUnknownPaths(app: FastifyInstance, { logger, isKeyspacePort }: HttpParts): void {
+  let hasWarned = false;
+  app.addHook("onRequest", ({ is404, url, socket }, reply, next) => {
+    const isHidden = isKeyspacePort(socket.localPort) && !ROUTES_OF_A_KEYSPACE.test(url);
+    if (!(is404 || isHidden) || isOfGateway(url)) return next();
+    if (!hasWarned && url.startsWith("/v2/")) {
+      hasWarned = true;
+      logger.warn(
+        { from: socket.remoteAddress },
+        "a client uses etcd's API v2, which Holdfast does not serve: change the client to API v3",
+      );
+    }
+    void reply.code(404).send("404 page not found\n");
+  });
+}
+
+function isOfGateway(url: string): boolean {
+  return url.startsWith("/v3/");
+}
+
+/**
+ * Only the first request of a connection can open a WebSocket (see `peekProtocol`). If a later one
+ * asks for it, the server closes the connection. So a proxy that reuses its connections tries again
+ * on a new one.
+ */
+function closeLateUpgrades(app: FastifyInstance): void {
+  app.addHook("onRequest", async (request, reply) => {
+    if (request.headers.upgrade?.toLowerCase() === "websocket") reply.header("connection", "close");
+  });
+}

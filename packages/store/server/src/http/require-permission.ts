@@ -1,0 +1,19 @@
+import { type Authorization, describeConnection } from "@holdfast/grpc-http2";
+import type { FastifyInstance } from "fastify";
+import { httpStatusOf } from "../gateway/gateway-calls.ts";
+import { metadataOf } from "../gateway/gateway-codec.ts";
+
+/** Refuses the requests of callers who may not use `path`. */
+export function requirePermission(
+  app: FastifyInstance,
+  path: string,
+  authorize: Authorization,
+): void {
+  app.addHook("onRequest", async ({ headers, socket }, reply) => {
+    const connection = describeConnection(socket);
+    const call = { metadata: metadataOf(headers), connection, identity: undefined };
+    const refused = await authorize(path, call);
+    if (refused === undefined) return undefined;
+    return reply.code(httpStatusOf(refused.code)).send({ error: refused.details });
+  });
+}

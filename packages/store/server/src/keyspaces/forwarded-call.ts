@@ -1,0 +1,174 @@
+import { status } from "@grpc/grpc-js";
+import {
+  type CallStatus,
+  MessageError,
+  MessageReader,
+  type OutgoingConnection,
+  PREFIX_BYTES,
+  StreamCall,
+  StreamedResponse,
+  type UnaryCall,
+} from "@holdfast/grpc-http2";
+import type { Attempt } from "@holdfast/replica-host";
+import { TOO_MANY_REQUESTS } from "../grpc/too-many-requests.ts";
+import { CONNECTION_LOST, ForwardingAttempt } from "./forwarding-attempt.ts";
+import { FORWARDING_WINDOW_BYTES } from "./forwarding-link.ts";
+import { bytesOf, type Respond, type RoutedCall, refuse, STOPPED } from "./routed-call.ts";
+
+/**
+ * Until its first response, the node keeps this much of the requests of a stream for another
+ * attempt, in bytes.
+ */
+const KEPT_BYTES_MAX = 2 * 1024 * 1024;
+/** What a decoded request needs in memory besides its bytes. */
+const REQUEST_OVERHEAD_BYTES = 256;
+/** `grpc-timeout` has at most 8 digits. */
+const TIMEOUT_MS_MAX = 99_999_999;
+
+/**
+ * Passes the requests of a client's call to another node, and the responses back. Each side waits
+ * for the other.
+ */
+export class ForwardedCall {
+  readonly path: string;
+  readonly call: RoutedCall;
+  readonly respond: Respond;
+  /**
+   * The requests of a stream that earlier attempts have taken; `undefined` if the node no longer
+   * has all of them.
+   */
+  #kept: object[] | undefined = [];
+  #attempt: ForwardingAttempt | undefined;
+
+  constructor(path: string, call: RoutedCall, respond: Respond) {
+    this.path = path;
+    this.call = call;
+    this.respond = respond;
+    (call as UnaryCall).on("cancelled", () => this.#attempt?.close());
+  }
+
+  /** Whether a handler on this node could still read all requests. */
+  get isUnread(): boolean {
+    return this.call.request !== undefined || this.#attempt === undefined;
+  }
+
+  /** Runs the call over a connection. Unless it has `ended`, the client has got nothing. */
+  async run(connection: OutgoingConnection, headers: readonly string[]): Promise<Attempt> {
+    const { call } = this;
+    if (call.cancelled) return "ended";
+    const leftMs = Math.ceil(call.getDeadline() - Date.now());
+    const timeout = leftMs > 0 && leftMs <= TIMEOUT_MS_MAX ? ["grpc-timeout", `${leftMs}m`] : [];
+    const { budget } = call.connection;
+    const attempt = new ForwardingAttempt(connection, this.path, [...headers, ...timeout], budget);
+    const held = budget.open();
+    this.#attempt = attempt;
+    if (call.request !== undefined) {
+      attempt.requests.write(bytesOf(call.request));
+      attempt.requests.end();
+    }
+    try {
+      return await (call instanceof StreamCall
+        ? this.#stream(call, attempt, held.resize)
+        : this.#unary(call, attempt, held.resize));
+    } finally {
+      attempt.close();
+      held.release();
+    }
+  }
+
+  fail(failure: CallStatus): void {
+    // The server recognizes this object, and then reads less often from the client.
+    refuse(
+      this.call,
+      this.respond,
+      failure.details === TOO_MANY_REQUESTS.details ? TOO_MANY_REQUESTS : failure,
+    );
+  }
+
+  async #unary(
+    call: UnaryCall,
+    attempt: ForwardingAttempt,
+    hold: (bytes: number) => void,
+  ): Promise<Attempt> {
+    const parts: Buffer[] = [];
+    let bytes = 0;
+    for (let part = await attempt.next(); part !== undefined; part = await attempt.next()) {
+      parts.push(part);
+      bytes += part.length;
+      hold(bytes);
+      if (bytes <= FORWARDING_WINDOW_BYTES || !call.takesStreamedResponse) continue;
+      const begun = Buffer.concat(parts.splice(0));
+      this.respond?.(null, new StreamedResponse(begun.readUInt32BE(1), partsOf(begun, attempt)));
+      await call.delivery?.ended;
+      return "ended";
+    }
+    const { end = CONNECTION_LOST, isUnserved } = attempt;
+    if (call.cancelled) return "ended";
+    if (isUnserved) return "unserved";
+    if (end === CONNECTION_LOST) return "lost";
+    if (end.details === STOPPED.details) return "stopped";
+    if (end.code === status.OK) this.respond?.(null, Buffer.concat(parts).subarray(PREFIX_BYTES));
+    else this.fail(end);
+    return "ended";
+  }
+
+  async #stream(
+    call: StreamCall,
+    attempt: ForwardingAttempt,
+    hold: (bytes: number) => void,
+  ): Promise<Attempt> {
+    const stop = call.request === undefined ? this.#sendRequests(call, attempt) : undefined;
+    const reader = new MessageReader("identity", Number.POSITIVE_INFINITY);
+    for (let part = await attempt.next(); part !== undefined; part = await attempt.next()) {
+      this.#kept = undefined;
+      const messages: Buffer[] = [];
+      reader.push(part, (message) => messages.push(message));
+      hold(reader.partBytes);
+      for (const message of messages) await new Promise((sent) => call.write(message, sent));
+    }
+    stop?.();
+    const { end = CONNECTION_LOST, isUnserved } = attempt;
+    if (isUnserved && this.#kept !== undefined) return "unserved";
+    if (end.code === status.OK) call.end();
+    else this.fail(isUnserved ? STOPPED : end);
+    return "ended";
+  }
+
+  /** Sends the client's requests while they arrive. Returns the function that stops that. */
+  #sendRequests(call: StreamCall, { requests }: ForwardingAttempt): () => void {
+    let unsentBytes = 0;
+    let keptBytes = 0;
+    let isStopped = false;
+    const unsent = call.connection.budget.open();
+    const count = (bytes: number): void => {
+      unsentBytes += bytes;
+      unsent.resize(unsentBytes + (this.#kept === undefined ? 0 : keptBytes));
+      if (unsentBytes > FORWARDING_WINDOW_BYTES) call.pause();
+      else if (!isStopped) call.resume();
+    };
+    const send = (request: object): void => {
+      const bytes = bytesOf(request).length + REQUEST_OVERHEAD_BYTES;
+      keptBytes += bytes;
+      if (keptBytes > KEPT_BYTES_MAX) this.#kept = undefined;
+      this.#kept?.push(request);
+      count(bytes);
+      requests.write(bytesOf(request), () => count(-bytes));
+    };
+    call.on("data", send).on("end", requests.end).resume();
+    for (const request of this.#kept?.splice(0) ?? []) send(request);
+    if (call.readableEnded) requests.end();
+    return () => {
+      isStopped = true;
+      unsent.release();
+      call.off("data", send).off("end", requests.end).pause();
+    };
+  }
+}
+
+/** Yields the parts of a large response, of which `begun` has arrived. */
+async function* partsOf(begun: Buffer, attempt: ForwardingAttempt): AsyncGenerator<Buffer> {
+  yield begun.subarray(PREFIX_BYTES);
+  for (let part = await attempt.next(); part !== undefined; part = await attempt.next()) yield part;
+  const { code, details } = attempt.end ?? CONNECTION_LOST;
+  if (code !== status.OK) throw new MessageError(code, details);
+}

@@ -1,0 +1,102 @@
+import { Metadata, status } from "@grpc/grpc-js";
+import { HoldfastError } from "@holdfast/base";
+import {
+  type CallStatus,
+  type ServedMethod,
+  StreamCall,
+  type UnaryCall,
+} from "@holdfast/grpc-http2";
+import { statusOfError, unexpectedStatus } from "@holdfast/protocol";
+import type { CallKind } from "@holdfast/replica-host";
+
+/** The gRPC metadata or HTTP header with which a client chooses a keyspace. */
+export const KEYSPACE_HEADER = "holdfast-keyspace";
+
+export type RoutedCall = (UnaryCall | StreamCall) & {
+  /** The name of its keyspace, for the audit log. */
+  keyspace?: string;
+  /** The endpoints of the port that the client has used, if that port serves only this keyspace. */
+  keyspacePort?: string | undefined;
+};
+
+/** Ends a unary call. Streams have no such function. */
+export type Respond = ((failure: CallStatus | null, response?: object) => void) | undefined;
+export type Handler = (call: RoutedCall, respond: Respond) => void;
+
+/** etcd's clients and the SDK open their streams again after this status. */
+export const STOPPED: CallStatus = {
+  code: status.UNAVAILABLE,
+  details: "etcdserver: server stopped",
+};
+
+export function handlerOf(method: ServedMethod | undefined): Handler {
+  return method?.handler as unknown as Handler;
+}
+
+export function withHandler(method: ServedMethod, handler: Handler): ServedMethod {
+  return { ...method, handler: handler as unknown as ServedMethod["handler"] };
+}
+
+export function refuse(call: RoutedCall, respond: Respond, failure: CallStatus): void {
+  if (call instanceof StreamCall) call.fail(failure);
+  else respond?.(failure);
+}
+
+/** Returns the status for a call that no replica has started. */
+export function unservedStatus(failure: unknown): CallStatus {
+  if (!(failure instanceof HoldfastError)) return unexpectedStatus(failure);
+  const metadata = new Metadata();
+  metadata.set("holdfast-code", failure.code);
+  metadata.set("holdfast-outcome", "not-applied");
+  metadata.set("holdfast-retryable", String(failure.retryable));
+  return { ...(statusOfError(failure) ?? unexpectedStatus(failure)), metadata };
+}
+
+const READS =
+  /\/(Range|LeaseTimeToLive|LeaseLeases|MemberList|ListMembers|Status|Leader|Authenticate|AuthStatus|(User|Role)(Get|List))$/;
+const CLAIMS = /\/(Lock|Campaign)$/;
+const OF_THIS_MEMBER =
+  /\/(Status|Hash|HashKV|Snapshot|Defragment|MoveLeader|Describe(Node|Load)|ExplainHealing|StopNode)$/;
+
+/** What the router must know about a gRPC method. See `ClientCall`. */
+export interface RoutedMethod {
+  readonly path: string;
+  readonly kind: CallKind;
+  readonly isOfMember: boolean;
+}
+
+export function routedMethod(path: string): RoutedMethod {
+  const kind = READS.test(path) ? "read" : CLAIMS.test(path) ? "claim" : "write";
+  return { path, kind, isOfMember: OF_THIS_MEMBER.test(path) };
+}
+
+/** A second claim takes the first one over only if both name the same lease. */
+export function kindOf({ kind }: RoutedMethod, { request }: RoutedCall): CallKind {
+  return kind === "claim" && Number((request as { lease: string }).lease) === 0 ? "write" : kind;
+}
+
+export function isSerializable({ request }: RoutedCall): boolean {
+  return (request as { serializable?: boolean } | undefined)?.serializable === true;
+}
+
+const ENCODED: unique symbol = Symbol("the bytes of a request");
+type Request = { [ENCODED]?: Buffer };
+
+/**
+ * Lets a method keep the bytes of each request, and send responses that another node has encoded.
+ */
+export function forwardable({ definition, ...method }: ServedMethod): ServedMethod {
+  const requestDeserialize = (bytes: Buffer): object => {
+    const request: Request = definition.requestDeserialize(bytes);
+    request[ENCODED] = bytes;
+    return request;
+  };
+  const responseSerialize = (response: object): Buffer =>
+    Buffer.isBuffer(response) ? response : definition.responseSerialize(response);
+  return { ...method, definition: { ...definition, requestDeserialize, responseSerialize } };
+}
+
+/** Returns the bytes of a request of a {@link forwardable} method. */
+export function bytesOf(request: Request): Buffer {
+  return request[ENCODED] as Buffer;
+}

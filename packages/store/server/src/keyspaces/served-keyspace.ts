@@ -1,0 +1,70 @@
+import { type CallStatus, type ServedMethods, StreamCall } from "@holdfast/grpc-http2";
+import { endStreams } from "@holdfast/replica-host";
+import type { ClientServices } from "../client-services.ts";
+import { createGrpcServices } from "../grpc/grpc-server.ts";
+import { OverloadedMethods } from "../grpc/overloaded-methods.ts";
+import { type KeyspaceAccess, whileRunning } from "./keyspace-access.ts";
+import { showKeyspacePorts } from "./keyspace-ports.ts";
+import { handlerOf, type Respond, type RoutedCall, STOPPED } from "./routed-call.ts";
+
+/** The gRPC methods of one replica. They end with the replica, and so do all their caches. */
+export class ServedKeyspace {
+  readonly services: ClientServices;
+  readonly methods: ServedMethods;
+  readonly overload: OverloadedMethods;
+  readonly #access: KeyspaceAccess | undefined;
+  readonly #streams = new Set<StreamCall>();
+
+  /** @param access What a named keyspace refuses in addition to its own permissions. */
+  constructor(services: ClientServices, access: KeyspaceAccess | undefined) {
+    this.services = services;
+    this.#access = access;
+    this.methods = createGrpcServices(
+      services,
+      (own) => access?.restrict(own) ?? whileRunning(services, own),
+    );
+    this.overload = new OverloadedMethods(services.calls.admission, services.ledger);
+  }
+
+  /** Runs the handler of a method. {@link createGrpcServices} lists the handlers. */
+  serve(path: string, call: RoutedCall, respond: Respond): void {
+    const { keyspace, edge } = this.services;
+    if (keyspace !== undefined) call.keyspace = keyspace().name;
+    if (call instanceof StreamCall) {
+      this.#streams.add(call);
+      for (const end of ["error", "finish", "cancelled"])
+        call.once(end, () => this.#streams.delete(call));
+    }
+    const shown =
+      call.keyspacePort === undefined ? respond : showKeyspacePorts(call, respond, edge);
+    handlerOf(this.methods.get(path))(call, shown);
+  }
+
+  /**
+   * Ends the streams that a client can resume on another node. It cannot resume a snapshot or a
+   * streamed range.
+   */
+  handOverStreams(): void {
+    for (const call of this.#streams) if (call.request === undefined) call.fail(STOPPED);
+  }
+
+  /** Ends the streams that have lost their access with a change of authentication. */
+  checkStreams(): void {
+    if (this.#access === undefined) return;
+    for (const call of this.#streams) {
+      const refusal = this.#access.checkSetUp(call);
+      if (refusal !== undefined) call.fail(refusal);
+    }
+  }
+
+  /**
+   * Ends all streams, and refuses new ones. Without `failure`, their clients continue on another
+   * node.
+   */
+  close(failure?: CallStatus): void {
+    if (failure !== undefined) for (const call of this.#streams) call.fail(failure);
+    endStreams(this.services);
+    this.services.keepAlives.drain();
+    this.services.load.stop();
+  }
+}

@@ -1,0 +1,122 @@
+import { Authenticator } from "@holdfast/auth";
+import { CLUSTER_LIMITS, type ClientsConfig } from "@holdfast/config";
+import type { ServedMethod, ServedMethods } from "@holdfast/grpc-http2";
+import { droppedError, type OpenReplica } from "@holdfast/replica-host";
+import type { ClientEdgeParts, ClientServices } from "../client-services.ts";
+import { GrpcHealth } from "../grpc/grpc-health.ts";
+import { KeepAliveStreams } from "../grpc/keep-alive-streams.ts";
+import { CallCounters } from "../requests/call-counters.ts";
+import type { MetricSources } from "../telemetry/metric-sources.ts";
+import { NodeLoad } from "../telemetry/node-load.ts";
+import { KeyspaceAccess } from "./keyspace-access.ts";
+import { unservedStatus } from "./routed-call.ts";
+import { ServedKeyspace } from "./served-keyspace.ts";
+
+export interface HandlerOptions extends Pick<ClientsConfig, "tokenMs"> {
+  /** Whether a client's certificate names its user. Default: true. */
+  readonly certificateUsers?: boolean | undefined;
+  /** See {@link import("@holdfast/config").ClusterLimits.rangeBytesMax}. */
+  readonly rangeBytesMax?: number;
+}
+
+type Traffic = Pick<MetricSources, "connections" | "grpcBytes">;
+
+/** Connections belong to the node, so the users of a named keyspace see none. */
+const NO_TRAFFIC: Traffic = { connections: () => 0, grpcBytes: () => ({ received: 0, sent: 0 }) };
+
+/** Gives each replica of the node its gRPC methods, with its first call. */
+export class ServedKeyspaces {
+  /** Counts the calls of `default`, through all its replicas. */
+  readonly ledger: CallCounters;
+  readonly health: GrpcHealth = new GrpcHealth();
+  readonly #edge: ClientEdgeParts;
+  readonly #traffic: Traffic;
+  readonly #options: HandlerOptions;
+  readonly #served = new WeakMap<OpenReplica, ServedKeyspace>();
+
+  constructor(edge: ClientEdgeParts, traffic: Traffic, options: HandlerOptions) {
+    const { keyspaces, replicas, router } = edge.node;
+    this.ledger = new CallCounters(edge.logger, replicas.services.meter);
+    this.#edge = edge;
+    this.#traffic = traffic;
+    this.#options = options;
+    const checkStreams = (): void => {
+      for (const served of this.all) served.checkStreams();
+    };
+    replicas.onOpen((open) => {
+      open.replica.onRevisions(({ isAuthChanged }) => isAuthChanged && checkStreams());
+      open.onClose(() =>
+        this.#served
+          .get(open)
+          ?.close(open.isDropped ? unservedStatus(droppedError(open.name)) : undefined),
+      );
+    });
+    keyspaces.onChange(() => keyspaces.hasMissedAuth && checkStreams());
+    router.onMove((open) => this.#served.get(open)?.handOverStreams());
+  }
+
+  /** Those of the open replicas that have had a call. */
+  get all(): readonly ServedKeyspace[] {
+    return this.#edge.node.replicas.all.flatMap((open) => this.#served.get(open) ?? []);
+  }
+
+  get default(): ServedKeyspace {
+    return this.of(this.#edge.node.replicas.default);
+  }
+
+  of(open: OpenReplica): ServedKeyspace {
+    return this.#served.get(open) ?? this.#add(open);
+  }
+
+  /** Returns all methods with other handlers. They keep no replica in memory. */
+  mapMethods(
+    replace: (method: ServedMethod) => ServedMethod,
+    logIns?: ServedMethods["logIns"],
+  ): ServedMethods {
+    return this.default.methods.map(
+      (method) => replace({ ...method, handler: undefined }),
+      logIns,
+      (path, call) => this.default.methods.authorize(path, call),
+    );
+  }
+
+  #add(open: OpenReplica): ServedKeyspace {
+    const edge = this.#edge;
+    const { clock, jwt, node } = edge;
+    const {
+      tokenMs,
+      certificateUsers,
+      rangeBytesMax = CLUSTER_LIMITS.rangeBytesMax,
+    } = this.#options;
+    const { keyspace, replica, logger, meter, calls, headers, lease, watches } = open.services;
+    const { connections, grpcBytes } = keyspace ? NO_TRAFFIC : this.#traffic;
+    const services: ClientServices = {
+      ...open.services,
+      edge,
+      rangeBytesMax,
+      authenticator: new Authenticator(replica, calls, clock, {
+        jwt,
+        tokenMs,
+        certificateUsers,
+        keyspace: keyspace?.(),
+        keyspaceOf: (user) => node.keyspaces.ofUser(user)?.name,
+        cluster: keyspace && (() => this.default.services.authenticator),
+      }),
+      keepAlives: new KeepAliveStreams(replica, lease, headers, clock),
+      grpcHealth: this.health,
+      ledger: keyspace ? new CallCounters(logger, meter) : this.ledger,
+      load: new NodeLoad({
+        status: () => replica.status(),
+        watches: () => watches.counts(),
+        meter,
+        connections,
+        grpcBytes,
+      }),
+    };
+    const access =
+      keyspace && new KeyspaceAccess(replica, node.keyspaces, () => this.default.services);
+    const served = new ServedKeyspace(services, access);
+    this.#served.set(open, served);
+    return served;
+  }
+}

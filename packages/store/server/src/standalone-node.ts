@@ -1,0 +1,195 @@
+import { type Logger, messageOf } from "@holdfast/base";
+import { MemoryBudget, SystemClock, SystemEventLoop, SystemRandom } from "@holdfast/base/node";
+import {
+  CLUSTER_LIMITS,
+  type ClusterConfig,
+  COMPACTION_DEFAULT,
+  HEALING_DEFAULT,
+} from "@holdfast/config/defaults";
+import { NO_PEER_ADDRESS } from "@holdfast/replica";
+import { Node, type NodeParts } from "@holdfast/replica-host";
+import { memoryStorage } from "@holdfast/storage";
+import { MEMBERSHIP_CODEC } from "@holdfast/transport";
+import { MemoryPeerHub } from "@holdfast/transport/memory";
+import { EventLog } from "./events/event-log.ts";
+import { EventLogger } from "./events/event-logger.ts";
+import { ENCODING_BYTES_MAX, WriteAnswers } from "./grpc/write-answers.ts";
+import { replicaOptions, serviceOptions } from "./node-options.ts";
+import { Resources } from "./resources.ts";
+import type { NodeEnd, RunningNode } from "./run-node.ts";
+import { GarbageLimit } from "./runtime/garbage-limit.ts";
+
+export interface StandaloneOptions {
+  /** The node's directory. Default: the node keeps everything in memory. */
+  readonly data?: string | undefined;
+  /** The address of the client port, `host:port`. Default: no port. */
+  readonly listen?: string | undefined;
+  /** Its nodes are ignored. Default: {@link STANDALONE_CONFIG}. */
+  readonly settings?: ClusterConfig | undefined;
+  /** Returns the time in ms since 1970. Default: `Date.now`. */
+  readonly wallClock?: () => number;
+  /** Whether the application allows the {@link GarbageLimit}. */
+  readonly tuneMemory?: boolean | undefined;
+}
+
+/** The owner must also call `stop` after `stopped` has resolved. */
+export type StandaloneNode = Pick<RunningNode, "node" | "stop" | "stopped" | "onStatus">;
+
+/** The client address of a node without a port. */
+export const NO_ADDRESS = "embedded";
+const NAME = "n1";
+export const STANDALONE_NODE: NodeParts["self"] = {
+  name: NAME,
+  peerAddress: NO_PEER_ADDRESS,
+  clientAddress: NO_ADDRESS,
+};
+/** The time for the calls in flight on the port during a stop, in ms. */
+const DRAIN_MS = 500;
+
+export const STANDALONE_CONFIG: ClusterConfig = {
+  cluster: "embedded",
+  raft: { heartbeatMs: 100, electionTimeoutMs: 1000, leaderZone: undefined },
+  limits: CLUSTER_LIMITS,
+  compaction: COMPACTION_DEFAULT,
+  healing: HEALING_DEFAULT,
+  tls: {},
+  nodes: [],
+};
+
+/**
+ * Runs the only member of its cluster, inside an application. It has no peer port. It loads
+ * LevelDB, gRPC and HTTP only if it needs them, because that takes longer than the rest of its
+ * start. Rejects after a failure, when everything is closed.
+ */
+export async function runStandaloneNode(
+  options: StandaloneOptions,
+  output: Logger,
+): Promise<StandaloneNode> {
+  const events = new EventLog(NAME, output);
+  const logger = new EventLogger(output.child({ node: NAME }), events, () => NAME);
+  const resources = new Resources();
+  const stop = (): Promise<void> => resources.close().then(() => logger.info({}, "node stopped"));
+  let end: (end: NodeEnd) => void = () => undefined;
+  const stopped = new Promise<NodeEnd>((resolve) => {
+    end = resolve;
+  });
+  try {
+    const node = await startNode(
+      options,
+      { logger, events, stopNode: () => end({ reason: "stopped" }) },
+      resources,
+    );
+    void node.failed.then((failure) => end({ reason: "failed", message: messageOf(failure) }));
+    logger.info({ event: "start", data: options.data, client: options.listen }, "node serves");
+    return {
+      node,
+      stopped,
+      stop,
+      onStatus: (listener) => node.onStatus(listener),
+    };
+  } catch (failure) {
+    await resources.close();
+    throw failure;
+  }
+}
+
+async function startNode(
+  {
+    data,
+    listen,
+    settings = STANDALONE_CONFIG,
+    wallClock = Date.now,
+    tuneMemory,
+  }: StandaloneOptions,
+  {
+    logger,
+    events,
+    stopNode,
+  }: { readonly logger: Logger; readonly events: EventLog; stopNode(): void },
+  resources: Resources,
+): Promise<Node> {
+  const [clock, eventLoop, random] = [new SystemClock(), new SystemEventLoop(), new SystemRandom()];
+  const memory = new MemoryBudget(settings.limits.memoryBytes, true);
+  // No budget can limit a store that keeps all its data in memory.
+  if (data !== undefined) memory.check(settings);
+  if (tuneMemory) resources.add(await GarbageLimit.start(memory));
+  const { storage, backups } = await openStorage(
+    data,
+    settings,
+    { clock, random, logger },
+    memory,
+    resources,
+  );
+  const replicaMetrics =
+    listen === undefined
+      ? undefined
+      : new (await import("./telemetry/replica-metrics.ts")).ReplicaMetrics();
+  const writeAnswers = new WriteAnswers(memory.part(1 / 8, ENCODING_BYTES_MAX));
+  const self = { ...STANDALONE_NODE, clientAddress: listen ?? NO_ADDRESS };
+  const node = await Node.open({
+    wallClock,
+    backups,
+    clock,
+    eventLoop,
+    random,
+    logger,
+    storage,
+    self,
+    membershipCodec: MEMBERSHIP_CODEC,
+    nodes: [self],
+    joining: { bootstrap: false },
+    replicaOptions: replicaOptions(settings, memory),
+    serviceOptions: {
+      ...serviceOptions(settings, memory),
+      encodeResults: (results) => writeAnswers.encodeBatch(results),
+    },
+    observerOf: (keyspace) => replicaMetrics?.observerOf(keyspace),
+  });
+  resources.add({ close: () => node.stop() });
+  await node.start(
+    new MemoryPeerHub(clock, eventLoop).join({ ...node.endpoint, address: NO_PEER_ADDRESS }),
+  );
+  if (listen === undefined || replicaMetrics === undefined) return node;
+  const { ClientEdge } = await import("./client-edge.ts");
+  const { clusterFile } = await import("./cluster-file.ts");
+  const { NodeCertificates } = await import("./node-certificates.ts");
+  const edge = new ClientEdge(
+    {
+      node,
+      clock,
+      eventLoop,
+      logger,
+      writeAnswers,
+      replicaMetrics,
+      events,
+      stopNode,
+      certificates: new NodeCertificates(),
+      space: storage.space,
+      memory,
+      clusterFile: () => clusterFile(settings, node.replicas.default.replica),
+    },
+    { ...settings.clients, listen },
+  );
+  resources.add({ close: () => edge.drain(DRAIN_MS) });
+  await edge.start();
+  return node;
+}
+
+async function openStorage(
+  path: string | undefined,
+  settings: ClusterConfig,
+  host: Pick<NodeParts, "clock" | "random" | "logger">,
+  memory: MemoryBudget,
+  resources: Resources,
+): Promise<Pick<NodeParts, "storage" | "backups">> {
+  if (path === undefined) return { storage: resources.add(memoryStorage(host.clock, host.random)) };
+  const { DirectoryStorage } = await import("@holdfast/storage/directory");
+  const place = { path, name: NAME, cluster: settings.cluster };
+  const reserveBytes = settings.limits.diskReserveBytes;
+  const storage = resources.add(
+    await DirectoryStorage.open({ ...host, place, reserveBytes, memoryScale: memory.scale }),
+  );
+  if (settings.backup === undefined) return { storage };
+  const { nodeBackups } = await import("./node-backups.ts");
+  return { storage, backups: nodeBackups(storage, () => settings, host.logger, memory) };
+}

@@ -1,0 +1,116 @@
+import type { RequestMeter } from "@holdfast/api";
+import { clusterSafety, lastCopies } from "@holdfast/base";
+import type { KeyspaceState } from "@holdfast/keyspaces";
+import type { ReplicaStatus } from "@holdfast/replica";
+import { limitsInUse, type Node, type OpenReplica } from "@holdfast/replica-host";
+import { Counter, Gauge, Registry } from "prom-client";
+
+type Series<Source> = readonly [name: string, help: string, read: (source: Source) => number];
+
+const OF_THE_GROUP: readonly Series<KeyspaceState>[] = [
+  ["has_leader", "Whether this node knows a leader.", ({ leader }) => Number(leader !== undefined)],
+  ["missing_replicas", "Voters that the keyspace lacks.", missingReplicas],
+  [
+    "last_copy",
+    "Whether only one running node has the data.",
+    (state) => lastCopies(clusterSafety([state])).length,
+  ],
+];
+const OF_THE_REPLICA: readonly Series<ReplicaStatus>[] = [
+  ["is_leader", "Whether this replica leads.", ({ role }) => Number(role === "leader")],
+  ["revision", "The revision of this replica.", ({ revision }) => revision],
+  ["size_bytes", "Size of the applied state on disk.", ({ stateBytes }) => stateBytes],
+  ["quota_bytes", "Limit of that size; negative: no limit.", ({ quotaBytes }) => quotaBytes],
+  ["alarms", "Active alarms.", ({ alarms }) => alarms.length],
+];
+const DEGRADATION: Series<OpenReplica> = [
+  "degradation_level",
+  "What this replica refuses; see holdfast_degradation_level.",
+  ({ services }) => services.maintenance.degradationLevel(),
+];
+const BACKUP_TIME: Series<OpenReplica> = [
+  "backup_timestamp_seconds",
+  "When this replica last sent a snapshot to a client; with a continuous backup, the current time.",
+  ({ backup, services }) => (backup ? Date.now() : services.maintenance.savedAt) / 1000,
+];
+const OF_ITS_CLIENTS: readonly Series<RequestMeter>[] = [
+  ["reads_total", "Reads.", ({ reads }) => reads.count],
+  ["writes_total", "Writes and transactions.", ({ writes }) => writes.count],
+  [
+    "failed_operations_total",
+    "Failed reads and writes.",
+    ({ reads, writes }) => reads.failed + writes.failed,
+  ],
+  [
+    "operation_seconds_total",
+    "Duration of all reads and writes.",
+    ({ reads, writes }) => reads.seconds + writes.seconds,
+  ],
+];
+
+/**
+ * Returns the series of the named keyspaces as text; none without keyspaces. They are built anew
+ * for each scrape, so a replica that has left leaves no series. There are no histograms, because
+ * their buckets would multiply with the keyspaces.
+ */
+export async function keyspaceMetrics({ keyspaces, router, replicas }: Node): Promise<string> {
+  const all = keyspaces.list();
+  if (all.length === 0) return "";
+  const registry = new Registry();
+  const add = <Source>(
+    series: readonly Series<Source>[],
+    sources: readonly (readonly [keyspace: string, source: Source])[],
+  ): void => {
+    for (const [name, help, read] of series) {
+      const options = {
+        name: `holdfast_keyspace_${name}`,
+        help,
+        labelNames: ["keyspace"],
+        registers: [registry],
+      };
+      const metric = name.endsWith("_total") ? new Counter(options) : new Gauge(options);
+      for (const [keyspace, source] of sources) metric.inc({ keyspace }, read(source));
+    }
+  };
+  const local = all.flatMap(({ name }) => router.local(name, true) ?? []);
+  add(
+    OF_THE_GROUP,
+    all.map((state) => [state.name, state]),
+  );
+  add(
+    OF_THE_REPLICA,
+    local.map(({ name, replica }) => [name, replica.status()]),
+  );
+  add(
+    OF_ITS_CLIENTS,
+    local.map(({ name, services }) => [name, services.meter]),
+  );
+  add(
+    [DEGRADATION],
+    local.map((open) => [open.name, open]),
+  );
+  add(
+    [BACKUP_TIME],
+    [replicas.default, ...local].map((open) => [open.name, open]),
+  );
+  return registry.metrics();
+}
+
+/** Returns the use of the limits by all replicas on a node as text, also by that of `default`. */
+export function limitMetrics({ replicas }: Node): Promise<string> {
+  const registry = new Registry();
+  const gauge = new Gauge({
+    name: "holdfast_limit_used_ratio",
+    help: "The used share of a limit. From 1 on, the limit refuses requests.",
+    labelNames: ["keyspace", "limit"],
+    registers: [registry],
+  });
+  for (const { share, ...labels } of replicas.all.flatMap(({ services }) => limitsInUse(services)))
+    gauge.set(labels, share);
+  return registry.metrics();
+}
+
+function missingReplicas({ replicas, members }: KeyspaceState): number {
+  const voters = members.filter(({ role }) => role === "leader" || role === "follower");
+  return Math.max(0, replicas - voters.length);
+}

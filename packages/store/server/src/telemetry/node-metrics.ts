@@ -1,0 +1,568 @@
+import { status } from "@grpc/grpc-js";
+import { DURATION_BUCKETS, ETCD_CLUSTER_VERSION, type RequestMeter } from "@holdfast/api";
+import type { BackupHealth } from "@holdfast/backup";
+import { BUILD, ETCD_VERSION, hexId, type MemberId } from "@holdfast/base";
+import type { DiskSpaceStatus } from "@holdfast/storage";
+import { Counter, collectDefaultMetrics, Gauge, type Metric, type Registry } from "prom-client";
+import type { NodeCertificates } from "../node-certificates.ts";
+import type { CallCounters, MethodCalls } from "../requests/call-counters.ts";
+import type { DurationCounts } from "./duration-counts.ts";
+import type { EventLoopDelay } from "./event-loop-delay.ts";
+import type { MetricSources } from "./metric-sources.ts";
+import { PeerMetrics } from "./peer-metrics.ts";
+
+/** Numbers about the watches of a node. */
+
+/** Methods whose calls the metrics count as proposals. */
+const WRITES: ReadonlySet<string> = new Set(["Put", "DeleteRange", "Txn"]);
+/** Codes of failed proposals. Invalid requests get other codes. */
+const FAILED = [status.UNKNOWN, status.UNAVAILABLE, status.RESOURCE_EXHAUSTED, status.INTERNAL];
+
+/**
+ * The metrics of a node (docs/reference/metrics.md). Metrics with the same meaning have etcd's
+ * names, so that dashboards and alert rules for etcd work.
+ */
+export class NodeMetrics {
+  readonly #registry: Registry;
+  readonly #leaderChanges: Counter;
+  readonly #healthChecks: { readonly good: Counter; readonly bad: Counter };
+  readonly peers: PeerMetrics;
+  readonly #keyspaceSeries: () => Promise<string>;
+  #leader: MemberId | undefined;
+
+  constructor(sources: MetricSources) {
+    const { replicaMetrics } = sources;
+    this.#registry = replicaMetrics.registry;
+    this.#keyspaceSeries = sources.keyspaceSeries;
+    this.#defaultMetrics(sources.scrapedDelay);
+    this.#leaderChanges = new Counter({
+      name: "etcd_server_leader_changes_seen_total",
+      help: "Changes of the leader that this member has seen.",
+      registers: [this.#registry],
+    });
+    this.#seconds(
+      "etcd_disk_wal_fsync_duration_seconds",
+      "Duration of durable writes to the log.",
+      replicaMetrics.logWrites,
+    );
+    this.#seconds(
+      "etcd_disk_backend_commit_duration_seconds",
+      "Duration of durable writes to the applied state.",
+      replicaMetrics.stateWrites,
+    );
+    this.peers = new PeerMetrics(this.#registry, {
+      own: () => sources.status().memberId,
+      peers: () => sources.peers(),
+    });
+    this.#total(
+      "etcd_server_slow_apply_total",
+      "Entries that took more than 100 ms to apply.",
+      () => replicaMetrics.slowApplies,
+    );
+    this.#healthChecks = {
+      good: this.#count("etcd_server_health_success", "Successful health checks."),
+      bad: this.#count("etcd_server_health_failures", "Failed health checks."),
+    };
+    this.#buildInfo();
+    this.#identity(sources);
+    this.#clientTraffic(sources);
+    this.#replicaGauges(sources);
+    this.#proposals(sources.ledger);
+    this.#handledCalls(sources.ledger);
+    this.#callCounter(
+      "grpc_server_started_total",
+      "Started calls.",
+      sources,
+      ({ startedCalls }) => startedCalls,
+    );
+    this.#callCounter(
+      "grpc_server_msg_received_total",
+      "Messages received from clients.",
+      sources,
+      ({ receivedMessages }) => receivedMessages,
+    );
+    this.#histograms(CALL_DURATIONS, "Duration of unary calls.", () =>
+      sources.ledger.methods().flatMap(durationsOfCalls),
+    );
+    this.#operations(sources.meter);
+    this.#callsInFlight(sources.ledger);
+    this.#eventLoop(sources.eventLoopDelay);
+    this.#watches(sources);
+    this.#leases(sources);
+    if (sources.certificates !== undefined) this.#certificates(sources.certificates);
+    const { space, audit } = sources;
+    if (space !== undefined) this.#disk(space, sources);
+    this.#total(
+      "holdfast_audit_lost_lines_total",
+      "Lines that are missing in the audit log.",
+      () => audit?.lostLines ?? 0,
+    );
+    this.#backup(sources);
+    this.#condition(sources);
+  }
+
+  #condition(sources: MetricSources): void {
+    this.#gauge("holdfast_audit_failing", "1 while the node cannot write its audit log.", () =>
+      Number(sources.audit?.isFailing === true),
+    );
+    this.#gauge(
+      "holdfast_standby_lag_seconds",
+      "The age of the oldest copy on this standby; 0 on a voter.",
+      () => sources.standbyLagSeconds(),
+    );
+    this.#gauge(
+      "holdfast_memory_budget_bytes",
+      "The memory that the node may use.",
+      () => sources.memory.bytes,
+    );
+    this.#gauge("holdfast_memory_used_bytes", "Resident memory without mapped files.", () =>
+      sources.memory.usedBytes(),
+    );
+    this.#gauge(
+      "holdfast_default_failed",
+      "1 while the replica of default has failed, and the node runs without it.",
+      () => Number(sources.isAbsent()),
+    );
+    this.#gauge(
+      "holdfast_degradation_level",
+      "What the node refuses: 0 nothing, 1 background requests, 2 requests, 3 writes, 4 all but serializable reads.",
+      () => sources.degradationLevel(),
+    );
+  }
+
+  get contentType(): string {
+    return this.#registry.contentType;
+  }
+
+  async text(): Promise<string> {
+    return (await this.#registry.metrics()) + (await this.#keyspaceSeries());
+  }
+
+  /** Call this after each change of the leader. */
+  noteLeader(leader: MemberId | undefined): void {
+    if (leader === undefined || leader === this.#leader) return;
+    if (this.#leader !== undefined) this.#leaderChanges.inc();
+    this.#leader = leader;
+  }
+
+  /** Counts a check on `/health`. */
+  noteHealth(isHealthy: boolean): void {
+    this.#healthChecks[isHealthy ? "good" : "bad"].inc();
+  }
+
+  /** Gauges with the value 1 and the identity of the member in a label. */
+  #identity({ status: read }: MetricSources): void {
+    this.#named("etcd_server_version", "server_version", () => ETCD_VERSION);
+    this.#named("etcd_cluster_version", "cluster_version", () =>
+      read().clusterId === undefined ? undefined : ETCD_CLUSTER_VERSION.replace(/\.0$/, ""),
+    );
+    this.#named("etcd_server_id", "server_id", () => {
+      const { memberId } = read();
+      return memberId === undefined ? undefined : hexId(memberId);
+    });
+  }
+
+  #named(name: string, label: string, read: () => string | undefined): void {
+    const gauge: Gauge = new Gauge({
+      name,
+      help: `1, with the ${label} as its label.`,
+      labelNames: [label],
+      registers: [this.#registry],
+      collect: () => {
+        gauge.reset();
+        const value = read();
+        if (value !== undefined) gauge.set({ [label]: value }, 1);
+      },
+    });
+  }
+
+  #backup({ replicas }: MetricSources): void {
+    const gauge = (name: string, help: string, figure: keyof BackupHealth): void => {
+      const series: Gauge = new Gauge({
+        name,
+        help,
+        labelNames: ["keyspace"],
+        registers: [this.#registry],
+        collect: () => {
+          series.reset();
+          series.set(0);
+          for (const { name: keyspace, services, backup } of replicas.all) {
+            if (backup)
+              series.set(services.keyspace ? { keyspace } : {}, Number(backup.health()[figure]));
+          }
+        },
+      });
+    };
+    gauge(
+      "holdfast_backup_lag_seconds",
+      "Time since the continuous backup could restore everything that this leader had applied; 0 without a backup.",
+      "lagSeconds",
+    );
+    gauge(
+      "holdfast_backup_drill_age_seconds",
+      "Time since the continuous backup was last restored for a test, or since it began; 0 without a backup.",
+      "drillAgeSeconds",
+    );
+    gauge(
+      "holdfast_backup_snapshot_age_seconds",
+      "On the leader: age of the newest snapshot in the continuous backup, or of the backup if it has none.",
+      "snapshotAgeSeconds",
+    );
+    gauge(
+      "holdfast_backup_snapshot_interval_seconds",
+      "The setting backup.snapshotEvery; 0 without a backup.",
+      "snapshotEverySeconds",
+    );
+    gauge(
+      "holdfast_backup_failing",
+      "1 if this leader cannot write a part of the continuous backup, or the drills of this node fail.",
+      "isFailing",
+    );
+  }
+
+  #clientTraffic({ connections, grpcBytes }: MetricSources): void {
+    this.#gauge("holdfast_client_connections", "Open connections on the client port.", connections);
+    this.#counter(
+      "etcd_network_client_grpc_received_bytes_total",
+      "Bytes received over gRPC connections of clients.",
+      [],
+      (counter) => counter.inc(grpcBytes().received),
+    );
+    this.#counter(
+      "etcd_network_client_grpc_sent_bytes_total",
+      "Bytes sent over gRPC connections of clients.",
+      [],
+      (counter) => counter.inc(grpcBytes().sent),
+    );
+  }
+
+  #callCounter(
+    name: string,
+    help: string,
+    { ledger }: MetricSources,
+    read: (calls: MethodCalls) => number,
+  ): void {
+    this.#counter(name, help, ["grpc_type", "grpc_service", "grpc_method"], (counter) => {
+      for (const calls of ledger.methods()) {
+        const { type, service, method } = calls.name;
+        counter.inc({ grpc_type: type, grpc_service: service, grpc_method: method }, read(calls));
+      }
+    });
+  }
+
+  #buildInfo(): void {
+    const labels = { ...BUILD, etcd_version: ETCD_VERSION, node_version: process.version };
+    const gauge: Gauge = new Gauge({
+      name: "holdfast_build_info",
+      help: "1, with the build of this node in its labels.",
+      labelNames: Object.keys(labels),
+      registers: [this.#registry],
+    });
+    gauge.set(labels, 1);
+  }
+
+  #replicaGauges({ status: read }: MetricSources): void {
+    this.#gauge("etcd_server_has_leader", "Whether this member knows a leader.", () =>
+      Number(read().leader !== undefined),
+    );
+    this.#gauge("etcd_server_is_leader", "Whether this member is the leader.", () =>
+      Number(read().role === "leader"),
+    );
+    this.#gauge("etcd_server_is_learner", "Whether this member is a learner.", () =>
+      Number(read().role === "learner"),
+    );
+    // etcd also declares these two as gauges, in spite of their names.
+    this.#gauge("etcd_server_proposals_committed_total", "Commit index.", () => read().committed);
+    this.#gauge(
+      "etcd_server_proposals_applied_total",
+      "Applied index of this member.",
+      () => read().applied,
+    );
+    this.#gauge(
+      "etcd_mvcc_db_total_size_in_bytes",
+      "Size of the applied state on disk.",
+      () => read().stateBytes,
+    );
+    this.#gauge(
+      "etcd_mvcc_db_total_size_in_use_in_bytes",
+      "Approximate size of the live data in the applied state.",
+      () => read().liveBytes,
+    );
+    this.#gauge(
+      "etcd_server_quota_backend_bytes",
+      "Size limit of the applied state; negative: no limit.",
+      () => read().quotaBytes,
+    );
+    this.#gauge(
+      "holdfast_clock_seconds",
+      "The wall clock of this node, in seconds since 1970.",
+      () => Date.now() / 1000,
+    );
+    this.#gauge("holdfast_raft_term", "The term of this member.", () => read().term);
+    this.#gauge("holdfast_store_revision", "The revision of the store.", () => read().revision);
+    this.#gauge("holdfast_sessions", "Open sessions.", () => read().sessions);
+  }
+
+  #proposals(ledger: CallCounters): void {
+    const writes = () => ledger.methods().filter(({ name }) => WRITES.has(name.method));
+    this.#gauge("etcd_server_proposals_pending", "Writes in progress.", () =>
+      writes().reduce((sum, { inFlight }) => sum + inFlight, 0),
+    );
+    this.#counter(
+      "etcd_server_proposals_failed_total",
+      "Writes that the cluster could not apply.",
+      [],
+      (counter) => {
+        for (const calls of writes()) {
+          for (const code of FAILED) counter.inc(calls.handled(code));
+        }
+      },
+    );
+  }
+
+  #handledCalls(ledger: CallCounters): void {
+    const codes = Object.entries(status).filter(
+      (entry): entry is [string, number] => typeof entry[1] === "number",
+    );
+    this.#counter(
+      "grpc_server_handled_total",
+      "Completed calls, by status code.",
+      ["grpc_type", "grpc_service", "grpc_method", "grpc_code"],
+      (counter) => {
+        for (const calls of ledger.methods()) {
+          const { type, service, method } = calls.name;
+          for (const [name, code] of codes) {
+            const handled = calls.handled(code);
+            if (handled === 0 && code !== status.OK) continue;
+            const labels = { grpc_type: type, grpc_service: service, grpc_method: method };
+            counter.inc({ ...labels, grpc_code: codeLabel(name) }, handled);
+          }
+        }
+      },
+    );
+  }
+
+  #operations(meter: RequestMeter): void {
+    this.#histograms(OPERATION_DURATIONS, "Duration of operations of all clients.", () =>
+      (["read", "write"] as const).flatMap((kind) => {
+        const { buckets, seconds } = meter[`${kind}s`];
+        const durations = { bounds: DURATION_BUCKETS, counts: buckets, seconds };
+        return histogramValues(OPERATION_DURATIONS, { kind }, durations);
+      }),
+    );
+    this.#total(
+      "holdfast_slow_requests_total",
+      "Requests that took longer than limits.slowRequestMs.",
+      () => meter.slow.count,
+    );
+  }
+
+  #callsInFlight(ledger: CallCounters): void {
+    const gauge: Gauge<"grpc_service" | "grpc_method"> = new Gauge({
+      name: "holdfast_grpc_calls_in_flight",
+      help: "Open calls and streams.",
+      labelNames: ["grpc_service", "grpc_method"],
+      registers: [this.#registry],
+      collect: () => {
+        for (const { name, inFlight } of ledger.methods()) {
+          gauge.set({ grpc_service: name.service, grpc_method: name.method }, inFlight);
+        }
+      },
+    });
+  }
+
+  /**
+   * prom-client cannot leave out its monitor of the event loop, which would wake an idle node. So
+   * its series are replaced.
+   */
+  #defaultMetrics(delay: EventLoopDelay): void {
+    collectDefaultMetrics({ register: this.#registry, eventLoopMonitoringPrecision: 2 ** 31 - 1 });
+    for (const figure of ["min", "max", "mean", "stddev", "p50", "p90", "p99"]) {
+      this.#registry.removeSingleMetric(`nodejs_eventloop_lag_${figure}_seconds`);
+    }
+    const help = "99th percentile of the event loop's delay since the last scrape.";
+    this.#gauge("nodejs_eventloop_lag_p99_seconds", help, () => {
+      const { p99 } = delay.read();
+      delay.reset();
+      return p99;
+    });
+  }
+
+  #eventLoop(delay: EventLoopDelay): void {
+    const gauge: Gauge<"quantile"> = new Gauge({
+      name: "holdfast_event_loop_delay_seconds",
+      help: "Delay of the event loop since the node started.",
+      labelNames: ["quantile"],
+      registers: [this.#registry],
+      collect: () => {
+        const { p50, p99, max } = delay.read();
+        gauge.set({ quantile: "0.5" }, p50);
+        gauge.set({ quantile: "0.99" }, p99);
+        gauge.set({ quantile: "1" }, max);
+      },
+    });
+  }
+
+  #watches({ watches: read }: MetricSources): void {
+    this.#gauge("etcd_debugging_mvcc_watch_stream_total", "Watch streams.", () => read().streams);
+    this.#gauge("etcd_debugging_mvcc_watcher_total", "Watches.", () => read().watches);
+    this.#gauge(
+      "etcd_debugging_mvcc_slow_watcher_total",
+      "Watches that are behind, so that the node reads their events from disk.",
+      () => read().behind,
+    );
+    this.#total("etcd_debugging_mvcc_events_total", "Events sent to watches.", () => read().events);
+  }
+
+  #leases({ leases: read }: MetricSources): void {
+    this.#total(
+      "etcd_debugging_lease_granted_total",
+      "Leases granted, as applied by this member.",
+      () => read().granted,
+    );
+    this.#total(
+      "etcd_debugging_lease_revoked_total",
+      "Leases ended, as applied by this member.",
+      () => read().revoked,
+    );
+    this.#total(
+      "etcd_debugging_lease_renewed_total",
+      "Lease renewals that this member has applied, or served as the leader.",
+      () => read().renewed,
+    );
+    this.#total(
+      "etcd_debugging_server_lease_expired_total",
+      "Expired leases that this member ended as the leader.",
+      () => read().expired,
+    );
+    this.#gauge("holdfast_leases", "Existing leases.", () => read().leases);
+  }
+
+  #certificates(certificates: NodeCertificates): void {
+    const gauge: Gauge<"port"> = new Gauge({
+      name: "holdfast_certificate_expiry_days",
+      help: "Days until the certificate of a port expires.",
+      labelNames: ["port"],
+      registers: [this.#registry],
+      collect: () => {
+        for (const { port, days } of certificates.daysLeft()) gauge.set({ port }, days);
+      },
+    });
+  }
+
+  #disk(space: { readonly status: DiskSpaceStatus }, { status: read }: MetricSources): void {
+    this.#gauge(
+      "holdfast_disk_free_bytes",
+      "Free space on the disk with the data directory; NaN if the system does not report it.",
+      () => space.status.freeBytes ?? Number.NaN,
+    );
+    this.#gauge(
+      "holdfast_disk_reserve_bytes",
+      "Free space below which the node has no room for puts: limits.diskReserveBytes and a margin.",
+      () => space.status.reserveBytes,
+    );
+    this.#gauge("holdfast_disk_short", "1 while the disk of the node has no room for puts.", () =>
+      Number((space.status.diskFullReason ?? read().diskFullReason) !== undefined),
+    );
+  }
+
+  /** Adds histograms that are counted elsewhere. */
+  #histograms(name: string, help: string, read: () => readonly HistogramValue[]): void {
+    const get = async () => ({ name, help, type: "histogram", aggregator: "sum", values: read() });
+    this.#registry.registerMetric({ name, get } as unknown as Metric);
+  }
+
+  #gauge(name: string, help: string, read: () => number): void {
+    const gauge: Gauge = new Gauge({
+      name,
+      help,
+      registers: [this.#registry],
+      collect: () => gauge.set(read()),
+    });
+  }
+
+  /** Adds a counter whose values are copied from elsewhere whenever the metrics are read. */
+  #counter(
+    name: string,
+    help: string,
+    labelNames: string[],
+    copy: (counter: Counter) => void,
+  ): void {
+    const counter: Counter = new Counter({
+      name,
+      help,
+      labelNames,
+      registers: [this.#registry],
+      collect: () => {
+        counter.reset();
+        copy(counter);
+      },
+    });
+  }
+
+  /** Adds a counter without labels whose value is copied from elsewhere. */
+  #total(name: string, help: string, read: () => number): void {
+    this.#counter(name, help, [], (counter) => counter.inc(read()));
+  }
+
+  #count(name: string, help: string): Counter {
+    return new Counter({ name, help, registers: [this.#registry] });
+  }
+
+  #seconds(name: string, help: string, durations: DurationCounts): void {
+    this.#histograms(name, help, () => histogramValues(name, {}, durations));
+  }
+}
+
+/**
+ * Formats a code like gRPC for Go, for which dashboards are made: `RESOURCE_EXHAUSTED` is
+ * `ResourceExhausted`.
+ */
+function codeLabel(name: string): string {
+  if (name === "OK") return name;
+  // Go spells it with one l.
+  if (name === "CANCELLED") return "Canceled";
+  return name
+    .toLowerCase()
+    .split("_")
+    .map((word) => word.charAt(0).toUpperCase() + word.slice(1))
+    .join("");
+}
+
+const CALL_DURATIONS = "grpc_server_handling_seconds";
+const OPERATION_DURATIONS = "holdfast_operation_seconds";
+
+/** A line of the histogram in the form of prom-client. */
+interface HistogramValue {
+  readonly metricName: string;
+  readonly labels: Readonly<Record<string, string | number>>;
+  readonly value: number;
+}
+
+function durationsOfCalls({ name, durations }: MethodCalls): readonly HistogramValue[] {
+  if (name.type !== "unary") return [];
+  const labels = {
+    grpc_type: name.type,
+    grpc_service: name.service,
+    grpc_method: name.method,
+  };
+  return histogramValues(CALL_DURATIONS, labels, durations);
+}
+
+function histogramValues(
+  name: string,
+  labels: Readonly<Record<string, string>>,
+  { bounds, counts, seconds }: Omit<DurationCounts, "add">,
+): readonly HistogramValue[] {
+  let count = 0;
+  const buckets = [...counts].map((inBucket, at) => {
+    count += inBucket;
+    const le = bounds[at] ?? "+Inf";
+    return { metricName: `${name}_bucket`, labels: { ...labels, le }, value: count };
+  });
+  return [
+    ...buckets,
+    { metricName: `${name}_sum`, labels, value: seconds },
+    { metricName: `${name}_count`, labels, value: count },
+  ];
+}

@@ -1,0 +1,129 @@
+import { phasesOf, type RequestDescription, type TraceRequest } from "@holdfast/api";
+import type { Logger, Millis } from "@holdfast/base";
+import { lookUpName } from "@holdfast/base/node";
+import {
+  type Context,
+  DiagLogLevel,
+  diag,
+  ROOT_CONTEXT,
+  SpanKind,
+  SpanStatusCode,
+  type Tracer,
+  trace,
+} from "@opentelemetry/api";
+import { parseTraceParent } from "@opentelemetry/core";
+import { OTLPTraceExporter } from "@opentelemetry/exporter-trace-otlp-http";
+import {
+  defaultResource,
+  detectResources,
+  envDetector,
+  resourceFromAttributes,
+} from "@opentelemetry/resources";
+import {
+  AlwaysOffSampler,
+  BasicTracerProvider,
+  BatchSpanProcessor,
+  ParentBasedSampler,
+} from "@opentelemetry/sdk-trace-base";
+
+/** How long a stopping node tries to export the last spans, in ms. */
+const CLOSE_MS_MAX = 500;
+/** Spans that wait for their export. Beyond it, spans are discarded. */
+const SPANS_MAX = 2_048;
+
+/**
+ * Exports the spans of requests: one for the request, and one for each of its phases. They are
+ * created when the request has ended, from the times that the node measures anyway.
+ */
+export class RequestTraces {
+  readonly #provider: BasicTracerProvider;
+  readonly #tracer: Tracer;
+  /** Whether the node may begin a trace, if the client has not. */
+  readonly #beginsTraces = Boolean(process.env["OTEL_TRACES_SAMPLER"]);
+
+  constructor(node: string, logger: Logger) {
+    const report = (why: string): void =>
+      logger.warn({ why }, "OpenTelemetry could not export traces");
+    const ignore = (): void => undefined;
+    diag.setLogger(
+      { error: report, warn: report, info: ignore, debug: ignore, verbose: ignore },
+      { logLevel: DiagLogLevel.WARN, suppressOverrideMessage: true },
+    );
+    const names = { "service.name": "holdfast", "service.instance.id": node };
+    this.#provider = new BasicTracerProvider({
+      // Later resources override earlier ones, so the variables win.
+      resource: defaultResource()
+        .merge(resourceFromAttributes(names))
+        .merge(detectResources({ detectors: [envDetector] })),
+      spanProcessors: [new BatchSpanProcessor(createExporter(), { maxQueueSize: SPANS_MAX })],
+      // Without a sampler, the provider reads the variable.
+      ...(this.#beginsTraces
+        ? {}
+        : { sampler: new ParentBasedSampler({ root: new AlwaysOffSampler() }) }),
+    });
+    this.#tracer = this.#provider.getTracer("holdfast");
+  }
+
+  readonly record: TraceRequest = (times, now, failure, describe) => {
+    const { traceParents = [] } = times;
+    const contexts = traceParents.flatMap((parent) => contextOf(parent) ?? []);
+    if (contexts.length === 0 && this.#beginsTraces) contexts.push(ROOT_CONTEXT);
+    if (contexts.length === 0) return;
+    // The clock of the node counts from its start, and the spans of all machines need the same one.
+    const offset = Date.now() - now;
+    const phases = phasesOf(times, now).filter(({ from, to }) => to > from);
+    const description = describe();
+    for (const context of contexts) {
+      const startTime = times.since + offset;
+      const span = this.#startRequest(context, description, startTime);
+      if (!span.isRecording()) continue;
+      if (failure !== undefined) span.setStatus({ code: SpanStatusCode.ERROR, message: failure });
+      const inside = trace.setSpan(context, span);
+      for (const { name, from, to } of phases) {
+        this.#tracer.startSpan(name, { startTime: from + offset }, inside).end(to + offset);
+      }
+      span.end(now + offset);
+    }
+  };
+
+  #startRequest(context: Context, { method, operations }: RequestDescription, startTime: Millis) {
+    const [service, name] = method.split("/");
+    const attributes = {
+      "rpc.system": "grpc",
+      "rpc.service": service,
+      "rpc.method": name,
+      "holdfast.operations": operations,
+    };
+    return this.#tracer.startSpan(
+      method,
+      { kind: SpanKind.SERVER, startTime, attributes },
+      context,
+    );
+  }
+
+  /** Exports the last spans. A failure has been logged. */
+  async close(): Promise<void> {
+    let timer: NodeJS.Timeout | undefined;
+    const late = new Promise<void>((resolve) => {
+      timer = setTimeout(resolve, CLOSE_MS_MAX);
+    });
+    await Promise.race([this.#provider.shutdown(), late]).catch(() => undefined);
+    clearTimeout(timer);
+  }
+}
+
+function contextOf(traceParent: string): Context | undefined {
+  const parent = parseTraceParent(traceParent);
+  return parent === null
+    ? undefined
+    : trace.setSpanContext(ROOT_CONTEXT, { ...parent, isRemote: true });
+}
+
+function createExporter(): OTLPTraceExporter {
+  // With options for its agent, the exporter would ignore the certificates in these variables.
+  const hasCertificates = Object.keys(process.env).some((name) =>
+    /^OTEL_.*CERTIFICATE$/.test(name),
+  );
+  const httpAgentOptions = { keepAlive: true, lookup: lookUpName };
+  return new OTLPTraceExporter(hasCertificates ? {} : { httpAgentOptions });
+}

@@ -1,0 +1,49 @@
+import type { Mutant } from "./mutant.ts";
+
+const KEEPER = "store/replica/dist/limits/limits-keeper.js";
+
+const BUGS: readonly Omit<Mutant, "seeds">[] = [
+  {
+    name: "limits-follow-the-memory-of-the-leader",
+    file: KEEPER,
+    code: "reports.of(id) ?? assumed ?? []",
+    instead: "[]",
+    seenBy: ["stop"],
+    quick: true,
+  },
+  {
+    name: "limits-let-one-keyspace-take-all-leases",
+    file: "store/replica/dist/limits/node-shares.js",
+    code: 'totalOf(others, "leases")',
+    instead: "0",
+    seenBy: ["I62"],
+  },
+  {
+    name: "limits-of-a-full-disk-refuse-deletions",
+    file: "store/replica/dist/propose/proposer.js",
+    code: "!onlyNeedsSpace(batch)",
+    instead: "false",
+    seenBy: ["I61"],
+  },
+  {
+    name: "limits-a-leader-ends-keys-by-its-own-clock",
+    file: "store/replica/dist/leases/lease-keeper.js",
+    code: "this.#context.clusterClock.earliest(this.#elected.at)",
+    instead: "this.#context.wallClock()",
+    seenBy: ["I63"],
+  },
+  {
+    name: "limits-a-node-dates-keys-by-its-own-clock",
+    file: "store/replica/dist/cluster-clock.js",
+    code: 'this.#ofMajority("askedAt", (a, b) => a - b)',
+    instead: "this.#context.wallClock()",
+    seenBy: ["I63"],
+  },
+];
+
+export const LIMIT_MUTANTS: readonly Mutant[] = BUGS.map((bug) => ({
+  ...bug,
+  from: "decisions 16, 76 and 81",
+  hasLimits: true,
+  seeds: 60,
+}));

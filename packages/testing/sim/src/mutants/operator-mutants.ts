@@ -1,0 +1,61 @@
+import type { Mutant } from "./mutant.ts";
+
+const RECOVERY = "store/replica-host/dist/recovery/recovery.js";
+
+const BUGS: readonly Omit<Mutant, "seeds">[] = [
+  {
+    name: "operator-sees-a-node-ready-without-its-keyspaces",
+    file: "store/replica-host/dist/readiness.js",
+    code: "const why = this.#progressOfNamed(keyspace);",
+    instead: "const why = undefined;",
+    seenBy: ["I53"],
+    focus: { procedures: "replace" },
+  },
+  {
+    name: "operator-forces-a-node-that-lacks-a-keyspace",
+    file: RECOVERY,
+    code: "elsewhere.length > 0",
+    instead: "false",
+    seenBy: ["I54"],
+    focus: { procedures: "recover" },
+  },
+  {
+    name: "operator-forces-a-member-of-a-living-quorum",
+    file: "store/replica-host/dist/recovery/forced-start.js",
+    code: "living.length > 0",
+    instead: "false",
+    seenBy: ["I58"],
+    focus: { procedures: "recover" },
+  },
+  {
+    name: "operator-restores-and-old-nodes-continue",
+    file: "store/keyspaces/dist/recovery/generation.js",
+    code: "return next.restoredFrom === cluster;",
+    instead: "return false;",
+    seenBy: ["I56"],
+    focus: { procedures: "restore" },
+    quick: true,
+  },
+  {
+    name: "operator-recovers-from-the-least-advanced-replica",
+    file: "store/replica-host/dist/recovery/survivors.js",
+    code: "source: mostAdvanced(survivors)",
+    instead: "source: survivors.toSorted((a, b) => a.lastIndex - b.lastIndex)[0]",
+    seenBy: ["I54", "stop"],
+    focus: { procedures: "recover" },
+  },
+  {
+    name: "operator-recovers-and-revisions-repeat",
+    file: RECOVERY,
+    code: "startRevision(revisionOf(survivors), this.#host.wallClock())",
+    instead: "1",
+    seenBy: ["I55"],
+    focus: { procedures: "recover" },
+  },
+];
+
+export const OPERATOR_MUTANTS: readonly Mutant[] = BUGS.map((bug) => ({
+  ...bug,
+  from: "decisions 72 and 73",
+  seeds: 40,
+}));

@@ -1,0 +1,241 @@
+import { readFile, rm } from "node:fs/promises";
+import { fileURLToPath } from "node:url";
+import { PLATFORM, repositoryUrl, UnsupportedPlatformError } from "@holdfast/base/node";
+import {
+  type EndpointStatus,
+  EtcdEndpoint,
+  type NodeRequest,
+  requestMetrics,
+  requestNode,
+} from "@holdfast/client";
+import type { Faults, NodeConfig } from "@holdfast/config";
+import type { Cleaner } from "./cleaner.ts";
+import { eventually } from "./eventually.ts";
+import { type Launch, Subprocess } from "./subprocess.ts";
+
+/** How a process ended. */
+export interface ExitStatus {
+  readonly code: number | undefined;
+  readonly signal: string | undefined;
+}
+
+/** Where a node runs: for example in another network, or with another clock. */
+export interface NodeHost {
+  /** The address at which the node listens and this process reaches it. */
+  readonly ip: string;
+  /** A command prefix that runs the node there with `exec`, so that signals reach the node. */
+  readonly enter: readonly string[];
+}
+
+/** This machine. */
+export const LOOPBACK_HOST: NodeHost = { ip: "127.0.0.1", enter: [] };
+
+export interface NodeProcessOptions {
+  /** The cluster file. */
+  readonly configPath: string;
+  /** Each start appends the output to this file. */
+  readonly logPath: string;
+  readonly nodeFlags?: readonly string[] | undefined;
+  /** The Node.js program. Default: that of this process. */
+  readonly program?: string | undefined;
+  /** See {@link NodeHost.enter}. */
+  readonly enter?: readonly string[] | undefined;
+  /** Starts the node with `--enable-faults`. */
+  readonly enableFaults?: boolean | undefined;
+  /** The path of an application that runs in place of `holdfast serve`. */
+  readonly app?: string | undefined;
+  /** Describes another program that runs in place of `holdfast serve`. */
+  readonly launch?: (() => Launch) | undefined;
+  readonly cleaner: Cleaner;
+}
+
+const COMMAND_PATH = fileURLToPath(repositoryUrl("packages/holdfast/bin/holdfast.mjs"));
+/** Long enough for busy machines. */
+const REQUEST_MS = 10_000;
+const LOGGED_MS = 40_000;
+const LIBUV_THREADS = "8";
+
+/** The process of one node. Tests kill, pause, stop and restart it. */
+export class NodeProcess {
+  readonly id: string;
+  /** `host:port` for clients. */
+  readonly client: string;
+  readonly peer: string;
+  readonly data: string;
+  readonly zone: string | undefined;
+  readonly #options: NodeProcessOptions;
+  /** The `holdfast` command for the next start. Default: that of this build. */
+  command: string = COMMAND_PATH;
+  /** The current or last process. */
+  #process: Subprocess | undefined;
+  #isPaused = false;
+
+  constructor({ id, client, peer, data, zone }: NodeConfig, options: NodeProcessOptions) {
+    this.id = id;
+    this.client = client;
+    this.peer = peer;
+    this.data = data;
+    this.zone = zone;
+    this.#options = options;
+  }
+
+  get pid(): number | undefined {
+    return this.isRunning ? this.#process?.pid : undefined;
+  }
+
+  get isRunning(): boolean {
+    return this.#process?.isRunning ?? false;
+  }
+
+  get isPaused(): boolean {
+    return this.isRunning && this.#isPaused;
+  }
+
+  /** Starts the process unless it runs. Does not wait until it serves requests. */
+  async start(): Promise<void> {
+    if (this.isRunning) return;
+    const { launch = () => this.#launchHoldfast(), enter = [], ...options } = this.#options;
+    const { command, ...rest } = launch();
+    const started = new Subprocess({
+      ...rest,
+      command: [...enter, ...command],
+      name: `${this.id} at ${this.client}`,
+      logPath: options.logPath,
+      cleaner: options.cleaner,
+      isHoldfast: this.#isHoldfast,
+    });
+    this.#process = started;
+    this.#isPaused = false;
+    // Otherwise the test of an application would show only that the cluster has no leader.
+    void started.exited.then((code = 0) => {
+      if (options.app === undefined || code === 0) return;
+      const output = started.lastLines;
+      process.stderr.write(`${this.id} exited with code ${code}. Its last output:\n${output}\n`);
+    });
+  }
+
+  get #isHoldfast(): boolean {
+    return this.#options.app === undefined && this.#options.launch === undefined;
+  }
+
+  #launchHoldfast(): Launch {
+    const { program = process.execPath, nodeFlags = [], ...options } = this.#options;
+    const { app, configPath, enableFaults } = options;
+    const serve = [this.command, "serve", "--config", configPath, "--node", this.id];
+    if (enableFaults) serve.push("--enable-faults");
+    const args = app === undefined ? serve : [app, configPath, this.id];
+    const faults = app !== undefined && enableFaults ? { HOLDFAST_ENABLE_FAULTS: "true" } : {};
+    return {
+      command: [program, ...nodeFlags, ...args],
+      env: { ...faults, UV_THREADPOOL_SIZE: LIBUV_THREADS },
+    };
+  }
+
+  /** Sends SIGKILL and waits for the exit. */
+  async kill(): Promise<void> {
+    await this.#process?.kill();
+  }
+
+  /** Sends SIGKILL without waiting. */
+  killNow(): void {
+    this.signal("SIGKILL");
+  }
+
+  /** Sends SIGSTOP. The connections stay open. @throws on Windows */
+  pause(): void {
+    this.signal("SIGSTOP");
+  }
+
+  /** Sends SIGCONT if the node is paused. */
+  resume(): void {
+    if (this.isPaused) this.signal("SIGCONT");
+  }
+
+  /** Stops the node gracefully, and waits for the exit. @throws for an `app` on Windows */
+  async stop(): Promise<ExitStatus> {
+    if (!PLATFORM.isPosix && !this.#isHoldfast)
+      throw new UnsupportedPlatformError(
+        "Windows cannot send SIGTERM to an application: use kill()",
+      );
+    this.signal("SIGTERM");
+    return this.exited();
+  }
+
+  /** Waits for the exit of the current or last process. */
+  async exited(): Promise<ExitStatus> {
+    const last = this.#process;
+    if (last === undefined) throw new Error(`${this.id} was never started`);
+    return { code: await last.exited, signal: last.endedBy };
+  }
+
+  /** Deletes the data directory. The process must not run. */
+  async wipe(): Promise<void> {
+    if (this.isRunning)
+      throw new Error(`${this.id} is still running: kill it before you wipe its directory`);
+    await rm(this.data, { recursive: true, force: true });
+  }
+
+  /**
+   * The node's output since its first start. A node writes its log in the background, so the line
+   * about an event can appear after the event's effects. Use {@link untilLogged} to expect a line
+   * from a running node.
+   */
+  async logs(): Promise<string> {
+    return readFile(this.#options.logPath, "utf8").catch(() => "");
+  }
+
+  /**
+   * Waits for a complete line of the log that contains the text or matches the pattern, and returns
+   * the first such line.
+   *
+   * @throws Error if the log has no such line after 40 seconds.
+   */
+  async untilLogged(expected: string | RegExp): Promise<string> {
+    const matches = (line: string): boolean =>
+      typeof expected === "string" ? line.includes(expected) : expected.test(line);
+    return eventually(async () => (await this.logs()).split("\n").slice(0, -1).find(matches), {
+      within: LOGGED_MS,
+      what: `"${expected}" in the log of ${this.id}`,
+    });
+  }
+
+  /** Its status, which is `down` if it does not respond in time. */
+  async status({
+    timeoutMs = REQUEST_MS,
+  }: {
+    readonly timeoutMs?: number;
+  } = {}): Promise<EndpointStatus> {
+    const endpoint = new EtcdEndpoint(this.client);
+    try {
+      return await endpoint.status({ timeoutMs });
+    } finally {
+      endpoint.close();
+    }
+  }
+
+  /** Its `/metrics` by name and labels. */
+  async metrics(): Promise<ReadonlyMap<string, number>> {
+    return requestMetrics(this.client, REQUEST_MS);
+  }
+
+  /** Replaces the faults of the node. Requires `enableFaults`. */
+  async injectFaults(faults: Faults): Promise<void> {
+    await this.#requestFaults({ method: "PUT", body: JSON.stringify(faults) });
+  }
+
+  /** Ends all injected faults of the node. */
+  async endFaults(): Promise<void> {
+    await this.#requestFaults({ method: "DELETE" });
+  }
+
+  async #requestFaults(request: Omit<NodeRequest, "timeoutMs">): Promise<void> {
+    const timeoutMs = REQUEST_MS;
+    const { status, text } = await requestNode(this.client, "/faults", { ...request, timeoutMs });
+    if (status !== 200) throw new Error(`${this.id}: /faults responded with ${text}`);
+  }
+
+  signal(signal: NodeJS.Signals): void {
+    this.#process?.signal(signal);
+    if (signal === "SIGSTOP" || signal === "SIGCONT") this.#isPaused = signal === "SIGSTOP";
+  }
+}

@@ -1,0 +1,154 @@
+// Bundles the command from dist/: a node starts faster if it loads a dozen files instead of a
+// thousand (decision 12).
+import { cpSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { rolldown } from "rolldown";
+import { COMPILE_AT_LOAD } from "../../packages/holdfast/bin/load-bundle.mjs";
+import { dependencyDirectory, root, withSlashes } from "../source-files.mjs";
+import { bundlerCheck } from "./bundler-check.mjs";
+import { findCommit } from "./find-commit.mjs";
+import { CONSOLE_PACKAGES, licencesOf, packagesOf } from "./licences-of.mjs";
+
+const at = (path) => fileURLToPath(new URL(`../../packages/holdfast/${path}`, import.meta.url));
+const DIRECTORY = at("bundle");
+const FILES = join(DIRECTORY, "files");
+
+/**
+ * What bundled packages read from their own directories. Copies of it make the bundle independent
+ * of the installed packages.
+ */
+const FILES_OF_PACKAGES = {
+  "classic-level": ["package.json", "prebuilds"],
+};
+/** This package finds the binary for the platform beside its own installed directory. */
+const INSTALLED_PACKAGES = ["msgpackr-extract"];
+
+/** These packages find the binary for the platform among their own dependencies. */
+const NATIVE_PACKAGES = ["@node-rs/crc32", "koffi"];
+/** A `require` that the bundler of an application does not follow: it cannot bundle a binary. */
+const HIDDEN_REQUIRE = 'require("node:module").createRequire(__filename)';
+
+function withHiddenBinaries(code) {
+  return NATIVE_PACKAGES.reduce(
+    (text, name) => text.replaceAll(`require("${name}")`, `${HIDDEN_REQUIRE}("${name}")`),
+    code,
+  );
+}
+
+/** The source of each copy, by its path. */
+const copies = new Map();
+/** Lets bundled packages find these files. */
+const filesOfPackages = {
+  name: "files-of-packages",
+  transform(code, nativeId) {
+    const id = withSlashes(nativeId);
+    if (id.endsWith("/auth/dist/hash-thread.js")) {
+      return code.replace('"bcryptjs"', '"./files/bcryptjs/umd/index.js"');
+    }
+    const [, directory, name, path] =
+      /^(.*\/node_modules\/((?:@[^/]+\/)?[^/]+))\/(.*)$/.exec(id) ?? [];
+    if (INSTALLED_PACKAGES.includes(name)) {
+      const manifest = JSON.stringify(`${name}/package.json`);
+      return withDirectory(
+        code,
+        `require("node:path").dirname(${HIDDEN_REQUIRE}.resolve(${manifest}))`,
+      );
+    }
+    if (!(name in FILES_OF_PACKAGES)) return undefined;
+    for (const file of FILES_OF_PACKAGES[name]) {
+      copies.set(join(FILES, name, file), join(directory, file));
+    }
+    const there = JSON.stringify(`./files/${name}/${dirname(path)}`);
+    return withDirectory(code, `require("node:path").join(__dirname, ${there})`);
+  },
+};
+
+function withDirectory(code, expression) {
+  return code.replace(/\b__dirname\b/g, () => expression);
+}
+
+/**
+ * Escapes all other characters than ASCII. Node reads such a file several times faster, and V8
+ * stores its text in half the memory.
+ */
+function escapeNonAscii(code, path) {
+  const escaped = /\\[^\0-\x7f]/.exec(code);
+  if (escaped !== null) throw new Error(`${path}: remove the backslash of ${escaped[0]}`);
+  const toEscape = (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`;
+  return code.replace(/[^\0-\x7f]/g, toEscape);
+}
+
+/** The packages whose code runs between the crash of a leader and the next write. */
+const FAILOVER_PACKAGES =
+  /\/packages\/(raft|storage|transport|store\/(api|keyspaces|replica|replica-host|state-machine))\/dist\//;
+
+/**
+ * Whether more than a third of a file's modules belong to these packages. The other files consist
+ * mostly of libraries.
+ */
+function runsInFailover(moduleIds) {
+  return (
+    3 * moduleIds.filter((id) => FAILOVER_PACKAGES.test(withSlashes(id))).length > moduleIds.length
+  );
+}
+
+const TOOLS = /\/packages\/testing\/[^/]+\/dist\//;
+const SERVING = /\/packages\/(ops\/cli|store\/(embedded|server))\/dist\//;
+
+/** Throws if a file of the store loads a tool, other than with `import()` in the tool's command. */
+function checkToolsAreApart(chunks) {
+  const has = (pattern) => (chunk) => chunk.moduleIds.some((id) => pattern.test(withSlashes(id)));
+  const loaded = new Set(chunks.filter(has(SERVING)));
+  for (const { imports } of loaded)
+    for (const chunk of chunks) if (imports.includes(chunk.fileName)) loaded.add(chunk);
+  const tool = [...loaded].find(has(TOOLS));
+  if (tool !== undefined)
+    throw new Error(
+      `a serving node would load the tools in ${tool.fileName}: use import() for them`,
+    );
+}
+
+const { version } = JSON.parse(readFileSync(at("package.json"), "utf8"));
+const build = { version, commit: findCommit(root) };
+
+const bundle = await rolldown({
+  input: [
+    "../ops/cli/dist/main.js",
+    "dist/index.js",
+    "dist/keyv.js",
+    "dist/unstorage.js",
+    "dist/testing.js",
+    "../store/embedded/dist/member-thread.js",
+  ].map(at),
+  platform: "node",
+  external: NATIVE_PACKAGES,
+  // packages/shared/base/src/build.ts reads it.
+  transform: { define: { HOLDFAST_BUILD: JSON.stringify(build) } },
+  plugins: [filesOfPackages],
+});
+const { output } = await bundle.write({
+  dir: DIRECTORY,
+  format: "cjs",
+  cleanDir: true,
+  dynamicImportInCjs: false,
+  banner: bundlerCheck("holdfast"),
+});
+await bundle.close();
+checkToolsAreApart(output);
+if (copies.size === 0)
+  throw new Error("the bundle lacks LevelDB's addon: no module of classic-level matched");
+for (const [copy, source] of copies) cpSync(source, copy, { recursive: true });
+const bundled = [...packagesOf(output), ...JSON.parse(readFileSync(CONSOLE_PACKAGES, "utf8"))];
+writeFileSync(join(DIRECTORY, "THIRD-PARTY-LICENSES.txt"), licencesOf(bundled));
+for (const { fileName, moduleIds } of output) {
+  const path = join(DIRECTORY, fileName);
+  const code = withHiddenBinaries(escapeNonAscii(readFileSync(path, "utf8"), path));
+  writeFileSync(path, runsInFailover(moduleIds) ? COMPILE_AT_LOAD + code : code);
+}
+// The package consists of ES modules, the bundle of CommonJS modules.
+writeFileSync(join(DIRECTORY, "package.json"), '{ "type": "commonjs" }\n');
+// A thread loads this package, so it stays a file of its own.
+for (const file of ["umd/index.js", "LICENSE"]) {
+  cpSync(join(dependencyDirectory("bcryptjs", "store/auth"), file), join(FILES, "bcryptjs", file));
+}

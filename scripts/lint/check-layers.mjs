@@ -1,0 +1,226 @@
+// Checks that packages import only lower packages, and that package.json and tsconfig.json list
+// exactly the imported ones. Also checks that each package has a short README, a source file
+// for each entry point, and its tests in the right place.
+import { existsSync, readFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { packageDirectories, root, sourceFiles } from "../source-files.mjs";
+
+// The packages from the lowest to the highest, and what the source of each may import.
+const MAY_IMPORT = {
+  base: [],
+  certificates: ["base"],
+  checker: ["base"],
+  raft: ["base"],
+  protocol: ["base"],
+  "state-machine": ["base", "protocol"],
+  storage: ["base", "raft"],
+  "grpc-http2": ["base"],
+  replica: ["base", "raft", "protocol", "state-machine", "storage"],
+  api: ["base", "protocol", "state-machine", "storage", "replica"],
+  keyspaces: ["base", "raft", "storage", "replica"],
+  transport: ["base", "certificates", "raft", "state-machine", "protocol", "grpc-http2", "replica"],
+  config: ["base"],
+  backup: [
+    "base",
+    "raft",
+    "state-machine",
+    "storage",
+    "protocol",
+    "replica",
+    "keyspaces",
+    "transport",
+    "config",
+  ],
+  auth: ["base", "state-machine", "storage", "protocol", "grpc-http2", "replica", "api", "config"],
+  "replica-host": [
+    "base",
+    "raft",
+    "protocol",
+    "state-machine",
+    "storage",
+    "replica",
+    "api",
+    "keyspaces",
+    "backup",
+  ],
+  client: ["protocol"],
+  sim: [
+    "replica-host",
+    "base",
+    "checker",
+    "raft",
+    "state-machine",
+    "storage",
+    "protocol",
+    "replica",
+    "api",
+    "keyspaces",
+    "transport",
+    "backup",
+    "client",
+  ],
+  health: ["base", "client"],
+  console: ["base", "raft", "client", "health"],
+  server: [
+    "replica-host",
+    "base",
+    "certificates",
+    "raft",
+    "state-machine",
+    "storage",
+    "protocol",
+    "grpc-http2",
+    "replica",
+    "api",
+    "keyspaces",
+    "transport",
+    "backup",
+    "auth",
+    "config",
+    "console",
+  ],
+  embedded: ["base", "storage", "api", "replica-host", "config", "backup", "client", "server"],
+  "kubernetes-controller": ["base", "certificates", "config", "client"],
+  testkit: ["base", "config", "client"],
+  chaos: ["base", "checker", "config", "client", "testkit"],
+  cli: [
+    "base",
+    "certificates",
+    "backup",
+    "config",
+    "client",
+    "server",
+    "storage",
+    "health",
+    "chaos",
+  ],
+  holdfast: ["client", "embedded", "testkit"],
+};
+
+// Only tests and the simulator may import these: disks that lose data, fuzzing, and sample
+// commands.
+const FOR_TESTS = ["@holdfast/storage/faults", "@holdfast/base/fuzz", "@holdfast/protocol/samples"];
+
+// These packages run without Node's modules. Of `protocol`, only the commands do so too.
+const PURE = ["state-machine", "replica", "api", "keyspaces", "replica-host"];
+
+const VAGUE_NAME = /\b(utils?|helpers?|common|types|misc|manager)(\.test)?\.ts$/;
+
+const rows = Object.keys(MAY_IMPORT);
+const directories = new Map(packageDirectories().map((path) => [basename(path), path]));
+const problems = [...directories]
+  .filter(([name]) => !rows.includes(name))
+  .map(([, path]) => `${path} has no row in scripts/lint/check-layers.mjs`);
+
+for (const [row, name] of rows.entries()) {
+  const directory = directories.get(name);
+  const { dependencies, devDependencies, exports } = readJson(`${directory}/package.json`);
+  const { references = [] } = readJson(`${directory}/tsconfig.json`);
+  const allowed = MAY_IMPORT[name];
+  const inSource = new Set();
+  const inTests = new Set();
+  for (const path of sourceFiles(directory)) {
+    if (VAGUE_NAME.test(path)) problems.push(`${path}: name the file after what it contains`);
+    if (isMisplacedTest(path))
+      problems.push(`${path}: name the test after the file beside it, or move it to test/`);
+    const isTest = path.endsWith(".test.ts") || path.startsWith(`${directory}/test/`);
+    for (const [target, imported] of importsOf(path)) {
+      if (imported === name) continue;
+      (isTest ? inTests : inSource).add(imported);
+      if (isTest || (allowed.includes(imported) && mayImport(name, target))) continue;
+      problems.push(`${path}: ${name} must not import ${target}`);
+    }
+  }
+  const lower = [...rows.slice(0, row), "testkit"];
+  const declared = packagesIn(dependencies);
+  const referenced = references
+    .filter(({ path }) => path.startsWith("../"))
+    .map(({ path }) => basename(path.replace(/\/tsconfig[^/]*$/, "")));
+  problems.push(
+    ...readmeProblems(`${directory}/README.md`),
+    ...missingEntryPoints(directory, exports),
+    ...beyond(allowed, lower, (one) => `the row of ${name} names ${one}, which is not lower`),
+    ...beyond(inTests, lower, (one) => `tests in ${directory} import ${one}, which is not lower`),
+    ...beyond(inSource, declared, (one) => `${directory}/package.json does not list ${one}`),
+    ...beyond(declared, inSource, (one) => `${directory}/package.json lists ${one}, not imported`),
+    ...beyond(inSource, referenced, (one) => `${directory}/tsconfig.json does not list ${one}`),
+    ...beyond(
+      referenced,
+      inSource,
+      (one) => `${directory}/tsconfig.json lists ${one}, not imported`,
+    ),
+    ...beyond(
+      inTests,
+      [...declared, ...packagesIn(devDependencies)],
+      (one) => `${directory}/package.json does not list ${one}, which tests import`,
+    ),
+  );
+}
+
+if (problems.length > 0) {
+  console.error(`check-layers: ${problems.length} problems\n  ${problems.join("\n  ")}`);
+  process.exit(1);
+}
+console.log(`check-layers: ${rows.length} packages import only lower ones`);
+
+/**
+ * The packages of this repository that a file imports: the whole text of the import, and the name
+ * of the package.
+ */
+function importsOf(path) {
+  // Comments may contain examples of imports.
+  const code = readFileSync(join(root, path), "utf8").replace(
+    /^\s*(\/\*[\s\S]*?\*\/|\/\/.*$)/gm,
+    "",
+  );
+  const imports = code.matchAll(/\b(?:from|import)\b[\s(]*"(@holdfast\/([\w-]+)[^"]*)"/g);
+  return Array.from(imports, ([, target, name]) => [target, name]);
+}
+
+/**
+ * An incremental build does not notice a deleted entry point, because its old output stays in
+ * dist/.
+ */
+function missingEntryPoints(directory, exports = {}) {
+  return Object.values(exports)
+    .flatMap((conditions) => conditions["@holdfast/source"] ?? [])
+    .filter((source) => !existsSync(join(root, directory, source)))
+    .map((source) => `${directory}/package.json exports ${source}, which does not exist`);
+}
+
+/** A test in src/ has the name of the one file that it tests. All other tests are in test/. */
+function isMisplacedTest(path) {
+  const [, tested] = /^(packages\/.+?\/src\/.+?)(\.slow|\.release)?\.test\.ts$/.exec(path) ?? [];
+  return (
+    tested !== undefined && ![".ts", ".tsx"].some((end) => existsSync(join(root, tested + end)))
+  );
+}
+
+function readmeProblems(path) {
+  const text = existsSync(join(root, path)) ? readFileSync(join(root, path), "utf8") : "";
+  const withoutExample = text.replace(/^## Example\n.*?(?=^## )/ms, "");
+  const lines = withoutExample.trimEnd().split("\n").length;
+  if (lines >= 10 && lines <= 25) return [];
+  return [`${path} needs 10 to 25 lines: the job, the imports, the invariants, the first file`];
+}
+
+function mayImport(name, target) {
+  if (PURE.includes(name) && target.startsWith("@holdfast/protocol")) {
+    return target === "@holdfast/protocol/commands";
+  }
+  if (target === "@holdfast/protocol/runtime") return name === "client";
+  return name === "sim" || !FOR_TESTS.includes(target);
+}
+
+function packagesIn(dependencies = {}) {
+  return Object.keys(dependencies).flatMap((name) => /^@holdfast\/(.+)/.exec(name)?.[1] ?? []);
+}
+
+function beyond(names, expected, describe) {
+  const known = new Set(expected);
+  return [...names].filter((name) => !known.has(name)).map(describe);
+}
+
+function readJson(path) {
+  return JSON.parse(readFileSync(join(root, path), "utf8"));
+}

@@ -1,0 +1,123 @@
+// Checks that references in comments and documents resolve: to pages, headings, decisions, rules of
+// docs/design/raft.md and invariants. rumdl checks the links of Markdown pages.
+import { execFileSync } from "node:child_process";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { root } from "../source-files.mjs";
+
+const decisions = new Set(
+  readdirSync(join(root, "docs/design/decisions")).map((file) => Number.parseInt(file, 10)),
+);
+const rules = idsOf("docs/design/raft.md", /^\| ([GF]\d+(?:\/F\d+)?) \|/gm);
+const invariants = idsOf("docs/design/testing.md", /\bI\d+(?:–I\d+)?/g);
+
+const files = execFileSync("git", ["ls-files", "--cached", "--others", "--exclude-standard"], {
+  cwd: root,
+  encoding: "utf8",
+})
+  .split("\n")
+  .filter(
+    (path) =>
+      /\.(tsx?|mjs|md|proto|txt|yaml|sh|service)$/.test(path) && existsSync(join(root, path)),
+  )
+  .filter((path) => !/(^|\/)(generated|golden|vectors)\//.test(path));
+
+const dangling = files.flatMap((path) =>
+  readFileSync(join(root, path), "utf8")
+    .split("\n")
+    .flatMap((line, index) =>
+      problemsOf(path, line).map((problem) => `${path}:${index + 1}: ${problem}`),
+    ),
+);
+if (dangling.length > 0) {
+  console.error(
+    `check-references: ${dangling.length} references do not resolve\n  ${dangling.join("\n  ")}`,
+  );
+  process.exit(1);
+}
+console.log(`check-references: ${files.length} files, every reference resolves`);
+
+function problemsOf(path, line) {
+  return [
+    ...missing(
+      line,
+      /\b[Dd]ecisions? (\d+(?: and \d+)?)/g,
+      (id) => decisions.has(Number(id)),
+      "decision",
+    ),
+    ...missing(
+      line,
+      /docs\/design\/raft\.md ((?:[GF]\d+(?:, |\b))+)/g,
+      (id) => rules.has(id),
+      "docs/design/raft.md has no rule",
+    ),
+    ...missing(
+      line,
+      /\((I\d+(?:, I\d+)*)\)/g,
+      (id) => invariants.has(id),
+      "docs/design/testing.md has no invariant",
+    ),
+    ...(path.endsWith(".md") ? [] : brokenPaths(line)),
+    ...(path === "docs/reference/failures.md" ? missingTest(path, line) : []),
+  ];
+}
+
+function missing(line, pattern, exists, what) {
+  return [...line.matchAll(pattern)]
+    .flatMap(([, ids]) => ids.split(/, | and /))
+    .filter((id) => id !== "")
+    .filter((id) => !exists(id))
+    .map((id) => `${what} ${id}`);
+}
+
+/** Returns whether `FILE` or `FILE#HEADING` exists, relative to the repository's root. */
+function resolves(target) {
+  const [file, anchor] = target.split("#");
+  if (!existsSync(join(root, file))) return false;
+  if (anchor === undefined) return true;
+  const headings = readFileSync(join(root, file), "utf8").match(/(?<=^#+ ).+/gm) ?? [];
+  return headings.some(
+    (text) =>
+      text
+        .toLowerCase()
+        .replace(/[^\w -]/g, "")
+        .replaceAll(" ", "-") === anchor,
+  );
+}
+
+/**
+ * Returns a problem if a row of the table of failures does not link to a test, as
+ * `[test](FILE "PART OF ITS TITLE")`.
+ */
+function missingTest(path, line) {
+  if (!line.startsWith("| ") || /^\| (failure|---) \|/.test(line)) return [];
+  const [, target, title] = /\]\((\S+\.test\.ts) "([^"]+)"\) \|$/.exec(line) ?? [];
+  if (target === undefined) return ["the row names no test"];
+  const file = join(root, dirname(path), target);
+  if (existsSync(file) && readFileSync(file, "utf8").includes(title)) return [];
+  return [`${target} has no test "${title}"`];
+}
+
+/**
+ * Returns the missing pages that a comment or a message names, relative to the repository's root.
+ */
+function brokenPaths(line) {
+  if (!/(\/\/|\*|#|docs\/)/.test(line)) return [];
+  return [...line.matchAll(/(?<![\w/.-])(\w[\w./-]*\.md(?:#[\w-]+)?)\b/g)]
+    .map(([, target]) => target)
+    .filter((target) => !resolves(target));
+}
+
+/** Returns the ids that a page defines. "I3–I5" includes I4. */
+function idsOf(page, pattern) {
+  const ids = new Set();
+  for (const [whole, group] of readFileSync(join(root, page), "utf8").matchAll(pattern)) {
+    const parts = (group ?? whole).split(/[–/]/);
+    const numbers = parts.map((part) => Number(part.slice(1)));
+    for (const part of parts) ids.add(part);
+    if (whole.includes("–")) {
+      for (let number = numbers[0]; number < numbers[1]; number += 1) ids.add(`I${number}`);
+    }
+  }
+  return ids;
+}

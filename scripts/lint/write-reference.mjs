@@ -1,0 +1,107 @@
+// write-reference.mjs [--check]
+// Writes the API reference from the built declarations and their docstrings. TypeDoc would need the
+// compiler's JavaScript API, which TypeScript 7 lacks.
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { parseSync } from "rolldown/utils";
+import { bundleTypes } from "../release/bundle-types.mjs";
+import { root } from "../source-files.mjs";
+
+const PAGE = "docs/reference/api.md";
+const ENTRIES = {
+  holdfast: "packages/holdfast/dist/index.d.ts",
+  "holdfast/testing": "packages/holdfast/dist/testing.d.ts",
+  "holdfast/keyv": "packages/holdfast/dist/keyv.d.ts",
+  "holdfast/unstorage": "packages/holdfast/dist/unstorage.d.ts",
+};
+const KINDS = ["TSDeclareFunction", "ClassDeclaration", "VariableDeclaration"];
+const HEAD = `# API reference
+
+<!-- \`npm run docs:api\` writes this page from the docstrings. -->
+<!-- rumdl-disable MD013 -->
+
+For developers who look up a call. \`@holdfast/client\` has these exports too, except \`open\` and \`testing\`.`;
+
+/** Returns the Markdown of an entry point: its exports, and the classes that they extend. */
+async function describeEntry([entry, path]) {
+  const [{ code }] = await bundleTypes(path);
+  const { program, comments } = parseSync("entry.d.ts", code);
+  const source = { code, comments };
+  const exported = program.body
+    .filter(({ type }) => type === "ExportNamedDeclaration")
+    .flatMap(({ specifiers }) => specifiers.map(({ local }) => local.name));
+  const isExported = (node) => exported.includes(nameOf(node));
+  const bases = program.body.filter(isExported).flatMap(({ superClass }) => superClass?.name ?? []);
+  const rank = ({ type }) => (KINDS.includes(type) ? KINDS.indexOf(type) : KINDS.length);
+  const nodes = program.body
+    .filter((node) => isExported(node) || bases.includes(nameOf(node)))
+    .sort((a, b) => rank(a) - rank(b) || nameOf(a).localeCompare(nameOf(b), "en"));
+  const index = nodes.map(nameOf).map((name) => `[${name}](#${name.toLowerCase()})`);
+  return [
+    `## Exports of ${entry}`,
+    index.join(",\n"),
+    ...nodes.flatMap((node) => describe(node, source)),
+  ];
+}
+
+function nameOf(node) {
+  return (node.declarations?.[0] ?? node).id?.name;
+}
+
+/**
+ * Returns the paragraphs about a declaration: a table of its fields, and a section for each method.
+ */
+function describe(node, source) {
+  const name = nameOf(node);
+  const textOf = ({ start, end }) =>
+    source.code
+      .slice(start, end)
+      .replace(/\bdeclare |^readonly |^get |\$\d\b|;$/g, "")
+      .trim();
+  const signature = (part) => `\`\`\`ts\n${textOf(part)}\n\`\`\``;
+  const members = (node.body?.body ?? []).filter(
+    (member) => member.kind !== "constructor" && !docOf(member, source).includes("@internal"),
+  );
+  const cell = (text) => text.replace(/\s+/g, " ").replaceAll("|", "\\|");
+  const rows = members
+    .filter(({ kind }) => kind !== "method")
+    .map(
+      (field) =>
+        `| \`${cell(textOf(field).replace("():", ":"))}\` | ${cell(docOf(field, source))} |`,
+    );
+  const methods = members.filter(({ kind, computed }) => kind === "method" && !computed);
+  return [
+    `### ${name}`,
+    signature({ start: node.start, end: node.body?.start ?? node.end }),
+    docOf(node, source),
+    rows.length > 0 && ["| field | meaning |", "| --- | --- |", ...rows].join("\n"),
+    ...methods.flatMap((method) => [
+      `#### ${name}.${method.key.name}`,
+      signature(method),
+      docOf(method, source),
+    ]),
+  ].filter(Boolean);
+}
+
+/** Returns the docstring before a node as Markdown. */
+function docOf(node, { code, comments }) {
+  const comment = comments.findLast(({ end }) => end <= node.start);
+  if (comment?.type !== "Block" || code.slice(comment.end, node.start).trim() !== "") return "";
+  return comment.value
+    .replace(/^[ \t]*\* ?/gm, "")
+    .replace(/\{@link ([^}]+)\}/g, "`$1`")
+    .replace(
+      /@(default|throws|returns)\b/g,
+      (_, tag) => `**${tag[0].toUpperCase()}${tag.slice(1)}:**`,
+    )
+    .trim();
+}
+
+const sections = await Promise.all(Object.entries(ENTRIES).map(describeEntry));
+const page = `${[HEAD, ...sections.flat()].join("\n\n")}\n`;
+if (!process.argv.includes("--check")) {
+  writeFileSync(join(root, PAGE), page);
+} else if (readFileSync(join(root, PAGE), "utf8") !== page) {
+  console.error(`${PAGE} differs from the docstrings; run: npm run docs:api`);
+  process.exit(1);
+}

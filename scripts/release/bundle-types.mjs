@@ -1,0 +1,26 @@
+import { rolldown } from "rolldown";
+import { dts } from "rolldown-plugin-dts";
+import { root } from "../source-files.mjs";
+
+/**
+ * TypeScript refuses to mix two declarations of a class that has private or protected members, and
+ * both packages declare the classes of the SDK.
+ */
+const HIDDEN_MEMBER = /^\s*(#private|protected .*);\n/gm;
+
+/**
+ * Bundles declarations of the build. Returns the `fileName` and the `code` of each resulting file.
+ */
+export async function bundleTypes(input) {
+  const build = await rolldown({
+    cwd: root,
+    input,
+    platform: "node",
+    external: [/^node:/, "@grpc/grpc-js"],
+    plugins: [dts({ dtsInput: true, emitDtsOnly: true, tsconfig: false })],
+    checks: { pluginTimings: false },
+  });
+  const { output } = await build.generate({ format: "es" });
+  await build.close();
+  return output.map(({ fileName, code }) => ({ fileName, code: code.replace(HIDDEN_MEMBER, "") }));
+}
