@@ -84,7 +84,7 @@ const GROUPS: readonly Group[] = [
     // These tests measure times, or rebuild nodes many times.
     name: "alone",
     include: [
-      "packages/store/server/test/limits/large-answers.*test.ts",
+      "packages/store/server/test/limits/large-responses.*test.ts",
       "test/failover/{all-killed,one-node-killed}.*test.ts",
       "test/faults/{chaos-*,flipped-bytes,full-disk,partitions,slow-requests}.*test.ts",
       "test/operations/recover.*test.ts",

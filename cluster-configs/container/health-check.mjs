@@ -19,9 +19,9 @@ function ask({ get }, port) {
 
 for (const port of process.argv.length > 2 ? process.argv.slice(2) : [2381, 2379]) {
   for (const [scheme, client] of Object.entries({ https, http })) {
-    const answer = await ask(client, port);
-    process.stdout.write(`${scheme}://127.0.0.1:${port}/livez: ${answer}\n`);
-    if (typeof answer === "number") process.exit(answer === 200 ? 0 : 1);
+    const response = await ask(client, port);
+    process.stdout.write(`${scheme}://127.0.0.1:${port}/livez: ${response}\n`);
+    if (typeof response === "number") process.exit(response === 200 ? 0 : 1);
   }
 }
 process.exit(1);

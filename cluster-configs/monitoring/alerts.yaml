@@ -16,10 +16,10 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.instance }} refuses writes."
+          summary: "{{ $labels.instance }} rejects writes."
           next: "`holdfast status` has the reason: a full disk, an alarm or a missing quorum. See docs/guides/recover.md#alarms."
 
-      # A node keeps its ports open for named keyspaces while its replica of default has failed.
+      # A node keeps its ports open for named keyspaces while its default replica has failed.
       - record: holdfast:member_up
         expr: (1 - holdfast_default_failed{job="holdfast"}) * up{job="holdfast"} or up{job="holdfast"}
 
@@ -44,7 +44,7 @@ groups:
         for: 2m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} does not respond, or its replica of default has failed."
+          summary: "{{ $labels.instance }} does not respond, or its default replica has failed."
           next: "Read the last lines of its log, and start it again."
 
       # Peers report a degraded node too. The alerts for its symptoms stay silent.
@@ -64,14 +64,14 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} has refused requests{{ with $labels.keyspace }} of keyspace {{ . }}{{ end }} for five minutes, because clients send more than it can serve."
+          summary: "{{ $labels.instance }} has rejected requests{{ with $labels.keyspace }} of keyspace {{ . }}{{ end }} for five minutes, because clients send more than it can serve."
           next: "Find the client that sends too much, or use faster machines."
 
       - alert: HoldfastFrequentElections
         expr: increase(etcd_server_leader_changes_seen_total{job="holdfast"}[15m]) >= 4
         labels: { severity: warning }
         annotations:
-          summary: '{{ $labels.instance }} has seen {{ $value | printf "%.0f" }} changes of the leader in 15 minutes.'
+          summary: '{{ $labels.instance }} has seen {{ $value | printf "%.0f" }} leader changes in 15 minutes.'
           next: "Look for a slow disk, a busy processor or lost packets, then for a too short raft.electionTimeoutMs."
 
       - alert: HoldfastSlowDisk
@@ -102,7 +102,7 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} has not applied the last {{ $value | humanize }} entries of the log."
+          summary: "{{ $labels.instance }} has not applied the last {{ $value | humanize }} log entries."
           next: "The node is too slow, or was away for long. Serializable reads from it return old data meanwhile."
 
       - alert: HoldfastDiskFillsUp
@@ -112,7 +112,7 @@ groups:
         for: 15m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} will refuse writes within a day if its disk continues to fill at this rate."
+          summary: "{{ $labels.instance }} will reject writes within a day if its disk continues to fill at this rate."
           next: "Free disk space, or compact old revisions: docs/guides/recover.md#alarms."
 
       - alert: HoldfastQuotaNearlyUsed
@@ -122,7 +122,7 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} uses more than 80 % of limits.quotaBytes. At 100 % the cluster refuses writes."
+          summary: "{{ $labels.instance }} uses more than 80 % of limits.quotaBytes. At 100 % the cluster rejects writes."
           next: "Compact old revisions, delete keys, or raise the quota."
 
       - alert: HoldfastLimitNearlyUsed
@@ -159,7 +159,7 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "The leader cannot write a part of the continuous backup{{ with $labels.keyspace }} of keyspace {{ . }}{{ end }}, or a drill has found damage."
+          summary: "The leader cannot write a part of the continuous backup{{ with $labels.keyspace }} of keyspace {{ . }}{{ end }}, or a drill has found corruption."
           next: "`holdfast doctor` says why: docs/guides/backup.md#continuous-backup."
 
       - alert: HoldfastBackupSnapshotOld
@@ -210,7 +210,7 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "Keyspace {{ $labels.keyspace }} refuses writes, because it has an alarm."
+          summary: "Keyspace {{ $labels.keyspace }} rejects writes, because it has an alarm."
           next: "Usually its quota is used up: docs/guides/monitor.md#alerts-of-keyspaces."
 
       - alert: HoldfastKeyspaceDegraded
@@ -237,5 +237,5 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "Keyspace {{ $labels.keyspace }} uses more than 80 % of its quota. At 100 % it refuses writes."
+          summary: "Keyspace {{ $labels.keyspace }} uses more than 80 % of its quota. At 100 % it rejects writes."
           next: "Compact, delete keys, or raise the quota: docs/guides/monitor.md#alerts-of-keyspaces."

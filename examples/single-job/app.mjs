@@ -17,13 +17,13 @@ store.member.on("failure", (error) => {
   process.exit(1);
 });
 
-// If the leading instance dies, the next one leads after this time to live.
+// If the leading instance dies, the next one leads after this TTL.
 await store.lead("job", runJob, { value: node, ttlSeconds: 3 });
 
 async function runJob({ signal, store }) {
   console.log(`${node} runs the job`);
   while (true) {
-    // A paused instance may not know yet that it has lost. The cluster refuses its write.
+    // A paused instance may not know yet that it has lost. The cluster rejects its write.
     await store.put("last-run", node);
     await setTimeout(200, undefined, { signal });
   }

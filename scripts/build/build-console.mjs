@@ -6,7 +6,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { isAbsolute, join, relative } from "node:path";
 import { gzipSync } from "node:zlib";
 import { root, withSlashes } from "../source-files.mjs";
-import { CONSOLE_PACKAGES, packagesOf } from "./licences-of.mjs";
+import { CONSOLE_PACKAGES, packagesOf } from "./licenses-of.mjs";
 
 const SOURCE = join(root, "packages/ops/console/src");
 const GENERATED = join(SOURCE, "generated");

@@ -8,7 +8,7 @@ import { COMPILE_AT_LOAD } from "../../packages/holdfast/bin/load-bundle.mjs";
 import { dependencyDirectory, root, withSlashes } from "../source-files.mjs";
 import { bundlerCheck } from "./bundler-check.mjs";
 import { findCommit } from "./find-commit.mjs";
-import { CONSOLE_PACKAGES, licencesOf, packagesOf } from "./licences-of.mjs";
+import { CONSOLE_PACKAGES, licensesOf, packagesOf } from "./licenses-of.mjs";
 
 const at = (path) => fileURLToPath(new URL(`../../packages/holdfast/${path}`, import.meta.url));
 const DIRECTORY = at("bundle");
@@ -140,7 +140,7 @@ if (copies.size === 0)
   throw new Error("the bundle lacks LevelDB's addon: no module of classic-level matched");
 for (const [copy, source] of copies) cpSync(source, copy, { recursive: true });
 const bundled = [...packagesOf(output), ...JSON.parse(readFileSync(CONSOLE_PACKAGES, "utf8"))];
-writeFileSync(join(DIRECTORY, "THIRD-PARTY-LICENSES.txt"), licencesOf(bundled));
+writeFileSync(join(DIRECTORY, "THIRD-PARTY-LICENSES.txt"), licensesOf(bundled));
 for (const { fileName, moduleIds } of output) {
   const path = join(DIRECTORY, fileName);
   const code = withHiddenBinaries(escapeNonAscii(readFileSync(path, "utf8"), path));

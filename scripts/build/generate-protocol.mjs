@@ -133,7 +133,7 @@ export const ${name}: PackageDefinition = {\n${members.join("")}};`;
  * Returns the encoded descriptors of the files, each after its imports. Reflection and the JSON
  * gateway use them.
  *
- * Strict readers such as grpcurl refuse the descriptors of `@grpc/proto-loader`: they list no
+ * Strict readers such as grpcurl reject the descriptors of `@grpc/proto-loader`: they list no
  * imports, and their map entries have invalid names.
  */
 function compile(files) {

@@ -8,7 +8,7 @@ import { join, posix, resolve } from "node:path";
 import spawn from "cross-spawn";
 import { rolldown } from "rolldown";
 import { bundlerCheck } from "../build/bundler-check.mjs";
-import { licencesOf, packagesOf } from "../build/licences-of.mjs";
+import { licensesOf, packagesOf } from "../build/licenses-of.mjs";
 import { dependencyDirectory, root, withSlashes } from "../source-files.mjs";
 import { bundleTypes } from "./bundle-types.mjs";
 
@@ -75,7 +75,7 @@ async function writeClient(directory) {
     directory,
   );
   cpSync(join(root, "proto"), join(directory, "proto"), { recursive: true });
-  writeFileSync(join(directory, "THIRD-PARTY-LICENSES.txt"), licencesOf(packagesOf(output)));
+  writeFileSync(join(directory, "THIRD-PARTY-LICENSES.txt"), licensesOf(packagesOf(output)));
   cpSync(join(from, "npm-readme.md"), join(directory, "README.md"));
   const installed = Object.entries(CLIENT_DEPENDENCIES).map(([dependency, user]) => {
     const { version } = read(join(dependencyDirectory(dependency, user), "package.json"));
@@ -103,7 +103,7 @@ async function writeController(directory) {
   const banner = "#!/usr/bin/env node";
   const { output } = await build.write({ dir: directory, format: "cjs", banner });
   await build.close();
-  writeFileSync(join(directory, "THIRD-PARTY-LICENSES.txt"), licencesOf(packagesOf(output)));
+  writeFileSync(join(directory, "THIRD-PARTY-LICENSES.txt"), licensesOf(packagesOf(output)));
   const { version, description } = read("packages/ops/kubernetes-controller/package.json");
   return { name: "holdfast-controller", version, description, bin: "main.js" };
 }

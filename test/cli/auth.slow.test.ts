@@ -89,9 +89,12 @@ test("a token is valid after a restart of all nodes", async () => {
       async () => {
         const headers = { authorization: token };
         const request = { method: "POST", headers, body: JSON.stringify(body) };
-        const answer = await fetch(`http://${nodes[0]?.client}/v3/${path}`, request);
-        const json = (await answer.json()) as { readonly token?: string; readonly count?: string };
-        return answer.status === 200 ? json : undefined;
+        const response = await fetch(`http://${nodes[0]?.client}/v3/${path}`, request);
+        const json = (await response.json()) as {
+          readonly token?: string;
+          readonly count?: string;
+        };
+        return response.status === 200 ? json : undefined;
       },
       { within: 20_000, what: "a response" },
     );

@@ -24,14 +24,14 @@ test("chaos run --dry-run prints the steps and starts no node", async () => {
   });
 });
 
-test("a scenario that does not exist is refused", async () => {
+test("a scenario that does not exist is rejected", async () => {
   const { code, stderr } = await holdfast(["chaos", "run", "./missing.yaml"]);
 
   expect(code).toBe(1);
-  expect(stderr).toContain("./missing.yaml: expected a file that can be read");
+  expect(stderr).toContain("./missing.yaml: expected a readable file");
 });
 
-test("a practice that does not exist is refused with the names of the others", async () => {
+test("a practice that does not exist is rejected with the names of the others", async () => {
   const { code, stderr } = await holdfast(["resilience", "--only", "luck"]);
 
   expect(code).toBe(1);

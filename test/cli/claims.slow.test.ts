@@ -76,7 +76,7 @@ test("elect needs either a value or --listen", async () => {
   for (const words of [["post"], ["post", "me", "--listen"]]) {
     expect(await run("elect", ...words)).toMatchObject({
       code: 1,
-      stderr: expect.stringContaining("give either a VALUE for a campaign, or --listen"),
+      stderr: expect.stringContaining("specify either a VALUE to campaign with, or --listen"),
     });
   }
 });

@@ -65,7 +65,7 @@ test("after a compaction, deleted data no longer counts as in use, although the 
   );
 });
 
-test("compact refuses text that is not a revision, and a future revision", async () => {
+test("compact rejects text that is not a revision, and a future revision", async () => {
   expect(await run("compact", "latest")).toMatchObject({ code: 1 });
   expect(await run("compact", "100000")).toMatchObject({
     code: 3,

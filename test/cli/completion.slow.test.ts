@@ -35,11 +35,11 @@ test.for(["bash", "zsh", "fish"] as const)(
     const questions = Object.keys(CASES).map((line) => `${ASK[shell](line.split(" "))}; echo /`);
 
     const input = [setUp, script, ...questions, ""].join("\n");
-    const answers = execFileSync(shell, ["-c", input], { encoding: "utf8" })
+    const responses = execFileSync(shell, ["-c", input], { encoding: "utf8" })
       .split("/")
       .slice(0, -1);
 
-    expect(answers.map((answer) => answer.trim().split(/\s+/).sort())).toEqual(
+    expect(responses.map((response) => response.trim().split(/\s+/).sort())).toEqual(
       Object.values(CASES),
     );
   },

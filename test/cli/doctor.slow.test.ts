@@ -45,9 +45,9 @@ function found(
 
 const FAULTS: readonly (readonly [code: string, faults: Faults, problem: string])[] = [
   ["slow-disk", { disk: { delayMs: 200 } }, "n1 is degraded: slow disk"],
-  ["disk-full", { disk: { full: true } }, "the disk of n1 is full"],
-  ["clock", { clockOffsetMs: -3_600_000 }, "the clock of n1 is 3600.0 s behind the others"],
-  ["stall", { stallMs: 2_000 }, "n1 did not run for a while"],
+  ["disk-full", { disk: { full: true } }, "n1 has a full disk"],
+  ["clock", { clockOffsetMs: -3_600_000 }, "clock skew: n1 is 3600.0 s behind the others"],
+  ["stall", { stallMs: 2_000 }, "n1 stalled"],
 ];
 
 test.for(FAULTS)("%s", { timeout: TEST_MS }, async ([code, faults, problem]) => {
@@ -66,7 +66,7 @@ test("an event names a stalled disk while the write waits", { timeout: TEST_MS }
   await holdfast([...endpoints(), "put", "stalled", "1"]);
 
   const events = async () => (await holdfast([...endpoints(), "events"])).stdout;
-  await expect.poll(events, { timeout: WITHIN_MS }).toMatch(/n1.*the disk has stalled/);
+  await expect.poll(events, { timeout: WITHIN_MS }).toMatch(/n1.*disk stall/);
 });
 
 test("peer-unreachable", { timeout: TEST_MS }, async () => {

@@ -14,7 +14,7 @@ test("a surviving node explains the end of the leader, and the leader's own even
 
   await leader.kill();
 
-  const cause = `former leader ${leader.id}\\): the leader's process has ended`;
+  const cause = `former leader ${leader.id}\\): the leader's process has exited`;
   await follow.prints(new RegExp(`election +began an election \\(term \\d+, ${cause}`), {
     within: 15_000,
   });
@@ -29,7 +29,7 @@ test("a surviving node explains the end of the leader, and the leader's own even
   await follow.prints(new RegExp(`${leader.id} +crash +the last process`));
 });
 
-test("the leader records changes of the membership", async () => {
+test("the leader records membership changes", async () => {
   const { client } = await cluster().leader();
   const run = (...args: readonly string[]) => holdfast(["--endpoints", client, ...args]);
   await run("heal", "pause");

@@ -48,7 +48,7 @@ function importArgs(from: Nodes, to: Nodes, ...options: readonly string[]): stri
 /** Imports while `changes` runs, and then presses Ctrl-C. */
 async function follow(args: readonly string[], changes: () => Promise<unknown>): Promise<void> {
   await using importing = new RunningCommand([...args, "--follow"]);
-  await importing.prints(/copied and compared/, SOON);
+  await importing.prints(/copied and verified/, SOON);
   await changes();
   importing.signal("SIGINT");
   expect(await importing.exited, importing.stderr).toBe(0);
@@ -62,8 +62,8 @@ function send({ endpoints }: Nodes, path: string, request: object): Promise<Resp
 }
 
 async function post(nodes: Nodes, path: string, request: object): Promise<void> {
-  const answer = await send(nodes, path, request);
-  expect(answer.status, await answer.text()).toBe(200);
+  const response = await send(nodes, path, request);
+  expect(response.status, await response.text()).toBe(200);
 }
 
 const grant = (nodes: Nodes, ID: number) => post(nodes, "lease/grant", { ID, TTL: 600 });
@@ -180,7 +180,7 @@ async function asRoot(nodes: Nodes, ...steps: readonly string[]): Promise<void> 
   }
 }
 
-/** Turns authentication on. The user `mover` may read and write all keys. */
+/** Turns authentication on. The user `mover` can read and write all keys. */
 async function secure(nodes: Nodes): Promise<void> {
   const perm = { permType: "READWRITE", key: btoa("\0"), range_end: btoa("\0") };
   for (const name of ["root", "mover"]) {
@@ -202,7 +202,7 @@ async function etcdWithJwt(): Promise<Cluster> {
 }
 
 test.each([
-  // Turning authentication off ends all simple tokens, as their time to live does.
+  // Turning authentication off ends all simple tokens, as their TTL does.
   { what: "simple token", start: () => newEtcd(), steps: ["auth disable", "auth enable"] },
   { what: "JWT", start: etcdWithJwt, steps: ["role add other"] },
 ])(
@@ -229,7 +229,7 @@ test.each([
   },
 );
 
-test("a user without the role root is refused before the import writes anything", async () => {
+test("a user without the role root is rejected before the import writes anything", async () => {
   const [source, target] = await Promise.all([newEtcd(), newCluster()]);
   await put(source, "a");
   await secure(target);

@@ -61,7 +61,7 @@ test("all keys, values and leases are copied, also large and binary ones", async
   expect(copiedLease).toMatchObject({ grantedSeconds: 600, keys: [Buffer.from("leased")] });
 });
 
-test("a cluster that has keys with the prefix is refused, and other prefixes are not", async () => {
+test("a cluster that has keys with the prefix is rejected, and other prefixes are not", async () => {
   await etcdctl(etcd, ["put", "shop/1", "new"]);
   await etcdctl(etcd, ["put", "other/1", "new"]);
   await using store = await connect(target().endpoints);
@@ -79,7 +79,7 @@ test("--follow copies puts, deletions and leases until it is stopped", async () 
   for (const key of ["a", "b", "c"]) await etcdctl(etcd, ["put", key, "before"]);
   await using store = await connect(target().endpoints);
   await using importing = new RunningCommand(command("--follow"));
-  await importing.prints(/copied and compared 3 keys/, { within: COPIED_WITHIN_MS });
+  await importing.prints(/copied and verified 3 keys/, { within: COPIED_WITHIN_MS });
 
   await etcdctl(etcd, ["put", "a", "after"]);
   await etcdctl(etcd, ["del", "b"]);
@@ -99,7 +99,7 @@ test("--follow copies puts, deletions and leases until it is stopped", async () 
   importing.signal("SIGINT");
 
   expect(await importing.exited).toBe(0);
-  expect(importing.stdout).toMatch(/copied and compared 4 keys/);
+  expect(importing.stdout).toMatch(/copied and verified 4 keys/);
   const { entries } = await store.range({ prefix: "" });
   expect(entries.map((entry) => `${entry.key}=${entry.text()}`)).toEqual([
     "a=after",
@@ -116,7 +116,7 @@ test("--follow keeps the leases in the target while the source does not respond"
   await using store = await connect(target().endpoints);
   const from = `etcd://${source.endpoints.join(",")}`;
   await using importing = new RunningCommand([...command().slice(0, -1), from, "--follow"]);
-  await importing.prints(/copied and compared/, { within: COPIED_WITHIN_MS });
+  await importing.prints(/copied and verified/, { within: COPIED_WITHIN_MS });
   const granted = await etcdctl(source, ["lease", "grant", String(TTL_SECONDS)]);
   const [, lease = ""] = granted.stdout.split(" ");
   await etcdctl(source, ["put", `--lease=${lease}`, "leased", "1"]);
@@ -149,7 +149,7 @@ test("an etcd with authentication is copied with --source-user", async () => {
   expect(copied).toMatchObject({ code: 0, stdout: expect.stringContaining("compared 1 key ") });
 });
 
-test("a wrong address and a wrong scheme are refused with a next step", async () => {
+test("a wrong address and a wrong scheme are rejected with a next step", async () => {
   const args = ["--endpoints", target().endpoints.join(","), "import"];
 
   const unreachable = await holdfast([...args, "etcd://127.0.0.1:1"]);

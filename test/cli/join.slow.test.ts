@@ -48,7 +48,7 @@ test("join adds a node without changes on the others, and starts it again after 
   expect(removed.code).toBe(0);
 });
 
-test("join refuses a name that another node has", async () => {
+test("join rejects a name that another node has", async () => {
   await using directory = await temporaryDirectory();
   const [address = ""] = cluster().endpoints;
   const addresses = ["--client", "127.0.0.1:1", "--peer", "127.0.0.1:2"];

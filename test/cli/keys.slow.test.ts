@@ -78,7 +78,7 @@ describe.concurrent("holdfast", () => {
     expect((await run(["del", "steps/", "--prefix", "--no-atomic"])).stdout).toMatch(/^deleted 2,/);
   });
 
-  test("del of all keys is refused without --yes", async () => {
+  test("del of all keys is rejected without --yes", async () => {
     const { code, stderr } = await run(["del", "", "--prefix"]);
 
     expect(code).toBe(1);
@@ -145,7 +145,7 @@ describe.concurrent("holdfast", () => {
   test.each([
     { args: ["gett", "key"], says: "gett" },
     { args: ["get"], says: "key" },
-    { args: ["get", "a", "--limit", "many"], says: "--limit expects a whole number" },
+    { args: ["get", "a", "--limit", "many"], says: "--limit expects an integer" },
   ])("wrong usage exits with 1 and names what is wrong: $args", async ({ args, says }) => {
     const { code, stderr } = await holdfastProcess(args);
 

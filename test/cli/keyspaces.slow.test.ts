@@ -54,7 +54,7 @@ test.for([
   ["drain n1", 3, /TOO_FEW_NODES: .*--keep-replicas/s],
   ["member remove n1 --keyspace shop", 1, /omit --keyspace/],
   ["put stray 1 --keyspace=", 1, /--keyspace is empty/],
-] as const)("%s is refused, and changes nothing", async ([line, code, text]) => {
+] as const)("%s is rejected, and changes nothing", async ([line, code, text]) => {
   expect(await run(line)).toMatchObject(failure(code, text));
 
   expect(await names()).toEqual(["shop"]);
@@ -114,7 +114,7 @@ test("drain empties a node", LONG, async () => {
   expect(members.map(({ node }) => node)).toEqual(["n1", "n3", "n4"]);
 });
 
-test("the 33rd replica of a node is refused", { ...LONG, tags: "release" }, async () => {
+test("the 33rd replica of a node is rejected", { ...LONG, tags: "release" }, async () => {
   const added = Array.from({ length: 30 }, (_, at) => `tenant-${at}`);
   await Promise.all(added.map((name) => store.keyspaces.create(name, { timeoutMs: LONG.timeout })));
 
@@ -124,7 +124,7 @@ test("the 33rd replica of a node is refused", { ...LONG, tags: "release" }, asyn
   expect(await names()).toEqual(["shop", ...added].sort());
 });
 
-test("of two concurrent removals, the one that would end a quorum is refused", LONG, async () => {
+test("of two concurrent removals, the one that would end a quorum is rejected", LONG, async () => {
   const isHealthy = async () =>
     (await store.keyspaces.list()).every(({ health }) => health === "healthy");
   await expect.poll(isHealthy, LONG).toBe(true);

@@ -45,15 +45,15 @@ async function start(node: NodeProcess): Promise<void> {
 test.for([
   ["of another cluster", { cluster: "other" }, ["--yes"], "describes the cluster other"],
   ["that removes nodes without --yes", {}, [], "confirm the removal of n2, n3 with --yes"],
-] as const)("member apply refuses a file %s", async ([, changes, flags, reason]) => {
+] as const)("member apply rejects a file %s", async ([, changes, flags, reason]) => {
   const { config, directory } = cluster();
   const file = join(directory, "one.yaml");
   const nodes = config.nodes.slice(0, 1);
   await writeFile(file, formatClusterConfig({ ...config, nodes, ...changes }));
 
-  const refusal = await run("member", "apply", file, ...flags);
+  const rejection = await run("member", "apply", file, ...flags);
 
-  expect(refusal).toMatchObject({ code: 1, stderr: expect.stringContaining(reason) });
+  expect(rejection).toMatchObject({ code: 1, stderr: expect.stringContaining(reason) });
   expect(rowsOf(await prints("member", "list"))).toHaveLength(3);
 });
 
@@ -131,7 +131,7 @@ test("a learner is added, receives the data, does not vote, is promoted and remo
   await cluster().dropNode(node);
 });
 
-test("an unknown member is refused with a list of the members, and a used name is refused", async () => {
+test("an unknown member is rejected with a list of the members, and a used name is rejected", async () => {
   const missing = await run("member", "remove", "n9");
   const taken = await run("member", "add", "n1", "--peer", await freePeer());
 
@@ -141,7 +141,7 @@ test("an unknown member is refused with a list of the members, and a used name i
   );
   expect(taken.code).toBe(3);
   expect(taken.stderr).toMatch(
-    /^error MEMBER_NAME_TAKEN: there is a member n1 \([0-9a-f]+\) already\n {2}next: /,
+    /^error MEMBER_NAME_TAKEN: member n1 \([0-9a-f]+\) already exists\n {2}next: /,
   );
 });
 
@@ -170,7 +170,7 @@ describe("etcdctl", () => {
     expect((await etcd("member", "list")).stdout.trim().split("\n")).toHaveLength(3);
   });
 
-  test("member add, remove, update and promote are refused with etcd's texts", async (context) => {
+  test("member add, remove, update and promote are rejected with etcd's texts", async (context) => {
     await requireTool("etcdctl", context);
     const rows = (await etcd("member", "list")).stdout.trim().split("\n");
     const [id = "", , , url = ""] = rows[0]?.split(", ") ?? [];
@@ -228,7 +228,7 @@ describe("etcdctl", () => {
   });
 });
 
-test("without a quorum a change is refused, and --serializable lists the members of one node", async () => {
+test("without a quorum a change is rejected, and --serializable lists the members of one node", async () => {
   const leader = await cluster().leader();
   const [one, two] = cluster().others(leader);
   await Promise.all([one?.kill(), two?.kill()]);

@@ -67,7 +67,7 @@ test("the keys with a prefix are restored as new writes, and other keys stay", a
   expect((await store.get("copy/deleted"))?.text()).toBe(LARGE);
 });
 
-test("a key with a time to live is restored with the rest of that time", async () => {
+test("a key with a TTL is restored with the rest of that time", async () => {
   const directory = await temporaryDirectory();
   onTestFinished(() => directory.remove());
   const file = join(directory.path, "saved.db");
@@ -89,7 +89,7 @@ test("a key with a time to live is restored with the rest of that time", async (
   expect(entries[0]?.lease).toBeGreaterThan(0n);
 });
 
-test("options that exclude each other are refused", async () => {
+test("options that are mutually exclusive are rejected", async () => {
   for (const options of [
     [],
     ["--into", "a/", "--config", "c.yaml"],

@@ -42,7 +42,7 @@ test("a rolling restart fails no request of SDK clients, and watches lose or rep
   show("rolling restart", { requests: keys.length, failed: 0, slowestMs: Math.round(slowest) });
 });
 
-test("drain moves the leadership away, and says when the node is safe to stop", async () => {
+test("drain moves leadership away, and says when the node is safe to stop", async () => {
   const { stdout: members } = await cluster().run("member", "list");
   const leader = /(n\d) .* leader$/m.exec(members)?.[1] ?? "";
 

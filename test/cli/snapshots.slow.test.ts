@@ -113,7 +113,7 @@ async function idsOf(address: string): Promise<Pick<NodeUp, "clusterId" | "membe
   return status;
 }
 
-test("an incomplete snapshot and a directory with data are refused, and nothing is changed", async () => {
+test("an incomplete snapshot and a directory with data are rejected, and nothing is changed", async () => {
   const file = at("whole.db");
   const half = at("half.db");
   await run("snapshot", "save", file);

@@ -44,10 +44,10 @@ test("status reports a healthy cluster of which this process can reach only one 
   expect(status.stdout).toMatch(
     /^HEALTHY: can lose any 1 node, or zone east; 3 of 3 nodes take part, leader n\d, term \d+; n\d, n\d cannot be reached from here\n/,
   );
-  expect(status.stdout).toContain("works, but cannot be reached from here: connection refused");
+  expect(status.stdout).toContain("is running, but unreachable from here: connection refused");
 });
 
-test("while a node is down, tolerance names the critical nodes, and drain refuses them", async () => {
+test("while a node is down, tolerance names the critical nodes, and drain rejects them", async () => {
   const [first, ...others] = cluster().nodes;
   if (first === undefined) throw new Error("there are no nodes");
   await first.kill();
@@ -71,7 +71,7 @@ test("while a node is down, tolerance names the critical nodes, and drain refuse
 
   expect(refused).toMatchObject({ code: 3, stdout: expect.not.stringContaining("safe to stop") });
   expect(refused.stderr).toMatch(
-    new RegExp(`^error NODE_CRITICAL: ${others[0]?.id} is critical: ${first.id} does not work`),
+    new RegExp(`^error NODE_CRITICAL: ${others[0]?.id} is critical: ${first.id} is not healthy`),
   );
 });
 

@@ -59,7 +59,7 @@ test("top shows the rates of all nodes and the most requested keys, of etcd's cl
   expect(text).toMatch(/^carts\/hot +[\d.]+ +[\d.]+$/m);
 });
 
-test("top says why a node does not answer, and ends with status 4 if none does", async () => {
+test("top says why a node does not respond, and ends with status 4 if none does", async () => {
   const { code, stdout } = await holdfast(["--endpoints", "127.0.0.1:1", "top", "--interval", "1"]);
 
   expect(code).toBe(4);

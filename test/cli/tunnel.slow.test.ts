@@ -23,12 +23,12 @@ test.each([
   [1, "status --keyspace shop", /^HEALTHY: can lose any 1 node/],
   [1, "tolerance", /can lose now +any 1 node/],
   [1, "put a b --keyspace shop", /^OK/],
-  [1, "doctor", /n2 works, but this command cannot reach it.*behind a tunnel/s],
+  [1, "doctor", /n2 is running, but this command cannot reach it.*behind a tunnel/s],
   [1, "hash", /^UNCLEAR: 1 of 3 nodes responded/],
   [3, "hash", /^AGREE/],
   [1, "top --interval 1", /^n1 +(leader|follower)/m],
   [3, "heal explain", /^(?!error)/],
-  [1, "rolling-restart", /works, but cannot be reached from here/],
+  [1, "rolling-restart", /is running, but unreachable from here/],
 ])("through %d tunnels, %s gives a true answer", async (tunnels, line, expected) => {
   const { stdout, stderr } = await through(tunnels, line);
 

@@ -33,14 +33,14 @@ test("a lease can be renewed, and reports its loss after it is revoked", async (
   await expect(lost).resolves.toMatchObject({ message: expect.stringContaining("expired") });
 });
 
-test("automatic renewals keep a lease beyond its time to live; after `release` it expires", async () => {
+test("automatic renewals keep a lease beyond its TTL; after `release` it expires", async () => {
   const lease = client.lease(2);
   await lease.put("alive").value("1");
   let renewals = 0;
   lease.on("keepaliveSucceeded", () => {
     renewals++;
   });
-  // The client renews a lease three times within its time to live.
+  // The client renews a lease three times within its TTL.
   await eventually(async () => renewals >= 4, { within: 20_000, what: "four renewals" });
   expect(await client.get("alive").string()).toBe("1");
 

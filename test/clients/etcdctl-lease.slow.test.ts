@@ -24,7 +24,7 @@ async function granted(ttlSeconds: number): Promise<string> {
 }
 
 /**
- * Waits until new leases get exactly their time to live. A newly elected leader, like etcd's, adds
+ * Waits until new leases get exactly their TTL. A newly elected leader, like etcd's, adds
  * an election timeout to the leases that it finds.
  */
 async function leaderKeepsLeases(): Promise<void> {
@@ -91,7 +91,7 @@ test("a missing lease is reported as not found", async () => {
   }
 });
 
-test("a lease has a time to live of at least 2 s", async () => {
+test("a lease has a TTL of at least 2 s", async () => {
   expect(await succeeds("lease", "grant", "1")).toContain("TTL(2s)");
 });
 

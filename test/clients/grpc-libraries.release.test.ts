@@ -48,7 +48,7 @@ describe.for([
       await download(program, context);
       const value = randomBytes(VALUE_BYTES);
 
-      const answers = await callWith(
+      const responses = await callWith(
         program,
         [cluster().node("n1").client, ...trust],
         [
@@ -64,8 +64,8 @@ describe.for([
         ],
       );
 
-      const [, , , range, renewals, snapshot] = answers.map(({ messages }) => messages);
-      expect(answers.map(({ status }) => status)).toEqual([
+      const [, , , range, renewals, snapshot] = responses.map(({ messages }) => messages);
+      expect(responses.map(({ status }) => status)).toEqual([
         OK,
         OUT_OF_RANGE,
         UNIMPLEMENTED,

@@ -2,7 +2,7 @@ import { execFile } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { cached } from "../support/cache.ts";
-import type { GrpcAnswer } from "../support/grpc-call.ts";
+import type { GrpcResponse } from "../support/grpc-call.ts";
 import { requireTool, type SkippableTest } from "../support/require-tool.ts";
 
 type Command = readonly [string, ...string[]];
@@ -68,7 +68,7 @@ export async function callWith(
   { run }: GrpcProgram,
   target: readonly string[],
   calls: readonly GrpcRequests[],
-): Promise<GrpcAnswer[]> {
+): Promise<GrpcResponse[]> {
   const lines = calls.map(({ path, messages }) =>
     [path, ...messages.map((message) => message.toString("hex"))].join(" "),
   );

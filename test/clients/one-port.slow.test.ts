@@ -12,18 +12,18 @@ beforeAll(async () => {
 });
 
 async function get(path: string): Promise<{ readonly status: number; readonly text: string }> {
-  const answer = await fetch(`http://${address}${path}`);
-  return { status: answer.status, text: await answer.text() };
+  const response = await fetch(`http://${address}${path}`);
+  return { status: response.status, text: await response.text() };
 }
 
 test("grpc.health.v1 reports the node as serving", async () => {
-  const answer = await grpcCall(address, {
+  const response = await grpcCall(address, {
     path: "/grpc.health.v1.Health/Check",
     message: new Uint8Array(),
   });
 
   const serving = Buffer.from([0x08, 0x01]);
-  expect(answer).toEqual({ status: 0, messages: [serving] });
+  expect(response).toEqual({ status: 0, messages: [serving] });
 });
 
 test("reflection lists the services", async () => {

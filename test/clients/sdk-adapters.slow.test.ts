@@ -22,7 +22,7 @@ afterAll(() => store.close());
 
 const countKeys = async () => (await store.range({ prefix: "" })).count;
 
-// Some of its tests expect to read a key within its time to live of 200 ms, which a busy machine
+// Some of its tests expect to read a key within its TTL of 200 ms, which a busy machine
 // can miss.
 describe("Keyv's test suite", { retry: 3 }, () => {
   keyvTestSuite(vitest, Keyv, () => new KeyvHoldfast(store));
@@ -93,7 +93,7 @@ describe("unstorage", () => {
     expect([await open("user").getKeys(), await countKeys()]).toEqual([[], NAMES.length]);
   });
 
-  test("reports the write of another driver, and the end of its time to live", async () => {
+  test("reports the write of another driver, and the end of its TTL", async () => {
     const seen: string[] = [];
     const storage = open("app");
     await storage.watch((event, key) => seen.push(`${event} ${key}`));

@@ -130,7 +130,7 @@ test.each([
   { callTimeoutMs: 0 },
   { limits: { window: 0 } },
   { limits: { backoffMs: { min: 9, max: 1 } } },
-])("connect() refuses %j", async (options) => {
+])("connect() rejects %j", async (options) => {
   await expect(cluster().connect(options)).rejects.toMatchObject(REFUSED);
 });
 

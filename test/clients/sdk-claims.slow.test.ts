@@ -10,7 +10,7 @@ async function open(): Promise<Holdfast> {
   return client;
 }
 
-test("a lease is renewed beyond its time to live, and revoking it deletes its keys", async () => {
+test("a lease is renewed beyond its TTL, and revoking it deletes its keys", async () => {
   const client = await open();
   const lease = await client.lease({ ttlSeconds: 2 });
   await client.put("leased", "here", { lease: lease.id });
@@ -27,7 +27,7 @@ test("a lease is renewed beyond its time to live, and revoking it deletes its ke
   expect(lease.lost.aborted).toBe(true);
 });
 
-test("a client notices within a third of its time to live that another client has revoked a lease", async () => {
+test("a client notices within a third of its TTL that another client has revoked a lease", async () => {
   const [client, other] = [await open(), await open()];
   const lease = await client.lease({ ttlSeconds: 3 });
   const lost = new Promise((resolve) => lease.lost.addEventListener("abort", resolve));
@@ -36,7 +36,7 @@ test("a client notices within a third of its time to live that another client ha
   await lost;
   expect(lease.lost.reason).toMatchObject({
     code: "LEASE_LOST",
-    message: "the cluster has ended the lease",
+    message: "the lease has expired or was revoked",
   });
   await expect(other.renewLease(lease.id)).rejects.toMatchObject({ code: "LEASE_NOT_FOUND" });
 });

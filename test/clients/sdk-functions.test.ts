@@ -45,7 +45,7 @@ describe("withLock", () => {
     ["collection", (store) => store.collection("").update("k", () => 2)],
     ["namespace", (store) => store.namespace("n/").put("k", "2")],
     ["inner lock", (store) => store.withLock("m", ({ store }) => store.put("k", "2"))],
-  ])("refuses a write by %s, before the holder knows of its loss", async ([, write]) => {
+  ])("rejects a write by %s, before the holder knows of its loss", async ([, write]) => {
     const store = fresh();
     const { revision } = await store.put("k", "1");
 
@@ -79,7 +79,7 @@ describe("withLock", () => {
     expect(written.value).toBe(1);
   });
 
-  test("refuses the same lock inside its function, on any store", async () => {
+  test("rejects the same lock inside its function, on any store", async () => {
     const store = fresh();
     const inner = (on: Namespace) => on.withLock("l", () => "inner");
 
@@ -297,7 +297,7 @@ describe("a collection", () => {
       await expect(read()).rejects.toMatchObject({ code: "INVALID_VALUE" });
   });
 
-  test("loses no concurrent update, and keeps the time to live", async () => {
+  test("loses no concurrent update, and keeps the TTL", async () => {
     const store = fresh();
     const counters = store.collection<number>("c/");
     await counters.update("a", () => 0, { ttlSeconds: 600 });
@@ -327,7 +327,7 @@ describe("a collection", () => {
       tags: "x,y",
     });
     const unstable = store.collection("i/", z.object({ id: id.transform(String) }));
-    await expect(unstable.put("b", {})).rejects.toThrow("each read would return another value");
+    await expect(unstable.put("b", {})).rejects.toThrow("each read would return a different value");
   });
 });
 
@@ -360,7 +360,7 @@ describe("a transaction", () => {
     expect(await keysOf(store)).toEqual([]);
   });
 
-  test("keeps the time to live of a key that it has added to", async () => {
+  test("keeps the TTL of a key that it has added to", async () => {
     const store = fresh();
     for (const ttlSeconds of [600, 6000]) {
       await store.transaction((tx) => {
@@ -416,7 +416,7 @@ test("a transaction may read and write 128 keys, and the error for more has thei
   expect(error.code === "TOO_MANY_OPERATION").toBe(false);
 });
 
-test("an undefined end of a range and an unknown priority are refused", async () => {
+test("an undefined end of a range and an unknown priority are rejected", async () => {
   const store = fresh();
   await expect(store.delete({ from: "log/", to: undefined as never })).rejects.toThrow("undefined");
   await expect(

@@ -12,7 +12,7 @@ beforeAll(async () => {
 });
 afterAll(() => store.close());
 
-describe("a time to live", () => {
+describe("a TTL", () => {
   test("outlives its client, and the next put replaces it unless it keeps the lease", async () => {
     const writer = await cluster().connect();
     const keys = writer.namespace("ttl/");
@@ -109,7 +109,7 @@ describe("a collection", () => {
     expect(await users.get("ann")).toBeUndefined();
   });
 
-  test("stores defaults, transforms once, and refuses what JSON would lose", async () => {
+  test("stores defaults, transforms once, and rejects what JSON would lose", async () => {
     const written = async (schema: z.ZodType, value: unknown) => {
       const values = store.collection("values/", schema);
       await values.put("k", value);

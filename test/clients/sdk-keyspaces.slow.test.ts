@@ -109,8 +109,8 @@ test("an unknown or invalid name never leads to default", async () => {
   await expect(unknown.watch("stray", { from: 1 }).next()).rejects.toMatchObject(MISSING);
   await expect(cluster.connect({ ...PATIENT, keyspace: "nowhere" })).rejects.toMatchObject(MISSING);
   for (const name of ["", "Shop", "a/b", "café", "x".repeat(64), undefined as never])
-    expect(() => store.keyspace(name)).toThrow("is not a valid name");
-  await expect(cluster.connect({ keyspace: "" })).rejects.toThrow("is not a valid name");
+    expect(() => store.keyspace(name)).toThrow("is not a valid keyspace name");
+  await expect(cluster.connect({ keyspace: "" })).rejects.toThrow("is not a valid keyspace name");
   expect(() => store.keyspace("shop", { token: undefined })).toThrow("is undefined");
   expect(await store.get("stray")).toBeUndefined();
 });
@@ -279,7 +279,7 @@ test("embedded members use a keyspace on other nodes, and run replicas", {
   expect(await chosen.keyspace("inside").put("first", "")).toMatchObject({ revision: 2 });
 });
 
-test("the port of one keyspace refuses a client of another without a timeout", LONG, async () => {
+test("the port of one keyspace rejects a client of another without a timeout", LONG, async () => {
   await using single = await startCluster({ nodes: 1, start: [] });
   const [port = 0] = await freePorts(1);
   await single.configure((node) => ({ ...node, keyspacePorts: { shop: port } }));

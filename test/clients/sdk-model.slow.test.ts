@@ -164,7 +164,7 @@ async function allPages(
   return [...entries.flatMap(rowsOf), ...later];
 }
 
-test("an unknown field at any depth of a generated call is refused", async () => {
+test("an unknown field at any depth of a generated call is rejected", async () => {
   await using store = await cluster().connect();
   const anyCall = fc.oneof(put, add, deletion, get, range, txn, txn);
   const property = fc.asyncProperty(anyCall, fc.nat(), async (call, at) => {
@@ -239,18 +239,18 @@ async function run(store: Namespace, call: TxnRequestOperation): Promise<Answer>
   }
 }
 
-function answerOf(answer: TxnBranchAnswer): Answer {
-  switch (answer.kind) {
+function answerOf(response: TxnBranchAnswer): Answer {
+  switch (response.kind) {
     case "put":
-      return { rows: rowsOf(answer.previous) };
+      return { rows: rowsOf(response.previous) };
     case "add":
-      return { sum: answer.value };
+      return { sum: response.value };
     case "delete":
-      return { rows: answer.previous.flatMap(rowsOf), count: answer.deleted };
+      return { rows: response.previous.flatMap(rowsOf), count: response.deleted };
     case "range":
-      return { rows: answer.entries.flatMap(rowsOf), count: answer.count, more: answer.more };
+      return { rows: response.entries.flatMap(rowsOf), count: response.count, more: response.more };
     case "txn":
-      return { succeeded: answer.succeeded, answers: answer.answers.map(answerOf) };
+      return { succeeded: response.succeeded, answers: response.answers.map(answerOf) };
   }
 }
 

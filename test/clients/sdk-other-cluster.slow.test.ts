@@ -24,7 +24,7 @@ async function expectOwnWatches(address: string): Promise<void> {
   }
 }
 
-test("watches, serializable reads and status() refuse an advertised address of another cluster", async () => {
+test("watches, serializable reads and status() reject an advertised address of another cluster", async () => {
   await using stranger = await other().connect();
   // The client accepts a serializable read only from a revision that is high enough.
   for (let times = 0; times < 3; times++) await stranger.put("who", "other");
@@ -46,7 +46,7 @@ test("watches, serializable reads and status() refuse an advertised address of a
   expect(warnings.join()).toContain(`${stranger.endpoint}: the node belongs to another cluster`);
 });
 
-test("a watch continues if the other cluster asks for a log-in", async () => {
+test("a watch continues if the other cluster asks for a login", async () => {
   await using guarded = await startCluster({ nodes: 1 });
   const post = async (path: string, body: object) => {
     const url = `http://${guarded.endpoints[0]}/v3/auth/${path}`;

@@ -18,14 +18,14 @@ test("a client with one address learns the others", async () => {
 });
 
 test("calls of one event-loop iteration share a request, but each gets its own result", async () => {
-  const answers = await Promise.all([
+  const responses = await Promise.all([
     client.put("turn/1", "one"),
     client.put("turn/2", "two"),
     client.get("nothing"),
   ]);
 
-  expect(answers[0].revision).not.toBe(answers[1].revision);
-  expect(answers[2]).toBeUndefined();
+  expect(responses[0].revision).not.toBe(responses[1].revision);
+  expect(responses[2]).toBeUndefined();
 });
 
 test("a range returns its entries in order, their count, and whether there are more", async () => {
@@ -99,7 +99,7 @@ test("a write that is aborted in flight has an unknown outcome", async () => {
   expect(failed).toMatchObject({ code: "ABORTED", outcome: "unknown" });
 });
 
-test("a write without an answer in time has an unknown outcome", async () => {
+test("a write without a response in time has an unknown outcome", async () => {
   for (const node of cluster().nodes) node.pause();
 
   const failed = await client
@@ -110,7 +110,7 @@ test("a write without an answer in time has an unknown outcome", async () => {
   expect(failed).toMatchObject({ code: "TIMEOUT", outcome: "unknown", retryable: true });
 });
 
-test("a refused write has the outcome `not-applied`", async () => {
+test("a rejected write has the outcome `not-applied`", async () => {
   const put = client.put("huge", new Uint8Array(4 * 1024 * 1024));
 
   await expect(put).rejects.toMatchObject({ code: "REQUEST_TOO_LARGE", outcome: "not-applied" });

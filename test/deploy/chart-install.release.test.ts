@@ -9,7 +9,7 @@ test.each([
   ["zones={a,b}", "zones has 2 entries for 3 nodes"],
   ["restore.cluster=a", "need restore.from"],
   ["tls.client.secretName=a,tls.client.issuerRef.name=b", "set only one of"],
-])("Helm refuses %s", async (value, reason) => {
+])("Helm rejects %s", async (value, reason) => {
   await expect(run(`helm template holdfast --set ${value}`, CHART)).rejects.toThrow(reason);
 });
 

@@ -56,7 +56,7 @@ test("image: one durable node serves the host, also through another port", async
   expect(errors).toEqual([]);
 });
 
-test("image: the health check works with TLS, and fails while the node does not respond", async () => {
+test("image: the health check works with TLS, and fails while the node is not responding", async () => {
   const files = await EtcdMembers.open();
   await files.issue("node", ["localhost"]);
   await chmod(files.path, 0o755);

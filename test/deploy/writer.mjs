@@ -27,8 +27,8 @@ async function write(store, load) {
         load.gapFrom = new Date(load.writtenAt).toISOString();
       }
       load.writtenAt = Date.now();
-    } catch (failure) {
-      load.failed.push(`${new Date().toISOString()} ${failure.message}`);
+    } catch (error) {
+      load.failed.push(`${new Date().toISOString()} ${error.message}`);
     }
     await pause(PAUSE_MS);
   }

@@ -53,7 +53,7 @@ test("open waits for the directory of a predecessor, until its timeout", async (
   expect((await store.get("a"))?.text()).toBe("1");
 });
 
-test("two copies of the module share a member, and another thread is refused", async () => {
+test("two copies of the module share a member, and another thread is rejected", async () => {
   await using directory = await temporaryDirectory();
   const code = `
     import { createRequire } from "node:module";

@@ -76,7 +76,7 @@ describe.for([
     expect(seen.sort()).toEqual(keys.flatMap((key) => [`put ${key}`, `delete ${key}`]).sort());
   });
 
-  test("stores the largest values, and refuses a watch of compacted changes", async () => {
+  test("stores the largest values, and rejects a watch of compacted changes", async () => {
     const put = () => store.put("large", new Uint8Array(1.5 * MIB - 1000));
     const [{ revision }] = await Promise.all([put(), put(), put()]);
     await store.compact(revision);
@@ -138,7 +138,7 @@ await mkdir(join(PROJECT, "store/modules"), { recursive: true });
 
 test.for<[object, string]>([
   [{ path: "x" }, 'unknown field "path"'],
-  [{ data: "" }, "must be text that is not empty"],
+  [{ data: "" }, "must be a non-empty string"],
   [{ data: undefined }, "data is undefined"],
   [{ data: FILE }, FILE],
   [{ data: PROJECT }, "store contains other files"],
@@ -155,7 +155,7 @@ test.for<[object, string]>([
   [{ data: PROJECT, restoreFrom: FILE }, "is not empty"],
   [{ join: "127.0.0.1:1" }, "join needs config"],
   [{ signal: AbortSignal.abort() }, "cancelled"],
-])("open refuses %j", async ([options, message]) => {
+])("open rejects %j", async ([options, message]) => {
   const refused = open(options as OpenOptions);
 
   await expect(refused).rejects.toThrow(RequestError);

@@ -109,7 +109,7 @@ test("with a port, etcdctl and the console work, and only other clients must log
   expect((await watch.next()).value?.entry?.text()).toBe("2");
 });
 
-test("a store without a cluster file refuses a new member, and its snapshot restores it", async () => {
+test("a store without a cluster file rejects a new member, and its snapshot restores it", async () => {
   await using directory = await temporaryDirectory();
   const listen = `127.0.0.1:${await freePorts(1)}`;
   const run = (line: string) =>

@@ -10,7 +10,7 @@ import { show } from "../support/show.ts";
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 const FAULTS_MS = 300_000;
-/** About half of the faults outlast the program's time to live. */
+/** About half of the faults outlast the program's TTL. */
 const FAULT_MS_MAX = 12_000;
 
 test("the README's program survives random faults, and no former leader writes", {

@@ -1,10 +1,10 @@
 import { isDeepStrictEqual } from "node:util";
 import { below, SeededRandom } from "@holdfast/base";
-import { comparable } from "./answers/comparable.ts";
-import { type Exchange, excuseOf } from "./answers/known-differences.ts";
-import { type Comparable, plainOf } from "./answers/plain-value.ts";
 import { drawRequest } from "./requests/draw-request.ts";
 import { StoreState } from "./requests/store-state.ts";
+import { comparable } from "./responses/comparable.ts";
+import { type Exchange, excuseOf } from "./responses/known-differences.ts";
+import { type Comparable, plainOf } from "./responses/plain-value.ts";
 import type { StorePair } from "./stores/store-pair.ts";
 
 const LAST_REQUESTS = 12;
@@ -84,7 +84,7 @@ export async function compareRequests(
 }
 
 /**
- * etcd has stopped, so there are no answers to compare. The generator avoids most such requests.
+ * etcd has stopped, so there are no responses to compare. The generator avoids most such requests.
  */
 class EtcdEndedError extends Error {
   constructor({ at, asked, etcd }: Pick<Exchange, "asked" | "etcd"> & { readonly at: number }) {

@@ -1,13 +1,13 @@
 import { isDeepStrictEqual } from "node:util";
 import { below, type Random, SeededRandom } from "@holdfast/base";
-import { comparable } from "./answers/comparable.ts";
-import { type Exchange, excuseOf } from "./answers/known-differences.ts";
-import { type Comparable, plainOf } from "./answers/plain-value.ts";
 import { chance, drawKey, drawRangeEnd, pick } from "./requests/draw-fields.ts";
 import { drawRequest } from "./requests/draw-request.ts";
 import { StoreState } from "./requests/store-state.ts";
+import { comparable } from "./responses/comparable.ts";
+import { type Exchange, excuseOf } from "./responses/known-differences.ts";
+import { type Comparable, plainOf } from "./responses/plain-value.ts";
 import type { StorePair } from "./stores/store-pair.ts";
-import type { WireAnswer, WireRequest } from "./stores/wire-method.ts";
+import type { WireRequest, WireResponse } from "./stores/wire-method.ts";
 
 const USERS = ["alice", "bob", "carol"] as const;
 const ROLES = ["r0", "r1", "r2", "root"] as const;
@@ -187,6 +187,6 @@ function drawAccountChange(random: Random, name: string): WireRequest {
   return { method, request: { name, password: PASSWORD } };
 }
 
-function tokenOf({ response }: WireAnswer): string {
+function tokenOf({ response }: WireResponse): string {
   return (response as { readonly token?: string } | undefined)?.token ?? "";
 }

@@ -1,12 +1,12 @@
 import { isDeepStrictEqual } from "node:util";
 import { below, type Random, SeededRandom } from "@holdfast/base";
-import { comparable } from "./answers/comparable.ts";
-import { excuseOf } from "./answers/known-differences.ts";
-import { isFields, plainOf } from "./answers/plain-value.ts";
 import { chance, pick } from "./requests/draw-fields.ts";
 import { drawTxn } from "./requests/draw-txn.ts";
 import { drawDeleteRange, drawPut } from "./requests/draw-write.ts";
 import { StoreState } from "./requests/store-state.ts";
+import { comparable } from "./responses/comparable.ts";
+import { excuseOf } from "./responses/known-differences.ts";
+import { isFields, plainOf } from "./responses/plain-value.ts";
 import type { StorePair } from "./stores/store-pair.ts";
 import type { WireRequest } from "./stores/wire-method.ts";
 import { drawWatch } from "./watches/draw-watch.ts";

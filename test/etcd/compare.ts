@@ -104,8 +104,8 @@ async function compareAllWatches({ nodes, seed, watches, keyspace }: Plan): Prom
     const report = await compareWatches(pair, { seed, steps: watches });
     show(`watches: ${JSON.stringify(report)}, all received the same events`);
     return true;
-  } catch (failure) {
-    show(`watches: ${String(failure)}`);
+  } catch (error) {
+    show(`watches: ${String(error)}`);
     return false;
   }
 }
@@ -114,7 +114,7 @@ async function compareAllUsers({ seed, users, keyspace }: Plan): Promise<boolean
   await using pair = await startPair(1, keyspace);
   const { differences, requests, refused } = await compareUsers(pair, { seed, requests: users });
   for (const difference of differences) show(JSON.stringify(difference));
-  show(`users: ${requests} requests, ${refused} refused, ${differences.length} differences`);
+  show(`users: ${requests} requests, ${refused} rejected, ${differences.length} differences`);
   return differences.length === 0;
 }
 

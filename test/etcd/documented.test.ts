@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
-import { KNOWN_DIFFERENCES } from "./answers/known-differences.ts";
+import { KNOWN_DIFFERENCES } from "./responses/known-differences.ts";
 
 const PAGE = new URL("../../docs/reference/compatibility.md", import.meta.url);
 

@@ -87,14 +87,14 @@ async function answersOf(store: WireStore, asked: readonly Step[]): Promise<read
   const [own] = (response as MembersResponse).members;
   if (own === undefined) throw new Error(`${store.name} has no member`);
   const names: Names = { self: own.ID, selfUrl: own.peerURLs[0] ?? "", added: "0" };
-  const answers: unknown[] = [];
+  const responses: unknown[] = [];
   for (const { method, request } of asked) {
     const answer = await store.call({ method, request: request(names) }, 0);
     const response = answer.response as MembersResponse | undefined;
     names.added = response?.member?.ID ?? names.added;
-    answers.push({ ...answer, method, response: response && normalised(response, names) });
+    responses.push({ ...answer, method, response: response && normalised(response, names) });
   }
-  return answers;
+  return responses;
 }
 
 function normalised({ header, member, members }: MembersResponse, names: Names): unknown {

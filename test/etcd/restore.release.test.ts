@@ -108,7 +108,7 @@ async function addUsers(store: Caller): Promise<void> {
 async function observe(store: Caller, compacted: number): Promise<readonly string[]> {
   const seen: string[] = [];
   const note = async (method: WireMethod, request: Request = {}): Promise<void> => {
-    seen.push(`${method}: ${await store.answerText(method, request)}`);
+    seen.push(`${method}: ${await store.responseText(method, request)}`);
   };
   await note("Range", { key: keyOf(0) });
   await note("Authenticate", { name: "root", password: "wrong" });
@@ -147,7 +147,7 @@ interface Response {
   readonly token?: string;
 }
 
-/** A client with the token of its last log-in. */
+/** A client with the token of its last login. */
 class Caller {
   readonly #store: WireStore;
   #token = "";
@@ -168,7 +168,7 @@ class Caller {
   }
 
   /** The error, or the response without the ids of its cluster. */
-  async answerText(method: WireMethod, request: Request): Promise<string> {
+  async responseText(method: WireMethod, request: Request): Promise<string> {
     const { details, response } = await this.#store.call({ method, request }, 0, this.#token);
     if (response === undefined) return details;
     const { header, ...rest } = response as Response;

@@ -80,7 +80,7 @@ test("transfers, counters and mirrors keep their invariants while the leader and
 }, 240_000);
 
 test.each(["a-transaction-ignores-changed-keys", "a-transaction-ignores-deletions-in-a-range"])(
-  "the checks detect the planted bug %s",
+  "the checks detect the mutant %s",
   async (name) => {
     const { file = "", code: line, instead } = MUTANTS.find((one) => one.name === name) ?? {};
     const source = `packages/${file.replace(/dist(.*)js$/, "src$1ts")}`;

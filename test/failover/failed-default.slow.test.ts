@@ -3,14 +3,14 @@ import { join } from "node:path";
 import { AuthEndpoint, NodeAccess } from "@holdfast/client";
 import { eventually, type NodeProcess, startCluster } from "@holdfast/testkit";
 import { expect, test } from "vitest";
-import { damageState } from "../faults/damage-state.ts";
+import { damageState } from "../faults/corrupt-state.ts";
 import { holdfast } from "../support/run-command.ts";
 import { untilAllCaughtUp } from "../support/shared-cluster.ts";
 import { PATIENT, Tenant, untilHealth } from "./tenant.ts";
 
 const TEST_MS = 400_000;
 const NAMES = ["shop", "mail"];
-const REBUILT = "this node votes again, and has removed its damaged store";
+const REBUILT = "this node votes again, and has removed its corrupted store";
 
 async function damageLog({ data }: NodeProcess): Promise<void> {
   for (const name of await readdir(join(data, "wal"))) {
@@ -45,7 +45,7 @@ async function putThrough(node: NodeProcess, keyspace: string, headers = {}): Pr
 }
 
 test(
-  "a node with a damaged store of default votes in the other keyspaces, before and during its rebuild",
+  "a node with a corrupted store of default votes in the other keyspaces, before and during its rebuild",
   async () => {
     await using cluster = await startCluster();
     await using store = await cluster.connect({ callTimeoutMs: 60_000 });
@@ -59,7 +59,7 @@ test(
     await absent.kill();
     await damaged.start();
 
-    // Each write needs the vote of the damaged node now.
+    // Each write needs the vote of the corrupted node now.
     await damaged.untilLogged("that needs 2 other voters, and 1 responded");
     for (const name of NAMES) await eventually(() => putThrough(damaged, name), PATIENT);
     using shop = new Tenant(store.keyspace("shop"));
@@ -164,7 +164,7 @@ test.each(["starts", "runs"])(
 );
 
 /**
- * Replaces a directory by a link to itself. That is no damage, so the node does not rebuild the
+ * Replaces a directory by a link to itself. That is no corruption, so the node does not rebuild the
  * store.
  */
 async function block(path: string): Promise<() => Promise<void>> {

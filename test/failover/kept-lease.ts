@@ -52,8 +52,8 @@ export class KeptLease {
     try {
       await this.#lease.keepaliveOnce({ deadline: Date.now() + 2_000 });
       this.renewals++;
-    } catch (failure) {
-      if (failure instanceof EtcdLeaseInvalidError) this.lostAt ??= performance.now();
+    } catch (error) {
+      if (error instanceof EtcdLeaseInvalidError) this.lostAt ??= performance.now();
     } finally {
       this.#isRenewing = false;
     }

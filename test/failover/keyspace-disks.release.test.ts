@@ -55,7 +55,7 @@ test("a directory that the node cannot delete does not keep the replica from ret
   await until("healthy n1 n2 n4");
   await expect
     .poll(() => cluster.node("n3").logs(), LONG)
-    .toContain("cannot delete a former replica");
+    .toContain("failed to delete a former replica");
   // The controller avoids a node on which the replica has failed.
   expect.soft(await cluster.node("n3").logs()).not.toContain("a replica has failed");
 
@@ -74,7 +74,7 @@ test("a node deletes a dropped keyspace as soon as it can, and the name is free 
   expect(await store.keyspace("shop").get("kept")).toBeUndefined();
   await expect
     .poll(() => cluster.node("n3").logs(), LONG)
-    .toContain("cannot delete a former replica");
+    .toContain("failed to delete a former replica");
 
   await allowDeletion();
 

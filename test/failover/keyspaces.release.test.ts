@@ -15,7 +15,7 @@ async function storesOn(cluster: Cluster, node: string, id?: number): Promise<st
 }
 
 test(
-  "a keyspace exceeds its quota, loses its quorum and is damaged, and no request of the others fails",
+  "a keyspace exceeds its quota, loses its quorum and is corrupted, and no request of the others fails",
   async () => {
     await using cluster = await startCluster();
     await using store = await cluster.connect({ callTimeoutMs: 30_000 });
@@ -39,7 +39,7 @@ test(
     await expect(fill()).rejects.toThrow("the store is full");
     await Promise.all([first.untilMore(), second.untilMore()]);
 
-    // A log that the node cannot open is not damaged, so the node does not rebuild it.
+    // A log that the node cannot open is not corrupted, so the node does not rebuild it.
     const blocked: string[] = [];
     for (const node of ["n1", "n2"]) {
       await restart(node, async (wal) => {

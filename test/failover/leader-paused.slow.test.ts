@@ -84,7 +84,7 @@ function readRepeatedly(
     const call = { client: `reader ${number}`, timeoutMs: 2 * PAUSE_MS };
     while (!isOver) {
       const expectedMin = acknowledged();
-      const entry = await endpoint.get("clock", call).catch(ignoreRefusal);
+      const entry = await endpoint.get("clock", call).catch(ignoreRejection);
       if (entry !== undefined) answers.push({ expectedMin, read: Number(entry.text()) });
     }
   };
@@ -98,6 +98,6 @@ function readRepeatedly(
 }
 
 /** Other errors are bugs of the test. */
-function ignoreRefusal(failure: unknown): undefined {
+function ignoreRejection(failure: unknown): undefined {
   if (!(failure instanceof RequestError)) throw failure;
 }

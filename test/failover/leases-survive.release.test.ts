@@ -55,7 +55,7 @@ test("a lease that is renewed survives the death of the leader; one that is not 
   const dying = eventually(
     async () => {
       const askedAt = performance.now();
-      const found = await client.get("left").catch(() => "no answer");
+      const found = await client.get("left").catch(() => "no response");
       if (found === null) diedAt = askedAt;
       return found === null;
     },
@@ -92,7 +92,7 @@ test("a lease that is renewed survives a paused leader that continues later", as
   await repair(cluster());
 });
 
-test("a lease survives if all nodes are paused for longer than its time to live", async () => {
+test("a lease survives if all nodes are paused for longer than its TTL", async () => {
   const kept = await KeptLease.grant(clientOf(cluster().nodes), "kept", TTL_S);
   onTestFinished(() => kept.stop());
   const before = kept.renewals;

@@ -11,7 +11,7 @@ const ETCD_CALL = { timeoutMs: 7000 + 2000 };
 const cluster = sharedCluster();
 
 const history = recordHistory();
-/** SDK clients that keep sending requests while no node can answer. */
+/** SDK clients that keep sending requests while no node can respond. */
 const contended = new KeyWorkload("majority-killed/", history);
 let survivor: NodeProcess;
 let endpoint: EtcdEndpoint;
@@ -153,7 +153,7 @@ test("writes succeed when one of the two nodes is back, and nothing is lost", as
   expect((await client.get("kept"))?.text()).toBe("from before");
 });
 
-test("in the recorded calls, refused writes were not applied, and writes with an unknown outcome were applied at most once", async () => {
+test("in the recorded calls, rejected writes were not applied, and writes with an unknown outcome were applied at most once", async () => {
   await contended.untilMore(300);
 
   await contended.stopAndReadKeys(client);

@@ -89,9 +89,9 @@ export class TransactionWorkload implements AsyncDisposable {
       try {
         if (below(random, READ_ONLY) === 0) await this.#read([...keys], caller);
         else await this.#update([...keys], caller);
-      } catch (failure) {
+      } catch (error) {
         // Other errors are bugs of the test.
-        if (!(failure instanceof HoldfastError)) throw failure;
+        if (!(error instanceof HoldfastError)) throw error;
       }
     }
   }
@@ -102,8 +102,8 @@ export class TransactionWorkload implements AsyncDisposable {
     const then = keys.map((key) => ({ kind: "get", key }) as const);
     const { answers } = await client.txn({ then }, { timeoutMs });
     const found = keys.map((key, at) => {
-      const answer = answers[at];
-      return [key, (answer?.kind === "range" && answer.entries[0]?.text()) || ""];
+      const response = answers[at];
+      return [key, (response?.kind === "range" && response.entries[0]?.text()) || ""];
     });
     const input = { found: Object.fromEntries(found), puts: {} };
     this.history.push({ client: name, input, output: true, called, returned: performance.now() });
@@ -125,10 +125,10 @@ export class TransactionWorkload implements AsyncDisposable {
     try {
       const { succeeded } = await client.txn({ compare, then }, { timeoutMs });
       this.history.push({ ...operation, output: succeeded, returned: performance.now() });
-    } catch (failure) {
-      const isRefused = failure instanceof HoldfastError && failure.outcome === "not-applied";
-      if (!isRefused) this.history.push(operation);
-      throw failure;
+    } catch (error) {
+      const isRejected = error instanceof HoldfastError && error.outcome === "not-applied";
+      if (!isRejected) this.history.push(operation);
+      throw error;
     }
   }
 }

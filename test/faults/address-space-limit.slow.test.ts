@@ -7,7 +7,7 @@ const ADDRESS_SPACE_BYTES = 8 * 1024 ** 3;
 const FLAG = "--disable-wasm-trap-handler";
 const hosts = [{ ...LOOPBACK_HOST, enter: ["prlimit", `--as=${ADDRESS_SPACE_BYTES}`] }];
 
-test("a node with too little address space refuses its first start, and says what to do", async (context) => {
+test("a node with too little address space rejects its first start, and says what to do", async (context) => {
   requireTool("prlimit", context);
   await using cluster = await startCluster({ nodes: 1, hosts, start: [] });
   const node = cluster.node("n1");

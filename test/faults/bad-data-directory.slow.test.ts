@@ -13,7 +13,7 @@ const isRoot = process.getuid?.() === 0;
 
 let node: NodeProcess;
 
-// Writes some keys and stops the node. Each test damages a copy of its directory and starts the
+// Writes some keys and stops the node. Each test corrupts a copy of its directory and starts the
 // node.
 beforeAll(async () => {
   node = cluster().node("n1");
@@ -81,7 +81,7 @@ test.each(isAll ? REFUSED : REFUSED.slice(0, 3))(
   async (_, place, damage, code) => {
     await damage(join(node.data, place));
 
-    const text = await startRefused();
+    const text = await startRejected();
 
     expect(text).toContain(`error ${code}`);
     expect(text).toContain(node.data);
@@ -91,23 +91,23 @@ test.each(isAll ? REFUSED : REFUSED.slice(0, 3))(
   },
 );
 
-test("a lost identity is refused at every start, not only at the first", async () => {
+test("a lost identity is rejected at every start, not only at the first", async () => {
   await missing(join(node.data, "store"));
 
-  const first = await startRefused();
-  const second = await startRefused();
+  const first = await startRejected();
+  const second = await startRejected();
 
   expect(first).toContain("error IDENTITY_LOST");
   expect(first).toMatch(WHAT_TO_DO);
   expect(second).toBe(first);
 });
 
-test("a log that this user may not read is refused, and the error says so", async () => {
+test("a log that this user may not read is rejected, and the error says so", async () => {
   await chmod(join(node.data, LOG), 0);
   // Without these capabilities, the modes of files apply to root too.
   const enter = isRoot ? ["setpriv", "--bounding-set=-dac_override,-dac_read_search"] : [];
 
-  expect(await startRefused(enter)).toContain("this user needs read and write access");
+  expect(await startRejected(enter)).toContain("this user needs read and write access");
 });
 
 test.each(isAll ? SERVED : SERVED.slice(0, 1))(
@@ -126,7 +126,7 @@ test.each(isAll ? SERVED : SERVED.slice(0, 1))(
 );
 
 /** Starts the node, which must fail, and returns the last line of its log as text. */
-async function startRefused(enter: readonly string[] = []): Promise<string> {
+async function startRejected(enter: readonly string[] = []): Promise<string> {
   const started = ["serve", "--config", cluster().configPath, "--node", node.id];
   const result = await holdfast(started, { enter });
   expect(result.code).toBe(1);

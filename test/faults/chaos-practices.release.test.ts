@@ -22,7 +22,7 @@ test.for(tested)("$name: the cluster keeps its promises", { timeout: 300_000 }, 
   expect(shown, shown.found).toMatchObject({ isCorrect: true });
 });
 
-test("continuous monitoring finds the damage on a node that starts slowly", {
+test("continuous monitoring finds the corruption on a node that starts slowly", {
   timeout: 300_000,
 }, async () => {
   vi.stubEnv("NODE_OPTIONS", `${process.env["NODE_OPTIONS"] ?? ""} --import=${SLOW_OPENING}`);

@@ -42,7 +42,7 @@ test.each([
     step: "{ do: kill, on: leader }",
     message: "expected faults or wait on a running cluster, found kill",
   },
-])("$problem: the scenario is refused", async ({ step, message }) => {
+])("$problem: the scenario is rejected", async ({ step, message }) => {
   const { code, stderr } = await chaos(step, 10_000);
 
   expect(stderr).toContain(message);

@@ -86,7 +86,7 @@ export class CheckedLoad implements AsyncDisposable {
     await cluster.leader();
     for (const node of cluster.nodes) await caughtUp(cluster, node, performance.now());
     const { lost, violation } = await this.experiment.finish();
-    // Unlike the experiment, this check refuses a short history, and saves an illegal one.
+    // Unlike the experiment, this check rejects a short history, and saves an illegal one.
     expectLinearizable(history, { atLeast });
     expect([lost, violation, this.#counter.stale]).toEqual([0, undefined, []]);
   }

@@ -38,9 +38,9 @@ export class ClusterOnSmallDisks implements AsyncDisposable {
       }
       const cluster = await startCluster({ directory: directory.path, within: START_MS });
       return new ClusterOnSmallDisks(cluster, disks, directory);
-    } catch (failure) {
+    } catch (error) {
       await remove(disks, directory);
-      throw failure;
+      throw error;
     }
   }
 

@@ -4,7 +4,7 @@ import type { NodeProcess } from "@holdfast/testkit";
 import { expect, test } from "vitest";
 import { untilVoter } from "../operations/operator.ts";
 import { sharedCluster, untilAllCaughtUp } from "../support/shared-cluster.ts";
-import { damageState } from "./damage-state.ts";
+import { damageState } from "./corrupt-state.ts";
 
 const KEYS = 20;
 const WITHIN = { timeoutMs: 5_000 };
@@ -25,7 +25,7 @@ test("a member with a value that differs from the others is rebuilt, while clien
 
   await damaged.start();
 
-  await damaged.untilLogged("the state of this member differs from that of a majority");
+  await damaged.untilLogged("state hash differs from quorum");
   const member = await untilVoter(cluster(), damaged);
   expect(member.id).not.toBe(id);
   await writes.stop();

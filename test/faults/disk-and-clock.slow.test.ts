@@ -18,7 +18,7 @@ test.each<{ readonly name: string; readonly faults: Faults }>([
   { name: "disk is full", faults: { disk: { full: true } } },
   { name: "disk stalls", faults: { disk: { stalled: true } } },
   { name: "disk fails", faults: { disk: { failing: true } } },
-  { name: "event loop is blocked", faults: { stallMs: 5_000 } },
+  { name: "event loop blocked", faults: { stallMs: 5_000 } },
 ])("another node leads when the leader's $name, and writes continue", async ({ name, faults }) => {
   const former = await cluster().leader();
   await using client = await cluster().connect();

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { onTestFinished } from "vitest";
 
 const HEADER_BYTES = 12;
-/** The name of the question, type A, class IN, no time to live, and the length of an address. */
+/** The name of the question, type A, class IN, no TTL, and the length of an address. */
 const RECORD_HEAD = Buffer.from("c00c00010001000000000004", "hex");
 
 export interface DnsServer {

@@ -11,7 +11,7 @@ const MIB = 1024 * 1024;
 const FILE_BYTES_MAX = 24 * MIB;
 const WITHIN = { within: 15_000 };
 
-test("nodes with a limit on file sizes refuse writes in time, and continue after the limit is raised", async (context) => {
+test("nodes with a limit on file sizes reject writes in time, and continue after the limit is raised", async (context) => {
   requireTool("prlimit", context);
   await using cluster = await startCluster();
   // Set the limit on running nodes: a new store could not create its log.
@@ -21,14 +21,12 @@ test("nodes with a limit on file sizes refuse writes in time, and continue after
   // this machine down.
   await using client = await cluster.connect({ callTimeoutMs: 20_000 });
 
-  const { acknowledged, refused } = await writeUntilRefused(client);
+  const { acknowledged, refused } = await writeUntilRejected(client);
 
   expect(refused).toMatchObject({ code: "NO_SPACE", outcome: "not-applied" });
   const { isShort, errors } = await diskSpaceOf(leader);
   expect(isShort).toBe(true);
-  expect(errors.join()).toMatch(
-    /would exceed the limit on the size of a file: raise it \(ulimit -f/,
-  );
+  expect(errors.join()).toMatch(/would exceed the file size limit: raise it \(ulimit -f/);
   expect(await found(client, acknowledged)).toEqual(acknowledged);
 
   const [raised] = cluster.others(leader);
@@ -45,7 +43,7 @@ test("nodes with a limit on file sizes refuse writes in time, and continue after
 });
 
 /** Writes large values until a write fails. Returns the written keys and the error. */
-async function writeUntilRefused(client: Holdfast): Promise<{
+async function writeUntilRejected(client: Holdfast): Promise<{
   readonly acknowledged: readonly string[];
   readonly refused: RequestError;
 }> {
@@ -55,8 +53,8 @@ async function writeUntilRefused(client: Holdfast): Promise<{
     try {
       await client.put(key, "x".repeat(MIB));
       acknowledged.push(key);
-    } catch (failure) {
-      return { acknowledged, refused: failure as RequestError };
+    } catch (error) {
+      return { acknowledged, refused: error as RequestError };
     }
   }
 }

@@ -9,7 +9,9 @@ import { holdfast } from "../support/run-command.ts";
 import { sharedCluster, untilAllCaughtUp } from "../support/shared-cluster.ts";
 import { KnownKeys } from "./known-keys.ts";
 
-/** `npm run test:release` damages a file of each kind, in all cases. CI damages one random file. */
+/**
+ * `npm run test:release` corrupts a file of each kind, in all cases. CI corrupts one random file.
+ */
 const IS_RELEASE = process.env["TESTS"] === "release";
 const SEED = Number(process.env["SEED"] ?? 1);
 const TABLE_OF_STATE = /^state\.\d+\/\d+\.ldb$/;
@@ -42,7 +44,7 @@ const CASES = [
 ] as const;
 
 test.for(IS_RELEASE ? CASES : CASES.slice(0, 1))(
-  "20 flipped bytes in a file of a $state $role cause no wrong answer and no refused write, and the node votes again",
+  "20 flipped bytes in a file of a $state $role cause no wrong response and no rejected write, and the node votes again",
   { timeout: IS_RELEASE ? 1_200_000 : 120_000 },
   async ({ role, state }) => {
     await using writes = new UniqueWrites(`${state} ${role}/`, { perSecond: 50 });
@@ -64,11 +66,11 @@ test.for(IS_RELEASE ? CASES : CASES.slice(0, 1))(
 
       // Continue only when this node votes again: two of three nodes must always run.
       await untilVoter(cluster(), node);
-      // A node finds a damaged value only when it reads it, and the hash reads all.
+      // A node finds a corrupted value only when it reads it, and the hash reads all.
       await holdfast(["hash", `--endpoints=${cluster().endpoints}`]);
       await answersCorrectly(node);
       await untilVoter(cluster(), node);
-      expect(known.wrong, `after ${path} of ${node.id} was damaged`).toEqual([]);
+      expect(known.wrong, `after ${path} of ${node.id} was corrupted`).toEqual([]);
       if (path === undefined || !IS_RELEASE) break;
     }
     await writes.stop();
@@ -79,12 +81,12 @@ test.for(IS_RELEASE ? CASES : CASES.slice(0, 1))(
 );
 
 /**
- * Damages a file that the node has open. The node reads it while it runs, or when it starts again.
+ * Corrupts a file that the node has open. The node reads it while it runs, or when it starts again.
  */
 async function damageRunning(node: NodeProcess, path: string): Promise<void> {
   const file = join(node.data, path);
   if (TABLE_OF_STATE.test(path)) {
-    // A damaged key hides its row until the node verifies the table (decision 21).
+    // A corrupted key hides its row until the node verifies the table (decision 21).
     using _hidden = known.allowMissingKeys(node);
     const found = await damageCount(node);
     await flipBytes(file, random);
@@ -92,7 +94,7 @@ async function damageRunning(node: NodeProcess, path: string): Promise<void> {
     const isFound = async (): Promise<boolean> => {
       const tables = await tablesInUse(node, dirname(path));
       // LevelDB ends the process if it reads a key that is too short. The next start then finds the
-      // damage.
+      // corruption.
       if (!node.isRunning || (await damageCount(node)) > found) return true;
       if (tables.includes(table)) return false;
       // A compaction has replaced the table. Its file may stay until the next one, but LevelDB does
@@ -103,7 +105,7 @@ async function damageRunning(node: NodeProcess, path: string): Promise<void> {
     };
     await eventually(isFound, {
       within: FOUND_WITHIN_MS,
-      what: `${node.id} finds the damage in ${path}`,
+      what: `${node.id} finds the corruption in ${path}`,
     });
     return;
   }
@@ -119,7 +121,7 @@ async function tablesInUse(node: NodeProcess, state: string): Promise<readonly s
   return numbers.map((number) => `${state}/${String(number).padStart(6, "0")}.ldb`);
 }
 
-/** How many times the node has stopped serving clients because of a damaged store. */
+/** How many times the node has stopped serving clients because of a corrupted store. */
 async function damageCount(node: NodeProcess): Promise<number> {
   return (await node.logs()).split("so the node stops serving clients").length - 1;
 }
@@ -134,7 +136,7 @@ async function answersCorrectly(node: NodeProcess): Promise<void> {
   };
   await eventually(isDone, {
     within: ANSWERS_WITHIN_MS,
-    what: `${READS} correct answers of ${node.id}`,
+    what: `${READS} correct responses of ${node.id}`,
   });
 }
 

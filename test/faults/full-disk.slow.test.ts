@@ -65,7 +65,7 @@ test("a leader with a full disk transfers leadership, stores its state in the re
   expectLinearizable(writes.history, { atLeast: 1_000 });
 });
 
-test("with all disks full, nodes refuse puts with etcd's error, serve reads and deletions, and continue when there is space", async () => {
+test("with all disks full, nodes reject puts with etcd's error, serve reads and deletions, and continue when there is space", async () => {
   await using small = await ClusterOnSmallDisks.start();
   const { cluster, disks } = small;
   await using writes = new UniqueWrites("all-full/", LOAD);

@@ -8,11 +8,11 @@ import { show } from "../support/show.ts";
 import { networkedCluster, roles } from "./networked-cluster.ts";
 
 /**
- * A member sends a ping each second and waits 1.5 s for the answer. The rest is for
+ * A member sends a ping each second and waits 1.5 s for the response. The rest is for
  * busy machines.
  */
 const PEER_GIVES_UP_MS = 1000 + 1500 + 1500;
-/** A client changes its node after 2 s without an answer. The rest is for busy machines. */
+/** A client changes its node after 2 s without a response. The rest is for busy machines. */
 const CLIENT_MOVES_MS = 2000 + 2000;
 /** The timeout of a command in etcdctl. */
 const ETCDCTL_MS = 5000;

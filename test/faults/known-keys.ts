@@ -23,7 +23,7 @@ interface Answer {
 
 /** Writes keys once. Then reads them on each node and compares the values. */
 export class KnownKeys {
-  /** Descriptions of wrong answers. */
+  /** Descriptions of wrong responses. */
   readonly wrong: string[] = [];
   /**
    * Random, because LevelDB caches only compressed blocks. So each read of a table reads the file.
@@ -59,7 +59,7 @@ export class KnownKeys {
     };
   }
 
-  /** The number of correct answers from a node. */
+  /** The number of correct responses from a node. */
   right(node: NodeProcess): number {
     return this.#right.get(node) ?? 0;
   }
@@ -103,13 +103,13 @@ export class KnownKeys {
 
 /** Reads from one node. A client of the SDK could switch to another node. */
 async function rangeOf(node: NodeProcess, from: number): Promise<ReadonlyMap<string, string>> {
-  const answer = await fetch(`http://${node.client}/v3/kv/range`, {
+  const response = await fetch(`http://${node.client}/v3/kv/range`, {
     method: "POST",
     body: JSON.stringify({ key: btoa(keyAt(from)), range_end: btoa(keyAt(from + KEYS_PER_READ)) }),
     signal: AbortSignal.timeout(READ_TIMEOUT_MS),
   });
-  if (!answer.ok) throw new Error(await answer.text());
-  const { kvs = [] } = (await answer.json()) as RangeAnswer;
+  if (!response.ok) throw new Error(await response.text());
+  const { kvs = [] } = (await response.json()) as RangeAnswer;
   return new Map(kvs.map(({ key, value }) => [atob(key), value]));
 }
 

@@ -8,7 +8,7 @@ export interface FramePosition {
   readonly length: number;
 }
 
-/** The newest log segment of a stopped node, for tests that damage it. */
+/** The newest log segment of a stopped node, for tests that corruption it. */
 export interface LogFile {
   readonly path: string;
   readonly bytes: Buffer;

@@ -11,7 +11,7 @@ export async function diskSpaceOf(node: NodeProcess): Promise<{
 }> {
   const [metrics, health, status, log] = await Promise.all([
     node.metrics(),
-    fetch(`http://${node.client}/health`).then((answer) => answer.text()),
+    fetch(`http://${node.client}/health`).then((response) => response.text()),
     node.status(),
     node.logs(),
   ]);
@@ -19,7 +19,7 @@ export async function diskSpaceOf(node: NodeProcess): Promise<{
     isShort: metrics.get("holdfast_disk_short") === 1,
     health,
     errors: status.kind === "up" ? status.errors : [status.reason],
-    timesLogged: log.split("the disk is nearly full").length - 1,
+    timesLogged: log.split("disk nearly full").length - 1,
   };
 }
 

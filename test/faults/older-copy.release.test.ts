@@ -47,7 +47,7 @@ test("a follower with an older copy of its directory is rebuilt, and the cluster
 
   await restored.start();
 
-  await restored.untilLogged("an older copy of its directory was put back");
+  await restored.untilLogged("an older copy of its directory was restored");
   await untilVoter(cluster(), restored);
   await other.kill();
   await writes.untilMore(100);
@@ -88,7 +88,7 @@ test("a member with writes that the others have lost reports that it has the las
   const { stdout } = await holdfast(["status", "--endpoints", endpoints.join(",")]);
   expect(stdout).toMatch(/n1: it has the last copy .* Copy its directory now/);
   for (const node of others) {
-    await node.untilLogged("another member takes no part in the cluster");
+    await node.untilLogged("another member is not participating in the cluster");
   }
 });
 
@@ -112,7 +112,7 @@ function termOf(node: NodeProcess): Promise<number> {
       const status = await node.status();
       return status.kind === "up" ? status.raftTerm : undefined;
     },
-    { within: STARTS_WITHIN_MS, what: `an answer of ${node.id}` },
+    { within: STARTS_WITHIN_MS, what: `a response of ${node.id}` },
   );
 }
 

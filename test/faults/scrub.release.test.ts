@@ -46,6 +46,6 @@ test("a member with a corrupt value that nobody reads is rebuilt", async () => {
   // A restart begins a new pass. The first one may be over already.
   await cluster.restart(cluster.node("n1"));
 
-  await cluster.node("n1").untilLogged("000001.values is damaged");
+  await cluster.node("n1").untilLogged("000001.values is corrupted");
   await cluster.node("n1").untilLogged("this node votes again");
 });

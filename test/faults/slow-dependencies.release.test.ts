@@ -12,7 +12,7 @@ import { startDnsServer } from "./dns-server.ts";
 vi.setConfig({ testTimeout: 180_000 });
 beforeEach((context) => requireTool("etcdctl", context));
 
-test("names without an answer from DNS delay no other name, in members and in the SDK", async (context) => {
+test("names without a response from DNS delay no other name, in members and in the SDK", async (context) => {
   requireTool("tmpfs", context);
   const [members, ports] = [await EtcdMembers.open(), await freePorts(10)];
   const { dropped, enter } = await startDnsServer(members.path);
@@ -40,14 +40,14 @@ test("names without an answer from DNS delay no other name, in members and in th
   reportFigure("ms until the restarted member is part of a quorum", performance.now() - since, {
     below: 5_000,
   });
-  await logged(restarted, "DNS does not answer for m1.test");
+  await logged(restarted, "DNS lookup timed out for m1.test");
   const all = hosts.slice(0, 4).map((host, n) => `${host}:${ports[n]}`);
   const put = await holdfast(["put", "a", "b", "--endpoints", all.join(), "--timeout", "15000"], {
     enter,
   });
   expect(put).toMatchObject({ code: 0 });
   const doctor = await holdfast(["doctor", "--endpoints", `127.0.0.1:${ports[2]}`]);
-  expect(doctor.stdout).toContain("DNS does not answer for m0");
+  expect(doctor.stdout).toContain("DNS lookup timed out for m0");
 });
 
 test("certificate files that hang delay neither writes nor the status", async () => {

@@ -79,10 +79,9 @@ export class SmallDisk implements AsyncDisposable {
       for (let left = bytes; left > 0; left -= MIB) {
         await file.write(piece, 0, Math.min(MIB, left));
       }
-    } catch (failure) {
+    } catch (error) {
       // The node has used the rest in the meantime.
-      if (!(failure instanceof Error && "code" in failure && failure.code === "ENOSPC"))
-        throw failure;
+      if (!(error instanceof Error && "code" in error && error.code === "ENOSPC")) throw error;
     } finally {
       await file.close();
     }

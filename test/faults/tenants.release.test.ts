@@ -16,7 +16,7 @@ test.for([
 });
 
 test(
-  "a rate limit slows the SDK, refuses etcd's clients, and lets renewals pass",
+  "a rate limit slows the SDK, rejects etcd's clients, and lets renewals pass",
   LONG,
   async () => {
     await using cluster = await startCluster();

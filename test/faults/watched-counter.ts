@@ -15,7 +15,7 @@ export interface CounterRead {
 }
 
 const READERS_PER_NODE = 2;
-/** Short, so that readers ask a node again soon if it does not answer. */
+/** Short, so that readers ask a node again soon if it does not respond. */
 const READ_TIMEOUT_MS = 500;
 const WRITE_TIMEOUT_MS = 10_000;
 /** The rate of the writer, and of each reader. */

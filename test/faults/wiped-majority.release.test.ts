@@ -50,7 +50,7 @@ test("the survivor reports that it has no majority, and which nodes are missing"
   });
 });
 
-test("two wiped nodes name the third one, which does not answer, in their status and logs", async () => {
+test("two wiped nodes name the third one, which does not respond, in their status and logs", async () => {
   await survivor.kill();
 
   await Promise.all(
@@ -127,7 +127,7 @@ async function errorsOf(node: NodeProcess): Promise<string> {
 async function healthOf(
   node: NodeProcess,
 ): Promise<{ readonly status: number; readonly health: string; readonly reason: string }> {
-  const answer = await fetch(`http://${node.client}/health`);
-  const body = (await answer.json()) as { readonly health: string; readonly reason: string };
-  return { status: answer.status, ...body };
+  const response = await fetch(`http://${node.client}/health`);
+  const body = (await response.json()) as { readonly health: string; readonly reason: string };
+  return { status: response.status, ...body };
 }

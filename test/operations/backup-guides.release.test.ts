@@ -55,7 +55,7 @@ async function expectEverything(): Promise<void> {
   await guided.expectData();
 }
 
-async function expectAliceRefused(): Promise<void> {
+async function expectAliceRejected(): Promise<void> {
   await expect(cluster.connect(guided.alice)).rejects.toMatchObject({ code: "KEYSPACE_NOT_FOUND" });
 }
 
@@ -98,20 +98,26 @@ test("a token of default permits only root's backups in a keyspace with its own 
   await expect(bob.snapshot().next()).rejects.toMatchObject({ code: "NOT_AUTHENTICATED" });
 });
 
-test("keys and a dropped keyspace come back, and its user is refused meanwhile", SLOW, async () => {
-  const drop = (command: string) => guided.shell(command).then(expectAliceRefused);
-  await guided.operate("del", "seed/1");
+test(
+  "keys and a dropped keyspace come back, and its user is rejected meanwhile",
+  SLOW,
+  async () => {
+    const drop = (command: string) => guided.shell(command).then(expectAliceRejected);
+    await guided.operate("del", "seed/1");
 
-  await follow("restore.md", "Restore some keys", { replace: { "cart/": "seed/" } });
-  await follow("restore.md", "Restore a keyspace", { instead: { "holdfast keyspace drop": drop } });
+    await follow("restore.md", "Restore some keys", { replace: { "cart/": "seed/" } });
+    await follow("restore.md", "Restore a keyspace", {
+      instead: { "holdfast keyspace drop": drop },
+    });
 
-  expect(await keyspaces().describe("shop-before")).toMatchObject({
-    ...guided.settings,
-    users: [],
-  });
-  await keyspaces().drop("shop-before");
-  await expectEverything();
-});
+    expect(await keyspaces().describe("shop-before")).toMatchObject({
+      ...guided.settings,
+      users: [],
+    });
+    await keyspaces().drop("shop-before");
+    await expectEverything();
+  },
+);
 
 test(
   "a keyspace without replicas fails a save, and is replaced without deleting files",
@@ -163,7 +169,7 @@ test("a cluster is not healthy while its restore lacks a keyspace", SLOW, async 
   const printed = await restoreCluster(1, { "backup.db": "last.db.incomplete" });
 
   expect(printed).toContain("lacks the keyspace shop");
-  await expectAliceRefused();
+  await expectAliceRejected();
   expect((await guided.run("status")).stdout).toMatch(/DEGRADED.*shop is not restored/);
   await guided.operate("snapshot", "restore", "backup.db", "--keyspace", "shop");
   await expectEverything();

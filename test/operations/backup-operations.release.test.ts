@@ -96,7 +96,7 @@ test(
 );
 
 test(
-  "each wrong argument is named, and none makes the backup look damaged",
+  "each wrong argument is named, and none makes the backup look corrupted",
   LONG,
   async (context) => {
     const node = await BackedUpNode.start(context);
@@ -141,7 +141,7 @@ test(
     for (const [args, says] of mistakes) {
       const { code, stderr } = await node.run("snapshot", ...args);
       expect.soft(stderr, args.join(" ")).toContain(says);
-      expect.soft(stderr, args.join(" ")).not.toMatch(/damaged|INTERNAL|no complete snapshot/i);
+      expect.soft(stderr, args.join(" ")).not.toMatch(/corrupted|INTERNAL|no complete snapshot/i);
       expect.soft(code, args.join(" ")).not.toBe(0);
     }
 
@@ -171,7 +171,7 @@ test(
 );
 
 test(
-  "the leader does not merge a damaged object, and replaces what a merge or a drill finds damaged",
+  "the leader does not merge a corrupted object, and replaces what a merge or a drill finds corrupted",
   LONG,
   async (context) => {
     const node = await BackedUpNode.start(context);
@@ -193,14 +193,14 @@ test(
     expect(await node.run("backup", "drill", node.target)).toMatchObject({ code: 3 });
     await expect.poll(() => namesOf("snapshots"), POLL).toHaveLength(3);
     expect((await node.run("backup", "status", node.target)).stdout).toContain(
-      "damaged: an object in snapshots",
+      "corrupted: an object in snapshots",
     );
     expect(await node.restoredKeys()).toEqual(["a", "b"]);
   },
 );
 
 test(
-  "a restore does not overlook a backup of an earlier build, and a drill asks for a log-in",
+  "a restore does not overlook a backup of an earlier build, and a drill asks for a login",
   LONG,
   async (context) => {
     const node = await BackedUpNode.start(context);

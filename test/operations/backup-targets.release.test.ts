@@ -30,7 +30,7 @@ function newTarget(kind: (typeof KINDS)[number], context: TestContext): string |
   return server?.target(`cluster${++prefixes}`);
 }
 
-/** The values for `--cluster` that a refused restore offers. */
+/** The values for `--cluster` that a rejected restore offers. */
 async function offeredClusters(node: BackedUpNode): Promise<readonly string[]> {
   const { code, stderr } = await node.restore();
   expect({ code, stderr }).toEqual({
@@ -118,31 +118,31 @@ describe.each(KINDS)("a backup in %s", { timeout: TEST_MS }, (kind) => {
     node.process.resume();
 
     expect(withGap).toMatchObject({ code: 3, stdout: expect.stringContaining("a gap") });
-    await node.untilEvent("error", /has lost objects/);
+    await node.untilEvent("error", /has missing or corrupted objects/);
     await expect
       .poll(status, POLL)
       .toMatchObject({ code: 0, stdout: expect.stringContaining("a gap") });
-    expect((await node.run("doctor")).stdout).toContain("has lost objects");
+    expect((await node.run("doctor")).stdout).toContain("has missing or corrupted objects");
     expect(await node.restoredKeys()).toEqual(["a", "b"]);
   });
 });
 
 test.concurrent.for(KINDS)(
-  "a backup in %s catches up after the target has refused writes for a minute",
+  "a backup in %s catches up after the target has rejected writes for a minute",
   { timeout: TEST_MS },
   async (kind, context) => {
     const { expect } = context;
     const bucket = newTarget(kind, context);
     const proxy = bucket === undefined ? undefined : await proxyOf(bucket, context);
     const node = await BackedUpNode.start(context, proxy?.target);
-    const setRefusing = async (isRefusing: boolean): Promise<void> => {
-      if (proxy !== undefined) return proxy.setRefusing(isRefusing);
+    const setRejecting = async (isRejecting: boolean): Promise<void> => {
+      if (proxy !== undefined) return proxy.setRejecting(isRejecting);
       const path = fileURLToPath(node.target);
-      await (isRefusing ? rename(path, `${path}.away`) : rename(`${path}.away`, path));
+      await (isRejecting ? rename(path, `${path}.away`) : rename(`${path}.away`, path));
     };
     await node.putAndArchive("before");
 
-    await setRefusing(true);
+    await setRejecting(true);
     const during = await node.put("during");
     await expect
       .poll(() => node.gauge("lag_seconds"), { timeout: 90_000, interval: 1_000 })
@@ -150,7 +150,7 @@ test.concurrent.for(KINDS)(
     expect((await node.run("doctor")).stdout).toContain("the continuous backup is behind");
     const at = new Date(Date.now() - 30_000).toISOString();
     const last = await node.put("late");
-    await setRefusing(false);
+    await setRejecting(false);
 
     await untilArchived(node.target, last);
     await expect.poll(() => node.gauge("lag_seconds"), POLL).toBeLessThan(2);
@@ -162,15 +162,15 @@ test.concurrent.for(KINDS)(
 );
 
 test.concurrent.for([
-  ["uploads in parts", /^POST .*\?uploads/, /has failed its test/],
-  ["the reads of a drill", /^GET [^?]*\/hashes\//, /the test of the backup failed/],
+  ["uploads in parts", /^POST .*\?uploads/, /failed its probe/],
+  ["the reads of a drill", /^GET [^?]*\/hashes\//, /restore drill failed/],
 ] as const)(
-  "a target that refuses only %s raises the alert",
+  "a target that rejects only %s raises the alert",
   { timeout: TEST_MS },
   async ([, refused, event], context) => {
-    const isRefused = ({ method, url }: IncomingMessage) => refused.test(`${method} ${url}`);
-    const proxy = await proxyOf(newTarget("S3", context) ?? "", context, isRefused);
-    proxy.setRefusing(true);
+    const isRejected = ({ method, url }: IncomingMessage) => refused.test(`${method} ${url}`);
+    const proxy = await proxyOf(newTarget("S3", context) ?? "", context, isRejected);
+    proxy.setRejecting(true);
 
     const node = await BackedUpNode.start(context, proxy.target);
 
@@ -191,22 +191,22 @@ test.concurrent("a leader removes the remains of an upload, and saves the snapsh
     for (const later of await namesWith("/hashes/", node)) await store.remove(later);
   });
 
-  await node.untilEvent("warn", /the remains of a failed upload/);
+  await node.untilEvent("warn", /cleaned up a failed upload/);
   await node.putAndArchive("a");
   context.expect(await node.run("backup", "drill", node.target)).toMatchObject({ code: 0 });
 });
 
-/** Forwards requests to the server of a target, and can refuse some of them. */
+/** Forwards requests to the server of a target, and can reject some of them. */
 async function proxyOf(
   target: string,
   { onTestFinished }: TestContext,
-  isRefused = ({ method }: IncomingMessage) => method !== "GET",
+  isRejected = ({ method }: IncomingMessage) => method !== "GET",
 ) {
   const endpoint = new URL(target).searchParams.get("endpoint") ?? "";
   let refuses = false;
   const proxy = createServer((incoming, response) => {
     const { method, headers, url } = incoming;
-    if (refuses && isRefused(incoming)) return void response.writeHead(503).end();
+    if (refuses && isRejected(incoming)) return void response.writeHead(503).end();
     const forwarded = request(`${endpoint}${url}`, { method, headers }, (answer) =>
       answer.pipe(response.writeHead(answer.statusCode ?? 502, answer.headers)),
     );
@@ -216,8 +216,8 @@ async function proxyOf(
   await once(proxy.listen(0, "127.0.0.1"), "listening");
   return {
     target: target.replace(endpoint, `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`),
-    setRefusing(isRefusing: boolean): void {
-      refuses = isRefusing;
+    setRejecting(isRejecting: boolean): void {
+      refuses = isRejecting;
     },
   };
 }

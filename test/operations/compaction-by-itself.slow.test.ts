@@ -12,7 +12,7 @@ test("periodic compaction removes old versions and keeps the latest ones", async
   const first = await store.put("key", "first");
   await store.put("key", "second");
 
-  const refusal = await eventually(
+  const rejection = await eventually(
     () =>
       store.get("key", { revision: first.revision }).then(
         () => undefined,
@@ -21,6 +21,6 @@ test("periodic compaction removes old versions and keeps the latest ones", async
     { within: 10_000, what: "a read of the first value fails" },
   );
 
-  expect(refusal).toMatchObject({ code: "COMPACTED" });
+  expect(rejection).toMatchObject({ code: "COMPACTED" });
   expect(new TextDecoder().decode((await store.get("key"))?.value)).toBe("second");
 });

@@ -50,7 +50,7 @@ async function acknowledgedOn(page: Page): Promise<number> {
 test("in the simulator, a user kills the leader, and the link repeats it", async (context) => {
   requireTool("chromium", context);
   const page = await open("simulator?seed=186");
-  const goTo = (where: Page, ms: number) => where.getByLabel("Moment of the run").fill(`${ms}`);
+  const goTo = (where: Page, ms: number) => where.getByLabel("Timeline position").fill(`${ms}`);
   const happened = (where: Page, text: RegExp) =>
     where.getByRole("listitem").filter({ hasText: text });
   await goTo(page, 900);

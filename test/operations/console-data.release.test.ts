@@ -124,7 +124,7 @@ test("shows who holds a lock, and who waits for it", async (context) => {
   await page.close();
 });
 
-test("a secured cluster shows nothing before the log-in", async (context) => {
+test("a secured cluster shows nothing before the login", async (context) => {
   requireTool("chromium", context);
   const [{ client }] = cluster().nodes as [NodeProcess];
   const request = async (path: string, body: object): Promise<void> => {

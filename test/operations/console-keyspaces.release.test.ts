@@ -4,7 +4,7 @@ import { requireTool } from "../support/require-tool.ts";
 import { holdfast } from "../support/run-command.ts";
 import { openBrowser, openConsole } from "./open-browser.ts";
 
-test("the console shows keyspaces once they exist: their keys, their log-in and their health", {
+test("the console shows keyspaces once they exist: their keys, their login and their health", {
   timeout: 240_000,
 }, async (context) => {
   requireTool("chromium", context);

@@ -22,7 +22,7 @@ function openPage({ client }: NodeProcess, path = "overview"): Promise<Page> {
   return openConsole(browser, { client, path }, errors);
 }
 
-/** Waits for the sentence about the state of the cluster. */
+/** Waits for the sentence about the cluster state. */
 function untilStated(page: Page, sentence: string): Promise<void> {
   return page.getByRole("heading", { name: sentence, exact: true }).waitFor();
 }

@@ -36,7 +36,7 @@ async function write(store: Holdfast, from: number, to: number): Promise<number>
 }
 
 test(
-  "a cluster whose nodes were all lost is restored to any revision, over changes of the leader",
+  "a cluster whose nodes were all lost is restored to any revision, over leader changes",
   async () => {
     const { cluster: made, target } = await backedUp({ nodes: 3 });
     await using cluster = made;
@@ -88,7 +88,7 @@ test(
         { within: WITHIN_MS, what: `an event matches ${event}` },
       );
 
-    await untilEvent(/ backup +the backup does not continue: .*not a directory/);
+    await untilEvent(/ backup +the continuous backup has stalled: .*not a directory/);
     await rm(fileURLToPath(target));
     await untilEvent(/ backup +the backup continues/);
   },
@@ -108,7 +108,7 @@ test(
 
     expect(code).toBe(4);
     expect(stderr).toContain(
-      "the backup is undamaged and revision 1 can be restored, but no node responded to compare the data",
+      "the backup is intact and revision 1 can be restored, but no node responded to compare the data",
     );
     expect(stderr).not.toContain("effect");
   },

@@ -16,7 +16,7 @@ test.each([
   ["ROOT/old.db", "snapshot restore ROOT/old.db --config CONFIG"],
   [`ROOT/old/${OBJECT}`, "backup status file://ROOT/old"],
   [`ROOT/old/${OBJECT}`, "snapshot restore file://ROOT/old --config CONFIG"],
-])("%s of an earlier build is refused and stays unchanged: %s", async (file, command) => {
+])("%s of an earlier build is rejected and stays unchanged: %s", async (file, command) => {
   await using root = await temporaryDirectory();
   const { path, config } = await writeClusterFile(root.path, { nodes: 3 });
   const places = { ROOT: root.path, CONFIG: path, DATA: config.nodes[2]?.data };

@@ -62,9 +62,9 @@ export async function guidedClusters(): Promise<
     try {
       await guided.fill();
       return guided;
-    } catch (failure) {
+    } catch (error) {
       await guided[Symbol.asyncDispose]();
-      throw failure;
+      throw error;
     }
   };
 }
@@ -137,7 +137,7 @@ export class GuidedCluster implements AsyncDisposable {
     return stdout;
   }
 
-  /** Requests a path without a log-in, as a probe does. The status is 0 without a response. */
+  /** Requests a path without a login, as a probe does. The status is 0 without a response. */
   async probe(
     node: NodeOrId,
     path = "/readyz",

@@ -109,16 +109,16 @@ describe("three nodes", { timeout: 180_000 }, () => {
     await guided.expectData();
   });
 
-  test("member apply refuses a file with too few nodes for a keyspace", async () => {
+  test("member apply rejects a file with too few nodes for a keyspace", async () => {
     const { config, directory } = guided.cluster;
     await writeFile(
       join(directory, "one.yaml"),
       formatClusterConfig({ ...config, nodes: config.nodes.slice(0, 1) }),
     );
 
-    const refusal = await guided.run("member", "apply", "one.yaml");
+    const rejection = await guided.run("member", "apply", "one.yaml");
 
-    expect(refusal).toMatchObject({ code: 3, stderr: expect.stringContaining("needs 3 nodes") });
+    expect(rejection).toMatchObject({ code: 3, stderr: expect.stringContaining("needs 3 nodes") });
     expect(await voterNames(guided.cluster)).toHaveLength(3);
   });
 

@@ -112,7 +112,7 @@ test("the commands that complete a restore name the history", async () => {
   );
 });
 
-test("a damaged file, a broken transfer and a name in use leave nothing behind", async () => {
+test("a corrupted file, a broken transfer and a name in use leave nothing behind", async () => {
   const files = () =>
     Promise.all(cluster.nodes.map(({ data }) => readdir(join(data, "keyspaces"))));
   const before = await files();
@@ -126,7 +126,7 @@ test("a damaged file, a broken transfer and a name in use leave nothing behind",
   const options = { replicas: 3, bumpRevision: 0, highestRevision: 0, history: "" };
 
   expect(await run(`snapshot restore ${at("damaged.db")} --keyspace copy`, 3)).toContain(
-    "its hash is wrong",
+    "hash mismatch",
   );
   expect(await run(`snapshot restore ${at("shop.db")} --keyspace shop`, 3)).toContain(
     "KEYSPACE_EXISTS",
@@ -210,11 +210,11 @@ async function saveFromLastReplica(): Promise<void> {
     .poll(() => keyspaces.describe("shop"), POLL)
     .toMatchObject({ health: "unavailable", revision: 5 });
   const save = (file: string) => `snapshot save ${at(file)} --keyspace shop --user root`;
-  const [refusal] = await Promise.all([
+  const [rejection] = await Promise.all([
     run(`${save("refused.db")}:wrong`, 1),
     run(`${save("last.db")}:example`),
   ]);
-  expect(refusal).toContain("NOT_AUTHENTICATED");
+  expect(rejection).toContain("NOT_AUTHENTICATED");
   await cluster.node("n1").kill();
 }
 

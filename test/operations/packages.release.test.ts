@@ -96,7 +96,7 @@ test("the packages' manifests and types are valid for npm and TypeScript", async
   }
 });
 
-test("each package has the .proto files, our licence, and the notices of all that it bundles", async () => {
+test("each package has the .proto files, our license, and the notices of all that it bundles", async () => {
   for (const path of packages) {
     await using directory = await temporaryDirectory();
     await promisify(execFile)("tar", ["-xzf", path, "--strip-components=1", "-C", directory.path]);

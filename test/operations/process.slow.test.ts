@@ -62,7 +62,7 @@ test("only the user of a node can read and write its files", async () => {
   expect(modes.filter(([, others]) => others !== 0)).toEqual([]);
 });
 
-test("a second process on the same directory is refused, and the error names the first", async () => {
+test("a second process on the same directory is rejected, and the error names the first", async () => {
   const [node] = cluster().nodes;
   if (node === undefined) throw new Error("there is no node");
 
@@ -80,7 +80,7 @@ test("a second process on the same directory is refused, and the error names the
   await eventually(async () => (await node.status()).kind === "up", { within: 2000 });
 });
 
-test("a node refuses the directory of another node, and the error names that node", async () => {
+test("a node rejects the directory of another node, and the error names that node", async () => {
   const [one, other] = cluster().nodes;
   if (one === undefined || other === undefined) throw new Error("there are no two nodes");
   await other.kill();

@@ -21,8 +21,8 @@ const cluster = sharedCluster({ limits: { quotaBytes: QUOTA_BYTES } });
 beforeEach((context) => requireTool("etcdctl", context));
 
 /**
- * Writes random values, which LevelDB cannot compress, until a write is refused. Returns the number
- * of written keys and the error.
+ * Writes random values, which LevelDB cannot compress, until a write is rejected. Returns the
+ * number of written keys and the error.
  */
 async function fill(
   store: Holdfast,
@@ -59,7 +59,7 @@ function varint(value: number): readonly number[] {
   return value < 0x80 ? [value] : [(value % 0x80) | 0x80, ...varint(Math.floor(value / 0x80))];
 }
 
-test("a full store refuses puts, accepts deletions, and then accepts puts again", async () => {
+test("a full store rejects puts, accepts deletions, and then accepts puts again", async () => {
   await using store = await cluster().connect();
 
   const { written, refusal } = await fill(store);
@@ -76,7 +76,7 @@ test("a full store refuses puts, accepts deletions, and then accepts puts again"
   expect(await succeeds("endpoint", "status")).toContain("alarm:NOSPACE");
   const status = await holdfast(["--endpoints", cluster().endpoints.join(","), "status"]);
   expect(status.code).toBe(4);
-  expect(status.stdout).toMatch(/^NO PUTS: alarm NOSPACE of n\d: the data have reached limits/);
+  expect(status.stdout).toMatch(/^NO PUTS: alarm NOSPACE of n\d: the data has reached limits/);
 
   expect(await succeeds("del", "fill/", "--prefix")).toBe(`${written}\n`);
   await eventually(async () => (await succeeds("alarm", "list")) === "", {

@@ -68,7 +68,7 @@ test(
     });
     await expectWrites();
     expect(await guided.operate("hash")).toMatch(/^AGREE: the replicas of each of the 6 keyspaces/);
-    expect(await guided.operate("events")).toContain("n5 has finished its return");
+    expect(await guided.operate("events")).toContain("n5 has finished rejoining");
     const surviving = (await keyspacesOf(guided))
       .filter(({ members }) => members.some(({ node }) => node === "n1" || node === "n2"))
       .map(({ name }) => name);
@@ -95,7 +95,7 @@ test(
     });
 
     expect(output).toMatch(
-      /default +forces a new quorum on n[12], which has its data up to revision \d+/,
+      /default +forces a new quorum on n[12], which has data up to revision \d+/,
     );
     expect((await store.put("after", "")).revision).toBeGreaterThan(1e12);
     await expect(watch.next()).rejects.toMatchObject({ code: "COMPACTED" });

@@ -56,19 +56,19 @@ test("SIGHUP applies the list of allowed origins", async () => {
 
   const http = `http: { allowedOrigins: [${headers.origin}] }`;
   const change = (text: string) => `${http}\n${text.replace("logLevel: warn", "")}`;
-  // The refusal above also names the setting, but not as a field, and the node may write that line
-  // late.
+  // The rejection above also names the setting, but not as a field, and the node may write that
+  // line late.
   await reload(change, '"http.allowedOrigins":');
 
   expect((await send()).status).toBe(200);
 });
 
-test("an invalid file is refused, and the node continues with the old settings", async () => {
+test("an invalid file is rejected, and the node continues with the old settings", async () => {
   const before = await quota();
 
   const refused = await reload(
     (text) => text.replace(/quotaBytes: .*/, "quotaBytes: many"),
-    "the configuration is invalid",
+    "invalid configuration",
   );
 
   expect(refused).toMatchObject({

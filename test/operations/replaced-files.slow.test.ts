@@ -26,7 +26,7 @@ test("a running node serves requests of every kind after an upgrade has deleted 
   expect(await statusOfUpgrade(`${url}/v3/watch`)).toBe(101);
 });
 
-/** Asks for a WebSocket, and returns the status of the answer. */
+/** Asks for a WebSocket, and returns the status of the response. */
 async function statusOfUpgrade(url: string): Promise<number | undefined> {
   const headers = {
     connection: "Upgrade",

@@ -5,7 +5,7 @@ const KEYS = 1_000_000;
 const AT_ONCE = 5000;
 const cluster = sharedCluster({ nodes: 1 });
 
-test("a million keys with different times to live share few leases, and all end", async () => {
+test("a million keys with different TTLs share few leases, and all end", async () => {
   await using store = await cluster().connect({ callTimeoutMs: 120_000 });
   const counted = async (name: string) =>
     (await cluster().node("n1").metrics()).get(`etcd_debugging_lease_${name}_total`);

@@ -63,9 +63,9 @@ export class Deployment implements AsyncDisposable {
     try {
       await deployment.#start(store, conditions, program);
       return deployment;
-    } catch (failure) {
+    } catch (error) {
       await deployment[Symbol.asyncDispose]();
-      throw failure;
+      throw error;
     }
   }
 

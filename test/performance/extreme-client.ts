@@ -45,7 +45,7 @@ export class ExtremeClient {
         const bytes = pick(VALUE_BYTES);
         for (let bursts = 0; bursts < 10; bursts++) await this.#burst(10, bytes, () => ({}));
       },
-      "times to live": () =>
+      TTLs: () =>
         this.#burst(pick([10, 2_000]), 10, () => ({
           ttlSeconds: Math.ceil((90 * DAY_SECONDS) ** Math.random()),
         })),
@@ -72,7 +72,7 @@ export class ExtremeClient {
       () => "OK",
       (failure: unknown) => codeOf(failure) ?? Promise.reject(failure),
     );
-    // A refusal can come at once, and a client that spins takes the CPU from the nodes.
+    // A rejection can come at once, and a client that spins takes the CPU from the nodes.
     if (code !== "OK") await setTimeout(500);
     this.outcomes.set(`${name}: ${code}`, (this.outcomes.get(`${name}: ${code}`) ?? 0) + 1);
   }

@@ -35,9 +35,9 @@ test("small nodes on small volumes outlast valid requests of extreme shapes, and
   const repeat = async (act: () => Promise<void>): Promise<void> => {
     try {
       while (performance.now() < end && !hasFailed) await act();
-    } catch (failure) {
+    } catch (error) {
       hasFailed = true;
-      throw failure;
+      throw error;
     }
   };
   const disturb = async (): Promise<void> => {

@@ -10,7 +10,7 @@ interface Step {
   readonly valueBytes?: number;
 }
 
-/** Measurements of one cluster, one after the other. */
+/** Measurements of one cluster, one at a time. */
 interface Series {
   readonly nodes: number;
   readonly steps: readonly Step[];

@@ -152,9 +152,9 @@ class BackgroundWriter {
         await this.#client.put(key, VALUE);
         this.#acknowledged += 1;
       }
-    } catch (failure) {
+    } catch (error) {
       // End the loop after a failure. Repeating it at once could block the event loop.
-      this.#failures.push(failure instanceof Error ? failure.message : String(failure));
+      this.#failures.push(error instanceof Error ? error.message : String(error));
     }
   }
 }

@@ -34,7 +34,7 @@ export class LoadProcess implements Disposable {
   }
 
   /**
-   * Runs a load such as `put:32`, and waits for the answers to all its requests.
+   * Runs a load such as `put:32`, and waits for the responses to all its requests.
    *
    * @throws Error if the program has ended. It prints the reason to standard error.
    */

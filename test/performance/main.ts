@@ -136,9 +136,9 @@ export async function main(args: readonly string[]): Promise<number> {
     const { table, misses } = report(await benchmark.run(given), benchmark.baseline?.(given) ?? "");
     show(`\n${table}`);
     return misses === 0 ? 0 : 1;
-  } catch (failure) {
-    if (!(failure instanceof UsageError)) throw failure;
-    show(`${failure.message}\nnext: npm run bench -- --help`);
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    show(`${error.message}\nnext: npm run bench -- --help`);
     return USAGE_ERROR;
   }
 }

@@ -8,7 +8,7 @@ export interface LeasesReport {
   /** The number of leases that still existed at the common renewal. */
   readonly alive: number;
   readonly renewalsMs: number;
-  /** The number of leases that expired before their time to live was over. */
+  /** The number of leases that expired before their TTL was over. */
   readonly early: number;
   /** The p99 delay of each node's event loop, in ms. */
   readonly lateMs: readonly number[];
@@ -62,12 +62,12 @@ export async function manyLeases(cluster: Cluster, leases: number): Promise<Leas
 }
 
 /**
- * Returns a time to live that is long enough to grant all leases before the first one expires on
+ * Returns a TTL that is long enough to grant all leases before the first one expires on
  * this machine.
  */
 async function sufficientTtlSeconds(client: Etcd3, leases: number): Promise<number> {
   // The first puts of new processes are several times slower. Alone, they would give many leases
-  // a time to live beyond the limit of the test.
+  // a TTL beyond the limit of the test.
   const puts = Math.max(PROBE_PUTS_MIN, leases / 5);
   const since = performance.now();
   const value = Buffer.from("v");
@@ -99,13 +99,13 @@ async function granted(client: Etcd3, count: number, ttl: number): Promise<reado
 /** Renews all leases on one stream. Returns how many existed. */
 async function renewed(client: Etcd3, ids: readonly string[]): Promise<number> {
   const stream = await client.leaseClient.leaseKeepAlive();
-  let answers = 0;
+  let responses = 0;
   let alive = 0;
   const all = new Promise<void>((resolve) => {
     stream.on("data", ({ TTL }) => {
-      answers++;
+      responses++;
       if (TTL !== "0") alive++;
-      if (answers === ids.length) resolve();
+      if (responses === ids.length) resolve();
     });
   });
   for (const ID of ids) stream.write({ ID });

@@ -186,9 +186,9 @@ async function startBaseline(checkout?: string, electionTimeoutMs?: number): Pro
     await Promise.all(cluster.nodes.map((node) => node.start()));
     await leaderOfEqualNodes(cluster);
     return cluster;
-  } catch (failure) {
+  } catch (error) {
     await cluster[Symbol.asyncDispose]();
-    throw failure;
+    throw error;
   }
 }
 

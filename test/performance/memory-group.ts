@@ -37,9 +37,9 @@ export class MemoryGroup implements Disposable {
       writeFileSync(join(this.#path, limit), String(bytes), { flag: "r+" });
       if (existsSync(join(this.#path, swap)))
         writeFileSync(join(this.#path, swap), String(swapBytes));
-    } catch (failure) {
+    } catch (error) {
       rmdirSync(this.#path);
-      throw failure;
+      throw error;
     }
   }
 

@@ -50,7 +50,7 @@ test("a member with TLS and a backup serves more large requests than fit into it
   await cluster.checkRunning("the deletion");
 });
 
-test("a member with 256 MiB refuses what clients ask beyond its memory, and keeps serving", {
+test("a member with 256 MiB rejects what clients ask beyond its memory, and keeps serving", {
   tags: "release",
   timeout: 300_000,
 }, async (context) => {
@@ -80,9 +80,9 @@ test("a member with 256 MiB refuses what clients ask beyond its memory, and keep
   using other = program.connect(first, { keyspace: "other" });
   expect(await run("leases:1", other)).toEqual(["OK"]);
   const { stdout } = await cluster.holdfast("status");
-  expect(String(stdout)).toMatch(/^DEGRADED: .* the keyspace default refuses new leases/);
+  expect(String(stdout)).toMatch(/^DEGRADED: .* the keyspace default rejects new leases/);
   expect(await run("connections:9000")).toEqual(["OK", "Unavailable"]);
-  // etcd's client has no code for a refused watch.
+  // etcd's client has no code for a rejected watch.
   expect(await run("watches:100000")).toEqual(["OK", "Unknown"]);
   expect(await run("watches:1", other)).toEqual(["OK"]);
   expect(await run("large:4")).toEqual(["OK"]);
@@ -121,7 +121,7 @@ test.for([
   },
 );
 
-test("a node refuses a deletion and a lease that its memory could not end", async () => {
+test("a node rejects a deletion and a lease that its memory could not end", async () => {
   await using cluster = await startCluster({
     nodes: 1,
     limits: { memoryBytes: 256 * 1024 * 1024 },
@@ -134,19 +134,19 @@ test("a node refuses a deletion and a lease that its memory could not end", asyn
         Array.from({ length: 1000 }, (_, at) => store.put(`${prefix}/${part}/${at}`, "", options)),
       );
   };
-  const refusal = { code: "TOO_MANY_KEYS", outcome: "not-applied" };
+  const rejection = { code: "TOO_MANY_KEYS", outcome: "not-applied" };
 
   await fill("plain", {});
 
-  await expect(store.delete({ prefix: "plain/" })).rejects.toMatchObject(refusal);
-  await expect(fill("leased", { lease })).rejects.toMatchObject(refusal);
+  await expect(store.delete({ prefix: "plain/" })).rejects.toMatchObject(rejection);
+  await expect(fill("leased", { lease })).rejects.toMatchObject(rejection);
   await store.put("leased/0/0", "an update", { lease });
   expect(await store.delete({ prefix: "plain/1" })).toMatchObject({ deleted: 11_000 });
   const metrics = await cluster.node("n1").metrics();
   const ofLease = 'holdfast_limit_used_ratio{keyspace="default",limit="lease-keys"}';
   expect(metrics.get(ofLease)).toBeCloseTo(1);
   const { stdout } = await holdfast(["status", `--endpoints=${cluster.endpoints}`]);
-  expect(stdout).toContain("uses 99 % of the keys that one lease may have");
+  expect(stdout).toContain("uses 99 % of the per-lease key limit");
 });
 
 test("a node with 256 MiB deletes 26,000 keys of 2,000 bytes only in steps", {
@@ -205,7 +205,7 @@ test("a node whose memory is lowered runs the oldest keyspaces that fit, and rep
   await expect.poll(readiness, WITHIN).toBe(200);
 });
 
-test("a restore refuses a deletion in the backup that needs more than its memory", {
+test("a restore rejects a deletion in the backup that needs more than its memory", {
   tags: "release",
   timeout: 300_000,
 }, async (context) => {
@@ -231,11 +231,11 @@ test("a restore refuses a deletion in the backup that needs more than its memory
     holdfast(["snapshot", "restore", target, `--config=${at("cluster.yaml")}`, ...flags], {
       enter: container.prefix,
     });
-  const refusal =
+  const rejection =
     "the restore has the memory for writes of 48 MiB, but an earlier one needs 49 MiB";
   const embedded = { data: at("embedded"), restoreFrom: target, timeoutMs };
 
-  expect(await restore()).toMatchObject({ code: 1, stderr: expect.stringContaining(refusal) });
+  expect(await restore()).toMatchObject({ code: 1, stderr: expect.stringContaining(rejection) });
 
   expect(await readdir(directory.path)).not.toContain("restored");
   expect((await restore(`--revision=${revision - 1}`)).stdout).toContain("80000 keys");
@@ -244,7 +244,7 @@ test("a restore refuses a deletion in the backup that needs more than its memory
   expect(await small.get("0/0")).toBeUndefined();
 });
 
-test("the conversion of a snapshot of etcd refuses a revision before it fills the memory", {
+test("the conversion of a snapshot of etcd rejects a revision before it fills the memory", {
   timeout: 300_000,
 }, async (context) => {
   for (const tool of ["go", "etcd", "etcdctl"]) requireTool(tool, context);

@@ -46,8 +46,8 @@ export class UsageError extends Error {}
 export function parse(args: readonly string[]) {
   try {
     return parseArgs({ args: [...args], options: OPTIONS, allowPositionals: true });
-  } catch (failure) {
-    throw new UsageError((failure as Error).message);
+  } catch (error) {
+    throw new UsageError((error as Error).message);
   }
 }
 

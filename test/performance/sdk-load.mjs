@@ -35,9 +35,9 @@ async function load(run, forSeconds) {
         const now = performance.now();
         latencies.push(now - sentAt);
         sentAt = now;
-      } catch (failure) {
+      } catch (error) {
         failed++;
-        if (failed === 1) process.stderr.write(`SDK, ${run}: the first failure: ${failure}\n`);
+        if (failed === 1) process.stderr.write(`SDK, ${run}: the first failure: ${error}\n`);
         sentAt = performance.now();
       }
     }

@@ -36,7 +36,7 @@ test("the cost of puts and events is measured", { timeout: TIMEOUT_MS }, async (
 function expectFigures(cases: typeof CASES, measured: Measured): void {
   expect([...measured.keys()]).toEqual(cases);
   for (const [{ title, figure }, [pair]] of measured) {
-    // A busy machine may refuse some requests.
+    // A busy machine may reject some requests.
     expect(pair?.baseline[figure], title).toBeGreaterThan(0);
     expect(pair?.candidate[figure], title).toBeGreaterThan(0);
   }

@@ -2,7 +2,7 @@ import { randomFillSync } from "node:crypto";
 import type { NodeProcess } from "@holdfast/testkit";
 import { afterEach, beforeAll, beforeEach, expect, test } from "vitest";
 import { sharedCluster } from "../support/shared-cluster.ts";
-import { grpcRefusal, message } from "./grpc-refusal.ts";
+import { grpcRejection, message } from "./grpc-rejection.ts";
 import {
   beginningOfCall,
   dial,
@@ -45,11 +45,11 @@ test.each([
     Buffer.concat([Buffer.from(PREFACE), Buffer.alloc(400, 0xff)]),
     /^/,
   ],
-])("%s is answered or closes the connection", async (_, bytes, answer) => {
+])("%s is answered or closes the connection", async (_, bytes, response) => {
   const socket = await dial(node.client);
   socket.write(bytes);
 
-  expect(await receivedUntilClosed(socket)).toMatch(answer);
+  expect(await receivedUntilClosed(socket)).toMatch(response);
 });
 
 test("a connection that sends nothing, or one byte at a time, is closed in time", async () => {
@@ -161,25 +161,25 @@ test.each([
     12,
     "The server does not implement the method /etcdserverpb.KV/Nothing",
   ],
-])("%s is refused with a message", async (_, method, bytes, code, details) => {
-  expect(await grpcRefusal(node.client, { path: KV + method, bytes })).toEqual({ code, details });
+])("%s is rejected with a message", async (_, method, bytes, code, details) => {
+  expect(await grpcRejection(node.client, { path: KV + method, bytes })).toEqual({ code, details });
 });
 
-test("a message with a length of 4 GB, an incomplete one, and one that claims to be compressed are refused", async () => {
+test("a message with a length of 4 GB, an incomplete one, and one that claims to be compressed are rejected", async () => {
   const announced = { path: `${KV}/Put`, framed: Buffer.from("00ffffffff0102", "hex") };
   const cutOff = { path: `${KV}/Put`, framed: Buffer.from("000000000901", "hex") };
   const packed = { path: `${KV}/Put`, framed: Buffer.from("01000000020102", "hex") };
 
-  expect(await grpcRefusal(node.client, announced)).toMatchObject({ code: 8 });
-  expect(await grpcRefusal(node.client, cutOff)).toMatchObject({ code: INTERNAL });
-  expect(await grpcRefusal(node.client, packed)).toMatchObject({ code: INTERNAL });
+  expect(await grpcRejection(node.client, announced)).toMatchObject({ code: 8 });
+  expect(await grpcRejection(node.client, cutOff)).toMatchObject({ code: INTERNAL });
+  expect(await grpcRejection(node.client, packed)).toMatchObject({ code: INTERNAL });
 });
 
-test("headers above the size limit are refused", async () => {
+test("headers above the size limit are rejected", async () => {
   const headers = { "x-large": "a".repeat(70_000) };
 
   await expect(
-    grpcRefusal(node.client, { path: `${KV}/Range`, bytes: message(), headers }),
+    grpcRejection(node.client, { path: `${KV}/Range`, bytes: message(), headers }),
   ).rejects.toThrow("NGHTTP2_REFUSED_STREAM");
 });
 
@@ -191,7 +191,7 @@ test.each([
   ["a request instead of the start message", message([2, message()]), UNAVAILABLE],
   ["another protocol version", message([1, Buffer.from("0863", "hex")]), UNAVAILABLE],
 ])("a session that begins with %s ends", async (_, bytes, code) => {
-  const end = await grpcRefusal(node.client, { path: "/holdfast.v1.Session/Open", bytes });
+  const end = await grpcRejection(node.client, { path: "/holdfast.v1.Session/Open", bytes });
 
   expect(end).toMatchObject({ code });
 });

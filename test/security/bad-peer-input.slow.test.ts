@@ -12,7 +12,7 @@ import {
 import { beforeAll, expect, test } from "vitest";
 import { holdfast } from "../support/run-command.ts";
 import { sharedCluster, untilAllCaughtUp } from "../support/shared-cluster.ts";
-import { grpcRefusal, message } from "./grpc-refusal.ts";
+import { grpcRejection, message } from "./grpc-rejection.ts";
 import { beginningOfCall, dial, HTTP2_BEGIN, receivedUntilClosed } from "./raw-connection.ts";
 import { baselineOf, expectUnharmed } from "./unharmed-node.ts";
 
@@ -34,7 +34,7 @@ test("invalid connections to a busy leader's peer port cause no election and no 
     ...["GET / HTTP/1.1\r\n\r\n", randomFillSync(Buffer.alloc(5_000))].map(async (bytes) => {
       const socket = await dial(leader.peer);
       socket.write(bytes);
-      // A client that does not speak HTTP/2 gets no answer.
+      // A client that does not speak HTTP/2 gets no response.
       expect(await receivedUntilClosed(socket)).toBe("");
     }),
     ...Array.from({ length: 60 }, async (_, at) => {
@@ -97,14 +97,14 @@ test.each([
     "Received message larger than max (13000000 vs 12582912)",
   ],
   ["FetchSnapshot with an empty request", "FetchSnapshot", message(), 3, "unknown group 0"],
-])("%s is refused with a message", async (_, method, bytes, code, details) => {
-  expect(await grpcRefusal(leader.peer, { path: `${PEER}/${method}`, bytes })).toEqual({
+])("%s is rejected with a message", async (_, method, bytes, code, details) => {
+  expect(await grpcRejection(leader.peer, { path: `${PEER}/${method}`, bytes })).toEqual({
     code,
     details,
   });
 });
 
-test("a member of another cluster is refused with the ids of both clusters", async () => {
+test("a member of another cluster is rejected with the ids of both clusters", async () => {
   const { clusterId } = await leadership();
   const names = [
     [2, "stranger"],
@@ -114,7 +114,7 @@ test("a member of another cluster is refused with the ids of both clusters", asy
   const identity = message([19, 1], ...names, [5, 99], [6, 77]);
   const exchange = { path: `${PEER}/Exchange`, bytes: message([1, identity]) };
 
-  expect(await grpcRefusal(leader.peer, exchange)).toEqual({
+  expect(await grpcRejection(leader.peer, exchange)).toEqual({
     code: FAILED_PRECONDITION,
     details: `node stranger belongs to cluster 63, this one to ${clusterId.toString(16)}`,
   });

@@ -35,11 +35,11 @@ function send(node: NodeProcess, path: string, request: object, token = ""): Pro
 }
 
 async function logIn(node: NodeProcess, name: string): Promise<string> {
-  const answer = await send(node, "auth/authenticate", { name, password: "secret" });
-  return ((await answer.json()) as { readonly token: string }).token;
+  const response = await send(node, "auth/authenticate", { name, password: "secret" });
+  return ((await response.json()) as { readonly token: string }).token;
 }
 
-/** Cuts a node off, and waits until it knows no leader. */
+/** Cuts a node off, and waits until it has no leader. */
 async function isolate(node: NodeProcess): Promise<void> {
   await node.injectFaults({ links: { "*": { send: BLOCKED, receive: BLOCKED } } });
   await eventually(async () => (await node.metrics()).get("etcd_server_has_leader") === 0, {
@@ -65,7 +65,7 @@ beforeAll(async () => {
 
 afterEach(() => vi.unstubAllEnvs());
 
-test("a log-in waits for the next leader, also for a watch that requires one", async () => {
+test("a login waits for the next leader, also for a watch that requires one", async () => {
   const [away] = cluster().others(await cluster().leader());
   if (away === undefined) throw new Error("there are no others");
   await isolate(away);
@@ -73,15 +73,15 @@ test("a log-in waits for the next leader, also for a watch that requires one", a
   // The fields 1, the name, and 2, the password.
   const message = Buffer.from("\n\x04root\x12\x06secret", "latin1");
   const path = "/etcdserverpb.Auth/Authenticate";
-  const answer = grpcCall(away.client, { path, message, headers: { hasleader: "true" } });
+  const response = grpcCall(away.client, { path, message, headers: { hasleader: "true" } });
   await away.endFaults();
 
   // Authentication is not enabled yet, which the node says only after it has caught up with the
   // leader.
-  expect((await answer).status).toBe(FAILED_PRECONDITION);
+  expect((await response).status).toBe(FAILED_PRECONDITION);
 });
 
-test("a node that has missed that authentication was enabled refuses strangers, and serves users", async () => {
+test("a node that has missed that authentication was enabled rejects strangers, and serves users", async () => {
   const leader = await cluster().leader();
   const [away, other] = cluster().others(leader);
   if (away === undefined || other === undefined) throw new Error("there are no others");
@@ -96,16 +96,16 @@ test("a node that has missed that authentication was enabled refuses strangers, 
   }
 
   const removed = async (): Promise<string> => {
-    let answer = "";
+    let response = "";
     await eventually(
       async () => {
-        answer = await anonymous(away, "cluster/member/remove", { ID: String(memberId) });
+        response = await anonymous(away, "cluster/member/remove", { ID: String(memberId) });
         // Without a leader, membership changes fail at once.
-        return !answer.includes("no leader");
+        return !response.includes("no leader");
       },
       { within: KNOWS_WITHIN_MS, what: `${away.id} answers the removal` },
     );
-    return answer;
+    return response;
   };
   const token = await logIn(leader, "root");
   const permitted = [
@@ -119,11 +119,11 @@ test("a node that has missed that authentication was enabled refuses strangers, 
   ];
   await away.endFaults();
 
-  for (const answer of await Promise.all(calls)) expect.soft(answer).toMatch(REFUSED);
+  for (const response of await Promise.all(calls)) expect.soft(response).toMatch(REFUSED);
   for (const { status } of await Promise.all(permitted)) expect.soft(status).toBe(200);
 });
 
-test("a node that has not applied a grant yet does not refuse reads and watches that need it", async () => {
+test("a node that has not applied a grant yet does not reject reads and watches that need it", async () => {
   vi.stubEnv("HOLDFAST_USER", "root").stubEnv("HOLDFAST_PASSWORD", "secret");
   const leader = await cluster().leader();
   const [late] = cluster().others(leader);
@@ -142,16 +142,16 @@ test("a node that has not applied a grant yet does not refuse reads and watches 
 
   const perm = { permType: "READ", key };
   await send(leader, "auth/role/grant", { name: "reader", perm }, root);
-  const answers = await Promise.all([
-    send(late, "kv/range", { key, keys_only: true, serializable: true }, alice).then((answer) =>
-      answer.text(),
+  const responses = await Promise.all([
+    send(late, "kv/range", { key, keys_only: true, serializable: true }, alice).then((response) =>
+      response.text(),
     ),
     send(late, "watch", { create_request: { key } }, alice).then(firstMessage),
   ]);
   await late.endFaults();
 
-  expect(answers[0]).toContain(`"count":"1"`);
-  expect(answers[1]).toMatch(/"created":true(?!.*"canceled":true)/);
+  expect(responses[0]).toContain(`"count":"1"`);
+  expect(responses[1]).toMatch(/"created":true(?!.*"canceled":true)/);
 });
 
 test("a new member gives nobody a snapshot before it knows the users", async () => {
@@ -161,15 +161,15 @@ test("a new member gives nobody a snapshot before it knows the users", async () 
   await node.wipe();
   await node.start();
 
-  const answers: string[] = [];
+  const responses: string[] = [];
   await eventually(
     async () => {
-      const answer = await anonymous(node, "maintenance/snapshot");
-      answers.push(answer.slice(0, 200));
-      return REFUSED.test(answer);
+      const response = await anonymous(node, "maintenance/snapshot");
+      responses.push(response.slice(0, 200));
+      return REFUSED.test(response);
     },
-    { within: KNOWS_WITHIN_MS, what: `${node.id} refuses strangers` },
+    { within: KNOWS_WITHIN_MS, what: `${node.id} rejects strangers` },
   );
 
-  expect(answers.filter((answer) => answer.includes("blob"))).toEqual([]);
+  expect(responses.filter((response) => response.includes("blob"))).toEqual([]);
 });

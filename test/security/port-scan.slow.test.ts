@@ -69,7 +69,7 @@ const REASONS = [
   "the handshake failed: unexpected message",
   "no certificate",
   "an expired certificate",
-  "a certificate of a CA that is not trusted",
+  "a certificate from an untrusted CA",
 ].map((reason) => `"from":"127.0.0.1","reason":"${reason}"`);
 
 async function scan(address: string, count: number, scans = SCANS): Promise<void> {
@@ -92,7 +92,7 @@ function openSockets({ pid }: NodeProcess): number {
   return targets.filter((target) => target.startsWith("socket:")).length;
 }
 
-test(`${2 * CONNECTIONS} connections of strangers are refused with their reasons, and leave nothing behind`, async () => {
+test(`${2 * CONNECTIONS} connections of strangers are rejected with their reasons, and leave nothing behind`, async () => {
   const [config] = cluster().config.nodes;
   const [running] = cluster().nodes;
   if (config === undefined || running === undefined) throw new Error("there is no node");

@@ -29,7 +29,7 @@ function firstByte(address: string): Promise<number | undefined> {
   });
 }
 
-test("secure-three-nodes.yaml starts with new certificates, and refuses everybody without one", async () => {
+test("secure-three-nodes.yaml starts with new certificates, and rejects everybody without one", async () => {
   const temporary = await temporaryDirectory();
   onTestFinished(() => temporary.remove());
   const cwd = temporary.path;

@@ -19,9 +19,9 @@ let early: Holdfast;
 
 async function auth(path: string, request: object): Promise<{ readonly token: string }> {
   const body = JSON.stringify(request);
-  const answer = await fetch(`http://${address()}/v3/auth/${path}`, { method: "POST", body });
-  expect(answer.status).toBe(200);
-  return (await answer.json()) as { readonly token: string };
+  const response = await fetch(`http://${address()}/v3/auth/${path}`, { method: "POST", body });
+  expect(response.status).toBe(200);
+  return (await response.json()) as { readonly token: string };
 }
 
 beforeAll(async () => {
@@ -89,13 +89,13 @@ test("another user does not get the result of a batch that is in flight", async 
   await alice(1, { kind: "session-open" });
 
   for (let sequence = 2; sequence < 30; sequence++) {
-    const answers = await Promise.all([
+    const responses = await Promise.all([
       alice(sequence, put("alice/k")),
       bob(sequence, put("bob/x")),
     ]);
 
-    expect(answers[0]).not.toBe("PERMISSION_DENIED");
-    expect(["PERMISSION_DENIED", "OVERLOADED"]).toContain(answers[1]);
+    expect(responses[0]).not.toBe("PERMISSION_DENIED");
+    expect(["PERMISSION_DENIED", "OVERLOADED"]).toContain(responses[1]);
   }
 });
 

@@ -1,7 +1,7 @@
 import { connect } from "node:http2";
 
 /** The status and the encoded messages of a gRPC call. */
-export interface GrpcAnswer {
+export interface GrpcResponse {
   readonly status: number;
   readonly messages: readonly Buffer[];
 }
@@ -20,10 +20,10 @@ export async function grpcCall(
     readonly message: Uint8Array;
     readonly headers?: Readonly<Record<string, string>>;
   },
-): Promise<GrpcAnswer> {
+): Promise<GrpcResponse> {
   const session = connect(`http://${address}`);
   try {
-    return await new Promise<GrpcAnswer>((resolve, reject) => {
+    return await new Promise<GrpcResponse>((resolve, reject) => {
       session.once("error", reject);
       const stream = session.request({
         ":method": "POST",
@@ -37,7 +37,7 @@ export async function grpcCall(
       const note = (headers: Readonly<Record<string, unknown>>): void => {
         if (headers["grpc-status"] !== undefined) status = Number(headers["grpc-status"]);
       };
-      stream.setTimeout(CALL_MS_MAX, () => reject(new Error(`no answer to ${call.path}`)));
+      stream.setTimeout(CALL_MS_MAX, () => reject(new Error(`no response to ${call.path}`)));
       stream.on("response", note).on("trailers", note).on("error", reject);
       stream.on("data", (chunk: Buffer) => chunks.push(chunk));
       stream.on("close", () => resolve({ status, messages: messagesIn(Buffer.concat(chunks)) }));

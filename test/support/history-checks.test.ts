@@ -10,8 +10,8 @@ const GET = { client: "b", input: { kind: "get", key: "k" } } as const;
 function failureOf(check: () => void): string {
   try {
     check();
-  } catch (failure) {
-    return String(failure);
+  } catch (error) {
+    return String(error);
   }
   return "";
 }

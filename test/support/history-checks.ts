@@ -24,7 +24,7 @@ export function expectLinearizable(
   if (answered < atLeast) {
     const open = history.length - answered;
     throw new Error(
-      `the history is too short: ${answered} operations completed, ${refused} were refused, ${open} have an unknown outcome; at least ${atLeast} must complete`,
+      `the history is too short: ${answered} operations completed, ${refused} were rejected, ${open} have an unknown outcome; at least ${atLeast} must complete`,
     );
   }
   requireLegal(checkKeyValueHistory(history), history);

@@ -55,7 +55,8 @@ function newSocket(): Socket {
 
 /**
  * Starts the counter at n1. `send` sends a packet to it, and resolves when the kernel has taken the
- * packet. `ask` returns the number of packets, including its own; it rejects if there is no answer.
+ * packet. `ask` returns the number of packets, including its own; it rejects if there is no
+ * response.
  */
 async function counterAtN1() {
   const [host] = opened().hosts;
@@ -70,10 +71,10 @@ async function counterAtN1() {
       socket.send(packet, COUNTER_PORT, host?.ip, (error) => (error ? reject(error) : resolve()));
     });
   const ask = async (withinMs = WITHIN.within): Promise<number> => {
-    // The socket of an earlier question could still receive a late answer.
+    // The socket of an earlier question could still receive a late response.
     const socket = newSocket();
-    const answer = once(socket, "message", { signal: AbortSignal.timeout(withinMs) });
-    const [[message]] = await Promise.all([answer, send("how many?", socket)]);
+    const response = once(socket, "message", { signal: AbortSignal.timeout(withinMs) });
+    const [[message]] = await Promise.all([response, send("how many?", socket)]);
     return Number(message);
   };
   return { send, ask };

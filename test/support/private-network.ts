@@ -65,7 +65,7 @@ let opened = 0;
 /**
  * A network for a cluster. Each node has its own network namespace. Another namespace is the router
  * between the nodes and this process. Its rules drop packets silently, so connections are neither
- * refused nor reset.
+ * rejected nor reset.
  *
  * With a router instead of a bridge, one table contains all faults and can be replaced atomically.
  * The host's network has one additional interface and route, which disappear with the router.
@@ -107,9 +107,9 @@ export class PrivateNetwork implements AsyncDisposable {
       const network = new PrivateNetwork(number, router, members);
       await network.#connect();
       return network;
-    } catch (failure) {
+    } catch (error) {
       for (const one of [router, ...members]) await one?.[Symbol.asyncDispose]();
-      throw failure;
+      throw error;
     }
   }
 

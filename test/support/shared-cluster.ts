@@ -73,9 +73,9 @@ export function workerCluster({ nodes = 3 }: { readonly nodes?: number } = {}): 
       expectCleanLog(await linesLogged(cluster));
       await clear(cluster);
       unused.set(nodes, cluster);
-    } catch (failure) {
+    } catch (error) {
       await cluster.stop();
-      throw failure;
+      throw error;
     }
   });
   return () => {

@@ -52,7 +52,7 @@ export type {
   RangeAnswer,
   TxnAnswer,
   TxnBranchAnswer,
-} from "./core/keys/operation-answer.ts";
+} from "./core/keys/operation-response.ts";
 export type {
   AddSettings,
   Comparison,
@@ -70,6 +70,6 @@ export type { TransactionOptions } from "./core/transactions/run-transaction.ts"
 export { Transaction } from "./core/transactions/transaction.ts";
 export { Mirror, type MirrorOptions } from "./core/watch/mirror.ts";
 export { Change, CompactedError, Watch, type WatchOptions } from "./core/watch/watch.ts";
-export type { LogInOptions } from "./grpc/log-in.ts";
+export type { LogInOptions, LoginOptions } from "./grpc/login.ts";
 export type { AccessOptions, ClientTls } from "./grpc/node-access.ts";
 export type { ClientOptions } from "./start-client.ts";

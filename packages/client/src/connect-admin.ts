@@ -17,7 +17,7 @@ export function connectAdmin(
   addresses: string | readonly string[],
   options: AccessOptions = {},
 ): ClusterAdmin {
-  checkFields("the options of connectAdmin", options, ACCESS_FIELDS);
+  checkFields("the connectAdmin options", options, ACCESS_FIELDS);
   const access = new NodeAccess(options);
   const parsed = parseAddresses(addresses, CLIENT_LIMITS.addressesMax);
   const nodes = parsed.map((address) => new AdminEndpoint(address, access));

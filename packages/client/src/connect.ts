@@ -25,18 +25,18 @@ export type ConnectOptions = AccessOptions & ClientOptions;
 
 /**
  * Connects to a cluster by the address of any of its nodes. The client learns the other addresses
- * from that node. It refuses nodes of other clusters, and emits a process warning `HoldfastWarning`
+ * from that node. It rejects nodes of other clusters, and emits a process warning `HoldfastWarning`
  * for each.
  *
  * @throws RequestError `INVALID_ARGUMENT` for an invalid address, option or certificate; `TIMEOUT`
  * with the error of each address if no node was reached in time; `ABORTED`; a node's code if each
- * refuses the client; `INVALID_KEYSPACE` and `KEYSPACE_NOT_FOUND` for the option `keyspace`.
+ * rejects the client; `INVALID_KEYSPACE` and `KEYSPACE_NOT_FOUND` for the option `keyspace`.
  */
 export async function connect(
   addresses: string | readonly string[],
   options: ConnectOptions = {},
 ): Promise<Holdfast> {
-  checkFields("the options of connect", options, { ...CLIENT_FIELDS, ...ACCESS_FIELDS });
+  checkFields("the connect options", options, { ...CLIENT_FIELDS, ...ACCESS_FIELDS });
   const given = parseAddresses(addresses, toLimits(options.limits).addressesMax);
   return startClient(given, grpcTransports(given, { ...options }), options);
 }
@@ -79,13 +79,13 @@ function keyspacesOf(session: SessionClient, options: ConnectOptions): GrpcKeysp
 function inherit(parent: ConnectOptions, own: KeyspaceOptions): ConnectOptions {
   const { keyspace: _, ...accessFields } = ACCESS_FIELDS;
   const { callTimeoutMs, priority } = CLIENT_FIELDS;
-  checkFields("the options of keyspace", own, { ...accessFields, callTimeoutMs, priority });
+  checkFields("the keyspace options", own, { ...accessFields, callTimeoutMs, priority });
   const given = Object.entries(own).filter(([, value]) => value !== undefined);
-  const hasLogIn = ["user", "password", "token"].some((field) => field in own);
-  const { user, password, token } = hasLogIn ? own : parent;
+  const hasLogin = ["user", "password", "token"].some((field) => field in own);
+  const { user, password, token } = hasLogin ? own : parent;
   // A tenant whose credentials are missing by mistake must not get those of the parent or the
   // environment.
-  if (hasLogIn && (user ?? token) === undefined)
+  if (hasLogin && (user ?? token) === undefined)
     throw invalidArgument(
       "the user or token of the keyspace is undefined: give one, or omit these fields",
     );
@@ -103,7 +103,7 @@ export function watchNodes(
   keys: KeySelector,
   options: WatchOptions & AccessOptions = {},
 ): Watch {
-  checkFields("the options of watchNodes", options, { ...WATCH_FIELDS, ...ACCESS_FIELDS });
+  checkFields("the watchNodes options", options, { ...WATCH_FIELDS, ...ACCESS_FIELDS });
   const limits = CLIENT_LIMITS;
   const parsed = parseAddresses(addresses, limits.addressesMax);
   const transport = new GrpcWatchTransport(new NodeAccess(options));

@@ -23,12 +23,12 @@ export {
 export { fetchSnapshots } from "./grpc/fetch-snapshots.ts";
 export { GrpcKeyspaces, type Placement } from "./grpc/grpc-keyspaces.ts";
 /** @internal */
-export { findScope, inKeyspace, isRefusal, type Scope } from "./grpc/keyspace-scope.ts";
+export { findScope, inKeyspace, isRejection, type Scope } from "./grpc/keyspace-scope.ts";
 export { NodeAccess } from "./grpc/node-access.ts";
 export { findOtherClusters, otherClustersAmong } from "./grpc/other-clusters.ts";
 export {
-  type NodeAnswer,
   type NodeRequest,
+  type NodeResponse,
   requestMetrics,
   requestNode,
 } from "./grpc/request-node.ts";

@@ -1,7 +1,7 @@
 import { createHash, randomUUID } from "node:crypto";
 import { type FileHandle, open, rm } from "node:fs/promises";
 import { messageOf, renameDurably } from "@holdfast/protocol/runtime";
-import { malformedAnswerError, RequestError, refused } from "./core/request-error.ts";
+import { malformedResponseError, RequestError, refused } from "./core/request-error.ts";
 
 /** Writes snapshots to a new file. All failures of the file have the code `FILE_UNUSABLE`. */
 export class SnapshotFileWriter {
@@ -48,11 +48,11 @@ export class SnapshotFileWriter {
         last = Buffer.from(part);
       }
       if (hash.digest().equals(last)) return this.#size - start;
-      throw malformedAnswerError("a snapshot with a wrong hash", undefined);
-    } catch (failure) {
+      throw malformedResponseError("a snapshot with a hash mismatch", undefined);
+    } catch (error) {
       await onDisk(this.#path, this.#file.truncate(start));
       this.#size = start;
-      throw failure;
+      throw error;
     }
   }
 }

@@ -11,7 +11,7 @@ export interface HoldfastDriverOptions {
    */
   readonly base?: string;
   /**
-   * The time to live of items without their own `ttl`, in seconds. Both are rounded up.
+   * The TTL of items without their own `ttl`, in seconds. Both are rounded up.
    *
    * @default 0: none
    */
@@ -52,7 +52,7 @@ export function holdfastDriver(
   store: Namespace,
   options: HoldfastDriverOptions = {},
 ): HoldfastDriver {
-  checkFields("the options of holdfastDriver", options, DRIVER_FIELDS);
+  checkFields("the holdfastDriver options", options, DRIVER_FIELDS);
   const { base = "default", ttl = 0 } = options;
   const items = folderOf(store.namespace("unstorage/"), base);
   const mirrors = new Set<Mirror>();

@@ -7,11 +7,11 @@ test("each addition gets its own sum, also if its response is lost", () =>
     cluster.set({ kind: "silent" });
     time.clock.timer(100, () => cluster.set({ kind: "healthy" }));
 
-    const answers = await Promise.all(
+    const responses = await Promise.all(
       [5, -7, -0, 2 ** 40].map((amount) => client.add("n", amount)),
     );
 
-    expect(answers.map(({ value }) => value)).toEqual([5, -2, -2, 2 ** 40 - 2]);
+    expect(responses.map(({ value }) => value)).toEqual([5, -2, -2, 2 ** 40 - 2]);
     const txn = await client.txn({ then: [{ kind: "add", key: "n", amount: -(2 ** 40) }] });
     expect(txn.answers).toMatchObject([{ kind: "add", value: -2 }]);
     expect(await texts(client)).toEqual(["n=-2"]);
@@ -28,14 +28,14 @@ test.each([
 ])("$value plus $amount fails with $code, and changes nothing", ({ value, amount, code }) =>
   running(async ({ client }) => {
     await client.put("n", value);
-    const refusal = { code, outcome: "not-applied" };
+    const rejection = { code, outcome: "not-applied" };
 
-    await expect(client.add("n", amount)).rejects.toMatchObject(refusal);
+    await expect(client.add("n", amount)).rejects.toMatchObject(rejection);
     const both = client.transaction((tx) => {
       tx.put("a", "");
       tx.add("n", amount);
     });
-    await expect(both).rejects.toMatchObject(refusal);
+    await expect(both).rejects.toMatchObject(rejection);
 
     expect(await texts(client)).toEqual([`n=${value}`]);
   }),

@@ -41,7 +41,7 @@ test("calls that continue after the results of one message are sent together aga
   expect(node.messages - before).toBe(3);
 });
 
-test("a refused read rejects", async () => {
+test("a rejected read rejects", async () => {
   await using node = new GrpcNode();
   await node.start();
   await using store = await connect(node.address);

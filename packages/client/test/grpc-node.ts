@@ -53,13 +53,13 @@ export class GrpcNode implements AsyncDisposable {
   readonly #open: handleBidiStreamingCall<SessionFrame__Output, SessionReply> = (call) => {
     call.on("data", (frame: SessionFrame__Output) => {
       this.messages += 1;
-      for (const reply of this.#answer(frame)) call.write(reply);
+      for (const reply of this.#respond(frame)) call.write(reply);
     });
     call.on("end", () => call.end());
     call.on("error", () => call.end());
   };
 
-  *#answer({ start, request }: SessionFrame__Output): Generator<SessionReply> {
+  *#respond({ start, request }: SessionFrame__Output): Generator<SessionReply> {
     if (start) {
       yield { started: { protocol: 1, window: 8192, endpoints: [this.#address] } };
     }

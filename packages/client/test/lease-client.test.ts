@@ -37,7 +37,7 @@ describe("revoke()", () => {
     expect(await leaseExists(fixture, lease.id)).toBe(false);
   });
 
-  test("is refused while the cluster has a CORRUPT alarm, and succeeds afterwards", async () => {
+  test("is rejected while the cluster has a CORRUPT alarm, and succeeds afterwards", async () => {
     const fixture = await connectedWithLease();
     const { time, session, lease } = fixture;
     const alarm = async (action: "activate" | "deactivate"): Promise<void> => {
@@ -92,7 +92,7 @@ describe("revoke()", () => {
   });
 });
 
-test("a lease of several days is renewed after a third of its time to live", async () => {
+test("a lease of several days is renewed after a third of its TTL", async () => {
   const { time, cluster, client } = await connectedWithSession();
   const granted = track(client.lease({ ttlSeconds: 3 * 86_400 }));
   await time.settle();

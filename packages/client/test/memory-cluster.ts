@@ -28,13 +28,13 @@ export type NodeBehavior =
   | { readonly kind: "silent" }
   /** Has no quorum: serves only serializable reads. */
   | { readonly kind: "without-quorum" }
-  /** Cannot decode batches: refuses the whole stream after each. */
+  /** Cannot decode batches: rejects the whole stream after each. */
   | { readonly kind: "cannot-decode" }
   /** Does nothing, like a paused process. */
   | { readonly kind: "paused" }
-  /** Refuses each message, as if it could not accept the stream. */
+  /** Rejects each message, as if it could not accept the stream. */
   | { readonly kind: "refuses-streams"; readonly code: string; readonly retryable: boolean }
-  /** Refuses each request. */
+  /** Rejects each request. */
   | { readonly kind: "refuses-requests"; readonly code: string; readonly retryable: boolean };
 
 /** A frame that a node received. */
@@ -75,7 +75,7 @@ export class MemoryCluster implements SessionTransport {
   window = 8192;
   inFlightBytesMax = 0;
   degradationLevel = 0;
-  /** The nodes refuse a larger deletion before they propose it, as those of version 0.2.0 do. */
+  /** The nodes reject a larger deletion before they propose it, as those of version 0.2.0 do. */
   deletionsMax: number | undefined;
 
   constructor(
@@ -117,7 +117,7 @@ export class MemoryCluster implements SessionTransport {
     for (const address of addresses) this.#behaviors.set(address, behavior);
   }
 
-  /** Breaks all streams to these nodes and refuses new ones until {@link start}. */
+  /** Breaks all streams to these nodes and rejects new ones until {@link start}. */
   kill(...addresses: readonly string[]): void {
     for (const address of addresses) this.#down.add(address);
     for (const stream of [...this.#streams]) {
@@ -199,7 +199,7 @@ class MemoryStream implements SessionStream {
     if (frame.kind === "start") return this.sendStarted();
     if (frame.kind === "end") return this.end("this node ended the session stream");
     const isSilent = behavior.kind === "silent";
-    for (const reply of this.#answer(frame, behavior)) if (!isSilent) this.#reply(reply);
+    for (const reply of this.#respond(frame, behavior)) if (!isSilent) this.#reply(reply);
   }
 
   sendStarted(): void {
@@ -220,7 +220,7 @@ class MemoryStream implements SessionStream {
     });
   }
 
-  #answer(frame: RequestFrame, behavior: NodeBehavior): readonly SessionReply[] {
+  #respond(frame: RequestFrame, behavior: NodeBehavior): readonly SessionReply[] {
     const replies: SessionReply[] = [];
     const { machine } = this.#cluster;
     const hasCommands = frame.commands.length > 0;
@@ -290,7 +290,7 @@ function failure(
     readonly message?: string;
   },
 ): FailureReply {
-  const { code, retryable, firstSequence, readId, message = `refused: ${code}` } = fields;
+  const { code, retryable, firstSequence, readId, message = `rejected: ${code}` } = fields;
   const outcome = "not-applied";
   return { kind: "failure", code, retryable, firstSequence, readId, message, outcome };
 }

@@ -3,15 +3,15 @@ import {
   FIRST_GROUP,
   fromByteString,
   type Row,
-  type RowAnswer,
   type RowNeed,
+  type RowResponse,
   type RowScan,
   type Steps,
 } from "@holdfast/base";
 import {
   type decodeQueries,
   encodeBatch,
-  isReadRefusal,
+  isReadRejection,
   type Operation,
   type OperationResult,
   pointQuery,
@@ -55,9 +55,10 @@ export class MemoryMachine {
 
   /** The version of a key; 0 if it does not exist. */
   versionOf(key: string): number {
-    const [answer] = this.read([pointQuery(new TextEncoder().encode(key))]);
-    if (answer === undefined || isReadRefusal(answer)) throw new Error(`${key} cannot be read`);
-    return answer.kvs[0]?.version ?? 0;
+    const [response] = this.read([pointQuery(new TextEncoder().encode(key))]);
+    if (response === undefined || isReadRejection(response))
+      throw new Error(`${key} cannot be read`);
+    return response.kvs[0]?.version ?? 0;
   }
 
   /** The number of open sessions. */
@@ -112,11 +113,11 @@ export class MemoryMachine {
 
   #run<Result>(steps: Steps<Result>): Result {
     let step = steps.next();
-    while (step.done !== true) step = steps.next(this.#answer(step.value));
+    while (step.done !== true) step = steps.next(this.#respond(step.value));
     return step.value;
   }
 
-  #answer(need: RowNeed): RowAnswer {
+  #respond(need: RowNeed): RowResponse {
     if (need.kind === "rows") return need.keys.map((key) => this.#rows.get(key));
     return need.kind === "scan" ? this.#scan(need.scan) : undefined;
   }

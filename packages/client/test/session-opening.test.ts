@@ -165,7 +165,7 @@ describe("a connection that breaks before the opening has a reply", () => {
   });
 });
 
-describe("a refused opening", () => {
+describe("a rejected opening", () => {
   test("because of too many sessions fails the queued writes as not applied, and the next write uses a new session", async () => {
     const fixture = await connected();
     const { time, cluster, client } = fixture;
@@ -263,7 +263,7 @@ test("a client that has only read for a long time replaces its session before it
   expect(write.value?.revision).toBe(2);
 });
 
-test("a batch for which every node refuses the stream fails before its deadline, and later writes succeed", async () => {
+test("a batch for which every node rejects the stream fails before its deadline, and later writes succeed", async () => {
   const fixture = await connectedWithSession();
   const { time, cluster, client } = fixture;
   cluster.set({ kind: "cannot-decode" });

@@ -60,7 +60,7 @@ test("a watch fails over to nodes that the client learnt about later, and forget
 });
 
 test.each([Number.NaN, 1.5, -1, 2 ** 53, 5n, "5"])(
-  "a watch from revision %s is refused",
+  "a watch from revision %s is rejected",
   async (from) => {
     const { client, nodes } = await watching();
 

@@ -58,7 +58,7 @@ test("a watch waits while all nodes have too many watches", async () => {
   expect((await watch.next()).value?.key).toBe("a");
 });
 
-test("a watch fails with the reason if a node refuses it as invalid", async () => {
+test("a watch fails with the reason if a node rejects it as invalid", async () => {
   const { nodes, watch } = await opened();
   const next = watch.next();
   next.catch(() => undefined);

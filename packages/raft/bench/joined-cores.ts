@@ -104,10 +104,10 @@ export class JoinedCores {
     core.inputs = [];
     for (const input of inputs) core.raft.step(this.#now, input);
     const effects = core.raft.takeEffects();
-    if (effects !== undefined) this.#carryOut(core, effects);
+    if (effects !== undefined) this.#executeEffects(core, effects);
   }
 
-  #carryOut(core: Core, { persist, messages, applyTo }: Effects): void {
+  #executeEffects(core: Core, { persist, messages, applyTo }: Effects): void {
     if (persist !== undefined) core.inputs.push({ kind: "persisted", seq: persist.seq });
     for (const message of messages) {
       this.#cores[message.to - 1]?.inputs.push({ kind: "message", message });

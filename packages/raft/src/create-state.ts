@@ -21,7 +21,7 @@ export interface Restored {
   readonly memberships: readonly IndexedMembership[];
 }
 
-export interface RaftParts {
+export interface RaftDeps {
   readonly id: MemberId;
   readonly options: RaftOptions;
   readonly random: Random;
@@ -32,8 +32,8 @@ export interface RaftParts {
 }
 
 /** Every member starts as a follower, even the only voter. */
-export function createState(parts: RaftParts): RaftState {
-  const { id, options, random, membershipCodec, restored, now } = parts;
+export function createState(deps: RaftDeps): RaftState {
+  const { id, options, random, membershipCodec, restored, now } = deps;
   const base = { index: restored.log.compacted.index, membership: restored.membership };
   const state: RaftState = {
     id,

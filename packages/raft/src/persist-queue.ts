@@ -2,7 +2,7 @@ import { assert, type LogIndex, type Millis, type Term } from "@holdfast/base";
 import type { WriteSeq } from "./types/input.ts";
 import type { Message } from "./types/message.ts";
 
-/** A write that the caller carries out, and what waits for it. */
+/** A write that the caller executes, and what waits for it. */
 export interface Write {
   /**
    * Last index of the log when the write was handed out. Lowered if those entries are truncated

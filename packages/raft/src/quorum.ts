@@ -38,15 +38,15 @@ export type VoteResult = "won" | "lost" | "pending";
  */
 export function majorityVote(
   voters: readonly MemberId[],
-  answers: ReadonlyMap<MemberId, boolean>,
+  responses: ReadonlyMap<MemberId, boolean>,
 ): VoteResult {
   const needed = voters.length === 0 ? 0 : (voters.length >> 1) + 1;
   let granted = 0;
   let open = 0;
   for (const voter of voters) {
-    const answer = answers.get(voter);
-    if (answer === true) granted++;
-    else if (answer === undefined) open++;
+    const response = responses.get(voter);
+    if (response === true) granted++;
+    else if (response === undefined) open++;
   }
   if (granted >= needed) return "won";
   return granted + open >= needed ? "pending" : "lost";
@@ -72,10 +72,10 @@ export function areQuorum(membership: Voters, members: readonly MemberId[]): boo
 
 export function quorumVote(
   membership: Voters,
-  answers: ReadonlyMap<MemberId, boolean>,
+  responses: ReadonlyMap<MemberId, boolean>,
 ): VoteResult {
-  const incoming = majorityVote(membership.voters, answers);
-  const outgoing = majorityVote(membership.outgoing, answers);
+  const incoming = majorityVote(membership.voters, responses);
+  const outgoing = majorityVote(membership.outgoing, responses);
   if (incoming === "lost" || outgoing === "lost") return "lost";
   return incoming === "won" && outgoing === "won" ? "won" : "pending";
 }

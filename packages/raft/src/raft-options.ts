@@ -43,7 +43,7 @@ export interface RaftOptions {
   readonly inflightBytesMax: number;
   /**
    * Maximum bytes of a leader's proposals that are not committed, or not durable on the leader.
-   * Above it, the leader refuses proposals as busy. One larger entry is accepted if there are no
+   * Above it, the leader rejects proposals as busy. One larger entry is accepted if there are no
    * others.
    *
    * @default 64 MiB
@@ -78,7 +78,7 @@ export interface RaftOptions {
    */
   readonly retainBytesMax: number;
   /**
-   * The leader withdraws a snapshot offer if the peer has not answered for this long.
+   * The leader withdraws a snapshot offer if the peer has not responded for this long.
    *
    * @default 60000
    */
@@ -146,7 +146,7 @@ export function resolveRaftOptions(given: Partial<RaftOptions> = {}): RaftOption
     const least = name === "trailingEntries" ? 0 : 1;
     if (!Number.isSafeInteger(value) || value < least) {
       throw new InvalidRaftOptionsError(
-        `raft.${name} must be a whole number of at least ${least}, got ${value}`,
+        `raft.${name} must be an integer of at least ${least}, got ${value}`,
       );
     }
   }

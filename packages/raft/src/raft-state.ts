@@ -106,7 +106,7 @@ export interface RaftState {
   acknowledged: EntryId;
   /** Followers only: the leader of `term` has the log up to `index` on its disk. */
   leaderDurable: EntryId;
-  /** The latest heartbeat round that this member has answered. Not persisted. */
+  /** The latest heartbeat round that this member has responded. Not persisted. */
   answered: Pick<HeartbeatResponse, "term" | "epoch" | "round">;
   readonly timer: ElectionTimer;
   readonly log: RaftLog;

@@ -6,7 +6,7 @@ import {
   type Millis,
   type Term,
 } from "@holdfast/base";
-import { createState, type RaftParts } from "./create-state.ts";
+import { createState, type RaftDeps } from "./create-state.ts";
 import { handle } from "./handle.ts";
 import { checkDeeply, checkInvariants } from "./invariants.ts";
 import { replicate } from "./leader/replicate.ts";
@@ -34,8 +34,8 @@ export class Raft {
   /** Cached until the next input. */
   #status: RaftStatus | undefined;
 
-  constructor(parts: RaftParts) {
-    this.#state = createState(parts);
+  constructor(deps: RaftDeps) {
+    this.#state = createState(deps);
   }
 
   /** Handles one input. Pass received messages before a `tick` of the same moment. */
@@ -65,7 +65,7 @@ export class Raft {
   }
 
   /** Whether this member leads and has entries that are not yet both committed and on its disk. */
-  get hasEntriesUnderWay(): boolean {
+  get hasInflightEntries(): boolean {
     const { role, log } = this.#state;
     return role.kind === "leader" && log.applicable < log.last.index;
   }
@@ -84,7 +84,7 @@ export class Raft {
     return this.#state.log.slice(from, to, bytesMax);
   }
 
-  /** The uncommitted entries of a leader. Above their limit it refuses proposals. */
+  /** The uncommitted entries of a leader. Above their limit it rejects proposals. */
   get uncommitted(): MemoryUser {
     const state = this.#state;
     return {
@@ -130,9 +130,9 @@ export class Raft {
     this.#status = undefined;
     try {
       return work();
-    } catch (failure) {
+    } catch (error) {
       this.#poisoned = true;
-      throw failure;
+      throw error;
     } finally {
       this.#running = false;
     }

@@ -28,7 +28,7 @@ export function onReadIndexResponse(state: RaftState, message: ReadIndexResponse
 }
 
 /** Answers a member that wrongly believes that this one leads. */
-export function refuseReadIndex(state: RaftState, { from: to, id }: ReadIndexRequest): void {
+export function rejectReadIndex(state: RaftState, { from: to, id }: ReadIndexRequest): void {
   const { id: from, term } = state;
   const index = undefined;
   state.outbox.messages.push({ kind: "read-index-response", from, to, term, id, index });
@@ -62,8 +62,8 @@ export function addRead(state: RaftState, role: LeaderRole, origin: ReadOrigin):
   // That follower commits the announced entries itself, and reads only after it has applied them.
   // A follower of version 0.1.0 would still wait for them after an election has dropped them.
   const mayWait = state.memberships.effective.clusterVersion >= SECOND_LEVEL;
-  if (isConfirmed && (mayWait || index === readable)) answerRead(state, origin, index);
-  else if (role.reads.count >= state.options.pendingReadsMax) answerRead(state, origin, undefined);
+  if (isConfirmed && (mayWait || index === readable)) serveRead(state, origin, index);
+  else if (role.reads.count >= state.options.pendingReadsMax) serveRead(state, origin, undefined);
   else role.reads.add({ origin, index });
 }
 
@@ -84,18 +84,18 @@ function readableIndex({ log }: RaftState, { noopIndex }: LeaderRole): LogIndex 
 }
 
 /** Call this when a round is confirmed or the commit index has increased. */
-export function answerConfirmedReads(state: RaftState, role: LeaderRole): void {
+export function resolveConfirmedReads(state: RaftState, role: LeaderRole): void {
   const { reads, rounds } = role;
   for (const { origin, index } of reads.takeReady(rounds.confirmed, readableIndex(state, role))) {
-    answerRead(state, origin, index);
+    serveRead(state, origin, index);
   }
 }
 
 export function failPendingReads(state: RaftState, role: LeaderRole): void {
-  for (const { origin } of role.reads.takeAll()) answerRead(state, origin, undefined);
+  for (const { origin } of role.reads.takeAll()) serveRead(state, origin, undefined);
 }
 
-function answerRead(state: RaftState, origin: ReadOrigin, index: LogIndex | undefined): void {
+function serveRead(state: RaftState, origin: ReadOrigin, index: LogIndex | undefined): void {
   if (origin.kind === "local") {
     const { token } = origin;
     state.outbox.outcomes.push(

@@ -13,7 +13,7 @@ import {
 } from "./leader/responses.ts";
 import { malformedReason } from "./malformed.ts";
 import { leaderAlive, type RaftState } from "./raft-state.ts";
-import { onReadIndexResponse, refuseReadIndex } from "./read-index.ts";
+import { onReadIndexResponse, rejectReadIndex } from "./read-index.ts";
 import type { Message } from "./types/message.ts";
 
 /** Checks a peer's message, compares terms, then dispatches it. */
@@ -32,7 +32,7 @@ export function onMessage(state: RaftState, message: Message): void {
     adoptTerm(state, message.term);
     becomeFollower(state, undefined, "received a higher term");
   } else if (message.term < state.term) {
-    answerStaleMessage(state, message);
+    respondToStaleMessage(state, message);
     return;
   }
   deliver(state, message);
@@ -52,16 +52,16 @@ function ignoresCandidate(state: RaftState, message: Message): boolean {
  * Replies to stale requests so that their sender steps down; drops other stale messages
  * (docs/design/raft.md G8).
  */
-function answerStaleMessage(state: RaftState, message: Message): void {
-  const answer = { from: state.id, to: message.from, term: state.term };
+function respondToStaleMessage(state: RaftState, message: Message): void {
+  const response = { from: state.id, to: message.from, term: state.term };
   switch (message.kind) {
     case "append-request":
     case "heartbeat-request":
     case "snapshot-offer":
-      state.outbox.hold({ kind: "heartbeat-response", ...answer, epoch: 0, round: 0 });
+      state.outbox.hold({ kind: "heartbeat-response", ...response, epoch: 0, round: 0 });
       return;
     case "vote-request":
-      state.outbox.hold({ kind: "vote-response", ...answer, granted: false });
+      state.outbox.hold({ kind: "vote-response", ...response, granted: false });
       return;
     default:
       return;
@@ -92,7 +92,7 @@ function deliver(state: RaftState, message: Message): void {
       return role.kind === "leader" ? onHeartbeatResponse(state, role, message) : undefined;
     case "read-index-request":
       if (role.kind === "leader") return onReadIndexRequest(state, role, message);
-      return refuseReadIndex(state, message);
+      return rejectReadIndex(state, message);
     case "read-index-response":
       return onReadIndexResponse(state, message);
     case "timeout-now":

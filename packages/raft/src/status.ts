@@ -10,7 +10,7 @@ export interface PeerStatus {
   readonly state: "probe" | "replicate" | "snapshot";
   readonly match: LogIndex;
   readonly next: LogIndex;
-  /** Whether the peer has answered within the last election timeout. */
+  /** Whether the peer has responded within the last election timeout. */
   readonly isLive: boolean;
   /** Whether its snapshot will soon slow the clients, or makes the log exceed `retainBytesMax`. */
   readonly isSnapshotUrgent: boolean;
@@ -35,7 +35,7 @@ export interface RaftStatus {
   readonly membership: Membership;
   /** Log index of the membership in force. */
   readonly membershipIndex: LogIndex;
-  /** Set while the leader transfers its leadership and refuses proposals. */
+  /** Set while the leader transfers its leadership and rejects proposals. */
   readonly transferringTo: MemberId | undefined;
   /** Empty unless this member leads. */
   readonly peers: readonly PeerStatus[];

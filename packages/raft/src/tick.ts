@@ -29,8 +29,8 @@ function tickLeader(state: RaftState, role: LeaderRole): void {
 }
 
 /**
- * No quorum has answered for an election timeout (docs/design/raft.md F02). A sole voter is its own
- * quorum, even after a pause.
+ * No quorum has responded for an election timeout (docs/design/raft.md F02). A sole voter is its
+ * own quorum, even after a pause.
  */
 function hasLostContact({ now, options, memberships, id }: RaftState, role: LeaderRole): boolean {
   const silentFor = now - role.rounds.contactAt;

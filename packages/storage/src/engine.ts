@@ -55,7 +55,7 @@ export interface Engine extends EngineReads {
    * values from where the previous call stopped. After each step, awaits `pace` with the number of
    * bytes read. Absent if the engine has no checksums.
    *
-   * @throws {StateDamagedError}
+   * @throws {StateCorruptError}
    */
   verify?(pace: (bytes: number) => Promise<void>): Promise<void>;
   /**

@@ -7,7 +7,7 @@ export {
 export { WrongDirectoryError } from "./directory/directory-format.ts";
 export { DirectoryInUseError, lockDirectory } from "./directory/directory-lock.ts";
 export { DirectoryStorage } from "./directory/directory-storage.ts";
-export { replaceDamagedStore } from "./directory/replace-damaged-store.ts";
+export { replaceCorruptStore } from "./directory/replace-corrupt-store.ts";
 export { StoreDisk } from "./directory/store-disk.ts";
 export { type NodePlace, newStoreId, type Rebuild } from "./directory/store-identity.ts";
 export {
@@ -60,7 +60,7 @@ export { StateDirectories } from "./snapshot/state-directories.ts";
 export {
   DirectoryLockedError,
   DiskFullError,
-  StateDamagedError,
+  StateCorruptError,
   StateFailedError,
   spaceLimitOf,
   TooManyViewsError,
@@ -70,7 +70,7 @@ export { ValueEngine } from "./values/value-engine.ts";
 export { VALUE_LIMITS, type ValueLimits } from "./values/value-options.ts";
 export {
   LogCompactedError,
-  LogDamagedError,
+  LogCorruptError,
   LogFailedError,
   LogLostError,
   LogVersionError,

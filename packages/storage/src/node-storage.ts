@@ -1,6 +1,6 @@
 import type { GroupId, Logger } from "@holdfast/base";
 import type { DataDirectory } from "./directory/data-directory.ts";
-import type { StoreDamage } from "./directory/replace-damaged-store.ts";
+import type { StoreCorruption } from "./directory/replace-corrupt-store.ts";
 import type { DiskSpaceMonitor } from "./disk-space/disk-space-monitor.ts";
 import type { Engine } from "./engine.ts";
 import type { Files } from "./files.ts";
@@ -15,18 +15,18 @@ export interface NodeStorage {
   readonly files: Files;
   /** The free space, if the storage has a limit. */
   readonly space?: Pick<DiskSpaceMonitor, "status">;
-  /** Whether other processes are kept out. False while the identity is damaged. */
+  /** Whether other processes are kept out. False while the identity is corrupted. */
   readonly isLocked: boolean;
   /**
    * Returns the identity of the store of `default`.
    *
-   * @throws DamagedStoreError
+   * @throws CorruptStoreError
    */
   identity(): DefaultIdentity;
   /** Opens the log of a store. `directory` is one of {@link files}, and `""` for `default`. */
   openStore(directory: string, logger: Logger): Promise<ReplicaDisk>;
   /** Sets the closed store of `default` aside, and gives the node a new identity (decision 21). */
-  replaceDefault(damage: StoreDamage): Promise<void>;
+  replaceDefault(corruption: StoreCorruption): Promise<void>;
   /** Requires that all stores are closed. */
   close(): Promise<void>;
 }

@@ -1,4 +1,4 @@
-import { DamagedStoreError, HoldfastError, messageOf } from "@holdfast/base";
+import { CorruptStoreError, HoldfastError, messageOf } from "@holdfast/base";
 
 /** Another process has opened this store. */
 export class DirectoryLockedError extends HoldfastError {
@@ -13,13 +13,13 @@ export class DirectoryLockedError extends HoldfastError {
   }
 }
 
-/** LevelDB's files or the value files are damaged. The member must be rebuilt from the others. */
-export class StateDamagedError extends DamagedStoreError {
+/** LevelDB's files or the value files are corrupted. The member must be rebuilt from the others. */
+export class StateCorruptError extends CorruptStoreError {
   readonly code = "STATE_DAMAGED";
   readonly outcome = "not-applied";
 
   constructor(directory: string, options: { readonly cause: unknown }) {
-    super(`${directory} has damaged files: ${innermostMessage(options.cause)}`, options);
+    super(`${directory} has corrupted files: ${innermostMessage(options.cause)}`, options);
   }
 }
 
@@ -44,11 +44,11 @@ export class DiskFullError extends HoldfastError {
 }
 
 const EXPLANATIONS: Readonly<Record<SpaceLimit, (what: string) => string>> = {
-  disk: (what) => `no space is left on the disk to write ${what}: free disk space`,
+  disk: (what) => `no space left on device to write ${what}: free disk space`,
   quota: (what) =>
     `the disk quota is exhausted, so ${what} cannot be written: free disk space or raise the quota`,
   "file-size": (what) =>
-    `${what} would exceed the limit on the size of a file: raise it (ulimit -f, or prlimit while the node runs)`,
+    `${what} would exceed the file size limit: raise it (ulimit -f, or prlimit while the node runs)`,
 };
 
 /** The view was closed by the store, for the reason in the message. Earlier reads were correct. */
@@ -58,7 +58,7 @@ export class ViewExpiredError extends HoldfastError {
   override readonly retryable = true;
 
   constructor(why: string) {
-    super(`the view of the state has expired (${why}): read again in smaller parts`);
+    super(`the read view has expired (${why}): retry with smaller reads`);
   }
 }
 
@@ -69,7 +69,7 @@ export class TooManyViewsError extends HoldfastError {
   override readonly retryable = true;
 
   constructor(viewsMax: number) {
-    super(`there are already ${viewsMax} running reads, the maximum (viewsMax): retry later`);
+    super(`${viewsMax} reads are already in flight, which is the maximum (viewsMax): retry later`);
   }
 }
 

@@ -11,10 +11,10 @@ import {
 } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type ClusterId, damageIn, SeededRandom, silentLogger } from "@holdfast/base";
+import { type ClusterId, corruptionIn, SeededRandom, silentLogger } from "@holdfast/base";
 import { expect, onTestFinished, test } from "vitest";
 import { DataDirectory } from "../src/directory/data-directory.ts";
-import { replaceDamagedStore } from "../src/directory/replace-damaged-store.ts";
+import { replaceCorruptStore } from "../src/directory/replace-corrupt-store.ts";
 import type { NodePlace } from "../src/directory/store-identity.ts";
 
 const random = new SeededRandom(1);
@@ -27,12 +27,12 @@ async function freshPlace(): Promise<NodePlace> {
 
 async function refusal(place: NodePlace): Promise<unknown> {
   return DataDirectory.open(place, random).then(
-    () => "it was not refused",
+    () => "it was not rejected",
     (failure: unknown) => failure,
   );
 }
 
-test("the directory of another cluster or node is refused", async () => {
+test("the directory of another cluster or node is rejected", async () => {
   const place = await freshPlace();
   await (await DataDirectory.open(place, random)).close();
 
@@ -68,7 +68,7 @@ test("nodes that start at the same time can create the same parent directories",
   }
 });
 
-test("a directory that cannot be created is refused with its path and the reason", async () => {
+test("a directory that cannot be created is rejected with its path and the reason", async () => {
   const { path, ...names } = await freshPlace();
   const root = join(path, "..");
   await mkdir(root);
@@ -101,9 +101,9 @@ async function liveStore(place: NodePlace): Promise<string> {
 }
 
 const replaceStore = (place: NodePlace, isIntact = false) =>
-  replaceDamagedStore(place, { why: "rot", committed: 9, isIntact }, random, silentLogger);
+  replaceCorruptStore(place, { why: "rot", committed: 9, isIntact }, random, silentLogger);
 
-test("a damaged store is replaced by one with a new identity, and kept until that one votes", async () => {
+test("a corrupted store is replaced by one with a new identity, and kept until that one votes", async () => {
   const place = await freshPlace();
   const former = await liveStore(place);
 
@@ -122,7 +122,7 @@ test("a damaged store is replaced by one with a new identity, and kept until tha
   await later.close();
 });
 
-test("a store that is damaged during a rebuild does not replace the first damaged store", async () => {
+test("a store that is corrupted during a rebuild does not replace the first corrupted store", async () => {
   const place = await freshPlace();
   await liveStore(place);
   await replaceStore(place);
@@ -164,11 +164,11 @@ test("without space for two stores, the node keeps one that may be the last copy
   expect((await stat(join(place.path, "damaged", "wal", "1"))).size).toBe(2 * bavail * bsize);
 });
 
-test("a store without an identity is damaged and can be replaced", async () => {
+test("a store without an identity is corrupted and can be replaced", async () => {
   const place = await freshPlace();
   await liveStore(place);
   await rm(join(place.path, "store"), { recursive: true });
-  expect(damageIn(await refusal(place))).toMatchObject({ code: "IDENTITY_LOST" });
+  expect(corruptionIn(await refusal(place))).toMatchObject({ code: "IDENTITY_LOST" });
 
   await replaceStore(place);
 

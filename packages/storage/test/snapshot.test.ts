@@ -78,7 +78,7 @@ test("a large chunk is decoded in as many iterations as it was read in", async (
   expect(turns).toBe(1_000 / LIMITS.readBytes - 1);
 });
 
-test("an empty chunk before the last one is refused", async () => {
+test("an empty chunk before the last one is rejected", async () => {
   const staged = new StagedState({ eventLoop, engine: new MemoryEngine(), limits: LIMITS });
   const empty = { sequence: 0, bytes: new Uint8Array(0), crc: 0, end: undefined };
 
@@ -102,7 +102,7 @@ test("a changed byte is detected at its chunk", async () => {
       bytes[place] = (bytes[place] ?? 0) ^ 0x10;
 
       await expect(stage(chunks.with(at, { ...chunk, bytes }))).rejects.toThrow(
-        `the checksum of chunk ${at} is wrong`,
+        `checksum mismatch in chunk ${at}`,
       );
     }
   }
@@ -133,7 +133,7 @@ test("wrong totals are detected, and the state is not complete", async () => {
   await expect(stage(tooLong)).rejects.toThrow(`it ends after ${bytes} bytes of ${bytes + 1}`);
 });
 
-test("a refused chunk may be sent again", async () => {
+test("a rejected chunk may be sent again", async () => {
   const chunks = await chunksOf(someRows(20));
   const staged = new StagedState({ eventLoop, engine: new MemoryEngine(), limits: LIMITS });
 
@@ -159,7 +159,7 @@ test("received rows are written batch by batch, not only at the end", async () =
   expect(unwritten * 40).toBeLessThan(LIMITS.batchBytes * 2);
 });
 
-test("a stream with an enormous row length is refused before memory is allocated", async () => {
+test("a stream with an enormous row length is rejected before memory is allocated", async () => {
   const bytes = new Uint8Array(64).fill(255);
   const chunk = { sequence: 0, bytes, crc: crc32c(bytes), end: undefined };
 

@@ -3,14 +3,14 @@ import { NO_MEMBERSHIP } from "@holdfast/raft";
 import type { PeerIdentity } from "@holdfast/replica";
 import { describe, expect, test } from "vitest";
 import { newIdentity } from "../test/conformance/peer-cluster.ts";
-import { type ExpectedPeer, refusalOfAnswer, refusalOfCaller } from "./handshake.ts";
+import { type ExpectedPeer, rejectionOfCaller, rejectionOfResponse } from "./handshake.ts";
 
 test("a node that reaches itself does not report a copied data directory", () => {
   const own = newIdentity(1, 1);
   const copy = { ...own, bootId: newIdentity(1, 2).bootId };
 
-  expect(refusalOfCaller(own, own)).toContain("has reached itself");
-  expect(refusalOfCaller(own, copy)).toContain("two nodes use copies of one data directory");
+  expect(rejectionOfCaller(own, own)).toContain("has reached itself");
+  expect(rejectionOfCaller(own, copy)).toContain("two nodes use copies of one data directory");
 });
 
 describe("a node that responds with another store than expected", () => {
@@ -20,13 +20,13 @@ describe("a node that responds with another store than expected", () => {
   const other = { ...former, memberId: 9 as MemberId, storeId: newIdentity(9, 9).storeId };
 
   test("has a new data directory if it has the expected name", () => {
-    expect(refusalOfAnswer(own, expected(former), other)).toBe(
+    expect(rejectionOfResponse(own, expected(former), other)).toBe(
       "node n2 has a new data directory, so it is no longer the same member",
     );
   });
 
   test("is named if it is another node", () => {
-    expect(refusalOfAnswer(own, expected(former), { ...other, name: "n9" })).toBe(
+    expect(rejectionOfResponse(own, expected(former), { ...other, name: "n9" })).toBe(
       "node n9 responded at this address instead of n2",
     );
   });
@@ -38,19 +38,19 @@ describe("a member whose build cannot read the cluster version", () => {
 
   test("both sides refuse the connection", () => {
     const older = memberIdentity(2, { readsLevel: 1, clusterVersion: 1 });
-    const refusal = `node n2: this build supports cluster versions up to 1, but the cluster uses ${VERSION}`;
+    const rejection = `node n2: this build supports cluster versions up to 1, but the cluster uses ${VERSION}`;
 
-    expect(refusalOfCaller(newer, older)).toContain(refusal);
-    expect(refusalOfCaller(older, newer)).toContain(refusal);
-    expect(refusalOfAnswer(newer, expected(older), older)).toContain(refusal);
-    expect(refusalOfAnswer(older, expected(newer), newer)).toContain(refusal);
+    expect(rejectionOfCaller(newer, older)).toContain(rejection);
+    expect(rejectionOfCaller(older, newer)).toContain(rejection);
+    expect(rejectionOfResponse(newer, expected(older), older)).toContain(rejection);
+    expect(rejectionOfResponse(older, expected(newer), newer)).toContain(rejection);
   });
 
   test("is accepted again with a newer build", () => {
     const upgraded = memberIdentity(2, { readsLevel: VERSION, clusterVersion: 1 });
 
-    expect(refusalOfCaller(newer, upgraded)).toBeUndefined();
-    expect(refusalOfAnswer(newer, expected(upgraded), upgraded)).toBeUndefined();
+    expect(rejectionOfCaller(newer, upgraded)).toBeUndefined();
+    expect(rejectionOfResponse(newer, expected(upgraded), upgraded)).toBeUndefined();
   });
 });
 

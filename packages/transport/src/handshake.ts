@@ -18,9 +18,9 @@ export interface ExpectedPeer {
  * The caller need not be in this node's membership if this node is in the caller's. It may be a
  * leader that was added while this node was away, and only its messages contain the new membership
  * (Raft, section 6). A removed member that does not know of its removal is accepted too, but its
- * vote requests are refused.
+ * vote requests are rejected.
  */
-export function refusalOfCaller(own: PeerIdentity, caller: PeerIdentity): string | undefined {
+export function rejectionOfCaller(own: PeerIdentity, caller: PeerIdentity): string | undefined {
   if (caller.storeId === own.storeId) {
     return ownStoreReason(own, caller);
   }
@@ -43,7 +43,7 @@ export function refusalOfCaller(own: PeerIdentity, caller: PeerIdentity): string
     return `member ${hexId(caller.memberId)} (${caller.name}) is not in the membership of node ${own.name}`;
   }
   if (profile.storeId !== caller.storeId) {
-    return `node ${caller.name} has another data directory than when it became a member`;
+    return `node ${caller.name} has a different data directory than when it became a member`;
   }
   return undefined;
 }
@@ -99,7 +99,7 @@ export const UNKNOWN_PEERS_MAX = 16;
  * Whether the sender expects a response. Then this node must connect to the sender, even if its
  * membership is too old to contain it.
  */
-export function wantsAnswer(peerMessage: PeerMessage): boolean {
+export function wantsResponse(peerMessage: PeerMessage): boolean {
   if (peerMessage.kind !== "raft") return false;
   const { kind } = peerMessage.message;
   return kind.endsWith("-request") || kind === "snapshot-offer";
@@ -113,8 +113,8 @@ export interface SnapshotCaller {
   readonly to: MemberId;
 }
 
-/** Why a node refuses a snapshot request; `undefined` if it accepts it. */
-export function refusalOfSnapshot(own: PeerIdentity, caller: SnapshotCaller): string | undefined {
+/** Why a node rejects a snapshot request; `undefined` if it accepts it. */
+export function rejectionOfSnapshot(own: PeerIdentity, caller: SnapshotCaller): string | undefined {
   if (own.clusterId === undefined || own.memberId === undefined) {
     return `node ${own.name} is uninitialized: it has no snapshot`;
   }
@@ -132,24 +132,24 @@ export function refusalOfSnapshot(own: PeerIdentity, caller: SnapshotCaller): st
 }
 
 /** Why a node sends no messages to the peer that it has dialled; `undefined` if it does. */
-export function refusalOfAnswer(
+export function rejectionOfResponse(
   own: PeerIdentity,
   expected: ExpectedPeer,
-  answer: PeerIdentity,
+  response: PeerIdentity,
 ): string | undefined {
-  if (answer.clusterId === undefined || answer.memberId === undefined) {
-    return `node ${answer.name} is uninitialized`;
+  if (response.clusterId === undefined || response.memberId === undefined) {
+    return `node ${response.name} is uninitialized`;
   }
-  if (answer.clusterId !== own.clusterId) {
-    return `node ${answer.name} belongs to cluster ${hexId(answer.clusterId)}, this one to ${own.clusterId === undefined ? "none yet" : hexId(own.clusterId)}`;
+  if (response.clusterId !== own.clusterId) {
+    return `node ${response.name} belongs to cluster ${hexId(response.clusterId)}, this one to ${own.clusterId === undefined ? "none yet" : hexId(own.clusterId)}`;
   }
-  if (answer.memberId !== expected.id || answer.storeId !== expected.storeId) {
-    return answer.name === expected.name
-      ? `node ${answer.name} has a new data directory, so it is no longer the same member`
-      : `node ${answer.name} responded at this address instead of ${expected.name || `member ${hexId(expected.id)}`}`;
+  if (response.memberId !== expected.id || response.storeId !== expected.storeId) {
+    return response.name === expected.name
+      ? `node ${response.name} has a new data directory, so it is no longer the same member`
+      : `node ${response.name} responded at this address instead of ${expected.name || `member ${hexId(expected.id)}`}`;
   }
-  if (answer.generation !== own.generation) return otherGeneration(answer);
-  return versionProblem(own, answer) ?? versionProblem(answer, own);
+  if (response.generation !== own.generation) return otherGeneration(response);
+  return versionProblem(own, response) ?? versionProblem(response, own);
 }
 
 function otherGeneration({ name }: PeerIdentity): string {

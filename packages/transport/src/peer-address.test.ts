@@ -11,7 +11,7 @@ test.each([
 });
 
 test.each(["", "2380", "host", "host:", "host:65536", "::1:2380", "http://host:1", "a b:1"])(
-  '"%s" is refused with the expected format',
+  '"%s" is rejected with the expected format',
   (address) => {
     expect(() => parsePeerAddress(address)).toThrow(PeerAddressError);
     expect(() => parsePeerAddress(address)).toThrow(/must be host:port/);

@@ -42,7 +42,7 @@ test("the encoding of format 1 never changes", () => {
       "9201", // raft
       "9609cd03e8cd07d0030405", // heartbeat response: from, to, term, epoch, round
       "9302cd03e8c403010203", // forward: from, batch
-      // refused: from, session, sequence, reason
+      // rejected: from, session, sequence, reason
       "9503cd03e8c410000102030405060708090a0b0c0d0e0f0900",
       "9503cd03e8c410000102030405060708090a0b0c0d0e0fcd012c01",
     ].join(""),
@@ -70,7 +70,7 @@ test("the encoding of disk space messages never changes", () => {
   expect(toHex(bytes)).toBe(
     [
       "01920193",
-      // refused: no space
+      // rejected: no space
       "9503cd03e8c410000102030405060708090a0b0c0d0e0f0902",
       "9306cd03e8c3", // disk space: from, whether there is enough
       "9306cd03e8c2",
@@ -160,7 +160,7 @@ describe("an invalid frame is rejected with a reason", () => {
     { what: "a number instead of an array", bytes: Uint8Array.of(1, 7), reason: /not an array/ },
     { what: "another group", bytes: body([2, []]), reason: /group 2/ },
     { what: "an unknown kind", bytes: body([1, [[99, 1]]]), reason: /kind 99/ },
-    { what: "a negative kind", bytes: body([1, [[-1, 1]]]), reason: /whole number/ },
+    { what: "a negative kind", bytes: body([1, [[-1, 1]]]), reason: /integer/ },
     { what: "a missing field", bytes: body([1, [[2, 5]]]), reason: /fields/ },
     { what: "text instead of bytes", bytes: body([1, [[2, 5, "x"]]]), reason: /byte string/ },
     { what: "an invalid member id", bytes: body([1, [[2, 0, session]]]), reason: /member id/ },
@@ -182,8 +182,8 @@ describe("an invalid frame is rejected with a reason", () => {
         if (versioned) bytes[0] = 1;
         try {
           decodePeerFrame(bytes);
-        } catch (failure) {
-          expect(failure).toBeInstanceOf(MalformedPeerDataError);
+        } catch (error) {
+          expect(error).toBeInstanceOf(MalformedPeerDataError);
         }
       }),
       { numRuns: 2_000 },
@@ -215,8 +215,8 @@ describe("an invalid frame is rejected with a reason", () => {
         bytes[at] = flipped;
         try {
           decodePeerFrame(bytes);
-        } catch (failure) {
-          expect(failure).toBeInstanceOf(MalformedPeerDataError);
+        } catch (error) {
+          expect(error).toBeInstanceOf(MalformedPeerDataError);
         }
       }
     }

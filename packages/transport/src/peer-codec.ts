@@ -1,6 +1,6 @@
 import { type ClusterId, FIRST_GROUP, type GroupId, type Outcome } from "@holdfast/base";
 import { ENTRY_OVERHEAD_BYTES, entryBytes } from "@holdfast/raft";
-import type { ForwardRefusal, PeerMessage, RequestFailure } from "@holdfast/replica";
+import type { ForwardRejection, PeerMessage, RequestFailure } from "@holdfast/replica";
 import { packPeerData, packPeerDataInParts, unpackPeerData } from "./codec/peer-data.ts";
 import {
   bytesAt,
@@ -30,7 +30,7 @@ const KEYSPACE = 8;
 /** The maximum length of the id of a request. The receiver keeps the id and sends it back. */
 const REQUEST_ID_LENGTH_MAX = 64;
 
-const REASONS: readonly ForwardRefusal[] = ["not-leader", "overloaded", "no-space"];
+const REASONS: readonly ForwardRejection[] = ["not-leader", "overloaded", "no-space"];
 const OUTCOMES: readonly Outcome[] = ["not-applied", "applied", "unknown"];
 
 /** A received frame: messages that the sender has sent together. */
@@ -160,7 +160,7 @@ function messageOfFields(value: unknown): PeerMessage {
       return { kind: "forward", from, batch: bytesAt(fields, 2, "forward") };
     }
     case FORWARD_REFUSED:
-      return forwardRefused(exactFields(value, 5, "forward-refused"));
+      return forwardRejected(exactFields(value, 5, "forward-refused"));
     case KEYSPACE:
       return keyspaceMessage(exactFields(value, 5, "keyspace"));
     case REQUEST:
@@ -246,7 +246,7 @@ function failureOf(fields: readonly unknown[]): RequestFailure {
   };
 }
 
-function forwardRefused(fields: readonly unknown[]): PeerMessage {
+function forwardRejected(fields: readonly unknown[]): PeerMessage {
   const reason = REASONS[countAt(fields, 4, "forward-refused")];
   if (reason === undefined) {
     throw new MalformedPeerDataError("forward-refused: unknown reason");

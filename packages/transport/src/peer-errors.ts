@@ -19,7 +19,7 @@ export class PeerAddressError extends HoldfastError {
   readonly outcome = "not-applied";
 }
 
-/** A peer did not answer, or not with a valid identity. */
+/** A peer did not respond, or not with a valid identity. */
 export class PeerSilentError extends HoldfastError {
   readonly code = "PEER_SILENT";
   readonly outcome = "not-applied";

@@ -52,7 +52,7 @@ export interface PeerLimits {
    */
   readonly handshakeTimeoutMs: number;
   /**
-   * A TCP dial without an answer is given up after this time, in ms.
+   * A TCP dial without a response is given up after this time, in ms.
    *
    * @default 1000
    */
@@ -91,7 +91,7 @@ export interface PeerLimits {
    */
   readonly pingMs: number;
   /**
-   * A connection is closed if a ping is not answered for this long, in ms. The peer's process does
+   * A connection is closed if a ping is not responded for this long, in ms. The peer's process does
    * not count as ended.
    *
    * @default 1500

@@ -91,7 +91,7 @@ test("the peer notices the end of a blocked connection only when the fault ends"
   await ended;
 });
 
-test("the first request of a blocked member is refused, and its connection ends with the fault", async () => {
+test("the first request of a blocked member is rejected, and its connection ends with the fault", async () => {
   const { faults, open } = await fixture();
   const [caller, accepted] = await open();
   const socket = faults.accept(accepted);

@@ -61,13 +61,13 @@ test("the data of a frame follows its version", () => {
   expect(unpackPeerData(frame, 1)).toEqual([1, "two"]);
 });
 
-test("a node refuses data that ends too early, at any position", () => {
+test("a node rejects data that ends too early, at any position", () => {
   fc.assert(
     fc.property(fields, fc.nat(), (value, cut) => {
       const bytes = packPeerData(value);
       const start = bytes.subarray(0, cut % bytes.length);
       expect(() => unpackPeerData(start)).toThrow(
-        `at byte ${start.length}: the bytes end too early`,
+        `at byte ${start.length}: unexpected end of input`,
       );
     }),
   );
@@ -81,7 +81,7 @@ test.each([
   { bytes: Uint8Array.of(0x90, 1, 2), reason: "at byte 1: 2 bytes too many" },
   { bytes: packPeerData([{ a: nested(15) }]), reason: "at byte 19: nested deeper than 16 arrays" },
   { bytes: packPeerData(nested(17)), reason: "at byte 17: nested deeper than 16 arrays" },
-])("a node refuses data with the reason: $reason", ({ bytes, reason }) => {
+])("a node rejects data with the reason: $reason", ({ bytes, reason }) => {
   expect(() => unpackPeerData(bytes)).toThrow(MalformedPeerDataError);
   expect(() => unpackPeerData(bytes)).toThrow(`peer data cannot be read: ${reason}`);
 });

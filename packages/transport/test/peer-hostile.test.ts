@@ -10,8 +10,8 @@ import { A, APPEND_REQUEST, B, MEMBERSHIP, MESSAGES } from "./peer-examples.ts";
 function refusesOrReads(decode: () => unknown): void {
   try {
     decode();
-  } catch (failure) {
-    expect(failure).toBeInstanceOf(MalformedPeerDataError);
+  } catch (error) {
+    expect(error).toBeInstanceOf(MalformedPeerDataError);
   }
 }
 
@@ -71,7 +71,7 @@ describe("rejects hostile peer data without a crash", () => {
   });
 });
 
-describe("rejects a number that is not a whole number from 0 to 2^53 - 1", () => {
+describe("rejects a number that is not an integer from 0 to 2^53 - 1", () => {
   test.each([-1, 0.5, 2 ** 53, Number.NaN, "5", 5n, undefined, true])("%s as a term", (term) => {
     expect(() => decodeMessage([12, A, B, term])).toThrow(MalformedPeerDataError);
   });

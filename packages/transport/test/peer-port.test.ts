@@ -55,7 +55,7 @@ test.each<{
   {
     who: "a member with another store",
     changeIdentity: (wire) => ({ ...wire, store_id: OTHER_STORE }),
-    reason: /^node n2 has another data directory than when it became a member$/,
+    reason: /^node n2 has a different data directory than when it became a member$/,
   },
   {
     who: "an uninitialized node",
@@ -73,7 +73,7 @@ test.each<{
     reason: /member id/,
   },
 ])(
-  "$who is refused with FAILED_PRECONDITION and the reason",
+  "$who is rejected with FAILED_PRECONDITION and the reason",
   async ({ changeIdentity, reason }) => {
     const { a, b } = await pair();
     const stream = dial(a);
@@ -86,7 +86,7 @@ test.each<{
   },
 );
 
-test("an uninitialized node refuses messages with a reason", async () => {
+test("an uninitialized node rejects messages with a reason", async () => {
   const cluster = clusterOf();
   const joining = await cluster.start(4);
   const { b } = await pair();
@@ -99,7 +99,7 @@ test("an uninitialized node refuses messages with a reason", async () => {
   expect(end.details).toMatch(/n4 is uninitialized/);
 });
 
-test("a refusal is logged as a sentence, without the status of gRPC", async () => {
+test("a rejection is logged as a sentence, without the status of gRPC", async () => {
   const { identity, address } = await clusterOf().start(4);
   const { b } = await pair();
   const lines: LogLine[] = [];
@@ -110,7 +110,7 @@ test("a refusal is logged as a sentence, without the status of gRPC", async () =
   ]);
 
   const reasons = () => lines.map(({ fields }) => String(fields["reason"]));
-  await until(() => reasons().some((each) => each.includes("n4 is")), "the refusal is logged");
+  await until(() => reasons().some((each) => each.includes("n4 is")), "the rejection is logged");
   expect(reasons()).toContainEqual(expect.stringContaining(`${address}: node n4 is uninitialized`));
 });
 
@@ -135,7 +135,7 @@ test.each<{
   await talks(b, a);
 });
 
-test("a stream with messages before an identity is refused", async () => {
+test("a stream with messages before an identity is rejected", async () => {
   const { a, b } = await pair();
   const stream = dial(a);
 
@@ -247,10 +247,10 @@ test("a preface may arrive byte by byte", async () => {
     socket.write(Buffer.of(byte));
     await new Promise((resolve) => setImmediate(resolve));
   }
-  const [answer] = (await once(socket, "data")) as [Buffer];
+  const [response] = (await once(socket, "data")) as [Buffer];
 
   // The server's SETTINGS frame.
-  expect(answer[3]).toBe(4);
+  expect(response[3]).toBe(4);
 });
 
 test("the error for a port in use names the address", async () => {
@@ -263,7 +263,7 @@ test("the error for a port in use names the address", async () => {
   expect(String(failure)).toContain(a.address);
 });
 
-test("the address of another host is refused", async () => {
+test("the address of another host is rejected", async () => {
   const { a } = await pair();
 
   const failure = await networkOf(a.identity, [])

@@ -52,7 +52,7 @@ test.each([
   const socket = connect({ ...options, host: HOST, port, rejectUnauthorized: false });
 
   expect(await answerTo(socket)).toBe("");
-  expect(lines).toMatchObject([{ level: "warn", message: "connections refused" }]);
+  expect(lines).toMatchObject([{ level: "warn", message: "connections rejected" }]);
 });
 
 test("the peer port sends no protocol data on a connection without TLS", async () => {

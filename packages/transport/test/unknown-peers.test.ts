@@ -34,5 +34,5 @@ test("an unknown member is answered as long as one of its streams is open", asyn
 
   called.network.send(caller.id, [{ kind: "disk-space", from: called.id, hasSpace: true }]);
 
-  await until(() => caller.recorded.length > before, "the answer arrives");
+  await until(() => caller.recorded.length > before, "the response arrives");
 });

@@ -37,7 +37,7 @@ async function clusterOf(members: EtcdMembers, enter: readonly string[] = []) {
 }
 
 describe.each(STORES)("%s", (store) => {
-  test("a name without an answer from DNS does not take the quorum", async (context) => {
+  test("a name without a response from DNS does not take the quorum", async (context) => {
     requireTool("tmpfs", context);
     const members = await EtcdMembers.open(store);
     const { dropped, enter } = await startDnsServer(members.path);
@@ -105,7 +105,7 @@ describe.each(STORES)("%s", (store) => {
     expect([...new Set(failures)], `${failures.length} of 3,000 puts`).toEqual([]);
   });
 
-  test("the peer port refuses a certificate of its CA for a foreign address", async () => {
+  test("the peer port rejects a certificate of its CA for a foreign address", async () => {
     const [members, [client, peer]] = [await EtcdMembers.open(store), await freePorts(2)];
     await members.issue("own");
     await ready(

@@ -2,7 +2,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { silentLogger } from "@holdfast/base";
 import { createRevocationList } from "@holdfast/certificates/create";
-import { replaceDamagedStore } from "@holdfast/storage";
+import { replaceCorruptStore } from "@holdfast/storage";
 import { eventually, freePorts } from "@holdfast/testkit";
 import { Etcd3 } from "etcd3";
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
@@ -120,8 +120,8 @@ test("a member whose store is being rebuilt cannot force a cluster", {
   await ready(first);
   await first[Symbol.asyncDispose]();
   const place = { path: join(members.path, "default.etcd"), name: "default", cluster: "etcd" };
-  const damage = { why: "a test", committed: 1, isIntact: false };
-  await replaceDamagedStore(place, damage, { uint32: () => 7 }, silentLogger);
+  const corruption = { why: "a test", committed: 1, isIntact: false };
+  await replaceCorruptStore(place, corruption, { uint32: () => 7 }, silentLogger);
 
   const forced = members.start(`${flags} --force-new-cluster`);
 
@@ -174,7 +174,7 @@ test("members of an existing cluster never form a new one", { tags: "release" },
   await logged(start("a"), "no member of the existing cluster responds");
 });
 
-test("members find each other through a discovery service, and a further one is refused", {
+test("members find each other through a discovery service, and a further one is rejected", {
   tags: "release",
 }, async () => {
   const [members, at] = [await EtcdMembers.open(), await addresses()];

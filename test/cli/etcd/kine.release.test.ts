@@ -80,7 +80,7 @@ test("kube-apiserver keeps its objects in a move from kine, and in a restore by 
   await onKine.create("with-lease", "events");
 
   await using importing = new RunningCommand([...args, "--follow"]);
-  await importing.prints(/copied and compared/, { within });
+  await importing.prints(/copied and verified/, { within });
   const compaction = () => members.etcdctl(`--endpoints ${kine} get compact_rev_key`);
   await expect.poll(compaction, { timeout: within, interval: 1_000 }).not.toBe(await compaction());
   await onKine.create("late");
@@ -123,7 +123,7 @@ test("an import fails if the source counts keys that it does not return", async 
 
   expect(await holdfast(args)).toMatchObject({
     code: 3,
-    stderr: expect.stringContaining("counts 43 keys, but has returned 42"),
+    stderr: expect.stringContaining("reports 43 keys, but returned 42"),
   });
   expect((await holdfast([...args, "--prefix", "/"])).stdout).toContain("compared 41 keys");
 });

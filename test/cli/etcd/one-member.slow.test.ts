@@ -230,7 +230,7 @@ test("with one CA for both ports, the certificate of a client is not that of a p
   expect(await findings()).toContain("can act as a member");
 });
 
-test("the first answers of a member are right, in a new directory and after a crash", {
+test("the first responses of a member are right, in a new directory and after a crash", {
   tags: "release",
 }, async () => {
   const [members, [port]] = [await EtcdMembers.open(), await freePorts(1)];

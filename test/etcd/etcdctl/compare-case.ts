@@ -1,7 +1,7 @@
 import type { MethodDefinition } from "@grpc/grpc-js";
 import { CLIENT_DEFINITION } from "@holdfast/protocol";
 import { eventually } from "@holdfast/testkit";
-import { plainOf } from "../answers/plain-value.ts";
+import { plainOf } from "../responses/plain-value.ts";
 import type { EtcdctlCase } from "./etcdctl-case.ts";
 import { normaliseOutput, type OwnTexts } from "./normalise-output.ts";
 import { type EtcdctlRun, runEtcdctl } from "./run-etcdctl.ts";

@@ -33,7 +33,7 @@ interface Nesting {
  * many of them.
  *
  * If a transaction may delete keys, its puts do not use `ignore_value` and `ignore_lease`, because
- * etcd has no answer to some of them that could be compared.
+ * etcd has no response to some of them that could be compared.
  */
 export function drawTxn(
   random: Random,

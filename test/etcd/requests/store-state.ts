@@ -1,4 +1,4 @@
-import type { WireAnswer, WireRequest } from "../stores/wire-method.ts";
+import type { WireRequest, WireResponse } from "../stores/wire-method.ts";
 
 /** What the generators of requests know about the state of both stores, from etcd's responses. */
 export class StoreState {
@@ -14,7 +14,7 @@ export class StoreState {
   }
 
   /** Updates the revisions from etcd's response. */
-  record({ method, request }: WireRequest, { code, response }: WireAnswer): void {
+  record({ method, request }: WireRequest, { code, response }: WireResponse): void {
     if (code !== "OK") return;
     const { header } = response as { readonly header?: { readonly revision: string } | null };
     const revision = Number(header?.revision ?? 0);

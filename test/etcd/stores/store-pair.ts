@@ -61,9 +61,9 @@ async function startKeyspace(forwarders: number): Promise<Cluster> {
       return health === "healthy" && members.every(({ node }) => !ids.includes(node));
     });
     return cluster;
-  } catch (failure) {
+  } catch (error) {
     await cluster.stop();
-    throw failure;
+    throw error;
   }
 }
 

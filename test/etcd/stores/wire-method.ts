@@ -47,7 +47,7 @@ export interface WireRequest {
 }
 
 /** The result of a call. */
-export interface WireAnswer {
+export interface WireResponse {
   /** The name of the gRPC status code. */
   readonly code: string;
   /** The status message; empty if the code is OK. */

@@ -9,7 +9,7 @@ import {
   status,
 } from "@grpc/grpc-js";
 import { CLIENT_DEFINITION, type EtcdProtocol } from "@holdfast/protocol";
-import { SERVICE_OF, type WireAnswer, type WireRequest } from "./wire-method.ts";
+import { SERVICE_OF, type WireRequest, type WireResponse } from "./wire-method.ts";
 
 const CALL_MS_MAX = 15_000;
 const MESSAGE_BYTES_MAX = 64 * 1024 * 1024;
@@ -38,7 +38,7 @@ export class WireStore {
   }
 
   /** Calls a method on a node, with the token of a user. A failed call resolves with its status. */
-  call({ method, request }: WireRequest, node: number, token = ""): Promise<WireAnswer> {
+  call({ method, request }: WireRequest, node: number, token = ""): Promise<WireResponse> {
     const metadata = new Metadata();
     if (token !== "") metadata.set("token", token);
     if (method === "LeaseKeepAlive") {
@@ -80,7 +80,7 @@ export class WireStore {
       node,
       metadata,
     }: { readonly request: object; readonly node: number; readonly metadata: Metadata },
-  ): Promise<WireAnswer> {
+  ): Promise<WireResponse> {
     const call = this.stream(service, method, node, metadata);
     return new Promise((resolve) => {
       call.once("data", (response: unknown) => {
@@ -144,7 +144,7 @@ function isPlain(field: unknown): field is object {
   );
 }
 
-function answerOf(failure: ServiceError | null, response: unknown): WireAnswer {
+function answerOf(failure: ServiceError | null, response: unknown): WireResponse {
   return failure === null
     ? { code: "OK", details: "", response }
     : { code: status[failure.code] ?? "?", details: failure.details, response: undefined };

@@ -5,7 +5,7 @@ import type { Exception } from "./outcomes.ts";
  */
 export const EXPECTED_FAILURES: readonly Exception[] = [
   {
-    why: "etcd refuses changes of members for 5 s after they have connected. Holdfast accepts them as soon as they are safe.",
+    why: "etcd rejects changes of members for 5 s after they have connected. Holdfast accepts them as soon as they are safe.",
     tests: ["common/TestMember*/StrictReconfigCheck/NoWaitForQuorum/Peer*"],
   },
   {
@@ -33,7 +33,7 @@ export const EXPECTED_FAILURES: readonly Exception[] = [
     tests: ["e2e/TestGateway", "e2e/TestGrpcProxy*"],
   },
   {
-    why: "holdfast-etcd refuses --discovery-insecure-skip-tls-verify, because the discovery service chooses the members.",
+    why: "holdfast-etcd rejects --discovery-insecure-skip-tls-verify, because the discovery service chooses the members.",
     tests: ["e2e/TestClusterOf3UsingV3Discovery*"],
   },
 ];
@@ -90,7 +90,7 @@ export const OUT_OF_SCOPE: readonly Exception[] = [
     ],
   },
   {
-    why: "They pass without proving anything: they start no server, or accept every answer.",
+    why: "They pass without proving anything: they start no server, or accept every response.",
     tests: [
       "e2e/Test*CompletionBash",
       "e2e/TestGrpcproxyAnd*",

@@ -25,7 +25,7 @@ async function entriesIn(path) {
   return entries;
 }
 
-/** A node proposes a batch again after a change of the leader, and only the first one counts. */
+/** A node proposes a batch again after a leader change, and only the first one counts. */
 function* operationsIn(entries) {
   const seen = new Set();
   const acknowledged = new Map();

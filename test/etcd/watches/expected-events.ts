@@ -1,4 +1,4 @@
-import { type Comparable, isFields, plainOf } from "../answers/plain-value.ts";
+import { type Comparable, isFields, plainOf } from "../responses/plain-value.ts";
 import type { WatchDraft } from "./draw-watch.ts";
 
 const TO_THE_END = "\\u0000";

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import type { ComparableFields } from "../answers/plain-value.ts";
+import type { ComparableFields } from "../responses/plain-value.ts";
 import type { StorePair } from "../stores/store-pair.ts";
 import type { WatchDraft } from "./draw-watch.ts";
 import { eventsExpected } from "./expected-events.ts";
@@ -29,7 +29,7 @@ export class WatchPair {
   readonly #open = new Map<string, OpenWatch>();
   /** Ids of watches that a compaction has ended. etcd does not release them. */
   readonly #unusableIds = new Set<string>();
-  #answers = 0;
+  #responses = 0;
 
   /** The index of the node in both clusters. */
   readonly node: number;
@@ -51,12 +51,12 @@ export class WatchPair {
   async create(draft: WatchDraft, compacted: number): Promise<void> {
     if (this.#unusableIds.has(draft.watch_id)) return;
     this.#ask({ create_request: draft });
-    const created = await this.#equalAnswers(`created ${JSON.stringify(draft)}`);
+    const created = await this.#equalResponses(`created ${JSON.stringify(draft)}`);
     if (created["canceled"] === true) return;
     const id = String(created["watch_id"]);
     const start = Number(draft.start_revision);
     if (start !== 0 && start < compacted) {
-      await this.#equalAnswers(`a watch from ${start}, compacted is ${compacted}`);
+      await this.#equalResponses(`a watch from ${start}, compacted is ${compacted}`);
       this.#unusableIds.add(id);
       return;
     }
@@ -68,7 +68,7 @@ export class WatchPair {
   async cancel(id: string): Promise<void> {
     this.#ask({ cancel_request: { watch_id: id } });
     // The server does not answer if the watch does not exist.
-    if (this.#open.delete(id)) await this.#equalAnswers(`canceled ${id}`);
+    if (this.#open.delete(id)) await this.#equalResponses(`canceled ${id}`);
   }
 
   /**
@@ -96,7 +96,7 @@ export class WatchPair {
     if (starts.length === 0 || Math.max(...starts) > revision) return;
     if (this.#behind.length > 0 || this.#unusableIds.size > 0) return;
     this.#ask({ progress_request: {} });
-    await this.#equalAnswers("progress");
+    await this.#equalResponses("progress");
   }
 
   /** Waits until every watch has received all expected events, and compares them. */
@@ -115,7 +115,7 @@ export class WatchPair {
 
   /** Checks that the servers sent no unexpected messages. */
   finish(): void {
-    const more = [this.#etcd, this.#holdfast].map(({ answers }) => answers.slice(this.#answers));
+    const more = [this.#etcd, this.#holdfast].map(({ answers }) => answers.slice(this.#responses));
     if (more.some(({ length }) => length > 0))
       throw new WatchesDifferError("unexpected messages", more[0], more[1]);
   }
@@ -130,11 +130,11 @@ export class WatchPair {
     this.#holdfast.ask(request);
   }
 
-  async #equalAnswers(what: string): Promise<ComparableFields> {
-    this.#answers += 1;
+  async #equalResponses(what: string): Promise<ComparableFields> {
+    this.#responses += 1;
     const [etcd, holdfast] = await Promise.all([
-      this.#etcd.answer(this.#answers, `etcd: ${what}`),
-      this.#holdfast.answer(this.#answers, `holdfast: ${what}`),
+      this.#etcd.answer(this.#responses, `etcd: ${what}`),
+      this.#holdfast.answer(this.#responses, `holdfast: ${what}`),
     ]);
     if (!isDeepStrictEqual(etcd, holdfast)) throw new WatchesDifferError(what, etcd, holdfast);
     return etcd;

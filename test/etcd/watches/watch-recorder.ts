@@ -5,7 +5,7 @@ import {
   type ComparableFields,
   isFields,
   plainOf,
-} from "../answers/plain-value.ts";
+} from "../responses/plain-value.ts";
 
 const ANSWERS_WITHIN_MS = 15_000;
 

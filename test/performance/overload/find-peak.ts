@@ -13,7 +13,7 @@ export interface LoadReport {
 }
 
 export interface RateReport extends LoadReport {
-  /** The answers before the end of the run. Nodes serve a queued burst for seconds after it. */
+  /** The responses before the end of the run. Nodes serve a queued burst for seconds after it. */
   readonly sustained: number;
 }
 
@@ -23,8 +23,8 @@ const GROWTH = 1.5;
 const ANSWERED_SHARE = 0.9;
 
 /**
- * Increases the rate of requests until some are not answered. Returns the highest number of answers
- * per second.
+ * Increases the rate of requests until some are not responded. Returns the highest number of
+ * answers per second.
  */
 export async function findPeak(
   offer: (rate: number) => Promise<RateReport>,

@@ -11,10 +11,10 @@ import { findPeak, type LoadReport, type RateReport } from "./find-peak.ts";
 /** A put costs a cluster more work if it has more nodes. */
 const NODES = 7;
 
-/** How long a client waits for an answer. */
+/** How long a client waits for a response. */
 const DEADLINE_SECONDS = 5;
 /**
- * If the clients use more of their processor time, they delay the answers, and the result is too
+ * If the clients use more of their processor time, they delay the responses, and the result is too
  * low.
  */
 const CPU_SHARE_MAX = 0.95;
@@ -58,9 +58,9 @@ export interface OverloadOptions {
 }
 
 /**
- * Measures how many puts per second a new cluster can answer, and then sends several times as many.
- * The clients must be able to send more than the cluster can answer. So the cluster gets one core,
- * and the clients get all others.
+ * Measures how many puts per second a new cluster can respond, and then sends several times as
+ * many. The clients must be able to send more than the cluster can respond. So the cluster gets one
+ * core, and the clients get all others.
  */
 export async function measureOverload(options: OverloadOptions): Promise<readonly Row[]> {
   const { times, clients, seconds } = options;
@@ -128,7 +128,7 @@ export async function measureOverload(options: OverloadOptions): Promise<readonl
 }
 
 /**
- * What the cluster answered per second when clients sent as much as it can answer, and when they
+ * What the cluster answered per second when clients sent as much as it can respond, and when they
  * sent too much.
  */
 interface Round {

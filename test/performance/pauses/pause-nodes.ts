@@ -15,7 +15,7 @@ export interface PauseOptions {
   /** The maximum time until a node answers after a pause, in ms. */
   readonly answerWithinMs: number;
   readonly random: Random;
-  /** Called after each pause, when all nodes have answered or have exceeded the time. */
+  /** Called after each pause, when all nodes have responded or have exceeded the time. */
   readonly onPause?: (pause: Pause) => void;
 }
 
@@ -25,7 +25,7 @@ export interface Pause {
   readonly pausedMs: number;
   /** The time until the last node answered, in ms after the pause. */
   readonly answeredMs: number;
-  /** A message for each node that did not answer in time. */
+  /** A message for each node that did not respond in time. */
   readonly failures: readonly string[];
 }
 
@@ -84,11 +84,11 @@ async function pauseOnce(cluster: Cluster, options: PauseOptions): Promise<Pause
     cluster.nodes.map(async (node) => {
       try {
         await answer(node, resumedAt + answerWithinMs);
-      } catch (failure) {
+      } catch (error) {
         const state = node.isRunning ? "runs" : "has ended";
         failures.push(
-          `${node.id} (process ${state}) did not answer within ${answerWithinMs} ms ` +
-            `after ${chosen.map(({ id }) => id).join(", ")} had been paused for ${pausedMs} ms: ${String(failure)}`,
+          `${node.id} (process ${state}) did not respond within ${answerWithinMs} ms ` +
+            `after ${chosen.map(({ id }) => id).join(", ")} had been paused for ${pausedMs} ms: ${String(error)}`,
         );
         await node.kill();
         await node.start();

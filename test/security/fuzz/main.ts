@@ -107,12 +107,12 @@ async function fuzz(
       print(
         `${target.name.padEnd(24)} ${String(inputs).padStart(9)} inputs ${String(perSecond).padStart(7)}/s`,
       );
-    } catch (failure) {
-      if (!(failure instanceof FuzzFailure)) throw failure;
+    } catch (error) {
+      if (!(error instanceof FuzzFailure)) throw error;
       failed++;
-      print(`${target.name.padEnd(24)} FAILED\n${failure.message}`);
-      print(failure.cause instanceof Error ? `${failure.cause.stack}` : `${failure.stack}`);
-      print(save(target, failure.input));
+      print(`${target.name.padEnd(24)} FAILED\n${error.message}`);
+      print(error.cause instanceof Error ? `${error.cause.stack}` : `${error.stack}`);
+      print(save(target, error.input));
     }
   }
   return failed === 0 ? 0 : 1;

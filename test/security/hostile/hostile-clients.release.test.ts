@@ -6,7 +6,7 @@ import { GROWTH_MIB_MAX, ObservedNode, problemsOf } from "./observed-node.ts";
 
 beforeEach(({ skip }) => skip(process.platform !== "linux", "needs Linux"));
 
-test("connections without a log-in neither exhaust a node nor delay a bystander", async () => {
+test("connections without a login neither exhaust a node nor delay a bystander", async () => {
   await using node = await ObservedNode.start({ hasAuth: true, hasTls: false });
 
   const harm = await node.endure(Object.values(MAIN_KINDS), 20_000);

@@ -31,7 +31,7 @@ const REFLECTION = "/grpc.reflection.v1.ServerReflection/ServerReflectionInfo";
 /** `file_containing_symbol`, field 4. */
 const FILE_OF_KV = framed(Buffer.from("\x22\x0fetcdserverpb.KV"));
 const LONG_LOG_IN = { name: "root", password: SECRET.repeat(100_000) };
-/** The node refuses this watch, because its range is empty. */
+/** The node rejects this watch, because its range is empty. */
 const EMPTY_WATCH = { create_request: { key: "Yg==", range_end: "YQ==" } };
 const CHUNKED = "Transfer-Encoding: chunked";
 const SINGLE_BYTES = repeated("1\r\n \r\n", 10_000);

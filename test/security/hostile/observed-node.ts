@@ -81,9 +81,9 @@ export class ObservedNode implements AsyncDisposable {
     try {
       await node.#start(setup);
       return node;
-    } catch (failure) {
+    } catch (error) {
       await node[Symbol.asyncDispose]();
-      throw failure;
+      throw error;
     }
   }
 

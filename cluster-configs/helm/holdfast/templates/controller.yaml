@@ -48,7 +48,7 @@ kind: Deployment
 metadata: {{ $metadata }}
 spec:
   replicas: 1
-  # The former controller stays until the new one is ready, in case Kubernetes refuses the StatefulSet.
+  # The former controller stays until the new one is ready, in case Kubernetes rejects the StatefulSet.
   strategy: { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } }
   # A restore may take hours.
   progressDeadlineSeconds: 86400

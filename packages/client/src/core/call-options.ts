@@ -23,7 +23,7 @@ export interface CallOptions {
    */
   readonly timeoutMs?: number;
   /**
-   * How important the call is. An overloaded node serves `critical` calls first, and refuses
+   * How important the call is. An overloaded node serves `critical` calls first, and rejects
    * `background` ones first. The calls of one event-loop iteration may share a message, which has
    * the highest of their priorities.
    *

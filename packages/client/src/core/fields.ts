@@ -7,11 +7,11 @@ export interface Rule {
   accepts(value: unknown): boolean;
 }
 
-/** A rule for each field of `Shape`. The compiler refuses a missing or an additional one. */
+/** A rule for each field of `Shape`. The compiler rejects a missing or an additional one. */
 export type Fields<Shape> = Readonly<Record<keyof Shape, Rule>>;
 
 /**
- * Refuses unknown fields and invalid values. A known field that is `undefined` counts as absent.
+ * Rejects unknown fields and invalid values. A known field that is `undefined` counts as absent.
  * Errors name the object by `what`. They never repeat a value, because it may be a secret.
  *
  * @throws RequestError `INVALID_ARGUMENT`
@@ -79,16 +79,16 @@ export function oneOf(...values: readonly string[]): Rule {
 export const BOOLEAN: Rule = rule("true or false", (value) => typeof value === "boolean");
 export const TEXT: Rule = rule("text", (value) => typeof value === "string");
 export const BYTES: Rule = rule(
-  "text or a Uint8Array",
+  "a string or a Uint8Array",
   (value) => typeof value === "string" || isBytes(value),
 );
-export const INTEGER: Rule = rule("a whole number", Number.isSafeInteger);
+export const INTEGER: Rule = rule("an integer", Number.isSafeInteger);
 export const COUNT: Rule = rule(
-  "a whole number of at least 0",
+  "an integer of at least 0",
   (value) => Number.isSafeInteger(value) && (value as number) >= 0,
 );
 export const POSITIVE: Rule = rule(
-  "a whole number of at least 1",
+  "an integer of at least 1",
   (value) => COUNT.accepts(value) && value !== 0,
 );
 export const BIGINT: Rule = rule("a bigint", (value) => typeof value === "bigint");

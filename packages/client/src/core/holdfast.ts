@@ -1,5 +1,5 @@
 import type { Priority } from "@holdfast/protocol/runtime";
-import type { LogInOptions } from "../grpc/log-in.ts";
+import type { LoginOptions } from "../grpc/login.ts";
 import type { AccessOptions } from "../grpc/node-access.ts";
 import { CALL_FIELDS, type CallOptions } from "./call-options.ts";
 import type { EndpointStatus, StatusSource } from "./cluster/cluster-status.ts";
@@ -13,10 +13,10 @@ import { checkFields, SIGNAL } from "./fields.ts";
 import { Namespace } from "./keys/namespace.ts";
 import {
   type CompactAnswer,
-  compactAnswer,
+  compactResponse,
   failureError,
   resultError,
-} from "./keys/operation-answer.ts";
+} from "./keys/operation-response.ts";
 import { toCompact, toRaiseRevision } from "./keys/operations.ts";
 import { PrefixedKeys } from "./keys/prefixed-keys.ts";
 import { toLeaseId, toRevoke } from "./lease.ts";
@@ -37,7 +37,7 @@ import type { SessionClient } from "./session/session-client.ts";
  * What the client of a keyspace does not inherit. Any of `user`, `password` and `token` replaces
  * all three.
  */
-export type KeyspaceOptions = LogInOptions &
+export type KeyspaceOptions = LoginOptions &
   Pick<AccessOptions, "tls"> & {
     /** The default timeout of calls, in ms. */
     readonly callTimeoutMs?: number;
@@ -159,8 +159,8 @@ export class Holdfast extends Namespace implements AsyncDisposable {
    * nodes free the disk space in the background.
    */
   async compact(revision: number, options: CallOptions = {}): Promise<CompactAnswer> {
-    checkFields("the options of compact", options, CALL_FIELDS);
-    return this.#connection.write(toCompact(revision), options, compactAnswer);
+    checkFields("the compact options", options, CALL_FIELDS);
+    return this.#connection.write(toCompact(revision), options, compactResponse);
   }
 
   /**
@@ -172,7 +172,7 @@ export class Holdfast extends Namespace implements AsyncDisposable {
    * 10^15.
    */
   async raiseRevision(revision: number, options: CallOptions = {}): Promise<number> {
-    checkFields("the options of raiseRevision", options, CALL_FIELDS);
+    checkFields("the raiseRevision options", options, CALL_FIELDS);
     const raised = await this.#connection.write(toRaiseRevision(revision), options, same);
     if (raised.kind !== "raise-revision") throw resultError(raised, "raise-revision");
     return raised.revision;
@@ -184,18 +184,18 @@ export class Holdfast extends Namespace implements AsyncDisposable {
    * @throws RequestError `LEASE_NOT_FOUND`
    */
   async revokeLease(id: bigint, options: CallOptions = {}): Promise<void> {
-    checkFields("the options of revokeLease", options, CALL_FIELDS);
+    checkFields("the revokeLease options", options, CALL_FIELDS);
     const revoked = await this.#connection.write(toRevoke(id), options, same);
     if (revoked.kind !== "lease-revoke") throw resultError(revoked, "lease-revoke");
   }
 
   /**
-   * Renews any lease by its id; returns its time to live in seconds.
+   * Renews any lease by its id; returns its TTL in seconds.
    *
    * @throws RequestError `LEASE_NOT_FOUND`
    */
   async renewLease(id: bigint, options: CallOptions = {}): Promise<number> {
-    checkFields("the options of renewLease", options, CALL_FIELDS);
+    checkFields("the renewLease options", options, CALL_FIELDS);
     const renewal = { kind: "lease-renew", ids: [toLeaseId(id)] } as const;
     const renewed = await this.#connection.write(
       renewal,
@@ -213,7 +213,7 @@ export class Holdfast extends Namespace implements AsyncDisposable {
    * cluster, is `down`.
    */
   async status(options: { readonly timeoutMs?: number } = {}): Promise<readonly EndpointStatus[]> {
-    checkFields("the options of status", options, { timeoutMs: TIMEOUT });
+    checkFields("the status options", options, { timeoutMs: TIMEOUT });
     const timeoutMs = options.timeoutMs ?? this.#connection.timeoutMs;
     return Promise.all(
       this.endpoints.map(async (endpoint): Promise<EndpointStatus> => {
@@ -233,7 +233,7 @@ export class Holdfast extends Namespace implements AsyncDisposable {
    * @throws RequestError `FILE_UNUSABLE`; `UNAVAILABLE` if no node can send one of the keyspaces
    */
   async saveSnapshot(path: string, options: { readonly signal?: AbortSignal } = {}): Promise<void> {
-    checkFields("the options of saveSnapshot", options, { signal: SIGNAL });
+    checkFields("the saveSnapshot options", options, { signal: SIGNAL });
     if (typeof path !== "string" || path === "")
       throw invalidArgument("saveSnapshot needs the path of a file");
     if (this.#statusSource.saveSnapshot === undefined)
@@ -248,9 +248,9 @@ export class Holdfast extends Namespace implements AsyncDisposable {
       // lead to another cluster.
       await this.range("\0", { countOnly: true, signal });
       await this.#statusSource.saveSnapshot([this.endpoint ?? []].flat(), path, signal);
-    } catch (failure) {
+    } catch (error) {
       if (this.#closed.signal.aborted) throw closedError("not-applied");
-      throw signal.aborted ? abortedError("not-applied", signal.reason) : failure;
+      throw signal.aborted ? abortedError("not-applied", signal.reason) : error;
     }
   }
 

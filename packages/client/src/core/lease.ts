@@ -5,13 +5,13 @@ import {
 } from "@holdfast/protocol/commands";
 import type { Cancel, Clock, Millis } from "@holdfast/protocol/runtime";
 import { BIGINT, checkFields, type Fields, INTEGER, SIGNAL } from "./fields.ts";
-import { failureError } from "./keys/operation-answer.ts";
+import { failureError } from "./keys/operation-response.ts";
 import { invalidArgument, RequestError } from "./request-error.ts";
 import { TIMEOUT, TIMEOUT_MS_MAX } from "./session/call.ts";
 
 export interface LeaseOptions {
   /**
-   * Time to live without a renewal, whole seconds from 1 to 9,000,000,000.
+   * TTL without a renewal, whole seconds from 1 to 9,000,000,000.
    *
    * @default 10
    */
@@ -41,7 +41,7 @@ export interface LeasePorts {
 }
 
 export const LEASE_TTL_SECONDS = 10;
-/** Renewals within one time to live. */
+/** Renewals within one TTL. */
 const RENEWALS_PER_TTL = 3;
 /** The pause after a failed renewal, in ms. */
 const RETRY_MS = 250;
@@ -51,7 +51,7 @@ const RETRY_MS = 250;
  * to it.
  *
  * {@link lost} fires when the lease may have ended: the cluster says so, or no renewal succeeded
- * for a whole time to live. That time is measured with this machine's monotonic clock from the
+ * for a whole TTL. That time is measured with this machine's monotonic clock from the
  * moment the last successful renewal was requested, so `lost` never fires after the lease expires.
  * If another client revokes the lease, `lost` fires at the next renewal.
  */
@@ -90,7 +90,7 @@ export class Lease implements AsyncDisposable {
    * a failure `revoke` may be called again.
    */
   async revoke(options: { readonly timeoutMs?: number } = {}): Promise<void> {
-    checkFields("the options of revoke", options, { timeoutMs: TIMEOUT });
+    checkFields("the revoke options", options, { timeoutMs: TIMEOUT });
     const { timeoutMs = 5000 } = options;
     if (!this.#isOver) {
       this.#isToRevoke = true;
@@ -163,13 +163,13 @@ export class Lease implements AsyncDisposable {
       const timeoutMs = Math.min(leftMs, TIMEOUT_MS_MAX);
       const result = await write({ kind: "lease-renew", ids: [this.id] }, timeoutMs);
       if (this.#isOver) return;
-      // A refused renewal does not say that the lease has ended.
+      // A rejected renewal does not say that the lease has ended.
       if (result.kind === "failed") return this.#renewAfter(RETRY_MS);
       const ttlSeconds = result.kind === "lease-renew" ? (result.ttls[0] ?? 0) : 0;
-      if (ttlSeconds <= 0) return this.#end("the cluster has ended the lease");
+      if (ttlSeconds <= 0) return this.#end("the lease has expired or was revoked");
       this.#extendFrom(askedAt);
-    } catch (failure) {
-      if (!(failure instanceof RequestError)) throw failure;
+    } catch (error) {
+      if (!(error instanceof RequestError)) throw error;
       if (!this.#isOver) this.#renewAfter(RETRY_MS);
     }
   }
@@ -205,7 +205,7 @@ const ID_BITS = 64;
 /** @throws RequestError `INVALID_ARGUMENT` */
 export function toLeaseId(id: bigint): bigint {
   if (typeof id === "bigint" && BigInt.asIntN(ID_BITS, id) === id) return id;
-  throw invalidArgument(`a lease id is a bigint of ${ID_BITS} bits, got ${id}`);
+  throw invalidArgument(`a lease ID is a ${ID_BITS}-bit bigint, got ${id}`);
 }
 
 /** @throws RequestError `INVALID_ARGUMENT` */
@@ -213,7 +213,7 @@ export function toTtlSeconds(ttlSeconds: number): number {
   const isWhole = Number.isSafeInteger(ttlSeconds);
   if (isWhole && ttlSeconds >= 1 && ttlSeconds <= LEASE_TTL_SECONDS_MAX) return ttlSeconds;
   throw invalidArgument(
-    `ttlSeconds must be a whole number from 1 to ${LEASE_TTL_SECONDS_MAX}, got ${ttlSeconds}`,
+    `ttlSeconds must be an integer from 1 to ${LEASE_TTL_SECONDS_MAX}, got ${ttlSeconds}`,
   );
 }
 

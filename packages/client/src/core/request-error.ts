@@ -64,7 +64,7 @@ export function isTemporary(failure: unknown): failure is RequestError {
   return failure.retryable || Object.hasOwn(TEMPORARY_CODES, failure.code);
 }
 
-/** Whether the client has reached no working cluster, as opposed to one that refuses a request. */
+/** Whether the client has reached no working cluster, as opposed to one that rejects a request. */
 export function isOutage({ code }: RequestError): boolean {
   return (TEMPORARY_CODES as Partial<Record<ErrorCode, string>>)[code] === "outage";
 }
@@ -73,7 +73,7 @@ export function hasCode(failure: unknown, ...codes: readonly ErrorCode[]): boole
   return failure instanceof RequestError && codes.includes(failure.code);
 }
 
-/** For input that the client refuses without asking a node. */
+/** For input that the client rejects without asking a node. */
 export function invalidArgument(message: string): RequestError {
   return new RequestError({
     code: "INVALID_ARGUMENT",
@@ -148,23 +148,23 @@ export function sessionExpiredError(outcome: Outcome): RequestError {
   });
 }
 
-export function readRefusedError(
-  refusal:
+export function readRejectedError(
+  rejection:
     | { readonly reason: "compacted"; readonly compactRevision: number }
     | { readonly reason: "future-revision" },
 ): RequestError {
-  const isCompacted = refusal.reason === "compacted";
+  const isCompacted = rejection.reason === "compacted";
   return new RequestError({
     code: isCompacted ? "COMPACTED" : "FUTURE_REVISION",
     message: isCompacted
-      ? `the requested revision was compacted; the lowest readable revision is ${refusal.compactRevision}; read a later one, or raise compaction.retention`
+      ? `the requested revision was compacted; the lowest readable revision is ${rejection.compactRevision}; read a later one, or raise compaction.retention`
       : "the requested revision is higher than the store's; use a revision that this keyspace has returned",
     outcome: "not-applied",
     retryable: false,
   });
 }
 
-export function malformedAnswerError(what: string, cause: unknown): RequestError {
+export function malformedResponseError(what: string, cause: unknown): RequestError {
   return new RequestError({
     code: "MALFORMED_ANSWER",
     message: `a node sent ${what}; check that it has the same version as this client`,

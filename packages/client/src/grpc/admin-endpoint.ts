@@ -26,7 +26,7 @@ import type { ErrorCode } from "../core/error-codes.ts";
 import { RequestError } from "../core/request-error.ts";
 import type { EndpointCall } from "./etcd-endpoint.ts";
 import { failureReason, wasNeverSent } from "./failure-reason.ts";
-import { accessError } from "./log-in.ts";
+import { accessError } from "./login.ts";
 import { NodeAccess } from "./node-access.ts";
 
 interface AdminProtocol {
@@ -54,7 +54,7 @@ export class AdminEndpoint implements AdminNode {
   /**
    * Returns all members.
    *
-   * @throws RequestError with the node's refusal.
+   * @throws RequestError with the node's rejection.
    */
   async members({
     serializable = false,
@@ -69,7 +69,7 @@ export class AdminEndpoint implements AdminNode {
   /**
    * Resolves when the change is committed.
    *
-   * @throws RequestError with the leader's refusal.
+   * @throws RequestError with the leader's rejection.
    */
   async change(change: MembershipChange, call: EndpointCall): Promise<MembershipChanged> {
     const request = wireChange(change);
@@ -82,7 +82,7 @@ export class AdminEndpoint implements AdminNode {
   /**
    * Resolves with the new leader's id.
    *
-   * @throws RequestError with the leader's refusal.
+   * @throws RequestError with the leader's rejection.
    */
   async moveLeader(target: number | undefined, call: EndpointCall): Promise<number> {
     const request = { target_id: target ?? 0 };
@@ -105,7 +105,7 @@ export class AdminEndpoint implements AdminNode {
   }
 
   /**
-   * Returns the node's release, and why an alarm makes the cluster refuse puts, if one does.
+   * Returns the node's release, and why an alarm makes the cluster reject puts, if one does.
    *
    * @throws RequestError; `retryable` is false if the node is not a Holdfast node.
    */
@@ -283,7 +283,7 @@ const UNIMPLEMENTED = 12;
 const OUTCOMES: ReadonlySet<string> = new Set(["not-applied", "applied", "unknown"]);
 
 /**
- * Refusals carry a code and an outcome. An error without them means that the connection broke, or
+ * Rejections carry a code and an outcome. An error without them means that the connection broke, or
  * that the node has no Admin service.
  */
 export function adminErrorOf(address: string, error: ServiceError | null): RequestError {
@@ -299,8 +299,8 @@ export function adminErrorOf(address: string, error: ServiceError | null): Reque
       cause: error,
     });
   }
-  const refusal = accessError(error?.details ?? "", error);
-  if (refusal !== undefined) return refusal;
+  const rejection = accessError(error?.details ?? "", error);
+  if (rejection !== undefined) return rejection;
   const hasNoAdminService = error?.code === UNIMPLEMENTED;
   const isNotApplied = error !== null && (hasNoAdminService || wasNeverSent(error));
   const reason = error === null ? "the node sent an empty response" : failureReason(error, address);

@@ -55,7 +55,7 @@ interface Client {
 
 /**
  * Manages users and roles through one node. Calls reject with a RequestError that has the node's
- * refusal.
+ * rejection.
  */
 export class AuthEndpoint {
   readonly address: string;

@@ -13,12 +13,12 @@ import {
   toKey,
   toKeyRange,
 } from "../core/keys/key-selector.ts";
-import type { RangeAnswer } from "../core/keys/operation-answer.ts";
+import type { RangeAnswer } from "../core/keys/operation-response.ts";
 import { RequestError } from "../core/request-error.ts";
 import { decodeKeyValue, loadEtcdProtocol, type WireKeyValue } from "./etcd-protocol.ts";
 import { failureReason } from "./failure-reason.ts";
 import { keyspaceError } from "./keyspace-metadata.ts";
-import { accessError } from "./log-in.ts";
+import { accessError } from "./login.ts";
 import { NodeAccess } from "./node-access.ts";
 
 /** Options of a call to one node. */
@@ -57,7 +57,7 @@ export interface SnapshotPart {
   readonly remainingBytes: number;
 }
 
-/** An alarm that makes the cluster refuse writes. */
+/** An alarm that makes the cluster reject writes. */
 export interface EndpointAlarm {
   /** The member that raised the alarm; 0 if unknown. */
   readonly member: bigint;
@@ -88,13 +88,13 @@ export class EtcdEndpoint {
     this.#maintenance = new etcdserverpb.Maintenance(...access.to(address));
   }
 
-  /** @throws RequestError with the node's refusal; its code is gRPC's, such as `UNAVAILABLE`. */
+  /** @throws RequestError with the node's rejection; its code is gRPC's, such as `UNAVAILABLE`. */
   async put(
     key: BytesLike,
     value: BytesLike,
     call: EndpointCall,
   ): Promise<{ readonly revision: number }> {
-    checkFields("the options of put", { priority: call.priority }, CALL_FIELDS);
+    checkFields("the put options", { priority: call.priority }, CALL_FIELDS);
     const request = { key: toKey(key), value: toBytes(value) };
     const response = await this.#ask<{ header: { revision: string } | null }>((settle) =>
       this.#kv.Put(request, metadataOf(call), { deadline: deadlineOf(call) }, settle),
@@ -105,7 +105,7 @@ export class EtcdEndpoint {
   /**
    * Reads one value.
    *
-   * @throws RequestError with the node's refusal.
+   * @throws RequestError with the node's rejection.
    */
   async get(key: BytesLike, call: EndpointRead): Promise<Uint8Array | undefined> {
     return (await this.read(key, call)).entry?.value;
@@ -114,7 +114,7 @@ export class EtcdEndpoint {
   /**
    * Reads one key together with the store's revision.
    *
-   * @throws RequestError with the node's refusal.
+   * @throws RequestError with the node's rejection.
    */
   async read(
     key: BytesLike,
@@ -132,7 +132,7 @@ export class EtcdEndpoint {
   /**
    * Reads several keys at one revision; 0 means the latest.
    *
-   * @throws RequestError with the node's refusal.
+   * @throws RequestError with the node's rejection.
    */
   async range(
     keys: KeySelector,
@@ -158,7 +158,7 @@ export class EtcdEndpoint {
    * Removes the history before a revision on all nodes. With `physical` the call waits until this
    * node has deleted that history.
    *
-   * @throws RequestError with the node's refusal.
+   * @throws RequestError with the node's rejection.
    */
   async compact(
     revision: number,
@@ -174,14 +174,14 @@ export class EtcdEndpoint {
   /**
    * Returns the remaining time of a lease, or `undefined` if it does not exist.
    *
-   * @throws RequestError with the node's refusal.
+   * @throws RequestError with the node's rejection.
    */
   async timeToLive(
     id: bigint,
     call: EndpointCall & { readonly keys?: boolean },
   ): Promise<EndpointLease | undefined> {
     const request = { ID: id.toString(), keys: call.keys ?? false };
-    const { TTL, grantedTTL, keys } = await this.#ask<WireTimeToLive>((settle) =>
+    const { TTL, grantedTTL, keys } = await this.#ask<WireTtl>((settle) =>
       this.#lease.LeaseTimeToLive(request, new Metadata(), { deadline: deadlineOf(call) }, settle),
     );
     if (Number(TTL) < 0) return undefined;
@@ -203,7 +203,7 @@ export class EtcdEndpoint {
   /**
    * Hashes all keys up to `revision`; 0 means the latest.
    *
-   * @throws RequestError with the node's refusal.
+   * @throws RequestError with the node's rejection.
    */
   async hashKv(revision: number, call: EndpointCall): Promise<EndpointHash> {
     const response = await this.#ask<WireHashKv>((settle) =>
@@ -224,7 +224,7 @@ export class EtcdEndpoint {
   /**
    * Streams a snapshot of the node as the chunks of a file. The caller may stop early.
    *
-   * @throws RequestError with the node's refusal.
+   * @throws RequestError with the node's rejection.
    */
   async *snapshot(signal?: AbortSignal): AsyncGenerator<SnapshotPart> {
     const call = this.#maintenance.Snapshot({});
@@ -234,8 +234,8 @@ export class EtcdEndpoint {
       for await (const message of call as AsyncIterable<WireSnapshot>) {
         yield { bytes: message.blob, remainingBytes: Number(message.remaining_bytes) };
       }
-    } catch (failure) {
-      throw requestErrorOf(this.address, failure as ServiceError);
+    } catch (error) {
+      throw requestErrorOf(this.address, error as ServiceError);
     } finally {
       signal?.removeEventListener("abort", cancel);
       cancel();
@@ -245,7 +245,7 @@ export class EtcdEndpoint {
   /**
    * Returns all active alarms.
    *
-   * @throws RequestError with the node's refusal.
+   * @throws RequestError with the node's rejection.
    */
   alarms(call: EndpointCall): Promise<readonly EndpointAlarm[]> {
     return this.#alarm({ action: "GET" }, call);
@@ -254,7 +254,7 @@ export class EtcdEndpoint {
   /**
    * Disarms an alarm; returns whether it was active.
    *
-   * @throws RequestError with the node's refusal.
+   * @throws RequestError with the node's rejection.
    */
   async disarm({ member, kind }: EndpointAlarm, call: EndpointCall): Promise<boolean> {
     const request = { action: "DEACTIVATE", memberID: member.toString(), alarm: kind } as const;
@@ -302,7 +302,7 @@ export class EtcdEndpoint {
   }
 }
 
-interface WireTimeToLive {
+interface WireTtl {
   readonly TTL: string;
   readonly grantedTTL: string;
   readonly keys: readonly Uint8Array[];
@@ -385,7 +385,7 @@ function reasonOf(error: ServiceError | undefined, address: string): string {
 }
 
 /** gRPC status codes which prove that the node did not apply the request. */
-const REFUSALS: ReadonlyMap<number, ErrorCode> = new Map([
+const REJECTIONS: ReadonlyMap<number, ErrorCode> = new Map([
   [3, "INVALID_ARGUMENT"],
   [5, "NOT_FOUND"],
   [8, "RESOURCE_EXHAUSTED"],
@@ -396,19 +396,19 @@ const REFUSALS: ReadonlyMap<number, ErrorCode> = new Map([
 const DEADLINE_EXCEEDED = 4;
 
 export function requestErrorOf(address: string, error: ServiceError | undefined): RequestError {
-  const accessRefusal = keyspaceError(error) ?? accessError(error?.details ?? "", error);
-  if (accessRefusal !== undefined) return accessRefusal;
+  const accessRejection = keyspaceError(error) ?? accessError(error?.details ?? "", error);
+  if (accessRejection !== undefined) return accessRejection;
   const status = error?.code ?? 2;
-  const refusal = REFUSALS.get(status);
+  const rejection = REJECTIONS.get(status);
   const reason = reasonOf(error, address);
   // Messages of the node stay unchanged; messages about the connection name the address.
   const isOfNode = reason === error?.details;
-  const outcome: Outcome = refusal === undefined ? "unknown" : "not-applied";
+  const outcome: Outcome = rejection === undefined ? "unknown" : "not-applied";
   return new RequestError({
-    code: refusal ?? (status === DEADLINE_EXCEEDED ? "TIMEOUT" : "UNAVAILABLE"),
+    code: rejection ?? (status === DEADLINE_EXCEEDED ? "TIMEOUT" : "UNAVAILABLE"),
     message: isOfNode ? reason : `${address}: ${reason}`,
     outcome,
-    retryable: refusal === undefined || refusal === "RESOURCE_EXHAUSTED",
+    retryable: rejection === undefined || rejection === "RESOURCE_EXHAUSTED",
     cause: error,
   });
 }

@@ -23,7 +23,7 @@ export function failureReason(
   const proxy = wasNeverSent(error) ? httpProxyFor(address, env) : undefined;
   if (proxy === undefined) return reasonOf(error);
   const said = reasonOf(error);
-  // grpc-js gives no reason if a proxy refuses or does not reply.
+  // grpc-js gives no reason if a proxy rejects or does not reply.
   const why = said === "no connection: undefined" ? "no connection" : said;
   return `HTTP proxy ${proxy.address} (${proxy.variable}): ${why}; name the node in no_proxy to connect without a proxy`;
 }

@@ -38,9 +38,9 @@ async function fetchWithIndex(fetch: Fetch, placement: Placement): Promise<reado
   for (const { name } of scope.chosen === undefined ? placement.keyspaces : []) {
     try {
       parts.push({ keyspace: name, bytes: await fetchOne(fetch, name) });
-    } catch (failure) {
-      if (!isOfNode(failure)) throw failure;
-      lacking.push(`the keyspace ${name}: ${failure.message}`);
+    } catch (error) {
+      if (!isOfNode(error)) throw error;
+      lacking.push(`the keyspace ${name}: ${error.message}`);
     }
   }
   // The file of a named keyspace may go to its tenant, who must learn nothing about the others.
@@ -73,9 +73,9 @@ async function fetchOne(fetch: Fetch, keyspace: string | undefined): Promise<num
       return await inKeyspace(keyspace, fetch.scope, endpoint, (access) =>
         fetch.file.appendSnapshot(partsFrom(fetch, endpoint, access)),
       );
-    } catch (failure) {
-      if (!isOfNode(failure)) throw failure;
-      failures.push(failure);
+    } catch (error) {
+      if (!isOfNode(error)) throw error;
+      failures.push(error);
     }
   }
   throw failures.find(({ code }) => code !== "UNAVAILABLE") ?? failures.at(-1);

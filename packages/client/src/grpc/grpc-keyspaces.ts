@@ -106,7 +106,7 @@ export class GrpcKeyspaces implements Keyspaces {
     options: Parameters<Keyspaces["create"]>[1] = {},
   ): Promise<KeyspaceDescription> {
     checkKeyspaceName(name);
-    checkFields("the options of create", options, { replicas: COUNT, ...UPDATE_FIELDS });
+    checkFields("the create options", options, { replicas: COUNT, ...UPDATE_FIELDS });
     const request = { name, replicas: options.replicas ?? 3, settings: wireSettings(options) };
     return descriptionOf(
       await this.#send(
@@ -143,21 +143,21 @@ export class GrpcKeyspaces implements Keyspaces {
       return content;
     };
     const best = await retryTransient(clock, this.#timeoutMs, (leftMs) => this.#bestList(leftMs()));
-    let refusal: unknown;
+    let rejection: unknown;
     for (const address of new Set([best.address, ...this.#nodes.addresses()])) {
       const client = this.#clientOf(address);
       try {
         return await sendSnapshot(client, address, start, read);
-      } catch (failure) {
-        refusal ??= failure;
-        // The node keeps the first replica. So one that is drained or full refuses, and another may
+      } catch (error) {
+        rejection ??= error;
+        // The node keeps the first replica. So one that is drained or full rejects, and another may
         // accept.
-        if (hasSent || !hasCode(refusal, "INVALID_KEYSPACE")) throw failure;
+        if (hasSent || !hasCode(rejection, "INVALID_KEYSPACE")) throw error;
       } finally {
         endLater(() => client.close());
       }
     }
-    throw refusal;
+    throw rejection;
   }
 
   async list(options: KeyspaceCall = {}): Promise<readonly KeyspaceDescription[]> {
@@ -165,7 +165,7 @@ export class GrpcKeyspaces implements Keyspaces {
   }
 
   async placement(options: KeyspaceCall = {}): Promise<Placement> {
-    checkFields("the options of list", options, CALL_FIELDS);
+    checkFields("the list options", options, CALL_FIELDS);
     const { timeoutMs = this.#timeoutMs } = options;
     const list = await retryTransient(clock, timeoutMs, (leftMs) => this.#bestList(leftMs()));
     const absent = list.absent.map(({ name, replicas, settings, reason }) => ({
@@ -183,7 +183,7 @@ export class GrpcKeyspaces implements Keyspaces {
 
   async describe(name: string, options: KeyspaceCall = {}): Promise<KeyspaceDescription> {
     checkKeyspaceName(name);
-    checkFields("the options of describe", options, CALL_FIELDS);
+    checkFields("the describe options", options, CALL_FIELDS);
     return descriptionOf(
       await this.#send(options, (node, ...call) => node.DescribeKeyspace({ name }, ...call)),
     );
@@ -203,7 +203,7 @@ export class GrpcKeyspaces implements Keyspaces {
 
   async drop(name: string, options: KeyspaceCall = {}): Promise<void> {
     checkKeyspaceName(name);
-    checkFields("the options of drop", options, CALL_FIELDS);
+    checkFields("the drop options", options, CALL_FIELDS);
     await this.#send(options, (node, ...call) => node.DropKeyspace({ name }, ...call));
   }
 
@@ -219,7 +219,7 @@ export class GrpcKeyspaces implements Keyspaces {
 
   async drain(name: string, options: Parameters<Keyspaces["drain"]>[1] = {}): Promise<void> {
     if (!TEXT.accepts(name)) throw invalidArgument('drain needs the name of a node, such as "n1"');
-    checkFields("the options of drain", options, { undo: BOOLEAN, ...CALL_FIELDS });
+    checkFields("the drain options", options, { undo: BOOLEAN, ...CALL_FIELDS });
     const { undo = false } = options;
     await this.#send(options, (node, ...call) => node.DrainNode({ name, undo }, ...call));
   }
@@ -270,11 +270,11 @@ export class GrpcKeyspaces implements Keyspaces {
     });
     try {
       return await Promise.any(asked);
-    } catch (failure) {
+    } catch (error) {
       const leaders = ({ keyspaces }: NodeList) =>
         keyspaces.filter(({ leader }) => leader !== "").length;
       const [best] = unconfirmed.sort((a, b) => leaders(b) - leaders(a));
-      if (best === undefined) throw combinedError((failure as AggregateError).errors);
+      if (best === undefined) throw combinedError((error as AggregateError).errors);
       return best;
     } finally {
       cancelAll();

@@ -13,7 +13,7 @@ import type {
 } from "../core/session/session-transport.ts";
 import { failureReason } from "./failure-reason.ts";
 import { keyspaceError } from "./keyspace-metadata.ts";
-import type { LogIn } from "./log-in.ts";
+import type { Login } from "./login.ts";
 import type { NodeAccess } from "./node-access.ts";
 import { decodeReply, encodeFrame } from "./session-wire-codec.ts";
 
@@ -54,7 +54,7 @@ class GrpcSessionStream implements SessionStream {
 
   constructor(
     client: SessionClient,
-    { address, logIn }: { readonly address: string; readonly logIn: LogIn },
+    { address, logIn }: { readonly address: string; readonly logIn: Login },
     handlers: SessionStreamHandlers,
   ) {
     this.#client = client;
@@ -67,9 +67,9 @@ class GrpcSessionStream implements SessionStream {
       else handlers.received(reply);
     });
     this.#call.on("error", (error: ServiceError) => {
-      const refusal = keyspaceError(error) ?? logIn.refusalOf(error.details);
-      if (refusal !== undefined && !this.#isOver) {
-        const { code, message, outcome, retryable } = refusal;
+      const rejection = keyspaceError(error) ?? logIn.rejectionOf(error.details);
+      if (rejection !== undefined && !this.#isOver) {
+        const { code, message, outcome, retryable } = rejection;
         const whole = { firstSequence: 0, readId: 0 };
         handlers.received({ kind: "failure", ...whole, code, message, outcome, retryable });
       }

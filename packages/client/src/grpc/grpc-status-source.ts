@@ -11,7 +11,7 @@ import type { AccessOptions, NodeAccess } from "./node-access.ts";
 export class GrpcStatusSource implements StatusSource {
   readonly #access: NodeAccess;
   readonly #options: AccessOptions & ClientOptions;
-  /** Applications ask for a time to live often, so this connection stays open. */
+  /** Applications ask for a TTL often, so this connection stays open. */
   #forLeases: EtcdEndpoint | undefined;
 
   constructor(access: NodeAccess, options: AccessOptions & ClientOptions = {}) {
@@ -30,10 +30,10 @@ export class GrpcStatusSource implements StatusSource {
     const node = this.#forLeases;
     try {
       return (await node.timeToLive(id, { timeoutMs }))?.remainingSeconds;
-    } catch (failure) {
+    } catch (error) {
       // A new connection gets renewed certificates, and waits for no backoff.
       if (this.#forLeases === node) this.close();
-      throw failure;
+      throw error;
     }
   }
 

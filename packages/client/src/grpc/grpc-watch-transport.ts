@@ -17,7 +17,7 @@ import type {
 import { decodeKeyValue, loadEtcdProtocol, type WireKeyValue } from "./etcd-protocol.ts";
 import { failureReason } from "./failure-reason.ts";
 import { keyspaceError } from "./keyspace-metadata.ts";
-import { accessError, type LogIn } from "./log-in.ts";
+import { accessError, type Login } from "./login.ts";
 import type { NodeAccess } from "./node-access.ts";
 
 type WatchClient = InstanceType<EtcdProtocol["etcdserverpb"]["Watch"]>;
@@ -94,10 +94,10 @@ const CHECK_MS = 250;
  */
 const CONNECTION_CHECKS_MAX = 12;
 
-interface GrpcWatchParts {
+interface GrpcWatchDeps {
   readonly address: string;
   readonly request: WatchRequest;
-  readonly logIn: LogIn;
+  readonly logIn: Login;
   /** Called when the node or the network has ended the stream. */
   broken(): void;
 }
@@ -105,7 +105,7 @@ interface GrpcWatchParts {
 class GrpcWatch implements OpenWatch {
   readonly #call: Call;
   readonly #listener: WatchListener;
-  readonly #logIn: LogIn;
+  readonly #logIn: Login;
   readonly #broken: () => void;
   /** Changes of a revision that continues in the next part. */
   #incomplete: ReportedChange[] = [];
@@ -114,7 +114,7 @@ class GrpcWatch implements OpenWatch {
 
   constructor(
     client: WatchClient,
-    { address, request, logIn, broken }: GrpcWatchParts,
+    { address, request, logIn, broken }: GrpcWatchDeps,
     listener: WatchListener,
   ) {
     this.#listener = listener;
@@ -126,10 +126,10 @@ class GrpcWatch implements OpenWatch {
     this.#call = client.Watch(metadata) as unknown as Call;
     this.#call.on("data", (response) => this.#received(response));
     this.#call.on("error", (error: ServiceError) => {
-      const refusal = keyspaceError(error) ?? logIn.refusalOf(error.details);
-      if (refusal === undefined || this.#isOver) return this.#end(failureReason(error, address));
+      const rejection = keyspaceError(error) ?? logIn.rejectionOf(error.details);
+      if (rejection === undefined || this.#isOver) return this.#end(failureReason(error, address));
       this.close();
-      listener.notLoggedIn(refusal);
+      listener.notLoggedIn(rejection);
     });
     this.#call.on("end", () => this.#end("the node ended the stream"));
     this.#expectConnection(client.getChannel(), CONNECTION_CHECKS_MAX);

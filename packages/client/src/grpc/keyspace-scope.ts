@@ -8,7 +8,7 @@ import { type AccessOptions, NodeAccess } from "./node-access.ts";
 export interface Scope {
   /** The one keyspace that the options, the user or the port choose. */
   readonly chosen: string | undefined;
-  /** `undefined` if the cluster has only `default`, does not respond, or refuses a tenant. */
+  /** `undefined` if the cluster has only `default`, does not respond, or rejects a tenant. */
   readonly placement: Placement | undefined;
   /** Why no node has said whether there are named keyspaces. */
   readonly failure?: unknown;
@@ -65,13 +65,13 @@ export async function inKeyspace<Result>(
     try {
       if (token !== undefined)
         return await work(new NodeAccess({ tls: access.tls, keyspace, token }));
-    } catch (failure) {
-      if (!isRefusal(failure)) throw failure;
+    } catch (error) {
+      if (!isRejection(error)) throw error;
     }
   }
   return work(new NodeAccess({ ...access, keyspace: keyspace ?? access.keyspace }));
 }
 
-export function isRefusal(failure: unknown): boolean {
+export function isRejection(failure: unknown): boolean {
   return hasCode(failure, "NOT_AUTHENTICATED", "PERMISSION_DENIED");
 }

@@ -12,7 +12,7 @@ const LOOK_UP_EVERY_MS = 500;
 
 /**
  * Returns the target of a channel to `name:port`. With the resolver of grpc-js, two names without
- * an answer would delay all other names of the process.
+ * a response would delay all other names of the process.
  */
 export function targetByName(address: string): string {
   experimental.registerResolver(SCHEME, NameResolver);

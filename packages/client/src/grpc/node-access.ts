@@ -13,7 +13,7 @@ import { invalidArgument } from "../core/request-error.ts";
 import { ipAddressOf } from "./channel-options.ts";
 import { clientArguments } from "./client-arguments.ts";
 import { choosing, KEYSPACE_HEADER } from "./keyspace-metadata.ts";
-import { LogIn, type LogInOptions } from "./log-in.ts";
+import { Login, type LoginOptions } from "./login.ts";
 
 /** Certificates and keys as PEM. */
 export interface ClientTls {
@@ -30,7 +30,7 @@ export interface ClientTls {
 }
 
 /** How a client gets access to the nodes. */
-export type AccessOptions = LogInOptions & {
+export type AccessOptions = LoginOptions & {
   /**
    * Connects with TLS. If this is a function, the client calls it for each new connection, so it
    * can return renewed certificates. `false`: without TLS, whatever the environment says.
@@ -71,7 +71,7 @@ export interface HttpAccess {
 
 /** Creates the credentials of connections, and logs in. */
 export class NodeAccess {
-  readonly logIn: LogIn;
+  readonly logIn: Login;
   readonly keyspace: string | undefined;
   readonly #tls: AccessOptions["tls"];
   #context: SecureContext | undefined;
@@ -88,11 +88,11 @@ export class NodeAccess {
     if (keyspace !== false) checkKeyspaceName(keyspace);
     this.keyspace = keyspace || undefined;
     this.#tls = tls;
-    this.logIn = new LogIn(user, this.keyspace);
+    this.logIn = new Login(user, this.keyspace);
     try {
       this.#context = create(tls);
-    } catch (failure) {
-      throw invalidArgument(`the certificates cannot be used: ${messageOf(failure)}`);
+    } catch (error) {
+      throw invalidArgument(`the certificates cannot be used: ${messageOf(error)}`);
     }
   }
 
@@ -142,7 +142,7 @@ function create(tls: AccessOptions["tls"]): SecureContext | undefined {
   checkFields("tls", given, TLS_FIELDS);
   const { ca, key, cert } = given;
   if ((cert === undefined) !== (key === undefined))
-    throw new Error("give both cert and key, or neither");
+    throw new Error("specify both cert and key, or neither");
   return createSecureContext(tlsOptions({ ca, key, cert }));
 }
 

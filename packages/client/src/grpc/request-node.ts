@@ -11,7 +11,7 @@ export interface NodeRequest {
   readonly timeoutMs: number;
 }
 
-export interface NodeAnswer {
+export interface NodeResponse {
   readonly status: number;
   readonly text: string;
 }
@@ -24,7 +24,7 @@ export async function requestNode(
   address: string,
   path: string,
   { method = "GET", body, timeoutMs }: NodeRequest,
-): Promise<NodeAnswer> {
+): Promise<NodeResponse> {
   const signal = AbortSignal.timeout(timeoutMs);
   const { tls, headers } = await new NodeAccess().forHttp(address);
   return new Promise((resolve, reject) => {

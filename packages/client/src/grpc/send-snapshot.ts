@@ -33,8 +33,8 @@ export function sendSnapshot(
     async function* messages(): AsyncGenerator<object> {
       try {
         for await (const blob of content()) yield { blob };
-      } catch (failure) {
-        reject(failure);
+      } catch (error) {
+        reject(error);
       }
     }
     call.on("error", (error: ServiceError) => reject(adminErrorOf(address, error)));

@@ -20,9 +20,8 @@ const NEXT_STEPS: Readonly<Record<string, string>> = {
     "correct the configuration; docs/reference/configuration.md describes every field",
   CERTIFICATE:
     "the user that runs this command must be able to read the files; holdfast cluster cert creates missing ones: docs/guides/tls.md#certificates",
-  PORT_TAKEN:
-    "end that process, or choose other ports in a cluster file of your own: holdfast up FILE",
-  DIRECTORY_IN_USE: "end that process, or choose another directory for this node",
+  PORT_TAKEN: "stop that process, or choose other ports in your own cluster file: holdfast up FILE",
+  DIRECTORY_IN_USE: "stop that process, or choose another directory for this node",
   EARLIER_BUILD:
     "follow docs/guides/upgrade.md#data-of-an-earlier-build, or move the data away if you do not need it",
   NODE_FAILED: "see the reason in its log above",
@@ -46,7 +45,7 @@ const NEXT_STEPS: Readonly<Record<string, string>> = {
   NOT_A_SNAPSHOT:
     "name a file that holdfast snapshot save wrote; a continuous backup, such as file:///PATH, is for holdfast backup",
   MALFORMED_FILE: "fix that line and import again; see docs/reference/formats/key-export.md",
-  CLUSTER_NOT_CHOSEN: "repeat the command with one of these options",
+  CLUSTER_NOT_CHOSEN: "rerun the command with one of these options",
   NOT_RESTORABLE: "holdfast backup status TARGET shows what can be restored",
   BACKUP_TARGET_UNUSABLE:
     "check the target: its directory must be mounted, or its bucket must exist and accept the credentials",
@@ -79,13 +78,13 @@ const NEXT_STEPS: Readonly<Record<string, string>> = {
   NODES_NOT_READY: "see holdfast status; start the node if it is down, then run the command again",
   RESTART_UNSAFE: "correct the files on its machine, then run the command again",
   KEYSPACE_NOT_FOUND: "holdfast keyspace list shows the keyspaces",
-  LAST_VOTER: "a cluster needs a voter; to end the cluster, stop its node",
+  LAST_VOTER: "a cluster needs at least one voter; to shut the cluster down, stop its node",
   BAD_TRANSFER_TARGET: "choose a voter from holdfast member list",
   OUTCOME_UNKNOWN: "holdfast member list shows whether the change took effect",
 };
 
 /** The next step after an unexpected failure. */
-const REPORT_BUG = "this is a bug of Holdfast: report it with its stack trace";
+const REPORT_BUG = "this is a bug in Holdfast: please report it with the stack trace";
 
 const OUTCOMES: Readonly<Record<string, string>> = {
   unknown: "it may or may not have taken effect",

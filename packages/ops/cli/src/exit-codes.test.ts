@@ -30,9 +30,9 @@ test.each([
 });
 
 test("a write with an unknown outcome has a line for the effect and one for the next step", () => {
-  expect(describeFailure(new Failure("TIMEOUT", "unknown", "no answer"))).toBe(
+  expect(describeFailure(new Failure("TIMEOUT", "unknown", "no response"))).toBe(
     [
-      "error TIMEOUT: no answer",
+      "error TIMEOUT: no response",
       "  effect: it may or may not have taken effect",
       "  next: holdfast status shows which nodes respond; --timeout sets a longer timeout",
       "",

@@ -6,7 +6,7 @@ export const EXIT: {
   readonly usage: 1;
   /** The key, lease or keyspace does not exist. */
   readonly notFound: 2;
-  /** The state of the cluster does not allow it, such as a read of a compacted revision. */
+  /** The cluster state does not allow it, such as a read of a compacted revision. */
   readonly conflict: 3;
   /** The cluster did not respond or cannot serve requests. Trying again may help. */
   readonly unavailable: 4;
@@ -53,7 +53,7 @@ const CONFLICT_CODES = new Set([
   "CANNOT_SORT",
   "SOURCE_COMPACTED",
   "SOURCE_INCOMPLETE",
-  // Refused membership changes.
+  // Rejected membership changes.
   "MEMBER_NOT_FOUND",
   "MEMBER_AMBIGUOUS",
   "MEMBER_NAME_TAKEN",
@@ -69,15 +69,15 @@ const CONFLICT_CODES = new Set([
   "BAD_TRANSFER_TARGET",
   "NODE_CRITICAL",
   "RESTART_UNSAFE",
-  // Refused recoveries.
+  // Rejected recoveries.
   "NODE_NOT_LOST",
   "PLAN_OUTDATED",
   "NOT_RECOVERABLE",
-  // Refused changes of keyspaces.
+  // Rejected changes of keyspaces.
   "KEYSPACE_EXISTS",
   "TOO_FEW_NODES",
   "TOO_MANY_REPLICAS",
-  // Refused changes of users and roles.
+  // Rejected changes of users and roles.
   "FAILED_PRECONDITION",
 ]);
 /** Commands that run nodes on this machine. All their failures are local. */

@@ -85,5 +85,5 @@ export function timeoutOf({ timeout }: GlobalOptions): number {
 export function wholeNumber(option: string, text: string, min: number, max: number): number {
   const number = /^\d{1,16}$/.test(text) ? Number(text) : Number.NaN;
   if (number >= min && number <= max) return number;
-  throw new UsageError(`${option} expects a whole number from ${min} to ${max}, found "${text}"`);
+  throw new UsageError(`${option} expects an integer from ${min} to ${max}, found "${text}"`);
 }

@@ -16,6 +16,6 @@ test("only one option may be given", () => {
   expect(() => selectKeys("a", { prefix: true, range: "c" })).toThrow("only one of");
 });
 
-test("an empty key is refused, and the message names the option for all keys", () => {
+test("an empty key is rejected, and the message names the option for all keys", () => {
   expect(() => selectKeys("", {})).toThrow('--prefix "" means every key');
 });

@@ -17,7 +17,7 @@ export function isSingleKey({ prefix, range, fromKey }: KeyOptions): boolean {
 export function selectKeys(key: string, options: KeyOptions): KeySelector {
   const { prefix = false, range, fromKey = false } = options;
   const given = [prefix, range !== undefined, fromKey].filter(Boolean).length;
-  if (given > 1) throw new UsageError("only one of --prefix, --range and --from-key can be given");
+  if (given > 1) throw new UsageError("specify only one of --prefix, --range and --from-key");
   if (prefix) return { prefix: key };
   if (fromKey) return { from: key };
   if (range !== undefined) return { from: key, to: range };

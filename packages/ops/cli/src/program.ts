@@ -39,14 +39,14 @@ export function makeProgram(terminal: Terminal, finish: (exitCode: number) => vo
     })
     .showHelpAfterError("  next: run holdfast --help, or holdfast COMMAND --help")
     .option("--endpoints <list>", "HOST:PORT,… (HOLDFAST_ENDPOINTS; default: those of up)")
-    .option("--keyspace <name>", "a keyspace instead of default (HOLDFAST_KEYSPACE)")
+    .option("--keyspace <name>", "keyspace to use instead of default (HOLDFAST_KEYSPACE)")
     .addOption(new Option("-o, --output <format>", "simple, table or json").choices(OUTPUT_FORMATS))
     .option("--timeout <time>", "request timeout, such as 500ms or 2s (default: 5s)")
     .option("--user <name>", "log in as NAME or NAME:PASSWORD (HOLDFAST_USER)")
-    .option("--password <text>", "its password (HOLDFAST_PASSWORD; default: ask for it)")
+    .option("--password <text>", "password (HOLDFAST_PASSWORD; default: prompt)")
     .option("--cacert <file>", "use TLS, and trust these CAs (HOLDFAST_CACERT)")
     .option("--cert <file>", "the client's certificate (HOLDFAST_CERT)")
-    .option("--key <file>", "the key of the client's certificate (HOLDFAST_KEY)")
+    .option("--key <file>", "client certificate key (HOLDFAST_KEY)")
     .hook("preAction", async (_program, command) => {
       // A shell runs this command at its start, where it must not ask for a password.
       if (command.name() === "completion") return;
@@ -92,7 +92,7 @@ export function makeProgram(terminal: Terminal, finish: (exitCode: number) => vo
 function addCompletionCommand({ program, action }: Context): void {
   program
     .command("completion")
-    .description("print a script that completes commands and options")
+    .description("print a shell completion script")
     .addArgument(new Argument("<shell>", "your shell").choices(["bash", "zsh", "fish"]))
     .addHelpText(
       "after",
@@ -129,7 +129,7 @@ function addMeasuringCommands({ cluster, action }: Context): void {
     .command("put")
     .description("write to a running cluster as fast as one client can (keys bench/put/...)")
     .option("--seconds <n>", "duration", "10")
-    .option("--in-flight <n>", "writes that wait for their response at any time", "256")
+    .option("--in-flight <n>", "number of writes in flight", "256")
     .option("--value-bytes <n>", "size of each value", "256")
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(benchPut));

@@ -1,7 +1,7 @@
 import { HoldfastError, messageOf } from "@holdfast/base";
 import type { ClusterEvent } from "@holdfast/health";
 
-/** A node refused an HTTP request, or no node responded. */
+/** A node rejected an HTTP request, or no node responded. */
 export class HttpRequestError extends HoldfastError {
   readonly code: string;
   readonly outcome = "not-applied";
@@ -18,8 +18,8 @@ export async function requestEvents(
   query: URLSearchParams,
   timeoutMs: number,
 ): Promise<readonly ClusterEvent[]> {
-  const answer = await requestJson(endpoints, `/events?${query}`, timeoutMs);
-  return (answer as { readonly events: readonly ClusterEvent[] }).events;
+  const response = await requestJson(endpoints, `/events?${query}`, timeoutMs);
+  return (response as { readonly events: readonly ClusterEvent[] }).events;
 }
 
 const CODES: Readonly<Record<number, string>> = {
@@ -48,9 +48,9 @@ async function requestJson(
       if (code !== undefined) throw new HttpRequestError(code, errorIn(text));
       const why = status === 404 ? `its version does not support ${path}` : errorIn(text);
       problems.push(`${endpoint}: ${why}`);
-    } catch (failure) {
-      if (failure instanceof HoldfastError) throw failure;
-      problems.push(`${endpoint}: ${messageOf(failure)}`);
+    } catch (error) {
+      if (error instanceof HoldfastError) throw error;
+      problems.push(`${endpoint}: ${messageOf(error)}`);
     }
   }
   throw new HttpRequestError("UNAVAILABLE", `no node responded\n${problems.join("\n")}`);

@@ -1,7 +1,7 @@
 import { CommanderError } from "commander";
 import { describeFailure } from "./describe-failure.ts";
 import { EXIT, exitCodeOf } from "./exit-codes.ts";
-import { withPresentSpelling } from "./program/former-spellings.ts";
+import { withCurrentNames } from "./program/deprecated-aliases.ts";
 import { synonymError } from "./program/suggestions.ts";
 import { makeProgram } from "./program.ts";
 import { type Terminal, write } from "./terminal.ts";
@@ -23,7 +23,7 @@ export async function run(given: readonly string[], terminal: Terminal): Promise
     : makeProgram(terminal, (code) => {
         exitCode = code;
       });
-  const args = isEtcdutl ? given.slice(1) : withPresentSpelling(program, given);
+  const args = isEtcdutl ? given.slice(1) : withCurrentNames(program, given);
   const unknown = isEtcdutl ? undefined : synonymError(program, args);
   if (unknown !== undefined) {
     await write(terminal.err, unknown);
@@ -32,9 +32,9 @@ export async function run(given: readonly string[], terminal: Terminal): Promise
   try {
     await program.parseAsync(args, { from: "user" });
     return exitCode;
-  } catch (failure) {
-    if (failure instanceof CommanderError) return failure.exitCode === 0 ? EXIT.ok : EXIT.usage;
-    await write(terminal.err, describeFailure(failure));
-    return exitCodeOf(failure, program.args[0]);
+  } catch (error) {
+    if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.ok : EXIT.usage;
+    await write(terminal.err, describeFailure(error));
+    return exitCodeOf(error, program.args[0]);
   }
 }

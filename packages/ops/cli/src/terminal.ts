@@ -65,7 +65,7 @@ export async function askNewPassword(terminal: Terminal, question: string): Prom
   const password = await askPassword(terminal, question);
   const isTerminal = terminal.input.isTTY === true;
   if (isTerminal && (await askPassword(terminal, "Type it again")) !== password) {
-    throw new UsageError("the two passwords differ: nothing was changed");
+    throw new UsageError("the passwords do not match: nothing was changed");
   }
   return password;
 }
@@ -81,7 +81,7 @@ export async function askPassword({ input, err }: Terminal, question: string): P
   const lines = createInterface({ input, output: silent, terminal: isTerminal });
   try {
     for await (const line of lines) return line;
-    throw new UsageError("the standard input has no password");
+    throw new UsageError("no password on standard input");
   } finally {
     lines.close();
     if (isTerminal) err.write("\n");

@@ -48,7 +48,7 @@ export async function memberAddresses(
     await using store = await connect(endpoints, { timeoutMs: Math.min(timeoutMs, LIST_MS) });
     return store.endpoints.length > 0 ? store.endpoints : undefined;
   } catch {
-    // A node without a leader refuses a session, but may still respond to other requests.
+    // A node without a leader rejects a session, but may still respond to other requests.
     return undefined;
   }
 }
@@ -94,7 +94,7 @@ export async function keyspacesAt(
  * Call this before you report a node as down. @throws the failure if it says that the node does not
  * serve the chosen keyspace
  */
-export function throwIfKeyspaceRefused(failure: unknown): undefined {
+export function throwIfKeyspaceRejected(failure: unknown): undefined {
   if (!(failure instanceof HoldfastError)) return;
   if (failure.code === "KEYSPACE_NOT_FOUND" || failure.code === "INVALID_KEYSPACE") throw failure;
 }

@@ -79,14 +79,14 @@ test.each([
 });
 
 test.each([
-  { given: ["put", "k", "v", "--ttl", "0"], says: "--ttl expects a whole number from 1" },
+  { given: ["put", "k", "v", "--ttl", "0"], says: "--ttl expects an integer from 1" },
   { given: ["put", "k", "v", "--ttl", "1", "--lease", "1"], says: "cannot be used with" },
-  { given: ["backup", "restore-keys", "a.db"], says: "give --only KEY or --prefix PREFIX" },
+  { given: ["backup", "restore-keys", "a.db"], says: "specify --only KEY or --prefix PREFIX" },
   { given: ["backup", "restore-keyspace", "a.db"], says: "name the new keyspace" },
   { given: ["nonsense"], says: "error USAGE: unknown command 'nonsense'" },
   { given: ["get"], says: "error USAGE: missing required argument 'key'" },
   { given: ["put", "k"], says: "error USAGE: missing value" },
-  { given: ["put", "k", "v", "--if-revision", "x"], says: "--if-revision expects a whole number" },
+  { given: ["put", "k", "v", "--if-revision", "x"], says: "--if-revision expects an integer" },
   { given: ["put", "k", "v", "--if-absent", "--if-value", "a"], says: "cannot be used with" },
   { given: ["get", "k", "--raw", "--prefix"], says: "cannot be used with" },
   { given: ["get", "k", "--raw", "-o", "json"], says: "--raw cannot be used with -o json" },
@@ -98,7 +98,7 @@ test.each([
   { given: ["put", "", "v"], says: "error USAGE: a key must not be empty" },
   { given: ["get", "a", "--bogus"], says: "error USAGE: unknown option '--bogus'" },
   { given: ["get", "a", "-o", "xml"], says: "Allowed choices are simple, table, json" },
-  { given: ["get", "a", "--limit", "-1"], says: "--limit expects a whole number from 0" },
+  { given: ["get", "a", "--limit", "-1"], says: "--limit expects an integer from 0" },
   { given: ["get", "a", "--timeout", "0"], says: "--timeout expects a duration from 1ms" },
   { given: ["get", "a", "--timeout", "2 days"], says: "--timeout expects a duration from 1ms" },
   { given: ["get", "a", "--prefix", "--range", "b"], says: "only one of --prefix, --range" },
@@ -108,15 +108,18 @@ test.each([
   { given: ["member", "add", "n 4", "--peer", "a:1"], says: "NAME must be the node's `id`" },
   { given: ["member", "add", "n4", "--peer", "0.0.0.0:2380"], says: "--peer expects host:port" },
   { given: ["member", "add", "n4", "--peer", "10.0.0.4"], says: "such as 10.0.0.4:2380" },
-  { given: ["member", "update", "n4"], says: "nothing to update: give --peer, --client or both" },
+  {
+    given: ["member", "update", "n4"],
+    says: "nothing to update: specify --peer, --client or both",
+  },
   { given: ["member", "remove"], says: "missing required argument 'member'" },
-  { given: ["bench", "failover", "--rounds", "x"], says: "--rounds expects a whole number" },
+  { given: ["bench", "failover", "--rounds", "x"], says: "--rounds expects an integer" },
   {
     given: ["up", "no-such.yaml"],
-    says: "no-such.yaml: expected a file that can be read, found none",
+    says: "no-such.yaml: expected a readable file, found none",
   },
   { given: ["up", "--log-level", "loud"], says: "--log-level: expected one of debug" },
-])("$given is refused with exit status 1", async ({ given, says }) => {
+])("$given is rejected with exit status 1", async ({ given, says }) => {
   const { exitCode, out, err } = await holdfast(given);
 
   expect(err).toContain(says);
@@ -124,7 +127,7 @@ test.each([
   expect(exitCode).toBe(1);
 });
 
-test("a malformed transaction is refused with the number of its line, before anything is sent", async () => {
+test("a malformed transaction is rejected with the number of its line, before anything is sent", async () => {
   const { exitCode, err } = await holdfast(["txn"], { input: "version(k) = 0\n\nput k\n" });
 
   expect(err).toContain("error USAGE: line 3: put takes a key and a value");
@@ -150,14 +153,14 @@ test("nodes are not started if a port is in use, and the error names the process
   expect(exitCode).toBe(1);
 });
 
-test("a variable for a single node is refused by the command that starts several", async () => {
+test("a variable for a single node is rejected by the command that starts several", async () => {
   const { exitCode, err } = await holdfast(["up"], { env: { HOLDFAST_DATA: "here" } });
 
   expect(err).toContain("HOLDFAST_DATA: expected to be unset");
   expect(exitCode).toBe(1);
 });
 
-test("an unknown variable is refused with the name of a similar one", async () => {
+test("an unknown variable is rejected with the name of a similar one", async () => {
   const { exitCode, err } = await holdfast(["up"], { env: { HOLDFAST_HEARTBEAT: "5" } });
 
   expect(err).toContain("HOLDFAST_HEARTBEAT: expected HOLDFAST_HEARTBEAT_MS");
@@ -175,7 +178,7 @@ const REFUSED_NODES = [
   },
   {
     given: ["--config", "no-such.yaml", "--node", "n1"],
-    says: "no-such.yaml: expected a file that can be read, found none",
+    says: "no-such.yaml: expected a readable file, found none",
     code: "CONFIG_INVALID",
   },
   {

@@ -75,7 +75,7 @@ test.each([
   },
   {
     nodes: [down(1), down(2), down(3)],
-    says: "UNREACHABLE: none of the 3 nodes responded; the state of the cluster is unknown",
+    says: "UNREACHABLE: none of the 3 nodes responded; the cluster state is unknown",
   },
   {
     nodes: [up(1)],
@@ -103,7 +103,7 @@ test.each([
   },
   {
     nodes: [down(1)],
-    says: "UNREACHABLE: the node did not respond; the state of the cluster is unknown",
+    says: "UNREACHABLE: the node did not respond; the cluster state is unknown",
   },
 ])("$says", ({ nodes, says }) => {
   const verdict = clusterVerdict({ nodes });
@@ -167,7 +167,7 @@ test("members that only this process cannot reach do not change the verdict", ()
     "-",
     "unreachable",
     ...Array.from({ length: 7 }, () => "-"),
-    "works, but cannot be reached from here: connection refused",
+    "is running, but unreachable from here: connection refused",
   ]);
 });
 
@@ -234,7 +234,7 @@ test("a row shows the zone of the node", () => {
 
 test("a row shows the lag of the node", () => {
   const ahead = up(1, { raftIndex: 25, raftAppliedIndex: 25 });
-  const behind = up(0xab, { errors: ["disk is nearly full"] });
+  const behind = up(0xab, { errors: ["nearly full disk"] });
 
   expect(statusRow(behind, [ahead, behind])).toEqual([
     "-",
@@ -249,7 +249,7 @@ test("a row shows the lag of the node", () => {
     "0.1.0 (98063671c0de)",
     "20.0 KiB",
     "-",
-    "disk is nearly full",
+    "nearly full disk",
   ]);
 });
 
@@ -289,12 +289,12 @@ test("a row shows that the node is overloaded", () => {
   };
 
   expect(problems(0)).toBe("slow");
-  expect(problems(1)).toBe("overloaded: refuses background requests; slow");
-  expect(problems(2)).toBe("overloaded: refuses requests; slow");
+  expect(problems(1)).toBe("overloaded: rejects background requests; slow");
+  expect(problems(2)).toBe("overloaded: rejects requests; slow");
   expect(problems(3)).toBe("slow");
 });
 
-test("a leader with a full disk means that the cluster refuses writes", () => {
+test("a leader with a full disk means that the cluster rejects writes", () => {
   const errors = ["NOSPACE: data/n1 is nearly full"];
 
   const verdict = clusterVerdict({
@@ -305,13 +305,13 @@ test("a leader with a full disk means that the cluster refuses writes", () => {
     condition: "NO SPACE",
     state: "bad",
     sentence:
-      "NO SPACE: puts are refused until keys are deleted, or disk space is freed on 127.0.0.1:1 or 127.0.0.1:2; reads and deletions still work",
+      "NO SPACE: puts are rejected until keys are deleted, or disk space is freed on 127.0.0.1:1 or 127.0.0.1:2; reads and deletions still work",
     acceptsWrites: false,
   });
 });
 
-test("a cluster with an alarm that refuses puts is not healthy", () => {
-  const putsRefusedReason = "alarm NOSPACE of n1: the data have reached limits.quotaBytes";
+test("a cluster with an alarm that rejects puts is not healthy", () => {
+  const putsRefusedReason = "alarm NOSPACE of n1: the data has reached limits.quotaBytes";
   const description = {
     version: "0.1.0",
     commit: "98063671c0de",
@@ -370,7 +370,7 @@ test("a follower that does not catch up does not count as working", () => {
   });
 
   expect(verdict.sentence).toMatch(
-    /^DEGRADED: can lose no node \(critical: n1, n2\); 2 of 3 .*; n3 does not catch up$/,
+    /^DEGRADED: can lose no node \(critical: n1, n2\); 2 of 3 .*; n3 is not catching up$/,
   );
   expect(verdict.acceptsWrites).toBe(true);
 });
@@ -437,7 +437,7 @@ test.each([
   ],
   [
     { limits: [{ keyspace: "shop", limit: "leases", share: 1 }] },
-    /^DEGRADED: .*; the keyspace shop refuses new leases$/,
+    /^DEGRADED: .*; the keyspace shop rejects new leases$/,
     "uses 100 % of its leases",
   ],
   [
@@ -459,5 +459,5 @@ test("a cluster is not healthy while a named keyspace has an alarm", () => {
 
   const { sentence } = clusterVerdict({ nodes: [up(1), up(2), up(3)], placement });
 
-  expect(sentence).toMatch(/^DEGRADED: .*; the keyspace shop refuses puts$/);
+  expect(sentence).toMatch(/^DEGRADED: .*; the keyspace shop rejects puts$/);
 });

@@ -106,7 +106,7 @@ test("a node that fails to start shows the reason, and is restarted with growing
 
   const started = supervisor.start();
 
-  expect(await line(/^n2 failed: its directory is damaged$/)).toBeDefined();
+  expect(await line(/^n2 failed: its directory is corrupted$/)).toBeDefined();
   expect(await line(/^n2 exited with code 1; restarting it$/)).toBeDefined();
   expect(await line(/^n2 exited with code 1; restarting it in 0.2 s$/)).toBeDefined();
   await supervisor.stop();

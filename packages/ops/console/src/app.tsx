@@ -2,33 +2,33 @@ import { useEffect, useState } from "preact/hooks";
 import { address } from "./address.ts";
 import { ClusterPoller, cluster } from "./cluster-poller.ts";
 import { bestReport } from "./cluster-state.ts";
-import { LogIn } from "./log-in.tsx";
+import { Login } from "./login.tsx";
 import { PAGES, type Page } from "./pages.ts";
 import { logOut, recognizeVisitor, visitor } from "./requests.ts";
 
 const RETRY_MS = 1_000;
 
-/** The frame of all pages. It shows nothing of the cluster before a log-in, if one is needed. */
+/** The frame of all pages. It shows nothing of the cluster before a login, if one is needed. */
 export function App() {
   const { kind } = visitor.value;
-  const [refusal, setRefusal] = useState<string>();
+  const [rejection, setRejection] = useState<string>();
   useEffect(() => {
     const recognize = (): void => {
       recognizeVisitor().catch((failure: unknown) => {
-        if (failure instanceof Error) setRefusal(failure.message);
-        // A secured node refuses requests without a log-in, so there is nothing to repeat.
+        if (failure instanceof Error) setRejection(failure.message);
+        // A secured node rejects requests without a login, so there is nothing to repeat.
         if (visitor.value.kind === "unknown") setTimeout(recognize, RETRY_MS);
       });
     };
     recognize();
   }, []);
   if (kind === "unknown") {
-    const why = refusal === undefined ? "" : ` The last attempt failed: ${refusal}`;
+    const why = rejection === undefined ? "" : ` The last attempt failed: ${rejection}`;
     return <p class="waiting">Connecting…{why}</p>;
   }
   return kind === "must-log-in" ? (
     <main class="log-in">
-      <LogIn />
+      <Login />
     </main>
   ) : (
     <Frame />

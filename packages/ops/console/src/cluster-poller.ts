@@ -150,9 +150,9 @@ export class ClusterPoller {
           "/events",
         );
         events.value = found.toReversed();
-      } catch (failure) {
-        if (!(failure instanceof RequestFailure)) throw failure;
-        if (failure.code === NOT_FOUND) return;
+      } catch (error) {
+        if (!(error instanceof RequestFailure)) throw error;
+        if (error.code === NOT_FOUND) return;
       }
       await pause(POLL_MS);
     }

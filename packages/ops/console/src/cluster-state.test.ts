@@ -153,14 +153,14 @@ test("a node that only this browser cannot reach still works", () => {
 
 test("an alarm names its cause and the next step", () => {
   const putsRefused =
-    "alarm NOSPACE of n1: the data have reached limits.quotaBytes; delete keys, or raise the quota";
+    "alarm NOSPACE of n1: the data has reached limits.quotaBytes; delete keys, or raise the quota";
   const cluster = clusterOf({
     reports: { n1: { putsRefused, errors: ["memberID:1 alarm:NOSPACE"], committed: 10 } },
   });
 
   expect(summaryOf(cluster)).toMatchObject({
     state: "bad",
-    sentence: "The cluster refuses writes.",
+    sentence: "The cluster rejects writes.",
   });
   expect(problemsOf(cluster)).toMatchObject([
     {
@@ -192,7 +192,7 @@ test("the only node in reach reports its own clock and disk", () => {
 
   expect(problemsOf(clusterOf({ down, connected: down, reports })).slice(2)).toMatchObject([
     { cause: "n2: the disk is 90 % full" },
-    { problem: "the clock of n2 is 30.0 s ahead of the others" },
+    { problem: "clock skew: n2 is 30.0 s ahead of the others" },
   ]);
 });
 
@@ -232,7 +232,7 @@ test("a voter that does not catch up cannot take over", () => {
     detail: "n1 leads. If it fails, writes stop until it is back.",
   });
   expect(problemsOf(withSlowNodes("n3"))).toMatchObject([
-    { problem: "n3 does not catch up with the other nodes" },
+    { problem: "n3 is not catching up with the other nodes" },
   ]);
 });
 

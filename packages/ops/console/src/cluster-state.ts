@@ -65,7 +65,7 @@ export interface ClusterState {
   readonly nodes: readonly SeenNode[];
 }
 
-/** The state of the cluster in one sentence, with one more for details. */
+/** The cluster state in one sentence, with one more for details. */
 export interface Summary {
   readonly state: "good" | "warning" | "bad";
   readonly sentence: string;
@@ -164,9 +164,9 @@ export function clusterTolerance(cluster: ClusterState): Tolerance {
 export function summaryOf(cluster: ClusterState): Summary {
   const report = bestReport(cluster);
   if (report === undefined)
-    return bad("No node responds.", "The state of the cluster is unknown. This page keeps trying.");
+    return bad("No node responds.", "The cluster state is unknown. This page keeps trying.");
   if (report.members.length === 0)
-    return bad("This node has joined no cluster yet.", report.errors.join("; "));
+    return bad("This node has not joined a cluster yet.", report.errors.join("; "));
   const { condition } = clusterVerdict(viewOf(cluster));
   const tolerance = clusterTolerance(cluster);
   const leader = leaderOf(cluster);
@@ -180,9 +180,9 @@ export function summaryOf(cluster: ClusterState): Summary {
   if (condition === "NO LEADER" || leader === undefined)
     return bad("No leader.", "The nodes are electing one. Requests wait until then.");
   if (condition === "NO PUTS")
-    return bad("The cluster refuses writes.", "An alarm is active. Reads still work.");
+    return bad("The cluster rejects writes.", "An alarm is active. Reads still work.");
   if (condition === "NO SPACE")
-    return bad("The cluster refuses writes.", "Disks are full. Reads and deletions still work.");
+    return bad("The cluster rejects writes.", "Disks are full. Reads and deletions still work.");
   return servingSummary(cluster, condition, leader, tolerance);
 }
 
@@ -194,7 +194,7 @@ function servingSummary(
 ): Summary {
   const keyspaces = keyspacesSummary(keyspacesOf(cluster));
   if (condition === "KEYSPACE DOWN" || keyspaces.state === "bad")
-    return bad("Not all keyspaces take writes.", keyspaces.sentence);
+    return bad("Not all keyspaces accept writes.", keyspaces.sentence);
   const isWhole = tolerance.failedNodes.length === 0;
   const [degraded] = degradedNodes(viewOf(cluster).nodes);
   if (isWhole && degraded !== undefined)

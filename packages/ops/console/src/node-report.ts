@@ -25,10 +25,10 @@ export interface NodeReport
   readonly quotaBytes: number;
   /** `undefined` if the system does not report it. */
   readonly diskFreeBytes: number | undefined;
-  /** What the node refuses (docs/reference/diagnostics.md#degradation-level). */
+  /** What the node rejects (docs/reference/diagnostics.md#degradation-level). */
   readonly degradationLevel: number;
   readonly electionTimeoutMs: number;
-  /** Why an alarm makes the cluster refuse puts; empty if it does not. */
+  /** Why an alarm makes the cluster reject puts; empty if it does not. */
   readonly putsRefused: string;
   /** The node's disk is nearly full. */
   readonly isDiskFull: boolean;

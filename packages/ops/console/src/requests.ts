@@ -17,7 +17,7 @@ export const visitor: Signal<Visitor> = signal({ kind: "unknown" });
  */
 export const gateway: Signal<string> = signal("");
 
-/** A named keyspace that has refused the visitor. Each keyspace has its own users. */
+/** A named keyspace that has rejected the visitor. Each keyspace has its own users. */
 export const lockedKeyspace: Signal<string | undefined> = signal(undefined);
 
 /** The browser forgets it when the tab is closed. */
@@ -27,7 +27,7 @@ const REQUEST_MS = 10_000;
 /** gRPC's UNAUTHENTICATED. */
 const UNAUTHENTICATED = 16;
 
-/** A node refused a request, or could not be reached. */
+/** A node rejected a request, or could not be reached. */
 export class RequestFailure extends Error {
   /** gRPC's status code; `undefined` if no node responded. */
   readonly code: number | undefined;
@@ -104,7 +104,7 @@ export async function* stream<Answer>(
 }
 
 /**
- * Finds out whether authentication is on, and continues an earlier log-in of this tab. Works
+ * Finds out whether authentication is on, and continues an earlier login of this tab. Works
  * without a quorum.
  */
 export async function recognizeVisitor(): Promise<void> {
@@ -173,20 +173,20 @@ export async function send(
       },
       signal: AbortSignal.any(signals),
     });
-  } catch (failure) {
-    const isTimeout = failure instanceof DOMException && failure.name === "TimeoutError";
+  } catch (error) {
+    const isTimeout = error instanceof DOMException && error.name === "TimeoutError";
     throw new RequestFailure(isTimeout ? "the node did not respond in time" : "no response");
   }
   if (response.ok) return response;
   const { message, code } = await errorOf(response);
   const text = message.replace(/^etcdserver: /, "");
   const mustLogIn = response.status === 401 || code === UNAUTHENTICATED || text === NO_USER;
-  if (mustLogIn) askForLogIn(keyspace, token);
+  if (mustLogIn) promptForLogin(keyspace, token);
   throw new RequestFailure(text, code ?? response.status);
 }
 
-function askForLogIn(keyspace: string, token: string | null): void {
-  if (keyspace === "") return logOut(token === null ? "" : "Your log-in has ended. Log in again.");
+function promptForLogin(keyspace: string, token: string | null): void {
+  if (keyspace === "") return logOut(token === null ? "" : "Your login has expired. Log in again.");
   sessionStorage.removeItem(`${TOKEN_KEY}/${keyspace}`);
   lockedKeyspace.value = keyspace;
 }

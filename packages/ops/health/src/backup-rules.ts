@@ -11,7 +11,7 @@ export function backupFindings(observation: Observation): readonly Finding[] {
       code: "keyspace-not-restored",
       severity: "error",
       problem: `the keyspace ${name} is not restored`,
-      cause: "the restore of this cluster left it out",
+      cause: "it was omitted when this cluster was restored",
       next: `docs/guides/restore.md#restore-a-keyspace, or holdfast keyspace forget ${name}`,
     }),
   );

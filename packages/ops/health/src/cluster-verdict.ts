@@ -32,7 +32,7 @@ export interface Verdict {
   readonly condition: Condition;
   /**
    * `good`: all voters work, also those of named keyspaces; `degraded`: some do not, or a keyspace
-   * refuses some writes; `bad`: the cluster or a keyspace accepts no writes, or no node responds.
+   * rejects some writes; `bad`: the cluster or a keyspace accepts no writes, or no node responds.
    */
   readonly state: "good" | "degraded" | "bad";
   readonly sentence: string;
@@ -102,7 +102,7 @@ export function clusterVerdict({ nodes, known, behind = NONE, placement }: Clust
   const leaderAddress = leader?.endpoint ?? addressOfLeader(answering, known);
   if (leaderAddress === undefined)
     return bad("NO LEADER", `${workingOfTotal} ${takePart}; writes wait for an election`);
-  const refusal = refusalOfPuts(answering, leader, tolerance, known);
+  const refusal = rejectionOfPuts(answering, leader, tolerance, known);
   if (refusal !== undefined) return refusal;
   const isWhole = working === total;
   const named = clusterSafety(servingKeyspaces(placement));
@@ -112,7 +112,7 @@ export function clusterVerdict({ nodes, known, behind = NONE, placement }: Clust
     notRestored(placement)
       .map((name) => `; the keyspace ${name} is not restored`)
       .join("") +
-    refusalsOf(answering, placement, known);
+    rejectionsOf(answering, placement, known);
   const isHealthy = isWhole && keyspaces === "" && degradedNodes(answering).length === 0;
   const term = Math.max(...answering.map(({ raftTerm }) => raftTerm));
   const condition = isHealthy ? "HEALTHY" : "DEGRADED";
@@ -194,8 +194,8 @@ export function lossesOf({
   return zones.length === 0 ? losses : `${losses}, or zone ${alternatives(zones)}`;
 }
 
-/** Returns a verdict if a cluster with a quorum and a leader refuses writes. */
-function refusalOfPuts(
+/** Returns a verdict if a cluster with a quorum and a leader rejects writes. */
+function rejectionOfPuts(
   answering: readonly NodeUp[],
   leader: NodeUp | undefined,
   { missing }: Tolerance,
@@ -209,7 +209,7 @@ function refusalOfPuts(
     );
     return bad(
       "NO SPACE",
-      `puts are refused until keys are deleted, or disk space is freed on ${full.join(" or ")}; reads and deletions still work`,
+      `puts are rejected until keys are deleted, or disk space is freed on ${full.join(" or ")}; reads and deletions still work`,
     );
   }
   const refusing = latestFirst(answering).find(({ description }) => description?.putsRefusedReason);
@@ -358,15 +358,15 @@ function problemsOf(
       const name = nameAt(node.endpoint, node.memberId, known);
       if (isFull(node)) return `; ${name} has a full disk`;
       return behind.has(node.memberId) && !isDegraded(answering, name)
-        ? `; ${name} does not catch up`
+        ? `; ${name} is not catching up`
         : "";
     })
     .concat(degradedNodes(answering).map((one) => `; ${one.name} is degraded: ${causeOf(one)}`))
     .join("");
 }
 
-/** Lists what the keyspaces refuse or throttle, and the nodes whose clocks the others overrule. */
-function refusalsOf(
+/** Lists what the keyspaces reject or throttle, and the nodes whose clocks the others overrule. */
+function rejectionsOf(
   answering: readonly NodeUp[],
   placement: Placement | undefined,
   known: KnownMembers | undefined,
@@ -375,7 +375,7 @@ function refusalsOf(
     .filter(({ alarms }) => alarms.length > 0)
     .map(
       ({ name, alarms }) =>
-        `the keyspace ${name} refuses ${alarms.includes("CORRUPT") ? "writes" : "puts"}`,
+        `the keyspace ${name} rejects ${alarms.includes("CORRUPT") ? "writes" : "puts"}`,
     );
   const limits = answering.flatMap(limitWarnings).flatMap(({ refusal }) => refusal ?? []);
   const clocks = answering.flatMap((node) => {
@@ -408,14 +408,14 @@ function impairedKeyspaces(placement: Placement | undefined): string {
     members.some(({ isBehind }) => isBehind),
   );
   if (first === undefined)
-    return catchingUp ? `; a replica of the keyspace ${catchingUp.name} catches up` : "";
+    return catchingUp ? `; a replica of keyspace ${catchingUp.name} is catching up` : "";
   const more = others.length === 0 ? "" : `; the table shows ${others.length} more`;
   return `; the keyspace ${first.name} is ${first.health}${more}`;
 }
 
 function unreachable(count: number): Verdict {
   const nodes = count === 1 ? "the node did not respond" : `none of the ${count} nodes responded`;
-  return bad("UNREACHABLE", `${nodes}; the state of the cluster is unknown`);
+  return bad("UNREACHABLE", `${nodes}; the cluster state is unknown`);
 }
 
 function notFormed(responding: number, count: number): Verdict {

@@ -28,7 +28,7 @@ export function keyspaceFindings({ placement, placementFailure }: ClusterView): 
 function replicas({ name, health, members }: KeyspaceDescription): Finding | undefined {
   if (health === "healthy" || health === "moving") return undefined;
   const what = {
-    creating: "does not serve yet",
+    creating: "is not serving yet",
     degraded: "lacks a replica",
     unavailable: "has no leader",
   };
@@ -38,7 +38,7 @@ function replicas({ name, health, members }: KeyspaceDescription): Finding | und
     severity: health === "unavailable" ? "error" : "warning",
     problem: `the keyspace ${name} ${what[health]}`,
     cause: states.join("; "),
-    next: "start the members that are down; holdfast cluster heal explain shows what the cluster does by itself; if they are lost for good: docs/guides/recover.md#lost-quorum",
+    next: "start the members that are down; holdfast cluster heal explain shows what the cluster does by itself; if they are lost permanently: docs/guides/recover.md#lost-quorum",
   };
 }
 
@@ -59,7 +59,7 @@ function alarms({ name, alarms: active }: KeyspaceDescription): Finding | undefi
   return {
     code: "keyspace-alarm",
     severity: "error",
-    problem: `the keyspace ${name} refuses ${active.includes("CORRUPT") ? "writes" : "puts"}`,
+    problem: `the keyspace ${name} rejects ${active.includes("CORRUPT") ? "writes" : "puts"}`,
     cause: `it has the alarm ${active.join(" and ")}`,
     next: `holdfast status --keyspace ${name}, then docs/guides/recover.md#alarms`,
   };

@@ -5,24 +5,20 @@ export interface LimitWarning {
   readonly limit: string;
   /** Such as `the keyspace shop uses 85 % of its leases`. */
   readonly text: string;
-  /** What the keyspace refuses because of it, such as `the keyspace shop refuses new leases`. */
+  /** What the keyspace rejects because of it, such as `the keyspace shop rejects new leases`. */
   readonly refusal: string | undefined;
   /** What an operator can do. */
   readonly next: string;
 }
 
 const MORE_MEMORY = "or give all members more memory: docs/reference/limits.md#memory";
-/** For each limit: what is used, what is refused in the end, and the remedy. */
+/** For each limit: what is used, what is rejected in the end, and the remedy. */
 const LIMITS: Readonly<Record<string, readonly [string, string | undefined, string]>> = {
   quota: ["its quota", undefined, "delete keys, or raise the quota"],
   disk: ["the disk", undefined, "delete keys, or free disk space"],
   "long-keys": ["its memory for long keys", undefined, `delete very long keys, ${MORE_MEMORY}`],
   leases: ["its leases", "new leases", `revoke leases, ${MORE_MEMORY}`],
-  "lease-keys": [
-    "the keys that one lease may have",
-    undefined,
-    `use several leases, ${MORE_MEMORY}`,
-  ],
+  "lease-keys": ["the per-lease key limit", undefined, `use several leases, ${MORE_MEMORY}`],
   sessions: ["its sessions", "new SDK clients", `close each client after its use, ${MORE_MEMORY}`],
   watches: ["its watches", "new watches on a node", `cancel watches, ${MORE_MEMORY}`],
 };
@@ -52,7 +48,7 @@ export function limitWarnings({ description }: NodeUp): readonly LimitWarning[] 
         limit,
         text:
           limit === "disk" ? `the disk is ${percent} full` : `${who} uses ${percent} of ${used}`,
-        refusal: share >= 1 && refused !== undefined ? `${who} refuses ${refused}` : undefined,
+        refusal: share >= 1 && refused !== undefined ? `${who} rejects ${refused}` : undefined,
         next,
       };
     });

@@ -37,9 +37,9 @@ function disk({ name, before, after }: NodeObservation): readonly Finding[] {
     {
       code: "slow-disk",
       severity: "warning",
-      problem: `the disk of ${name} is slow`,
-      cause: `a durable write takes ${Math.round(seconds * 1000)} ms; up to 10 ms are normal`,
-      next: "look for other programs that use the disk (iostat -x 1), or use a faster one",
+      problem: `${name} has a slow disk`,
+      cause: `fsync takes ${Math.round(seconds * 1000)} ms; up to 10 ms is normal`,
+      next: "check for other programs that use the disk (iostat -x 1), or use a faster one",
     },
   ];
 }
@@ -57,14 +57,14 @@ function space({ name, after }: NodeObservation): readonly Finding[] {
       ? {
           code: "disk-full",
           severity: "error",
-          problem: `the disk of ${name} is full`,
+          problem: `${name} has a full disk`,
           cause,
           next,
         }
       : {
           code: "disk-nearly-full",
           severity: "warning",
-          problem: `the disk of ${name} is nearly full`,
+          problem: `${name} has a nearly full disk`,
           cause,
           next,
         },
@@ -75,7 +75,7 @@ function certificates({ name, status, after }: NodeObservation): readonly Findin
   const next = "replace the files; no restart is needed: docs/guides/tls.md#rotate-certificates";
   // Without metrics, only the warnings of the node tell of its certificates.
   if (after.size === 0) {
-    const problem = `a certificate of ${name} needs attention`;
+    const problem = `${name} has a certificate problem`;
     return (status.description?.warnings ?? [])
       .filter(
         (warning) => !warning.startsWith(DNS_WARNING) && !warning.startsWith(SHARED_CA_WARNING),
@@ -96,10 +96,10 @@ function certificates({ name, status, after }: NodeObservation): readonly Findin
       {
         code: "certificate",
         severity: isOver ? "error" : "warning",
-        problem: `the certificate of the ${port} port of ${name} ${isOver ? "has expired" : "expires soon"}`,
+        problem: `${name}: ${port} certificate ${isOver ? "has expired" : "expires soon"}`,
         cause: isOver
-          ? "it or its CA has ended, so clients and nodes refuse it"
-          : `it or its CA is valid for ${Math.floor(days)} more days`,
+          ? "it or its CA has expired, so clients and nodes reject it"
+          : `it or its CA expires in ${Math.floor(days)} days`,
         next,
       },
     ];
@@ -110,9 +110,9 @@ function restart({ name, status }: NodeObservation): readonly Finding[] {
   return (status.description?.restartProblems ?? []).map((cause) => ({
     code: "restart",
     severity: "error",
-    problem: `${name} would not work after a restart`,
+    problem: `${name} would fail after a restart`,
     cause,
-    next: "correct the files; holdfast serve --check on its machine tests them",
+    next: "fix the files; holdfast serve --check on its machine validates them",
   }));
 }
 
@@ -124,7 +124,7 @@ function names({ name, status }: NodeObservation): readonly Finding[] {
       severity: "warning",
       problem: `${name} cannot resolve a host name`,
       cause,
-      next: "check the record of that name, and the servers in /etc/resolv.conf on that machine",
+      next: "check the DNS record, and the name servers in /etc/resolv.conf on that machine",
     }));
 }
 
@@ -157,7 +157,7 @@ function overloadOf(name: string, level: number): readonly Finding[] {
       code: "overloaded",
       severity: "warning",
       problem: `${name} is overloaded`,
-      cause: `it refuses ${level === 1 ? "requests with the priority background" : "requests"}`,
+      cause: `it rejects ${level === 1 ? "background-priority requests" : "requests"}`,
       next: "docs/guides/overload.md",
     },
   ];
@@ -202,8 +202,9 @@ function audit({ name, after }: NodeObservation): readonly Finding[] {
         code: "audit",
         severity: "error",
         problem: `${name} cannot write its audit log`,
-        cause: "the last write failed; the lines wait in memory, and are lost when it is full",
-        next: "the log of that node says why: docs/guides/audit.md",
+        cause:
+          "the last write failed; entries are buffered in memory, and dropped when the buffer is full",
+        next: "see that node's log for the cause: docs/guides/audit.md",
       },
     ];
   }
@@ -249,12 +250,12 @@ function backupOf(
     );
   if (gauge("failing") === 1)
     return found(
-      "the continuous backup fails",
-      `${name} cannot write all of it, or its tests of the backup fail`,
+      "the continuous backup is failing",
+      `${name} cannot write all of it, or its restore drills fail`,
     );
   const age = gauge("snapshot_age_seconds");
   if (age <= 2 * gauge("snapshot_interval_seconds")) return [];
-  return found("the continuous backup has no new snapshot", `the newest one is ${age} s old`);
+  return found("the continuous backup has no recent snapshot", `the newest one is ${age} s old`);
 }
 
 const RULES = [

@@ -137,7 +137,7 @@ const FAULTS: readonly (readonly [code: string, problem: RegExp, given: Given])[
   ["client-address", /^n3 works/, { nodes: [node(1), node(2)], down: [down(3)] }],
   [
     "slow-disk",
-    /^the disk of n2 is slow$/,
+    /^n2 has a slow disk$/,
     {
       nodes: [
         node(1),
@@ -151,12 +151,12 @@ const FAULTS: readonly (readonly [code: string, problem: RegExp, given: Given])[
   ],
   [
     "disk-full",
-    /^the disk of n1 is full$/,
+    /^n1 has a full disk$/,
     { nodes: [node(1, { holdfast_disk_short: 1 }), node(2), node(3)] },
   ],
   [
     "disk-nearly-full",
-    /^the disk of n1 is nearly full$/,
+    /^n1 has a nearly full disk$/,
     { nodes: [node(1, { holdfast_disk_free_bytes: GIB / 2 }), node(2), node(3)] },
   ],
   [
@@ -171,12 +171,12 @@ const FAULTS: readonly (readonly [code: string, problem: RegExp, given: Given])[
   ],
   [
     "quota",
-    /quota is nearly used up/,
+    /quota is nearly exhausted/,
     { nodes: [node(1, { etcd_mvcc_db_total_size_in_bytes: 7 * GIB }), node(2), node(3)] },
   ],
   [
     "clock",
-    /^the clock of n3 is 4\.0 s behind the others$/,
+    /^clock skew: n3 is 4\.0 s behind the others$/,
     { nodes: [node(1), node(2), node(3, {}, { clockOffsetMs: -4_000 })] },
   ],
   [
@@ -192,14 +192,14 @@ const FAULTS: readonly (readonly [code: string, problem: RegExp, given: Given])[
   ],
   [
     "certificate",
-    /^the certificate of the peer port of n1 expires soon$/,
+    /^n1: peer certificate expires soon$/,
     {
       nodes: [node(1, { 'holdfast_certificate_expiry_days{port="peer"}': 3.5 }), node(2), node(3)],
     },
   ],
   [
     "open-files",
-    /^n1 may open few files/,
+    /^n1 has a low open-file limit/,
     { nodes: [node(1, { process_max_fds: 1024 }), node(2), node(3)] },
   ],
   [
@@ -216,7 +216,7 @@ const FAULTS: readonly (readonly [code: string, problem: RegExp, given: Given])[
   ],
   [
     "layout",
-    /tolerates less than it could/,
+    /is lower than it could be/,
     { members: [member(1, { zone: "a" }), member(2, { zone: "a" }), member(3, { zone: "a" })] },
   ],
   [
@@ -226,10 +226,10 @@ const FAULTS: readonly (readonly [code: string, problem: RegExp, given: Given])[
   ],
   [
     "no-authentication",
-    /may read and write all keys/,
+    /can read and write all keys/,
     { members: [member(1, { clientAddress: "10.0.0.1:2379" }), member(2), member(3)] },
   ],
-  ["stall", /^n2 did not run for a while$/, { others: { events: [event("stall", 3)] } }],
+  ["stall", /^n2 stalled$/, { others: { events: [event("stall", 3)] } }],
   ["crash", /^n2 crashed or was killed$/, { others: { events: [event("crash", 3)] } }],
   [
     "elections",
@@ -262,17 +262,17 @@ const FAULTS: readonly (readonly [code: string, problem: RegExp, given: Given])[
   ],
   [
     "backup",
-    /^keyspace shop: the continuous backup fails$/,
+    /^keyspace shop: the continuous backup is failing$/,
     { nodes: [node(1, { 'holdfast_backup_failing{keyspace="shop"}': 1 }), node(2), node(3)] },
   ],
   [
     "backup",
-    /^the continuous backup fails$/,
+    /^the continuous backup is failing$/,
     { nodes: [node(1, { holdfast_backup_failing: 1 }), node(2), node(3)] },
   ],
   [
     "backup",
-    /^the continuous backup has no new snapshot$/,
+    /^the continuous backup has no recent snapshot$/,
     {
       nodes: [
         node(1, {
@@ -397,7 +397,7 @@ test.each([
   ["isolated", "peer-unreachable", "cut off from its peers"],
 ])("the root cause %s replaces the findings about its symptoms", (cause, code, text) => {
   const peers = seeing(cause === "isolated" ? undefined : cause);
-  const errors = ["etcdserver: no leader", "no leader: an election is under way"];
+  const errors = ["etcdserver: no leader", "no leader: an election is in progress"];
   const symptoms = {
     'etcd_network_active_peers{Local="2",Remote="1"}': 0,
     etcd_disk_wal_fsync_duration_seconds_count: 110,

@@ -46,7 +46,7 @@ const VERDICTS: Partial<Record<Condition, readonly [code: string, next: string]>
   UNREACHABLE: ["unreachable", "check --endpoints, the network, and that the nodes are running"],
 };
 
-function writesRefused({ view }: Observation): readonly Finding[] {
+function writesRejected({ view }: Observation): readonly Finding[] {
   const { acceptsWrites, condition, sentence } = clusterVerdict(view);
   if (acceptsWrites) return [];
   const cause = sentence.slice(`${condition}: `.length);
@@ -72,10 +72,10 @@ function alarms({ nodes, view }: Observation): readonly Finding[] {
       {
         code: `alarm-${alarm.toLowerCase()}`,
         severity: "error",
-        problem: `the alarm ${alarm} is active, so the cluster refuses ${isCorrupt ? "writes" : "puts"}`,
+        problem: `the alarm ${alarm} is active, so the cluster rejects ${isCorrupt ? "writes" : "puts"}`,
         cause: isCorrupt
-          ? `the data of ${shown} differ from those of the others`
-          : (reason ?? `the quota or the disk of ${shown} is full, or a client raised the alarm`),
+          ? `the data on ${shown} has diverged from the other members`
+          : (reason ?? `${shown} is out of quota or disk space, or a client raised the alarm`),
         next: `holdfast ${isCorrupt ? "cluster hash" : "status"}, then docs/guides/recover.md#alarms`,
       },
     ];
@@ -158,7 +158,7 @@ function nodesDown(observation: Observation): readonly Finding[] {
       return [{ code: "no-member", severity: "warning", problem, cause, next }];
     }
     if (member?.isConnected === true) {
-      const problem = `${shown} works, but this command cannot reach it`;
+      const problem = `${shown} is running, but this command cannot reach it`;
       const next = `behind a tunnel, give --endpoints one for each node; otherwise check the network; if its address is wrong: holdfast member update ${shown} --client HOST:PORT`;
       return [{ code: "client-address", severity: "warning", problem, cause, next }];
     }
@@ -184,7 +184,7 @@ function behind({ view, nodes }: Observation): readonly Finding[] {
     .map(({ name }) => ({
       code: "behind",
       severity: "warning",
-      problem: `${name} does not catch up with the other nodes`,
+      problem: `${name} is not catching up with the other nodes`,
       cause: "within a second, it did not apply the entries that another node had applied",
       next: "holdfast status shows its lag: look at its disk, its CPU and its network",
     }));
@@ -249,9 +249,9 @@ function clocks({ nodes }: Observation): readonly Finding[] {
       return {
         code: "clock",
         severity: "warning",
-        problem: `the clock of ${name} is ${seconds} s ${ms > median ? "ahead of" : "behind"} the others`,
+        problem: `clock skew: ${name} is ${seconds} s ${ms > median ? "ahead of" : "behind"} the others`,
         cause:
-          "its time is not synchronized; certificates and tokens may seem invalid, and the logs mislead",
+          "its clock is not synchronized; certificates and tokens may appear invalid, and log timestamps are misleading",
         next: "synchronize it, for example with chrony; timedatectl shows the state",
       };
     });
@@ -280,7 +280,7 @@ function layout({ view }: Observation): readonly Finding[] {
   return clusterTolerance(view).warnings.map((warning) => ({
     code: "layout",
     severity: "warning",
-    problem: "the cluster tolerates less than it could",
+    problem: "fault tolerance is lower than it could be",
     cause: warning,
     next: "holdfast cluster tolerance shows what can fail; docs/guides/members.md#add-a-machine",
   }));
@@ -308,7 +308,7 @@ function noAuthentication({ isOpen, view }: Observation): readonly Finding[] {
     {
       code: "no-authentication",
       severity: "warning",
-      problem: "everybody who can connect may read and write all keys",
+      problem: "anyone who can connect can read and write all keys",
       cause: `authentication is off, and clients connect at ${open.map(({ clientAddress }) => clientAddress).join(", ")}`,
       next: "docs/guides/security.md#checklist-for-production",
     },
@@ -332,7 +332,7 @@ function incidents(observation: Observation): readonly Finding[] {
             code: "elections",
             severity: "warning",
             problem: `the leader changed ${leaders.length} times in 15 minutes`,
-            cause: since(15, "election").at(-1)?.text ?? "operators transferred the leadership",
+            cause: since(15, "election").at(-1)?.text ?? "operators transferred leadership",
             next: "holdfast cluster events --since 15m shows why each election began",
           },
         ];
@@ -345,13 +345,12 @@ function incidents(observation: Observation): readonly Finding[] {
     ({ kind, node, text, time }): Finding => ({
       code: kind,
       severity: "warning",
-      problem:
-        kind === "stall" ? `${node} did not run for a while` : `${node} crashed or was killed`,
+      problem: kind === "stall" ? `${node} stalled` : `${node} crashed or was killed`,
       cause: `${time}: ${text}`,
       next:
         kind === "stall"
           ? "look for other processes on the machine, and for swapping; holdfast cluster events shows the effect"
-          : "look for the reason in its log, and for the OOM killer in that of the system",
+          : "check its log for the cause, and the system log for the OOM killer",
     }),
   );
   return [...elections, ...single];
@@ -365,7 +364,7 @@ function backupErrors({ events }: Observation): readonly Finding[] {
     {
       code: "backup-error",
       severity: "warning",
-      problem: `${last.node} reported an error of the continuous backup`,
+      problem: `${last.node} reported a continuous backup error`,
       cause: `${last.time}: ${last.text}`,
       next: "holdfast backup status TARGET shows what can be restored: docs/guides/backup.md#continuous-backup",
     },
@@ -381,7 +380,7 @@ function deletedFiles({ events }: Observation): readonly Finding[] {
     severity: "warning",
     problem: `another process deleted a value file on ${node}`,
     cause: `${time}: ${text}`,
-    next: "exclude the data directory from cleanup jobs: docs/guides/recover.md#damaged-data",
+    next: "exclude the data directory from cleanup jobs: docs/guides/recover.md#corrupted-data",
   }));
 }
 
@@ -398,7 +397,7 @@ function quota({ nodes }: Observation): readonly Finding[] {
     {
       code: "quota",
       severity: "warning",
-      problem: "the quota is nearly used up",
+      problem: "the quota is nearly exhausted",
       cause: shares.join(", "),
       next: "holdfast cluster compact, delete keys, or raise limits.quotaBytes: docs/guides/recover.md#alarms",
     },
@@ -435,7 +434,7 @@ function openFiles({ nodes }: Observation): readonly Finding[] {
     {
       code: "open-files",
       severity: "warning",
-      problem: `${namesOf(low)} may open few files, and so accept fewer client connections`,
+      problem: `${namesOf(low)} has a low open-file limit, and accepts fewer client connections`,
       cause: `the limit is ${Math.min(...low.map(({ max }) => max))}, and storage reserves at least half of it`,
       next: `set LimitNOFILE=${OPEN_FILES_MIN} in the unit file, or ulimit -n ${OPEN_FILES_MIN}`,
     },
@@ -462,7 +461,7 @@ function namesOf(nodes: readonly { readonly name: string }[]): string {
 
 /** The other rules use metrics, events and settings of `default`. */
 const KEYSPACE_RULES: readonly Rule[] = [
-  writesRefused,
+  writesRejected,
   alarms,
   nodesDown,
   degraded,
@@ -473,7 +472,7 @@ const KEYSPACE_RULES: readonly Rule[] = [
 ];
 
 const RULES: readonly Rule[] = [
-  writesRefused,
+  writesRejected,
   alarms,
   nodesDown,
   degraded,

@@ -17,7 +17,7 @@ const VERBS = {
   apply: ["PATCH", "apply-patch+yaml"],
 } as const;
 
-/** The API server has refused a request. */
+/** The API server has rejected a request. */
 export class KubernetesError extends Error {
   /** The status of HTTP: 404 for a missing object, 409 for one that has changed meanwhile. */
   readonly status: number;
@@ -67,7 +67,7 @@ export async function kubernetes<Reply>(
   const received = await text(response);
   if (response.statusCode < 300) return JSON.parse(received);
   const reason = received.startsWith("{") ? JSON.parse(received).message : received;
-  throw new KubernetesError(response.statusCode, `Kubernetes refuses ${verb} ${path}: ${reason}`);
+  throw new KubernetesError(response.statusCode, `Kubernetes rejects ${verb} ${path}: ${reason}`);
 }
 
 /** Returns `undefined` if the object does not exist. */

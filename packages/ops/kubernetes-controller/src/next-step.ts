@@ -55,7 +55,7 @@ export type Step =
 /**
  * Returns the next safe step towards the declared state.
  *
- * @throws RequestError if `planMembers` refuses the declared size
+ * @throws RequestError if `planMembers` rejects the declared size
  */
 export function nextStep(seen: Observation): Step {
   const { cluster, pods } = seen;
@@ -178,11 +178,11 @@ function replaceReadyPod(
   available: readonly ObservedPod[],
 ): Step | undefined {
   const outdated = candidates.filter(({ isOutdated }) => isOutdated);
-  // Each transfer of the leadership delays writes.
+  // Each leadership transfer delays writes.
   const pod = outdated.findLast(({ isLeader }) => !isLeader) ?? outdated[0];
   if (pod === undefined) return undefined;
   const { name, restartProblem } = pod;
-  if (restartProblem) return wait(`${name} would not work after a restart: ${restartProblem}`);
+  if (restartProblem) return wait(`${name} would fail after a restart: ${restartProblem}`);
   const needing = keyspacesThatNeed(name, cluster, available);
   if (needing.length === 0) return { kind: "evict-pod", name };
   return wait(`writes to ${needing.join(", ")} would stop without ${name}`);

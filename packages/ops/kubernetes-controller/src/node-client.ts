@@ -56,8 +56,8 @@ export class NodeClient implements Disposable {
         restartProblem: restartProblems[0],
         confirmed: { clusterId, members },
       };
-    } catch (failure) {
-      return { node: "unconfirmed", isLeader, problem: messageOf(failure) };
+    } catch (error) {
+      return { node: "unconfirmed", isLeader, problem: messageOf(error) };
     }
   }
 

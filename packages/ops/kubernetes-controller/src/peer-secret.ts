@@ -40,7 +40,7 @@ export async function whyNoPeer(secret: string, address: string): Promise<string
     // In TLS 1.3, the handshake ends before the server has checked the client's certificate.
     session.on("remoteSettings", () => resolve(undefined));
     session.on("error", ({ message }) => resolve(message));
-    session.on("close", () => resolve("the node refuses the certificate"));
+    session.on("close", () => resolve("the node rejects the certificate"));
     setTimeout(resolve, CALL.timeoutMs, "no response");
   }).finally(() => session.destroy());
 }

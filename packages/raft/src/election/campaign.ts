@@ -165,6 +165,6 @@ export function onPeerGone(state: RaftState, peer: MemberId): void {
   state.gone = { term: state.term, at: state.now };
   state.fastElectionsUntil = state.now + options.electionTimeoutMs;
   state.fastElections = 0;
-  becomeFollower(state, undefined, "the leader's process has ended");
+  becomeFollower(state, undefined, "the leader's process has exited");
   campaignSoon(state, 0);
 }

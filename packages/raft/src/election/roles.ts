@@ -1,7 +1,7 @@
 import { assert, type MemberId, type Term } from "@holdfast/base";
 import { announceRole } from "../announce.ts";
 import type { LeaderRole } from "../leader/leader-role.ts";
-import { refuseWaiting } from "../leader/proposals.ts";
+import { rejectWaiting } from "../leader/proposals.ts";
 import { knownLeader, type RaftState } from "../raft-state.ts";
 import { failForwardedReads, failPendingReads } from "../read-index.ts";
 
@@ -26,7 +26,7 @@ export function becomeFollower(
     state.reportedCommit = state.log.commit;
     state.currentAt = before.rounds.contactAt;
     failPendingReads(state, before);
-    refuseWaiting(state, before);
+    rejectWaiting(state, before);
     reportUnfinishedChange(state, before);
   }
   if (known !== leader) failForwardedReads(state);

@@ -58,7 +58,7 @@ export function onPreVoteRequest(state: RaftState, request: PreVoteRequest): voi
     kind: "pre-vote-response",
     from: state.id,
     to: request.from,
-    // A refusal has the voter's own term, so that a candidate with a lower term can catch up
+    // A rejection has the voter's own term, so that a candidate with a lower term can catch up
     // (docs/design/raft.md F01).
     term: granted ? request.term : state.term,
     granted,

@@ -1,6 +1,6 @@
 import {
   assert,
-  DamagedStoreError,
+  CorruptStoreError,
   InvariantViolation,
   type LogIndex,
   type MemberId,
@@ -16,7 +16,7 @@ import type { AppendRequest, HeartbeatRequest, HeartbeatResponse } from "../type
  * This member's log lacks entries that it has acknowledged: its directory is an older copy, or its
  * disk lost writes. It has lost its votes as well.
  */
-export class LogRegressedError extends DamagedStoreError {
+export class LogRegressedError extends CorruptStoreError {
   readonly code = "LOG_REGRESSED";
   readonly outcome = "unknown";
 }
@@ -47,7 +47,7 @@ export function checkNotAcknowledged({ acknowledged, term }: RaftState, index: L
   if (acknowledged.term !== term || index > acknowledged.index) return;
   throw new LogRegressedError(
     `this member has acknowledged the entries up to ${acknowledged.index}, but lacks entry ${index}: ` +
-      "an older copy of its directory was put back, or its disk lost writes",
+      "an older copy of its directory was restored, or its disk lost writes",
   );
 }
 
@@ -147,14 +147,14 @@ export function onHeartbeatRequest(state: RaftState, request: HeartbeatRequest):
   // response.
   if (answered.term === term && answered.epoch === epoch && answered.round === round) return;
   state.answered = { term, epoch, round };
-  answerHeartbeat(state, { kind: "heartbeat-response", from, to, term, epoch, round });
+  respondToHeartbeat(state, { kind: "heartbeat-response", from, to, term, epoch, round });
 }
 
 /**
  * The response confirms only the term, so it does not wait for entries on a slow disk
  * (docs/design/raft.md F43).
  */
-export function answerHeartbeat(state: RaftState, response: HeartbeatResponse): void {
+export function respondToHeartbeat(state: RaftState, response: HeartbeatResponse): void {
   if (state.persist.durableTerm === state.term) state.outbox.messages.push(response);
   else state.outbox.hold(response);
 }

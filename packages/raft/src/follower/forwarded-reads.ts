@@ -46,7 +46,7 @@ export class ForwardedReads {
   /**
    * Removes and returns the reads of an answered request. A confirmation includes the reads of
    * earlier requests, whose responses may be lost, because they began before this request was sent.
-   * A refusal does not: the leader may still confirm them.
+   * A rejection does not: the leader may still confirm them.
    */
   takeAnswered(id: number, isConfirmed: boolean): readonly Token[] {
     const at = this.#asked.findIndex((asked) => asked.id === id);

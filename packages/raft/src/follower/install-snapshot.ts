@@ -4,7 +4,7 @@ import { becomeFollower } from "../election/roles.ts";
 import { knownLeader, knowsOwnStore, type RaftState } from "../raft-state.ts";
 import { compareEntryIds } from "../types/entry.ts";
 import type { AppendAccepted, SnapshotMeta, SnapshotOffer } from "../types/message.ts";
-import { answerHeartbeat, followLeader, LastCopyError } from "./append.ts";
+import { followLeader, LastCopyError, respondToHeartbeat } from "./append.ts";
 
 type Session = Pick<AppendAccepted, "to" | "epoch" | "round">;
 
@@ -28,7 +28,7 @@ export function onSnapshotOffer(state: RaftState, offer: SnapshotOffer): void {
     return;
   }
   const { id: from, term } = state;
-  answerHeartbeat(state, { kind: "heartbeat-response", from, to, term, epoch, round });
+  respondToHeartbeat(state, { kind: "heartbeat-response", from, to, term, epoch, round });
   // This snapshot does not identify this member. The leader has a later one, or will have one.
   if (!knowsOwnStore(state, meta.membership)) return;
   const taken = state.offer;

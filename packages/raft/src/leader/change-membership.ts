@@ -3,7 +3,7 @@ import { becomeFollower } from "../election/roles.ts";
 import { isJoint, leaveJoint, planChange, promoted } from "../membership/plan-change.ts";
 import type { PeerProgress } from "../progress/peer-progress.ts";
 import type { RaftState } from "../raft-state.ts";
-import type { MembershipRefusal } from "../types/effects.ts";
+import type { MembershipRejection } from "../types/effects.ts";
 import type { EntryId } from "../types/entry.ts";
 import type { Input } from "../types/input.ts";
 import type { Membership } from "../types/membership.ts";
@@ -22,11 +22,11 @@ export function onChangeMembership(state: RaftState, input: ChangeMembership): v
   }
 }
 
-/** Returns why the change was refused, if it was. */
+/** Returns why the change was rejected, if it was. */
 function tryChange(
   state: RaftState,
   { token, basedOn, target }: ChangeMembership,
-): MembershipRefusal | undefined {
+): MembershipRejection | undefined {
   const { role, memberships } = state;
   if (role.kind !== "leader") return "not-leader";
   if (state.transfer !== undefined) return "transferring";

@@ -1,7 +1,7 @@
 import { measureCommits } from "../early-commit.ts";
 import { quorumValue } from "../quorum.ts";
 import type { RaftState } from "../raft-state.ts";
-import { answerConfirmedReads } from "../read-index.ts";
+import { resolveConfirmedReads } from "../read-index.ts";
 import { continueMembershipChange } from "./change-membership.ts";
 import { type LeaderRole, peerOf } from "./leader-role.ts";
 
@@ -20,7 +20,7 @@ export function advanceCommit(state: RaftState, role: LeaderRole): void {
   state.log.advanceCommit(held);
   measureCommits(state, role);
   releaseQuota(state, role);
-  answerConfirmedReads(state, role);
+  resolveConfirmedReads(state, role);
   continueMembershipChange(state, role);
 }
 

@@ -31,7 +31,7 @@ export class HeartbeatRounds {
     return this.#latest;
   }
 
-  /** The latest round that a quorum has answered. */
+  /** The latest round that a quorum has responded. */
   get confirmed(): Round {
     return this.#confirmed;
   }
@@ -44,7 +44,7 @@ export class HeartbeatRounds {
   }
 
   /**
-   * The round trip to the nearest quorum, in ms; 0 before the first answer. It is that of the
+   * The round trip to the nearest quorum, in ms; 0 before the first response. It is that of the
    * fastest recent round, so it includes no disk and no queue.
    */
   get roundTripMs(): Millis {

@@ -1,7 +1,7 @@
 import { minLiveMatchIndex } from "../log/retention.ts";
 import type { PeerProgress } from "../progress/peer-progress.ts";
 import type { RaftState } from "../raft-state.ts";
-import { answerConfirmedReads } from "../read-index.ts";
+import { resolveConfirmedReads } from "../read-index.ts";
 import { type LeaderRole, peerOf } from "./leader-role.ts";
 
 /**
@@ -16,7 +16,7 @@ export function confirmRounds(state: RaftState, role: LeaderRole): void {
   );
   if (!confirmed) return;
   role.rounds.measure(state.now);
-  answerConfirmedReads(state, role);
+  resolveConfirmedReads(state, role);
 }
 
 /** Heartbeats have a stream of their own, so that they never wait behind an append. */

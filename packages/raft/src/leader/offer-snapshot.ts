@@ -15,8 +15,8 @@ type SnapshotClosed = Extract<Input, { readonly kind: "snapshot-closed" }>;
  */
 export function wantSnapshot(state: RaftState, peer: PeerProgress): void {
   const waits = peer.state === "probe" && peer.probing;
-  const answers = peer.answering && peer.isLive(state.now, state.options.electionTimeoutMs);
-  if (waits || !answers) return;
+  const responses = peer.answering && peer.isLive(state.now, state.options.electionTimeoutMs);
+  if (waits || !responses) return;
   peer.wantSnapshot();
   state.outbox.snapshotsWanted.push({ peer: peer.id, epoch: peer.epoch });
 }

@@ -18,7 +18,7 @@ const IN_ORDER = { overtakes: false } as const;
 const OVERTAKING = { overtakes: true } as const;
 
 /**
- * Appends proposals or refuses them; a refused proposal is in no log. They wait while a peer that
+ * Appends proposals or rejects them; a rejected proposal is in no log. They wait while a peer that
  * catches up needs that (decision 11).
  */
 export function propose(state: RaftState, role: LeaderRole, proposals: readonly Proposal[]): void {
@@ -43,7 +43,7 @@ function proposeOne(state: RaftState, role: LeaderRole, proposal: Proposal): voi
   waiting.bytes += bytes;
 }
 
-/** Appends the proposals that need not wait any longer, and refuses those that waited too long. */
+/** Appends the proposals that need not wait any longer, and rejects those that waited too long. */
 export function continueWaiting(state: RaftState, role: LeaderRole): void {
   const { waiting } = role;
   let ended = 0;
@@ -59,7 +59,7 @@ export function continueWaiting(state: RaftState, role: LeaderRole): void {
 }
 
 /** Call this when the leadership ends. */
-export function refuseWaiting(state: RaftState, { waiting }: LeaderRole): void {
+export function rejectWaiting(state: RaftState, { waiting }: LeaderRole): void {
   for (const proposal of waiting.proposals) refuse(state, proposal, "not-leader");
 }
 

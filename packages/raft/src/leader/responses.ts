@@ -17,7 +17,7 @@ import { dropRemoved } from "./peers.ts";
 type Response = AppendAccepted | AppendRejected | HeartbeatResponse;
 
 /**
- * Notes that the peer answers, and returns it; ignores responses of an earlier session
+ * Notes that the peer responds, and returns it; ignores responses of an earlier session
  * (docs/design/raft.md F13).
  */
 function noteResponse(

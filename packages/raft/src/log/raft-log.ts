@@ -106,7 +106,7 @@ export class RaftLog {
   /** Returns whether the commit index has changed. */
   advanceCommit(to: LogIndex): boolean {
     if (to <= this.#commit) return false;
-    assert(to <= this.last.index, "only entries of the log are committed");
+    assert(to <= this.last.index, "only log entries are committed");
     this.#commit = to;
     return true;
   }

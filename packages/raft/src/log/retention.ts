@@ -109,11 +109,11 @@ function identifiesThisMember(state: RaftState, upTo: LogIndex): boolean {
 
 /**
  * Every live member has the log up to here on disk, so none of them needs these entries. A member
- * is live if it has answered within an election timeout; others use the trailing entries or receive
- * a snapshot (decision 6).
+ * is live if it has responded within an election timeout; others use the trailing entries or
+ * receive a snapshot (decision 6).
  *
  * The entries after an offered snapshot stay until its download ends. While that peer catches up,
- * the leader waits `snapshotTimeoutMs` for its answers, not an election timeout.
+ * the leader waits `snapshotTimeoutMs` for its responses, not an election timeout.
  */
 export function minLiveMatchIndex(
   { log, now, options }: RaftState,

@@ -5,7 +5,7 @@ import type { RaftOptions } from "../raft-options.ts";
 const WRITE_SHARE = 0.75;
 /** They may be ahead of that by this part of `retainBytesMax`. */
 const BURSTS_PER_LOG = 4;
-/** A smaller burst would refuse light writers while the peer installs its snapshot. */
+/** A smaller burst would reject light writers while the peer installs its snapshot. */
 const BURST_BYTES_MIN = 128 * 1024;
 /** A peer must receive `retainBytesMax` in this time to slow the clients without a break, in ms. */
 const SLOWEST_PEER_MS = 1_024_000;

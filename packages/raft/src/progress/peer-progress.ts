@@ -53,11 +53,11 @@ export class PeerProgress {
   /** It lacks entries up to `match` that it had acknowledged. */
   hasRegressed = false;
   next: LogIndex;
-  /** The latest round that this peer has answered. */
+  /** The latest round that this peer has responded. */
   ackedRound: Round;
-  /** When it last answered. A new session counts as an answer. */
+  /** When it last responded. A new session counts as a response. */
   heardAt: Millis;
-  /** It has answered since the last disconnection. */
+  /** It has responded since the last disconnection. */
   answering = false;
   /** It needs no message to commit up to here. */
   sentCommit: LogIndex = 0;
@@ -191,7 +191,7 @@ export class PeerProgress {
       "probe",
       Math.max(this.match + 1, offered === undefined ? this.next : offered.last.index + 1),
     );
-    // Nothing was offered, or the peer did not answer: retry after the next heartbeat response.
+    // Nothing was offered, or the peer did not respond: retry after the next heartbeat response.
     if (offered === undefined || !this.answering) this.probing = true;
   }
 
@@ -240,7 +240,7 @@ export class CatchUp {
     this.#startedAt = now;
   }
 
-  /** The learner has answered. Returns whether this ended a round that was short enough. */
+  /** The learner has responded. Returns whether this ended a round that was short enough. */
   answered(
     match: LogIndex,
     { lastIndex, now, withinMs }: { lastIndex: LogIndex; now: Millis; withinMs: Millis },

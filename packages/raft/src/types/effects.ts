@@ -69,8 +69,8 @@ export interface Fetch {
 
 export type Refusal = "not-leader" | "busy" | "transferring";
 
-/** Why a membership change was refused; no log contains any part of it. */
-export type MembershipRefusal =
+/** Why a membership change was rejected; no log contains any part of it. */
+export type MembershipRejection =
   | "not-leader"
   /**
    * An earlier change is not complete, or the leader has not committed an entry of its term yet.
@@ -86,7 +86,7 @@ export type MembershipRefusal =
 
 export type TransferFailure =
   | "not-leader"
-  /** The target is not another voter, or no other voter has answered recently. */
+  /** The target is not another voter, or no other voter has responded recently. */
   | "no-target"
   /** The target did not take over within an election timeout; the leader continues. */
   | "timed-out"
@@ -101,14 +101,14 @@ export type Outcome =
   | { readonly kind: "refused"; readonly token: Token; readonly reason: Refusal }
   /** The read may run once the state is applied up to `index`. */
   | { readonly kind: "read-ready"; readonly token: Token; readonly index: LogIndex }
-  /** Retry: there is no leader, it changed, it did not answer, or too many reads wait. */
+  /** Retry: there is no leader, it changed, it did not respond, or too many reads wait. */
   | { readonly kind: "read-failed"; readonly token: Token }
   /** The requested membership is committed. */
   | { readonly kind: "membership-done"; readonly token: Token; readonly index: LogIndex }
   | {
       readonly kind: "membership-refused";
       readonly token: Token;
-      readonly reason: MembershipRefusal;
+      readonly reason: MembershipRejection;
     }
   /** The change is in this log, but this member no longer leads: check the membership later. */
   | { readonly kind: "membership-unknown"; readonly token: Token }

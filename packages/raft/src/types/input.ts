@@ -42,7 +42,7 @@ export type Input =
     }
   /**
    * Requests another membership. `basedOn` is the log index of the membership that the target was
-   * computed from (`RaftStatus.membershipIndex`); the request is refused if that is outdated.
+   * computed from (`RaftStatus.membershipIndex`); the request is rejected if that is outdated.
    */
   | {
       readonly kind: "change-membership";
@@ -50,7 +50,7 @@ export type Input =
       readonly basedOn: LogIndex;
       readonly target: MembershipTarget;
     }
-  /** Transfers the leadership to `to`, or to the voter with the most complete log. */
+  /** Transfers leadership to `to`, or to the voter with the most complete log. */
   | {
       readonly kind: "transfer-leadership";
       readonly token: Token;

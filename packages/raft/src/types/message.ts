@@ -22,7 +22,7 @@ export interface PreVoteRequest extends Envelope {
   readonly kind: "pre-vote-request";
   readonly last: EntryId;
 }
-/** A grant has the term of the request, a refusal the sender's own. */
+/** A grant has the term of the request, a rejection the sender's own. */
 export interface PreVoteResponse extends Envelope {
   readonly kind: "pre-vote-response";
   readonly granted: boolean;
@@ -98,7 +98,7 @@ export interface ReadIndexRequest extends Envelope {
 export interface ReadIndexResponse extends Envelope {
   readonly kind: "read-index-response";
   readonly id: number;
-  /** `undefined` if refused: the sender is not the leader, or has too many reads. */
+  /** `undefined` if rejected: the sender is not the leader, or has too many reads. */
   readonly index: LogIndex | undefined;
 }
 /**

@@ -27,9 +27,9 @@ function attack(random: Random): void {
           throw new Error(`${id} is in a term beyond 2^53`);
         raft.checkDeeply();
       }
-    } catch (failure) {
-      if (isExpectedStop(failure)) return;
-      throw failure;
+    } catch (error) {
+      if (isExpectedStop(error)) return;
+      throw error;
     }
     // The test cannot install a snapshot that nobody created.
     if (cluster.nodes.some(({ writes }) => writes.some(({ install }) => install !== undefined)))

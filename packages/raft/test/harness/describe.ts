@@ -68,7 +68,7 @@ function contents(message: Message, { requestName }: MessageDetail): string {
       return ` last ${describeId(message.last)}${message.transfer ? " transfer" : ""}`;
     case "pre-vote-response":
     case "vote-response":
-      return message.granted ? " granted" : " refused";
+      return message.granted ? " granted" : " rejected";
     case "append-request": {
       const entries = message.entries.map(describeEntry).join(", ");
       return ` prev ${describeId(message.prev)} [${entries}] commit ${message.commit}`;
@@ -84,8 +84,8 @@ function contents(message: Message, { requestName }: MessageDetail): string {
     case "read-index-request":
       return ` ${requestName(message.from, message.id)}`;
     case "read-index-response": {
-      const answer = message.index === undefined ? "refused" : `index ${message.index}`;
-      return ` ${requestName(message.to, message.id)} ${answer}`;
+      const response = message.index === undefined ? "refused" : `index ${message.index}`;
+      return ` ${requestName(message.to, message.id)} ${response}`;
     }
     case "snapshot-offer":
       return ` snapshot ${describeId(message.meta.last)}`;
@@ -117,7 +117,7 @@ export function describeOutcome(outcome: Outcome, label: string): string {
       return `${label} accepted as ${describeId(outcome.id)}`;
     case "refused":
     case "membership-refused":
-      return `${label} refused: ${outcome.reason}`;
+      return `${label} rejected: ${outcome.reason}`;
     case "read-ready":
       return `${label} ready at ${outcome.index}`;
     case "read-failed":

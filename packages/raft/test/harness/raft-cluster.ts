@@ -29,7 +29,7 @@ import { nameOf } from "./describe.ts";
 import { bytesOf, Disk, membershipCodec, profileOf, type Write } from "./disk.ts";
 import { InvariantChecker } from "./invariant-checker.ts";
 
-/** One member: its core, its disk, and the effects that are not carried out yet. */
+/** One member: its core, its disk, and the effects that are not executed yet. */
 export class Node {
   readonly id: MemberId;
   disk: Disk;
@@ -194,7 +194,7 @@ export class RaftCluster {
     node.writes = [];
   }
 
-  /** Passes one batch of inputs to a member and carries out their effects. */
+  /** Passes one batch of inputs to a member and executes their effects. */
   step(id: number, ...inputs: readonly Input[]): void {
     const node = this.node(id);
     this.#guarded(node, () => {
@@ -343,7 +343,7 @@ export class RaftCluster {
       .map((entry) => toByteString(entry?.payload ?? new Uint8Array()));
   }
 
-  /** Called before the effects of a step are carried out. */
+  /** Called before the effects of a step are executed. */
   protected onEffects(_node: Node, _effects: Effects): void {}
 
   protected onApplied(_node: Node, _entries: readonly Entry[]): void {}
@@ -370,10 +370,10 @@ export class RaftCluster {
   #guarded(node: Node, work: () => void): void {
     try {
       work();
-    } catch (failure) {
-      const isStop = failure instanceof InvariantViolation || failure instanceof LogRegressedError;
-      if (!isStop) throw failure;
-      this.onStop(node, failure);
+    } catch (error) {
+      const isStop = error instanceof InvariantViolation || error instanceof LogRegressedError;
+      if (!isStop) throw error;
+      this.onStop(node, error);
     }
   }
 

@@ -1,4 +1,4 @@
-/** A planted bug: a change in one place of the core. */
+/** A mutant: a change in one place of the core. */
 interface Mutant {
   /** Where the bug occurred first. */
   readonly from?: string;

@@ -76,12 +76,12 @@ describe("leader election (Raft, section 5.2)", () => {
     {
       last: { term: 1, index: 9 },
       granted: false,
-      why: "a longer log with an earlier term is refused",
+      why: "a longer log with an earlier term is rejected",
     },
     {
       last: { term: 2, index: 0 },
       granted: false,
-      why: "a shorter log with the same term is refused",
+      why: "a shorter log with the same term is rejected",
     },
     { last: { term: 2, index: 1 }, granted: true, why: "an equal log is accepted" },
   ])("the election restriction (5.4.1): $why", ({ last, granted }) => {
@@ -186,7 +186,7 @@ describe("pre-vote, stickiness and check-quorum (dissertation, sections 6.2 and 
     expect(cluster.elect().id).toBe(behind.id);
   });
 
-  test("followers elect a new leader within 150 ms after the leader's process has ended", () => {
+  test("followers elect a new leader within 150 ms after the leader's process has exited", () => {
     for (let seed = 1; seed <= 50; seed++) {
       const cluster = new RaftCluster({ seed });
       const leader = cluster.elect();

@@ -109,7 +109,7 @@ describe("joint consensus (dissertation, section 4.3)", () => {
   });
 });
 
-describe("when a change is refused", () => {
+describe("when a change is rejected", () => {
   test("before the leader has committed an entry of its term (docs/design/raft.md F08)", () => {
     const cluster = new RaftCluster();
     cluster.delivers = ({ kind }) => !kind.startsWith("append");

@@ -197,7 +197,7 @@ describe("log replication (Raft, section 5.3)", () => {
     expect(raft.entriesInMemory(1, 1, 1)).toHaveLength(1);
   });
 
-  test("proposals beyond the quota are refused as busy until entries are committed", () => {
+  test("proposals beyond the quota are rejected as busy until entries are committed", () => {
     const cluster = new RaftCluster({ uncommittedBytesMax: 100 });
     const leader = cluster.elect();
     cluster.delivers = () => false;

@@ -12,7 +12,7 @@ function withOneBehind(): { cluster: RaftCluster; leader: Node; behind: Node } {
   if (behind === undefined) throw new Error("three nodes");
   cluster.crash(behind.id);
   for (let at = 0; at < 30; at++) cluster.propose(leader.id, `v${at}`);
-  // After this time without an answer, the member no longer counts as live.
+  // After this time without a response, the member no longer counts as live.
   cluster.advance(1_500);
   const { commit: index } = leader.raft.status();
   for (const { id } of cluster.nodes) cluster.step(id, { kind: "state-durable", index });

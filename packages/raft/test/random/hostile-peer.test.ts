@@ -89,8 +89,8 @@ function stoppedBy(seed: number): string | undefined {
       cluster.step(to, { kind: "message", message: peer.message(to) });
       cluster.stageSnapshot(to);
       cluster.node(to).raft.checkDeeply();
-    } catch (failure) {
-      return unexpectedStop(failure);
+    } catch (error) {
+      return unexpectedStop(error);
     }
     // The test cannot install a snapshot that nobody created.
     if (cluster.node(to).writes.some(({ install }) => install !== undefined)) return undefined;

@@ -14,8 +14,8 @@ test(`${SEEDS} runs with random faults violate no invariant, and all clusters re
     try {
       faults.run(STEPS);
       expect(faults.runUntilRecovered()).toBe(true);
-    } catch (failure) {
-      throw new Error(`seed ${seed}`, { cause: failure });
+    } catch (error) {
+      throw new Error(`seed ${seed}`, { cause: error });
     }
     applied += faults.cluster.checker?.appliedEntries ?? 0;
     leaderships += faults.cluster.checker?.ledTermCount ?? 0;

@@ -3,7 +3,7 @@ import { type Node, RaftCluster } from "../harness/raft-cluster.ts";
 
 const STEP_MS = 5;
 
-/** Disks that need `writeMs` for each write, one after the other. */
+/** Disks that need `writeMs` for each write, one at a time. */
 class SlowDisks {
   readonly #cluster: RaftCluster;
   readonly #writeMs: number;
@@ -16,10 +16,10 @@ class SlowDisks {
 
   turn({ id, writes }: Node): void {
     const { now } = this.#cluster;
-    const underWay = this.#writing.get(id);
-    if (underWay !== undefined && now >= underWay.until) {
+    const inFlight = this.#writing.get(id);
+    if (inFlight !== undefined && now >= inFlight.until) {
       this.#writing.delete(id);
-      this.#cluster.persist(id, underWay.count);
+      this.#cluster.persist(id, inFlight.count);
     }
     if (this.#writing.has(id) || writes.length === 0) return;
     this.#writing.set(id, { count: writes.length, until: now + this.#writeMs });

@@ -25,10 +25,10 @@ export function newCommandRunner(): (line: string) => readonly string[] {
     if (command === undefined) throw new Error(`unknown command "${words.command}"`);
     try {
       command(cluster, words);
-    } catch (failure) {
+    } catch (error) {
       const printed = cluster.takeLines().map((out) => `\n  ${out}`);
-      const { message } = failure as Error;
-      throw new Error(`at "${line}": ${message}${printed.join("")}`, { cause: failure });
+      const { message } = error as Error;
+      throw new Error(`at "${line}": ${message}${printed.join("")}`, { cause: error });
     }
     return cluster.takeLines();
   };

@@ -46,9 +46,9 @@ export function reprintScenario(
       if (part.kind === "prose") lines.push(part.line);
       else reprintBlock(part.commands, run, lines);
     }
-  } catch (failure) {
+  } catch (error) {
     const before = lines.slice(-SHOWN_AT_FAILURE).join("\n");
-    throw new Error(`${(failure as Error).message}\n\nafter:\n${before}`, { cause: failure });
+    throw new Error(`${(error as Error).message}\n\nafter:\n${before}`, { cause: error });
   }
   return `${lines.join("\n")}\n`;
 }

@@ -64,7 +64,7 @@ function simple(current: Membership, target: MembershipTarget): Step {
     (id) => current.voters.includes(id) !== target.voters.includes(id),
   );
   if (changed.length > 1) {
-    // etcd refuses this change; we use a joint configuration.
+    // etcd rejects this change; we use a joint configuration.
     expect(isJoint(planned)).toBe(true);
     return stay(current, "more than one voter changed without entering joint config");
   }

@@ -50,14 +50,14 @@ test("for every joint configuration, a vote needs both majorities and is lost wh
   let wrong = 0;
   for (const values of assignments(3)) {
     const answered = EVERYBODY.filter((id) => values[id - 1] !== OPEN);
-    const answers = new Map(answered.map((id) => [id, values[id - 1] === GRANTED]));
+    const responses = new Map(answered.map((id) => [id, values[id - 1] === GRANTED]));
     for (const { voters, outgoing } of configurations()) {
       const both = (has: (id: MemberId) => boolean) =>
         isMajority(voters, has) && isMajority(outgoing, has);
       const reachable = both((id) => values[id - 1] !== REFUSED);
       const undecided = reachable ? "pending" : "lost";
       const expected = both((id) => values[id - 1] === GRANTED) ? "won" : undecided;
-      if (quorumVote({ voters, outgoing }, answers) !== expected) wrong++;
+      if (quorumVote({ voters, outgoing }, responses) !== expected) wrong++;
     }
   }
   expect(wrong).toBe(0);

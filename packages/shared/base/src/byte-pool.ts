@@ -42,7 +42,7 @@ const NO_OWNER: PoolOwner = {};
 
 /**
  * Limits the memory that a node holds for one purpose (decision 22). The user of a pool chooses
- * what happens at the limit: {@link tryReserve} refuses, {@link wait} queues, and {@link open}
+ * what happens at the limit: {@link tryReserve} rejects, {@link wait} queues, and {@link open}
  * evicts.
  */
 export class BytePool {
@@ -62,7 +62,7 @@ export class BytePool {
 
   /**
    * Opens an empty reservation for memory that cannot wait. Above the limit the pool evicts the
-   * largest one. If it refused the latest one instead, a few stalled clients could block all
+   * largest one. If it rejected the latest one instead, a few stalled clients could block all
    * others.
    *
    * @param evict must free all memory of the reservation

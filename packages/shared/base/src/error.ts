@@ -21,15 +21,15 @@ export abstract class HoldfastError extends Error {
 }
 
 /**
- * A store is damaged or has lost acknowledged data, so its node must stop voting and serving. The
+ * A store is corrupted or has lost acknowledged data, so its node must stop voting and serving. The
  * node then replaces the store by a copy of the other members' data.
  */
-export abstract class DamagedStoreError extends HoldfastError {}
+export abstract class CorruptStoreError extends HoldfastError {}
 
-/** Returns the {@link DamagedStoreError} among a failure and its causes. */
-export function damageIn(failure: unknown): DamagedStoreError | undefined {
+/** Returns the {@link CorruptStoreError} among a failure and its causes. */
+export function corruptionIn(failure: unknown): CorruptStoreError | undefined {
   for (let cause = failure; cause instanceof Error; cause = cause.cause) {
-    if (cause instanceof DamagedStoreError) return cause;
+    if (cause instanceof CorruptStoreError) return cause;
   }
   return undefined;
 }

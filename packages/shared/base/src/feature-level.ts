@@ -24,8 +24,8 @@ export function newerBuildMessage(reads: FeatureLevel, written: FeatureLevel): s
 }
 
 /**
- * Data or a peer has the formats from before the first level. Nothing is damaged, so nothing may be
- * repaired or removed.
+ * Data or a peer has the formats from before the first level. Nothing is corrupted, so nothing may
+ * be repaired or removed.
  */
 export class EarlierBuildError extends HoldfastError {
   readonly code = "EARLIER_BUILD";

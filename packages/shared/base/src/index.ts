@@ -29,9 +29,9 @@ export {
   urlOf,
 } from "./endpoint.ts";
 export {
+  CorruptStoreError,
   codeOf,
-  DamagedStoreError,
-  damageIn,
+  corruptionIn,
   HoldfastError,
   messageOf,
   type Outcome,
@@ -80,8 +80,8 @@ export {
   pause,
   pauseIfDue,
   type Row,
-  type RowAnswer,
   type RowNeed,
+  type RowResponse,
   type RowScan,
   type RowWriter,
   type Steps,

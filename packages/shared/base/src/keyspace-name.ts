@@ -7,5 +7,5 @@ export function keyspaceNameProblem(name: unknown): string | undefined {
   if (isText && name.length <= NAME_LENGTH_MAX && /^[a-z0-9][a-z0-9_-]*$/.test(name))
     return undefined;
   const shown = isText ? JSON.stringify(name.slice(0, 2 * NAME_LENGTH_MAX)) : typeof name;
-  return `${shown} is not a valid name of a keyspace: use 1 to ${NAME_LENGTH_MAX} lowercase letters, digits, "-" and "_", and begin with a letter or a digit`;
+  return `${shown} is not a valid keyspace name: use 1 to ${NAME_LENGTH_MAX} lowercase letters, digits, "-" and "_", and begin with a letter or a digit`;
 }

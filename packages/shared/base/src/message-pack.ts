@@ -15,7 +15,7 @@ export interface MessagePackLimits {
 
 /**
  * Checks that the bytes from `start` on are one MessagePack value of arrays, byte strings, booleans
- * and whole numbers.
+ * and integers.
  *
  * The general decoder can then decode them safely: it allocates no memory for missing elements,
  * because no length exceeds the remaining bytes, and nested arrays cannot exhaust its stack.
@@ -60,7 +60,7 @@ export function checkMessagePack(
 function afterToken(bytes: Uint8Array, at: number, allowsObjects: boolean): number {
   const next =
     at < bytes.length ? at + tokenBytes(bytes, at, allowsObjects) : Number.POSITIVE_INFINITY;
-  if (next > bytes.length) throw malformed(bytes.length, "the bytes end too early");
+  if (next > bytes.length) throw malformed(bytes.length, "unexpected end of input");
   return next;
 }
 
@@ -94,7 +94,7 @@ function tokenBytes(bytes: Uint8Array, at: number, allowsObjects: boolean): numb
       return 3 + unsigned(bytes, at + 1, 2);
     case 0xc6:
       return 5 + unsigned(bytes, at + 1, 4);
-    case 0xcc: // whole numbers
+    case 0xcc: // integers
     case 0xd0:
       return 2;
     case 0xcd:
@@ -128,7 +128,7 @@ function objectTokenBytes(bytes: Uint8Array, at: number, token: number): number 
 }
 
 function unsigned(bytes: Uint8Array, at: number, length: number): number {
-  if (at + length > bytes.length) throw malformed(bytes.length, "the bytes end too early");
+  if (at + length > bytes.length) throw malformed(bytes.length, "unexpected end of input");
   let value = 0;
   for (let offset = 0; offset < length; offset++) {
     value = value * 256 + (bytes[at + offset] as number);

@@ -1,5 +1,5 @@
 /**
- * How important a request is. An overloaded node serves `critical` requests first, and refuses
+ * How important a request is. An overloaded node serves `critical` requests first, and rejects
  * `background` ones first.
  */
 export type Priority = "critical" | "normal" | "background";

@@ -2,11 +2,11 @@
  * An injected source of random numbers: the system's in production, a seeded one in the simulator.
  */
 export interface Random {
-  /** A whole number in `[0, 2^32)`. */
+  /** An integer in `[0, 2^32)`. */
   uint32(): number;
 }
 
-/** A random whole number in `[0, limit)`. `limit` is above 0 and at most 2^32. */
+/** A random integer in `[0, limit)`. `limit` is above 0 and at most 2^32. */
 export function below(random: Random, limit: number): number {
   return Math.floor((random.uint32() / 0x1_0000_0000) * limit);
 }

@@ -40,7 +40,7 @@ export class RepeatedTask {
     this.#step = step;
   }
 
-  /** Runs a step in this call, or directly after the current one. Returns the step under way. */
+  /** Runs a step in this call, or directly after the current one. Returns the step in progress. */
   runNow(): Promise<void> | undefined {
     if (this.#state !== "waiting") {
       this.wake();

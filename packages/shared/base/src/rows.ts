@@ -40,7 +40,7 @@ export function scannedBytes(rows: readonly Row[]): number {
  * that the same code runs on LevelDB, in memory and in the simulator.
  */
 export type RowNeed =
-  /** Requests single rows. The answer has one value per key, `undefined` for a missing row. */
+  /** Requests single rows. The response has one value per key, `undefined` for a missing row. */
   | { readonly kind: "rows"; readonly keys: readonly ByteString[] }
   /** Requests a range of rows. */
   | { readonly kind: "scan"; readonly scan: RowScan }
@@ -61,14 +61,14 @@ export type RowNeed =
    */
   | { readonly kind: "commit"; readonly appliedIndex: LogIndex };
 
-/** The answer to a {@link RowNeed}: values for `rows`, rows for `scan`, otherwise `undefined`. */
-export type RowAnswer = readonly (Uint8Array | undefined)[] | readonly Row[] | undefined;
+/** The response to a {@link RowNeed}: values for `rows`, rows for `scan`, otherwise `undefined`. */
+export type RowResponse = readonly (Uint8Array | undefined)[] | readonly Row[] | undefined;
 
 /**
  * A resumable computation: it yields requests, is resumed with answers, and returns its result. A
  * slice between two yields takes at most 5 ms (decision 4).
  */
-export type Steps<Result> = Generator<RowNeed, Result, RowAnswer>;
+export type Steps<Result> = Generator<RowNeed, Result, RowResponse>;
 
 /** Requests single rows inside {@link Steps}: `const values = yield* needRows(keys)`. */
 export function* needRows(keys: readonly ByteString[]): Steps<readonly (Uint8Array | undefined)[]> {

@@ -17,7 +17,9 @@ const MARGIN = 1_000_000_000;
 /** Some days of the clock, in revisions. */
 const SPREAD = 100_000_000_000;
 
-/** The year 2183. A clock that is further ahead would use up the revisions below 2^53 for good. */
+/**
+ * The year 2183. A clock that is further ahead would use up the revisions below 2^53 permanently.
+ */
 const BY_CLOCK_MAX = 1_000_000_000_000_000;
 
 /**

@@ -61,7 +61,7 @@ export class CertificateFiles {
   #problems: readonly string[] = [];
   /** The texts of the files at the last check, or why they could not be read. */
   #found: CertificateTexts | string;
-  #refusal: string | undefined;
+  #rejection: string | undefined;
   #checking: Promise<void> | undefined;
 
   /**
@@ -106,10 +106,10 @@ export class CertificateFiles {
   }
 
   /**
-   * Returns why the port refuses a certificate that OpenSSL has verified; `undefined` if it accepts
+   * Returns why the port rejects a certificate that OpenSSL has verified; `undefined` if it accepts
    * it.
    */
-  whyRefused(certificate: PeerCertificate): string | undefined {
+  whyRejected(certificate: PeerCertificate): string | undefined {
     if (!hasAllowedName(certificate, this.#use.allowedNames)) {
       return "a certificate without an allowed name";
     }
@@ -156,7 +156,7 @@ export class CertificateFiles {
 
   /** Why the files on the disk are not in use; `undefined` if they are. */
   get refusal(): string | undefined {
-    return this.#refusal;
+    return this.#rejection;
   }
 
   /** Calls `listener` after each change. */
@@ -188,13 +188,13 @@ export class CertificateFiles {
     try {
       if (retry && this.#problems.length > 0)
         this.#problems = await findProblems(this.#used, this.#use);
-      if (hasChanged || (retry && this.#refusal !== undefined)) await this.#replace(found);
-    } catch (failure) {
-      this.#refusal = messageOf(failure);
+      if (hasChanged || (retry && this.#rejection !== undefined)) await this.#replace(found);
+    } catch (error) {
+      this.#rejection = messageOf(error);
       if (!hasChanged) return;
       this.#logger.error(
-        { reason: this.#refusal },
-        "the certificate files have changed and are invalid; the old ones stay in use",
+        { reason: this.#rejection },
+        "the new certificate files are invalid; keeping the old ones",
       );
     }
   }
@@ -210,11 +210,8 @@ export class CertificateFiles {
     if (added.length > 0) throw new Error(added.join("; "));
     this.#used = changed;
     this.#problems = problems;
-    this.#refusal = undefined;
-    this.#logger.info(
-      { daysLeft: Math.floor(this.daysLeft) },
-      "uses the changed certificate files",
-    );
+    this.#rejection = undefined;
+    this.#logger.info({ daysLeft: Math.floor(this.daysLeft) }, "reloaded the certificate files");
     for (const listener of this.#listeners) listener(this.options);
   }
 }

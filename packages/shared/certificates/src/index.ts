@@ -1,4 +1,4 @@
 export { CertificateError, CertificateFiles } from "./certificate-files.ts";
 export type { CertificateUse } from "./find-problems.ts";
-export { RefusalLog } from "./refusal-log.ts";
+export { RejectionLog } from "./rejection-log.ts";
 export { TlsHandshakes } from "./tls-handshakes.ts";

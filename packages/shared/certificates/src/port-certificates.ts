@@ -24,7 +24,7 @@ export interface PortCertificates {
   readonly options: SecureContextOptions;
   /** For the connections that the node opens. */
   readonly dialOptions: SecureContextOptions;
-  /** The serial numbers to refuse, if OpenSSL does not check the revocation lists. */
+  /** The serial numbers to reject, if OpenSSL does not check the revocation lists. */
   readonly revoked: ReadonlySet<bigint>;
   readonly own: X509Certificate;
   /** The last certificate of the own chain that the files contain. */
@@ -71,7 +71,7 @@ export function parseCertificates(
   const trusted = certificatesIn(ca ?? "");
   if (ca !== undefined && trusted.length === 0) throw new Error("trustedCaFile has no certificate");
   const chain = chainOf(own, [...sent, ...trusted]);
-  // The other side may have any of the trusted CAs. It is certainly refused when the last one has
+  // The other side may have any of the trusted CAs. It is certainly rejected when the last one has
   // expired.
   const needed = [...sent, ...certificatesIn(dialCert), ...chain, ...trusted.slice(0, 1)];
   const firstToExpire = needed.reduce(

@@ -2,14 +2,14 @@ import type { Duplex } from "node:stream";
 import { createServer, type Server, type TLSSocket } from "node:tls";
 import { codeOf, type Logger, messageOf } from "@holdfast/base";
 import type { CertificateFiles } from "./certificate-files.ts";
-import { RefusalLog } from "./refusal-log.ts";
+import { RejectionLog } from "./rejection-log.ts";
 import { REASONS, setCertificates } from "./tls-rules.ts";
 
 export interface HandshakeOptions {
   /** The application protocols in the order of preference (ALPN). */
   readonly protocols: readonly string[];
   readonly timeoutMs: number;
-  /** A further check of a valid certificate. Resolves with the reason to refuse it, if any. */
+  /** A further check of a valid certificate. Resolves with the reason to reject it, if any. */
   readonly check?: ((socket: TLSSocket) => Promise<string | undefined>) | undefined;
 }
 
@@ -19,7 +19,7 @@ export interface HandshakeOptions {
  */
 export class TlsHandshakes {
   readonly #server: Server;
-  readonly #refusals: RefusalLog;
+  readonly #rejections: RejectionLog;
 
   /**
    * @param files If they include trusted CAs, the other side needs a certificate of one of them.
@@ -33,7 +33,7 @@ export class TlsHandshakes {
   ) {
     const { protocols, timeoutMs, check } = options;
     const requestCert = files.options.ca !== undefined;
-    this.#refusals = new RefusalLog(logger);
+    this.#rejections = new RejectionLog(logger);
     this.#server = createServer({
       requestCert,
       // Checked below, where the address and the reason are known.
@@ -45,14 +45,14 @@ export class TlsHandshakes {
     files.onChange((options) => setCertificates(this.#server, options));
     this.#server.on("secureConnection", (socket) => {
       if (!requestCert) return accept(socket);
-      const refusal = socket.authorized
-        ? files.whyRefused(socket.getPeerCertificate(true))
+      const rejection = socket.authorized
+        ? files.whyRejected(socket.getPeerCertificate(true))
         : whyNotAuthorized(socket);
       const finish = (reason: string | undefined): void => {
-        if (reason !== undefined) this.#refuse(socket, reason);
+        if (reason !== undefined) this.#reject(socket, reason);
         else if (!socket.destroyed) accept(socket);
       };
-      if (refusal !== undefined || check === undefined) return finish(refusal);
+      if (rejection !== undefined || check === undefined) return finish(rejection);
       // The connection may break during the check.
       socket.on("error", () => undefined);
       void check(socket).catch(messageOf).then(finish);
@@ -61,7 +61,7 @@ export class TlsHandshakes {
       const code = codeOf(failure);
       // Peers and load balancers check a port by opening and closing a connection.
       if (code === "ECONNRESET") socket.destroy();
-      else this.#refuse(socket, REASONS[code] ?? whyFailed(failure));
+      else this.#reject(socket, REASONS[code] ?? whyFailed(failure));
     });
   }
 
@@ -71,8 +71,8 @@ export class TlsHandshakes {
   }
 
   /** Closes a connection and logs why. */
-  #refuse(socket: TLSSocket, reason: string): void {
-    this.#refusals.add(socket.remoteAddress, reason);
+  #reject(socket: TLSSocket, reason: string): void {
+    this.#rejections.add(socket.remoteAddress, reason);
     socket.destroy();
   }
 }

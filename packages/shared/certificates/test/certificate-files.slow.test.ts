@@ -63,8 +63,8 @@ test.each<readonly [string, CertificateUse, Texts, string]>([
   ["another host", CLIENT, await issue({ hosts: ["other.example"] }), "db.example"],
   ["a name that is not allowed", PEER, await issue({ name: "other" }), "allowedNames"],
   ["a start in the future", CLIENT, await issue({ notBefore: inDays(1) }), "not valid yet"],
-  ["a foreign CA", PEER, await issue({}, ending), "not trusted"],
-  ["a missing intermediate CA", PEER, await issue({}, middle), "not trusted"],
+  ["a foreign CA", PEER, await issue({}, ending), "untrusted"],
+  ["a missing intermediate CA", PEER, await issue({}, middle), "untrusted"],
   ["an expired CA", PEER, { ...(await issue({}, ended)), ca: ended.certificate }, "expired"],
   ["an expired CA of the clients", CLIENT, { ca: ended.certificate }, "expired"],
   [

@@ -110,7 +110,7 @@ test.each<readonly [string, () => Promise<ConnectionOptions>, string]>([
   [
     "of another CA with the same name",
     async () => credentials(await issue("alice", 60, stranger)),
-    "a certificate of a CA that is not trusted",
+    "a certificate from an untrusted CA",
   ],
   [
     "with an expired certificate",
@@ -120,9 +120,9 @@ test.each<readonly [string, () => Promise<ConnectionOptions>, string]>([
   [
     "with an old version of TLS",
     async () => ({ minVersion: "TLSv1", maxVersion: "TLSv1.1", ciphers: "DEFAULT@SECLEVEL=0" }),
-    "the other side supports none of the allowed versions of TLS",
+    "the other side supports none of the allowed TLS versions",
   ],
-])("a client %s is refused with a log line", async (_client, options, reason) => {
+])("a client %s is rejected with a log line", async (_client, options, reason) => {
   const { dial, lines, sockets } = await openPort();
 
   expect(await received(dial(await options()))).toBe("");
@@ -135,9 +135,9 @@ test.each([
   ["HTTP", "GET / HTTP/1.1\r\n\r\n", "the other side does not use TLS"],
   ["HTTP/2", "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n", "the other side does not use TLS"],
   ["garbage", "\0\x01\x02\x03garbage garbage", "the other side does not use TLS"],
-  ["nothing", "", "the handshake took too long"],
+  ["nothing", "", "the handshake timed out"],
 ])(
-  "a connection with %s instead of a handshake is refused with a log line",
+  "a connection with %s instead of a handshake is rejected with a log line",
   async (_what, bytes, reason) => {
     const { port, lines, sockets } = await openPort({ timeoutMs: bytes === "" ? 200 : 10_000 });
     const socket = connectTcp(port, HOST);
@@ -194,7 +194,7 @@ test.each<
 
   await expect
     .poll(() => lines.at(-1)?.message)
-    .toBe("the certificate files have changed and are invalid; the old ones stay in use");
+    .toBe("the new certificate files are invalid; keeping the old ones");
   expect(await received(dial(credentials(await issue("alice"))))).toBe("welcome");
 });
 
@@ -208,7 +208,7 @@ test("an empty file of trusted CAs leaves the old one in use", async () => {
   expect(await received(dial(credentials(await issue("alice"))))).toBe("welcome");
 });
 
-test("a revoked certificate is refused, also after a change of the list, and in a resumed session", async () => {
+test("a revoked certificate is rejected, also after a change of the list, and in a resumed session", async () => {
   const [alice, bob] = [await issue("alice"), await issue("bob")];
   const revocationList = await createRevocationList(authority, [alice], inDays(1));
   const { dial, paths, lines } = await openPort({ revocationList });
@@ -221,7 +221,7 @@ test("a revoked certificate is refused, also after a change of the list, and in 
   // As DER, which etcd reads.
   const der = Buffer.from(both.replace(/-----.*?-----|\s/g, ""), "base64");
   await writeFile(paths.crlFile ?? "", der);
-  await expect.poll(() => lines.at(-1)?.message).toBe("uses the changed certificate files");
+  await expect.poll(() => lines.at(-1)?.message).toBe("reloaded the certificate files");
 
   expect(await received(dial({ ...credentials(bob), session: (await session)[0] }))).toBe("");
   expect(await received(dial(credentials(await issue("carol"))))).toBe("welcome");

@@ -24,6 +24,6 @@ test.each([
   ["{ target: file:///b, retention: 5 }", "backup.retention: expected a time such as"],
   ["{ target: file:///b, snapshotEvery: 1s }", "backup.snapshotEvery: expected a time such as"],
   ["{ target: file:///b, snapshotEvry: 1h }", "did you mean snapshotEvery?"],
-])("the backup %s is refused", (backup, why) => {
+])("the backup %s is rejected", (backup, why) => {
   expect(() => parse(backup)).toThrow(why);
 });

@@ -82,7 +82,7 @@ function checkIds(nodes: readonly NodeConfig[]): readonly BrokenRule[] {
     identity: id,
     text: id,
   }));
-  return reused(uses, "an id of its own");
+  return reused(uses, "a unique ID");
 }
 
 function checkAddresses(nodes: readonly NodeConfig[]): readonly BrokenRule[] {
@@ -95,7 +95,7 @@ function checkAddresses(nodes: readonly NodeConfig[]): readonly BrokenRule[] {
       return [...own].map(([identity, text]) => ({ path: ["nodes", index, port], identity, text }));
     }),
   );
-  return reused(uses, "an address of its own");
+  return reused(uses, "a unique address");
 }
 
 /**
@@ -109,7 +109,7 @@ function checkListening(nodes: readonly NodeConfig[]): readonly BrokenRule[] {
     );
     if (!isShared) return [];
     const found = `${listen.peer}, while nodes[${index}] listens on ${listen.client} for clients`;
-    return [{ path: ["nodes", index, "listen", "peer"], expected: "a port of its own", found }];
+    return [{ path: ["nodes", index, "listen", "peer"], expected: "a unique port", found }];
   });
 }
 
@@ -125,7 +125,7 @@ function checkKeyspacePorts(
     const path = ["nodes", index, "keyspacePorts", name];
     if (portsOf(listen.client).length === 0)
       return { path, expected: "a node with a TCP port for clients", found: listen.client };
-    if (taken.includes(port)) return { path, expected: "a port of its own", found: String(port) };
+    if (taken.includes(port)) return { path, expected: "a unique port", found: String(port) };
     taken.push(port);
     return [];
   });
@@ -200,7 +200,7 @@ function checkDirectories(nodes: readonly NodeConfig[]): readonly BrokenRule[] {
     if (other === -1 || (paths[other] === path && other > index)) continue;
     broken.push({
       path: ["nodes", index, "data"],
-      expected: "a directory of its own, not inside another node's",
+      expected: "a dedicated directory, not inside another node's",
       found: `${nodes[index]?.data}, while nodes[${other}].data is ${nodes[other]?.data}`,
     });
   }

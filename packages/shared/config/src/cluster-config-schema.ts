@@ -96,7 +96,7 @@ export const dataSchema: z.ZodType<string> = path(DATA_EXPECTED);
 export const heartbeatSchema: z.ZodType<number> = milliseconds(HEARTBEAT_MS_MAX);
 export const electionTimeoutSchema: z.ZodType<number> = milliseconds(ELECTION_TIMEOUT_MS_MAX);
 
-const QUOTA_EXPECTED = "a whole number of bytes, 0 for the default, below 0 for no quota";
+const QUOTA_EXPECTED = "an integer of bytes, 0 for the default, below 0 for no quota";
 
 /** Limit for the applied state, in bytes. */
 export const quotaSchema: z.ZodType<number> = z
@@ -328,7 +328,7 @@ function forPeers(schema: z.ZodType<string>): z.ZodType<string> {
 }
 
 function count(max: number): z.ZodType<number> {
-  const error = `a whole number from 1 to ${max}`;
+  const error = `an integer from 1 to ${max}`;
   return z.int({ error }).min(1, { error }).max(max, { error });
 }
 
@@ -343,18 +343,18 @@ function path(error: string): z.ZodType<string> {
 }
 
 function milliseconds(max: number, min = 1): z.ZodType<number> {
-  const error = `a whole number of milliseconds from ${min} to ${max}`;
+  const error = `an integer of milliseconds from ${min} to ${max}`;
   return z.int({ error }).min(min, { error }).max(max, { error });
 }
 
 function bytesOrZero(min: number, max: number): z.ZodType<number> {
-  const error = `0, or a whole number of bytes from ${min} to ${max}`;
+  const error = `0, or an integer of bytes from ${min} to ${max}`;
   return z
     .int({ error })
     .refine((value) => value === 0 || (value >= min && value <= max), { error });
 }
 
 function bytes(min: number, max: number): z.ZodType<number> {
-  const error = `a whole number of bytes from ${min} to ${max}`;
+  const error = `an integer of bytes from ${min} to ${max}`;
   return z.int({ error }).min(min, { error }).max(max, { error });
 }

@@ -127,10 +127,10 @@ export interface ClientsConfig {
   /** The node sends a ping to a client that was silent for this time, in ms. Default: 30000. */
   readonly pingMs?: number;
   /**
-   * The node closes a connection whose ping is not answered in this time, in ms. Default: 10000.
+   * The node closes a connection whose ping is not responded in this time, in ms. Default: 10000.
    */
   readonly pingTimeoutMs?: number;
-  /** How long the token of a log-in is valid, in ms. Default: 3600000. */
+  /** How long the token of a login is valid, in ms. Default: 3600000. */
   readonly tokenMs?: number;
   /** Whether the node serves the JSON gateway. Default: true. */
   readonly gateway?: boolean;
@@ -186,8 +186,8 @@ export interface TlsConfig {
    */
   readonly crlFile?: string | undefined;
   /**
-   * `strict` refuses all certificates of a CA whose list is missing or has expired. `serials`
-   * refuses only the listed ones, as etcd does.
+   * `strict` rejects all certificates of a CA whose list is missing or has expired. `serials`
+   * rejects only the listed ones, as etcd does.
    *
    * @default "strict"
    */

@@ -69,7 +69,7 @@ export function checkEnvironment(env: Environment): void {
       path: name,
       line: undefined,
       expected: meant === undefined ? `one of ${KNOWN.join(", ")}` : meant,
-      found: "a variable that nothing reads; rename or unset it",
+      found: "an unknown variable; rename or unset it",
     };
   });
   throw new ConfigError("environment", problems);

@@ -48,7 +48,7 @@ export interface Faults {
 export interface ProcessFault {
   /**
    * `killed` as with `kill -9`, and not started again; or `paused`, so that connections stay open
-   * without an answer.
+   * without a response.
    */
   readonly state: "killed" | "paused";
   /** The process continues after this time. */
@@ -130,14 +130,14 @@ export function parseProcessFault(text: string): ProcessFault {
 function parseWith<Parsed>(schema: z.ZodType<Parsed>, text: string): Parsed {
   try {
     JSON.parse(text);
-  } catch (failure) {
-    const found = text === "" ? "nothing" : `an error: ${messageOf(failure)}`;
+  } catch (error) {
+    const found = text === "" ? "nothing" : `an error: ${messageOf(error)}`;
     throw new ConfigError("faults", [{ path: "", line: undefined, expected: "JSON", found }]);
   }
   return parseChecked(text, "faults", schema).data;
 }
 
 function milliseconds(min: number, max: number): z.ZodType<number> {
-  const error = `a whole number of milliseconds from ${min} to ${max}`;
+  const error = `an integer of milliseconds from ${min} to ${max}`;
   return z.int({ error }).min(min, { error }).max(max, { error });
 }

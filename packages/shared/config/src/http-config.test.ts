@@ -9,7 +9,7 @@ test.each([
   ["allowedHosts", "db.example:2379"],
   ["allowedHosts", "http://db.example"],
   ["allowedHosts", "*.example"],
-])("http.%s refuses %s", (field, value) => {
+])("http.%s rejects %s", (field, value) => {
   const node = '{ id: n1, client: "127.0.0.1:1", peer: "127.0.0.1:2", data: d }';
   const text = `{ cluster: c, http: { ${field}: ["${value}"] }, nodes: [${node}] }`;
 

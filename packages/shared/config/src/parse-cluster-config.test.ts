@@ -27,9 +27,9 @@ function file(lines: {
 function refusal(text: string): string {
   try {
     parseClusterConfig(text, "demo.yaml");
-  } catch (failure) {
-    if (failure instanceof ConfigError) return failure.message;
-    throw failure;
+  } catch (error) {
+    if (error instanceof ConfigError) return error.message;
+    throw error;
   }
   return "accepted";
 }
@@ -174,12 +174,12 @@ test.each([
   {
     wrong: "one port for clients and peers",
     text: file({ nodes: [N1.replace("data:", 'listen: { client: "[::]:1002" }, data:')] }),
-    says: /nodes\[0\]\.listen\.peer: expected a port of its own, found 127\.0\.0\.1:1002/,
+    says: /nodes\[0\]\.listen\.peer: expected a unique port, found 127\.0\.0\.1:1002/,
   },
   {
     wrong: "one port for two keyspaces",
     text: file({ nodes: [N1.replace("data:", "keyspacePorts: { a: 7, b: 7 }, data:")] }),
-    says: /nodes\[0\]\.keyspacePorts\.b: expected a port of its own, found 7/,
+    says: /nodes\[0\]\.keyspacePorts\.b: expected a unique port, found 7/,
   },
   {
     wrong: "a port for the keyspace default",
@@ -204,7 +204,7 @@ test.each([
   {
     wrong: "a time that is not a number",
     text: file({ raft: '{ heartbeatMs: "100ms" }' }),
-    says: 'demo.yaml:2: raft.heartbeatMs: expected a whole number of milliseconds from 1 to 10000, found "100ms"',
+    says: 'demo.yaml:2: raft.heartbeatMs: expected an integer of milliseconds from 1 to 10000, found "100ms"',
   },
   {
     wrong: "an election timeout of less than three heartbeats",
@@ -214,17 +214,17 @@ test.each([
   {
     wrong: "a disk reserve that is not a number",
     text: file({ limits: "{ diskReserveBytes: 64MiB }" }),
-    says: 'demo.yaml:2: limits.diskReserveBytes: expected a whole number of bytes from 0 to 1099511627776, found "64MiB"',
+    says: 'demo.yaml:2: limits.diskReserveBytes: expected an integer of bytes from 0 to 1099511627776, found "64MiB"',
   },
   {
     wrong: "an id used twice",
     text: file({ nodes: [N1, N2.replace("id: n2", "id: n1")] }),
-    says: "demo.yaml:4: nodes[1].id: expected an id of its own, found n1, as in nodes[0].id",
+    says: "demo.yaml:4: nodes[1].id: expected a unique ID, found n1, as in nodes[0].id",
   },
   {
     wrong: "an address used twice under two names",
     text: file({ nodes: [N1, N2.replace("127.0.0.1:2001", "localhost:1002")] }),
-    says: "demo.yaml:4: nodes[1].client: expected an address of its own, found localhost:1002, as in nodes[0].peer",
+    says: "demo.yaml:4: nodes[1].client: expected a unique address, found localhost:1002, as in nodes[0].peer",
   },
   {
     wrong: "a directory used twice",
@@ -234,7 +234,7 @@ test.each([
   {
     wrong: "a directory inside another node's",
     text: file({ nodes: [N1, N2.replace(".data/n2", ".data/n1/n2")] }),
-    says: /nodes\[1\]\.data: expected a directory of its own, not inside another node's/,
+    says: /nodes\[1\]\.data: expected a dedicated directory, not inside another node's/,
   },
   {
     wrong: "a cluster of standbys",
@@ -244,7 +244,7 @@ test.each([
   {
     wrong: "a replacement after less than three seconds",
     text: `${file({})}\nhealing: { deadAfterMs: 2999 }`,
-    says: "demo.yaml:5: healing.deadAfterMs: expected a whole number of milliseconds from 3000 to 2592000000, found 2999",
+    says: "demo.yaml:5: healing.deadAfterMs: expected an integer of milliseconds from 3000 to 2592000000, found 2999",
   },
   {
     wrong: "a leader zone without nodes",
@@ -279,7 +279,7 @@ test("reports all problems of a file at once", () => {
 
 test("names a missing file", async () => {
   await expect(loadClusterConfig("no-such-file.yaml")).rejects.toThrow(
-    /^no-such-file\.yaml: expected a file that can be read, found none$/,
+    /^no-such-file\.yaml: expected a readable file, found none$/,
   );
 });
 
@@ -292,7 +292,7 @@ test("a node may have several addresses, with URLs, sockets and free ports", () 
   ]);
   expect(refusal(node('{ metrics: "https://a:3" }'))).toContain("because a:3 uses TLS");
   expect(refusal(node('{ peer: "https://a:2" }'))).toContain("tls.peer decides");
-  expect(refusal(node('{ peer: "unix:///s" }'))).toContain("a port of its own");
+  expect(refusal(node('{ peer: "unix:///s" }'))).toContain("a unique port");
 });
 
 test("all nodes have a region, or none has", () => {

@@ -62,12 +62,11 @@ export function parseClusterConfig(text: string, path: string): ClusterConfig {
 export function clusterConfigOf(written: object, name: string): ClusterConfig {
   try {
     return parseClusterConfig(stringify(written, { aliasDuplicateObjects: false }), name);
-  } catch (failure) {
-    if (!(failure instanceof ConfigError))
-      throw unreadable(name, "plain values", messageOf(failure));
+  } catch (error) {
+    if (!(error instanceof ConfigError)) throw unreadable(name, "plain values", messageOf(error));
     throw new ConfigError(
       name,
-      failure.problems.map((problem) => ({ ...problem, line: undefined })),
+      error.problems.map((problem) => ({ ...problem, line: undefined })),
     );
   }
 }
@@ -120,10 +119,10 @@ export async function readText(path: string): Promise<string> {
       throw unreadable(path, `at most ${CONFIG_BYTES_MAX} bytes`, `${size}`);
     }
     return await file.readFile("utf8");
-  } catch (failure) {
-    if (failure instanceof ConfigError) throw failure;
-    const isMissing = codeOf(failure) === "ENOENT";
-    throw unreadable(path, "a file that can be read", isMissing ? "none" : messageOf(failure));
+  } catch (error) {
+    if (error instanceof ConfigError) throw error;
+    const isMissing = codeOf(error) === "ENOENT";
+    throw unreadable(path, "a readable file", isMissing ? "none" : messageOf(error));
   } finally {
     await file?.close();
   }
@@ -132,9 +131,9 @@ export async function readText(path: string): Promise<string> {
 function toValue(document: Document, path: string): unknown {
   try {
     return document.toJS();
-  } catch (failure) {
+  } catch (error) {
     // The library rejects aliases that expand without limit.
-    throw unreadable(path, "YAML without excessive aliases", messageOf(failure));
+    throw unreadable(path, "YAML without excessive aliases", messageOf(error));
   }
 }
 

@@ -76,7 +76,7 @@ test("a negative quota means no quota, and 0 means the default", () => {
   expect(resolve({ env: { HOLDFAST_QUOTA_BYTES: "8589934592" } }).config.limits).toMatchObject({
     quotaBytes: 8_589_934_592,
   });
-  expect(() => quota("2GiB")).toThrow("--quota-bytes: expected a whole number of bytes");
+  expect(() => quota("2GiB")).toThrow("--quota-bytes: expected an integer of bytes");
 });
 
 test("an empty variable counts as not set", () => {
@@ -92,7 +92,7 @@ test.each([
   {
     wrong: "a time in the environment that is not a number",
     run: () => resolve({ env: { HOLDFAST_HEARTBEAT_MS: "fast" } }),
-    says: 'HOLDFAST_HEARTBEAT_MS: expected a whole number of milliseconds from 1 to 10000, found "fast"',
+    says: 'HOLDFAST_HEARTBEAT_MS: expected an integer of milliseconds from 1 to 10000, found "fast"',
   },
   {
     wrong: "an invalid address in a flag",
@@ -107,7 +107,7 @@ test.each([
   {
     wrong: "a mistyped variable",
     run: () => resolve({ env: { HOLDFAST_HEARTBEATMS: "20" } }),
-    says: "environment: HOLDFAST_HEARTBEATMS: expected HOLDFAST_HEARTBEAT_MS, found a variable that nothing reads; rename or unset it",
+    says: "environment: HOLDFAST_HEARTBEATMS: expected HOLDFAST_HEARTBEAT_MS, found an unknown variable; rename or unset it",
   },
   {
     wrong: "inconsistent timings after overrides",
@@ -117,7 +117,7 @@ test.each([
   {
     wrong: "another node's address",
     run: () => resolve({ env: { HOLDFAST_CLIENT: "127.0.0.1:2002" } }),
-    says: /nodes\[1\]\.peer: expected an address of its own/,
+    says: /nodes\[1\]\.peer: expected a unique address/,
   },
 ])("rejects $wrong", ({ run, says }) => {
   expect(run).toThrow(says);
@@ -149,7 +149,7 @@ test.each(["HOLDFAST", "HOLDFAST_CLIENT"])(
 
     expect(resolve({ env })).toEqual(resolve({}));
     expect(() => resolve({ env: { ...env, [`${service}_DIR`]: "/data" } })).toThrow("_DIR");
-    expect(() => resolve({ env: { [`${service}_PORT`]: "2379" } })).toThrow("nothing reads");
+    expect(() => resolve({ env: { [`${service}_PORT`]: "2379" } })).toThrow("unknown variable");
   },
 );
 

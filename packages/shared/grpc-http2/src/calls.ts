@@ -42,7 +42,7 @@ export interface CallConnection {
 }
 
 /** What the server knows about a call besides its requests. */
-export interface CallParts {
+export interface CallDeps {
   readonly metadata: Metadata;
   readonly connection: CallConnection;
   /**
@@ -87,13 +87,13 @@ export class UnaryCall extends EventEmitter {
   cancelled = false;
   /** Set during the handler's callback if the response cannot be sent at once. */
   delivery: Delivery | undefined;
-  /** Whether the handler may answer with a {@link StreamedResponse}. */
+  /** Whether the handler may respond with a {@link StreamedResponse}. */
   takesStreamedResponse = false;
   readonly #deadline: number;
 
   constructor(
     request: object,
-    { metadata, connection, deadline = Number.POSITIVE_INFINITY }: CallParts,
+    { metadata, connection, deadline = Number.POSITIVE_INFINITY }: CallDeps,
   ) {
     super();
     this.request = request;
@@ -154,7 +154,7 @@ export class StreamCall extends Duplex {
   constructor(
     request: object | undefined,
     writer: ResponseWriter,
-    { metadata, connection, deadline = Number.POSITIVE_INFINITY }: CallParts,
+    { metadata, connection, deadline = Number.POSITIVE_INFINITY }: CallDeps,
   ) {
     super({
       objectMode: true,
@@ -166,7 +166,7 @@ export class StreamCall extends Duplex {
     this.connection = connection;
     this.#writer = writer;
     this.#deadline = deadline;
-    // As in gRPC, a handler refuses a call by emitting its status as an error.
+    // As in gRPC, a handler rejects a call by emitting its status as an error.
     this.on("error", (refused: Partial<CallStatus>) =>
       this.#end({ ...refused, ...fullStatus(refused) }),
     );

@@ -1,6 +1,6 @@
 import type { Metadata, StatusObject } from "@grpc/grpc-js";
 import { type ClientStream, ForeignStream } from "./client-stream.ts";
-import type { ConnectionOptions, ConnectionParts } from "./connection-options.ts";
+import type { ConnectionDeps, ConnectionOptions } from "./connection-options.ts";
 import { CONNECTION_DEFAULTS } from "./connection-options.ts";
 import { type ClientSocket, describeConnection } from "./describe-connection.ts";
 import {
@@ -81,7 +81,7 @@ export class ClientConnection implements StreamConnection {
   readonly localPort: number | undefined;
   readonly budget: ConnectionBudget;
   readonly #socket: ClientSocket;
-  readonly #parts: ConnectionParts;
+  readonly #deps: ConnectionDeps;
   readonly #options: ConnectionOptions;
   readonly #frames = new FrameReader((frame) => {
     this.#take(frame);
@@ -111,14 +111,14 @@ export class ClientConnection implements StreamConnection {
   #mayContinue = false;
   readonly #windows: RequestWindows;
   /**
-   * The headers that refuse a call because of overload. Encoded once, because an overloaded server
+   * The headers that reject a call because of overload. Encoded once, because an overloaded server
    * sends them very often.
    */
-  #refusal: Buffer | undefined;
+  #rejection: Buffer | undefined;
   #isDraining = false;
   #isEnded = false;
   readonly #pingTimer: NodeJS.Timeout;
-  /** Whether the server has refused a call because of overload since it last stopped reading. */
+  /** Whether the server has rejected a call because of overload since it last stopped reading. */
   #hasRefused = false;
   /** Whether the last chunk has opened a gRPC call. */
   #hasAccepted = false;
@@ -128,10 +128,10 @@ export class ClientConnection implements StreamConnection {
 
   constructor(
     socket: ClientSocket,
-    parts: ConnectionParts,
+    deps: ConnectionDeps,
     options: Partial<ConnectionOptions> = {},
   ) {
-    this.budget = ConnectionBudget.of(socket, parts.methods.logIns.isRequired, parts.shared);
+    this.budget = ConnectionBudget.of(socket, deps.methods.logIns.isRequired, deps.shared);
     this.#stopped = new StoppedStreams(this.budget);
     this.#requests = new RequestReader(this.budget);
     this.#openHeaders = new OpenHeaders(this.budget, options.openHeaderBytesMax);
@@ -142,18 +142,18 @@ export class ClientConnection implements StreamConnection {
     this.#socket = socket;
     this.#output = new FrameOutput(socket, () => this.#drained());
     this.#responses = new ResponseData(this.#output, (stream, frames) => this.end(stream, frames), {
-      memory: this.budget.open(parts.shared?.responses.open(() => this.budget.evict())),
-      writes: parts.shared?.writes,
+      memory: this.budget.open(deps.shared?.responses.open(() => this.budget.evict())),
+      writes: deps.shared?.writes,
       resume: () => this.#sendWaiting(),
     });
-    this.#unserved = new UnservedRequests(() => this.#streams.values(), parts, this.budget);
+    this.#unserved = new UnservedRequests(() => this.#streams.values(), deps, this.budget);
     this.#readPause = new ReadPause(socket, this.#resumeReading);
     this.#pings = new PingAcks(this.#output);
-    this.#parts = parts;
+    this.#deps = deps;
     this.#options = { ...CONNECTION_DEFAULTS, ...options };
     this.#pingTimer = setTimeout(() => this.#silent(), this.#options.pingMs).unref();
     this.write(encodeSettings(this.#options));
-    this.#windows = new RequestWindows(this.#output, this.#options, parts.shared?.large);
+    this.#windows = new RequestWindows(this.#output, this.#options, deps.shared?.large);
     socket.on("data", (chunk: Buffer) => this.#read(chunk));
     socket.once("end", () => this.#end());
     socket.once("close", () => this.#closed());
@@ -163,7 +163,7 @@ export class ClientConnection implements StreamConnection {
     return this.#requests.userAgent;
   }
 
-  /** Refuses new calls, and closes the connection when the open calls have ended. */
+  /** Rejects new calls, and closes the connection when the open calls have ended. */
   drain(): void {
     if (this.#isDraining || this.#isEnded) return;
     this.#isDraining = true;
@@ -180,10 +180,10 @@ export class ClientConnection implements StreamConnection {
       first?.();
       this.#frames.push(this.#preface.skip(chunk));
       if (this.#mayContinue) this.#sendWaiting();
-    } catch (failure) {
-      this.#fail(failure);
+    } catch (error) {
+      this.#fail(error);
     }
-    if (this.#hasRefused) this.#pauseReading(this.#parts.overload.pauseMsMax);
+    if (this.#hasRefused) this.#pauseReading(this.#deps.overload.pauseMsMax);
     else if (this.#hasAccepted) this.#readPause.shorten();
     this.#hasAccepted = false;
     // If the output is congested, the client sends, but does not read.
@@ -310,7 +310,7 @@ export class ClientConnection implements StreamConnection {
    * keep their order.
    */
   #receiveLater(stream: ClientStream, data: Buffer, ends: boolean): void {
-    const turns = this.budget.mustWait ? this.budget : this.#parts.shared?.reads;
+    const turns = this.budget.mustWait ? this.budget : this.#deps.shared?.reads;
     turns?.wait(this.#pauseFrames(() => this.#receive(stream, data, data.length, ends)));
   }
 
@@ -408,20 +408,20 @@ export class ClientConnection implements StreamConnection {
     const { metadata } = request.custom;
     if (this.budget.isAnonymous) this.#recognize(metadata);
     if (this.budget.isFull || this.#openHeaders.isFull) {
-      return this.#refuse(streamId, this.#overloaded(), ends);
+      return this.#reject(streamId, this.#overloaded(), ends);
     }
     if (!request.type.startsWith(GRPC_TYPE)) {
       this.budget.step();
       this.#add(new ForeignStream(streamId, request.contentLength, this), ends);
       return;
     }
-    if (this.#parts.overload.refuses(path, this.peer, metadata, this)) {
-      return this.#refuse(streamId, this.#overloaded(), ends);
+    if (this.#deps.overload.refuses(path, this.peer, metadata, this)) {
+      return this.#reject(streamId, this.#overloaded(), ends);
     }
-    const method = this.#parts.methods.get(path);
+    const method = this.#deps.methods.get(path);
     if (method?.handler === undefined) {
       this.budget.waste(WORK_BYTES.message + path.length);
-      return this.#refuse(streamId, encodeUnimplemented(path), ends);
+      return this.#reject(streamId, encodeUnimplemented(path), ends);
     }
     this.#hasAccepted = true;
     const stream = new GrpcStream(streamId, {
@@ -429,7 +429,7 @@ export class ClientConnection implements StreamConnection {
       method,
       headers: request,
       messageBytesMax: this.#options.messageBytesMax,
-      shared: this.#parts.shared,
+      shared: this.#deps.shared,
     });
     this.#openHeaders.add(request);
     this.#add(stream, ends);
@@ -441,7 +441,7 @@ export class ClientConnection implements StreamConnection {
    */
   #recognize(metadata: Metadata): void {
     const call = { metadata, connection: this, identity: undefined };
-    const checked = this.#parts.methods.logIns.recognize(call);
+    const checked = this.#deps.methods.logIns.recognize(call);
     if (checked === undefined) return;
     const resume = this.#pauseFrames();
     void checked.then(() => this.budget.wait(resume));
@@ -462,7 +462,7 @@ export class ClientConnection implements StreamConnection {
   }
 
   /** Ends a call before the server reads its request. */
-  #refuse(streamId: number, headers: Buffer, hasWholeRequest: boolean): void {
+  #reject(streamId: number, headers: Buffer, hasWholeRequest: boolean): void {
     this.#output.writeLater(encodeHeaderFrames(headers, { streamId, flags: END_STREAM }));
     if (!hasWholeRequest) this.#stopRequest(streamId);
   }
@@ -541,18 +541,18 @@ export class ClientConnection implements StreamConnection {
   }
 
   refusal(failure: Partial<StatusObject>): Buffer | undefined {
-    return failure === this.#parts.overload.status ? this.#overloaded() : undefined;
+    return failure === this.#deps.overload.status ? this.#overloaded() : undefined;
   }
 
-  /** Returns the headers that refuse a call because of overload. */
+  /** Returns the headers that reject a call because of overload. */
   #overloaded(): Buffer {
     this.#hasRefused = true;
-    this.#refusal ??= encodeStatus(this.#parts.overload.status);
-    return this.#refusal;
+    this.#rejection ??= encodeStatus(this.#deps.overload.status);
+    return this.#rejection;
   }
 
   handlerFailed(failure: unknown, path: string): void {
-    this.#parts.logger.error({ failure, path }, "a call failed unexpectedly");
+    this.#deps.logger.error({ failure, path }, "a call failed unexpectedly");
   }
 
   write(frames: Buffer): void {
@@ -563,7 +563,7 @@ export class ClientConnection implements StreamConnection {
   #silent(): void {
     if (this.#isEnded) return;
     if (this.#socket.isPaused()) {
-      // The server would not read the answer to a ping. TCP keep-alive detects a lost client.
+      // The server would not read the response to a ping. TCP keep-alive detects a lost client.
       this.#pingTimer.refresh();
       return;
     }
@@ -576,7 +576,7 @@ export class ClientConnection implements StreamConnection {
     this.write(encodeGoaway(this.#lastStreamId, code));
     this.#end();
     if (code === INTERNAL_ERROR) {
-      this.#parts.logger.error({ failure, peer: this.peer }, "a connection failed unexpectedly");
+      this.#deps.logger.error({ failure, peer: this.peer }, "a connection failed unexpectedly");
     }
   }
 

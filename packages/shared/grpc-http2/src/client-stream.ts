@@ -93,7 +93,7 @@ export class ForeignStream extends ClientStream {
   }
 
   start(): void {
-    // The answer follows the request.
+    // The response follows the request.
   }
 
   receive(_data: Buffer, bytes: number): number {
@@ -109,7 +109,7 @@ export class ForeignStream extends ClientStream {
   }
 
   refuse(): void {
-    // Only requests that are stored can be refused.
+    // Only requests that are stored can be rejected.
   }
 
   cancel(): void {

@@ -7,19 +7,19 @@ import type { LargeRequests } from "./limits/large-requests.ts";
 import type { TransferBudget } from "./limits/transfer-budget.ts";
 import type { ServedMethods } from "./served-methods.ts";
 
-/** Refuses calls as soon as their headers arrive, before the server reads the requests. */
+/** Rejects calls as soon as their headers arrive, before the server reads the requests. */
 export interface Overload {
-  /** The status of refused calls. */
+  /** The status of rejected calls. */
   readonly status: Partial<StatusObject>;
   /**
-   * The longest pause in reading a connection after a refusal, in ms. By default, the pauses grow
+   * The longest pause in reading a connection after a rejection, in ms. By default, the pauses grow
    * to about a second.
    */
   readonly pauseMsMax?: number | undefined;
   refuses(path: string, peer: string, metadata: Metadata, connection: CallConnection): boolean;
 }
 
-/** No call is refused. */
+/** No call is rejected. */
 export const NEVER_OVERLOADED: Overload = {
   status: { code: status.RESOURCE_EXHAUSTED, details: "the server is overloaded" },
   refuses: () => false,
@@ -43,7 +43,7 @@ export interface SharedLimits extends SharedBudget {
   readonly large?: LargeRequests | undefined;
 }
 
-export interface ConnectionParts {
+export interface ConnectionDeps {
   readonly methods: ServedMethods;
   readonly overload: Overload;
   readonly logger: ErrorLog;
@@ -104,8 +104,8 @@ export const SOCKET_OPTIONS = {
   noDelay: true,
   /**
    * A paused socket reads once more, and then leaves all further data in the kernel. By default it
-   * would read many small packets of a refused client, and that is most of the cost of a refusal.
-   * Node.js uses the same value for writes.
+   * would read many small packets of a rejected client, and that is most of the cost of a
+   * rejection. Node.js uses the same value for writes.
    */
   highWaterMark: 1,
 } as const;

@@ -16,7 +16,7 @@ import { type Authorization, ServedMethods } from "./served-methods.ts";
 export interface GrpcServerOptions extends Partial<ConnectionOptions> {
   /** @default every call may run */
   readonly authorize?: Authorization;
-  /** @default no call is refused */
+  /** @default no call is rejected */
   readonly overload?: Overload;
   /** @default only the limits of each connection apply */
   readonly shared?: SharedLimits;
@@ -70,7 +70,7 @@ export class GrpcServer {
     return (this.#server.address() as AddressInfo).port;
   }
 
-  /** Refuses new calls. Resolves when the open calls have ended. */
+  /** Rejects new calls. Resolves when the open calls have ended. */
   async close(): Promise<void> {
     const closed = once(this.#server, "close");
     this.#server.close();

@@ -61,7 +61,7 @@ export interface StreamConnection extends StreamOutput, CallConnection {
   /** Whether the connection can store a response until the client has read earlier ones. */
   mayWait(message: Buffer): boolean;
   /**
-   * Returns the encoded headers if this status refuses the call because of overload. The server
+   * Returns the encoded headers if this status rejects the call because of overload. The server
    * then reads the connection less often.
    */
   refusal(failure: Partial<StatusObject>): Buffer | undefined;
@@ -132,9 +132,9 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
       left = this.#reader.push(data, (message, wasCompressed) =>
         this.#take(message, wasCompressed),
       );
-    } catch (failure) {
-      if (!(failure instanceof MessageError)) throw failure;
-      this.#refuseMessage(failure.status);
+    } catch (error) {
+      if (!(error instanceof MessageError)) throw error;
+      this.#refuseMessage(error.status);
       return 0;
     }
     this.#uncredited += bytes - left;
@@ -273,9 +273,9 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
         if (failure) this.#fail(failure);
         else this.#respond(call, response as object);
       });
-    } catch (failure) {
-      this.#connection.handlerFailed(failure, definition.path);
-      this.refuse(unexpectedStatus(failure));
+    } catch (error) {
+      this.#connection.handlerFailed(error, definition.path);
+      this.refuse(unexpectedStatus(error));
     }
   }
 
@@ -315,10 +315,10 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
       }
       if (left !== 0) throw new Error(`the parts of a response do not have ${bytes} bytes`);
       this.end(undefined);
-    } catch (failure) {
-      if (failure instanceof MessageError) return this.#fail(failure.status);
-      this.#connection.handlerFailed(failure, this.#method.definition.path);
-      this.#fail(unexpectedStatus(failure));
+    } catch (error) {
+      if (error instanceof MessageError) return this.#fail(error.status);
+      this.#connection.handlerFailed(error, this.#method.definition.path);
+      this.#fail(unexpectedStatus(error));
     }
   }
 
@@ -348,8 +348,8 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
     if (this.#call instanceof StreamCall) this.#call.discardRequests();
     if (failure === UNPROCESSED && !this.#hasOpened)
       return this.#connection.end(this, encodeNumberFrame(RST_STREAM, this.id, REFUSED_STREAM));
-    const refusal = this.#hasOpened ? undefined : this.#connection.refusal(failure);
-    const block = refusal ?? encodeStatus(failure, this.#hasOpened);
+    const rejection = this.#hasOpened ? undefined : this.#connection.refusal(failure);
+    const block = rejection ?? encodeStatus(failure, this.#hasOpened);
     const frame = { streamId: this.id, flags: END_STREAM };
     this.#connection.end(this, encodeHeaderFrames(block, frame));
   }
@@ -381,7 +381,7 @@ export function encodeStatus(failure: Partial<StatusObject>, hasOpened = false):
   return encodeHeaders(list);
 }
 
-/** Encodes the headers that refuse a call of an unknown method. */
+/** Encodes the headers that reject a call of an unknown method. */
 export function encodeUnimplemented(path: string): Buffer {
   const name = Buffer.from(path, "latin1").toString();
   const details = `The server does not implement the method ${excerpt(name)}`;

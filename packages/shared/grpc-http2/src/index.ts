@@ -39,7 +39,7 @@ export {
   type Authorization,
   type AuthorizedCall,
   type HandlerWrapper,
-  type LogIns,
+  type Logins,
   type ServedMethod,
   ServedMethods,
 } from "./served-methods.ts";

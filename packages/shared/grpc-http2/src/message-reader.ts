@@ -169,8 +169,8 @@ export class MessageReader {
       const decompressed = decompress(message, { maxOutputLength: this.bytesMax });
       bytes = decompressed.length;
       return decompressed;
-    } catch (failure) {
-      if ((failure as NodeJS.ErrnoException).code !== "ERR_BUFFER_TOO_LARGE") {
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== "ERR_BUFFER_TOO_LARGE") {
         throw new MessageError(status.INTERNAL, "Failed to decompress message");
       }
       throw new MessageError(

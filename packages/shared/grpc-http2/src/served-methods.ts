@@ -20,7 +20,7 @@ export interface AuthorizedCall {
 
 /**
  * Decides whether a call may run. `path` is the full path of its method. Returns `undefined` to
- * allow the call, or the status that refuses it; a promise only if the decision has to wait.
+ * allow the call, or the status that rejects it; a promise only if the decision has to wait.
  */
 export type Authorization = (
   path: string,
@@ -31,7 +31,7 @@ export type Authorization = (
 export const ALLOW_ALL: Authorization = () => undefined;
 
 /** Tells the server which connections are anonymous, and so have a small budget. */
-export interface LogIns {
+export interface Logins {
   readonly isRequired: () => boolean;
   /** Whether everybody may call a method. The server accepts only small requests for it. */
   isPublic(path: string): boolean;
@@ -42,7 +42,7 @@ export interface LogIns {
   recognize(call: AuthorizedCall): Promise<void> | undefined;
 }
 
-const NO_LOG_INS: LogIns = {
+const NO_LOG_INS: Logins = {
   isRequired: () => false,
   isPublic: () => false,
   recognize: () => undefined,
@@ -52,7 +52,7 @@ const NO_LOG_INS: LogIns = {
 export interface ServedMethod {
   readonly definition: MethodDefinition<object, object>;
   readonly handler: UntypedHandleCall | undefined;
-  /** See {@link LogIns.isPublic}. */
+  /** See {@link Logins.isPublic}. */
   readonly isPublic: boolean;
 }
 
@@ -68,14 +68,14 @@ export type HandlerWrapper = (
 /** The methods that clients may call. All calls are authorized here. */
 export class ServedMethods {
   readonly authorize: Authorization;
-  readonly logIns: LogIns;
+  readonly logIns: Logins;
   readonly #wrap: HandlerWrapper;
   readonly #methods = new Map<string, ServedMethod>();
 
   constructor(
     authorize: Authorization = ALLOW_ALL,
     wrap: HandlerWrapper = (_definition, handler) => handler,
-    logIns: LogIns = NO_LOG_INS,
+    logIns: Logins = NO_LOG_INS,
   ) {
     this.logIns = logIns;
     this.authorize = authorize;
@@ -111,7 +111,7 @@ export class ServedMethods {
    */
   map(
     replace: (method: ServedMethod) => ServedMethod,
-    logIns?: LogIns,
+    logIns?: Logins,
     authorize?: Authorization,
   ): ServedMethods {
     const copy = new ServedMethods(authorize ?? this.authorize, this.#wrap, logIns);

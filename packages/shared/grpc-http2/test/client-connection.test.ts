@@ -17,7 +17,7 @@ import {
   WINDOW_UPDATE,
 } from "../src/http2/frames.ts";
 import { PING_ACK_DELAY_MS } from "../src/http2/ping-acks.ts";
-import { REFUSED_PAUSE_MS } from "../src/limits/read-pause.ts";
+import { REJECTED_PAUSE_MS } from "../src/limits/read-pause.ts";
 import { HOST, KV, MESSAGE_BYTES_MAX, openServer, request, withPrefix } from "./http2-server.ts";
 import { data, headers, RawClient } from "./raw-client.ts";
 
@@ -60,7 +60,7 @@ test.each([
   }
 });
 
-test("a request of the largest size arrives in pieces, and a larger one is refused by its prefix", async () => {
+test("a request of the largest size arrives in pieces, and a larger one is rejected by its prefix", async () => {
   const { open, encode } = await openServer();
   const session = open();
   const whole = request(session, `${KV}/Range`);
@@ -88,13 +88,13 @@ test("the prefix of a large request opens the window for all of it", async () =>
   expect(65_535 + update.payload.readUInt32BE()).toBe(message.length);
 });
 
-/** Fixes the random part of pauses after refusals: 0.5 to 1.5 times their average length. */
+/** Fixes the random part of pauses after rejections: 0.5 to 1.5 times their average length. */
 function withPausesOf(times: number): void {
   const random = vi.spyOn(Math, "random").mockReturnValue(times - 0.5);
   onTestFinished(() => random.mockRestore());
 }
 
-test("after a refusal for overload, the node does not read the client for a while, but does read others", async () => {
+test("after a rejection for overload, the node does not read the client for a while, but does read others", async () => {
   let refused = 0;
   const { open, encode } = await openServer({}, () => refused++ === 0);
   withPausesOf(1.5);
@@ -115,10 +115,10 @@ test("after a refusal for overload, the node does not read the client for a whil
 
   expect(first).toBe("quiet");
   expect(await later).toMatchObject({ code: status.OK });
-  expect(performance.now() - since).toBeGreaterThanOrEqual(1.5 * REFUSED_PAUSE_MS - 5);
+  expect(performance.now() - since).toBeGreaterThanOrEqual(1.5 * REJECTED_PAUSE_MS - 5);
 });
 
-test("a client that has sent much when a call is refused is read completely before the pause", async () => {
+test("a client that has sent much when a call is rejected is read completely before the pause", async () => {
   const { port } = await openServer({}, () => true);
   const client = new RawClient(port);
   await client.synchronize();
@@ -131,10 +131,10 @@ test("a client that has sent much when a call is refused is read completely befo
   await client.frame(({ streamId }) => streamId === 2 * calls - 1);
 
   // With a pause after each 64 KiB, this would take about 25 s.
-  expect(performance.now() - since).toBeLessThan(40 * REFUSED_PAUSE_MS);
+  expect(performance.now() - since).toBeLessThan(40 * REJECTED_PAUSE_MS);
 });
 
-test("calls that arrive one by one during the pause after a refusal are all refused when it ends", async () => {
+test("calls that arrive one by one during the pause after a rejection are all rejected when it ends", async () => {
   const { port } = await openServer({}, () => true);
   const client = new RawClient(port);
   await client.synchronize();
@@ -151,7 +151,7 @@ test("calls that arrive one by one during the pause after a refusal are all refu
   await client.frame(({ streamId }) => streamId === 1 + 2 * calls);
 
   // With a pause after each call, this would take about 20 s.
-  expect(performance.now() - since).toBeLessThan(20 * REFUSED_PAUSE_MS);
+  expect(performance.now() - since).toBeLessThan(20 * REJECTED_PAUSE_MS);
 });
 
 test("the pauses of a client with an open request stream, such as lease renewals, stay short", async () => {
@@ -169,7 +169,7 @@ test("the pauses of a client with an open request stream, such as lease renewals
   }
 
   // With pauses that double, this would take 4.75 s.
-  expect(performance.now() - since).toBeLessThan(2 * (calls - 1) * REFUSED_PAUSE_MS);
+  expect(performance.now() - since).toBeLessThan(2 * (calls - 1) * REJECTED_PAUSE_MS);
 });
 
 test("pings are answered together after a while", async () => {
@@ -203,11 +203,11 @@ test("pings are answered at once while a response waits for the client's window"
   client.send(encodeFrame(PING, {}, Buffer.alloc(8)), encodeFrame(SETTINGS, {}, Buffer.alloc(0)));
   await client.frame(isAck);
 
-  const answers = client.received.filter((frame) => frame.type === PING || isAck(frame));
-  expect(answers.map(({ type }) => type)).toEqual([PING, SETTINGS]);
+  const responses = client.received.filter((frame) => frame.type === PING || isAck(frame));
+  expect(responses.map(({ type }) => type)).toEqual([PING, SETTINGS]);
 });
 
-test("compressed requests are read, and those that would grow too large are refused", async () => {
+test("compressed requests are read, and those that would grow too large are rejected", async () => {
   const { open, encode } = await openServer();
   const session = open();
   const compressed = async (message: Buffer, encoding: string) => {
@@ -284,7 +284,7 @@ test("a handler learns that its client has cancelled the call or left", async ()
   await expect.poll(() => cancelled).toHaveLength(2);
 });
 
-test("a drain answers open calls, refuses new ones, and then closes the connection", async () => {
+test("a drain answers open calls, rejects new ones, and then closes the connection", async () => {
   const { open, encode, server } = await openServer();
   const session = open();
   const stream = request(session, "etcdserverpb.Watch/Watch");
@@ -307,7 +307,7 @@ test("a drain answers open calls, refuses new ones, and then closes the connecti
 test.each([
   ["an unknown method", { ":path": "/etcdserverpb.KV/None" }, { code: status.UNIMPLEMENTED }],
   ["another type", { "content-type": "text/plain" }, { headers: { ":status": 415 } }],
-])("a request for %s is refused", async (_, headers, expected) => {
+])("a request for %s is rejected", async (_, headers, expected) => {
   const { open } = await openServer();
   const stream = request(open(), `${KV}/Range`, headers);
   stream.end();

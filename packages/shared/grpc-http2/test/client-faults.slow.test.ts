@@ -92,7 +92,7 @@ test("a request with another length than its content-length is not served", asyn
   expect(served).toEqual(["Range"]);
 });
 
-test("the server ignores the rest of a request that it has refused, and resets streams that the client has ended", async () => {
+test("the server ignores the rest of a request that it has rejected, and resets streams that the client has ended", async () => {
   const { port } = await openServer();
   const client = new RawClient(port);
 
@@ -161,17 +161,17 @@ test("a client with too many unread responses gets no further large ones", async
   );
 
   client.send(...calls);
-  const refusal = await client.frame(
+  const rejection = await client.frame(
     ({ type, flags }) => type === HEADERS && (flags & END_STREAM) !== 0,
   );
 
-  const list = decodeHeaders(refusal);
+  const list = decodeHeaders(rejection);
   expect(list).toContain(String(status.RESOURCE_EXHAUSTED));
   // The windows took 65,535 bytes of the first responses.
-  expect(refusal.streamId).toBe(11);
+  expect(rejection.streamId).toBe(11);
 });
 
-test("if a client sends many incomplete requests, the server refuses some", async () => {
+test("if a client sends many incomplete requests, the server rejects some", async () => {
   const { port } = await openServer();
   const client = new RawClient(port);
   const message = withPrefix(Buffer.alloc(MESSAGE_BYTES_MAX));
@@ -184,11 +184,11 @@ test("if a client sends many incomplete requests, the server refuses some", asyn
     }
     if (id % 100 === 1) await client.synchronize();
   }
-  const refusal = await client.frame(({ type, streamId }) => type === HEADERS && streamId > 0);
+  const rejection = await client.frame(({ type, streamId }) => type === HEADERS && streamId > 0);
 
-  const code = decodeHeaders(refusal);
+  const code = decodeHeaders(rejection);
   expect(code).toContain(String(status.RESOURCE_EXHAUSTED));
-  expect(refusal.streamId).toBeGreaterThan(2 * 2_040);
+  expect(rejection.streamId).toBeGreaterThan(2 * 2_040);
 });
 
 test.each([1, 2, 3, 4])(

@@ -28,7 +28,7 @@ import {
   WINDOW_UPDATE,
 } from "../src/http2/frames.ts";
 import { encodeClientSettings } from "../src/http2/settings.ts";
-import { OutgoingConnection, UNSENT_ANSWERS_MAX } from "../src/outgoing/outgoing-connection.ts";
+import { OutgoingConnection, UNSENT_RESPONSES_MAX } from "../src/outgoing/outgoing-connection.ts";
 
 const MIB = 1024 * 1024;
 const OPTIONS = { authority: "server:1", streamWindowBytes: 50_000, messageBytesMax: 2 * MIB };
@@ -268,7 +268,7 @@ describe("with single frames", () => {
 
   test("the connection answers pings, but closes if too many answers are unread", async () => {
     const ping = encodeFrame(PING, {}, Buffer.from("12345678"));
-    const pings = Array.from({ length: UNSENT_ANSWERS_MAX }, () => ping);
+    const pings = Array.from({ length: UNSENT_RESPONSES_MAX }, () => ping);
     const [reading, notReading] = [openConnection(true), openConnection(false)];
 
     for (const { receive } of [reading, notReading]) {

@@ -47,7 +47,7 @@ export class RawClient {
     this.#socket.write(Buffer.concat(frames));
   }
 
-  /** Waits until the server has read everything so far and has sent its answers. */
+  /** Waits until the server has read everything so far and has sent its responses. */
   async synchronize(): Promise<void> {
     const id = Buffer.alloc(8);
     id.writeUInt32BE(++this.#pings);

@@ -40,7 +40,7 @@ export {
   encodeAlarms,
   encodeHashKv,
 } from "./etcd/maintenance-codec.ts";
-export { RefusedRequestError } from "./etcd/refused-request.ts";
+export { RejectedRequestError } from "./etcd/rejected-request.ts";
 export { checkParts, MessageForms } from "./etcd/request-parts.ts";
 export { wholeNumberOf } from "./etcd/safe-integer.ts";
 export {
@@ -48,7 +48,7 @@ export {
   precondition,
   statusOfError,
   statusOfFailure,
-  statusOfRefusal,
+  statusOfRejection,
   statusOfResult,
   unexpectedStatus,
   type WireStatus,
@@ -56,7 +56,7 @@ export {
 export { txnRequestSteps } from "./etcd/txn-request-steps.ts";
 export {
   decodeWatchCreate,
-  encodeWatchAnswer,
+  encodeWatchResponse,
   isNodeFull,
 } from "./etcd/watch-codec.ts";
 export { encodeEvent, encodeWatchHead } from "./etcd/watch-events.ts";

@@ -10,7 +10,7 @@ import {
   encodeRange,
   encodeTxn,
   isSerializableTxn,
-  RefusedRequestError,
+  RejectedRequestError,
 } from "@holdfast/protocol";
 import { describe, expect, test } from "vitest";
 import type { KeyValue, TxnResult } from "../src/commands/index.ts";
@@ -225,7 +225,7 @@ describe("requests", () => {
       txn = { compare: [], success: [{ request_txn: txn }], failure: [] };
     }
 
-    expect(() => decodeTxn(txn as never)).toThrow(RefusedRequestError);
+    expect(() => decodeTxn(txn as never)).toThrow(RejectedRequestError);
   });
 
   test("a transaction is serializable only if it has operations and all are serializable ranges", () => {

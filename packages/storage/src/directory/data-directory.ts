@@ -2,9 +2,9 @@ import { chmod, mkdir, readdir, rm, stat, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import {
   type ClusterId,
+  CorruptStoreError,
   codeOf,
-  DamagedStoreError,
-  damageIn,
+  corruptionIn,
   type Random,
   type StoreId,
 } from "@holdfast/base";
@@ -20,7 +20,7 @@ import {
   WrongDirectoryError,
 } from "./directory-format.ts";
 import { lockDirectory, PID_FILE } from "./directory-lock.ts";
-import { DAMAGED, finishReplacing } from "./replace-damaged-store.ts";
+import { DAMAGED, finishReplacing } from "./replace-corrupt-store.ts";
 import type { NodePlace } from "./store-identity.ts";
 import {
   newStoreId,
@@ -32,7 +32,7 @@ import {
 import { WriterCheck } from "./writer-check.ts";
 
 /** The directory has a log, but its identity is missing. */
-export class IdentityLostError extends DamagedStoreError {
+export class IdentityLostError extends CorruptStoreError {
   readonly code = "IDENTITY_LOST";
   readonly outcome = "not-applied";
 }
@@ -55,7 +55,7 @@ export const RESTORING = "restoring";
  * ballast        the reserved disk space (decision 16)
  * revision-times the age of the history (decision 15)
  * events.json    what happened in the cluster, for `holdfast cluster events`
- * damaged/       the damaged store, while the node is rebuilt (decision 21)
+ * damaged/         the corrupted store, while the node is rebuilt (decision 21)
  * restoring/     the files of a restore, until it has finished
  * ```
  */
@@ -94,9 +94,9 @@ export class DataDirectory {
       }
       await writePid(join(path, PID_FILE));
       return new DataDirectory(path, store, identity);
-    } catch (failure) {
+    } catch (error) {
       await store.close();
-      throw failure;
+      throw error;
     }
   }
 
@@ -118,7 +118,7 @@ export class DataDirectory {
     return this.#update(facts);
   }
 
-  /** Set if this store replaces a damaged one, until {@link finishRebuild}. */
+  /** Set if this store replaces a corrupted one, until {@link finishRebuild}. */
   get rebuild(): Rebuild | undefined {
     return this.#identity.rebuild;
   }
@@ -131,9 +131,7 @@ export class DataDirectory {
    */
   checkLog(isLogInitialized: boolean): void {
     if (isLogInitialized || this.#identity.born !== true) return;
-    throw new LogLostError(
-      `${this.path}: this store was a member of a cluster, and its log is missing`,
-    );
+    throw new LogLostError(`${this.path}: this store was a cluster member, but its WAL is missing`);
   }
 
   /**
@@ -189,10 +187,10 @@ export async function storedIdentity(path: string): Promise<StoreIdentity | unde
     store = await lockDirectory(path);
     const identity = readIdentity(store);
     return identity === "unreadable" ? undefined : identity;
-  } catch (failure) {
-    // The node finds the damage again when it opens the directory, and repairs it.
-    if (damageIn(failure) !== undefined) return undefined;
-    throw failure;
+  } catch (error) {
+    // The node finds the corruption again when it opens the directory, and repairs it.
+    if (corruptionIn(error) !== undefined) return undefined;
+    throw error;
   } finally {
     await store?.close();
   }
@@ -225,8 +223,8 @@ async function tryToMake(path: string): Promise<unknown> {
   try {
     await mkdir(path, { mode: OWNER_ONLY });
     await syncParentDirectory(path);
-  } catch (failure) {
-    if (codeOf(failure) !== "EEXIST" || !(await isDirectory(path))) return failure;
+  } catch (error) {
+    if (codeOf(error) !== "EEXIST" || !(await isDirectory(path))) return error;
   }
   return undefined;
 }
@@ -269,9 +267,9 @@ async function removeOthersAccess(path: string): Promise<void> {
 async function writePid(path: string): Promise<void> {
   try {
     await writeFile(path, `${process.pid}\n`);
-  } catch (failure) {
+  } catch (error) {
     // A full disk does not matter here, because the file is only used in messages.
-    if (spaceLimitOf(failure) === undefined) throw explainIfUnusable(failure, path);
+    if (spaceLimitOf(error) === undefined) throw explainIfUnusable(error, path);
   }
 }
 
@@ -285,7 +283,7 @@ async function checkHasNoLog(path: string): Promise<void> {
   const names = await readdir(join(path, "wal")).catch(() => []);
   if (names.length === 0) return;
   throw new IdentityLostError(
-    `${join(path, "store")}: the identity of this store is missing, although the directory has a log`,
+    `${join(path, "store")}: the store identity is missing, although the directory has a WAL`,
   );
 }
 
@@ -296,9 +294,7 @@ function knownIdentity(
 ): StoreIdentity | undefined {
   const found = readIdentity(store);
   if (found === "unreadable") {
-    throw new WrongDirectoryError(
-      `${path}: this version cannot read the format of the store's identity`,
-    );
+    throw new WrongDirectoryError(`${path}: this version cannot read the store identity format`);
   }
   if (found === undefined) return undefined;
   if (found.name !== name) {

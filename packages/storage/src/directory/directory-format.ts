@@ -5,7 +5,7 @@ import { explainIfUnusable } from "../files/files-unusable.ts";
 import { nodeFiles } from "../files/node-files.ts";
 import { spaceLimitOf } from "../storage-errors.ts";
 
-/** The file is empty, so that neither a crash nor a damaged sector can change what it says. */
+/** The file is empty, so that neither a crash nor a corrupted sector can change what it says. */
 const FORMAT_FILE = "format-1";
 /**
  * etcd keeps its data in a directory of this name. A file in that place makes etcd fail, which
@@ -33,7 +33,7 @@ class EtcdDirectoryError extends HoldfastError {
 }
 
 /**
- * Refuses a data directory of etcd, of an earlier build or of another program. It only lists names,
+ * Rejects a data directory of etcd, of an earlier build or of another program. It only lists names,
  * because LevelDB changes the files that it opens.
  *
  * @throws EtcdDirectoryError, EarlierBuildError, WrongDirectoryError
@@ -91,8 +91,8 @@ export async function markDirectoryFormat(path: string): Promise<void> {
 async function namesIn(path: string): Promise<readonly string[]> {
   try {
     return await readdir(path);
-  } catch (failure) {
-    if (["ENOENT", "ENOTDIR"].includes(codeOf(failure))) return [];
-    throw explainIfUnusable(failure, path);
+  } catch (error) {
+    if (["ENOENT", "ENOTDIR"].includes(codeOf(error))) return [];
+    throw explainIfUnusable(error, path);
   }
 }

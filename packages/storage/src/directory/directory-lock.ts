@@ -19,14 +19,14 @@ const MIB = 1024 * 1024;
  * Opens the small LevelDB whose lock file locks the directory. LevelDB writes while it opens, so on
  * a full disk this function releases the reserved space and tries again.
  *
- * @throws DirectoryInUseError, StateDamagedError, DiskFullError
+ * @throws DirectoryInUseError, StateCorruptError, DiskFullError
  */
 export async function lockDirectory(path: string): Promise<Engine> {
   try {
     return await openStore(path);
-  } catch (failure) {
-    if (failure instanceof DirectoryLockedError) throw await inUse(path, failure);
-    if (!(failure instanceof DiskFullError)) throw failure;
+  } catch (error) {
+    if (error instanceof DirectoryLockedError) throw await inUse(path, error);
+    if (!(error instanceof DiskFullError)) throw error;
     await rm(join(path, RESERVED_SPACE_PATH), { force: true });
     return openStore(path);
   }

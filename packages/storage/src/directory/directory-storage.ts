@@ -2,8 +2,8 @@ import { statfs } from "node:fs/promises";
 import { join } from "node:path";
 import {
   type Clock,
-  type DamagedStoreError,
-  damageIn,
+  type CorruptStoreError,
+  corruptionIn,
   type Logger,
   type Random,
   silentLogger,
@@ -16,7 +16,7 @@ import type { NodeStorage } from "../node-storage.ts";
 import { DataDirectory, makeDirectory } from "./data-directory.ts";
 import { claimDirectory } from "./directory-claim.ts";
 import { loadNativeCrc32c } from "./native-crc32c.ts";
-import { replaceDamagedStore, type StoreDamage } from "./replace-damaged-store.ts";
+import { replaceCorruptStore, type StoreCorruption } from "./replace-corrupt-store.ts";
 import {
   type InjectedDiskFaults,
   openSharedDisk,
@@ -26,7 +26,7 @@ import {
 } from "./store-disk.ts";
 import type { NodePlace } from "./store-identity.ts";
 
-export interface DirectoryStorageParts {
+export interface DirectoryStorageDeps {
   readonly place: NodePlace;
   /** The free space that puts must leave. */
   readonly reserveBytes: number;
@@ -57,63 +57,63 @@ export class DirectoryStorage implements NodeStorage {
   readonly path: string;
   readonly files: Files;
   readonly space: DiskSpaceMonitor;
-  readonly #parts: DirectoryStorageParts & Volume;
+  readonly #deps: DirectoryStorageDeps & Volume;
   readonly #shared: SharedDisk;
   readonly #release: () => Promise<void>;
-  #directory: DataDirectory | DamagedStoreError;
+  #directory: DataDirectory | CorruptStoreError;
 
   /**
-   * Locks the directory. It also opens with a damaged identity, which {@link identity} reports.
+   * Locks the directory. It also opens with a corrupted identity, which {@link identity} reports.
    *
    * @throws DirectoryInUseError, WrongDirectoryError, FilesUnusableError
    */
-  static async open(parts: DirectoryStorageParts): Promise<DirectoryStorage> {
-    const { place, faults, logger } = parts;
+  static async open(deps: DirectoryStorageDeps): Promise<DirectoryStorage> {
+    const { place, faults, logger } = deps;
     await loadNativeCrc32c();
     await makeDirectory(place.path);
     const release = await claimDirectory(place.path);
-    let directory: DataDirectory | DamagedStoreError | undefined;
+    let directory: DataDirectory | CorruptStoreError | undefined;
     try {
-      directory = await lock(parts);
+      directory = await lock(deps);
       const files = faults?.wrap(nodeFiles(place.path)) ?? nodeFiles(place.path);
       const volume = await statfs(place.path).catch(() => undefined);
       const storage = new DirectoryStorage(
-        { ...parts, volumeBytes: volume && volume.blocks * volume.bsize },
+        { ...deps, volumeBytes: volume && volume.blocks * volume.bsize },
         { directory, release },
         files,
         await openSharedDisk(files, logger),
       );
       await storage.space.start();
       return storage;
-    } catch (failure) {
+    } catch (error) {
       if (directory instanceof DataDirectory) await directory.close();
       await release();
-      throw failure;
+      throw error;
     }
   }
 
   private constructor(
-    parts: DirectoryStorageParts & Volume,
+    deps: DirectoryStorageDeps & Volume,
     {
       directory,
       release,
-    }: { directory: DataDirectory | DamagedStoreError; release(): Promise<void> },
+    }: { directory: DataDirectory | CorruptStoreError; release(): Promise<void> },
     measured: Files,
     shared: SharedDisk,
   ) {
-    this.#parts = parts;
+    this.#deps = deps;
     this.#directory = directory;
     this.#shared = shared;
     this.#release = release;
-    this.path = parts.place.path;
+    this.path = deps.place.path;
     this.files = nodeFiles(this.path);
     this.space = new DiskSpaceMonitor({
       files: measured,
       path: this.path,
       reservedSpace: shared.reservedSpace,
-      reserveBytes: parts.reserveBytes,
-      volumeBytes: parts.volumeBytes,
-      clock: parts.clock,
+      reserveBytes: deps.reserveBytes,
+      volumeBytes: deps.volumeBytes,
+      clock: deps.clock,
       // The monitor of each store follows this one, and logs the changes.
       logger: silentLogger,
     });
@@ -129,9 +129,9 @@ export class DirectoryStorage implements NodeStorage {
   }
 
   async openStore(directory: string, logger: Logger): Promise<StoreDisk> {
-    const { reserveBytes, volumeBytes, clock, faults } = this.#parts;
+    const { reserveBytes, volumeBytes, clock, faults } = this.#deps;
     const path = join(this.path, directory);
-    const sizes = scaled(directory === "" ? LEVEL_SIZES : KEYSPACE_SIZES, this.#parts.memoryScale);
+    const sizes = scaled(directory === "" ? LEVEL_SIZES : KEYSPACE_SIZES, this.#deps.memoryScale);
     this.#checkWriter();
     const disk = await StoreDisk.open(
       {
@@ -150,12 +150,12 @@ export class DirectoryStorage implements NodeStorage {
     return disk;
   }
 
-  async replaceDefault(damage: StoreDamage): Promise<void> {
-    const { place, random, logger } = this.#parts;
+  async replaceDefault(corruption: StoreCorruption): Promise<void> {
+    const { place, random, logger } = this.#deps;
     this.#checkWriter();
     // The files of the open identity may be deleted too, so it must be opened again.
     await this.#unlock();
-    await replaceDamagedStore(place, damage, random, logger);
+    await replaceCorruptStore(place, corruption, random, logger);
     this.#directory = await DataDirectory.open(place, random);
   }
 
@@ -189,12 +189,9 @@ function scaled(sizes: typeof LEVEL_SIZES, scale = 1): StoreSizes {
   };
 }
 
-function lock({
-  place,
-  random,
-}: DirectoryStorageParts): Promise<DataDirectory | DamagedStoreError> {
+function lock({ place, random }: DirectoryStorageDeps): Promise<DataDirectory | CorruptStoreError> {
   return DataDirectory.open(place, random).catch(
-    (failure: unknown) => damageIn(failure) ?? Promise.reject(failure),
+    (failure: unknown) => corruptionIn(failure) ?? Promise.reject(failure),
   );
 }
 

@@ -27,7 +27,7 @@ export interface InjectedDiskFaults {
   beforeGrowth(): Promise<void>;
 }
 
-export interface StoreDiskParts {
+export interface StoreDiskDeps {
   /** The directory of the store. */
   readonly path: string;
   readonly reserveBytes: number;
@@ -41,7 +41,7 @@ export interface StoreDiskParts {
   readonly sizes?: StoreSizes | undefined;
 }
 
-/** The share of the free space at the start that one segment of the log may take. */
+/** The share of the free space at the start that one WAL segment may take. */
 const SEGMENT_SHARE = 1 / 128;
 const THREAD_POOL_DEFAULT = 4;
 /** Threads of libuv's pool that the applied state's LevelDB leaves free for the log. */
@@ -79,29 +79,29 @@ export class StoreDisk implements ReplicaDisk {
   readonly recovered: ReadonlyMap<GroupId, WalRecovered>;
   readonly directories: StateDirectories;
   readonly space: DiskSpaceMonitor;
-  readonly #parts: StoreDiskParts;
+  readonly #deps: StoreDiskDeps;
   readonly #files: Files;
   readonly #shared: SharedDisk;
 
   private constructor(
-    parts: StoreDiskParts,
+    deps: StoreDiskDeps,
     files: Files,
     shared: SharedDisk,
     { log, recovered }: Pick<StoreDisk, "log" | "recovered">,
   ) {
     const { reservedSpace } = shared;
-    this.#parts = parts;
+    this.#deps = deps;
     this.#files = files;
     this.#shared = shared;
     this.log = log;
     this.recovered = recovered;
     this.directories = new StateDirectories(files);
-    this.space = new DiskSpaceMonitor({ ...parts, files, log, reservedSpace });
+    this.space = new DiskSpaceMonitor({ ...deps, files, log, reservedSpace });
   }
 
-  static async open(parts: StoreDiskParts, ofNode?: SharedDisk): Promise<StoreDisk> {
-    const { path, reserveBytes, clock, logger, faults, sizes } = parts;
-    const checked = nodeFiles(path, parts.checkWriter);
+  static async open(deps: StoreDiskDeps, ofNode?: SharedDisk): Promise<StoreDisk> {
+    const { path, reserveBytes, clock, logger, faults, sizes } = deps;
+    const checked = nodeFiles(path, deps.checkWriter);
     const files = faults?.wrap(checked) ?? checked;
     const shared = ofNode ?? (await openSharedDisk(files, logger));
     const usualSegmentBytes = segmentBytesFor(await files.freeBytes());
@@ -116,12 +116,12 @@ export class StoreDisk implements ReplicaDisk {
     };
     const { log, recovered } = await WriteAheadLog.open(wal);
     logger.info({ durability: files.durability, directory: path }, "log opened");
-    return new StoreDisk(parts, files, shared, { log, recovered });
+    return new StoreDisk(deps, files, shared, { log, recovered });
   }
 
   /** Opens the applied state. The engine recovers from a full disk. */
   openEngine(directory: string): Promise<Engine> {
-    const { clock, logger, faults, sizes, checkWriter } = this.#parts;
+    const { clock, logger, faults, sizes, checkWriter } = this.#deps;
     const beforeWrite = async (): Promise<void> => {
       checkWriter?.();
       await faults?.beforeGrowth();
@@ -143,10 +143,10 @@ export class StoreDisk implements ReplicaDisk {
    * two threads.
    */
   openStagingEngine(directory: string): Promise<Engine> {
-    const { faults } = this.#parts;
+    const { faults } = this.#deps;
     return this.#openState(directory, {
       beforeWrite: faults && (() => faults.beforeGrowth()),
-      ...this.#parts.sizes,
+      ...this.#deps.sizes,
       jobs: this.#shared.stagingJobs,
       cacheSize: STAGING_CACHE_BYTES,
     });
@@ -163,8 +163,8 @@ export class StoreDisk implements ReplicaDisk {
     directory: string,
     options: StoreSizes & { readonly jobs: LevelJobs },
   ): Promise<Engine> {
-    const { clock, logger, faults, checkWriter } = this.#parts;
-    const files = nodeFiles(this.#parts.path, checkWriter, this.#shared.valueDescriptors);
+    const { clock, logger, faults, checkWriter } = this.#deps;
+    const files = nodeFiles(this.#deps.path, checkWriter, this.#shared.valueDescriptors);
     const path = this.#at(directory);
     const gate = options.jobs.createGate(options.jobsLeftFree);
     return ValueEngine.open(await openLevelEngine(path, { ...options, gate }), {
@@ -178,7 +178,7 @@ export class StoreDisk implements ReplicaDisk {
   }
 
   #at(directory: string): string {
-    return join(this.#parts.path, directory);
+    return join(this.#deps.path, directory);
   }
 }
 

@@ -26,12 +26,12 @@ export class WriterCheck {
   /** @throws DirectoryInUseError */
   check(): void {
     if (!this.#isOpen) return;
-    // A missing file is damage, which the node can repair.
+    // A missing file is corruption, which the node can repair.
     const inode = statSync(this.#file, { throwIfNoEntry: false })?.ino ?? this.#inode;
     this.#isReplaced ||= inode !== this.#inode;
     if (!this.#isReplaced) return;
     throw new DirectoryInUseError(
-      `another process has opened or replaced ${this.#directory}, so this store writes no more: end one of the two, and start the other again`,
+      `another process has opened or replaced ${this.#directory}, so this store has stopped writing: stop one of the two, and restart the other`,
     );
   }
 

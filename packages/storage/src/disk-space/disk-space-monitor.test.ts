@@ -86,11 +86,11 @@ test("a full disk is logged once, with the path, the free space, the reserve and
   await look();
   expect({ changes, last: lines.at(-1) }).toEqual({
     changes: 2,
-    last: "info there is disk space again",
+    last: "info disk space available again",
   });
 });
 
-test("if the log has no next segment, writes are refused and the log tries again", async () => {
+test("if the log has no next segment, writes are rejected and the log tries again", async () => {
   const { log, space, look } = await watched();
   log.diskFullReason = "the file would be too large";
   expect(space.diskFullReason).toContain("the file would be too large");

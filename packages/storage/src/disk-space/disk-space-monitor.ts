@@ -1,7 +1,7 @@
 import { type Cancel, type Clock, type Logger, type Millis, RepeatedTask } from "@holdfast/base";
 import type { Files } from "../files.ts";
 
-export interface DiskSpaceMonitorParts {
+export interface DiskSpaceMonitorDeps {
   readonly files: Pick<Files, "freeBytes">;
   /** The path of the data directory, for messages. */
   readonly path: string;
@@ -22,7 +22,7 @@ export interface DiskSpaceStatus {
   readonly freeBytes: number | undefined;
   /** The free space below which the disk counts as full, with the margin. */
   readonly reserveBytes: number;
-  /** Why the member refuses puts, and what to do; `undefined` if it accepts them. */
+  /** Why the member rejects puts, and what to do; `undefined` if it accepts them. */
   readonly diskFullReason: string | undefined;
 }
 
@@ -36,7 +36,7 @@ export const SPACE_CHECK_MS: Millis = 250;
 export const RESERVED_SPACE_DELAY_MS: Millis = 5_000;
 /**
  * After a full disk, writes resume when this multiple of the reserve is free. Without the margin,
- * the member would alternate between refusing and accepting writes.
+ * the member would alternate between rejecting and accepting writes.
  */
 const AFTER_FULL_FACTOR = 1.25;
 /** Writes also resume when the reserve has been free for this long, in ms. */
@@ -44,7 +44,7 @@ const AFTER_FULL_MS: Millis = 30_000;
 const MIB = 1024 * 1024;
 /**
  * Puts stop this much above the reserve, but at most a quarter of the volume. The margin takes the
- * writes that are under way, and the new tables of a compaction.
+ * writes that are in flight, and the new tables of a compaction.
  */
 const MARGIN_BYTES_MAX = 96 * MIB;
 /** The used share of a larger volume counts as if it had this size, so warnings begin at 1 GiB. */
@@ -58,7 +58,7 @@ const WARNED_BYTES_MAX = 5 * 1024 * MIB;
 export class DiskSpaceMonitor {
   /** A smaller keyspace may use half of the margin, so it outlasts the one that fills the disk. */
   isSmallKeyspace = false;
-  readonly #parts: DiskSpaceMonitorParts;
+  readonly #deps: DiskSpaceMonitorDeps;
   readonly #since: Millis;
   readonly #listeners: (() => void)[] = [];
   readonly #followers = new Set<DiskSpaceMonitor>();
@@ -69,10 +69,10 @@ export class DiskSpaceMonitor {
   readonly #task: RepeatedTask;
   #stopped = false;
 
-  constructor(parts: DiskSpaceMonitorParts) {
-    this.#parts = parts;
-    this.#task = new RepeatedTask(parts.clock, () => this.#check().then(() => SPACE_CHECK_MS));
-    this.#since = parts.clock.now();
+  constructor(deps: DiskSpaceMonitorDeps) {
+    this.#deps = deps;
+    this.#task = new RepeatedTask(deps.clock, () => this.#check().then(() => SPACE_CHECK_MS));
+    this.#since = deps.clock.now();
   }
 
   /** Resolves after the first check. Further checks follow until {@link stop}. */
@@ -106,7 +106,7 @@ export class DiskSpaceMonitor {
 
   /** The result of the last check, or a lack of space that the log has found since. */
   get diskFullReason(): string | undefined {
-    return this.#diskFullReason ?? this.#explain(this.#parts.log?.diskFullReason);
+    return this.#diskFullReason ?? this.#explain(this.#deps.log?.diskFullReason);
   }
 
   /** The space that is left for puts, in bytes. Infinite if the system does not report it. */
@@ -124,13 +124,13 @@ export class DiskSpaceMonitor {
 
   /** From 0 to 1, which means that the disk counts as full. */
   get usedShare(): number {
-    const { volumeBytes = Number.POSITIVE_INFINITY } = this.#parts;
+    const { volumeBytes = Number.POSITIVE_INFINITY } = this.#deps;
     const usable = Math.max(1, Math.min(volumeBytes - this.#reserveBytes, WARNED_BYTES_MAX));
     return Math.max(0, 1 - this.roomBytes / usable);
   }
 
   get #reserveBytes(): number {
-    const { reserveBytes = DISK_RESERVE_BYTES, volumeBytes = 0 } = this.#parts;
+    const { reserveBytes = DISK_RESERVE_BYTES, volumeBytes = 0 } = this.#deps;
     const margin = Math.min(MARGIN_BYTES_MAX, volumeBytes / 4);
     return reserveBytes + Math.floor(this.isSmallKeyspace ? margin / 2 : margin);
   }
@@ -141,7 +141,7 @@ export class DiskSpaceMonitor {
   }
 
   async #check(): Promise<void> {
-    const { files, reservedSpace, clock } = this.#parts;
+    const { files, reservedSpace, clock } = this.#deps;
     const free = await files.freeBytes().catch(() => undefined);
     if (this.#stopped) return;
     const neededAgain = this.#reserveBytes * AFTER_FULL_FACTOR;
@@ -154,10 +154,10 @@ export class DiskSpaceMonitor {
   }
 
   #measured(free: number | undefined): void {
-    const { log } = this.#parts;
+    const { log } = this.#deps;
     this.#freeBytes = free;
     if (log?.diskFullReason !== undefined) log.prepareAgain();
-    const now = this.#parts.clock.now();
+    const now = this.#deps.clock.now();
     if (free !== undefined && free < this.#reserveBytes) this.#belowReserveAt = now;
     const wasJustFull =
       this.#diskFullReason !== undefined && now - this.#belowReserveAt <= AFTER_FULL_MS;
@@ -166,12 +166,12 @@ export class DiskSpaceMonitor {
   }
 
   #reasonOf(free: number | undefined, needed: number): string | undefined {
-    if (free === undefined || free >= needed) return this.#parts.log?.diskFullReason;
+    if (free === undefined || free >= needed) return this.#deps.log?.diskFullReason;
     return `${mebibytes(free)} are free, and ${mebibytes(needed)} are needed (limits.diskReserveBytes and a margin)`;
   }
 
   #update(reason: string | undefined): void {
-    const { path, logger } = this.#parts;
+    const { path, logger } = this.#deps;
     const before = this.#diskFullReason;
     this.#diskFullReason = this.#explain(reason);
     if ((before === undefined) === (reason === undefined)) return;
@@ -181,20 +181,20 @@ export class DiskSpaceMonitor {
       freeBytes: this.#freeBytes,
       reserveBytes: this.#reserveBytes,
     };
-    if (reason === undefined) logger.info(fields, "there is disk space again");
+    if (reason === undefined) logger.info(fields, "disk space available again");
     else logger.warn({ ...fields, why: reason }, NEARLY_FULL);
     for (const listener of this.#listeners) listener();
   }
 
   #explain(reason: string | undefined): string | undefined {
     if (reason === undefined) return undefined;
-    return `${this.#parts.path} is nearly full: ${reason}. Reads and deletions continue: add or free disk space`;
+    return `${this.#deps.path} is nearly full: ${reason}. Reads and deletions continue: add or free disk space`;
   }
 }
 
 /** Log messages are constant; the fields have the details. */
 const NEARLY_FULL =
-  "the disk is nearly full: a leader transfers its leadership to a member with disk space; if no majority has space, puts stop";
+  "disk nearly full: a leader transfers leadership to a member with free space; puts stop if no quorum has space";
 
 function mebibytes(bytes: number): string {
   return `${(bytes / MIB).toFixed(1)} MiB`;

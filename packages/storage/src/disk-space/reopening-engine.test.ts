@@ -87,7 +87,7 @@ test("the attempts are limited, and the error has the path, the free space and w
   expect(await writing).toMatchObject({
     code: "DISK_FULL",
     message:
-      "no space is left on the disk to write state.1 (3 bytes free, 5 attempts): free disk space, then restart the node",
+      "no space left on device to write state.1 (3 bytes free, 5 attempts): free disk space, then restart the node",
   });
 });
 

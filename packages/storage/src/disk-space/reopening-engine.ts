@@ -18,7 +18,7 @@ import { DiskFullError, ViewExpiredError } from "../storage-errors.ts";
 
 const NOTHING_HELD: CompactionResult = { heldUntil: undefined };
 
-export interface ReopeningEngineParts {
+export interface ReopeningEngineDeps {
   /** Opens the engine; called again for each reopening. */
   open(): Promise<Engine>;
   /** The engine's path, for messages. */
@@ -67,7 +67,7 @@ export const REOPENING_LIMITS: ReopeningLimits = Object.freeze({
  * of attempts is limited.
  */
 export class ReopeningEngine implements Engine {
-  readonly #parts: ReopeningEngineParts;
+  readonly #deps: ReopeningEngineDeps;
   readonly #limits: ReopeningLimits;
   readonly #snapshots = new Set<ReopeningSnapshot>();
   #inner: Engine;
@@ -78,24 +78,23 @@ export class ReopeningEngine implements Engine {
   #isStopping = false;
   #stopPause: () => void = () => undefined;
 
-  private constructor(parts: ReopeningEngineParts, inner: Engine) {
-    this.#parts = parts;
-    this.#limits = { ...REOPENING_LIMITS, ...parts.limits };
+  private constructor(deps: ReopeningEngineDeps, inner: Engine) {
+    this.#deps = deps;
+    this.#limits = { ...REOPENING_LIMITS, ...deps.limits };
     this.#inner = inner;
   }
 
   /** Opens the engine; deletes the reserved space if the disk is full. */
-  static async open(parts: ReopeningEngineParts): Promise<ReopeningEngine> {
+  static async open(deps: ReopeningEngineDeps): Promise<ReopeningEngine> {
     try {
-      return new ReopeningEngine(parts, await parts.open());
-    } catch (failure) {
-      if (!(failure instanceof DiskFullError) || !(await parts.reservedSpace.release()))
-        throw failure;
-      parts.logger.warn(
-        { path: parts.path },
+      return new ReopeningEngine(deps, await deps.open());
+    } catch (error) {
+      if (!(error instanceof DiskFullError) || !(await deps.reservedSpace.release())) throw error;
+      deps.logger.warn(
+        { path: deps.path },
         "released the reserved space to open the applied state",
       );
-      return new ReopeningEngine(parts, await parts.open());
+      return new ReopeningEngine(deps, await deps.open());
     }
   }
 
@@ -161,12 +160,12 @@ export class ReopeningEngine implements Engine {
       const diskFullReason = await this.#attempt(changes);
       if (diskFullReason === undefined) {
         if (attempt > 1)
-          this.#parts.logger.info({ attempt }, "the applied state accepts writes again");
+          this.#deps.logger.info({ attempt }, "the applied state accepts writes again");
         return;
       }
       if (attempt >= this.#limits.attemptsMax || this.#isStopping)
         throw await this.#giveUp(attempt);
-      const released = await this.#parts.reservedSpace.release();
+      const released = await this.#deps.reservedSpace.release();
       if (attempt > 1) await this.#pause();
       else this.#logRetry(diskFullReason, released);
     }
@@ -192,19 +191,19 @@ export class ReopeningEngine implements Engine {
       }
       await this.#inner.writeDurably(changes);
       return undefined;
-    } catch (failure) {
-      if (!(failure instanceof DiskFullError)) {
-        this.#reopening?.fail(failure);
-        throw failure;
+    } catch (error) {
+      if (!(error instanceof DiskFullError)) {
+        this.#reopening?.fail(error);
+        throw error;
       }
-      this.#diskFullReason = failure;
-      return failure;
+      this.#diskFullReason = error;
+      return error;
     }
   }
 
   /** An open engine is readable, so it is closed only when it can be opened again. */
   async #canReopen(): Promise<boolean> {
-    const free = await this.#parts.freeBytes();
+    const free = await this.#deps.freeBytes();
     return free === undefined || free >= this.#limits.openBytes;
   }
 
@@ -213,7 +212,7 @@ export class ReopeningEngine implements Engine {
     this.#reopening ??= new Reopening();
     for (const snapshot of this.#snapshots) snapshot.invalidate();
     await this.#inner.close();
-    this.#inner = await this.#parts.open();
+    this.#inner = await this.#deps.open();
     if (this.#separatedPrefix !== undefined) this.#inner.separateValues?.(this.#separatedPrefix);
     this.#diskFullReason = undefined;
     for (const snapshot of this.#snapshots) snapshot.take(this.#inner);
@@ -229,7 +228,7 @@ export class ReopeningEngine implements Engine {
   }
 
   #logRetry(diskFullReason: DiskFullError, released: boolean): void {
-    const { logger, path } = this.#parts;
+    const { logger, path } = this.#deps;
     const reservedSpace = released ? "released" : "none";
     logger.warn(
       { path, why: diskFullReason.message, reservedSpace },
@@ -240,7 +239,7 @@ export class ReopeningEngine implements Engine {
   #pause(): Promise<void> {
     if (this.#isStopping) return Promise.resolve();
     return new Promise((resume) => {
-      const cancel = this.#parts.clock.timer(this.#limits.retryMs, resume);
+      const cancel = this.#deps.clock.timer(this.#limits.retryMs, resume);
       this.#stopPause = () => {
         cancel();
         resume();
@@ -249,7 +248,7 @@ export class ReopeningEngine implements Engine {
   }
 
   async #giveUp(attempts: number): Promise<DiskFullError> {
-    const { path, freeBytes } = this.#parts;
+    const { path, freeBytes } = this.#deps;
     const free = await freeBytes();
     const freeText = free === undefined ? "" : `${free} bytes free, `;
     const failure = new DiskFullError(`${path} (${freeText}${attempts} attempts)`, {
@@ -352,9 +351,9 @@ export class ReopeningSnapshot implements EngineSnapshot {
     await this.#reopened;
     try {
       return await read(this.#taken());
-    } catch (failure) {
+    } catch (error) {
       // Reads from the closed engine fail with various errors, which do not name this cause.
-      throw this.#isInvalid ? reopenedError() : failure;
+      throw this.#isInvalid ? reopenedError() : error;
     }
   }
 

@@ -125,10 +125,7 @@ export class ReservedSpace {
   async #creationFailed(failure: unknown): Promise<void> {
     await this.#files.unlink(RESERVED_SPACE_PATH).catch(() => undefined);
     if (!this.#failed) {
-      this.#logger.warn(
-        { cause: messageOf(failure) },
-        "could not create the file of the reserved space",
-      );
+      this.#logger.warn({ cause: messageOf(failure) }, "failed to create the reserved-space file");
     }
     this.#failed = true;
     this.#callsToSkip = MAKE_PAUSE_CALLS;

@@ -31,7 +31,7 @@ function crashableEngine(disk: DiskAccess, memory: MemoryEngine, rows: LoggedRow
         return disk.falseSyncs.has("batches") ? undefined : () => rows.sync();
       });
       await memory.writeDurably(changes);
-      // LevelDB does this in the background when its memory table is full.
+      // LevelDB does this in the background when its memtable is full.
       if (below(disk.random, 3) === 0) rows.rotate();
       if (below(disk.random, 6) === 0) rows.compact();
     },

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import type { StoreFile } from "../files.ts";
-import { StateDamagedError } from "../storage-errors.ts";
+import { StateCorruptError } from "../storage-errors.ts";
 import { DescriptorCache } from "./descriptor-cache.ts";
 import { nodeFiles } from "./node-files.ts";
 
@@ -43,6 +43,6 @@ test("only unsynced and recently used files stay open", async ({ skip }) => {
   deleteAll();
 
   const sizes = await Promise.all(files.map((file) => file.size().catch((error) => error)));
-  const missing = expect.any(StateDamagedError);
+  const missing = expect.any(StateCorruptError);
   expect(sizes).toEqual([2, missing, missing, 1, 1]);
 });

@@ -7,7 +7,7 @@ const EXPLANATIONS: Readonly<Record<string, string>> = {
   EEXIST: "there is a file where a directory is expected",
   EIO: "the disk reports an error",
   EISDIR: "there is a directory where a file is expected",
-  ELOOP: "its symbolic links form a loop",
+  ELOOP: "symbolic link loop",
   EMFILE: "this process has run out of file descriptors: raise ulimit -n",
   ENFILE: "this machine has run out of file descriptors: raise fs.file-max",
   ENOMEM: "this process has run out of memory or address space",

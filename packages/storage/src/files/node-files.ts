@@ -4,7 +4,7 @@ import { basename, dirname, join } from "node:path";
 import { codeOf } from "@holdfast/base";
 import { PLATFORM } from "@holdfast/base/node";
 import type { Files, OpenOptions, StoreFile } from "../files.ts";
-import { DiskFullError, StateDamagedError, spaceLimitOf } from "../storage-errors.ts";
+import { DiskFullError, StateCorruptError, spaceLimitOf } from "../storage-errors.ts";
 import type { DescriptorCache } from "./descriptor-cache.ts";
 import { explainIfUnusable } from "./files-unusable.ts";
 
@@ -90,7 +90,7 @@ function reopen(path: string, flags: number): number {
     return fs.openSync(path, flags & ~fs.constants.O_CREAT);
   } catch (error) {
     if (codeOf(error) !== "ENOENT") throw explainIfUnusable(error, path);
-    throw new StateDamagedError(dirname(path), { cause: `${basename(path)} is missing` });
+    throw new StateCorruptError(dirname(path), { cause: `${basename(path)} is missing` });
   }
 }
 

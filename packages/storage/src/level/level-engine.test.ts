@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { Level } from "level";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import type { Engine } from "../engine.ts";
-import { DirectoryLockedError, StateDamagedError } from "../storage-errors.ts";
+import { DirectoryLockedError, StateCorruptError } from "../storage-errors.ts";
 import { openLevelEngine } from "./level-engine.ts";
 import { ScratchBuffer } from "./scratch-buffer.ts";
 import { toStored } from "./stored-values.ts";
@@ -43,7 +43,7 @@ test("rows remain after the engine is closed and opened", async () => {
   await second.close();
 });
 
-test("damaged files are refused with StateDamagedError", async () => {
+test("corrupted files are rejected with StateCorruptError", async () => {
   const directory = await newDirectory();
   const engine = await openLevelEngine(directory);
   await engine.writeDurably([{ key: "a", value: Uint8Array.of(1) }]);
@@ -53,10 +53,10 @@ test("damaged files are refused with StateDamagedError", async () => {
   const bytes = await readFile(path);
   await writeFile(path, bytes.fill(0x55));
 
-  await expect(openLevelEngine(directory)).rejects.toBeInstanceOf(StateDamagedError);
+  await expect(openLevelEngine(directory)).rejects.toBeInstanceOf(StateCorruptError);
 });
 
-test("a damaged table is not compacted into one with valid checksums", async () => {
+test("a corrupted table is not compacted into one with valid checksums", async () => {
   const directory = await newDirectory();
   const first = await openLevelEngine(directory);
   await first.writeDurably([{ key: "a", value: randomBytes(1_000) }]);
@@ -68,7 +68,7 @@ test("a damaged table is not compacted into one with valid checksums", async () 
   await file.write(Buffer.alloc(20), 0, 20, 500);
   await file.close();
 
-  await expect(engine.compact?.()).rejects.toBeInstanceOf(StateDamagedError);
+  await expect(engine.compact?.()).rejects.toBeInstanceOf(StateCorruptError);
 
   await engine.close();
 });
@@ -106,7 +106,7 @@ describe("a row whose value or key was changed on disk", () => {
     "cursor of a snapshot": (engine) => engine.snapshot().cursor(1_000).next(),
   };
 
-  test.each(Object.entries(reads))("is refused by %s", async (_, read) => {
+  test.each(Object.entries(reads))("is rejected by %s", async (_, read) => {
     const stored = toStored(Buffer.from(key), Buffer.from("value"), new ScratchBuffer());
     const damaged: readonly Buffer[] = [
       ...Array.from(stored, (_byte, at) => changedAt(stored, at)),
@@ -121,7 +121,7 @@ describe("a row whose value or key was changed on disk", () => {
       await database.close();
       const engine = await openLevelEngine(directory);
 
-      await expect(read(engine)).rejects.toBeInstanceOf(StateDamagedError);
+      await expect(read(engine)).rejects.toBeInstanceOf(StateCorruptError);
 
       await engine.close();
     }
@@ -134,7 +134,7 @@ function changedAt(bytes: Buffer, at: number): Buffer {
   return changed;
 }
 
-test("verification finds no damage in a table that LevelDB is writing", async () => {
+test("verification finds no corruption in a table that LevelDB is writing", async () => {
   for (let round = 0; round < 10; round++) {
     const engine = await openLevelEngine(await newDirectory(), { writeBufferSize: MIB });
     const rows = Array.from({ length: 64 }, (_, at) => ({

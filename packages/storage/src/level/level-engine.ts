@@ -1,7 +1,7 @@
 import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
-import { type ByteString, damageIn, type Row, type RowScan, Semaphore } from "@holdfast/base";
+import { type ByteString, corruptionIn, type Row, type RowScan, Semaphore } from "@holdfast/base";
 import { syncParentDirectory } from "@holdfast/base/node";
 import { Level } from "level";
 import type { CompactionResult, Engine, EngineSnapshot, RowChange } from "../engine.ts";
@@ -13,7 +13,7 @@ import {
   obsoleteTables,
 } from "./level-files.ts";
 import { LevelJobs } from "./level-jobs.ts";
-import { type LevelParts, LevelSnapshot, readRow, toBuffer } from "./level-snapshot.ts";
+import { type LevelDeps, LevelSnapshot, readRow, toBuffer } from "./level-snapshot.ts";
 import { ScratchBuffer } from "./scratch-buffer.ts";
 import { loadSnappy } from "./snappy.ts";
 import { toStored } from "./stored-values.ts";
@@ -29,7 +29,7 @@ export interface LevelEngineOptions {
    */
   readonly cacheSize?: number;
   /**
-   * The maximum size of LevelDB's log and of each of its one or two memory tables. A larger size
+   * The maximum size of LevelDB's log and of each of its one or two memtables. A larger size
    * means fewer but longer compactions and a slower start.
    *
    * @default 16 MiB
@@ -90,7 +90,7 @@ type Database = Level<Buffer, Buffer>;
  * Opens or creates a LevelDB directory and takes its lock.
  *
  * @throws {DirectoryLockedError} if another process has the lock.
- * @throws {StateDamagedError} if the files are damaged.
+ * @throws {StateCorruptError} if the files are corrupted.
  * @throws {DiskFullError} if there is too little disk space.
  * @throws {FilesUnusableError} if the directory cannot be opened for another reason.
  */
@@ -125,21 +125,21 @@ export async function openLevelEngine(
     const { jobs = new LevelJobs(JOBS_MAX), gate = jobs.createGate() } = options;
     const tables = await TableReader.open(directory, options.indexBytesMax);
     return new LevelEngine({ database, directory, gate, tables }, jobs, options);
-  } catch (failure) {
+  } catch (error) {
     await database.close();
-    throw toOpeningError(failure, directory);
+    throw toOpeningError(error, directory);
   }
 }
 
 class LevelEngine implements Engine {
   pinnedBytes = 0;
-  readonly #parts: LevelParts;
+  readonly #deps: LevelDeps;
   readonly #jobs: LevelJobs;
   /** The failure of a batch; no other batch is written after it. */
   #failure: unknown;
   readonly #snapshots = new Set<LevelSnapshot>();
   /**
-   * A batch and a compaction can both end LevelDB's memory table. They take turns: see
+   * A batch and a compaction can both end LevelDB's memtable. They take turns: see
    * {@link #pinSnapshots}.
    */
   readonly #turns = new Semaphore(1);
@@ -147,9 +147,9 @@ class LevelEngine implements Engine {
   #batches = 0;
   readonly #beforeWrite: LevelEngineOptions["beforeWrite"];
 
-  constructor(parts: LevelParts, jobs: LevelJobs, { beforeWrite }: LevelEngineOptions) {
+  constructor(deps: LevelDeps, jobs: LevelJobs, { beforeWrite }: LevelEngineOptions) {
     this.#jobs = jobs;
-    this.#parts = parts;
+    this.#deps = deps;
     this.#beforeWrite = beforeWrite;
   }
 
@@ -159,7 +159,7 @@ class LevelEngine implements Engine {
    */
   async writeDurably(changes: Iterable<RowChange>): Promise<void> {
     if (this.#failure !== undefined) throw this.#failure;
-    const { database, directory, gate, tables } = this.#parts;
+    const { database, directory, gate, tables } = this.#deps;
     try {
       await this.#beforeWrite?.();
       // After a failure, closing the database also closes the batch.
@@ -181,14 +181,14 @@ class LevelEngine implements Engine {
         this.#batches++;
       });
       await gate.run(() => tables.written());
-    } catch (failure) {
-      this.#failure = toStorageError(failure, directory);
+    } catch (error) {
+      this.#failure = toStorageError(error, directory);
       throw this.#failure;
     }
   }
 
   getSync(key: ByteString): Uint8Array | undefined {
-    return readRow(this.#parts, key);
+    return readRow(this.#deps, key);
   }
 
   getMany(keys: readonly ByteString[]): Promise<readonly (Uint8Array | undefined)[]> {
@@ -200,18 +200,18 @@ class LevelEngine implements Engine {
   }
 
   snapshot(): EngineSnapshot {
-    const snapshot = new LevelSnapshot(this.#parts, this.#batches);
+    const snapshot = new LevelSnapshot(this.#deps, this.#batches);
     this.#snapshots.add(snapshot);
     void snapshot.closed.then(() => this.#snapshots.delete(snapshot));
     return snapshot;
   }
 
   get longKeyBytes(): number {
-    return this.#parts.tables.keyMemory.bytes;
+    return this.#deps.tables.keyMemory.bytes;
   }
 
   get waitedMs(): number {
-    return this.#parts.tables.files.waits.waitedMs;
+    return this.#deps.tables.files.waits.waitedMs;
   }
 
   /**
@@ -219,11 +219,11 @@ class LevelEngine implements Engine {
    * table yet, and the manifest. Never 0.
    */
   async approximateBytes(): Promise<number> {
-    const { directory, gate } = this.#parts;
-    const database = this.#parts.database as unknown as {
+    const { directory, gate } = this.#deps;
+    const database = this.#deps.database as unknown as {
       approximateSize(from: Buffer, to: Buffer): Promise<number>;
     };
-    await gate.run(() => this.#parts.tables.update());
+    await gate.run(() => this.#deps.tables.update());
     const isPinned = [...this.#snapshots].some(({ holdsTables }) => holdsTables);
     this.pinnedBytes = isPinned
       ? await gate.run(async () => totalBytes(directory, await obsoleteTables(directory)))
@@ -233,8 +233,8 @@ class LevelEngine implements Engine {
   }
 
   /**
-   * Verifies the tables first: LevelDB does not, and would give a damaged row a valid checksum. The
-   * compaction occupies one job of the thread pool, which waits for LevelDB's own thread.
+   * Verifies the tables first: LevelDB does not, and would give a corrupted row a valid checksum.
+   * The compaction occupies one job of the thread pool, which waits for LevelDB's own thread.
    */
   compact(onStart?: () => void): Promise<CompactionResult> {
     return this.#jobs.compactions.run(() => {
@@ -245,10 +245,10 @@ class LevelEngine implements Engine {
 
   async #compact(): Promise<CompactionResult> {
     await this.verify(nextIteration);
-    const { directory } = this.#parts;
+    const { directory } = this.#deps;
     // The engine's own gate may admit only one job, and its reads and writes must continue.
     const gate = this.#jobs.createGate();
-    const database = this.#parts.database as unknown as {
+    const database = this.#deps.database as unknown as {
       compactRange(from: Buffer, to: Buffer): Promise<void>;
     };
     const before = [...this.#snapshots];
@@ -260,7 +260,7 @@ class LevelEngine implements Engine {
         () => true,
         () => true,
       );
-      // LevelDB begins a new log together with the new memory table.
+      // LevelDB begins a new log together with the new memtable.
       while (!(await Promise.race([ended, setTimeout(NEW_LOG_POLL_MS, false)]))) {
         if ((await currentLog(directory).catch(() => log)) > log) break;
       }
@@ -274,15 +274,15 @@ class LevelEngine implements Engine {
 
   async verify(pace: (bytes: number) => Promise<void>): Promise<void> {
     try {
-      await checkLevelTablesInUse(this.#parts.directory, pace);
-    } catch (failure) {
-      throw damageIn(failure) ?? toStorageError(failure, this.#parts.directory);
+      await checkLevelTablesInUse(this.#deps.directory, pace);
+    } catch (error) {
+      throw corruptionIn(error) ?? toStorageError(error, this.#deps.directory);
     }
   }
 
   async close(): Promise<void> {
-    this.#parts.tables.files.closeAll();
-    await this.#parts.database.close();
+    this.#deps.tables.files.closeAll();
+    await this.#deps.database.close();
     await Promise.all(Array.from(this.#snapshots, (snapshot) => snapshot.close()));
   }
 
@@ -297,7 +297,7 @@ class LevelEngine implements Engine {
   }
 
   /**
-   * Call this before LevelDB may turn its memory table into a table. No table may have a row that
+   * Call this before LevelDB may turn its memtable into a table. No table may have a row that
    * is newer than an open snapshot of LevelDB: compactions would keep two versions of the row, and
    * LevelDB 1.20 can later swap them (decision 50).
    */

@@ -2,7 +2,7 @@ import { explainLevelFailure } from "../files/files-unusable.ts";
 import {
   DirectoryLockedError,
   DiskFullError,
-  StateDamagedError,
+  StateCorruptError,
   spaceLimitOf,
 } from "../storage-errors.ts";
 
@@ -15,7 +15,7 @@ export function toStorageError(failure: unknown, directory: string): unknown {
   }
   if (spaceLimitOf(failure) !== undefined) return new DiskFullError(directory, { cause: failure });
   if (has(({ code, message }) => code === "LEVEL_CORRUPTION" || /^corruption/i.test(message))) {
-    return new StateDamagedError(directory, { cause: failure });
+    return new StateCorruptError(directory, { cause: failure });
   }
   // LevelDB also reports an I/O error for a position after the end of a table.
   if (has(({ code, message }) => code === "LEVEL_IO_ERROR" || /^io error/i.test(message))) {

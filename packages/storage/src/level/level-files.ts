@@ -6,9 +6,9 @@ import { LevelManifest } from "./level-manifest.ts";
 import { checkLevelTable, type TableThrottle } from "./level-table.ts";
 
 /**
- * Fails if any row of a LevelDB directory is damaged or missing. Call it before LevelDB opens the
- * directory: LevelDB skips damaged rows without an error, and treats a directory without `CURRENT`
- * as a new one.
+ * Fails if any row of a LevelDB directory is corrupted or missing. Call it before LevelDB opens the
+ * directory: LevelDB skips corrupted rows without an error, and treats a directory without
+ * `CURRENT` as a new one.
  *
  * @throws {Error} with a message that begins with "corruption" and names the file, or the system's
  * error.

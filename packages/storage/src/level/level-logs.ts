@@ -14,9 +14,9 @@ const BEGINS_BATCH: ReadonlySet<number> = new Set([1, 2]);
 const STEP_BYTES = 32 * BLOCK_BYTES;
 
 /**
- * Fails if a LevelDB log contains a damaged batch before an undamaged one. LevelDB would skip the
- * damaged batch without an error, and rows below the applied index would be missing. Because one
- * batch is in flight at a time and all are synced, a crash can only damage the last one.
+ * Fails if a LevelDB log contains a corrupted batch before an intact one. LevelDB would skip the
+ * corrupted batch without an error, and rows below the applied index would be missing. Because one
+ * batch is in flight at a time and all are synced, a crash can only corrupt the last one.
  *
  * Call it before LevelDB opens the directory, which turns logs into tables.
  *
@@ -39,7 +39,7 @@ async function checkLog(path: string): Promise<void> {
         if (!isGood) damagedAt ??= offset + at;
         else if (damagedAt !== undefined && BEGINS_BATCH.has(type)) {
           throw new Error(
-            `corruption: in ${path} a batch is damaged at offset ${damagedAt}, and an undamaged one follows at ${offset + at}`,
+            `corruption: in ${path} a batch is corrupted at offset ${damagedAt}, and an intact one follows at ${offset + at}`,
           );
         }
       }
@@ -58,7 +58,7 @@ export interface LevelRecord {
 }
 
 /**
- * Reads the records of whole blocks. After a damaged record it continues while the lengths are
+ * Reads the records of whole blocks. After a corrupted record it continues while the lengths are
  * plausible, and otherwise with the next block.
  */
 export function* recordsOf(blocks: Uint8Array): Generator<LevelRecord> {

@@ -13,8 +13,8 @@ const CURRENT = /^(MANIFEST-\d+)\n$/;
 /**
  * The files of a LevelDB directory that contain its rows.
  *
- * Ignores a damaged end of the manifest, as LevelDB does. The caller compares the result with the
- * files to find out whether the damage was only an incomplete write.
+ * Ignores a corrupted end of the manifest, as LevelDB does. The caller compares the result with the
+ * files to find out whether the corruption was only an incomplete write.
  */
 export class LevelManifest {
   /** By their numbers. */
@@ -65,7 +65,7 @@ export class LevelManifest {
   }
 }
 
-/** Ends before the first damaged record. The bytes of a record are valid until the next one. */
+/** Ends before the first corrupted record. The bytes of a record are valid until the next one. */
 async function* recordsFrom(path: string, from: number) {
   const file = await open(path, "r");
   try {

@@ -14,7 +14,7 @@ import { fromStored } from "./stored-values.ts";
 import { ASK_LEVELDB } from "./table-index.ts";
 import type { TableReader } from "./table-reader.ts";
 
-export interface LevelParts {
+export interface LevelDeps {
   readonly database: Level<Buffer, Buffer>;
   readonly directory: string;
   /** Limits LevelDB's jobs in the thread pool. */
@@ -27,7 +27,7 @@ export interface LevelParts {
  * `tables` leaves the keys of that batch to LevelDB.
  */
 export function readRow(
-  { database, directory, tables }: LevelParts,
+  { database, directory, tables }: LevelDeps,
   key: ByteString,
   snapshot?: Snapshot,
 ): Uint8Array | undefined {
@@ -40,12 +40,12 @@ export function readRow(
         ? tables.files.waits.timed(() => database.getSync(keyBytes, { snapshot }))
         : found;
     return stored && fromStored(keyBytes, stored);
-  } catch (failure) {
-    throw toStorageError(failure, directory);
+  } catch (error) {
+    throw toStorageError(error, directory);
   }
 }
 
-type Snapshot = ReturnType<LevelParts["database"]["snapshot"]>;
+type Snapshot = ReturnType<LevelDeps["database"]["snapshot"]>;
 type StoredRow = readonly [key: Buffer, stored: Buffer];
 
 /** The methods of LevelDB's iterator that this file uses. */
@@ -74,7 +74,7 @@ export class LevelSnapshot implements EngineSnapshot {
   /** The number of batches that the engine had written when it took the snapshot. */
   readonly batches: number;
   readonly closed: Promise<void>;
-  readonly #parts: LevelParts;
+  readonly #deps: LevelDeps;
   readonly #snapshot: Snapshot;
   /** The iterators by {@link kindOf}; empty before {@link pin}. */
   readonly #pinned = new Map<string, LevelIterator>();
@@ -84,10 +84,10 @@ export class LevelSnapshot implements EngineSnapshot {
   #isClosed = false;
   #resolveClosed: () => void = () => undefined;
 
-  constructor(parts: LevelParts, batches: number) {
+  constructor(deps: LevelDeps, batches: number) {
     this.batches = batches;
-    this.#parts = parts;
-    this.#snapshot = parts.database.snapshot();
+    this.#deps = deps;
+    this.#snapshot = deps.database.snapshot();
     this.closed = new Promise((resolve) => {
       this.#resolveClosed = resolve;
     });
@@ -121,11 +121,11 @@ export class LevelSnapshot implements EngineSnapshot {
   getSync(key: ByteString): Uint8Array | undefined {
     assert(!this.#isPinned, "a pinned snapshot is read in the thread pool");
     assert(!this.#isClosed, "only an open snapshot is read");
-    return readRow(this.#parts, key, this.#snapshot);
+    return readRow(this.#deps, key, this.#snapshot);
   }
 
   async getMany(keys: readonly ByteString[]): Promise<readonly (Uint8Array | undefined)[]> {
-    const { database, directory, gate } = this.#parts;
+    const { database, directory, gate } = this.#deps;
     try {
       const keyBytes = keys.map(toBuffer);
       // The snapshot may be pinned while this read waits at the gate.
@@ -137,8 +137,8 @@ export class LevelSnapshot implements EngineSnapshot {
         const stored = found[at];
         return stored && fromStored(key, stored);
       });
-    } catch (failure) {
-      throw toStorageError(failure, directory);
+    } catch (error) {
+      throw toStorageError(error, directory);
     }
   }
 
@@ -155,8 +155,8 @@ export class LevelSnapshot implements EngineSnapshot {
         values: !keysOnly,
       });
       return await this.#readRange(iterator, scan).finally(() => iterator.close());
-    } catch (failure) {
-      throw toStorageError(failure, this.#parts.directory);
+    } catch (error) {
+      throw toStorageError(error, this.#deps.directory);
     }
   }
 
@@ -177,8 +177,8 @@ export class LevelSnapshot implements EngineSnapshot {
           const last = rows.at(-1);
           if (last !== undefined) from = `${last.key}\0`;
           return rows;
-        } catch (failure) {
-          throw toStorageError(failure, this.#parts.directory);
+        } catch (error) {
+          throw toStorageError(error, this.#deps.directory);
         }
       },
       close: async () => own?.close(),
@@ -205,7 +205,7 @@ export class LevelSnapshot implements EngineSnapshot {
     try {
       const ignored = { value: () => undefined };
       const snapshot: Snapshot = Object.create(this.#snapshot, { ref: ignored, unref: ignored });
-      return this.#parts.database.iterator({ fillCache: true, ...options, snapshot });
+      return this.#deps.database.iterator({ fillCache: true, ...options, snapshot });
     } finally {
       this.#snapshot.unref();
     }
@@ -283,7 +283,7 @@ export class LevelSnapshot implements EngineSnapshot {
   }
 
   #next(iterator: LevelIterator, rowsMax: number): Promise<readonly StoredRow[]> {
-    return this.#parts.gate.run(() => iterator.nextv(rowsMax));
+    return this.#deps.gate.run(() => iterator.nextv(rowsMax));
   }
 
   #toRow([key, stored]: StoredRow, keysOnly: boolean): Row {

@@ -53,13 +53,13 @@ class TableCheck {
   async run(): Promise<void> {
     this.#size = (await this.#file.stat()).size;
     const footerAt = this.#size - FOOTER_BYTES;
-    if (footerAt < 0) throw this.#damage(0, "the table is too short");
+    if (footerAt < 0) throw this.#corruption(0, "the table is too short");
     const footer = await this.#read(footerAt, FOOTER_BYTES);
     const { metaIndex, index } = readFooter(this.#path, footer, footerAt);
     const blocks = placesIn(await this.#block(index));
     const dataEnd = blocks.reduce((end, block) => {
       if (block.offset !== end)
-        throw this.#damage(index.offset, "the index does not cover all bytes");
+        throw this.#corruption(index.offset, "the index does not cover all bytes");
       return endOf(block);
     }, 0);
     // Only the filter block may be between the last data block and the meta index.
@@ -92,19 +92,19 @@ class TableCheck {
   }
 
   async #read(offset: number, length: number): Promise<Uint8Array> {
-    if (length < 0) throw this.#damage(offset, "a block has a negative length");
+    if (length < 0) throw this.#corruption(offset, "a block has a negative length");
     if (offset + length > this.#size)
-      throw this.#damage(offset, "a block ends after the table's end");
+      throw this.#corruption(offset, "a block ends after the table's end");
     const bytes = Buffer.allocUnsafe(length);
     for (let filled = 0; filled < length; ) {
       const { bytesRead } = await this.#file.read(bytes, filled, length - filled, offset + filled);
-      if (bytesRead === 0) throw this.#damage(offset, "the table ends inside a block");
+      if (bytesRead === 0) throw this.#corruption(offset, "the table ends inside a block");
       filled += bytesRead;
     }
     return bytes;
   }
 
-  #damage(offset: number, found: string): Error {
+  #corruption(offset: number, found: string): Error {
     return damage(this.#path, offset, found);
   }
 }
@@ -121,7 +121,8 @@ export function readFooter(
   }
   const fields = new LevelBytes(bytes.subarray(0, magicAt));
   const places = { metaIndex: placeIn(fields), index: placeIn(fields) };
-  while (!fields.isAtEnd) if (fields.byte() !== 0) throw damage(path, at, "the footer is damaged");
+  while (!fields.isAtEnd)
+    if (fields.byte() !== 0) throw damage(path, at, "the footer is corrupted");
   // The last blocks are adjacent, so no byte remains unverified.
   if (places.index.offset !== endOf(places.metaIndex) || endOf(places.index) !== at) {
     throw damage(path, at, "the footer does not match the blocks of the table");
@@ -139,7 +140,7 @@ export function checkBlock(
   const typeAt = offset - from + size;
   const stored = new LevelBytes(bytes, typeAt + 1).fixed(TRAILER_BYTES - 1);
   if (stored !== levelChecksum(bytes, offset - from, typeAt + 1)) {
-    throw damage(path, offset, "a block's checksum does not match");
+    throw damage(path, offset, "block checksum mismatch");
   }
 }
 
@@ -150,7 +151,7 @@ export function entriesEnd(block: Uint8Array): number {
 }
 
 function damage(path: string, offset: number, found: string): Error {
-  return new Error(`corruption: ${path} is damaged at offset ${offset}: ${found}`);
+  return new Error(`corruption: ${path} is corrupted at offset ${offset}: ${found}`);
 }
 
 function endOf(block: BlockHandle | undefined): number {

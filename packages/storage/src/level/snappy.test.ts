@@ -35,6 +35,6 @@ test.each([
   ["copies from before its start", 6, [...literal("ab"), 1, 3]],
   ["copies with the offset 0", 6, [...literal("ab"), 1, 0]],
   ["has an offset above 2^31", 6, [...literal("ab"), 15, 255, 255, 255, 255]],
-])("refuses a block that %s", (_, length, elements) => {
+])("rejects a block that %s", (_, length, elements) => {
   expect(() => decompressed(length, elements)).toThrow(/^corruption: /);
 });

@@ -7,7 +7,7 @@ type Uncompress = ReturnType<typeof snappyUncompressor>;
 /** Created on demand, because most commands read no table. */
 let loaded: Uncompress | undefined;
 
-/** The process cannot run WebAssembly. The store is not damaged. */
+/** The process cannot run WebAssembly. The store is not corrupted. */
 class NoWebAssemblyError extends HoldfastError {
   readonly code = "NO_WEBASSEMBLY";
   readonly outcome = "not-applied";

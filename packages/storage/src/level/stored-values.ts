@@ -22,13 +22,13 @@ export function toStored(key: Uint8Array, value: Uint8Array, scratch: ScratchBuf
   return stored;
 }
 
-/** @throws {Error} with a message that begins with "corruption" if the row is damaged. */
+/** @throws {Error} with a message that begins with "corruption" if the row is corrupted. */
 export function fromStored(key: Buffer, stored: Buffer): Buffer {
   const end = stored.length - CHECKSUM_BYTES;
   if (end < 0) throw new Error("corruption: a row is shorter than its checksum");
   const value = stored.subarray(0, end);
   if (checksumOf(key, value) !== stored.readUInt32BE(end)) {
-    throw new Error("corruption: a row does not match its checksum");
+    throw new Error("corruption: row checksum mismatch");
   }
   return value;
 }

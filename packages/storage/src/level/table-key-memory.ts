@@ -39,7 +39,7 @@ export class TableKeyMemory {
       this.#measured.set(table, bytes);
       return bytes;
     } catch {
-      // Usually a compaction has removed the table. The check of the tables reports damage.
+      // Usually a compaction has removed the table. The check of the tables reports corruption.
       return boundaries;
     }
   }

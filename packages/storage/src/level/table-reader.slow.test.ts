@@ -13,7 +13,7 @@ import { TABLE_KEY_BYTES_MAX } from "./version-edit.ts";
 
 type Changes = readonly (readonly [key: Buffer, value: Buffer | undefined])[];
 
-/** A database with the smallest memory table that LevelDB allows, and a reader of its tables. */
+/** A database with the smallest memtable that LevelDB allows, and a reader of its tables. */
 async function opened(options: DatabaseOptions<Buffer, Buffer> = {}) {
   const directory = await mkdtemp(join(tmpdir(), "holdfast-table-reader-"));
   const database = new Level<Buffer, Buffer>(directory, {
@@ -94,7 +94,7 @@ test.each(process.env["TESTS"] === "release" ? [true, false] : [true])(
   },
 );
 
-test("leaves a key to LevelDB until two memory tables have ended", async () => {
+test("leaves a key to LevelDB until two memtables have ended", async () => {
   const { reader, write, compact } = await opened();
   await write([[KEY, VALUE]]);
   expect(reader.get(KEY)).toBe(ASK_LEVELDB);
@@ -177,7 +177,7 @@ test("leaves further tables to LevelDB while its indexes are at their limit", as
   expect(reader.get(second)).toEqual(VALUE);
 });
 
-test("reports a damaged block, but reads it only for keys that pass the table's filter", async () => {
+test("reports a corrupted block, but reads it only for keys that pass the table's filter", async () => {
   const { directory, database, compact } = await opened();
   await database.batch([KEY, Buffer.from("z")].map((key) => ({ type: "put", key, value: VALUE })));
   await compact();
@@ -187,7 +187,7 @@ test("reports a damaged block, but reads it only for keys that pass the table's 
   closeSync(file);
   const reader = await TableReader.open(directory);
 
-  expect(() => reader.get(KEY)).toThrow(/^corruption: .* a block's checksum does not match/);
+  expect(() => reader.get(KEY)).toThrow(/^corruption: .* block checksum mismatch/);
   expect(reader.get(Buffer.from("other"))).toBeUndefined();
 });
 

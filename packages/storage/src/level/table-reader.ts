@@ -19,7 +19,7 @@ export const INDEX_BYTES_MAX: number = 128 * 1024 * 1024;
  * rewrite the database all the time (decision 51).
  *
  * Invariant: if the tables in `#levels` lack the latest version of a row, its key is in `#newer` or
- * `#older`. LevelDB reads those rows, usually from its memory table.
+ * `#older`. LevelDB reads those rows, usually from its memtable.
  */
 export class TableReader {
   readonly files: TableFiles = new TableFiles();
@@ -77,8 +77,8 @@ export class TableReader {
       await this.update();
       if (this.#manifest.log <= this.#olderLog) return;
       this.#olderLog = await currentLog(this.#directory);
-    } catch (failure) {
-      if (codeOf(failure) === "") throw failure;
+    } catch (error) {
+      if (codeOf(error) === "") throw error;
       // The process may lack file descriptors for a moment. It is safe to keep the keys until the
       // next batch.
       return;
@@ -104,8 +104,8 @@ export class TableReader {
         if (row !== undefined) return row ?? undefined;
       }
       return undefined;
-    } catch (failure) {
-      if (codeOf(failure) === "") throw failure;
+    } catch (error) {
+      if (codeOf(error) === "") throw error;
       // Usually a compaction has removed the table. LevelDB's own read reports a lasting failure.
       if (this.#updates.isIdle) this.update().catch(() => undefined);
       return ASK_LEVELDB;
@@ -177,7 +177,7 @@ function tableWith(tables: readonly ManifestTable[], key: ByteString): ManifestT
 }
 
 /**
- * 1 MiB. With the 30,000 keys of a memory table, one in 2,000 other keys seems to be in the filter.
+ * 1 MiB. With the 30,000 keys of a memtable, one in 2,000 other keys seems to be in the filter.
  */
 const WORD_BITS = 18;
 /**

@@ -318,7 +318,7 @@ test("a view that is open for too long expires", async () => {
   expect(store.stats().views).toBe(0);
 });
 
-test("views above the limit are refused until another one is closed", () => {
+test("views above the limit are rejected until another one is closed", () => {
   const { store } = openStore({ viewsMax: 2 });
   const first = store.view();
   store.view();

@@ -310,10 +310,10 @@ export class StateStore implements RowWriter {
     const changes = this.#recent.adding(generation.changes);
     try {
       await this.#engine.writeDurably(changes);
-    } catch (failure) {
+    } catch (error) {
       this.#flushing = undefined;
-      this.#failure = failure;
-      for (const listener of this.#failureListeners) listener(failure);
+      this.#failure = error;
+      for (const listener of this.#failureListeners) listener(error);
       return;
     }
     this.#lastFlushMs = this.#clock.now() - start;

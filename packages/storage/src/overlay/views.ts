@@ -94,9 +94,9 @@ export class StoreView implements View {
   async #unlessExpired<Result>(read: Promise<Result>): Promise<Result> {
     try {
       return await read;
-    } catch (failure) {
+    } catch (error) {
       if (this.#expired !== undefined) throw new ViewExpiredError(this.#expired);
-      throw failure;
+      throw error;
     }
   }
 
@@ -175,8 +175,8 @@ export class OpenViews {
         const shared = this.#snapshots.acquire();
         try {
           return await read({ ...layers, engine: shared.snapshot });
-        } catch (failure) {
-          if (shared.snapshot.isInvalid !== true) throw failure;
+        } catch (error) {
+          if (shared.snapshot.isInvalid !== true) throw error;
         } finally {
           this.#snapshots.release(shared);
         }
@@ -295,7 +295,7 @@ export class EngineSnapshots {
     if (shared.users > 0) return;
     if (this.#current === shared) this.#current = undefined;
     shared.snapshot.close().catch((failure: unknown) => {
-      this.#logger.warn({ cause: messageOf(failure) }, "could not close a snapshot of the state");
+      this.#logger.warn({ cause: messageOf(failure) }, "failed to close a state snapshot");
     });
   }
 

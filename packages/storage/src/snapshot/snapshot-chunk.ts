@@ -44,6 +44,8 @@ export class SnapshotCorruptError extends HoldfastError {
   override readonly retryable = true;
 
   constructor(found: string) {
-    super(`a received snapshot is damaged: ${found}; the member discards it and requests it again`);
+    super(
+      `a received snapshot is corrupted: ${found}; the member discards it and requests it again`,
+    );
   }
 }

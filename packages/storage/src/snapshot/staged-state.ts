@@ -54,7 +54,7 @@ export class StagedState {
   }
 
   /**
-   * Checks that a chunk is the next one and undamaged. If not, the chunk may be requested again.
+   * Checks that a chunk is the next one and intact. If not, the chunk may be requested again.
    *
    * @throws SnapshotCorruptError
    */
@@ -70,7 +70,7 @@ export class StagedState {
       throw new SnapshotCorruptError(`chunk ${sequence} is empty although it is not the last`);
     }
     if (crc32c(bytes, 0, bytes.length, this.#crc) !== crc) {
-      throw new SnapshotCorruptError(`the checksum of chunk ${sequence} is wrong`);
+      throw new SnapshotCorruptError(`checksum mismatch in chunk ${sequence}`);
     }
     if (end !== undefined && end.bytes !== this.#bytes + bytes.length) {
       throw new SnapshotCorruptError(

@@ -1,8 +1,8 @@
-import { type Cancel, codeOf, damageIn, messageOf, type Row, Semaphore } from "@holdfast/base";
+import { type Cancel, codeOf, corruptionIn, messageOf, type Row, Semaphore } from "@holdfast/base";
 import type { CompactionResult, Engine } from "../engine.ts";
 import { type FileUse, totalOf } from "./file-list.ts";
 import { nameOf, type ValueFiles } from "./value-files.ts";
-import type { ValueParts } from "./value-options.ts";
+import type { ValueDeps } from "./value-options.ts";
 import { decodePointer, isPointer } from "./value-pointer.ts";
 import { RECORD_HEADER_BYTES, recordBytesAt, ValueRecord } from "./value-record.ts";
 import type { ValueWriter } from "./value-writer.ts";
@@ -35,7 +35,7 @@ export class ValueCollector {
   readonly #rows: Engine;
   readonly #files: ValueFiles;
   readonly #writer: ValueWriter;
-  readonly #parts: ValueParts;
+  readonly #deps: ValueDeps;
   readonly #turns = new Semaphore(1);
   /** Set from the start of the delay until the end of the collection. */
   #cancel: Cancel | undefined;
@@ -43,18 +43,18 @@ export class ValueCollector {
   #rowsBytes = 0;
   #isStopped = false;
 
-  constructor(rows: Engine, files: ValueFiles, writer: ValueWriter, parts: ValueParts) {
+  constructor(rows: Engine, files: ValueFiles, writer: ValueWriter, deps: ValueDeps) {
     this.#rows = rows;
     this.#files = files;
     this.#writer = writer;
-    this.#parts = parts;
+    this.#deps = deps;
   }
 
   /** Call this after each batch. */
   check(): void {
     if (this.#cancel !== undefined || this.#isStopped || this.#writer.failure !== undefined) return;
     if (!this.#hasDeadValues() && !this.#hasDeadRows()) return;
-    const { clock, limits } = this.#parts;
+    const { clock, limits } = this.#deps;
     const deletedBefore = this.#deletedBytes;
     this.#cancel = clock.timer(limits.collectionDelayMs, async () => {
       await this.#collect(deletedBefore).catch((failure: unknown) => this.#failed(failure));
@@ -81,10 +81,10 @@ export class ValueCollector {
    * Copies the live values out of files that another process has deleted. The open descriptor may
    * be the last copy, so stopping the member for a rebuild could lose them.
    *
-   * @throws {StateDamagedError} if such a file is no longer open, or the directory is gone too.
+   * @throws {StateCorruptError} if such a file is no longer open, or the directory is gone too.
    */
   async recoverDeletedFiles(): Promise<void> {
-    const { files, directory, path, logger } = this.#parts;
+    const { files, directory, path, logger } = this.#deps;
     // The newest goes first, so that no copy is appended to a deleted file.
     const numbers = [...this.#listed.keys()].reverse();
     if (numbers.length === 0) return;
@@ -124,17 +124,17 @@ export class ValueCollector {
 
   #hasDeadValues(): boolean {
     const liveBytes = totalOf(this.#listed, "liveBytes");
-    const allowed = GARBAGE_SHARE.values * liveBytes + this.#parts.limits.garbageBytes;
+    const allowed = GARBAGE_SHARE.values * liveBytes + this.#deps.limits.garbageBytes;
     return totalOf(this.#listed, "bytes") - liveBytes > allowed;
   }
 
   #hasDeadRows(): boolean {
-    const allowed = Math.max(this.#parts.limits.garbageBytes, GARBAGE_SHARE.rows * this.#rowsBytes);
+    const allowed = Math.max(this.#deps.limits.garbageBytes, GARBAGE_SHARE.rows * this.#rowsBytes);
     return this.#deletedBytes > allowed;
   }
 
   async #collect(deletedBefore: number): Promise<void> {
-    const restingBytes = RESTING_SHARE * this.#parts.limits.garbageBytes;
+    const restingBytes = RESTING_SHARE * this.#deps.limits.garbageBytes;
     const isResting = this.#deletedBytes - deletedBefore < restingBytes;
     await this.#copyWhile(
       (number, use) => this.#freesSpaceSoon(number, use),
@@ -166,7 +166,7 @@ export class ValueCollector {
     return this.#turns.run(async () => {
       while (!this.#isStopped && isDue()) {
         if (!this.#files.isHeld) await this.#files.removed();
-        const { files, limits } = this.#parts;
+        const { files, limits } = this.#deps;
         const freeBytes = (await files.freeBytes()) ?? Number.POSITIVE_INFINITY;
         const [emptiest] = [...this.#listed]
           .filter(
@@ -182,15 +182,13 @@ export class ValueCollector {
 
   /** A copy frees nothing while readers keep its source. */
   #freesSpaceSoon(number: number, { bytes }: FileUse): boolean {
-    const heldBytesMax = HELD_FILES_MAX * Math.max(bytes, this.#parts.limits.fileBytes);
+    const heldBytesMax = HELD_FILES_MAX * Math.max(bytes, this.#deps.limits.fileBytes);
     return this.#files.retiredBytes <= heldBytesMax || !this.#files.isPinned(number);
   }
 
   #isDiskLow(freeBytes: number): boolean {
     const { share, files } = SPARE_SPACE;
-    return (
-      freeBytes < share * totalOf(this.#listed, "bytes") + files * this.#parts.limits.fileBytes
-    );
+    return freeBytes < share * totalOf(this.#listed, "bytes") + files * this.#deps.limits.fileBytes;
   }
 
   async #empty(file: number): Promise<void> {
@@ -210,7 +208,7 @@ export class ValueCollector {
   async #readStep(file: number, from: number, fileBytes: number) {
     const read = (length: number) =>
       this.#files.read(file, from, Math.min(length, fileBytes - from));
-    let bytes = await read(Math.max(RECORD_HEADER_BYTES, this.#parts.limits.stepBytes));
+    let bytes = await read(Math.max(RECORD_HEADER_BYTES, this.#deps.limits.stepBytes));
     if (recordBytesAt(bytes, 0) > bytes.length) bytes = await read(recordBytesAt(bytes, 0));
     const records: Placed[] = [];
     let at = 0;
@@ -224,7 +222,7 @@ export class ValueCollector {
       at += stored.length;
     } while (
       records.length < STEP_RECORDS_MAX &&
-      bodyBytes < this.#parts.limits.stepBytes &&
+      bodyBytes < this.#deps.limits.stepBytes &&
       at + Math.max(RECORD_HEADER_BYTES, recordBytesAt(bytes, at)) <= bytes.length
     );
     return { records, end: from + at };
@@ -241,11 +239,13 @@ export class ValueCollector {
     );
   }
 
-  /** The next batch or verification reports damage. The collector retries after other failures. */
+  /**
+   * The next batch or verification reports corruption. The collector retries after other failures.
+   */
   #failed(failure: unknown): void {
     if (this.#isStopped) return;
-    if (damageIn(failure) !== undefined) this.#writer.failure ??= failure;
-    const fields = { path: this.#parts.path, why: messageOf(failure) };
-    this.#parts.logger.warn(fields, "could not free the disk space of deleted rows");
+    if (corruptionIn(failure) !== undefined) this.#writer.failure ??= failure;
+    const fields = { path: this.#deps.path, why: messageOf(failure) };
+    this.#deps.logger.warn(fields, "failed to reclaim the disk space of deleted rows");
   }
 }

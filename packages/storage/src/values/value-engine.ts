@@ -1,10 +1,10 @@
-import { assert, type ByteString, damageIn, type Row, type RowScan } from "@holdfast/base";
+import { assert, type ByteString, corruptionIn, type Row, type RowScan } from "@holdfast/base";
 import type { CompactionResult, Engine, EngineSnapshot, RowChange } from "../engine.ts";
 import { toStorageError } from "../level/level-errors.ts";
 import { decodeFileList, FILE_LIST_KEY, type FileList, totalOf } from "./file-list.ts";
 import { ValueCollector } from "./value-collector.ts";
 import { ValueFiles } from "./value-files.ts";
-import type { ValueParts } from "./value-options.ts";
+import type { ValueDeps } from "./value-options.ts";
 import { POINTER_BYTES } from "./value-pointer.ts";
 import { ValueReads, ValueSnapshot } from "./value-reads.ts";
 import { ValueScrub } from "./value-scrub.ts";
@@ -21,39 +21,39 @@ export class ValueEngine implements Engine {
   readonly #collector: ValueCollector;
   readonly #reads: ValueReads;
   readonly #scrub: ValueScrub;
-  readonly #waits: ValueParts["waits"];
+  readonly #waits: ValueDeps["waits"];
 
   private constructor(
     rows: Engine,
     files: ValueFiles,
     list: FileList | undefined,
-    parts: ValueParts,
+    deps: ValueDeps,
   ) {
     this.#rows = rows;
     this.#files = files;
-    this.#waits = parts.waits;
-    this.#writer = new ValueWriter(rows, files, list, parts);
+    this.#waits = deps.waits;
+    this.#writer = new ValueWriter(rows, files, list, deps);
     this.#reads = new ValueReads(rows, files, this.#writer);
-    this.#collector = new ValueCollector(rows, files, this.#writer, parts);
-    this.#scrub = new ValueScrub(this, this.#writer, this.#collector, parts);
+    this.#collector = new ValueCollector(rows, files, this.#writer, deps);
+    this.#scrub = new ValueScrub(this, this.#writer, this.#collector, deps);
     this.#collector.check();
   }
 
   /**
    * Reads no value. The new engine closes `rows`, also if this rejects.
    *
-   * @throws {StateDamagedError} if a value file is missing or too short.
+   * @throws {StateCorruptError} if a value file is missing or too short.
    */
-  static async open(rows: Engine, parts: ValueParts): Promise<ValueEngine> {
-    assert(parts.limits.valueBytesMin >= POINTER_BYTES, "a pointer is smaller than its value");
+  static async open(rows: Engine, deps: ValueDeps): Promise<ValueEngine> {
+    assert(deps.limits.valueBytesMin >= POINTER_BYTES, "a pointer is smaller than its value");
     try {
       const row = rows.getSync(FILE_LIST_KEY);
       const list = row && decodeFileList(row);
-      const files = await ValueFiles.open(parts, list?.files ?? new Map());
-      return new ValueEngine(rows, files, list, parts);
-    } catch (failure) {
+      const files = await ValueFiles.open(deps, list?.files ?? new Map());
+      return new ValueEngine(rows, files, list, deps);
+    } catch (error) {
       await rows.close();
-      throw damageIn(failure) ?? toStorageError(failure, parts.path);
+      throw corruptionIn(error) ?? toStorageError(error, deps.path);
     }
   }
 
@@ -106,7 +106,7 @@ export class ValueEngine implements Engine {
   }
 
   async verify(pace: (bytes: number) => Promise<void>): Promise<void> {
-    if (damageIn(this.#writer.failure) !== undefined) throw this.#writer.failure;
+    if (corruptionIn(this.#writer.failure) !== undefined) throw this.#writer.failure;
     await this.#scrub.runRound(this.#rows, pace);
   }
 

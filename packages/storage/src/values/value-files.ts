@@ -1,8 +1,8 @@
 import { messageOf } from "@holdfast/base";
 import type { StoreFile } from "../files.ts";
-import { StateDamagedError } from "../storage-errors.ts";
+import { StateCorruptError } from "../storage-errors.ts";
 import type { FileList } from "./file-list.ts";
-import type { ValueParts } from "./value-options.ts";
+import type { ValueDeps } from "./value-options.ts";
 import type { ValuePointer } from "./value-pointer.ts";
 import { ValueRecord } from "./value-record.ts";
 
@@ -32,7 +32,7 @@ interface Reader {
 
 /** The open value files of a state. Each read verifies its record (decision 84). */
 export class ValueFiles {
-  readonly #parts: ValueParts;
+  readonly #deps: ValueDeps;
   readonly #open = new Map<number, StoreFile>();
   readonly #readers = new Set<Reader>();
   /** The sizes of the files that stay only for readers, by the end of their removal. */
@@ -42,23 +42,23 @@ export class ValueFiles {
   #lastNumber = 0;
   #isClosed = false;
 
-  private constructor(parts: ValueParts) {
-    this.#parts = parts;
+  private constructor(deps: ValueDeps) {
+    this.#deps = deps;
   }
 
   /**
    * Opens the listed files, and removes what a crash has left beside and after them.
    *
-   * @throws {StateDamagedError} if a file is missing or too short.
+   * @throws {StateCorruptError} if a file is missing or too short.
    */
-  static async open(parts: ValueParts, listed: FileList["files"]): Promise<ValueFiles> {
-    const files = new ValueFiles(parts);
+  static async open(deps: ValueDeps, listed: FileList["files"]): Promise<ValueFiles> {
+    const files = new ValueFiles(deps);
     try {
       await files.#recover(listed);
       return files;
-    } catch (failure) {
+    } catch (error) {
       await files.close();
-      throw failure;
+      throw error;
     }
   }
 
@@ -103,7 +103,7 @@ export class ValueFiles {
 
   /** Creates an empty file with a durable name, and returns its number. */
   async create(): Promise<number> {
-    const { files, directory } = this.#parts;
+    const { files, directory } = this.#deps;
     const number = ++this.#lastNumber;
     const options = { create: true, durableWrites: false };
     await this.#call(async () => {
@@ -134,7 +134,10 @@ export class ValueFiles {
       .catch((failure: unknown) => {
         if (this.#isClosed) return;
         const fields = { file: this.#pathOf(number), why: messageOf(failure) };
-        this.#parts.logger.warn(fields, "a value file was not removed; the next start removes it");
+        this.#deps.logger.warn(
+          fields,
+          "failed to remove a value file; will retry at the next start",
+        );
       })
       .finally(() => this.#retired.delete(removed));
     this.#retired.set(removed, bytes);
@@ -145,16 +148,16 @@ export class ValueFiles {
     for (const number of this.#open.keys()) if (number > last) this.retire(number, 0);
   }
 
-  /** @throws {StateDamagedError} */
+  /** @throws {StateCorruptError} */
   valueSync(pointer: ValuePointer): Uint8Array {
     const { file, offset, recordBytes } = pointer;
     const scratch = recordBytes <= SMALL_RECORD_BYTES_MAX ? SMALL_RECORD : undefined;
     const read = () => this.#file(file).readAtSync(offset, recordBytes, scratch);
-    const bytes = this.#parts.waits?.timed(read) ?? read();
+    const bytes = this.#deps.waits?.timed(read) ?? read();
     return this.verified(pointer, () => new ValueRecord(bytes).valueAt(pointer));
   }
 
-  /** @throws {StateDamagedError} */
+  /** @throws {StateCorruptError} */
   async values(pointers: readonly ValuePointer[]): Promise<Uint8Array[]> {
     const sorted = pointers.toSorted((a, b) => a.file - b.file || a.offset - b.offset);
     const values = (await Promise.all(runsOf(sorted).map((run) => this.#readRun(run)))).flat();
@@ -166,20 +169,20 @@ export class ValueFiles {
     return this.#call(() => this.#file(number).readAt(offset, length));
   }
 
-  /** Runs `decode`, and reports its errors about the format as damage at this place. */
+  /** Runs `decode`, and reports its errors about the format as corruption at this place. */
   verified<Result>(place: Pick<ValuePointer, "file" | "offset">, decode: () => Result): Result {
     try {
       return decode();
-    } catch (failure) {
-      const found = /^corruption: (.*)/.exec(messageOf(failure))?.[1];
-      if (found === undefined) throw failure;
-      throw this.damage(place.file, `is damaged at offset ${place.offset}: ${found}`);
+    } catch (error) {
+      const found = /^corruption: (.*)/.exec(messageOf(error))?.[1];
+      if (found === undefined) throw error;
+      throw this.damage(place.file, `is corrupted at offset ${place.offset}: ${found}`);
     }
   }
 
-  damage(number: number, found: string): StateDamagedError {
+  damage(number: number, found: string): StateCorruptError {
     const cause = new Error(`${nameOf(number)} ${found}`);
-    return new StateDamagedError(this.#parts.path, { cause });
+    return new StateCorruptError(this.#deps.path, { cause });
   }
 
   /** Waits for running calls, because the system gives a closed descriptor to the next file. */
@@ -196,7 +199,7 @@ export class ValueFiles {
   }
 
   async #recover(listed: FileList["files"]): Promise<void> {
-    const { files, directory } = this.#parts;
+    const { files, directory } = this.#deps;
     const names = new Set((await files.list(directory)).filter((name) => NAME.test(name)));
     for (const [number, { bytes }] of listed) {
       if (!names.delete(nameOf(number))) throw this.damage(number, "is missing");
@@ -227,12 +230,12 @@ export class ValueFiles {
     const file = this.#file(number);
     this.#open.delete(number);
     await file.close();
-    await this.#parts.files.unlink(this.#pathOf(number));
+    await this.#deps.files.unlink(this.#pathOf(number));
   }
 
   async #call<Result>(job: () => Promise<Result>): Promise<Result> {
     this.#checkOpen();
-    const call = this.#parts.gate.run(job);
+    const call = this.#deps.gate.run(job);
     this.#calls.add(call);
     try {
       return await call;
@@ -253,7 +256,7 @@ export class ValueFiles {
   }
 
   #pathOf(number: number): string {
-    return `${this.#parts.directory}/${nameOf(number)}`;
+    return `${this.#deps.directory}/${nameOf(number)}`;
   }
 }
 

@@ -31,7 +31,7 @@ export const VALUE_LIMITS: ValueLimits = Object.freeze({
   collectionDelayMs: 5_000,
 });
 
-export interface ValueParts {
+export interface ValueDeps {
   readonly files: Files;
   /** The directory of the state, in `files`. */
   readonly directory: string;

@@ -101,7 +101,7 @@ export class ValueRecord {
     const isComplete =
       bytes.length >= RECORD_HEADER_BYTES && recordBytesAt(bytes, 0) === bytes.length;
     if (!isComplete || uint32At(bytes, 0) !== crc32c(bytes, AT.recordBytes, bytes.length))
-      throw new Error("corruption: a record does not match its checksum");
+      throw new Error("corruption: record checksum mismatch");
     this.#bytes = bytes;
   }
 

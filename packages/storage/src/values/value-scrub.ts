@@ -1,7 +1,7 @@
 import { type ByteString, type Millis, scannedBytes } from "@holdfast/base";
 import type { Engine, EngineReads } from "../engine.ts";
 import type { ValueCollector } from "./value-collector.ts";
-import type { ValueParts } from "./value-options.ts";
+import type { ValueDeps } from "./value-options.ts";
 import { RECORD_KEY_BYTES_MAX } from "./value-record.ts";
 import type { ValueWriter } from "./value-writer.ts";
 
@@ -24,7 +24,7 @@ export class ValueScrub {
   readonly #reads: Pick<EngineReads, "scan">;
   readonly #writer: Pick<ValueWriter, "list">;
   readonly #collector: ValueCollector;
-  readonly #parts: ValueParts;
+  readonly #deps: ValueDeps;
   /** The current pass resumes below this key. */
   #cursor: ByteString | undefined;
   #nextPassAt: Millis = Number.NEGATIVE_INFINITY;
@@ -33,21 +33,21 @@ export class ValueScrub {
     reads: Pick<EngineReads, "scan">,
     writer: Pick<ValueWriter, "list">,
     collector: ValueCollector,
-    parts: ValueParts,
+    deps: ValueDeps,
   ) {
     this.#reads = reads;
     this.#writer = writer;
     this.#collector = collector;
-    this.#parts = parts;
+    this.#deps = deps;
   }
 
   /**
    * Verifies all tables of `rows`, then the next values.
    *
-   * @throws {StateDamagedError}
+   * @throws {StateCorruptError}
    */
   async runRound(rows: Pick<Engine, "verify">, pace: Pace): Promise<void> {
-    const { clock } = this.#parts;
+    const { clock } = this.#deps;
     let listedAt = clock.now();
     let readBytes = 0;
     const afterStep: Pace = async (bytes) => {
@@ -68,7 +68,7 @@ export class ValueScrub {
   async #step(pace: Pace): Promise<boolean> {
     const { list } = this.#writer;
     if (list === undefined || list.files.size === 0) return false;
-    const { stepBytes, valueBytesMin } = this.#parts.limits;
+    const { stepBytes, valueBytesMin } = this.#deps.limits;
     const rows = await this.#reads.scan({
       from: list.prefix,
       to: this.#cursor ?? list.prefix + "\xff".repeat(RECORD_KEY_BYTES_MAX),
@@ -78,7 +78,7 @@ export class ValueScrub {
     });
     this.#cursor = rows.at(-1)?.key;
     if (rows.length === 0) {
-      this.#nextPassAt = this.#parts.clock.now() + PASS_PAUSE_MS;
+      this.#nextPassAt = this.#deps.clock.now() + PASS_PAUSE_MS;
       return false;
     }
     // Small rows cost more CPU time than their size suggests.

@@ -9,7 +9,7 @@ import {
 } from "./file-list.ts";
 import { PointerCache } from "./pointer-cache.ts";
 import type { ValueFiles } from "./value-files.ts";
-import { POINTER_CACHE_BYTES, type ValueParts } from "./value-options.ts";
+import { POINTER_CACHE_BYTES, type ValueDeps } from "./value-options.ts";
 import { decodePointer, encodePointer, isPointer, type ValuePointer } from "./value-pointer.ts";
 import {
   encodeRecord,
@@ -40,22 +40,22 @@ type Separable = Map<ByteString, Uint8Array | undefined>;
 export class ValueWriter {
   /** As of the last durable batch; `undefined` while the state has the format of version 0.2.0. */
   list: FileList | undefined;
-  /** Damage, or a failed batch of LevelDB. The writer then refuses all further batches. */
+  /** Corruption, or a failed batch of LevelDB. The writer then rejects all further batches. */
   failure: unknown;
   readonly pointers: PointerCache;
   readonly #rows: Engine;
   readonly #files: ValueFiles;
-  readonly #parts: ValueParts;
+  readonly #deps: ValueDeps;
   readonly #turns = new Semaphore(1);
   /** No value is appended to the files up to this number. */
   #sealed = 0;
 
-  constructor(rows: Engine, files: ValueFiles, list: FileList | undefined, parts: ValueParts) {
+  constructor(rows: Engine, files: ValueFiles, list: FileList | undefined, deps: ValueDeps) {
     this.#rows = rows;
     this.#files = files;
     this.list = list;
-    this.#parts = parts;
-    this.pointers = new PointerCache(parts.pointerCacheBytes ?? POINTER_CACHE_BYTES);
+    this.#deps = deps;
+    this.pointers = new PointerCache(deps.pointerCacheBytes ?? POINTER_CACHE_BYTES);
   }
 
   /** Calls `changes` when the earlier batches are durable. No other batch comes in between. */
@@ -95,9 +95,9 @@ export class ValueWriter {
   async #commit(changes: Iterable<RowChange>): Promise<void> {
     try {
       await this.#rows.writeDurably(changes);
-    } catch (failure) {
-      this.failure = failure;
-      throw failure;
+    } catch (error) {
+      this.failure = error;
+      throw error;
     }
   }
 
@@ -111,7 +111,7 @@ export class ValueWriter {
       if (startsWith(key, prefix)) separable.set(change.key, change.value);
       // LevelDB keeps the row and its tombstone.
       if (change.value === undefined) deletedBytes += 2 * (key.length + ROW_OVERHEAD_BYTES);
-      if (++count % SLICE.rows === 0) await this.#parts.eventLoop.next();
+      if (++count % SLICE.rows === 0) await this.#deps.eventLoop.next();
     }
     if (count === 0) return;
     const files = new Map(before.files);
@@ -145,7 +145,7 @@ export class ValueWriter {
     let replacedBytes = 0;
     let count = 0;
     for (const key of separable.keys()) {
-      if (++count % SLICE.reads === 0) await this.#parts.eventLoop.next();
+      if (++count % SLICE.reads === 0) await this.#deps.eventLoop.next();
       this.pointers.invalidate(key);
       const stored = this.#rows.getSync(key);
       if (stored === undefined) continue;
@@ -165,7 +165,7 @@ export class ValueWriter {
     for (const [key, value] of separable) {
       if (value === undefined) continue;
       // A reader would take a value that begins like a pointer for one.
-      if (value.length < this.#parts.limits.valueBytesMin && !isPointer(value)) continue;
+      if (value.length < this.#deps.limits.valueBytesMin && !isPointer(value)) continue;
       assert(key.length <= RECORD_KEY_BYTES_MAX, "the rows with the prefix have short keys");
       large.push({ key, value });
     }
@@ -178,7 +178,7 @@ export class ValueWriter {
     files: Map<number, FileUse>,
     separable: Separable,
   ): Promise<void> {
-    const { fileBytes, stepBytes } = this.#parts.limits;
+    const { fileBytes, stepBytes } = this.#deps.limits;
     const share = totalOf(files, "bytes") / FILES_PER_STATE;
     const fullBytes = Math.min(FILE_BYTES_MAX, Math.max(fileBytes, share));
     const records = [...rowsByRecord(rows)];

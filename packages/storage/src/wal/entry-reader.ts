@@ -5,7 +5,7 @@ import { InvalidPayloadError, SECTOR_BYTES, SectorReader } from "./sectors.ts";
 import type { Segment } from "./segment-files.ts";
 import { SegmentReader } from "./segment-scan.ts";
 import { decodeWrite } from "./wal-codec.ts";
-import { LogDamagedError } from "./wal-errors.ts";
+import { LogCorruptError } from "./wal-errors.ts";
 import type { WalEntry } from "./wal-records.ts";
 
 /** Selects the entries in `[from, end)`: at least one, then as many as fit into `bytesMax`. */
@@ -29,7 +29,7 @@ export interface EntriesRead {
 /**
  * Reads entries from disk and verifies each frame again.
  *
- * @throws {LogDamagedError} if a frame was damaged after it was written.
+ * @throws {LogCorruptError} if a frame was corrupted after it was written.
  */
 export async function readEntries(read: EntryRead): Promise<EntriesRead> {
   let reader: SegmentReader | undefined;
@@ -110,8 +110,8 @@ class PieceReader {
         frame.length < bytes ||
         frameCrc(frame) !== header.crc
       ) {
-        const found = `the frame with entry ${this.#next} was damaged after it was written`;
-        throw new LogDamagedError({ file: segment.file.name, offset, found });
+        const found = `the frame with entry ${this.#next} was corrupted after it was written`;
+        throw new LogCorruptError({ file: segment.file.name, offset, found });
       }
       const first = this.#next;
       if (header.kind === "writes") this.#takeFrame(frame, header.payloadBytes, start);
@@ -135,12 +135,12 @@ class PieceReader {
         if (write.group !== this.#group) continue;
         for (const entry of write.entries ?? []) this.#take(entry);
       }
-    } catch (failure) {
-      if (!(failure instanceof InvalidPayloadError)) throw failure;
-      throw new LogDamagedError({
+    } catch (error) {
+      if (!(error instanceof InvalidPayloadError)) throw error;
+      throw new LogCorruptError({
         file: at.segment.file.name,
         offset: at.offset,
-        found: failure.message,
+        found: error.message,
       });
     }
   }

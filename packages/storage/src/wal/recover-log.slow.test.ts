@@ -10,7 +10,7 @@ import {
 } from "../../test/log-fixture.ts";
 import { type FileChange, WatchedFiles } from "../../test/watched-files.ts";
 import { MemoryFiles } from "../memory/memory-files.ts";
-import { LogDamagedError, LogVersionError } from "./wal-errors.ts";
+import { LogCorruptError, LogVersionError } from "./wal-errors.ts";
 
 const FIRST = "wal/0000000000000001.wal";
 const SECOND = "wal/0000000000000002.wal";
@@ -69,9 +69,9 @@ async function outcome(files: MemoryFiles): Promise<number | "damaged"> {
     const again = await openLog(files);
     expect(await readAll(again.log)).toHaveLength(read.length + 1);
     return read.length;
-  } catch (failure) {
-    if (failure instanceof LogDamagedError) return "damaged";
-    throw failure;
+  } catch (error) {
+    if (error instanceof LogCorruptError) return "damaged";
+    throw error;
   }
 }
 
@@ -82,7 +82,7 @@ describe("a flipped byte", () => {
     }
   });
 
-  test("anywhere else in any frame is reported as damage", async () => {
+  test("anywhere else in any frame is reported as corruption", async () => {
     for (let at = 0; at < (ends.at(-1) ?? 0); at++) {
       if (at % SECTOR === 0) continue;
       expect(await outcome(flipped(at, 1 << (at % 8))), `byte ${at}`).toBe("damaged");
@@ -99,7 +99,7 @@ describe("if the last two frames are cut off", () => {
     }
   });
 
-  test("at any byte, the complete frames before remain, or damage is reported", {
+  test("at any byte, the complete frames before remain, or corruption is reported", {
     timeout: 30_000,
   }, async () => {
     for (let cut = ends.at(-3) ?? 0; cut < (ends.at(-1) ?? 0); cut++) {
@@ -110,7 +110,7 @@ describe("if the last two frames are cut off", () => {
     }
   });
 
-  test("by truncating the file, damage is reported, because no crash truncates it", async () => {
+  test("by truncating the file, corruption is reported, because no crash truncates it", async () => {
     for (const size of [0, 100, SECTOR, ends.at(-3), ends.at(-2), ends.at(-1), 8_191]) {
       const files = changed((bytes) => bytes.slice(0, size));
       expect(await outcome(files), `${size} bytes`).toBe("damaged");
@@ -148,7 +148,7 @@ describe("a power cut during the last write", () => {
     }
   });
 
-  test("a frame without one of its sectors is reported as damage if a later frame follows", async () => {
+  test("a frame without one of its sectors is reported as corruption if a later frame follows", async () => {
     const from = ends.at(-3) ?? 0;
     for (let at = from; at < (ends.at(-2) ?? 0); at += SECTOR) {
       expect(await outcome(changed((bytes) => void bytes.fill(0, at, at + SECTOR)))).toBe(
@@ -166,11 +166,11 @@ test("the error has the file and the offset", async () => {
   await expect(opened).rejects.toMatchObject({
     code: "LOG_DAMAGED",
     damage: { file: FIRST, offset: ends[1] },
-    message: expect.stringMatching(/is damaged at offset/),
+    message: expect.stringMatching(/is corrupted at offset/),
   });
 });
 
-test("a newer format is refused with its own error", async () => {
+test("a newer format is rejected with its own error", async () => {
   const { sealFrame } = await import("./frame.ts");
   const { crc32c } = await import("@holdfast/base");
   const files = changed((bytes) => {
@@ -198,29 +198,29 @@ describe("several segments", () => {
     return files;
   }
 
-  test("a missing segment is reported as damage", async () => {
+  test("a missing segment is reported as corruption", async () => {
     const files = await longLog();
     await files.unlink(SECOND);
 
     await expect(openLog(files)).rejects.toThrow("segment 2 is missing");
   });
 
-  test("a missing first segment is reported as damage if its entries are needed", async () => {
+  test("a missing first segment is reported as corruption if its entries are needed", async () => {
     const files = await longLog();
     await files.unlink(FIRST);
 
     await expect(openLog(files)).rejects.toThrow(/entries 1 to \d+ of group 1 are missing/);
   });
 
-  test("a missing last frame is reported as damage if a later segment follows", async () => {
+  test("a missing last frame is reported as corruption if a later segment follows", async () => {
     const files = await longLog();
     const bytes = files.bytes(FIRST);
     files.replace(FIRST, bytes.fill(0, 14 * SECTOR));
 
-    await expect(openLog(files)).rejects.toBeInstanceOf(LogDamagedError);
+    await expect(openLog(files)).rejects.toBeInstanceOf(LogCorruptError);
   });
 
-  test("a segment of another log is reported as damage", async () => {
+  test("a segment of another log is reported as corruption", async () => {
     const files = await longLog();
     const other = new MemoryFiles();
     const { log } = await openLog(other);
@@ -231,13 +231,13 @@ describe("several segments", () => {
     await expect(openLog(files)).rejects.toThrow("does not follow the frame before it");
   });
 
-  test("damage that a later read finds is reported too", async () => {
+  test("corruption that a later read finds is reported too", async () => {
     const files = await longLog();
     const { log } = await openLog(files);
     const file = await files.open(FIRST, { create: false, durableWrites: true });
     await file.writeAt(3 * SECTOR + 99, Uint8Array.of(1, 2, 3));
 
-    await expect(readAll(log)).rejects.toBeInstanceOf(LogDamagedError);
+    await expect(readAll(log)).rejects.toBeInstanceOf(LogCorruptError);
   });
 });
 

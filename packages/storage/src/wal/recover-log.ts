@@ -12,7 +12,7 @@ import {
   scanSegment,
 } from "./segment-scan.ts";
 import { decodeSegmentRecord, decodeWrite, type SegmentGroup } from "./wal-codec.ts";
-import { LogDamagedError } from "./wal-errors.ts";
+import { LogCorruptError } from "./wal-errors.ts";
 import type { WalEntry, WalRecovered, WalWrite } from "./wal-records.ts";
 
 export interface RecoveredLog {
@@ -29,7 +29,7 @@ const WINDOW_BYTES = 1024 * 1024;
 /**
  * Reads the whole log in steps and removes an incomplete last write.
  *
- * @throws {LogDamagedError} on damage that no crash explains.
+ * @throws {LogCorruptError} on corruption that no crash explains.
  * @throws {LogVersionError} on a frame of a newer format.
  */
 export async function recoverLog(files: SegmentFiles, logger: Logger): Promise<RecoveredLog> {
@@ -57,9 +57,9 @@ class Recovery {
       for (const number of numbers) await this.#readSegment(number, number === numbers.at(-1));
       this.#checkHoles();
       await this.#makeDurable();
-    } catch (failure) {
+    } catch (error) {
       for (const segment of this.#segments) await segment.file.close();
-      throw failure;
+      throw error;
     }
     return {
       segments: this.#segments,
@@ -75,7 +75,7 @@ class Recovery {
       const before = numbers[at - 1];
       if (before === undefined || number === before + 1) continue;
       const found = `segment ${before + 1} is missing before it`;
-      throw new LogDamagedError({ file: this.#files.pathOf(number), offset: 0, found });
+      throw new LogCorruptError({ file: this.#files.pathOf(number), offset: 0, found });
     }
   }
 
@@ -86,7 +86,7 @@ class Recovery {
     this.#segments.push(segment);
     if (segment.size % SECTOR_BYTES !== 0 || segment.size < SEGMENT_BYTES_MIN) {
       // A file gets this name only when it has its full size.
-      throw this.#damage(segment, segment.size, "the file was truncated");
+      throw this.#corruption(segment, segment.size, "the file was truncated");
     }
     const scan = {
       file: file.name,
@@ -107,19 +107,19 @@ class Recovery {
   /** The newest segment may have no first frame if the node crashed while it began the segment. */
   async #discardUnused(segment: Segment, newest: boolean): Promise<void> {
     if (!newest || (segment.number !== 1 && this.#segments.length === 1)) {
-      throw this.#damage(segment, 0, "the segment's first frame is missing");
+      throw this.#corruption(segment, 0, "the segment's first frame is missing");
     }
     this.#segments.pop();
     await segment.file.close();
     await this.#files.discard(segment.number);
-    this.#logger.info({ file: segment.file.name }, "removed an unused segment of the log");
+    this.#logger.info({ file: segment.file.name }, "removed an unused WAL segment");
   }
 
   async #cutTorn(segment: Segment, end: SegmentEnd): Promise<void> {
     if (end.torn.length === 0) return;
     for (const [from, to] of end.torn) await writeZeros(segment.file, { from, to });
     this.#torn = { file: segment.file.name, offset: end.offset };
-    this.#logger.warn(this.#torn, "removed an incomplete last write of the log");
+    this.#logger.warn(this.#torn, "truncated a torn write at the WAL tail");
   }
 
   /**
@@ -134,15 +134,15 @@ class Recovery {
     const { header, bytes, offset } = frame;
     const input = new SectorReader(bytes, FRAME_HEADER_BYTES, header.payloadBytes);
     if ((offset === 0) !== (header.kind === "segment")) {
-      throw this.#damage(segment, offset, `a frame of kind ${header.kind} is out of place`);
+      throw this.#corruption(segment, offset, `a frame of kind ${header.kind} is out of place`);
     }
     try {
       if (header.kind === "segment") this.#takeSegmentRecord(segment, input);
       else
         while (input.left > 0) this.#takeWrite(segment, offset, decodeWrite(input, isMembership));
-    } catch (failure) {
-      if (!(failure instanceof InvalidPayloadError)) throw failure;
-      throw this.#damage(segment, offset, failure.message);
+    } catch (error) {
+      if (!(error instanceof InvalidPayloadError)) throw error;
+      throw this.#corruption(segment, offset, error.message);
     }
   }
 
@@ -154,18 +154,18 @@ class Recovery {
     const record = decodeSegmentRecord(input);
     if (record.segmentBytes !== segment.size) {
       const found = `the file has ${segment.size} bytes, but was created with ${record.segmentBytes}`;
-      throw this.#damage(segment, Math.min(segment.size, record.segmentBytes), found);
+      throw this.#corruption(segment, Math.min(segment.size, record.segmentBytes), found);
     }
     const oldest = this.#segments.length === 1;
     for (const group of record.groups) {
       const state = this.#groups.get(group.head.group);
       if (oldest) this.#groups.set(group.head.group, new GroupState(group));
       else if (state === undefined || !sameEnd(state.segmentGroup(), group)) {
-        throw this.#damage(segment, 0, "its head does not match the segments before it");
+        throw this.#corruption(segment, 0, "its head does not match the segments before it");
       }
     }
     if (!oldest && record.groups.length !== this.#groups.size) {
-      throw this.#damage(segment, 0, "its head lacks a group of the segments before it");
+      throw this.#corruption(segment, 0, "its head lacks a group of the segments before it");
     }
   }
 
@@ -177,7 +177,7 @@ class Recovery {
     }
     const lastBefore = state.lastIndex;
     const broken = state.apply(write);
-    if (broken !== undefined) throw this.#damage(segment, offset, broken);
+    if (broken !== undefined) throw this.#corruption(segment, offset, broken);
     indexWrite(this.#index, { write, lastBefore, state, segment: segment.number, offset });
   }
 
@@ -185,12 +185,12 @@ class Recovery {
     const oldest = this.#segments[0];
     for (const state of this.#groups.values()) {
       const hole = state.hole();
-      if (hole !== undefined && oldest !== undefined) throw this.#damage(oldest, 0, hole);
+      if (hole !== undefined && oldest !== undefined) throw this.#corruption(oldest, 0, hole);
     }
   }
 
-  #damage(segment: Segment, offset: number, found: string): LogDamagedError {
-    return new LogDamagedError({ file: segment.file.name, offset, found });
+  #corruption(segment: Segment, offset: number, found: string): LogCorruptError {
+    return new LogCorruptError({ file: segment.file.name, offset, found });
   }
 }
 

@@ -118,7 +118,7 @@ export class SegmentFiles {
       else if (spare !== null)
         await this.#keepOrRemove({ path, segmentNumber: Number.parseInt(spare[1] ?? "", 16) });
       else if (/^spare-.*\.tmp$/.test(name)) await files.unlink(path);
-      else logger.warn({ file: path }, "unknown file among the segments of the log");
+      else logger.warn({ file: path }, "unexpected file in WAL directory");
     }
     return numbers.sort((a, b) => a - b);
   }
@@ -143,13 +143,13 @@ export class SegmentFiles {
         if (this.#spares.length > 0) return;
         await this.#checkFree(this.usualBytes, this.#options.reserveBytes);
         if (this.#mayCreateSpare) await this.#createSpare(this.usualBytes);
-      } catch (failure) {
+      } catch (error) {
         this.#prepareCallsToSkip = PREPARE_PAUSE_CALLS;
-        this.#reportShortage(failure);
+        this.#reportShortage(error);
       } finally {
         this.#preparing = false;
       }
-    }, "could not prepare the next segment of the log");
+    }, "failed to preallocate the next WAL segment");
   }
 
   /** Tries again without a pause, because there may be disk space now. */
@@ -247,10 +247,10 @@ export class SegmentFiles {
       try {
         await making;
         if (this.#spares.some(({ size }) => size >= bytes)) return;
-      } catch (failure) {
-        const isNoRoom = failure instanceof DiskFullError || failure instanceof TooLittleFreeError;
-        if (!isNoRoom || !this.#mayWait) throw failure;
-        this.#reportShortage(failure);
+      } catch (error) {
+        const isNoRoom = error instanceof DiskFullError || error instanceof TooLittleFreeError;
+        if (!isNoRoom || !this.#mayWait) throw error;
+        this.#reportShortage(error);
       }
       await freeSpace?.();
       if (this.#mayWait) await this.#pause();
@@ -293,7 +293,7 @@ export class SegmentFiles {
   #reportShortage(failure: unknown): void {
     const why = messageOf(failure);
     if (this.#diskFullReason === undefined) {
-      this.#options.logger.warn({ why }, "could not create the next segment of the log");
+      this.#options.logger.warn({ why }, "failed to create the next WAL segment");
     }
     this.#diskFullReason = why;
   }
@@ -326,13 +326,13 @@ export class SegmentFiles {
         await writeZeros(file, { from, to: Math.min(size, from + SYNC_BYTES) });
         await file.sync();
       }
-    } catch (failure) {
+    } catch (error) {
       this.#tryAgainAt =
         (this.#options.clock?.now() ?? 0) +
         backoffMs(this.#retries++, ROOM_RETRY_MS, TRY_PAUSE_MS_MAX);
       // An incomplete spare would use space that the applied state needs.
       await file.close().then(() => files.unlink(unfinished));
-      throw failure;
+      throw error;
     }
     await file.close();
     await files.rename(unfinished, path);
@@ -350,7 +350,7 @@ class TooLittleFreeError extends Error {
   }) {
     const { free, segmentBytes, reserveBytes } = of;
     super(
-      `the log's next segment needs ${mebibytes(segmentBytes)}, and ${mebibytes(reserveBytes)} must remain free; ${mebibytes(free)} are free`,
+      `the next WAL segment needs ${mebibytes(segmentBytes)}, and ${mebibytes(reserveBytes)} must remain free; ${mebibytes(free)} are free`,
     );
   }
 }

@@ -8,7 +8,7 @@ import {
   readFrameHeader,
 } from "./frame.ts";
 import { markerOf, SECTOR_BYTES } from "./sectors.ts";
-import { LogDamagedError, LogVersionError } from "./wal-errors.ts";
+import { LogCorruptError, LogVersionError } from "./wal-errors.ts";
 
 /**
  * Reads a segment through a window, so that small frames do not need a system call each. Holds only
@@ -93,9 +93,9 @@ const STEP_BYTES = 1024 * 1024;
 
 /**
  * Reads the frames of a segment and finds its end. A missing sector marker in the last frame means
- * a torn write; a wrong checksum with all markers means damage (decision 14).
+ * a torn write; a wrong checksum with all markers means corruption (decision 14).
  *
- * @throws {LogDamagedError} on damage that no crash explains.
+ * @throws {LogCorruptError} on corruption that no crash explains.
  * @throws {LogVersionError} on a frame of a newer format.
  */
 export async function scanSegment(
@@ -130,7 +130,7 @@ async function readFrame(
   const header = readFrameHeader(sector);
   if (header === undefined) {
     if (sector[0] === markerOf(scan.segmentNumber))
-      throw damage(scan, offset, "a frame's header is damaged");
+      throw damage(scan, offset, "a frame's header is corrupted");
     return undefined;
   }
   if (header.segmentNumber !== scan.segmentNumber) return undefined;
@@ -142,7 +142,7 @@ async function readFrame(
   }
   if (frameCrc(bytes) === header.crc) return { header, bytes, offset };
   if (scan.sealed || hasAllMarkers(bytes, scan.segmentNumber)) {
-    throw damage(scan, offset, "a frame is complete but its checksum is wrong");
+    throw damage(scan, offset, "checksum mismatch in a complete frame");
   }
   return undefined;
 }
@@ -169,7 +169,7 @@ function checkExpected(
 /**
  * Searches for sectors of this segment after its last valid frame. Only one frame is in flight at a
  * time, so these sectors belong to one incomplete frame. A later frame among them proves that the
- * frame at `end` was once complete and is now damaged.
+ * frame at `end` was once complete and is now corrupted.
  */
 async function scanRest(
   reader: SegmentReader,
@@ -237,6 +237,6 @@ function addSector(ranges: [number, number][], offset: number): void {
   else ranges.push([offset, offset + SECTOR_BYTES]);
 }
 
-function damage(scan: SegmentScan, offset: number, found: string): LogDamagedError {
-  return new LogDamagedError({ file: scan.file, offset, found });
+function damage(scan: SegmentScan, offset: number, found: string): LogCorruptError {
+  return new LogCorruptError({ file: scan.file, offset, found });
 }

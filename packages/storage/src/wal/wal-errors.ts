@@ -1,25 +1,25 @@
-import { DamagedStoreError, HoldfastError, type LogIndex, messageOf } from "@holdfast/base";
+import { CorruptStoreError, HoldfastError, type LogIndex, messageOf } from "@holdfast/base";
 
-/** Where the log is damaged, and how. */
-export interface LogDamage {
+/** Where the log is corrupted, and how. */
+export interface LogCorruption {
   readonly file: string;
   readonly offset: number;
   readonly found: string;
 }
 
 /**
- * The log has damage that no crash explains, such as bit rot or a missing file. Removing the
- * damaged part could lose acknowledged entries, so this member must not vote any more (decision
+ * The log has corruption that no crash explains, such as bit rot or a missing file. Removing the
+ * corrupted part could lose acknowledged entries, so this member must not vote any more (decision
  * 21).
  */
-export class LogDamagedError extends DamagedStoreError {
+export class LogCorruptError extends CorruptStoreError {
   readonly code = "LOG_DAMAGED";
   readonly outcome = "not-applied";
-  readonly damage: LogDamage;
+  readonly damage: LogCorruption;
 
-  constructor(damage: LogDamage) {
-    super(`${damage.file} is damaged at offset ${damage.offset}: ${damage.found}`);
-    this.damage = damage;
+  constructor(corruption: LogCorruption) {
+    super(`${corruption.file} is corrupted at offset ${corruption.offset}: ${corruption.found}`);
+    this.damage = corruption;
   }
 }
 
@@ -30,7 +30,7 @@ export class LogVersionError extends HoldfastError {
 
   constructor(file: string, version: number) {
     super(
-      `${file} has log format ${version}, which this version does not support: start a newer version`,
+      `${file} has WAL format ${version}, which this version does not support: start a newer version`,
     );
   }
 }
@@ -45,7 +45,7 @@ export class LogFailedError extends HoldfastError {
 
   constructor(options: { readonly cause: unknown }) {
     const why = messageOf(options.cause);
-    super(`a write to the log failed, so this member has stopped: ${why}`, options);
+    super(`a WAL write failed, so this member has stopped: ${why}`, options);
   }
 }
 
@@ -56,7 +56,7 @@ export class LogWriteTooLargeError extends HoldfastError {
 
   constructor(sizes: { readonly bytes: number; readonly bytesMax: number }) {
     super(
-      `a write needs ${sizes.bytes} bytes in the log, but a segment has room for only ${sizes.bytesMax}: split it`,
+      `a write needs ${sizes.bytes} bytes in the WAL, but a segment has room for only ${sizes.bytesMax}: split it`,
     );
   }
 }
@@ -75,7 +75,7 @@ export class LogCompactedError extends HoldfastError {
  * The log of a member is missing, and with it the votes and entries that the member has
  * acknowledged.
  */
-export class LogLostError extends DamagedStoreError {
+export class LogLostError extends CorruptStoreError {
   readonly code = "LOG_LOST";
   readonly outcome = "unknown";
 }

@@ -118,7 +118,7 @@ test("a read is limited in bytes but returns at least one entry", async () => {
   expect(await log.read(1, 2, 4, 10_000)).toHaveLength(3);
 });
 
-test("compacted entries are refused, and their segments are recycled", async () => {
+test("compacted entries are rejected, and their segments are recycled", async () => {
   const files = new MemoryFiles();
   const { log } = await openLog(files);
   for (let index = 1; index <= 100; index++) await log.append([append(entry(index, 1, 400))]);
@@ -206,7 +206,7 @@ test("groups share frames and stay separate", async () => {
   expect(again.head(2).hardState.term).toBe(40);
 });
 
-test("a write larger than a segment is refused, and later ones succeed", async () => {
+test("a write larger than a segment is rejected, and later ones succeed", async () => {
   const { log } = await openLog(new MemoryFiles());
 
   await expect(log.append([append(entry(1, 1, 7_140))])).rejects.toThrow(

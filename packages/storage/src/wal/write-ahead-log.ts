@@ -72,7 +72,7 @@ export class WriteAheadLog {
   /**
    * Recovers the log. In an empty directory the first append writes the first file.
    *
-   * @throws {LogDamagedError} on damage that no crash explains.
+   * @throws {LogCorruptError} on corruption that no crash explains.
    * @throws {LogVersionError} on a frame of a newer format.
    */
   static async open(given: WriteAheadLogOptions): Promise<{
@@ -180,10 +180,10 @@ export class WriteAheadLog {
     this.#appending = true;
     try {
       for (const frame of frames) await this.#appendFrame(frame);
-    } catch (failure) {
-      this.#failure = failure;
-      if (failure instanceof InvariantViolation) throw failure;
-      throw new LogFailedError({ cause: failure });
+    } catch (error) {
+      this.#failure = error;
+      if (error instanceof InvariantViolation) throw error;
+      throw new LogFailedError({ cause: error });
     } finally {
       this.#appending = false;
     }
@@ -205,7 +205,7 @@ export class WriteAheadLog {
    * `bytesMax`. It may return fewer.
    *
    * @throws {LogCompactedError} if `from` was removed.
-   * @throws {LogDamagedError} if a frame was damaged after it was written.
+   * @throws {LogCorruptError} if a frame was corrupted after it was written.
    */
   async read(
     group: GroupId,
@@ -393,7 +393,7 @@ export class WriteAheadLog {
       } finally {
         this.#retiring = false;
       }
-    }, "could not recycle a segment of the log");
+    }, "failed to recycle a WAL segment");
   }
 
   #retirable(): Segment | undefined {

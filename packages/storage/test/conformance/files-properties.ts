@@ -178,7 +178,7 @@ export const FILES_PROPERTIES: readonly FilesProperty[] = [
     holds: async (files) => ((await files.freeBytes()) ?? 1) > 0,
   },
   {
-    name: "returns the free space as a whole number, also repeatedly and before there is any file",
+    name: "returns the free space as an integer, also repeatedly and before there is any file",
     holds: async (files) => {
       const results = [await files.freeBytes(), await files.freeBytes()];
       return results.every(

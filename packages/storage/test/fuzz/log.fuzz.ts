@@ -8,7 +8,7 @@ import {
 } from "@holdfast/base/fuzz";
 import { MemoryFiles } from "../../src/memory/memory-files.ts";
 import { FRAME_HEADER_BYTES, frameBytes, readFrameHeader, sealFrame } from "../../src/wal/frame.ts";
-import { LogDamagedError, LogVersionError } from "../../src/wal/wal-errors.ts";
+import { LogCorruptError, LogVersionError } from "../../src/wal/wal-errors.ts";
 import type { WriteAheadLog } from "../../src/wal/write-ahead-log.ts";
 import { append, entries, hardState, openLog, readAll, SECTOR } from "../log-fixture.ts";
 
@@ -134,21 +134,21 @@ function framesIn(bytes: Uint8Array): readonly number[] {
   return places;
 }
 
-/** Opens a log; `undefined` if it was refused with the expected error. */
-async function openedOrRefused(files: MemoryFiles): Promise<WriteAheadLog | undefined> {
+/** Opens a log; `undefined` if it was rejected with the expected error. */
+async function openedOrRejected(files: MemoryFiles): Promise<WriteAheadLog | undefined> {
   try {
     return (await openLog(files)).log;
-  } catch (failure) {
-    if (failure instanceof LogDamagedError || failure instanceof LogVersionError) return undefined;
-    throw failure;
+  } catch (error) {
+    if (error instanceof LogCorruptError || error instanceof LogVersionError) return undefined;
+    throw error;
   }
 }
 
-/** A damaged log is refused, or lacks at most its last sectors and accepts writes. */
-async function openDamaged(random: Random): Promise<void> {
+/** A corrupted log is rejected, or lacks at most its last sectors and accepts writes. */
+async function openCorrupt(random: Random): Promise<void> {
   const files = written.files.clone();
   damage(random, files);
-  const log = await openedOrRefused(files);
+  const log = await openedOrRejected(files);
   if (log === undefined) return;
   const { compacted } = log.head(1);
   const last = log.lastIndex(1);
@@ -160,11 +160,11 @@ async function openDamaged(random: Random): Promise<void> {
   await log.close();
 }
 
-/** A log with valid checksums is either read or refused, whatever it contains. */
+/** A log with valid checksums is either read or rejected, whatever it contains. */
 async function openResealed(random: Random): Promise<void> {
   const files = written.files.clone();
   reseal(random, files);
-  const log = await openedOrRefused(files);
+  const log = await openedOrRejected(files);
   if (log === undefined) return;
   const last = log.lastIndex(1);
   const first = log.head(1).compacted.index + 1;
@@ -177,13 +177,13 @@ async function openResealed(random: Random): Promise<void> {
           throw new Error(`entry ${entry.index} came for ${first + at}`);
       }
     }
-  } catch (failure) {
-    if (!(failure instanceof LogDamagedError)) throw failure;
+  } catch (error) {
+    if (!(error instanceof LogCorruptError)) throw error;
   }
   await log.close();
 }
 
 export const LOG_TARGETS: readonly FuzzTarget[] = [
-  scenarioTarget({ name: "damaged-log", inputCount: 150, runScenario: openDamaged }),
+  scenarioTarget({ name: "corrupt-log", inputCount: 150, runScenario: openCorrupt }),
   scenarioTarget({ name: "resealed-log", inputCount: 150, runScenario: openResealed }),
 ];

@@ -67,8 +67,8 @@ async function installWhatever(random: Random): Promise<void> {
     for (const chunk of brokenChunks(random)) {
       if (!staged.isComplete) await staged.take(chunk);
     }
-  } catch (failure) {
-    if (!(failure instanceof SnapshotCorruptError)) throw failure;
+  } catch (error) {
+    if (!(error instanceof SnapshotCorruptError)) throw error;
   }
   if (staged.isComplete && staged.rows !== ROWS.length)
     throw new Error("a state that lacks rows is complete");
@@ -85,8 +85,8 @@ function decodeWhatever(random: Random): void {
       for (const { key, value } of decoder.push(piece)) held -= key.length + value.length;
       if (held > LIMITS.rowBytesMax + MARGIN_BYTES) throw new Error(`${held} bytes in memory`);
     }
-  } catch (failure) {
-    if (!(failure instanceof SnapshotCorruptError)) throw failure;
+  } catch (error) {
+    if (!(error instanceof SnapshotCorruptError)) throw error;
   }
 }
 

@@ -6,7 +6,7 @@ import { type FuzzTarget, mutateBytes, pick, scenarioTarget } from "@holdfast/ba
 import type { Engine } from "../../src/engine.ts";
 import { FilesUnusableError } from "../../src/files/files-unusable.ts";
 import { openLevelEngine } from "../../src/level/level-engine.ts";
-import { StateDamagedError } from "../../src/storage-errors.ts";
+import { StateCorruptError } from "../../src/storage-errors.ts";
 
 const ROWS = 400;
 const VALUE_BYTES = 900;
@@ -40,11 +40,11 @@ function valueAt(row: number): Uint8Array {
 }
 
 /**
- * Damages one file of an applied state: either it is refused with the expected error, or all rows
+ * Corrupts one file of an applied state: either it is rejected with the expected error, or all rows
  * that it returns are correct. Tables are excluded, because LevelDB reads them without verifying
  * checksums: it returns wrong data or aborts the process.
  */
-async function openDamaged(random: Random): Promise<void> {
+async function openCorrupt(random: Random): Promise<void> {
   const directory = mkdtempSync(join(root, "damaged-"));
   try {
     cpSync(whole, directory, { recursive: true });
@@ -56,9 +56,9 @@ async function openDamaged(random: Random): Promise<void> {
     } finally {
       await engine.close();
     }
-  } catch (failure) {
-    const isNamed = failure instanceof StateDamagedError || failure instanceof FilesUnusableError;
-    if (!isNamed) throw failure;
+  } catch (error) {
+    const isNamed = error instanceof StateCorruptError || error instanceof FilesUnusableError;
+    if (!isNamed) throw error;
   } finally {
     rmSync(directory, { recursive: true, force: true });
   }
@@ -93,5 +93,5 @@ function expectRow(key: string, value: Uint8Array): void {
 }
 
 export const STATE_TARGETS: readonly FuzzTarget[] = [
-  scenarioTarget({ name: "damaged-state", inputCount: 30, runScenario: openDamaged }),
+  scenarioTarget({ name: "damaged-state", inputCount: 30, runScenario: openCorrupt }),
 ];

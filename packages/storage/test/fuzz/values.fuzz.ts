@@ -1,6 +1,6 @@
 import { below, crc32c, equalBytes, type Random, SeededRandom } from "@holdfast/base";
 import { type FuzzTarget, mutateBytes, pick, scenarioTarget } from "@holdfast/base/fuzz";
-import { MemoryEngine, MemoryFiles, StateDamagedError } from "../../src/index.ts";
+import { MemoryEngine, MemoryFiles, StateCorruptError } from "../../src/index.ts";
 import { decodeFileList, encodeFileList } from "../../src/values/file-list.ts";
 import { decodePointer, encodePointer } from "../../src/values/value-pointer.ts";
 import { encodeRecord, recordBytesMax, ValueRecord } from "../../src/values/value-record.ts";
@@ -12,8 +12,8 @@ const ROWS = Array.from({ length: 30 }, (_, at) => ({
   value: Buffer.alloc(100 + 200 * at, noise(seeded, at % 2 === 0 ? 30 : 6_000)),
 }));
 
-/** Changes a value file: each read and the collection are right, or report damage. */
-async function readDamagedFile(random: Random): Promise<void> {
+/** Changes a value file: each read and the collection are right, or report corruption. */
+async function readCorruptFile(random: Random): Promise<void> {
   const files = new MemoryFiles();
   const { engine } = await openValues(new MemoryEngine(), files);
   const deleted = ROWS.filter(() => below(random, 2) === 0);
@@ -30,8 +30,8 @@ async function readDamagedFile(random: Random): Promise<void> {
     const found = await engine.scan(ALL);
     if (!kept.every(({ value }, at) => equalBytes(value, found[at]?.value ?? Buffer.of())))
       throw new Error("a value came back changed");
-  } catch (failure) {
-    if (!(failure instanceof StateDamagedError)) throw failure;
+  } catch (error) {
+    if (!(error instanceof StateCorruptError)) throw error;
   }
 }
 
@@ -56,12 +56,12 @@ async function decodeChanged(random: Random): Promise<void> {
       () => decodePointer(changed(encodePointer(pointer))),
       () => decodeFileList(changed(encodeFileList(list))),
     ])();
-  } catch (failure) {
-    if (!String(failure).startsWith("Error: corruption")) throw failure;
+  } catch (error) {
+    if (!String(error).startsWith("Error: corruption")) throw error;
   }
 }
 
 export const VALUE_TARGETS: readonly FuzzTarget[] = [
-  scenarioTarget({ name: "damaged-value-file", inputCount: 100, runScenario: readDamagedFile }),
+  scenarioTarget({ name: "damaged-value-file", inputCount: 100, runScenario: readCorruptFile }),
   scenarioTarget({ name: "value-formats", inputCount: 1_000, runScenario: decodeChanged }),
 ];

@@ -96,10 +96,10 @@ class CrashRun {
       this.#running = await this.#start(boot);
       const work = new StateWork(this.#running, this.#random);
       while (this.#disk.isUp) await this.#act(this.#running, work);
-    } catch (failure) {
-      if (failure instanceof LostDataError) throw failure;
+    } catch (error) {
+      if (error instanceof LostDataError) throw error;
       // Errors after the crash do not matter.
-      if (this.#disk.isUp) await this.#stop(failure, crash);
+      if (this.#disk.isUp) await this.#stop(error, crash);
     }
     if (this.#running === undefined) this.report.crashesAtStart++;
     this.report[crash === "kill" ? "kills" : "powerCuts"]++;
@@ -154,7 +154,7 @@ class CrashRun {
     });
     const { log, recovered } = await opening.catch((failure: Error) => {
       if (!this.#disk.isUp || isDiskFailure(failure)) throw failure;
-      throw new LostDataError(`refused: ${failure.message}`);
+      throw new LostDataError(`rejected: ${failure.message}`);
     });
     if (recovered.get(GROUP)?.torn !== undefined) this.report.tornLogs++;
     const entries = await readAll(log);

@@ -17,8 +17,8 @@ async function firstBroken(
   for (let seed = FIRST_SEED; seed < FIRST_SEED + seeds; seed++) {
     try {
       lived(await runWithCrashes({ ...options, seed }));
-    } catch (failure) {
-      return `HOLDFAST_SEED=${seed}: ${failure instanceof Error ? failure.message : failure}`;
+    } catch (error) {
+      return `HOLDFAST_SEED=${seed}: ${error instanceof Error ? error.message : error}`;
     }
   }
   return undefined;

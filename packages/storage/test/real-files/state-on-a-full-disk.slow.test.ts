@@ -57,7 +57,7 @@ test("LevelDB itself reports batches after a failed one as durable, and loses th
   await second.close();
 });
 
-test("the engine refuses batches after a failed one, and continues after it is reopened with the reserved space", async (context) => {
+test("the engine rejects batches after a failed one, and continues after it is reopened with the reserved space", async (context) => {
   const path = await smallDisk(context);
   const files = nodeFiles(path);
   const reservedSpace = await ReservedSpace.open({

@@ -2,7 +2,7 @@ import { mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { openLevelEngine, StateDamagedError } from "../../src/index.ts";
+import { openLevelEngine, StateCorruptError } from "../../src/index.ts";
 
 /** What a power cut leaves while LevelDB creates a database. */
 const UNFINISHED = { CURRENT: "MANIFEST-000001\n", "MANIFEST-000001": "" };
@@ -39,7 +39,7 @@ test.each<Record<string, string>>([
   const path = await directoryWith({ ...UNFINISHED, ...files });
   const names = await readdir(path);
 
-  await expect(openLevelEngine(path)).rejects.toThrow(StateDamagedError);
+  await expect(openLevelEngine(path)).rejects.toThrow(StateCorruptError);
 
   expect(await readdir(path)).toEqual(expect.arrayContaining(names));
 });

@@ -7,7 +7,7 @@ import { FilesUnusableError } from "../../src/files/files-unusable.ts";
 import { nodeFiles } from "../../src/files/node-files.ts";
 import { openLevelEngine } from "../../src/level/level-engine.ts";
 import { toOpeningError } from "../../src/level/level-errors.ts";
-import { StateDamagedError, StateFailedError } from "../../src/storage-errors.ts";
+import { StateCorruptError, StateFailedError } from "../../src/storage-errors.ts";
 
 const A_DIRECTORY = "there is a directory where a file is expected";
 const A_FILE = "there is a file where a directory is expected";
@@ -19,10 +19,10 @@ async function emptyDirectory(): Promise<string> {
   return path;
 }
 
-/** The message of the refusal. It must name the path and say what to do. */
+/** The message of the rejection. It must name the path and say what to do. */
 async function refusal(attempt: Promise<unknown>): Promise<string> {
   const failure = await attempt.then(
-    () => "it was not refused",
+    () => "it was not rejected",
     (reason: unknown) => reason,
   );
   expect(failure).toBeInstanceOf(FilesUnusableError);
@@ -30,7 +30,7 @@ async function refusal(attempt: Promise<unknown>): Promise<string> {
   return String(failure);
 }
 
-test("a directory in place of a file of the log is refused with its path", async ({ skip }) => {
+test("a directory in place of a file of the log is rejected with its path", async ({ skip }) => {
   skip(process.platform === "win32", "needs POSIX: Windows opens a directory like a file");
   const root = await emptyDirectory();
   mkdirSync(join(root, "file"));
@@ -41,7 +41,7 @@ test("a directory in place of a file of the log is refused with its path", async
   expect(await refusal(nodeFiles(root).rename("spare", "file"))).toContain(text);
 });
 
-test("a file in place of the log's directory is refused with its path", async () => {
+test("a file in place of the log's directory is rejected with its path", async () => {
   const root = await emptyDirectory();
   writeFileSync(join(root, "wal"), "x");
 
@@ -75,18 +75,18 @@ test.for<readonly [string, string, string]>([
   },
 );
 
-test("an applied state without its manifest is damaged", async () => {
+test("an applied state without its manifest is corrupted", async () => {
   const directory = join(await emptyDirectory(), "state.1");
   await (await openLevelEngine(directory)).close();
   rmSync(join(directory, "MANIFEST-000002"));
 
   const opening = openLevelEngine(directory).then((engine) => engine.close());
 
-  await expect(opening).rejects.toThrow(StateDamagedError);
+  await expect(opening).rejects.toThrow(StateCorruptError);
   await expect(opening).rejects.toThrow("MANIFEST-000002");
 });
 
-test("a file in place of the applied state's directory is refused with its path", async () => {
+test("a file in place of the applied state's directory is rejected with its path", async () => {
   const directory = join(await emptyDirectory(), "state.1");
   writeFileSync(directory, "x");
 

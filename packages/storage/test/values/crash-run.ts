@@ -58,8 +58,8 @@ class CrashRun {
         // A view may expire during its read.
         await Promise.all([matching(view.snapshot, [view.rows]), view.snapshot.close()]);
       }
-    } catch (failure) {
-      if (!(failure instanceof CrashedError)) throw failure;
+    } catch (error) {
+      if (!(error instanceof CrashedError)) throw error;
     }
   }
 

@@ -11,7 +11,7 @@ import {
   nodeFiles,
   openLevelEngine,
   type RowChange,
-  StateDamagedError,
+  StateCorruptError,
   StateStore,
   VALUE_LIMITS,
 } from "../../src/index.ts";
@@ -344,9 +344,9 @@ describe("damage", () => {
       );
       const engine = await reopen(files);
 
-      expect(() => keys.map((key) => engine.getSync(key))).toThrow(StateDamagedError);
-      await expect(engine.getMany(keys)).rejects.toThrow(StateDamagedError);
-      await expect(engine.scan(ALL)).rejects.toThrow("000001.values is damaged at offset");
+      expect(() => keys.map((key) => engine.getSync(key))).toThrow(StateCorruptError);
+      await expect(engine.getMany(keys)).rejects.toThrow(StateCorruptError);
+      await expect(engine.scan(ALL)).rejects.toThrow("000001.values is corrupted at offset");
     }
   });
 
@@ -362,7 +362,7 @@ describe("damage", () => {
       await expect(engine.verify(async () => undefined)).resolves.toBeUndefined();
       clock.advance(600_000);
 
-      await expect(engine.verify(async () => undefined)).rejects.toThrow(`${name} is damaged`);
+      await expect(engine.verify(async () => undefined)).rejects.toThrow(`${name} is corrupted`);
     }
   });
 
@@ -413,7 +413,7 @@ describe("damage", () => {
     await expect(engine.verify?.(async () => undefined)).rejects.toThrow(".ldb is missing");
   });
 
-  test("the file of another store gives no answer", async () => {
+  test("the file of another store gives no response", async () => {
     const { rows, reopen } = await start();
     const engine = await reopen((await start(2)).files);
 
@@ -424,14 +424,14 @@ describe("damage", () => {
     const { files, reopen } = await start();
 
     files.replace(FIRST_FILE, files.bytes(FIRST_FILE).subarray(1));
-    await expect(reopen(files)).rejects.toThrow(StateDamagedError);
+    await expect(reopen(files)).rejects.toThrow(StateCorruptError);
     await files.unlink(FIRST_FILE);
     await expect(reopen(files)).rejects.toThrow(
-      "state.1 has damaged files: 000001.values is missing",
+      "state.1 has corrupted files: 000001.values is missing",
     );
   });
 
-  test("a collection copies no damaged value, and the next verification reports it", async () => {
+  test("a collection copies no corrupted value, and the next verification reports it", async () => {
     const store = await startSpread();
     await store.engine.writeDurably(store.deletions);
     const file = await store.files.open(FIRST_FILE, { create: false, durableWrites: false });
@@ -439,7 +439,7 @@ describe("damage", () => {
 
     await rest(store);
 
-    await expect(store.engine.verify(async () => undefined)).rejects.toThrow(StateDamagedError);
+    await expect(store.engine.verify(async () => undefined)).rejects.toThrow(StateCorruptError);
   });
 });
 

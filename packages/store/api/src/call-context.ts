@@ -4,7 +4,10 @@ import { isUrgent, type ReadCall, type ReplicaApi, type ReplicaCall } from "@hol
 import { Admission, type Caller } from "./admission/admission.ts";
 import type { AdmissionLimits } from "./admission/admission-limits.ts";
 import type { KeyspaceShare } from "./admission/keyspace-share.ts";
-import { type AnswerReceiver, LargeAnswers } from "./admission/large-answers.ts";
+import {
+  ResponseMemoryLimiter,
+  type ResponseReceiver,
+} from "./admission/response-memory-limiter.ts";
 import type { Identity } from "./identity.ts";
 
 /** What the caller of a service specifies for a call. */
@@ -14,7 +17,7 @@ export interface CallContext {
   /** Fail instead of waiting if no leader is known (etcd's `hasleader`). */
   readonly requireLeader: boolean;
   /** The client. Requests of the node itself have none, and need no admission. */
-  readonly caller?: (Caller & AnswerReceiver) | undefined;
+  readonly caller?: (Caller & ResponseReceiver) | undefined;
   /** The client's user while authentication is on. */
   readonly identity?: Identity | undefined;
 }
@@ -40,9 +43,9 @@ export function requestLimitMs(electionTimeoutMs: number): number {
  */
 export class ReplicaCalls {
   readonly admission: Admission;
-  readonly answers: LargeAnswers;
-  /** Streamed answers may take minutes, so they must not use the reservations of the others. */
-  readonly streamedAnswers: LargeAnswers;
+  readonly answers: ResponseMemoryLimiter;
+  /** Streamed responses may take minutes, so they must not use the reservations of the others. */
+  readonly streamedAnswers: ResponseMemoryLimiter;
   readonly #clock: Clock;
   readonly #replica: ReplicaApi;
   readonly #limitMs: number;
@@ -55,16 +58,16 @@ export class ReplicaCalls {
     /** @default ADMISSION_LIMITS */
     readonly limits?: AdmissionLimits;
     /** Default for both: memory that no other keyspace shares. */
-    readonly answers?: LargeAnswers;
-    readonly streamedAnswers?: LargeAnswers;
+    readonly answers?: ResponseMemoryLimiter;
+    readonly streamedAnswers?: ResponseMemoryLimiter;
   }) {
     const { clock, replica, limits } = ports;
     this.#clock = clock;
     this.#replica = replica;
     this.#limitMs = requestLimitMs(replica.status().electionTimeoutMs);
     this.admission = new Admission({ clock, status: () => replica.status() }, limits, ports.share);
-    this.answers = ports.answers ?? new LargeAnswers(clock);
-    this.streamedAnswers = ports.streamedAnswers ?? new LargeAnswers(clock);
+    this.answers = ports.answers ?? new ResponseMemoryLimiter(clock);
+    this.streamedAnswers = ports.streamedAnswers ?? new ResponseMemoryLimiter(clock);
   }
 
   /**

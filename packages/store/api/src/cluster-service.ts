@@ -113,7 +113,7 @@ export class ClusterService {
   /**
    * Resolves when the change is committed, with the members as this node then knows them.
    *
-   * @throws {import("@holdfast/base").HoldfastError} with the code of the leader's refusal.
+   * @throws {import("@holdfast/base").HoldfastError} with the code of the leader's rejection.
    */
   async change(request: MembershipRequest, context: CallContext): Promise<MembershipChange> {
     const call = this.#calls.call(context);

@@ -13,10 +13,10 @@ const FULL = { diskFullReason: "the disk is nearly full" };
 const ALARM = { alarms: [{ member: 1n, kind: "nospace" }] } as const;
 
 test.each<[string, number, Partial<ReplicaStatus>, readonly Priority[]]>([
-  ["a node that refuses nothing", 0, {}, []],
-  ["refused background requests", 1, {}, ["background"]],
-  ["refused requests", 2, {}, ["background", "normal"]],
-  ["refused critical requests", 2, {}, ["critical"]],
+  ["a node that rejects nothing", 0, {}, []],
+  ["rejected background requests", 1, {}, ["background"]],
+  ["rejected requests", 2, {}, ["background", "normal"]],
+  ["rejected critical requests", 2, {}, ["critical"]],
   ["a leader with a full disk", 3, { role: "leader", ...FULL }, ["normal"]],
   ["a follower with a full disk", 0, FULL, []],
   ["an alarm", 3, ALARM, []],

@@ -2,7 +2,7 @@ import type { ReplicaStatus } from "@holdfast/replica";
 import type { Admission } from "./admission/admission.ts";
 
 /**
- * What a node refuses:
+ * What a node rejects:
  *
  * - 0: nothing
  * - 1: requests with the priority `background`
@@ -12,7 +12,9 @@ import type { Admission } from "./admission/admission.ts";
  */
 export type DegradationLevel = 0 | 1 | 2 | 3 | 4;
 
-/** Returns the highest level that applies. Levels 1 and 2 last for 10 s after the last refusal. */
+/**
+ * Returns the highest level that applies. Levels 1 and 2 last for 10 s after the last rejection.
+ */
 export function degradationLevel(
   {
     role,

@@ -76,9 +76,9 @@ export class HealthService {
       if (options.linearizable) await this.#replica.barrier(this.#calls.call(context));
       else await this.#replica.read(noSteps, this.#calls.read(context, false, undefined));
       return undefined;
-    } catch (failure) {
-      if (failure instanceof HoldfastError) return `RANGE ERROR: ${failure.message}`;
-      throw failure;
+    } catch (error) {
+      if (error instanceof HoldfastError) return `RANGE ERROR: ${error.message}`;
+      throw error;
     }
   }
 }

@@ -1,17 +1,17 @@
 export { Admission, type Caller } from "./admission/admission.ts";
 export { ADMISSION_LIMITS, type AdmissionLimits } from "./admission/admission-limits.ts";
 export { KeyspaceShare } from "./admission/keyspace-share.ts";
-export {
-  type AnswerReservation,
-  LARGE_ANSWER_LIMITS,
-  type LargeAnswerLimits,
-  LargeAnswers,
-} from "./admission/large-answers.ts";
 export { RateLimit } from "./admission/rate-limit.ts";
+export {
+  RESPONSE_MEMORY_LIMITS,
+  ResponseMemoryLimiter,
+  type ResponseMemoryLimits,
+  type ResponseReservation,
+} from "./admission/response-memory-limiter.ts";
 export { type CallContext, type ReadContext, ReplicaCalls } from "./call-context.ts";
 export { type ClusterMember, ClusterService, type MembershipChange } from "./cluster-service.ts";
 export { type ElectedLeader, ElectionService } from "./concurrency/election-service.ts";
-export { LockQueue, RecipeRefusedError } from "./concurrency/lock-queue.ts";
+export { LockQueue, RecipeRejectedError } from "./concurrency/lock-queue.ts";
 export { LockService } from "./concurrency/lock-service.ts";
 export { type DegradationLevel, degradationLevel } from "./degradation-level.ts";
 export { type HealthFinding, HealthService } from "./health-service.ts";
@@ -52,7 +52,7 @@ export type {
   WatchCreateRequest,
   WatchedEvent,
   WatchLimits,
-  WatchRefusal,
+  WatchRejection,
   WatchSink,
 } from "./watch/watch-messages.ts";
 export { WATCH_LIMITS, weightOf } from "./watch/watch-messages.ts";

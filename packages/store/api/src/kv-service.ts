@@ -1,7 +1,7 @@
 import type { Steps } from "@holdfast/base";
 import {
   type CompactOperation,
-  compactedRefusal,
+  compactedRejection,
   type DeleteRangeOperation,
   type Operation,
   type OperationLimits,
@@ -9,8 +9,8 @@ import {
   type PutOperation,
   type RangeAnswer,
   type RangeQuery,
-  type ReadRefusal,
-  type RequestRefusal,
+  type ReadRejection,
+  type RequestRejection,
   type TxnOperation,
   validateOperation,
   validateQuery,
@@ -47,7 +47,7 @@ export interface CompactContext extends CallContext {
 }
 
 /**
- * Reads and writes keys, on any node. Invalid requests return a refusal. Promises reject with the
+ * Reads and writes keys, on any node. Invalid requests return a rejection. Promises reject with the
  * errors of the replica.
  */
 export class KvService {
@@ -65,7 +65,7 @@ export class KvService {
     this.#replyBytesMax = ports.replyBytesMax;
   }
 
-  range(query: RangeQuery, context: ReadContext): RequestRefusal | Promise<RangeAnswer> {
+  range(query: RangeQuery, context: ReadContext): RequestRejection | Promise<RangeAnswer> {
     return (
       validateQuery(query) ??
       this.#read(context, query, (point, budget) => rangeSteps(query, point, this.#layout, budget))
@@ -76,19 +76,19 @@ export class KvService {
   rangeStream(
     query: RangeQuery,
     context: ReadContext,
-  ): RequestRefusal | AsyncGenerator<RangeChunk | ReadRefusal> {
+  ): RequestRejection | AsyncGenerator<RangeChunk | ReadRejection> {
     const ports = { replica: this.#replica, calls: this.#calls, layout: this.#layout };
     return validateQuery(query) ?? rangeChunks(query, context, ports);
   }
 
-  put(operation: PutOperation, context: CallContext): RequestRefusal | Promise<OperationResult> {
+  put(operation: PutOperation, context: CallContext): RequestRejection | Promise<OperationResult> {
     return this.#propose(operation, context);
   }
 
   deleteRange(
     operation: DeleteRangeOperation,
     context: CallContext,
-  ): RequestRefusal | Promise<OperationResult> {
+  ): RequestRejection | Promise<OperationResult> {
     return this.#propose(operation, context);
   }
 
@@ -96,7 +96,7 @@ export class KvService {
   txn(
     operation: TxnOperation,
     context: ReadContext,
-  ): RequestRefusal | Promise<OperationResult | ReadRefusal> {
+  ): RequestRejection | Promise<OperationResult | ReadRejection> {
     if (!isReadOnlyTxn(operation)) return this.#propose(operation, context);
     return (
       validateOperation(operation, this.#limits) ??
@@ -110,10 +110,10 @@ export class KvService {
   async compact(
     operation: CompactOperation,
     context: CompactContext,
-  ): Promise<OperationResult | ReadRefusal> {
+  ): Promise<OperationResult | ReadRejection> {
     // Revisions start at 0, so a negative one counts as compacted.
     if (operation.revision < 0) {
-      return compactedRefusal(this.#replica.status().compactRevision);
+      return compactedRejection(this.#replica.status().compactRevision);
     }
     const collection = this.#calls.withoutLimit(context);
     const user = userInLog(operation, context.identity);
@@ -144,7 +144,10 @@ export class KvService {
     });
   }
 
-  #propose(operation: Operation, context: CallContext): RequestRefusal | Promise<OperationResult> {
+  #propose(
+    operation: Operation,
+    context: CallContext,
+  ): RequestRejection | Promise<OperationResult> {
     return validateOperation(operation, this.#limits) ?? this.#calls.propose(operation, context);
   }
 }

@@ -5,7 +5,7 @@ import {
   type Operation,
   type OperationLimits,
   type OperationResult,
-  type RequestRefusal,
+  type RequestRejection,
   validateOperation,
 } from "@holdfast/protocol/commands";
 import type { ReplicaApi } from "@holdfast/replica";
@@ -49,8 +49,8 @@ const NO_LEASE: LeaseTimeToLive = Object.freeze({
 });
 
 /**
- * etcd's leases, on any node. Invalid requests return a refusal. Promises reject with the errors of
- * the replica.
+ * etcd's leases, on any node. Invalid requests return a rejection. Promises reject with the errors
+ * of the replica.
  */
 export class LeaseService {
   readonly #replica: ReplicaApi;
@@ -75,12 +75,12 @@ export class LeaseService {
   grant(
     request: { readonly id: bigint; readonly ttlSeconds: number },
     context: CallContext,
-  ): RequestRefusal | Promise<LeaseGranted | OperationResult> {
+  ): RequestRejection | Promise<LeaseGranted | OperationResult> {
     const id = request.id === 0n ? randomLeaseId(this.#random) : request.id;
     const ttlSeconds = Math.max(request.ttlSeconds, this.#ttlSecondsMin);
     const operation = { kind: "lease-grant", id, ttlSeconds } as const;
-    const refusal = validateOperation(operation, this.#limits);
-    if (refusal !== undefined) return refusal;
+    const rejection = validateOperation(operation, this.#limits);
+    if (rejection !== undefined) return rejection;
     return this.#calls.propose(operation, context).then((result) => {
       const { revision } = result;
       return result.kind === "lease-grant" ? { kind: "granted", id, ttlSeconds, revision } : result;
@@ -94,7 +94,7 @@ export class LeaseService {
     return await this.#calls.propose(operation, context);
   }
 
-  /** Resolves with the new time to live in seconds; 0 if the lease does not exist. */
+  /** Resolves with the new TTL in seconds; 0 if the lease does not exist. */
   async renew(id: bigint, context: CallContext): Promise<number> {
     // Renewals of many users share an operation, which has no user.
     await this.#checkPermission({ kind: "lease-renew", ids: [id] }, context);

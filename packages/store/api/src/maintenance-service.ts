@@ -6,7 +6,7 @@ import type {
   HashKv,
   Operation,
   OperationResult,
-  ReadRefusal,
+  ReadRejection,
 } from "@holdfast/protocol/commands";
 import {
   type ClientSnapshot,
@@ -27,17 +27,17 @@ import type { Headers } from "./response-header.ts";
  */
 export const ETCD_CLUSTER_VERSION = "3.7.0";
 
-const FULL = "the data have reached limits.quotaBytes; delete keys, or raise the quota";
+const FULL = "the data has reached limits.quotaBytes; delete keys, or raise the quota";
 const DISKS_FULL =
-  "no majority of the voters has disk space; delete keys, or free disk space, and restart any voter that is down";
+  "no quorum of voters has disk space; delete keys, or free disk space, and restart any voter that is down";
 const LONG_KEYS =
-  "very long keys have used up their memory; delete them, or give the smallest member more";
-const RAISED = "a client raised it; `holdfast cluster alarm disarm` ends it";
+  "very long keys have exhausted their memory budget; delete them, or give the smallest member more memory";
+const RAISED = "a client raised it; `holdfast cluster alarm disarm` clears it";
 /** The tables of members differ, so a follower may measure less than the leader. */
 const LONG_KEYS_FROM = 0.5;
 const CORRUPT =
-  "the data of the members differ; `holdfast cluster hash` compares them, see docs/guides/recover.md#alarms";
-/** An arbitrary put: an alarm refuses either all puts or none. */
+  "the members' data has diverged; `holdfast cluster hash` compares them, see docs/guides/recover.md#alarms";
+/** An arbitrary put: an alarm rejects either all puts or none. */
 const PUT: Operation = {
   kind: "put",
   key: new Uint8Array(),
@@ -87,7 +87,7 @@ export class MaintenanceService {
    * Hashes the history on this member up to `revision`, or all of it for 0. All members get the
    * same hash (decision 17).
    */
-  hashKv(revision: Revision, context: CallContext): Promise<HashKv | ReadRefusal> {
+  hashKv(revision: Revision, context: CallContext): Promise<HashKv | ReadRejection> {
     return this.#replica.read(
       (point) => hashKvSteps(revision, point, this.#layout),
       this.#calls.read(context, false, undefined),
@@ -103,7 +103,7 @@ export class MaintenanceService {
   }
 
   /**
-   * Transfers the leadership. Resolves with the new leader, or with `undefined` if this member does
+   * Transfers leadership. Resolves with the new leader, or with `undefined` if this member does
    * not lead: as in etcd, only the leader accepts this request.
    */
   async moveLeader(to: MemberId, context: CallContext): Promise<MemberId | undefined> {
@@ -144,14 +144,14 @@ export class MaintenanceService {
     return degradationLevel(this.#replica.status(), this.#calls.admission);
   }
 
-  /** Why an alarm makes the cluster refuse puts; `undefined` if none does. */
+  /** Why an alarm makes the cluster reject puts; `undefined` if none does. */
   putsRefusedReason(): string | undefined {
     const { alarms, hasLeaderAlarm, membership, stateBytes, quotaBytes } =
       this.#headers.replicaStatus();
     const kinds = new Set(alarms.map(({ kind }) => kind));
-    const refusal = alarmFailure(kinds, PUT);
-    if (refusal === undefined) return undefined;
-    const kind = refusal.reason === "corrupt" ? "corrupt" : "nospace";
+    const rejection = alarmFailure(kinds, PUT);
+    if (rejection === undefined) return undefined;
+    const kind = rejection.reason === "corrupt" ? "corrupt" : "nospace";
     const names = alarms
       .filter((alarm) => alarm.kind === kind)
       .map(({ member }) => {

@@ -1,10 +1,10 @@
 import { assert, type Revision, type Steps } from "@holdfast/base";
-import type { KeyValue, RangeQuery, RangeResult, ReadRefusal } from "@holdfast/protocol/commands";
+import type { KeyValue, RangeQuery, RangeResult, ReadRejection } from "@holdfast/protocol/commands";
 import type { ReadPoint, ReplicaApi } from "@holdfast/replica";
 import {
-  AnswerTooLargeError,
   REPLY_BYTES_MAX,
   ResponseBudget,
+  ResponseTooLargeError,
   type RowLayout,
   rangePageSteps,
   rangeSteps,
@@ -37,7 +37,7 @@ export interface RangeStreamPorts {
   readonly layout: RowLayout;
 }
 
-/** Why etcd's RangeStream refuses a range, with its message; `undefined` if it does not. */
+/** Why etcd's RangeStream rejects a range, with its message; `undefined` if it does not. */
 export function whyUnstreamable(query: RangeQuery): string | undefined {
   const { sortOrder, sortTarget } = query;
   if (sortOrder === "descend" || (sortOrder === "ascend" && sortTarget !== "key")) {
@@ -65,32 +65,36 @@ export async function* rangeChunks(
   query: RangeQuery,
   context: ReadContext,
   ports: RangeStreamPorts,
-): AsyncGenerator<RangeChunk | ReadRefusal> {
+): AsyncGenerator<RangeChunk | ReadRejection> {
   const pages = new Pages(query, context, ports);
   // A sort needs all pairs, so they must fit into one chunk.
   if (query.countOnly || query.sortTarget !== "key") {
     const whole = await (query.countOnly ? pages.count() : pages.all());
-    yield isRefused(whole) ? whole : { kvs: whole.kvs, end: whole };
+    yield isRejected(whole) ? whole : { kvs: whole.kvs, end: whole };
     return;
   }
   let sent = 0;
   for (let rest: Rest = query; ; ) {
     const chunk = await chunkOf(rest, pages, sent);
     yield chunk;
-    if (isRefused(chunk) || chunk.end !== undefined) return;
+    if (isRejected(chunk) || chunk.end !== undefined) return;
     sent += chunk.kvs.length;
     rest = restAfter(chunk.kvs.at(-1), query);
   }
 }
 
-async function chunkOf(rest: Rest, pages: Pages, sent: number): Promise<RangeChunk | ReadRefusal> {
+async function chunkOf(
+  rest: Rest,
+  pages: Pages,
+  sent: number,
+): Promise<RangeChunk | ReadRejection> {
   const left = pages.limit - sent;
   const page = await pages.next(rest, left);
-  if (isRefused(page)) return page;
+  if (isRejected(page)) return page;
   const { kvs, more } = page;
   if (more && kvs.length < left) return { kvs, end: undefined };
   const all = more || pages.skipsKeys ? await pages.count() : { count: sent + kvs.length };
-  if (isRefused(all)) return all;
+  if (isRejected(all)) return all;
   return { kvs, end: { revision: pages.storeRevision, more, count: all.count } };
 }
 
@@ -127,7 +131,7 @@ class Pages {
   async next(
     { key, rangeEnd }: Rest,
     left: number,
-  ): Promise<Omit<RangeResult, "count"> | ReadRefusal> {
+  ): Promise<Omit<RangeResult, "count"> | ReadRejection> {
     while (true) {
       const limit = Math.min(this.#pairs, left);
       // A single pair may be larger than a chunk.
@@ -138,30 +142,30 @@ class Pages {
         const page = await this.#read((query, point) =>
           rangePageSteps({ ...query, key, rangeEnd, limit }, point, this.#ports.layout, budget),
         );
-        if (!isRefused(page)) this.#adapt(page.kvs);
+        if (!isRejected(page)) this.#adapt(page.kvs);
         return page;
-      } catch (failure) {
-        if (!(failure instanceof AnswerTooLargeError) || limit === 1) throw failure;
+      } catch (error) {
+        if (!(error instanceof ResponseTooLargeError) || limit === 1) throw error;
         this.#pairs = Math.ceil(limit / 2);
       }
     }
   }
 
-  all(): Promise<RangeResult | ReadRefusal> {
+  all(): Promise<RangeResult | ReadRejection> {
     const budget = new ResponseBudget(RANGE_STREAM_LIMITS.bytesMax);
     return this.#read((query, point) => rangeSteps(query, point, this.#ports.layout, budget));
   }
 
   /** Counts the keys of the whole range. */
-  count(): Promise<RangeResult | ReadRefusal> {
+  count(): Promise<RangeResult | ReadRejection> {
     return this.#read((query, point) =>
       rangeSteps({ ...query, limit: 0, countOnly: true }, point, this.#ports.layout),
     );
   }
 
   async #read<Found extends { readonly revision: Revision }>(
-    steps: (query: RangeQuery, point: ReadPoint) => Steps<Found | ReadRefusal>,
-  ): Promise<Found | ReadRefusal> {
+    steps: (query: RangeQuery, point: ReadPoint) => Steps<Found | ReadRejection>,
+  ): Promise<Found | ReadRejection> {
     const { replica, calls } = this.#ports;
     const isFirst = this.#storeRevision === undefined;
     const pinned = this.#query.revision > 0 ? this.#query.revision : (this.#storeRevision ?? 0);
@@ -172,7 +176,7 @@ class Pages {
       (point) => steps({ ...this.#query, revision: pinned }, point),
       call,
     );
-    if (!isRefused(found)) this.#storeRevision ??= found.revision;
+    if (!isRejected(found)) this.#storeRevision ??= found.revision;
     return found;
   }
 
@@ -186,7 +190,7 @@ class Pages {
 
 const WITHOUT_DEADLINE = { timeoutMs: Number.POSITIVE_INFINITY, requireLeader: false };
 
-function isRefused(found: object): found is ReadRefusal {
+function isRejected(found: object): found is ReadRejection {
   return "kind" in found;
 }
 

@@ -5,7 +5,7 @@ import { Admission } from "../src/admission/admission.ts";
 const TICK_MS = 10;
 const DEADLINE_MS = 5_000;
 /**
- * The random pause of the connection after a refusal
+ * The random pause of the connection after a rejection
  * (packages/shared/grpc-http2/src/client-connection.ts), in ms.
  */
 const PAUSE_MS = 250;
@@ -23,7 +23,7 @@ interface Results {
   answered: number;
   failed: number;
   /**
-   * Requests that the node accepted, and refused later because others went first. They are also
+   * Requests that the node accepted, and rejected later because others went first. They are also
    * failed.
    */
   replaced: number;
@@ -44,7 +44,7 @@ async function serve(
   const share = () => (random.uint32() + 1) / 2 ** 32;
   const clock: Clock = { now: () => nowMs, timer: () => () => undefined };
   const admission = new Admission({ clock, status: () => ({ term: 1, role: "follower" }) });
-  const underWay: (() => void)[] = [];
+  const inFlight: (() => void)[] = [];
   const results = new Map<string, Results>();
   const pauseAfter = (client: Client) => (-Math.log(share()) * 1_000) / client.perSecond;
   const senders = clients.map((client) => {
@@ -60,7 +60,7 @@ async function serve(
       return false;
     }
     const asker = { client: name, priority, signal: { aborted: false } };
-    const work = () => new Promise<void>((resolve) => underWay.push(resolve));
+    const work = () => new Promise<void>((resolve) => inFlight.push(resolve));
     admission.run(asker, { deadline, bytes: 100 }, work).then(
       () => {
         if (nowMs > deadline) result.failed++;
@@ -77,15 +77,15 @@ async function serve(
   for (; nowMs < seconds * 1_000; nowMs += TICK_MS) {
     for (const sender of senders) {
       if (sender.pausedUntil > nowMs) continue;
-      let isRefused = false;
+      let isRejected = false;
       for (; sender.next <= nowMs; sender.next += pauseAfter(sender.client)) {
-        isRefused = !ask(sender.client, sender.result, sender.next) || isRefused;
+        isRejected = !ask(sender.client, sender.result, sender.next) || isRejected;
       }
-      if (isRefused) sender.pausedUntil = nowMs + PAUSE_MS * (0.5 + share());
+      if (isRejected) sender.pausedUntil = nowMs + PAUSE_MS * (0.5 + share());
     }
     const servedBy = (ms: number) => Math.floor((ms * perSecond) / 1_000);
     const served = servedBy(nowMs + TICK_MS) - servedBy(nowMs);
-    for (const answer of underWay.splice(0, served)) answer();
+    for (const answer of inFlight.splice(0, served)) answer();
     await new Promise(setImmediate);
   }
   return results;
@@ -110,7 +110,7 @@ function sum(
 }
 
 test.each([50, 215, 500, 2_000])(
-  "a new node that can serve %i requests per second still does at five times the load, and refuses no client that sends half of its fair share",
+  "a new node that can serve %i requests per second still does at five times the load, and rejects no client that sends half of its fair share",
   async (perSecond) => {
     const names = Array.from({ length: 10 }, (_, at) => `quiet ${at}`);
     const quiet = names.map((name) => ({ name, perSecond: perSecond / CLIENTS / 2 }));
@@ -140,7 +140,7 @@ test("a client that connects to an overloaded node gets its fair share, no more,
   expect(sum(all, "replaced")).toBeLessThan(0.2 * sum(all, "answered"));
 });
 
-test("critical requests are answered soon while clients flood the node, and background ones are refused", async () => {
+test("critical requests are answered soon while clients flood the node, and background ones are rejected", async () => {
   const critical = { name: "critical", perSecond: 50, priority: "critical" } as const;
   const background = { name: "background", perSecond: 5, priority: "background" } as const;
   const results = await serve(400, 20, [...flood(400), critical, background]);

@@ -45,10 +45,10 @@ export class AuditFile {
   async open(): Promise<void> {
     try {
       await this.#current();
-    } catch (failure) {
-      if (spaceLimitOf(failure) !== undefined) return;
+    } catch (error) {
+      if (spaceLimitOf(error) !== undefined) return;
       const expected = "a file that the node can write";
-      const problem = { path: "audit.file", line: undefined, expected, found: messageOf(failure) };
+      const problem = { path: "audit.file", line: undefined, expected, found: messageOf(error) };
       throw new ConfigError("cluster file", [problem]);
     }
   }
@@ -103,13 +103,13 @@ export class AuditFile {
         const { bytesWritten } = await file.write(this.#unwritten);
         this.#unwritten = this.#unwritten.subarray(bytesWritten);
       }
-      if (this.#hasFailed) this.#logger.info({ path: this.#path }, "the audit log works again");
+      if (this.#hasFailed) this.#logger.info({ path: this.#path }, "audit log writable again");
       this.#hasFailed = false;
-    } catch (failure) {
+    } catch (error) {
       if (this.#hasFailed) return;
       this.#hasFailed = true;
-      const why = messageOf(failure);
-      this.#logger.error({ path: this.#path, why }, "the audit log cannot be written");
+      const why = messageOf(error);
+      this.#logger.error({ path: this.#path, why }, "failed to write the audit log");
     }
   }
 

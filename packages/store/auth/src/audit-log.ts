@@ -1,5 +1,5 @@
 import { type Metadata, type sendUnaryData, status, type UntypedHandleCall } from "@grpc/grpc-js";
-import type { Identity, RequestAudit, WatchRefusal } from "@holdfast/api";
+import type { Identity, RequestAudit, WatchRejection } from "@holdfast/api";
 import { type Logger, toByteString } from "@holdfast/base";
 import { readableText } from "@holdfast/base/node";
 import type { AuditConfig } from "@holdfast/config";
@@ -19,7 +19,7 @@ import { requestedKeys } from "./requested-keys.ts";
 
 /**
  * Methods that neither show nor change keys, users, members or settings. The log has them only if
- * they are refused.
+ * they are rejected.
  */
 const QUIET: ReadonlySet<string> = new Set([
   "/etcdserverpb.Lease/LeaseGrant",
@@ -131,14 +131,14 @@ export class AuditLog {
 
   /**
    * Returns a handler that also writes the calls to the log. For streams of requests, it writes
-   * only refusals.
+   * only rejections.
    */
   readonly wrap: HandlerWrapper = ({ path, requestStream, responseStream }, handler) => {
     const serve = handler as unknown as (call: Call, callback?: sendUnaryData<object>) => void;
     const isQuiet = (requestStream && path !== RESTORE) || QUIET.has(path);
     const ended = (call: Call, failed: Partial<CallStatus> | null): void => {
       const failure = failed === null ? undefined : fullStatus(failed);
-      if (isQuiet && !isRefusal(failure)) return;
+      if (isQuiet && !isRejection(failure)) return;
       const access = requestedKeys(path, call.request);
       const request = access === undefined ? call.request : undefined;
       this.#write(call, { method: path.slice(1), access, request, failure });
@@ -146,7 +146,7 @@ export class AuditLog {
     const audited = responseStream
       ? (call: Call) => {
           const note = (failure: Partial<CallStatus> | null): void => ended(call, failure);
-          // A later request of a stream may be refused after responses to earlier ones.
+          // A later request of a stream may be rejected after responses to earlier ones.
           if (requestStream) call.on("error", note);
           else onOutcome(call, note);
           if (path === RESTORE) onEnd(call, note);
@@ -178,7 +178,7 @@ export class AuditLog {
     failure: CallStatus | undefined,
   ): void {
     const kind = "kind" in operation && operation.kind !== "keys" ? operation.kind : "range";
-    if (QUIET_OPERATIONS.has(kind) && !isRefusal(failure)) return;
+    if (QUIET_OPERATIONS.has(kind) && !isRejection(failure)) return;
     const access = accessOf(operation);
     const request = access.isRootOnly ? operation : undefined;
     this.#write(call, { method: `holdfast.v1.Session/${kind}`, access, request, failure });
@@ -188,9 +188,9 @@ export class AuditLog {
   watch(
     call: AuthorizedCall,
     keys: { readonly key: Uint8Array; readonly rangeEnd: Uint8Array },
-    refusal: WatchRefusal | undefined,
+    rejection: WatchRejection | undefined,
   ): void {
-    const failure = refusal && statusOfWatch(refusal);
+    const failure = rejection && statusOfWatch(rejection);
     this.#write(call, { method: "etcdserverpb.Watch/Watch", access: accessOf(keys), failure });
   }
 
@@ -205,20 +205,20 @@ export class AuditLog {
   ): void {
     if (access !== undefined && !this.#isWanted(access)) return;
     const identity = known as Identity | undefined;
-    const isLogIn = `/${method}` === LOG_IN;
+    const isLogin = `/${method}` === LOG_IN;
     const line = this.#line({
       keyspace,
-      user: isLogIn
+      user: isLogin
         ? excerpt((request as { readonly name: string }).name)
         : identity && (readableText(identity.name) || undefined),
-      authenticated: isLogIn ? "password" : identity && authenticationOf(metadata),
+      authenticated: isLogin ? "password" : identity && authenticationOf(metadata),
       certificate: connection.certificateName,
       address: connection.peer,
       method,
       reads: access && listed(access.reads.map(describeRange)),
       writes: access && listed(access.writes.map(describeRange)),
       leases: access && listed([...access.readLeases, ...access.writtenLeases].map(String)),
-      request: isLogIn || request === undefined ? undefined : shown(request),
+      request: isLogin || request === undefined ? undefined : shown(request),
       status: status[failure?.code ?? status.OK],
       reason: failure?.details,
     });
@@ -246,7 +246,7 @@ export class AuditLog {
   }
 }
 
-function isRefusal(failure: CallStatus | undefined): boolean {
+function isRejection(failure: CallStatus | undefined): boolean {
   return failure !== undefined && REFUSED.has(failure.code);
 }
 
@@ -269,7 +269,7 @@ function onOutcome(call: Call, ended: (failure: Partial<CallStatus> | null) => v
   };
 }
 
-function statusOfWatch(refused: WatchRefusal): CallStatus {
+function statusOfWatch(refused: WatchRejection): CallStatus {
   switch (refused.kind) {
     case "not-permitted":
       return statusOfError(refused.refusal) ?? unexpectedStatus(refused.refusal);

@@ -9,7 +9,7 @@ import type { ReplicaApi } from "@holdfast/replica";
 import type { User } from "@holdfast/state-machine";
 import { FailedLogins } from "./failed-logins.ts";
 import type { JwtTokens } from "./jwt-tokens.ts";
-import { compareDummyHash, type LogInCaller, matchesHash } from "./passwords.ts";
+import { compareDummyHash, type LoginCaller, matchesHash } from "./passwords.ts";
 import { keyspaceOfToken, Tokens } from "./tokens.ts";
 
 const NOT_ENABLED = precondition("authentication is not enabled");
@@ -20,7 +20,7 @@ const NO_PASSWORD: WireStatus = {
   details: "auth: authentication failed, password was given for no password user",
 };
 
-/** No user has a revision below 0, so every node refuses this identity as an invalid token. */
+/** No user has a revision below 0, so every node rejects this identity as an invalid token. */
 const INVALID_TOKEN: Identity = { name: "", since: -1 };
 /** No user has an empty name, so every node denies this identity all permissions. */
 const NO_USER: Identity = { name: "" };
@@ -40,7 +40,7 @@ export interface AuthenticatorOptions {
   /** Returns the named keyspace to which a user is bound. */
   readonly keyspaceOf?: (user: string) => string | undefined;
   /**
-   * For a named keyspace: returns what checks the log-ins while only `default` has authentication
+   * For a named keyspace: returns what checks the logins while only `default` has authentication
    * on.
    */
   readonly cluster?: (() => Authenticator) | undefined;
@@ -120,21 +120,21 @@ export class Authenticator {
     const timeoutMs = name === "root" ? context.timeoutMs / 2 : context.timeoutMs;
     try {
       // When the leader dies, clientv3 opens its watches again, and logs in for them with their
-      // requirement of a leader. The watches wait for the next leader, so the log-in waits too.
+      // requirement of a leader. The watches wait for the next leader, so the login waits too.
       await this.#replica.barrier({
         ...this.#calls.call({ ...context, timeoutMs }),
         requireLeader: false,
       });
-    } catch (failure) {
+    } catch (error) {
       // The caller chooses the timeout, so the failure alone proves nothing.
-      if (!mayUseCopy()) throw failure;
+      if (!mayUseCopy()) throw error;
     }
   }
 
   async #logInWhileOff(given: Credentials, context: CallContext): Promise<string | WireStatus> {
     const { keyspace, keyspaceOf } = this.#options;
     const cluster = this.#options.cluster?.();
-    // After etcd's usual answer, the client would continue without a token, and so in `default`.
+    // After etcd's usual response, the client would continue without a token, and so in `default`.
     if (keyspace !== undefined && keyspaceOf?.(given.name) === keyspace.name) {
       const details = `holdfast: this user is bound to the keyspace "${keyspace.name}", which has authentication off: enable it there`;
       return { code: status.FAILED_PRECONDITION, details };
@@ -206,7 +206,7 @@ export class Authenticator {
   async #matches(
     { name, user }: { readonly name: UserName; readonly user: User },
     password: string,
-    caller: LogInCaller,
+    caller: LoginCaller,
   ): Promise<boolean> {
     const mac = createHmac("sha256", this.#key).update(password).digest();
     const known = this.#known.get(name);

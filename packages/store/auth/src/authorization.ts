@@ -1,6 +1,6 @@
 import { type Identity, identityProblem, type ReplicaCalls, rootProblem } from "@holdfast/api";
 import type { HoldfastError } from "@holdfast/base";
-import type { Authorization, AuthorizedCall, LogIns } from "@holdfast/grpc-http2";
+import type { Authorization, AuthorizedCall, Logins } from "@holdfast/grpc-http2";
 import { statusOfError, statusOfFailure, unexpectedStatus } from "@holdfast/protocol";
 import type { ReplicaApi } from "@holdfast/replica";
 import { type Authenticator, tokenOf } from "./authenticator.ts";
@@ -16,7 +16,7 @@ import { type Authenticator, tokenOf } from "./authenticator.ts";
  */
 export type Rule = "anyone" | "guest" | "user" | "watcher" | "root";
 
-/** The rule of each method. A method that is missing here is refused. */
+/** The rule of each method. A method that is missing here is rejected. */
 export const RULES: Readonly<Record<string, Rule>> = {
   ...all("user", "etcdserverpb.KV", "Range RangeStream Put DeleteRange Txn Compact"),
   ...all("watcher", "etcdserverpb.Watch", "Watch"),
@@ -27,7 +27,7 @@ export const RULES: Readonly<Record<string, Rule>> = {
   ),
   ...all("user", "etcdserverpb.Cluster", "MemberList"),
   ...all("root", "etcdserverpb.Cluster", "MemberAdd MemberRemove MemberUpdate MemberPromote"),
-  // The replica refuses changes of alarms by users without the role `root`.
+  // The replica rejects changes of alarms by users without the role `root`.
   ...all("user", "etcdserverpb.Maintenance", "Status Alarm"),
   ...all(
     "root",
@@ -67,7 +67,7 @@ export const RULES: Readonly<Record<string, Rule>> = {
 };
 
 /**
- * The replica refuses requests until it knows the users. These paths do not ask the replica, so
+ * The replica rejects requests until it knows the users. These paths do not ask the replica, so
  * they need the same check here.
  */
 const OF_THIS_NODE: ReadonlySet<string> = new Set(["/events", "/console/node"]);
@@ -77,7 +77,7 @@ function all(rule: Rule, service: string, methods: string): Readonly<Record<stri
 }
 
 /**
- * Recognizes the users of all calls, over gRPC and HTTP, and refuses those that may not call the
+ * Recognizes the users of all calls, over gRPC and HTTP, and rejects those that may not call the
  * method.
  */
 export function authorization(
@@ -104,7 +104,7 @@ export function authorization(
       const identity = authenticator.identify(call);
       call.identity = identity;
       if (call.connection.budget.isAnonymous) logInIfValid(call, identity, replica);
-      return refusalOf(rule, identity, replica);
+      return rejectionOf(rule, identity, replica);
     };
     if (!mustCatchUp && decide() === undefined) return undefined;
     // This node may not have applied the latest changes of users yet.
@@ -126,9 +126,9 @@ export function authorization(
       .then(async (failure) => {
         // Not done yet if authentication seemed to be off.
         await authenticator.verifyJwt(call);
-        const refusal = failure ?? decide();
-        if (refusal === undefined || rule === "watcher") return undefined;
-        return statusOfError(refusal) ?? unexpectedStatus(refusal);
+        const rejection = failure ?? decide();
+        if (rejection === undefined || rule === "watcher") return undefined;
+        return statusOfError(rejection) ?? unexpectedStatus(rejection);
       });
   };
   return (path, call) => {
@@ -140,7 +140,7 @@ export function authorization(
 }
 
 /** Tells the client port which connections have logged in, with a token or with a certificate. */
-export function logIns(replica: ReplicaApi, authenticator: Authenticator): LogIns {
+export function logIns(replica: ReplicaApi, authenticator: Authenticator): Logins {
   return {
     isRequired: () => replica.auth?.isEnabled === true,
     isPublic: (path) => RULES[path] === "anyone",
@@ -162,7 +162,7 @@ function logInIfValid(
     connection.budget.logIn();
 }
 
-function refusalOf(
+function rejectionOf(
   rule: Rule,
   identity: Identity | undefined,
   { auth }: ReplicaApi,

@@ -7,19 +7,19 @@ const CALLER = { address: ADDRESS, signal: undefined };
 /** Time does not pass. */
 const STOPPED: Clock = { now: () => 0, timer: () => () => undefined };
 
-/** Begins log-ins, and returns the names of those that do not wait. */
+/** Begins logins, and returns the names of those that do not wait. */
 function begin(logins: FailedLogins, users: readonly string[]): string[] {
   const begun: string[] = [];
   for (const user of users) void logins.begin(user, CALLER).then(() => begun.push(user));
   return begun;
 }
 
-/** Resolves when all log-ins that may continue have done so. */
+/** Resolves when all logins that may continue have done so. */
 function settled(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }
 
-test("each success lets ten further log-ins of the user continue", async () => {
+test("each success lets ten further logins of the user continue", async () => {
   const logins = new FailedLogins(STOPPED);
   const begun = begin(logins, Array<string>(50).fill("alice"));
   const others = begin(logins, Array<string>(11).fill("bob"));
@@ -36,7 +36,7 @@ test("each success lets ten further log-ins of the user continue", async () => {
   expect([begun.length, others.length]).toEqual([30, 10]);
 });
 
-test("a success lets a log-in continue that waits because of the other users of its address", async () => {
+test("a success lets a login continue that waits because of the other users of its address", async () => {
   const logins = new FailedLogins(STOPPED);
   const users = Array.from({ length: 103 }, (_, at) => `user-${at}`);
   const begun = begin(logins, users);

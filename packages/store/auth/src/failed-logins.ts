@@ -1,9 +1,9 @@
 import { backoffMs, type Clock, type Millis } from "@holdfast/base";
 import { CallAbortedError, OverloadedError } from "@holdfast/replica";
-import type { LogInCaller } from "./passwords.ts";
+import type { LoginCaller } from "./passwords.ts";
 
 /**
- * How many log-ins may fail before the next one has to wait: for one user from one address, and for
+ * How many logins may fail before the next one has to wait: for one user from one address, and for
  * all users from one address.
  */
 const FREE_ATTEMPTS = 10;
@@ -14,7 +14,7 @@ const DELAY_MS_MAX = 10_000;
 const FORGET_MS = 600_000;
 /** Users and addresses whose failures are remembered. The oldest are forgotten first. */
 const REMEMBERED_MAX = 10_000;
-/** Log-ins that may wait at the same time. */
+/** Logins that may wait at the same time. */
 const WAITING_MAX = 1_000;
 
 interface Attempts {
@@ -27,12 +27,12 @@ interface Waiting {
   continue(): void;
 }
 
-/** Slows down log-ins that fail, by user and address, so that nobody can try many passwords. */
+/** Slows down logins that fail, by user and address, so that nobody can try many passwords. */
 export class FailedLogins {
   readonly #clock: Clock;
   readonly #attempts = new Map<string, Attempts>();
   /**
-   * The log-ins that wait, in the order of their arrival. One that exceeds both limits is here
+   * The logins that wait, in the order of their arrival. One that exceeds both limits is here
    * twice.
    */
   readonly #waiting = new Set<Waiting>();
@@ -42,10 +42,10 @@ export class FailedLogins {
   }
 
   /**
-   * Call this before each log-in. It waits if too many have failed. An attempt counts as failed
+   * Call this before each login. It waits if too many have failed. An attempt counts as failed
    * until {@link succeeded}, so that concurrent attempts gain nothing.
    */
-  async begin(user: string, { address, signal }: LogInCaller): Promise<void> {
+  async begin(user: string, { address, signal }: LoginCaller): Promise<void> {
     await Promise.all([
       this.#begin(keyOf(user, address), FREE_ATTEMPTS, signal),
       this.#begin(address, FREE_ATTEMPTS_OF_ADDRESS, signal),
@@ -54,7 +54,7 @@ export class FailedLogins {
   }
 
   /**
-   * Forgets the failures of the user, and lets as many of the waiting log-ins continue as could
+   * Forgets the failures of the user, and lets as many of the waiting logins continue as could
    * begin now without a delay.
    */
   succeeded(user: string, address: string): void {
@@ -67,11 +67,11 @@ export class FailedLogins {
     this.#continue(address, 1);
   }
 
-  async #begin(key: string, free: number, signal: LogInCaller["signal"]): Promise<void> {
+  async #begin(key: string, free: number, signal: LoginCaller["signal"]): Promise<void> {
     const delayMs = this.#count(key, free);
     if (delayMs === 0) return;
     if (this.#waiting.size >= WAITING_MAX) {
-      throw new OverloadedError(`${WAITING_MAX} log-ins wait because earlier ones failed`);
+      throw new OverloadedError(`${WAITING_MAX} logins are throttled after earlier failures`);
     }
     await new Promise<void>((resolve) => {
       const waiting = {
@@ -89,7 +89,7 @@ export class FailedLogins {
     });
   }
 
-  /** Lets the first waiting log-ins continue, at most `max`. Returns how many they were. */
+  /** Lets the first waiting logins continue, at most `max`. Returns how many they were. */
   #continue(key: string, max: number): number {
     const first = [...this.#waiting].filter((waiting) => waiting.key === key).slice(0, max);
     for (const waiting of first) waiting.continue();

@@ -40,10 +40,10 @@ function inThread(...job: [path: string, name: string, args: readonly unknown[]]
       const [key] = await once(worker, "message");
       worker.unref();
       return Buffer.from(key);
-    } catch (failure) {
+    } catch (error) {
       // An error ends the thread.
       worker = undefined;
-      throw failure;
+      throw error;
     }
   });
 }

@@ -118,14 +118,14 @@ export class JwtTokens {
   async #claimsOf(token: string): Promise<JWTPayload> {
     try {
       return (await jwtVerify(token, this.#keys, this.#options)).payload;
-    } catch (failure) {
-      if (!(failure instanceof errors.JWKSMultipleMatchingKeys)) throw failure;
+    } catch (error) {
+      if (!(error instanceof errors.JWKSMultipleMatchingKeys)) throw error;
       // The token does not name its key.
-      for await (const key of failure) {
+      for await (const key of error) {
         const verified = await jwtVerify(token, key, this.#options).catch(ignoreSignature);
         if (verified !== undefined) return verified.payload;
       }
-      throw failure;
+      throw error;
     }
   }
 
@@ -137,15 +137,12 @@ export class JwtTokens {
       text = await readFile(this.#file, "utf8");
       if (text === this.#text) return;
       this.#keys = keySetOf(text);
-      this.#logger.info(
-        { keysFile: this.#file },
-        "this node uses the changed keys of the identity provider",
-      );
-    } catch (failure) {
+      this.#logger.info({ keysFile: this.#file }, "reloaded the identity provider's keys");
+    } catch (error) {
       if (text === this.#text) return;
       this.#logger.error(
-        { keysFile: this.#file, reason: messageOf(failure) },
-        "the keys of the identity provider have changed and are invalid; the old ones stay in use",
+        { keysFile: this.#file, reason: messageOf(error) },
+        "the identity provider's new keys are invalid; keeping the old ones",
       );
     } finally {
       this.#readAt = performance.now();

@@ -21,13 +21,13 @@ const BCRYPT_COST = /^\$2[aby]\$(\d\d)\$/;
 const WAITING_MAX = 64;
 const logIns = new Semaphore(1);
 /**
- * Of each address, only one log-in is in the queue `logIns`, so that many log-ins from one address
+ * Of each address, only one login is in the queue `logIns`, so that many logins from one address
  * do not delay the others.
  */
 const logInsByAddress = new Map<string, Semaphore>();
 
 /** Who logs in. */
-export interface LogInCaller {
+export interface LoginCaller {
   readonly address: string;
   /** Aborted when the caller no longer waits. */
   readonly signal: AbortSignalLike | undefined;
@@ -45,13 +45,13 @@ export async function hashPassword(password: string, queue: Semaphore): Promise<
 }
 
 /**
- * Compares the password of a log-in with a hash: one of {@link hashPassword}, or one of bcrypt from
+ * Compares the password of a login with a hash: one of {@link hashPassword}, or one of bcrypt from
  * a snapshot of etcd.
  */
 export async function matchesHash(
   password: string,
   hash: Uint8Array,
-  caller: LogInCaller,
+  caller: LoginCaller,
 ): Promise<boolean> {
   if (!hasAllowedCost(hash)) return compareDummyHash(password, caller);
   if (hash[0] !== VERSION) {
@@ -81,13 +81,13 @@ function hasAllowedCost(hash: Uint8Array): boolean {
  * Takes as long as the comparison with a real hash, so that the time does not tell whether a user
  * exists.
  */
-export async function compareDummyHash(password: string, caller: LogInCaller): Promise<false> {
+export async function compareDummyHash(password: string, caller: LoginCaller): Promise<false> {
   await inTurn(caller, () => derive(password, new Uint8Array(SALT_BYTES), COST));
   return false;
 }
 
 async function inTurn(
-  { address, signal }: LogInCaller,
+  { address, signal }: LoginCaller,
   job: () => Promise<Buffer>,
 ): Promise<Buffer> {
   const ofAddress = logInsByAddress.get(address) ?? new Semaphore(1);

@@ -9,9 +9,14 @@ import {
 import type { ArchivePoint, Replica } from "@holdfast/replica";
 import { decodeMeta, hashStateSteps, rowLayout, type StatePoint } from "@holdfast/state-machine";
 import { encodeBlock } from "./archive/archive-blocks.ts";
-import { type ArchiveObject, damageMarkOf, nameOf, WHOLE_LOG } from "./archive/archive-objects.ts";
+import {
+  type ArchiveObject,
+  corruptionMarkOf,
+  nameOf,
+  WHOLE_LOG,
+} from "./archive/archive-objects.ts";
 import { writeRecord } from "./archive/archive-records.ts";
-import { checkedBlocks, markDamaged } from "./archive/check-objects.ts";
+import { checkedBlocks, markCorrupt } from "./archive/check-objects.ts";
 import { markName } from "./archive/clock-marks.ts";
 import type { FailedUploads } from "./archive/failed-uploads.ts";
 import type { History } from "./archive/history.ts";
@@ -19,7 +24,7 @@ import type { CaughtUp, SnapshotAges } from "./archive/snapshot-ages.ts";
 import { testTarget } from "./archive/test-target.ts";
 import type { BackupHost, BackupSettings } from "./backup-host.ts";
 import { snapshotFileBytes } from "./snapshot-file/snapshot-bytes.ts";
-import { SnapshotFileDamagedError } from "./snapshot-file/snapshot-format.ts";
+import { SnapshotFileCorruptError } from "./snapshot-file/snapshot-format.ts";
 import { BackupTargetError, unlessRemoved } from "./store/backup-store.ts";
 
 /**
@@ -41,7 +46,7 @@ const SNAPSHOT_OPEN_MS = 60_000;
 type Job = readonly [problem: string, run: () => Promise<void>];
 
 /** What belongs to one term of the leader. */
-interface TermParts {
+interface TermDeps {
   readonly uploads: FailedUploads;
   readonly ages: SnapshotAges;
   readonly confirmLeadership: () => Promise<void>;
@@ -72,7 +77,7 @@ export class ArchiveMaintenance {
     replica: Replica,
     host: BackupHost,
     settings: () => BackupSettings,
-    { uploads, ages, confirmLeadership }: TermParts,
+    { uploads, ages, confirmLeadership }: TermDeps,
   ) {
     this.#confirmLeadership = confirmLeadership;
     this.#ages = ages;
@@ -124,29 +129,26 @@ export class ArchiveMaintenance {
     const mergeEveryMs = Math.min(MERGE_EVERY_MS, snapshotEveryMs / 2);
     const jobs: Job[] = [];
     if (needsSnapshot) {
-      jobs.push(["the backup has no new snapshot", () => this.#saveSnapshot(history)]);
+      jobs.push(["failed to save a backup snapshot", () => this.#saveSnapshot(history)]);
     } else if (
       hash === undefined ||
       hash.last < snapshot.last ||
       ageOf(hash) >= drillEveryMs / HASHES_PER_DRILL
     ) {
-      jobs.push(["the backup has no new hash for its drills", () => this.#recordHash(history)]);
+      jobs.push(["failed to record a hash for restore drills", () => this.#recordHash(history)]);
     }
     if (clock.now() >= this.#mergeAt || this.isFailing) {
       this.#mergeAt = clock.now() + mergeEveryMs;
-      jobs.push(["the backup keeps its small objects", () => this.#merge(history)]);
-      jobs.push(["the backup keeps expired objects", () => this.#expire(history)]);
+      jobs.push(["failed to merge small backup objects", () => this.#merge(history)]);
+      jobs.push(["failed to remove expired backup objects", () => this.#expire(history)]);
     }
     // The backup counts a snapshot only after its run, so that run stays short.
     if (!this.#isTargetTested && !needsSnapshot)
-      jobs.push(["the target of the backup has failed its test", () => this.#testTarget(history)]);
+      jobs.push(["the backup target failed its probe", () => this.#testTarget(history)]);
     if (clock.now() >= this.#saveAgesAt && !needsSnapshot) {
       // The pauses double, so that the time of leaders that end soon counts too.
       this.#saveAgesAt = clock.now() + Math.min(mergeEveryMs, clock.now() - this.#startedAt);
-      jobs.push([
-        "the backup keeps its snapshots longer",
-        () => this.#ages.save(history, caughtUp),
-      ]);
+      jobs.push(["backup snapshot retention extended", () => this.#ages.save(history, caughtUp)]);
     }
     this.#running = this.#run(jobs).then(() => {
       this.#running = undefined;
@@ -256,16 +258,16 @@ export class ArchiveMaintenance {
     for (const mark of marks) await this.#host.store.remove(markName(history.id, mark));
   }
 
-  /** One damaged part would make the whole merged object unusable. */
+  /** One corrupted part would make the whole merged object unusable. */
   async *#concatenated(objects: readonly ArchiveObject[]): AsyncGenerator<Uint8Array> {
     const { store } = this.#host;
     for (const object of objects) {
       try {
         for await (const block of checkedBlocks(object, store.read(nameOf(object))))
           yield encodeBlock(block);
-      } catch (failure) {
-        if (failure instanceof SnapshotFileDamagedError) await markDamaged(store, object, failure);
-        throw failure;
+      } catch (error) {
+        if (error instanceof SnapshotFileCorruptError) await markCorrupt(store, object, error);
+        throw error;
       }
     }
   }
@@ -280,7 +282,7 @@ export class ArchiveMaintenance {
   async #remove(objects: readonly ArchiveObject[]): Promise<void> {
     for (const object of objects) {
       await this.#host.store.remove(nameOf(object));
-      if (object.isDamaged) await this.#host.store.remove(damageMarkOf(object));
+      if (object.isDamaged) await this.#host.store.remove(corruptionMarkOf(object));
     }
   }
 }

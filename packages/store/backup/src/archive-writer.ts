@@ -66,7 +66,7 @@ interface Progress {
   offsetMs: number | undefined;
   /** When a leader last had no entries to archive, by the clock of the last mark. */
   caughtUp: CaughtUp | undefined;
-  /** As the last check found it, without damaged objects. */
+  /** As the last check found it, without corrupted objects. */
   history: History;
   /** The last entry that the leader has archived or skipped, and the rolling hash after it. */
   archived: { readonly last: LogIndex; readonly revision: Revision; readonly hash: number };
@@ -178,7 +178,7 @@ export class ArchiveWriter {
     await this.#replica.barrier({ deadline: this.#host.clock.now() + CONFIRM_MS_MAX });
     if (this.#leaderPoint()?.term === term) return;
     if (this.#progress?.term === term) this.#leaveHistory();
-    throw new Error(`this node no longer leads in term ${term}`);
+    throw new Error(`this node is no longer the leader in term ${term}`);
   }
 
   #reset(): void {
@@ -206,10 +206,13 @@ export class ArchiveWriter {
       if (this.#failing.delete(task) && this.#failing.size === 0)
         logger.info({ event: "backup" }, "the backup continues");
       return true;
-    } catch (failure) {
+    } catch (error) {
       if (!this.#leaderPoint()) return false;
       if (this.#failing.size === 0)
-        logger.error({ event: "backup", why: messageOf(failure) }, "the backup does not continue");
+        logger.error(
+          { event: "backup", why: messageOf(error) },
+          "the continuous backup has stalled",
+        );
       this.#failing.add(task);
       return false;
     }
@@ -275,11 +278,11 @@ export class ArchiveWriter {
       const name = nameOf({ ...start, kind: "recent", last, revision, hash, time });
       await store.write(name, this.#blocks(first, point, reading));
       progress.uploads.succeeded(name);
-    } catch (failure) {
-      if (!(failure instanceof LogCompactedError)) throw failure;
+    } catch (error) {
+      if (!(error instanceof LogCompactedError)) throw error;
       logger.warn(
         { event: "backup", first, last },
-        "the log no longer has all entries for the backup: it continues with a new snapshot",
+        "the log was compacted past the backup: continuing with a new snapshot",
       );
       progress.needed = last;
       void this.#checks.runNow();
@@ -426,7 +429,7 @@ export class ArchiveWriter {
     if (((wasWhole || hadGap) && restorable < archived) || this.#hasShrunk(progress, history)) {
       logger.error(
         { event: "backup", why: `it has ${history.describe()}` },
-        "the backup has lost objects, or has damaged ones",
+        "the backup has missing or corrupted objects",
       );
     }
     progress.history = history;

@@ -39,9 +39,9 @@ export async function compareHistory(
   try {
     const hash = await continuedHash(newest, point.index, replica, host);
     return hash === point.hash ? "prefix" : "different";
-  } catch (failure) {
-    if (failure instanceof LogCompactedError) return "unknown";
-    throw failure;
+  } catch (error) {
+    if (error instanceof LogCompactedError) return "unknown";
+    throw error;
   }
 }
 

@@ -41,7 +41,10 @@ export class ContinuousBackup {
     const { clock, logger } = this.#host;
     return new Promise((resolve) => {
       const cancel = clock.timer(STOP_MS, () => {
-        logger.warn({ event: "backup" }, "the node stops before its work on the backup has ended");
+        logger.warn(
+          { event: "backup" },
+          "the node is stopping before its backup work has finished",
+        );
         resolve();
       });
       void Promise.all([this.#writer.stop(), this.#drills.stop()]).then(cancel).then(resolve);

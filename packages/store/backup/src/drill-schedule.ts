@@ -14,13 +14,13 @@ import { readOwnHistories } from "./archive/read-histories.ts";
 import type { BackupHost, BackupSettings } from "./backup-host.ts";
 import { findOwnHistory } from "./compare-history.ts";
 import { DrillFailedError, runDrill } from "./drill.ts";
-import { SnapshotFileDamagedError } from "./snapshot-file/snapshot-format.ts";
+import { SnapshotFileCorruptError } from "./snapshot-file/snapshot-format.ts";
 
 /** The interval at which each node checks whether a drill is due, in ms. */
 export const DRILL_CHECK_MS = 60_000;
 /** If a drill is not done in time, the next node begins it after this time, in ms. */
 const NEXT_NODE_MS = 3_600_000;
-/** The pause after the first drill that failed without finding damage, in ms. */
+/** The pause after the first drill that failed without finding corruption, in ms. */
 const SECOND_DRILL_MS = 10_000;
 /** The longest pause after a drill that failed, in ms. Each drill downloads the whole backup. */
 const DRILL_RETRY_MS = 3_600_000;
@@ -42,7 +42,7 @@ export class DrillSchedule {
    * 1970.
    */
   #provenAt: number;
-  /** The drills of this node that have failed since one passed. Damage counts twice. */
+  /** The drills of this node that have failed since one passed. Corruption counts twice. */
   #failures = 0;
   /** This node begins no drill before then, on its monotonic clock. */
   #nextAt: Millis = 0;
@@ -77,7 +77,7 @@ export class DrillSchedule {
   }
 
   /**
-   * Whether a drill of this node found damaged or wrong data, or two have failed for any reason,
+   * Whether a drill of this node found corrupted or wrong data, or two have failed for any reason,
    * and none has passed since.
    */
   get isFailing(): boolean {
@@ -119,18 +119,15 @@ export class DrillSchedule {
       this.#failures = 0;
       // Nodes whose clocks differ would take turns without a pause.
       this.#nextAt = clock.now() + drillEveryMs;
-      logger.info(
-        { ...passed },
-        "the backup was restored for a test, and has the data of the cluster",
-      );
-    } catch (failure) {
+      logger.info({ ...passed }, "restore drill passed: the backup matches the cluster");
+    } catch (error) {
       if (signal.aborted) return;
-      const isDamage =
-        failure instanceof DrillFailedError || failure instanceof SnapshotFileDamagedError;
+      const isCorruption =
+        error instanceof DrillFailedError || error instanceof SnapshotFileCorruptError;
       // One failure may be a short outage, so the next check repeats the drill.
-      this.#failures += isDamage ? 2 : 1;
+      this.#failures += isCorruption ? 2 : 1;
       if (this.isFailing) this.#nextAt = clock.now() + Math.min(DRILL_RETRY_MS, drillEveryMs);
-      logger.error({ event: "backup", why: messageOf(failure) }, "the test of the backup failed");
+      logger.error({ event: "backup", why: messageOf(error) }, "restore drill failed");
     }
   }
 

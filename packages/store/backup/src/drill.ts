@@ -58,7 +58,7 @@ const COMPARE_AGAIN_MS = 1_000;
  * - the one whose hash the leader has recorded, which also covers leases, sessions, users and
  *   roles.
  *
- * @throws SnapshotFileDamagedError with the name of the object, DrillFailedError,
+ * @throws SnapshotFileCorruptError with the name of the object, DrillFailedError,
  * NotRestorableError, BackupTargetError
  */
 export async function runDrill(host: BackupHost, request: DrillRequest): Promise<PassedDrill> {
@@ -138,7 +138,7 @@ async function hashNewest(
     if (expected !== undefined) return { history, newest, expected };
     if (comparison === COMPARISONS_MAX) {
       throw new NotRestorableError(
-        `the backup does not follow the cluster: it ends at revision ${newest.revision}, and the cluster was at revision ${current}`,
+        `the backup lags behind the cluster: it ends at revision ${newest.revision}, and the cluster was at revision ${current}`,
       );
     }
     await new Promise<void>((resume) => clock.timer(COMPARE_AGAIN_MS, resume));
@@ -166,12 +166,12 @@ async function compareEarlier(
   try {
     await withRestoredState(host, request, ({ state }) => compareKeys(state, expected));
     return true;
-  } catch (failure) {
-    if (failure instanceof SkippedRevisionError) return false;
-    if (failure instanceof DrillFailedError) throw failure;
+  } catch (error) {
+    if (error instanceof SkippedRevisionError) return false;
+    if (error instanceof DrillFailedError) throw error;
     const [oldest] = (await readHistory(host.store, request.history.id)).all("snapshots");
     if (oldest !== undefined && oldest.revision >= (request.point.revision ?? 0)) return false;
-    throw failure;
+    throw error;
   }
 }
 

@@ -55,7 +55,7 @@ export {
   type SnapshotSummary,
 } from "./snapshot-file/read-snapshot-file.ts";
 export { snapshotFileParts } from "./snapshot-file/snapshot-bytes.ts";
-export { SnapshotFileDamagedError } from "./snapshot-file/snapshot-format.ts";
+export { SnapshotFileCorruptError } from "./snapshot-file/snapshot-format.ts";
 export {
   BackupObjectMissingError,
   type BackupStore,

@@ -6,7 +6,7 @@ import {
   type KeyspaceSettings,
   SETTINGS,
 } from "@holdfast/keyspaces";
-import { SnapshotFileDamagedError } from "./snapshot-file/snapshot-format.ts";
+import { SnapshotFileCorruptError } from "./snapshot-file/snapshot-format.ts";
 
 /** The maximum size of a record with an inventory, in bytes. */
 export const INVENTORY_BYTES_MAX: number = 1024 * 1024;
@@ -28,7 +28,7 @@ export function inventoryOf(catalogue: {
   };
 }
 
-/** @throws SnapshotFileDamagedError with `name` */
+/** @throws SnapshotFileCorruptError with `name` */
 export function inventoryIn(name: string, record: Readonly<Record<string, unknown>>): Inventory {
   try {
     const keyspaces = (record["keyspaces"] as readonly { readonly id: unknown }[]).map((each) => ({
@@ -39,6 +39,6 @@ export function inventoryIn(name: string, record: Readonly<Record<string, unknow
     for (const settings of [...keyspaces, ...absent]) checkSettings(settings);
     return { keyspaces, absent };
   } catch (cause) {
-    throw new SnapshotFileDamagedError(`${name}: its list of keyspaces is damaged`, { cause });
+    throw new SnapshotFileCorruptError(`${name}: its list of keyspaces is corrupted`, { cause });
   }
 }

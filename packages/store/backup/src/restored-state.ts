@@ -10,7 +10,7 @@ import type { BackupHost } from "./backup-host.ts";
 import { RowBatches } from "./row-batches.ts";
 import { decodeSnapshotFile } from "./snapshot-file/read-snapshot-file.ts";
 import { snapshotFileBytes } from "./snapshot-file/snapshot-bytes.ts";
-import { SnapshotFileDamagedError } from "./snapshot-file/snapshot-format.ts";
+import { SnapshotFileCorruptError } from "./snapshot-file/snapshot-format.ts";
 import { BackupObjectMissingError } from "./store/backup-store.ts";
 
 export interface StateRequest {
@@ -44,7 +44,7 @@ class OtherHistoryError extends NotRestorableError {}
  */
 const LISTS_MAX = 10;
 /**
- * A restore to a time may lack the writes of this time before it, in ms. Otherwise it is refused.
+ * A restore to a time may lack the writes of this time before it, in ms. Otherwise it is rejected.
  */
 export const TIME_ERROR_MS_MAX = 5_000;
 /**
@@ -58,7 +58,7 @@ const UNKNOWN_MS_MAX = 3_000;
  * `use` with the result. The state of a revision is that directly after the operation that created
  * the revision.
  *
- * @throws SnapshotFileDamagedError with the name of the object, NotRestorableError,
+ * @throws SnapshotFileCorruptError with the name of the object, NotRestorableError,
  * BackupTargetError, TooLittleMemoryError
  */
 export async function withRestoredState<Result>(
@@ -79,13 +79,13 @@ export async function withRestoredState<Result>(
           .then(use)
           .finally(() => state.close());
       });
-    } catch (failure) {
+    } catch (error) {
       const isUnusable =
-        failure instanceof SnapshotFileDamagedError || failure instanceof BackupObjectMissingError;
-      const mayUseAnother = isLoaded ? failure instanceof OtherHistoryError : isUnusable;
-      if (!mayUseAnother || at === snapshots.length - 1) throw failure;
+        error instanceof SnapshotFileCorruptError || error instanceof BackupObjectMissingError;
+      const mayUseAnother = isLoaded ? error instanceof OtherHistoryError : isUnusable;
+      if (!mayUseAnother || at === snapshots.length - 1) throw error;
       host.logger.warn(
-        { why: messageOf(failure) },
+        { why: messageOf(error) },
         "a snapshot is unusable: the restore uses another one",
       );
     }
@@ -171,7 +171,7 @@ class Replay {
     let listed = history;
     for (let lists = 1; !(await this.#applyObjects(listed)); lists++) {
       if (lists === LISTS_MAX)
-        throw this.#refusal(`has lost the entries after revision ${state.point.revision}`);
+        throw this.#rejection(`has lost the entries after revision ${state.point.revision}`);
       listed = await readHistory(this.#host.store, history.id);
     }
     if (point.revision === undefined || point.revision === state.point.revision)
@@ -193,12 +193,12 @@ class Replay {
       const { revision } = this.#state.point;
       try {
         if (object.last > this.#read.index) await this.#applyObject(object);
-      } catch (failure) {
-        if (failure instanceof BackupObjectMissingError) return false;
-        if (!(failure instanceof SnapshotFileDamagedError)) throw failure;
-        throw new SnapshotFileDamagedError(
-          `${failure.message}; --revision ${revision} is the last state before it`,
-          { cause: failure },
+      } catch (error) {
+        if (error instanceof BackupObjectMissingError) return false;
+        if (!(error instanceof SnapshotFileCorruptError)) throw error;
+        throw new SnapshotFileCorruptError(
+          `${error.message}; --revision ${revision} is the last state before it`,
+          { cause: error },
         );
       }
     }
@@ -230,7 +230,7 @@ class Replay {
     const { revision } = this.#state.point;
     const isWhole = this.#state.applied === object.last && !this.#state.isCut;
     if (!isWhole || revision === object.revision) return;
-    throw new SnapshotFileDamagedError(
+    throw new SnapshotFileCorruptError(
       `the entries of ${name} lead to revision ${revision}, not to the revision in its name`,
     );
   }
@@ -258,7 +258,7 @@ class Replay {
     const isInOrder =
       block.time >= this.#currentAt - JUMP_MS_MIN && block.time <= object.time + JUMP_MS_MIN;
     if (isInOrder) return;
-    throw this.#refusal(
+    throw this.#rejection(
       `has dates of a wrong clock near ${isoTime(time)}: use --revision, from ${this.#state.point.revision} to ${object.revision}`,
     );
   }
@@ -272,12 +272,12 @@ class Replay {
     const since = Math.max(this.#currentAt, block.since);
     const { revision } = this.#state.point;
     if (time - since <= UNKNOWN_MS_MAX || block.revision === revision) return;
-    throw this.#refusal(
+    throw this.#rejection(
       `was interrupted from ${isoTime(since)} to ${isoTime(block.time)}; it has the changes of that time, but not their times: use --revision, from ${revision} to ${block.revision}`,
     );
   }
 
-  #refusal(problem: string): NotRestorableError {
+  #rejection(problem: string): NotRestorableError {
     return new NotRestorableError(`the backup of cluster ${this.#request.history.id} ${problem}`);
   }
 }

@@ -59,7 +59,7 @@ test("a restore to a time has no later entries, and needs all earlier ones", asy
     await expect(archive.restore({ time })).rejects.toMatchObject(REFUSED);
 });
 
-test("a time during an outage of the target is refused, with the revisions of the outage", async () => {
+test("a time during an outage of the target is rejected, with the revisions of the outage", async () => {
   const archive = await TestArchive.create();
   await archive.snapshot(3);
   await archive.log(4, 4, { time: 60_000 });
@@ -87,7 +87,7 @@ test("a snapshot is not the newest state if a later object ends at its index wit
   await expect(archive.restore()).rejects.toMatchObject(REFUSED);
 });
 
-test("a restore is refused if the entries do not lead to the hash or the revision in their name", async () => {
+test("a restore is rejected if the entries do not lead to the hash or the revision in their name", async () => {
   const archive = await TestArchive.create();
   await archive.snapshot(3);
   const foreign = await archive.log(4, 8, { hash: 1 });
@@ -98,7 +98,7 @@ test("a restore is refused if the entries do not lead to the hash or the revisio
   await expect(archive.restore()).rejects.toThrow("not to the revision in its name");
 });
 
-test("a restore finds entries that were merged after its list, and is refused if they were lost", async () => {
+test("a restore finds entries that were merged after its list, and is rejected if they were lost", async () => {
   const archive = await TestArchive.create();
   await archive.snapshot(3);
   const part = await archive.log(4, 8);
@@ -123,7 +123,7 @@ test("if a copy of the cluster wrote the newest snapshot, the restore uses an ol
   });
 });
 
-test("if the newest snapshot is damaged, an older one and its entries give the same state", async () => {
+test("if the newest snapshot is corrupted, an older one and its entries give the same state", async () => {
   const archive = await TestArchive.create();
   await archive.snapshot(3);
   await archive.log(4, 12);

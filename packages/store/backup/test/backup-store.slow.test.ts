@@ -236,7 +236,7 @@ test.each([
   "s3://key:secret@bucket/path",
   "s3://bucket/path?endpoint=host:80",
   "s3://bucket/path?regoin=eu",
-])("the target %j is refused", (target) => {
+])("the target %j is rejected", (target) => {
   expect(() => openBackupStore(target)).toThrow(
     expect.objectContaining({ code: "BACKUP_TARGET_UNUSABLE" }),
   );
@@ -251,7 +251,7 @@ test("a file in the place of the directory is reported with its path", async () 
   await expect(store.list("")).rejects.toThrow(file);
 });
 
-test("a directory that was a mount point is refused while nothing is mounted there", async () => {
+test("a directory that was a mount point is rejected while nothing is mounted there", async () => {
   const use = { recorded: () => ({ isMountPoint: true }), record: async () => undefined };
   const store = openBackupStore(pathToFileURL(await madeDirectory()).href, use);
 

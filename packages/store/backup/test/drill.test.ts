@@ -90,7 +90,9 @@ test("a drill finds an object that has lost whole blocks, even before the newest
   await archive.snapshot(9);
   await archive.log(6, 8, objectFor("log", 6, 9));
 
-  await expect(checkObjects(await archive.history(), archive.store)).rejects.toThrow("is damaged");
+  await expect(checkObjects(await archive.history(), archive.store)).rejects.toThrow(
+    "is corrupted",
+  );
 });
 
 test(

@@ -28,13 +28,13 @@ test("a snapshot of etcd keeps its revisions", async () => {
 
 test.each([
   ["without its hash", ETCD_SNAPSHOT.subarray(0, -32), /etcd.db: it does not end with a hash/],
-  ["without its last page", ETCD_SNAPSHOT.subarray(0, -4096), /its hash is wrong/],
+  ["without its last page", ETCD_SNAPSHOT.subarray(0, -4096), /hash mismatch/],
   [
     "with one wrong bit",
     ETCD_SNAPSHOT.map((byte, at) => byte ^ Number(at === 9000)),
-    /hash is wrong/,
+    /hash mismatch/,
   ],
-])("a snapshot of etcd %s is refused", async (_how, content, why) => {
+])("a snapshot of etcd %s is rejected", async (_how, content, why) => {
   const message = expect.stringMatching(why);
 
   expect(await read(content)).toMatchObject({ code: "SNAPSHOT_DAMAGED", message });

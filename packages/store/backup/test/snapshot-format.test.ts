@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import { buffer } from "node:stream/consumers";
 import { expect, test } from "vitest";
 import { encodeBlock } from "../src/archive/archive-blocks.ts";
-import { damageMarkOf, nameOf } from "../src/archive/archive-objects.ts";
+import { corruptionMarkOf, nameOf } from "../src/archive/archive-objects.ts";
 import { writeRecord } from "../src/archive/archive-records.ts";
 import type { Origin } from "../src/archive/history.ts";
 import { writeSettings } from "../src/archive/keyspace-archive.ts";
@@ -45,7 +45,7 @@ test("the objects of a backup never change", async () => {
   await archive.log(5, 5);
   await writeRecord(store, nameOf(objectFor("hashes", 1, 4)), { stateHash });
   await writeRecord(store, nameOf(objectFor("drills", 1, 4)), { revision: revisionAt(4) });
-  await writeRecord(store, damageMarkOf(objectFor("recent", 2, 2)), {});
+  await writeRecord(store, corruptionMarkOf(objectFor("recent", 2, 2)), {});
   await writeSettings(keyspaceStore(store, "shop"), "def", SETTINGS);
 
   const lines = (await store.list("")).map(

@@ -84,9 +84,9 @@ export class ClusterMembership {
         if (left !== undefined) throw stillCopying(left.name, timeoutMs);
         await admin.change({ kind: "remove", id: own.id }, CALL);
       }, signal);
-    } catch (failure) {
+    } catch (error) {
       if (isDrained) await keyspaces.drain(name, { undo: true }).catch(() => undefined);
-      throw failure;
+      throw error;
     }
   }
 
@@ -104,15 +104,12 @@ export class ClusterMembership {
         const result = await attempt();
         this.waitsFor = undefined;
         return result;
-      } catch (failure) {
-        if (
-          !(failure instanceof RequestError) ||
-          !(failure.retryable || failure.outcome === "unknown")
-        )
-          throw failure;
-        this.waitsFor = failure.message;
+      } catch (error) {
+        if (!(error instanceof RequestError) || !(error.retryable || error.outcome === "unknown"))
+          throw error;
+        this.waitsFor = error.message;
         await within(new SystemClock(), RETRY_MS, undefined, signal);
-        if (signal.aborted) throw failure;
+        if (signal.aborted) throw error;
       }
     }
   }

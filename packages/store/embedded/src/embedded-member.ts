@@ -7,7 +7,7 @@ export interface MemberEvents {
   /** The role, the leader or the reason for not serving has changed. */
   status: [status: NodeStatus];
   /**
-   * The member has stopped for good, for example after a disk error. Without a listener, the
+   * The member has stopped permanently, for example after a disk error. Without a listener, the
    * process gets a warning.
    */
   failure: [failure: RequestError];
@@ -24,7 +24,7 @@ export interface EmbeddedMember extends EventEmitter<MemberEvents> {
    * `root`.
    *
    * @param options `timeoutMs` is 60000 by default
-   * @throws RequestError with the leader's refusal, if the cluster needs this member
+   * @throws RequestError with the leader's rejection, if the cluster needs this member
    */
   leave(options?: { readonly timeoutMs?: number }): Promise<void>;
   /**

@@ -90,7 +90,7 @@ export interface MemberOptions {
  */
 export type OpenOptions = MemberOptions & Omit<ClientOptions, "timeoutMs"> & AccessOptions;
 
-const NAME = rule("text that is not empty", (value) => typeof value === "string" && value !== "");
+const NAME = rule("a non-empty string", (value) => typeof value === "string" && value !== "");
 const LONE_SETTINGS = ["cluster", "limits", "compaction", "clients", "backup"];
 const LEVELS = ["error", "warn", "info", "debug"];
 const CHECKED_BY_CONNECT = rule("anything", () => true);
@@ -137,7 +137,7 @@ export function clientOptionsOf(options: OpenOptions): ClientOptions & AccessOpt
 
 /** @throws RequestError `INVALID_ARGUMENT` */
 export function checkOpenOptions(options: OpenOptions): void {
-  checkFields("the options of open", options, FIELDS);
+  checkFields("the open options", options, FIELDS);
   const { config, node, listen, join, restoreFrom } = options;
   if (typeof config !== "string" && config?.nodes === undefined) return checkLoneOptions(options);
   const where = typeof config === "string" ? config : "config.nodes";

@@ -23,7 +23,7 @@ import type { NodePlan } from "./messages.ts";
 /**
  * Fills the empty directory of a store's only member from a file or a continuous backup.
  *
- * @throws DirectoryNotEmptyError, SnapshotFileDamagedError, TooLittleMemoryError
+ * @throws DirectoryNotEmptyError, SnapshotFileCorruptError, TooLittleMemoryError
  */
 export async function restoreDirectory(
   node: NodePlan,

@@ -69,9 +69,9 @@ export async function runMember(plan: MemberPlan, port: MessagePort): Promise<vo
       if (problem !== undefined) throw new Error(`the member has stopped: ${problem}`);
     });
     post({ kind: "stopped" });
-  } catch (failure) {
-    const code = codeOf(failure) || "NODE_FAILED";
-    post({ kind: "stopped", failure: { code, message: messageOf(failure) } });
+  } catch (error) {
+    const code = codeOf(error) || "NODE_FAILED";
+    post({ kind: "stopped", failure: { code, message: messageOf(error) } });
   }
 }
 
@@ -92,11 +92,11 @@ async function startWhenFree(
         await (await import("@holdfast/storage/directory")).checkIsFree(
           directoryOf(node) as string,
         );
-      run.waitsFor("it opens its files");
+      run.waitsFor("it is opening its files");
       return await startNode(node, run);
-    } catch (failure) {
-      if (!waitForDirectory || codeOf(failure) !== "DIRECTORY_IN_USE") throw failure;
-      run.waitsFor(messageOf(failure));
+    } catch (error) {
+      if (!waitForDirectory || codeOf(error) !== "DIRECTORY_IN_USE") throw error;
+      run.waitsFor(messageOf(error));
       await pause(POLL_MS, run);
     }
   }
@@ -110,7 +110,7 @@ async function becomeReady(node: Node, isLone: boolean, run: Run): Promise<void>
     run.waitsFor(reason);
     await pause(pauseMs, run);
   }
-  run.waitsFor("it deletes the keys that have expired");
+  run.waitsFor("it is deleting expired keys");
   const { replica, lease } = node.services;
   const context = { timeoutMs: REVOKE_MS, requireLeader: false, identity: OWNER };
   // Their holder had this directory, so it has ended. If a revocation fails, the lease expires.

@@ -84,16 +84,16 @@ export class RunningMember extends EventEmitter<MemberEvents> implements Embedde
   }
 
   async leave(options: { readonly timeoutMs?: number } = {}): Promise<void> {
-    checkFields("the options of leave", options, { timeoutMs: CLIENT_FIELDS.timeoutMs });
+    checkFields("the leave options", options, { timeoutMs: CLIENT_FIELDS.timeoutMs });
     if (this.#membership === undefined)
       throw invalidArgument("the only member of a store cannot leave it: call close");
     this.#leaving ??= this.#membership.leave(options.timeoutMs ?? LEAVE_MS);
     try {
       await this.#leaving;
-    } catch (failure) {
+    } catch (error) {
       this.#leaving = undefined;
       if (this.status.role === "stopped") this.#reportFailure();
-      throw failure;
+      throw error;
     }
     await this.stop();
     this.failure = undefined;
@@ -103,7 +103,7 @@ export class RunningMember extends EventEmitter<MemberEvents> implements Embedde
     if (this.#port instanceof Worker)
       throw invalidArgument("advanceTime needs a store in memory: open it without data");
     if (!Number.isSafeInteger(ms) || ms < 0)
-      throw invalidArgument("advanceTime needs a whole number of ms, at least 0");
+      throw invalidArgument("advanceTime needs an integer of ms, at least 0");
     await this.transports.call("advanceTime", ms);
   }
 
@@ -146,7 +146,7 @@ export class RunningMember extends EventEmitter<MemberEvents> implements Embedde
   }
 
   #reportEnd(): void {
-    if (!this.#isStopping) this.failure ??= failed("NODE_FAILED", "the member's thread has ended");
+    if (!this.#isStopping) this.failure ??= failed("NODE_FAILED", "the member's thread has exited");
     const { failure } = this;
     const reason = failure ?? failed("CLOSED", "the store was closed");
     this.transports.fail(reason);

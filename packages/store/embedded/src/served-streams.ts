@@ -65,8 +65,8 @@ export class ServedStreams {
           id,
           serveCall((signal) => this.#calls[start.name](start.argument as never, signal), client),
         );
-    } catch (failure) {
-      client.end(messageOf(failure));
+    } catch (error) {
+      client.end(messageOf(error));
     }
   }
 }
@@ -144,8 +144,8 @@ function serveWatch(
 ): ServedStream {
   const sink = {
     outboxBytes: 0,
-    send: (answer: WatchAnswer) => {
-      const reply = replyOf(answer);
+    send: (response: WatchAnswer) => {
+      const reply = replyOf(response);
       if (reply.kind === "changed") sink.outboxBytes += reply.bytes;
       client.reply(reply);
     },
@@ -165,22 +165,22 @@ function serveWatch(
   };
 }
 
-function replyOf(answer: WatchAnswer): WatchReply {
-  switch (answer.kind) {
+function replyOf(response: WatchAnswer): WatchReply {
+  switch (response.kind) {
     case "created":
     case "progress":
-      return { kind: answer.kind, revision: answer.revision };
+      return { kind: response.kind, revision: response.revision };
     case "compacted":
-      return { kind: "compacted", revision: answer.compactRevision };
+      return { kind: "compacted", revision: response.compactRevision };
     case "refused":
-      return { kind: "refused", reason: answer.reason };
+      return { kind: "refused", reason: response.reason };
     case "full":
-      return { kind: "overloaded", reason: answer.reason };
+      return { kind: "overloaded", reason: response.reason };
     case "not-permitted":
     case "canceled":
-      return { kind: "refused", reason: answer.refusal?.message ?? "the node ended the watch" };
+      return { kind: "refused", reason: response.refusal?.message ?? "the node ended the watch" };
     case "events": {
-      const { events, revision, isPart } = answer;
+      const { events, revision, isPart } = response;
       const bytes = events.reduce((sum, { event, previous }) => sum + weightOf(event, previous), 0);
       const changes = events.map(({ event, previous }) => ({
         kind: event.kind,

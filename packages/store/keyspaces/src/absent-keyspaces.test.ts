@@ -48,7 +48,7 @@ test("forget and a new binding release a user", () => {
   expect(after(SHOP, DROP, restore(2, "blog", SETTINGS)).absent).toBeUndefined();
 });
 
-test("a drop is refused if the catalogue cannot keep the bound users", () => {
+test("a drop is rejected if the catalogue cannot keep the bound users", () => {
   const absent = Array(ABSENT_MAX).fill({ name: "old", replicas: 3, reason: "not-restored" });
 
   expect(() => changeCatalogue(SHOP, DROP, NODES, FIRST_LEVEL)).toThrow("finish the upgrade");
@@ -69,7 +69,7 @@ test("a restored keyspace takes the place of one unnamed keyspace", () => {
   expect(after({ ...NO_CATALOGUE, absent }, restore(1, "shop")).absent).toEqual([absent[0]]);
 });
 
-test("a replacement is refused while an unreachable member may have a replica", () => {
+test("a replacement is rejected while an unreachable member may have a replica", () => {
   const nodes = NODES.map((node) => ({ ...node, missingMs: 1 }));
   const request = { ...restore(2, "shop"), replaces: DROP.id };
 

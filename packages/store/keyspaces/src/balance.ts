@@ -40,7 +40,7 @@ export function balanceReplicas(
     .filter(({ zones, gap }) => zones > 0 || (zones === 0 && gap > 1))
     .sort((a, b) => b.zones - a.zones || b.gap - a.gap);
   return (
-    best && { ...best, why: best.zones > 0 ? "to use a better zone" : "to even out the replicas" }
+    best && { ...best, why: best.zones > 0 ? "to improve zone spread" : "to rebalance replicas" }
   );
 }
 
@@ -70,7 +70,7 @@ export function balanceLeaders(
       return { keyspace, from, to: preferred[0].name, why };
     }
     for (const { name: to } of keyspace.leaderZone === undefined ? voters : preferred) {
-      possible.push({ keyspace, from, to, why: "to even out the leaders" });
+      possible.push({ keyspace, from, to, why: "to rebalance leaders" });
     }
   }
   return emptiestFirst

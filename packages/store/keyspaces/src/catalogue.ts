@@ -178,7 +178,7 @@ export function firstMembership({
   );
 }
 
-/** A request about keyspaces was refused. Nothing has changed. */
+/** A request about keyspaces was rejected. Nothing has changed. */
 export class KeyspaceError extends HoldfastError {
   readonly code:
     | "KEYSPACE_NOT_FOUND"

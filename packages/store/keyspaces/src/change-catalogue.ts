@@ -114,7 +114,7 @@ export function checkSettings(settings: Partial<KeyspaceSettings>): void {
   const counts = { quota: quotaBytes, "rate limit": requestsPerSecond };
   for (const [what, value] of Object.entries(counts)) {
     if (!z.validate(COUNT, value))
-      throw invalid(`the ${what} must be a whole number from 0 on, not ${value}`);
+      throw invalid(`the ${what} must be a non-negative integer, not ${value}`);
   }
   if (users.includes("")) throw invalid("the name of a bound user must not be empty");
   if (users.includes("root"))
@@ -202,7 +202,7 @@ function withoutLost(
   if (unknown !== undefined) {
     throw new KeyspaceError(
       "KEYSPACE_EXISTS",
-      `${unknown.name} is unreachable, and may have a replica of "${lost.name}": start it. Only if its disk is lost for good, run holdfast cluster recover --lost ${unknown.name}`,
+      `${unknown.name} is unreachable, and may have a replica of "${lost.name}": start it. Only if its disk is lost permanently, run holdfast cluster recover --lost ${unknown.name}`,
     );
   }
   return {
@@ -222,7 +222,7 @@ function create(
     const replace = restored ? ". If it has lost all its replicas, add --replace instead" : "";
     throw new KeyspaceError(
       "KEYSPACE_EXISTS",
-      `there is a keyspace "${name}" already: choose another name${replace}`,
+      `keyspace "${name}" already exists: choose another name${replace}`,
     );
   }
   const former = catalogue.absent?.find((each) => each.name === name);
@@ -237,7 +237,7 @@ function create(
   }
   if (restored !== undefined && !placement.includes(restored.name)) {
     throw invalid(
-      `node ${restored.name} takes no further replica: restore through ${placement[0]}`,
+      `node ${restored.name} accepts no more replicas: restore through ${placement[0]}`,
     );
   }
   const placed = {

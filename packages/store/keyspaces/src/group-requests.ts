@@ -42,7 +42,7 @@ export const CHANGE_GROUP: PeerRequest<GroupRequest, MemberId> = {
 };
 
 /**
- * Carries out a change on the leader of a keyspace, unless the membership has changed since the
+ * Executes a change on the leader of a keyspace, unless the membership has changed since the
  * controller saw it.
  */
 export function changeGroup(
@@ -51,7 +51,7 @@ export function changeGroup(
 ): Promise<MemberId> {
   const { role, membershipIndex } = replica.status();
   if (role !== "leader" || membershipIndex !== basedOn) {
-    throw new NoLeaderError("the leader or the membership of the keyspace has changed");
+    throw new NoLeaderError("the keyspace's leader or membership has changed");
   }
   // With a deadline in the past, the leader tries once. A second attempt would use another
   // membership.
@@ -82,6 +82,7 @@ export const LIST_STORES: PeerRequest<ClusterId, readonly StoreId[]> = {
 export async function listStores(replica: Replica, deadline: Millis): Promise<readonly StoreId[]> {
   await replica.barrier({ deadline });
   const status = replica.status();
-  if (isChanging(status)) throw new NoLeaderError("the membership of the keyspace is changing");
+  if (isChanging(status))
+    throw new NoLeaderError("a membership change is in progress in the keyspace");
   return status.membership.profiles.map(({ storeId }) => storeId);
 }

@@ -50,7 +50,7 @@ export function pathOf({ keyspace, storeId, state }: Store): string {
  * generation           the last recovery or restore, in the same form (decision 73)
  * superseded           the generation that has replaced this node, in the same form
  * forced               the last start had `--force-new-cluster`, in the same form (decision 82)
- * left-out-KEYSPACE    a recovery has left out the damaged store of a keyspace or of `default`
+ * left-out-KEYSPACE    a recovery has left out the corrupted store of a keyspace or of `default`
  * KEYSPACE-STORE/      a store, with wal/ and state.N/ as in the node's own directory
  * KEYSPACE-STORE/new/  exists until the store is a member. Without it, an empty log means lost data
  * ```
@@ -80,9 +80,9 @@ export class KeyspaceFiles {
     try {
       await (fill?.(path) ?? this.#files.makeDirectory(`${path}/${NEW}`));
       await this.#files.syncDirectory(path);
-    } catch (failure) {
+    } catch (error) {
       await this.remove(temporary);
-      throw failure;
+      throw error;
     }
     await this.setState(temporary, store.state);
   }
@@ -116,7 +116,7 @@ export class KeyspaceFiles {
   }
 
   /**
-   * Returns `undefined` if the file is missing or damaged. The system group then supplies the
+   * Returns `undefined` if the file is missing or corrupted. The system group then supplies the
    * catalogue.
    */
   async readCatalogue(): Promise<Catalogue | undefined> {
@@ -127,7 +127,7 @@ export class KeyspaceFiles {
     return this.write("catalogue", encodeCatalogue(catalogue));
   }
 
-  /** Returns `undefined` if the file is missing, and no text if it is damaged. */
+  /** Returns `undefined` if the file is missing, and no text if it is corrupted. */
   async read(name: RecordName): Promise<string | undefined> {
     if (!(await this.#files.list(ROOT)).includes(name)) return undefined;
     const file = await this.#files.open(`${ROOT}/${name}`, { create: false, durableWrites: false });

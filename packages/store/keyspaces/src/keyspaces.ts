@@ -31,12 +31,12 @@ import {
   checkName,
   checkSettings,
 } from "./change-catalogue.ts";
-import { Controller } from "./controller.ts";
 import { KeyspaceFiles } from "./keyspace-files.ts";
 import type { KeyspaceHost } from "./keyspace-host.ts";
 import { type KeyspaceState, keyspaceState } from "./keyspace-state.ts";
 import { COMMIT_CHECK_MS, type KnownCatalogue } from "./known-catalogue.ts";
 import type { NodeLinks } from "./node-links.ts";
+import { PlacementController } from "./placement-controller.ts";
 import { QuorumEvents } from "./quorum-events.ts";
 import type { SystemGroup } from "./system-group.ts";
 
@@ -64,7 +64,7 @@ export class Keyspaces {
   readonly #host: KeyspaceHost;
   readonly #catalogue: KnownCatalogue;
   readonly #links: NodeLinks;
-  readonly #controller: Controller;
+  readonly #controller: PlacementController;
   readonly #quorumEvents: QuorumEvents;
   readonly #listeners: (() => void)[] = [];
   readonly #restoreListeners: ((id: ClusterId) => void)[] = [];
@@ -80,7 +80,7 @@ export class Keyspaces {
     this.#host = host;
     this.#catalogue = catalogue;
     this.#links = links;
-    this.#controller = new Controller(system, catalogue, links, host);
+    this.#controller = new PlacementController(system, catalogue, links, host);
     this.#quorumEvents = new QuorumEvents(host);
     catalogue.onChange(() => this.#changed());
     links.onChange(() => this.#changed());
@@ -209,12 +209,12 @@ export class Keyspaces {
   }
 
   /** Returns why a node must stay in the cluster; `undefined` if it may leave. */
-  refusalToRemove(node: string): string | undefined {
+  rejectionToRemove(node: string): string | undefined {
     const { membership, generation } = this.#system;
     const isLost = membership.profiles.some((one) => one.name === node && generation.isLost(one));
     const { diskNeededBy } = this.safety().of(node);
     if (isLost || diskNeededBy.length === 0) return undefined;
-    return `without ${node}, these keyspaces have no quorum: ${diskNeededBy.join(", ")}. Start their other nodes, or drain ${node}. If nodes are lost for good, run holdfast cluster recover`;
+    return `without ${node}, these keyspaces have no quorum: ${diskNeededBy.join(", ")}. Start their other nodes, or drain ${node}. If nodes are lost permanently, run holdfast cluster recover`;
   }
 
   /** Calls `listener` when a restore on this node may have left a store on its disk. */
@@ -235,7 +235,7 @@ export class Keyspaces {
     await this.#system.replica.barrier(call);
     while (!this.#catalogue.follow()) {
       if (!(await this.#pause(call)))
-        throw new NoLeaderError("the last change of the catalogue is not committed");
+        throw new NoLeaderError("the last catalog change is not committed");
     }
   }
 
@@ -290,10 +290,10 @@ export class Keyspaces {
       });
       call = { deadline: clock.now() + timeoutMs, ...(signal && { signal }) };
       await this.#change(request, call);
-    } catch (failure) {
-      if (call && failure instanceof HoldfastError && failure.outcome === "not-applied")
+    } catch (error) {
+      if (call && error instanceof HoldfastError && error.outcome === "not-applied")
         await files.remove(store);
-      throw failure;
+      throw error;
     } finally {
       // After a failure, the node deletes what is left as soon as it is certain that the keyspace
       // does not exist.
@@ -383,7 +383,7 @@ export class Keyspaces {
     return { kind: "create", id: randomWireId(this.#host.random) as ClusterId, settings, level };
   }
 
-  /** Throws the refusal that the leader would probably send. */
+  /** Throws the rejection that the leader would probably send. */
   #tryOut(request: Creation): void {
     const nodes = this.nodes().map((node) => {
       const missingMs = node.isConnected ? undefined : 0;
@@ -406,16 +406,16 @@ export class Keyspaces {
     );
   }
 
-  /** Repeats a request until the leader of the system group carries it out or refuses it. */
+  /** Repeats a request until the leader of the system group carries it out or rejects it. */
   async #change(request: CatalogueRequest, call: ReplicaCall): Promise<void> {
     let unknown: HoldfastError | undefined;
     for (;;) {
       try {
         return await this.#catalogue.change(request, call);
-      } catch (failure) {
-        if (!(failure instanceof HoldfastError)) throw failure;
-        if (failure.outcome === "unknown") unknown = failure;
-        if (!mayRepeat(request, failure) || !(await this.#pause(call))) throw unknown ?? failure;
+      } catch (error) {
+        if (!(error instanceof HoldfastError)) throw error;
+        if (error.outcome === "unknown") unknown = error;
+        if (!mayRepeat(request, error) || !(await this.#pause(call))) throw unknown ?? error;
       }
     }
   }
@@ -431,7 +431,7 @@ export class Keyspaces {
       if (!keyspace.isRestoring && this.#links.group(id).leader !== undefined) return keyspace;
     } while (await this.#pause(call));
     throw new RequestTimedOutError(
-      `the keyspace "${name}" exists, but does not serve yet: see holdfast keyspace describe ${name}`,
+      `the keyspace "${name}" exists, but is not serving yet: see holdfast keyspace describe ${name}`,
       "unknown",
     );
   }

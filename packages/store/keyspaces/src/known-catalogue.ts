@@ -92,10 +92,10 @@ export class KnownCatalogue {
     try {
       await this.#files.writeCatalogue(this.current);
       return undefined;
-    } catch (failure) {
+    } catch (error) {
       this.#host.logger.warn(
-        { why: messageOf(failure) },
-        "the node could not save the catalogue of keyspaces, and tries again",
+        { why: messageOf(error) },
+        "failed to save the keyspace catalog; retrying",
       );
       return RETRY_MS;
     }

@@ -113,7 +113,7 @@ export class NodeLinks {
   }
 
   /**
-   * A cluster version that the system group has committed. Its connections refuse older builds
+   * A cluster version that the system group has committed. Its connections reject older builds
    * (decision 20).
    */
   get committedVersion(): FeatureLevel {

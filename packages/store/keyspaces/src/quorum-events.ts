@@ -29,7 +29,7 @@ export class QuorumEvents {
       const failures = before.get(name) ?? 0;
       if (safety.withoutQuorum.length === 0) {
         if (failures > 1)
-          logger.info({ event: "keyspace" }, `keyspace ${name} has its quorum again`);
+          logger.info({ event: "keyspace" }, `keyspace ${name} regained its quorum`);
         continue;
       }
       this.#failures.set(name, failures + 1);

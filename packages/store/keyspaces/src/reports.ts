@@ -52,7 +52,7 @@ export interface MemberReport {
   readonly revision: number;
   readonly stateBytes: number;
   readonly alarms: readonly string[];
-  /** Set while its disk is too full to take over the leadership. New in version 0.4.0. */
+  /** Set while its disk is too full to take over leadership. New in version 0.4.0. */
   readonly isDiskLow?: boolean | undefined;
 }
 

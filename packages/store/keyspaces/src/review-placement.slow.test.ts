@@ -128,7 +128,7 @@ class Model {
 
   step(): boolean {
     const { moves } = this.review();
-    for (const move of moves) this.#carryOut(move);
+    for (const move of moves) this.#executeEffects(move);
     return moves.length > 0;
   }
 
@@ -144,7 +144,7 @@ class Model {
     }
   }
 
-  #carryOut(move: Move): void {
+  #executeEffects(move: Move): void {
     if ("placed" in move) {
       this.catalogue = withKeyspace(this.catalogue, move.placed);
       return;
@@ -279,7 +279,7 @@ test.each<Partial<NodeView>>([
   expect(model.replicaCounts).toEqual([0, 1, 1, 0, 1, 0]);
 });
 
-test("an impossible drain and the 33rd replica are refused", () => {
+test("an impossible drain and the 33rd replica are rejected", () => {
   expect(() => new Model("abc", 31).drain("n1")).toThrow("without n1 only 2 can take a replica");
   expect(() => new Model("abc", 32)).toThrow("at most 32 replicas");
 });

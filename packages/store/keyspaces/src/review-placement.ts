@@ -88,8 +88,7 @@ class Review {
 
   run(): PlacementReview {
     const reason = whyStopped(this.#view);
-    if (reason !== undefined)
-      this.#decisions.push(`no replica or leader of a keyspace moves: ${reason}`);
+    if (reason !== undefined) this.#decisions.push(`rebalancing is suspended: ${reason}`);
     for (const [keyspace, group] of this.#groups) {
       if (this.#create(keyspace, group) || this.#assign(keyspace, group, reason !== undefined))
         continue;
@@ -123,7 +122,7 @@ class Review {
     ) {
       const node = arriving(keyspace, group).find((name) => this.#node(name));
       if (node === undefined) return false;
-      this.#ask(keyspace, { kind: "add", node }, `${node} receives the restored data`);
+      this.#ask(keyspace, { kind: "add", node }, `${node} is receiving the restored data`);
     } else return false;
     return true;
   }
@@ -166,7 +165,7 @@ class Review {
       return this.#ask(
         keyspace,
         { kind: "remove-learner", member: abandoned.id },
-        `the learner on ${abandoned.node} leaves`,
+        `the learner on ${abandoned.node} is leaving`,
       );
     }
     // While a replica arrives, only that one may get another node.
@@ -177,7 +176,7 @@ class Review {
       const why = this.#whyLeave(keyspace, node, group);
       if (why !== undefined && this.#replace(keyspace, { node, why }, group)) return;
     }
-    if (leader === undefined) this.#note(keyspace, "its nodes create their stores");
+    if (leader === undefined) this.#note(keyspace, "its nodes are creating their stores");
     else this.#followCatalogue(keyspace, group);
   }
 
@@ -210,7 +209,7 @@ class Review {
   ): boolean {
     const { nodes } = this.#view;
     const staying = keyspace.nodes.filter((name) => name !== node);
-    const isUnderWay = arriving(keyspace, group).length > 0;
+    const isInProgress = arriving(keyspace, group).length > 0;
     // If the target of a move fails, the replica that was to leave stays, and the next review
     // decides again.
     const target =
@@ -218,7 +217,7 @@ class Review {
       candidates(this.#catalogue, keyspace, staying, nodes).find(
         ({ name, isStable }) => isStable && name !== node,
       )?.name;
-    if (target === undefined || (!isUnderWay && this.#moving >= MOVES_MAX)) {
+    if (target === undefined || (!isInProgress && this.#moving >= MOVES_MAX)) {
       const but =
         target === undefined
           ? "no other node is ready for the replica"
@@ -226,7 +225,7 @@ class Review {
       this.#note(keyspace, `${why}, but ${but}`);
       return false;
     }
-    if (!isUnderWay) this.#moving++;
+    if (!isInProgress) this.#moving++;
     this.#place(
       { ...keyspace, nodes: [...staying, target] },
       `${target} replaces ${node}, because ${why}`,
@@ -266,7 +265,7 @@ class Review {
       return this.#ask(
         keyspace,
         { kind: "transfer", member: successor.id },
-        `the leadership moves to ${successor.node}, because ${leaving?.node} leaves`,
+        `transferring leadership to ${successor.node}, because ${leaving?.node} is leaving`,
       );
     }
     if (leaving !== undefined && this.#awaitsWrites(keyspace, leaving.node, group)) return;
@@ -333,7 +332,7 @@ class Review {
       this.#ask(
         keyspace,
         { kind: "transfer", member },
-        `the leadership moves from ${from} to ${to}, ${why}`,
+        `transferring leadership from ${from} to ${to}, ${why}`,
       );
   }
 

@@ -200,7 +200,7 @@ export class SystemGroup {
     const isConfirmed = isOfGeneration
       ? await this.replica.events.identityRequested(caller)
       : caller.clusterId !== clusterId && hasHadQuorum;
-    // Another damaged node must not count on the entries of this one.
+    // Another corrupted node must not count on the entries of this one.
     if (this.#hasFailed) throw new ReplicaStoppedError("the replica has failed", "not-applied");
     return isConfirmed;
   }

@@ -1,5 +1,5 @@
 import {
-  damageIn,
+  corruptionIn,
   FIRST_GROUP,
   HoldfastError,
   type LogIndex,
@@ -14,7 +14,7 @@ import { finishRebuild } from "./finish-rebuild.ts";
 import { HostedKeyspace } from "./hosted-keyspace.ts";
 import type { LocalReplicas } from "./local-replicas.ts";
 import type { NamedKeyspaces } from "./named-keyspaces.ts";
-import type { NodeParts } from "./node-parts.ts";
+import type { NodeDeps } from "./node-parts.ts";
 import type { OpenReplica } from "./open-replica.ts";
 import { askOtherMembers } from "./other-members.ts";
 
@@ -32,7 +32,7 @@ class AddedAgainError extends HoldfastError {
   readonly outcome = "not-applied";
 }
 
-interface DefaultKeyspaceParts {
+interface DefaultKeyspaceDeps {
   readonly system: SystemGroup;
   readonly catalogue: KnownCatalogue;
   readonly keyspaces: Keyspaces;
@@ -44,7 +44,7 @@ interface DefaultKeyspaceParts {
  * The store of `default` on this node, which also makes the node a member (decisions 21 and 71).
  */
 export class DefaultKeyspace extends HostedKeyspace {
-  /** Why a damaged store is not replaced yet. */
+  /** Why a corrupted store is not replaced yet. */
   waitReason: string | undefined;
   /** The failure after which the node cannot continue. */
   fatal: { readonly cause: unknown } | undefined;
@@ -53,7 +53,7 @@ export class DefaultKeyspace extends HostedKeyspace {
   readonly #keyspaces: Keyspaces;
   readonly #replicas: LocalReplicas;
   readonly #named: NamedKeyspaces;
-  readonly #parts: NodeParts;
+  readonly #parts: NodeDeps;
   readonly #listeners: (() => void)[] = [];
   /** The last entry that the current store has known to be committed. */
   #committed: LogIndex = 0;
@@ -62,8 +62,8 @@ export class DefaultKeyspace extends HostedKeyspace {
   #admissibleSince: Millis | undefined;
 
   constructor(
-    { system, catalogue, keyspaces, replicas, named }: DefaultKeyspaceParts,
-    parts: NodeParts,
+    { system, catalogue, keyspaces, replicas, named }: DefaultKeyspaceDeps,
+    parts: NodeDeps,
   ) {
     super("default", parts.clock, parts);
     this.#system = system;
@@ -90,11 +90,11 @@ export class DefaultKeyspace extends HostedKeyspace {
     const { storage, joining, clock, random } = this.#parts;
     try {
       this.open = await this.#openIn(storage);
-    } catch (failure) {
-      if (joining.forceNewCluster || this.#isFatal(failure)) throw failure;
-      // Clients and operators need an answer. A replica that never starts gives them the reason.
+    } catch (error) {
+      if (joining.forceNewCluster || this.#isFatal(error)) throw error;
+      // Clients and operators need a response. A replica that never starts gives them the reason.
       this.open = await this.#openIn(memoryStorage(clock, random));
-      this.fail(failure);
+      this.fail(error);
     }
   }
 
@@ -117,23 +117,23 @@ export class DefaultKeyspace extends HostedKeyspace {
   protected async setAside(cause: unknown): Promise<boolean> {
     const { storage, logger } = this.#parts;
     const obstacle = await this.#askOthers();
-    const damage = damageIn(cause);
-    if (damage === undefined) {
+    const corruption = corruptionIn(cause);
+    if (corruption === undefined) {
       // The last copy stays. The other members know of it now.
       if (this.#named.isEmpty) this.#end(cause);
       return false;
     }
-    const why = damage.message;
+    const why = corruption.message;
     this.#waitFor(obstacle, why);
     if (obstacle !== undefined || this.isStopped) return false;
     try {
-      const isIntact = damage instanceof StateDivergedError || (await this.isLeftOut());
+      const isIntact = corruption instanceof StateDivergedError || (await this.isLeftOut());
       await storage.replaceDefault({ why, committed: this.#committed, isIntact });
       await this.#system.generation.save();
-    } catch (failure) {
-      logger.error({ event: "rebuild", why: messageOf(failure) }, "this node could not be rebuilt");
+    } catch (error) {
+      logger.error({ event: "rebuild", why: messageOf(error) }, "this node could not be rebuilt");
       // The node may no longer have the lock of its directory.
-      this.#end(failure);
+      this.#end(error);
       return false;
     }
     this.#committed = 0;
@@ -185,8 +185,8 @@ export class DefaultKeyspace extends HostedKeyspace {
           "the cluster has added this node again: it joins with a new store at its next start",
         ),
       );
-    } catch (failure) {
-      this.#end(failure);
+    } catch (error) {
+      this.#end(error);
     }
     return true;
   }
@@ -223,20 +223,20 @@ export class DefaultKeyspace extends HostedKeyspace {
             .catch((failure: unknown) =>
               logger.warn(
                 { why: messageOf(failure) },
-                "the membership could not be recorded in the identity of the store",
+                "failed to record the membership in the store identity",
               ),
             );
         },
         connect: (replica) => this.#system.attach(replica),
       });
-      open.replica.refusalToRemove = (node) => this.#keyspaces.refusalToRemove(node);
+      open.replica.rejectionToRemove = (node) => this.#keyspaces.rejectionToRemove(node);
       this.#isRebuilding = rebuild !== undefined;
       if (rebuild !== undefined && !isMember && !this.#system.isAbsent)
-        this.#system.leave(`its store was damaged (${rebuild.why}), and is being rebuilt`);
+        this.#system.leave(`its store was corrupted (${rebuild.why}), and is being rebuilt`);
       return open;
-    } catch (failure) {
+    } catch (error) {
       await disk.close().catch(() => undefined);
-      throw failure;
+      throw error;
     }
   }
 
@@ -247,7 +247,7 @@ export class DefaultKeyspace extends HostedKeyspace {
   #isFatal(cause: unknown): boolean {
     if (cause instanceof BuildTooOldError || cause instanceof LogVersionError) return true;
     if (cause instanceof LastCopyError || !this.#named.isEmpty) return false;
-    return damageIn(cause) === undefined || this.#parts.nodes.length === 1;
+    return corruptionIn(cause) === undefined || this.#parts.nodes.length === 1;
   }
 
   #end(cause: unknown): void {
@@ -271,20 +271,20 @@ export class DefaultKeyspace extends HostedKeyspace {
       );
       return `it has the last copy of committed entries that the other members have lost, and has stopped. ${SAVE_LAST_COPY}. Its directory is ${path}`;
     }
-    const damage = damageIn(cause);
-    const why = messageOf(damage ?? cause);
-    if (damage === undefined) {
+    const corruption = corruptionIn(cause);
+    const why = messageOf(corruption ?? cause);
+    if (corruption === undefined) {
       logger.error(
         { event: "failure", why },
-        "the replica of default has failed: the other keyspaces continue",
+        "the default replica has failed; other keyspaces keep serving",
       );
-      return `its replica of default has failed (${why}). The node tries to open it again`;
+      return `its default replica has failed (${why}). The node keeps trying to reopen it`;
     }
     logger.error(
-      { event: "data", code: damage.code, why },
-      "the store of this node is damaged, so the node stops serving clients from its replica of default",
+      { event: "data", code: corruption.code, why },
+      "store corruption detected; the node stops serving clients from its default replica",
     );
-    return `its store is damaged (${why}), and stays in ${path} until the other members can rebuild it. If they are lost, copy that directory: it may hold the last copy`;
+    return `its store is corrupted (${why}), and stays in ${path} until the other members can rebuild it. If they are lost, copy that directory: it may hold the last copy`;
   }
 
   #waitFor(obstacle: string | undefined, why: string): void {
@@ -295,11 +295,11 @@ export class DefaultKeyspace extends HostedKeyspace {
     const before = this.waitReason;
     this.waitReason =
       obstacle &&
-      `the store is damaged (${why}); it stays in ${path} until the other members can rebuild it: ${obstacle}. If they are lost, copy that directory: it may hold the last copy`;
+      `the store is corrupted (${why}); it stays in ${path} until the other members can rebuild it: ${obstacle}. If they are lost, copy that directory: it may hold the last copy`;
     if (obstacle === undefined || this.waitReason === before) return;
     logger.warn(
       { reason: obstacle, path },
-      "the node waits for the other members before it replaces its damaged store",
+      "waiting for the other members before replacing the corrupted store",
     );
     this.changed();
   }

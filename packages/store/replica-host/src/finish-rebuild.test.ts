@@ -5,7 +5,7 @@ import { finishRebuild } from "./finish-rebuild.ts";
 
 const SELF = 3 as MemberId;
 
-/** Whether the damaged store is removed while the new store is a learner. */
+/** Whether the corrupted store is removed while the new store is a learner. */
 function isFinished(status: { readonly committed: number; readonly isPromoted: boolean }): boolean {
   let isRemoved = false;
   const promotions = status.isPromoted ? [{ learner: SELF, replaces: undefined }] : [];
@@ -13,7 +13,7 @@ function isFinished(status: { readonly committed: number; readonly isPromoted: b
   const membership = { ...NO_MEMBERSHIP, learners: [SELF], promotions, profiles: [profile] };
   void finishRebuild(
     {
-      rebuild: { committed: 100, why: "a damaged file", isKept: false, isReady: true },
+      rebuild: { committed: 100, why: "a corrupted file", isKept: false, isReady: true },
       finishRebuild: () => {
         isRemoved = true;
         return Promise.resolve();
@@ -29,9 +29,9 @@ function isFinished(status: { readonly committed: number; readonly isPromoted: b
   return isRemoved;
 }
 
-test("a rebuilt standby removes its damaged store when it has the same committed entries", () => {
+test("a rebuilt standby removes its corrupted store when it has the same committed entries", () => {
   expect(isFinished({ committed: 100, isPromoted: false })).toBe(true);
   expect(isFinished({ committed: 99, isPromoted: false })).toBe(false);
-  // It is about to become a voter, and keeps the damaged store until then.
+  // It is about to become a voter, and keeps the corrupted store until then.
   expect(isFinished({ committed: 100, isPromoted: true })).toBe(false);
 });

@@ -10,7 +10,7 @@ const VOTING: ReadonlySet<ReplicaRole> = new Set([
 ]);
 
 /**
- * Removes the damaged store after a rebuild. The new store must be a voter in a committed
+ * Removes the corrupted store after a rebuild. The new store must be a voter in a committed
  * configuration, and so have all committed entries, or a standby that has caught up. The node keeps
  * a store that knew of more committed entries or was intact, because it may be the correct one.
  *
@@ -27,7 +27,7 @@ export async function finishRebuild(
   if (rebuild === undefined) return true;
   const { role, committed, membership, memberId } = replica.status();
   if (role === "stopped") return false;
-  // A standby never votes. It is complete when it has as many committed entries as the damaged
+  // A standby never votes. It is complete when it has as many committed entries as the corrupted
   // store.
   const isCompleteStandby =
     memberId !== undefined && isStandby(membership, memberId) && committed >= rebuild.committed;
@@ -41,7 +41,7 @@ export async function finishRebuild(
         committed,
         formerly: rebuild.committed,
       },
-      "the damaged store of this node knew of more committed entries than the cluster has: the node keeps it. " +
+      "the corrupted store of this node knew of more committed entries than the cluster has: the node keeps it. " +
         "Copy it before you do anything else with this node",
     );
     return true;
@@ -51,7 +51,7 @@ export async function finishRebuild(
       const { why, isKept } = rebuild;
       const event = "rebuild";
       if (!isKept) {
-        logger.info({ event, why }, "this node votes again, and has removed its damaged store");
+        logger.info({ event, why }, "this node votes again, and has removed its corrupted store");
       } else {
         logger.warn(
           { event, why, path: `${path}/damaged` },
@@ -62,7 +62,7 @@ export async function finishRebuild(
     (failure: unknown) =>
       logger.warn(
         { why: messageOf(failure) },
-        "the damaged store could not be removed; the next start tries again",
+        "failed to remove the corrupted store; will retry at the next start",
       ),
   );
   return true;

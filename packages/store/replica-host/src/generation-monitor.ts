@@ -17,7 +17,7 @@ import {
   otherAddressesOf,
   type PeerIdentity,
 } from "@holdfast/replica";
-import type { NodeParts } from "./node-parts.ts";
+import type { NodeDeps } from "./node-parts.ts";
 
 /** The interval and the timeout of the requests to disconnected members, in ms. */
 const ASK_MS: Millis = 1_000;
@@ -33,16 +33,16 @@ export class GenerationMonitor {
   readonly #system: SystemGroup;
   readonly #links: NodeLinks;
   readonly #catalogue: KnownCatalogue;
-  readonly #parts: NodeParts;
+  readonly #deps: NodeDeps;
   readonly #steps: RepeatedTask;
   #isAsking = false;
 
-  constructor(system: SystemGroup, links: NodeLinks, catalogue: KnownCatalogue, parts: NodeParts) {
+  constructor(system: SystemGroup, links: NodeLinks, catalogue: KnownCatalogue, deps: NodeDeps) {
     this.#system = system;
     this.#links = links;
     this.#catalogue = catalogue;
-    this.#parts = parts;
-    this.#steps = new RepeatedTask(parts.clock, async () => {
+    this.#deps = deps;
+    this.#steps = new RepeatedTask(deps.clock, async () => {
       await this.ask(system.membership);
       this.#isAsking = this.#disconnected(system.membership).length > 0;
       return this.#isAsking ? ASK_MS : undefined;
@@ -105,7 +105,7 @@ export class GenerationMonitor {
     const { network, generation } = this.#system;
     const found = await Promise.all(
       this.#disconnected(membership).map(async (profile) => {
-        const addresses = [profile.peerAddress, ...otherAddressesOf(profile, this.#parts.nodes)];
+        const addresses = [profile.peerAddress, ...otherAddressesOf(profile, this.#deps.nodes)];
         const other = await Promise.any(
           addresses.map((address) => network.hello(address, ASK_MS)),
         ).catch(() => undefined);
@@ -128,7 +128,7 @@ export class GenerationMonitor {
   }
 
   get #cluster(): ClusterId | undefined {
-    const { storage } = this.#parts;
+    const { storage } = this.#deps;
     const { clusterId = this.#system.identity().clusterId } = this.#system.replica.identity();
     return clusterId ?? (storage.isLocked ? storage.identity().clusterId : undefined);
   }
@@ -136,9 +136,7 @@ export class GenerationMonitor {
   #disconnected({ profiles }: Membership): Membership["profiles"] {
     return profiles
       .filter((one) => !isReserved(one) && !this.#system.generation.isLost(one))
-      .filter(
-        ({ name }) => name !== this.#parts.self.name && this.#links.named(name) === undefined,
-      );
+      .filter(({ name }) => name !== this.#deps.self.name && this.#links.named(name) === undefined);
   }
 
   /**

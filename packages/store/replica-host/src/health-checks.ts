@@ -38,7 +38,7 @@ export function nodeHealth(
   readiness: Readiness,
   { isAbsent, degradation }: { readonly isAbsent: boolean; readonly degradation: HealthFinding },
 ): HealthChecks {
-  const absence = isAbsent ? "the replica of default has failed, and recovers" : undefined;
+  const absence = isAbsent ? "the default replica has failed, and is recovering" : undefined;
   return {
     checkRunning: () => own.checkRunning() ?? absence,
     checkAlive: () => own.checkAlive(),

@@ -24,11 +24,11 @@ const RETRY_MS_MAX = 30_000;
 const RECOVERED_MS = 10_000;
 
 /**
- * The life cycle of one keyspace on a node (decision 71). A failure here stops no other keyspace.
+ * The lifecycle of one keyspace on a node (decision 71). A failure here stops no other keyspace.
  *
  * ```
  * closed ──▶ open ──▶ failed ──▶ closed again, and opened after a growing pause
- *                       └──▶ damaged ──▶ set aside when the others have a quorum ──▶ an empty store
+ *                       └──▶ corrupted ──▶ set aside when the others have a quorum ──▶ an empty store
  * ```
  *
  * The subclasses know where the stores are, and how to reach the other replicas.
@@ -41,7 +41,7 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
   readonly #clock: Clock;
   readonly #host: KeyspaceHost;
   readonly #files: KeyspaceFiles;
-  /** Exists while the damaged store is one that a recovery has left out. */
+  /** Exists while the corrupted store is one that a recovery has left out. */
   readonly #leftOut: `left-out-${string}`;
   #leavingOut: Promise<void> | undefined;
   /** Set until the next step has forced the replica. */
@@ -64,7 +64,7 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
 
   /** Returns the current options for the replica. */
   protected abstract options(): ReplicaOptions;
-  /** Sets a damaged store aside if the other replicas prove a quorum. Returns whether it did. */
+  /** Sets a corrupted store aside if the other replicas prove a quorum. Returns whether it did. */
   protected abstract setAside(cause: unknown): Promise<boolean>;
   /** Deletes the stores that are no longer needed. Returns whether it must look again later. */
   protected abstract deleteUnusedStores(): Promise<boolean>;
@@ -115,11 +115,11 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
     this.#forced = forced;
     this.transition({ kind: "joined" });
     // `close` reports a failure of this stop.
-    this.open.replica.stop("a recovery restarts this replica").catch(() => undefined);
+    this.open.replica.stop("a recovery is restarting this replica").catch(() => undefined);
     this.steps.wake();
   }
 
-  /** Closes the replica for good. Returns the failures of the parts that did not close. */
+  /** Closes the replica permanently. Returns the failures of the parts that did not close. */
   async stop(): Promise<readonly unknown[]> {
     this.isStopped = true;
     // The log must stay open for the write of a recovery.
@@ -131,7 +131,8 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
   }
 
   /**
-   * Whether a recovery has left out the damaged store, which may then have the only copy of writes.
+   * Whether a recovery has left out the corrupted store, which may then have the only copy of
+   * writes.
    */
   protected async isLeftOut(): Promise<boolean> {
     return this.#leavingOut !== undefined || (await this.#files.read(this.#leftOut)) !== undefined;
@@ -143,7 +144,7 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
     return this.#leavingOut;
   }
 
-  async #replaceDamaged(): Promise<void> {
+  async #replaceCorrupt(): Promise<void> {
     if (!(await this.setAside(this.failure?.cause))) return;
     this.transition({ kind: "reset" });
     if (!(await this.isLeftOut())) return;
@@ -232,7 +233,7 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
     try {
       if (this.#forced !== undefined) await this.#force(this.#forced);
       if (this.open?.replica.status().role === "stopped") await this.close();
-      if (this.isDamaged) await this.#replaceDamaged();
+      if (this.isDamaged) await this.#replaceCorrupt();
       const isUnfinished = await this.deleteUnusedStores();
       const isDue = this.#clock.now() >= this.#failedAt + this.#retryMs;
       if (this.open === undefined && isDue && !this.isDamaged && !this.isStopped) {
@@ -240,9 +241,9 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
         if (this.open !== undefined && !this.isStopped) void this.run(this.open);
       }
       return isUnfinished || (this.open === undefined && !isDue) ? CHECK_MS : undefined;
-    } catch (failure) {
+    } catch (error) {
       // A running replica reports its own failures.
-      if (this.open === undefined) this.fail(failure);
+      if (this.open === undefined) this.fail(error);
       return CHECK_MS;
     }
   }

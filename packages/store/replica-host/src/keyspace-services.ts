@@ -8,8 +8,6 @@ import {
   HealthService,
   KeyspaceShare,
   KvService,
-  type LargeAnswerLimits,
-  LargeAnswers,
   LeaseService,
   LockQueue,
   LockService,
@@ -17,6 +15,8 @@ import {
   type RateLimit,
   ReplicaCalls,
   RequestMeter,
+  ResponseMemoryLimiter,
+  type ResponseMemoryLimits,
   SESSION_LIMITS,
   type SessionLimits,
   SessionService,
@@ -41,8 +41,8 @@ export interface ServiceOptions {
   readonly operationLimits?: OperationLimits;
   /** @default ADMISSION_LIMITS */
   readonly admissionLimits?: AdmissionLimits;
-  /** @default LARGE_ANSWER_LIMITS */
-  readonly answerLimits?: LargeAnswerLimits;
+  /** @default RESPONSE_MEMORY_LIMITS */
+  readonly answerLimits?: ResponseMemoryLimits;
   /** @default SESSION_LIMITS */
   readonly sessionLimits?: SessionLimits;
   /** @default WATCH_LIMITS */
@@ -92,8 +92,8 @@ export class NodeServices {
   readonly #keyspaces: Keyspaces;
   readonly #budgets: NodeBudgets;
   readonly #options: ServiceOptions;
-  readonly #answers: LargeAnswers;
-  readonly #streamedAnswers: LargeAnswers;
+  readonly #responses: ResponseMemoryLimiter;
+  readonly #streamedAnswers: ResponseMemoryLimiter;
   readonly #watchMemory = { bytes: 0, replicaCount: () => this.#budgets.replicaCount };
   readonly #waiting = { bytes: 0 };
 
@@ -109,8 +109,8 @@ export class NodeServices {
     this.#options = options;
     this.meter = new RequestMeter(host.clock, host.random, host.logger, options.slowRequestMs);
     this.meter.trace = options.trace;
-    this.#answers = new LargeAnswers(host.clock, options.answerLimits);
-    this.#streamedAnswers = new LargeAnswers(host.clock, options.answerLimits);
+    this.#responses = new ResponseMemoryLimiter(host.clock, options.answerLimits);
+    this.#streamedAnswers = new ResponseMemoryLimiter(host.clock, options.answerLimits);
   }
 
   create({ keyspace, replica, logger }: ServedReplica, rate?: RateLimit): KeyspaceServices {
@@ -190,8 +190,13 @@ export class NodeServices {
         { replicaCount: () => this.#budgets.replicaCount, waiting: this.#waiting },
         rate,
       ),
-      answers: new LargeAnswers(clock, answerLimits, this.#answers, isNamed),
-      streamedAnswers: new LargeAnswers(clock, answerLimits, this.#streamedAnswers, isNamed),
+      answers: new ResponseMemoryLimiter(clock, answerLimits, this.#responses, isNamed),
+      streamedAnswers: new ResponseMemoryLimiter(
+        clock,
+        answerLimits,
+        this.#streamedAnswers,
+        isNamed,
+      ),
     });
   }
 
@@ -209,7 +214,7 @@ export class NodeServices {
   }
 }
 
-/** Ends all streams and refuses new ones, so that their clients continue on another node. */
+/** Ends all streams and rejects new ones, so that their clients continue on another node. */
 export function endStreams({ sessions, watches }: KeyspaceServices): void {
   sessions.drain();
   watches.drain();

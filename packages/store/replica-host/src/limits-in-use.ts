@@ -3,7 +3,7 @@ import { DEFAULT_KEYSPACE } from "@holdfast/keyspaces";
 import type { LimitName } from "@holdfast/replica";
 import type { KeyspaceServices } from "./keyspace-services.ts";
 
-/** How much of one limit a replica uses. From a share of 1 on, the limit refuses requests. */
+/** How much of one limit a replica uses. From a share of 1 on, the limit rejects requests. */
 export interface LimitInUse {
   readonly keyspace: string;
   readonly limit: LimitName;

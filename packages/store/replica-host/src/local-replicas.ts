@@ -5,18 +5,18 @@ import {
   NodeBudgets,
   type PeerNetwork,
   Replica,
+  type ReplicaDeps,
   type ReplicaOptions,
-  type ReplicaParts,
 } from "@holdfast/replica";
 import type { ReplicaDisk } from "@holdfast/storage";
 import { NodeServices } from "./keyspace-services.ts";
-import type { Joining, NodeParts } from "./node-parts.ts";
+import type { Joining, NodeDeps } from "./node-parts.ts";
 import { OpenReplica } from "./open-replica.ts";
 
 /** What differs between the replicas of a node. */
 export interface ReplicaPlan<Network>
   extends Pick<
-    ReplicaParts,
+    ReplicaDeps,
     "self" | "nodes" | "rebuildReason" | "options" | "clock" | "logger" | "recovered"
   > {
   /** Returns the current entry in the catalogue. `default` has none. */
@@ -28,7 +28,7 @@ export interface ReplicaPlan<Network>
   connect(replica: Replica): Network;
 }
 
-const UNOBSERVED: ReplicaParts["observe"] = {
+const UNOBSERVED: ReplicaDeps["observe"] = {
   logWritten: () => undefined,
   stateWritten: () => undefined,
   appliedSlowly: () => undefined,
@@ -47,17 +47,17 @@ export class LocalReplicas {
   /** Whether leadership should stay away from a node. */
   isDegraded: (node: string) => boolean = () => false;
   readonly #keyspaces: Keyspaces;
-  readonly #parts: NodeParts;
+  readonly #deps: NodeDeps;
   readonly #open = new Set<OpenReplica>();
   readonly #listeners: ((open: OpenReplica) => void)[] = [];
   #default: OpenReplica | undefined;
 
-  constructor(keyspaces: Keyspaces, parts: NodeParts) {
+  constructor(keyspaces: Keyspaces, deps: NodeDeps) {
     this.#keyspaces = keyspaces;
-    this.#parts = parts;
-    this.options = { ...parts.replicaOptions };
-    this.budgets = new NodeBudgets(parts.clock, this.options);
-    this.services = new NodeServices(keyspaces, this.budgets, parts, parts.serviceOptions);
+    this.#deps = deps;
+    this.options = { ...deps.replicaOptions };
+    this.budgets = new NodeBudgets(deps.clock, this.options);
+    this.services = new NodeServices(keyspaces, this.budgets, deps, deps.serviceOptions);
   }
 
   get all(): readonly OpenReplica[] {
@@ -79,7 +79,7 @@ export class LocalReplicas {
   /** Creates a replica with its services and its backup. The caller starts and closes it. */
   create<Network extends PeerNetwork>(plan: ReplicaPlan<Network>): OpenReplica<Network> {
     const { keyspace, disk, joining, logger } = plan;
-    const { clock, eventLoop, random, membershipCodec, backups, observerOf } = this.#parts;
+    const { clock, eventLoop, random, membershipCodec, backups, observerOf } = this.#deps;
     const observe = { ...UNOBSERVED, ...observerOf?.(keyspace?.().name ?? DEFAULT_KEYSPACE) };
     const replica = new Replica(
       {
@@ -93,7 +93,7 @@ export class LocalReplicas {
         isMovable: keyspace !== undefined,
         options: plan.options,
         clock: plan.clock,
-        wallClock: this.#parts.wallClock,
+        wallClock: this.#deps.wallClock,
         eventLoop,
         random,
         logger,

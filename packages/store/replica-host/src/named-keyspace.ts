@@ -1,7 +1,7 @@
 import {
   type Clock,
   type ClusterId,
-  damageIn,
+  corruptionIn,
   FIRST_GROUP,
   hexId,
   type Logger,
@@ -134,12 +134,13 @@ export class NamedKeyspace extends HostedKeyspace<GroupNetwork> {
     if (store === undefined || (await this.#confirmedStores()) === undefined) return false;
     const isFirst = stores.every(({ state }) => state !== "kept");
     const mayBeRight =
-      cause instanceof LastCopyError || (damageIn(cause) instanceof StateDivergedError && isFirst);
+      cause instanceof LastCopyError ||
+      (corruptionIn(cause) instanceof StateDivergedError && isFirst);
     const state = mayBeRight || (await this.isLeftOut()) ? "kept" : "damaged";
     await this.#files.setState(store, state);
     this.#logger.warn(
       { event: "rebuild", kept: pathOf({ ...store, state }) },
-      "the node has set a damaged replica aside: the other replicas rebuild it",
+      "quarantined a corrupted replica; it will be rebuilt from its peers",
     );
     return true;
   }
@@ -196,15 +197,15 @@ export class NamedKeyspace extends HostedKeyspace<GroupNetwork> {
         recordMember: async () => (isNew ? this.#files.recordMember(store) : undefined),
         connect: (replica) => new GroupNetwork(this.#id, replica, links, this.#host),
       });
-    } catch (failure) {
+    } catch (error) {
       await disk.close().catch(() => undefined);
-      throw failure;
+      throw error;
     }
   }
 
   protected reportFailure(cause: unknown, isNew: boolean): void {
-    const fields = { event: damageIn(cause) ? "data" : "failure", why: messageOf(cause) };
-    if (isNew) this.#logger.error(fields, "a replica has failed: the other keyspaces continue");
+    const fields = { event: corruptionIn(cause) ? "data" : "failure", why: messageOf(cause) };
+    if (isNew) this.#logger.error(fields, "a replica has failed; other keyspaces keep serving");
   }
 
   protected changed(): void {
@@ -223,7 +224,7 @@ export class NamedKeyspace extends HostedKeyspace<GroupNetwork> {
     const recovered = disk.recovered.get(FIRST_GROUP);
     const clusterId = recovered?.head.clusterId;
     if (clusterId === undefined ? !isNew : clusterId !== keyspace.id) {
-      throw new LogLostError(`${pathOf(store)}: the log of this replica is missing`);
+      throw new LogLostError(`${pathOf(store)}: this replica's WAL is missing`);
     }
     if (clusterId !== undefined || !this.#isFounder(store)) return recovered;
     const membership = this.#host.membershipCodec.encode(firstMembership(keyspace));
@@ -270,15 +271,12 @@ export class NamedKeyspace extends HostedKeyspace<GroupNetwork> {
     try {
       await this.#files.remove(store);
       this.#logger.info({ path }, "the node has deleted a replica");
-    } catch (failure) {
+    } catch (error) {
       // After the rename, the directory is no longer the replica. So the replica has not failed.
       if (store.state === undefined && (await this.#stores()).some(({ state }) => !state))
-        throw failure;
+        throw error;
       if (store.storeId !== this.#undeleted)
-        this.#logger.warn(
-          { path, why: messageOf(failure) },
-          "the node cannot delete a former replica",
-        );
+        this.#logger.warn({ path, why: messageOf(error) }, "failed to delete a former replica");
       this.#undeleted = store.storeId;
     }
   }

@@ -31,7 +31,7 @@ import type { OpenReplica } from "./open-replica.ts";
 /** The interval of reports while a replica waits for a commit, which causes no event, in ms. */
 const WAITING_REPORT_MS: Millis = 100;
 
-interface NamedKeyspacesParts extends Pick<Hosting, "catalogue" | "links" | "replicas"> {
+interface NamedKeyspacesDeps extends Pick<Hosting, "catalogue" | "links" | "replicas"> {
   readonly system: SystemGroup;
   readonly keyspaces: Keyspaces;
 }
@@ -53,7 +53,7 @@ export class NamedKeyspaces implements Hosting {
   #isStopping = false;
 
   constructor(
-    { system, catalogue, links, keyspaces, replicas }: NamedKeyspacesParts,
+    { system, catalogue, links, keyspaces, replicas }: NamedKeyspacesDeps,
     host: KeyspaceHost,
   ) {
     this.#system = system;

@@ -1,10 +1,10 @@
 import type { KeyspaceBackups } from "@holdfast/backup";
 import type { KeyspaceHost } from "@holdfast/keyspaces";
-import type { ReplicaOptions, ReplicaParts } from "@holdfast/replica";
+import type { ReplicaDeps, ReplicaOptions } from "@holdfast/replica";
 import type { ServiceOptions } from "./keyspace-services.ts";
 
 /** All that a node needs, except its network. */
-export interface NodeParts extends KeyspaceHost {
+export interface NodeDeps extends KeyspaceHost {
   readonly joining: Joining;
 
   readonly replicaOptions: ReplicaOptions;
@@ -12,11 +12,11 @@ export interface NodeParts extends KeyspaceHost {
   /** Default: no continuous backup. */
   readonly backups?: KeyspaceBackups | undefined;
   /** Returns what receives the measurements of a keyspace's replicas, if anything does. */
-  readonly observerOf?: (keyspace: string) => Partial<ReplicaParts["observe"]> | undefined;
+  readonly observerOf?: (keyspace: string) => Partial<ReplicaDeps["observe"]> | undefined;
 }
 
 /** How a node finds its cluster. */
-export interface Joining extends Pick<ReplicaParts, "bootstrap" | "mustJoin" | "keepsPeerAddress"> {
+export interface Joining extends Pick<ReplicaDeps, "bootstrap" | "mustJoin" | "keepsPeerAddress"> {
   /** Whether the node declares all other members lost when it starts. */
   readonly forceNewCluster?: boolean | undefined;
   /**

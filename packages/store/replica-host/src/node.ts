@@ -25,7 +25,7 @@ import {
 import type { KeyspaceServices } from "./keyspace-services.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 import { NamedKeyspaces } from "./named-keyspaces.ts";
-import type { NodeParts } from "./node-parts.ts";
+import type { NodeDeps } from "./node-parts.ts";
 import { type NodeStatus, statusOf } from "./node-status.ts";
 import type { DegradedNode } from "./outliers/find-outliers.ts";
 import { LeaderEviction } from "./outliers/leader-eviction.ts";
@@ -66,7 +66,7 @@ export class Node {
   readonly endpoint: Required<PeerEndpoint>;
   /** Resolves with a failure after which the node cannot continue. */
   readonly failed: Promise<unknown>;
-  readonly #parts: NodeParts;
+  readonly #deps: NodeDeps;
   readonly #system: SystemGroup;
   readonly #catalogue: KnownCatalogue;
   readonly #named: NamedKeyspaces;
@@ -76,8 +76,8 @@ export class Node {
   #stopping: Promise<void> | undefined;
 
   /** Finds the stores, and opens the log of `default`. After a rejection no store is open. */
-  static async open(parts: NodeParts): Promise<Node> {
-    const node = new Node(parts);
+  static async open(deps: NodeDeps): Promise<Node> {
+    const node = new Node(deps);
     await node.#system.generation.load();
     await node.#catalogue.start();
     await node.#named.findStores();
@@ -85,24 +85,24 @@ export class Node {
     return node;
   }
 
-  private constructor(parts: NodeParts) {
-    const system = new SystemGroup(parts);
-    const links = new NodeLinks(system, parts);
-    const catalogue = new KnownCatalogue(system, links, parts);
-    const keyspaces = new Keyspaces(system, links, catalogue, parts);
-    const replicas = new LocalReplicas(keyspaces, parts);
-    const named = new NamedKeyspaces({ system, links, catalogue, keyspaces, replicas }, parts);
-    const ofDefault = new DefaultKeyspace({ system, catalogue, keyspaces, replicas, named }, parts);
-    const generations = new GenerationMonitor(system, links, catalogue, parts);
-    this.readiness = new Readiness({ system, links, catalogue, keyspaces, named }, parts);
-    this.recovery = new Recovery({ system, links, catalogue, ofDefault, named }, parts);
-    const outliers = new OutlierDetector({ system, links, replicas }, parts);
-    const eviction = new LeaderEviction({ links, replicas, outliers }, parts);
+  private constructor(deps: NodeDeps) {
+    const system = new SystemGroup(deps);
+    const links = new NodeLinks(system, deps);
+    const catalogue = new KnownCatalogue(system, links, deps);
+    const keyspaces = new Keyspaces(system, links, catalogue, deps);
+    const replicas = new LocalReplicas(keyspaces, deps);
+    const named = new NamedKeyspaces({ system, links, catalogue, keyspaces, replicas }, deps);
+    const ofDefault = new DefaultKeyspace({ system, catalogue, keyspaces, replicas, named }, deps);
+    const generations = new GenerationMonitor(system, links, catalogue, deps);
+    this.readiness = new Readiness({ system, links, catalogue, keyspaces, named }, deps);
+    this.recovery = new Recovery({ system, links, catalogue, ofDefault, named }, deps);
+    const outliers = new OutlierDetector({ system, links, replicas }, deps);
+    const eviction = new LeaderEviction({ links, replicas, outliers }, deps);
     outliers.onReview((statuses) => eviction.review(statuses));
     this.outliers = outliers;
     // Confirmed verdicts only: a momentary outlier would move every client.
     replicas.services.isDegraded = (node) => outliers.degraded.some(({ name }) => name === node);
-    this.router = new Router({ system, links, keyspaces, replicas, named, outliers }, parts);
+    this.router = new Router({ system, links, keyspaces, replicas, named, outliers }, deps);
     this.endpoint = {
       identity: () => system.identity(),
       helloIdentity: () => system.helloIdentity(),
@@ -121,7 +121,7 @@ export class Node {
     this.links = links;
     this.keyspaces = keyspaces;
     this.replicas = replicas;
-    this.#parts = parts;
+    this.#deps = deps;
     this.#system = system;
     this.#catalogue = catalogue;
     this.#named = named;
@@ -137,7 +137,7 @@ export class Node {
    * @param listen Lets the network accept peers. No store runs before it has resolved.
    */
   async start(network: NodeNetwork, listen?: () => Promise<void>): Promise<void> {
-    const { joining, membershipCodec } = this.#parts;
+    const { joining, membershipCodec } = this.#deps;
     const outline = this.replicas.default.log.outline(FIRST_GROUP);
     const membership = loggedMemberships(outline, membershipCodec).at(-1) ?? NO_MEMBERSHIP;
     this.#system.start(this.#generations.guard(network));
@@ -145,7 +145,7 @@ export class Node {
     const finishRecovery = joining.forceNewCluster
       ? await this.recovery.beginAlone(membership)
       : undefined;
-    await recordForcedStart(this.#system, this.#parts);
+    await recordForcedStart(this.#system, this.#deps);
     await listen?.();
     await Promise.all([
       // Other nodes may have continued without this one, and its keyspaces might still have a
@@ -175,12 +175,12 @@ export class Node {
   get degradedNodes(): readonly ReportedNode[] {
     if (!this.router.isIsolated(DEFAULT_KEYSPACE)) return this.outliers.degraded;
     const detail = "it reaches neither a quorum nor a peer that can serve its clients";
-    return [{ name: this.#parts.self.name, cause: "isolated", detail }];
+    return [{ name: this.#deps.self.name, cause: "isolated", detail }];
   }
 
   /** Names this node and the root cause while it is degraded or isolated. */
   get degradation(): string | undefined {
-    const own = this.degradedNodes.find(({ name }) => name === this.#parts.self.name);
+    const own = this.degradedNodes.find(({ name }) => name === this.#deps.self.name);
     return own && `${own.name} is degraded (${own.cause}): ${own.detail}`;
   }
 
@@ -201,7 +201,7 @@ export class Node {
    * the node stops first.
    */
   async untilReady(): Promise<boolean> {
-    const { clock } = this.#parts;
+    const { clock } = this.#deps;
     while (this.#closing === undefined && !this.#default.isRemoved) {
       try {
         await this.#system.replica.barrier({ deadline: clock.now() + CATCH_UP.timeoutMs });
@@ -227,8 +227,8 @@ export class Node {
         name,
         services.calls.call({ timeoutMs: LOOK_UP_MS, requireLeader: true }),
       );
-    } catch (failure) {
-      if (failure instanceof KeyspaceError) throw failure;
+    } catch (error) {
+      if (error instanceof KeyspaceError) throw error;
       return reportedHealth(undefined, false);
     }
     const state = keyspaces.list().find((one) => one.name === name);
@@ -279,7 +279,7 @@ export class Node {
   #closeIfSuperseded(): boolean {
     const reason = this.supersededReason;
     if (reason === undefined) return false;
-    this.#parts.logger.error({ event: "recovery" }, reason);
+    this.#deps.logger.error({ event: "recovery" }, reason);
     // `#close` reports the failures of these stops.
     for (const { replica } of this.replicas.all) replica.stop(reason).catch(() => undefined);
     this.router.drain(reason);

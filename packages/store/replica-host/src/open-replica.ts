@@ -6,7 +6,7 @@ import type { PeerNetwork, Replica } from "@holdfast/replica";
 import type { ReplicaDisk } from "@holdfast/storage";
 import { endStreams, type KeyspaceServices } from "./keyspace-services.ts";
 
-interface OpenReplicaParts<Network> {
+interface OpenReplicaDeps<Network> {
   readonly disk: ReplicaDisk;
   readonly replica: Replica;
   readonly network: Network;
@@ -28,7 +28,7 @@ export class OpenReplica<Network extends PeerNetwork = PeerNetwork> {
   readonly #closeListeners: (() => void)[] = [];
   #isClosed = false;
 
-  constructor({ disk, replica, network, services, backup, keyspaces }: OpenReplicaParts<Network>) {
+  constructor({ disk, replica, network, services, backup, keyspaces }: OpenReplicaDeps<Network>) {
     this.name = services.keyspace?.().name ?? DEFAULT_KEYSPACE;
     this.replica = replica;
     this.network = network;
@@ -91,12 +91,9 @@ export class OpenReplica<Network extends PeerNetwork = PeerNetwork> {
     ]) {
       try {
         await close();
-      } catch (failure) {
-        this.services.logger.warn(
-          { why: messageOf(failure) },
-          "a part of the replica did not close",
-        );
-        failures.push(failure);
+      } catch (error) {
+        this.services.logger.warn({ why: messageOf(error) }, "a replica component failed to close");
+        failures.push(error);
       }
     }
     return failures;

@@ -38,12 +38,12 @@ export async function reachMembers(
     const others = places
       .filter(({ name }) => name !== self.name)
       .map(({ peerAddress }) => peerAddress);
-    const answers = await Promise.all(
+    const responses = await Promise.all(
       [...new Set(others)].map((address) =>
         system.network.hello(address, timeoutMs).catch(() => []),
       ),
     );
-    return answers
+    return responses
       .flat()
       .filter(({ name, clusterId }) => name !== self.name && clusterId !== undefined);
   };

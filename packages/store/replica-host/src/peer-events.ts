@@ -21,7 +21,7 @@ export function peerEvents({ system, links, named, generations, outliers }: Rece
   return {
     received: (messages) => {
       outliers.frameReceived();
-      // A request must have one receiver, because the other one would refuse it.
+      // A request must have one receiver, because the other one would reject it.
       system.events.received(
         messages.some(isForNode) ? messages.filter((one) => !isForNode(one)) : messages,
       );

@@ -22,7 +22,7 @@ const WAIT_MS: Millis = 500;
 /** The interval at which a starting node logs its progress, in ms. */
 const LOG_MS: Millis = 10_000;
 
-interface ReadinessParts {
+interface ReadinessDeps {
   readonly system: SystemGroup;
   readonly links: NodeLinks;
   readonly catalogue: KnownCatalogue;
@@ -35,7 +35,7 @@ interface ReadinessParts {
  * 72). Later moves and failures of named keyspaces do not take the node out of service.
  */
 export class Readiness {
-  readonly #parts: ReadinessParts;
+  readonly #deps: ReadinessDeps;
   readonly #host: KeyspaceHost;
   readonly #reviews: RepeatedTask;
   readonly #announcements: RepeatedTask;
@@ -49,9 +49,9 @@ export class Readiness {
   #loggedAt: Millis;
   #hasReplacedStore = false;
 
-  constructor(parts: ReadinessParts, host: KeyspaceHost) {
-    const { system, links } = parts;
-    this.#parts = parts;
+  constructor(deps: ReadinessDeps, host: KeyspaceHost) {
+    const { system, links } = deps;
+    this.#deps = deps;
     this.#host = host;
     this.#loggedAt = host.clock.now();
     this.#reviews = new RepeatedTask(host.clock, () => (this.#review() ? undefined : REVIEW_MS));
@@ -76,7 +76,7 @@ export class Readiness {
   /** Returns the current {@link progress}. Without a leader of `default`, other checks fail. */
   async check(): Promise<string | undefined> {
     if (this.#review()) return undefined;
-    const { leader } = this.#parts.system.replica.status();
+    const { leader } = this.#deps.system.replica.status();
     if (leader === undefined && this.#waiting.size === 1 && this.#waiting.has(DEFAULT_KEYSPACE))
       return undefined;
     await new Promise<void>((resume) => {
@@ -95,7 +95,7 @@ export class Readiness {
   /** Returns whether the start is complete. */
   #review(): boolean {
     if (this.#waiting.size === 0) return true;
-    const { system, catalogue, keyspaces } = this.#parts;
+    const { system, catalogue, keyspaces } = this.#deps;
     const before = [...this.#waiting.keys()].join();
     const ofDefault =
       this.#progressOf(system.replica) ??
@@ -114,7 +114,7 @@ export class Readiness {
   }
 
   #progressOfNamed({ id, members, founders }: KeyspaceState): string | undefined {
-    const { named, links, system } = this.#parts;
+    const { named, links, system } = this.#deps;
     const self = this.#host.self.name;
     const group = links.group(id);
     const isKnown = group.leader !== undefined || links.nodes.every(({ report }) => report);
@@ -125,7 +125,7 @@ export class Readiness {
     if (members.every(({ node }) => node !== self)) return undefined;
     const replica = named.get(id)?.replica;
     if (replica === undefined)
-      return group.replicas.get(self)?.problem?.text ?? "the replica does not run yet";
+      return group.replicas.get(self)?.problem?.text ?? "the replica is not running yet";
     // A node with its data cannot do more for a keyspace whose other nodes are down.
     if (replica.isServing && replica.status().lacksQuorum && hasItsRole(replica.status()))
       return undefined;
@@ -143,10 +143,12 @@ export class Readiness {
     if (memberId === undefined || leader === undefined) return notServingReason ?? "no leader";
     if (!this.#caughtUp.has(replica)) {
       this.#catchUp(replica);
-      return `the replica catches up, and has applied ${applied} entries`;
+      return `the replica is catching up, and has applied ${applied} entries`;
     }
 
-    return !hasItsRole(status) || isChanging(status) ? "the replica waits for its vote" : undefined;
+    return !hasItsRole(status) || isChanging(status)
+      ? "the replica is waiting to become a voter"
+      : undefined;
   }
 
   #catchUp(replica: Replica): void {
@@ -169,10 +171,10 @@ export class Readiness {
     const { progress } = this;
     if (progress === undefined) {
       if (this.#hasReplacedStore)
-        logger.info({ event: "member" }, `${self.name} has finished its return`);
+        logger.info({ event: "member" }, `${self.name} has finished rejoining`);
     } else if (
       clock.now() - this.#loggedAt >= LOG_MS &&
-      this.#parts.system.replica.status().leader
+      this.#deps.system.replica.status().leader
     ) {
       this.#loggedAt = clock.now();
       logger.info({ progress }, "the node is not ready yet");
@@ -181,7 +183,7 @@ export class Readiness {
 
   /** Tells each node, including this one. A lost message is repeated. */
   #announce(): Millis | undefined {
-    const { links, system } = this.#parts;
+    const { links, system } = this.#deps;
     const sequence = this.#sequence;
     const progress = { bootId: system.bootId, sequence, waitsFor: [...this.#waiting.keys()] };
     const uninformed = links.nodes.filter(

@@ -80,7 +80,7 @@ export function droppedError(name: string): KeyspaceError {
   return new KeyspaceError("KEYSPACE_NOT_FOUND", `the keyspace "${name}" was dropped`);
 }
 
-interface RouterParts {
+interface RouterDeps {
   readonly system: SystemGroup;
   readonly links: NodeLinks;
   readonly keyspaces: Keyspaces;
@@ -94,7 +94,7 @@ interface RouterParts {
  * receiver never forwards a call again, so there are no loops.
  */
 export class Router {
-  readonly #parts: RouterParts;
+  readonly #parts: RouterDeps;
   readonly #host: KeyspaceHost;
   /** The replicas that join or leave their group, while other nodes serve their clients. */
   readonly #moving = new WeakSet<OpenReplica>();
@@ -106,7 +106,7 @@ export class Router {
   #isDraining = false;
   #drainReason: string | undefined;
 
-  constructor(parts: RouterParts, host: KeyspaceHost) {
+  constructor(parts: RouterDeps, host: KeyspaceHost) {
     this.#parts = parts;
     this.#host = host;
     parts.links.onChange(() => this.#routes.clear());
@@ -324,7 +324,7 @@ export class Router {
     if (this.#drainReason !== undefined) return new NoLeaderError(this.#drainReason);
     // The caller is not authenticated yet, so the details stay in the log.
     const own = this.#parts.system.isRecovering
-      ? ", and the replica of default on this node has failed: see its log"
+      ? ", and the default replica on this node has failed: see its log"
       : "";
     return new NoLeaderError(`no node serves the keyspace "${name}"${own}`);
   }

@@ -1,4 +1,4 @@
-import { damageIn } from "@holdfast/base";
+import { corruptionIn } from "@holdfast/base";
 import { LastCopyError } from "@holdfast/raft";
 
 /** What a node knows about the current store of a keyspace. It outlasts each run of the replica. */
@@ -25,11 +25,11 @@ export const USABLE: StoreState = { kind: "usable" };
 export function nextStoreState(state: StoreState, event: StoreEvent): StoreState {
   switch (event.kind) {
     case "failed": {
-      // A later error must not hide that the store is damaged.
+      // A later error must not hide that the store is corrupted.
       if (state.kind === "damaged") return state;
       const { cause } = event;
-      const isDamage = cause instanceof LastCopyError || damageIn(cause) !== undefined;
-      return { kind: isDamage ? "damaged" : "failed", cause };
+      const isCorruption = cause instanceof LastCopyError || corruptionIn(cause) !== undefined;
+      return { kind: isCorruption ? "damaged" : "failed", cause };
     }
     case "reset":
       // A removed replica starts and stops again, until its group confirms the removal.

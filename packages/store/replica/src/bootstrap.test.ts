@@ -13,7 +13,7 @@ import { ManualTime } from "../test/manual-time.ts";
 import { Bootstrap, type JoinedCluster } from "./bootstrap.ts";
 import type { ConfiguredNode, PeerIdentity, PeerNetwork } from "./ports/peer-network.ts";
 
-/** Nodes that only bootstrap a cluster. Each answers with its current identity. */
+/** Nodes that only bootstrap a cluster. Each responds with its current identity. */
 class Nodes {
   readonly time = new ManualTime();
   readonly joined = new Map<string, JoinedCluster>();
@@ -28,7 +28,7 @@ class Nodes {
   readonly #running = new Map<string, Bootstrap>();
   readonly #stores = new Map<string, StoreId>();
   readonly #names: readonly string[];
-  /** Nodes whose former store was damaged. */
+  /** Nodes whose former store was corrupted. */
   readonly #rebuilt = new Set<string>();
 
   constructor(names: readonly string[]) {
@@ -192,7 +192,7 @@ test("a build that cannot read the formats of the cluster reports that and does 
   );
 });
 
-test("no cluster is created while one node does not answer, and the others name that node", async () => {
+test("no cluster is created while one node does not respond, and the others name that node", async () => {
   const nodes = new Nodes(names);
   nodes.start("n1");
   nodes.start("n2");

@@ -81,7 +81,7 @@ export function isFounder(cluster: ClusterId, { id, name, storeId }: MemberProfi
   return id === founderId(cluster, name, storeId);
 }
 
-export interface BootstrapParts {
+export interface BootstrapDeps {
   readonly self: Founder;
   /** All nodes of the cluster file, including this one. */
   readonly nodes: readonly ConfiguredNode[];
@@ -94,7 +94,7 @@ export interface BootstrapParts {
   /** Whether the cluster exists already, so that this node must never create one. */
   readonly mustJoin?: boolean | undefined;
   /**
-   * The former store of this node was damaged. Its cluster must not be replaced by an empty one.
+   * The former store of this node was corrupted. Its cluster must not be replaced by an empty one.
    */
   readonly isRebuilt: boolean;
   /** Called whenever the reason for waiting changes. */
@@ -113,7 +113,7 @@ const ROUND_MS = 100;
 
 interface Answer {
   readonly node: ConfiguredNode;
-  /** `undefined` if the node did not answer. */
+  /** `undefined` if the node did not respond. */
   readonly identity: PeerIdentity | undefined;
   readonly failure?: unknown;
 }
@@ -122,19 +122,19 @@ interface Answer {
  * Makes an uninitialized node a member of a cluster (decision 28). The node with the smallest name
  * creates a cluster, but only after *all* nodes of the cluster file have answered that they are
  * uninitialized, unless an operator sets `bootstrap`. So two wiped nodes of three cannot create an
- * empty cluster: the third node either does not answer, or names its cluster, which the wiped nodes
- * then join (decision 8).
+ * empty cluster: the third node either does not respond, or names its cluster, which the wiped
+ * nodes then join (decision 8).
  */
 export class Bootstrap {
-  readonly #parts: BootstrapParts;
+  readonly #deps: BootstrapDeps;
   #isStopped = false;
   #reason = "";
   /** Members of the cluster at addresses that the cluster file does not contain. */
   #otherMembers: readonly ConfiguredNode[] = [];
   #cluster: ClusterId | undefined;
 
-  constructor(parts: BootstrapParts) {
-    this.#parts = parts;
+  constructor(deps: BootstrapDeps) {
+    this.#deps = deps;
   }
 
   /** Resolves when this node belongs to a cluster, or with `undefined` when stopped. */
@@ -152,7 +152,7 @@ export class Bootstrap {
   }
 
   #sendHellos(): Promise<readonly Answer[]> {
-    const { nodes, self, network } = this.#parts;
+    const { nodes, self, network } = this.#deps;
     // The leader, which admits nodes, may be a member that the file does not contain.
     const others = [...nodes, ...this.#otherMembers].filter(({ name }) => name !== self.name);
     return Promise.all(
@@ -166,8 +166,8 @@ export class Bootstrap {
   }
 
   #review(all: readonly Answer[]): JoinedCluster | undefined {
-    const answers = all.filter((answer) => this.#isRelevant(answer));
-    const wrong = answers.find(
+    const responses = all.filter((response) => this.#isRelevant(response));
+    const wrong = responses.find(
       ({ node, identity }) => identity !== undefined && identity.name !== node.name,
     );
     if (wrong !== undefined) {
@@ -176,23 +176,23 @@ export class Bootstrap {
         `${node.peerAddress} should be ${node.name}, but is ${identity?.name}: correct the cluster file`,
       );
     }
-    const members = answers.flatMap(({ identity }) =>
+    const members = responses.flatMap(({ identity }) =>
       identity?.clusterId === undefined ? [] : [identity],
     );
     if (members.length > 0) return this.#join(members);
-    for (const { failure } of answers) {
+    for (const { failure } of responses) {
       if (failure instanceof EarlierBuildError) return this.#keepWaiting(failure.message);
     }
-    if (this.#parts.mustJoin) {
+    if (this.#deps.mustJoin) {
       return this.#keepWaiting("no member of the existing cluster responds");
     }
-    const silent = answers.filter(({ identity }) => identity === undefined);
-    if (silent.length > 0 && !this.#parts.bootstrap) {
+    const silent = responses.filter(({ identity }) => identity === undefined);
+    if (silent.length > 0 && !this.#deps.bootstrap) {
       return this.#keepWaiting(
         `no cluster is formed until every node of the cluster file responds; no response from ${silent.map(({ node }) => `${node.name} (${node.peerAddress})`).join(", ")}`,
       );
     }
-    return this.#create(answers, silent.length > 0);
+    return this.#create(responses, silent.length > 0);
   }
 
   /**
@@ -200,12 +200,12 @@ export class Bootstrap {
    * is still at that address.
    */
   #isRelevant({ node, identity }: Answer): boolean {
-    if (identity === undefined || this.#parts.nodes.includes(node)) return true;
+    if (identity === undefined || this.#deps.nodes.includes(node)) return true;
     return identity.name === node.name && identity.clusterId === this.#cluster;
   }
 
   #join(members: readonly PeerIdentity[]): JoinedCluster | undefined {
-    const { self } = this.#parts;
+    const { self } = this.#deps;
     const clusters = new Set(members.map(({ clusterId }) => clusterId));
     if (clusters.size > 1) {
       const found = members
@@ -244,7 +244,7 @@ export class Bootstrap {
   }
 
   #notInFile(members: readonly PeerIdentity[]): readonly ConfiguredNode[] {
-    const { nodes } = this.#parts;
+    const { nodes } = this.#deps;
     const others = new Map<string, ConfiguredNode>();
     for (const { membership } of members) {
       for (const { name, peerAddress, clientAddress } of membership?.profiles ?? []) {
@@ -256,18 +256,18 @@ export class Bootstrap {
   }
 
   /** Call this when all nodes that have answered are uninitialized. */
-  #create(answers: readonly Answer[], isIncomplete: boolean): JoinedCluster | undefined {
-    const { self, random, logger, isRebuilt } = this.#parts;
+  #create(responses: readonly Answer[], isIncomplete: boolean): JoinedCluster | undefined {
+    const { self, random, logger, isRebuilt } = this.#deps;
     const former = isRebuilt
       ? self.name
-      : answers.find(({ identity }) => identity?.isRebuilt)?.node.name;
+      : responses.find(({ identity }) => identity?.isRebuilt)?.node.name;
     if (former !== undefined) {
       return this.#keepWaiting(
         `${former} was a member of a cluster, and no other node has its data: no new cluster is formed. ` +
           `The former store of ${former} is in the subdirectory "damaged" of its data directory`,
       );
     }
-    const others = answers.flatMap(({ node, identity }) =>
+    const others = responses.flatMap(({ node, identity }) =>
       identity === undefined
         ? []
         : [
@@ -284,7 +284,7 @@ export class Bootstrap {
     if (founders.every(({ isStandby }) => isStandby === true)) {
       return this.#keepWaiting("only standbys respond, and a cluster needs a voter");
     }
-    // If some nodes did not answer, only a node that was started with --bootstrap gets here.
+    // If some nodes did not respond, only a node that was started with --bootstrap gets here.
     if (first !== undefined && first.name !== self.name && !isIncomplete) {
       return this.#keepWaiting(`${first.name} forms the cluster`);
     }
@@ -297,13 +297,13 @@ export class Bootstrap {
   #keepWaiting(reason: string): undefined {
     if (reason === this.#reason) return;
     this.#reason = reason;
-    this.#parts.logger.info({ reason }, "uninitialized: waiting");
-    this.#parts.waiting(reason);
+    this.#deps.logger.info({ reason }, "uninitialized: waiting");
+    this.#deps.waiting(reason);
   }
 
   #pause(): Promise<void> {
     return new Promise((resume) => {
-      this.#parts.clock.timer(ROUND_MS, resume);
+      this.#deps.clock.timer(ROUND_MS, resume);
     });
   }
 }

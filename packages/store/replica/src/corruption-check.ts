@@ -1,7 +1,7 @@
 import {
   type Clock,
-  DamagedStoreError,
-  damageIn,
+  CorruptStoreError,
+  corruptionIn,
   hexId,
   type Logger,
   type LogIndex,
@@ -27,12 +27,12 @@ import type { ReplicaOptions } from "./replica-options.ts";
 /**
  * The state of this member differs from that of a majority: it must neither vote nor serve reads.
  */
-export class StateDivergedError extends DamagedStoreError {
+export class StateDivergedError extends CorruptStoreError {
   readonly code = "STATE_DIVERGED";
   readonly outcome = "unknown";
 }
 
-export interface CorruptionCheckParts {
+export interface CorruptionCheckDeps {
   readonly self: MemberId;
   readonly clock: Clock;
   readonly random: Random;
@@ -106,7 +106,7 @@ const NO_HASHES: StateHashes = Object.freeze({ rolling: undefined, kv: undefined
  * writes.
  */
 export class CorruptionCheck {
-  readonly #parts: CorruptionCheckParts;
+  readonly #deps: CorruptionCheckDeps;
   /**
    * How far this member's state was at the previous check. By now the other members should have
    * applied that too.
@@ -127,28 +127,28 @@ export class CorruptionCheck {
   #isReading = false;
   readonly #task: RepeatedTask;
 
-  constructor(parts: CorruptionCheckParts) {
-    this.#parts = parts;
-    this.#task = new RepeatedTask(parts.clock, () => {
+  constructor(deps: CorruptionCheckDeps) {
+    this.#deps = deps;
+    this.#task = new RepeatedTask(deps.clock, () => {
       this.#check();
       return CHECK_MS;
     });
-    const now = parts.clock.now();
+    const now = deps.clock.now();
     this.#rollingAt = now;
     this.#kvAt = now;
-    parts.requests.handle(HASHES, (round, { from }) => this.#answer(round, from));
-    parts.requests.listen(VERDICT, (id, from) => this.#verdictReceived(id, from));
+    deps.requests.handle(HASHES, (round, { from }) => this.#respond(round, from));
+    deps.requests.listen(VERDICT, (id, from) => this.#verdictReceived(id, from));
   }
 
   start(): void {
-    if (this.#parts.options.hashCheckMs <= 0) return;
+    if (this.#deps.options.hashCheckMs <= 0) return;
     void this.#task.runNow();
   }
 
   /** The peer may have restarted with other data. */
   peerConnected(): void {
     this.#agreed = undefined;
-    this.#connectedAt = this.#parts.clock.now();
+    this.#connectedAt = this.#deps.clock.now();
   }
 
   stop(): void {
@@ -157,7 +157,7 @@ export class CorruptionCheck {
   }
 
   #check(): void {
-    const { self, core, state } = this.#parts;
+    const { self, core, state } = this.#deps;
     if (core.leader !== self) {
       this.#round = undefined;
       this.#suspectedMembers = "";
@@ -168,20 +168,16 @@ export class CorruptionCheck {
 
   /** Ignores verdicts about earlier answers, and verdicts of former leaders. */
   #verdictReceived(id: number, from: MemberId): void {
-    if (from === this.#parts.core.leader && id === this.#answered) this.#leave();
+    if (from === this.#deps.core.leader && id === this.#answered) this.#leave();
   }
 
   #leave(): void {
     this.stop();
-    this.#parts.fail(
-      new StateDivergedError(
-        "the state of this member differs from that of a majority of the voters",
-      ),
-    );
+    this.#deps.fail(new StateDivergedError("state hash differs from quorum"));
   }
 
   #startIfDue(): void {
-    const { clock, options, state } = this.#parts;
+    const { clock, options, state } = this.#deps;
     const now = clock.now();
     const agreed = this.#agreed;
     const isKnown =
@@ -196,11 +192,11 @@ export class CorruptionCheck {
   }
 
   /**
-   * Compares the hashes when each connected member has answered, has been disconnected, or has
+   * Compares the hashes when each connected member has responded, has been disconnected, or has
    * timed out.
    */
   async #runRound(withKv: boolean): Promise<void> {
-    const { self, random, core, presence, requests } = this.#parts;
+    const { self, random, core, presence, requests } = this.#deps;
     const { index, revision } = this.#previous;
     const round = { id: randomWireId(random), index, revision: withKv ? revision : 0 };
     this.#round = round;
@@ -208,33 +204,33 @@ export class CorruptionCheck {
       .status()
       .membership.profiles.map((profile) => profile.id)
       .filter((member) => member !== self && presence.isConnected(member));
-    const answers = await Promise.all(
+    const responses = await Promise.all(
       [self, ...peers].map(async (member) => {
         const hashes = requests.request(member, HASHES, round, ANSWERS_MS);
         return [member, await hashes.catch(() => NO_HASHES)] as const;
       }),
     );
-    if (this.#round === round) this.#compare(round, new Map(answers));
+    if (this.#round === round) this.#compare(round, new Map(responses));
   }
 
-  #compare({ id, revision }: Round, answers: ReadonlyMap<MemberId, StateHashes>): void {
-    const { self, logger, core, requests } = this.#parts;
+  #compare({ id, revision }: Round, responses: ReadonlyMap<MemberId, StateHashes>): void {
+    const { self, logger, core, requests } = this.#deps;
     this.#round = undefined;
     const { voters } = core.status().membership;
-    const differing = findDiffering(answers, voters);
+    const differing = findDiffering(responses, voters);
     const text = differing.join(" ");
     const isConfirmed = text !== "" && text === this.#suspectedMembers;
     this.#suspectedMembers = text;
-    const isComplete = comparableKvHashes(answers).length === answers.size;
+    const isComplete = comparableKvHashes(responses).length === responses.size;
     if (text === "" && isComplete && this.#connectedAt < this.#kvAt)
-      this.#agreed = { revision, collected: this.#parts.state.machine.collected, at: this.#kvAt };
+      this.#agreed = { revision, collected: this.#deps.state.machine.collected, at: this.#kvAt };
     if (text === "") return;
     const figures = {
       members: differing.map(hexId),
-      hashes: Object.fromEntries([...answers].map(([member, hashes]) => [hexId(member), hashes])),
+      hashes: Object.fromEntries([...responses].map(([member, hashes]) => [hexId(member), hashes])),
     };
     if (!isConfirmed) {
-      logger.warn(figures, "the states of members differ: comparing them again");
+      logger.warn(figures, "state hashes differ between members; rechecking");
       return void this.#runRound(true);
     }
     this.#suspectedMembers = "";
@@ -244,14 +240,14 @@ export class CorruptionCheck {
         continue;
       }
       const fields = { event: "data", ...figures, member };
-      logger.error(fields, "a member differs from the majority: it leaves service");
+      logger.error(fields, "a member has diverged from the quorum; taking it out of service");
       if (member === self) this.#leave();
       else requests.notify(member, VERDICT, id);
     }
   }
 
   async #raiseAlarm(figures: object): Promise<void> {
-    const { clock, logger, state, session } = this.#parts;
+    const { clock, logger, state, session } = this.#deps;
     const member = UNKNOWN_MEMBER;
     const alarm = { member: BigInt(member), kind: "corrupt" } as const;
     // Alarms that a client raised do not count.
@@ -260,18 +256,18 @@ export class CorruptionCheck {
       .some((active) => active.member === alarm.member && active.kind === alarm.kind);
     if (isRaised) return;
     const fields = { event: "alarm", ...figures, member };
-    logger.error(fields, "a member's state is damaged: raising alarm CORRUPT");
+    logger.error(fields, "a member's state is corrupted: raising alarm CORRUPT");
     try {
       const deadline = clock.now() + PROPOSAL_MS;
       await session.propose({ kind: "alarm", action: "leader-raise", alarm }, { deadline });
-    } catch (failure) {
-      logger.warn({ member, why: messageOf(failure) }, "could not raise the alarm yet");
+    } catch (error) {
+      logger.warn({ member, why: messageOf(error) }, "failed to raise the alarm; will retry");
     }
   }
 
-  async #answer({ id, index, revision }: Round, from: MemberId): Promise<StateHashes> {
-    const { core } = this.#parts;
-    // A member that has just started may not know the leader yet. It still answers, so that the
+  async #respond({ id, index, revision }: Round, from: MemberId): Promise<StateHashes> {
+    const { core } = this.#deps;
+    // A member that has just started may not know the leader yet. It still responds, so that the
     // leader does not wait for it.
     const hashes = from === core.leader ? await this.#hashes(index, revision) : NO_HASHES;
     this.#answered = id;
@@ -279,31 +275,31 @@ export class CorruptionCheck {
   }
 
   async #hashes(index: LogIndex, revision: Revision): Promise<StateHashes> {
-    const rolling = this.#parts.state.machine.rollingHashAt(index);
+    const rolling = this.#deps.state.machine.rollingHashAt(index);
     // Only one computation reads the disk at a time.
     if (revision <= 0 || this.#isReading) return { rolling, kv: undefined };
     this.#isReading = true;
-    const { collected, point } = this.#parts.state.machine;
+    const { collected, point } = this.#deps.state.machine;
     const hash = () => this.#hashOfDisk(revision);
     try {
       const hasGarbage = collected < point.compactRevision;
-      return { rolling, kv: await (hasGarbage ? this.#parts.hashTurns.run(hash) : hash()) };
+      return { rolling, kv: await (hasGarbage ? this.#deps.hashTurns.run(hash) : hash()) };
     } finally {
       this.#isReading = false;
     }
   }
 
   async #hashOfDisk(revision: Revision): Promise<StateHashes["kv"]> {
-    const { state, logger, fail } = this.#parts;
+    const { state, logger, fail } = this.#deps;
     try {
       const result = await state.read((point) =>
         hashKvSteps(revision, point, state.machine.layout),
       );
       if ("kind" in result) return undefined;
       return { hash: result.hash, compactRevision: result.compactRevision };
-    } catch (failure) {
-      if (damageIn(failure) !== undefined) fail(failure);
-      logger.warn({ why: messageOf(failure) }, "could not hash the state on disk");
+    } catch (error) {
+      if (corruptionIn(error) !== undefined) fail(error);
+      logger.warn({ why: messageOf(error) }, "failed to hash the on-disk state");
       return undefined;
     }
   }
@@ -320,14 +316,14 @@ const UNKNOWN_MEMBER = 0;
  * {@link UNKNOWN_MEMBER} if hashes differ and no majority agrees.
  */
 export function findDiffering(
-  answers: ReadonlyMap<MemberId, StateHashes>,
+  responses: ReadonlyMap<MemberId, StateHashes>,
   voters: readonly MemberId[],
 ): readonly (MemberId | typeof UNKNOWN_MEMBER)[] {
   const rolling = new Map<MemberId, number>();
-  for (const [member, hashes] of answers) {
+  for (const [member, hashes] of responses) {
     if (hashes.rolling !== undefined) rolling.set(member, hashes.rolling);
   }
-  const kv = new Map(comparableKvHashes(answers));
+  const kv = new Map(comparableKvHashes(responses));
   const differing = new Set([...minority(rolling, voters), ...minority(kv, voters)]);
   return [...differing].sort((one, other) => one - other);
 }
@@ -337,10 +333,10 @@ export function findDiffering(
  * compact revision.
  */
 function comparableKvHashes(
-  answers: ReadonlyMap<MemberId, StateHashes>,
+  responses: ReadonlyMap<MemberId, StateHashes>,
 ): readonly [MemberId, number][] {
   const groups = new Map<number, [MemberId, number][]>();
-  for (const [member, { kv }] of answers) {
+  for (const [member, { kv }] of responses) {
     if (kv === undefined) continue;
     const group = groups.get(kv.compactRevision) ?? [];
     group.push([member, kv.hash]);

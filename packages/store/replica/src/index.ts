@@ -5,7 +5,7 @@ export { StateDivergedError } from "./corruption-check.ts";
 export { quotaWarning } from "./disk-space/state-size.ts";
 export { type HealingView, isStandby, seconds, stableMs } from "./healing/review-healing.ts";
 export { LeaderMonitor } from "./leader-monitor.ts";
-export type { ReplicaState } from "./life-cycle.ts";
+export type { ReplicaState } from "./lifecycle.ts";
 export type { LimitName, LimitUsage } from "./limits/limit-usage.ts";
 export { isCritical } from "./membership/critical-node.ts";
 export { type ForcedQuorum, forceQuorum } from "./membership/force-quorum.ts";
@@ -23,11 +23,11 @@ export {
 } from "./peers/request-declaration.ts";
 export type { SnapshotObserver, SnapshotTransfer } from "./ports/observers.ts";
 export type {
-  ForwardRefusal,
+  ForwardRejection,
   KeyspaceMessage,
   PeerMessage,
   RequestFailure,
-  SnapshotAnswer,
+  SnapshotReply,
   SnapshotRequest,
 } from "./ports/peer-messages.ts";
 export type {
@@ -70,8 +70,8 @@ export {
 } from "./replica-errors.ts";
 export type { BuildLevels } from "./replica-options.ts";
 export {
+  type ReplicaDeps,
   type ReplicaOptions,
-  type ReplicaParts,
   resolveReplicaOptions,
 } from "./replica-options.ts";
 export type { ClientSnapshot } from "./snapshot/client-snapshots.ts";

@@ -9,10 +9,11 @@ import { CoreLoop } from "./consensus/core-loop.ts";
 import { LogReader } from "./consensus/log-reader.ts";
 import { LogWriter } from "./consensus/log-writer.ts";
 import { ReadIndex } from "./consensus/read-index.ts";
-import { type RecoveredMember, type RecoveryParts, recoverMember } from "./consensus/recovery.ts";
+import { type RecoveredMember, type RecoveryDeps, recoverMember } from "./consensus/recovery.ts";
 import { CorruptionCheck } from "./corruption-check.ts";
 import { DiskStallDetector } from "./disk-space/disk-stall-detector.ts";
 import { FullDiskGuard } from "./disk-space/full-disk-guard.ts";
+import type { AbortScope } from "./disk-space/space-remedies.ts";
 import { MemberLeases } from "./leases/member-leases.ts";
 import { MemberLevels } from "./levels/member-levels.ts";
 import { separateValues } from "./levels/value-separation.ts";
@@ -29,7 +30,7 @@ import type { PeerRequests } from "./peers/peer-requests.ts";
 import { PeerSet } from "./peers/peer-set.ts";
 import { type DiskSpace, isDiskTight } from "./ports/disk-space.ts";
 import type { DiskObserver, SnapshotObserver } from "./ports/observers.ts";
-import type { PeerMessage, SnapshotAnswer, SnapshotRequest } from "./ports/peer-messages.ts";
+import type { PeerMessage, SnapshotReply, SnapshotRequest } from "./ports/peer-messages.ts";
 import type { ConfiguredNode, PeerNetwork } from "./ports/peer-network.ts";
 import { ProposalLanes } from "./propose/proposal-lanes.ts";
 import { Proposer } from "./propose/proposer.ts";
@@ -40,7 +41,7 @@ import type { ClientSnapshot } from "./snapshot/client-snapshots.ts";
 import { Snapshots } from "./snapshot/snapshots.ts";
 
 /**
- * While the overlay is full, writes wait. The member refuses them when its state is this old, in
+ * While the overlay is full, writes wait. The member rejects them when its state is this old, in
  * ms.
  */
 const BEHIND_MS = 2_000;
@@ -56,7 +57,7 @@ interface SettledEntry {
   readonly hash: number;
 }
 
-export interface MemberParts extends RecoveryParts {
+export interface MemberDeps extends RecoveryDeps {
   /** This node, as the cluster file describes it. */
   readonly self: ConfiguredNode;
   /** All nodes of the cluster file. */
@@ -87,7 +88,7 @@ export interface MemberParts extends RecoveryParts {
 }
 
 /**
- * A member of a cluster. It creates the parts and carries out the effects of the consensus core.
+ * A member of a cluster. It creates the parts and executes the effects of the consensus core.
  *
  * The path of a write: NodeSession or Proposer.submit → Proposer → CoreLoop → raft → (effects) →
  * LogWriter and PeerNetwork → CoreLoop → raft → (effects) → ActiveState → Applier → state machine,
@@ -108,7 +109,7 @@ export class Member {
   readonly clusterClock: ClusterClock;
   readonly diskSpace: FullDiskGuard;
   readonly diskStalls: DiskStallDetector;
-  readonly #parts: MemberParts;
+  readonly #deps: MemberDeps;
   readonly #reports: MemberReports;
   readonly #limits: LimitsKeeper;
   /** The last engine that was allowed to use value files. */
@@ -123,17 +124,17 @@ export class Member {
   #settled: SettledEntry | undefined;
   #lastForwarder: MemberId | undefined;
 
-  static async open(parts: MemberParts): Promise<Member> {
-    return new Member(parts, await recoverMember(parts));
+  static async open(deps: MemberDeps): Promise<Member> {
+    return new Member(deps, await recoverMember(deps));
   }
 
-  private constructor(parts: MemberParts, { raft, files }: RecoveredMember) {
-    const { id, clock, eventLoop, random, logger, options, fail } = parts;
+  private constructor(deps: MemberDeps, { raft, files }: RecoveredMember) {
+    const { id, clock, eventLoop, random, logger, options, fail } = deps;
     const { electionTimeoutMs } = options.raft;
     const context = {
       self: id,
       clock,
-      wallClock: parts.wallClock,
+      wallClock: deps.wallClock,
       eventLoop,
       random,
       logger,
@@ -143,16 +144,16 @@ export class Member {
     };
     this.id = id;
     this.context = context;
-    this.#parts = parts;
+    this.#deps = deps;
     this.#phases = new PhaseTimes(clock);
-    const carryOut = (effects: Effects): void => this.#carryOut(effects);
-    this.core = new CoreLoop(context, raft, carryOut);
-    const shared = { ...parts, ...context, core: this.core, phases: this.#phases };
-    const levels = new MemberLevels(options.levels, this.core, parts.presence);
-    this.#network = levels.guard(parts.network);
+    const executeEffects = (effects: Effects): void => this.#executeEffects(effects);
+    this.core = new CoreLoop(context, raft, executeEffects);
+    const shared = { ...deps, ...context, core: this.core, phases: this.#phases };
+    const levels = new MemberLevels(options.levels, this.core, deps.presence);
+    this.#network = levels.guard(deps.network);
     const connected = { ...shared, levels, network: this.#network };
     this.stateAge = new StateAge(clock, this.core);
-    this.admin = new MembershipAdmin({ ...connected, peerAddress: parts.self.peerAddress });
+    this.admin = new MembershipAdmin({ ...connected, peerAddress: deps.self.peerAddress });
     this.diskSpace = new FullDiskGuard({ ...connected, admin: this.admin });
     this.proposer = new Proposer({
       ...connected,
@@ -162,7 +163,7 @@ export class Member {
       isBehind: () =>
         this.state.files.store.full && this.stateAge.ageMs(this.state.applied) > BEHIND_MS,
     });
-    this.#logReader = new LogReader(context, this.core, raft, parts.log);
+    this.#logReader = new LogReader(context, this.core, raft, deps.log);
     this.state = new ActiveState(files, {
       ...shared,
       log: this.#logReader,
@@ -173,9 +174,9 @@ export class Member {
     this.#snapshots = new Snapshots({
       ...connected,
       state: this.state,
-      pace: parts.budgets.snapshots,
+      pace: deps.budgets.snapshots,
       chunksMax: options.snapshotChunksMax,
-      openEngine: (directory) => parts.openStagingEngine(directory),
+      openEngine: (directory) => deps.openStagingEngine(directory),
     });
     this.diskStalls = new DiskStallDetector(clock, logger, options.raft.diskStallMs);
     this.#logWriter = new LogWriter({
@@ -193,7 +194,7 @@ export class Member {
       ownLimits: () => this.#limits.offer(),
       received: () => this.#limits.check(),
     });
-    const sources = { reports: this.#reports, others: () => parts.budgets.holdings(this) };
+    const sources = { reports: this.#reports, others: () => deps.budgets.holdings(this) };
     this.#limits = new LimitsKeeper({ ...working, ...sources, session: this.session });
     this.clusterClock = new ClusterClock(context, this.core, this.#reports);
     const { session, clusterClock, readIndex } = this;
@@ -201,10 +202,10 @@ export class Member {
     this.#corruptionCheck = new CorruptionCheck({
       ...working,
       session: this.session,
-      hashTurns: parts.budgets.hashTurns,
+      hashTurns: deps.budgets.hashTurns,
     });
-    this.ownMembership = OwnMembership.recovered(id, parts.recovered, parts.membershipCodec);
-    this.#peers = new PeerSet(context, this.#network, parts.nodes);
+    this.ownMembership = OwnMembership.recovered(id, deps.recovered, deps.membershipCodec);
+    this.#peers = new PeerSet(context, this.#network, deps.nodes);
   }
 
   /** See {@link import("./replica-api.ts").ReplicaStatus.hasJoined}. */
@@ -217,7 +218,7 @@ export class Member {
     const { term, isLeader } = this.core;
     const settled = this.#settled;
     return settled?.term === term
-      ? { clusterId: this.#parts.clusterId, isLeader, ...settled }
+      ? { clusterId: this.#deps.clusterId, isLeader, ...settled }
       : undefined;
   }
 
@@ -245,7 +246,7 @@ export class Member {
         memoryBytes: Math.max(session.openBytes, proposer.pendingBytes),
         limitMemory: (max) => {
           // The largest entry must fit beside another one.
-          proposer.shareBytes = Math.max(max, 2 * this.#parts.options.entryBytesMax);
+          proposer.shareBytes = Math.max(max, 2 * this.#deps.options.entryBytesMax);
         },
       },
     };
@@ -259,7 +260,7 @@ export class Member {
   start(): void {
     const { membershipIndex: index, membership } = this.core.status();
     this.#peers.changed({ index, membership });
-    this.#parts.budgets.add(this);
+    this.#deps.budgets.add(this);
     this.core.start();
     this.diskSpace.start();
     this.#corruptionCheck.start();
@@ -267,12 +268,12 @@ export class Member {
     this.#advanced(this.state.applied);
     const recovered = this.state.applied;
     this.#compactOnTightDisk(recovered);
-    this.#parts.diskSpace.onChange(() => this.#compactOnTightDisk(recovered));
+    this.#deps.diskSpace.onChange(() => this.#compactOnTightDisk(recovered));
   }
 
   /** A full disk may stop all flushes of the state, which otherwise trigger log compaction. */
   #compactOnTightDisk(recovered: LogIndex): void {
-    if (!isDiskTight(this.#parts.diskSpace)) return;
+    if (!isDiskTight(this.#deps.diskSpace)) return;
     const index = Math.max(recovered, this.state.files.store.durableIndex);
     this.core.enqueue({ kind: "state-durable", index, isDiskTight: true });
   }
@@ -282,7 +283,7 @@ export class Member {
   }
 
   get stateBytes(): number {
-    return this.#parts.stateBytes();
+    return this.#deps.stateBytes();
   }
 
   get holdings(): Holdings {
@@ -301,15 +302,15 @@ export class Member {
 
   /** Snapshots yield to the requests of clients (decision 11). */
   countRequest(): void {
-    this.#parts.budgets.snapshotRate.requests++;
+    this.#deps.budgets.snapshotRate.requests++;
   }
 
-  /** Aborts the snapshots that fault tolerance does not depend on. Returns their number. */
-  abortSnapshots(): number {
-    return this.state.abortClientSnapshots() + this.#snapshots.abortOptional();
+  /** Releases the files that snapshots pin. Returns the number of aborted snapshots. */
+  abortSnapshots(scope: AbortScope): number {
+    return this.state.abortClientSnapshots() + this.#snapshots.abort(scope);
   }
 
-  snapshotRequested(request: SnapshotRequest): Promise<SnapshotAnswer> {
+  snapshotRequested(request: SnapshotRequest): Promise<SnapshotReply> {
     return this.#snapshots.chunk(request);
   }
 
@@ -348,7 +349,7 @@ export class Member {
   async stop(options: { readonly flush: boolean }): Promise<void> {
     this.#limits.stop();
     this.#reports.stop();
-    this.#parts.budgets.delete(this);
+    this.#deps.budgets.delete(this);
     this.core.stop();
     this.diskSpace.stop();
     this.leases.stop();
@@ -359,7 +360,7 @@ export class Member {
     await this.state.stop(options);
   }
 
-  #carryOut(effects: Effects): void {
+  #executeEffects(effects: Effects): void {
     const { messages } = effects;
     // A client waits for this member's write and for that of one peer, so those begin before the
     // messages to other peers are sent.
@@ -371,7 +372,7 @@ export class Member {
     for (const transition of effects.transitions) this.#changed(transition);
     for (const outcome of effects.outcomes) this.core.settle(outcome);
     for (const fetch of effects.fetches) this.#logReader.fetch(fetch);
-    this.#snapshots.carryOut(effects);
+    this.#snapshots.executeEffects(effects);
     this.#phases.committed(effects.applyTo, this.state.applied);
     this.state.applyTo(effects.applyTo);
   }
@@ -402,7 +403,7 @@ export class Member {
       case "forward":
         return this.#forwarded(message.from, message.batch);
       case "forward-refused":
-        return this.proposer.forwardRefused(message, message.reason);
+        return this.proposer.forwardRejected(message, message.reason);
       case "disk-space":
         return this.diskSpace.reported(message.from, message.hasSpace);
       case "keyspace":
@@ -426,7 +427,7 @@ export class Member {
     const header = decodeBatchHeader(batch);
     if (header !== undefined) this.proposer.forwarded(from, header, batch);
     else
-      this.#parts.logger.warn({ member: from }, "dropped a malformed batch that a peer forwarded");
+      this.#deps.logger.warn({ member: from }, "dropped a malformed batch that a peer forwarded");
   }
 
   #changed(transition: Transition): void {
@@ -435,7 +436,7 @@ export class Member {
       this.#setLeader(transition.leader);
       if (transition.role !== "leader") this.#snapshots.leadershipLost();
     }
-    this.#parts.changed(transition);
+    this.#deps.changed(transition);
   }
 
   #membershipChanged(membership: Membership): void {
@@ -449,7 +450,7 @@ export class Member {
   #logObserver(): Pick<DiskObserver, "logWritten"> {
     return {
       logWritten: (seconds, bytes) => {
-        this.#parts.observe.logWritten(seconds, bytes);
+        this.#deps.observe.logWritten(seconds, bytes);
         this.#phases.logWritten(seconds * 1000);
       },
     };
@@ -484,7 +485,7 @@ export class Member {
     if (this.#separating !== this.state.files.engine) this.#separateValues(index);
     if (!this.ownMembership.isRemovedAt(index)) return;
     this.admin.removed();
-    this.#parts.removed();
+    this.#deps.removed();
   }
 
   #separateValues(applied: LogIndex): void {
@@ -504,7 +505,7 @@ export class Member {
    * again to get their results.
    */
   #stateReplaced(): void {
-    this.#parts.published({ ...this.state.machine.point, events: undefined, isAuthChanged: true });
+    this.#deps.published({ ...this.state.machine.point, events: undefined, isAuthChanged: true });
     this.#advanced(this.state.applied);
     this.proposer.sendAgain();
   }

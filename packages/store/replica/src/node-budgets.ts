@@ -1,6 +1,6 @@
 import { type Clock, type MemoryUser, RateLimiter, RepeatedTask, Semaphore } from "@holdfast/base";
 import { ChunkPool } from "@holdfast/storage";
-import type { Slices } from "./apply/slices.ts";
+import type { TimeSlicer } from "./apply/time-slicer.ts";
 import { type Holdings, LARGEST_WRITES } from "./limits/node-shares.ts";
 import { TABLE_CHECK_BYTES_PER_SECOND } from "./maintenance/table-check.ts";
 import type { ReplicaOptions } from "./replica-options.ts";
@@ -39,8 +39,8 @@ export class NodeBudgets {
   readonly chunks: ChunkPool;
   readonly snapshotRate: SnapshotRate;
   /** The slices in which entries wait, and those in which reads wait. */
-  readonly applying: Set<Slices> = new Set();
-  readonly reading: Set<Slices> = new Set();
+  readonly applying: Set<TimeSlicer> = new Set();
+  readonly reading: Set<TimeSlicer> = new Set();
   readonly snapshots: RateLimiter;
   readonly backups: RateLimiter;
   readonly tableChecks: RateLimiter;

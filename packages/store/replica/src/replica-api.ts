@@ -14,7 +14,7 @@ import type { Alarm, Operation, OperationResult, UserName } from "@holdfast/prot
 import type { Membership } from "@holdfast/raft";
 import type { Auth, PublishedRevisions, Read, StatePoint } from "@holdfast/state-machine";
 import type { ClusterClock } from "./cluster-clock.ts";
-import type { ReplicaState } from "./life-cycle.ts";
+import type { ReplicaState } from "./lifecycle.ts";
 import type { LimitUsage } from "./limits/limit-usage.ts";
 import type { MembershipRequest } from "./membership/leader-request.ts";
 import type { RequestPhases } from "./propose/request-phases.ts";
@@ -101,7 +101,7 @@ export interface ReplicaLeases {
    */
   all(): readonly bigint[];
   /**
-   * Resolves with the new time to live in seconds; 0 if the lease does not exist. Renewals that
+   * Resolves with the new TTL in seconds; 0 if the lease does not exist. Renewals that
    * share a log entry also share the latest of their deadlines.
    */
   renew(id: bigint, call: ReplicaCall): Promise<number>;
@@ -155,7 +155,7 @@ export interface ReplicaApi {
    * Changes the membership (decision 8). Resolves with the member that was added, changed or
    * removed, when that is committed.
    *
-   * @throws {import("@holdfast/base").HoldfastError} with the code of the leader's refusal.
+   * @throws {import("@holdfast/base").HoldfastError} with the code of the leader's rejection.
    */
   changeMembership(request: MembershipRequest, call: ReplicaCall): Promise<MemberId>;
   /**
@@ -165,7 +165,7 @@ export interface ReplicaApi {
    */
   explainHealing(): readonly string[];
   /**
-   * Transfers the leadership to `to`, or by default to the voter with the longest log. Resolves
+   * Transfers leadership to `to`, or by default to the voter with the longest log. Resolves
    * with the new leader.
    */
   transferLeadership(to: MemberId | undefined, call: ReplicaCall): Promise<MemberId>;
@@ -284,7 +284,7 @@ export interface ReplicaStatus {
   readonly rebuildReason: string | undefined;
   /** See {@link import("./ports/disk-space.ts").DiskSpace.diskFullReason}. */
   readonly diskFullReason: string | undefined;
-  /** Whether its disk is too full to take over the leadership (decision 16). */
+  /** Whether its disk is too full to take over leadership (decision 16). */
   readonly isDiskLow?: boolean;
   /** The alarms in the applied state of this node. */
   readonly alarms: readonly Alarm[];

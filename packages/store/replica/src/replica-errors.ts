@@ -121,7 +121,7 @@ export class CallAbortedError extends UnansweredError {
   readonly code = "ABORTED";
 }
 
-/** A member refused a request or could not carry it out. `code` is that of the member's error. */
+/** A member rejected a request or could not carry it out. `code` is that of the member's error. */
 export class PeerRequestError extends HoldfastError {
   readonly code: string;
   readonly outcome: Outcome;

@@ -17,14 +17,14 @@ import type { PeerMessage } from "./ports/peer-messages.ts";
 import type { ConfiguredNode } from "./ports/peer-network.ts";
 
 /** Everything that a replica needs from its node. */
-export interface ReplicaParts {
+export interface ReplicaDeps {
   readonly self: ConfiguredNode & { readonly storeId: StoreId };
   readonly bootId: BootId;
   /** All nodes of the cluster file. */
   readonly nodes: readonly ConfiguredNode[];
-  /** See {@link import("./bootstrap.ts").BootstrapParts.bootstrap}. */
+  /** See {@link import("./bootstrap.ts").BootstrapDeps.bootstrap}. */
   readonly bootstrap: boolean;
-  /** See {@link import("./bootstrap.ts").BootstrapParts.mustJoin}. */
+  /** See {@link import("./bootstrap.ts").BootstrapDeps.mustJoin}. */
   readonly mustJoin?: boolean | undefined;
   /**
    * Whether the peer address of `self` counts only until the node is a member. Then only an
@@ -80,7 +80,7 @@ export interface ReplicaOptions {
   readonly raft: RaftOptions;
   /**
    * The maximum number of pending operations: they were proposed here and have no result yet.
-   * Further operations are refused as overloaded.
+   * Further operations are rejected as overloaded.
    *
    * @default 65536
    */

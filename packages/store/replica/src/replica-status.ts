@@ -1,12 +1,12 @@
 import { FIRST_GROUP } from "@holdfast/base";
 import { isVoter, NO_MEMBERSHIP, type RaftStatus } from "@holdfast/raft";
 import { isStandby, nameOf } from "./healing/review-healing.ts";
-import type { LifeCycle } from "./life-cycle.ts";
+import type { Lifecycle } from "./lifecycle.ts";
 import type { Member } from "./member.ts";
 import { findMemberId, loggedMemberships } from "./membership/removal.ts";
 import type { PeerIdentity } from "./ports/peer-network.ts";
 import type { ReplicaRole, ReplicaStatus } from "./replica-api.ts";
-import type { ReplicaParts } from "./replica-options.ts";
+import type { ReplicaDeps } from "./replica-options.ts";
 
 const NOTHING_APPLIED = {
   applied: 0,
@@ -24,7 +24,7 @@ interface KnownStatus
     ReplicaStatus,
     "stateBytes" | "liveBytes" | "notServingReason" | "lacksQuorum" | "peerProblems"
   > {
-  readonly life: LifeCycle;
+  readonly life: Lifecycle;
   /** Whether the node has the data of another cluster than the other nodes. */
   readonly isForeign: boolean;
 }
@@ -35,7 +35,7 @@ interface KnownStatus
  * of its time.
  */
 export function replicaStatus(
-  { self, bootId, options, log, diskSpace, rebuildReason }: ReplicaParts,
+  { self, bootId, options, log, diskSpace, rebuildReason }: ReplicaDeps,
   member: Member | undefined,
   known: KnownStatus,
 ): ReplicaStatus {
@@ -127,7 +127,7 @@ function appliedStatus(
  * cluster without it.
  */
 export function replicaIdentity(
-  { self, bootId, options, log, recovered, membershipCodec, rebuildReason }: ReplicaParts,
+  { self, bootId, options, log, recovered, membershipCodec, rebuildReason }: ReplicaDeps,
   member: Member | undefined,
 ): PeerIdentity {
   const head = log.head(FIRST_GROUP);

@@ -15,7 +15,7 @@ import { permittedSteps, untilUsersKnown } from "./apply/permitted-steps.ts";
 import { Bootstrap, type JoinedCluster } from "./bootstrap.ts";
 import { StateSize } from "./disk-space/state-size.ts";
 import type { HealingView } from "./healing/review-healing.ts";
-import { LifeCycle, type ReplicaEnd } from "./life-cycle.ts";
+import { Lifecycle, type ReplicaEnd } from "./lifecycle.ts";
 import { type LimitUsage, usageOf } from "./limits/limit-usage.ts";
 import { checkMemory } from "./limits/memory-check.ts";
 import { Maintenance } from "./maintenance/maintenance.ts";
@@ -53,7 +53,7 @@ import {
   ReplicaStoppedError,
   WrongClusterError,
 } from "./replica-errors.ts";
-import type { AdjustableOptions, ReplicaParts } from "./replica-options.ts";
+import type { AdjustableOptions, ReplicaDeps } from "./replica-options.ts";
 import { replicaIdentity, replicaStatus } from "./replica-status.ts";
 import type { ClientSnapshot } from "./snapshot/client-snapshots.ts";
 import { TransitionLog } from "./transition-log.ts";
@@ -75,11 +75,11 @@ export class Replica implements ReplicaApi {
    * Returns why a node must stay in the cluster, if it must. The leader asks in the step in which
    * it proposes the removal, so concurrent removals cannot count on each other's nodes.
    */
-  refusalToRemove: ((node: string) => string | undefined) | undefined;
+  rejectionToRemove: ((node: string) => string | undefined) | undefined;
   /** Requests and notifications between this node and other members. */
   readonly requests: PeerRequests;
   readonly budgets: NodeBudgets;
-  readonly #parts: ReplicaParts;
+  readonly #deps: ReplicaDeps;
   readonly #presence: PeerPresence;
   readonly #transitionLog: TransitionLog;
   readonly #changeListeners: ((status: ReplicaStatus) => void)[] = [];
@@ -93,33 +93,30 @@ export class Replica implements ReplicaApi {
   #maintenance: Maintenance | undefined;
   #membershipWatch: MembershipMonitor | undefined;
   #stateSize: StateSize | undefined;
-  readonly #life = new LifeCycle();
+  readonly #life = new Lifecycle();
   /** Called when this replica has become a member, or has stopped. */
   #startWaiters: (() => void)[] = [];
   #opening: Promise<void> = Promise.resolve();
   #closing: Promise<void> | undefined;
 
   /** @param budgets Those of its node. */
-  constructor(
-    parts: ReplicaParts,
-    budgets: NodeBudgets = new NodeBudgets(parts.clock, parts.options),
-  ) {
+  constructor(deps: ReplicaDeps, budgets: NodeBudgets = new NodeBudgets(deps.clock, deps.options)) {
     this.budgets = budgets;
-    this.#parts = parts;
-    this.#transitionLog = new TransitionLog(parts.clock, parts.logger);
-    this.#presence = new PeerPresence(parts.clock);
+    this.#deps = deps;
+    this.#transitionLog = new TransitionLog(deps.clock, deps.logger);
+    this.#presence = new PeerPresence(deps.clock);
     this.requests = new PeerRequests(
       {
-        bootId: parts.bootId,
+        bootId: deps.bootId,
         // The identity has the id already while the state is being opened.
         memberId: () => this.#member?.id ?? this.identity().memberId,
         send: (to, message) => this.#network?.send(to, [message]),
       },
-      parts.clock,
-      parts.logger,
+      deps.clock,
+      deps.logger,
     );
-    this.places = new NodeLocalities([...parts.nodes, parts.self]);
-    parts.diskSpace.onChange(() => this.#notifyChange());
+    this.places = new NodeLocalities([...deps.nodes, deps.self]);
+    deps.diskSpace.onChange(() => this.#notifyChange());
   }
 
   readonly places: NodeLocalities;
@@ -149,7 +146,7 @@ export class Replica implements ReplicaApi {
       if (caller.clusterId === undefined) this.#member?.admin.joinRequests.received(caller);
       if (caller.problem !== undefined) this.#noteProblem(caller.name, caller.problem);
       // The caller gives up after an election timeout.
-      const deadline = this.#parts.clock.now() + this.#parts.options.raft.electionTimeoutMs / 2;
+      const deadline = this.#deps.clock.now() + this.#deps.options.raft.electionTimeoutMs / 2;
       return confirmMembership(caller, this.identity(), () => this.barrier({ deadline }));
     },
     snapshotRequested: (request) =>
@@ -162,12 +159,12 @@ export class Replica implements ReplicaApi {
    * read them when they need them.
    */
   adjust(changes: AdjustableOptions): void {
-    Object.assign(this.#parts.options, changes);
+    Object.assign(this.#deps.options, changes);
     if (!this.#life.hasEnded) this.#maintenance?.compaction.changeRule(changes.compaction);
   }
 
   identity(): PeerIdentity {
-    return replicaIdentity(this.#parts, this.#member);
+    return replicaIdentity(this.#deps, this.#member);
   }
 
   /** Calls `listener` whenever the status changes. */
@@ -185,12 +182,12 @@ export class Replica implements ReplicaApi {
   }
 
   /**
-   * Resolves when the state is open and a member of the same cluster has answered, if one does; at
+   * Resolves when the state is open and a member of the same cluster has responded, if one does; at
    * once if the replica is uninitialized. The network must be listening.
    */
   async start(network: PeerNetwork): Promise<void> {
     this.#network = network;
-    const { recovered } = this.#parts;
+    const { recovered } = this.#deps;
     if (recovered?.head.clusterId !== undefined) {
       this.#opening = this.#open(recovered);
       await this.#opening;
@@ -248,9 +245,9 @@ export class Replica implements ReplicaApi {
   }
 
   async untilStarted({ deadline }: ReplicaCall): Promise<void> {
-    const isInitialized = this.#parts.recovered?.head.clusterId !== undefined;
+    const isInitialized = this.#deps.recovered?.head.clusterId !== undefined;
     if (isInitialized && this.#member === undefined && !this.#life.hasEnded) {
-      const { clock } = this.#parts;
+      const { clock } = this.#deps;
       await new Promise<void>((resolve) => {
         const cancel = clock.timer(Math.max(0, deadline - clock.now()), () => resolve());
         this.#startWaiters.push(() => {
@@ -330,7 +327,7 @@ export class Replica implements ReplicaApi {
   }
 
   usage(): LimitUsage {
-    return usageOf(this.#parts, this.#stateSize, this.#serving()?.state.machine);
+    return usageOf(this.#deps, this.#stateSize, this.#serving()?.state.machine);
   }
 
   get clusterClock(): ReplicaApi["clusterClock"] {
@@ -363,12 +360,12 @@ export class Replica implements ReplicaApi {
     const member = this.#member;
     const raft = member?.core.status();
     const isMember = raft !== undefined && raft.membership.profiles.length > 0;
-    const { electionTimeoutMs } = this.#parts.options.raft;
-    return replicaStatus(this.#parts, member, {
+    const { electionTimeoutMs } = this.#deps.options.raft;
+    return replicaStatus(this.#deps, member, {
       life: this.#life,
       stateBytes: this.#stateSize?.bytes ?? 0,
       liveBytes: this.#stateSize?.liveBytes(member?.state.machine.grownBytes ?? 0) ?? 0,
-      notServingReason: this.#whyNotServing(isMember ? raft.leader : undefined),
+      notServingReason: this.#notServingCause(isMember ? raft.leader : undefined),
       peerProblems: raft === undefined ? [] : this.#presence.problemsOf(raft.membership),
       isForeign: this.#foreignReason !== undefined,
       lacksQuorum:
@@ -381,7 +378,7 @@ export class Replica implements ReplicaApi {
   responder(): Responder {
     const member = this.#member;
     if (member === undefined) return this.status();
-    const { clusterId } = this.#parts.log.head(FIRST_GROUP);
+    const { clusterId } = this.#deps.log.head(FIRST_GROUP);
     return { clusterId, memberId: member.id, term: member.core.term };
   }
 
@@ -391,7 +388,7 @@ export class Replica implements ReplicaApi {
 
   isReadReplica(member: MemberId): boolean {
     return member === this.#member?.id
-      ? this.#parts.self.isReadReplica === true
+      ? this.#deps.self.isReadReplica === true
       : this.#presence.isReadReplica(member);
   }
 
@@ -409,7 +406,7 @@ export class Replica implements ReplicaApi {
   /** The leader needs its connections to all members. Other nodes log theirs without an event. */
   #noteConnection(peer: string, message: string): void {
     if (this.#member?.core.isLeader) {
-      this.#parts.logger.info({ event: "connection", peer }, message);
+      this.#deps.logger.info({ event: "connection", peer }, message);
     }
   }
 
@@ -421,13 +418,13 @@ export class Replica implements ReplicaApi {
     const { profiles = [] } = this.#member?.core.status().membership ?? {};
     const member = profiles.find((profile) => profile.name === name);
     if (member === undefined || !this.#presence.reportedProblem(member.id, problem)) return;
-    this.#parts.logger.error(
+    this.#deps.logger.error(
       { event: "member", peer: name, problem },
-      "another member takes no part in the cluster",
+      "another member is not participating in the cluster",
     );
   }
 
-  #whyNotServing(leader: MemberId | undefined): string | undefined {
+  #notServingCause(leader: MemberId | undefined): string | undefined {
     if (this.#life.hasEnded || this.#member === undefined) return this.#life.reason;
     if (this.#foreignReason !== undefined) return this.#foreignReason;
     if (leader !== undefined) return undefined;
@@ -435,9 +432,9 @@ export class Replica implements ReplicaApi {
   }
 
   async #joinCluster(network: PeerNetwork): Promise<void> {
-    const { self, options, rebuildReason } = this.#parts;
+    const { self, options, rebuildReason } = this.#deps;
     this.#bootstrap = new Bootstrap({
-      ...this.#parts,
+      ...this.#deps,
       self: { ...self, readsLevel: options.levels.newest },
       network,
       isRebuilt: rebuildReason !== undefined,
@@ -454,7 +451,7 @@ export class Replica implements ReplicaApi {
 
   /** Writes the first frame of the log, then opens the member. */
   async #initialize({ clusterId, membership }: JoinedCluster): Promise<void> {
-    const { log, membershipCodec } = this.#parts;
+    const { log, membershipCodec } = this.#deps;
     const encoded = membershipCodec.encode(membership);
     await log.append([{ group: FIRST_GROUP, initialize: { clusterId, membership: encoded } }]);
     if (this.#life.hasEnded) return;
@@ -463,7 +460,7 @@ export class Replica implements ReplicaApi {
   }
 
   async #open(recovered: WalRecovered): Promise<void> {
-    const { self, logger, options, membershipCodec, directories } = this.#parts;
+    const { self, logger, options, membershipCodec, directories } = this.#deps;
     const { clusterId } = recovered.head;
     const network = this.#network;
     if (clusterId === undefined || network === undefined) return;
@@ -474,9 +471,9 @@ export class Replica implements ReplicaApi {
     const id = findMemberId(self.storeId, memberships);
     if (id === undefined) return this.#removed();
     const removed = await directories.keepOnly(recovered.head.stateDirectory);
-    if (removed.length > 0) logger.info({ removed }, "removed states that the log does not name");
+    if (removed.length > 0) logger.info({ removed }, "removed orphaned state directories");
     const member = await Member.open({
-      ...this.#parts,
+      ...this.#deps,
       id,
       recovered,
       network,
@@ -499,7 +496,7 @@ export class Replica implements ReplicaApi {
     if (this.#life.hasEnded) return member.stop({ flush: false });
     this.#member = member;
     this.#life.run();
-    member.admin.changes.refusalToRemove = (node) => this.refusalToRemove?.(node);
+    member.admin.changes.rejectionToRemove = (node) => this.rejectionToRemove?.(node);
     this.#transitionLog.startsWith(member.core.status().membership);
     this.#published({ ...member.state.machine.point, events: undefined, isAuthChanged: true });
     this.#tasks = this.#createTasks(member, { clusterId, network });
@@ -514,11 +511,11 @@ export class Replica implements ReplicaApi {
     member: Member,
     cluster: Pick<JoinedCluster, "clusterId"> & { readonly network: PeerNetwork },
   ): readonly Task[] {
-    const { self, options } = this.#parts;
+    const { self, options } = this.#deps;
     const { id, core, admin, readIndex, ownMembership } = member;
     const { electionTimeoutMs } = options.raft;
     this.#membershipWatch = new MembershipMonitor({
-      ...this.#parts,
+      ...this.#deps,
       ...cluster,
       self: id,
       core,
@@ -527,12 +524,12 @@ export class Replica implements ReplicaApi {
       removed: () => this.#removed(),
       changed: () => this.#notifyChange(),
     });
-    this.#maintenance = new Maintenance(member, this.budgets, () => this.#stateSize, this.#parts);
+    this.#maintenance = new Maintenance(member, this.budgets, () => this.#stateSize, this.#deps);
     return [
       this.#maintenance,
       this.#membershipWatch,
       new AddressAnnouncement({
-        ...this.#parts,
+        ...this.#deps,
         self: { ...self, id },
         core,
         admin,
@@ -543,8 +540,8 @@ export class Replica implements ReplicaApi {
   }
 
   async #openEngine(directory: string): Promise<Engine> {
-    const { clock, options } = this.#parts;
-    const engine = await this.#parts.openEngine(directory);
+    const { clock, options } = this.#deps;
+    const engine = await this.#deps.openEngine(directory);
     this.#stateSize?.stop();
     if (this.#life.hasEnded) return engine;
     this.#stateSize = new StateSize(engine, clock, options);
@@ -574,14 +571,14 @@ export class Replica implements ReplicaApi {
   #fail(failure: unknown): void {
     if (this.#life.hasEnded) return;
     const fields = { event: "failure", failure: messageOf(failure) };
-    this.#parts.logger.error(fields, "replica stopped");
+    this.#deps.logger.error(fields, "replica stopped");
     this.#end("failed", `stopped by a failure: ${messageOf(failure)}`);
     for (const listener of this.#failureListeners) listener(failure);
     this.#notifyChange();
   }
 
   #removed(): void {
-    const { logger, self, isMovable } = this.#parts;
+    const { logger, self, isMovable } = this.#deps;
     if (!isMovable) logger.warn({ event: "member", name: self.name }, REMOVED_REASON);
     if (isMovable) this.#end("moved", "the replica has moved to another node");
     else this.#end("removed", REMOVED_REASON);
@@ -619,9 +616,9 @@ export class Replica implements ReplicaApi {
   }
 
   #notServing(): Promise<never> {
-    const reason = this.#whyNotServing(undefined) ?? "it is starting";
+    const reason = this.#notServingCause(undefined) ?? "it is starting";
     if (this.#life.hasEnded) return Promise.reject(new ReplicaStoppedError(reason, "not-applied"));
     if (this.#foreignReason !== undefined) return Promise.reject(new WrongClusterError(reason));
-    return Promise.reject(new NoLeaderError(`this node does not serve yet: ${reason}`));
+    return Promise.reject(new NoLeaderError(`this node is not serving yet: ${reason}`));
   }
 }

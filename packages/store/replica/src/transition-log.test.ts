@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { ManualTime } from "../test/manual-time.ts";
 import { TransitionLog } from "./transition-log.ts";
 
-test("repeated elections without an answer are logged once per term", () => {
+test("repeated elections without a response are logged once per term", () => {
   const logged: string[] = [];
   const logger = {
     ...silentLogger,

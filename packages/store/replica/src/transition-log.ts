@@ -12,7 +12,7 @@ const MALFORMED_EVERY_MS = 10_000;
 
 /** Causes of elections for which the core's reason says too little. */
 const CAUSES: Readonly<Record<string, string>> = {
-  "election timeout": "no leader was heard for an election timeout",
+  "election timeout": "no leader contact for an election timeout",
 };
 
 /** Logs the events of the consensus core that concern operators, without repetitions. */

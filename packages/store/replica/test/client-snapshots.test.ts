@@ -13,7 +13,7 @@ import {
   type ClientSnapshot,
   ClientSnapshots,
 } from "../src/snapshot/client-snapshots.ts";
-import { damageSnapshots } from "./damage-snapshots.ts";
+import { damageSnapshots } from "./corrupt-snapshots.ts";
 import { fingerprint, madeState, putEntries, stateParts } from "./made-state.ts";
 import { ManualTime } from "./manual-time.ts";
 import { MemoryDisk } from "./memory-disk.ts";
@@ -121,12 +121,12 @@ test("when a state is closed, its snapshots end, including those that are still 
   expect(time.timers).toBe(0);
 });
 
-test("damage that a snapshot finds stops the member", async () => {
+test("corruption that a snapshot finds stops the member", async () => {
   const { time, state, snapshots, failures } = await createFixture();
-  const damage = damageSnapshots(state.engine);
+  const corruption = damageSnapshots(state.engine);
   const snapshot = await time.until(snapshots.open(FAR));
 
-  await expect(time.until(snapshot.next())).rejects.toBe(damage);
+  await expect(time.until(snapshot.next())).rejects.toBe(corruption);
 
-  expect(failures).toEqual([damage]);
+  expect(failures).toEqual([corruption]);
 });

@@ -77,8 +77,8 @@ async function install(
     await life.stage(leader.state.engine.snapshot());
     await life.install(leader.state.machine.applied, FOLLOWING);
     await time.advance(100);
-  } catch (failure) {
-    if (disk.isUp) throw failure;
+  } catch (error) {
+    if (disk.isUp) throw error;
   }
   const changes = disk.operations - before;
   if (disk.isUp) disk.crash(given.crash);
@@ -96,8 +96,8 @@ async function start(disk: CrashDisk, time: ManualTime, crash: Crash): Promise<S
       const life = await StoreLife.open(disk.boot(), time, SMALL);
       disk.crashAt(Number.POSITIVE_INFINITY, crash);
       if (disk.isUp) return life;
-    } catch (failure) {
-      if (disk.isUp) throw failure;
+    } catch (error) {
+      if (disk.isUp) throw error;
     }
   }
 }
@@ -123,8 +123,8 @@ async function firstBroken(given: {
       try {
         const state = await check(leader, time, { ...installation, crash: given.crash });
         given.found?.(state);
-      } catch (failure) {
-        return `${given.crash} at change ${at}, seed ${seed}: ${failure}`;
+      } catch (error) {
+        return `${given.crash} at change ${at}, seed ${seed}: ${error}`;
       }
     }
   }

@@ -212,7 +212,7 @@ test("a proposal that was applied in the snapshot gets its result when it is sen
   const { life, leader } = await createFixture({ applied: (batch) => proposer.applied(batch) });
   const entry = ENTRIES[199];
   if (entry === undefined) throw new Error("there are more entries");
-  const answer = new Promise<readonly OperationResult[]>((settle, fail) => {
+  const response = new Promise<readonly OperationResult[]>((settle, fail) => {
     const session = String.fromCharCode(...SESSION);
     const batch = { session, firstSequence: 199, count: 1, bytes: entry.payload, deadline: 60_000 };
     const sending = { timesSent: 0, timesRefused: 0, sentAt: 0, acceptedInTerm: undefined };
@@ -226,7 +226,7 @@ test("a proposal that was applied in the snapshot gets its result when it is sen
   // The leader appends it again.
   await life.take([{ ...entry, index: NEW + 1 }]);
 
-  const [result] = await answer;
+  const [result] = await response;
   expect(result).toMatchObject({ kind: "put", revision: 200 });
   expect(life.current.machine.revision).toBe(leader.machine.revision);
 });

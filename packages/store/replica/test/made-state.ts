@@ -5,7 +5,7 @@ import { hashStateSteps, type PublishedRevisions, rowLayout } from "@holdfast/st
 import { STATE_LIMITS } from "@holdfast/storage";
 import { type OpenState, openState } from "../src/apply/applied-state.ts";
 import { runSteps } from "../src/apply/run-steps.ts";
-import { Slices } from "../src/apply/slices.ts";
+import { TimeSlicer } from "../src/apply/time-slicer.ts";
 import { resolveReplicaOptions } from "../src/replica-options.ts";
 import type { ManualTime } from "./manual-time.ts";
 import type { StoreDisk } from "./memory-disk.ts";
@@ -59,7 +59,7 @@ export async function madeState(
 ): Promise<OpenState> {
   const parts = stateParts(time, disk);
   const state = await openState("state.1", parts);
-  const slices = new Slices(parts.clock, parts.eventLoop, 5);
+  const slices = new TimeSlicer(parts.clock, parts.eventLoop, 5);
   for (const { index, term, payload } of entries) {
     const applying = runSteps(state.machine.apply({ index, term, payload }), state.rows, slices);
     if (applying instanceof Promise) await time.until(applying);
@@ -72,7 +72,7 @@ export async function madeState(
 /** A text that is equal for two states if all replicated rows and the applied index are equal. */
 export async function fingerprint(state: OpenState, time: ManualTime): Promise<string> {
   const { machine, rows } = state;
-  const slices = new Slices(time, time, 5);
+  const slices = new TimeSlicer(time, time, 5);
   const steps = hashStateSteps(machine.point, rowLayout(FIRST_GROUP));
   const { hash, storeRevision } = await time.until(Promise.resolve(runSteps(steps, rows, slices)));
   return `${machine.applied.index}:${machine.rollingHash}:${storeRevision}:${hash}`;

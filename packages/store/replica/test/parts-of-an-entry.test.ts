@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { Applier } from "../src/apply/applier.ts";
 import { PrefetchedRows } from "../src/apply/prefetched-rows.ts";
 import { runSteps } from "../src/apply/run-steps.ts";
-import { Slices } from "../src/apply/slices.ts";
+import { TimeSlicer } from "../src/apply/time-slicer.ts";
 import { SlowStoreFixture } from "./slow-store-fixture.ts";
 
 const RANGES = 12;
@@ -107,7 +107,7 @@ async function filled(partDeletions: number): Promise<Fixture> {
   const { clock, eventLoop, store } = fixture;
   const rows = new PrefetchedRows(store);
   const machine = new StateMachine({ group: FIRST_GROUP, writer: rows, partDeletions });
-  const slices = new Slices(clock, eventLoop, 5);
+  const slices = new TimeSlicer(clock, eventLoop, 5);
   await fixture.until(Promise.resolve(runSteps(machine.open(), rows, slices)));
   const apply = async (payload: Uint8Array): Promise<void> => {
     const index = machine.applied.index + 1;

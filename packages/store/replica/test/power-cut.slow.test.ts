@@ -72,8 +72,8 @@ class StoreLives {
         // A replica whose disk has failed stops, and so does its process.
         if (life.failures.length > 0) throw life.failures[0];
       }
-    } catch (failure) {
-      if (isAssertion(failure) || (this.#disk.isUp && !isDiskFailure(failure))) throw failure;
+    } catch (error) {
+      if (isAssertion(error) || (this.#disk.isUp && !isDiskFailure(error))) throw error;
       if (this.#disk.isUp) this.report.stops++;
     }
     if (this.#disk.isUp) this.#disk.crash(crash);
@@ -169,8 +169,8 @@ async function firstFailure(given: {
     try {
       for (let crash = 0; crash < CRASHES; crash++) await lives.untilCrash();
       given.onReport?.(lives.report);
-    } catch (failure) {
-      return `HOLDFAST_SEED=${seed}: ${failure}`;
+    } catch (error) {
+      return `HOLDFAST_SEED=${seed}: ${error}`;
     }
   }
   return undefined;

@@ -7,7 +7,7 @@ import { expect, test } from "vitest";
 import { Applier } from "../src/apply/applier.ts";
 import { PrefetchedRows } from "../src/apply/prefetched-rows.ts";
 import { runSteps } from "../src/apply/run-steps.ts";
-import { Slices } from "../src/apply/slices.ts";
+import { TimeSlicer } from "../src/apply/time-slicer.ts";
 import type { LaggingEngine } from "./lagging-engine.ts";
 import { SlowStoreFixture } from "./slow-store-fixture.ts";
 
@@ -106,7 +106,7 @@ async function replayed(
   // Loaded pages would make all reads unnecessary.
   const keyIndexLimits = { loadedBytesMax: 0 };
   const machine = new StateMachine({ group: FIRST_GROUP, writer: rows, keyIndexLimits });
-  const slices = new Slices(clock, eventLoop, 5);
+  const slices = new TimeSlicer(clock, eventLoop, 5);
   await fixture.until(Promise.resolve(runSteps(machine.open(), rows, slices)));
   const entries = entriesOf(batches);
   if (lag.ahead === false) {

@@ -6,7 +6,7 @@ import {
   type OperationResult,
 } from "@holdfast/protocol/commands";
 import { type Input, NO_MEMBERSHIP, type Outcome, type RaftStatus } from "@holdfast/raft";
-import type { ProposalPolicy } from "../src/disk-space/full-disk-guard.ts";
+import type { ProposalPolicy } from "../src/disk-space/full-disk-policy.ts";
 import { MemberLevels } from "../src/levels/member-levels.ts";
 import { NodeSession } from "../src/propose/node-session.ts";
 import { Proposer } from "../src/propose/proposer.ts";

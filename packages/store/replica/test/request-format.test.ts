@@ -4,7 +4,7 @@ import { z } from "zod";
 import { HASHES, VERDICT } from "../src/corruption-check.ts";
 import { DISK_USAGE } from "../src/disk-space/full-disk-guard.ts";
 import { RENEW_LEASES } from "../src/leases/leader-renewals.ts";
-import { LEASE_TIMES } from "../src/leases/time-to-live-requests.ts";
+import { LEASE_TIMES } from "../src/leases/ttl-requests.ts";
 import { LEADER_REQUEST } from "../src/membership/leader-request.ts";
 import { MEMBER_REPORT } from "../src/peers/member-reports.ts";
 

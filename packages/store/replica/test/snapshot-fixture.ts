@@ -3,7 +3,7 @@ import { type Input, NO_MEMBERSHIP, type SnapshotFetch, type SnapshotMeta } from
 import { StateDirectories } from "@holdfast/storage";
 import type { OpenState } from "../src/apply/applied-state.ts";
 import type { SnapshotTransfer } from "../src/ports/observers.ts";
-import type { SnapshotAnswer, SnapshotRequest } from "../src/ports/peer-messages.ts";
+import type { SnapshotReply, SnapshotRequest } from "../src/ports/peer-messages.ts";
 import type { SnapshotSource } from "../src/ports/peer-network.ts";
 import { SnapshotFetcher } from "../src/snapshot/snapshot-fetcher.ts";
 import { SnapshotServer } from "../src/snapshot/snapshot-server.ts";
@@ -45,7 +45,7 @@ export class SnapshotFixture {
   /** The reported number of snapshots that are being received. */
   arriving = 0;
   /** Carries a request to the leader. */
-  carry: (request: SnapshotRequest) => Promise<SnapshotAnswer> = (request) =>
+  carry: (request: SnapshotRequest) => Promise<SnapshotReply> = (request) =>
     this.server.chunk(request);
 
   static async open({ entries = 600, valueBytes = 3_000 } = {}): Promise<SnapshotFixture> {
@@ -153,7 +153,7 @@ export class SnapshotFixture {
       request: (request, timeoutMs) => {
         this.requests.push(request);
         const late = new Promise<never>((_resolve, reject) => {
-          this.time.timer(timeoutMs, () => reject(new Error("no answer in time")));
+          this.time.timer(timeoutMs, () => reject(new Error("no response in time")));
         });
         return Promise.race([this.carry(request), late, closed]);
       },

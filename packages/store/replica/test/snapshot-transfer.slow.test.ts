@@ -2,10 +2,10 @@ import type { MemberId } from "@holdfast/base";
 import { SNAPSHOT_LIMITS } from "@holdfast/storage";
 import { expect, test } from "vitest";
 import { type OpenState, openState } from "../src/apply/applied-state.ts";
-import type { SnapshotAnswer } from "../src/ports/peer-messages.ts";
+import type { SnapshotReply } from "../src/ports/peer-messages.ts";
 import { FETCH_IDLE_TIMEOUT_MS, REFETCH_MS } from "../src/snapshot/snapshot-fetcher.ts";
 import { SERVED_IDLE_MS, SERVED_MAX, SERVED_YIELDS_MS } from "../src/snapshot/snapshot-server.ts";
-import { damageSnapshots } from "./damage-snapshots.ts";
+import { damageSnapshots } from "./corrupt-snapshots.ts";
 import { fingerprint, stateParts } from "./made-state.ts";
 import { FOLLOWER, LEADER, OTHER, SnapshotFixture, TERM } from "./snapshot-fixture.ts";
 
@@ -32,14 +32,14 @@ test("a snapshot arrives unchanged in a new directory, while the leader continue
   expect(directory).not.toBe(LIVE);
 });
 
-test("damage that the leader finds while it sends a snapshot stops the leader", async () => {
+test("corruption that the leader finds while it sends a snapshot stops the leader", async () => {
   const fixture = await SnapshotFixture.open();
-  const damage = damageSnapshots(fixture.leader.engine);
+  const corruption = damageSnapshots(fixture.leader.engine);
   fixture.fetcher.fetch(fixture.offer());
 
   await fixture.settle();
 
-  expect(fixture.failures).toEqual([damage]);
+  expect(fixture.failures).toEqual([corruption]);
   expect(fixture.staged).toEqual([]);
 });
 
@@ -85,7 +85,7 @@ test.each([
   await fixture.settle();
 
   expect(fixture.staged.length).toBe(1);
-  // The follower also requests chunks after the last one, and needs no answers to those.
+  // The follower also requests chunks after the last one, and needs no responses to those.
   const chunks = Math.ceil((fixture.transfers.at(-1)?.bytes ?? 0) / SNAPSHOT_LIMITS.chunkBytes);
   expect(chunks).toBeGreaterThan(4);
   expect(fixture.sequences().filter((sequence) => sequence < chunks)).toHaveLength(
@@ -93,7 +93,7 @@ test.each([
   );
 });
 
-test("if the leader stops answering, the transfer ends after some time and its directory is removed", async () => {
+test("if the leader stops responding, the transfer ends after some time and its directory is removed", async () => {
   const fixture = await SnapshotFixture.open();
   fixture.carry = (request) =>
     request.sequence < 2 ? fixture.server.chunk(request) : new Promise(() => undefined);
@@ -127,14 +127,14 @@ test("a failed transfer is reported after a pause, so that the core can start an
   expect(fixture.staged.length).toBe(1);
 });
 
-test("a damaged chunk is requested again", async () => {
+test("a corrupted chunk is requested again", async () => {
   const fixture = await SnapshotFixture.open();
   const damaged = new Set<number>();
   fixture.carry = async (request) => {
-    const answer = await fixture.server.chunk(request);
-    if (damaged.has(request.sequence)) return answer;
+    const response = await fixture.server.chunk(request);
+    if (damaged.has(request.sequence)) return response;
     damaged.add(request.sequence);
-    return flipped(answer);
+    return flipped(response);
   };
   fixture.fetcher.fetch(fixture.offer());
 
@@ -148,11 +148,11 @@ test("a damaged chunk is requested again", async () => {
   );
 });
 
-test("a snapshot with a chunk that stays damaged is discarded", async () => {
+test("a snapshot with a chunk that stays corrupted is discarded", async () => {
   const fixture = await SnapshotFixture.open();
   fixture.carry = async (request) => {
-    const answer = await fixture.server.chunk(request);
-    return request.sequence === 2 ? flipped(answer) : answer;
+    const response = await fixture.server.chunk(request);
+    return request.sequence === 2 ? flipped(response) : response;
   };
   fixture.fetcher.fetch(fixture.offer());
 
@@ -166,8 +166,8 @@ test("a discarded snapshot causes no more requests", async () => {
   const fixture = await SnapshotFixture.open();
   fixture.carry = async (request) => {
     if (request.sequence > 2) return new Promise(() => undefined);
-    const answer = await fixture.server.chunk(request);
-    return request.sequence === 2 ? flipped(answer) : answer;
+    const response = await fixture.server.chunk(request);
+    return request.sequence === 2 ? flipped(response) : response;
   };
   fixture.fetcher.fetch(fixture.offer());
   await fixture.settle();
@@ -405,15 +405,15 @@ async function fetched(
   }
   const { applied: last } = leader.machine;
   const request = { from: peer, to: LEADER, term: TERM, epoch: 1, last, sequence };
-  const answer = await time.until(server.chunk(request));
-  if (answer.kind === "gone") return -1;
-  return answer.chunk.end === undefined ? sequence + 1 : undefined;
+  const response = await time.until(server.chunk(request));
+  if (response.kind === "gone") return -1;
+  return response.chunk.end === undefined ? sequence + 1 : undefined;
 }
 
 test("a follower may start the same snapshot again", async () => {
   const fixture = await SnapshotFixture.open();
   const { meta, term, epoch, from } = fixture.offer();
-  const ask = (sequence: number): Promise<SnapshotAnswer> =>
+  const ask = (sequence: number): Promise<SnapshotReply> =>
     fixture.time.until(
       fixture.server.chunk({ from: FOLLOWER, to: from, term, epoch, last: meta.last, sequence }),
     );
@@ -437,11 +437,11 @@ function reopened(fixture: SnapshotFixture, directory: string): Promise<OpenStat
   return fixture.time.until(openState(directory, stateParts(fixture.time, fixture.disk)));
 }
 
-function flipped(answer: SnapshotAnswer): SnapshotAnswer {
-  if (answer.kind === "gone") return answer;
-  const bytes = Uint8Array.from(answer.chunk.bytes);
+function flipped(response: SnapshotReply): SnapshotReply {
+  if (response.kind === "gone") return response;
+  const bytes = Uint8Array.from(response.chunk.bytes);
   bytes[0] = (bytes[0] ?? 0) ^ 1;
-  return { ...answer, chunk: { ...answer.chunk, bytes } };
+  return { ...response, chunk: { ...response.chunk, bytes } };
 }
 
 test("a snapshot from before the committed membership is not offered, because it lacks new members", async () => {

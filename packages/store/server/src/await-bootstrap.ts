@@ -43,12 +43,12 @@ export async function awaitBootstrap(
   };
   try {
     for (let reported = ""; ; await pause(HELLO_MS)) {
-      const answers = await Promise.all(others.map(ask));
-      const member = answers
+      const responses = await Promise.all(others.map(ask));
+      const member = responses
         .filter((one) => typeof one !== "string")
         .find(({ clusterId, isRebuilt }) => clusterId !== undefined || isRebuilt);
       if (member !== undefined) return `${member.name} has data of a cluster`;
-      const failures = answers.filter((one) => typeof one === "string").join("; ");
+      const failures = responses.filter((one) => typeof one === "string").join("; ");
       if (failures === "") return undefined;
       if (failures !== reported) waiting(failures);
       reported = failures;

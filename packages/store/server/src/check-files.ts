@@ -10,7 +10,7 @@ import { pinoLogger } from "./telemetry/pino-logger.ts";
  * Reads the certificates and public keys that the configuration names. Returns warnings of
  * certificates that expire soon, and of a missing backup directory.
  *
- * @throws CertificateError also if clients or peers would refuse the certificates of `node`
+ * @throws CertificateError also if clients or peers would reject the certificates of `node`
  * @throws JwtKeysError
  */
 export async function checkFiles(

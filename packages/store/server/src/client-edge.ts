@@ -4,7 +4,7 @@ import { DEFAULT_OPERATION_LIMITS } from "@holdfast/protocol/commands";
 import { standbyLagSeconds } from "@holdfast/replica-host";
 import { ClientPort, type ClientPortOptions } from "./client-port/client-port.ts";
 import { createSharedLimits, receiveBytesMax } from "./client-port/shared-limits.ts";
-import type { ClientEdgeParts } from "./client-services.ts";
+import type { ClientEdgeDeps } from "./client-services.ts";
 import { createHttpServers } from "./http/http-server.ts";
 import { MetricsPort } from "./http/metrics-port.ts";
 import { WebAccess } from "./http/web-access.ts";
@@ -46,7 +46,7 @@ export class ClientEdge {
   readonly metrics: NodeMetrics;
   readonly #eventLoopDelay = new EventLoopDelay();
   readonly #scrapedDelay = new EventLoopDelay();
-  readonly #parts: ClientEdgeParts;
+  readonly #deps: ClientEdgeDeps;
   readonly #options: ClientEdgeOptions;
   readonly #limits: { readonly shared: SharedLimits; readonly messageBytesMax: number };
   readonly #history: LoadHistory;
@@ -59,19 +59,19 @@ export class ClientEdge {
   #metricsPort: MetricsPort | undefined;
   #endStallLog: () => void = () => undefined;
 
-  constructor(parts: ClientEdgeParts, options: ClientEdgeOptions) {
-    const { node, peers, logger } = parts;
+  constructor(deps: ClientEdgeDeps, options: ClientEdgeOptions) {
+    const { node, peers, logger } = deps;
     const { meter } = node.replicas.services;
     const {
-      shared = createSharedLimits(parts.memory),
+      shared = createSharedLimits(deps.memory),
       requestBytesMax = DEFAULT_OPERATION_LIMITS.requestBytesMax,
     } = options;
     const connections = () => this.#port?.connections ?? 0;
     const grpcBytes = () => this.#port?.grpcBytes ?? { received: 0, sent: 0 };
-    this.#parts = parts;
+    this.#deps = deps;
     this.#options = options;
     this.#limits = { shared, messageBytesMax: receiveBytesMax(requestBytesMax) };
-    this.#served = new ServedKeyspaces(parts, { connections, grpcBytes }, options);
+    this.#served = new ServedKeyspaces(deps, { connections, grpcBytes }, options);
     this.#forwarder = new Forwarder(node, this.#served, peers);
     this.#forwarded = new ForwardedConnections(node.router, this.#served, logger);
     this.#dispatch = new KeyspaceDispatch(node, this.#served, this.#forwarder, options.self);
@@ -83,15 +83,15 @@ export class ClientEdge {
       meter,
       connections,
       grpcBytes,
-      ledger: this.#served.ledger,
+      rpcMetrics: this.#served.rpcMetrics,
       eventLoopDelay: this.#eventLoopDelay,
       scrapedDelay: this.#scrapedDelay,
-      replicaMetrics: parts.replicaMetrics,
+      replicaMetrics: deps.replicaMetrics,
       replicas: node.replicas,
-      space: parts.space,
-      memory: parts.memory,
-      certificates: parts.certificates,
-      audit: parts.audit,
+      space: deps.space,
+      memory: deps.memory,
+      certificates: deps.certificates,
+      audit: deps.audit,
       peers: () => peers?.stats() ?? [],
       status: () => node.services.replica.status(),
       watches: () => node.services.watches.counts(),
@@ -112,7 +112,7 @@ export class ClientEdge {
   }
 
   async #open(): Promise<void> {
-    const { node, certificates, logger, settings, faults, events } = this.#parts;
+    const { node, certificates, logger, settings, faults, events } = this.#deps;
     const dispatch = this.#dispatch;
     const { methods } = dispatch;
     const { shared, messageBytesMax } = this.#limits;
@@ -197,9 +197,9 @@ export class ClientEdge {
     this.#endStallLog();
   }
 
-  /** Ends all streams and refuses new ones, so that their clients continue on another node. */
+  /** Ends all streams and rejects new ones, so that their clients continue on another node. */
   endStreams(): void {
-    this.#parts.node.router.drain();
+    this.#deps.node.router.drain();
     this.#forwarded.drain();
     for (const served of this.#served.all) served.close();
     this.#forwarder.endStreams();
@@ -211,7 +211,7 @@ export class ClientEdge {
 
   /** Resolves when the calls of all keyspaces have ended. */
   async #idle(): Promise<void> {
-    await Promise.all(this.#served.all.map(({ services }) => services.ledger.idle()));
+    await Promise.all(this.#served.all.map(({ services }) => services.rpcMetrics.idle()));
     await Promise.all([this.#forwarded.idle(), this.#forwarder.idle()]);
   }
 }

@@ -9,22 +9,22 @@ import type { EventLog } from "./events/event-log.ts";
 import type { FaultService } from "./faults/fault-service.ts";
 import type { GrpcHealth } from "./grpc/grpc-health.ts";
 import type { KeepAliveStreams } from "./grpc/keep-alive-streams.ts";
-import type { WriteAnswers } from "./grpc/write-answers.ts";
+import type { WriteResponses } from "./grpc/write-responses.ts";
 import type { WebSettings } from "./http/web-access.ts";
 import type { NodeCertificates } from "./node-certificates.ts";
-import type { CallCounters } from "./requests/call-counters.ts";
+import type { RpcMetrics } from "./requests/rpc-metrics.ts";
 import type { NodeLoad } from "./telemetry/node-load.ts";
 import type { ReplicaMetrics } from "./telemetry/replica-metrics.ts";
 
 /** What the client port needs. All keyspaces share it. */
-export interface ClientEdgeParts {
+export interface ClientEdgeDeps {
   readonly memory: MemoryBudget;
   readonly node: Node;
   readonly clock: Clock;
   readonly eventLoop: EventLoop;
   readonly logger: Logger;
   readonly certificates: NodeCertificates;
-  readonly writeAnswers: WriteAnswers;
+  readonly writeAnswers: WriteResponses;
   readonly replicaMetrics: ReplicaMetrics;
   /** Optional: without it, the node forwards no calls, and the metrics of peers are missing. */
   readonly peers?: Pick<GrpcPeerNetwork, "dialForwarding" | "stats">;
@@ -49,12 +49,12 @@ export interface ClientEdgeParts {
 
 /** What the gRPC handlers of one replica call, also for the requests of the JSON gateway. */
 export interface ClientServices extends KeyspaceServices {
-  readonly edge: ClientEdgeParts;
+  readonly edge: ClientEdgeDeps;
   /** See {@link import("@holdfast/config").ClusterLimits.rangeBytesMax}. */
   readonly rangeBytesMax: number;
   readonly authenticator: Authenticator;
   readonly keepAlives: KeepAliveStreams;
   readonly grpcHealth: GrpcHealth;
-  readonly ledger: CallCounters;
+  readonly rpcMetrics: RpcMetrics;
   readonly load: NodeLoad;
 }

@@ -37,9 +37,9 @@ export class NodeCertificates {
       const peer = tls.peer && (await openPeerTls(tls.peer, node, logger));
       const { checkHost = false, allowedNames } = tls.peer ?? {};
       return new NodeCertificates(client, peer, checkHost || allowedNames !== undefined);
-    } catch (failure) {
+    } catch (error) {
       client?.close();
-      throw failure;
+      throw error;
     }
   }
 
@@ -75,7 +75,7 @@ export class NodeCertificates {
   /** Returns why the node does not use changed files. After a restart it would have only these. */
   refusals(): readonly string[] {
     return this.#ports().flatMap(({ port, files: { refusal } }) =>
-      refusal === undefined ? [] : `the changed files of tls.${port} are invalid: ${refusal}`,
+      refusal === undefined ? [] : `the new tls.${port} files are invalid: ${refusal}`,
     );
   }
 
@@ -93,7 +93,7 @@ export class NodeCertificates {
       );
     const isShared =
       !this.#checksPeerNames && this.client && this.peer?.files.trustsCaOf(this.client);
-    const shared = isShared ? ["the peer port accepts the certificates of clients"] : [];
+    const shared = isShared ? ["the peer port accepts client certificates"] : [];
     return [...expiring, ...shared, ...this.problems(), ...this.refusals()];
   }
 

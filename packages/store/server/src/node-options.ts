@@ -1,4 +1,9 @@
-import { ADMISSION_LIMITS, LARGE_ANSWER_LIMITS, SESSION_LIMITS, WATCH_LIMITS } from "@holdfast/api";
+import {
+  ADMISSION_LIMITS,
+  RESPONSE_MEMORY_LIMITS,
+  SESSION_LIMITS,
+  WATCH_LIMITS,
+} from "@holdfast/api";
 import type { MemoryBudget } from "@holdfast/base/node";
 import type { ClusterConfig } from "@holdfast/config";
 import { DEFAULT_OPERATION_LIMITS } from "@holdfast/protocol/commands";
@@ -62,10 +67,10 @@ export function serviceOptions(
       underWayBytesMax: memory.part(1 / 64, ADMISSION_LIMITS.underWayBytesMax),
     },
     answerLimits: {
-      ...LARGE_ANSWER_LIMITS,
+      ...RESPONSE_MEMORY_LIMITS,
       // The number of such answers at a time does not shrink with the memory.
-      smallBytesMax: memory.scaled(memory.scaled(LARGE_ANSWER_LIMITS.smallBytesMax)),
-      reservedBytesMax: memory.part(1 / 8, LARGE_ANSWER_LIMITS.reservedBytesMax),
+      smallBytesMax: memory.scaled(memory.scaled(RESPONSE_MEMORY_LIMITS.smallBytesMax)),
+      reservedBytesMax: memory.part(1 / 8, RESPONSE_MEMORY_LIMITS.reservedBytesMax),
     },
     sessionLimits: scaled(SESSION_LIMITS, memory, "answerBytesMax", "bytesMax"),
   };

@@ -24,7 +24,7 @@ import { EventExchange } from "./events/event-exchange.ts";
 import type { EventLog } from "./events/event-log.ts";
 import { DiskFaults } from "./faults/disk-faults.ts";
 import { FaultService, type NodeSupervisor } from "./faults/fault-service.ts";
-import { ENCODING_BYTES_MAX, WriteAnswers } from "./grpc/write-answers.ts";
+import { ENCODING_BYTES_MAX, WriteResponses } from "./grpc/write-responses.ts";
 import { nodeBackups } from "./node-backups.ts";
 import { NodeCertificates } from "./node-certificates.ts";
 import { replicaOptions, serviceOptions } from "./node-options.ts";
@@ -53,7 +53,7 @@ export interface StartOptions extends Joining {
   readonly logFds?: readonly number[];
 }
 
-export interface NodeServerParts {
+export interface NodeServerDeps {
   readonly start: StartOptions;
   /** Returns the current configuration. */
   readonly settings: () => ClusterConfig;
@@ -91,19 +91,19 @@ export class NodeServer {
   #stopping: Promise<void> | undefined;
 
   /** Opens the directory and the log. {@link start} opens the applied state and the ports. */
-  static async open(parts: NodeServerParts): Promise<NodeServer> {
+  static async open(deps: NodeServerDeps): Promise<NodeServer> {
     const resources = new Resources();
     try {
-      const machine = await openMachine(parts, resources);
-      return new NodeServer(await openNode(parts, machine), parts, machine, resources);
-    } catch (failure) {
+      const machine = await openMachine(deps, resources);
+      return new NodeServer(await openNode(deps, machine), deps, machine, resources);
+    } catch (error) {
       await resources.close();
-      throw failure;
+      throw error;
     }
   }
 
-  private constructor(node: Node, parts: NodeServerParts, machine: Machine, resources: Resources) {
-    const { settings, self, logger, events, supervisor } = parts;
+  private constructor(node: Node, deps: NodeServerDeps, machine: Machine, resources: Resources) {
+    const { settings, self, logger, events, supervisor } = deps;
     const { clock, eventLoop, random, storage, diskFaults, certificates } = machine;
     const members = (): readonly string[] => otherNames(settings(), self, node);
     const faults =
@@ -125,7 +125,7 @@ export class NodeServer {
     });
     resources.add({ close: () => network.stop() });
     resources.add({ close: () => node.stop() });
-    if (!parts.start.isEmbedded && PLATFORM.isNode)
+    if (!deps.start.isEmbedded && PLATFORM.isNode)
       resources.add(new MemoryTrimmer(clock, node.replicas.budgets.chunks));
     const edge = new ClientEdge(
       {
@@ -145,7 +145,7 @@ export class NodeServer {
         peers: network,
         space: storage.space,
         restorer: new KeyspaceRestorer(node.keyspaces, machine.backups, storage.path, logger),
-        stopNode: parts.requestStop,
+        stopNode: deps.requestStop,
         clusterFile: () => clusterFile(settings(), node.replicas.default.replica),
       },
       edgeOptions(settings(), self, connections.client),
@@ -166,7 +166,7 @@ export class NodeServer {
    * background.
    *
    * etcd's clients send requests to a node as soon as they are connected, and do not repeat all
-   * that it refuses (decision 40). If the state takes long to open, the client port opens earlier,
+   * that it rejects (decision 40). If the state takes long to open, the client port opens earlier,
    * so that operators can ask for the reason.
    */
   async start(peerAddress: string, waitsForQuorum = false): Promise<void> {
@@ -179,7 +179,7 @@ export class NodeServer {
         }),
       );
       const isOpen = await endOrTimeout(opened, OPENING_MS_MAX);
-      // Until then, the node would refuse writes, and its state could lack acknowledged ones.
+      // Until then, the node would reject writes, and its state could lack acknowledged ones.
       if (isOpen && waitsForQuorum && this.node.supersededReason === undefined)
         await endOrTimeout(
           Promise.race([this.node.untilReady(), this.node.failed]),
@@ -187,9 +187,9 @@ export class NodeServer {
         );
       await edge.start();
       await opened;
-    } catch (failure) {
+    } catch (error) {
       await this.stop();
-      throw failure;
+      throw error;
     }
   }
 
@@ -223,7 +223,7 @@ type Machine = Awaited<ReturnType<typeof openMachine>>;
 
 /** Opens what a node uses of this machine, except its ports. */
 async function openMachine(
-  { start, settings, self, logger, events }: NodeServerParts,
+  { start, settings, self, logger, events }: NodeServerDeps,
   resources: Resources,
 ) {
   const config = settings();
@@ -248,7 +248,7 @@ async function openMachine(
   );
   const hasCrashed = await events.open(self.data);
   if (hasCrashed)
-    logger.warn({ event: "crash" }, "the last process of this node crashed or was killed");
+    logger.warn({ event: "crash" }, "the previous process of this node crashed or was killed");
   logOpenAccess(config, self, start, logger);
   const audit = resources.add(config.audit && new AuditLog(config.audit, self.id, logger));
   await audit?.open();
@@ -264,13 +264,13 @@ async function openMachine(
     traces: resources.add(await openTraces(self.id, logger)),
     jwt: config.jwt && (await JwtTokens.open(config.jwt, { logger })),
     backups: nodeBackups(storage, settings, logger, memory),
-    writeAnswers: new WriteAnswers(memory.part(1 / 8, ENCODING_BYTES_MAX)),
+    writeAnswers: new WriteResponses(memory.part(1 / 8, ENCODING_BYTES_MAX)),
     replicaMetrics: new ReplicaMetrics(),
   };
 }
 
 function openNode(
-  { start, settings, self, logger }: NodeServerParts,
+  { start, settings, self, logger }: NodeServerDeps,
   machine: Machine,
 ): Promise<Node> {
   const { clock, eventLoop, random, storage, backups, traces, writeAnswers, replicaMetrics } =
@@ -330,11 +330,11 @@ export function logOpenAccess(
   if (config.tls.peer?.trustedCaFile === undefined) {
     log(
       listen.peer,
-      "peers are not authenticated: each program that can connect to the peer port can act as a member; see tls.peer in the cluster file",
+      "peers are not authenticated: any program that can connect to the peer port can act as a member; see tls.peer in the cluster file",
     );
   }
   if (enableFaults) {
-    log(listen.client, "faults are enabled: every client can inject faults into this node");
+    log(listen.client, "fault injection is enabled: any client can inject faults into this node");
   }
 }
 
@@ -387,6 +387,6 @@ async function openTraces(node: string, logger: Logger): Promise<RequestTraces |
   const isOff = env["OTEL_SDK_DISABLED"] === "true" || env["OTEL_TRACES_EXPORTER"] === "none";
   if (!endpoint || isOff) return undefined;
   const { RequestTraces } = await import("./telemetry/request-traces.ts");
-  logger.info({ endpoint }, "the node exports traces with OTLP over HTTP");
+  logger.info({ endpoint }, "exporting traces with OTLP over HTTP");
   return new RequestTraces(node, logger);
 }

@@ -20,8 +20,8 @@ export class Resources {
     for (const resource of this.#open.splice(0).reverse()) {
       try {
         await resource.close();
-      } catch (failure) {
-        failures.push(failure);
+      } catch (error) {
+        failures.push(error);
       }
     }
     if (failures.length > 0) throw failures[0];

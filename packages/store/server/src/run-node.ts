@@ -53,8 +53,8 @@ export interface RunOptions extends ResolvedNodeConfig, StartOptions {
 
 /**
  * Runs one node in this process. Resolves when the node has opened its ports and its state. Rejects
- * after a failure, when everything is closed. If the store is damaged and there are other nodes, it
- * resolves and rebuilds the node from them.
+ * after a failure, when everything is closed. If the store is corrupted and there are other nodes,
+ * it resolves and rebuilds the node from them.
  */
 export async function runNode(options: RunOptions): Promise<RunningNode> {
   const config = new RunningConfig(options, options.readConfig);

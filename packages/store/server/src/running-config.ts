@@ -46,11 +46,8 @@ export class RunningConfig {
       this.#isRequested = false;
       try {
         this.#change(await this.#read(), logger, apply);
-      } catch (failure) {
-        logger.error(
-          { why: messageOf(failure) },
-          "the configuration is invalid, so the node continues with the old one",
-        );
+      } catch (error) {
+        logger.error({ why: messageOf(error) }, "invalid configuration; keeping the previous one");
       }
     }
   }
@@ -64,7 +61,7 @@ export class RunningConfig {
         hasChanges ? { changed } : {},
         hasChanges
           ? "the configuration was reloaded"
-          : "the configuration was reloaded: no setting that can change at run time is different",
+          : "the configuration was reloaded: no reloadable setting has changed",
       );
     // The line appears if the old or the new log level shows it.
     const isShown = this.logLevel === "info" || this.logLevel === "debug";
@@ -74,7 +71,7 @@ export class RunningConfig {
     if (needRestart.length > 0) {
       logger.warn(
         { settings: needRestart },
-        "the node reads these changed settings only when it starts: restart the node to apply them",
+        "these changed settings take effect only at startup: restart the node to apply them",
       );
     }
   }

@@ -7,13 +7,13 @@ import {
   HEALING_DEFAULT,
 } from "@holdfast/config/defaults";
 import { NO_PEER_ADDRESS } from "@holdfast/replica";
-import { Node, type NodeParts } from "@holdfast/replica-host";
+import { Node, type NodeDeps } from "@holdfast/replica-host";
 import { memoryStorage } from "@holdfast/storage";
 import { MEMBERSHIP_CODEC } from "@holdfast/transport";
 import { MemoryPeerHub } from "@holdfast/transport/memory";
 import { EventLog } from "./events/event-log.ts";
 import { EventLogger } from "./events/event-logger.ts";
-import { ENCODING_BYTES_MAX, WriteAnswers } from "./grpc/write-answers.ts";
+import { ENCODING_BYTES_MAX, WriteResponses } from "./grpc/write-responses.ts";
 import { replicaOptions, serviceOptions } from "./node-options.ts";
 import { Resources } from "./resources.ts";
 import type { NodeEnd, RunningNode } from "./run-node.ts";
@@ -38,7 +38,7 @@ export type StandaloneNode = Pick<RunningNode, "node" | "stop" | "stopped" | "on
 /** The client address of a node without a port. */
 export const NO_ADDRESS = "embedded";
 const NAME = "n1";
-export const STANDALONE_NODE: NodeParts["self"] = {
+export const STANDALONE_NODE: NodeDeps["self"] = {
   name: NAME,
   peerAddress: NO_PEER_ADDRESS,
   clientAddress: NO_ADDRESS,
@@ -87,9 +87,9 @@ export async function runStandaloneNode(
       stop,
       onStatus: (listener) => node.onStatus(listener),
     };
-  } catch (failure) {
+  } catch (error) {
     await resources.close();
-    throw failure;
+    throw error;
   }
 }
 
@@ -124,7 +124,7 @@ async function startNode(
     listen === undefined
       ? undefined
       : new (await import("./telemetry/replica-metrics.ts")).ReplicaMetrics();
-  const writeAnswers = new WriteAnswers(memory.part(1 / 8, ENCODING_BYTES_MAX));
+  const writeAnswers = new WriteResponses(memory.part(1 / 8, ENCODING_BYTES_MAX));
   const self = { ...STANDALONE_NODE, clientAddress: listen ?? NO_ADDRESS };
   const node = await Node.open({
     wallClock,
@@ -178,10 +178,10 @@ async function startNode(
 async function openStorage(
   path: string | undefined,
   settings: ClusterConfig,
-  host: Pick<NodeParts, "clock" | "random" | "logger">,
+  host: Pick<NodeDeps, "clock" | "random" | "logger">,
   memory: MemoryBudget,
   resources: Resources,
-): Promise<Pick<NodeParts, "storage" | "backups">> {
+): Promise<Pick<NodeDeps, "storage" | "backups">> {
   if (path === undefined) return { storage: resources.add(memoryStorage(host.clock, host.random)) };
   const { DirectoryStorage } = await import("@holdfast/storage/directory");
   const place = { path, name: NAME, cluster: settings.cluster };

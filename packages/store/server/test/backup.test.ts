@@ -3,7 +3,7 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Client } from "@grpc/grpc-js";
-import { readSnapshotFile, SnapshotFileDamagedError, snapshotFileParts } from "@holdfast/backup";
+import { readSnapshotFile, SnapshotFileCorruptError, snapshotFileParts } from "@holdfast/backup";
 import { crc32c, FIRST_GROUP, type Row } from "@holdfast/base";
 import { SystemEventLoop } from "@holdfast/base/node";
 import { rowLayout } from "@holdfast/state-machine";
@@ -83,7 +83,7 @@ test("the parts are a file that etcd's clients accept, and reading it returns al
   expect(replica.counts.backupsClosed).toBe(1);
 });
 
-test("the node closes the frozen state after the client has left", async () => {
+test("the node closes the frozen state after the client has disconnected", async () => {
   const { target, replica, edge } = await filled(1_000_000);
   const stream = openStream(target);
   stream.on("error", () => undefined);
@@ -136,30 +136,30 @@ test("the same rows give the same file", async () => {
   expect(Buffer.concat(parts)).toEqual(golden);
 });
 
-test("a file with one flipped bit is refused, wherever it is", async () => {
+test("a file with one flipped bit is rejected, wherever it is", async () => {
   const whole = await goldenFile();
 
   for (let at = 0; at < whole.length; at += 11) {
     const damaged = Buffer.from(whole);
     damaged[at] = (damaged[at] ?? 0) ^ 0x10;
     await expect(readSnapshotFile(await fileOf(damaged)), `byte ${at}`).rejects.toBeInstanceOf(
-      SnapshotFileDamagedError,
+      SnapshotFileCorruptError,
     );
   }
 });
 
-test("an incomplete file is refused, whatever its length", async () => {
+test("an incomplete file is rejected, whatever its length", async () => {
   const whole = await goldenFile();
 
   for (let length = 0; length < whole.length; length += 32) {
     const cut = await fileOf(whole.subarray(0, length));
     await expect(readSnapshotFile(cut), `${length} bytes`).rejects.toBeInstanceOf(
-      SnapshotFileDamagedError,
+      SnapshotFileCorruptError,
     );
   }
 });
 
-test("a file of a newer version and a missing file are refused with the reason", async () => {
+test("a file of a newer version and a missing file are rejected with the reason", async () => {
   const golden = await goldenFile();
   golden[8] = 2;
   golden.writeUInt32BE(crc32c(golden, 0, 508), 508);

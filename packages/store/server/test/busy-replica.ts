@@ -4,7 +4,7 @@ import { SingleReplica } from "./single-replica.ts";
 import { eventLoop } from "./watch/watch-fixture.ts";
 
 /**
- * Refuses reads above a number of concurrent ones and above a total number. Each read takes one
+ * Rejects reads above a number of concurrent ones and above a total number. Each read takes one
  * event-loop iteration.
  */
 export class BusyReplica extends SingleReplica {

@@ -284,7 +284,7 @@ describe("on a node with the largest allowed number of watches", () => {
     return { replica, node };
   }
 
-  test("a call that has to wait for a lock is refused, so that the client uses another node", async () => {
+  test("a call that has to wait for a lock is rejected, so that the client uses another node", async () => {
     const { node } = await full();
     await node.lock(1n);
 
@@ -295,7 +295,7 @@ describe("on a node with the largest allowed number of watches", () => {
     expect(await node.claimOf(2n)).toBeUndefined();
   });
 
-  test("an observer receives the leader once, then is refused", async () => {
+  test("an observer receives the leader once, then is rejected", async () => {
     const { node } = await full();
     await node.lock(1n);
     const end = new AbortController();

@@ -16,7 +16,7 @@ import { CLIENT_DEFINITION } from "@holdfast/protocol";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { ClientPort, type ClientPortOptions } from "../src/client-port/client-port.ts";
 import { OverloadedMethods } from "../src/grpc/overloaded-methods.ts";
-import { CallCounters } from "../src/requests/call-counters.ts";
+import { RpcMetrics } from "../src/requests/rpc-metrics.ts";
 
 const HOST = "127.0.0.1";
 const KV = "etcdserverpb.KV";
@@ -29,8 +29,8 @@ const HTTP2_OPENING = Buffer.from("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\x04\0\
  * path.
  */
 async function openPort(options: Partial<ClientPortOptions> = {}) {
-  const ledger = new CallCounters(silentLogger);
-  const calls = ledger.method({ service: KV, method: "Put", type: "unary" });
+  const rpcMetrics = new RpcMetrics(silentLogger);
+  const calls = rpcMetrics.method({ service: KV, method: "Put", type: "unary" });
   const waiting: sendUnaryData<object>[] = [];
   let arrived = () => {};
   const methods = new ServedMethods(ALLOW_ALL);
@@ -44,9 +44,9 @@ async function openPort(options: Partial<ClientPortOptions> = {}) {
   });
   const server = createHttpServer((request, response) => response.end(`asked ${request.url}`));
   const http = { http: server, sockets: server };
-  const overload = new OverloadedMethods({ refuses: () => false }, ledger);
+  const overload = new OverloadedMethods({ refuses: () => false }, rpcMetrics);
   const port = new ClientPort(
-    { methods, overload, http, calls: ledger, logger: silentLogger },
+    { methods, overload, http, calls: rpcMetrics, logger: silentLogger },
     { listen: `${HOST}:0`, ...PINGS, ...options },
   );
   await port.start();
@@ -69,7 +69,7 @@ async function openPort(options: Partial<ClientPortOptions> = {}) {
         arrived = resolve;
         if (waiting.length > 0) resolve();
       }),
-    answerPuts: () => {
+    respondToPuts: () => {
       for (const callback of waiting.splice(0)) {
         callback(null, {});
         calls.ended(status.OK);
@@ -200,13 +200,13 @@ test("connections above the limit are closed and counted, and the others continu
 });
 
 test("a drain waits for calls in flight and accepts no new connections", async () => {
-  const { port, put, putArrived, answerPuts } = await openPort();
+  const { port, put, putArrived, respondToPuts } = await openPort();
   const inFlight = put();
   await putArrived();
 
   const drained = port.drain(10_000);
   await expect(connection(port)).rejects.toMatchObject({ code: "ECONNREFUSED" });
-  answerPuts();
+  respondToPuts();
 
   await expect(inFlight).resolves.toMatchObject({});
   await drained;
@@ -256,7 +256,7 @@ test("methods without a handler return UNIMPLEMENTED", async () => {
 });
 
 test("a client that does not answer pings is disconnected, and one that answers is not", async () => {
-  const { port, put, putArrived, answerPuts, connect: raw } = await openPort();
+  const { port, put, putArrived, respondToPuts, connect: raw } = await openPort();
   const answered = put();
   await putArrived();
   const silent = await raw();
@@ -267,7 +267,7 @@ test("a client that does not answer pings is disconnected, and one that answers 
   await readToEnd(silent);
 
   expect(performance.now() - since).toBeGreaterThanOrEqual(PINGS.pingMs + PINGS.pingTimeoutMs - 5);
-  answerPuts();
+  respondToPuts();
   expect(await answered).toMatchObject({});
   expect(port.connections).toBe(1);
 });
@@ -288,7 +288,7 @@ describe("a client of grpc-go", () => {
   const RESET_FRAME = 3;
 
   /**
-   * Sends the frames after the server's settings. Returns the type of the answer: HEADERS or
+   * Sends the frames after the server's settings. Returns the type of the response: HEADERS or
    * RST_STREAM.
    */
   async function answerTo(socket: Socket, frames: readonly Buffer[]): Promise<number> {

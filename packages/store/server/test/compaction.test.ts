@@ -26,9 +26,9 @@ const FUTURE = {
 
 describe("a compaction", () => {
   test("removes the history before a revision, without using a new one", async () => {
-    const answer = await kv("Compact", { revision: 4 });
+    const response = await kv("Compact", { revision: 4 });
 
-    expect(answer.header).toMatchObject({ revision: "5" });
+    expect(response.header).toMatchObject({ revision: "5" });
     await expect(kv("Range", { key: bytes("a"), revision: 3 })).rejects.toMatchObject(COMPACTED);
     const at = await kv("Range", { key: bytes("a"), revision: 4 });
     expect(at.kvs[0].value).toEqual(bytes("3"));
@@ -40,7 +40,7 @@ describe("a compaction", () => {
     ["a negative revision", -7, COMPACTED],
     ["a future revision", 6, FUTURE],
     ["the largest 64-bit number", "9223372036854775807", FUTURE],
-  ])("to %s is refused with etcd's text", async (_which, revision, refused) => {
+  ])("to %s is rejected with etcd's text", async (_which, revision, refused) => {
     await kv("Compact", { revision: 4 });
 
     await expect(kv("Compact", { revision })).rejects.toMatchObject(refused);
@@ -58,9 +58,9 @@ describe("a compaction", () => {
     const request_range = { key: bytes("a"), revision: 2 };
     const put = { request_put: { key: bytes("b"), value: bytes("") } };
 
-    const answer = kv("Txn", { success: [put, { request_range }] });
+    const response = kv("Txn", { success: [put, { request_range }] });
 
-    await expect(answer).rejects.toMatchObject(COMPACTED);
+    await expect(response).rejects.toMatchObject(COMPACTED);
   });
 });
 
@@ -92,7 +92,7 @@ describe("the hash of the key-value store", () => {
     expect(after).toEqual(before);
   });
 
-  test("is refused for a compacted or future revision", async () => {
+  test("is rejected for a compacted or future revision", async () => {
     await kv("Compact", { revision: 4 });
 
     await expect(maintenance("HashKV", { revision: 3 })).rejects.toMatchObject(COMPACTED);
@@ -125,20 +125,20 @@ describe("a leadership transfer", () => {
     await expect(maintenance("MoveLeader", { targetID: String(MEMBER) })).resolves.toBeDefined();
   });
 
-  test("to an impossible id is refused with etcd's text", async () => {
+  test("to an impossible id is rejected with etcd's text", async () => {
     await expect(maintenance("MoveLeader", { targetID: "0" })).rejects.toMatchObject({
       code: status.FAILED_PRECONDITION,
       details: "etcdserver: bad leader transferee",
     });
   });
 
-  test("is refused by a node that is not the leader", async () => {
+  test("is rejected by a node that is not the leader", async () => {
     const follower = await openEdge();
     follower.replica.loseLeader();
 
-    const answer = follower.maintenance("MoveLeader", { targetID: String(MEMBER) });
+    const response = follower.maintenance("MoveLeader", { targetID: String(MEMBER) });
 
-    await expect(answer).rejects.toMatchObject({
+    await expect(response).rejects.toMatchObject({
       code: status.FAILED_PRECONDITION,
       details: "etcdserver: not leader",
     });

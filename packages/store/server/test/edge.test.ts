@@ -128,7 +128,7 @@ describe("cluster and maintenance", () => {
   });
 });
 
-test("a node reports which alarm makes the cluster refuse puts, and how to end it", async () => {
+test("a node reports which alarm makes the cluster reject puts, and how to end it", async () => {
   const { admin, maintenance } = await openEdge();
   const refused = async () => (await admin("DescribeNode", {})).puts_refused;
   const alarm = (action: string) => maintenance("Alarm", { action, memberID: MEMBER, alarm: 1 });
@@ -136,7 +136,7 @@ test("a node reports which alarm makes the cluster refuse puts, and how to end i
   expect(await refused()).toBe("");
   await alarm("ACTIVATE");
   expect(await refused()).toBe(
-    "alarm NOSPACE of n1: a client raised it; `holdfast cluster alarm disarm` ends it",
+    "alarm NOSPACE of n1: a client raised it; `holdfast cluster alarm disarm` clears it",
   );
   await alarm("DEACTIVATE");
   expect(await refused()).toBe("");

@@ -140,7 +140,7 @@ test("without a supervisor, no process can be killed", async () => {
   expect(() => faults.setProcess("n1", '{"state": "killed"}')).toThrow("holdfast up");
 });
 
-test("invalid faults are refused with the reason, and change nothing", async () => {
+test("invalid faults are rejected with the reason, and change nothing", async () => {
   const { request, put } = await openFaults();
   await put({ clockOffsetMs: 5_000 });
 

@@ -13,8 +13,8 @@ test("the health service reports SERVING until the node drains", async () => {
   onTestFinished(() => client.close());
   const check = () =>
     new Promise((resolve, reject) => {
-      client["check"]?.({ service: "" }, (failure: unknown, answer: unknown) =>
-        failure ? reject(failure) : resolve(answer),
+      client["check"]?.({ service: "" }, (failure: unknown, response: unknown) =>
+        failure ? reject(failure) : resolve(response),
       );
     });
 
@@ -32,7 +32,7 @@ test("a watcher of the health service receives each change of the status", async
   const statuses: unknown[] = [];
   const watch = client["watch"]?.({ service: "" }) as unknown as EventEmitter;
   watch.on("error", () => undefined);
-  watch.on("data", (answer: { readonly status: unknown }) => statuses.push(answer.status));
+  watch.on("data", (response: { readonly status: unknown }) => statuses.push(response.status));
   await once(watch, "data");
 
   await edge.drain(100);
@@ -78,7 +78,7 @@ test("reflection lists the services", async () => {
   // The call ends with the connection, after the test.
   call.on("error", () => undefined);
 
-  const answer = await new Promise<Buffer>((resolve) => {
+  const response = await new Promise<Buffer>((resolve) => {
     call.on("data", resolve);
     // Field 7, list_services, with an empty string.
     call.write(Buffer.from([0x3a, 0x00]));
@@ -86,7 +86,7 @@ test("reflection lists the services", async () => {
   call.end();
 
   for (const name of ["etcdserverpb.KV", "etcdserverpb.Maintenance", "holdfast.v1.Session"]) {
-    expect(answer.includes(name)).toBe(true);
+    expect(response.includes(name)).toBe(true);
   }
 });
 

@@ -13,7 +13,7 @@ beforeEach(async () => {
 const put = (key: string, value: string, more: object = {}) =>
   kv("Put", { key: bytes(key), value: bytes(value), ...more });
 const range = (key: string, more: object = {}) => kv("Range", { key: bytes(key), ...more });
-const values = (answer: Answer) => answer.kvs.map((kv: Answer) => kv.value.toString("latin1"));
+const values = (response: Answer) => response.kvs.map((kv: Answer) => kv.value.toString("latin1"));
 
 describe("put and range", () => {
   test("Range returns a written pair, with etcd's revisions and header", async () => {
@@ -96,14 +96,14 @@ describe("a deletion", () => {
   test("returns the number of deleted keys, and the pairs", async () => {
     for (const key of ["a", "b", "c"]) await put(key, key);
 
-    const answer = await kv("DeleteRange", {
+    const response = await kv("DeleteRange", {
       key: bytes("a"),
       range_end: bytes("c"),
       prev_kv: true,
     });
 
-    expect(answer).toMatchObject({ deleted: "2", header: { revision: "5" } });
-    expect(answer.prev_kvs).toMatchObject([{ key: bytes("a") }, { key: bytes("b") }]);
+    expect(response).toMatchObject({ deleted: "2", header: { revision: "5" } });
+    expect(response.prev_kvs).toMatchObject([{ key: bytes("a") }, { key: bytes("b") }]);
     expect((await range("a")).kvs).toEqual([]);
   });
 
@@ -136,10 +136,10 @@ describe("a transaction", () => {
     await put("a", "1");
     const before = replica.counts.entries;
 
-    const answer = await kv("Txn", { success: [{ request_range: { key: bytes("a") } }] });
+    const response = await kv("Txn", { success: [{ request_range: { key: bytes("a") } }] });
 
-    expect(answer).toMatchObject({ succeeded: true, header: { revision: "2" } });
-    expect(values(answer.responses[0].response_range)).toEqual(["1"]);
+    expect(response).toMatchObject({ succeeded: true, header: { revision: "2" } });
+    expect(values(response.responses[0].response_range)).toEqual(["1"]);
     expect(replica.counts.entries).toBe(before);
   });
 
@@ -156,7 +156,7 @@ describe("a transaction", () => {
   });
 });
 
-describe("refused requests have etcd's code and text", () => {
+describe("rejected requests have etcd's code and text", () => {
   const key = bytes("a");
   test.each([
     ["Range", {}, status.INVALID_ARGUMENT, "etcdserver: key is not provided"],
@@ -210,7 +210,7 @@ describe("refused requests have etcd's code and text", () => {
     await expect(kv(method, request)).rejects.toMatchObject({ code, details });
   });
 
-  test("a message above 2 MiB is refused before it is decoded", async () => {
+  test("a message above 2 MiB is rejected before it is decoded", async () => {
     await expect(put("a", "v".repeat(2 * 1024 * 1024))).rejects.toMatchObject({
       code: status.RESOURCE_EXHAUSTED,
     });

@@ -13,10 +13,10 @@ function keepAlive(target: string, metadata: Metadata = new GrpcMetadata()) {
     LeaseKeepAlive(metadata: Metadata): Stream;
   };
   const call = client.LeaseKeepAlive(metadata);
-  const answers: Answer[] = [];
+  const responses: Answer[] = [];
   let wake = (): void => undefined;
-  call.on("data", (answer) => {
-    answers.push(answer);
+  call.on("data", (response) => {
+    responses.push(response);
     wake();
   });
   const ended = new Promise<{ readonly code: status; readonly details: string }>((resolve) => {
@@ -25,18 +25,18 @@ function keepAlive(target: string, metadata: Metadata = new GrpcMetadata()) {
   });
   onTestFinished(() => call.cancel());
   const nextAnswers = async (count: number): Promise<readonly Answer[]> => {
-    while (answers.length < count) {
+    while (responses.length < count) {
       await new Promise<void>((resume) => {
         wake = resume;
       });
     }
-    return answers.splice(0, count);
+    return responses.splice(0, count);
   };
   return { call, ended, nextAnswers };
 }
 
 describe("a grant", () => {
-  test("chooses an id if the client gives none, and applies the minimum time to live", async () => {
+  test("chooses an id if the client gives none, and applies the minimum TTL", async () => {
     const { lease } = await openEdge();
 
     const chosen = await lease("LeaseGrant", { TTL: 60 });
@@ -47,7 +47,7 @@ describe("a grant", () => {
     expect(minimal).toMatchObject({ TTL: "2", ID: LARGEST });
   });
 
-  test("fails with etcd's message if the id exists or the time to live is too long", async () => {
+  test("fails with etcd's message if the id exists or the TTL is too long", async () => {
     const { lease } = await openEdge();
     await lease("LeaseGrant", { TTL: 60, ID: "-7" });
 
@@ -132,7 +132,7 @@ test("LeaseLeases returns all leases", async () => {
 });
 
 describe("a LeaseKeepAlive stream", () => {
-  test("responds in order, with a time to live of 0 for an unknown lease", async () => {
+  test("responds in order, with a TTL of 0 for an unknown lease", async () => {
     const { lease, target } = await openEdge();
     await lease("LeaseGrant", { TTL: 60, ID: "7" });
     const { call, ended, nextAnswers } = keepAlive(target);
@@ -212,7 +212,7 @@ describe("a LeaseKeepAlive stream", () => {
     call.end();
   });
 
-  test("that requires a leader is refused if the node cannot reach a quorum", async () => {
+  test("that requires a leader is rejected if the node cannot reach a quorum", async () => {
     const { target, replica } = await openEdge();
     // Without `lacksQuorum` the stream would stay open for hours.
     replica.electionTimeoutMs = 3_600_000;

@@ -22,7 +22,7 @@ test.each([
   ["4.5", "invalid downgrade target version"],
   ["three", "wrong downgrade target version format"],
   ["", "wrong downgrade target version format"],
-])("a downgrade to %j is refused with etcd's text", async (version, text) => {
+])("a downgrade to %j is rejected with etcd's text", async (version, text) => {
   const { maintenance } = await openEdge();
 
   for (const action of ["VALIDATE", "ENABLE"]) {

@@ -1,8 +1,8 @@
 import type {
   ByteString,
   Row,
-  RowAnswer,
   RowNeed,
+  RowResponse,
   RowScan,
   RowWriter,
   Steps,
@@ -28,7 +28,7 @@ export class MemoryRows implements RowWriter {
 
   run<Result>(steps: Steps<Result>): Result {
     let step = steps.next();
-    while (step.done !== true) step = steps.next(this.#answer(step.value));
+    while (step.done !== true) step = steps.next(this.#respond(step.value));
     return step.value;
   }
 
@@ -39,7 +39,7 @@ export class MemoryRows implements RowWriter {
     return engine.snapshot();
   }
 
-  #answer(need: RowNeed): RowAnswer {
+  #respond(need: RowNeed): RowResponse {
     switch (need.kind) {
       case "rows":
         return need.keys.map((key) => this.#values.get(key));

@@ -12,17 +12,17 @@ function nested(transactions: number, key: unknown): object {
 test("a put inside 127 transactions is applied, and the response has the same depth", async () => {
   const { kv } = await openEdge();
 
-  let answer = await kv("Txn", nested(127, bytes("key")));
+  let response = await kv("Txn", nested(127, bytes("key")));
 
   let depth = 1;
-  for (; answer.responses[0].response_txn !== undefined; depth++) {
-    answer = answer.responses[0].response_txn;
+  for (; response.responses[0].response_txn !== undefined; depth++) {
+    response = response.responses[0].response_txn;
   }
   expect(depth).toBe(127);
   expect(await kv("Range", { key: bytes("key") })).toMatchObject({ count: "1" });
 });
 
-test.each([129, 140])("a put inside %i transactions is refused", async (transactions) => {
+test.each([129, 140])("a put inside %i transactions is rejected", async (transactions) => {
   const { kv } = await openEdge();
 
   await expect(kv("Txn", nested(transactions, bytes("key")))).rejects.toMatchObject({
@@ -35,8 +35,8 @@ test("nested transactions work in JSON too", async () => {
   const { url } = await openEdge();
   const txn = async (transactions: number): Promise<[number, string]> => {
     const body = JSON.stringify(nested(transactions, "a2V5"));
-    const answer = await fetch(`${url}/v3/kv/txn`, { method: "POST", body });
-    return [answer.status, await answer.text()];
+    const response = await fetch(`${url}/v3/kv/txn`, { method: "POST", body });
+    return [response.status, await response.text()];
   };
 
   const [served, text] = await txn(127);

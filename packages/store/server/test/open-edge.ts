@@ -20,8 +20,8 @@ import { memoryStorage } from "@holdfast/storage";
 import { MEMBERSHIP_CODEC } from "@holdfast/transport";
 import { onTestFinished } from "vitest";
 import { ClientEdge, type ClientEdgeOptions } from "../src/client-edge.ts";
-import type { ClientEdgeParts } from "../src/client-services.ts";
-import { WriteAnswers } from "../src/grpc/write-answers.ts";
+import type { ClientEdgeDeps } from "../src/client-services.ts";
+import { WriteResponses } from "../src/grpc/write-responses.ts";
 import { NodeCertificates } from "../src/node-certificates.ts";
 import { ReplicaMetrics } from "../src/telemetry/replica-metrics.ts";
 import { SingleReplica } from "./single-replica.ts";
@@ -44,8 +44,8 @@ export type CallMethod = (
   },
 ) => Promise<Answer>;
 
-type EdgeParts = Partial<
-  Pick<ClientEdgeParts, "faults" | "audit" | "jwt" | "settings" | "logger" | "replicaMetrics">
+type EdgeDeps = Partial<
+  Pick<ClientEdgeDeps, "faults" | "audit" | "jwt" | "settings" | "logger" | "replicaMetrics">
 > & {
   readonly replica?: SingleReplica;
   readonly stopNode?: () => void;
@@ -63,11 +63,11 @@ export async function createEdge(
     stopNode = () => undefined,
     logger = silentLogger,
     ...others
-  }: EdgeParts = {},
+  }: EdgeDeps = {},
 ): Promise<ClientEdge> {
   const [clock, eventLoop, random] = [new SystemClock(), new SystemEventLoop(), new SystemRandom()];
   const self = { name: "n1", peerAddress: NO_PEER_ADDRESS, clientAddress: "" };
-  const writeAnswers = new WriteAnswers();
+  const writeAnswers = new WriteResponses();
   const node = await Node.open({
     wallClock: Date.now,
     ...{ clock, eventLoop, random, logger, self, nodes: [self] },
@@ -101,7 +101,7 @@ export async function createEdge(
  */
 export async function openEdge(
   options: EdgeOptions = {},
-  { replica = new SingleReplica(), ...others }: Omit<EdgeParts, "stopNode"> = {},
+  { replica = new SingleReplica(), ...others }: Omit<EdgeDeps, "stopNode"> = {},
 ) {
   let stopsRequested = 0;
   const stopNode = (): void => {
@@ -143,7 +143,7 @@ type Unary = (
   request: object,
   metadata: Metadata,
   options: CallOptions,
-  done: (failure: ServiceError | null, answer: Answer) => void,
+  done: (failure: ServiceError | null, response: Answer) => void,
 ) => ClientUnaryCall;
 
 export function callerOf(client: Client): CallMethod {
@@ -153,8 +153,8 @@ export function callerOf(client: Client): CallMethod {
       const sent = new Metadata();
       for (const [name, value] of Object.entries(metadata)) sent.set(name, value);
       const options = timeoutMs === undefined ? {} : { deadline: Date.now() + timeoutMs };
-      const call = methods[method]?.(request, sent, options, (failure, answer) =>
-        failure === null ? resolve(answer) : reject(failure),
+      const call = methods[method]?.(request, sent, options, (failure, response) =>
+        failure === null ? resolve(response) : reject(failure),
       );
       signal?.addEventListener("abort", () => call?.cancel());
     });

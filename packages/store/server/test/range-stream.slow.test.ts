@@ -137,7 +137,7 @@ test("chunks of large values stay near the size limit", async () => {
   expect(pairsOf(chunks)).toHaveLength(40);
 });
 
-test("the node creates only a few chunks ahead of the client, and none after the client has left", async () => {
+test("the node creates only a few chunks ahead of the client, and none after the client has disconnected", async () => {
   const { target, replica, edge } = await filled(400, "v".repeat(100_000));
   const before = replica.counts.reads;
   const stream = openStream(target, EVERYTHING);
@@ -185,7 +185,7 @@ test.each([
     status.OUT_OF_RANGE,
     "etcdserver: mvcc: required revision is a future revision",
   ],
-])("%s is refused with the status of Range", async (_what, more, code, details) => {
+])("%s is rejected with the status of Range", async (_what, more, code, details) => {
   const { target } = await openEdge();
 
   const streamed = chunksOf(target, { ...EVERYTHING, ...more });

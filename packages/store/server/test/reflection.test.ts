@@ -16,7 +16,7 @@ function reflect(client: Client, ...requests: readonly Buffer[]) {
   );
   for (const request of requests) call.write(request);
   const answers: string[] = [];
-  call.on("data", (answer: Buffer) => answers.push(answer.toString("latin1")));
+  call.on("data", (response: Buffer) => answers.push(response.toString("latin1")));
   call.on("error", () => undefined);
   return new Promise<{ readonly code: number; readonly answers: readonly string[] }>((resolve) => {
     call.on("status", ({ code }) => resolve({ code, answers }));
@@ -28,7 +28,7 @@ test.each([
   ["an invalid wire type", Buffer.of(0x7f, 0)],
   ["an endless number", Buffer.alloc(20, 0xff)],
   ["a message of two million bytes", Buffer.alloc(2_000_000, Uint8Array.of(0x0a, 0))],
-])("a request with %s is refused, and the node continues", async (_, request) => {
+])("a request with %s is rejected, and the node continues", async (_, request) => {
   const { session, kv } = await openEdge();
   const client = session();
 

@@ -216,7 +216,7 @@ test.each<{ what: string; scenario: Scenario; own: object; reference: object }>(
     reference: { code: "OK", headers: undefined },
   },
   {
-    what: "a method that needs no log-in takes only small requests",
+    what: "a method that needs no login takes only small requests",
     scenario: ({ call }) => call("Health/Check", { service: "x".repeat(20_000) }),
     own: { code: "INVALID_ARGUMENT" },
     reference: { code: "NOT_FOUND" },

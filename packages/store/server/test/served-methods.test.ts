@@ -22,7 +22,7 @@ async function serve(
 test("a call without authorization does not reach the handler", async () => {
   let served = 0;
   const target = await serve({
-    Put: (_call: unknown, callback: (failure: null, answer: object) => void) => {
+    Put: (_call: unknown, callback: (failure: null, response: object) => void) => {
       served += 1;
       callback(null, {});
     },
@@ -36,7 +36,7 @@ test("a call without authorization does not reach the handler", async () => {
   expect(served).toBe(1);
 });
 
-test("a stream without authorization ends with the status of the refusal", async () => {
+test("a stream without authorization ends with the status of the rejection", async () => {
   let served = 0;
   const target = await serve({
     RangeStream: () => {

@@ -47,7 +47,7 @@ test("a call ends at the client's deadline or the server's timeout, whichever is
   expect(long).toBeLessThan(8000);
 });
 
-test("an invalid request is refused at once and not proposed", () => {
+test("an invalid request is rejected at once and not proposed", () => {
   const replica = new SingleReplica();
   const calls = new ReplicaCalls({ clock, replica });
   const { layout } = replica;
@@ -73,7 +73,7 @@ test("an invalid request is refused at once and not proposed", () => {
 
 test("a node that has not joined the cluster refuses to list members and leases", async () => {
   const replica = new SingleReplica();
-  replica.untilStarted = () => Promise.reject(new NoLeaderError("this node does not serve yet"));
+  replica.untilStarted = () => Promise.reject(new NoLeaderError("this node is not serving yet"));
   const calls = new ReplicaCalls({ clock, replica });
   const { layout } = replica;
   const cluster = new ClusterService(replica, calls, new Map());

@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { connect } from "node:http2";
 import { buffer } from "node:stream/consumers";
 import { type MethodDefinition, type ServiceDefinition, status } from "@grpc/grpc-js";
-import { LARGE_ANSWER_LIMITS } from "@holdfast/api";
+import { RESPONSE_MEMORY_LIMITS } from "@holdfast/api";
 import { encodeMessage } from "@holdfast/grpc-http2";
 import { CLIENT_DEFINITION } from "@holdfast/protocol";
 import { expect, onTestFinished, test } from "vitest";
@@ -16,7 +16,7 @@ const KEYS = 100;
 /** A node with these options streams all ranges of these tests, one at a time. */
 const STREAMING = {
   replyBytesMax: 200,
-  answerLimits: { ...LARGE_ANSWER_LIMITS, reservedBytesMax: 1 },
+  answerLimits: { ...RESPONSE_MEMORY_LIMITS, reservedBytesMax: 1 },
 };
 /** The first chunk of such values exceeds the window of a client. */
 const LARGE = 20_000;
@@ -71,7 +71,7 @@ test("a streamed response equals one from memory", async () => {
       }
 });
 
-test("a response above the limit, in another order, or in JSON is refused", async () => {
+test("a response above the limit, in another order, or in JSON is rejected", async () => {
   const { kv, url } = await filled(100, { ...STREAMING, rangeBytesMax: 10_000 });
 
   await expect(kv("Range", EVERYTHING)).rejects.toMatchObject({

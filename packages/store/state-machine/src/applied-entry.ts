@@ -39,9 +39,9 @@ export function commandsOf({ payload, prepared }: AppliedEntry): PreparedBatch |
   if (payload === undefined) return undefined;
   try {
     return decodeAndPrepare(payload);
-  } catch (failure) {
-    if (!(failure instanceof MalformedCommandError)) throw failure;
-    if (failure.unknownVersion !== undefined) throw failure;
+  } catch (error) {
+    if (!(error instanceof MalformedCommandError)) throw error;
+    if (error.unknownVersion !== undefined) throw error;
     return undefined;
   }
 }
@@ -53,13 +53,13 @@ export function commandsOf({ payload, prepared }: AppliedEntry): PreparedBatch |
 export function prepareBatch(payload: Uint8Array): PreparedBatch | undefined {
   try {
     return decodeAndPrepare(payload);
-  } catch (failure) {
-    if (failure instanceof MalformedCommandError) return undefined;
-    throw failure;
+  } catch (error) {
+    if (error instanceof MalformedCommandError) return undefined;
+    throw error;
   }
 }
 
-/** Whether the alarm `NOSPACE` would refuse all operations of an encoded batch. */
+/** Whether the alarm `NOSPACE` would reject all operations of an encoded batch. */
 export function onlyNeedsSpace(payload: Uint8Array): boolean {
   return prepareBatch(payload)?.batch.operations.every(needsSpace) ?? true;
 }

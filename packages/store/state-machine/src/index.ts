@@ -25,13 +25,13 @@ export { pointReadsSteps } from "./read/point-reads.ts";
 export { createsKey, type EventWithBefore, prevKvSteps } from "./read/prev-kv.ts";
 export { rangePageSteps, rangeSteps } from "./read/range-steps.ts";
 export { isReadOnlyTxn, readOnlyTxnSteps } from "./read/read-only-txn.ts";
-export { AnswerTooLargeError, REPLY_BYTES_MAX, ResponseBudget } from "./read/response-budget.ts";
+export { REPLY_BYTES_MAX, ResponseBudget, ResponseTooLargeError } from "./read/response-budget.ts";
 export type { StatePoint } from "./read/state-point.ts";
 export type { BlockEvent } from "./rows/block.ts";
 export { exportedRow } from "./rows/exported-row.ts";
 export { decodeMeta, type StateMeta } from "./rows/meta-row.ts";
 export { restoredRow } from "./rows/restored-row.ts";
-export { DamagedRowError } from "./rows/row-decoder.ts";
+export { CorruptRowError } from "./rows/row-decoder.ts";
 export {
   isEmptyRange,
   type KeyRange,

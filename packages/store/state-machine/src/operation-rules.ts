@@ -16,7 +16,7 @@ export interface OperationRules<Kind extends Operation["kind"]> extends Needs<Op
   /** Whether nodes also propose the operation themselves. It is then permitted without a user. */
   needsNoUser(operation: OperationOf<Kind>): boolean;
   /**
-   * Must be a generator if it reads rows or takes long. It returns `writer.failed(…)` to refuse
+   * Must be a generator if it reads rows or takes long. It returns `writer.failed(…)` to reject
    * the operation, because an exception stops every member.
    */
   apply(operation: OperationOf<Kind>, context: ApplyContext): Outcome<Kind> | Steps<Outcome<Kind>>;
@@ -28,7 +28,7 @@ export interface Needs<Request> {
   keys(operation: Request, keys: Set<ByteString>): void;
   /** Adds what the operation reads and writes, for permissions and the audit log. */
   access(operation: Request, access: Access): void;
-  /** As in etcd, `corrupt` refuses changes of keys and leases, and `nospace` refuses new data. */
+  /** As in etcd, `corrupt` rejects changes of keys and leases, and `nospace` rejects new data. */
   refusedBy(operation: Request): readonly AlarmKind[];
 }
 

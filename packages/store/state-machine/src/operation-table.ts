@@ -66,12 +66,12 @@ export function accessOf(request: Operation | Read): Access {
   return access;
 }
 
-/** Whether the alarm `NOSPACE` refuses an operation, whatever the state is. */
+/** Whether the alarm `NOSPACE` rejects an operation, whatever the state is. */
 export function needsSpace(operation: Operation): boolean {
   return rulesOf(operation).refusedBy(operation).includes("nospace") && !isClaim(operation);
 }
 
-/** Why these alarms refuse an operation; `undefined` if they do not. */
+/** Why these alarms reject an operation; `undefined` if they do not. */
 export function alarmFailure(
   alarms: ReadonlySet<AlarmKind>,
   operation: Operation,

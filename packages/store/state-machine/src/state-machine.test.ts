@@ -18,7 +18,7 @@ import {
 import { describe, expect, test } from "vitest";
 import { drive } from "../test/memory-rows.ts";
 import { TestStore } from "../test/test-store.ts";
-import { DamagedRowError } from "./index.ts";
+import { CorruptRowError } from "./index.ts";
 
 const pair = (
   key: string,
@@ -287,18 +287,18 @@ describe("an entry", () => {
   });
 });
 
-test("open fails if rows are damaged", () => {
+test("open fails if rows are corrupted", () => {
   const store = TestStore.withSession();
   const rows = store.rows.published.copy();
   rows.put(store.machine.layout.metaKey, Uint8Array.of(1, 1, 0));
 
-  expect(() => new TestStore(rows)).toThrow(DamagedRowError);
+  expect(() => new TestStore(rows)).toThrow(CorruptRowError);
 });
 
 function kvsOf(store: TestStore, from: string, to: string) {
-  const answer = store.range({ from, to });
-  if ("kind" in answer) throw new Error(answer.message);
-  return answer.kvs;
+  const response = store.range({ from, to });
+  if ("kind" in response) throw new Error(response.message);
+  return response.kvs;
 }
 
 function filled(count: number): TestStore {

@@ -203,7 +203,7 @@ export class StateMachine {
    * Loads everything that the machine keeps in memory, such as sessions, leases, alarms, users and
    * roles, but no keys.
    *
-   * @throws DamagedRowError, or NewerStateError if a newer build wrote the state
+   * @throws CorruptRowError, or NewerStateError if a newer build wrote the state
    * @throws TooLittleMemoryError see {@link checkMemory}
    */
   *open(): Steps<void> {
@@ -285,7 +285,7 @@ export class StateMachine {
    * of an unknown version throws instead, because a newer build may be able to apply it.
    *
    * @throws MalformedCommandError on a batch of an unknown version
-   * @throws DamagedRowError
+   * @throws CorruptRowError
    * @throws TooLittleMemoryError see {@link StateMachineOptions.heldBytesMax}
    */
   *apply(entry: AppliedEntry): Steps<readonly OperationResult[]> {
@@ -344,7 +344,7 @@ export class StateMachine {
     const { batch, putKeys } = prepared;
     let sessionBatch = this.#sessionBatchOf(this.#sessions.enter(batch, index));
     const mayEndPart = hasSessionFromStart(prepared, sessionBatch);
-    const answers = new EntryResults(this.#options.entryResultsBytesMax);
+    const responses = new EntryResults(this.#options.entryResultsBytesMax);
     let sequence = batch.firstSequence - 1;
     for (const operation of this.#operationsOf(prepared)) {
       sequence++;
@@ -353,25 +353,25 @@ export class StateMachine {
       if (operation.kind === "session-open" && sessionBatch === undefined) {
         const opened = this.#sessions.open(batch, operation, index);
         if (typeof opened === "string") {
-          answers.add(this.#revision.failed({ reason: opened }));
+          responses.add(this.#revision.failed({ reason: opened }));
           continue;
         }
         sessionBatch = this.#sessionBatchOf(opened);
       }
-      answers.add(
-        this.#answerPlainPut(
+      responses.add(
+        this.#respondToPlainPut(
           operation,
           putKeys[sequence - batch.firstSequence],
           sequence,
           sessionBatch,
-        ) ?? (yield* this.#answer(operation, sequence, sessionBatch)),
+        ) ?? (yield* this.#respond(operation, sequence, sessionBatch)),
       );
       if (sessionBatch !== undefined && mayEndPart && this.#revision.takePartEnd())
         yield* this.#endPart(sessionBatch);
       if (this.#revision.work.spend()) yield* pause();
     }
     this.#writeSession(sessionBatch);
-    return answers.all;
+    return responses.all;
   }
 
   #operationsOf({ batch: { operations } }: PreparedBatch): Iterable<Operation> {
@@ -410,7 +410,7 @@ export class StateMachine {
    * Like {@link #answer} for a new put without options, which most operations are; `undefined` for
    * all others. The generators of the general case cost as much as such a put.
    */
-  #answerPlainPut(
+  #respondToPlainPut(
     operation: Operation,
     key: ByteString | undefined,
     sequence: number,
@@ -425,7 +425,7 @@ export class StateMachine {
   }
 
   /** Applies an operation unless its session shows that it was applied before (decision 29). */
-  *#answer(
+  *#respond(
     operation: Operation,
     sequence: number,
     sessionBatch: SessionBatch | undefined,
@@ -443,23 +443,23 @@ export class StateMachine {
         return yield* sessionBatch.recall(sequence);
       case "new": {
         this.#leases.beginOperation(this.#auth.isEnabled ? operation.user : undefined);
-        const refusal =
+        const rejection =
           (this.#auth.isEnabled ? yield* this.#auth.refusal(operation) : undefined) ??
-          this.#alarmRefusal(operation);
+          this.#alarmRejection(operation);
         const result =
-          refusal === undefined
+          rejection === undefined
             ? yield* this.#applyOperation(operation, sessionBatch)
-            : this.#revision.failed(refusal);
+            : this.#revision.failed(rejection);
         return this.#endOperation(this.#answerTo(result), sequence, sessionBatch);
       }
     }
   }
 
-  #alarmRefusal(operation: Operation): ApplyFailure | undefined {
-    const refusal = this.#alarms.refusal(operation);
-    return refusal?.reason === "no-space" && this.#leases.isReserved(operation)
+  #alarmRejection(operation: Operation): ApplyFailure | undefined {
+    const rejection = this.#alarms.refusal(operation);
+    return rejection?.reason === "no-space" && this.#leases.isReserved(operation)
       ? undefined
-      : refusal;
+      : rejection;
   }
 
   #endOperation(

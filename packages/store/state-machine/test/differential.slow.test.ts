@@ -257,13 +257,13 @@ class Pair {
     const { machine, rows } = this.store;
     const expected = this.naive.range(query);
 
-    const answer = rows.read(rangeSteps(query, machine.point, machine.layout));
+    const response = rows.read(rangeSteps(query, machine.point, machine.layout));
 
     if (typeof expected === "string") {
-      expect(answer).toMatchObject({ kind: "refusal", reason: expected });
+      expect(response).toMatchObject({ kind: "refusal", reason: expected });
       return;
     }
-    expectSame(answer, expected);
+    expectSame(response, expected);
   }
 }
 

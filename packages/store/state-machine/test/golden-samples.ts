@@ -75,8 +75,7 @@ export const USER_LOG: readonly CommandBatch[] = [
 export const COMPACTION: CommandBatch = batch(9, 9, [{ kind: "compact", revision: 6 }]);
 
 /**
- * A log whose session has an owner, with a counter and with keys that share a lease for their time
- * to live.
+ * A log whose session has an owner, with a counter and with keys that share a lease for their TTL.
  */
 export const TTL_LOG: readonly CommandBatch[] = [
   batch(0, 0, [{ kind: "session-open" }]),

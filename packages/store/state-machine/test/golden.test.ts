@@ -80,7 +80,7 @@ test("the rows of a lease with an owner and of limits with shares never change",
   expect([decodeLease(leaseRow), decodeLimits(limitsRow)]).toEqual([lease, limits]);
 });
 
-test("the rows of a log with times to live never change", () => {
+test("the rows of a log with TTLs never change", () => {
   expect(inHex(applied(TTL_LOG).rows.published.all())).toEqual(goldenRows("ttl-rows.hex"));
 });
 

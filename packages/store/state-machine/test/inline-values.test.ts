@@ -2,7 +2,7 @@ import { toByteString } from "@holdfast/base";
 import type { RangeQuery } from "@holdfast/protocol/commands";
 import { put, queryOf } from "@holdfast/protocol/samples";
 import { describe, expect, test } from "vitest";
-import { AnswerTooLargeError, ResponseBudget, rangeSteps } from "../src/index.ts";
+import { ResponseBudget, ResponseTooLargeError, rangeSteps } from "../src/index.ts";
 import { decodeCurrent, INLINE_VALUE_BYTES } from "../src/rows/current-row.ts";
 import { currentKey } from "../src/rows/row-layout.ts";
 import { TestStore, type TestStoreOptions } from "./test-store.ts";
@@ -75,8 +75,8 @@ function weightOf({ machine, rows }: TestStore, query: Partial<RangeQuery>): num
     try {
       rows.read(rangeSteps(whole, machine.point, machine.layout, new ResponseBudget(bytes)));
       return bytes;
-    } catch (failure) {
-      if (!(failure instanceof AnswerTooLargeError)) throw failure;
+    } catch (error) {
+      if (!(error instanceof ResponseTooLargeError)) throw error;
     }
   }
 }

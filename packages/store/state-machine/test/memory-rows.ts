@@ -1,8 +1,8 @@
 import type {
   ByteString,
   Row,
-  RowAnswer,
   RowNeed,
+  RowResponse,
   RowScan,
   RowWriter,
   Steps,
@@ -117,16 +117,16 @@ export function drive<Result>(
   rows: SortedRows,
   onNeed: (need: RowNeed) => void = () => undefined,
 ): Result {
-  let answer: RowAnswer;
+  let response: RowResponse;
   while (true) {
-    const step = steps.next(answer);
+    const step = steps.next(response);
     if (step.done) return step.value;
     onNeed(step.value);
-    answer = answerOf(step.value, rows);
+    response = answerOf(step.value, rows);
   }
 }
 
-export function answerOf(need: RowNeed, rows: SortedRows): RowAnswer {
+export function answerOf(need: RowNeed, rows: SortedRows): RowResponse {
   switch (need.kind) {
     case "rows":
       return need.keys.map((key) => rows.get(key));

@@ -72,7 +72,7 @@ export function applyToLeases(store: NaiveState, operation: LeaseOperation): Ope
   }
 }
 
-/** The lease for a put with a time to live. No test with this model fills one. */
+/** The lease for a put with a TTL. No test with this model fills one. */
 export function sharedLease(
   store: NaiveState,
   asked: number | undefined,

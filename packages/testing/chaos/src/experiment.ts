@@ -87,9 +87,9 @@ export class Experiment<Cluster extends Target = LocalCluster> implements AsyncD
     const cluster = await startCluster(options);
     try {
       return await Experiment.on(cluster, { ...options, prefix: "" });
-    } catch (failure) {
+    } catch (error) {
       await cluster.stop();
-      throw failure;
+      throw error;
     }
   }
 
@@ -103,9 +103,9 @@ export class Experiment<Cluster extends Target = LocalCluster> implements AsyncD
       await experiment.#addClients(load);
       await experiment.writes.untilMore(CONNECTIONS * LOOPS_PER_CONNECTION);
       return experiment;
-    } catch (failure) {
+    } catch (error) {
       await experiment.stop();
-      throw failure;
+      throw error;
     }
   }
 

@@ -40,7 +40,7 @@ test.each([
   expect(median(values)).toBe(is);
 });
 
-test("an empty list has no percentile, and 0 is refused as a percentage", () => {
+test("an empty list has no percentile, and 0 is rejected as a percentage", () => {
   expect(percentile([], 50)).toBeNaN();
   expect(() => percentile([1], 0)).toThrow(RangeError);
 });

@@ -80,7 +80,7 @@ function valuesOf(budget: Budget) {
   return { value: budget.perSecond, limit: budget.limitPerSecond, unit: "per second" };
 }
 
-/** A whole number with separators. */
+/** An integer with separators. */
 export function count(value: number): string {
   return Math.round(value).toLocaleString("en");
 }

@@ -35,8 +35,8 @@ export async function putLoadCommand(options: PutLoadOptions): Promise<boolean> 
       try {
         await client.put(`${prefix}${next % KEYS}`, value);
         times.push(performance.now() - since);
-      } catch (failure) {
-        if (!(failure instanceof RequestError)) throw failure;
+      } catch (error) {
+        if (!(error instanceof RequestError)) throw error;
         refused += 1;
       }
     }
@@ -48,6 +48,6 @@ export async function putLoadCommand(options: PutLoadOptions): Promise<boolean> 
     times.length === 0
       ? ""
       : `, p50 ${percentile(times, 50).toFixed(1)} ms, p99 ${percentile(times, 99).toFixed(1)} ms`;
-  process.stdout.write(`${rate} writes per second${latency}; ${refused} refused\n`);
+  process.stdout.write(`${rate} writes per second${latency}; ${refused} rejected\n`);
   return times.length > 0;
 }

@@ -30,7 +30,7 @@ test.each([
     problem: "an unknown action",
     text: "{ what: x, steps: [{ do: explode, on: n1 }], budgets: {} }",
     message:
-      'a.yaml: steps.0.do: expected wait, kill, stop, pause, wipe, damage or faults, found {"do":"explode","on":"n1"}',
+      'a.yaml: steps.0.do: expected wait, kill, stop, pause, wipe, corruption or faults, found {"do":"explode","on":"n1"}',
   },
   {
     problem: "a list of nodes",
@@ -42,8 +42,8 @@ test.each([
     problem: "a time that is too long",
     text: "{ what: x, steps: [{ do: wait, forMs: 9999999 }], budgets: {} }",
     message:
-      "a.yaml: steps.0.forMs: expected a whole number of milliseconds from 1 to 600000, found 9999999",
+      "a.yaml: steps.0.forMs: expected an integer of milliseconds from 1 to 600000, found 9999999",
   },
-])("$problem is refused with its place", ({ text, message }) => {
+])("$problem is rejected with its place", ({ text, message }) => {
   expect(() => parseScenario(text, "a.yaml")).toThrow(message);
 });

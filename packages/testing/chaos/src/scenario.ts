@@ -51,7 +51,7 @@ const target: z.ZodType<string> = z
   .string({ error: TARGET_EXPECTED })
   .regex(/^(zone:)?[A-Za-z0-9._-]{1,253}$/, { error: TARGET_EXPECTED });
 const duration: z.ZodType<number> = z
-  .int({ error: `a whole number of milliseconds from 1 to ${DURATION_MS_MAX}` })
+  .int({ error: `an integer of milliseconds from 1 to ${DURATION_MS_MAX}` })
   .min(1)
   .max(DURATION_MS_MAX);
 
@@ -71,7 +71,7 @@ const step: z.ZodType<Step> = z.discriminatedUnion(
       faults: z.record(z.string(), z.unknown()),
     }),
   ],
-  { error: "wait, kill, stop, pause, wipe, damage or faults" },
+  { error: "wait, kill, stop, pause, wipe, corruption or faults" },
 );
 
 const scenario: z.ZodType<Scenario> = z.strictObject({
@@ -96,7 +96,7 @@ const scenario: z.ZodType<Scenario> = z.strictObject({
  */
 export async function readScenario(path: string): Promise<Scenario> {
   const text = await readFile(path, "utf8").catch((failure: unknown) => {
-    throw problem(path, "a file that can be read", messageOf(failure));
+    throw problem(path, "a readable file", messageOf(failure));
   });
   return parseScenario(text, path);
 }
@@ -106,8 +106,8 @@ export function parseScenario(text: string, path: string): Scenario {
   let written: unknown;
   try {
     written = parse(text);
-  } catch (failure) {
-    throw problem(path, "valid YAML", messageOf(failure));
+  } catch (error) {
+    throw problem(path, "valid YAML", messageOf(error));
   }
   const checked = scenario.safeParse(written, { reportInput: true });
   if (checked.success) return checked.data;

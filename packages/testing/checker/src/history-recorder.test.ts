@@ -32,14 +32,14 @@ async function recordFailure(asked: typeof put | typeof get, failure: unknown) {
 test("records a result with the times of call and return", async () => {
   const recorder = begin();
 
-  const answer = await recorder.record(
+  const response = await recorder.record(
     put,
     async () => 7,
     (revision) => ({ revision }),
   );
 
   const [operation] = recorder.history;
-  expect(answer).toBe(7);
+  expect(response).toBe(7);
   expect(operation).toEqual({ ...put, output: { revision: 7 }, called: 0, returned: 1 });
   expect(recorder.answered).toBe(1);
 });

@@ -34,9 +34,9 @@ export class HistoryRecorder {
   readonly #now: () => Millis;
   readonly #operationsMax: number;
   readonly #ended: RecordedOperation[] = [];
-  readonly #underWay = new Set<Pick<RecordedOperation, "client" | "input" | "called">>();
+  readonly #inFlight = new Set<Pick<RecordedOperation, "client" | "input" | "called">>();
   #answered = 0;
-  #refused = 0;
+  #rejected = 0;
 
   constructor({ now, operationsMax = HISTORY_OPERATIONS_MAX }: HistoryRecorderOptions) {
     this.#now = now;
@@ -53,12 +53,12 @@ export class HistoryRecorder {
    * that were certainly not applied.
    */
   get refused(): number {
-    return this.#refused;
+    return this.#rejected;
   }
 
-  /** All operations except the refused ones. Those without `returned` have an unknown outcome. */
+  /** All operations except the rejected ones. Those without `returned` have an unknown outcome. */
   get history(): KeyValueHistory {
-    return [...this.#ended, ...this.#underWay];
+    return [...this.#ended, ...this.#inFlight];
   }
 
   /**
@@ -69,16 +69,16 @@ export class HistoryRecorder {
   async record<Answer>(
     asked: OperationCall,
     call: () => Promise<Answer>,
-    toOutput: (answer: Answer) => KeyValueOutput,
+    toOutput: (response: Answer) => KeyValueOutput,
   ): Promise<Answer> {
     const operation = this.begin(asked);
     try {
-      const answer = await call();
-      operation.answered(toOutput(answer));
-      return answer;
-    } catch (failure) {
-      operation.failed(failure);
-      throw failure;
+      const response = await call();
+      operation.answered(toOutput(response));
+      return response;
+    } catch (error) {
+      operation.failed(error);
+      throw error;
     }
   }
 
@@ -88,16 +88,16 @@ export class HistoryRecorder {
    * @throws Error if the history is full
    */
   begin({ client, input }: OperationCall): PendingOperation {
-    if (this.#ended.length + this.#underWay.size >= this.#operationsMax) {
+    if (this.#ended.length + this.#inFlight.size >= this.#operationsMax) {
       throw new Error(
         `the history is full: it has ${this.#operationsMax} operations; make fewer calls or raise operationsMax`,
       );
     }
     const operation = { client, input, called: this.#now() };
-    this.#underWay.add(operation);
+    this.#inFlight.add(operation);
     const end = (outcome: Pick<RecordedOperation, "returned" | "output"> | undefined): void => {
-      if (!this.#underWay.delete(operation)) return;
-      if (outcome === undefined) this.#refused += 1;
+      if (!this.#inFlight.delete(operation)) return;
+      if (outcome === undefined) this.#rejected += 1;
       else this.#ended.push({ ...operation, ...outcome });
       if (outcome?.output !== undefined) this.#answered += 1;
     };

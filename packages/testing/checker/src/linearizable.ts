@@ -63,14 +63,14 @@ export function checkLinearizable<State, Input, Output>(
 ): Verdict {
   const { stepsMax, memoryBytesMax } = { ...SEARCH_BUDGET, ...budget };
   const partitions = partitionsOf(model, history);
-  const underWay = new Set(partitions.map((partition) => new PartitionSearch(model, partition)));
+  const inFlight = new Set(partitions.map((partition) => new PartitionSearch(model, partition)));
   const givenUp: string[] = [];
   let steps = 0;
   const figures = () => ({ operations: history.length, partitions: partitions.length, steps });
-  for (let turn = FIRST_TURN_STEPS; underWay.size > 0; turn *= 2) {
-    for (const search of underWay) {
+  for (let turn = FIRST_TURN_STEPS; inFlight.size > 0; turn *= 2) {
+    for (const search of inFlight) {
       if (steps >= stepsMax) {
-        const undecided = [...givenUp, ...[...underWay].map(nameOf)];
+        const undecided = [...givenUp, ...[...inFlight].map(nameOf)];
         return { kind: "unknown", exhausted: "stepsMax", undecided, ...figures() };
       }
       const before = search.steps;
@@ -79,8 +79,8 @@ export function checkLinearizable<State, Input, Output>(
       if (search.verdict === "illegal") {
         return { kind: "illegal", counterexample: counterexampleOf(model, search), ...figures() };
       }
-      if (search.verdict === "legal") underWay.delete(search);
-      givenUp.push(...giveUpLargest(underWay, memoryBytesMax));
+      if (search.verdict === "legal") inFlight.delete(search);
+      givenUp.push(...giveUpLargest(inFlight, memoryBytesMax));
     }
   }
   return givenUp.length === 0
@@ -94,17 +94,17 @@ type AnySearch = Pick<PartitionSearch<unknown, unknown, unknown>, "bytes" | "par
  * Drops searches until the rest fit into the limit. Returns the names of the dropped partitions.
  */
 function giveUpLargest<Search extends AnySearch>(
-  underWay: Set<Search>,
+  inFlight: Set<Search>,
   bytesMax: number,
 ): readonly string[] {
   const dropped: string[] = [];
   let bytes = 0;
-  for (const search of underWay) bytes += search.bytes;
+  for (const search of inFlight) bytes += search.bytes;
   while (bytes > bytesMax) {
-    const [largest] = [...underWay].sort((a, b) => b.bytes - a.bytes);
+    const [largest] = [...inFlight].sort((a, b) => b.bytes - a.bytes);
     if (largest === undefined) break;
     bytes -= largest.bytes;
-    underWay.delete(largest);
+    inFlight.delete(largest);
     dropped.push(nameOf(largest));
   }
   return dropped;

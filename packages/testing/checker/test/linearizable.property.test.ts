@@ -55,7 +55,7 @@ function agreesWithBruteForce<State, Input extends { readonly kind: string }, Ou
       fc.nat(),
       (script, shows, corrupted, donor) => {
         const truth = historyOf(service(shows), script);
-        const history = withAnswerOf(truth, corrupted, donor);
+        const history = withResponseOf(truth, corrupted, donor);
 
         const { kind } = checkLinearizable(model, history);
 
@@ -70,7 +70,7 @@ function agreesWithBruteForce<State, Input extends { readonly kind: string }, Ou
 }
 
 /** Replaces the result of one operation by that of another one of its kind, if they differ. */
-function withAnswerOf<Input extends { readonly kind: string }, Output>(
+function withResponseOf<Input extends { readonly kind: string }, Output>(
   history: History<Input, Output>,
   corrupted: number,
   donor: number,
@@ -81,10 +81,10 @@ function withAnswerOf<Input extends { readonly kind: string }, Output>(
     ({ input, output }) =>
       input.kind === victim?.input.kind && output !== undefined && JSON.stringify(output) !== own,
   );
-  const answer = donors[donor % Math.max(1, donors.length)]?.output;
-  if (victim?.output === undefined || answer === undefined) return history;
+  const response = donors[donor % Math.max(1, donors.length)]?.output;
+  if (victim?.output === undefined || response === undefined) return history;
   return history.map((operation) =>
-    operation === victim ? { ...operation, output: answer } : operation,
+    operation === victim ? { ...operation, output: response } : operation,
   );
 }
 

@@ -38,8 +38,8 @@ export const registerModel: Model<RegisterValue, RegisterInput, RegisterOutput> 
       case "read":
         return `read → ${output?.kind === "read" ? valueText(output.value) : "?"}`;
       case "cas": {
-        const answer = output?.kind !== "cas" ? "?" : output.isDone ? "done" : "refused";
-        return `cas ${input.from} to ${input.to} → ${answer}`;
+        const response = output?.kind !== "cas" ? "?" : output.isDone ? "done" : "refused";
+        return `cas ${input.from} to ${input.to} → ${response}`;
       }
     }
   },

@@ -30,8 +30,8 @@ export const textStoreModel: Model<string, TextInput, TextOutput> = {
     if (input.kind === "get") {
       return `get ${input.key} → ${output?.kind === "get" ? JSON.stringify(output.value) : "?"}`;
     }
-    const answer = output === undefined ? " → ?" : "";
-    return `${input.kind} ${input.key} ${JSON.stringify(input.value)}${answer}`;
+    const response = output === undefined ? " → ?" : "";
+    return `${input.kind} ${input.key} ${JSON.stringify(input.value)}${response}`;
   },
   describeState: (state) => JSON.stringify(state),
 };

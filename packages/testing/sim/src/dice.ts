@@ -12,12 +12,12 @@ export class Dice {
     return this.#random;
   }
 
-  /** A whole number in `[0, limit)`. */
+  /** An integer in `[0, limit)`. */
   below(limit: number): number {
     return below(this.#random, limit);
   }
 
-  /** A whole number in `[min, max]`. */
+  /** An integer in `[min, max]`. */
   between(min: number, max: number): number {
     return min + this.below(max - min + 1);
   }

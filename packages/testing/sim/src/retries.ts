@@ -30,8 +30,8 @@ export class Retries {
       try {
         await request();
         return;
-      } catch (failure) {
-        if (!(failure instanceof HoldfastError) || failure.code === "VIOLATION") throw failure;
+      } catch (error) {
+        if (!(error instanceof HoldfastError) || error.code === "VIOLATION") throw error;
         await new Promise<void>((resume) => {
           this.#timeline.after(PAUSE_MS, resume);
         });

@@ -125,7 +125,7 @@ async function runUntilViolation(cluster: SimulatedCluster): Promise<FoundViolat
   try {
     await (cluster.hasOperator ? runProcedures : runPhases)(cluster);
     return undefined;
-  } catch (failure) {
-    return foundViolation(failure, cluster.trace);
+  } catch (error) {
+    return foundViolation(error, cluster.trace);
   }
 }

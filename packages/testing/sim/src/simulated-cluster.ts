@@ -1,4 +1,4 @@
-import { codeOf, damageIn, type FeatureLevel, type Millis, messageOf } from "@holdfast/base";
+import { codeOf, corruptionIn, type FeatureLevel, type Millis, messageOf } from "@holdfast/base";
 import { DEFAULT_KEYSPACE } from "@holdfast/keyspaces";
 import {
   BuildTooOldError,
@@ -8,7 +8,7 @@ import {
   type ReplicaStatus,
   resolveReplicaOptions,
 } from "@holdfast/replica";
-import type { NodeParts, OpenReplica } from "@holdfast/replica-host";
+import type { NodeDeps, OpenReplica } from "@holdfast/replica-host";
 import { KEY_INDEX_LIMITS, type KeyIndexLimits } from "@holdfast/state-machine";
 import { type NodeStorage, newStoreId, STATE_LIMITS } from "@holdfast/storage";
 import { MemoryPeerHub } from "@holdfast/transport/memory";
@@ -46,7 +46,7 @@ import { SessionWire } from "./wire/session-wire.ts";
 import { UnaryWire } from "./wire/unary-wire.ts";
 import { WatchWire } from "./wire/watch-wire.ts";
 
-export interface SimulatedClusterParts {
+export interface SimulatedClusterDeps {
   readonly seed: number;
   readonly plan: Plan;
   readonly settle: Settle;
@@ -110,7 +110,7 @@ export class SimulatedCluster {
   #awaitsSettling = false;
   #isSettled = false;
 
-  constructor({ seed, plan, settle, listener, eventsMax }: SimulatedClusterParts) {
+  constructor({ seed, plan, settle, listener, eventsMax }: SimulatedClusterDeps) {
     this.#eventsMax = eventsMax;
     this.plan = plan;
     this.#settle = settle;
@@ -132,7 +132,7 @@ export class SimulatedCluster {
     );
     const slotOf = (address: string): number => {
       const there = this.machines.findIndex(({ peerAddress }) => peerAddress === address);
-      // A message to an old address arrives at the machine that had it, which refuses it.
+      // A message to an old address arrives at the machine that had it, which rejects it.
       return there < 0
         ? this.machines.findIndex(({ name }) => address.startsWith(`${name}:`))
         : there;
@@ -219,7 +219,7 @@ export class SimulatedCluster {
   }
 
   /** @param prepare Writes to the disk before the node opens it. */
-  start(machine: Machine, prepare?: (host: NodeParts) => Promise<void>): void {
+  start(machine: Machine, prepare?: (host: NodeDeps) => Promise<void>): void {
     if (machine.process !== undefined || machine.isDead) return;
     machine.lives++;
     machine.restarting = false;
@@ -386,8 +386,8 @@ export class SimulatedCluster {
   #catchViolation(check: () => void): void {
     try {
       check();
-    } catch (failure) {
-      this.fail(failure);
+    } catch (error) {
+      this.fail(error);
     }
   }
 
@@ -473,27 +473,27 @@ export class SimulatedCluster {
     });
   }
 
-  /** A node may replace only a damaged store of `default`. */
+  /** A node may replace only a corrupted store of `default`. */
   #watch(machine: Machine, storage: NodeStorage): NodeStorage {
     const { lives } = machine;
     return {
       ...storage,
       files: this.keyspaces?.watch(machine, storage.files) ?? storage.files,
-      replaceDefault: async (damage) => {
+      replaceDefault: async (corruption) => {
         if (machine.process === undefined || machine.lives !== lives) return;
         if (machine.rejoins && machine.process.replica?.status().state === "removed") {
           this.marks.hit("removed node joined again");
-          return storage.replaceDefault(damage);
+          return storage.replaceDefault(corruption);
         }
         ensure(
           machine.isDamaged,
           "stop",
-          () => `${machine.name} gives up an intact store: ${damage.why}`,
+          () => `${machine.name} gives up an intact store: ${corruption.why}`,
         );
-        this.marks.hit("damaged node rebuilt");
+        this.marks.hit("corrupted node rebuilt");
         machine.wiped = true;
         machine.isDamaged = false;
-        await storage.replaceDefault(damage);
+        await storage.replaceDefault(corruption);
       },
     };
   }
@@ -511,7 +511,7 @@ export class SimulatedCluster {
       this.check();
       const isOfFault =
         (machine.diskFailed && isOfDisk(failure)) ||
-        (machine.isDamaged && damageIn(failure) !== undefined);
+        (machine.isDamaged && corruptionIn(failure) !== undefined);
       // After a fault, the node decides whether it continues.
       if (!isOfFault) this.#stopped(machine, failure);
     });
@@ -583,7 +583,8 @@ function peerHub(
         const { kind } = one.kind === "raft" ? one.message : one;
         network.peerMessages.set(kind, (network.peerMessages.get(kind) ?? 0) + 1);
       }
-      network.carry(slotOf(from), slotOf(to), { arrive });
+      // No machine ever had the address that a node dials for a member without one.
+      if (slotOf(to) >= 0) network.carry(slotOf(from), slotOf(to), { arrive });
     },
     isCut: (a, b) => network.isCut(slotOf(a), slotOf(b)) || network.isCut(slotOf(b), slotOf(a)),
   });

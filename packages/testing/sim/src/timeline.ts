@@ -43,8 +43,8 @@ export class Timeline {
         try {
           if (isPast() || isOver() || !this.#step()) resolve();
           else settle(goOn);
-        } catch (failure) {
-          reject(failure);
+        } catch (error) {
+          reject(error);
         }
       };
       goOn();

@@ -33,7 +33,7 @@ async function start(nodes: number, changes: Partial<typeof BACKUP> = {}) {
       await scenario.run(4_000);
       return { revision, time };
     },
-    /** Returns the revision, or the message of the refusal. */
+    /** Returns the revision, or the message of the rejection. */
     async restore(time: number) {
       const request = { history: await history(), point: { time, now: host.wallTime() } };
       return scenario
@@ -77,7 +77,7 @@ const CASES = [-2 * HOUR_MS, -12_000, 12_000, 2 * HOUR_MS].flatMap((ms) =>
 );
 
 test.for(CASES)(
-  "if the clock of %s is off by %i ms, a restore is right or refused",
+  "if the clock of %s is off by %i ms, a restore is right or rejected",
   async ([who, ms]) => {
     const { scenario, clocks, write, restore, restart } = await start(
       who.includes("three") ? 3 : 1,
@@ -198,7 +198,7 @@ test("no entry is lost if a former leader takes a running merge for a failed one
 
 test("the late removal of a failed upload does not delete its repetition", async () => {
   const { scenario, upload, removal, transfer, expectNoLossAfter } = await startBeforeMerge();
-  // No merge crosses a change of the leader, so all later leaders merge the same objects.
+  // No merge crosses a leader change, so all later leaders merge the same objects.
   await transfer();
   await scenario.until(() => upload.hasArrived);
   await transfer();

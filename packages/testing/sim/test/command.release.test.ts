@@ -49,9 +49,9 @@ test("a failing run is simplified, and its plan repeats the violation", () => {
 
 test.each<[string, readonly string[]]>([
   ["use --seed or --plan, not both", ["--seed", "1", "--plan", "x.json"]],
-  ["--seed expects a whole number", ["--seed", "one"]],
+  ["--seed expects an integer", ["--seed", "one"]],
   ["--seeds expects a range", ["--seeds", "5"]],
-  ["--seeds expects a whole number from 5", ["--seeds", "5..3"]],
+  ["--seeds expects an integer from 5", ["--seeds", "5..3"]],
   ["--minutes expects a number", ["--minutes", "soon"]],
   ["--shrink needs --seed or --plan", ["--shrink", "x.json"]],
   ["--shrink needs a run with a violation", ["--seed", "51", "--faults-ms", "9", "--shrink", "x"]],

@@ -26,7 +26,7 @@ async function lead(cluster: Scenario, machine: Machine): Promise<void> {
   await cluster.until(() => machine.process?.replica?.status().role === "leader");
 }
 
-test("all members refuse a deletion that the smallest cannot apply, also while it is absent", async () => {
+test("all members reject a deletion that the smallest cannot apply, also while it is absent", async () => {
   const cluster = await Scenario.start(SMALL);
   const [large, small, other] = cluster.machines as [Machine, Machine, Machine];
   await lead(cluster, large);
@@ -73,7 +73,7 @@ test("puts in flight cannot make a lease larger than its expiry may be", async (
   expect(await countOf(cluster, "p/")).toBe(0);
 });
 
-test("keys with a time to live end in parts if one revision cannot delete them all", async () => {
+test("keys with a TTL end in parts if one revision cannot delete them all", async () => {
   const cluster = await Scenario.start(SMALL);
   await putAll(cluster, cluster.connect(), 100, { ttlSeconds: 5 });
   expect(await countOf(cluster, "p/")).toBe(100);
@@ -105,7 +105,7 @@ test("on full disks a client takes a lock and deletes, and then puts continue", 
     }
   };
   await expect(fill()).rejects.toMatchObject({ code: "NO_SPACE" });
-  // The member that has space first may take over the leadership.
+  // The member that has space first may take over leadership.
   const hasAlarm = () =>
     cluster.machines.some(({ process }) => process?.replica?.status().alarms.length === 1);
   await cluster.until(hasAlarm);
@@ -138,7 +138,7 @@ test.each([30, -30])(
   },
 );
 
-test("the time to live runs while all nodes are off", async () => {
+test("the TTL runs while all nodes are off", async () => {
   const cluster = await Scenario.start();
   await cluster.call(cluster.connect().put("p/1", "", { ttlSeconds: 30 }));
   for (const machine of cluster.machines) cluster.turnOff(machine, false);

@@ -37,7 +37,7 @@ test.each([
   expect(run.violation, violationReport(run)).toBeUndefined();
 });
 
-test("a light writer is not refused while a member with a tiny log installs its snapshot", async () => {
+test("a light writer is not rejected while a member with a tiny log installs its snapshot", async () => {
   const run = await runSeed({ seed: 1798821472465, hasKeyspaces: true, settle });
 
   expect(run.violation, violationReport(run)).toBeUndefined();

@@ -4,7 +4,7 @@ import { Operator } from "../src/faults/operator.ts";
 import type { Machine } from "../src/machine/machine.ts";
 import { Scenario } from "./scenario.ts";
 
-/** Returns whether the node forces its cluster. After a refusal it starts without the flag. */
+/** Returns whether the node forces its cluster. After a rejection it starts without the flag. */
 async function force(scenario: Scenario, machine: Machine): Promise<boolean> {
   scenario.turnOff(machine, false);
   machine.forcesNewCluster = true;
@@ -70,7 +70,7 @@ test("a recovery raises the revision if the log ends with an alarm that is not a
   expect(statusOf(leader)?.alarms).toEqual([alarm]);
 });
 
-test("a damaged store that a recovery has left out is kept, also after a restart", async () => {
+test("a corrupted store that a recovery has left out is kept, also after a restart", async () => {
   const scenario = await Scenario.start();
   const { leader: lost, machines } = scenario;
   const [damaged, survivor] = scenario.followers;

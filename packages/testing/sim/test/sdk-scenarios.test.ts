@@ -5,7 +5,7 @@ import { Scenario } from "./scenario.ts";
 
 /** `balance` is 0 on the survivor, which has missed all later writes. */
 async function startBeforeRecovery() {
-  // A recovery begins a second history, which the checks of other runs refuse.
+  // A recovery begins a second history, which the checks of other runs reject.
   const cluster = await Scenario.start({ procedures: "recover" });
   const client = cluster.connect();
   await cluster.call(client.put("balance", "0"));

@@ -188,7 +188,7 @@ test.each<[string, string, string, string]>([
   ["with endless pauses", '"pause": 5000', '"pause": 0', "plan.faults.pause is too short"],
   ["with a wrong type", '"clients": ', '"clients": "x", "_": ', "plan.workload"],
   ["with invalid Raft options", '"electionTimeoutMs": ', '"electionTimeoutMs": 0.', "plan.raft"],
-])("a plan %s is refused", (_what, code, instead, why) => {
+])("a plan %s is rejected", (_what, code, instead, why) => {
   const text = instead === "" ? code : FULL_FILE.replace(code, instead);
 
   expect(() => parsePlanFile(text)).toThrow(PlanFileError);

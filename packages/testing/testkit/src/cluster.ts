@@ -109,7 +109,7 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
   if (options.program === undefined) assertRuntimeRunsNodes();
   const { nodes = 3 } = options;
   if (!Number.isInteger(nodes) || nodes < 1)
-    throw new Error(`nodes must be a whole number of at least 1, not ${nodes}`);
+    throw new Error(`nodes must be an integer of at least 1, not ${nodes}`);
   const temporary = options.directory === undefined ? await temporaryDirectory() : undefined;
   const directory = options.directory ?? temporary?.path ?? "";
   const config = await clusterConfig(directory, options);
@@ -117,10 +117,10 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
   try {
     await cluster.start(options);
     return cluster;
-  } catch (failure) {
+  } catch (error) {
     const logs = await cluster.lastLogLines();
     await cluster.stop();
-    throw new Error(`the cluster did not start\n${logs}`, { cause: failure });
+    throw new Error(`the cluster did not start\n${logs}`, { cause: error });
   }
 }
 

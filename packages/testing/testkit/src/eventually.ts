@@ -28,8 +28,8 @@ export async function eventually<Value>(
       const value = await condition();
       if (value !== false && value !== undefined) return value as Exclude<Value, false | undefined>;
       lastFailure = undefined;
-    } catch (failure) {
-      lastFailure = failure;
+    } catch (error) {
+      lastFailure = error;
     }
     const left = deadline - performance.now();
     if (left <= 0) throw gaveUp(what, within, lastFailure);

@@ -23,8 +23,8 @@ export function readGoModule(module: string, folder: string): ModuleFolder {
     const options = { cwd: tmpdir(), encoding: "utf8", stdio: "pipe" } as const;
     const { Dir } = JSON.parse(execFileSync("go", ["mod", "download", "-json", module], options));
     directory = join(Dir, folder);
-  } catch (failure) {
-    return { files: [], whyMissing: `needs Go and a download of ${module}: ${messageOf(failure)}` };
+  } catch (error) {
+    return { files: [], whyMissing: `needs Go and a download of ${module}: ${messageOf(error)}` };
   }
   const entries = readdirSync(directory, { withFileTypes: true }).filter((one) => one.isFile());
   const names = entries.map(({ name }) => name).sort();

@@ -56,9 +56,9 @@ export async function startS3Server(
   try {
     await setUp?.();
     await eventually(hasStarted, { within: STARTS_WITHIN_MS, what: `an object in ${program}` });
-  } catch (failure) {
+  } catch (error) {
     await stop();
-    throw failure;
+    throw error;
   }
   return { target, [Symbol.asyncDispose]: stop };
 }

@@ -17,11 +17,11 @@ export function exactFields(value: unknown, length: number, what: string): reado
   return fields;
 }
 
-/** A whole number below 2^53. */
+/** An integer below 2^53. */
 export function countAt(fields: readonly unknown[], at: number, what: string): number {
   const value = fields[at];
   if (typeof value === "number" && Number.isSafeInteger(value) && value >= 0) return value;
-  throw new MalformedPeerDataError(`${what}: field ${at} is not a whole number from 0 to 2^53 - 1`);
+  throw new MalformedPeerDataError(`${what}: field ${at} is not an integer from 0 to 2^53 - 1`);
 }
 
 export function memberIdAt(fields: readonly unknown[], at: number, what: string): MemberId {

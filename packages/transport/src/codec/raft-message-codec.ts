@@ -111,7 +111,7 @@ export function decodeMessage(value: unknown): Message {
   const number = countAt(fieldsOf(value, "raft message"), 0, "raft message");
   const kind = KINDS[number];
   if (kind === undefined) {
-    throw new MalformedPeerDataError(`a raft message of kind ${number} is not known`);
+    throw new MalformedPeerDataError(`unknown Raft message kind ${number}`);
   }
   const fields = exactFields(value, FORMS[kind].fields, kind);
   const envelope = {

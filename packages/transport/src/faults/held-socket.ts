@@ -4,7 +4,7 @@ import type { Clock, Endpoint, Random } from "@holdfast/base";
 import { lookUpName } from "@holdfast/base/node";
 import { type DirectionFault, HeldSteps } from "./held-steps.ts";
 
-export interface HeldSocketParts {
+export interface HeldSocketDeps {
   readonly clock: Clock;
   readonly random: Random;
   readonly fault: (direction: "send" | "receive") => DirectionFault | undefined;
@@ -36,7 +36,7 @@ export class HeldSocket extends Duplex {
   #accept: (() => void) | undefined;
 
   /** `accepted` is the socket of an incoming connection. Without it, call {@link connect}. */
-  constructor(accepted: Socket | undefined, { clock, random, fault, closed }: HeldSocketParts) {
+  constructor(accepted: Socket | undefined, { clock, random, fault, closed }: HeldSocketDeps) {
     super({ allowHalfOpen: false });
     this.#sent = new HeldSteps(clock, random, () => fault("send"));
     this.#received = new HeldSteps(clock, random, () => fault("receive"));

@@ -22,7 +22,7 @@ import { dialWithTls, type PeerTls } from "./peer-tls.ts";
 import { sendHello } from "./send-hello.ts";
 import { type Dial, dialTcp } from "./tcp-probe.ts";
 
-export interface GrpcPeerNetworkParts extends PeerEndpoint {
+export interface GrpcPeerNetworkDeps extends PeerEndpoint {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -53,7 +53,7 @@ const ROUND_TRIP_EVERY_MS = 5_000;
  * Call `listen` before `setPeers`, which starts the dials. After `stop` nothing more happens.
  */
 export class GrpcPeerNetwork implements NodeNetwork {
-  readonly #parts: GrpcPeerNetworkParts;
+  readonly #deps: GrpcPeerNetworkDeps;
   readonly #limits: PeerLimits;
   readonly #connect: Dial | undefined;
   readonly #links: PeerLinks;
@@ -62,17 +62,17 @@ export class GrpcPeerNetwork implements NodeNetwork {
   #stopping: Promise<void> | undefined;
   #cancelMeasuring: Cancel = () => undefined;
 
-  constructor(parts: GrpcPeerNetworkParts) {
-    this.#parts = parts;
-    this.#limits = resolvePeerLimits(parts.limits);
-    const { linkFaults, tls } = parts;
+  constructor(deps: GrpcPeerNetworkDeps) {
+    this.#deps = deps;
+    this.#limits = resolvePeerLimits(deps.limits);
+    const { linkFaults, tls } = deps;
     const dial: Dial | undefined =
       linkFaults &&
       ((address) => linkFaults.connect(parsePeerAddress(address), this.#links.nameAt(address)));
     this.#connect = tls === undefined ? dial : dialWithTls(tls, dial);
-    const limited = { ...parts, limits: this.#limits, dial, connect: this.#connect };
+    const limited = { ...deps, limits: this.#limits, dial, connect: this.#connect };
     this.#links = new PeerLinks(limited);
-    this.#server = new PeerServer(limited, new PeerReceiver(parts, this.#links), this.#links);
+    this.#server = new PeerServer(limited, new PeerReceiver(deps, this.#links), this.#links);
   }
 
   /** The port in use, for an address with port 0. */
@@ -114,7 +114,7 @@ export class GrpcPeerNetwork implements NodeNetwork {
   }
 
   async hello(addresses: string, timeoutMs: number): Promise<PeerIdentity> {
-    const { clock, identity, helloIdentity = identity } = this.#parts;
+    const { clock, identity, helloIdentity = identity } = this.#deps;
     return sendHello(addresses, helloIdentity(), timeoutMs, {
       clock,
       limits: this.#limits,
@@ -127,7 +127,7 @@ export class GrpcPeerNetwork implements NodeNetwork {
    * unknown.
    */
   snapshotSource(from: MemberId): SnapshotSource {
-    const { identity, clock } = this.#parts;
+    const { identity, clock } = this.#deps;
     const source: GrpcSnapshotSource = new GrpcSnapshotSource({
       address: () => this.#links.get(from)?.address,
       limits: this.#limits,
@@ -159,7 +159,7 @@ export class GrpcPeerNetwork implements NodeNetwork {
 
   #measureLater(roundTrip: (to: MemberId, seconds: number) => void): void {
     if (this.#stopping !== undefined) return;
-    this.#cancelMeasuring = this.#parts.clock.timer(ROUND_TRIP_EVERY_MS, () => {
+    this.#cancelMeasuring = this.#deps.clock.timer(ROUND_TRIP_EVERY_MS, () => {
       for (const link of this.#links.all) {
         void link.roundTrip().then((seconds) => {
           if (seconds !== undefined) roundTrip(link.profile.id, seconds);

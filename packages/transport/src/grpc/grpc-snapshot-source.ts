@@ -3,7 +3,7 @@ import type { Clock } from "@holdfast/base";
 import { hexId, type Millis, messageOf } from "@holdfast/base";
 import type {
   PeerIdentity,
-  SnapshotAnswer,
+  SnapshotReply,
   SnapshotRequest,
   SnapshotSource,
 } from "@holdfast/replica";
@@ -13,7 +13,7 @@ import { PeerCallError, PeerClient } from "./peer-client.ts";
 import { decodeSnapshotChunk, encodeSnapshotRequest } from "./snapshot-codec.ts";
 import type { Dial } from "./tcp-probe.ts";
 
-export interface GrpcSnapshotSourceParts {
+export interface GrpcSnapshotSourceDeps {
   readonly clock: Clock;
   readonly limits: PeerLimits;
   readonly connect: Dial | undefined;
@@ -29,18 +29,18 @@ export interface GrpcSnapshotSourceParts {
  * may not know the leader's address yet when the leader offers it a snapshot.
  */
 export class GrpcSnapshotSource implements SnapshotSource {
-  readonly #parts: GrpcSnapshotSourceParts;
+  readonly #deps: GrpcSnapshotSourceDeps;
   #client: PeerClient | undefined;
   /** The address of the current client. */
   #address: string | undefined;
   #closed = false;
 
-  constructor(parts: GrpcSnapshotSourceParts) {
-    this.#parts = parts;
+  constructor(deps: GrpcSnapshotSourceDeps) {
+    this.#deps = deps;
   }
 
-  async request(request: SnapshotRequest, timeoutMs: Millis): Promise<SnapshotAnswer> {
-    const wire = encodeSnapshotRequest(request, this.#parts.identity());
+  async request(request: SnapshotRequest, timeoutMs: Millis): Promise<SnapshotReply> {
+    const wire = encodeSnapshotRequest(request, this.#deps.identity());
     try {
       const chunk = await this.#clientNow().fetchSnapshot(wire, timeoutMs);
       return { kind: "chunk", chunk: decodeSnapshotChunk(chunk) };
@@ -59,15 +59,15 @@ export class GrpcSnapshotSource implements SnapshotSource {
    */
   #clientNow(): PeerClient {
     if (this.#closed) throw new Error("the connection was closed");
-    const address = this.#parts.address() ?? this.#address;
+    const address = this.#deps.address() ?? this.#address;
     if (address === undefined) throw new Error("its address is unknown");
     if (this.#client === undefined || this.#client.isClosed || address !== this.#address) {
       this.#client?.disconnect();
       this.#client = new PeerClient(
         address,
-        this.#parts.clock,
-        this.#parts.limits,
-        this.#parts.connect,
+        this.#deps.clock,
+        this.#deps.limits,
+        this.#deps.connect,
       );
       this.#address = address;
     }
@@ -78,6 +78,6 @@ export class GrpcSnapshotSource implements SnapshotSource {
     if (this.#closed) return;
     this.#closed = true;
     this.#client?.disconnect();
-    this.#parts.closed();
+    this.#deps.closed();
   }
 }

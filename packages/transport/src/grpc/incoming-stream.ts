@@ -16,7 +16,7 @@ export type ServerStream = ServerDuplexStream<WireFrame, WireFrame>;
 /** Called with the name of the member at the other end of a connection. */
 export type MayArrive = (member: string | undefined) => boolean;
 
-export interface IncomingStreamParts {
+export interface IncomingStreamDeps {
   readonly identity: () => PeerIdentity;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -38,20 +38,20 @@ export interface IncomingStreamParts {
  */
 export class IncomingStream {
   readonly #call: ServerStream;
-  readonly #parts: IncomingStreamParts;
+  readonly #deps: IncomingStreamDeps;
   #caller: PeerIdentity | undefined;
   #ended = false;
   #cancelHandshakeTimer: Cancel | undefined;
   /** Tells `activity` that the stream has ended. */
   #leaveConnection: (() => void) | undefined;
 
-  constructor(call: ServerStream, parts: IncomingStreamParts) {
+  constructor(call: ServerStream, deps: IncomingStreamDeps) {
     this.#call = call;
-    this.#parts = parts;
+    this.#deps = deps;
   }
 
   start(): void {
-    const { clock, limits } = this.#parts;
+    const { clock, limits } = this.#deps;
     const { handshakeTimeoutMs } = limits;
     this.#cancelHandshakeTimer = clock.timer(handshakeTimeoutMs, () =>
       this.end(status.DEADLINE_EXCEEDED, `no identity within ${handshakeTimeoutMs} ms`),
@@ -87,16 +87,16 @@ export class IncomingStream {
     if (caller === undefined)
       throw new MalformedPeerDataError("messages arrived before an identity");
     const { messages } = decodePeerFrame(frame.messages);
-    this.#parts.receiver.received(caller, messages, frame.messages.length);
+    this.#deps.receiver.received(caller, messages, frame.messages.length);
   }
 
   #introduced(wire: WireIdentity): void {
     const caller = decodeIdentity(wire);
-    const { identity, receiver, links, activity, mayArrive } = this.#parts;
+    const { identity, receiver, links, activity, mayArrive } = this.#deps;
     if (!mayArrive(caller.name)) return;
-    const refusal = receiver.refusalOf(caller);
-    if (refusal !== undefined) {
-      this.end(status.FAILED_PRECONDITION, refusal);
+    const rejection = receiver.rejectionOf(caller);
+    if (rejection !== undefined) {
+      this.end(status.FAILED_PRECONDITION, rejection);
       return;
     }
     this.#cancelHandshakeTimer?.();
@@ -109,14 +109,14 @@ export class IncomingStream {
   #guard(work: () => void): void {
     try {
       work();
-    } catch (failure) {
-      if (!(failure instanceof MalformedPeerDataError)) throw failure;
-      const from = this.#caller?.name ?? this.#parts.from;
-      this.#parts.logger.warn({ from, reason: failure.message }, "peer stream refused");
-      // An unreadable identity means another version; an unreadable frame means damaged data.
+    } catch (error) {
+      if (!(error instanceof MalformedPeerDataError)) throw error;
+      const from = this.#caller?.name ?? this.#deps.from;
+      this.#deps.logger.warn({ from, reason: error.message }, "peer stream rejected");
+      // An unreadable identity means another version; an unreadable frame means corrupted data.
       const code =
         this.#caller === undefined ? status.FAILED_PRECONDITION : status.INVALID_ARGUMENT;
-      this.end(code, failure.message);
+      this.end(code, error.message);
     }
   }
 
@@ -124,8 +124,8 @@ export class IncomingStream {
     if (this.#ended) return;
     this.#ended = true;
     this.#cancelHandshakeTimer?.();
-    this.#parts.ended();
+    this.#deps.ended();
     this.#leaveConnection?.();
-    if (this.#caller !== undefined) this.#parts.links.streamEnded(this.#caller, broken);
+    if (this.#caller !== undefined) this.#deps.links.streamEnded(this.#caller, broken);
   }
 }

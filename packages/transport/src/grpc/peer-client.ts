@@ -45,7 +45,7 @@ export class PeerClient {
     this.#clock = clock;
     this.#limits = limits;
     this.#pings = new RepeatedTask(clock, () => {
-      this.#expectAnswer();
+      this.#expectResponse();
       this.#connection.ping(() => this.#pingLater());
       return undefined;
     });
@@ -63,7 +63,7 @@ export class PeerClient {
       this.#cancelTimer();
       void this.#pings.stop();
     });
-    this.#expectAnswer();
+    this.#expectResponse();
   }
 
   get isClosed(): boolean {
@@ -148,7 +148,7 @@ export class PeerClient {
     this.#pings.wake(this.#limits.pingMs);
   }
 
-  #expectAnswer(): void {
+  #expectResponse(): void {
     const { pingTimeoutMs } = this.#limits;
     this.#cancelTimer = this.#clock.timer(pingTimeoutMs, () =>
       this.#connection.close(`the peer did not respond within ${pingTimeoutMs} ms`),

@@ -34,7 +34,7 @@ export function streamNameOf(peerMessage: PeerMessage): StreamName {
   }
 }
 
-export interface PeerConnectionParts {
+export interface PeerConnectionDeps {
   readonly address: string;
   readonly identity: WireIdentity;
   readonly limits: PeerLimits;
@@ -52,7 +52,7 @@ export interface ConnectionEnd {
 
 /** Callbacks to the link that owns the connection. */
 export interface PeerConnectionEvents {
-  /** Called when the peer has identified itself. Returns why it is refused, if it is. */
+  /** Called when the peer has identified itself. Returns why it is rejected, if it is. */
   answered(identity: PeerIdentity): string | undefined;
   /** Called when both streams are open. */
   ready(identity: PeerIdentity): void;
@@ -66,7 +66,7 @@ export interface PeerConnectionEvents {
  * If a stream breaks, the connection ends, and the link opens a new one.
  */
 export class PeerConnection {
-  readonly #parts: PeerConnectionParts;
+  readonly #deps: PeerConnectionDeps;
   readonly #events: PeerConnectionEvents;
   readonly #client: PeerClient;
   readonly #streams = new Map<StreamName, OpenCall<SentFrame>>();
@@ -78,10 +78,10 @@ export class PeerConnection {
   #closed = false;
   #cancelHandshakeTimer: Cancel | undefined;
 
-  constructor(parts: PeerConnectionParts, events: PeerConnectionEvents) {
-    this.#parts = parts;
+  constructor(deps: PeerConnectionDeps, events: PeerConnectionEvents) {
+    this.#deps = deps;
     this.#events = events;
-    this.#client = new PeerClient(parts.address, parts.clock, parts.limits, parts.connect);
+    this.#client = new PeerClient(deps.address, deps.clock, deps.limits, deps.connect);
   }
 
   get isReady(): boolean {
@@ -95,7 +95,7 @@ export class PeerConnection {
   }
 
   open(): void {
-    const { clock, limits, identity } = this.#parts;
+    const { clock, limits, identity } = this.#deps;
     this.#cancelHandshakeTimer = clock.timer(limits.handshakeTimeoutMs, () =>
       this.#fail(`no identity within ${limits.handshakeTimeoutMs} ms`),
     );
@@ -124,7 +124,7 @@ export class PeerConnection {
 
   /** Seconds until the peer answers a call on this connection; `undefined` if it does not. */
   async roundTrip(identity: WireIdentity): Promise<number | undefined> {
-    const { clock, limits } = this.#parts;
+    const { clock, limits } = this.#deps;
     const since = clock.now();
     try {
       await this.#client.hello(identity, limits.pingTimeoutMs);
@@ -150,7 +150,7 @@ export class PeerConnection {
       this.close();
       return Promise.resolve();
     }
-    const { clock, limits } = this.#parts;
+    const { clock, limits } = this.#deps;
     return new Promise((resolve) => {
       const done = (): void => {
         cancel();
@@ -177,14 +177,14 @@ export class PeerConnection {
     let identity: PeerIdentity;
     try {
       identity = decodeIdentity(wire);
-    } catch (failure) {
-      this.#fail(messageOf(failure), true);
+    } catch (error) {
+      this.#fail(messageOf(error), true);
       return;
     }
-    const refusal = this.#events.answered(identity);
+    const rejection = this.#events.answered(identity);
     if (this.#closed) return;
-    if (refusal !== undefined || (this.#bootId ?? identity.bootId) !== identity.bootId) {
-      this.#fail(refusal ?? "two processes responded on one connection", true);
+    if (rejection !== undefined || (this.#bootId ?? identity.bootId) !== identity.bootId) {
+      this.#fail(rejection ?? "two processes responded on one connection", true);
       return;
     }
     this.#bootId = identity.bootId;
@@ -195,7 +195,7 @@ export class PeerConnection {
   }
 
   #writerOf(name: StreamName): StreamWriter {
-    const { limits, counters, logger } = this.#parts;
+    const { limits, counters, logger } = this.#deps;
     const stream = this.#streams.get(name);
     return new StreamWriter(
       (messages, taken) => {
@@ -225,7 +225,7 @@ export class PeerConnection {
     this.#closed = true;
     this.#cancelHandshakeTimer?.();
     for (const writer of this.#writers.values()) {
-      this.#parts.counters.messagesDropped += writer.close();
+      this.#deps.counters.messagesDropped += writer.close();
     }
   }
 }

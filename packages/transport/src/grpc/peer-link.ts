@@ -9,16 +9,16 @@ import {
 } from "@holdfast/base";
 import type { MemberProfile } from "@holdfast/raft";
 import type { PeerEvents, PeerIdentity, PeerMessage, PeerTarget } from "@holdfast/replica";
-import { refusalOfAnswer, sameTimings } from "../handshake.ts";
+import { rejectionOfResponse, sameTimings } from "../handshake.ts";
 import { isPeerAddress, PeerAddresses } from "../peer-address.ts";
 import type { PeerLimits } from "../peer-limits.ts";
 import { newPeerCounters, type PeerCounters, type PeerStats } from "../peer-stats.ts";
 import { encodeIdentity } from "./identity-codec.ts";
 import { type ConnectionEnd, PeerConnection } from "./peer-connection.ts";
 import { RedialTimer } from "./redial-timer.ts";
-import { type Dial, type ProbeAnswer, probe, whySilent } from "./tcp-probe.ts";
+import { type Dial, type ProbeResponse, probe, whySilent } from "./tcp-probe.ts";
 
-export interface PeerLinkParts {
+export interface PeerLinkDeps {
   readonly identity: () => PeerIdentity;
   readonly events: PeerEvents;
   readonly limits: PeerLimits;
@@ -40,13 +40,13 @@ const DROP_LOG_MS = 1_000;
  * 1. At most one of these exists: a connection, an attempt to connect, a timer for the next dial.
  * 2. Each `connected` is followed by one `disconnected`, which comes before a `gone`.
  * 3. `gone` is reported at most once between two connections, and only for a process whose boot id
- * is known: its address refuses a dial, or another boot id identifies itself as the same member. A
- * missing answer proves nothing.
+ * is known: its address rejects a dial, or another boot id identifies itself as the same member. A
+ * missing response proves nothing.
  * 4. After a failed dial the link tries the member's next address. It starts with the one that
  * answered last.
  */
 export class PeerLink {
-  readonly #parts: PeerLinkParts;
+  readonly #deps: PeerLinkDeps;
   #profile: MemberProfile;
   readonly #addresses: PeerAddresses;
   readonly #counters: PeerCounters = newPeerCounters();
@@ -76,15 +76,15 @@ export class PeerLink {
   #warnedTimings: BootId | undefined;
   #dropLogAt = 0;
 
-  constructor(profile: PeerTarget, parts: PeerLinkParts) {
+  constructor(profile: PeerTarget, deps: PeerLinkDeps) {
     this.#profile = profile;
     this.#addresses = new PeerAddresses(profile);
-    this.#parts = {
-      ...parts,
-      logger: parts.logger.child({ peer: profile.name, member: hexId(profile.id) }),
+    this.#deps = {
+      ...deps,
+      logger: deps.logger.child({ peer: profile.name, member: hexId(profile.id) }),
     };
-    this.#expectedBy = parts.clock.now() + parts.limits.firstContactMs;
-    this.#redial = new RedialTimer(parts.clock, parts.random, parts.limits, () => this.dial());
+    this.#expectedBy = deps.clock.now() + deps.limits.firstContactMs;
+    this.#redial = new RedialTimer(deps.clock, deps.random, deps.limits, () => this.dial());
   }
 
   get profile(): MemberProfile {
@@ -98,16 +98,16 @@ export class PeerLink {
 
   /**
    * Takes new addresses for the same store. An open connection stays, unless the handshake would
-   * refuse it now: the cluster version may have risen since then.
+   * reject it now: the cluster version may have risen since then.
    */
   update(profile: PeerTarget): void {
     const isMoved = profile.peerAddress !== this.#profile.peerAddress;
     this.#profile = profile;
     this.#addresses.setKnown(profile);
     if (isMoved) this.#tryFirst(profile.peerAddress);
-    const refusal = this.#peer === undefined ? undefined : this.#refusalOf(this.#peer);
-    if (!this.#connected || refusal === undefined) return;
-    this.#drop(refusal);
+    const rejection = this.#peer === undefined ? undefined : this.#rejectionOf(this.#peer);
+    if (!this.#connected || rejection === undefined) return;
+    this.#drop(rejection);
     this.#redial.start();
   }
 
@@ -131,19 +131,19 @@ export class PeerLink {
   }
 
   /**
-   * Seconds until the peer answers a call; `undefined` if it is not connected or does not answer.
+   * Seconds until the peer answers a call; `undefined` if it is not connected or does not respond.
    */
   async roundTrip(): Promise<number | undefined> {
     if (!this.#connected) return undefined;
     // The identity must be current: an uninitialized one would be a request to join.
-    return this.#connection?.roundTrip(encodeIdentity(this.#parts.identity()));
+    return this.#connection?.roundTrip(encodeIdentity(this.#deps.identity()));
   }
 
   /** Starts a connection attempt if there is neither a connection nor an attempt. */
   dial(): void {
     if (this.#closed || this.#connection !== undefined) return;
     this.#redial.stop();
-    const { name, peerAddress } = this.#parts.identity();
+    const { name, peerAddress } = this.#deps.identity();
     if (peerAddress.split(",").includes(this.address)) {
       // After a rebuild, this node's former member is still in the membership. Any other member
       // with this address has moved.
@@ -159,11 +159,11 @@ export class PeerLink {
     if (dropped === 0) return;
     this.#counters.messagesDropped += dropped;
     if (connection === undefined) return;
-    const now = this.#parts.clock.now();
+    const now = this.#deps.clock.now();
     if (now < this.#dropLogAt) return;
     this.#dropLogAt = now + DROP_LOG_MS;
     const { messagesDropped } = this.#counters;
-    this.#parts.logger.warn({ dropped, messagesDropped }, "peer queue is full, messages dropped");
+    this.#deps.logger.warn({ dropped, messagesDropped }, "peer queue is full, messages dropped");
   }
 
   /**
@@ -209,21 +209,21 @@ export class PeerLink {
   #probe(): void {
     if (this.#probing) return;
     this.#probing = true;
-    const { limits, clock, logger, dial } = this.#parts;
+    const { limits, clock, logger, dial } = this.#deps;
     const { address } = this;
     void probe({ address, timeoutMs: limits.probeTimeoutMs, clock, dial })
-      .catch((failure: unknown): ProbeAnswer => {
+      .catch((failure: unknown): ProbeResponse => {
         logger.error({ address, reason: messageOf(failure) }, "cannot connect to peer");
         return "silent";
       })
-      .then((answer) => {
+      .then((response) => {
         this.#probing = false;
-        if (!this.#closed) this.#probed(address, answer);
+        if (!this.#closed) this.#probed(address, response);
       });
   }
 
-  #probed(address: string, answer: ProbeAnswer): void {
-    if (answer === "refused") {
+  #probed(address: string, response: ProbeResponse): void {
+    if (response === "refused") {
       if (this.#connection !== undefined) this.#drop("the address refuses connections");
       if (address === this.#seenAt) this.#reportGone();
     }
@@ -235,16 +235,16 @@ export class PeerLink {
       this.dial();
       return;
     }
-    if (answer === "open") {
+    if (response === "open") {
       this.#connect();
       return;
     }
-    this.#failed(answer === "refused" ? "connection refused" : whySilent(address));
+    this.#failed(response === "refused" ? "connection refused" : whySilent(address));
     this.#redial.start();
   }
 
   #connect(): void {
-    const { identity, limits, clock, logger, connect } = this.#parts;
+    const { identity, limits, clock, logger, connect } = this.#deps;
     const connection = new PeerConnection(
       {
         address: this.address,
@@ -274,7 +274,7 @@ export class PeerLink {
    */
   #probeIfSlow(connection: PeerConnection): void {
     if (this.#connected) return;
-    const { clock, limits } = this.#parts;
+    const { clock, limits } = this.#deps;
     const waitMs = backoffMs(this.#probes++, limits.redialMs, limits.redialMsMax);
     clock.timer(waitMs, () => {
       const undecided = this.#connection === connection && !this.#connected;
@@ -282,26 +282,26 @@ export class PeerLink {
     });
   }
 
-  #refusalOf(peer: PeerIdentity): string | undefined {
-    return refusalOfAnswer(this.#parts.identity(), this.#profile, peer);
+  #rejectionOf(peer: PeerIdentity): string | undefined {
+    return rejectionOfResponse(this.#deps.identity(), this.#profile, peer);
   }
 
   #answered(peer: PeerIdentity): string | undefined {
-    const refusal = this.#refusalOf(peer);
-    if (refusal === undefined) {
+    const rejection = this.#rejectionOf(peer);
+    if (rejection === undefined) {
       this.#noteProcess(peer, this.address);
       this.#seenAt = this.address;
     } else if (this.#seenAt === this.address && this.#bootId !== peer.bootId) {
       // Another process has the address, so the peer's process no longer listens there.
       this.#reportGone();
     }
-    return refusal;
+    return rejection;
   }
 
   #ready(peer: PeerIdentity): void {
     this.#connected = true;
     this.#peer = peer;
-    this.#connectedAt = this.#parts.clock.now();
+    this.#connectedAt = this.#deps.clock.now();
     this.#goneReported = false;
     this.#redial.shortenPauses();
     this.#addresses.setCurrent(this.address);
@@ -310,8 +310,8 @@ export class PeerLink {
     this.#expectedBy = undefined;
     this.#counters.connections += 1;
     this.#warnOfTimings(peer);
-    this.#parts.logger.info({ bootId: peer.bootId }, "peer connected");
-    this.#parts.events.connected(this.#profile.id, peer, this.address);
+    this.#deps.logger.info({ bootId: peer.bootId }, "peer connected");
+    this.#deps.events.connected(this.#profile.id, peer, this.address);
   }
 
   /** Call this when the connection has ended although this link did not close it. */
@@ -341,8 +341,8 @@ export class PeerLink {
 
   #reportDisconnected(reason: string): void {
     this.#connected = false;
-    this.#parts.logger.info({ reason }, "peer disconnected");
-    this.#parts.events.disconnected(this.#profile.id);
+    this.#deps.logger.info({ reason }, "peer disconnected");
+    this.#deps.events.disconnected(this.#profile.id);
   }
 
   /**
@@ -350,7 +350,7 @@ export class PeerLink {
    * always breaks would cause a busy loop.
    */
   #resetPausesIfSteady(): boolean {
-    const { clock, limits } = this.#parts;
+    const { clock, limits } = this.#deps;
     const stood = clock.now() - this.#connectedAt >= limits.steadyMs;
     if (stood) this.#redial.resetPauses();
     return stood;
@@ -369,7 +369,7 @@ export class PeerLink {
   }
 
   #logOnce(reason: string): void {
-    const { clock, logger } = this.#parts;
+    const { clock, logger } = this.#deps;
     if (this.#expectedBy !== undefined && clock.now() >= this.#expectedBy) {
       this.#expectedBy = undefined;
     } else if (reason === this.#lastFailure) return;
@@ -395,16 +395,16 @@ export class PeerLink {
   #reportGone(): void {
     if (this.#bootId === undefined || this.#goneReported) return;
     this.#goneReported = true;
-    this.#parts.logger.info({ bootId: this.#bootId }, "peer process has ended");
-    this.#parts.events.gone(this.#profile.id);
+    this.#deps.logger.info({ bootId: this.#bootId }, "peer process has exited");
+    this.#deps.events.gone(this.#profile.id);
   }
 
   #warnOfTimings(peer: PeerIdentity): void {
-    const own = this.#parts.identity();
+    const own = this.#deps.identity();
     if (sameTimings(own, peer) || this.#warnedTimings === peer.bootId) return;
     this.#warnedTimings = peer.bootId;
     const { heartbeatMs, electionTimeoutMs } = peer;
-    this.#parts.logger.warn(
+    this.#deps.logger.warn(
       {
         heartbeatMs,
         electionTimeoutMs,

@@ -2,14 +2,14 @@ import { type MemberId, messageOf } from "@holdfast/base";
 import type { PeerIdentity, PeerTarget } from "@holdfast/replica";
 import { profileOfCaller, UNKNOWN_PEERS_MAX } from "../handshake.ts";
 import { parsePeerAddress } from "../peer-address.ts";
-import { PeerLink, type PeerLinkParts } from "./peer-link.ts";
+import { PeerLink, type PeerLinkDeps } from "./peer-link.ts";
 
 /**
  * The links to all peers: the members that the replica names, and callers that are not in this
  * node's membership, as long as they have a stream open.
  */
 export class PeerLinks {
-  readonly #parts: PeerLinkParts;
+  readonly #deps: PeerLinkDeps;
   readonly #links = new Map<MemberId, PeerLink>();
   /** Callers that are not in this node's membership. */
   readonly #unknownPeers = new Set<MemberId>();
@@ -20,8 +20,8 @@ export class PeerLinks {
   >();
   #isClosed = false;
 
-  constructor(parts: PeerLinkParts) {
-    this.#parts = parts;
+  constructor(deps: PeerLinkDeps) {
+    this.#deps = deps;
   }
 
   get isClosed(): boolean {
@@ -46,7 +46,7 @@ export class PeerLinks {
 
   setPeers(peers: readonly PeerTarget[]): void {
     if (this.#isClosed) return;
-    const own = this.#parts.identity().memberId;
+    const own = this.#deps.identity().memberId;
     const wanted = new Map(peers.filter(({ id }) => id !== own).map((peer) => [peer.id, peer]));
     for (const [id, link] of this.#links) {
       const peer = wanted.get(id);
@@ -105,12 +105,12 @@ export class PeerLinks {
   #add(peer: PeerTarget): void {
     try {
       peer.peerAddress.split(",").forEach(parsePeerAddress);
-    } catch (failure) {
-      const fields = { peer: peer.name, reason: messageOf(failure) };
-      this.#parts.logger.error(fields, "cannot connect to peer");
+    } catch (error) {
+      const fields = { peer: peer.name, reason: messageOf(error) };
+      this.#deps.logger.error(fields, "cannot connect to peer");
       return;
     }
-    const link = new PeerLink(peer, this.#parts);
+    const link = new PeerLink(peer, this.#deps);
     this.#links.set(peer.id, link);
     link.dial();
   }

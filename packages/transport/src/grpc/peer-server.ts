@@ -19,7 +19,7 @@ import type { PeerEvents, PeerIdentity } from "@holdfast/replica";
 import { MalformedPeerDataError } from "../codec/peer-fields.ts";
 import { HeldSocket } from "../faults/held-socket.ts";
 import type { LinkFaults } from "../faults/link-faults.ts";
-import { refusalOfSnapshot } from "../handshake.ts";
+import { rejectionOfSnapshot } from "../handshake.ts";
 import { parsePeerAddress } from "../peer-address.ts";
 import { PeerAddressError, PeerPortTakenError } from "../peer-errors.ts";
 import type { PeerLimits } from "../peer-limits.ts";
@@ -27,7 +27,7 @@ import { ConnectionActivity } from "./connection-activity.ts";
 import { encodeIdentity } from "./identity-codec.ts";
 import {
   IncomingStream,
-  type IncomingStreamParts,
+  type IncomingStreamDeps,
   type MayArrive,
   type ServerStream,
 } from "./incoming-stream.ts";
@@ -56,7 +56,7 @@ export const FORWARDING_PREFACE: Buffer = Buffer.from("HOLDFAST FORWARDING/1.0\n
  */
 const FORWARDING_CONNECTIONS_FACTOR = 2;
 
-export interface PeerServerParts {
+export interface PeerServerDeps {
   readonly identity: () => PeerIdentity;
   readonly limits: PeerLimits;
   readonly clock: Clock;
@@ -66,13 +66,13 @@ export interface PeerServerParts {
   readonly tls?: PeerTls | undefined;
 }
 
-type IncomingConnection = Pick<IncomingStreamParts, "activity" | "from" | "mayArrive">;
+type IncomingConnection = Pick<IncomingStreamDeps, "activity" | "from" | "mayArrive">;
 
 /**
  * The server of the peer port.
  */
 export class PeerServer {
-  readonly #parts: PeerServerParts;
+  readonly #deps: PeerServerDeps;
   readonly #receiver: PeerReceiver;
   readonly #links: PeerLinks;
   readonly #listeners: Listeners;
@@ -86,25 +86,25 @@ export class PeerServer {
   #forwarding = 0;
   #stopping: Promise<void> | undefined;
 
-  constructor(parts: PeerServerParts, receiver: PeerReceiver, links: PeerLinks) {
-    this.#parts = parts;
+  constructor(deps: PeerServerDeps, receiver: PeerReceiver, links: PeerLinks) {
+    this.#deps = deps;
     this.#receiver = receiver;
     this.#links = links;
-    const { connectionsMax } = parts.limits;
+    const { connectionsMax } = deps.limits;
     const uncounted = (): number => this.#forwarding;
-    this.#listeners = new Listeners(parts.logger, { noDelay: true, connectionsMax, uncounted });
-    const { files, memberAddresses } = parts.tls ?? {};
+    this.#listeners = new Listeners(deps.logger, { noDelay: true, connectionsMax, uncounted });
+    const { files, memberAddresses } = deps.tls ?? {};
     const check =
       files &&
       memberAddresses &&
       ((socket: TLSSocket) => whyNoPeer(socket, memberAddresses(), files));
     this.#handshakes =
-      parts.tls &&
+      deps.tls &&
       new TlsHandshakes(
-        parts.tls.files,
-        parts.logger.child({ port: "peer" }),
+        deps.tls.files,
+        deps.logger.child({ port: "peer" }),
         (socket) => this.#opened(socket),
-        { protocols: ["h2"], timeoutMs: parts.limits.handshakeTimeoutMs, check },
+        { protocols: ["h2"], timeoutMs: deps.limits.handshakeTimeoutMs, check },
       );
   }
 
@@ -144,7 +144,7 @@ export class PeerServer {
   }
 
   #stopAll(): Promise<void> {
-    const { clock, limits } = this.#parts;
+    const { clock, limits } = this.#deps;
     return new Promise((resolve) => {
       const cancel = clock.timer(limits.stopGraceMs, () => {
         for (const socket of [...this.#sockets.keys(), ...this.#encrypted]) socket.destroy();
@@ -170,7 +170,7 @@ export class PeerServer {
   }
 
   #opened(accepted: Socket): void {
-    const socket = this.#parts.linkFaults?.accept(accepted) ?? accepted;
+    const socket = this.#deps.linkFaults?.accept(accepted) ?? accepted;
     this.#sockets.set(socket, undefined);
     // The "close" event follows an error.
     socket.on("error", () => undefined);
@@ -180,7 +180,7 @@ export class PeerServer {
 
   /** Serves a socket once the HTTP/2 preface has arrived, and closes other connections. */
   #awaitPreface(socket: ClientSocket): void {
-    const { clock, limits } = this.#parts;
+    const { clock, limits } = this.#deps;
     const cancel = clock.timer(limits.handshakeTimeoutMs, () => socket.destroy());
     socket.once("close", cancel);
     let seen = Buffer.alloc(0);
@@ -205,7 +205,7 @@ export class PeerServer {
   }
 
   #handOver(socket: ClientSocket, received: Buffer): void {
-    const { limits } = this.#parts;
+    const { limits } = this.#deps;
     const serveForwarded = this.#serveForwarded;
     const isFull = this.#forwarding >= FORWARDING_CONNECTIONS_FACTOR * limits.connectionsMax;
     if (serveForwarded === undefined || isFull) return void socket.destroy();
@@ -216,15 +216,15 @@ export class PeerServer {
   }
 
   #serve(socket: ClientSocket): void {
-    const { clock, logger, limits } = this.#parts;
+    const { clock, logger, limits } = this.#deps;
     const activity = new ConnectionActivity(socket, clock, limits.idleMs);
     const from = `${socket.remoteAddress}:${socket.remotePort}`;
     const mayArrive: MayArrive = (member) =>
       member === undefined || !(socket instanceof HeldSocket) || socket.identified(member);
     const methods = new ServedMethods();
     methods.addService(PEER_SERVICE, this.#handlers({ activity, from, mayArrive }));
-    const parts = { methods, overload: NEVER_OVERLOADED, logger };
-    const connection = new ClientConnection(socket, parts, {
+    const deps = { methods, overload: NEVER_OVERLOADED, logger };
+    const connection = new ClientConnection(socket, deps, {
       messageBytesMax: limits.wireBytesMax,
       streamWindowBytes: limits.streamWindowBytes,
       streamWindowBytesMax: limits.streamWindowBytesMax,
@@ -257,14 +257,14 @@ export class PeerServer {
         const caller = this.#links.get(Number(request.from) as MemberId);
         if (!mayArrive(caller?.profile.name)) return;
         activity.heard();
-        answerSnapshotRequest(request, this.#parts, answer);
+        handleSnapshotRequest(request, this.#deps, answer);
       },
     };
   }
 
   #exchange(call: ServerStream, connection: IncomingConnection): void {
     const stream = new IncomingStream(call, {
-      ...this.#parts,
+      ...this.#deps,
       receiver: this.#receiver,
       links: this.#links,
       ...connection,
@@ -279,21 +279,21 @@ export class PeerServer {
  * Answers one request for a chunk, if it comes from a member of this cluster and is meant for this
  * node.
  */
-function answerSnapshotRequest(
+function handleSnapshotRequest(
   wire: WireSnapshotRequest,
-  { identity, events }: PeerServerParts,
+  { identity, events }: PeerServerDeps,
   answer: sendUnaryData<WireSnapshotChunk>,
 ): void {
   const refuse = (code: status, details: string): void => answer({ code, details });
   let decoded: ReturnType<typeof decodeSnapshotRequest>;
   try {
     decoded = decodeSnapshotRequest(wire);
-  } catch (failure) {
-    if (!(failure instanceof MalformedPeerDataError)) throw failure;
-    return refuse(status.INVALID_ARGUMENT, failure.message);
+  } catch (error) {
+    if (!(error instanceof MalformedPeerDataError)) throw error;
+    return refuse(status.INVALID_ARGUMENT, error.message);
   }
-  const refusal = refusalOfSnapshot(identity(), decoded.caller);
-  if (refusal !== undefined) return refuse(status.FAILED_PRECONDITION, refusal);
+  const rejection = rejectionOfSnapshot(identity(), decoded.caller);
+  if (rejection !== undefined) return refuse(status.FAILED_PRECONDITION, rejection);
   void events.snapshotRequested(decoded.request).then((found) => {
     if (found.kind === "gone") refuse(status.NOT_FOUND, found.reason);
     else answer(null, encodeSnapshotChunk(found.chunk));

@@ -33,9 +33,9 @@ export function dialWithTls(
       // The names are checked here, so that a peer with another name gets none of the requests that
       // wait for the handshake.
       checkServerIdentity: (name, certificate) => {
-        const refusal = files.whyRefused(certificate);
-        if (refusal === undefined) return checkServerIdentity(name, certificate);
-        return new Error(`the peer has ${refusal}`);
+        const rejection = files.whyRejected(certificate);
+        if (rejection === undefined) return checkServerIdentity(name, certificate);
+        return new Error(`the peer has ${rejection}`);
       },
     });
   };

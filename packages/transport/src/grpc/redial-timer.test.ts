@@ -28,7 +28,7 @@ test("a second start changes nothing while a dial is pending, and stop ends it",
   expect(timer.isPending).toBe(false);
 });
 
-test("a refusal causes the longest pause, a connection the shortest", () => {
+test("a rejection causes the longest pause, a connection the shortest", () => {
   const { timer, pauses, fire } = timerOf();
 
   timer.lengthenPauses();
@@ -41,7 +41,7 @@ test("a refusal causes the longest pause, a connection the shortest", () => {
   expect(pauses[1]).toBe(5);
 });
 
-test("after a refusal and a connection, the next pause is short but not zero", () => {
+test("after a rejection and a connection, the next pause is short but not zero", () => {
   const { timer, pauses, fire } = timerOf();
 
   timer.lengthenPauses();

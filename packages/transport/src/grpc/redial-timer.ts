@@ -53,7 +53,7 @@ export class RedialTimer {
     this.#dials = 0;
   }
 
-  /** Makes the next pauses long, because a peer that refuses this node will not accept it soon. */
+  /** Makes the next pauses long, because a peer that rejects this node will not accept it soon. */
   lengthenPauses(): void {
     this.#dials = Math.max(this.#dials, SLOW_DIALS);
   }

@@ -6,7 +6,7 @@ import { decodeIdentity, encodeIdentity } from "./identity-codec.ts";
 import { PeerClient } from "./peer-client.ts";
 import type { Dial } from "./tcp-probe.ts";
 
-interface HelloParts {
+interface HelloDeps {
   readonly clock: Clock;
   readonly limits: PeerLimits;
   /** Default: TCP without TLS. */
@@ -22,9 +22,9 @@ export function sendHello(
   addresses: string,
   own: PeerIdentity,
   timeoutMs: number,
-  { clock, limits, connect }: HelloParts,
+  { clock, limits, connect }: HelloDeps,
 ): Promise<PeerIdentity> {
-  const answers = addresses.split(",").map(async (address) => {
+  const responses = addresses.split(",").map(async (address) => {
     const request = encodeIdentity(own);
     const client = new PeerClient(address, clock, limits, connect);
     try {
@@ -36,5 +36,5 @@ export function sendHello(
       client.disconnect();
     }
   });
-  return Promise.any(answers).catch(({ errors }: AggregateError) => Promise.reject(errors[0]));
+  return Promise.any(responses).catch(({ errors }: AggregateError) => Promise.reject(errors[0]));
 }

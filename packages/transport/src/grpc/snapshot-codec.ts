@@ -1,10 +1,10 @@
 import { type ClusterId, FIRST_GROUP, isWireId, type MemberId } from "@holdfast/base";
-import type { PeerIdentity, SnapshotAnswer, SnapshotRequest } from "@holdfast/replica";
+import type { PeerIdentity, SnapshotReply, SnapshotRequest } from "@holdfast/replica";
 import { MalformedPeerDataError } from "../codec/peer-fields.ts";
 import type { SnapshotCaller } from "../handshake.ts";
 import type { WireSnapshotChunk, WireSnapshotRequest } from "./peer-wire.ts";
 
-type SnapshotChunk = Extract<SnapshotAnswer, { readonly kind: "chunk" }>["chunk"];
+type SnapshotChunk = Extract<SnapshotReply, { readonly kind: "chunk" }>["chunk"];
 
 export function encodeSnapshotRequest(
   request: SnapshotRequest,

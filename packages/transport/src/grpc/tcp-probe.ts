@@ -5,7 +5,7 @@ import { lookUpName, nameProblem } from "@holdfast/base/node";
 import { parsePeerAddress } from "../peer-address.ts";
 
 /** `refused`: no process listens there. `silent`: nothing is known about the process. */
-export type ProbeAnswer = "open" | "refused" | "silent";
+export type ProbeResponse = "open" | "refused" | "silent";
 
 export interface ProbeOptions {
   readonly address: string;
@@ -32,25 +32,25 @@ export function whySilent(address: string): string {
 /**
  * Opens and closes a TCP connection to an address.
  *
- * A name with several addresses counts as refused if all of them refuse.
+ * A name with several addresses counts as rejected if all of them reject.
  */
-export function probe({ address, timeoutMs, clock, dial }: ProbeOptions): Promise<ProbeAnswer> {
+export function probe({ address, timeoutMs, clock, dial }: ProbeOptions): Promise<ProbeResponse> {
   return new Promise((resolve) => {
     const socket = dial?.(address) ?? dialTcp(address);
     const cancel = clock.timer(timeoutMs, () => finish("silent"));
-    const finish = (answer: ProbeAnswer): void => {
+    const finish = (response: ProbeResponse): void => {
       cancel();
       socket.destroy();
-      resolve(answer);
+      resolve(response);
     };
     socket.once("connect", () => finish("open"));
-    socket.on("error", (failure) => finish(isRefused(failure) ? "refused" : "silent"));
+    socket.on("error", (failure) => finish(isRejected(failure) ? "refused" : "silent"));
   });
 }
 
-function isRefused(failure: Error & { readonly code?: string }): boolean {
+function isRejected(failure: Error & { readonly code?: string }): boolean {
   if (failure instanceof AggregateError && failure.errors.length > 0) {
-    return failure.errors.every((each) => each instanceof Error && isRefused(each));
+    return failure.errors.every((each) => each instanceof Error && isRejected(each));
   }
   return failure.code === "ECONNREFUSED";
 }

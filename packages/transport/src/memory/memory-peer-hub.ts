@@ -6,14 +6,14 @@ import {
   hexId,
   type MemberId,
 } from "@holdfast/base";
-import type { PeerIdentity, PeerMessage, SnapshotAnswer, SnapshotRequest } from "@holdfast/replica";
-import { refusalOfAnswer, refusalOfCaller, refusalOfSnapshot } from "../handshake.ts";
+import type { PeerIdentity, PeerMessage, SnapshotReply, SnapshotRequest } from "@holdfast/replica";
+import { rejectionOfCaller, rejectionOfResponse, rejectionOfSnapshot } from "../handshake.ts";
 import { decodePeerFrame, encodePeerFrame } from "../peer-codec.ts";
 import { PeerSilentError } from "../peer-errors.ts";
 import {
   type MemoryLink,
+  type MemoryPeerDeps,
   MemoryPeerNetwork,
-  type MemoryPeerParts,
   type MemorySnapshotQuestion,
   type MemoryWire,
 } from "./memory-peer-network.ts";
@@ -67,11 +67,11 @@ export class MemoryPeerHub implements MemoryWire {
   }
 
   /** Starts a process at a free address; also restarts a killed one. */
-  join(parts: MemoryPeerParts): MemoryPeerNetwork {
-    const taken = this.#networks.get(parts.address)?.running === true;
-    assert(!taken, `a process already runs at ${parts.address}`);
-    const network = new MemoryPeerNetwork(this, parts);
-    this.#networks.set(parts.address, network);
+  join(deps: MemoryPeerDeps): MemoryPeerNetwork {
+    const taken = this.#networks.get(deps.address)?.running === true;
+    assert(!taken, `a process already runs at ${deps.address}`);
+    const network = new MemoryPeerNetwork(this, deps);
+    this.#networks.set(deps.address, network);
     this.refresh();
     return network;
   }
@@ -171,14 +171,14 @@ export class MemoryPeerHub implements MemoryWire {
     from: MemoryPeerNetwork,
     address: string,
     question: MemorySnapshotQuestion,
-  ): Promise<SnapshotAnswer> {
+  ): Promise<SnapshotReply> {
     const { request, timeoutMs, closed } = question;
     return new Promise((resolve, reject) => {
       const silent = (): void =>
         reject(new PeerSilentError(`member ${hexId(request.to)} sent no snapshot`));
       if (closed.aborted) return silent();
       const cancel = this.#clock.timer(timeoutMs, () => from.run(silent));
-      const answer = (told: SnapshotAnswer | undefined): void => {
+      const answer = (told: SnapshotReply | undefined): void => {
         cancel();
         closed.removeEventListener("abort", closing);
         if (told === undefined) silent();
@@ -194,15 +194,15 @@ export class MemoryPeerHub implements MemoryWire {
     });
   }
 
-  /** `undefined` if no process is there or it refuses the caller. */
+  /** `undefined` if no process is there or it rejects the caller. */
   async #askOf(
     network: MemoryPeerNetwork | undefined,
     caller: MemoryPeerNetwork,
     request: SnapshotRequest,
-  ): Promise<SnapshotAnswer | undefined> {
+  ): Promise<SnapshotReply | undefined> {
     const { clusterId = 0, storeId } = caller.identity;
     const who = { clusterId, storeId, from: request.from, to: request.to };
-    if (network === undefined || refusalOfSnapshot(network.identity, who) !== undefined) return;
+    if (network === undefined || rejectionOfSnapshot(network.identity, who) !== undefined) return;
     const answer = await network.events.snapshotRequested(request);
     return network.running ? answer : undefined;
   }
@@ -254,7 +254,7 @@ export class MemoryPeerHub implements MemoryWire {
   }
 
   /**
-   * Reports the end of the connected process, and of a connection that the handshake would refuse
+   * Reports the end of the connected process, and of a connection that the handshake would reject
    * now.
    */
   #checkConnection(network: MemoryPeerNetwork, link: MemoryLink): void {
@@ -262,11 +262,11 @@ export class MemoryPeerHub implements MemoryWire {
     const { current } = link.addresses;
     const there = this.#networks.get(current);
     const answering = there?.running === true ? there : undefined;
-    const isRefused =
+    const isRejected =
       answering !== undefined &&
-      refusalOfAnswer(network.identity, link.profile, answering.identity) !== undefined;
+      rejectionOfResponse(network.identity, link.profile, answering.identity) !== undefined;
     const hasEnded = link.connectedTo !== answering || link.generation !== answering?.generation;
-    if (link.connectedTo !== undefined && (hasEnded || isRefused)) {
+    if (link.connectedTo !== undefined && (hasEnded || isRejected)) {
       link.connectedTo = undefined;
       network.run(() => network.events.disconnected(id));
     }
@@ -279,11 +279,11 @@ export class MemoryPeerHub implements MemoryWire {
     if (link.isUnknown && isMute) network.forget(id);
   }
 
-  /** Connects to the first address where the peer answers. */
+  /** Connects to the first address where the peer responds. */
   #connect(network: MemoryPeerNetwork, link: MemoryLink): void {
     const { id } = link.profile;
     const { current, all } = link.addresses;
-    const address = [current, ...all].find((each) => this.#answers(network, link, each));
+    const address = [current, ...all].find((each) => this.#responses(network, link, each));
     const answering = address === undefined ? undefined : this.#networks.get(address);
     if (address === undefined || answering === undefined) return;
     link.addresses.setCurrent(address);
@@ -300,20 +300,20 @@ export class MemoryPeerHub implements MemoryWire {
   }
 
   /** Whether the expected peer can be reached at an address. */
-  #answers(network: MemoryPeerNetwork, link: MemoryLink, address: string): boolean {
+  #responses(network: MemoryPeerNetwork, link: MemoryLink, address: string): boolean {
     const there = this.#networks.get(address);
     if (there?.running !== true || this.#isCut(network.address, address)) return false;
-    return this.#refusal(network, link, there) === undefined;
+    return this.#rejection(network, link, there) === undefined;
   }
 
-  #refusal(
+  #rejection(
     network: MemoryPeerNetwork,
     link: MemoryLink,
     answering: MemoryPeerNetwork,
   ): string | undefined {
     return (
-      refusalOfCaller(answering.identity, network.identity) ??
-      refusalOfAnswer(network.identity, link.profile, answering.identity)
+      rejectionOfCaller(answering.identity, network.identity) ??
+      rejectionOfResponse(network.identity, link.profile, answering.identity)
     );
   }
 

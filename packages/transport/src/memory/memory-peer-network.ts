@@ -6,15 +6,15 @@ import type {
   PeerIdentity,
   PeerMessage,
   PeerTarget,
-  SnapshotAnswer,
+  SnapshotReply,
   SnapshotRequest,
   SnapshotSource,
 } from "@holdfast/replica";
-import { isAddressed, profileOfCaller, UNKNOWN_PEERS_MAX, wantsAnswer } from "../handshake.ts";
+import { isAddressed, profileOfCaller, UNKNOWN_PEERS_MAX, wantsResponse } from "../handshake.ts";
 import { PeerAddresses } from "../peer-address.ts";
 
 /** One process on a {@link MemoryPeerHub}. */
-export interface MemoryPeerParts extends PeerEndpoint {
+export interface MemoryPeerDeps extends PeerEndpoint {
   /** The address for other processes. */
   readonly address: string;
   /**
@@ -36,7 +36,7 @@ export interface MemoryWire {
     from: MemoryPeerNetwork,
     address: string,
     question: MemorySnapshotQuestion,
-  ): Promise<SnapshotAnswer>;
+  ): Promise<SnapshotReply>;
 }
 
 /** A request for a snapshot chunk. */
@@ -74,18 +74,18 @@ export class MemoryPeerNetwork implements NodeNetwork {
   /** Counts the calls of {@link disconnectAll}. Earlier connections carry no messages. */
   generation = 0;
   readonly #wire: MemoryWire;
-  readonly #parts: MemoryPeerParts;
+  readonly #deps: MemoryPeerDeps;
   readonly #links = new Map<MemberId, MemoryLink>();
   #memberId: MemberId | undefined;
   #running = true;
 
-  constructor(wire: MemoryWire, parts: MemoryPeerParts) {
+  constructor(wire: MemoryWire, deps: MemoryPeerDeps) {
     this.#wire = wire;
-    this.#parts = parts;
+    this.#deps = deps;
   }
 
   get address(): string {
-    return this.#parts.address;
+    return this.#deps.address;
   }
 
   /** Whether the process is alive. */
@@ -98,11 +98,11 @@ export class MemoryPeerNetwork implements NodeNetwork {
   }
 
   get identity(): PeerIdentity {
-    return this.#parts.identity();
+    return this.#deps.identity();
   }
 
   get helloIdentity(): PeerIdentity {
-    return this.#parts.helloIdentity?.() ?? this.identity;
+    return this.#deps.helloIdentity?.() ?? this.identity;
   }
 
   disconnectAll(): void {
@@ -120,14 +120,14 @@ export class MemoryPeerNetwork implements NodeNetwork {
 
   /** Runs a task in the process if it is alive. */
   run(task: () => void): void {
-    const { run = (now) => now() } = this.#parts;
+    const { run = (now) => now() } = this.#deps;
     run(() => {
       if (this.#running) task();
     });
   }
 
   get events(): PeerEvents {
-    return this.#parts.events;
+    return this.#deps.events;
   }
 
   setPeers(peers: readonly PeerTarget[]): void {
@@ -244,7 +244,7 @@ export class MemoryPeerNetwork implements NodeNetwork {
     const own = this.memberId;
     const mine = messages.filter((message) => isAddressed(message, sender, own));
     const isKnown = sender !== undefined && this.#links.has(sender);
-    if (!isKnown && mine.some(wantsAnswer)) this.welcome(from.identity);
+    if (!isKnown && mine.some(wantsResponse)) this.welcome(from.identity);
     if (mine.length > 0) this.events.received(mine);
   }
 

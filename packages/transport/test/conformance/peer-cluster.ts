@@ -11,7 +11,7 @@ import type {
   PeerIdentity,
   PeerMessage,
   PeerNetwork,
-  SnapshotAnswer,
+  SnapshotReply,
   SnapshotRequest,
 } from "@holdfast/replica";
 
@@ -56,7 +56,7 @@ export interface PeerProcess {
   readonly network: PeerNetwork;
   readonly recorded: RecordedEvent[];
   /** Answers requests for snapshot chunks. */
-  serve: (request: SnapshotRequest) => Promise<SnapshotAnswer>;
+  serve: (request: SnapshotRequest) => Promise<SnapshotReply>;
   kill(): Promise<void>;
 }
 
@@ -165,7 +165,7 @@ export class PeerCluster {
       clusterId: CLUSTER,
       memberId: caller.id,
       membership: membershipOf(knowsMember ? [called, other, caller] : [other, caller]),
-      // A node that does not know the caller needs its address to answer.
+      // A node that does not know the caller needs its address to respond.
       peerAddress: caller.address,
     };
     caller.network.setPeers([profileOf(called)]);

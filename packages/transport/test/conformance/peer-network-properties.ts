@@ -38,7 +38,7 @@ export const PEER_NETWORK_PROPERTIES: readonly PeerNetworkProperty[] = [
     },
   },
   {
-    name: "carries forwarded batches and refusals unchanged",
+    name: "carries forwarded batches and rejections unchanged",
     holds: async (cluster, { until }) => {
       const [a, b] = await three(cluster);
       const session = new Uint8Array(16).fill(7);
@@ -108,10 +108,10 @@ export const PEER_NETWORK_PROPERTIES: readonly PeerNetworkProperty[] = [
     holds: async (cluster, { settle }) => {
       const [a, b] = await three(cluster);
       const joining = await cluster.start(4);
-      const answer = await a.network.hello(joining.address, 5_000);
+      const response = await a.network.hello(joining.address, 5_000);
       a.network.setPeers([profileOf(b), profileOf(joining)]);
       await settle();
-      return answer.clusterId === undefined && answer.name === "n4" && !isConnected(a, joining);
+      return response.clusterId === undefined && response.name === "n4" && !isConnected(a, joining);
     },
   },
   {
@@ -119,10 +119,10 @@ export const PEER_NETWORK_PROPERTIES: readonly PeerNetworkProperty[] = [
     holds: async (cluster) => {
       const [a, b, c] = await three(cluster);
       const joining = await cluster.start(4);
-      const answer = await joining.network.hello(a.address, 5_000);
+      const response = await joining.network.hello(a.address, 5_000);
       return (
-        answer.clusterId === a.identity.clusterId &&
-        isDeepStrictEqual(answer.membership, membershipOf([a, b, c])) &&
+        response.clusterId === a.identity.clusterId &&
+        isDeepStrictEqual(response.membership, membershipOf([a, b, c])) &&
         a.recorded.some((event) => event.kind === "join-requested" && event.name === "n4")
       );
     },
@@ -138,7 +138,7 @@ export const PEER_NETWORK_PROPERTIES: readonly PeerNetworkProperty[] = [
     },
   },
   {
-    name: "rejects a hello without an answer",
+    name: "rejects a hello without a response",
     holds: async (cluster) => {
       const [a, b] = await three(cluster);
       await b.kill();
@@ -160,7 +160,7 @@ export const PEER_NETWORK_PROPERTIES: readonly PeerNetworkProperty[] = [
     },
   },
   {
-    name: "refuses a member of another cluster",
+    name: "rejects a member of another cluster",
     holds: refusesCaller((caller) => ({
       ...caller.identity,
       clusterId: 99 as ClusterId,
@@ -175,12 +175,12 @@ export const PEER_NETWORK_PROPERTIES: readonly PeerNetworkProperty[] = [
       caller.network.send(called.id, [heartbeat(caller, called, 1)]);
       await until(() => received(called).length === 1, "its message arrived");
       called.network.send(caller.id, [heartbeat(called, caller, 2)]);
-      await until(() => received(caller).length === 1, "the answer arrived");
+      await until(() => received(caller).length === 1, "the response arrived");
       return true;
     },
   },
   {
-    name: "refuses an unknown member whose membership does not contain this node",
+    name: "rejects an unknown member whose membership does not contain this node",
     holds: async (cluster, { settle }) => {
       const { called, caller } = await cluster.addedWhileAway({ knowsMember: false });
       await settle();
@@ -190,32 +190,32 @@ export const PEER_NETWORK_PROPERTIES: readonly PeerNetworkProperty[] = [
     },
   },
   {
-    name: "refuses a member id that is not in the membership",
+    name: "rejects a member id that is not in the membership",
     holds: refusesCaller((caller) => ({ ...caller.identity, memberId: 5_000 as MemberId })),
   },
   {
-    name: "refuses a member whose store id differs from the membership",
+    name: "rejects a member whose store id differs from the membership",
     holds: refusesCaller((caller) => ({
       ...caller.identity,
       storeId: "f".repeat(32) as StoreId,
     })),
   },
   {
-    name: "refuses a caller with this node's store id",
+    name: "rejects a caller with this node's store id",
     holds: refusesCaller((caller, called) => ({
       ...caller.identity,
       storeId: called.identity.storeId,
     })),
   },
   {
-    name: "refuses a caller whose build cannot read this cluster's version",
+    name: "rejects a caller whose build cannot read this cluster's version",
     holds: refusesCaller((caller, called) => {
       setClusterVersion(called, 8);
       return { ...caller.identity, readsLevel: 7 };
     }),
   },
   {
-    name: "refuses a caller whose cluster version this node cannot read",
+    name: "rejects a caller whose cluster version this node cannot read",
     holds: refusesCaller((caller, called) => {
       called.identity = { ...called.identity, readsLevel: 7 };
       setClusterVersion(caller, 8);
@@ -238,7 +238,7 @@ export const PEER_NETWORK_PROPERTIES: readonly PeerNetworkProperty[] = [
     },
   },
   {
-    name: "refuses an uninitialized caller",
+    name: "rejects an uninitialized caller",
     holds: refusesCaller((caller) => ({
       ...caller.identity,
       clusterId: undefined,
@@ -283,7 +283,7 @@ export const PEER_NETWORK_PROPERTIES: readonly PeerNetworkProperty[] = [
       await until(() => received(a).length === 1, "its message arrives");
       await until(() => isConnected(a, b), "the peer is connected again");
       a.network.send(b.id, [heartbeat(a, b, 2)]);
-      await until(() => received(b).length === 1, "the answer arrives");
+      await until(() => received(b).length === 1, "the response arrives");
       return true;
     },
   },
@@ -297,7 +297,7 @@ export const PEER_NETWORK_PROPERTIES: readonly PeerNetworkProperty[] = [
       await until(() => isConnected(called, caller), "the called node has connected");
       await until(() => isConnected(caller, called), "the caller has connected");
       called.network.send(caller.id, [heartbeat(called, caller, 1)]);
-      await until(() => received(caller).length === 1, "the answer arrived");
+      await until(() => received(caller).length === 1, "the response arrived");
       return true;
     },
   },

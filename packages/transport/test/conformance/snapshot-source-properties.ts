@@ -1,5 +1,5 @@
 import type { ClusterId, MemberId, StoreId } from "@holdfast/base";
-import type { SnapshotAnswer, SnapshotRequest, SnapshotSource } from "@holdfast/replica";
+import type { SnapshotReply, SnapshotRequest, SnapshotSource } from "@holdfast/replica";
 import { isConnected, type PeerCluster, type PeerProcess } from "./peer-cluster.ts";
 import type { PeerNetworkProperty } from "./peer-network-properties.ts";
 
@@ -52,7 +52,7 @@ export const SNAPSHOT_SOURCE_PROPERTIES: readonly PeerNetworkProperty[] = [
     },
   },
   {
-    name: "rejects a request without an answer in time",
+    name: "rejects a request without a response in time",
     holds: async (cluster) => {
       const { asker, server, source } = await pair(cluster);
       server.serve = () => new Promise(() => undefined);
@@ -69,7 +69,7 @@ export const SNAPSHOT_SOURCE_PROPERTIES: readonly PeerNetworkProperty[] = [
       cluster.introduce([asker, again, ...others]);
       await until(() => isConnected(asker, again), "connected again");
       again.serve = async () => ({ kind: "gone", reason: "I am another one" });
-      let answer: SnapshotAnswer | undefined;
+      let answer: SnapshotReply | undefined;
       for (let tries = 0; answer === undefined && tries < 50; tries++) {
         const asked = source.request(requestOf(asker, again), WITHIN_MS);
         answer = await asked.catch(() => pauseOf(until));
@@ -94,7 +94,7 @@ export const SNAPSHOT_SOURCE_PROPERTIES: readonly PeerNetworkProperty[] = [
     name: "rejects pending and new requests after a close",
     holds: async (cluster, { until }) => {
       const { asker, server, source } = await pair(cluster);
-      let answer: (answer: SnapshotAnswer) => void = () => undefined;
+      let answer: (answer: SnapshotReply) => void = () => undefined;
       let reached = false;
       server.serve = () => {
         reached = true;
@@ -125,22 +125,22 @@ export const SNAPSHOT_SOURCE_PROPERTIES: readonly PeerNetworkProperty[] = [
     },
   },
   {
-    name: "refuses a snapshot request from another cluster",
+    name: "rejects a snapshot request from another cluster",
     holds: refuses((asker) => ({ ...asker.identity, clusterId: 99 as ClusterId })),
   },
   {
-    name: "refuses a snapshot request with an unknown store id",
+    name: "rejects a snapshot request with an unknown store id",
     holds: refuses((asker) => ({ ...asker.identity, storeId: "f".repeat(32) as StoreId })),
   },
   {
-    name: "refuses a snapshot request for another member",
+    name: "rejects a snapshot request for another member",
     holds: refuses(
       ({ identity }) => identity,
       ({ request }) => ({ ...request, to: 5_000 as MemberId }),
     ),
   },
   {
-    name: "refuses a snapshot request whose member id and store id do not match",
+    name: "rejects a snapshot request whose member id and store id do not match",
     holds: refuses(
       ({ identity }) => identity,
       ({ request, others: [other] }) => ({ ...request, from: other?.id ?? request.from }),
@@ -161,7 +161,7 @@ async function pair(cluster: PeerCluster): Promise<Pair> {
   return { asker, server, others, source: asker.network.snapshotSource(server.id) };
 }
 
-/** A request with a changed identity must be refused. */
+/** A request with a changed identity must be rejected. */
 function refuses(
   changeIdentity: (asker: PeerProcess) => PeerProcess["identity"],
   ask: (given: Pair & { readonly request: SnapshotRequest }) => SnapshotRequest = ({ request }) =>
@@ -186,7 +186,7 @@ function requestOf(asker: PeerProcess, server: PeerProcess): SnapshotRequest {
   return { from: asker.id, to: server.id, term: 4, epoch: 5, last, sequence: 6 };
 }
 
-type Chunk = Extract<SnapshotAnswer, { readonly kind: "chunk" }>["chunk"];
+type Chunk = Extract<SnapshotReply, { readonly kind: "chunk" }>["chunk"];
 
 function chunkOf(length: number, end: Chunk["end"]): Chunk {
   const bytes = Uint8Array.from({ length }, (_, at) => at * 31);
@@ -194,7 +194,7 @@ function chunkOf(length: number, end: Chunk["end"]): Chunk {
 }
 
 /** Whether the request rejects with a retryable error. */
-function isSilent(answer: Promise<SnapshotAnswer>): Promise<boolean> {
+function isSilent(answer: Promise<SnapshotReply>): Promise<boolean> {
   return answer.then(
     () => false,
     (failure: { readonly retryable?: boolean }) => failure.retryable === true,

@@ -22,7 +22,11 @@ import {
   encodeSnapshotChunk,
   encodeSnapshotRequest,
 } from "../../src/grpc/snapshot-codec.ts";
-import { refusalOfAnswer, refusalOfCaller, refusalOfSnapshot } from "../../src/handshake.ts";
+import {
+  rejectionOfCaller,
+  rejectionOfResponse,
+  rejectionOfSnapshot,
+} from "../../src/handshake.ts";
 
 const IDENTITY: PeerIdentity = {
   name: "n1",
@@ -138,9 +142,9 @@ export const WIRE_TARGETS: readonly FuzzTarget[] = [
       for (const id of [caller.clusterId, caller.memberId]) {
         if (id !== undefined && !isWireId(id)) throw new Error(`an id of ${id}`);
       }
-      refusalOfCaller(IDENTITY, caller);
+      rejectionOfCaller(IDENTITY, caller);
       const { name, storeId } = IDENTITY;
-      refusalOfAnswer(IDENTITY, { id: 5 as MemberId, name, storeId }, caller);
+      rejectionOfResponse(IDENTITY, { id: 5 as MemberId, name, storeId }, caller);
       return encodeIdentity(caller);
     },
   }),
@@ -151,7 +155,7 @@ export const WIRE_TARGETS: readonly FuzzTarget[] = [
     deserialize: fetchSnapshot.requestDeserialize,
     use: (wire) => {
       const { caller, request } = decodeSnapshotRequest(wire);
-      refusalOfSnapshot(IDENTITY, caller);
+      rejectionOfSnapshot(IDENTITY, caller);
       return encodeSnapshotRequest(request, IDENTITY);
     },
   }),

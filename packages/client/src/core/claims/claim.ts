@@ -3,7 +3,7 @@ import type { CallOptions, PutOptions, RangeOptions } from "../call-options.ts";
 import { type Fields, INTEGER, SIGNAL } from "../fields.ts";
 import type { Entry } from "../keys/entry.ts";
 import { type BytesLike, type KeySelector, toBytes } from "../keys/key-selector.ts";
-import type { PutAnswer, RangeAnswer, TxnAnswer } from "../keys/operation-answer.ts";
+import type { PutAnswer, RangeAnswer, TxnAnswer } from "../keys/operation-response.ts";
 import type { Comparison, TxnRequest, TxnRequestOperation } from "../keys/operations.ts";
 import type { Lease, LeaseOptions } from "../lease.ts";
 import { abortedError, hasCode, isTemporary, RequestError, refused } from "../request-error.ts";
@@ -25,7 +25,7 @@ export interface ClaimClient {
 
 export interface ClaimOptions {
   /**
-   * Time to live of the claim after its last renewal, whole seconds.
+   * TTL of the claim after its last renewal, whole seconds.
    *
    * @default 10
    */
@@ -76,7 +76,7 @@ const REVOKE_WAIT_MS = 200;
 /** A holder begins to watch its key after this time, in ms. Shorter locks need no watch. */
 const WATCH_AFTER_MS = 20;
 
-export const CLAIM_LOST = "the claim is lost: its lease ended or its key was deleted";
+export const CLAIM_LOST = "the claim is lost: its lease expired or its key was deleted";
 export const CLAIM_RECOVERED =
   "the claim is lost: a recovery may have removed writes that its holder has seen";
 
@@ -104,14 +104,14 @@ export async function claim(
     const own = { lease, key, revision, known };
     void loseWithKey(client, ports, own);
     return own;
-  } catch (failure) {
+  } catch (error) {
     await within(
       ports.clock,
       REVOKE_WAIT_MS,
       // If the revocation fails, the lease expires.
       lease.revoke().catch(() => undefined),
     );
-    throw failure;
+    throw error;
   } finally {
     asked.outerLost?.removeEventListener("abort", lose);
   }
@@ -156,14 +156,14 @@ async function loseWithKey(client: ClaimClient, ports: BackoffPorts, own: Claim)
       if (signal.aborted) return;
       await using watch = client.watch(key, { from: revision + 1, signal });
       if ((await watch.next()).value?.kind === "delete") lease.lose(CLAIM_LOST);
-    } catch (failure) {
-      if (endsLocalClaim(lease, failure)) return lease.lose("the store's only member has stopped");
-      await backoff.after(failure as RequestError, signal);
+    } catch (error) {
+      if (endsLocalClaim(lease, error)) return lease.lose("the store's only member has stopped");
+      await backoff.after(error as RequestError, signal);
     }
   }
 }
 
-/** The next owner of the directory revokes such a claim without waiting for its time to live. */
+/** The next owner of the directory revokes such a claim without waiting for its TTL. */
 function endsLocalClaim({ id }: Lease, failure: unknown): boolean {
   return isLocalClaimId(id) && !isTemporary(failure) && !hasCode(failure, "COMPACTED");
 }
@@ -188,11 +188,11 @@ async function waitUntilFirst(
       const watching = { from: readAt + 1, only: "deletions", signal: either } as const;
       await using watch = client.watch(previous.keyBytes, watching);
       await watch.next();
-    } catch (failure) {
+    } catch (error) {
       if (either.aborted) throw abortReason(own, signal);
       // A compaction may have removed the awaited deletion, or a repeated read has lost its result:
       // check again.
-      if (!hasCode(failure, "COMPACTED", "ANSWER_GONE")) throw failure;
+      if (!hasCode(error, "COMPACTED", "ANSWER_GONE")) throw error;
     }
   }
 }
@@ -220,13 +220,13 @@ async function previousClaim(
   // not cost the claim its place in the queue.
   const options = { signal, timeoutMs: TIMEOUT_MS_MAX };
   const whileQueued = async (then: readonly TxnRequestOperation[]): Promise<TxnAnswer> => {
-    const answer = await client.txn({ compare: [guardOf(own)], then }, options);
-    if (answer.succeeded) return answer;
+    const response = await client.txn({ compare: [guardOf(own)], then }, options);
+    if (response.succeeded) return response;
     throw lostError(CLAIM_LOST);
   };
   const { revision, answers } = await whileQueued([last]);
-  const [answer] = answers;
-  let entry = answer?.kind === "range" ? answer.entries[0] : undefined;
+  const [response] = answers;
+  let entry = response?.kind === "range" ? response.entries[0] : undefined;
   if (entry !== undefined && !own.queue.has(entry)) {
     const earlier = { maxCreateRevision: last.maxCreateRevision, ...options };
     entry = (await own.queue.list(client, earlier)).at(-1);

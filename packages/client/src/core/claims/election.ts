@@ -95,8 +95,8 @@ export async function* observeLeaders(
     lastEntry = entry;
     try {
       for await (const { keyBytes } of watch) if (!queue.isNested(keyBytes)) break;
-    } catch (failure) {
-      if (!hasCode(failure, "COMPACTED")) throw failure;
+    } catch (error) {
+      if (!hasCode(error, "COMPACTED")) throw error;
     }
   }
 }

@@ -21,7 +21,7 @@ export interface HolderContext {
   run<Result>(fence: Fence, run: () => Result | Promise<Result>): Promise<Result>;
 }
 
-/** Makes the cluster refuse writes once a claim is lost (decision 77). */
+/** Makes the cluster reject writes once a claim is lost (decision 77). */
 export class Fence {
   /** Fires when this claim or an enclosing one is lost. */
   readonly lost: AbortSignal;

@@ -16,7 +16,7 @@ export abstract class HeldClaim implements AsyncDisposable {
   }
 
   /**
-   * A fencing token: each holder has a higher one than the holder before it. Refuse requests with a
+   * A fencing token: each holder has a higher one than the holder before it. Reject requests with a
    * token lower than the highest one seen.
    */
   get token(): Revision {

@@ -50,9 +50,9 @@ export async function limitWait(
   const signal = AbortSignal.any([late.signal, options.signal ?? []].flat());
   try {
     return await wait({ ...options, signal });
-  } catch (failure) {
-    if (!hasCode(failure, "ABORTED") || options.signal?.aborted === true) throw failure;
-    const message = `the caller did not get the lock within ${waitMs} ms; try again later, or raise waitMs`;
+  } catch (error) {
+    if (!hasCode(error, "ABORTED") || options.signal?.aborted === true) throw error;
+    const message = `the lock was not acquired within ${waitMs} ms; retry later, or raise waitMs`;
     throw new RequestError({ code: "TIMEOUT", message, outcome: "not-applied", retryable: true });
   } finally {
     cancel();
@@ -70,10 +70,10 @@ export async function runAsLeader<Result>(work: ClaimedWork<Result>): Promise<Re
     try {
       const claim = await untilFirst(work, work.options);
       return await runWith(claim, { ...work, run: (...given) => unlessStopped(work, ...given) });
-    } catch (failure) {
+    } catch (error) {
       if (isStopped()) break;
-      const cause = temporaryCause(failure);
-      if (cause === undefined) throw failure;
+      const cause = temporaryCause(error);
+      if (cause === undefined) throw error;
       await backoff.after(cause, signal);
     }
   }
@@ -99,9 +99,9 @@ async function untilFirst(work: ClaimedWork<unknown>, options: ClaimOptions): Pr
   for (;;) {
     try {
       return await work.claim(options);
-    } catch (failure) {
-      if (!hasCode(failure, "LEASE_LOST", "LEASE_NOT_FOUND") || work.keys.fence?.lost.aborted)
-        throw failure;
+    } catch (error) {
+      if (!hasCode(error, "LEASE_LOST", "LEASE_NOT_FOUND") || work.keys.fence?.lost.aborted)
+        throw error;
     }
   }
 }

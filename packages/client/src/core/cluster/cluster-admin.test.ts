@@ -33,21 +33,21 @@ class FakeNode implements AdminNode {
   }
 
   change(): Promise<typeof DONE> {
-    return this.#answer("change", DONE);
+    return this.#respond("change", DONE);
   }
 
   moveLeader(): Promise<number> {
-    return this.#answer("move", 2);
+    return this.#respond("move", 2);
   }
 
   close(): void {
     this.asked.push("close");
   }
 
-  async #answer<Answer>(what: string, answer: Answer): Promise<Answer> {
+  async #respond<Answer>(what: string, response: Answer): Promise<Answer> {
     this.asked.push(what);
     const failure = this.#failures.shift();
-    if (failure === undefined) return answer;
+    if (failure === undefined) return response;
     throw failed(failure);
   }
 }
@@ -163,7 +163,7 @@ test("if the last request has too little time, the error has the reason of the r
   await expect(settled(admin.members(CALL), clock)).rejects.toMatchObject({
     code: "TIMEOUT",
     outcome: "not-applied",
-    message: "no response within 1000 ms: b:1: refused; a:1: no leader",
+    message: "no response within 1000 ms: b:1: rejected; a:1: no leader",
   });
 });
 

@@ -52,7 +52,7 @@ export interface ClusterMember {
   readonly clientUrl?: string | undefined;
 }
 
-/** A change of the membership. Addresses are `host:port`. */
+/** A membership change. Addresses are `host:port`. */
 export type MembershipChange =
   | {
       readonly kind: "add";
@@ -159,7 +159,7 @@ export class ClusterAdmin implements Disposable {
   async members(
     call: AdminCall & { readonly serializable?: boolean },
   ): Promise<readonly ClusterMember[]> {
-    checkFields("the options of members", call, { serializable: BOOLEAN, ...CALL_FIELDS });
+    checkFields("the members options", call, { serializable: BOOLEAN, ...CALL_FIELDS });
     const { serializable = false } = call;
     return this.#retry(call, (leftMs) => this.#list({ timeoutMs: leftMs(), serializable }));
   }
@@ -167,11 +167,11 @@ export class ClusterAdmin implements Disposable {
   /**
    * Resolves when the change is committed.
    *
-   * @throws RequestError with the leader's refusal.
+   * @throws RequestError with the leader's rejection.
    */
   async change(change: MembershipChange, call: AdminCall): Promise<MembershipChanged> {
-    checkKind("a change of the membership", change, CHANGE_FIELDS);
-    checkFields("the options of change", call, CALL_FIELDS);
+    checkKind("a membership change", change, CHANGE_FIELDS);
+    checkFields("the change options", call, CALL_FIELDS);
     if (change.kind === "set-voters" && !change.ids?.every(COUNT.accepts))
       throw invalidArgument("set-voters needs `ids`, the ids of members");
     if (change.kind === "set-healing" && change.paused === undefined)
@@ -182,13 +182,13 @@ export class ClusterAdmin implements Disposable {
   }
 
   /**
-   * Transfers the leadership to `target`, or to the voter with the longest log. Resolves with the
+   * Transfers leadership to `target`, or to the voter with the longest log. Resolves with the
    * new leader's id.
    *
    * @throws RequestError
    */
   async moveLeader(target: number | undefined, call: AdminCall): Promise<number> {
-    checkFields("the options of moveLeader", call, CALL_FIELDS);
+    checkFields("the moveLeader options", call, CALL_FIELDS);
     if (target !== undefined && !COUNT.accepts(target))
       throw invalidArgument("the target of moveLeader must be the id of a member, or undefined");
     return this.#retry(call, async (leftMs) =>
@@ -221,8 +221,8 @@ export class ClusterAdmin implements Disposable {
       const { node, members } = await Promise.any(asked);
       this.#lastResponding = node;
       return members;
-    } catch (failure) {
-      throw failure instanceof AggregateError ? combinedError(failure.errors) : failure;
+    } catch (error) {
+      throw error instanceof AggregateError ? combinedError(error.errors) : error;
     }
   }
 
@@ -254,13 +254,13 @@ export async function retryTransient<Answer>(
     if (reason !== undefined) await new Promise<void>((resume) => clock.timer(ROUND_MS, resume));
     try {
       return await attempt(leftMs);
-    } catch (failure) {
-      if (!(failure instanceof RequestError)) throw failure;
+    } catch (error) {
+      if (!(error instanceof RequestError)) throw error;
       // The last attempt may have too little time to learn the reason again.
-      if (failure.code === "TIMEOUT" && reason !== undefined)
-        throw timeoutError(timeoutMs, failure.outcome, reason);
-      if (!isTransient(failure)) throw failure;
-      reason = failure;
+      if (error.code === "TIMEOUT" && reason !== undefined)
+        throw timeoutError(timeoutMs, error.outcome, reason);
+      if (!isTransient(error)) throw error;
+      reason = error;
       beforeRetry?.();
     }
   } while (leftMs() > ROUND_MS);

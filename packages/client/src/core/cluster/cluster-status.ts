@@ -30,9 +30,9 @@ export interface NodeDescription {
   readonly version: string;
   /** The commit that the node was built from, or `unknown`. */
   readonly commit: string;
-  /** Why an alarm makes the cluster refuse puts; empty if it does not. */
+  /** Why an alarm makes the cluster reject puts; empty if it does not. */
   readonly putsRefusedReason: string;
-  /** What the node refuses (docs/reference/diagnostics.md#degradation-level). */
+  /** What the node rejects (docs/reference/diagnostics.md#degradation-level). */
   readonly degradationLevel: number;
   /** Differs after each start of the node's process. */
   readonly bootId: string;
@@ -48,7 +48,7 @@ export interface NodeDescription {
   readonly memoryBudgetBytes?: number;
   /**
    * The limits of which a replica on the node uses 80 % or more, such as `leases`. From a `share`
-   * of 1 on, the limit refuses requests.
+   * of 1 on, the limit rejects requests.
    */
   readonly limits?: readonly {
     readonly keyspace: string;

@@ -90,13 +90,13 @@ test.each([
   expect(nextMemberStep(file("ABC"), { ...state, keyspaces }).kind).toBe(kind);
 });
 
-test("a file is refused if a keyspace would lose a voter", () => {
+test("a file is rejected if a keyspace would lose a voter", () => {
   expect(() => planMembers(file("ABCxy"), cluster("ABCDE", { shop: "ABCDE" }))).toThrow(
     '"shop" needs 5 nodes for its voters, but the file leaves 3',
   );
 });
 
-test.each([{ peer: "other" }, { region: "north" }])("a member with %o is refused", (change) => {
+test.each([{ peer: "other" }, { region: "north" }])("a member with %o is rejected", (change) => {
   const wanted = file("ABC").map((node) => ({ ...node, ...change }));
 
   expect(() => planMembers(wanted, cluster("ABC"))).toThrow("first restart a");

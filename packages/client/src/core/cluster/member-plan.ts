@@ -104,7 +104,7 @@ export function nextMemberStep(
 /**
  * Sends the request of a step that {@link nextMemberStep} has returned for this state.
  *
- * @throws RequestError with the leader's refusal
+ * @throws RequestError with the leader's rejection
  */
 export function takeMemberStep(
   step: MemberStep,

@@ -59,7 +59,7 @@ export class Collection<Input, Output = Input> {
   async *list(
     options: ListSettings & CallOptions = {},
   ): AsyncGenerator<CollectionEntry<Output>, void> {
-    checkFields("the options of list", options, LIST_FIELDS);
+    checkFields("the list options", options, LIST_FIELDS);
     const { limit, ...others } = options;
     yield* this.#format.records(this.#store.list(this.#keys, others), limit);
   }
@@ -82,14 +82,14 @@ export class Collection<Input, Output = Input> {
 
   /**
    * Changes or creates one value in a transaction, and returns the new value. The function may run
-   * several times. The key keeps its time to live, unless the options name another lifetime.
+   * several times. The key keeps its TTL, unless the options name another lifetime.
    */
   async update(
     key: string,
     update: Update<Input, Output>,
     options: Lifetime & TransactionOptions = {},
   ): Promise<Output> {
-    checkFields("the options of update", options, { ...LIFETIME_FIELDS, ...TRANSACTION_FIELDS });
+    checkFields("the update options", options, { ...LIFETIME_FIELDS, ...TRANSACTION_FIELDS });
     const { lease, keepLease, ttlSeconds, ...others } = options;
     const lifetime = { lease, keepLease, ttlSeconds } as Lifetime;
     const { prefix, schema } = this.#format;
@@ -107,7 +107,7 @@ export class Collection<Input, Output = Input> {
   /** Watches all values, as {@link Namespace.watch} does. */
   watch(options: Omit<WatchOptions, "previous"> = {}): CollectionWatch<Output> {
     const { previous: _, ...fields } = WATCH_FIELDS;
-    checkFields("the options of watch", options, fields);
+    checkFields("the watch options", options, fields);
     // Only the previous entry shows that a deletion is the end of a lock.
     return new CollectionWatch(
       this.#store.watch(this.#keys, { ...options, previous: true }),

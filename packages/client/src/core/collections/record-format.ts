@@ -61,7 +61,7 @@ export class RecordFormat<Input, Output> {
       throw invalidArgument(
         "a collection needs a prefix as text, and then undefined or a Standard Schema, such as one of zod or valibot",
       );
-    checkFields("the options of collection", options, { onInvalid: FUNCTION });
+    checkFields("the collection options", options, { onInvalid: FUNCTION });
     this.prefix = prefix;
     this.schema = schema;
     this.#onInvalid = options.onInvalid;
@@ -69,7 +69,7 @@ export class RecordFormat<Input, Output> {
 
   keyOf(key: string): string {
     if (typeof key === "string" && key !== "") return this.prefix + key;
-    throw invalidArgument("a key of a collection must be text, and not empty");
+    throw invalidArgument("a collection key must be a non-empty string");
   }
 
   /** @throws InvalidValueError also if a read would fail, or return another value */
@@ -86,7 +86,7 @@ export class RecordFormat<Input, Output> {
     if (stored !== undefined) return stored;
     valid(whole, "the value as JSON", await this.#parse(jsonOf(value) ?? ""));
     const message =
-      "each read would return another value; give dates and bytes as text, and give the fields that the schema draws from chance or time";
+      "each read would return a different value; store dates and bytes as strings, and provide the fields that the schema fills with random values or the time";
     throw new InvalidValueError(whole, "the value", [{ message }]);
   }
 
@@ -110,9 +110,9 @@ export class RecordFormat<Input, Output> {
     if (await this.isForeign(entry)) return undefined;
     try {
       return { key: entry.key.slice(this.prefix.length), value: await this.decode(entry) };
-    } catch (failure) {
-      if (this.#onInvalid === undefined || !(failure instanceof InvalidValueError)) throw failure;
-      this.#onInvalid(failure);
+    } catch (error) {
+      if (this.#onInvalid === undefined || !(error instanceof InvalidValueError)) throw error;
+      this.#onInvalid(error);
       return undefined;
     }
   }

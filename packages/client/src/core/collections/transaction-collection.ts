@@ -42,7 +42,7 @@ export class TransactionCollection<Input, Output = Input> {
   /** Reads one value; `undefined` if the key is missing. */
   get(key: string, options: CallOptions = {}): Promise<Output | undefined> {
     return this.#run(async () => {
-      checkFields("the options of get", options, CALL_FIELDS);
+      checkFields("the get options", options, CALL_FIELDS);
       const entry = await this.#tx.get(this.#format.keyOf(key));
       return entry && this.#format.decode(entry);
     });
@@ -50,7 +50,7 @@ export class TransactionCollection<Input, Output = Input> {
 
   /** Reads values in the order of their keys. */
   async *list(options: ListSettings = {}): AsyncGenerator<CollectionEntry<Output>, void> {
-    checkFields("the options of list in a transaction", options, LIST_SETTINGS_FIELDS);
+    checkFields("the list options in a transaction", options, LIST_SETTINGS_FIELDS);
     const { limit, ...others } = options;
     yield* this.#format.records(this.#tx.list({ prefix: this.#format.prefix }, others), limit);
   }
@@ -69,7 +69,7 @@ export class TransactionCollection<Input, Output = Input> {
    */
   update(key: string, update: Update<Input, Output>, options: Lifetime = {}): Promise<Output> {
     return this.#run(async () => {
-      checkFields("the options of update", options, LIFETIME_FIELDS);
+      checkFields("the update options", options, LIFETIME_FIELDS);
       if (typeof update !== "function")
         throw invalidArgument(
           "update needs a function that returns the new value; put takes a value",
@@ -87,7 +87,7 @@ export class TransactionCollection<Input, Output = Input> {
   /** Deletes one key, if it exists. */
   delete(key: string, options: CallOptions = {}): Promise<void> {
     // The deletion is complete at once, so it needs no `await`.
-    checkFields("the options of delete", options, CALL_FIELDS);
+    checkFields("the delete options", options, CALL_FIELDS);
     this.#tx.delete(this.#format.keyOf(key));
     return Promise.resolve();
   }

@@ -4,12 +4,12 @@ import type { DeleteOptions } from "../call-options.ts";
 import { detailsOf, hasCode, invalidArgument, RequestError } from "../request-error.ts";
 import { same } from "../session/call.ts";
 import { type KeySelector, type KeySpan, rangeOf, selectorOf, spanOf } from "./key-selector.ts";
-import { type DeleteAnswer, deleteAnswer, failureError } from "./operation-answer.ts";
+import { type DeleteAnswer, deleteResponse, failureError } from "./operation-response.ts";
 import { toDelete } from "./operations.ts";
 import type { PrefixedKeys } from "./prefixed-keys.ts";
 import { FIRST_PAGE_KEYS, keysAfterPage } from "./snapshot.ts";
 
-/** The growth of a step after a success. After a refusal, the step has half as many keys. */
+/** The growth of a step after a success. After a rejection, the step has half as many keys. */
 const STEP_GROWTH = 1.25;
 
 export async function deleteAtOnce(
@@ -18,11 +18,11 @@ export async function deleteAtOnce(
   options: DeleteOptions,
 ): Promise<DeleteAnswer> {
   try {
-    return await keys.write(toDelete(selector, options.previous ?? false), options, deleteAnswer);
-  } catch (failure) {
+    return await keys.write(toDelete(selector, options.previous ?? false), options, deleteResponse);
+  } catch (error) {
     // The message of an older node does not name the option.
-    const isTooLarge = hasCode(failure, "TOO_MANY_KEYS");
-    throw isTooLarge ? failureError({ reason: "too-many-deletions" }) : failure;
+    const isTooLarge = hasCode(error, "TOO_MANY_KEYS");
+    throw isTooLarge ? failureError({ reason: "too-many-deletions" }) : error;
   }
 }
 
@@ -36,7 +36,7 @@ export async function deleteInSteps(
   options: DeleteOptions,
 ): Promise<DeleteAnswer> {
   if (options.previous === true)
-    throw invalidArgument("a deletion in steps cannot return the entries; list them before it");
+    throw invalidArgument("a batched deletion cannot return the entries; list them first");
   const whole = toDelete(selector, false);
   keys.fence?.checkDeletions(keys.prefix?.operation(whole) ?? whole);
   let rest = spanOf(whole);
@@ -48,18 +48,15 @@ export async function deleteInSteps(
       revision ||= page.revision;
       if (page.kvs.length === 0) break;
       const step = spanOfPage(page.kvs);
-      const answer = await deleteAtOnce(keys, selectorOf(rangeOf(step)), options);
-      deleted += answer.deleted;
-      revision = answer.revision;
+      const response = await deleteAtOnce(keys, selectorOf(rangeOf(step)), options);
+      deleted += response.deleted;
+      revision = response.revision;
       if (!page.more) break;
       rest = { from: step.to, to: rest.to };
       limit = Math.min(keysAfterPage(page.kvs), Math.ceil(limit * STEP_GROWTH));
-    } catch (failure) {
-      if (
-        limit === 1 ||
-        !hasCode(failure, "TOO_MANY_KEYS", "ANSWER_TOO_LARGE", "REQUEST_TOO_LARGE")
-      )
-        throw interrupted(failure, deleted);
+    } catch (error) {
+      if (limit === 1 || !hasCode(error, "TOO_MANY_KEYS", "ANSWER_TOO_LARGE", "REQUEST_TOO_LARGE"))
+        throw interrupted(error, deleted);
       limit = Math.ceil(limit / 2);
     }
   }
@@ -86,6 +83,6 @@ function spanOfPage(kvs: readonly KeyValue[]): KeySpan {
 
 function interrupted(failure: unknown, deleted: number): unknown {
   if (deleted === 0 || !(failure instanceof RequestError)) return failure;
-  const message = `the deletion stopped after ${deleted} keys, and a repetition deletes the others: ${failure.message}`;
+  const message = `the deletion stopped after ${deleted} keys; repeat it to delete the rest: ${failure.message}`;
   return new RequestError({ ...detailsOf(failure), message, outcome: "unknown", cause: failure });
 }

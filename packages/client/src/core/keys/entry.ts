@@ -3,7 +3,7 @@ import { type Millis, type Revision, toByteString } from "@holdfast/protocol/run
 
 /** Keeps a byte order mark, so that text can be written back unchanged. */
 const decoder = new TextDecoder("utf-8", { ignoreBOM: true });
-/** `JSON.parse` refuses a byte order mark. */
+/** `JSON.parse` rejects a byte order mark. */
 const jsonDecoder = new TextDecoder();
 const strictDecoder = new TextDecoder("utf-8", { ignoreBOM: true, fatal: true });
 
@@ -43,7 +43,7 @@ export class Entry {
   readonly version: number;
   /** 0n if there is none. */
   readonly lease: bigint;
-  /** See {@link import("./operation-answer.ts").RangeAnswer.stateAgeMs}. */
+  /** See {@link import("./operation-response.ts").RangeAnswer.stateAgeMs}. */
   readonly stateAgeMs: Millis | undefined;
 
   constructor(kv: KeyValue, stateAgeMs?: Millis) {

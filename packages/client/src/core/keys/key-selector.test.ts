@@ -20,7 +20,7 @@ test.each([
 });
 
 test.each([[{ from: "b", to: "a" }], [{ from: "b", to: "b" }], [{ from: "b", to: "" }]])(
-  "%j is refused because its end is not above its start",
+  "%j is rejected because its end is not above its start",
   (selector) => {
     expect(() => toKeyRange(selector)).toThrow(
       expect.objectContaining({ code: "INVALID_ARGUMENT" }),
@@ -28,7 +28,7 @@ test.each([[{ from: "b", to: "a" }], [{ from: "b", to: "b" }], [{ from: "b", to:
   },
 );
 
-test("an empty key is refused by the client", () => {
+test("an empty key is rejected by the client", () => {
   expect(() => toKey("")).toThrow(
     expect.objectContaining({ code: "INVALID_ARGUMENT", outcome: "not-applied" }),
   );

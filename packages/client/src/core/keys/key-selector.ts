@@ -58,7 +58,7 @@ const ZERO_BYTE: Uint8Array = new Uint8Array(1);
 export function toBytes(given: BytesLike): Uint8Array {
   if (typeof given === "string") return encode(given);
   if (isBytes(given)) return copy(given);
-  throw invalidArgument(`keys and values are text or a Uint8Array, got ${typeof given}`);
+  throw invalidArgument(`keys and values must be strings or Uint8Arrays, got ${typeof given}`);
 }
 
 function encode(text: string): Uint8Array {

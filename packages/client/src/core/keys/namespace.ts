@@ -65,22 +65,22 @@ import {
 } from "./key-selector.ts";
 import {
   type AddAnswer,
-  addAnswer,
+  addResponse,
   type DeleteAnswer,
   entryOf,
   type PutAnswer,
-  putAnswer,
-  putAnswerWithPrevious,
+  putResponse,
+  putResponseWithPrevious,
   type RangeAnswer,
-  rangeAnswer,
+  rangeResponse,
   type TxnAnswer,
-  txnAnswer,
-} from "./operation-answer.ts";
+  txnResponse,
+} from "./operation-response.ts";
 import { type TxnRequest, toAdd, toPointQuery, toPut, toQuery, toTxn } from "./operations.ts";
 import { type Page, type PageOptions, readPage } from "./page.ts";
 import type { PrefixedKeys } from "./prefixed-keys.ts";
 import { Snapshot } from "./snapshot.ts";
-import { readTimeToLive } from "./time-to-live.ts";
+import { readTtl } from "./ttl.ts";
 
 /** What the function of {@link Namespace.withLock} or {@link Namespace.lead} gets. */
 export interface Holder {
@@ -114,7 +114,7 @@ export class Namespace {
   /** Reads one key. */
   get(key: BytesLike, options: GetOptions = NO_OPTIONS): Promise<Entry | undefined> {
     return startCall(() => {
-      if (options !== NO_OPTIONS) checkFields("the options of get", options, GET_FIELDS);
+      if (options !== NO_OPTIONS) checkFields("the get options", options, GET_FIELDS);
       const { revision } = options;
       const query = revision === undefined ? toPointQuery(key) : toQuery(toKey(key), { revision });
       return this.#keys.read(query, options, entryOf);
@@ -126,8 +126,8 @@ export class Namespace {
    * for large ranges.
    */
   async range(keys: KeySelector, options: RangeOptions = {}): Promise<RangeAnswer> {
-    checkFields("the options of range", options, RANGE_FIELDS);
-    return this.#keys.read(toQuery(keys, options), options, rangeAnswer);
+    checkFields("the range options", options, RANGE_FIELDS);
+    return this.#keys.read(toQuery(keys, options), options, rangeResponse);
   }
 
   /**
@@ -139,7 +139,7 @@ export class Namespace {
    * ```
    */
   list(keys: KeySelector, options: ListOptions = {}): AsyncGenerator<Entry, void> {
-    checkFields("the options of list", options, LIST_FIELDS);
+    checkFields("the list options", options, LIST_FIELDS);
     const given = { ...options };
     const snapshot = new Snapshot(this.#keys, () => given, given.revision);
     return entriesOf(snapshot.pages(spanOf(toKeyRange(keys)), given));
@@ -157,24 +157,24 @@ export class Namespace {
 
   /**
    * Returns the whole seconds until the cluster deletes a key; `undefined` if the key is missing,
-   * or has neither a time to live nor a lease.
+   * or has neither a TTL nor a lease.
    */
   async timeToLive(key: BytesLike, options: CallOptions = {}): Promise<number | undefined> {
-    checkFields("the options of timeToLive", options, CALL_FIELDS);
-    return readTimeToLive(this.#keys, toPointQuery(key), options);
+    checkFields("the timeToLive options", options, CALL_FIELDS);
+    return readTtl(this.#keys, toPointQuery(key), options);
   }
 
   /**
-   * Gives a key a new time to live from now on, and keeps its value. Watches see a put. Returns
+   * Gives a key a new TTL from now on, and keeps its value. Watches see a put. Returns
    * false if the key is missing.
    */
   async expire(
     key: BytesLike,
     options: CallOptions & { readonly ttlSeconds: number },
   ): Promise<boolean> {
-    checkFields("the options of expire", options, ADD_FIELDS);
+    checkFields("the expire options", options, ADD_FIELDS);
     const put = toPut(key, "", { ttlSeconds: toTtlSeconds(options.ttlSeconds) });
-    return this.#keys.write({ ...put, ignoreValue: true }, options, putAnswer).then(
+    return this.#keys.write({ ...put, ignoreValue: true }, options, putResponse).then(
       () => true,
       (failure: unknown) => (hasCode(failure, "KEY_NOT_FOUND") ? false : Promise.reject(failure)),
     );
@@ -183,23 +183,23 @@ export class Namespace {
   /** Writes one key. */
   put(key: BytesLike, value: BytesLike, options: PutOptions = NO_OPTIONS): Promise<PutAnswer> {
     return startCall(() => {
-      if (options !== NO_OPTIONS) checkFields("the options of put", options, PUT_FIELDS);
+      if (options !== NO_OPTIONS) checkFields("the put options", options, PUT_FIELDS);
       const operation = toPut(key, value, options);
-      const toAnswer = operation.prevKv ? putAnswerWithPrevious : putAnswer;
-      return this.#keys.write(operation, options, toAnswer);
+      const toResponse = operation.prevKv ? putResponseWithPrevious : putResponse;
+      return this.#keys.write(operation, options, toResponse);
     });
   }
 
   /**
-   * Adds a whole number, which may be negative, to a key's value, exactly once. The value is a
+   * Adds an integer, which may be negative, to a key's value, exactly once. The value is a
    * decimal integer as text, and a missing key counts as 0.
    *
    * @throws RequestError `NOT_AN_INTEGER` for any other value; `OVERFLOW` beyond ±(2^53 - 1). The
    * key is unchanged.
    */
   async add(key: BytesLike, amount: number, options: AddOptions = NO_OPTIONS): Promise<AddAnswer> {
-    checkFields("the options of add", options, ADD_FIELDS);
-    return this.#keys.write(toAdd(key, amount, options), options, addAnswer);
+    checkFields("the add options", options, ADD_FIELDS);
+    return this.#keys.write(toAdd(key, amount, options), options, addResponse);
   }
 
   /**
@@ -209,15 +209,15 @@ export class Namespace {
    * `atomic`
    */
   async delete(keys: KeySelector, options: DeleteOptions = {}): Promise<DeleteAnswer> {
-    checkFields("the options of delete", options, DELETE_FIELDS);
+    checkFields("the delete options", options, DELETE_FIELDS);
     return (options.atomic === false ? deleteInSteps : deleteAtOnce)(this.#keys, keys, options);
   }
 
   /** Evaluates comparisons and then runs one of two lists of operations, atomically. */
   async txn(request: TxnRequest, options: CallOptions = {}): Promise<TxnAnswer> {
-    checkFields("the options of txn", options, CALL_FIELDS);
+    checkFields("the txn options", options, CALL_FIELDS);
     const operation = toTxn(request);
-    return this.#keys.write(operation, options, txnAnswer);
+    return this.#keys.write(operation, options, txnResponse);
   }
 
   /**
@@ -239,7 +239,7 @@ export class Namespace {
     run: (tx: Transaction) => Result | Promise<Result>,
     options: TransactionOptions = {},
   ): Promise<Result> {
-    checkFields("the options of transaction", options, TRANSACTION_FIELDS);
+    checkFields("the transaction options", options, TRANSACTION_FIELDS);
     if (typeof run !== "function")
       throw invalidArgument("transaction needs a function; txn takes comparisons and operations");
     return runTransaction(this.#keys, run, options);
@@ -257,7 +257,7 @@ export class Namespace {
    * ```
    */
   watch(keys: KeySelector, options: WatchOptions = {}): Watch {
-    checkFields("the options of watch", options, WATCH_FIELDS);
+    checkFields("the watch options", options, WATCH_FIELDS);
     return this.#keys.watch(keys, options);
   }
 
@@ -272,7 +272,7 @@ export class Namespace {
    * @throws RequestError `MIRROR_TOO_LARGE`
    */
   async mirror(keys: KeySelector, options: MirrorOptions = {}): Promise<Mirror> {
-    checkFields("the options of mirror", options, MIRROR_FIELDS);
+    checkFields("the mirror options", options, MIRROR_FIELDS);
     return Mirror.open(this.#keys, keys, options);
   }
 
@@ -283,7 +283,7 @@ export class Namespace {
    */
   namespace(prefix: BytesLike): Namespace {
     const bytes = toBytes(prefix);
-    if (bytes.length === 0) throw invalidArgument("the prefix of a namespace must not be empty");
+    if (bytes.length === 0) throw invalidArgument("a namespace prefix must not be empty");
     return new Namespace(this.#keys.below(bytes));
   }
 
@@ -308,7 +308,7 @@ export class Namespace {
    * ```
    */
   async lease(options: LeaseOptions = {}): Promise<Lease> {
-    checkFields("the options of lease", options, LEASE_FIELDS);
+    checkFields("the lease options", options, LEASE_FIELDS);
     return this.#keys.connection.grant(options, "abandon");
   }
 
@@ -322,7 +322,7 @@ export class Namespace {
    * ```
    */
   async lock(name: BytesLike, options: LockOptions = {}): Promise<Lock> {
-    checkFields("the options of lock", options, LOCK_FIELDS);
+    checkFields("the lock options", options, LOCK_FIELDS);
     return new Lock(await limitWait(this.#keys, options, (own) => this.#claim(name, "", own)));
   }
 
@@ -330,9 +330,9 @@ export class Namespace {
    * Like {@link lock}, but returns `undefined` if another caller holds the lock or waits for it.
    */
   async tryLock(name: BytesLike, options: ClaimOptions = {}): Promise<Lock | undefined> {
-    checkFields("the options of tryLock", options, CLAIM_FIELDS);
+    checkFields("the tryLock options", options, CLAIM_FIELDS);
     const [own, { ttlSeconds: _, ...call }] = [toBytes(name), options];
-    // A refused caller then writes nothing, and is in nobody's way.
+    // A rejected caller then writes nothing, and is in nobody's way.
     if ((await this.leader(own, call)) !== undefined) return undefined;
     return this.#claim(own, "", { ...options, isTry: true }).then(
       (held) => new Lock(held),
@@ -342,7 +342,7 @@ export class Namespace {
 
   /**
    * Waits for a lock, runs a function once, releases the lock, and returns the function's result.
-   * The cluster refuses writes through the function's `store` once the lock is lost.
+   * The cluster rejects writes through the function's `store` once the lock is lost.
    *
    * ```ts
    * await client.withLock("settle", ({ store }) => store.put("settled", "yes"));
@@ -356,13 +356,13 @@ export class Namespace {
     run: (holder: Holder) => Result | Promise<Result>,
     options: LockOptions = {},
   ): Promise<Result> {
-    checkFields("the options of withLock", options, LOCK_FIELDS);
+    checkFields("the withLock options", options, LOCK_FIELDS);
     return runWithLock(this.#work(name, run, options));
   }
 
   /**
    * Runs a function while this caller leads an election, with fenced writes as in {@link withLock}.
-   * After a loss, an outage or a refusal that can end, such as `NO_SPACE`, it waits for the
+   * After a loss, an outage or a rejection that can end, such as `NO_SPACE`, it waits for the
    * function to end, campaigns, and runs it again.
    *
    * It ends with the function's result or error if the function ends by itself. It resolves with
@@ -373,7 +373,7 @@ export class Namespace {
     run: (holder: Holder) => Result | Promise<Result>,
     options: LeadOptions = {},
   ): Promise<Result | undefined> {
-    checkFields("the options of lead", options, { value: BYTES, ...CLAIM_FIELDS });
+    checkFields("the lead options", options, { value: BYTES, ...CLAIM_FIELDS });
     const work = this.#work(name, run, options);
     const { connection } = this.#keys;
     const election = this.#wholeName(name);
@@ -414,7 +414,7 @@ export class Namespace {
     value: BytesLike,
     options: LockOptions = {},
   ): Promise<Leadership> {
-    checkFields("the options of campaign", options, LOCK_FIELDS);
+    checkFields("the campaign options", options, LOCK_FIELDS);
     const held = await limitWait(this.#keys, options, (own) => this.#claim(name, value, own));
     return new Leadership(held, this);
   }
@@ -443,7 +443,7 @@ export class Namespace {
 
   /** Returns the entry of an election's leader; `undefined` if nobody leads. */
   async leader(name: BytesLike, options: CallOptions = {}): Promise<Entry | undefined> {
-    checkFields("the options of leader", options, CALL_FIELDS);
+    checkFields("the leader options", options, CALL_FIELDS);
     return (await leaderOf(this, new ClaimQueue(name), options)).entry;
   }
 
@@ -455,7 +455,7 @@ export class Namespace {
     name: BytesLike,
     options: { readonly signal?: AbortSignal } = {},
   ): AsyncGenerator<Entry | undefined> {
-    checkFields("the options of observe", options, { signal: SIGNAL });
+    checkFields("the observe options", options, { signal: SIGNAL });
     const backoff = new Backoff(this.#keys.connection.ports, "observe");
     return observeLeaders(this, new ClaimQueue(name), backoff, options.signal);
   }

@@ -63,7 +63,7 @@ export interface RangeSelection {
 export type Lifetime = {
   /** Attaches the key to this lease, which must exist. */
   readonly lease?: bigint;
-  /** Keeps the key's lease or time to live. The key must exist. Excludes `lease`. */
+  /** Keeps the key's lease or TTL. The key must exist. Excludes `lease`. */
   readonly keepLease?: boolean;
   /**
    * Deletes the key this many whole seconds after this write: never earlier, and normally at most 5
@@ -83,7 +83,7 @@ export type PutSettings = Lifetime & {
 
 export interface AddSettings {
   /**
-   * The time to live, in whole seconds, if the addition creates the key. A key that exists keeps
+   * The TTL, in whole seconds, if the addition creates the key. A key that exists keeps
    * its time.
    */
   readonly ttlSeconds?: number;
@@ -201,7 +201,7 @@ export function toPut(key: BytesLike, value: BytesLike, settings: PutSettings): 
 export function toAdd(key: BytesLike, amount: number, settings: AddSettings): PutOperation {
   if (!Number.isSafeInteger(amount))
     throw invalidArgument(
-      "the amount to add must be a whole number within ±(2^53 - 1), of the type number",
+      "the amount to add must be an integer within ±(2^53 - 1), of the type number",
     );
   // The format has no -0.
   return { ...toPut(key, "", settings), amount: amount + 0 };
@@ -218,14 +218,14 @@ export function toRaiseRevision(revision: number): Operation {
     return { kind: "raise-revision", revision };
   }
   throw invalidArgument(
-    `the revision must be a whole number from 0 to ${RAISED_REVISION_MAX}, got ${revision}`,
+    `the revision must be an integer from 0 to ${RAISED_REVISION_MAX}, got ${revision}`,
   );
 }
 
 /** @throws RequestError `INVALID_ARGUMENT` */
 export function toCompact(revision: number): CompactOperation {
   if (Number.isSafeInteger(revision) && revision >= 0) return { kind: "compact", revision };
-  throw invalidArgument(`a revision is a whole number of at least 0, got ${revision}`);
+  throw invalidArgument(`a revision is an integer of at least 0, got ${revision}`);
 }
 
 /** @throws RequestError `INVALID_ARGUMENT` */
@@ -272,8 +272,8 @@ export function revisionCheck(key: Uint8Array, revision: number): TxnBranchOpera
 export function toTxn(request: TxnRequest): TxnOperation {
   checkFields("a transaction", request, TXN_FIELDS);
   const txn = toNestedTxn(request, 1);
-  const refusal = validateOperation(txn, NODE_DECIDES);
-  if (refusal !== undefined) throw invalidArgument(refusal.message);
+  const rejection = validateOperation(txn, NODE_DECIDES);
+  if (rejection !== undefined) throw invalidArgument(rejection.message);
   return txn;
 }
 

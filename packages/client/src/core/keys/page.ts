@@ -42,7 +42,7 @@ const PAGE_ENTRIES_MAX = 10_000;
 
 const PAGE_FIELDS: Fields<PageOptions> = {
   limit: rule(
-    `a whole number from 1 to ${PAGE_ENTRIES_MAX}`,
+    `an integer from 1 to ${PAGE_ENTRIES_MAX}`,
     (value) => POSITIVE.accepts(value) && (value as number) <= PAGE_ENTRIES_MAX,
   ),
   cursor: rule("text", (value) => value === null || typeof value === "string"),
@@ -57,7 +57,7 @@ export async function readPage<Item>(
   options: PageOptions,
   itemOf: (entry: Entry) => Item | Promise<Item | undefined>,
 ): Promise<Page<Item>> {
-  checkFields("the options of page", options, PAGE_FIELDS);
+  checkFields("the page options", options, PAGE_FIELDS);
   const { limit = PAGE_ENTRIES, cursor, reverse = false, ...call } = options;
   const span = spanOf(toKeyRange(keys));
   const entries: Item[] = [];
@@ -93,7 +93,5 @@ function keyIn(span: KeySpan, cursor: string): ByteString {
     const key = atob(cursor.replaceAll("-", "+").replaceAll("_", "/"));
     if (contains(span, key)) return key;
   }
-  throw invalidArgument(
-    "the cursor is not from a page of these keys; begin again without a cursor",
-  );
+  throw invalidArgument("the cursor does not belong to this key range; restart without a cursor");
 }

@@ -10,7 +10,7 @@ import type { Claim } from "../claims/claim.ts";
 import { Fence } from "../claims/fence.ts";
 import { same } from "../session/call.ts";
 import type { Connection } from "../session/connection.ts";
-import type { ReadAnswer } from "../session/read-queue.ts";
+import type { ReadResponse } from "../session/read-queue.ts";
 import type { ChangeSink, Watch, WatchOptions } from "../watch/watch.ts";
 import { KeyPrefix } from "./key-prefix.ts";
 import type { KeySelector } from "./key-selector.ts";
@@ -60,12 +60,12 @@ export class PrefixedKeys {
   read<Result>(
     query: PointQuery | RangeQuery,
     options: ReadOptions,
-    toResult: (answer: ReadAnswer) => Result,
+    toResult: (response: ReadResponse) => Result,
   ): Promise<Result> {
     const { connection, prefix } = this;
     if (prefix === undefined) return connection.read(query, options, toResult);
-    return connection.read(prefix.query(query), options, (answer) =>
-      toResult(prefix.rangeResult(answer)),
+    return connection.read(prefix.query(query), options, (response) =>
+      toResult(prefix.rangeResult(response)),
     );
   }
 

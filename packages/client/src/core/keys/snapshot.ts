@@ -95,8 +95,8 @@ export class Snapshot {
   async #page(query: RangeQuery, limit: number): Promise<RangeResult> {
     try {
       return await this.read({ ...query, limit });
-    } catch (failure) {
-      if (limit === 1 || !hasCode(failure, "ANSWER_TOO_LARGE")) throw failure;
+    } catch (error) {
+      if (limit === 1 || !hasCode(error, "ANSWER_TOO_LARGE")) throw error;
       return this.#page(query, Math.ceil(limit / FIRST_PAGE_KEYS));
     }
   }

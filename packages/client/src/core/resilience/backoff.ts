@@ -59,10 +59,10 @@ export class Backoff {
     for (;;) {
       try {
         return await step();
-      } catch (failure) {
+      } catch (error) {
         // The next attempt would take the revisions of one cluster to another.
-        if (!isTemporary(failure) || failure.code === "CLUSTER_CHANGED") throw failure;
-        await this.after(failure, signal);
+        if (!isTemporary(error) || error.code === "CLUSTER_CHANGED") throw error;
+        await this.after(error, signal);
         if (signal?.aborted === true) throw abortedError("not-applied", signal.reason);
       }
     }

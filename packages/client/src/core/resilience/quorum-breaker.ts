@@ -36,7 +36,7 @@ export class QuorumBreaker {
     const seconds = Math.floor((this.#clock.now() - (this.#failingSince ?? 0)) / 1000);
     return new RequestError({
       code: code === "NO_QUORUM" ? code : "UNAVAILABLE",
-      message: `no call has succeeded for ${seconds} s, so this one does not wait: ${message}`,
+      message: `circuit breaker open: no call has succeeded for ${seconds} s: ${message}`,
       outcome: "not-applied",
       retryable: true,
       cause: this.#reason,
@@ -51,8 +51,8 @@ export class QuorumBreaker {
   }
 
   /**
-   * Call this when a call that needs a quorum got no answer. Returns whether the breaker has opened
-   * now.
+   * Call this when a call that needs a quorum got no response. Returns whether the breaker has
+   * opened now.
    */
   failed(startedAt: Millis, reason: RequestError): boolean {
     if (this.isOpen) return false;

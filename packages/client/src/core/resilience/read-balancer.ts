@@ -2,7 +2,7 @@ import type { PointQuery, RangeQuery } from "@holdfast/protocol/commands";
 import type { Millis, Revision } from "@holdfast/protocol/runtime";
 import { hasCode } from "../request-error.ts";
 import { type CallConstraints, same, TIMEOUT_MS_MAX } from "../session/call.ts";
-import type { ReadAnswer } from "../session/read-queue.ts";
+import type { ReadResponse } from "../session/read-queue.ts";
 import { SessionClient } from "../session/session-client.ts";
 import type { NodeResilience } from "./resilience.ts";
 
@@ -10,7 +10,7 @@ import type { NodeResilience } from "./resilience.ts";
 interface Reader {
   readonly address: string;
   readonly session: SessionClient;
-  /** The number of reads that it has answered. */
+  /** The number of reads that it has responded. */
   reads: number;
   /** The moving average of the duration of reads, in ms. */
   latencyMs: Millis | undefined;
@@ -69,28 +69,28 @@ export class ReadBalancer {
   async read<Result>(
     query: PointQuery | RangeQuery,
     terms: CallConstraints,
-    toResult: (answer: ReadAnswer) => Result,
+    toResult: (response: ReadResponse) => Result,
   ): Promise<Result> {
-    const answer = await this.#read(query, { ...terms, needsQuorum: false, serializable: true });
-    this.#seen = Math.max(this.#seen, answer.revision);
-    return toResult(answer);
+    const response = await this.#read(query, { ...terms, needsQuorum: false, serializable: true });
+    this.#seen = Math.max(this.#seen, response.revision);
+    return toResult(response);
   }
 
-  async #read(query: PointQuery | RangeQuery, terms: CallConstraints): Promise<ReadAnswer> {
+  async #read(query: PointQuery | RangeQuery, terms: CallConstraints): Promise<ReadResponse> {
     const { clock } = this.#main.ports;
     const reader = this.#choose();
     const startedAt = clock.now();
     if (reader !== undefined) {
       try {
         const seen = Math.max(this.#seen, this.#main.latestRevision);
-        const answer = await reader.session.read(query, terms, same);
+        const response = await reader.session.read(query, terms, same);
         const ms = clock.now() - startedAt;
         note(reader, ms);
         this.#main.slowNodes.noteCall(reader.address, ms, true);
-        if (answer.revision >= seen) return answer;
-      } catch (failure) {
+        if (response.revision >= seen) return response;
+      } catch (error) {
         // `CLOSED`: the balancer has given up this node.
-        if (!hasCode(failure, "UNAVAILABLE", "CLOSED")) throw failure;
+        if (!hasCode(error, "UNAVAILABLE", "CLOSED")) throw error;
         this.#main.slowNodes.suspect(reader.address);
       }
     }
@@ -172,7 +172,7 @@ export class ReadBalancer {
       repeatsCalls: false,
       cluster,
     });
-    // It fails only if the node refuses this client for good, or the client is closed.
+    // It fails only if the node rejects this client permanently, or the client is closed.
     session.open({ timeoutMs: TIMEOUT_MS_MAX }).catch(() => undefined);
     return { address, session, reads: 0, latencyMs: undefined };
   }

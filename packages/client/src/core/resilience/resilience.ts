@@ -19,7 +19,7 @@ export interface Resilience {
   };
   readonly nodes: readonly NodeResilience[];
   /**
-   * What the connected node refuses: 0 nothing, 1 background calls, 2 calls, 3 writes, 4 everything
+   * What the connected node rejects: 0 nothing, 1 background calls, 2 calls, 3 writes, 4 everything
    * except serializable reads. `undefined` without a connection.
    */
   readonly degradationLevel: number | undefined;
@@ -30,7 +30,7 @@ export interface NodeResilience {
   /** Open while the node is unreachable, slow or degraded. The client then uses other nodes. */
   readonly breaker: BreakerState;
   /**
-   * The number of serializable reads that it has answered, after the client has connected to all
+   * The number of serializable reads that it has responded, after the client has connected to all
    * nodes for them.
    */
   readonly reads: number;

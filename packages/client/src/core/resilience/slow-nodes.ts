@@ -148,7 +148,7 @@ export class SlowNodes {
     if (result !== "unknown") record.expectedMs = record.averageMs ?? 0;
     record.comparison = undefined;
     record.comparedAt = now;
-    // Peers may be unreachable for good, as behind a tunnel.
+    // Peers may be unreachable permanently, as behind a tunnel.
     record.failures = result === "unknown" ? record.failures + 1 : 0;
     const cooldownMs = Math.max(COOLDOWN.min, COOLDOWN.roundTrips * referenceMs);
     const pauseMs = record.isSlow

@@ -58,7 +58,7 @@ test.each([
 });
 
 test.each(["", "localhost", "a:0", "a:65536", "https://a:1", "a b:1"])(
-  "%j is refused as an address",
+  "%j is rejected as an address",
   (text) => {
     expect(() => parseAddresses(text, 8)).toThrow(
       expect.objectContaining({ code: "INVALID_ARGUMENT" }),

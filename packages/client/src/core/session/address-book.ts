@@ -10,7 +10,7 @@ export class AddressBook {
   #addresses: readonly string[];
   #at: number;
 
-  /** `start` chooses the first address to try: any whole number from 0 on. */
+  /** `start` chooses the first address to try: any integer from 0 on. */
   constructor(
     given: readonly string[],
     { max, start }: { readonly max: number; readonly start: number },
@@ -89,7 +89,7 @@ export class AddressBook {
 export function parseAddresses(given: string | readonly string[], max: number): readonly string[] {
   const texts = [given].flat();
   if (texts.some((text) => typeof text !== "string"))
-    throw invalidArgument('an address must be text, such as "127.0.0.1:2379"');
+    throw invalidArgument('an address must be a string, such as "127.0.0.1:2379"');
   const parts = texts.flatMap((text) => text.split(","));
   const addresses = parts.map((part) =>
     part

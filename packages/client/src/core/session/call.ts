@@ -50,16 +50,16 @@ export class Call<Kind extends string, Request, Answer> {
   readonly deadline: Millis;
   /** Fulfilled with what `toResult` returns. */
   readonly promise: Promise<unknown>;
-  /** The last refusal after which the client has repeated the call. */
+  /** The last rejection after which the client has repeated the call. */
   refusal: RequestError | undefined;
-  readonly #toResult: (answer: Answer) => unknown;
+  readonly #toResult: (response: Answer) => unknown;
   #resolve: (result: unknown) => void = ignore;
   #reject: (error: unknown) => void = ignore;
   #stopListening: () => void = ignore;
   #settled = false;
 
   /**
-   * `toResult` converts the answer for the caller. An `await` for that would cost as much as the
+   * `toResult` converts the response for the caller. An `await` for that would cost as much as the
    * rest of a call.
    *
    * @throws RequestError `INVALID_ARGUMENT` for a timeout out of range.
@@ -68,7 +68,7 @@ export class Call<Kind extends string, Request, Answer> {
     kind: Kind,
     request: Request,
     { bytes, terms, now }: { readonly bytes: number; readonly terms: CallConstraints; now: Millis },
-    toResult: (answer: Answer) => unknown,
+    toResult: (response: Answer) => unknown,
   ) {
     const { timeoutMs } = terms;
     if (!TIMEOUT.accepts(timeoutMs))
@@ -95,10 +95,10 @@ export class Call<Kind extends string, Request, Answer> {
     this.#stopListening = () => signal.removeEventListener("abort", aborted);
   }
 
-  answer(answer: Answer): void {
+  answer(response: Answer): void {
     if (!this.#settle()) return;
     try {
-      this.#resolve(this.#toResult(answer));
+      this.#resolve(this.#toResult(response));
     } catch (error) {
       this.#reject(error);
     }
@@ -173,9 +173,9 @@ export class DeadlineTimer {
   }
 }
 
-/** For callers that want the answer as it is. */
-export function same<Answer>(answer: Answer): Answer {
-  return answer;
+/** For callers that want the response as it is. */
+export function same<Answer>(response: Answer): Answer {
+  return response;
 }
 
 function ignore(): void {

@@ -15,11 +15,11 @@ const DROPPED_MS = 60_000;
 export class ClusterIdentity {
   readonly #clock: Clock;
   readonly #warn: ((message: string) => void) | undefined;
-  /** 0 until a member of a cluster has answered. */
+  /** 0 until a member of a cluster has responded. */
   #id = 0;
   /** The addresses at which another cluster answered last, and when. */
   readonly #foreign = new Map<string, Millis>();
-  /** Called when another cluster has answered. */
+  /** Called when another cluster has responded. */
   onForeign: (() => void) | undefined;
 
   constructor(clock: Clock, warn?: (message: string) => void) {
@@ -32,7 +32,7 @@ export class ClusterIdentity {
     return this.#id;
   }
 
-  /** Accepts the next cluster that answers. */
+  /** Accepts the next cluster that responds. */
   forget(): void {
     this.#id = 0;
     this.#foreign.clear();

@@ -13,7 +13,7 @@ import type { ClientLimits } from "../client-limits.ts";
 import type { StatusSource } from "../cluster/cluster-status.ts";
 import type { KeyPrefix } from "../keys/key-prefix.ts";
 import type { KeySelector } from "../keys/key-selector.ts";
-import { resultError } from "../keys/operation-answer.ts";
+import { resultError } from "../keys/operation-response.ts";
 import {
   LEASE_TTL_SECONDS,
   Lease,
@@ -26,12 +26,12 @@ import type { RequestError } from "../request-error.ts";
 import { closedError, invalidArgument } from "../request-error.ts";
 import type { BackoffPorts } from "../resilience/backoff.ts";
 import { ReadBalancer } from "../resilience/read-balancer.ts";
-import { RetryTurns } from "../transactions/retry-turns.ts";
+import { RetryQueue } from "../transactions/retry-queue.ts";
 import type { ChangeSink } from "../watch/watch.ts";
 import { Watch, type WatchOptions, type WatchPorts } from "../watch/watch.ts";
 import { AddressBook } from "./address-book.ts";
 import { type CallConstraints, same } from "./call.ts";
-import type { ReadAnswer } from "./read-queue.ts";
+import type { ReadResponse } from "./read-queue.ts";
 import type { SessionClient } from "./session-client.ts";
 
 /** The span of one call. */
@@ -75,7 +75,7 @@ export const NO_OPTIONS: Readonly<Record<never, never>> = Object.freeze({});
 export class Connection {
   readonly ports: BackoffPorts;
   readonly reads: ReadBalancer;
-  readonly turns: RetryTurns;
+  readonly turns: RetryQueue;
   readonly holders: HolderContext | undefined;
   readonly mirrors: Set<{ close(): void }> = new Set();
   /**
@@ -102,7 +102,7 @@ export class Connection {
     this.holders = options.holders;
     this.#isLocal = options.isLocal ?? false;
     this.#session = session;
-    this.turns = new RetryTurns(session.ports.clock);
+    this.turns = new RetryQueue(session.ports.clock);
     this.timeoutMs = options.timeoutMs;
     this.#priority = options.priority ?? "normal";
     this.#defaultTerms = this.#terms({});
@@ -131,7 +131,7 @@ export class Connection {
   async leaseSeconds(id: bigint): Promise<number | undefined> {
     const { address, limits } = this.#session;
     if (this.#nodes.leaseSeconds === undefined)
-      throw invalidArgument("this client has no transport for the time of leases");
+      throw invalidArgument("this client has no transport for lease TTLs");
     return address === undefined
       ? undefined
       : this.#nodes.leaseSeconds(address, id, limits.stallMs);
@@ -152,7 +152,7 @@ export class Connection {
   read<Result>(
     query: PointQuery | RangeQuery,
     options: ReadOptions,
-    toResult: (answer: ReadAnswer) => Result,
+    toResult: (response: ReadResponse) => Result,
   ): Promise<Result> {
     const reads = options.serializable === true ? this.reads : this.#session;
     const terms = this.#terms(options);

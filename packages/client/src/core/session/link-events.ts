@@ -10,7 +10,7 @@ export interface LinkEvents {
   received(reply: SessionReply): void;
   /** Called when the stream is lost. The requests without a reply may be lost too. */
   disconnected(): void;
-  /** Called when each known node has refused the client with an error that is not retryable. */
+  /** Called when each known node has rejected the client with an error that is not retryable. */
   refusedByAll(error: RequestError): void;
   /**
    * Called when, within the last seconds, a node said that there is no quorum, and all others said
@@ -18,8 +18,8 @@ export interface LinkEvents {
    */
   noQuorum(error: RequestError): void;
   /**
-   * Called when a given address has answered for another cluster, and no other address is usable.
-   * The owner must restart or close the link. Without this function the link refuses the node.
+   * Called when a given address has responded for another cluster, and no other address is usable.
+   * The owner must restart or close the link. Without this function the link rejects the node.
    */
   readonly clusterChanged: ((address: string, clusterId: number) => void) | undefined;
   /**

@@ -9,12 +9,12 @@ import type { ClientLimits } from "../client-limits.ts";
 import { overloadedError, type RequestError } from "../request-error.ts";
 import { Call } from "./call.ts";
 
-export interface ReadAnswer extends RangeResult {
+export interface ReadResponse extends RangeResult {
   /** See `RangeAnswer`. */
   readonly stateAgeMs?: Millis | undefined;
 }
 
-export class ReadCall extends Call<"read", PointQuery | RangeQuery, ReadAnswer> {
+export class ReadCall extends Call<"read", PointQuery | RangeQuery, ReadResponse> {
   /** Set while the call is in flight. */
   group: ReadGroup | undefined;
 }
@@ -67,7 +67,7 @@ export class ReadQueue {
     return this.#waiting.linearizable.size + this.#waiting.serializable.size;
   }
 
-  /** Queues a call, or returns the reason for refusing it. */
+  /** Queues a call, or returns the reason for rejecting it. */
   add(call: ReadCall): RequestError | undefined {
     const { queueOperationsMax, queueBytesMax } = this.#limits;
     if (this.waitingCount >= queueOperationsMax) {
@@ -119,7 +119,7 @@ export class ReadQueue {
   }
 
   /**
-   * Call this when a group was refused because of one query. Puts each query into a group of its
+   * Call this when a group was rejected because of one query. Puts each query into a group of its
    * own, so that only the invalid one fails.
    */
   split(group: ReadGroup): readonly ReadGroup[] {

@@ -1,18 +1,18 @@
 import {
   decodeRangeResults,
   decodeResults,
-  isReadRefusal,
+  isReadRejection,
   type OperationResult,
 } from "@holdfast/protocol/commands";
 import { emptyBytes, type Revision, randomBytes } from "@holdfast/protocol/runtime";
 import type { ClientLimits } from "../client-limits.ts";
-import { failureError } from "../keys/operation-answer.ts";
+import { failureError } from "../keys/operation-response.ts";
 import {
   detailsOf,
-  malformedAnswerError,
+  malformedResponseError,
   RequestError,
   type RequestErrorDetails,
-  readRefusedError,
+  readRejectedError,
   sessionExpiredError,
   withKnownCode,
   withRemedy,
@@ -33,7 +33,7 @@ import {
 } from "./session-transport.ts";
 import type { WriteBatch, WriteCall, WriteWindow } from "./write-window.ts";
 
-interface DispatcherParts {
+interface DispatcherDeps {
   readonly budget: RetryBudget;
   readonly link: SessionLink;
   readonly writes: WriteWindow;
@@ -48,7 +48,7 @@ interface DispatcherParts {
  */
 const OPENING_MS_MIN = 1000;
 
-/** The codes of refusals that only concern the node that sent them. */
+/** The codes of rejections that only concern the node that sent them. */
 const ONLY_THIS_NODE: ReadonlySet<string> = new Set(["NO_LEADER", "STOPPED", "WRONG_CLUSTER"]);
 
 /** The client sends this many reads immediately, not at the end of the event-loop iteration. */
@@ -63,7 +63,8 @@ const NO_TRACES: readonly string[] = [];
 const NO_CALLS: readonly (WriteCall | ReadCall)[] = [];
 
 /**
- * Sends the queued calls, repeats what was lost or refused, and settles the calls with the replies.
+ * Sends the queued calls, repeats what was lost or rejected, and settles the calls with the
+ * replies.
  *
  * 1. A batch that may have been applied is repeated only as the same bytes, so that the cluster
  *    recognises the copy.
@@ -78,20 +79,20 @@ export class RequestDispatcher {
   readonly #quorumAnswered: () => void;
   readonly #stall: StallDetector;
   readonly #retry: RetryTimer;
-  #lastRefusal: RequestError | undefined;
+  #lastRejection: RequestError | undefined;
   #latestRevision: Revision = 0;
   /** When the cluster last applied a batch of this session. */
   #sessionUsedAt = 0;
   #isSendScheduled = false;
   #isStopped = false;
 
-  constructor(ports: SessionPorts, limits: ClientLimits, parts: DispatcherParts) {
+  constructor(ports: SessionPorts, limits: ClientLimits, deps: DispatcherDeps) {
     this.#ports = ports;
     this.#limits = limits;
-    this.#link = parts.link;
-    this.#writes = parts.writes;
-    this.#reads = parts.reads;
-    this.#quorumAnswered = () => parts.quorumAnswered();
+    this.#link = deps.link;
+    this.#writes = deps.writes;
+    this.#reads = deps.reads;
+    this.#quorumAnswered = () => deps.quorumAnswered();
     this.#stall = new StallDetector(ports.clock, limits.stallMs, {
       awaitsReply: () => this.awaitsReply,
       writeBytes: () => this.#writes.inFlightBytes,
@@ -99,18 +100,18 @@ export class RequestDispatcher {
       nodeCount: () => this.#link.addresses.length,
       stalled: (ms) => this.#link.stalled(ms),
     });
-    this.#retry = new RetryTimer(ports.clock, parts.budget, () => {
+    this.#retry = new RetryTimer(ports.clock, deps.budget, () => {
       this.#resend();
       if (this.#link.isReady) this.#sendQueued();
     });
   }
 
   /**
-   * Why a node last refused a request that the client repeats; `undefined` once a node has sent
+   * Why a node last rejected a request that the client repeats; `undefined` once a node has sent
    * results.
    */
-  get lastRefusal(): RequestError | undefined {
-    return this.#lastRefusal;
+  get lastRejection(): RequestError | undefined {
+    return this.#lastRejection;
   }
 
   /** The latest revision in any result. */
@@ -173,7 +174,7 @@ export class RequestDispatcher {
         this.#settleReads(reply);
         break;
       case "failure":
-        this.#refused(reply);
+        this.#rejected(reply);
         break;
     }
   }
@@ -181,7 +182,7 @@ export class RequestDispatcher {
   /** Starts a new session in another cluster. The caller has ended all writes. */
   clusterChanged(): void {
     this.#latestRevision = 0;
-    this.#lastRefusal = undefined;
+    this.#lastRejection = undefined;
     this.#sessionExpired();
   }
 
@@ -331,7 +332,7 @@ export class RequestDispatcher {
     else
       this.#failBatch(
         opening,
-        malformedAnswerError("an unexpected result for opening a session", result),
+        malformedResponseError("an unexpected result for opening a session", result),
       );
     this.#resultsReceived();
   }
@@ -354,8 +355,8 @@ export class RequestDispatcher {
     let position = 0;
     for (const result of results) {
       const call = group.calls[position++];
-      if (isReadRefusal(result)) {
-        call?.fail(readRefusedError(result));
+      if (isReadRejection(result)) {
+        call?.fail(readRejectedError(result));
         continue;
       }
       this.#saw(result);
@@ -369,7 +370,7 @@ export class RequestDispatcher {
   }
 
   #resultsReceived(): void {
-    this.#lastRefusal = undefined;
+    this.#lastRejection = undefined;
     this.#retry.succeeded();
     this.#link.confirm();
     this.#sendMore();
@@ -380,15 +381,15 @@ export class RequestDispatcher {
     if (this.#writes.hasWaiting || this.#reads.waitingCount > 0) this.scheduleSend();
   }
 
-  #refused(reply: FailureReply): void {
+  #rejected(reply: FailureReply): void {
     if (reply.code === "SESSION_EXPIRED") {
       this.#sessionExpired();
       return;
     }
     const batch = reply.firstSequence === 0 ? undefined : this.#writes.find(reply.firstSequence);
     const group = reply.readId === 0 ? undefined : this.#reads.find(reply.readId);
-    if (batch !== undefined) this.#batchRefused(batch, reply);
-    if (group !== undefined) this.#groupRefused(group, reply);
+    if (batch !== undefined) this.#batchRejected(batch, reply);
+    if (group !== undefined) this.#groupRejected(group, reply);
     if (batch === undefined && group === undefined) return;
     if (!reply.retryable) {
       this.#sendMore();
@@ -398,10 +399,10 @@ export class RequestDispatcher {
   }
 
   #repeatLater(calls: readonly (ReadCall | WriteCall)[], reply: FailureReply): void {
-    this.#lastRefusal = new RequestError(withKnownCode(reply));
-    for (const call of calls) call.refusal = this.#lastRefusal;
+    this.#lastRejection = new RequestError(withKnownCode(reply));
+    for (const call of calls) call.refusal = this.#lastRejection;
     if (reply.code === "NO_QUORUM") {
-      this.#link.withoutQuorum(this.#lastRefusal);
+      this.#link.withoutQuorum(this.#lastRejection);
       this.#retry.schedule();
       return;
     }
@@ -410,7 +411,7 @@ export class RequestDispatcher {
     else this.#retry.schedule();
   }
 
-  #batchRefused(batch: WriteBatch, reply: FailureReply): void {
+  #batchRejected(batch: WriteBatch, reply: FailureReply): void {
     batch.awaitsReply = false;
     if (reply.code === "PERMISSION_DENIED") {
       // The client's token or certificate now names another user, who needs a session of its own.
@@ -440,7 +441,7 @@ export class RequestDispatcher {
     );
   }
 
-  #groupRefused(group: ReadGroup, reply: FailureReply): void {
+  #groupRejected(group: ReadGroup, reply: FailureReply): void {
     group.awaitsReply = false;
     if (reply.retryable) return;
     if (group.calls.length === 1) {
@@ -482,9 +483,9 @@ export class RequestDispatcher {
    * too long. The next write would fail in this session, but not in a new one.
    */
   #needsNewSession(): boolean {
-    const { hasWaiting, isRefused, isOpen, batchCount } = this.#writes;
+    const { hasWaiting, isRejected, isOpen, batchCount } = this.#writes;
     if (!hasWaiting) return false;
-    if (isRefused) return true;
+    if (isRejected) return true;
     const idleMs = this.#ports.clock.now() - this.#sessionUsedAt;
     return isOpen && batchCount === 0 && idleMs > this.#limits.sessionIdleMs;
   }
@@ -507,9 +508,9 @@ function decodeExactly<Result>(
   try {
     const results = decode();
     if (results.length === expected) return results;
-    return malformedAnswerError(`${results.length} results instead of ${expected}`, undefined);
+    return malformedResponseError(`${results.length} results instead of ${expected}`, undefined);
   } catch (cause) {
-    return malformedAnswerError("results that cannot be decoded", cause);
+    return malformedResponseError("results that cannot be decoded", cause);
   }
 }
 

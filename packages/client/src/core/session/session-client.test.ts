@@ -89,7 +89,7 @@ describe("calls of one event-loop iteration", () => {
     track(client.put("a", "1"));
     await time.settle();
 
-    const answer = track(
+    const response = track(
       client.txn({
         compare: [
           { key: "a", value: "1" },
@@ -105,8 +105,8 @@ describe("calls of one event-loop iteration", () => {
     );
     await time.settle();
 
-    expect(answer.value).toMatchObject({ succeeded: true, revision: 3 });
-    const [put, range, deletion] = answer.value?.answers ?? [];
+    expect(response.value).toMatchObject({ succeeded: true, revision: 3 });
+    const [put, range, deletion] = response.value?.answers ?? [];
     expect(put).toMatchObject({ kind: "put", revision: 3 });
     expect(range?.kind === "range" && range.entries[0]?.text()).toBe("1");
     expect(deletion?.kind === "delete" && deletion.previous[0]?.key).toBe("a");
@@ -140,7 +140,7 @@ describe("calls without a reply", () => {
     );
   });
 
-  test("a write that nodes always refused is not applied at its deadline", async () => {
+  test("a write that nodes always rejected is not applied at its deadline", async () => {
     const { time, cluster, client } = await connectedWithSession();
     cluster.set({ kind: "refuses-requests", code: "NO_LEADER", retryable: true });
     const write = track(client.put("k", "v", { timeoutMs: 2000 }));
@@ -152,7 +152,7 @@ describe("calls without a reply", () => {
     expect(cluster.requests.length).toBeGreaterThan(3);
   });
 
-  test("a write with one lost copy has the outcome unknown although later copies were refused", async () => {
+  test("a write with one lost copy has the outcome unknown although later copies were rejected", async () => {
     const fixture = await connectedWithSession();
     const { time, cluster, client } = fixture;
     cluster.set({ kind: "silent" });
@@ -235,7 +235,7 @@ describe("calls without a reply", () => {
     expect(cluster.requests).toEqual([]);
   });
 
-  test("the cluster refuses a late copy of an abandoned write after the next write", async () => {
+  test("the cluster rejects a late copy of an abandoned write after the next write", async () => {
     const fixture = await connectedWithSession();
     const { time, cluster, client } = fixture;
     cluster.set({ kind: "paused" });

@@ -25,7 +25,7 @@ import { SlowNodes } from "../resilience/slow-nodes.ts";
 import { WatchMonitor } from "../resilience/watch-monitor.ts";
 import { Call, type CallConstraints, DeadlineTimer, same, TIMEOUT_MS_MAX } from "./call.ts";
 import { ClusterIdentity } from "./cluster-identity.ts";
-import { type ReadAnswer, ReadCall, ReadQueue } from "./read-queue.ts";
+import { ReadCall, ReadQueue, type ReadResponse } from "./read-queue.ts";
 import { RequestDispatcher } from "./request-dispatcher.ts";
 import {
   END_SESSION_MS,
@@ -50,7 +50,7 @@ export interface SessionClientOptions {
   readonly cluster?: ClusterIdentity;
   /** Present if the client has chosen a keyspace. */
   readonly route?: KeyspaceRoute | undefined;
-  /** Gets texts for the operator: a node belongs to another cluster, or a refusal lasts. */
+  /** Gets texts for the operator: a node belongs to another cluster, or a rejection lasts. */
   readonly warn?: (message: string) => void;
 }
 
@@ -62,7 +62,7 @@ const PROBED_KEY: Uint8Array = Uint8Array.of(0);
 
 const NO_REPLY: RequestError = new RequestError({
   code: "UNAVAILABLE",
-  message: "the node does not respond",
+  message: "the node is not responding",
   outcome: "not-applied",
   retryable: true,
 });
@@ -262,14 +262,14 @@ export class SessionClient {
   }
 
   /**
-   * Answers one query. `toResult` converts the answer for the caller.
+   * Answers one query. `toResult` converts the response for the caller.
    *
    * @throws RequestError as {@link write} does
    */
   read<Result>(
     query: PointQuery | RangeQuery,
     terms: CallConstraints,
-    toResult: (answer: ReadAnswer) => Result,
+    toResult: (response: ReadResponse) => Result,
   ): Promise<Result> {
     const keyBytes =
       typeof query === "string" ? query.length : query.key.length + query.rangeEnd.length;
@@ -281,8 +281,8 @@ export class SessionClient {
 
   /**
    * Returns a revision that includes all writes that have ended, and none that this client starts
-   * from now on: those wait for the answer. The user needs the permission to read `key`. Waits for
-   * a quorum until `signal` fires.
+   * from now on: those wait for the response. The user needs the permission to read `key`. Waits
+   * for a quorum until `signal` fires.
    */
   async revisionNow(key: Uint8Array, signal: AbortSignal): Promise<Revision> {
     const endBarrier = this.#writes.beginBarrier();
@@ -357,7 +357,7 @@ export class SessionClient {
     this.#probe();
   }
 
-  /** Sends a read that waits until there is a quorum. Its answer closes the breaker. */
+  /** Sends a read that waits until there is a quorum. Its response closes the breaker. */
   #probe(): void {
     const terms = { timeoutMs: TIMEOUT_MS_MAX };
     this.read(pointQuery(PROBED_KEY), terms, same).catch(() => this.#breaker.succeeded());
@@ -376,8 +376,8 @@ export class SessionClient {
     return !call.settled;
   }
 
-  #enqueue(call: WriteCall | ReadCall, refusal: RequestError | undefined): void {
-    if (refusal !== undefined) call.fail(refusal);
+  #enqueue(call: WriteCall | ReadCall, rejection: RequestError | undefined): void {
+    if (rejection !== undefined) call.fail(rejection);
     else if (this.#begin(call)) {
       this.#link.wake();
       this.#dispatcher.scheduleSend();
@@ -446,7 +446,7 @@ export class SessionClient {
       else if (deadline < earliest) earliest = deadline;
     }
     const lastFailure =
-      this.#dispatcher.lastRefusal ?? (this.#link.isReady ? undefined : this.#link.lastFailure);
+      this.#dispatcher.lastRejection ?? (this.#link.isReady ? undefined : this.#link.lastFailure);
     for (const call of expired) {
       this.#end(call, (outcome) =>
         timeoutError(call.terms.timeoutMs, outcome, lastFailure ?? call.refusal),

@@ -49,7 +49,7 @@ test("open() fails at its deadline with the reason of each address if no node is
   expect(opened.error?.message).toMatch(/n2:2379: connection refused/);
 });
 
-test("open() fails at once if every node refuses with an error that is not retryable, and retries otherwise", async () => {
+test("open() fails at once if every node rejects with an error that is not retryable, and retries otherwise", async () => {
   const time = new ManualTime();
   const cluster = new MemoryCluster(time, [N1, N2]);
   const connect = () => {

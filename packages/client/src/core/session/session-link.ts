@@ -66,7 +66,7 @@ export interface KeyspaceRoute {
  *   the leader, it is the first node of the client. A client returns to it later.
  * - The link leaves a slow node, even the leader, and does not return before it has recovered.
  * - A node of another cluster gets no request.
- * - If every address refuses with an error that is not retryable, and no reply came in between, all
+ * - If every address rejects with an error that is not retryable, and no reply came in between, all
  *   calls fail, because a retry would fail too.
  */
 export class SessionLink {
@@ -86,7 +86,7 @@ export class SessionLink {
   #attempt: Attempt | undefined;
   #cancelPause: Cancel | undefined;
   #failedAttempts = 0;
-  /** Addresses that refused with an error that is not retryable, since the last reply. */
+  /** Addresses that rejected with an error that is not retryable, since the last reply. */
   readonly #refusedBy = new Set<string>();
   readonly #failureByAddress = new Map<string, RequestError>();
   /** Nodes that were unreachable or said that there is no quorum, and when. */
@@ -163,7 +163,7 @@ export class SessionLink {
     return this.isReady ? this.#attempt?.address : undefined;
   }
 
-  /** What the connected node refuses. */
+  /** What the connected node rejects. */
   get degradationLevel(): number | undefined {
     return this.#attempt?.degradationLevel;
   }
@@ -364,7 +364,7 @@ export class SessionLink {
       if (refusal === undefined) this.#started(attempt, reply);
       else this.#metOtherCluster(attempt, reply.clusterId, refusal);
     } else if (isStreamFailure(reply) && reply.code !== "SESSION_EXPIRED") {
-      this.#refused(attempt, reply);
+      this.#rejected(attempt, reply);
     } else {
       this.#events.received(reply);
     }
@@ -424,7 +424,7 @@ export class SessionLink {
   }
 
   /**
-   * Makes the addresses of the members known, except those at which another cluster has answered.
+   * Makes the addresses of the members known, except those at which another cluster has responded.
    */
   updateAddresses(): void {
     const advertised = this.#members.map(({ address }) => address);
@@ -452,7 +452,7 @@ export class SessionLink {
     return true;
   }
 
-  #refused(attempt: Attempt, reply: FailureReply): void {
+  #rejected(attempt: Attempt, reply: FailureReply): void {
     const error = new RequestError({
       ...withKnownCode(reply),
       message: `${attempt.address}: ${reply.message}`,

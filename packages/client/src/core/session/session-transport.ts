@@ -63,7 +63,7 @@ export interface StartedReply {
   readonly leaderEndpoint: string;
   /** The endpoints of degraded nodes. Servers before 0.4.0 report none. */
   readonly degradedEndpoints?: readonly string[];
-  /** What the node refuses (docs/reference/diagnostics.md#degradation-level). */
+  /** What the node rejects (docs/reference/diagnostics.md#degradation-level). */
   readonly degradationLevel: number;
 }
 
@@ -81,7 +81,7 @@ export interface ReadResultsReply {
   readonly ageMs: number;
 }
 
-/** Refuses a batch or a group of queries, or the whole stream if both ids are 0. */
+/** Rejects a batch or a group of queries, or the whole stream if both ids are 0. */
 export interface FailureReply {
   readonly kind: "failure";
   readonly firstSequence: number;

@@ -37,7 +37,7 @@ describe("limits", () => {
     { limits: { queueOperationsMax: 3 }, bytes: 1 },
     { limits: { queueBytesMax: 4000 }, bytes: 1000 },
   ])(
-    "a write over $limits is refused at once, and the queued ones succeed",
+    "a write over $limits is rejected at once, and the queued ones succeed",
     async ({ limits, bytes }) => {
       const { time, cluster, client } = await connectedWithSession(limits);
       cluster.kill(N1, N2, N3);
@@ -57,7 +57,7 @@ describe("limits", () => {
     },
   );
 
-  test("a value above the size limit is refused by the client", async () => {
+  test("a value above the size limit is rejected by the client", async () => {
     const { time, cluster, client } = await connectedWithSession();
     const write = track(client.put("k", new Uint8Array(1536 * 1024)));
 
@@ -67,7 +67,7 @@ describe("limits", () => {
     expect(cluster.requests).toEqual([]);
   });
 
-  test("the operations of a refused batch are sent again one by one, and each gets its own error", async () => {
+  test("the operations of a rejected batch are sent again one by one, and each gets its own error", async () => {
     const { time, cluster, client } = await connectedWithSession();
     cluster.set({ kind: "refuses-requests", code: "INVALID_REQUEST", retryable: false });
     const writes = [track(client.put("a", "v")), track(client.put("b", "v"))];

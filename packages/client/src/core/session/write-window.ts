@@ -80,7 +80,7 @@ export class WriteBatch {
  *    window drops the batch. It creates the same bytes again for the next write, so that a late
  *    copy opens no second session.
  * 3. A batch is in flight until its reply arrives or all its callers have given up.
- * 4. `ackedBelow` is the lowest sequence in flight. The cluster refuses late copies of abandoned
+ * 4. `ackedBelow` is the lowest sequence in flight. The cluster rejects late copies of abandoned
  *    batches below it.
  */
 export class WriteWindow {
@@ -88,7 +88,7 @@ export class WriteWindow {
   readonly #waiting = new RenewedSet<WriteCall>();
   readonly #batches = new RenewedMap<number, WriteBatch>();
   /**
-   * Queued calls that must be sent in a batch of their own, because a batch with them was refused
+   * Queued calls that must be sent in a batch of their own, because a batch with them was rejected
    * or could not be encoded.
    */
   readonly #alone = new Set<WriteCall>();
@@ -100,7 +100,7 @@ export class WriteWindow {
   #session: Uint8Array;
   #isOpen = false;
   #openingsSent = 0;
-  #isRefused = false;
+  #isRejected = false;
   #nextSequence = OPENING_SEQUENCE;
   #waitingBytes = 0;
   #inFlightBytes = 0;
@@ -155,8 +155,8 @@ export class WriteWindow {
   }
 
   /** The cluster refused to open the session, so that the next write needs a new one. */
-  get isRefused(): boolean {
-    return this.#isRefused;
+  get isRejected(): boolean {
+    return this.#isRejected;
   }
 
   /** The latest deadline of the queued writes; 0 if there are none. */
@@ -192,7 +192,7 @@ export class WriteWindow {
     return () => void this.#barriers.delete(barrier);
   }
 
-  /** Queues a call, or returns the reason for refusing it. */
+  /** Queues a call, or returns the reason for rejecting it. */
   add(call: WriteCall): RequestError | undefined {
     const { queueOperationsMax, queueBytesMax } = this.#limits;
     if ((isUrgent(call) ? this.#urgent : this.#waiting).size >= queueOperationsMax) {
@@ -248,7 +248,7 @@ export class WriteWindow {
   /** Call this when the cluster has refused to open the session, and fail the returned calls. */
   refused(opening: WriteBatch): readonly WriteCall[] {
     this.#forget(opening);
-    this.#isRefused = true;
+    this.#isRejected = true;
     const calls = [...this.#waiting];
     for (const call of calls) this.#unqueue(call);
     return calls;
@@ -261,7 +261,7 @@ export class WriteWindow {
   }
 
   /**
-   * Call this when a batch was refused because of one operation, and nothing of it was applied.
+   * Call this when a batch was rejected because of one operation, and nothing of it was applied.
    * Queues each call again, to be sent alone, so that only the invalid operation fails.
    */
   split(batch: WriteBatch): void {
@@ -279,9 +279,9 @@ export class WriteWindow {
       const batch = this.#launch(calls, operations);
       for (const call of calls) call.batch = batch;
       return batch;
-    } catch (failure) {
+    } catch (error) {
       for (const call of calls) {
-        if (calls.length === 1) call.fail(invalidArgument(messageOf(failure)));
+        if (calls.length === 1) call.fail(invalidArgument(messageOf(error)));
         else this.#queueAlone(call);
       }
       return undefined;
@@ -326,7 +326,7 @@ export class WriteWindow {
     this.#session = session;
     this.#isOpen = false;
     this.#openingsSent = 0;
-    this.#isRefused = false;
+    this.#isRejected = false;
     this.#nextSequence = OPENING_SEQUENCE;
   }
 
@@ -336,7 +336,7 @@ export class WriteWindow {
   }
 
   #takeOpening(): WriteBatch | undefined {
-    if (!this.hasWaiting || this.#isRefused || this.#batches.size > 0) return undefined;
+    if (!this.hasWaiting || this.#isRejected || this.#batches.size > 0) return undefined;
     return this.#launch(NO_CALLS, [{ kind: "session-open" }]);
   }
 

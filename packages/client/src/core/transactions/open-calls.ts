@@ -47,7 +47,7 @@ export class OpenCalls {
   async updateAlone<Value>(key: string, update: () => Promise<Value>): Promise<Value> {
     if (this.#updating.has(key))
       throw invalidArgument(
-        `two updates of ${JSON.stringify(key)} run at once in a transaction; await one before the next`,
+        `two concurrent updates of ${JSON.stringify(key)} in one transaction; await one before the next`,
       );
     this.#updating.add(key);
     return update().finally(() => this.#updating.delete(key));
@@ -59,7 +59,7 @@ export class OpenCalls {
     for (const [{ isObserved }, failure] of this.#failures) if (!isObserved) throw failure;
     if (this.#running === 0) return;
     throw invalidArgument(
-      "the function of the transaction returned before its calls had ended, so nothing was written; await each read, and each write of a collection",
+      "the transaction function returned before its calls had settled, so nothing was written; await each read and each collection write",
     );
   }
 }

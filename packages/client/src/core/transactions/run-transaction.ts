@@ -2,14 +2,14 @@ import type { OperationResult, TxnOperation } from "@holdfast/protocol/commands"
 import { backoffMs, below } from "@holdfast/protocol/runtime";
 import { CALL_FIELDS, type CallOptions } from "../call-options.ts";
 import { type Fields, POSITIVE } from "../fields.ts";
-import { txnAnswer } from "../keys/operation-answer.ts";
+import { txnResponse } from "../keys/operation-response.ts";
 import { revisionCheck } from "../keys/operations.ts";
 import type { PrefixedKeys } from "../keys/prefixed-keys.ts";
 import { Snapshot } from "../keys/snapshot.ts";
 import { detailsOf, hasCode, RequestError, refused } from "../request-error.ts";
 import { Deadline } from "../waiting.ts";
 import { Attempt } from "./attempt.ts";
-import type { Turn } from "./retry-turns.ts";
+import type { Turn } from "./retry-queue.ts";
 import { Starvation } from "./starvation.ts";
 import { Transaction } from "./transaction.ts";
 
@@ -85,8 +85,8 @@ async function runOnce<Result>(
     const result = await run(new Transaction(attempt));
     attempt.calls.check();
     if (attempt.snapshot.loss === undefined) return { result };
-  } catch (failure) {
-    if (attempt.snapshot.loss === undefined) throw failure;
+  } catch (error) {
+    if (attempt.snapshot.loss === undefined) throw error;
   } finally {
     attempt.hasEnded = true;
   }
@@ -106,10 +106,10 @@ async function commit(keys: PrefixedKeys, attempt: Attempt, deadline: Deadline):
   const txn: TxnOperation = { kind: "txn", compares, success: [...writes, ...check], failure: [] };
   try {
     return await keys.write(txn, deadline.remaining(), hasSucceeded);
-  } catch (failure) {
-    if (hasCode(failure, "COMPACTED", "FUTURE_REVISION")) return false;
-    if (!hasCode(failure, "TOO_MANY_OPERATIONS")) throw failure;
-    const details = detailsOf(failure as RequestError);
+  } catch (error) {
+    if (hasCode(error, "COMPACTED", "FUTURE_REVISION")) return false;
+    if (!hasCode(error, "TOO_MANY_OPERATIONS")) throw error;
+    const details = detailsOf(error as RequestError);
     const fence = keys.fence === undefined ? "" : `, and its locks add ${keys.fence.operations}`;
     const message = `the function has ${compares.length} reads, with two for each range, and ${writes.length} writes${fence}: ${details.message}`;
     throw new RequestError({ ...details, message });
@@ -118,7 +118,7 @@ async function commit(keys: PrefixedKeys, attempt: Attempt, deadline: Deadline):
 
 /** The result of a conflict is so small that a session always stores it. */
 function hasSucceeded(result: OperationResult): boolean {
-  return result.kind === "answer-gone" || txnAnswer(result).succeeded;
+  return result.kind === "answer-gone" || txnResponse(result).succeeded;
 }
 
 function throwIfLast(
@@ -130,6 +130,6 @@ function throwIfLast(
   cause: RequestError | undefined,
 ): void {
   if (attempts < attemptsMax && why === undefined) return;
-  const message = `the transaction had a conflict in each of ${attempts} attempts${why === undefined ? "" : `: ${why}`}; move slow work out of the function, read fewer keys, use add for counters, let all writers take turns with withLock, or raise attemptsMax`;
+  const message = `the transaction conflicted in all ${attempts} attempts${why === undefined ? "" : `: ${why}`}; move slow work out of the function, read fewer keys, use add for counters, serialize the writers with withLock, or raise attemptsMax`;
   throw new RequestError({ ...refused("CONFLICT", message), retryable: true, cause });
 }

@@ -50,7 +50,7 @@ export class Transaction {
    * caller stops.
    */
   list(keys: KeySelector, options: ListSettings = {}): AsyncGenerator<Entry, void> {
-    checkFields("the options of list in a transaction", options, LIST_SETTINGS_FIELDS);
+    checkFields("the list options in a transaction", options, LIST_SETTINGS_FIELDS);
     return this.#attempt.calls.trackSteps(this.#running.list(spanOf(toKeyRange(keys)), options));
   }
 
@@ -60,7 +60,7 @@ export class Transaction {
     options: Pick<RangeSelection, "limit" | "order"> = {},
   ): Promise<{ readonly entries: readonly Entry[] }> {
     const read = async () => {
-      checkFields("the options of range in a transaction", options, RANGE_FIELDS);
+      checkFields("the range options in a transaction", options, RANGE_FIELDS);
       const settings = { limit: options.limit ?? 0, reverse: options.order === "descend" };
       const entries: Entry[] = [];
       for await (const entry of this.list(keys, settings)) entries.push(entry);
@@ -71,16 +71,16 @@ export class Transaction {
 
   /** Writes one key. */
   put(key: BytesLike, value: BytesLike, options: Lifetime = {}): void {
-    checkFields("the options of put in a transaction", options, LIFETIME_FIELDS);
+    checkFields("the put options in a transaction", options, LIFETIME_FIELDS);
     this.#running.writes.put(toPut(key, value, options));
   }
 
   /**
-   * Adds to a key's value without reading it, so it causes no conflict. If it is refused, the
+   * Adds to a key's value without reading it, so it causes no conflict. If it is rejected, the
    * transaction fails.
    */
   add(key: BytesLike, amount: number, options: AddSettings = {}): void {
-    checkFields("the options of add in a transaction", options, ADD_SETTINGS_FIELDS);
+    checkFields("the add options in a transaction", options, ADD_SETTINGS_FIELDS);
     this.#running.writes.add(toAdd(key, amount, options));
   }
 

@@ -6,7 +6,7 @@ import {
 } from "@holdfast/protocol/commands";
 import { type ByteString, emptyBytes, toByteString } from "@holdfast/protocol/runtime";
 import { contains, type KeySpan, rangeOf, toBytes } from "../keys/key-selector.ts";
-import { failureError } from "../keys/operation-answer.ts";
+import { failureError } from "../keys/operation-response.ts";
 
 interface Put extends PutOperation {
   /** The addition before this put with `keepLease`. It creates the key if that is missing. */

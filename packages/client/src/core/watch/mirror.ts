@@ -178,7 +178,7 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
 
   /** Waits until the mirror has all writes, of any client, that ended before this call. */
   async sync(options: CallOptions = {}): Promise<void> {
-    checkFields("the options of sync", options, CALL_FIELDS);
+    checkFields("the sync options", options, CALL_FIELDS);
     const { timeoutMs = this.#keys.connection.timeoutMs } = options;
     const deadline = new Deadline(this.#clock, { ...options, timeoutMs });
     const askedAt = this.#clock.now();
@@ -243,13 +243,13 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
         // The changes go to `#apply`, so this waits for the end of the watch.
         await watch.next();
         this.close();
-      } catch (failure) {
-        if (!(failure instanceof RequestError)) throw failure;
+      } catch (error) {
+        if (!(error instanceof RequestError)) throw error;
         this.#watch = undefined;
-        this.#error = failure;
-        if (hasCode(failure, "CLOSED", "MIRROR_TOO_LARGE")) this.#end(failure);
-        if (hasCode(failure, "KEYSPACE_NOT_FOUND")) this.#clear();
-        await backoff.after(failure, signal);
+        this.#error = error;
+        if (hasCode(error, "CLOSED", "MIRROR_TOO_LARGE")) this.#end(error);
+        if (hasCode(error, "KEYSPACE_NOT_FOUND")) this.#clear();
+        await backoff.after(error, signal);
       }
     }
   }

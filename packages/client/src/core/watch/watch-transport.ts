@@ -44,11 +44,11 @@ export interface WatchListener {
    */
   compacted(compactRevision: Revision): void;
   /**
-   * Called when the node has refused the watch, with its reason or with an error for the caller.
+   * Called when the node has rejected the watch, with its reason or with an error for the caller.
    */
-  refused(refusal: string | RequestError): void;
-  /** Called when the node has refused the user or the keyspace without naming its cluster. */
-  notLoggedIn(refusal: RequestError): void;
+  refused(rejection: string | RequestError): void;
+  /** Called when the node has rejected the user or the keyspace without naming its cluster. */
+  notLoggedIn(rejection: RequestError): void;
   ended(reason: string): void;
   /** Called when the node has too many watches to accept this one. */
   overloaded(reason: string): void;

@@ -126,7 +126,7 @@ const PROGRESS_WAIT_MS = 500;
  *
  * If a node fails or is slow, the watch continues on the next one after the last received change.
  * If no node has capacity for it, it waits. It fails only if the next changes were compacted
- * (`COMPACTED`), if a node refuses it (`WATCH_REFUSED`, or `PERMISSION_DENIED` and
+ * (`COMPACTED`), if a node rejects it (`WATCH_REFUSED`, or `PERMISSION_DENIED` and
  * `NOT_AUTHENTICATED` because of its user), if another cluster has replaced its own
  * (`CLUSTER_CHANGED`), if its keyspace is gone (`KEYSPACE_NOT_FOUND`), or by its signal
  * (`ABORTED`).
@@ -153,8 +153,8 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   readonly #monitor: WatchMonitor | undefined;
   #monitored: MonitoredWatch | undefined;
   #cancelMove: Cancel | undefined;
-  /** Nodes that refused the watch for lack of capacity or of a log-in, in this round. */
-  #refusals = 0;
+  /** Nodes that rejected the watch for lack of capacity or of a login, in this round. */
+  #rejections = 0;
   #firstClusterId: number | undefined;
   #isPaused = false;
   #isOver = false;
@@ -189,7 +189,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
       revisionNow?(key: Uint8Array, signal: AbortSignal): Promise<Revision>;
       /**
        * Whether the watch may use a node of this cluster. Default: it fails if a second cluster
-       * answers.
+       * responds.
        */
       readonly acceptsCluster?: (address: string, clusterId: number) => boolean;
       /** Gets the changes in place of the callers of `next`. */
@@ -249,7 +249,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   next(): Promise<IteratorResult<Change, undefined>> {
     return new Promise((resolve, reject) => {
       this.#pending.push({ resolve, reject });
-      this.#answer();
+      this.#respond();
     });
   }
 
@@ -275,7 +275,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     this.#stopMonitoring();
     this.#closed(this);
     this.#notStarted(this.#failure ?? closedError("not-applied"));
-    this.#answer();
+    this.#respond();
   }
 
   [Symbol.asyncIterator](): this {
@@ -306,21 +306,21 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
       acceptsCluster: (clusterId) => this.#acceptsCluster(address, clusterId),
       created: (revision) => {
         if (this.#nextRevision === 0) this.#nextRevision = revision + 1;
-        this.#refusals = 0;
+        this.#rejections = 0;
         this.#tried.clear();
         this.#retry.succeeded();
         this.#started(this.#createdAt ?? revision);
       },
       changed: (changes, revision) => this.#changed(changes, revision),
       compacted: (revision) => this.fail(new CompactedError(revision)),
-      refused: (refusal) =>
-        this.fail(typeof refusal === "string" ? refusedError(refusal) : refusal),
+      refused: (rejection) =>
+        this.fail(typeof rejection === "string" ? refusedError(rejection) : rejection),
       ended: () => {
         if (this.#tried.has(address)) this.#monitor?.failedToOpen(address);
         this.#retryOnNextNode();
       },
       // The node may belong to another cluster, with other users.
-      notLoggedIn: (refusal) => this.#refusedByNode(refusal),
+      notLoggedIn: (rejection) => this.#refusedByNode(rejection),
       overloaded: (reason) => this.#refusedByNode(overloadedError(reason)),
     });
   }
@@ -368,12 +368,13 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     return !this.#isOver;
   }
 
-  #refusedByNode(refusal: RequestError): void {
+  #refusedByNode(rejection: RequestError): void {
     this.#stopMonitoring();
-    this.#refusals = (this.#refusals + 1) % this.#addresses.size;
-    if (this.#refusals > 0) this.#retryOnNextNode();
-    else if (!isTemporary(refusal)) this.fail(refusal);
-    else void this.#backoff.after(refusal, this.#ended.signal).then(() => this.#retryOnNextNode());
+    this.#rejections = (this.#rejections + 1) % this.#addresses.size;
+    if (this.#rejections > 0) this.#retryOnNextNode();
+    else if (!isTemporary(rejection)) this.fail(rejection);
+    else
+      void this.#backoff.after(rejection, this.#ended.signal).then(() => this.#retryOnNextNode());
   }
 
   #retryOnNextNode(): void {
@@ -391,10 +392,10 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     const last = changes.at(-1)?.kv.modRevision ?? revision;
     this.#nextRevision = Math.max(this.#nextRevision, last + 1);
     this.#sink?.(changes, this.#nextRevision - 1);
-    this.#answer();
+    this.#respond();
   }
 
-  #answer(): void {
+  #respond(): void {
     while (this.#pending.length > 0 && (this.#queue.size > 0 || this.#isOver)) {
       const { resolve, reject } = this.#pending.shift() as PendingNext;
       const value = this.#queue.take();

@@ -77,7 +77,7 @@ export function unfitCertificates({ nodes, tls }: ClusterConfig): readonly strin
   return (["client", "peer"] as const).flatMap((port) => {
     const { certFile, trustedCaFile } = tls[port] ?? {};
     if (certFile === undefined || !existsSync(certFile)) return [];
-    const replace = "move it and its key aside, and run this command again";
+    const replace = "move it and its key aside, then rerun this command";
     if (trustedCaFile !== undefined && !existsSync(trustedCaFile)) {
       return `${certFile} exists, but its CA ${trustedCaFile} does not: restore the CA. Otherwise ${replace}`;
     }
@@ -152,6 +152,8 @@ async function read({ certFile, keyFile }: CertificateFile): Promise<IssuedCerti
   try {
     return { certificate: await readFile(certFile, "utf8"), key: await readFile(keyFile, "utf8") };
   } catch (cause) {
-    throw new UsageError(`certificates need the key of their CA: ${messageOf(cause)}`, { cause });
+    throw new UsageError(`signing certificates requires the CA key: ${messageOf(cause)}`, {
+      cause,
+    });
   }
 }

@@ -28,10 +28,10 @@ async function withAuth(
     try {
       await write(terminal.out, `${await work(auth, call)}\n`);
       return EXIT.ok;
-    } catch (failure) {
-      const mayTryNext = failure instanceof RequestError && failure.retryable;
-      if (!mayTryNext || failure.code === "TIMEOUT") throw failure;
-      lastFailure = failure;
+    } catch (error) {
+      const mayTryNext = error instanceof RequestError && error.retryable;
+      if (!mayTryNext || error.code === "TIMEOUT") throw error;
+      lastFailure = error;
     }
   }
   throw lastFailure;
@@ -64,7 +64,7 @@ export function authEnable(
   const { HOLDFAST_USER: user, HOLDFAST_PASSWORD: password } = process.env;
   if (addRoot && (user !== ROOT || !password))
     throw new UsageError(
-      "--add-root needs the password of root: add --user root, or set HOLDFAST_USER and HOLDFAST_PASSWORD",
+      "--add-root requires the root password: add --user root, or set HOLDFAST_USER and HOLDFAST_PASSWORD",
     );
   return withAuth(terminal, options, async (auth, call) => {
     await auth.enableWithRoot(addRoot ? password : undefined, call);
@@ -84,7 +84,7 @@ export async function userAdd(
     : (afterColon ?? (await askNewPassword(terminal, `Password of ${name}`)));
   if (password === "") {
     throw new UsageError(
-      "the password is empty: give one, or --no-password for a user with a certificate",
+      "the password is empty: provide one, or use --no-password for a certificate-only user",
     );
   }
   return withAuth(terminal, options, async (auth, call) => {
@@ -101,7 +101,7 @@ export async function userPasswd(
   const password = await askNewPassword(terminal, `New password of ${name}`);
   return withAuth(terminal, options, async (auth, call) => {
     await auth.changePassword(name, password, call);
-    return `user ${printable(name)} has a new password`;
+    return `password updated for user ${printable(name)}`;
   });
 }
 
@@ -123,12 +123,12 @@ export function roleGrantPermission(
   options: GlobalOptions & KeyOptions,
 ): Promise<number> {
   if (!PERMISSION_TYPES.includes(type)) {
-    throw new UsageError(`a permission is read, write or readwrite, found "${type}"`);
+    throw new UsageError(`permission must be read, write or readwrite, found "${type}"`);
   }
   const keys = selectKeys(key, { ...options, range: options.range ?? end });
   return withAuth(terminal, options, async (auth, call) => {
     await auth.grantPermission(role, { type: type as PermissionType, keys }, call);
-    return `role ${printable(role)} has the permission`;
+    return `role ${printable(role)} was granted the permission`;
   });
 }
 

@@ -104,13 +104,13 @@ function historyJson(history: History): object {
 function historyText(history: History, keyspace: string | undefined): string {
   const title = `${keyspace === undefined ? "" : `keyspace ${keyspace}, `}cluster ${history.id} (${history.title})`;
   const ranges = history.intact.ranges();
-  const damage = history.objects
+  const corruption = history.objects
     .filter(({ isDamaged }) => isDamaged)
-    .map((object) => `  damaged: an object in ${object.kind}, of revision ${object.revision}`);
+    .map((object) => `  corrupted: an object in ${object.kind}, of revision ${object.revision}`);
   if (ranges.length === 0) {
     const why =
-      "no state can be restored; if its leader cannot save a snapshot, holdfast cluster events says why";
-    return [`${title} has ${history.intact.describe()}`, ...damage, why].join("\n");
+      "no restorable state; if the leader cannot save a snapshot, holdfast cluster events shows why";
+    return [`${title} has ${history.intact.describe()}`, ...corruption, why].join("\n");
   }
   const lines = ranges.flatMap(({ from, to }, at) => [
     ...(at === 0 ? [] : ["  a gap: the states in between cannot be restored"]),
@@ -124,9 +124,9 @@ function historyText(history: History, keyspace: string | undefined): string {
   const drill = history.all("drills").at(-1);
   const tested =
     drill === undefined
-      ? "no restore has been tested yet"
-      : `the last tested restore was ${ageOf(drill)} ago, of revision ${drill.revision}`;
-  return [`${title}; every state can be restored from`, ...lines, ...damage, tested].join("\n");
+      ? "no restore drill has run yet"
+      : `the last restore drill was ${ageOf(drill)} ago, at revision ${drill.revision}`;
+  return [`${title}; every state can be restored from`, ...lines, ...corruption, tested].join("\n");
 }
 
 /** A drill has restored the backup, and found no cluster to compare it with. */
@@ -210,7 +210,7 @@ async function drill(
       node.kind === "down" ? `${node.endpoint}: ${node.reason}` : [],
     );
     throw new NotComparedError(
-      `the backup is undamaged and revision ${revision} can be restored, but no node responded to compare the data: ${reasons.join("; ")}`,
+      `the backup is intact and revision ${revision} can be restored, but no node responded to compare the data: ${reasons.join("; ")}`,
     );
   }
   const named = lastWrittenFirst(backup.namedHistories(histories, options.cluster));
@@ -229,7 +229,7 @@ async function drill(
     scope.chosen === undefined && scope.placement
       ? `keyspace ${options.keyspace ?? "default"}: `
       : "";
-  const text = `PASSED: ${of}revision ${revision} was restored and equals the cluster${earlier}; no damage in ${countOf(objects, "object")} with ${bytes} B; ${seconds.toFixed(1)} s\n`;
+  const text = `PASSED: ${of}revision ${revision} was restored and equals the cluster${earlier}; no corruption in ${countOf(objects, "object")} with ${bytes} B; ${seconds.toFixed(1)} s\n`;
   if (options.output !== "json") await write(terminal.out, text);
   if (named.length > 1) {
     await write(
@@ -240,24 +240,26 @@ async function drill(
   return { history: history.id, ...passed };
 }
 
-/** Asks the nodes for their status in a keyspace. @throws a refusal if no node sends its status */
+/**
+ * Asks the nodes for their status in a keyspace. @throws a rejection if no node sends its status
+ */
 async function askNodes(terminal: Terminal, options: BackupOptions, scope: Scope) {
   const { EtcdEndpoint } = await import("@holdfast/client");
-  const { inKeyspace, isRefusal } = await import("@holdfast/client");
+  const { inKeyspace, isRejection } = await import("@holdfast/client");
   const call = { timeoutMs: timeoutOf(options) };
   const ask = (endpoint: string) =>
     inKeyspace(options.keyspace, scope, endpoint, async (access) => {
       using node = new EtcdEndpoint(endpoint, access);
       const status = await node.status(call);
-      // A node that demands a log-in has no status either.
+      // A node that demands a login has no status either.
       const failure =
         status.kind === "down" && (await node.hashKv(1, call).catch((thrown: unknown) => thrown));
-      if (isRefusal(failure) || codeOf(failure) === "KEYSPACE_NOT_FOUND") throw failure;
+      if (isRejection(failure) || codeOf(failure) === "KEYSPACE_NOT_FOUND") throw failure;
       return { ...status, access };
     });
-  const answers = await Promise.allSettled(endpointsOf(options, terminal).map(ask));
-  const nodes = answers.flatMap((each) => (each.status === "fulfilled" ? each.value : []));
-  const refused = answers.find((each) => each.status === "rejected");
+  const responses = await Promise.allSettled(endpointsOf(options, terminal).map(ask));
+  const nodes = responses.flatMap((each) => (each.status === "fulfilled" ? each.value : []));
+  const refused = responses.find((each) => each.status === "rejected");
   if (refused !== undefined && nodes.every(({ kind }) => kind === "down")) throw refused.reason;
   return nodes;
 }
@@ -275,9 +277,9 @@ async function hashOfCluster(
     using node = new EtcdEndpoint(endpoint, access);
     try {
       return await node.hashKv(revision, { timeoutMs: HASH_MS_MAX });
-    } catch (failure) {
-      if (["COMPACTED", "FUTURE_REVISION"].includes(codeOf(failure))) return undefined;
-      if (at === nodes.length - 1) throw failure;
+    } catch (error) {
+      if (["COMPACTED", "FUTURE_REVISION"].includes(codeOf(error))) return undefined;
+      if (at === nodes.length - 1) throw error;
     }
   }
   return undefined;

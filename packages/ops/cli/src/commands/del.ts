@@ -28,14 +28,14 @@ export async function del(terminal: Terminal, key: string, options: DelOptions):
   if (previous && !atomic)
     throw new UsageError("--no-atomic cannot be used with --prev-kv: run holdfast get first");
 
-  const answer = await withStore(terminal, options, (store) =>
+  const response = await withStore(terminal, options, (store) =>
     store.delete(keys, { previous, atomic }),
   );
 
   const text =
     options.output === "json"
-      ? `${JSON.stringify(deleteJson(answer))}\n`
-      : `deleted ${answer.deleted}, revision ${answer.revision}\n${entryLines(answer.previous, { keysOnly: false })}`;
+      ? `${JSON.stringify(deleteJson(response))}\n`
+      : `deleted ${response.deleted}, revision ${response.revision}\n${entryLines(response.previous, { keysOnly: false })}`;
   await write(terminal.out, text);
   return EXIT.ok;
 }

@@ -28,7 +28,7 @@ export function elect(
 ): Promise<number> {
   const { listen = false } = options;
   if (listen === (value !== undefined)) {
-    throw new UsageError("give either a VALUE for a campaign, or --listen");
+    throw new UsageError("specify either a VALUE to campaign with, or --listen");
   }
   return withStore(terminal, options, async (store) => {
     const stop = listenForStopSignal();
@@ -36,9 +36,9 @@ export function elect(
       if (value === undefined)
         return await observe(terminal, store, { name, options, signal: stop.signal });
       return await campaign(terminal, store, { name, value, options, signal: stop.signal });
-    } catch (failure) {
+    } catch (error) {
       if (stop.signal.aborted) return EXIT.ok;
-      throw failure;
+      throw error;
     } finally {
       stop.remove();
     }

@@ -5,9 +5,9 @@ import {
   dataDirectoryOf,
   ETCD_FLAGS,
   FlagError,
-  GivenFlags,
   type Machine,
   ownMember,
+  ParsedFlags,
   type TranslatedFlags,
   translateFlags,
 } from "@holdfast/config/etcd";
@@ -26,33 +26,33 @@ const VALIDITY_YEARS_MAX = 1_000;
 export async function etcd(terminal: Terminal, args: readonly string[]): Promise<number> {
   const report = (failure: unknown) => write(terminal.err, failureText(failure));
   try {
-    const flags = GivenFlags.ofArguments(args);
+    const flags = ParsedFlags.ofArguments(args);
     if (!flags.isOn("help") && !flags.isOn("version")) {
       return await serve(
         terminal,
-        () => GivenFlags.ofArguments(args).resolve(terminal.env),
+        () => ParsedFlags.ofArguments(args).resolve(terminal.env),
         report,
       );
     }
     await write(terminal.out, flags.isOn("help") ? helpText() : versionText());
     return EXIT.ok;
-  } catch (failure) {
-    await report(failure);
-    return failure instanceof FlagError ? failure.exitStatus : EXIT.usage;
+  } catch (error) {
+    await report(error);
+    return error instanceof FlagError ? error.exitStatus : EXIT.usage;
   }
 }
 
 async function serve(
   terminal: Terminal,
-  readFlags: () => Promise<GivenFlags>,
+  readFlags: () => Promise<ParsedFlags>,
   report: (failure: unknown) => Promise<void>,
 ): Promise<number> {
   const flags = await readFlags();
   const identity = await storedIdentity(dataDirectoryOf(flags));
   const isUnnamed = identity?.name === "default" && identity.restoredFrom !== undefined;
   let machine: Machine = { isMember: identity?.born === true, isUnnamed, ...ownNetwork() };
-  // A restore has taken the name of the cluster from its cluster file.
-  const translate = (given: GivenFlags) => translateFlags(given, machine, identity?.cluster);
+  // A restore has taken the cluster name from its cluster file.
+  const translate = (given: ParsedFlags) => translateFlags(given, machine, identity?.cluster);
   let translated = translate(flags);
   if (flags.has("discovery-token") && !machine.isMember) {
     const { discoverMembers } = await import("../serve/discover-members.ts");
@@ -94,8 +94,8 @@ function openLog(output: string): number {
   if (["default", "stderr", "systemd/journal"].includes(output)) return process.stderr.fd;
   try {
     return openSync(output, "a");
-  } catch (failure) {
-    throw new FlagError(`--log-outputs: ${messageOf(failure)}`);
+  } catch (error) {
+    throw new FlagError(`--log-outputs: ${messageOf(error)}`);
   }
 }
 

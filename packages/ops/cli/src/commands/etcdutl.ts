@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { derivedRandom, type RowListener, readSnapshot, restoreCluster } from "@holdfast/backup";
 import { ETCD_VERSION, hexId, NEWEST_LEVEL, silentLogger } from "@holdfast/base";
-import { GivenFlags, translateFlags } from "@holdfast/config/etcd";
+import { ParsedFlags, translateFlags } from "@holdfast/config/etcd";
 import CliTable from "cli-table3";
 import { Command, Option } from "commander";
 import { wholeNumber } from "../global-options.ts";
@@ -48,13 +48,13 @@ export function etcdutlProgram(terminal: Terminal): Command {
     .option("--initial-advertise-peer-urls <list>", "this member's URLs", "http://localhost:2380")
     .option("--bump-revision <n>", "raise the revision by this number", "0")
     .option("--mark-compacted", "compact the history; needed with --bump-revision")
-    .option("--skip-hash-check", "no effect: the file must have a valid hash")
-    .option("--wal-dir <path>", "no effect: the log is in the data directory")
+    .option("--skip-hash-check", "ignored: the file must have a valid hash")
+    .option("--wal-dir <path>", "ignored: the WAL is always in the data directory")
     .option("--initial-memory-map-size <bytes>", "no effect")
     .option("--timeout <time>", "no effect");
   program
     .command("version")
-    .description("print the version of etcd's API")
+    .description("print the etcd API version")
     .action(() =>
       write(terminal.out, `etcdutl version: ${ETCD_VERSION}\nAPI version: ${API_VERSION}\n`),
     );
@@ -96,14 +96,14 @@ async function status(
 async function restore(terminal: Terminal, file: string, flags: RestoreFlags): Promise<void> {
   const bump = wholeNumber("--bump-revision", flags.bumpRevision, 0, BUMP_MAX);
   if (bump > 0 !== (flags.markCompacted === true))
-    throw new UsageError("--bump-revision and --mark-compacted need each other: set both");
+    throw new UsageError("--bump-revision and --mark-compacted must be used together: set both");
   if (isTarget(file))
     throw new UsageError(
       `${file} is not a snapshot file: holdfast backup restore-cluster reads a continuous backup`,
     );
   const { config, node } = clusterOf(flags);
   const members = config.nodes.map(({ id, peer }) => [id, peer]);
-  // Members whose restores differ in any of these get different cluster ids, and refuse each other.
+  // Members whose restores differ in any of these get different cluster ids, and reject each other.
   const seed = await seedOf(file, [NEWEST_LEVEL, flags.initialClusterToken, members, bump]);
   const plan = await planRestore(terminal, file, { config: "flags" });
   const sourceOf = (keyspace: string | undefined) => ({
@@ -142,7 +142,7 @@ function clusterOf({
       `--initial-cluster=${initialCluster}`,
       `--initial-advertise-peer-urls=${advertised}`,
     ].map((flag) => flag.replace(/(http|unix)s:\/\//g, "$1://"));
-    const given = GivenFlags.ofArguments([`--name=${name}`, `--data-dir=${dataDir}`, ...urls]);
+    const given = ParsedFlags.ofArguments([`--name=${name}`, `--data-dir=${dataDir}`, ...urls]);
     return translateFlags(given, { isMember: false, host: undefined, hasIpv6: false });
   };
   const checked = translate(initialAdvertisePeerUrls);

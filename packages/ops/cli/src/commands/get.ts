@@ -35,11 +35,11 @@ export async function get(terminal: Terminal, key: string, options: GetOptions):
     serializable: options.serializable ?? false,
   };
 
-  const answer = await withStore(terminal, options, (store) => store.range(keys, selection));
+  const response = await withStore(terminal, options, (store) => store.range(keys, selection));
 
-  if (selection.serializable) await write(terminal.err, ageNote(answer.stateAgeMs));
-  await write(terminal.out, formatted(terminal, answer, options));
-  if (!isSingleKey(options) || answer.count > 0 || selection.countOnly) return EXIT.ok;
+  if (selection.serializable) await write(terminal.err, ageNote(response.stateAgeMs));
+  await write(terminal.out, formatted(terminal, response, options));
+  if (!isSingleKey(options) || response.count > 0 || selection.countOnly) return EXIT.ok;
   // Scripts branch on the exit status, and expect no output.
   if (terminal.isInteractive)
     await write(
@@ -55,26 +55,26 @@ const USUAL_AGE_MS = 2000;
 /** A warning if the data may be older than usual; otherwise empty. */
 export function ageNote(stateAgeMs: number | undefined): string {
   if (stateAgeMs === undefined)
-    return "note: the data may be old: the node does not know how old it is\n";
+    return "note: the data may be stale: the node does not know its age\n";
   if (stateAgeMs <= USUAL_AGE_MS) return "";
-  return `note: the data may be ${Math.round(stateAgeMs / 1000)} s old: the node does not hear from a leader\n`;
+  return `note: the data may be stale by ${Math.round(stateAgeMs / 1000)} s: the node has lost contact with the leader\n`;
 }
 
 function formatted(
   terminal: Terminal,
-  answer: RangeAnswer,
+  response: RangeAnswer,
   options: GetOptions,
 ): string | Uint8Array {
   const { output, keysOnly = false, countOnly = false } = options;
-  if (output === "json") return `${JSON.stringify(rangeJson(answer))}\n`;
-  if (countOnly) return `${answer.count}\n`;
-  if (output === "table") return entryTable(terminal, answer);
-  const [first] = answer.entries;
+  if (output === "json") return `${JSON.stringify(rangeJson(response))}\n`;
+  if (countOnly) return `${response.count}\n`;
+  if (output === "table") return entryTable(terminal, response);
+  const [first] = response.entries;
   if (isSingleKey(options) && !keysOnly) {
     // Without escapes, so that other programs can read it.
     if (first === undefined) return "";
     return options.raw === true ? first.value : Buffer.concat([first.value, Buffer.from("\n")]);
   }
   const isTable = output === undefined && terminal.isInteractive && !keysOnly;
-  return isTable ? entryTable(terminal, answer) : entryLines(answer.entries, { keysOnly });
+  return isTable ? entryTable(terminal, response) : entryLines(response.entries, { keysOnly });
 }

@@ -33,7 +33,7 @@ export async function keyspaceCreate(
 export async function keyspaceList(terminal: Terminal, options: GlobalOptions): Promise<number> {
   const placement = await (await keyspacesOf(terminal, options)).placement();
   const { keyspaces, absent } = placement;
-  const none = "there is only the keyspace default; holdfast keyspace create NAME adds one\n";
+  const none = "only the default keyspace exists; holdfast keyspace create NAME adds one\n";
   const text = keyspaces.length === 0 ? none : keyspaceTable(terminal, keyspaces);
   return show(terminal, options, { keyspaces, absent }, text + absentLines(placement));
 }
@@ -54,7 +54,9 @@ export async function keyspaceUpdate(
 ): Promise<number> {
   const settings = settingsOf(options);
   if (Object.values(settings).every((value) => value === undefined))
-    throw new UsageError("give at least one of --quota, --leader-zone, --rate-limit and --users");
+    throw new UsageError(
+      "specify at least one of --quota, --leader-zone, --rate-limit and --users",
+    );
   const updated = await (await keyspacesOf(terminal, options)).update(name, settings);
   return show(terminal, options, updated, `updated the keyspace ${name}\n`);
 }
@@ -70,7 +72,7 @@ export async function keyspaceDrop(
     const effect = `this deletes the keyspace ${name} with all its data (${byteCount(stateBytes)})`;
     if (terminal.input.isTTY !== true) throw new UsageError(`${effect}: confirm it with --yes`);
     if ((await askLine(terminal, `${effect}\nType its name to confirm`))?.trim() !== name)
-      throw new UsageError("the name differs: nothing was changed");
+      throw new UsageError("the name does not match: nothing was changed");
   }
   await keyspaces.drop(name);
   return show(terminal, options, { dropped: name }, `dropped the keyspace ${name}\n`);

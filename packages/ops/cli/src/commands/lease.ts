@@ -18,7 +18,7 @@ export interface LeaseKeepAliveOptions extends GlobalOptions {
 
 /** etcd's limit, in seconds. */
 export const TTL_SECONDS_MAX = 9_000_000_000;
-/** The number of renewals within the time to live. */
+/** The number of renewals within the TTL. */
 const RENEWALS_PER_TTL = 3;
 
 /** Grants a lease without keeping it alive, and prints its id. */
@@ -152,7 +152,7 @@ export function leaseHex(id: bigint): string {
 /** @throws UsageError if `hex` is not a lease id */
 export function leaseId(hex: string): bigint {
   if (!/^(0x)?[0-9a-f]{1,16}$/i.test(hex)) {
-    throw new UsageError(`a lease id has up to 16 hexadecimal digits, found "${hex}"`);
+    throw new UsageError(`a lease ID has up to 16 hexadecimal digits, found "${hex}"`);
   }
   return BigInt.asIntN(64, BigInt(`0x${hex.replace(/^0x/i, "")}`));
 }

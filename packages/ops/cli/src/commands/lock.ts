@@ -40,13 +40,13 @@ export function lock(
       } finally {
         await held.release().catch((failure: unknown) => {
           terminal.err.write(
-            `the lock could not be released; it ends when its lease expires: ${messageOf(failure)}\n`,
+            `failed to release the lock; it is released when its lease expires: ${messageOf(failure)}\n`,
           );
         });
       }
-    } catch (failure) {
+    } catch (error) {
       if (stop.signal.aborted) return EXIT.ok;
-      throw failure;
+      throw error;
     } finally {
       stop.remove();
     }

@@ -10,7 +10,7 @@ import { UsageError } from "../usage-error.ts";
 import { withStore } from "../with-client.ts";
 import { leaseId, TTL_SECONDS_MAX } from "./lease.ts";
 
-/** etcd's size limit of a request, in bytes. Nodes refuse larger ones. */
+/** etcd's size limit of a request, in bytes. Nodes reject larger ones. */
 const VALUE_BYTES_MAX = 1536 * 1024;
 
 export interface PutOptions extends GlobalOptions {
@@ -44,17 +44,17 @@ export async function put(
       ? { lease: lease === undefined ? 0n : leaseId(lease) }
       : { ttlSeconds: wholeNumber("--ttl", ttl, 1, TTL_SECONDS_MAX) };
 
-  const answer = await withStore(terminal, options, (store) =>
+  const response = await withStore(terminal, options, (store) =>
     compare.length === 0
       ? store.put(key, bytes, { previous, ...lifetime })
       : putIf(store, compare, { kind: "put", key, value: bytes, previous, ...lifetime }),
   );
 
-  const replaced = answer.previous === undefined ? [] : [answer.previous];
+  const replaced = response.previous === undefined ? [] : [response.previous];
   const text =
     options.output === "json"
-      ? `${JSON.stringify(putJson(answer))}\n`
-      : `OK, revision ${answer.revision}\n${entryLines(replaced, { keysOnly: false })}`;
+      ? `${JSON.stringify(putJson(response))}\n`
+      : `OK, revision ${response.revision}\n${entryLines(replaced, { keysOnly: false })}`;
   await write(terminal.out, text);
   return EXIT.ok;
 }
@@ -97,9 +97,9 @@ async function putIf(
     then: [put],
     else: [{ kind: "range", keys: put.key, keysOnly: true }],
   });
-  const [answer] = answers;
-  if (answer?.kind === "put") return answer;
-  const current = answer?.kind === "range" ? answer.entries[0] : undefined;
+  const [response] = answers;
+  if (response?.kind === "put") return response;
+  const current = response?.kind === "range" ? response.entries[0] : undefined;
   const state =
     current === undefined
       ? "does not exist"

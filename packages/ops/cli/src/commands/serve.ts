@@ -49,9 +49,9 @@ export async function serve(terminal: Terminal, options: ServeOptions): Promise<
       readConfig,
       report,
     });
-  } catch (failure) {
-    await report(failure);
-    return exitCodeOf(failure, "serve");
+  } catch (error) {
+    await report(error);
+    return exitCodeOf(error, "serve");
   }
 }
 

@@ -44,7 +44,7 @@ export async function snapshotSave(
     if (options.keyspace !== undefined && checked.index === undefined)
       await write(
         terminal.err,
-        "the file lacks the settings of the keyspace: only the cluster's root can save them\n",
+        "the file lacks the keyspace settings: only the cluster's root user can save them\n",
       );
     if (isComplete) return EXIT.ok;
     const reasons = failures.map((line) => `error: could not save ${line}\n`).join("");
@@ -53,9 +53,9 @@ export async function snapshotSave(
       `${reasons}${path} is unchanged, and ${file} has the other keyspaces: check holdfast status, and save again\n`,
     );
     return EXIT.unavailable;
-  } catch (failure) {
+  } catch (error) {
     await rm(unfinished, { force: true });
-    throw failure;
+    throw error;
   }
 }
 

@@ -20,10 +20,10 @@ export async function txn(terminal: Terminal, options: GlobalOptions): Promise<n
   const text = new TextDecoder().decode(await readAll(terminal.input, TEXT_BYTES_MAX));
   const request = parseTxn(text);
 
-  const answer = await withStore(terminal, options, (store) => store.txn(request));
+  const response = await withStore(terminal, options, (store) => store.txn(request));
 
   const shown =
-    options.output === "json" ? `${JSON.stringify(txnJson(answer))}\n` : txnLines(answer);
+    options.output === "json" ? `${JSON.stringify(txnJson(response))}\n` : txnLines(response);
   await write(terminal.out, shown);
   return EXIT.ok;
 }
@@ -33,16 +33,16 @@ function txnLines({ succeeded, answers }: TxnAnswer): string {
   return `${succeeded ? "SUCCESS" : "FAILURE"}\n${answers.map(branchLines).join("")}`;
 }
 
-function branchLines(answer: TxnBranchAnswer): string {
-  switch (answer.kind) {
+function branchLines(response: TxnBranchAnswer): string {
+  switch (response.kind) {
     case "put":
     case "add":
-      return `OK, revision ${answer.revision}\n`;
+      return `OK, revision ${response.revision}\n`;
     case "delete":
-      return `deleted ${answer.deleted}\n`;
+      return `deleted ${response.deleted}\n`;
     case "range":
-      return entryLines(answer.entries, { keysOnly: false });
+      return entryLines(response.entries, { keysOnly: false });
     case "txn":
-      return txnLines(answer);
+      return txnLines(response);
   }
 }

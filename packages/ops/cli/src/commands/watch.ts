@@ -44,7 +44,7 @@ async function announce(terminal: Terminal, changes: Watch, { output }: GlobalOp
   if (!terminal.isInteractive || output === "json") return;
   const revision = await changes.startRevision.catch(() => undefined);
   if (revision === undefined) return;
-  await write(terminal.err, `watching from revision ${revision + 1}; Ctrl-C ends the watch\n`);
+  await write(terminal.err, `watching from revision ${revision + 1}; press Ctrl-C to stop\n`);
 }
 
 async function print(

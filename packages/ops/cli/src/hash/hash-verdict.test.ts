@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { type HashAnswer, hashVerdict } from "./hash-verdict.ts";
+import { type HashReply, hashVerdict } from "./hash-verdict.ts";
 
-function up(given: { hash?: number; revision?: number; compactRevision?: number }): HashAnswer {
+function up(given: { hash?: number; revision?: number; compactRevision?: number }): HashReply {
   return { kind: "up", endpoint: "n", hash: 7, revision: 9, compactRevision: -1, ...given };
 }
 
-const down: HashAnswer = { kind: "down", endpoint: "n", reason: "refused" };
+const down: HashReply = { kind: "down", endpoint: "n", reason: "refused" };
 
 test.each([
   {

@@ -1,7 +1,7 @@
 import type { EndpointHash } from "@holdfast/client";
 
 /** The hash of one node, or the reason why it has not responded. */
-export type HashAnswer =
+export type HashReply =
   | ({ readonly kind: "up"; readonly endpoint: string } & EndpointHash)
   | { readonly kind: "down"; readonly endpoint: string; readonly reason: string };
 
@@ -15,8 +15,8 @@ export interface HashVerdict {
  * Decides whether the nodes have the same data. Only hashes with the same revision and compact
  * revision can be compared, because a compaction removes data.
  */
-export function hashVerdict(answers: readonly HashAnswer[]): HashVerdict {
-  const up = answers.filter((answer) => answer.kind === "up");
+export function hashVerdict(responses: readonly HashReply[]): HashVerdict {
+  const up = responses.filter((response) => response.kind === "up");
   const positions = new Map<string, Set<number>>();
   for (const { revision, compactRevision, hash } of up) {
     const position = `${revision}/${compactRevision}`;
@@ -29,9 +29,9 @@ export function hashVerdict(answers: readonly HashAnswer[]): HashVerdict {
     };
   }
   const [first] = up;
-  if (up.length < answers.length) {
+  if (up.length < responses.length) {
     const same = up.length > 1 && positions.size === 1 ? ", and they have the same data" : "";
-    return unclear(`${up.length} of ${answers.length} nodes responded${same}`);
+    return unclear(`${up.length} of ${responses.length} nodes responded${same}`);
   }
   if (positions.size > 1)
     return unclear("the nodes had different compact revisions; run the command again");

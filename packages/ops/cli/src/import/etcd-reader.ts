@@ -27,7 +27,7 @@ const REQUEST_MS = 30_000;
  */
 const ATTEMPTS_MAX: number = 30;
 const RETRY_MS = 500;
-/** Log-ins for one request. A token can end at any time, but a wrong password stays wrong. */
+/** Logins for one request. A token can end at any time, but a wrong password stays wrong. */
 const LOG_INS_MAX: number = 3;
 /** kine has no range without an end, but its keys are text. */
 const AFTER_ALL_TEXT = Buffer.from("\u{10ffff}");
@@ -62,7 +62,7 @@ export class EtcdReader implements Disposable {
       node.timeToLive(0n, call).then(
         () => false,
         (failure: unknown) => {
-          if (messageOf(failure).includes("lease time to live is not supported")) return true;
+          if (messageOf(failure).includes("lease TTL is not supported")) return true;
           throw failure;
         },
       ),
@@ -107,7 +107,7 @@ export class EtcdReader implements Disposable {
 
   /** Returns `undefined` if the lease does not exist. */
   async timeToLive(id: bigint): Promise<number | undefined> {
-    // kine stores no leases. It returns the time to live as the id.
+    // kine stores no leases. It returns the TTL as the id.
     if (this.#isKine) return Number(id);
     const lease = await this.#ask((node, call) => node.timeToLive(id, call));
     return lease?.grantedSeconds;
@@ -159,15 +159,15 @@ export class EtcdReader implements Disposable {
     for (let attempt = 1; ; attempt++) {
       const node = this.#nodes[this.#at % this.#nodes.length] as EtcdEndpoint;
       try {
-        const answer = await request(node, { timeoutMs: REQUEST_MS });
+        const response = await request(node, { timeoutMs: REQUEST_MS });
         this.#hasAnswered = true;
-        return answer;
-      } catch (failure) {
-        if (!(failure instanceof RequestError)) throw failure;
-        // The endpoint has dropped the refused token, so the next attempt logs in again.
-        if (failure.code === "NOT_AUTHENTICATED" && this.#hasAnswered && logIns++ < LOG_INS_MAX)
+        return response;
+      } catch (error) {
+        if (!(error instanceof RequestError)) throw error;
+        // The endpoint has dropped the rejected token, so the next attempt logs in again.
+        if (error.code === "NOT_AUTHENTICATED" && this.#hasAnswered && logIns++ < LOG_INS_MAX)
           continue;
-        if (!this.#mayRepeat(failure, attempt)) throw this.#toError(failure);
+        if (!this.#mayRepeat(error, attempt)) throw this.#toError(error);
       }
       this.#at += 1;
       if (this.#hasAnswered) await pause(RETRY_MS);

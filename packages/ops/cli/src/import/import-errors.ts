@@ -2,7 +2,7 @@ import { HoldfastError, type Outcome } from "@holdfast/base";
 import { RequestError } from "@holdfast/client";
 import { printable } from "../output/printable.ts";
 
-const REFUSED_CODES: ReadonlySet<string> = new Set([
+const REJECTED_CODES: ReadonlySet<string> = new Set([
   "INVALID_ARGUMENT",
   "NOT_AUTHENTICATED",
   "PERMISSION_DENIED",
@@ -26,7 +26,7 @@ export class SourceError extends HoldfastError {
       { cause },
     );
     if (isCompacted) this.code = "SOURCE_COMPACTED";
-    else this.code = REFUSED_CODES.has(cause.code) ? "SOURCE_REFUSED" : "SOURCE_UNAVAILABLE";
+    else this.code = REJECTED_CODES.has(cause.code) ? "SOURCE_REFUSED" : "SOURCE_UNAVAILABLE";
   }
 }
 
@@ -47,7 +47,7 @@ export class SourceIncompleteError extends HoldfastError {
   readonly outcome: Outcome = "unknown";
 
   constructor(counted: number, read: number) {
-    super(`the source counts ${counted} keys, but has returned ${read}`);
+    super(`the source reports ${counted} keys, but returned ${read}`);
   }
 }
 
@@ -87,7 +87,7 @@ export class RootNeededError extends HoldfastError {
 
   constructor(cause: RequestError) {
     super(
-      "an import raises the revision of this cluster, which needs the role root; nothing was changed",
+      "an import raises this cluster's revision, which requires the root role; nothing was changed",
       { cause },
     );
   }
@@ -102,7 +102,7 @@ export class OrderLostError extends HoldfastError {
   readonly outcome = "applied";
 
   constructor() {
-    super("this cluster has applied the copied changes in another order than the source");
+    super("this cluster applied the copied changes in a different order than the source");
   }
 }
 

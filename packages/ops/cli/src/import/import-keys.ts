@@ -146,7 +146,7 @@ async function untilStopped(
     const stopped = new Promise<void>((resolve) => {
       stop.signal.addEventListener("abort", () => resolve(), { once: true });
     });
-    const hint = "copying further changes; stop the clients of the source, then press Ctrl-C\n";
+    const hint = "mirroring further changes; stop the source's clients, then press Ctrl-C\n";
     const told = listening().then(() => write(terminal.err, hint));
     await whileCopying(copying, Promise.all([told, stopped]));
   } finally {
@@ -157,7 +157,7 @@ async function untilStopped(
 /** Waits for `work`, and fails if the copying of changes ends before. */
 function whileCopying<Result>(copying: Promise<void>, work: Promise<Result>): Promise<Result> {
   const ended = copying.then((): never => {
-    throw new Error("the watch of the source has ended");
+    throw new Error("the watch on the source has ended");
   });
   return Promise.race([work, ended]);
 }

@@ -2,7 +2,7 @@ import type { Holdfast } from "@holdfast/client";
 import type { EtcdReader } from "./etcd-reader.ts";
 import { hasCode } from "./import-errors.ts";
 
-/** Interval for looking for leases to renew, in ms. The shortest time to live of etcd is 2 s. */
+/** Interval for looking for leases to renew, in ms. The shortest TTL of etcd is 2 s. */
 const LOOK_MS = 250;
 const RENEWALS_PER_TTL = 3;
 /** Leases that are copied, renewed or revoked at the same time. */
@@ -16,14 +16,14 @@ interface LeaseCopy {
 }
 
 /**
- * Grants the leases of copied keys in the target cluster, with the same ids and times to live, so
+ * Grants the leases of copied keys in the target cluster, with the same ids and TTLs, so
  * that their owners can continue to renew them there. Until then it renews them.
  */
 export class LeaseCopies implements AsyncDisposable {
   readonly #source: EtcdReader;
   readonly #target: Holdfast;
   readonly #copies = new Map<bigint, LeaseCopy>();
-  /** The copies that are under way. False: the source does not have the lease. */
+  /** The copies that are in progress. False: the source does not have the lease. */
   readonly #copying = new Map<bigint, Promise<boolean>>();
   /**
    * New copies of leases that have ended in the source, until they have expired in the target too.
@@ -102,7 +102,7 @@ export class LeaseCopies implements AsyncDisposable {
     );
   }
 
-  /** Stops renewing. Each lease has its full time to live again. */
+  /** Stops renewing. Each lease has its full TTL again. */
   async [Symbol.asyncDispose](): Promise<void> {
     clearInterval(this.#timer);
     await this.#renewing;
@@ -126,9 +126,9 @@ export class LeaseCopies implements AsyncDisposable {
       const lease = await this.#target.lease({ id, ttlSeconds });
       lease.abandon();
       isNew = true;
-    } catch (failure) {
+    } catch (error) {
       // An earlier import may have granted it, for other keys.
-      if (!hasCode(failure, "LEASE_EXISTS")) throw failure;
+      if (!hasCode(error, "LEASE_EXISTS")) throw error;
       await this.#target.renewLease(id);
     }
     this.#copies.set(id, { ttlMs: ttlSeconds * 1000, isNew, renewedAt });

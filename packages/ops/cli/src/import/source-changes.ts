@@ -69,13 +69,12 @@ export class SourceChanges implements AsyncIterable<readonly Change[]>, Disposab
         const { value } = await this.#watch.next();
         this.#revision = value?.revision ?? this.#revision;
         return value;
-      } catch (failure) {
+      } catch (error) {
         const [start] = await Promise.allSettled([this.#watch.startRevision]);
         // etcd 3.4 answers so if a watch reconnects with a token that has ended. A new watch logs
         // in again.
-        const mayNeedLogIn = hasCode(failure, "PERMISSION_DENIED") && start.status === "fulfilled";
-        if (!mayNeedLogIn)
-          throw failure instanceof RequestError ? new SourceError(failure) : failure;
+        const mayNeedLogin = hasCode(error, "PERMISSION_DENIED") && start.status === "fulfilled";
+        if (!mayNeedLogin) throw error instanceof RequestError ? new SourceError(error) : error;
         if (!this.#isClosed) this.#watch = this.#open();
       }
     }

@@ -50,14 +50,14 @@ export async function writeTransaction(
   );
   try {
     return (await target.txn({ then })).revision;
-  } catch (failure) {
-    if (!(failure instanceof RequestError)) throw failure;
+  } catch (error) {
+    if (!(error instanceof RequestError)) throw error;
     const [first] = changes;
-    if (failure.code === "REQUEST_TOO_LARGE" && first !== undefined) {
-      throw new KeyTooLargeError(first.key, failure);
+    if (error.code === "REQUEST_TOO_LARGE" && first !== undefined) {
+      throw new KeyTooLargeError(first.key, error);
     }
     // It has taken effect, and only its result is gone.
-    if (failure.outcome !== "applied") throw failure;
+    if (error.outcome !== "applied") throw error;
     return undefined;
   }
 }

@@ -43,7 +43,7 @@ test("a name has priority over an equal id", () => {
 
 test("the error for an unknown member lists the members, and those without a name by their address", () => {
   expect(() => findMember(MEMBERS.slice(0, 3), "n9")).toThrow(
-    "there is no member n9\nmembers: n1 (abc1), n2 (abc2), 10.0.0.16:2380 (10)",
+    "member n9 not found\nmembers: n1 (abc1), n2 (abc2), 10.0.0.16:2380 (10)",
   );
 });
 

@@ -24,7 +24,7 @@ export function findMember(members: readonly ClusterMember[], given: string): Cl
   if (first === undefined) {
     throw new MemberNotFoundError(
       "MEMBER_NOT_FOUND",
-      `there is no member ${given}\nmembers: ${members.map(briefly).join(", ")}`,
+      `member ${given} not found\nmembers: ${members.map(briefly).join(", ")}`,
     );
   }
   if (second !== undefined) {

@@ -58,7 +58,7 @@ export class MemberChanges implements Disposable {
     this.#admin = connectAdmin(endpoints);
   }
 
-  /** The name of the cluster at the endpoints. */
+  /** The cluster name at the endpoints. */
   async clusterName(): Promise<string | undefined> {
     const call = { timeoutMs: this.#timeoutMs };
     await this.#admin.members(call);
@@ -84,7 +84,10 @@ export class MemberChanges implements Disposable {
   }
 
   /** @throws NodesNotReadyError if the cluster makes no progress. The steps so far stay. */
-  async carryOut(plan: readonly MemberStep[], show: (line: string) => unknown): Promise<void> {
+  async executeEffects(
+    plan: readonly MemberStep[],
+    show: (line: string) => unknown,
+  ): Promise<void> {
     const shown = new Set<string>();
     let changedAt = performance.now();
     let activeAt = changedAt;
@@ -101,7 +104,7 @@ export class MemberChanges implements Disposable {
       }
       if (now - activeAt >= NODES_WAIT_MS || now - changedAt >= COPY_WAIT_MS) {
         throw new NodesNotReadyError(
-          `no progress for ${Math.round((now - changedAt) / 1000)} s (${line})\nstart the missing nodes, or see holdfast cluster heal explain; then repeat the command\nif most nodes of a keyspace have lost their disks for good, holdfast cluster recover shows a plan and what it would lose`,
+          `no progress for ${Math.round((now - changedAt) / 1000)} s (${line})\nstart the missing nodes, or see holdfast cluster heal explain; then repeat the command\nif most nodes of a keyspace have lost their disks permanently, holdfast cluster recover shows a plan and what it would lose`,
         );
       }
       await pause(POLL_MS);

@@ -48,7 +48,7 @@ export async function untilSafeToStop(
     if (missing > 0) throw new CriticalNodeError("the cluster has no quorum");
     if (criticalNodes.includes(name)) {
       const reason =
-        failedNodes.length === 0 ? "" : `${failedNodes.join(", ")} does not work, and `;
+        failedNodes.length === 0 ? "" : `${failedNodes.join(", ")} is not healthy, and `;
       throw new CriticalNodeError(`${name} is critical: ${reason}writes would stop without it`);
     }
     checkKeyspaces(name, view);
@@ -74,7 +74,7 @@ function checkKeyspaces(name: string, view: ClusterView): void {
       safety.of(node).unfinished.includes(keyspace.name),
     );
     if (missing.some((node) => nodeNamed(node, view) !== undefined)) continue;
-    const reason = missing.length === 0 ? "" : `${missing.join(", ")} does not work, and `;
+    const reason = missing.length === 0 ? "" : `${missing.join(", ")} is not healthy, and `;
     throw new CriticalNodeError(
       `${name} is critical: ${reason}the keyspace ${keyspace.name} would stop without it`,
     );
@@ -89,7 +89,7 @@ function nodeNamed(name: string, { nodes, known }: ClusterView): NodeUp | undefi
 function checkRestart(name: string, view: ClusterView): void {
   const problems = nodeNamed(name, view)?.description?.restartProblems ?? [];
   if (problems.length === 0) return;
-  throw new RestartUnsafeError(`${name} would not work after a restart: ${problems.join("; ")}`);
+  throw new RestartUnsafeError(`${name} would fail after a restart: ${problems.join("; ")}`);
 }
 
 /**

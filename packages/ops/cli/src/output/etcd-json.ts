@@ -8,7 +8,7 @@ import type {
   TxnAnswer,
   TxnBranchAnswer,
 } from "@holdfast/client";
-import type { HashAnswer } from "../hash/hash-verdict.ts";
+import type { HashReply } from "../hash/hash-verdict.ts";
 import { asText } from "./printable.ts";
 
 // The field names are etcd's, except `holdfast` in the status, and 64-bit numbers are strings as in
@@ -79,28 +79,28 @@ export function compactJson(revision: number): Json {
   return { header: header(revision) };
 }
 
-export function hashJson(answer: HashAnswer): Json {
-  const { endpoint } = answer;
-  if (answer.kind === "down") return { endpoint, error: answer.reason };
-  const { hash, revision, compactRevision } = answer;
+export function hashJson(response: HashReply): Json {
+  const { endpoint } = response;
+  if (response.kind === "down") return { endpoint, error: response.reason };
+  const { hash, revision, compactRevision } = response;
   return {
     endpoint,
     hashKv: { hash, compact_revision: String(compactRevision), hash_revision: String(revision) },
   };
 }
 
-function responseJson(answer: TxnBranchAnswer): Json {
-  switch (answer.kind) {
+function responseJson(response: TxnBranchAnswer): Json {
+  switch (response.kind) {
     case "put":
-      return { response_put: putJson(answer) };
+      return { response_put: putJson(response) };
     case "add":
-      return { response_put: putJson({ ...answer, kind: "put", previous: undefined }) };
+      return { response_put: putJson({ ...response, kind: "put", previous: undefined }) };
     case "delete":
-      return { response_delete_range: deleteJson(answer) };
+      return { response_delete_range: deleteJson(response) };
     case "range":
-      return { response_range: rangeJson(answer) };
+      return { response_range: rangeJson(response) };
     case "txn":
-      return { response_txn: txnJson(answer) };
+      return { response_txn: txnJson(response) };
   }
 }
 

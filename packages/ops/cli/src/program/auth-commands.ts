@@ -21,16 +21,16 @@ export function addAuthCommands(context: Context): void {
 function addSwitches({ program, action }: Context): void {
   const auth = program
     .command("auth")
-    .description("turn authentication on or off")
+    .description("enable or disable authentication")
 
     .addHelpText(
       "after",
       examples([
         "holdfast auth enable",
-        "first run holdfast user add root; from then on every request needs a user",
+        "first run holdfast user add root; afterwards every request must be authenticated",
       ]),
     );
-  add(auth, "enable", "require a user with the permissions for each request")
+  add(auth, "enable", "require an authorized user for every request")
     .option("--add-root", "if authentication is off, first add root with the given password")
     .action(action(authEnable));
   const disable = authCommand(async (node, call) => {
@@ -42,7 +42,7 @@ function addSwitches({ program, action }: Context): void {
     const { enabled, authRevision } = await node.status(call);
     return `authentication is ${enabled ? "on" : "off"}, auth revision ${authRevision}`;
   });
-  add(auth, "status", "show whether authentication is on").action(action(status));
+  add(auth, "status", "show whether authentication is enabled").action(action(status));
 }
 
 function addUserCommands({ program, action }: Context): void {
@@ -53,7 +53,7 @@ function addUserCommands({ program, action }: Context): void {
     .addHelpText(
       "after",
       examples(
-        ["holdfast user add alice", "asks for the password; from a pipe it is the first line"],
+        ["holdfast user add alice", "prompts for the password, or reads the first line of a pipe"],
         ["holdfast user grant-role alice orders", "alice gets the permissions of the role"],
       ),
     );
@@ -81,11 +81,11 @@ function addUserCommands({ program, action }: Context): void {
   add(user, "list", "list all users").action(action(list));
   add(user, "get <name>", "list the roles of a user").action(action(get));
   add(user, "grant-role <user> <role>", "give a user a role").action(action(grant));
-  add(user, "revoke-role <user> <role>", "take a role from a user").action(action(revoke));
+  add(user, "revoke-role <user> <role>", "revoke a role from a user").action(action(revoke));
 }
 
 function noPasswordOption(): Option {
-  const option = new Option("--no-password", "a user who can only use a certificate");
+  const option = new Option("--no-password", "create a certificate-only user");
   // Otherwise it would be the negation of the global option --password.
   option.negate = false;
   return option;
@@ -119,17 +119,21 @@ function addRoleCommands({ program, action }: Context): void {
     (await node.permissionsOf(name, call)).map(describePermission),
   );
   add(role, "add <name>", "add a role").action(action(create));
-  add(role, "delete <name>", "delete a role, and take it from all users").action(action(remove));
+  add(role, "delete <name>", "delete a role, and revoke it from all users").action(action(remove));
   add(role, "list", "list all roles").action(action(list));
   add(role, "get <name>", "list the permissions of a role").action(action(get));
   addKeyOptions(
-    add(role, "grant-permission <role> <type> <key> [end]", "let a role read or write keys"),
+    add(
+      role,
+      "grant-permission <role> <type> <key> [end]",
+      "grant a role read or write access to keys",
+    ),
   ).action(action(roleGrantPermission));
   addKeyOptions(
     add(
       role,
       "revoke-permission <role> <key> [end]",
-      "remove the permission for exactly these keys",
+      "revoke the permission for exactly these keys",
     ),
   ).action(action(roleRevokePermission));
 }

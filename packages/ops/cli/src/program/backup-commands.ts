@@ -35,7 +35,7 @@ export function addBackupCommands(context: Context): void {
       examples(
         [
           "holdfast backup drill file:///mnt/backups/holdfast",
-          "reads every byte; exit status 3 if one is damaged or the data differ",
+          "reads every byte; exit status 3 on corruption or a data mismatch",
         ],
         [
           "TMPDIR=/large holdfast backup drill file:///mnt/backups/holdfast",

@@ -59,7 +59,7 @@ function addTolerance({ cluster, action }: Context): void {
     .addHelpText(
       "after",
       examples(
-        ["holdfast cluster tolerance", "also warns of a layout that tolerates less than it could"],
+        ["holdfast cluster tolerance", "also warns about a suboptimal zone layout"],
         [
           "holdfast cluster tolerance -o json",
           "for scripts; exit status 4 if the cluster accepts no writes",
@@ -73,9 +73,9 @@ function addTolerance({ cluster, action }: Context): void {
 function addTop({ cluster, action }: Context): void {
   cluster
     .command("top")
-    .description("show the current load of each node, and the keys that clients request most")
+    .description("show each node's current load and the hottest keys")
     .option("--once", "measure one interval, print it and exit; the default without a terminal")
-    .option("--interval <seconds>", "time between two measurements", "2")
+    .option("--interval <seconds>", "sampling interval", "2")
     .addHelpText(
       "after",
       examples(
@@ -91,7 +91,7 @@ function addTop({ cluster, action }: Context): void {
 function addHash({ cluster, action }: Context): void {
   cluster
     .command("hash")
-    .description("compare the data of all nodes by hashes")
+    .description("compare the state hashes of all nodes")
     .addHelpText(
       "after",
       examples(
@@ -109,7 +109,7 @@ function addHash({ cluster, action }: Context): void {
 function addCompact({ cluster, action }: Context): void {
   cluster
     .command("compact <rev>")
-    .description("remove the history before revision REV on all nodes; the latest values stay")
+    .description("compact the history before revision REV on all nodes; current values are kept")
     .option("--physical", "wait until one node has freed the disk space")
     .addHelpText(
       "after",
@@ -156,33 +156,27 @@ function addServe({ program, terminal, action }: Context): void {
   command
     .requiredOption("--config <file>", "cluster file, the same for all nodes")
     .requiredOption("--node <id>", "id of this node in the cluster file")
-    .option("--check", "check the configuration, print what the node would use, and exit")
-    .option("--bootstrap", "create the cluster without waiting for all nodes of the cluster file")
+    .option("--check", "validate the configuration, print the effective settings, and exit")
     .option(
-      "--force-new-cluster",
-      "after the loss of a majority: drop all other members, and keep the data",
+      "--bootstrap",
+      "bootstrap the cluster without waiting for all nodes in the cluster file",
     )
+    .option("--force-new-cluster", "after quorum loss: drop all other members, and keep the data")
     .option("--rejoin", "if this node was removed and is added again: replace its store, and exit")
-    .option("--client <address>", "address that clients use, instead of the one in the file")
-    .option("--peer <address>", "address that the other nodes use, instead of the one in the file")
-    .option("--listen-client <address>", "address to listen on for clients, such as 0.0.0.0:2379")
-    .option("--listen-peer <address>", "address to listen on for the other nodes")
-    .option("--data <directory>", "data directory, instead of the one in the file")
-    .option("--zone <name>", "zone, instead of the one in the file")
+    .option("--client <address>", "advertised client address; overrides the file")
+    .option("--peer <address>", "advertised peer address; overrides the file")
+    .option("--listen-client <address>", "client listen address, such as 0.0.0.0:2379")
+    .option("--listen-peer <address>", "peer listen address")
+    .option("--data <directory>", "data directory; overrides the file")
+    .option("--zone <name>", "zone; overrides the file")
     .option("--cluster-size <n>", "use only this node and the first n nodes of the file")
-    .option("--heartbeat-ms <n>", "instead of the value in the file; must be the same on all nodes")
-    .option(
-      "--election-timeout-ms <n>",
-      "instead of the value in the file; must be the same on all nodes",
-    )
-    .option(
-      "--quota-bytes <n>",
-      "size limit of the data, instead of the value in the file; -1: no limit",
-    )
-    .option("--compaction-mode <mode>", "periodic or revision, instead of the value in the file")
+    .option("--heartbeat-ms <n>", "overrides the file; must be the same on all nodes")
+    .option("--election-timeout-ms <n>", "overrides the file; must be the same on all nodes")
+    .option("--quota-bytes <n>", "storage quota; overrides the file; -1: unlimited")
+    .option("--compaction-mode <mode>", "periodic or revision; overrides the file")
     .option(
       "--compaction-retention <value>",
-      "history to keep, such as 1h or 10000; 0: no automatic compaction",
+      "history retention, such as 1h or 10000; 0: no auto-compaction",
     )
     .addOption(enableFaultsOption())
     .addOption(logLevelOption())
@@ -191,7 +185,7 @@ function addServe({ program, terminal, action }: Context): void {
       examples(
         [
           "holdfast serve --config cluster.yaml --node n1",
-          "logs to standard output; SIGTERM transfers leadership, then waits for running requests",
+          "logs to standard output; SIGTERM transfers leadership, then drains in-flight requests",
         ],
         [
           "HOLDFAST_DATA=/var/lib/holdfast holdfast serve --config cluster.yaml --node n1",
@@ -222,12 +216,12 @@ function addJoin({ member, action }: Context): void {
     .command("join <address>")
     .description("add this machine to the cluster of the node at ADDRESS, and run its node")
     .requiredOption("--name <id>", "name of the new node, unique in the cluster")
-    .requiredOption("--client <address>", "address that clients use, host:port")
-    .requiredOption("--peer <address>", "address that the other nodes use, host:port")
-    .option("--listen-client <address>", "address to listen on for clients, such as 0.0.0.0:2379")
-    .option("--listen-peer <address>", "address to listen on for the other nodes")
+    .requiredOption("--client <address>", "advertised client address, host:port")
+    .requiredOption("--peer <address>", "advertised peer address, host:port")
+    .option("--listen-client <address>", "client listen address, such as 0.0.0.0:2379")
+    .option("--listen-peer <address>", "peer listen address")
     .option("--data <directory>", "data directory (default: .data/NAME)")
-    .option("--zone <name>", "what fails together with this node, such as a data centre")
+    .option("--zone <name>", "failure domain of this node, such as a data center")
     .option("--region <name>", "its region, if the other nodes have one")
     .option("--learner", "join as a standby, which does not vote until it replaces a failed voter")
     .option("--read-replica", "join as a read replica, which never votes")
@@ -250,14 +244,14 @@ function addJoin({ member, action }: Context): void {
 function addCert({ cluster, action }: Context): void {
   cluster
     .command("cert <file>")
-    .description("create the certificates that a cluster file names and that do not exist")
+    .description("create the missing certificates that a cluster file references")
     .option("--client <names...>", "also create certificates for these clients")
-    .option("--days <n>", "how long the new certificates are valid", "365")
+    .option("--days <n>", "validity period of the new certificates", "365")
     .addHelpText(
       "after",
       examples([
         "holdfast cluster cert cluster-configs/secure-three-nodes.yaml --client alice",
-        "alice.crt and alice.key are next to the CA; copy no key of a CA (ca.key, peer-ca.key) to a node",
+        "alice.crt and alice.key are next to the CA; never copy a CA key (ca.key, peer-ca.key) to a node",
       ]),
     )
     .action(
@@ -271,7 +265,7 @@ function addCert({ cluster, action }: Context): void {
 function addAlarm(context: Context): void {
   const alarm = context.cluster
     .command("alarm")
-    .description("list or disarm the alarms that make the cluster refuse writes");
+    .description("list or disarm the alarms that make the cluster reject writes");
   addAlarmList(context, alarm);
   addAlarmDisarm(context, alarm);
 }
@@ -293,15 +287,10 @@ function addAlarmList({ action }: Context, alarm: Command): void {
 function addAlarmDisarm({ action }: Context, alarm: Command): void {
   alarm
     .command("disarm")
-    .description(
-      "disarm all alarms; the alarm of a full disk clears itself when the disk has free space",
-    )
+    .description("disarm all alarms; a disk-full alarm clears itself once space is free")
     .addHelpText(
       "after",
-      examples([
-        "holdfast cluster alarm disarm",
-        "after the rebuild of a member with different data",
-      ]),
+      examples(["holdfast cluster alarm disarm", "after a diverged member has been rebuilt"]),
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(alarmDisarm));

@@ -21,7 +21,7 @@ export interface Context {
 export function enableFaultsOption(): Option {
   return new Option(
     "--enable-faults",
-    "let every client inject faults, with HTTP requests to /faults; for tests only",
+    "allow any client to inject faults through HTTP requests to /faults; for tests only",
   );
 }
 

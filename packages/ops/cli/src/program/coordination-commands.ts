@@ -18,24 +18,24 @@ function addLease({ program, action }: Context): void {
     .description("grant a lease that expires after SECONDS unless it is kept alive")
     .addHelpText(
       "after",
-      examples(["holdfast lease grant 60", "prints the id of the lease, for put --lease ID"]),
+      examples(["holdfast lease grant 60", "prints the lease ID, for put --lease ID"]),
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(leaseGrant));
   lease
     .command("revoke <id>")
-    .description("end a lease and delete the keys attached to it")
+    .description("revoke a lease and delete its attached keys")
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(leaseRevoke));
   lease
     .command("ttl <id>")
-    .description("show the remaining time of a lease; exit status 2 if it does not exist")
+    .description("show a lease's remaining TTL; exit status 2 if it does not exist")
     .option("--keys", "also show the attached keys")
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(leaseTtl));
   lease
     .command("list")
-    .description("list the ids of all leases")
+    .description("list all lease IDs")
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(leaseList));
   lease
@@ -52,7 +52,7 @@ function addLock({ program, action }: Context): void {
     .description("wait for a lock and hold it while a command runs, or until Ctrl-C")
     .option(
       "--ttl <seconds>",
-      "release the lock this long after a crash of this process (default: 10)",
+      "lease TTL: the lock is released this long after a crash (default: 10)",
     )
     .addHelpText(
       "after",
@@ -73,10 +73,7 @@ function addElect({ program, action }: Context): void {
     .command("elect <name> [value]")
     .description("campaign for leadership and lead until Ctrl-C, or watch an election")
     .option("--listen", "print the current leader, and again after each change")
-    .option(
-      "--ttl <seconds>",
-      "end the leadership this long after a crash of this process (default: 10)",
-    )
+    .option("--ttl <seconds>", "lease TTL: leadership ends this long after a crash (default: 10)")
     .addHelpText(
       "after",
       examples(

@@ -13,10 +13,10 @@ export function addIncidentCommands(context: Context): void {
 function addRecover({ cluster, action }: Context): void {
   cluster
     .command("recover")
-    .description("continue all keyspaces on the surviving nodes, after a quorum is lost for good")
+    .description("recover all keyspaces on the surviving nodes after permanent quorum loss")
     .option("--lost <names>", "comma-separated nodes that will not return (default: none)")
     .option("--dry-run", "only print the plan")
-    .option("--yes", "carry out the plan without asking")
+    .option("--yes", "execute the plan without asking")
     .addHelpText(
       "after",
       examples(
@@ -34,9 +34,7 @@ function addRecover({ cluster, action }: Context): void {
 function addDoctor({ program, action }: Context): void {
   program
     .command("doctor")
-    .description(
-      "find problems of the nodes, with their causes and what to do; takes a few seconds",
-    )
+    .description("diagnose node problems, with causes and remedies; takes a few seconds")
     .option("--json", "print the findings as JSON, as -o json does")
     .option("--strict", "exit with status 5 for warnings too")
     .addHelpText(
@@ -63,7 +61,7 @@ function addEvents({ cluster, action }: Context): void {
       examples(
         [
           "holdfast cluster events --since 2h",
-          "any node shows the events of all nodes, also of dead ones",
+          "any node shows the events of all nodes, including dead ones",
         ],
         [
           "holdfast cluster events --node n2 --follow",

@@ -23,7 +23,7 @@ function addGet({ program, action }: Context): void {
     .command("get <key>")
     .description("print the value of a key, or the keys and values of a range")
     .option("--prefix", "all keys that start with KEY")
-    .option("--range <end>", "keys from KEY to END, without END")
+    .option("--range <end>", "keys from KEY up to END, exclusive")
     .option("--from-key", "KEY and all keys after it")
     .option("--limit <n>", "at most this many keys; 0: all")
     .option("--rev <n>", "read at this revision")
@@ -38,7 +38,7 @@ function addGet({ program, action }: Context): void {
     )
     .option("--keys-only", "without the values")
     .option("--count-only", "only the number of keys")
-    .option("--serializable", "read the data of one node, which may be old; works without a leader")
+    .option("--serializable", "read one node's possibly stale data; works without a leader")
     .addHelpText(
       "after",
       examples(
@@ -63,8 +63,8 @@ function addPut({ program, action }: Context): void {
     .command("put <key> [value]")
     .description("write a key; without VALUE, or with -, read it from standard input")
     .option("--prev-kv", "print the previous value")
-    .option("--lease <id>", "delete the key when this lease ends")
-    .addOption(new Option("--ttl <seconds>", "delete the key after this time").conflicts("lease"))
+    .option("--lease <id>", "attach the key to this lease")
+    .addOption(new Option("--ttl <seconds>", "expire the key after this TTL").conflicts("lease"))
     .addOption(
       new Option("--if-absent", "only if the key does not exist").conflicts([
         "ifValue",
@@ -76,7 +76,7 @@ function addPut({ program, action }: Context): void {
     .addHelpText(
       "after",
       examples(
-        ["holdfast put greeting hello", "prints OK when a majority has written it to disk"],
+        ["holdfast put greeting hello", "prints OK once the write is durable on a quorum"],
         ["holdfast put session abc --ttl 60", "the key expires after a minute"],
         ["holdfast put logo < logo.png", "a value from a file, byte for byte"],
         ["holdfast put color blue --if-value red", "compare-and-set; exit status 3 on a conflict"],
@@ -92,10 +92,10 @@ function addDel({ program, action }: Context): void {
     .command("del <key>")
     .description("delete a key or a range; succeeds if nothing matches")
     .option("--prefix", "all keys that start with KEY")
-    .option("--range <end>", "keys from KEY to END, without END")
+    .option("--range <end>", "keys from KEY up to END, exclusive")
     .option("--from-key", "KEY and all keys after it")
     .option("--prev-kv", "print the deleted keys and values")
-    .option("--no-atomic", "delete any number of keys in steps; readers may see a partial result")
+    .option("--no-atomic", "delete any number of keys in batches; readers may see a partial result")
     .option("--yes", "confirm a deletion that starts at the first key")
     .addHelpText(
       "after",
@@ -134,7 +134,7 @@ function addWatch({ program, action }: Context): void {
     .command("watch <key>")
     .description("watch a key or a range; reconnects if a node fails")
     .option("--prefix", "all keys that start with KEY")
-    .option("--range <end>", "keys from KEY to END, without END")
+    .option("--range <end>", "keys from KEY up to END, exclusive")
     .option("--from-key", "KEY and all keys after it")
     .option("--rev <n>", "start at this revision (default: the next one)")
     .option("--prev-kv", "also print previous values")

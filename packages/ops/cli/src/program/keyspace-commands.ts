@@ -12,7 +12,7 @@ import { UsageError } from "../usage-error.ts";
 import { type Context, examples, GLOBAL_OPTIONS_HELP } from "./context.ts";
 
 /**
- * The commands that act on one keyspace, with their subcommands. All others refuse `--keyspace`.
+ * The commands that act on one keyspace, with their subcommands. All others reject `--keyspace`.
  */
 const ON_A_KEYSPACE: readonly string[] = [
   ...["get", "put", "del", "txn", "kv", "watch", "lease", "lock", "elect", "status", "doctor"],
@@ -65,19 +65,17 @@ export function addKeyspaceCommands({ program, action }: Context): void {
   const create = add("create <name>", "create a keyspace, and wait until it has a leader", [
     "holdfast keyspace create shop --quota 1GiB",
     "then: holdfast put greeting hello --keyspace shop",
-  ]).addOption(
-    new Option("--replicas <n>", "nodes with its data (default: 3)").choices(["3", "5"]),
-  );
+  ]).addOption(new Option("--replicas <n>", "number of replicas (default: 3)").choices(["3", "5"]));
   addSettings(create).action(action(keyspaceCreate));
   add("list", "list the named keyspaces with their health and their nodes", [
     "holdfast keyspace list -o json",
     "with all settings",
   ]).action(action(keyspaceList));
-  add("describe <name>", "show the settings and the replicas of a keyspace", [
+  add("describe <name>", "show a keyspace's settings and replicas", [
     "holdfast keyspace describe shop",
     "exit status 2 if it does not exist",
   ]).action(action(keyspaceDescribe));
-  const update = add("update <name>", 'change settings of a keyspace; 0 or "" clears one', [
+  const update = add("update <name>", 'update keyspace settings; 0 or "" clears one', [
     "holdfast keyspace update shop --quota 4GiB --rate-limit 0",
     "more space, and no rate limit",
   ]);
@@ -88,17 +86,17 @@ export function addKeyspaceCommands({ program, action }: Context): void {
   ])
     .option("-y, --yes", "do not ask; required without a terminal")
     .action(action(keyspaceDrop));
-  add("forget <name>", "release the bound users of a keyspace that was dropped or not restored", [
+  add("forget <name>", "unbind the users of a keyspace that was dropped or not restored", [
     "holdfast keyspace forget shop",
-    "its users then get the keyspace default",
+    "its users then fall back to the default keyspace",
   ]).action(action(keyspaceForget));
 }
 
 /** Adds the options for the settings of a keyspace. */
 export function addSettings(command: Command): Command {
   return command
-    .option("--quota <size>", "its maximum size on each node, such as 500MB or 2GiB")
-    .option("--leader-zone <zone>", "the zone in which its leader should be")
-    .option("--rate-limit <n>", "its maximum number of requests per second")
-    .option("--users <list>", "users whose requests go to it by default, separated by commas");
+    .option("--quota <size>", "storage quota per replica, such as 500MB or 2GiB")
+    .option("--leader-zone <zone>", "preferred zone for its leader")
+    .option("--rate-limit <n>", "rate limit, in requests per second")
+    .option("--users <list>", "comma-separated users whose requests go to it by default");
 }

@@ -31,7 +31,7 @@ function addList({ member, action }: Context): void {
   member
     .command("list")
     .description("list the members with their addresses and roles")
-    .option("--serializable", "read the list of one node, which may be old; works without a leader")
+    .option("--serializable", "read one node's possibly stale list; works without a leader")
     .addHelpText(
       "after",
       examples(
@@ -48,7 +48,7 @@ function addApply({ member, action }: Context): void {
     .command("apply <file>")
     .description("change the members and their roles to match a cluster file, in safe steps")
     .option("--dry-run", "print the plan, and change nothing")
-    .option("--only-remove", "add no node, and change nothing unless a node must leave")
+    .option("--only-remove", "add no nodes, and change nothing unless a node must be removed")
     .option("--yes", "remove nodes without asking")
     .addHelpText(
       "after",
@@ -64,11 +64,11 @@ function addApply({ member, action }: Context): void {
 function addAdd({ member, action }: Context): void {
   member
     .command("add <name>")
-    .description("add a node; it becomes a voter after it has received all data")
-    .requiredOption("--peer <address>", "address that the other nodes use, host:port")
+    .description("add a node; it becomes a voter once it has caught up")
+    .requiredOption("--peer <address>", "advertised peer address, host:port")
     .option(
       "--client <address>",
-      "address that clients use, host:port (default: the node reports it when it joins)",
+      "advertised client address, host:port (default: reported by the node when it joins)",
     )
     .option("--learner", "add it as a learner, which does not vote until it is promoted")
     .addHelpText(
@@ -85,11 +85,11 @@ function addAdd({ member, action }: Context): void {
 function addRemove({ member, action }: Context): void {
   member
     .command("remove <member>")
-    .description("remove a member by its name or id; it may be the leader")
+    .description("remove a member by name or ID; it may be the leader")
     .addHelpText(
       "after",
       examples(
-        ["holdfast member remove n2", "refused if too few of the other members are running"],
+        ["holdfast member remove n2", "rejected if too few of the other members are running"],
         ["holdfast member remove 45991c6856826", "by its id, if two members have the same name"],
       ),
     )
@@ -100,10 +100,10 @@ function addRemove({ member, action }: Context): void {
 function addPromote({ member, action }: Context): void {
   member
     .command("promote <member>")
-    .description("make a learner a voter, by its name or id")
+    .description("promote a learner to voter, by name or ID")
     .addHelpText(
       "after",
-      examples(["holdfast member promote n4", "refused while its log lags behind"]),
+      examples(["holdfast member promote n4", "rejected while its log lags behind"]),
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(memberPromote));
@@ -112,9 +112,9 @@ function addPromote({ member, action }: Context): void {
 function addUpdate({ member, action }: Context): void {
   member
     .command("update <member>")
-    .description("change the addresses of a member, by its name or id")
-    .option("--peer <address>", "address that the other nodes use, host:port")
-    .option("--client <address>", "address that clients use, host:port")
+    .description("update a member's addresses, by name or ID")
+    .option("--peer <address>", "advertised peer address, host:port")
+    .option("--client <address>", "advertised client address, host:port")
     .addHelpText(
       "after",
       examples([
@@ -130,7 +130,7 @@ function addMoveLeader({ member, action }: Context): void {
   member
     .command("move-leader [member]")
     .description(
-      "transfer leadership to a member, by its name or id (default: the one with the longest log)",
+      "transfer leadership to a member, by name or ID (default: the most up-to-date one)",
     )
     .addHelpText(
       "after",
@@ -149,7 +149,7 @@ function addDrain({ member, action }: Context): void {
     .description(
       "prepare a node for shutdown: check that the cluster keeps its quorum without it, then move its leadership",
     )
-    .option("--force", "move the leadership of a critical node too")
+    .option("--force", "also transfer leadership away from a critical node")
     .option(
       "--keep-replicas",
       "for a restart: do not move its replicas of named keyspaces to other nodes",
@@ -174,7 +174,7 @@ function addDrain({ member, action }: Context): void {
 function addRollingRestart({ cluster, action }: Context): void {
   cluster
     .command("rolling-restart")
-    .description("restart all nodes one after the other, without failed requests")
+    .description("restart all nodes one at a time, without failing requests")
     .option("--force", "restart critical nodes too, and those with invalid certificate files")
     .addHelpText(
       "after",
@@ -190,7 +190,7 @@ function addRollingRestart({ cluster, action }: Context): void {
 function addHeal({ cluster, action }: Context): void {
   const heal = cluster
     .command("heal")
-    .description("explain, pause or resume the replacement of failed voters by standbys");
+    .description("explain, pause or resume automatic replacement of failed voters");
   heal
     .command("explain")
     .description(
@@ -207,7 +207,7 @@ function addHeal({ cluster, action }: Context): void {
     .action(action(healExplain));
   heal
     .command("pause")
-    .description("replace no voter until healing is resumed, for example during maintenance")
+    .description("pause voter replacement, for example during maintenance")
     .addHelpText(
       "after",
       examples(["holdfast cluster heal pause", "also applies to later leaders"]),
@@ -216,7 +216,7 @@ function addHeal({ cluster, action }: Context): void {
     .action(action(healPause));
   heal
     .command("resume")
-    .description("replace failed voters again")
+    .description("resume replacing failed voters")
     .addHelpText("after", examples(["holdfast cluster heal resume", "after the maintenance"]))
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(healResume));

@@ -6,8 +6,8 @@ const SECTIONS = {
     up: "run a cluster of three nodes on this machine",
     "put KEY VALUE": "write a key",
     "get KEY": "read a key or a range",
-    status: "show the health of the cluster",
-    doctor: "say why it is unhealthy, and what to do",
+    status: "show cluster health",
+    doctor: "diagnose problems and suggest fixes",
   },
   Data: {
     "del KEY": "delete a key or a range",
@@ -25,10 +25,10 @@ const SECTIONS = {
     member: "list, add, drain or remove nodes",
     snapshot: "save all data to a file, or check a file",
     backup: "check a backup; restore keys, a keyspace or a cluster",
-    "auth, user, role": "turn authentication on; manage users and permissions",
+    "auth, user, role": "enable authentication; manage users and permissions",
     resilience: "test 24 fault-tolerance practices under faults",
-    chaos: "run one scenario of faults",
-    "completion SHELL": "print a script that completes commands",
+    chaos: "run one fault scenario",
+    "completion SHELL": "print a shell completion script",
   },
 };
 

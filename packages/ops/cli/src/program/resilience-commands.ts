@@ -26,17 +26,14 @@ export function addResilienceCommands(context: Context): void {
 function addChaosCommands({ program, action }: Context): void {
   const chaos = program
     .command("chaos")
-    .description("run a scenario of faults against a local cluster under load");
-  chaos
-    .command("list")
-    .description("list the scenarios that come with Holdfast")
-    .action(action(chaosList));
+    .description("run a fault scenario against a local cluster under load");
+  chaos.command("list").description("list the built-in scenarios").action(action(chaosList));
   chaos
     .command("run")
     .description("run a scenario, and check what its clients saw")
     .argument("<scenario>", "a name from `holdfast chaos list`, or the path of a YAML file")
     .option("--dry-run", "print the steps without running them")
-    .option("--max-nodes <n>", "with --endpoints: how many nodes may have a fault at a time")
+    .option("--max-nodes <n>", "with --endpoints: maximum number of nodes with a fault at once")
     .option("--page <file>", "write the chart to this file", "holdfast-chaos.html")
     .addHelpText(
       "after",

@@ -71,7 +71,7 @@ export function addRestoreCommands(backup: Command, { action }: Context): void {
 }
 
 /** Adds `snapshot restore` of version 0.2.0, whose options choose one of the three commands. */
-export function addFormerRestore(snapshot: Command, { action }: Context): void {
+export function addDeprecatedRestore(snapshot: Command, { action }: Context): void {
   const command = snapshot
     .command("restore", { hidden: true })
     .description("see holdfast backup --help");

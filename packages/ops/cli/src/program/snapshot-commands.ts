@@ -2,7 +2,7 @@ import type { Command } from "commander";
 import { importFrom } from "../commands/cluster/import.ts";
 import { snapshotExport, snapshotSave, snapshotStatus } from "../commands/snapshot.ts";
 import { type Context, examples, GLOBAL_OPTIONS_HELP } from "./context.ts";
-import { addFormerRestore } from "./restore-commands.ts";
+import { addDeprecatedRestore } from "./restore-commands.ts";
 
 const OUTPUT_ONLY = "\nThe option -o is also accepted; see holdfast --help.\n";
 
@@ -13,7 +13,7 @@ export function addSnapshotCommands(context: Context): void {
     .description("save all data to a file, or check a file; holdfast backup restores it");
   addSave(snapshot, context);
   addStatus(snapshot, context);
-  addFormerRestore(snapshot, context);
+  addDeprecatedRestore(snapshot, context);
   addExport(snapshot, context);
   addImport(context);
 }
@@ -25,7 +25,7 @@ function addSave(snapshot: Command, { action }: Context): void {
     .addHelpText(
       "after",
       examples(
-        ["holdfast snapshot save backup.db", "the cluster serves reads and writes meanwhile"],
+        ["holdfast snapshot save backup.db", "the cluster keeps serving reads and writes"],
         ["holdfast --endpoints 127.0.0.1:22379 snapshot save backup.db", "from this node"],
         ["holdfast snapshot save shop.db --keyspace shop", "only this keyspace"],
       ),
@@ -40,7 +40,7 @@ function addStatus(snapshot: Command, { action }: Context): void {
     .description("check a snapshot file and show a summary")
     .addHelpText(
       "after",
-      examples(["holdfast snapshot status backup.db -o json", "exit status 3 if it is damaged"]),
+      examples(["holdfast snapshot status backup.db -o json", "exit status 3 if it is corrupted"]),
     )
     .addHelpText("after", OUTPUT_ONLY)
     .action(action(snapshotStatus));
@@ -49,7 +49,7 @@ function addStatus(snapshot: Command, { action }: Context): void {
 function addExport(snapshot: Command, { action }: Context): void {
   snapshot
     .command("export <file> <etcd-file>")
-    .description("convert a snapshot file into a snapshot of etcd, without users and roles")
+    .description("convert a snapshot file to etcd's format, without users and roles")
     .addHelpText(
       "after",
       examples([
@@ -67,25 +67,27 @@ function addExport(snapshot: Command, { action }: Context): void {
 function addImport({ cluster, action }: Context): void {
   cluster
     .command("import <source>")
-    .description("copy the keys and leases of a running etcd into this cluster, and compare both")
+    .description(
+      "copy the keys and leases from a running etcd into this cluster, and verify the copy",
+    )
     .usage("etcd://HOST:PORT[,HOST:PORT...] [OPTIONS]")
     .option("--prefix <prefix>", "only keys that start with PREFIX")
     .option("--follow", "also copy later changes, until Ctrl-C")
     .option("--source-user <name>", "log in to etcd as this user; NAME:PASSWORD is possible too")
-    .option("--source-password <text>", "its password (default: ask for it)")
+    .option("--source-password <text>", "source password (default: prompt)")
     .option("--source-cacert <file>", "connect to etcd with TLS, and trust the CAs in this file")
-    .option("--source-cert <file>", "the certificate of this client for etcd")
-    .option("--source-key <file>", "the key of that certificate")
+    .option("--source-cert <file>", "client certificate for etcd")
+    .option("--source-key <file>", "client certificate key for etcd")
     .addHelpText(
       "after",
       examples(
         [
           "holdfast cluster import etcd://10.0.0.1:2379,10.0.0.2:2379",
-          "copies all keys as they are at one revision; this cluster must not have keys yet",
+          "copies all keys as of one revision; this cluster must be empty",
         ],
         [
           "holdfast cluster import etcd://10.0.0.1:2379 --prefix shop/ --follow",
-          "to move without a long pause: stop the clients, press Ctrl-C, and start the clients with this cluster",
+          "to migrate with minimal downtime: stop the clients, press Ctrl-C, and point the clients at this cluster",
         ],
       ),
     )

@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import { commandIndex } from "./former-spellings.ts";
+import { commandIndex } from "./deprecated-aliases.ts";
 
 /** Our command for what other stores and shells call by these names. */
 const SYNONYMS: Readonly<Record<string, readonly string[]>> = {

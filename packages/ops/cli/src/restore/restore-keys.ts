@@ -17,7 +17,7 @@ export async function restoreKeys(
 ): Promise<number> {
   const prefix = options.only ?? options.prefix;
   if (prefix === undefined)
-    throw new UsageError("choose the keys: give --only KEY or --prefix PREFIX");
+    throw new UsageError("select the keys: specify --only KEY or --prefix PREFIX");
   const isOneKey = options.only !== undefined;
   const { into = prefix, dryRun: isDryRun = false, output } = options;
   const { keyspace } = await chooseInFile(from, options);

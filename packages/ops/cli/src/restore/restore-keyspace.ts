@@ -29,7 +29,7 @@ export async function restoreKeyspace(
   const archived = await findArchivedState(terminal, from, { ...options, cluster });
   const saved = archived?.settings ?? ofFile;
   if ((kept ?? saved) === undefined && options.output !== "json")
-    await write(terminal.err, "the backup has no settings of a keyspace, so the defaults apply\n");
+    await write(terminal.err, "the backup has no keyspace settings, so the defaults apply\n");
   // A user is bound to one keyspace, and must not get the copy by accident.
   const ofBackup = { replicas: 3, ...saved, ...(name !== keyspace && { users: [] }) };
   const request = {
@@ -61,7 +61,7 @@ export async function restoreKeyspace(
 function newName(options: RestoreOptions): string {
   const name = options.into ?? options.keyspace;
   if (name === undefined)
-    throw new UsageError("name the new keyspace with --keyspace or --into; default exists already");
+    throw new UsageError("name the new keyspace with --keyspace or --into; default already exists");
   return name;
 }
 

@@ -103,7 +103,7 @@ function restoreSource(
       reader.readRows(rows, directory).catch((failure: unknown) => {
         if (name !== "default")
           terminal.err.write(
-            `the restore of the keyspace ${name} has failed; with --keyspace default you can restore the keyspaces one by one\n`,
+            `failed to restore keyspace ${name}; with --keyspace default you can restore the keyspaces one by one\n`,
           );
         throw failure;
       }),

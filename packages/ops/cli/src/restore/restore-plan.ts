@@ -71,9 +71,9 @@ async function findState(
     const archived =
       options && (await findArchivedState(terminal, from, { ...options, keyspace, cluster: id }));
     return { archived, keyspace };
-  } catch (failure) {
-    if (!["NOT_RESTORABLE", "CLUSTER_NOT_CHOSEN"].includes(codeOf(failure))) throw failure;
-    return { problem: messageOf(failure) };
+  } catch (error) {
+    if (!["NOT_RESTORABLE", "CLUSTER_NOT_CHOSEN"].includes(codeOf(error))) throw error;
+    return { problem: messageOf(error) };
   }
 }
 
@@ -93,7 +93,7 @@ export function absentText(
     const time = at === undefined || problem !== undefined ? "" : ` --at '${at}'`;
     const source = plan.archived ? `'${from}' --cluster ${cluster}${time}` : "FILE";
     const why = problem === undefined ? "" : `: ${problem}`;
-    return `warning: the new cluster lacks the keyspace ${name}, and refuses its users${why}\nstart the cluster, then run:\n  holdfast backup restore-keyspace ${source} --keyspace ${name}\n`;
+    return `warning: the new cluster lacks the keyspace ${name}, and rejects its users${why}\nstart the cluster, then run:\n  holdfast backup restore-keyspace ${source} --keyspace ${name}\n`;
   });
   return lines.map((line) => `\n${line}`).join("");
 }

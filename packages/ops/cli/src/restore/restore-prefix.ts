@@ -33,13 +33,13 @@ export interface RestoredKeys {
    * Keys that had a lease of a client. They are left out, because their owners have lost them.
    */
   readonly leased: number;
-  /** Keys whose time to live has ended. They are left out. */
+  /** Keys whose TTL has ended. They are left out. */
   readonly expired: number;
 }
 
 /**
  * Writes the keys with a prefix in a snapshot to a running cluster, unless they have the same
- * values. Deletes no keys. A key with a time to live gets the rest of that time.
+ * values. Deletes no keys. A key with a TTL gets the rest of that time.
  */
 export async function restorePrefix(request: PrefixRestore): Promise<RestoredKeys> {
   const { store, file, prefix, into, isDryRun, progress, restored } = request;

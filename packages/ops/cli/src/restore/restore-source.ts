@@ -86,9 +86,9 @@ export async function findArchivedState(
   const others = listHistories(histories.filter((each) => each !== history));
   try {
     history.snapshotsFor(point);
-  } catch (failure) {
-    if (others === "") throw failure;
-    throw new NotRestorableError(`${messageOf(failure)}\nthe target also has:\n${others}`);
+  } catch (error) {
+    if (others === "") throw error;
+    throw new NotRestorableError(`${messageOf(error)}\nthe target also has:\n${others}`);
   }
   if (
     others !== "" &&
@@ -130,7 +130,7 @@ function endOf({ cluster, beganAt }: History, histories: readonly History[]): nu
 /**
  * Chooses a snapshot of a file. Returns no fields unless `from` is a file with an index.
  *
- * @throws UsageError, NotRestorableError, SnapshotFileDamagedError
+ * @throws UsageError, NotRestorableError, SnapshotFileCorruptError
  */
 export async function chooseInFile(
   from: string,

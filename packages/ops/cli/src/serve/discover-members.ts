@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { setTimeout as pause } from "node:timers/promises";
 import type { AccessOptions, Entry } from "@holdfast/client";
-import { FlagError, type GivenFlags } from "@holdfast/config/etcd";
+import { FlagError, type ParsedFlags } from "@holdfast/config/etcd";
 import { EtcdReader } from "../import/etcd-reader.ts";
 
 const POLL_MS = 250;
@@ -17,7 +17,7 @@ const POLL_MS = 250;
  * @throws FlagError if the service fails, the size is not set, or the cluster is full
  */
 export async function discoverMembers(
-  flags: GivenFlags,
+  flags: ParsedFlags,
   own: string,
   waiting: (message: string) => void,
 ): Promise<readonly string[]> {
@@ -51,11 +51,11 @@ export async function discoverMembers(
   const founders = members.slice(0, size);
   if (founders.includes(own)) return founders.flatMap((member) => member.split(","));
   throw new FlagError(
-    `--discovery-token: the cluster has its ${size} members already: use a new token, or holdfast member add`,
+    `--discovery-token: the cluster already has its ${size} members: use a new token, or holdfast member add`,
   );
 }
 
-function accessOf(flags: GivenFlags): AccessOptions {
+function accessOf(flags: ParsedFlags): AccessOptions {
   const [ca, cert, key] = ["discovery-cacert", "discovery-cert", "discovery-key"].map((name) =>
     flags.has(name) ? readFileSync(flags.text(name)) : undefined,
   );

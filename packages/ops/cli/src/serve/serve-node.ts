@@ -35,7 +35,7 @@ export class StopUnfinishedError extends HoldfastError {
 export interface ServeNodeOptions extends StartOptions {
   /**
    * Whether the process ends when the node is removed from its cluster. Default: it stays, and
-   * tells clients why it refuses them.
+   * tells clients why it rejects them.
    */
   readonly endsWhenRemoved?: boolean;
   /** Reads the configuration again. */
@@ -76,9 +76,7 @@ export async function serveNode(
       resolve();
     };
     const force = () =>
-      endNow(
-        new StopUnfinishedError("a second signal ended the process while the node was stopping"),
-      );
+      endNow(new StopUnfinishedError("a second signal terminated the process during shutdown"));
     watchStopSignals({ stop, force, reload: () => reload() });
     // The supervisor has ended.
     process.once("disconnect", stop);
@@ -117,9 +115,9 @@ export async function serveNode(
     }
     await Promise.race([stopRequested.then(() => running.stop()), ended(running)]);
     return EXIT.ok;
-  } catch (failure) {
-    send({ kind: "failed", message: messageOf(failure) });
-    throw failure;
+  } catch (error) {
+    send({ kind: "failed", message: messageOf(error) });
+    throw error;
   } finally {
     if (process.connected) process.disconnect();
   }
@@ -135,7 +133,7 @@ function supervisorOf({ nodes }: ClusterConfig): NodeSupervisor {
 
 async function ended(running: RunningNode): Promise<void> {
   const { reason, message } = await running.stopped;
-  if (reason === "failed") throw new NodeFailedError(message ?? "the node stopped by itself");
+  if (reason === "failed") throw new NodeFailedError(message ?? "the node stopped unexpectedly");
 }
 
 function send(message: NodeMessage): void {
@@ -156,9 +154,9 @@ async function notifySystemd(logger: Logger): Promise<void> {
       {},
       "told systemd that the node is ready; a unit with User= needs NotifyAccess=all",
     );
-  } catch (failure) {
+  } catch (error) {
     logger.warn(
-      { reason: messageOf(failure) },
+      { reason: messageOf(error) },
       "systemd-notify failed: install it, or use Type=exec",
     );
   }

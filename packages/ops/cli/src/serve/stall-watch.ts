@@ -129,7 +129,7 @@ function watch(): void {
       cpuMs: Math.round((user + system) / 1_000),
       memoryBytes: process.memoryUsage.rss(),
       stack,
-      msg: "the event loop is blocked: the process ends itself",
+      msg: "event loop blocked; exiting",
     });
     if (logFd !== undefined) write(logFd, `${line}\n`);
     process.kill(process.pid, "SIGKILL");

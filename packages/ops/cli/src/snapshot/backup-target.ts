@@ -64,8 +64,8 @@ function opened(target: string): BackupStore {
   let store: BackupStore;
   try {
     store = openBackupStore(target);
-  } catch (failure) {
-    throw new UsageError(messageOf(failure));
+  } catch (error) {
+    throw new UsageError(messageOf(error));
   }
   const path = target.startsWith("file:") ? fileURLToPath(target) : "";
   if (existsSync(path) && statSync(path).isFile()) {
@@ -88,7 +88,7 @@ function refuseNearMiss(target: string, names: readonly string[]): void {
   }
   if (names.some((name) => objectOf(`0/${name}`) ?? objectOf(`0/log/${name}`))) {
     throw new UsageError(
-      `${target} is a part of a backup: end the path before the id of the cluster, and choose the cluster with --cluster`,
+      `${target} is a part of a backup: end the path before the cluster ID, and choose the cluster with --cluster`,
     );
   }
 }

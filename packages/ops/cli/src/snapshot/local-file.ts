@@ -4,9 +4,9 @@ import { HoldfastError, messageOf } from "@holdfast/base";
 export async function onDisk<Result>(path: string, work: () => Promise<Result>): Promise<Result> {
   try {
     return await work();
-  } catch (failure) {
-    if (failure instanceof HoldfastError) throw failure;
-    throw new LocalFileError(`${path}: ${messageOf(failure)}`, { cause: failure });
+  } catch (error) {
+    if (error instanceof HoldfastError) throw error;
+    throw new LocalFileError(`${path}: ${messageOf(error)}`, { cause: error });
   }
 }
 

@@ -5,7 +5,7 @@ import { printable } from "../output/printable.ts";
 export function absentLines({ absent = [] }: Placement): string {
   const lines = absent.map(({ name, reason, users = [] }) => {
     const refused =
-      users.length === 0 ? "" : `; refused users: ${printable(Buffer.from(users.join(", ")))}`;
+      users.length === 0 ? "" : `; rejected users: ${printable(Buffer.from(users.join(", ")))}`;
     return `absent: ${name} was ${reason === "dropped" ? "dropped" : "not restored"}${refused}; restore it, or run holdfast keyspace forget ${name}\n`;
   });
   return lines.join("");

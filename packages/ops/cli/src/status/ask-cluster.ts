@@ -2,7 +2,7 @@ import { codeOf } from "@holdfast/base";
 import type { EndpointStatus } from "@holdfast/client";
 import type { ClusterView, KnownMembers } from "@holdfast/health";
 import { degradedNodes, isOfNamedKeyspace } from "@holdfast/health";
-import { keyspacesAt, throwIfKeyspaceRefused } from "../with-client.ts";
+import { keyspacesAt, throwIfKeyspaceRejected } from "../with-client.ts";
 import { membersBehind } from "./members-behind.ts";
 
 /** The longest timeout of a request for the confirmed list of the members, in ms. */
@@ -11,7 +11,7 @@ const LIST_MS = 1000;
 /**
  * Requests the state of all members, of which `endpoints` are some.
  *
- * @throws RequestError `NOT_AUTHENTICATED` if the nodes that respond refuse the user
+ * @throws RequestError `NOT_AUTHENTICATED` if the nodes that respond reject the user
  */
 export async function askCluster(
   endpoints: readonly string[],
@@ -47,12 +47,12 @@ async function askAll(
   endpoints: readonly string[],
   timeoutMs: number,
 ): Promise<Pick<ClusterView, "nodes" | "known">> {
-  const answers = await Promise.all(endpoints.map((endpoint) => askNode(endpoint, timeoutMs)));
-  const given = answers.map(({ status }) => status);
+  const responses = await Promise.all(endpoints.map((endpoint) => askNode(endpoint, timeoutMs)));
+  const given = responses.map(({ status }) => status);
   const up = given.filter((node) => node.kind === "up");
   if (up.length === 0) {
-    const refusal = answers.find(({ failure }) => codeOf(failure) === "NOT_AUTHENTICATED");
-    if (refusal !== undefined) throw refusal.failure;
+    const rejection = responses.find(({ failure }) => codeOf(failure) === "NOT_AUTHENTICATED");
+    if (rejection !== undefined) throw rejection.failure;
     return { nodes: given, known: undefined };
   }
   const known = await knownMembers(reliableEndpoints(up), timeoutMs);
@@ -92,7 +92,7 @@ async function knownMembers(
   try {
     return { members: await admin.members(call), isConfirmed: true };
   } catch {
-    // This list needs no quorum, but the log-in before it may be slow.
+    // This list needs no quorum, but the login before it may be slow.
     return admin.members({ timeoutMs, serializable: true }).then(
       (members) => ({ members, isConfirmed: false }),
       () => undefined,
@@ -119,7 +119,7 @@ async function askNode(
     // Nodes of etcd do not have this method.
     admin.describe({ timeoutMs }).catch((thrown: unknown) => {
       failure = thrown;
-      return throwIfKeyspaceRefused(thrown);
+      return throwIfKeyspaceRejected(thrown);
     }),
   ]);
   return { status: status.kind === "up" ? { ...status, description } : status, failure };

@@ -90,8 +90,8 @@ async function writeALittle(addresses: readonly string[], timeoutMs: number): Pr
 
 async function allowsFaults(address: string, timeoutMs: number): Promise<boolean> {
   const { requestNode } = await import("@holdfast/client");
-  const answer = await requestNode(address, "/faults", { timeoutMs }).catch(() => undefined);
-  return answer?.status === 200;
+  const response = await requestNode(address, "/faults", { timeoutMs }).catch(() => undefined);
+  return response?.status === 200;
 }
 
 async function recentEvents(

@@ -50,7 +50,7 @@ export function statusRow(
       works ? "unreachable" : "down",
       ...unknown,
       rootCause ??
-        `${works ? "works, but cannot be reached from here: " : ""}${firstLine(node.reason)}`,
+        `${works ? "is running, but unreachable from here: " : ""}${firstLine(node.reason)}`,
     ];
   }
   const furthest = Math.max(...all.map((other) => (other.kind === "up" ? other.raftIndex : 0)));
@@ -105,8 +105,8 @@ function standbyLag({ description }: NodeUp): string {
 
 /** The errors of a node describe its higher degradation levels. */
 function overload({ description }: NodeUp): readonly string[] {
-  if (description?.degradationLevel === 1) return ["overloaded: refuses background requests"];
-  return description?.degradationLevel === 2 ? ["overloaded: refuses requests"] : [];
+  if (description?.degradationLevel === 1) return ["overloaded: rejects background requests"];
+  return description?.degradationLevel === 2 ? ["overloaded: rejects requests"] : [];
 }
 
 /** Formats an alarm with the name of the member. etcd's form has its decimal id. */

@@ -49,21 +49,21 @@ test("an empty line ends a section, which may be empty", () => {
 test.each([
   { text: "mod(k) >> 1", says: "line 1: `mod(k) >> 1` is not a comparison" },
   { text: "size(k) = 1", says: "line 1: `size` cannot be compared" },
-  { text: "mod(k) = -1", says: 'line 1: "-1" is not a whole number' },
-  { text: "mod(k) = 9007199254740993", says: "is not a whole number from 0 to 2^53 - 1" },
+  { text: "mod(k) = -1", says: 'line 1: "-1" is not an integer' },
+  { text: "mod(k) = 9007199254740993", says: "is not an integer from 0 to 2^53 - 1" },
   { text: "\nput a", says: "line 2: put takes a key and a value" },
   { text: "\nput a b c", says: "line 2: put takes a key and a value" },
   { text: '\nput a "b', says: "line 2: a quote in" },
   { text: "\n\nwatch a", says: "line 3: `watch` is not a request" },
   { text: "\n\nget a --limit", says: "line 3: get in a transaction has no option --limit" },
-  { text: '\nput a "b\tc"', says: "has a control character, or an escape that JSON does not have" },
+  { text: '\nput a "b\tc"', says: "contains a control character or an invalid JSON escape" },
   {
     text: '\ndel "" --prefix',
     says: "line 2: del in a transaction must not start at the empty key",
   },
   { text: '\ndel "" m', says: "line 2: del in a transaction must not start at the empty key" },
   { text: "\n\n\nput a 1", says: "line 4: a transaction has three sections" },
-])("$text is refused with the number of its line", ({ text, says }) => {
+])("$text is rejected with the number of its line", ({ text, says }) => {
   expect(() => parseTxn(text)).toThrow(says);
 });
 
@@ -76,6 +76,6 @@ test.each([
   expect(words(line)).toEqual(are);
 });
 
-test.each(['a"b', '"a', '"a"b', '"\\x"'])("refuses the quotes in %s", (line) => {
+test.each(['a"b', '"a', '"a"b', '"\\x"'])("rejects the quotes in %s", (line) => {
   expect(() => words(line)).toThrow();
 });

@@ -45,10 +45,9 @@ function sections(text: string): readonly (readonly Line[])[] {
 function parseLine<T>(line: Line, parse: (text: string) => T): T {
   try {
     return parse(line.text);
-  } catch (failure) {
-    if (failure instanceof UsageError)
-      throw new UsageError(`line ${line.number}: ${failure.message}`);
-    throw failure;
+  } catch (error) {
+    if (error instanceof UsageError) throw new UsageError(`line ${line.number}: ${error.message}`);
+    throw error;
   }
 }
 
@@ -92,14 +91,14 @@ function operandOf(target: string, operand: string) {
 function wholeNumber(text: string): number {
   const number = /^\d{1,16}$/.test(text) ? Number(text) : Number.NaN;
   if (!Number.isSafeInteger(number))
-    throw new UsageError(`"${text}" is not a whole number from 0 to 2^53 - 1`);
+    throw new UsageError(`"${text}" is not an integer from 0 to 2^53 - 1`);
   return number;
 }
 
 /** Parses a lease id in hexadecimal, like etcdctl. */
 function leaseId(text: string): bigint {
   if (!/^[0-9a-fA-F]{1,16}$/.test(text))
-    throw new UsageError(`"${text}" is not a lease id in hexadecimal`);
+    throw new UsageError(`"${text}" is not a hexadecimal lease ID`);
   return BigInt.asIntN(64, BigInt(`0x${text}`));
 }
 
@@ -179,7 +178,7 @@ export function words(line: string): readonly string[] {
     const at = WORD.lastIndex;
     const match = WORD.exec(text);
     if (match === null)
-      throw new UsageError(`a quote in \`${text.slice(at)}\` is not closed, or is inside a word`);
+      throw new UsageError(`unterminated or misplaced quote in \`${text.slice(at)}\``);
     const [, quoted, bare] = match;
     found.push(quoted === undefined ? (bare ?? "") : unquote(quoted));
   }
@@ -192,8 +191,6 @@ export function unquote(quoted: string): string {
     const text: unknown = JSON.parse(`"${quoted}"`);
     return typeof text === "string" ? text : quoted;
   } catch {
-    throw new UsageError(
-      `"${quoted}" has a control character, or an escape that JSON does not have`,
-    );
+    throw new UsageError(`"${quoted}" contains a control character or an invalid JSON escape`);
   }
 }

@@ -55,9 +55,9 @@ export class NodeLog {
       const descriptor = this.#descriptor ?? this.#open();
       this.#size += writeSync(descriptor, chunk);
       if (this.#size >= LOG_BYTES_MAX) this.#rotate();
-    } catch (failure) {
+    } catch (error) {
       this.#size = Number.POSITIVE_INFINITY;
-      this.#onLine(`the log can no longer be written to ${this.path}: ${messageOf(failure)}`);
+      this.#onLine(`the log can no longer be written to ${this.path}: ${messageOf(error)}`);
     }
   }
 

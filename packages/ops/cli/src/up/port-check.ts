@@ -38,11 +38,11 @@ export function listenAddresses(nodes: readonly NodeConfig[]): readonly ListenAd
 /**
  * Checks that the addresses are free.
  *
- * @throws PortsTakenError with each refused address and the reason, such as the process that uses
+ * @throws PortsTakenError with each rejected address and the reason, such as the process that uses
  * it
  */
 export async function checkPorts(wanted: readonly ListenAddress[]): Promise<void> {
-  const reasons = await Promise.all(wanted.map(refusalReason));
+  const reasons = await Promise.all(wanted.map(rejectionReason));
   const refused = reasons.filter((reason) => reason !== undefined);
   if (refused.length > 0) throw new PortsTakenError(refused.join("\n"));
 }
@@ -62,7 +62,7 @@ export async function waitUntilFree(
     await pause(POLL_MS);
     taken = await notFree(taken);
   }
-  const reasons = await Promise.all(taken.map(refusalReason));
+  const reasons = await Promise.all(taken.map(rejectionReason));
   return reasons.filter((reason) => reason !== undefined);
 }
 
@@ -71,7 +71,7 @@ async function notFree(wanted: readonly ListenAddress[]): Promise<readonly Liste
   return wanted.filter((_, index) => codes[index] !== undefined);
 }
 
-async function refusalReason({ use, address }: ListenAddress): Promise<string | undefined> {
+async function rejectionReason({ use, address }: ListenAddress): Promise<string | undefined> {
   const code = await tryListening(address);
   if (code === undefined) return undefined;
   if (code === "EADDRINUSE")

@@ -228,13 +228,13 @@ export class Supervisor {
       if (ready && knowsLeader) continue;
       const why =
         notServingReason ??
-        (ready ? "it knows no leader" : `see its log ${logPath(node.config.data)}`);
+        (ready ? "it has no leader" : `see its log ${logPath(node.config.data)}`);
       this.#show(`  ${id} ${role}: ${why}`);
     }
   }
 }
 
-/** The log is next to the data directory, because a node refuses a directory with other files. */
+/** The log is next to the data directory, because a node rejects a directory with other files. */
 export function logPath(data: string): string {
   return `${data.replace(/[\\/]+$/, "")}.log`;
 }

@@ -143,8 +143,8 @@ function Editor({
       setFailure(
         "Not saved: the key has changed since you opened it. Compare, then save again to replace that change.",
       );
-    } catch (refusal) {
-      setFailure(`Not saved: ${(refusal as Error).message}`);
+    } catch (rejection) {
+      setFailure(`Not saved: ${(rejection as Error).message}`);
     }
   };
   const submit = (event: SubmitEvent): void => {

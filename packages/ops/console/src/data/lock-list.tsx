@@ -28,8 +28,8 @@ export function LockList() {
           <tr>
             <th>Lock or election</th>
             <th>Held by</th>
-            <th>Time left unless renewed</th>
-            <th>Waiting, the next one first</th>
+            <th>Remaining TTL</th>
+            <th>Waiting, in queue order</th>
           </tr>
         </thead>
         <tbody>
@@ -41,7 +41,7 @@ export function LockList() {
               <td data-label="Held by">
                 <Client claim={holder} />
               </td>
-              <td data-label="Time left unless renewed">
+              <td data-label="Remaining TTL">
                 {holderLease === undefined ? (
                   "never: its key has no lease"
                 ) : (

@@ -71,11 +71,11 @@ export async function replaceProcessFault(
     try {
       await send(`/faults/processes/${name}`, init, { node: node.url, timeoutMs: RESPONSE_MS });
       return;
-    } catch (failure) {
-      if (!(failure instanceof RequestFailure)) throw failure;
-      // A node that is killed by its own request cannot answer.
-      if (failure.code === undefined && node.name === name) return;
-      last = failure;
+    } catch (error) {
+      if (!(error instanceof RequestFailure)) throw error;
+      // A node that is killed by its own request cannot respond.
+      if (error.code === undefined && node.name === name) return;
+      last = error;
     }
   }
   throw last;

@@ -74,13 +74,13 @@ export class WriteLoad {
       const began = performance.now();
       this.waiting.set(key, began);
       // Repeating it is safe, because no other write has the same key.
-      const answer = await this.#persistently("/v3/kv/put", {
+      const response = await this.#persistently("/v3/kv/put", {
         key,
         value: key,
         lease: this.#lease,
       });
       this.waiting.delete(key);
-      if (answer === undefined) return;
+      if (response === undefined) return;
       const at = performance.now();
       this.#keys.push(key);
       this.acknowledged.push({ at, tookMs: at - began });
@@ -88,7 +88,7 @@ export class WriteLoad {
     }
   }
 
-  /** Repeats a request until a node answers. Returns `undefined` if the load ends first. */
+  /** Repeats a request until a node responds. Returns `undefined` if the load ends first. */
   async #persistently<Answer>(
     path: string,
     request: object,
@@ -98,8 +98,8 @@ export class WriteLoad {
       if (attempt > 0 && this.#isEnding) break;
       try {
         return await call<Answer>(path, request, { node: this.#node, timeoutMs: RESPONSE_MS });
-      } catch (failure) {
-        if (!(failure instanceof RequestFailure)) throw failure;
+      } catch (error) {
+        if (!(error instanceof RequestFailure)) throw error;
         this.#chooseNextNode();
         await pause(RETRY_MS);
       }
@@ -140,8 +140,8 @@ export class WriteLoad {
         this.lost = expected.filter((key) => !present.has(key)).length;
         this.checked = { writes: expected.length, at: performance.now() };
         return;
-      } catch (failure) {
-        if (!(failure instanceof RequestFailure)) throw failure;
+      } catch (error) {
+        if (!(error instanceof RequestFailure)) throw error;
       }
     }
   }

@@ -69,7 +69,7 @@ export function ChaosLab() {
           <p>
             {anyUp
               ? detail
-              : "Only a running node can start the others. All return by themselves within a minute."}
+              : "Only a running node can start the others. All restart automatically within a minute."}
           </p>
         </div>
       </section>
@@ -246,7 +246,9 @@ function NodeCard(props: {
               Bring it back
             </button>
           )}
-          <small>{isSupervised ? "It also returns by itself." : "Start its process again."}</small>
+          <small>
+            {isSupervised ? "It also restarts automatically." : "Start its process again."}
+          </small>
         </div>
       )}
     </article>

@@ -10,7 +10,7 @@ import { LockList } from "../data/lock-list.tsx";
 import { whenCreated } from "../data/revision-time.ts";
 import { usePolled } from "../data/use-polled.ts";
 import { number } from "../format.ts";
-import { LogIn } from "../log-in.tsx";
+import { Login } from "../login.tsx";
 import { callChosen, chosenKeyspace, lockedKeyspace } from "../requests.ts";
 
 const KEYS_PER_STEP = 100;
@@ -51,7 +51,7 @@ export function Data() {
       </div>
       {isLocked ? (
         <div class="log-in">
-          <LogIn keyspace={keyspace} />
+          <Login keyspace={keyspace} />
         </div>
       ) : (
         <Content
@@ -130,7 +130,7 @@ function KeyList({ prefix, selected }: { readonly prefix: string; readonly selec
         ...prefixRange(bytesOf(prefix)),
         limit,
         keys_only: true,
-        // Without a leader, the node answers with the data that it has.
+        // Without a leader, the node responds with the data that it has.
         serializable: !hasLeader,
       }),
     [prefix, limit, hasLeader],
@@ -206,7 +206,7 @@ function Search({
         <input
           id="prefix"
           type="search"
-          placeholder="Beginning of the key, such as orders/"
+          placeholder="Key prefix, such as orders/"
           value={text}
           onInput={({ currentTarget }) => setText(currentTarget.value)}
         />

@@ -163,7 +163,7 @@ function Safety({ player }: { readonly player: Player }) {
           <p>
             {client.acknowledged.length} acknowledged, each found on at least three of the five
             disks.
-            {client.unanswered > 0 && ` ${client.unanswered} got no answer.`}
+            {client.unanswered > 0 && ` ${client.unanswered} got no response.`}
           </p>
         </div>
       </div>
@@ -200,7 +200,7 @@ function Legend() {
             <circle r="5" />
           </g>
         </svg>
-        hollow: the answer
+        hollow: the response
       </span>
     </p>
   );
@@ -272,7 +272,7 @@ function Controls(props: {
         <span>{`${(player.time / 1000).toFixed(2)} s`}</span>
         <input
           type="range"
-          aria-label="Moment of the run"
+          aria-label="Timeline position"
           min="0"
           max={Math.min(RUN_MS_MAX, Math.ceil(player.furthest) + SKIP_MS)}
           value={player.time}

@@ -4,7 +4,7 @@ import type { Action } from "./actions.ts";
 import type { ClientMessage } from "./flight.ts";
 
 /** A line of the list that tells what happened. */
-export interface Happening {
+export interface SimulatorEvent {
   readonly at: Millis;
   readonly kind: "action" | "leader" | "election" | "follower" | "writes";
   readonly text: string;
@@ -29,7 +29,7 @@ export function describeActions(actions: readonly Action[]): string {
 export function describeTransition(
   id: number,
   transition: Transition,
-): Pick<Happening, "kind" | "text"> | undefined {
+): Pick<SimulatorEvent, "kind" | "text"> | undefined {
   if (transition.kind !== "role") return undefined;
   const { role, term, leader, reason } = transition;
   if (role === "leader") {
@@ -47,7 +47,7 @@ export function describeTransition(
 }
 
 const REASONS: Readonly<Record<string, string>> = {
-  "lost contact with a quorum": "steps down: it reaches no majority any more",
+  "lost contact with a quorum": "steps down: it can no longer reach a majority",
   "lost the election": "has lost the election",
   "lost the pre-vote": "could not win, so it starts no election",
 };
@@ -62,12 +62,12 @@ export function groupOf({ kind }: Message | ClientMessage): MessageGroup {
 }
 
 /** Whether the message answers another one. */
-export function isAnswer({ kind }: Message | ClientMessage): boolean {
+export function isResponse({ kind }: Message | ClientMessage): boolean {
   return /response|accepted|rejected|acknowledged|refused/.test(kind);
 }
 
 /** Whether the message says no. */
-export function isRefusal(message: Message | ClientMessage): boolean {
+export function isRejection(message: Message | ClientMessage): boolean {
   if (message.kind === "append-rejected" || message.kind === "refused") return true;
   return "granted" in message && !message.granted;
 }

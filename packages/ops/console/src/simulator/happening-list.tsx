@@ -1,8 +1,8 @@
-import type { Happening } from "./describe.ts";
+import type { SimulatorEvent } from "./describe.ts";
 
 const SHOWN = 40;
 
-const REASONS: Readonly<Record<Happening["kind"], string>> = {
+const REASONS: Readonly<Record<SimulatorEvent["kind"], string>> = {
   action: "",
   leader: "Three of five votes are a majority, so no other node can win the same term.",
   election: "Every follower waits a random time for the leader's next heartbeat.",
@@ -11,7 +11,7 @@ const REASONS: Readonly<Record<Happening["kind"], string>> = {
 };
 
 /** What has happened, the latest first. */
-export function HappeningList(props: { readonly happenings: readonly Happening[] }) {
+export function HappeningList(props: { readonly happenings: readonly SimulatorEvent[] }) {
   const latest = props.happenings.slice(-SHOWN).reverse();
   return (
     <div class="card happenings">

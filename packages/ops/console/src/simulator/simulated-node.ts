@@ -147,7 +147,7 @@ export class SimulatedNode {
   }
 
   /**
-   * Passes inputs to the core and carries out the effects. Returns `undefined` while the machine is
+   * Passes inputs to the core and executes the effects. Returns `undefined` while the machine is
    * off.
    */
   step(now: Millis, ...inputs: readonly Input[]): NodeReport | undefined {
@@ -161,7 +161,7 @@ export class SimulatedNode {
       if (effects === undefined) break;
       messages.push(...effects.messages);
       transitions.push(...effects.transitions);
-      this.#carryOut(now, effects);
+      this.#executeEffects(now, effects);
       for (const { fetchId, from, to } of effects.fetches) {
         const entries = this.disk.slice(from - 1, to);
         core.step(now, { kind: "entries-fetched", fetchId, entries });
@@ -172,7 +172,7 @@ export class SimulatedNode {
     return { messages, transitions, answered };
   }
 
-  #carryOut(now: Millis, { persist, applyTo, outcomes }: Effects): void {
+  #executeEffects(now: Millis, { persist, applyTo, outcomes }: Effects): void {
     this.#applyTo = applyTo;
     if (persist !== undefined) {
       const ownMs = DISK_WRITE_MS + below(this.#diskRandom, DISK_WRITE_MS + 1);

@@ -84,7 +84,7 @@ describe("the simulator of the console", () => {
     expect(countLost(client.acknowledged, nodes)).toBe(before);
   });
 
-  it("refuses links that are no run", () => {
+  it("rejects links that are no run", () => {
     expect(parseRun("seed=7&do=900-kill-3,1200-cut-1-2")?.actions).toHaveLength(2);
     for (const query of [
       "seed=-1",

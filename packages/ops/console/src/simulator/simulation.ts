@@ -1,7 +1,7 @@
 import { below, fromByteString, type MemberId, type Millis, SeededRandom } from "@holdfast/base";
 import { type Message, type RaftOptions, resolveRaftOptions } from "@holdfast/raft";
 import { type Action, type Link, NODE_COUNT, type Run } from "./actions.ts";
-import { describeActions, describeTransition, type Happening } from "./describe.ts";
+import { describeActions, describeTransition, type SimulatorEvent } from "./describe.ts";
 import { CLIENT, type ClientMessage, type Flight } from "./flight.ts";
 import { type NodeReport, SimulatedNode } from "./simulated-node.ts";
 import { WritingClient } from "./writing-client.ts";
@@ -31,7 +31,7 @@ export class Simulation {
   readonly actions: Action[];
   readonly nodes: readonly SimulatedNode[];
   readonly client = new WritingClient();
-  readonly happenings: Happening[] = [];
+  readonly happenings: SimulatorEvent[] = [];
   now: Millis = 0;
   flights: Flight[] = [];
   readonly #cut = new Set<string>();
@@ -96,7 +96,7 @@ export class Simulation {
       this.#runEvents(first.at);
       this.now = first.at;
       this.#actionsDone += together.length;
-      for (const action of together) this.#carryOut(action);
+      for (const action of together) this.#executeEffects(action);
       const text = describeActions(together);
       this.happenings.push({ at: this.now, kind: "action", text });
     }
@@ -131,7 +131,7 @@ export class Simulation {
     }
   }
 
-  #carryOut(action: Action): void {
+  #executeEffects(action: Action): void {
     if ("link" in action) {
       if (action.kind === "heal") this.#cut.delete(action.link.join("-"));
       else this.#cutLink(action.link);
@@ -164,7 +164,7 @@ export class Simulation {
   #deliver(flight: Flight): void {
     const { to, content } = flight;
     if (to === CLIENT) {
-      this.#answerClient(content as ClientMessage);
+      this.#respondToClient(content as ClientMessage);
       return;
     }
     const node = this.node(to);
@@ -182,7 +182,7 @@ export class Simulation {
     }
   }
 
-  #answerClient(message: ClientMessage): void {
+  #respondToClient(message: ClientMessage): void {
     const pauseMs = this.client.receive(this.now, message);
     if (pauseMs === undefined) return;
     const text = `Writes are acknowledged again, after ${Math.round(pauseMs)} ms`;

@@ -1,7 +1,7 @@
 import type { SVGAttributes, TargetedPointerEvent } from "preact";
 import { useRef, useState } from "preact/hooks";
 import { type Action, LINKS, type Link, NODE_COUNT } from "./actions.ts";
-import { groupOf, isAnswer, isRefusal, titleOf } from "./describe.ts";
+import { groupOf, isRejection, isResponse, titleOf } from "./describe.ts";
 import { CLIENT, type Flight } from "./flight.ts";
 import type { SimulatedNode } from "./simulated-node.ts";
 import { OPTIONS, type Simulation } from "./simulation.ts";
@@ -272,8 +272,8 @@ function Parcel(props: {
   const y = start.y + uy * along + ux * lane;
   const isLost = lostAt !== undefined && time >= lostAt;
   const classes = ["parcel", `is-${groupOf(content)}`];
-  if (isAnswer(content)) classes.push("is-answer");
-  if (isRefusal(content)) classes.push("is-refusal");
+  if (isResponse(content)) classes.push("is-answer");
+  if (isRejection(content)) classes.push("is-refusal");
   if (isLost) classes.push("is-lost");
   return (
     <g class={classes.join(" ")} transform={`translate(${x} ${y})`}>

@@ -11,7 +11,7 @@ export interface Story {
 export const STORIES: readonly Story[] = [
   {
     title: "The leader dies",
-    text: "n3 leads and loses its power. The others miss its heartbeats, and the first whose timer ends becomes the new leader. Later n3 returns and catches up.",
+    text: "n3 is the leader and loses power. The others miss its heartbeats, and the first to time out becomes the new leader. Later n3 returns and catches up.",
     query: "seed=186&do=900-kill-3,2000-start-3",
   },
   {
@@ -26,7 +26,7 @@ export const STORIES: readonly Story[] = [
   },
   {
     title: "Three of five die",
-    text: "Two nodes are no majority, so they acknowledge nothing, and nothing can be lost. When a third node returns, the writes continue.",
+    text: "Two nodes are not a majority, so they acknowledge nothing, and nothing can be lost. When a third node returns, writes resume.",
     query: "seed=562&do=900-kill-5,1300-kill-1,1700-kill-4,2600-start-5",
   },
 ];

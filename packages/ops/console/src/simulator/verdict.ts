@@ -16,7 +16,7 @@ export function verdictOf(simulation: Simulation): Verdict {
     return {
       isServing: false,
       headline: "No majority: writes wait",
-      detail: `${running.length} of ${NODE_COUNT} nodes run. Start ${MAJORITY - running.length} more, and the writes continue.`,
+      detail: `${running.length} of ${NODE_COUNT} nodes are running. Start ${MAJORITY - running.length} more, and writes resume.`,
     };
   }
   const { leader } = simulation;
@@ -26,12 +26,12 @@ export function verdictOf(simulation: Simulation): Verdict {
       ? {
           isServing: false,
           headline: "Electing a leader",
-          detail: "The first node whose timer ends asks the others for their votes.",
+          detail: "The first node to time out asks the others for their votes.",
         }
       : {
           isServing: false,
           headline: "No majority: writes wait",
-          detail: `No node reaches ${MAJORITY - 1} others. Restore some links, and the writes continue.`,
+          detail: `No node reaches ${MAJORITY - 1} others. Restore some links, and writes resume.`,
         };
   }
   const spare = reachable(simulation, leader.id, running) - MAJORITY;

@@ -16,14 +16,14 @@ interface Acknowledged {
 /** Writes one value after another, and remembers what was acknowledged. */
 export class WritingClient {
   readonly acknowledged: Acknowledged[] = [];
-  /** Writes without an answer: they may have happened or not. */
+  /** Writes without a response: they may have happened or not. */
   unanswered = 0;
   /** The node to which the client writes. */
   home = 1;
   nextEventAt: Millis = PAUSE_MS;
   #number = 1;
   #isWaiting = false;
-  /** The node that last gave no answer. */
+  /** The node that last gave no response. */
   #silent: number | undefined;
   #acknowledgedAt: Millis = 0;
 

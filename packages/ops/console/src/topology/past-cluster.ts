@@ -66,7 +66,7 @@ export function clusterAt(
   };
 }
 
-/** Takes back the changes of the membership since then, the newest first. */
+/** Takes back the membership changes since then, the newest first. */
 function membersAt(nodes: readonly SeenNode[], since: readonly ClusterEvent[]): readonly string[] {
   const names = new Set(nodes.map(({ name }) => name));
   for (const { text } of since) {

@@ -40,11 +40,11 @@ class HostName {
     return this.#inFlight;
   }
 
-  async #query(answerEarly: (addresses: Addresses) => void): Promise<Addresses> {
-    const unanswered = `DNS does not answer for ${this.#name}`;
+  async #query(respondEarly: (addresses: Addresses) => void): Promise<Addresses> {
+    const unanswered = `DNS lookup timed out for ${this.#name}`;
     const slow = setTimeout(() => {
       this.#problem ??= unanswered;
-      if (this.#lastGood !== undefined) answerEarly(this.#lastGood);
+      if (this.#lastGood !== undefined) respondEarly(this.#lastGood);
     }, SLOW_MS);
     try {
       this.#lastGood = await queryName(this.#name);
@@ -69,7 +69,7 @@ const names = new Map<string, HostName>();
 
 /**
  * Returns at least one address of a host name. Each name has one look-up in flight, which delays
- * no other name. While DNS does not answer, the last good addresses count.
+ * no other name. While DNS does not respond, the last good addresses count.
  *
  * @throws Error with the code ENOTFOUND or EAI_AGAIN
  */

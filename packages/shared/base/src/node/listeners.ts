@@ -50,7 +50,7 @@ export class Listeners {
     if ("path" in endpoint) await removeAbandonedSocket(endpoint.path);
     await once(server.listen(endpoint), "listening");
     server.on("error", (failure) =>
-      this.#logger.error({ reason: messageOf(failure) }, "a connection could not be accepted"),
+      this.#logger.error({ reason: messageOf(failure) }, "failed to accept a connection"),
     );
     this.#servers.push(server);
     const bound = server.address();

@@ -75,10 +75,10 @@ async function searchDns(name: string): Promise<readonly LookupAddress[]> {
   for (const searched of searchedNames(await textOf("/etc/resolv.conf"), name)) {
     // A later search domain may have another machine with this name.
     if (codeOf(unanswered) === "ETIMEOUT" && searched !== name) continue;
-    const answers = await askDns(searched);
-    const found = answers.flatMap((each) => (each.status === "fulfilled" ? each.value : []));
+    const responses = await askDns(searched);
+    const found = responses.flatMap((each) => (each.status === "fulfilled" ? each.value : []));
     if (found.length > 0) return found.map((address) => ({ address, family: isIP(address) }));
-    const [ipv4] = answers;
+    const [ipv4] = responses;
     if (ipv4.status === "rejected" && UNANSWERED.includes(codeOf(ipv4.reason)))
       unanswered = ipv4.reason;
   }

@@ -17,7 +17,7 @@ export interface FuzzTarget {
   check(input: Uint8Array): void | Promise<void>;
 }
 
-/** An error with which a decoder refuses invalid input. */
+/** An error with which a decoder rejects invalid input. */
 type Refusal = abstract new (...given: never[]) => Error;
 
 export interface BytesTarget<Value> {
@@ -37,15 +37,15 @@ export interface BytesTarget<Value> {
   readonly refusals: readonly Refusal[];
 }
 
-/** Tests a decoder: it must decode any bytes or refuse them with the expected error. */
+/** Tests a decoder: it must decode any bytes or reject them with the expected error. */
 export function bytesTarget<Value>(target: BytesTarget<Value>): FuzzTarget {
   const { name, inputCount, examples, read, refusals } = target;
   const readOrRefuse = (bytes: Uint8Array): { readonly value: Value } | undefined => {
     try {
       return { value: read(bytes) };
-    } catch (failure) {
-      if (refusals.some((refusal) => failure instanceof refusal)) return undefined;
-      throw failure;
+    } catch (error) {
+      if (refusals.some((rejection) => error instanceof rejection)) return undefined;
+      throw error;
     }
   };
   const check = (input: Uint8Array): void => {

@@ -49,5 +49,5 @@ function typeOf(value: unknown): string {
   if (Array.isArray(value)) return "list";
   if (typeof value === "object") return "record";
   if (typeof value !== "number") return typeof value;
-  return Number.isSafeInteger(value) ? "whole number" : `number like ${value}`;
+  return Number.isSafeInteger(value) ? "integer" : `number like ${value}`;
 }

@@ -21,8 +21,8 @@ export const REVOCATION_TARGETS: readonly FuzzTarget[] = [
         deepStrictEqual(revokedSerials(LIST), ["0A", "FF01", "-FF"].map(serialOf));
       try {
         revokedSerials(Buffer.from(input));
-      } catch (failure) {
-        if (messageOf(failure) !== NOT_A_LIST) throw failure;
+      } catch (error) {
+        if (messageOf(error) !== NOT_A_LIST) throw error;
       }
     },
   },

@@ -36,7 +36,7 @@ ${head("flag", "default", "meaning", "in a cluster file")}${mapped.join("")}
 ## Accepted without effect
 
 ${byReason("no effect")}
-## Refused
+## Rejected
 
 ${byReason("refused")}`).toMatchFileSnapshot(PAGE);
 });

@@ -1,4 +1,4 @@
 export { ETCD_FLAGS, type EtcdFlag } from "./flag-table.ts";
-export { FlagError, GivenFlags } from "./given-flags.ts";
 export { type Machine, ownMember } from "./member-addresses.ts";
+export { FlagError, ParsedFlags } from "./parsed-flags.ts";
 export { dataDirectoryOf, type TranslatedFlags, translateFlags } from "./translate-flags.ts";

@@ -3,7 +3,7 @@ import { addressList, type Endpoint, endpointsOf, parseEndpoint, urlOf } from "@
 import { addressIdentity, overlap } from "../address.ts";
 import type { NodeConfig } from "../cluster-config.ts";
 import { NODES_MAX } from "../cluster-config-schema.ts";
-import { FlagError, type GivenFlags } from "./given-flags.ts";
+import { FlagError, type ParsedFlags } from "./parsed-flags.ts";
 
 /** What the translation needs to know besides the flags. */
 export interface Machine {
@@ -42,7 +42,7 @@ const LISTEN_FLAGS = [
  *
  * @throws FlagError
  */
-export function memberAddresses(flags: GivenFlags, machine: Machine): MemberAddresses {
+export function memberAddresses(flags: ParsedFlags, machine: Machine): MemberAddresses {
   checkListening(flags);
   const [grpc = [], http = [], peer = [], metrics = []] = LISTEN_FLAGS.map((name) =>
     endpointsOf(flags.text(name)).map((endpoint) => asGoListens(endpoint, machine)),
@@ -81,13 +81,13 @@ export function memberAddresses(flags: GivenFlags, machine: Machine): MemberAddr
 }
 
 /** This member, in the form of `--initial-cluster`. */
-export function ownMember(flags: GivenFlags, machine: Machine): string {
+export function ownMember(flags: ParsedFlags, machine: Machine): string {
   return advertisedPeer(flags, machine)
     .map((at) => `${flags.text("name")}=${urlList([at])}`)
     .join(",");
 }
 
-function checkListening(flags: GivenFlags): void {
+function checkListening(flags: ParsedFlags): void {
   if (flags.has("listen-client-urls") && !flags.has("advertise-client-urls") && !flags.isFromFile) {
     throw new FlagError(
       "--listen-client-urls needs --advertise-client-urls: the URLs that clients dial",
@@ -103,7 +103,7 @@ function checkListening(flags: GivenFlags): void {
     const other = all.find((one) => one.name !== name && overlap(one.at, at));
     if (other !== undefined) {
       throw new FlagError(
-        `--${name} and --${other.name} both use ${urlList([at])}: give each a port of its own`,
+        `--${name} and --${other.name} both use ${urlList([at])}: give each its own port`,
       );
     }
   }
@@ -116,7 +116,7 @@ function asGoListens(endpoint: Endpoint, { hasIpv6 }: Machine): Endpoint {
   return endpoint.host === "0.0.0.0" && hasIpv6 ? { ...endpoint, host: "::" } : endpoint;
 }
 
-function advertisedPeer(flags: GivenFlags, { host }: Machine): readonly Endpoint[] {
+function advertisedPeer(flags: ParsedFlags, { host }: Machine): readonly Endpoint[] {
   // The forced member would record the default, at which it may not listen.
   if (
     flags.isOn("force-new-cluster") &&

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Environment } from "../environment.ts";
-import { GivenFlags } from "./given-flags.ts";
+import { ParsedFlags } from "./parsed-flags.ts";
 import { translateFlags } from "./translate-flags.ts";
 
 const MACHINE = { isMember: false, host: "10.0.0.7", hasIpv6: false };
@@ -10,7 +10,7 @@ const PEER_TLS = "--listen-peer-urls https://0.0.0.0:2 --peer-cert-file c --peer
 
 async function translated(line: string, env: Environment = {}, machine = MACHINE) {
   return translateFlags(
-    await GivenFlags.ofArguments(line.match(/\S+/g) ?? []).resolve(env),
+    await ParsedFlags.ofArguments(line.match(/\S+/g) ?? []).resolve(env),
     machine,
   );
 }
@@ -77,7 +77,7 @@ test.each([
 test.each([
   ["--nonsense", 2, "unknown flag --nonsense"],
   ["--name", 2, "needs a value"],
-  ["--snapshot-count many", 2, "a whole number"],
+  ["--snapshot-count many", 2, "an integer"],
   ["--listen-peer-urls 127.0.0.1:1", 2, "expected URLs"],
   ["--listen-peer-urls http://127.0.0.1:1/", 2, "expected URLs"],
   ["--feature-gates Other=true", 2, "found Other=true"],
@@ -85,18 +85,18 @@ test.each([
   ["--force-new-cluster --listen-peer-urls http://10.0.0.7:1", 1, "that new members dial"],
   ["--name a/b", 1, "--name: expected a name"],
   ["--config-file missing.yml", undefined, "missing.yml: expected a file"],
-  ["--discovery-token t", 1, "need each other"],
+  ["--discovery-token t", 1, "must be used together"],
   [
     "--discovery-token t --discovery-endpoints a:1 --initial-cluster a=http://a:2",
     1,
-    "exclude each other",
+    "are mutually exclusive",
   ],
-  ["--discovery-srv example.com", 1, "--discovery-srv is refused"],
+  ["--discovery-srv example.com", 1, "--discovery-srv is rejected"],
   ["--election-timeout 400", 1, "that is 500"],
   ["--auto-compaction-retention 1d", 1, "--auto-compaction-retention: expected"],
   ["--listen-peer-urls http://example.com:1", 1, "an IP address or localhost"],
   ["--listen-client-urls http://127.0.0.1:1", 1, "needs --advertise-client-urls"],
-  ["--listen-metrics-urls http://0.0.0.0:2379", 1, "a port of its own"],
+  ["--listen-metrics-urls http://0.0.0.0:2379", 1, "a unique port"],
   ["--initial-cluster a=http://a:1", 1, "has no member default"],
   ["--initial-cluster default=http://a:2380", 1, "make them equal"],
   ["--initial-cluster a=http://a:1,b=http://a:1", 1, "to two members"],
@@ -110,7 +110,7 @@ test.each([
   [`${TLS} --tls-min-version TLS1.1`, 1, "--tls-min-version: expected"],
   [`${PEER_TLS} --peer-cert-allowed-cn a`, 1, "--peer-trusted-ca-file: expected CAs"],
   [`${PEER_TLS} --peer-client-cert-file c`, 1, "--peer-client-key-file: expected"],
-])("%s is refused", async (line, exitStatus, text) => {
+])("%s is rejected", async (line, exitStatus, text) => {
   const failure = await translated(line).catch((thrown) => thrown);
 
   expect([failure.exitStatus, failure.message]).toEqual([
@@ -143,14 +143,14 @@ watch-progress-notify-interval: 5000000000
 listen-peer-urls: https://0.0.0.0:2
 peer-transport-security: { cert-file: c, key-file: k, trusted-ca-file: a, allowed-cn: [x, y], auto-tls: false }`;
 
-  expect(translateFlags(GivenFlags.ofFile(text, "f"), MACHINE)).toMatchObject({
+  expect(translateFlags(ParsedFlags.ofFile(text, "f"), MACHINE)).toMatchObject({
     config: {
       clients: { watchProgressMs: 5000 },
       tls: { peer: { trustedCaFile: "a", allowedNames: ["cn:x", "cn:y"] } },
     },
     warnings: ["f: colour is unknown, and has no effect"],
   });
-  expect(() => GivenFlags.ofFile("client-transport-security: { trusted-ca: a }", "f")).toThrow(
+  expect(() => ParsedFlags.ofFile("client-transport-security: { trusted-ca: a }", "f")).toThrow(
     "is not supported",
   );
 });

@@ -5,8 +5,8 @@ import { durationMs } from "../duration.ts";
 import { parseClusterConfig } from "../parse-cluster-config.ts";
 import type { ResolvedNodeConfig } from "../resolve-node-config.ts";
 import { ETCD_FLAGS, type EtcdFlag } from "./flag-table.ts";
-import { FlagError, type GivenFlags } from "./given-flags.ts";
 import { type Machine, memberAddresses } from "./member-addresses.ts";
+import { FlagError, type ParsedFlags } from "./parsed-flags.ts";
 
 type Port = "client" | "peer";
 
@@ -23,7 +23,7 @@ const HEARTBEATS_PER_ELECTION = 5;
 const FEATURE_GATE =
   /^(AllAlpha|AllBeta|CompactHashCheck|FastLeaseKeepAlive|InitialCorruptCheck|LeaseCheckpoint(Persist)?|PriorityRequest|SetMemberLocalAddr|StopGRPCServiceOnDefrag|TxnModeWriteWithSharedBuffer) *= *(true|false)$/i;
 
-export function dataDirectoryOf(flags: GivenFlags): string {
+export function dataDirectoryOf(flags: ParsedFlags): string {
   return flags.text("data-dir") || `${flags.text("name")}.etcd`;
 }
 
@@ -31,11 +31,11 @@ export function dataDirectoryOf(flags: GivenFlags): string {
  * Translates etcd's flags. The rules of a cluster file check the result, and their errors name the
  * flag.
  *
- * @param cluster The name of the cluster. etcd has no flag for it.
+ * @param cluster The cluster name. etcd has no flag for it.
  * @throws FlagError
  */
 export function translateFlags(
-  flags: GivenFlags,
+  flags: ParsedFlags,
   machine: Machine,
   cluster = "etcd",
 ): TranslatedFlags {
@@ -80,22 +80,24 @@ export function translateFlags(
   };
 }
 
-function checkDiscovery(flags: GivenFlags): void {
+function checkDiscovery(flags: ParsedFlags): void {
   if (flags.has("discovery-token") !== flags.has("discovery-endpoints")) {
-    throw new FlagError("--discovery-token and --discovery-endpoints need each other: set both");
+    throw new FlagError(
+      "--discovery-token and --discovery-endpoints must be used together: set both",
+    );
   }
   if (flags.has("discovery-token") && flags.has("initial-cluster")) {
     throw new FlagError(
-      "--discovery-token and --initial-cluster exclude each other: remove one of them",
+      "--discovery-token and --initial-cluster are mutually exclusive: remove one of them",
     );
   }
 }
 
-function checkContradictions(flags: GivenFlags): void {
+function checkContradictions(flags: ParsedFlags): void {
   const gate = flags.list("feature-gates").find((one) => !FEATURE_GATE.test(one));
   if (gate !== undefined) {
     throw new FlagError(
-      `--feature-gates: expected a gate of etcd, such as InitialCorruptCheck=true, found ${gate}`,
+      `--feature-gates: expected an etcd feature gate, such as InitialCorruptCheck=true, found ${gate}`,
       2,
     );
   }
@@ -114,7 +116,7 @@ function checkContradictions(flags: GivenFlags): void {
   }
   if (flags.has("peer-cert-allowed-cn") && flags.has("peer-cert-allowed-hostname")) {
     throw new FlagError(
-      "--peer-cert-allowed-cn and --peer-cert-allowed-hostname exclude each other: remove one of them",
+      "--peer-cert-allowed-cn and --peer-cert-allowed-hostname are mutually exclusive: remove one of them",
     );
   }
   if (flags.text("tls-min-version") === "TLS1.3") {
@@ -131,11 +133,11 @@ function checkContradictions(flags: GivenFlags): void {
 class ClusterFile {
   readonly autoTls: Port[] = [];
   readonly warnings: string[];
-  readonly #flags: GivenFlags;
+  readonly #flags: ParsedFlags;
   /** The values by their paths, such as `raft.heartbeatMs`. */
   readonly #fields = new Map<string, unknown>();
 
-  constructor(flags: GivenFlags, cluster: string) {
+  constructor(flags: ParsedFlags, cluster: string) {
     this.#flags = flags;
     this.warnings = [...flags.warnings];
     this.#fields.set("cluster", cluster).set("nodes.0.data", dataDirectoryOf(flags));
@@ -203,9 +205,9 @@ class ClusterFile {
     for (const [path, value] of this.#fields) setField(written, path.split("."), value);
     try {
       return parseClusterConfig(JSON.stringify(written), "flags");
-    } catch (failure) {
-      const [problem] = failure instanceof ConfigError ? failure.problems : [];
-      if (problem === undefined) throw failure;
+    } catch (error) {
+      const [problem] = error instanceof ConfigError ? error.problems : [];
+      if (problem === undefined) throw error;
       const field = problem.path.replace("[0].", ".0.").replace(/\[\d+\]$/, "");
       throw new FlagError(
         `--${this.#flagOf(field)}: expected ${problem.expected}, found ${problem.found}`,
@@ -221,7 +223,7 @@ class ClusterFile {
       value = Math.min(Math.max(Number(value), range[0]), range[1]);
       if (value !== given)
         this.warnings.push(
-          `--${name} is outside the range of Holdfast, so ${fields[0]} is ${value}`,
+          `--${name} is outside the range that Holdfast supports, so ${fields[0]} is ${value}`,
         );
     }
     for (const field of fields) this.#fields.set(field, value);
@@ -230,7 +232,7 @@ class ClusterFile {
   #skip({ name, use, note, default: harmless }: EtcdFlag): void {
     if (use === "no effect") this.warnings.push(`--${name} has no effect. ${note}`);
     else if (this.#flags.text(name) !== harmless)
-      throw new FlagError(`--${name} is refused. ${note}`);
+      throw new FlagError(`--${name} is rejected. ${note}`);
   }
 
   /** Allowed names are the operator's own list of the peers. */
@@ -253,7 +255,7 @@ class ClusterFile {
     this.#fields.set("clients.tokenMs", tokenMs);
     if (option("pub-key")) this.#fields.set("jwt.keysFile", option("pub-key"));
     this.warnings.push(
-      "--auth-token: only pub-key and ttl have an effect. The cluster signs the tokens of log-ins with a key of its own.",
+      "--auth-token: only pub-key and ttl have an effect. The cluster signs login tokens with its own key.",
     );
   }
 

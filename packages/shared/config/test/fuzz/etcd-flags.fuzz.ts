@@ -3,7 +3,7 @@ import { below, endpointsOf, parseEndpoint, type Random, urlOf } from "@holdfast
 import { type FuzzTarget, mutateBytes, pick } from "@holdfast/base/fuzz";
 import { ConfigError } from "../../src/config-error.ts";
 import type { FlagType } from "../../src/etcd/flag-table.ts";
-import { ETCD_FLAGS, FlagError, GivenFlags, translateFlags } from "../../src/etcd/index.ts";
+import { ETCD_FLAGS, FlagError, ParsedFlags, translateFlags } from "../../src/etcd/index.ts";
 
 const URLS = [
   "http://localhost:1",
@@ -26,7 +26,7 @@ export const ETCD_FLAG_TARGETS: readonly FuzzTarget[] = [
     name: "etcd-flags",
     inputCount: 200,
     make: (random) => settings(random, (name, value) => `--${name}=${value}`),
-    check: (input) => translate(() => GivenFlags.ofArguments(textOf(input).split("\n"))),
+    check: (input) => translate(() => ParsedFlags.ofArguments(textOf(input).split("\n"))),
   },
   {
     name: "etcd-config-file",
@@ -37,7 +37,7 @@ export const ETCD_FLAG_TARGETS: readonly FuzzTarget[] = [
           ? `peer-transport-security: { ${name.slice(5)}: ${value} }`
           : `${name}: ${value}`,
       ),
-    check: (input) => translate(() => GivenFlags.ofFile(textOf(input), "etcd.yml")),
+    check: (input) => translate(() => ParsedFlags.ofFile(textOf(input), "etcd.yml")),
   },
   {
     name: "endpoint",
@@ -62,9 +62,9 @@ function settings(random: Random, line: (name: string, value: string) => string)
 }
 
 /**
- * Settings are refused, or give a node that listens for peers with TLS exactly if its URLs say so.
+ * Settings are rejected, or give a node that listens for peers with TLS exactly if its URLs say so.
  */
-function translate(read: () => GivenFlags): void {
+function translate(read: () => ParsedFlags): void {
   try {
     const flags = read();
     const { config, node } = translateFlags(flags, {
@@ -78,8 +78,8 @@ function translate(read: () => GivenFlags): void {
     for (const { tls } of endpointsOf(flags.text("listen-peer-urls"))) {
       deepStrictEqual(config.tls.peer !== undefined, tls);
     }
-  } catch (failure) {
-    if (!(failure instanceof FlagError || failure instanceof ConfigError)) throw failure;
+  } catch (error) {
+    if (!(error instanceof FlagError || error instanceof ConfigError)) throw error;
   }
 }
 

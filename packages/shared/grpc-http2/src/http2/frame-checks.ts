@@ -20,7 +20,7 @@ export function headerPayload(frame: Frame): Buffer {
 }
 
 /**
- * The server ignores priorities, but refuses a stream that depends on itself (RFC 7540, section
+ * The server ignores priorities, but rejects a stream that depends on itself (RFC 7540, section
  * 5.3.1).
  */
 export function checkPriority({ streamId }: Frame, payload: Buffer): void {

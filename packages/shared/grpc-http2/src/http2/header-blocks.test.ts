@@ -76,7 +76,7 @@ test.each([
   ["a string with the end-of-string code", "00 84 ffff ffff 00"],
   ["a string with more than 7 bits of padding", "00 82 1fff 00"],
   ["a string whose padding has a zero bit", "00 81 18 00"],
-])("%s is refused", (_, hex) => {
+])("%s is rejected", (_, hex) => {
   expect(() => new HeaderDecoder().decode(block(hex))).toThrow(HeaderBlockError);
 });
 

@@ -3,20 +3,20 @@ import { ACK, encodeFrame, PING } from "./frames.ts";
 
 /**
  * The server answers pings after this time, in ms. `grpc-go` sends one after each response, unless
- * an earlier one has no answer yet, to estimate the bandwidth. If the server answered them
+ * an earlier one has no response yet, to estimate the bandwidth. If the server answered them
  * immediately, they would cost as much as the calls.
  *
  * If data waits for the client's window, the server does answer at once: `grpc-go` enlarges its
- * windows only if the answers show that the connection could transfer more.
+ * windows only if the responses show that the connection could transfer more.
  */
 export const PING_ACK_DELAY_MS = 100;
-/** Maximum number of pings that wait for their answer. */
+/** Maximum number of pings that wait for their response. */
 const PINGS_MAX = 16;
 
 /** Collects the pings of a client and answers them together. */
 export class PingAcks {
   readonly #output: FrameOutput;
-  /** The payloads of the pings without an answer. */
+  /** The payloads of the pings without a response. */
   #payloads: Buffer[] = [];
   #timer: NodeJS.Timeout | undefined;
 
@@ -26,15 +26,15 @@ export class PingAcks {
 
   /** @param isWindowFull whether data waits for the client's window */
   add(payload: Buffer, isWindowFull: boolean): void {
-    if (this.#payloads.push(Buffer.from(payload)) >= PINGS_MAX || isWindowFull) this.#answer();
-    else this.#timer ??= setTimeout(() => this.#answer(), PING_ACK_DELAY_MS).unref();
+    if (this.#payloads.push(Buffer.from(payload)) >= PINGS_MAX || isWindowFull) this.#respond();
+    else this.#timer ??= setTimeout(() => this.#respond(), PING_ACK_DELAY_MS).unref();
   }
 
   stop(): void {
     clearTimeout(this.#timer);
   }
 
-  #answer(): void {
+  #respond(): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
     for (const payload of this.#payloads) {

@@ -6,7 +6,7 @@ const STOPPED_STREAMS_MAX = 1_024;
 /** The streams that the server ended before the client had sent the whole request. */
 export class StoppedStreams {
   readonly #budget: ConnectionBudget;
-  /** The bytes that may still be under way, by the id of the stream. */
+  /** The bytes that may still be in progress, by the id of the stream. */
   readonly #windows = new Map<number, number>();
 
   constructor(budget: ConnectionBudget) {

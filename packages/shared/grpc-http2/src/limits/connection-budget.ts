@@ -3,7 +3,7 @@ import type { BytePool, Reservation } from "@holdfast/base";
 import type { TransferBudget } from "./transfer-budget.ts";
 
 /**
- * The server refuses the calls of a connection that holds more, in bytes. At twice as much it
+ * The server rejects the calls of a connection that holds more, in bytes. At twice as much it
  * closes the connection.
  */
 const HELD_BYTES_MAX = 1024 * 1024 * 1024;
@@ -57,7 +57,7 @@ export interface SharedBudget {
  * Counts the memory that a server holds for one connection, and the work that it does for it, in
  * any protocol.
  *
- * A connection is anonymous while the server requires a log-in and none of its calls has shown
+ * A connection is anonymous while the server requires a login and none of its calls has shown
  * valid credentials. It then may hold little, and all its work is rationed.
  */
 export class ConnectionBudget {
@@ -81,7 +81,7 @@ export class ConnectionBudget {
   #timer: NodeJS.Timeout | undefined;
 
   /**
-   * Returns the budget of a socket. The first call creates it, by default without log-ins and
+   * Returns the budget of a socket. The first call creates it, by default without logins and
    * without shared limits.
    */
   static of(
@@ -116,7 +116,7 @@ export class ConnectionBudget {
     return !this.#hasLoggedIn && this.#isLogInRequired();
   }
 
-  /** Whether the server must refuse calls that need more memory. */
+  /** Whether the server must reject calls that need more memory. */
   get isFull(): boolean {
     return this.#heldBytes > this.#heldBytesMax;
   }

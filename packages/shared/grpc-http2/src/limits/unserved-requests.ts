@@ -1,10 +1,10 @@
 import type { Reservation } from "@holdfast/base";
 import type { ClientStream } from "../client-stream.ts";
-import type { ConnectionParts } from "../connection-options.ts";
+import type { ConnectionDeps } from "../connection-options.ts";
 import type { ConnectionBudget } from "./connection-budget.ts";
 
 /**
- * Maximum size of the incomplete requests of a connection, in bytes. The server refuses calls that
+ * Maximum size of the incomplete requests of a connection, in bytes. The server rejects calls that
  * exceed it.
  */
 const UNSERVED_BYTES_MAX = 128 * 1024 * 1024;
@@ -19,20 +19,20 @@ const SMALL_BYTES = 32 * 1024;
  */
 export class UnservedRequests {
   readonly #streams: () => Iterable<ClientStream>;
-  readonly #parts: ConnectionParts;
+  readonly #deps: ConnectionDeps;
   readonly #memory: Reservation;
   readonly #budget: ConnectionBudget;
   #bytes = 0;
 
   constructor(
     streams: () => Iterable<ClientStream>,
-    parts: ConnectionParts,
+    deps: ConnectionDeps,
     budget: ConnectionBudget,
   ) {
     this.#budget = budget;
     this.#streams = streams;
-    this.#parts = parts;
-    this.#memory = budget.open(parts.shared?.requests.open(() => this.#refuseAll()));
+    this.#deps = deps;
+    this.#memory = budget.open(deps.shared?.requests.open(() => this.#refuseAll()));
   }
 
   /** Call this when a stream has received data, or its handler has run. */
@@ -41,7 +41,7 @@ export class UnservedRequests {
     const exceedsBudget = bytes > stream.countedBytes && this.#budget.isFull;
     this.#bytes += bytes - stream.countedBytes;
     stream.countedBytes = bytes;
-    if (exceedsBudget || (this.#bytes > UNSERVED_BYTES_MAX && bytes > 0)) this.#refuse(stream);
+    if (exceedsBudget || (this.#bytes > UNSERVED_BYTES_MAX && bytes > 0)) this.#reject(stream);
     else this.#memory.resize(this.#bytes);
   }
 
@@ -50,16 +50,16 @@ export class UnservedRequests {
    * `resume`.
    */
   mustWait(chunk: Buffer, resume: () => void): boolean {
-    const reads = this.#parts.shared?.reads;
+    const reads = this.#deps.shared?.reads;
     if (this.#bytes < SMALL_BYTES || reads === undefined) return false;
     reads.add(chunk.length);
     if (reads.isUsedUp) reads.wait(resume);
     return reads.isUsedUp;
   }
 
-  #refuse(stream: ClientStream): void {
+  #reject(stream: ClientStream): void {
     this.count(stream, 0);
-    stream.refuse(this.#parts.overload.status);
+    stream.refuse(this.#deps.overload.status);
   }
 
   #refuseAll(): void {
@@ -68,6 +68,6 @@ export class UnservedRequests {
     for (const stream of unserved) stream.countedBytes = 0;
     this.#bytes = 0;
     this.#memory.resize(0);
-    for (const stream of unserved) this.#refuse(stream);
+    for (const stream of unserved) this.#reject(stream);
   }
 }

@@ -73,7 +73,7 @@ const STREAM_ID_MAX = 2 ** 31 - 1;
  * Maximum number of answers to control frames that the socket has not accepted. Above it, the
  * connection is closed.
  */
-export const UNSENT_ANSWERS_MAX = 1_024;
+export const UNSENT_RESPONSES_MAX = 1_024;
 /** The client sends a WINDOW_UPDATE when the server has used this share of a window. */
 const CREDIT_SHARE = 1 / 4;
 const NOTHING: Buffer = Buffer.alloc(0);
@@ -98,7 +98,7 @@ export class OutgoingConnection {
   #streamWindow = INITIAL_WINDOW_BYTES;
   /** Bytes of DATA received since the last WINDOW_UPDATE for the connection. */
   #uncredited = 0;
-  #unsentAnswers = 0;
+  #unsentResponses = 0;
   #pingAnswered: (() => void) | undefined;
   #isDraining = false;
   /** Why the connection is closed. */
@@ -174,7 +174,7 @@ export class OutgoingConnection {
     };
   }
 
-  /** Sends a ping. Wait for its answer before you send the next one. */
+  /** Sends a ping. Wait for its response before you send the next one. */
   ping(answered: () => void): void {
     this.#pingAnswered = answered;
     this.#write(encodeFrame(PING, {}, Buffer.alloc(8)));
@@ -250,20 +250,19 @@ export class OutgoingConnection {
    * Writes a frame that the server has caused. A server that does not read must not fill the memory
    * with them.
    */
-  #answer(frame: Buffer): void {
-    if (++this.#unsentAnswers > UNSENT_ANSWERS_MAX) {
+  #respond(frame: Buffer): void {
+    if (++this.#unsentResponses > UNSENT_RESPONSES_MAX) {
       throw new ConnectionError(ENHANCE_YOUR_CALM, "it sends too many control frames");
     }
-    this.#write(frame, () => this.#unsentAnswers--);
+    this.#write(frame, () => this.#unsentResponses--);
   }
 
   #read(chunk: Buffer): void {
     try {
       this.#frames.push(chunk);
-    } catch (failure) {
-      if (!(failure instanceof ConnectionError || failure instanceof HeaderBlockError))
-        throw failure;
-      this.close(`the server violated HTTP/2: ${failure.message}`);
+    } catch (error) {
+      if (!(error instanceof ConnectionError || error instanceof HeaderBlockError)) throw error;
+      this.close(`the server violated HTTP/2: ${error.message}`);
     }
     // The frames may have enlarged the windows. Short requests go first, so that long ones cannot
     // use the whole window of the connection.
@@ -287,7 +286,7 @@ export class OutgoingConnection {
         return this.#takeHeaders(this.#headers.add(frame), call);
       case RST_STREAM:
         checkLength(frame, 4);
-        if (call !== undefined) this.#refused(call, payload.readUInt32BE(0));
+        if (call !== undefined) this.#rejected(call, payload.readUInt32BE(0));
         return;
       case WINDOW_UPDATE:
         checkLength(frame, 4);
@@ -296,7 +295,7 @@ export class OutgoingConnection {
         checkOnConnection(frame);
         if ((flags & ACK) !== 0) return;
         this.#streamWindow = readStreamWindow(payload) ?? this.#streamWindow;
-        return this.#answer(SETTINGS_ACK);
+        return this.#respond(SETTINGS_ACK);
       case PING:
         checkOnConnection(frame);
         checkLength(frame, 8);
@@ -322,9 +321,9 @@ export class OutgoingConnection {
       call.reader.push(withoutPadding(frame), (message) => {
         if (this.#calls.has(call.id)) call.events.received(message);
       });
-    } catch (failure) {
-      if (!(failure instanceof MessageError)) throw failure;
-      this.#cancel(call, failure.status);
+    } catch (error) {
+      if (!(error instanceof MessageError)) throw error;
+      this.#cancel(call, error.status);
     }
     if ((frame.flags & END_STREAM) !== 0) return this.#responseEnded(call);
     const { streamWindowBytes } = this.#options;
@@ -337,7 +336,7 @@ export class OutgoingConnection {
    */
   #creditServer(streamId: number, uncredited: number, windowBytes: number): number {
     if (uncredited < windowBytes * CREDIT_SHARE) return uncredited;
-    this.#answer(encodeNumberFrame(WINDOW_UPDATE, streamId, uncredited));
+    this.#respond(encodeNumberFrame(WINDOW_UPDATE, streamId, uncredited));
     return 0;
   }
 
@@ -362,7 +361,7 @@ export class OutgoingConnection {
   }
 
   #takePing({ flags, payload }: Frame): void {
-    if ((flags & ACK) === 0) return this.#answer(encodeFrame(PING, { flags: ACK }, payload));
+    if ((flags & ACK) === 0) return this.#respond(encodeFrame(PING, { flags: ACK }, payload));
     const answered = this.#pingAnswered;
     this.#pingAnswered = undefined;
     answered?.();
@@ -389,7 +388,7 @@ export class OutgoingConnection {
     if (this.#calls.size === 0) this.close();
   }
 
-  #refused(call: OutgoingCall, code: number): void {
+  #rejected(call: OutgoingCall, code: number): void {
     if (code === REFUSED_STREAM) call.relay?.unserved();
     const details = `the server reset the stream with the HTTP/2 error ${code}`;
     this.#end(call, { code: status.UNAVAILABLE, details });

@@ -14,7 +14,7 @@ const EXAMPLES: readonly Uint8Array[] = [
 ].map((block) => Uint8Array.from(block));
 
 /**
- * A client's header block is refused, or decodes to headers that do not change when they are
+ * A client's header block is rejected, or decodes to headers that do not change when they are
  * encoded and decoded again.
  */
 const headerBlocks: FuzzTarget = {
@@ -25,9 +25,9 @@ const headerBlocks: FuzzTarget = {
     let headers: readonly string[];
     try {
       headers = decode(Buffer.from(input));
-    } catch (failure) {
-      if (failure instanceof HeaderBlockError) return;
-      throw failure;
+    } catch (error) {
+      if (error instanceof HeaderBlockError) return;
+      throw error;
     }
     if (headers.join("").length > HEADER_LIST_BYTES_MAX) throw new Error("the list is too long");
     const passed = decode(encodeHeaders(headers));

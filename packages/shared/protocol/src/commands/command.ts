@@ -69,7 +69,7 @@ export type OperationResult =
   | RevisionResult<"auth">
   | RevisionResult<"set-limits">
   | FailedResult
-  | AnswerGoneResult;
+  | ResponseGoneResult;
 
 type AnyOperation = Operation | RangeOperation;
 export type AnyResult = OperationResult | RangeOperationResult;
@@ -99,7 +99,7 @@ export const BATCH_FORMATS = Object.values(FORMATS).filter(
  * The operation was applied at `revision`, but its result is lost: it was too large to be returned,
  * or to be kept for a retry (decision 29).
  */
-export type AnswerGoneResult = RevisionResult<"answer-gone">;
+export type ResponseGoneResult = RevisionResult<"answer-gone">;
 
 export type LeaseOperation = Extract<Operation, { readonly kind: `lease-${string}` }>;
 

@@ -19,7 +19,7 @@ export {
   decodeResults,
   encodeRangeResults,
   encodeResults,
-  isReadRefusal,
+  isReadRejection,
   type RangeAnswer,
   resultBytes,
 } from "./codec/result-codec.ts";
@@ -78,13 +78,13 @@ export {
   type SortTarget,
 } from "./query.ts";
 export {
-  compactedRefusal,
+  compactedRejection,
   describeFailure,
-  futureRefusal,
-  type ReadRefusal,
-  type RefusalCode,
-  type RequestRefusal,
-} from "./refusal.ts";
+  futureRejection,
+  type ReadRejection,
+  type RejectionCode,
+  type RequestRejection,
+} from "./rejection.ts";
 export {
   AUTH_NAME_BYTES_MAX,
   AUTH_NAMES_MAX,
@@ -104,7 +104,7 @@ export {
   SESSION_WINDOW,
 } from "./validate/operation-limits.ts";
 export {
-  type BatchRefusal,
+  type BatchRejection,
   validateBatch,
   validateOperation,
   validateQuery,

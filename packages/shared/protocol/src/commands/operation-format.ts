@@ -2,7 +2,7 @@ import { assert, type FeatureLevel, type Revision } from "@holdfast/base";
 import { MalformedCommandError, type MessageField, wholeNumber } from "./codec/message-codec.ts";
 import { countAt, type Fields } from "./codec/message-fields.ts";
 import type { KeyValue, RangeQuery } from "./query.ts";
-import type { RequestRefusalReason } from "./refusal.ts";
+import type { RequestRejectionReason } from "./rejection.ts";
 import type { OperationLimits } from "./validate/operation-limits.ts";
 
 /** All that clients and nodes know about one kind of operation, apart from its effect. */
@@ -13,17 +13,17 @@ export interface OperationFormat<Request, Result> {
   readonly tag: number;
   encode(tag: number, operation: Request): MessageField[];
   /**
-   * The state machine applies whatever this function accepts, even if `validate` refuses it.
+   * The state machine applies whatever this function accepts, even if `validate` rejects it.
    *
    * @throws MalformedCommandError
    */
   decode(fields: Fields): Request;
   /** Why a client may not propose the operation, whatever the state is. */
-  validate(operation: Request, limits: OperationLimits): RequestRefusalReason | undefined;
+  validate(operation: Request, limits: OperationLimits): RequestRejectionReason | undefined;
   /** What the operation adds to `OPERATION_OVERHEAD_BYTES`, such as its keys and values. */
   bytes(operation: Request): number;
   readonly result: ResultFormat<Result>;
-  /** `undefined` if the namespaces of the SDK refuse the operation. */
+  /** `undefined` if the namespaces of the SDK reject the operation. */
   readonly namespace:
     | {
         addPrefix(operation: Request, prefix: Prefix): Request;
@@ -97,7 +97,7 @@ export function decoderOf<Value>(
   };
 }
 
-/** @throws TypeError if namespaces refuse the operation */
+/** @throws TypeError if namespaces reject the operation */
 export function addPrefix<Request extends { readonly kind: string }>(
   { namespace }: OperationFormat<Request, unknown>,
   operation: Request,

@@ -38,20 +38,24 @@ const REQUESTS = {
   ),
 };
 /** Cuts bytes off the end, changes one of the first bytes, or neither. */
-const damage = fc.record(
+const corruption = fc.record(
   { cut: fc.nat(3), changed: fc.tuple(fc.nat(4), fc.nat(255)) },
   { requiredKeys: [] },
 );
 
 test.each(["Put", "Range"] as const)("%s reads all bytes like the generated code", (method) => {
   fc.assert(
-    fc.property(REQUESTS[method] as fc.Arbitrary<object>, damage, (request, { cut, changed }) => {
-      const valid = generated[method].requestSerialize(request);
-      const sent = Buffer.from(valid.subarray(0, Math.max(0, valid.length - (cut ?? 0))));
-      if (changed !== undefined) sent[changed[0]] = changed[1];
+    fc.property(
+      REQUESTS[method] as fc.Arbitrary<object>,
+      corruption,
+      (request, { cut, changed }) => {
+        const valid = generated[method].requestSerialize(request);
+        const sent = Buffer.from(valid.subarray(0, Math.max(0, valid.length - (cut ?? 0))));
+        if (changed !== undefined) sent[changed[0]] = changed[1];
 
-      expect(decoded(fast[method], sent)).toBe(decoded(generated[method], sent));
-    }),
+        expect(decoded(fast[method], sent)).toBe(decoded(generated[method], sent));
+      },
+    ),
     RUNS,
   );
 });
@@ -89,7 +93,7 @@ function decoded({ requestDeserialize }: Methods["Put"], sent: Buffer): string {
     return Object.entries(requestDeserialize(sent))
       .map(([name, value]) => `${name}: ${typeof value} ${value.toString("hex")}`)
       .join("\n");
-  } catch (failure) {
-    return String(failure);
+  } catch (error) {
+    return String(error);
   }
 }

@@ -16,7 +16,7 @@ import type { PutRequest__Output } from "../generated/etcdserverpb/PutRequest.ts
 import type { RangeRequest__Output } from "../generated/etcdserverpb/RangeRequest.ts";
 import type { RequestOp__Output } from "../generated/etcdserverpb/RequestOp.ts";
 import type { TxnRequest__Output } from "../generated/etcdserverpb/TxnRequest.ts";
-import { firstRefusal, RefusedRequestError, sortOptionsOf } from "./refused-request.ts";
+import { firstRejection, RejectedRequestError, sortOptionsOf } from "./rejected-request.ts";
 import { bigintOf, lowerBoundOf, revisionOf, upperBoundOf, wholeNumberOf } from "./safe-integer.ts";
 
 /**
@@ -33,11 +33,11 @@ const COMPARE_RESULTS: Readonly<Record<string, CompareResult>> = {
   NOT_EQUAL: "not-equal",
 };
 
-/** @throws RefusedRequestError if a sort option is unknown */
+/** @throws RejectedRequestError if a sort option is unknown */
 export function decodeRange(request: RangeRequest__Output): RangeQuery {
   const sort = sortOptionsOf(request);
   if (sort === undefined) {
-    throw new RefusedRequestError(
+    throw new RejectedRequestError(
       "INVALID_SORT_OPTION",
       `unknown sort options: order ${request.sort_order}, target ${request.sort_target}`,
     );
@@ -82,13 +82,13 @@ export function decodeCompaction(request: CompactionRequest__Output): CompactOpe
   return { kind: "compact", revision: Math.max(-1, revisionOf(request.revision)) };
 }
 
-/** @throws RefusedRequestError with the first error that etcd would find, in either branch */
+/** @throws RejectedRequestError with the first error that etcd would find, in either branch */
 export function decodeTxn(request: TxnRequest__Output): TxnOperation {
   try {
     return txnAt(request, 1);
-  } catch (failure) {
-    const first = failure instanceof RefusedRequestError ? firstRefusal(request) : undefined;
-    throw first === undefined ? failure : new RefusedRequestError(first, messageOf(failure));
+  } catch (error) {
+    const first = error instanceof RejectedRequestError ? firstRejection(request) : undefined;
+    throw first === undefined ? error : new RejectedRequestError(first, messageOf(error));
   }
 }
 
@@ -108,7 +108,7 @@ function isSerializableRange(step: RequestOp__Output): boolean {
 
 function txnAt(request: TxnRequest__Output, depth: number): TxnOperation {
   if (depth > TXN_DEPTH_MAX) {
-    throw new RefusedRequestError(
+    throw new RejectedRequestError(
       "TOO_MANY_OPERATIONS",
       `transactions are nested more than ${TXN_DEPTH_MAX} deep`,
     );
@@ -126,14 +126,14 @@ function decodeStep(step: RequestOp__Output, depth: number): TxnBranchOperation 
   if (step.request_range) return { kind: "range", query: decodeRange(step.request_range) };
   if (step.request_delete_range) return decodeDeleteRange(step.request_delete_range);
   if (step.request_txn) return txnAt(step.request_txn, depth + 1);
-  throw new RefusedRequestError("EMPTY_REQUEST_OP", "an operation of the transaction is empty");
+  throw new RejectedRequestError("EMPTY_REQUEST_OP", "an operation of the transaction is empty");
 }
 
 /** If the operand is missing or belongs to another target, it counts as 0 or empty. */
 function decodeCompare(compare: Compare__Output): Compare {
   const result = COMPARE_RESULTS[compare.result];
   if (result === undefined) {
-    throw new RefusedRequestError("UNKNOWN_COMPARE", `unknown compare result ${compare.result}`);
+    throw new RejectedRequestError("UNKNOWN_COMPARE", `unknown compare result ${compare.result}`);
   }
   // The cases do not spread a common object, because that takes ten times as long (decision 44).
   const { key, range_end: rangeEnd } = compare;
@@ -156,7 +156,7 @@ function decodeCompare(compare: Compare__Output): Compare {
     case "VALUE":
       return { key, rangeEnd, result, target: "value", operand: compare.value ?? NO_BYTES };
     default:
-      throw new RefusedRequestError(
+      throw new RejectedRequestError(
         "UNKNOWN_COMPARE",
         `unknown compare target ${String(compare.target)}`,
       );

@@ -6,7 +6,7 @@ import type { LeaseTimeToLiveResponse } from "../generated/etcdserverpb/LeaseTim
 import type { ResponseHeader } from "../generated/etcdserverpb/ResponseHeader.ts";
 import { bigintOf, wholeNumberOf, wireNumber } from "./safe-integer.ts";
 
-/** A negative time to live becomes 0, which the service raises to the minimum. */
+/** A negative TTL becomes 0, which the service raises to the minimum. */
 export function decodeLeaseGrant(request: LeaseGrantRequest__Output): {
   readonly id: bigint;
   readonly ttlSeconds: number;

@@ -36,9 +36,9 @@ export function checkParts(
   const walk = new Walk(bytes, limits);
   try {
     walk.message(fields, bytes.length, 1);
-  } catch (failure) {
-    if (failure instanceof UnreadableError) return "unreadable";
-    throw failure;
+  } catch (error) {
+    if (error instanceof UnreadableError) return "unreadable";
+    throw error;
   }
   return walk.isWithinLimits ? "few" : "too-many";
 }

@@ -11,7 +11,7 @@ export function revisionOf(text: string): number {
 }
 
 /**
- * Decodes a whole number. Negative numbers become 0, and those above 2^53 - 1 are reduced to it.
+ * Decodes an integer. Negative numbers become 0, and those above 2^53 - 1 are reduced to it.
  */
 export function wholeNumberOf(text: string): number {
   if (text === "0") return 0;

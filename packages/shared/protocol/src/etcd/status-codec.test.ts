@@ -2,10 +2,10 @@ import { status } from "@grpc/grpc-js";
 import { HoldfastError } from "@holdfast/base";
 import { expect, test } from "vitest";
 import {
-  statusOfAnswerGone,
   statusOfError,
   statusOfFailure,
-  statusOfRefusal,
+  statusOfRejection,
+  statusOfResponseGone,
   unexpectedStatus,
 } from "./status-codec.ts";
 
@@ -62,13 +62,13 @@ test("a failed operation has the status of its reason", () => {
   });
 });
 
-test("a refusal keeps its code and message", () => {
-  expect(statusOfRefusal({ code: "OUT_OF_RANGE", message: "too far" })).toEqual({
+test("a rejection keeps its code and message", () => {
+  expect(statusOfRejection({ code: "OUT_OF_RANGE", message: "too far" })).toEqual({
     code: status.OUT_OF_RANGE,
     details: "too far",
   });
 });
 
 test("the status of a write with a lost result says that it was applied, and at which revision", () => {
-  expect(statusOfAnswerGone(12).details).toContain("applied at revision 12");
+  expect(statusOfResponseGone(12).details).toContain("applied at revision 12");
 });

@@ -5,8 +5,8 @@ import {
   describeFailure,
   type OperationResult,
   type RangeAnswer,
-  type RefusalCode,
-  type RequestRefusal,
+  type RejectionCode,
+  type RequestRejection,
 } from "../commands/index.ts";
 
 /** A gRPC status. etcd's clients compare the exact message. */
@@ -125,19 +125,19 @@ export function unexpectedStatus(failure: unknown): WireStatus {
 }
 
 /** The status of a rejected request or a failed operation. */
-export function statusOfRefusal(refusal: {
-  readonly code: RefusalCode;
+export function statusOfRejection(rejection: {
+  readonly code: RejectionCode;
   readonly message: string;
 }): WireStatus {
-  return { code: status[refusal.code], details: refusal.message };
+  return { code: status[rejection.code], details: rejection.message };
 }
 
 export function statusOfFailure(failure: ApplyFailure): WireStatus {
-  return statusOfRefusal(describeFailure(failure));
+  return statusOfRejection(describeFailure(failure));
 }
 
 /** The status of a write that was applied, but whose result was too large to store or to send. */
-export function statusOfAnswerGone(revision: number): WireStatus {
+export function statusOfResponseGone(revision: number): WireStatus {
   return {
     code: status.UNKNOWN,
     details: `etcdserver: applied at revision ${revision}, but the result was too large to keep or to send`,
@@ -161,20 +161,20 @@ function unavailable(text: string): WireStatus {
 }
 
 /**
- * Returns the status for a result without a value: a refused or failed operation, or one whose
+ * Returns the status for a result without a value: a rejected or failed operation, or one whose
  * result the node no longer has.
  */
 export function statusOfResult(
-  result: RequestRefusal | OperationResult | RangeAnswer,
+  result: RequestRejection | OperationResult | RangeAnswer,
 ): WireStatus | undefined {
   if (!("kind" in result)) return undefined;
   switch (result.kind) {
     case "refusal":
-      return statusOfRefusal(result);
+      return statusOfRejection(result);
     case "failed":
       return statusOfFailure(result.failure);
     case "answer-gone":
-      return statusOfAnswerGone(result.revision);
+      return statusOfResponseGone(result.revision);
     default:
       return undefined;
   }

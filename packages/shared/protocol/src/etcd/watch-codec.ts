@@ -44,49 +44,53 @@ type Answer =
   | { readonly kind: "progress"; readonly watchId: bigint | undefined };
 
 /**
- * Ends the reason of a refusal if another node may accept the watch. etcd has no field for this.
+ * Ends the reason of a rejection if another node may accept the watch. etcd has no field for this.
  */
 const ASK_ANOTHER = "; ask another";
 
-/** Whether a node refused a watch because it has too many, judged by the `cancel_reason`. */
+/** Whether a node rejected a watch because it has too many, judged by the `cancel_reason`. */
 export function isNodeFull(cancelReason: string): boolean {
   return cancelReason.endsWith(ASK_ANOTHER);
 }
 
 /** Encodes a response without events. After a compaction the header has no revision, as in etcd. */
-export function encodeWatchAnswer(header: HeaderFields, answer: Answer): WatchResponse {
-  switch (answer.kind) {
+export function encodeWatchResponse(header: HeaderFields, response: Answer): WatchResponse {
+  switch (response.kind) {
     case "created":
-      return { header: encodeHeader(header), watch_id: wireNumber(answer.watchId), created: true };
+      return {
+        header: encodeHeader(header),
+        watch_id: wireNumber(response.watchId),
+        created: true,
+      };
     case "refused":
-      return encodeRefused(header, answer.reason);
+      return encodeRejected(header, response.reason);
     case "full":
-      return encodeRefused(header, `${answer.reason}${ASK_ANOTHER}`);
+      return encodeRejected(header, `${response.reason}${ASK_ANOTHER}`);
     case "not-permitted":
-      return encodeRefused(header, asGoError(answer.refusal));
+      return encodeRejected(header, asGoError(response.refusal));
     case "canceled": {
       const reason =
-        answer.refusal === undefined ? {} : { cancel_reason: asGoError(answer.refusal) };
-      const watch_id = wireNumber(answer.watchId);
+        response.refusal === undefined ? {} : { cancel_reason: asGoError(response.refusal) };
+      const watch_id = wireNumber(response.watchId);
       return { header: encodeHeader(header), watch_id, canceled: true, ...reason };
     }
     case "compacted":
       return {
         header: encodeHeader({ ...header, revision: 0 }),
-        watch_id: wireNumber(answer.watchId),
+        watch_id: wireNumber(response.watchId),
         canceled: true,
-        compact_revision: answer.compactRevision,
+        compact_revision: response.compactRevision,
       };
     case "progress": {
-      const watchId = answer.watchId === undefined ? NO_WATCH : wireNumber(answer.watchId);
+      const watchId = response.watchId === undefined ? NO_WATCH : wireNumber(response.watchId);
       return { header: encodeHeader(header), watch_id: watchId };
     }
   }
 }
 
-/** The text of a gRPC error in Go, by which etcd's clients recognize the refusal of a watch. */
-function asGoError(refusal: HoldfastError): string {
-  const { code, details } = statusOfError(refusal) ?? unexpectedStatus(refusal);
+/** The text of a gRPC error in Go, by which etcd's clients recognize the rejection of a watch. */
+function asGoError(rejection: HoldfastError): string {
+  const { code, details } = statusOfError(rejection) ?? unexpectedStatus(rejection);
   return `rpc error: code = ${GO_CODES[code]} desc = ${details}`;
 }
 
@@ -96,7 +100,7 @@ const GO_CODES: Readonly<Record<number, string>> = {
   [status.UNAUTHENTICATED]: "Unauthenticated",
 };
 
-function encodeRefused(header: HeaderFields, reason: string): WatchResponse {
+function encodeRejected(header: HeaderFields, reason: string): WatchResponse {
   const head = { header: encodeHeader(header), watch_id: NO_WATCH };
   return { ...head, created: true, canceled: true, cancel_reason: reason };
 }

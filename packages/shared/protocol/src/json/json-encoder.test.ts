@@ -20,9 +20,9 @@ function encode(message: DescMessage, json: JsonValue, messagesMax = 1_000): Buf
 function outcomeOf(convert: () => unknown): unknown {
   try {
     return convert();
-  } catch (failure) {
+  } catch (error) {
     // The rest quotes the value.
-    return (failure as Error).message.split(":")[0];
+    return (error as Error).message.split(":")[0];
   }
 }
 

@@ -49,9 +49,9 @@ export function jsonMessage(message: DescMessage): JsonMessage {
     *encode(json, messagesMax) {
       try {
         return yield* new JsonEncoder(messagesMax).encode(message, json);
-      } catch (failure) {
-        if (failure instanceof TooManyMessagesError) return undefined;
-        throw failure;
+      } catch (error) {
+        if (error instanceof TooManyMessagesError) return undefined;
+        throw error;
       }
     },
     piecesOf: (bytes) => jsonPieces(message, bytes),

@@ -19,7 +19,7 @@ import {
   decodeTxn,
   isSerializableTxn,
   MessageForms,
-  RefusedRequestError,
+  RejectedRequestError,
   statusOfError,
 } from "../../src/index.ts";
 
@@ -103,10 +103,10 @@ function kvTarget(name: string, use: (request: Given) => unknown): FuzzTarget {
       if (request === undefined) return;
       try {
         shape.check(use(request as Given));
-      } catch (failure) {
-        if (!(failure instanceof RefusedRequestError)) throw failure;
-        if (!(failure instanceof HoldfastError) || statusOfError(failure) === undefined) {
-          throw new Error("a refusal without a status", { cause: failure });
+      } catch (error) {
+        if (!(error instanceof RejectedRequestError)) throw error;
+        if (!(error instanceof HoldfastError) || statusOfError(error) === undefined) {
+          throw new Error("a rejection without a status", { cause: error });
         }
       }
     },

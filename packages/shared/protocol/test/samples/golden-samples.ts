@@ -1,8 +1,8 @@
 import {
   type AuthChange,
   type CommandBatch,
-  compactedRefusal,
-  futureRefusal,
+  compactedRejection,
+  futureRejection,
   type KeyValue,
   type Operation,
   type OperationResult,
@@ -264,7 +264,7 @@ export const RESULTS: Readonly<Record<string, readonly OperationResult[]>> = {
 export const RANGE_RESULTS: Readonly<Record<string, readonly RangeAnswer[]>> = {
   found: [{ revision: 9, kvs: [PAIR], more: false, count: 1 }],
   missing: [{ revision: 9, kvs: [], more: false, count: 0 }],
-  refused: [compactedRefusal(5), futureRefusal()],
+  refused: [compactedRejection(5), futureRejection()],
 };
 
 export function batch(

@@ -9,7 +9,7 @@ export interface AdmissionLimits {
   readonly serviceMs: Millis;
   /**
    * Approximate maximum time that a request waits for its turn in an overloaded node, in ms.
-   * Requests that would wait longer are refused.
+   * Requests that would wait longer are rejected.
    *
    * @default 500
    */

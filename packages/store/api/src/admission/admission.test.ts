@@ -10,7 +10,7 @@ class Busy {
   readonly admission: Admission;
   readonly served: string[] = [];
   readonly refused: string[] = [];
-  #answers: (() => void)[] = [];
+  #responses: (() => void)[] = [];
 
   constructor(limits: Partial<AdmissionLimits> = {}) {
     const clock: Clock = { now: () => this.nowMs, timer: () => () => undefined };
@@ -34,7 +34,7 @@ class Busy {
     const terms = { deadline: this.nowMs + timeoutMs, bytes: 1 };
     const work = (): Promise<void> => {
       this.served.push(client);
-      return new Promise((resolve) => this.#answers.push(resolve));
+      return new Promise((resolve) => this.#responses.push(resolve));
     };
     this.admission.run({ client, priority, signal }, terms, work).catch(({ code, outcome }) => {
       this.refused.push(`${client} ${code} ${outcome}`);
@@ -44,12 +44,12 @@ class Busy {
   /** Advances the clock, and answers the oldest request in progress. */
   async answer(afterMs = 1): Promise<void> {
     this.nowMs += afterMs;
-    this.#answers.shift()?.();
+    this.#responses.shift()?.();
     await new Promise(setImmediate);
   }
 
-  async answerAll(afterMs = 1): Promise<void> {
-    while (this.#answers.length > 0) await this.answer(afterMs);
+  async respondToAll(afterMs = 1): Promise<void> {
+    while (this.#responses.length > 0) await this.answer(afterMs);
   }
 }
 
@@ -67,18 +67,18 @@ test("clients that flood the node are served in turn", async () => {
   const busy = new Busy();
   for (const client of ["a", "a", "a", "a", "b", "b", "c"]) busy.ask(client);
 
-  await busy.answerAll();
+  await busy.respondToAll();
 
   expect(busy.served).toEqual(["a", "a", "b", "c", "a", "b", "a"]);
 });
 
-test("requests that would wait too long are refused, and a new client takes the place of a recently served one", async () => {
+test("requests that would wait too long are rejected, and a new client takes the place of a recently served one", async () => {
   const busy = new Busy();
   const clients = Array.from({ length: 20 }, (_, at) => `client ${at}`);
   // Each request takes 100 ms, so ten can wait for a second.
   for (const some of [clients.slice(0, 10), clients.slice(10)]) {
     for (const client of ["first", ...some]) busy.ask(client);
-    await busy.answerAll(100);
+    await busy.respondToAll(100);
   }
 
   for (const client of clients.slice(0, 11)) busy.ask(client);
@@ -120,7 +120,7 @@ test("a client that is alone may use all places", () => {
   expect(busy.admission.waiting("normal")).toBe(100);
 });
 
-test("requests of a higher priority are served first and refused last", async () => {
+test("requests of a higher priority are served first and rejected last", async () => {
   const busy = new Busy({ waitMs: 300 });
   busy.ask("first", { priority: "critical" });
   for (const priority of ["background", "normal", "critical"] as const)
@@ -132,7 +132,7 @@ test("requests of a higher priority are served first and refused last", async ()
   busy.ask("critical 3", { priority: "critical" });
   busy.ask("critical 4", { priority: "critical" });
   expect(busy.admission.hasRefused("critical")).toBe(true);
-  await busy.answerAll();
+  await busy.respondToAll();
 
   expect(busy.served).toEqual(["first", "critical", "critical 2", "critical 3"]);
   expect(busy.refused).toEqual([
@@ -148,7 +148,7 @@ test("clients of one priority take turns, also if one of them floods the node wi
   const busy = new Busy({ burst: 10 });
   for (const client of ["a", "a", "a", "a", "b"]) busy.ask(client, { priority: "critical" });
 
-  await busy.answerAll();
+  await busy.respondToAll();
 
   expect(busy.served).toEqual(["a", "a", "b", "a", "a"]);
 });
@@ -159,7 +159,7 @@ test("a critical request takes the place of large background requests", async ()
   for (const client of ["a", "b", "c"]) busy.ask(client, { priority: "background" });
   busy.ask("critical", { priority: "critical" });
 
-  await busy.answerAll();
+  await busy.respondToAll();
 
   expect(busy.served).toEqual(["first", "critical", "a"]);
 });
@@ -173,11 +173,11 @@ test("a critical request is served at once while other requests take all places,
   expect(busy.served).toEqual(["a", "c"]);
 });
 
-test("a slow node refuses no request of a burst whose deadlines it can meet", async () => {
+test("a slow node rejects no request of a burst whose deadlines it can meet", async () => {
   const busy = new Busy({ ...ADMISSION_LIMITS, underWayMax: 1 });
 
   for (let at = 0; at < 1_000; at++) busy.ask(`client ${at % 100}`, { timeoutMs: 7_000 });
-  await busy.answerAll(6);
+  await busy.respondToAll(6);
 
   expect(busy.served).toHaveLength(1_000);
 });
@@ -187,7 +187,7 @@ test("the queue is short after requests have missed their deadlines, until the o
   const placesInBurst = async (): Promise<number> => {
     for (let at = 0; at <= 200; at++) busy.ask("flood");
     const places = busy.admission.waiting("normal");
-    await busy.answerAll(100);
+    await busy.respondToAll(100);
     return places;
   };
 

@@ -15,7 +15,7 @@ export interface Caller extends RequestProgress {
   /** The connection or the session that sends the requests. */
   readonly client: string;
   readonly priority: Priority;
-  /** Aborted when the caller no longer waits for the answer. */
+  /** Aborted when the caller no longer waits for the response. */
   readonly signal: AbortSignalLike;
   /** When the node began to serve the request. Admission sets it. */
   admittedAt?: Millis | undefined;
@@ -26,21 +26,21 @@ type Asker = Pick<Caller, "client" | "priority" | "admittedAt"> & {
   readonly signal: Pick<AbortSignalLike, "aborted">;
 };
 
-// Created once, because recording a stack trace costs more than the rest of a refusal.
+// Created once, because recording a stack trace costs more than the rest of a rejection.
 const TOO_MANY_WAIT = new OverloadedError(
   "this node is overloaded: too many requests are already waiting",
 );
 const OTHERS_WENT_FIRST = new OverloadedError(
-  "this node is overloaded: requests of other clients went first",
+  "this node is overloaded: other clients' requests took priority",
 );
 const TOO_LITTLE_TIME = new OverloadedError(
   "this node is overloaded: the request's deadline is too close",
 );
 const ABOVE_RATE_LIMIT = new OverloadedError(
-  "the keyspace gets more requests than its rate limit allows: send fewer, or raise the limit with holdfast keyspace update",
+  "the keyspace's rate limit is exceeded: send fewer requests, or raise the limit with holdfast keyspace update",
 );
 
-/** After a refusal, the node counts as overloaded for this time, in ms. */
+/** After a rejection, the node counts as overloaded for this time, in ms. */
 const OVERLOADED_MS = 10_000;
 /** If more requests miss their deadlines in a long queue, the node is overloaded. */
 const MISSES_MAX = 16;
@@ -54,7 +54,7 @@ const BURST_MIN = 2_048;
  * The node may serve this many requests of a burst at a time. With little CPU, each round of Raft
  * takes long whatever its size, so a lower limit would lower the rate, and not the latency.
  */
-const BURST_UNDER_WAY = 256;
+const BURST_IN_FLIGHT = 256;
 /** It serves fewer if they would take longer than this, in ms. */
 const BURST_SERVICE_MS = 2_000;
 /** That applies up to this average size of the waiting requests, in bytes. */
@@ -67,8 +67,8 @@ const SMALL_BYTES = 16 * 1024;
  * request is of the highest priority, and the clients take turns within each priority, so a client
  * that floods the node delays only itself. The queue is long until requests miss their deadlines in
  * it. Then it has places only for as many requests as the node can serve in `waitMs`. When it is
- * full, the node refuses either the new request or a waiting one that would be served later. It
- * also refuses a request if, when its turn comes, the caller has given up or the deadline is too
+ * full, the node rejects either the new request or a waiting one that would be served later. It
+ * also rejects a request if, when its turn comes, the caller has given up or the deadline is too
  * close.
  *
  * Each keyspace has its own admission, so the requests of one never take the places of another.
@@ -80,14 +80,14 @@ export class Admission {
   readonly #queue: FairQueue;
   readonly #share: KeyspaceShare | undefined;
   #urgent: Admission | undefined;
-  #underWay = 0;
-  #underWayBytes = 0;
+  #inFlight = 0;
+  #inflightBytes = 0;
   #criticalUnderWay = 0;
   /** The requests whose turn came too late, since the queue was last empty. */
   #misses = 0;
   /** How many requests the node serves in {@link BURST_SERVICE_MS}, judging by the last one. */
   #burstUnderWay = 0;
-  /** When the node last refused a request of each priority. */
+  /** When the node last rejected a request of each priority. */
   readonly #refusedAt = new Map<Priority, Millis>();
 
   constructor(
@@ -121,7 +121,7 @@ export class Admission {
   }
 
   /**
-   * Returns whether the node has refused a request of one of these priorities in the last few
+   * Returns whether the node has rejected a request of one of these priorities in the last few
    * seconds.
    */
   hasRefused(...priorities: readonly Priority[]): boolean {
@@ -130,12 +130,12 @@ export class Admission {
     return priorities.some((priority) => (this.#refusedAt.get(priority) ?? -Infinity) > since);
   }
 
-  /** Returns whether the node must refuse another request of the client now. */
+  /** Returns whether the node must reject another request of the client now. */
   refuses(name: string, priority: Priority): boolean {
     if (this.#startsNow(priority)) return false;
     const client = this.#queue.client(name, priority);
     if (this.#hasPlaceFor(client, 0)) return false;
-    this.#noteRefusal(client);
+    this.#noteRejection(client);
     return true;
   }
 
@@ -175,20 +175,20 @@ export class Admission {
    * requests to end.
    */
   #canServe(priority: Priority | undefined): boolean {
-    if (this.#underWay < this.#concurrency.value && this.#hasMemory) return true;
+    if (this.#inFlight < this.#concurrency.value && this.#hasMemory) return true;
     const { underWayMin, underWayMax } = this.#limits;
     return priority === "critical" && this.#criticalUnderWay < Math.min(underWayMin, underWayMax);
   }
 
   get #hasMemory(): boolean {
-    return this.#underWayBytes < this.#limits.underWayBytesMax;
+    return this.#inflightBytes < this.#limits.underWayBytesMax;
   }
 
   get #canServeBurst(): boolean {
     const { requests, bytes, nextPriority } = this.#queue;
     if (nextPriority !== "normal" || bytes > requests * SMALL_BYTES) return false;
     return (
-      this.#underWay < Math.min(this.#burstUnderWay, BURST_UNDER_WAY, this.#limits.underWayMax) &&
+      this.#inFlight < Math.min(this.#burstUnderWay, BURST_IN_FLIGHT, this.#limits.underWayMax) &&
       !this.#isOverloaded &&
       this.#hasMemory
     );
@@ -203,33 +203,33 @@ export class Admission {
     const since = this.#ports.clock.now();
     asker.admittedAt = since;
     const critical = asker.priority === "critical" ? 1 : 0;
-    const place = ++this.#underWay;
+    const place = ++this.#inFlight;
     this.#criticalUnderWay += critical;
-    this.#underWayBytes += terms.bytes;
-    const answer = work();
+    this.#inflightBytes += terms.bytes;
+    const response = work();
     const ended = (): void => {
-      this.#underWay--;
+      this.#inFlight--;
       this.#criticalUnderWay -= critical;
-      this.#underWayBytes -= terms.bytes;
+      this.#inflightBytes -= terms.bytes;
       const now = this.#ports.clock.now();
       this.#concurrency.ended(since, now);
       this.#burstUnderWay = (place * BURST_SERVICE_MS) / (now - since);
       this.#startNext(now);
     };
-    answer.then(ended, ended);
-    return answer;
+    response.then(ended, ended);
+    return response;
   }
 
   #enqueue(client: WaitingClient, request: WaitingRequest): void {
     if (!this.#hasPlaceFor(client, request.bytes)) {
-      this.#noteRefusal(client);
+      this.#noteRejection(client);
       request.reject(this.#rateError(client.priority) ?? TOO_MANY_WAIT);
       return;
     }
     if (this.#queue.requests === 0) this.#misses = 0;
     const bytesMax = Math.max(this.#waitingBytesMax(request.bytes), this.#queue.bytes);
     this.#queue.add(client, request);
-    // Refuses at most one request, because only one was added. If the maximum has fallen, the
+    // Rejects at most one request, because only one was added. If the maximum has fallen, the
     // others keep their places.
     if (this.#queue.requests > this.#waitingMax(client.priority)) this.#refuseLast();
     while (this.#queue.bytes > bytesMax) this.#refuseLast();
@@ -242,12 +242,12 @@ export class Admission {
     last.request.reject(this.#rateError(last.priority) ?? OTHERS_WENT_FIRST);
   }
 
-  #noteRefusal(client: WaitingClient): void {
+  #noteRejection(client: WaitingClient): void {
     this.#queue.refused(client);
     this.#refusedAt.set(client.priority, this.#ports.clock.now());
   }
 
-  /** The reason for a refusal if the rate limit is what keeps the queue short. */
+  /** The reason for a rejection if the rate limit is what keeps the queue short. */
   #rateError(priority: Priority): OverloadedError | undefined {
     return this.#waitingMax(priority) === this.#share?.admittedWithin(this.#limits.waitMs)
       ? ABOVE_RATE_LIMIT
@@ -320,7 +320,7 @@ export class Admission {
       const next = this.#queue.takeFirst();
       if (next === undefined) return;
       if (next.signal.aborted) {
-        next.reject(new CallAbortedError("the caller gave up before its turn", "not-applied"));
+        next.reject(new CallAbortedError("the caller gave up while queued", "not-applied"));
         this.#noteMiss(priority);
       } else if (next.deadline - now < this.#concurrency.serviceMs) {
         next.reject(TOO_LITTLE_TIME);

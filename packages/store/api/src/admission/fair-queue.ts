@@ -25,7 +25,7 @@ export interface WaitingClient {
   readonly priority: Priority;
   /** The place of its next request in the order of all requests. */
   turn: number;
-  /** Whether the node has refused one of its requests since it last had all saved turns. */
+  /** Whether the node has rejected one of its requests since it last had all saved turns. */
   isFlooding: boolean;
   /** The oldest first. */
   readonly waiting: WaitingRequest[];
@@ -63,7 +63,7 @@ const FIRST_TURNS: Readonly<Record<Priority, number>> = {
  *
  * Each request moves its client's next turn back by one. The turn that was served last is the
  * virtual time. The next turn of a client is at most {@link SAVED_TURNS_MAX} before it, so neither
- * new nor idle clients have an advantage for long. A refused client loses its saved turns, because
+ * new nor idle clients have an advantage for long. A rejected client loses its saved turns, because
  * it sends more than its share.
  */
 export class FairQueue {
@@ -142,7 +142,7 @@ export class FairQueue {
     this.#insert(client);
   }
 
-  /** Call this when the node has refused a request of the client. */
+  /** Call this when the node has rejected a request of the client. */
   refused(client: WaitingClient): void {
     const now = this.#virtualTimes[client.priority];
     client.isFlooding = true;

@@ -141,7 +141,7 @@ test("waiting requests get the memory that other keyspaces leave, but at least a
   const node = { replicaCount: () => 4, waiting: { bytes: 0 } };
   const limits = { ...ADMISSION_LIMITS, underWayBytesMax: 1, waitingBytesMax: 8_000 };
   const asker = { client: "flood", priority: "normal", signal: { aborted: false } } as const;
-  const answers: Promise<unknown>[] = [];
+  const responses: Promise<unknown>[] = [];
   const waitingAfterFlood = (): number => {
     const share = new KeyspaceShare({ clock: time, eventLoop: time }, node);
     const admission = new Admission(
@@ -150,11 +150,11 @@ test("waiting requests get the memory that other keyspaces leave, but at least a
       share,
     );
     for (let at = 0; at < 20; at++)
-      answers.push(admission.run(asker, { deadline: Infinity, bytes: 1_000 }, async () => at));
+      responses.push(admission.run(asker, { deadline: Infinity, bytes: 1_000 }, async () => at));
     return admission.waiting("normal");
   };
 
   expect([waitingAfterFlood(), waitingAfterFlood()]).toEqual([8, 2]);
-  await Promise.allSettled(answers);
+  await Promise.allSettled(responses);
   expect(node.waiting.bytes).toBe(0);
 });

@@ -1,5 +1,5 @@
 import type { Revision } from "@holdfast/base";
-import { isReadRefusal, type KeyValue, type RangeResult } from "@holdfast/protocol/commands";
+import { isReadRejection, type KeyValue, type RangeResult } from "@holdfast/protocol/commands";
 import { CallAbortedError } from "@holdfast/replica";
 import type { CallContext } from "../call-context.ts";
 import type { KvService } from "../kv-service.ts";
@@ -9,7 +9,7 @@ import {
   type Claim,
   type LockQueue,
   type NoDeadlineContext,
-  RecipeRefusedError,
+  RecipeRejectedError,
   rangeOfFirst,
 } from "./lock-queue.ts";
 
@@ -51,7 +51,7 @@ export class ElectionService {
   /**
    * Changes the value of a claim, as in etcd even if it is not the leader yet.
    *
-   * @throws {RecipeRefusedError} if the claim has ended.
+   * @throws {RecipeRejectedError} if the claim has ended.
    */
   async proclaim(
     leader: Pick<Claim, "key" | "revision" | "lease">,
@@ -59,7 +59,7 @@ export class ElectionService {
     context: CallContext,
   ): Promise<Revision> {
     const revision = await this.#queue.setValue(leader, value, context);
-    if (revision === undefined) throw new RecipeRefusedError(NOT_LEADER);
+    if (revision === undefined) throw new RecipeRejectedError(NOT_LEADER);
     return revision;
   }
 
@@ -67,11 +67,11 @@ export class ElectionService {
     return this.#queue.release(leader, context);
   }
 
-  /** @throws {RecipeRefusedError} if there is no leader. */
+  /** @throws {RecipeRejectedError} if there is no leader. */
   async leader(name: Uint8Array, context: CallContext): Promise<ElectedLeader> {
     const { kvs, revision } = await this.#first(name, context);
     const [kv] = kvs;
-    if (kv === undefined) throw new RecipeRefusedError(NO_LEADER);
+    if (kv === undefined) throw new RecipeRejectedError(NO_LEADER);
     return { kv, revision };
   }
 
@@ -124,8 +124,8 @@ export class ElectionService {
     const timeoutMs = Number.POSITIVE_INFINITY;
     const context = { timeoutMs, requireLeader, identity, serializable: false };
     const found = await this.#kv.range(rangeOfFirst(name).query, context);
-    if ("kind" in found) throw new RecipeRefusedError(found.message, found.code);
-    if (isReadRefusal(found)) throw new RecipeRefusedError(NO_LEADER);
+    if ("kind" in found) throw new RecipeRejectedError(found.message, found.code);
+    if (isReadRejection(found)) throw new RecipeRejectedError(NO_LEADER);
     return found;
   }
 }

@@ -75,15 +75,15 @@ export class KeyWatcher implements WatchSink {
     return this.#bytes;
   }
 
-  send(answer: WatchAnswer): void {
-    if (answer.kind === "events") {
-      const events = answer.events.map(({ event }) => event);
+  send(response: WatchAnswer): void {
+    if (response.kind === "events") {
+      const events = response.events.map(({ event }) => event);
       for (const event of events) this.#bytes += weightOf(event);
       this.#steps.push({ events });
-    } else if (answer.kind === "compacted") this.#steps.push("lost");
+    } else if (response.kind === "compacted") this.#steps.push("lost");
     // Fails the call instead of retrying here, because another node may have capacity.
-    else if (answer.kind === "full") this.fail(new OverloadedError(answer.reason));
-    else if ("refusal" in answer && answer.refusal !== undefined) this.fail(answer.refusal);
+    else if (response.kind === "full") this.fail(new OverloadedError(response.reason));
+    else if ("refusal" in response && response.refusal !== undefined) this.fail(response.refusal);
     this.#wake();
   }
 }

@@ -7,9 +7,9 @@ import {
   pointQuery,
   type RangeOperation,
   type RangeResult,
-  type ReadRefusal,
-  type RefusalCode,
-  type RequestRefusal,
+  type ReadRejection,
+  type RejectionCode,
+  type RequestRejection,
   type TxnBranchOperation,
   type TxnOperation,
   type TxnResult,
@@ -25,15 +25,15 @@ import { KeyWatcher } from "./key-watcher.ts";
 type Compare = TxnOperation["compares"][number];
 
 /**
- * A lock or an election refused a call. `status` and `message` are etcd's if etcd refuses such a
+ * A lock or an election rejected a call. `status` and `message` are etcd's if etcd rejects such a
  * call too.
  */
-export class RecipeRefusedError extends HoldfastError {
+export class RecipeRejectedError extends HoldfastError {
   readonly code = "RECIPE_REFUSED";
   readonly outcome = "not-applied";
-  readonly status: RefusalCode | "UNKNOWN";
+  readonly status: RejectionCode | "UNKNOWN";
 
-  constructor(message: string, status: RefusalCode | "UNKNOWN" = "UNKNOWN") {
+  constructor(message: string, status: RejectionCode | "UNKNOWN" = "UNKNOWN") {
     super(message);
     this.status = status;
   }
@@ -70,7 +70,7 @@ export interface Claimed {
 }
 
 /**
- * The time to live of the lease that a claim gets if the caller has none, in seconds; the same as
+ * The TTL of the lease that a claim gets if the caller has none, in seconds; the same as
  * in etcd.
  */
 const OWN_LEASE_SECONDS = 60;
@@ -172,9 +172,9 @@ export class LockQueue {
         isOwnWatched = false;
       }
       throw aborted;
-    } catch (failure) {
-      if (!isExpiry(failure, expired)) this.#abandon(claim, identity);
-      throw failure;
+    } catch (error) {
+      if (!isExpiry(error, expired)) this.#abandon(claim, identity);
+      throw error;
     } finally {
       signal.removeEventListener("abort", abort);
       watcher?.close();
@@ -232,7 +232,7 @@ export class LockQueue {
     };
     const txn = { compares: [createdAt(key, revision)], success: [before], failure: [] };
     const result = await this.#txn(txn, context);
-    if (!result.succeeded) throw new RecipeRefusedError(expired);
+    if (!result.succeeded) throw new RecipeRejectedError(expired);
     return { last: rangeAt(result, 0).kvs[0], revision: result.revision };
   }
 
@@ -241,7 +241,7 @@ export class LockQueue {
     const ttlSeconds = OWN_LEASE_SECONDS;
     const granted = await this.#lease.grant({ id: 0n, ttlSeconds }, context);
     if (granted.kind === "granted") return granted.id;
-    throw refusalOf(granted);
+    throw rejectionOf(granted);
   }
 
   #txn(txn: Omit<TxnOperation, "kind">, context: CallContext): Promise<TxnResult> {
@@ -279,7 +279,7 @@ function put(
 
 /** Whether the call failed because its claim has ended. */
 function isExpiry(failure: unknown, expired: string): boolean {
-  return failure instanceof RecipeRefusedError && failure.message === expired;
+  return failure instanceof RecipeRejectedError && failure.message === expired;
 }
 
 function abortedError(): CallAbortedError {
@@ -303,25 +303,27 @@ function ascii(text: string): Uint8Array {
   return Uint8Array.from(text, (character) => character.charCodeAt(0));
 }
 
-/** @throws {RecipeRefusedError} if the transaction was refused. */
+/** @throws {RecipeRejectedError} if the transaction was rejected. */
 export async function txnResult(
-  response: RequestRefusal | Promise<OperationResult | ReadRefusal>,
+  response: RequestRejection | Promise<OperationResult | ReadRejection>,
 ): Promise<TxnResult> {
   const result = await response;
   if (result.kind === "txn") return result;
-  throw refusalOf(result);
+  throw rejectionOf(result);
 }
 
-function refusalOf(result: RequestRefusal | OperationResult | ReadRefusal): RecipeRefusedError {
+function rejectionOf(
+  result: RequestRejection | OperationResult | ReadRejection,
+): RecipeRejectedError {
   switch (result.kind) {
     case "refusal":
-      return new RecipeRefusedError(result.message, result.code);
+      return new RecipeRejectedError(result.message, result.code);
     case "failed": {
       const { code, message } = describeFailure(result.failure);
-      return new RecipeRefusedError(message, code);
+      return new RecipeRejectedError(message, code);
     }
     default:
-      return new RecipeRefusedError(
+      return new RecipeRejectedError(
         `the result is no longer available; it was created at revision ${result.revision}`,
       );
   }

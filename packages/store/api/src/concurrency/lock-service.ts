@@ -29,7 +29,7 @@ export class LockService {
    * Resolves when the lock is held; immediately if the lease holds it already. If `lease` is 0n,
    * the node grants a lease of one minute.
    *
-   * @throws {import("./lock-queue.ts").RecipeRefusedError} if the lease does not exist, or ends
+   * @throws {import("./lock-queue.ts").RecipeRejectedError} if the lease does not exist, or ends
    * during the call.
    */
   async lock(

@@ -1,13 +1,13 @@
 import { DEFAULT_OPERATION_LIMITS, validateOperation } from "@holdfast/protocol/commands";
 import { put, txn } from "@holdfast/protocol/samples";
 import { expect, test } from "vitest";
-import { hasTimeToLive, withTime } from "./dated-puts.ts";
+import { hasTtl, withTime } from "./dated-puts.ts";
 
-test("a node dates nested puts with a time to live, and refuses a date from a client", () => {
+test("a node dates nested puts with a TTL, and rejects a date from a client", () => {
   const nested = (fields: object) => txn([], [put("plain", "")], [txn([], [put("k", "", fields)])]);
   const dated = nested({ ttlSeconds: 5, writtenAtMs: 7 });
 
-  expect([nested({}), dated].map(hasTimeToLive)).toEqual([false, true]);
+  expect([nested({}), dated].map(hasTtl)).toEqual([false, true]);
   expect(withTime(nested({ ttlSeconds: 5 }), 7)).toEqual(dated);
   // A member of version 0.1.0 would skip such an entry as malformed.
   expect(validateOperation(dated, DEFAULT_OPERATION_LIMITS)?.reason).toBe("time-provided");

@@ -5,7 +5,7 @@ import type { AddressesOf } from "../cluster-service.ts";
 import { degradationLevel } from "../degradation-level.ts";
 import type { SessionMembers } from "./session-messages.ts";
 
-export interface MembershipPollerParts {
+export interface MembershipPollerDeps {
   readonly clock: Clock;
   readonly replica: Pick<ReplicaApi, "status">;
   readonly admission: Pick<Admission, "hasRefused" | "inFlightMax">;
@@ -25,22 +25,22 @@ const POLL_MS: Millis = 1_000;
  * Detects changes of the members, the leader and the degradation level, between `start` and `stop`.
  */
 export class MembershipPoller {
-  readonly #parts: MembershipPollerParts;
+  readonly #deps: MembershipPollerDeps;
   #last = "";
   #leaderEndpoint = "";
   readonly #task: RepeatedTask;
   #isRunning = false;
 
-  constructor(parts: MembershipPollerParts) {
-    this.#parts = parts;
-    this.#task = new RepeatedTask(parts.clock, () => {
+  constructor(deps: MembershipPollerDeps) {
+    this.#deps = deps;
+    this.#task = new RepeatedTask(deps.clock, () => {
       this.poll();
       return this.#isRunning ? POLL_MS : undefined;
     });
   }
 
   members(): SessionMembers {
-    const { replica, zones, addressesOf, isDegraded } = this.#parts;
+    const { replica, zones, addressesOf, isDegraded } = this.#deps;
     const { membership, leader } = replica.status();
     const joined = membership.profiles
       .filter((profile) => !isReserved(profile))
@@ -74,13 +74,13 @@ export class MembershipPoller {
     if (!this.#isRunning) return;
     const members = this.members();
     const summary = this.#summary(members);
-    if (summary !== this.#last) this.#parts.changed(members);
+    if (summary !== this.#last) this.#deps.changed(members);
     this.#last = summary;
-    if (this.#parts.replica.status().role === "stopped") this.#parts.stopped();
+    if (this.#deps.replica.status().role === "stopped") this.#deps.stopped();
   }
 
   #summary(members: SessionMembers): string {
-    const { replica, admission } = this.#parts;
+    const { replica, admission } = this.#deps;
     return JSON.stringify([
       degradationLevel(replica.status(), admission),
       admission.inFlightMax,

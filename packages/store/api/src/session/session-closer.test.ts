@@ -62,7 +62,7 @@ test("closed sessions end after two rounds, 256 per operation", async () => {
   expect(await fixture.round()).toBe(false);
 });
 
-test("sessions whose end was refused wait again", async () => {
+test("sessions whose end was rejected wait again", async () => {
   const fixture = new Fixture();
   fixture.refuses = true;
   for (const session of sessions(300)) fixture.closer.add(session);

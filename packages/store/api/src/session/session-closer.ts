@@ -97,13 +97,13 @@ export class SessionCloser {
     try {
       const deadline = this.#clock.now() + PROPOSAL_MS;
       await this.#replica.propose({ kind: "session-expire", sessions: closed }, { deadline });
-    } catch (failure) {
-      const mayRetry = failure instanceof HoldfastError && failure.outcome === "not-applied";
+    } catch (error) {
+      const mayRetry = error instanceof HoldfastError && error.outcome === "not-applied";
       if (mayRetry && !this.#isStopped) return this.#enqueue(closed);
-      const why = messageOf(failure);
+      const why = messageOf(error);
       this.#logger.debug(
         { why, sessions: closed.length },
-        "closed sessions will end at their idle timeout",
+        "closed sessions will expire at their idle timeout",
       );
     }
   }

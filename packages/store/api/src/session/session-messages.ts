@@ -1,12 +1,12 @@
 import { HoldfastError, type Millis, type Outcome, type Priority } from "@holdfast/base";
 import type {
-  BatchRefusal,
+  BatchRejection,
   Operation,
   OperationLimits,
   OperationResult,
 } from "@holdfast/protocol/commands";
 import type { Read } from "@holdfast/state-machine";
-import type { AnswerReservation } from "../admission/large-answers.ts";
+import type { ResponseReservation } from "../admission/response-memory-limiter.ts";
 import type { DegradationLevel } from "../degradation-level.ts";
 
 /** The protocol version of holdfast.v1.Session (docs/reference/formats/sessions.md). */
@@ -96,13 +96,13 @@ export interface SessionSink {
   results(firstSequence: number, results: Uint8Array): void;
   /**
    * `ageMs` says how old the state may be that answered a serializable request; 0 if unknown or
-   * linearizable. A large answer has a `reservation`, which the sink must release.
+   * linearizable. A large response has a `reservation`, which the sink must release.
    */
   readResults(
     readId: number,
     results: Uint8Array,
     ageMs: number,
-    reservation?: AnswerReservation,
+    reservation?: ResponseReservation,
   ): void;
   failed(reply: SessionFailureReply): void;
   /** Stop reading from the client until `resume`. */
@@ -175,7 +175,7 @@ export const SESSION_LIMITS: SessionLimits = Object.freeze({
   closeDelayMs: 10_000,
 });
 
-export type SessionRefusalCode =
+export type SessionRejectionCode =
   | "SESSION_PROTOCOL"
   | "SESSION_MISMATCH"
   | "PERMISSION_DENIED"
@@ -185,14 +185,14 @@ export type SessionRefusalCode =
   | "TOO_MANY_QUERIES";
 
 /**
- * The client violated the protocol. The node refused commands, queries or the whole stream, and
+ * The client violated the protocol. The node rejected commands, queries or the whole stream, and
  * proposed nothing.
  */
-export class SessionRefusedError extends HoldfastError {
-  readonly code: SessionRefusalCode;
+export class SessionRejectedError extends HoldfastError {
+  readonly code: SessionRejectionCode;
   readonly outcome = "not-applied";
 
-  constructor(code: SessionRefusalCode, message: string) {
+  constructor(code: SessionRejectionCode, message: string) {
     super(message);
     this.code = code;
   }
@@ -207,23 +207,25 @@ export class NoQuorumError extends HoldfastError {
   override readonly retryable = true;
 }
 
-/** Explains a refusal to users of the SDK. The texts of etcd name neither a limit nor a remedy. */
+/**
+ * Explains a rejection to users of the SDK. The texts of etcd name neither a limit nor a remedy.
+ */
 export function invalidBatchError(
-  { reason, operation, message }: BatchRefusal,
+  { reason, operation, message }: BatchRejection,
   { txnOperationsMax, requestBytesMax }: OperationLimits,
-): SessionRefusedError {
+): SessionRejectedError {
   if (reason === "too-many-operations") {
-    return new SessionRefusedError(
+    return new SessionRejectedError(
       "TOO_MANY_OPERATIONS",
       `the transaction has more than ${txnOperationsMax} writes, reads or comparisons; split it, read a range in place of single keys, or raise clients.txnOperationsMax`,
     );
   }
   if (reason === "request-too-large") {
-    return new SessionRefusedError(
+    return new SessionRejectedError(
       "REQUEST_TOO_LARGE",
       `the request has more than ${requestBytesMax} bytes; split the value or the transaction, or raise clients.requestBytesMax`,
     );
   }
   const where = operation === undefined ? "" : `operation ${operation}: `;
-  return new SessionRefusedError("INVALID_REQUEST", `${where}${message}`);
+  return new SessionRejectedError("INVALID_REQUEST", `${where}${message}`);
 }

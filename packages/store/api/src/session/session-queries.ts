@@ -15,13 +15,13 @@ import {
   type RowLayout,
   rangeSteps,
 } from "@holdfast/state-machine";
-import { type SessionLimits, SessionRefusedError } from "./session-messages.ts";
+import { type SessionLimits, SessionRejectedError } from "./session-messages.ts";
 
 /**
  * Decodes and checks the queries of a request. Returns what they read, and the computation that
  * answers all of them from one view of the state.
  *
- * @throws {SessionRefusedError}
+ * @throws {SessionRejectedError}
  * @throws {import("@holdfast/protocol/commands").MalformedCommandError}
  */
 export function answerTo(
@@ -34,7 +34,7 @@ export function answerTo(
 } {
   const declared = declaredQueries(bytes);
   if (declared > queriesMax) {
-    throw new SessionRefusedError(
+    throw new SessionRejectedError(
       "TOO_MANY_QUERIES",
       `a request has ${declared} queries; the limit is ${queriesMax}`,
     );
@@ -47,27 +47,27 @@ export function answerTo(
     };
   }
   for (const [at, query] of queries.entries()) {
-    const refusal = validateQuery(query);
-    if (refusal !== undefined) {
-      throw new SessionRefusedError("INVALID_REQUEST", `query ${at}: ${refusal.message}`);
+    const rejection = validateQuery(query);
+    if (rejection !== undefined) {
+      throw new SessionRejectedError("INVALID_REQUEST", `query ${at}: ${rejection.message}`);
     }
   }
   return {
     read: queries,
-    answer: (point, budget) => answerQueries(queries, point, layout, budget),
+    answer: (point, budget) => serveQueries(queries, point, layout, budget),
   };
 }
 
-/** @throws {import("@holdfast/state-machine").AnswerTooLargeError} */
-function* answerQueries(
+/** @throws {import("@holdfast/state-machine").ResponseTooLargeError} */
+function* serveQueries(
   queries: readonly RangeQuery[],
   point: ReadPoint,
   layout: RowLayout,
   budget: ResponseBudget,
 ): Steps<Uint8Array> {
-  const answers: RangeAnswer[] = [];
+  const responses: RangeAnswer[] = [];
   for (const query of queries) {
-    answers.push(yield* rangeSteps(query, point, layout, budget));
+    responses.push(yield* rangeSteps(query, point, layout, budget));
   }
-  return yield* encodeRangeResultsSteps(answers);
+  return yield* encodeRangeResultsSteps(responses);
 }

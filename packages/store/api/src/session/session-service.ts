@@ -15,7 +15,7 @@ interface SessionServicePorts extends SessionPorts {
 }
 
 /**
- * The session streams of a node. It informs their clients about changes of the membership and of
+ * The session streams of a node. It informs their clients about membership changes and of
  * the degradation level.
  */
 export class SessionService {

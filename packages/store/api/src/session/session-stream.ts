@@ -39,13 +39,13 @@ import {
   type RowLayout,
 } from "@holdfast/state-machine";
 import type { Caller } from "../admission/admission.ts";
-import type { AnswerReservation } from "../admission/large-answers.ts";
+import type { ResponseReservation } from "../admission/response-memory-limiter.ts";
 import type { ReplicaCalls } from "../call-context.ts";
 import { degradationLevel } from "../degradation-level.ts";
 import { type Identity, identityProblem, userInLog } from "../identity.ts";
 import { firstKey, type RequestDescription, type RequestTimes } from "../measured-request.ts";
 import type { RequestMeter } from "../request-meter.ts";
-import { hasTimeToLive, withTime } from "./dated-puts.ts";
+import { hasTtl, withTime } from "./dated-puts.ts";
 import {
   invalidBatchError,
   NoQuorumError,
@@ -53,7 +53,7 @@ import {
   SESSION_PROTOCOL,
   type SessionLimits,
   type SessionMembers,
-  SessionRefusedError,
+  SessionRejectedError,
   type SessionRequest,
   type SessionSink,
   type SessionStartRequest,
@@ -138,7 +138,7 @@ export class SessionStream {
   start(request: SessionStartRequest): void {
     const violation = this.#violationOf(request);
     if (violation !== undefined) {
-      this.#refuse(violation);
+      this.#reject(violation);
       return;
     }
     const { role, notServingReason = "it has stopped" } = this.#ports.replica.status();
@@ -184,7 +184,7 @@ export class SessionStream {
   request(request: SessionRequest): void {
     if (this.#state === "draining" || this.#state === "ended") return;
     if (this.#state !== "open") {
-      this.#refuse("the first message of a stream must be its start");
+      this.#reject("the first message of a stream must be its start");
       return;
     }
     if (identityProblem(this.#ports.replica.auth, this.#owner.identity) !== undefined) {
@@ -241,7 +241,7 @@ export class SessionStream {
   }
 
   #write(request: SessionRequest, inFlight: RequestInFlight): void {
-    // The header may be readable even if the operations are not. Then only this batch is refused,
+    // The header may be readable even if the operations are not. Then only this batch is rejected,
     // not the stream.
     const firstSequence = decodeBatchHeader(request.commands)?.firstSequence ?? 0;
     const part = firstSequence === 0 ? WHOLE_STREAM : { firstSequence, readId: 0 };
@@ -277,8 +277,8 @@ export class SessionStream {
       };
       const renewed = this.#renewals.leasesOf(batch.operations);
       this.#propose(proposed, renewed, request, caller).then(async (results) => {
-        const refusal = foreignSessionError(results);
-        if (refusal !== undefined) return failed(refusal);
+        const rejection = foreignSessionError(results);
+        if (rejection !== undefined) return failed(rejection);
         if (renewed === undefined) this.#renewals.logged();
         const encoding = encode(results);
         const encoded = encoding instanceof Promise ? await encoding : encoding;
@@ -287,8 +287,8 @@ export class SessionStream {
         audited?.(results);
         ended(undefined);
       }, failed);
-    } catch (failure) {
-      this.#settleFailed(inFlight, part, failure);
+    } catch (error) {
+      this.#settleFailed(inFlight, part, error);
     }
   }
 
@@ -297,8 +297,7 @@ export class SessionStream {
     const { identity } = this.#owner;
     const { replica } = this.#ports;
     const mayDate =
-      batch.operations.some(hasTimeToLive) &&
-      replica.status().membership.clusterVersion >= SECOND_LEVEL;
+      batch.operations.some(hasTtl) && replica.status().membership.clusterVersion >= SECOND_LEVEL;
     // Without the clocks of a majority, the keys follow the rules of leases.
     const wallMs = mayDate ? replica.clusterClock?.latest() : undefined;
     const isDated = wallMs !== undefined;
@@ -316,27 +315,27 @@ export class SessionStream {
     return encodeBatch({ ...batch, user, operations: [{ kind: "session-open", appliedIndex }] });
   }
 
-  /** @throws {SessionRefusedError} if the batch may not be proposed on this stream. */
+  /** @throws {SessionRejectedError} if the batch may not be proposed on this stream. */
   #check(batch: CommandBatch): void {
     if (batch.firstSequence === 0) {
-      throw new SessionRefusedError("SESSION_PROTOCOL", "the sequences of a session start at 1");
+      throw new SessionRejectedError("SESSION_PROTOCOL", "the sequences of a session start at 1");
     }
     if (!equalBytes(batch.session, this.#session)) {
-      throw new SessionRefusedError(
+      throw new SessionRejectedError(
         "SESSION_MISMATCH",
         "the batch belongs to a different session than the stream",
       );
     }
     if (batch.user !== undefined || batch.operations.some(({ user }) => user !== undefined)) {
-      throw new SessionRefusedError("INVALID_REQUEST", "only a node may name the user");
+      throw new SessionRejectedError("INVALID_REQUEST", "only a node may name the user");
     }
-    const refusal = validateBatch(batch, this.#ports.operationLimits);
-    if (refusal !== undefined) {
-      throw invalidBatchError(refusal, this.#ports.operationLimits);
+    const rejection = validateBatch(batch, this.#ports.operationLimits);
+    if (rejection !== undefined) {
+      throw invalidBatchError(rejection, this.#ports.operationLimits);
     }
     const opens = batch.operations[0]?.kind === "session-open";
     if (opens !== (batch.firstSequence === OPENING_SEQUENCE)) {
-      throw new SessionRefusedError(
+      throw new SessionRejectedError(
         "INVALID_REQUEST",
         "sequence 1 must open the session, and no other sequence may",
       );
@@ -361,8 +360,8 @@ export class SessionStream {
       let ageMs = 0;
       const ended = (why: string | undefined): void =>
         this.#ports.meter?.ended(caller, "read", countOf(read), why, () => describeRead(read));
-      let reservation: AnswerReservation | undefined;
-      const keep = (kept: AnswerReservation): void => {
+      let reservation: ResponseReservation | undefined;
+      const keep = (kept: ResponseReservation): void => {
         reservation = kept;
       };
       const terms = {
@@ -388,8 +387,9 @@ export class SessionStream {
         );
       };
       calls.answers.read(terms, attempt).then(
-        (answers) => {
-          if (this.#canReply()) this.#sink.readResults(request.readId, answers, ageMs, reservation);
+        (responses) => {
+          if (this.#canReply())
+            this.#sink.readResults(request.readId, responses, ageMs, reservation);
           else reservation?.release();
           this.#settle(inFlight);
           audited?.([]);
@@ -401,8 +401,8 @@ export class SessionStream {
           ended(messageOf(failure));
         },
       );
-    } catch (failure) {
-      this.#settleFailed(inFlight, part, failure);
+    } catch (error) {
+      this.#settleFailed(inFlight, part, error);
     }
   }
 
@@ -471,8 +471,8 @@ export class SessionStream {
     if (this.#state === "draining" && this.#parts === 0) this.#end();
   }
 
-  #refuse(message: string): void {
-    this.#fail(WHOLE_STREAM, new SessionRefusedError("SESSION_PROTOCOL", message));
+  #reject(message: string): void {
+    this.#fail(WHOLE_STREAM, new SessionRejectedError("SESSION_PROTOCOL", message));
     this.#end();
   }
 
@@ -506,11 +506,13 @@ export class SessionStream {
   }
 }
 
-/** Refuses the batch as a whole, because such results say nothing about earlier copies of it. */
-function foreignSessionError(results: readonly OperationResult[]): SessionRefusedError | undefined {
+/** Rejects the batch as a whole, because such results say nothing about earlier copies of it. */
+function foreignSessionError(
+  results: readonly OperationResult[],
+): SessionRejectedError | undefined {
   const first = results[0];
   if (first?.kind !== "failed" || first.failure.reason !== "foreign-session") return undefined;
-  return new SessionRefusedError("PERMISSION_DENIED", describeFailure(first.failure).message);
+  return new SessionRejectedError("PERMISSION_DENIED", describeFailure(first.failure).message);
 }
 
 /** In whole ms, at least 1; 0 if unknown. */

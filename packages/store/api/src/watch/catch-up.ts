@@ -7,7 +7,7 @@ import {
   type Revision,
   toByteString,
 } from "@holdfast/base";
-import type { ReadRefusal } from "@holdfast/protocol/commands";
+import type { ReadRejection } from "@holdfast/protocol/commands";
 import type { ReplicaApi } from "@holdfast/replica";
 import { type HistoryPage, historyPageSteps, type RowLayout } from "@holdfast/state-machine";
 import { mayShareAt } from "./pending-events.ts";
@@ -16,7 +16,7 @@ import { RangeIndex } from "./range-index.ts";
 import type { WatchLimits } from "./watch-messages.ts";
 import type { PageDelivery, Watcher } from "./watcher.ts";
 
-export interface CatchUpParts {
+export interface CatchUpDeps {
   readonly replica: ReplicaApi;
   readonly clock: Clock;
   readonly eventLoop: EventLoop;
@@ -42,15 +42,15 @@ const WATCHES_PER_ITERATION = 16;
  * reads.
  */
 export class CatchUp {
-  readonly #parts: CatchUpParts;
+  readonly #deps: CatchUpDeps;
   readonly #ranges = new RangeIndex<Watcher>();
   /** The watches that are behind. The next page is for the first one whose stream is not full. */
   readonly #watchers = new Set<Watcher>();
   #isRunning = false;
   #isStopped = false;
 
-  constructor(parts: CatchUpParts) {
-    this.#parts = parts;
+  constructor(deps: CatchUpDeps) {
+    this.#deps = deps;
   }
 
   get count(): number {
@@ -73,7 +73,7 @@ export class CatchUp {
   resume(): void {
     if (this.#isRunning || this.#isStopped) return;
     this.#isRunning = true;
-    this.#parts.eventLoop.defer(() => void this.#run());
+    this.#deps.eventLoop.defer(() => void this.#run());
   }
 
   stop(): void {
@@ -84,9 +84,9 @@ export class CatchUp {
     try {
       let watcher = this.#next();
       for (let served = 1; watcher !== undefined && !this.#isStopped; served++) {
-        const lacksEvents = !this.#parts.tryMakeLive(watcher) && !watcher.stream.isFull;
+        const lacksEvents = !this.#deps.tryMakeLive(watcher) && !watcher.stream.isFull;
         if (lacksEvents) await this.#readFor(watcher);
-        if (lacksEvents || served % WATCHES_PER_ITERATION === 0) await this.#parts.eventLoop.next();
+        if (lacksEvents || served % WATCHES_PER_ITERATION === 0) await this.#deps.eventLoop.next();
         watcher = this.#next();
       }
     } finally {
@@ -100,17 +100,17 @@ export class CatchUp {
   }
 
   async #readFor(watcher: Watcher): Promise<void> {
-    const { layout, limits } = this.#parts;
+    const { layout, limits } = this.#deps;
     const from = watcher.nextRevision;
     const pageLimits = { events: limits.pageEvents, bytes: limits.pageBytes };
-    let page: HistoryPage | ReadRefusal;
+    let page: HistoryPage | ReadRejection;
     try {
-      page = await this.#parts.replica.read(
+      page = await this.#deps.replica.read(
         (point) => historyPageSteps(from, point, { layout, limits: pageLimits }),
-        { linearizable: false, request: undefined, deadline: this.#parts.clock.now() + READ_MS },
+        { linearizable: false, request: undefined, deadline: this.#deps.clock.now() + READ_MS },
       );
-    } catch (failure) {
-      await this.#readFailed(failure);
+    } catch (error) {
+      await this.#readFailed(error);
       return;
     }
     if (page.kind === "history") await this.#deliver(from, page);
@@ -119,7 +119,7 @@ export class CatchUp {
 
   /** Offers a page to all watches whose next events it contains. */
   async #deliver(from: Revision, { events, next }: HistoryPage): Promise<void> {
-    const { sliceEvents } = this.#parts.limits;
+    const { sliceEvents } = this.#deps.limits;
     const page: PageDelivery = { splitRevision: undefined };
     const receivers = new Set<Watcher>();
     for (const watcher of this.#watchers) {
@@ -132,7 +132,7 @@ export class CatchUp {
         const { modRevision } = event;
         const isSplit = events[at - 1]?.modRevision === modRevision;
         page.splitRevision = isSplit ? modRevision : undefined;
-        await this.#parts.eventLoop.next();
+        await this.#deps.eventLoop.next();
       }
       const mayShare = mayShareAt(events, at);
       this.#ranges.visit(toByteString(event.key), (watcher) => {
@@ -149,13 +149,13 @@ export class CatchUp {
       // Moves the watch to the end of the queue.
       this.#watchers.delete(watcher);
       this.#watchers.add(watcher);
-      this.#parts.tryMakeLive(watcher);
+      this.#deps.tryMakeLive(watcher);
     }
   }
 
   #compacted(compactRevision: Revision): void {
     for (const watcher of [...this.#watchers]) {
-      if (watcher.nextRevision < compactRevision) this.#parts.compacted(watcher, compactRevision);
+      if (watcher.nextRevision < compactRevision) this.#deps.compacted(watcher, compactRevision);
     }
   }
 
@@ -164,10 +164,10 @@ export class CatchUp {
    * behind, or throws an unexpected failure.
    */
   async #readFailed(failure: unknown): Promise<void> {
-    if (isTemporary(failure)) return pauseBeforeRetry(this.#parts.clock);
-    this.#parts.logger.warn(
+    if (isTemporary(failure)) return pauseBeforeRetry(this.#deps.clock);
+    this.#deps.logger.warn(
       { failure: messageOf(failure) },
-      "could not read the history for watches that are behind",
+      "failed to read history for lagging watches",
     );
     if (!(failure instanceof HoldfastError)) throw failure;
     const streams = new Set(Array.from(this.#watchers, ({ stream }) => stream));

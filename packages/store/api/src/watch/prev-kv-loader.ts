@@ -95,8 +95,8 @@ export class PrevKvLoader {
         const loaded = new Map(pairs.map((pair, at) => [events[at] as EventWithBefore, pair]));
         this.#keep(loaded);
         return loaded;
-      } catch (failure) {
-        if (!isTemporary(failure)) throw failure;
+      } catch (error) {
+        if (!isTemporary(error)) throw error;
         await pauseBeforeRetry(this.#clock);
       }
     }
@@ -116,10 +116,10 @@ export class PrevKvLoader {
   }
 }
 
-/** The pause before a refused read is repeated, in ms. */
+/** The pause before a rejected read is repeated, in ms. */
 const RETRY_MS = 100;
 
-/** Whether a busy node refused a read that it may serve later. */
+/** Whether a busy node rejected a read that it may serve later. */
 export function isTemporary(failure: unknown): boolean {
   return failure instanceof HoldfastError && failure.retryable && failure.code !== "STOPPED";
 }

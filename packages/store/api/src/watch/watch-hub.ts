@@ -33,7 +33,7 @@ interface WatchMemory {
   replicaCount(): number;
 }
 
-export interface WatchHubParts {
+export interface WatchHubDeps {
   /** Default: the node has no other watches. */
   readonly memory?: WatchMemory;
   readonly replica: ReplicaApi;
@@ -59,14 +59,14 @@ export class WatchHub {
   #revision: Revision;
   #keyBytes = 0;
 
-  constructor(parts: WatchHubParts) {
-    const { replica, limits } = parts;
+  constructor(deps: WatchHubDeps) {
+    const { replica, limits } = deps;
     this.#limits = limits;
-    this.#memory = parts.memory ?? { bytes: 0, replicaCount: () => 1 };
+    this.#memory = deps.memory ?? { bytes: 0, replicaCount: () => 1 };
     this.#revision = replica.status().revision;
     this.#recent = new RecentRevisions(this.#revision, limits);
     this.#catchUp = new CatchUp({
-      ...parts,
+      ...deps,
       tryMakeLive: (watcher) => this.#tryMakeLive(watcher),
       compacted: (watcher, compactRevision) => {
         this.remove(watcher);

@@ -9,7 +9,7 @@ export interface WatchCreateRequest {
   readonly key: Uint8Array;
   /** As in a range request: empty for `key` alone, a zero byte for no end. */
   readonly rangeEnd: Uint8Array;
-  /** The first revision to watch; 0 for the next one. Negative revisions are refused. */
+  /** The first revision to watch; 0 for the next one. Negative revisions are rejected. */
   readonly startRevision: Revision;
   readonly progressNotify: boolean;
   readonly noPut: boolean;
@@ -82,14 +82,14 @@ export type WatchAnswer =
     };
 
 /** Why the client gets no watch. */
-export type WatchRefusal = Extract<
+export type WatchRejection = Extract<
   WatchAnswer,
   { readonly kind: "refused" | "full" | "not-permitted" }
 >;
 
 /** Sends the messages of a watch stream to its client. */
 export interface WatchSink {
-  send(answer: WatchAnswer): void;
+  send(response: WatchAnswer): void;
   /** The number of sent bytes that the client has not read. */
   readonly outboxBytes: number;
   /** Ends the stream with an error. */

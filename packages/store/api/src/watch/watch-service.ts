@@ -10,11 +10,11 @@ import type { RowLayout } from "@holdfast/state-machine";
 import type { Identity } from "../identity.ts";
 import { FlushQueue } from "./flush-queue.ts";
 import { PrevKvLoader } from "./prev-kv-loader.ts";
-import { WatchHub, type WatchHubParts } from "./watch-hub.ts";
+import { WatchHub, type WatchHubDeps } from "./watch-hub.ts";
 import { WATCH_LIMITS, type WatchLimits, type WatchSink } from "./watch-messages.ts";
 import { WatchStream } from "./watch-stream.ts";
 
-export interface WatchPorts extends Pick<WatchHubParts, "memory"> {
+export interface WatchPorts extends Pick<WatchHubDeps, "memory"> {
   readonly replica: ReplicaApi;
   readonly clock: Clock;
   readonly eventLoop: EventLoop;
@@ -86,7 +86,7 @@ export class WatchService {
     const { hasJoined, lacksQuorum, notServingReason } = this.#ports.replica.status();
     if (!hasJoined) {
       throw new NoLeaderError(
-        `this node does not serve yet: ${notServingReason ?? "it is joining"}`,
+        `this node is not serving yet: ${notServingReason ?? "it is joining"}`,
       );
     }
     if (requireLeader && lacksQuorum) throw new NoLeaderError("no quorum can be reached");

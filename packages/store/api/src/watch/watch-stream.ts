@@ -25,12 +25,12 @@ import type {
   WatchCreateRequest,
   WatchedEvent,
   WatchLimits,
-  WatchRefusal,
+  WatchRejection,
   WatchSink,
 } from "./watch-messages.ts";
 import { firstOf, Watcher, type WatcherStream } from "./watcher.ts";
 
-export interface WatchStreamParts {
+export interface WatchStreamDeps {
   readonly hub: WatchHub;
   readonly prevKvs: PrevKvLoader;
   readonly clock: Clock;
@@ -46,7 +46,7 @@ export interface WatchStreamParts {
   closed(stream: WatchStream): void;
 }
 
-type WatchCreated = WatchRefusal | undefined;
+type WatchCreated = WatchRejection | undefined;
 
 /** The stream omits a shorter pause, because timers have a resolution of 1 ms. */
 const PAUSE_MS_MIN = 1;
@@ -78,7 +78,7 @@ const ID_TAKEN = "mvcc: duplicate watch ID provided on the WatchStream";
  * no later ones.
  */
 export class WatchStream implements WatcherStream {
-  readonly #parts: WatchStreamParts;
+  readonly #deps: WatchStreamDeps;
   readonly #watchers = new Map<bigint, Watcher>();
   /** Watches with events to send. */
   readonly #busy = new Set<Watcher>();
@@ -113,13 +113,13 @@ export class WatchStream implements WatcherStream {
   #cancelTimer: Cancel | undefined;
   #isClosed = false;
 
-  constructor(parts: WatchStreamParts) {
-    this.#parts = parts;
-    this.#prevKvs = new StreamPrevKvs(parts.prevKvs);
+  constructor(deps: WatchStreamDeps) {
+    this.#deps = deps;
+    this.#prevKvs = new StreamPrevKvs(deps.prevKvs);
   }
 
   get isFull(): boolean {
-    const { sink, limits } = this.#parts;
+    const { sink, limits } = this.#deps;
     return this.#pending.bytes + sink.outboxBytes >= limits.streamBytesMax;
   }
 
@@ -130,8 +130,9 @@ export class WatchStream implements WatcherStream {
   create(request: WatchCreateRequest): WatchCreated | Promise<WatchCreated> {
     if (this.#isClosed) return undefined;
     const range = watchedRange(request);
-    if (this.#whyNot(request, range)?.kind !== "not-permitted") return this.#create(request, range);
-    const { clock, replica } = this.#parts;
+    if (this.#validateCreate(request, range)?.kind !== "not-permitted")
+      return this.#create(request, range);
+    const { clock, replica } = this.#deps;
     const deadline = clock.now() + requestLimitMs(replica.status().electionTimeoutMs);
     return untilUsersKnown(replica, { deadline }).then(() =>
       this.#isClosed ? undefined : this.#create(request, range),
@@ -139,9 +140,9 @@ export class WatchStream implements WatcherStream {
   }
 
   #create(request: WatchCreateRequest, range: KeyRange): WatchCreated {
-    const { hub, sink } = this.#parts;
+    const { hub, sink } = this.#deps;
     const { revision } = hub;
-    const refusal = this.#whyNot(request, range);
+    const refusal = this.#validateCreate(request, range);
     if (refusal !== undefined) {
       sink.send(refusal);
       return refusal;
@@ -160,12 +161,12 @@ export class WatchStream implements WatcherStream {
     return undefined;
   }
 
-  #whyNot(request: WatchCreateRequest, range: KeyRange): WatchRefusal | undefined {
-    const { hub } = this.#parts;
+  #validateCreate(request: WatchCreateRequest, range: KeyRange): WatchRejection | undefined {
+    const { hub } = this.#deps;
     const { revision } = hub;
     const reason = this.#invalidReason(request, range);
     if (reason !== undefined) return { kind: "refused", revision, reason };
-    const refusal = this.#refusalOf(range);
+    const refusal = this.#rejectionOf(range);
     if (refusal !== undefined) return { kind: "not-permitted", revision, refusal };
     const fullReason = hub.fullReason(range);
     return fullReason === undefined ? undefined : { kind: "full", revision, reason: fullReason };
@@ -175,7 +176,7 @@ export class WatchStream implements WatcherStream {
     const watcher = this.#watchers.get(watchId);
     if (watcher === undefined || this.#isClosed) return;
     this.#remove(watcher);
-    const { hub, sink } = this.#parts;
+    const { hub, sink } = this.#deps;
     hub.remove(watcher);
     sink.send({ kind: "canceled", watchId, revision: hub.revision });
     this.#flushSoon();
@@ -186,10 +187,10 @@ export class WatchStream implements WatcherStream {
    * has a new password.
    */
   checkPermissions(): void {
-    const { hub, sink, identity } = this.#parts;
+    const { hub, sink, identity } = this.#deps;
     const user = identity && { name: identity.name };
     for (const watcher of [...this.#watchers.values()]) {
-      const refusal = this.#refusalOf(watcher.range, user);
+      const refusal = this.#rejectionOf(watcher.range, user);
       if (refusal === undefined) continue;
       this.#remove(watcher);
       hub.remove(watcher);
@@ -197,8 +198,8 @@ export class WatchStream implements WatcherStream {
     }
   }
 
-  #refusalOf(range: KeyRange, identity = this.#parts.identity): HoldfastError | undefined {
-    const { auth } = this.#parts.replica;
+  #rejectionOf(range: KeyRange, identity = this.#deps.identity): HoldfastError | undefined {
+    const { auth } = this.#deps.replica;
     if (auth?.isEnabled !== true) return undefined;
     const problem = identityProblem(auth, identity);
     if (problem !== undefined || identity === undefined) return problem;
@@ -226,16 +227,16 @@ export class WatchStream implements WatcherStream {
     this.#isClosed = true;
     this.#cancelTimer?.();
     this.#cancelPause?.();
-    for (const watcher of this.#watchers.values()) this.#parts.hub.remove(watcher);
+    for (const watcher of this.#watchers.values()) this.#deps.hub.remove(watcher);
     this.#watchers.clear();
     this.#busy.clear();
-    this.#parts.closed(this);
+    this.#deps.closed(this);
   }
 
   failed(failure: HoldfastError): void {
     if (this.#isClosed) return;
     this.close();
-    this.#parts.sink.fail(failure);
+    this.#deps.sink.fail(failure);
   }
 
   enqueue(watcher: Watcher, event: EventWithBefore, mayShare: boolean): void {
@@ -255,7 +256,7 @@ export class WatchStream implements WatcherStream {
   compacted(watcher: Watcher, compactRevision: Revision): void {
     if (this.#isClosed) return;
     this.#remove(watcher);
-    this.#parts.sink.send({ kind: "compacted", watchId: watcher.id, compactRevision });
+    this.#deps.sink.send({ kind: "compacted", watchId: watcher.id, compactRevision });
   }
 
   #invalidReason(
@@ -287,7 +288,7 @@ export class WatchStream implements WatcherStream {
   }
 
   #resume(): void {
-    if (!this.#isClosed && !this.isFull) this.#parts.hub.resume();
+    if (!this.#isClosed && !this.isFull) this.#deps.hub.resume();
   }
 
   /**
@@ -295,18 +296,18 @@ export class WatchStream implements WatcherStream {
    * outbox then gets only a part of the stream's limit.
    */
   get #isOutboxFull(): boolean {
-    const { sink, limits } = this.#parts;
+    const { sink, limits } = this.#deps;
     const share = this.#pending.areShared ? OUTBOX_SHARE : 1;
     return sink.outboxBytes >= limits.streamBytesMax * share;
   }
 
   /** A pause must not fill the stream, because its watches would fall behind. */
   get #isHalfFull(): boolean {
-    return this.#pending.bytes >= this.#parts.limits.streamBytesMax / 2;
+    return this.#pending.bytes >= this.#deps.limits.streamBytesMax / 2;
   }
 
   #startPause(): void {
-    const { clock, limits } = this.#parts;
+    const { clock, limits } = this.#deps;
     const pauseMs = Math.min(limits.pauseMsMax, this.#messages * limits.pauseMsPerMessage);
     this.#pausedUntil = clock.now() + pauseMs;
     this.#messages = 0;
@@ -320,7 +321,7 @@ export class WatchStream implements WatcherStream {
 
   #flushSoon(): void {
     if (this.#isFlushDue || this.#cancelPause !== undefined || this.#isClosed) return;
-    const { clock, flushes } = this.#parts;
+    const { clock, flushes } = this.#deps;
     const pauseMs = this.#pausedUntil - clock.now();
     if (pauseMs >= PAUSE_MS_MIN && !this.#isHalfFull) {
       this.#cancelPause = clock.timer(pauseMs, () => {
@@ -358,7 +359,7 @@ export class WatchStream implements WatcherStream {
     if (this.#progressAt !== undefined) return;
     for (const watcher of this.#watchers.values()) if (!this.#hasTakenAll(watcher)) return;
     this.#isProgressWanted = false;
-    this.#progressAt = this.#parts.hub.revision;
+    this.#progressAt = this.#deps.hub.revision;
   }
 
   /** Sends the progress notification if all events up to its revision were sent. */
@@ -366,7 +367,7 @@ export class WatchStream implements WatcherStream {
     for (const { pending } of this.#busy) if (firstOf(pending, revision + 1) > 0) return;
     this.#progressAt = undefined;
     if (this.#watchers.size === 0) return;
-    this.#parts.sink.send({ kind: "progress", watchId: undefined, revision });
+    this.#deps.sink.send({ kind: "progress", watchId: undefined, revision });
     if (this.#busy.size > 0 || this.#isProgressWanted) this.#flushSoon();
   }
 
@@ -390,7 +391,7 @@ export class WatchStream implements WatcherStream {
    */
   #send(watcher: Watcher): void {
     const { pending, request, id: watchId } = watcher;
-    const { limits, sink } = this.#parts;
+    const { limits, sink } = this.#deps;
     const ready = this.#readyEvents(watcher);
     const complete = request.prevKv ? this.#prevKvs.completeEvents(watcher, ready) : undefined;
     const known = Math.min(complete?.length ?? ready, ready);
@@ -410,7 +411,7 @@ export class WatchStream implements WatcherStream {
     this.#split = isPart ? watcher : undefined;
     this.#active.add(watcher);
     this.#messages++;
-    this.#parts.sent(count);
+    this.#deps.sent(count);
     sink.send({ kind: "events", watchId, revision, events, fragment: request.fragment, isPart });
   }
 
@@ -438,11 +439,11 @@ export class WatchStream implements WatcherStream {
   /** Whether a watch has taken all events up to the hub's revision. */
   #hasTakenAll(watcher: Watcher): boolean {
     // A watch that starts at a later revision gets no progress notification before that revision.
-    return watcher.state === "live" && watcher.nextRevision <= this.#parts.hub.revision + 1;
+    return watcher.state === "live" && watcher.nextRevision <= this.#deps.hub.revision + 1;
   }
 
   #setTimer(): void {
-    const { clock, random, limits } = this.#parts;
+    const { clock, random, limits } = this.#deps;
     this.#cancelTimer ??= clock.timer(
       limits.progressMs + below(random, Math.ceil(limits.progressMs / 10)),
       () => {
@@ -456,7 +457,7 @@ export class WatchStream implements WatcherStream {
   #notifyQuietWatches(): void {
     // The waiting notification for the stream would go back to an earlier revision.
     if (this.#progressAt !== undefined) return;
-    const { hub, sink } = this.#parts;
+    const { hub, sink } = this.#deps;
     for (const watcher of this.#watchers.values()) {
       const isDue = watcher.request.progressNotify && !this.#active.has(watcher);
       if (!isDue || this.#busy.has(watcher) || !this.#hasTakenAll(watcher) || this.isFull) continue;

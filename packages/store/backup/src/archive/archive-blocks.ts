@@ -2,7 +2,7 @@ import { crc32 } from "node:zlib";
 import type { LogIndex, Revision } from "@holdfast/base";
 import type { Entry, EntryKind } from "@holdfast/raft";
 import { nextRollingHash } from "@holdfast/state-machine";
-import { SnapshotFileDamagedError } from "../snapshot-file/snapshot-format.ts";
+import { SnapshotFileCorruptError } from "../snapshot-file/snapshot-format.ts";
 
 /** Entries that were archived together. An object of the log is a sequence of blocks. */
 export interface ArchiveBlock {
@@ -61,7 +61,7 @@ export function encodeBlock({ since, time, revision, entries }: ArchiveBlock): U
 /**
  * Decodes an object of the log and checks every byte.
  *
- * @throws SnapshotFileDamagedError with `name`
+ * @throws SnapshotFileCorruptError with `name`
  */
 export async function* decodeBlocks(
   name: string,
@@ -119,6 +119,6 @@ function checksumOf(block: Buffer): number {
   return crc32(block.subarray(FIRST_AT), crc32(block.subarray(0, CRC_AT)));
 }
 
-export function damaged(name: string): SnapshotFileDamagedError {
-  return new SnapshotFileDamagedError(`${name} is damaged`);
+export function damaged(name: string): SnapshotFileCorruptError {
+  return new SnapshotFileCorruptError(`${name} is corrupted`);
 }

@@ -29,7 +29,7 @@ export interface ArchiveObject {
   readonly time: number;
   /** Digits that distinguish the uploads of a merged object, from feature level 3 on. */
   readonly upload?: string;
-  /** Whether a mark beside the object says that a drill or a merge has found it damaged. */
+  /** Whether a mark beside the object says that a drill or a merge has found it corrupted. */
   readonly isDamaged?: boolean;
 }
 
@@ -38,7 +38,7 @@ export const WHOLE_LOG = { first: 1, hashBefore: 0 } as const;
 /** Follows the cluster's id in the id of its first history. */
 export const FIRST_HISTORY = ".0";
 
-const DAMAGE_MARK = ".damaged";
+const CORRUPTION_MARK = ".damaged";
 const DIGITS = 16;
 const DIRECTORY = /^([0-9a-f]{1,14})(\.[0-9a-f]{8})?\//;
 const NAME =
@@ -97,16 +97,16 @@ export function objectOf(name: string): ArchiveObject | undefined {
   };
 }
 
-export function damageMarkOf(object: ArchiveObject): string {
-  return `${nameOf(object)}${DAMAGE_MARK}`;
+export function corruptionMarkOf(object: ArchiveObject): string {
+  return `${nameOf(object)}${CORRUPTION_MARK}`;
 }
 
 /** Returns the objects in a list of names, with their marks. */
 export function objectsOf(names: readonly string[]): readonly ArchiveObject[] {
-  const marks = new Set(names.filter((name) => name.endsWith(DAMAGE_MARK)));
+  const marks = new Set(names.filter((name) => name.endsWith(CORRUPTION_MARK)));
   return names.flatMap((name) => {
     const object = objectOf(name);
-    return object === undefined ? [] : { ...object, isDamaged: marks.has(name + DAMAGE_MARK) };
+    return object === undefined ? [] : { ...object, isDamaged: marks.has(name + CORRUPTION_MARK) };
   });
 }
 

@@ -17,7 +17,7 @@ export function writeRecord(store: BackupStore, name: string, fields: object): P
 /**
  * Decodes what {@link writeRecord} wrote.
  *
- * @throws SnapshotFileDamagedError
+ * @throws SnapshotFileCorruptError
  */
 export async function decodeRecord(
   name: string,

@@ -1,6 +1,6 @@
 import { type AbsentKeyspace, SETTINGS } from "@holdfast/keyspaces";
 import { INVENTORY_BYTES_MAX, type Inventory, inventoryIn } from "../inventory.ts";
-import { SnapshotFileDamagedError } from "../snapshot-file/snapshot-format.ts";
+import { SnapshotFileCorruptError } from "../snapshot-file/snapshot-format.ts";
 import { type BackupStore, unlessRemoved } from "../store/backup-store.ts";
 import { decodeRecord, writeRecord } from "./archive-records.ts";
 import type { History } from "./history.ts";
@@ -101,9 +101,9 @@ async function readRecord(store: BackupStore, name: string): Promise<Inventory |
   try {
     const record = await unlessRemoved(decodeRecord(name, store.read(name), INVENTORY_BYTES_MAX));
     return record && inventoryIn(name, record);
-  } catch (failure) {
-    if (failure instanceof SnapshotFileDamagedError) return undefined;
-    throw failure;
+  } catch (error) {
+    if (error instanceof SnapshotFileCorruptError) return undefined;
+    throw error;
   }
 }
 

@@ -1,16 +1,16 @@
 import { decodeSnapshotFile } from "../snapshot-file/read-snapshot-file.ts";
-import { SnapshotFileDamagedError } from "../snapshot-file/snapshot-format.ts";
+import { SnapshotFileCorruptError } from "../snapshot-file/snapshot-format.ts";
 import { type BackupStore, unlessRemoved } from "../store/backup-store.ts";
 import { type ArchiveBlock, damaged, decodeBlocks, hashEntries } from "./archive-blocks.ts";
-import { type ArchiveObject, damageMarkOf, nameOf } from "./archive-objects.ts";
+import { type ArchiveObject, corruptionMarkOf, nameOf } from "./archive-objects.ts";
 import { decodeRecord, writeRecord } from "./archive-records.ts";
 import type { History } from "./history.ts";
 
 /**
- * Checks every byte of a history, and returns its size. Marks the damaged objects, and removes the
- * marks of repaired ones.
+ * Checks every byte of a history, and returns its size. Marks the corrupted objects, and removes
+ * the marks of repaired ones.
  *
- * @throws SnapshotFileDamagedError with the name of the first damaged object
+ * @throws SnapshotFileCorruptError with the name of the first corrupted object
  */
 export async function checkObjects(
   history: History,
@@ -25,37 +25,37 @@ export async function checkObjects(
       yield piece;
     }
   };
-  let damage: SnapshotFileDamagedError | undefined;
+  let corruption: SnapshotFileCorruptError | undefined;
   for (const object of history.objects) {
     try {
       await unlessRemoved(checkObject(object, read(nameOf(object))));
-      if (object.isDamaged) await store.remove(damageMarkOf(object));
-    } catch (failure) {
-      if (!(failure instanceof SnapshotFileDamagedError)) throw failure;
-      await markDamaged(store, object, failure);
-      damage ??= failure;
+      if (object.isDamaged) await store.remove(corruptionMarkOf(object));
+    } catch (error) {
+      if (!(error instanceof SnapshotFileCorruptError)) throw error;
+      await markCorrupt(store, object, error);
+      corruption ??= error;
     }
   }
-  if (damage !== undefined) throw damage;
+  if (corruption !== undefined) throw corruption;
   return bytes;
 }
 
 /**
- * Tells the leader that it cannot count on an object. The caller reports the damage, also if the
- * store refuses the mark.
+ * Tells the leader that it cannot count on an object. The caller reports the corruption, also if
+ * the store rejects the mark.
  */
-export function markDamaged(
+export function markCorrupt(
   store: BackupStore,
   object: ArchiveObject,
-  { message }: SnapshotFileDamagedError,
+  { message }: SnapshotFileCorruptError,
 ): Promise<void> {
-  return writeRecord(store, damageMarkOf(object), { message }).catch(() => undefined);
+  return writeRecord(store, corruptionMarkOf(object), { message }).catch(() => undefined);
 }
 
 /**
  * Decodes an object of the log, and checks that it has exactly the entries in its name.
  *
- * @throws SnapshotFileDamagedError
+ * @throws SnapshotFileCorruptError
  */
 export async function* checkedBlocks(
   object: ArchiveObject,
@@ -69,7 +69,7 @@ export async function* checkedBlocks(
   if (hash !== object.hash) throw damaged(nameOf(object));
 }
 
-/** @throws SnapshotFileDamagedError */
+/** @throws SnapshotFileCorruptError */
 export async function checkObject(
   object: ArchiveObject,
   content: AsyncIterable<Uint8Array>,

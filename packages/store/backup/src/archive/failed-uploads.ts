@@ -1,8 +1,8 @@
 import type { LogIndex } from "@holdfast/base";
 import type { BackupHost } from "../backup-host.ts";
-import { SnapshotFileDamagedError } from "../snapshot-file/snapshot-format.ts";
+import { SnapshotFileCorruptError } from "../snapshot-file/snapshot-format.ts";
 import { BackupObjectMissingError } from "../store/backup-store.ts";
-import { type ArchiveObject, damageMarkOf, nameOf } from "./archive-objects.ts";
+import { type ArchiveObject, corruptionMarkOf, nameOf } from "./archive-objects.ts";
 import { checkObject } from "./check-objects.ts";
 import { History } from "./history.ts";
 import type { SnapshotAges } from "./snapshot-ages.ts";
@@ -66,18 +66,15 @@ export class FailedUploads {
     try {
       await checkObject(object, store.read(name));
       return true;
-    } catch (failure) {
+    } catch (error) {
       // A former leader may have merged it. The next list shows whether its entries are lost.
-      if (failure instanceof BackupObjectMissingError) return object.kind === "recent";
-      if (!(failure instanceof SnapshotFileDamagedError)) throw failure;
+      if (error instanceof BackupObjectMissingError) return object.kind === "recent";
+      if (!(error instanceof SnapshotFileCorruptError)) throw error;
       // A running upload of a later leader looks the same.
       await this.#confirmLeadership();
       await store.remove(name);
-      if (object.isDamaged) await store.remove(damageMarkOf(object));
-      logger.warn(
-        { event: "backup", name },
-        "the leader has removed the remains of a failed upload",
-      );
+      if (object.isDamaged) await store.remove(corruptionMarkOf(object));
+      logger.warn({ event: "backup", name }, "cleaned up a failed upload");
       return false;
     }
   }

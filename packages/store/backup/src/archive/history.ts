@@ -11,7 +11,7 @@ export interface Origin {
   /** The id of the history or cluster from which the cluster was restored. */
   readonly restoredFrom?: string | undefined;
   /**
-   * The id of the cluster's history before an outage, if that was so long that the leader could not
+   * The cluster ID's history before an outage, if that was so long that the leader could not
    * compare the two.
    */
   readonly follows?: string | undefined;
@@ -50,7 +50,7 @@ export class NotRestorableError extends HoldfastError {
  * (decision 43).
  */
 export class History {
-  /** The id of the cluster, a dot, and hexadecimal digits. */
+  /** The cluster ID, a dot, and hexadecimal digits. */
   readonly id: string;
   /** `undefined` if its record was not read, or is lost. */
   readonly origin: Origin | undefined;
@@ -74,7 +74,7 @@ export class History {
     this.#chains = chainsOf(this.all("log", "recent"));
   }
 
-  /** The id of the cluster, in hexadecimal digits. */
+  /** The cluster ID, in hexadecimal digits. */
   get cluster(): string {
     return this.id.slice(0, this.id.indexOf("."));
   }
@@ -89,7 +89,7 @@ export class History {
     return this.all("snapshots", "log", "recent").at(-1);
   }
 
-  /** This history without the objects that are marked as damaged. A restore tries those too. */
+  /** This history without the objects that are marked as corrupted. A restore tries those too. */
   get intact(): History {
     const objects = this.objects.filter(({ isDamaged }) => !isDamaged);
     return objects.length === this.objects.length
@@ -97,7 +97,7 @@ export class History {
       : new History(this.id, objects, this.origin, this.marks);
   }
 
-  /** The name of the cluster, and from which history it was restored. */
+  /** The cluster name, and from which history it was restored. */
   get title(): string {
     const { clusterName = "name unknown", restoredFrom } = this.origin ?? {};
     return restoredFrom === undefined

@@ -1,5 +1,5 @@
 import { checkName, type KeyspaceSettings, SETTINGS } from "@holdfast/keyspaces";
-import { SnapshotFileDamagedError } from "../snapshot-file/snapshot-format.ts";
+import { SnapshotFileCorruptError } from "../snapshot-file/snapshot-format.ts";
 import { type BackupStore, unlessRemoved } from "../store/backup-store.ts";
 import { decodeRecord, writeRecord } from "./archive-records.ts";
 
@@ -45,7 +45,9 @@ export function writeSettings(
   return writeRecord(store, `${id}/settings`, settings);
 }
 
-/** Returns `undefined` if the record is missing or damaged. The data can be restored without it. */
+/**
+ * Returns `undefined` if the record is missing or corrupted. The data can be restored without it.
+ */
 export async function readSettings(
   store: BackupStore,
   id: string,
@@ -55,8 +57,8 @@ export async function readSettings(
     const record = await unlessRemoved(decodeRecord(name, store.read(name), SETTINGS_BYTES_MAX));
     const { data } = SETTINGS.safeParse(record);
     return data && { ...data, isDropped: record?.["isDropped"] === true };
-  } catch (failure) {
-    if (failure instanceof SnapshotFileDamagedError) return undefined;
-    throw failure;
+  } catch (error) {
+    if (error instanceof SnapshotFileCorruptError) return undefined;
+    throw error;
   }
 }

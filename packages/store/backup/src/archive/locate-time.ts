@@ -4,7 +4,7 @@ import { type ClockMark, JUMP_MS_MIN } from "./clock-marks.ts";
 
 /**
  * A clock that is wrong for less than this time cannot mislead a restore, in ms. Times this close
- * to a smaller jump are refused, because nothing tells on which side of it the clock was right.
+ * to a smaller jump are rejected, because nothing tells on which side of it the clock was right.
  */
 export const CLOCK_UNCERTAINTY_MS = 900_000;
 /** A date is in the future if it is this far ahead of the clock of the restoring machine, in ms. */

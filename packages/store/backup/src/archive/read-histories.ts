@@ -1,4 +1,4 @@
-import { SnapshotFileDamagedError } from "../snapshot-file/snapshot-format.ts";
+import { SnapshotFileCorruptError } from "../snapshot-file/snapshot-format.ts";
 import { BackupObjectMissingError, type BackupStore } from "../store/backup-store.ts";
 import { directoryOf, earlierHistoriesOf, historyOf, objectsOf } from "./archive-objects.ts";
 import { decodeRecord } from "./archive-records.ts";
@@ -74,9 +74,9 @@ async function readOrigin(store: BackupStore, id: string): Promise<Origin | unde
       ...(typeof restoredFrom === "string" && { restoredFrom }),
       ...(typeof follows === "string" && { follows }),
     };
-  } catch (failure) {
-    if (failure instanceof BackupObjectMissingError || failure instanceof SnapshotFileDamagedError)
+  } catch (error) {
+    if (error instanceof BackupObjectMissingError || error instanceof SnapshotFileCorruptError)
       return undefined;
-    throw failure;
+    throw error;
   }
 }

@@ -1,6 +1,6 @@
 import type { Clock, LogIndex, Millis } from "@holdfast/base";
 import type { BackupHost } from "../backup-host.ts";
-import { SnapshotFileDamagedError } from "../snapshot-file/snapshot-format.ts";
+import { SnapshotFileCorruptError } from "../snapshot-file/snapshot-format.ts";
 import { unlessRemoved } from "../store/backup-store.ts";
 import { type ArchiveObject, directoryOf, hex32 } from "./archive-objects.ts";
 import { decodeRecord, writeRecord } from "./archive-records.ts";
@@ -92,7 +92,7 @@ export class SnapshotAges {
     this.#number = Number.parseInt(name.slice(this.#prefix.length), 10) || 0;
     const record = await unlessRemoved(decodeRecord(name, store.read(name), AGES_BYTES_MAX)).catch(
       (failure: unknown) =>
-        failure instanceof SnapshotFileDamagedError ? undefined : Promise.reject(failure),
+        failure instanceof SnapshotFileCorruptError ? undefined : Promise.reject(failure),
     );
     for (const [key, age] of Object.entries(record?.["ages"] ?? {}))
       if (typeof age === "number") this.#born.set(key, this.#clock.now() - age);

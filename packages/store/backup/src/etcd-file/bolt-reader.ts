@@ -1,4 +1,4 @@
-import { SnapshotFileDamagedError } from "../snapshot-file/snapshot-format.ts";
+import { SnapshotFileCorruptError } from "../snapshot-file/snapshot-format.ts";
 import {
   BRANCH,
   ELEMENT_BYTES,
@@ -32,7 +32,7 @@ export function looksLikeBolt(source: BoltSource): boolean {
 }
 
 /**
- * Reads the buckets of a database of bbolt. All methods throw {@link SnapshotFileDamagedError} for
+ * Reads the buckets of a database of bbolt. All methods throw {@link SnapshotFileCorruptError} for
  * a malformed file.
  */
 export class BoltReader {
@@ -100,15 +100,15 @@ export class BoltReader {
     const meta = this.#read(position + HEADER_BYTES, META_BYTES + 8);
     const isIntact = meta.readBigUInt64LE(META_BYTES) === fnv1a(meta.subarray(0, META_BYTES));
     const pageBytes = meta.readUInt32LE(8);
-    checkIntact(isIntact && pageBytes > META_BYTES, "a meta page is damaged");
-    checkIntact(meta.readUInt32LE(4) === FORMAT_VERSION, "it has an unknown format of bbolt");
+    checkIntact(isIntact && pageBytes > META_BYTES, "a meta page is corrupted");
+    checkIntact(meta.readUInt32LE(4) === FORMAT_VERSION, "it has an unknown bbolt format");
     return { pageBytes, root: meta.readBigUInt64LE(16), transaction: meta.readBigUInt64LE(48) };
   }
 
   #page(number: bigint): Buffer {
     const position = Number(number) * this.#pageBytes;
     const first = this.#read(position, this.#pageBytes);
-    checkIntact(first.readBigUInt64LE() === number, `page ${number} is damaged`);
+    checkIntact(first.readBigUInt64LE() === number, `page ${number} is corrupted`);
     const bytes = (1 + first.readUInt32LE(12)) * this.#pageBytes;
     this.#bytesRead += bytes;
     checkIntact(this.#bytesRead <= this.#source.size, "its pages overlap");
@@ -127,7 +127,7 @@ function slice(page: Buffer, from: number, bytes: number): Buffer {
   return page.subarray(from, from + bytes);
 }
 
-/** @throws SnapshotFileDamagedError with `problem`, unless the condition holds */
+/** @throws SnapshotFileCorruptError with `problem`, unless the condition holds */
 export function checkIntact(condition: boolean, problem: string): asserts condition {
-  if (!condition) throw new SnapshotFileDamagedError(problem);
+  if (!condition) throw new SnapshotFileCorruptError(problem);
 }

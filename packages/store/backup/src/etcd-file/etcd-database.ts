@@ -26,7 +26,7 @@ import {
   RAISED_REVISION_MAX,
 } from "@holdfast/protocol/commands";
 import { type ImportedPart, ITEM_BYTES, LEASES_MAX, ROOT } from "@holdfast/state-machine";
-import { SnapshotFileDamagedError } from "../snapshot-file/snapshot-format.ts";
+import { SnapshotFileCorruptError } from "../snapshot-file/snapshot-format.ts";
 import { type BoltReader, checkIntact } from "./bolt-reader.ts";
 
 /** A part ends after the revision with which its keys and values reach this size, in bytes. */
@@ -47,13 +47,13 @@ export class SnapshotUnsupportedError extends HoldfastError {
  * old cluster.
  *
  * @param heldBytesMax The memory for the changes of one revision, and that for the leases.
- * @throws SnapshotFileDamagedError, SnapshotUnsupportedError, TooLittleMemoryError
+ * @throws SnapshotFileCorruptError, SnapshotUnsupportedError, TooLittleMemoryError
  */
 export function* importedParts(
   database: BoltReader,
   heldBytesMax: number,
 ): Generator<ImportedPart> {
-  checkIntact(database.has("key") && database.has("meta"), "it is not a database of etcd");
+  checkIntact(database.has("key") && database.has("meta"), "it is not an etcd database");
   const compactRevision = compactRevisionOf(database);
   const itemsMax = Math.floor(heldBytesMax / ITEM_BYTES);
   const leases = leasesOf(database, itemsMax);
@@ -239,7 +239,7 @@ function decoded<Value>(decode: (bytes: Uint8Array) => Value, bytes: Uint8Array)
   try {
     return decode(bytes);
   } catch (cause) {
-    throw new SnapshotFileDamagedError(`a record is malformed: ${messageOf(cause)}`, { cause });
+    throw new SnapshotFileCorruptError(`a record is malformed: ${messageOf(cause)}`, { cause });
   }
 }
 

@@ -20,7 +20,7 @@ const TOMBSTONE = "t";
  * not compacted. Users and roles are left out, because etcd cannot check the hashes of their
  * passwords. Returns a summary with the size of the new file.
  *
- * @throws SnapshotFileDamagedError
+ * @throws SnapshotFileCorruptError
  */
 export async function exportForEtcd(
   source: string,
@@ -37,10 +37,10 @@ export async function exportForEtcd(
     await file.close();
     await renameDurably(unfinished, target);
     return { ...summary, fileBytes };
-  } catch (failure) {
+  } catch (error) {
     await file.close();
     await rm(unfinished, { force: true });
-    throw failure;
+    throw error;
   }
 }
 

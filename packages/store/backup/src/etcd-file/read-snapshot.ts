@@ -18,7 +18,7 @@ import {
 import {
   BLOCK_BYTES,
   HASH_BYTES,
-  SnapshotFileDamagedError,
+  SnapshotFileCorruptError,
 } from "../snapshot-file/snapshot-format.ts";
 import { type RestoreSpace, TEMPORARY_ENGINE, withDirectory } from "../system-host.ts";
 import { BoltReader, type BoltSource, checkIntact, looksLikeBolt } from "./bolt-reader.ts";
@@ -56,8 +56,8 @@ export async function readSnapshot(
     );
     return { ...summary, crc, fileBytes: file.size };
   }).catch((cause: unknown) => {
-    if (!(cause instanceof SnapshotFileDamagedError)) throw cause;
-    throw new SnapshotFileDamagedError(`${path}: ${cause.message}`, { cause });
+    if (!(cause instanceof SnapshotFileCorruptError)) throw cause;
+    throw new SnapshotFileCorruptError(`${path}: ${cause.message}`, { cause });
   });
 }
 
@@ -121,7 +121,8 @@ async function withConverted<Result>(
 }
 
 /**
- * The pages of bbolt have no checksums. Only the hash that etcd appends to a snapshot shows damage.
+ * The pages of bbolt have no checksums. Only the hash that etcd appends to a snapshot shows
+ * corruption.
  */
 function checkedHash(file: BoltSource): Buffer {
   checkIntact(
@@ -133,7 +134,7 @@ function checkedHash(file: BoltSource): Buffer {
   for (let at = 0; at < end; at += READ_BYTES)
     hash.update(file.read(at, Math.min(READ_BYTES, end - at)));
   const digest = hash.digest();
-  checkIntact(digest.equals(file.read(end, HASH_BYTES)), "its hash is wrong");
+  checkIntact(digest.equals(file.read(end, HASH_BYTES)), "hash mismatch");
   return digest;
 }
 
@@ -152,7 +153,7 @@ async function withFile<Result>(
     let bytesRead = 0;
     const read = (position: number, bytes: number): Buffer => {
       const buffer = Buffer.alloc(bytes);
-      checkIntact(readSync(file.fd, buffer, { position }) === bytes, "it has become shorter");
+      checkIntact(readSync(file.fd, buffer, { position }) === bytes, "it was truncated");
       bytesRead += bytes;
       // The first pass only computes the hash, which takes little time.
       if (bytesRead > size) progress?.(Math.min(size, bytesRead - size), size);

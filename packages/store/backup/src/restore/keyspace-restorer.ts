@@ -61,7 +61,7 @@ export class KeyspaceRestorer {
    * Resolves when all replicas have the data. The keyspace enters the catalogue only after the last
    * byte was checked.
    *
-   * @throws SnapshotFileDamagedError, KeyspaceError, OverloadedError, and the errors of `content`
+   * @throws SnapshotFileCorruptError, KeyspaceError, OverloadedError, and the errors of `content`
    */
   async restore(request: KeyspaceRestore): Promise<RestoredRows> {
     let restored: RestoredRows | undefined;
@@ -69,7 +69,7 @@ export class KeyspaceRestorer {
       { ...request.settings, replace: request.replace },
       async (directory, { clusterId, membership }) => {
         if (this.#receiving >= RESTORES_MAX)
-          throw new OverloadedError(`${RESTORES_MAX} snapshots are being restored already`);
+          throw new OverloadedError(`${RESTORES_MAX} snapshot restores are already in progress`);
         this.#receiving++;
         const group = { clusterId, membership: encodeMembership(membership) };
         restored = await this.#write(directory, group, request).finally(() => this.#receiving--);

@@ -19,9 +19,9 @@ export class NodeRestorer {
     const directory = await DataDirectory.open(place, random);
     try {
       return new NodeRestorer(directory, await ReplicaRestorer.open(place.path, logger));
-    } catch (failure) {
+    } catch (error) {
       await directory.close();
-      throw failure;
+      throw error;
     }
   }
 

@@ -41,9 +41,9 @@ export class ReplicaRestorer {
       const state = disk.log.head(FIRST_GROUP).stateDirectory;
       await disk.directories.keepOnly(state);
       return new ReplicaRestorer(disk, state, await disk.openStagingEngine(state));
-    } catch (failure) {
+    } catch (error) {
       await disk.close();
-      throw failure;
+      throw error;
     }
   }
 

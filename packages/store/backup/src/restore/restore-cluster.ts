@@ -69,10 +69,10 @@ export async function restoreCluster(request: RestoreRequest): Promise<RestoredC
     for (const directory of begun) await directory.fill();
     for (const directory of begun) await directory.finish();
     return restored;
-  } catch (failure) {
+  } catch (error) {
     for (const node of nodes) await node.close();
     for (const directory of begun) await directory.discard();
-    throw failure;
+    throw error;
   }
 }
 

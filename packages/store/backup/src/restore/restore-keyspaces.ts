@@ -104,11 +104,11 @@ export function placeKeyspaces({
       } as const;
       catalogue = changeCatalogue(catalogue, request, nodes, NEWEST_LEVEL);
     }
-  } catch (failure) {
-    if (!(failure instanceof KeyspaceError)) throw failure;
+  } catch (error) {
+    if (!(error instanceof KeyspaceError)) throw error;
     throw new KeyspaceError(
-      failure.code,
-      `${failure.message}. The restore needs fewer nodes with --replicas 3, and leaves the named keyspaces out with --keyspace default`,
+      error.code,
+      `${error.message}. The restore needs fewer nodes with --replicas 3, and leaves the named keyspaces out with --keyspace default`,
     );
   }
   return catalogue;

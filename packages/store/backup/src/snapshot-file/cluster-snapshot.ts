@@ -4,7 +4,7 @@ import { CLUSTER_MAGIC, LENGTH_BYTES } from "@holdfast/protocol/snapshot-index";
 import { decodeRecord } from "../archive/archive-records.ts";
 import { NotRestorableError } from "../archive/history.ts";
 import { INVENTORY_BYTES_MAX, type Inventory, inventoryIn } from "../inventory.ts";
-import { SnapshotFileDamagedError } from "./snapshot-format.ts";
+import { SnapshotFileCorruptError } from "./snapshot-format.ts";
 
 export interface SnapshotFileIndex extends Inventory {
   /** The snapshots in the order of the file. There is at least one. */
@@ -14,7 +14,7 @@ export interface SnapshotFileIndex extends Inventory {
 /**
  * Returns `undefined` for all other paths than those of a file with an index.
  *
- * @throws SnapshotFileDamagedError
+ * @throws SnapshotFileCorruptError
  */
 export async function readIndex(path: string): Promise<SnapshotFileIndex | undefined> {
   const file = await open(path).catch(() => undefined);
@@ -33,15 +33,15 @@ export async function readIndex(path: string): Promise<SnapshotFileIndex | undef
 
 /**
  * @param end the last bytes of the file
- * @throws SnapshotFileDamagedError with `name`
+ * @throws SnapshotFileCorruptError with `name`
  */
 export async function decodeIndex(
   name: string,
   end: Buffer,
   fileBytes: number,
 ): Promise<SnapshotFileIndex> {
-  const damaged = new SnapshotFileDamagedError(
-    `${name}: it is incomplete, or its index is damaged`,
+  const damaged = new SnapshotFileCorruptError(
+    `${name}: it is incomplete, or its index is corrupted`,
   );
   if (end.length < LENGTH_BYTES) throw damaged;
   const indexBytes = end.readUInt32BE(end.length - LENGTH_BYTES) + LENGTH_BYTES;

@@ -11,7 +11,7 @@ import type { SnapshotListener } from "./read-snapshot-file.ts";
 
 /** The latest entry of a key. */
 export interface FoundKey extends BlockEvent {
-  /** Set if the key was written with a time to live. Version 0.1.0 recorded no date. */
+  /** Set if the key was written with a TTL. Version 0.1.0 recorded no date. */
   readonly lifetime?: { readonly ttlSeconds: number; readonly writtenAtMs?: number | undefined };
 }
 
@@ -25,9 +25,9 @@ export interface KeysListener extends Pick<SnapshotListener, "progress" | "keysp
 
 /**
  * Reads the latest entries of all keys with a prefix from a snapshot file. Checks the whole file
- * first, so `found` receives no damaged entries.
+ * first, so `found` receives no corrupted entries.
  *
- * @throws SnapshotFileDamagedError
+ * @throws SnapshotFileCorruptError
  */
 export async function readKeys(
   file: string,

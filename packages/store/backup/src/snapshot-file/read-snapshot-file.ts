@@ -21,7 +21,7 @@ import {
   NotASnapshotError,
   paddingBytes,
   SNAPSHOT_FILE_VERSION,
-  SnapshotFileDamagedError,
+  SnapshotFileCorruptError,
   type SnapshotFileHeader,
 } from "./snapshot-format.ts";
 
@@ -57,9 +57,9 @@ const END_BYTES: number = BLOCK_BYTES + HASH_BYTES;
 
 /**
  * Reads and checks a snapshot file. `listener` receives rows before the check is complete, so they
- * may still turn out to be damaged.
+ * may still turn out to be corrupted.
  *
- * @throws SnapshotFileDamagedError, NotASnapshotError, EarlierBuildError
+ * @throws SnapshotFileCorruptError, NotASnapshotError, EarlierBuildError
  */
 export function readSnapshotFile(
   path: string,
@@ -71,7 +71,7 @@ export function readSnapshotFile(
 /**
  * Like {@link readSnapshotFile}, for the content of a file in pieces of any size.
  *
- * @throws SnapshotFileDamagedError with `name`
+ * @throws SnapshotFileCorruptError with `name`
  */
 export function decodeSnapshotFile(
   name: string,
@@ -103,7 +103,7 @@ export async function* contentOf(
       index === undefined &&
       !looksLikeSnapshot(await readAt(file, 0), await readAt(file, Math.max(0, size - END_BYTES)))
     ) {
-      throw new NotASnapshotError(`${path} is not a snapshot file of Holdfast`);
+      throw new NotASnapshotError(`${path} is not a Holdfast snapshot file`);
     }
     for (let at = 0; at < size; ) {
       const piece = (await readAt(file, start + at)).subarray(0, size - at);
@@ -128,13 +128,13 @@ export async function hasOtherKeyspaces(path: string): Promise<boolean> {
   return false;
 }
 
-/** Whether a file exists and is a snapshot, even a damaged one. */
+/** Whether a file exists and is a snapshot, even a corrupted one. */
 export async function isSnapshotFile(path: string): Promise<boolean> {
   try {
     for await (const _ of contentOf(path, {})) return true;
-  } catch (failure) {
-    if (failure instanceof SnapshotFileDamagedError) return true;
-    if (!(failure instanceof NotASnapshotError)) throw failure;
+  } catch (error) {
+    if (error instanceof SnapshotFileCorruptError) return true;
+    if (!(error instanceof NotASnapshotError)) throw error;
   }
   return false;
 }
@@ -179,21 +179,21 @@ class SnapshotFileDecoder {
       this.#rest.length < END_BYTES ||
       fileBytes % BLOCK_BYTES !== HASH_BYTES
     ) {
-      throw this.#damaged(`it has ${fileBytes} bytes: it is incomplete`);
+      throw this.#corrupted(`it has ${fileBytes} bytes: it is incomplete`);
     }
     const end = decodeEnd(this.#rest.subarray(-END_BYTES, -HASH_BYTES));
     if (
       end === undefined ||
       BLOCK_BYTES + end.bytes + paddingBytes(end.bytes) + END_BYTES !== fileBytes
     ) {
-      throw this.#damaged("its last block is damaged");
+      throw this.#corrupted("its last block is corrupted");
     }
     await this.#takeRows(end.bytes - this.#rowBytes, head);
     const { rows, crc } = end;
     if (!this.#decoder.isBetweenRows || this.#rows !== rows || this.#crc !== crc)
-      throw this.#damaged("its rows are damaged");
+      throw this.#corrupted("its rows are corrupted");
     this.#take(this.#rest.length - HASH_BYTES);
-    if (!this.#rest.equals(this.#hash.digest())) throw this.#damaged("its hash is wrong");
+    if (!this.#rest.equals(this.#hash.digest())) throw this.#corrupted("hash mismatch");
     return { ...head, keys: this.#keys, hasAuth: this.#hasAuth, rows, crc, fileBytes };
   }
 
@@ -202,9 +202,9 @@ class SnapshotFileDecoder {
       throw new EarlierBuildError(`the snapshot ${this.#name}`, "restore it with that build");
     }
     const head = decodeHead(bytes);
-    if (head === undefined) throw this.#damaged("its first block is not that of a snapshot");
+    if (head === undefined) throw this.#corrupted("its first block is not that of a snapshot");
     if (typeof head !== "number") return head;
-    throw this.#damaged(
+    throw this.#corrupted(
       `it has format version ${head}, and this build reads version ${SNAPSHOT_FILE_VERSION}: use the newer build that wrote it`,
     );
   }
@@ -222,9 +222,9 @@ class SnapshotFileDecoder {
   #decoded(piece: Buffer): readonly Row[] {
     try {
       return this.#decoder.push(piece);
-    } catch (failure) {
-      if (!(failure instanceof SnapshotCorruptError)) throw failure;
-      throw this.#damaged("its rows cannot be read", failure);
+    } catch (error) {
+      if (!(error instanceof SnapshotCorruptError)) throw error;
+      throw this.#corrupted("its rows cannot be read", error);
     }
   }
 
@@ -235,7 +235,7 @@ class SnapshotFileDecoder {
       if (key >= currentPrefix && key < currentEnd) this.#keys++;
       if (key >= authPrefix && key < authEnd) this.#hasAuth = true;
       if (key === metaKey && this.#revisionIn(value) !== head.revision) {
-        throw this.#damaged("its first block belongs to another state");
+        throw this.#corrupted("its first block belongs to another state");
       }
     }
   }
@@ -243,8 +243,8 @@ class SnapshotFileDecoder {
   #revisionIn(meta: Uint8Array): Revision {
     try {
       return decodeMeta(meta).revision;
-    } catch (failure) {
-      throw this.#damaged(messageOf(failure), failure);
+    } catch (error) {
+      throw this.#corrupted(messageOf(error), error);
     }
   }
 
@@ -256,7 +256,7 @@ class SnapshotFileDecoder {
     return taken;
   }
 
-  #damaged(found: string, cause?: unknown): SnapshotFileDamagedError {
-    return new SnapshotFileDamagedError(`${this.#name}: ${found}`, { cause });
+  #corrupted(found: string, cause?: unknown): SnapshotFileCorruptError {
+    return new SnapshotFileCorruptError(`${this.#name}: ${found}`, { cause });
   }
 }

@@ -9,8 +9,8 @@ export const BLOCK_BYTES = 512;
 export const HASH_BYTES = 32;
 export const SNAPSHOT_FILE_VERSION = 1;
 
-/** A snapshot file cannot be read or is damaged. */
-export class SnapshotFileDamagedError extends HoldfastError {
+/** A snapshot file cannot be read or is corrupted. */
+export class SnapshotFileCorruptError extends HoldfastError {
   readonly code = "SNAPSHOT_DAMAGED";
   readonly outcome = "not-applied";
 }
@@ -81,7 +81,7 @@ export function isEarlierHead(bytes: Buffer): boolean {
 }
 
 /**
- * Whether a file with this beginning and end was a snapshot, even if it is damaged or incomplete.
+ * Whether a file with this beginning and end was a snapshot, even if it is corrupted or incomplete.
  */
 export function looksLikeSnapshot(start: Buffer, end: Buffer): boolean {
   const magic = start.subarray(0, HEAD_MAGIC.length);

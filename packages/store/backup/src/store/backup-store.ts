@@ -40,7 +40,7 @@ export class BackupObjectMissingError extends HoldfastError {
   }
 }
 
-/** The target of the backups is malformed, refuses the access, or cannot be reached. */
+/** The target of the backups is malformed, rejects the access, or cannot be reached. */
 export class BackupTargetError extends HoldfastError {
   readonly code = "BACKUP_TARGET_UNUSABLE";
   readonly outcome = "not-applied";

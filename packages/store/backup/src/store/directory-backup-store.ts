@@ -73,9 +73,9 @@ export class DirectoryBackupStore implements BackupStore {
         await rename(unfinished, path);
         await nodeFiles(dirname(path)).syncDirectory("");
       });
-    } catch (failure) {
+    } catch (error) {
       await calls.run(() => rm(unfinished, { force: true })).catch(() => undefined);
-      throw explained(failure, path);
+      throw explained(error, path);
     }
   }
 
@@ -83,9 +83,9 @@ export class DirectoryBackupStore implements BackupStore {
     const path = join(this.#root, name);
     try {
       yield* piecesOf(path);
-    } catch (failure) {
-      if (codeOf(failure) !== "ENOENT") throw explained(failure, path);
-      throw new BackupObjectMissingError(this.#root, name, { cause: failure });
+    } catch (error) {
+      if (codeOf(error) !== "ENOENT") throw explained(error, path);
+      throw new BackupObjectMissingError(this.#root, name, { cause: error });
     }
   }
 
@@ -97,8 +97,8 @@ export class DirectoryBackupStore implements BackupStore {
         await this.#checkRoot();
         await this.#collect(directory, prefix, names);
       });
-    } catch (failure) {
-      throw explained(failure, join(this.#root, directory));
+    } catch (error) {
+      throw explained(error, join(this.#root, directory));
     }
     return names.sort();
   }

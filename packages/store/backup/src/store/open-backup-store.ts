@@ -20,15 +20,15 @@ export function openBackupStore(
   if (url?.protocol === "file:") return new DirectoryBackupStore(directoryOf(url), use);
   if (url?.protocol === "s3:") return new S3BackupStore(url, memoryScale);
   throw new BackupTargetError(
-    `${target} is no target for backups: write file:///PATH for a directory, or s3://BUCKET/PREFIX`,
+    `${target} is not a valid backup target: use file:///PATH for a directory, or s3://BUCKET/PREFIX`,
   );
 }
 
 function directoryOf(url: URL): string {
   try {
     return fileURLToPath(url);
-  } catch (failure) {
-    const found = `${url.href} names no directory of this machine: write file:///PATH, with three slashes and an absolute path`;
-    throw new BackupTargetError(found, { cause: failure });
+  } catch (error) {
+    const found = `${url.href} is not a local directory: use file:///PATH, with three slashes and an absolute path`;
+    throw new BackupTargetError(found, { cause: error });
   }
 }

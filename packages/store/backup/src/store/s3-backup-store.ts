@@ -71,7 +71,7 @@ export class S3BackupStore implements BackupStore {
     const isKnown = Object.keys(unknown).length === 0 && /^(true|false)$/.test(pathStyle);
     if (!isBucket || !isEndpoint || !isKnown) {
       throw new BackupTargetError(
-        `${target.href} is no target for backups: write s3://BUCKET/PREFIX, and for another server than AWS s3://BUCKET/PREFIX?endpoint=https://HOST:PORT, with &path-style=false if its host names begin with the bucket`,
+        `${target.href} is not a valid backup target: use s3://BUCKET/PREFIX, or for servers other than AWS s3://BUCKET/PREFIX?endpoint=https://HOST:PORT, with &path-style=false for virtual-hosted buckets`,
       );
     }
     const prefix = pathname.replace(/^\/+|\/+$/g, "");
@@ -108,9 +108,9 @@ export class S3BackupStore implements BackupStore {
     try {
       const { Body } = await client.send(new GetObjectCommand(this.#place(name)));
       yield* Body as Readable;
-    } catch (failure) {
-      if ((failure as Error).name !== "NoSuchKey") throw this.#explained(failure);
-      throw new BackupObjectMissingError(this.#target, name, { cause: failure });
+    } catch (error) {
+      if ((error as Error).name !== "NoSuchKey") throw this.#explained(error);
+      throw new BackupObjectMissingError(this.#target, name, { cause: error });
     }
   }
 
@@ -122,8 +122,8 @@ export class S3BackupStore implements BackupStore {
       for await (const { Contents = [] } of paginateListObjectsV2({ client }, query)) {
         for (const { Key = "" } of Contents) names.push(Key.slice(this.#prefix.length));
       }
-    } catch (failure) {
-      throw this.#explained(failure);
+    } catch (error) {
+      throw this.#explained(error);
     }
     return names.sort();
   }
@@ -164,13 +164,13 @@ export class S3BackupStore implements BackupStore {
       while (await parts.exceeds(0)) await this.#laterParts.run(sendPart);
       const whole = { ...place, UploadId, MultipartUpload: { Parts } };
       await client.send(new sdk.CompleteMultipartUploadCommand(whole)).catch(this.#fail);
-    } catch (failure) {
+    } catch (error) {
       // This removes the parts. If it fails too, the first failure says more.
       if (UploadId !== undefined)
         await client
           .send(new sdk.AbortMultipartUploadCommand({ ...place, UploadId }))
           .catch(() => undefined);
-      throw failure;
+      throw error;
     }
   }
 

@@ -11,7 +11,7 @@ import { History } from "../../src/archive/history.ts";
 import { decodeIndex } from "../../src/snapshot-file/cluster-snapshot.ts";
 import { decodeSnapshotFile } from "../../src/snapshot-file/read-snapshot-file.ts";
 import { snapshotFileBytes } from "../../src/snapshot-file/snapshot-bytes.ts";
-import { SnapshotFileDamagedError } from "../../src/snapshot-file/snapshot-format.ts";
+import { SnapshotFileCorruptError } from "../../src/snapshot-file/snapshot-format.ts";
 import { ETCD_FILE_TARGET } from "./etcd-file.fuzz.ts";
 
 const ENTRY = { index: 4, term: 1, kind: "commands", payload: Uint8Array.of(1, 2, 3) } as const;
@@ -23,12 +23,12 @@ const INDEX = JSON.stringify({
   parts: [{ keyspace: "a", bytes: 2 }],
 });
 
-/** Rejects unless the decoder accepts its input or reports damage. */
+/** Rejects unless the decoder accepts its input or reports corruption. */
 function isAccepted(decoding: Promise<unknown>): Promise<boolean> {
   return decoding.then(
     () => true,
     (failure: unknown) =>
-      failure instanceof SnapshotFileDamagedError ? false : Promise.reject(failure),
+      failure instanceof SnapshotFileCorruptError ? false : Promise.reject(failure),
   );
 }
 
@@ -100,7 +100,7 @@ export const BACKUP_TARGETS: readonly FuzzTarget[] = [
         const isRead = await isAccepted(
           decodeSnapshotFile("name", inPieces(file, 1 + below(random, 1_500))),
         );
-        assert(isRead === whole.equals(file), "exactly the undamaged file is accepted");
+        assert(isRead === whole.equals(file), "exactly the intact file is accepted");
       }
     },
   }),

@@ -15,7 +15,9 @@ export const ETCD_SNAPSHOT: Buffer = gunzipSync(
 /** Most of the file is unused. */
 const USED = [...ETCD_SNAPSHOT.keys()].filter((at) => ETCD_SNAPSHOT[at] !== 0);
 
-/** It skips the check of the hash, so that the damage reaches the parser and the state machine. */
+/**
+ * It skips the check of the hash, so that the corruption reaches the parser and the state machine.
+ */
 export const ETCD_FILE_TARGET: FuzzTarget = scenarioTarget({
   name: "backup-etcd-files",
   inputCount: 100,

@@ -6,9 +6,9 @@ import { decodeGeneration, encodeGeneration, type Generation, replaces } from ".
 /** The generation of this node, with its copy on the disk (decision 73). */
 export class KnownGeneration {
   current: Generation | undefined;
-  /** The generation that continues without this node. No text if its file is damaged. */
+  /** The generation that continues without this node. No text if its file is corrupted. */
   successor: string | undefined;
-  /** Whether the file of {@link current} is damaged. */
+  /** Whether the file of {@link current} is corrupted. */
   isUnknown = false;
   readonly #files: KeyspaceFiles;
   readonly #listeners: (() => void)[] = [];
@@ -58,7 +58,7 @@ export class KnownGeneration {
     });
   }
 
-  /** Writes the file again. The damage of a store may have removed it. */
+  /** Writes the file again. The corruption of a store may have removed it. */
   save(): Promise<void> {
     return this.#write(async () => {
       if (this.#text !== undefined) await this.#files.write("generation", this.#text);

@@ -44,7 +44,7 @@ export interface Survey {
 
 /**
  * Names one survey of a confirmed recovery. A node forces a replica only for the last one that it
- * has answered, so a delayed request cannot force a second replica of a keyspace.
+ * has responded, so a delayed request cannot force a second replica of a keyspace.
  */
 export interface Round {
   readonly generation: string;

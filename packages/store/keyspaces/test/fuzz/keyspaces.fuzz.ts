@@ -199,8 +199,8 @@ export const KEYSPACE_TARGETS: readonly FuzzTarget[] = [
       const { data } = CHANGE_CATALOGUE.request.safeParse(edited(random, pick(random, REQUESTS)));
       try {
         if (data !== undefined) use(changeCatalogue(CATALOGUE, data, NODES), NODES);
-      } catch (failure) {
-        if (!(failure instanceof KeyspaceError)) throw failure;
+      } catch (error) {
+        if (!(error instanceof KeyspaceError)) throw error;
       }
     },
   }),

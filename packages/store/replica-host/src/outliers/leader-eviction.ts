@@ -13,7 +13,7 @@ const RETRY_MS = { first: 2_000, max: 60_000 };
 /** Smaller differences in the round-trip time to a quorum do not matter for leadership. */
 const DISTANCE_MS: Millis = 20;
 
-interface LeaderEvictionParts {
+interface LeaderEvictionDeps {
   readonly links: NodeLinks;
   readonly replicas: LocalReplicas;
   readonly outliers: OutlierDetector;
@@ -21,7 +21,7 @@ interface LeaderEvictionParts {
 
 /** Transfers this node's leaderships to healthy voters while it is degraded (decision 86). */
 export class LeaderEviction {
-  readonly #parts: LeaderEvictionParts;
+  readonly #deps: LeaderEvictionDeps;
   readonly #host: KeyspaceHost;
   /** The transfers since this node became degraded, by keyspace. */
   readonly #attempts = new Map<string, { readonly count: number; readonly retryAt: Millis }>();
@@ -29,20 +29,20 @@ export class LeaderEviction {
   #distant: Millis | "moved" | undefined;
   #transfers = 0;
 
-  constructor(parts: LeaderEvictionParts, host: KeyspaceHost) {
-    this.#parts = parts;
+  constructor(deps: LeaderEvictionDeps, host: KeyspaceHost) {
+    this.#deps = deps;
     this.#host = host;
   }
 
   review(statuses: ReplicaStatuses): void {
-    const { outliers, replicas } = this.#parts;
+    const { outliers, replicas } = this.#deps;
     if (outliers.own !== undefined) return this.#evict(statuses, outliers.own.detail);
     this.#attempts.clear();
     this.#moveIfDistant(statuses.get(replicas.default));
   }
 
   #evict(statuses: ReplicaStatuses, why: string): void {
-    const { outliers } = this.#parts;
+    const { outliers } = this.#deps;
     const now = this.#host.clock.now();
     if (!outliers.isOutlier(this.#host.self.name)) return;
     for (const [open, status] of statuses) {
@@ -61,7 +61,7 @@ export class LeaderEviction {
    * leadership of `default` once, unless the operator has described the topology.
    */
   #moveIfDistant(status: ReplicaStatus | undefined): void {
-    const { outliers, replicas } = this.#parts;
+    const { outliers, replicas } = this.#deps;
     const { self, clock } = this.#host;
     if (status === undefined || (replicas.options.healing.leaderZone ?? self.region)) return;
     const voters = namesOf(status.membership.voters, status.membership);
@@ -88,7 +88,7 @@ export class LeaderEviction {
   /** Prefers the leader zone, then the voters nearest to a quorum, and rotates between equals. */
   #successor(open: OpenReplica, { role, membership }: ReplicaStatus): MemberProfile | undefined {
     if (role !== "leader") return undefined;
-    const { outliers, links, replicas } = this.#parts;
+    const { outliers, links, replicas } = this.#deps;
     const view = open.replica.healingView();
     const voters = namesOf(membership.voters, membership);
     const eligible = membership.profiles.filter(
@@ -111,7 +111,7 @@ export class LeaderEviction {
   }
 
   #transfer({ replica, services: { logger } }: OpenReplica, to: MemberProfile, why: string): void {
-    const { electionTimeoutMs } = this.#parts.replicas.options.raft;
+    const { electionTimeoutMs } = this.#deps.replicas.options.raft;
     this.#transfers++;
     logger.info(
       { event: "transfer", successor: to.id, why },

@@ -30,7 +30,7 @@ const FAST_FOR_MS = { anomaly: 1_500, connection: 3_000 };
 /** Older vitals are ignored. */
 const VITALS_AGE_MS_MAX: Millis = 30_000;
 
-interface OutlierDetectorParts {
+interface OutlierDetectorDeps {
   readonly system: SystemGroup;
   readonly links: NodeLinks;
   readonly replicas: LocalReplicas;
@@ -47,7 +47,7 @@ export class OutlierDetector {
   degraded: readonly DegradedNode[] = [];
   cluster: ClusterVitals = new Map();
   readonly evictions: EvictionBackoff = new EvictionBackoff();
-  readonly #parts: OutlierDetectorParts;
+  readonly #parts: OutlierDetectorDeps;
   readonly #host: KeyspaceHost;
   readonly #task: RepeatedTask;
   readonly #meter = new NodeMeter();
@@ -65,7 +65,7 @@ export class OutlierDetector {
   #suspiciousUntil: Millis = 0;
   #fastUntil: Millis = 0;
 
-  constructor(parts: OutlierDetectorParts, host: KeyspaceHost) {
+  constructor(parts: OutlierDetectorDeps, host: KeyspaceHost) {
     const { links, replicas, system } = parts;
     this.#parts = parts;
     this.#host = host;

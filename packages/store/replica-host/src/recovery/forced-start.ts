@@ -1,7 +1,7 @@
 import { encodeGeneration, KeyspaceFiles, type SystemGroup } from "@holdfast/keyspaces";
 import { type Membership, quorumValue } from "@holdfast/raft";
 import { isReserved } from "@holdfast/replica";
-import type { NodeParts } from "../node-parts.ts";
+import type { NodeDeps } from "../node-parts.ts";
 import { reachMembers } from "../other-members.ts";
 import { RecoveryError } from "./survivors.ts";
 
@@ -16,7 +16,7 @@ const FORCE_ASK_MS_MAX = 5_000;
  */
 export async function checkForcedStart(
   system: SystemGroup,
-  host: NodeParts,
+  host: NodeDeps,
   membership: Membership,
 ): Promise<void> {
   const { name } = host.self;
@@ -53,7 +53,7 @@ export async function checkForcedStart(
 }
 
 /** Records whether this start has forced the cluster. A flag that stays must not do so again. */
-export async function recordForcedStart(system: SystemGroup, host: NodeParts): Promise<void> {
+export async function recordForcedStart(system: SystemGroup, host: NodeDeps): Promise<void> {
   const { current } = system.generation;
   if (current === undefined) return;
   const files = new KeyspaceFiles(host.storage.files);

@@ -20,7 +20,7 @@ import {
 } from "@holdfast/keyspaces";
 import type { MemberProfile, Membership } from "@holdfast/raft";
 import { isReserved, otherAddressesOf } from "@holdfast/replica";
-import type { NodeParts } from "../node-parts.ts";
+import type { NodeDeps } from "../node-parts.ts";
 import { checkForcedStart } from "./forced-start.ts";
 import {
   checkAllAnswered,
@@ -28,8 +28,8 @@ import {
   type FoundKeyspace,
   notLost,
   REQUEST_MS,
+  type RecoveryDeps,
   RecoveryError,
-  type RecoveryParts,
   Survivors,
 } from "./survivors.ts";
 
@@ -70,16 +70,16 @@ export interface RecoveryPlan {
  * Each step follows from a new survey, so a recovery can be interrupted and repeated on any node.
  */
 export class Recovery {
-  readonly #parts: RecoveryParts;
-  readonly #host: NodeParts;
+  readonly #deps: RecoveryDeps;
+  readonly #host: NodeDeps;
   readonly #survivors: Survivors;
   #running: { readonly planId: string; readonly done: Promise<RecoveryPlan> } | undefined;
   #isStopped = false;
 
-  constructor(parts: RecoveryParts, host: NodeParts) {
-    this.#parts = parts;
+  constructor(deps: RecoveryDeps, host: NodeDeps) {
+    this.#deps = deps;
     this.#host = host;
-    this.#survivors = new Survivors(parts, host);
+    this.#survivors = new Survivors(deps, host);
   }
 
   /**
@@ -99,7 +99,7 @@ export class Recovery {
   }
 
   /**
-   * Carries out a plan. Resolves with the last survey, when each keyspace with a surviving replica
+   * Executes a plan. Resolves with the last survey, when each keyspace with a surviving replica
    * has a leader. A second call with the same plan joins or continues the first.
    *
    * @throws RecoveryError. Only `RECOVERY_INCOMPLETE` follows a change.
@@ -121,7 +121,7 @@ export class Recovery {
    */
   async beginAlone(membership: Membership): Promise<() => Promise<unknown>> {
     const { profiles } = membership;
-    const { catalogue, named, system } = this.#parts;
+    const { catalogue, named, system } = this.#deps;
     const { self, storage } = this.#host;
     const { storeId, rebuild } = storage.identity();
     if (rebuild !== undefined) {
@@ -156,7 +156,7 @@ export class Recovery {
   async #run(lost: readonly string[], planId: string): Promise<RecoveryPlan> {
     const findings = await this.#examine(lost);
     const plan = planOf(findings, lost);
-    const { generation } = this.#parts.system;
+    const { generation } = this.#deps.system;
     const isBegun =
       generation.current?.plan === planId &&
       lostMembers(findings, lost).every((one) => generation.isLost(one));
@@ -173,7 +173,7 @@ export class Recovery {
   /** Returns a note if the continuous backup has writes that a forced keyspace would lose. */
   async #compareWithBackup({ name, id, action, survivors }: FoundKeyspace): Promise<string[]> {
     const { backups, clock } = this.#host;
-    const cluster = id ?? this.#parts.system.identity().clusterId;
+    const cluster = id ?? this.#deps.system.identity().clusterId;
     if (backups === undefined || cluster === undefined || !["force", "wait"].includes(action))
       return [];
     const unknown = (why: string): string[] => [
@@ -199,9 +199,9 @@ export class Recovery {
 
   /** Surveys the cluster, and checks what the operator has said about it. */
   async #examine(lost: readonly string[]): Promise<Findings> {
-    const { system } = this.#parts;
+    const { system } = this.#deps;
     const { self, nodes } = this.#host;
-    if (lost.includes(self.name)) throw notLost(self.name, "has answered this request");
+    if (lost.includes(self.name)) throw notLost(self.name, "has responded to this request");
     const findings = await this.#survivors.survey(lost);
     const { members, keyspaces } = findings;
     const known = [
@@ -220,9 +220,9 @@ export class Recovery {
     await Promise.all(
       lostMembers(findings, lost).flatMap((member) =>
         [member.peerAddress, ...otherAddressesOf(member, nodes)].map(async (address) => {
-          const answer = await system.network.hello(address, REQUEST_MS).catch(() => undefined);
+          const response = await system.network.hello(address, REQUEST_MS).catch(() => undefined);
           // A node that has returned with an empty directory is still lost.
-          if (answer?.storeId === member.storeId && answer.clusterId !== undefined)
+          if (response?.storeId === member.storeId && response.clusterId !== undefined)
             throw notLost(member.name, `responds at ${address}`);
         }),
       ),
@@ -238,9 +238,9 @@ export class Recovery {
   }
 
   async #begin(findings: Findings, lost: readonly string[], plan: string): Promise<Generation> {
-    const { generation } = this.#parts.system;
+    const { generation } = this.#deps.system;
     const { self, wallClock, logger } = this.#host;
-    const { clusterId: cluster } = this.#parts.system.identity();
+    const { clusterId: cluster } = this.#deps.system.identity();
     if (cluster === undefined)
       throw new RecoveryError("NOT_RECOVERABLE", `${self.name} belongs to no cluster`);
     const former = generation.current;
@@ -263,10 +263,7 @@ export class Recovery {
     };
     await generation.enter(next);
     if (lost.length > 0)
-      logger.warn(
-        { event: "recovery", lost },
-        "a recovery continues the cluster without lost nodes",
-      );
+      logger.warn({ event: "recovery", lost }, "recovering the cluster without the lost nodes");
     return next;
   }
 
@@ -275,7 +272,7 @@ export class Recovery {
     first: Findings,
     lost: readonly string[],
   ): Promise<RecoveryPlan> {
-    const { system } = this.#parts;
+    const { system } = this.#deps;
     const { clock } = this.#host;
     const deadline = clock.now() + RECOVERY_MS_MAX;
     let obstacle = "the node is stopping";
@@ -294,9 +291,9 @@ export class Recovery {
         if (open.length === 0) return planOf(findings, lost);
         obstacle = open.join("; ");
         await this.#act(findings, lost, round);
-      } catch (failure) {
-        if (!(failure instanceof HoldfastError)) throw failure;
-        obstacle = failure.message;
+      } catch (error) {
+        if (!(error instanceof HoldfastError)) throw error;
+        obstacle = error.message;
       }
       await new Promise<void>((resume) => clock.timer(ROUND_MS, resume));
     }
@@ -310,7 +307,7 @@ export class Recovery {
     const [member] = lostMembers(findings, lost);
     if (member === undefined || findings.keyspaces.at(-1)?.action !== "keep") return;
     const deadline = this.#host.clock.now() + REQUEST_MS;
-    await this.#parts.system.replica.changeMembership(
+    await this.#deps.system.replica.changeMembership(
       { kind: "remove", id: member.id },
       { deadline },
     );
@@ -321,7 +318,7 @@ export class Recovery {
     nodes: readonly string[],
     round: Round,
   ): Promise<void> {
-    const { links, catalogue } = this.#parts;
+    const { links, catalogue } = this.#deps;
     // Logs can grow until the leader has stepped down and all writes have ended.
     const isFinal = survivors.every(({ isLeader, isDurable }) => !isLeader && isDurable);
     if (action !== "force" || source === undefined || !isFinal) return;

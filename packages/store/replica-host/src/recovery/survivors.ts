@@ -47,7 +47,7 @@ export class RecoveryError extends HoldfastError {
   }
 }
 
-export interface RecoveryParts {
+export interface RecoveryDeps {
   readonly system: SystemGroup;
   readonly links: NodeLinks;
   readonly catalogue: KnownCatalogue;
@@ -80,14 +80,14 @@ export interface Findings {
 
 /** Asks the survivors what they have, and answers the requests of a recovery on this node. */
 export class Survivors {
-  readonly #parts: RecoveryParts;
+  readonly #deps: RecoveryDeps;
   readonly #host: KeyspaceHost;
-  /** The last round that this node has answered. */
+  /** The last round that this node has responded. */
   #round: Round | undefined;
 
-  constructor(parts: RecoveryParts, host: KeyspaceHost) {
-    const { links, catalogue, ofDefault, named } = parts;
-    this.#parts = parts;
+  constructor(deps: RecoveryDeps, host: KeyspaceHost) {
+    const { links, catalogue, ofDefault, named } = deps;
+    this.#deps = deps;
     this.#host = host;
     links.requests.handle(SURVEY, (request) => {
       catalogue.learn(request.catalogue);
@@ -107,7 +107,7 @@ export class Survivors {
    * @throws RecoveryError
    */
   async survey(lost: readonly string[], round?: Round): Promise<Findings> {
-    const { catalogue, links } = this.#parts;
+    const { catalogue, links } = this.#deps;
     const known = catalogue.current;
     const request = { catalogue: encodeCatalogue(known), round };
     const nodes = [...new Set(links.nodes.map(({ name }) => name))]
@@ -132,7 +132,7 @@ export class Survivors {
       { name: DEFAULT_KEYSPACE, id: undefined, replicas: undefined },
       surveys,
     );
-    const members = (ofDefault.source ?? this.#parts.system).membership.profiles;
+    const members = (ofDefault.source ?? this.#deps.system).membership.profiles;
     // A keyspace without founders has no data yet. The controller places it again.
     const begun = known.keyspaces.filter(({ founders }) => founders !== undefined);
     const keyspaces = [...begun.map((keyspace) => this.#found(keyspace, surveys)), ofDefault];
@@ -159,7 +159,7 @@ export class Survivors {
     );
     const problems = stores.flatMap(({ node, delay, damage }) => {
       if (damage !== undefined)
-        return `the replica on ${node} is damaged, and its files stay: ${damage}`;
+        return `the replica on ${node} is corrupted, and its files stay: ${damage}`;
       return delay === undefined ? [] : `the replica on ${node} does not run: ${delay}`;
     });
     const action = recoveryAction(
@@ -170,7 +170,7 @@ export class Survivors {
   }
 
   async #describe(round: Round | undefined): Promise<Survey> {
-    const { system, links, catalogue, ofDefault, named } = this.#parts;
+    const { system, links, catalogue, ofDefault, named } = this.#deps;
     if (round !== undefined) {
       this.#checkGeneration(round);
       if (round.generation !== this.#round?.generation || round.number > this.#round.number)
@@ -191,7 +191,7 @@ export class Survivors {
   }
 
   #checkGeneration({ generation }: Round): void {
-    if (generation !== this.#parts.system.identity().generation)
+    if (generation !== this.#deps.system.identity().generation)
       throw new RecoveryError("PLAN_OUTDATED", "another recovery has begun");
   }
 }
@@ -213,7 +213,7 @@ export function checkAllAnswered(
 export function notLost(node: string, sign: string): RecoveryError {
   return new RecoveryError(
     "NODE_NOT_LOST",
-    `${node} is not lost: it ${sign}. Leave it out of --lost, or stop it for good`,
+    `${node} is not lost: it ${sign}. Leave it out of --lost, or stop it permanently`,
   );
 }
 

@@ -1,7 +1,7 @@
 import {
   assert,
   type Clock,
-  damageIn,
+  corruptionIn,
   type EventLoop,
   FIRST_GROUP,
   type Logger,
@@ -39,10 +39,10 @@ import { PageLoader } from "./page-loader.ts";
 import { PrefetchedRows } from "./prefetched-rows.ts";
 import { type Aborted, Reader } from "./reader.ts";
 import { runSteps } from "./run-steps.ts";
-import { Slices } from "./slices.ts";
+import { TimeSlicer } from "./time-slicer.ts";
 import { WritePermit } from "./write-permit.ts";
 
-export interface OpenStateParts {
+export interface OpenStateDeps {
   readonly clock: Clock;
   readonly eventLoop: EventLoop;
   readonly options: Pick<
@@ -67,40 +67,40 @@ export interface OpenState {
 }
 
 /** Opens an applied state. If it rejects, it has closed the engine. */
-export async function openState(directory: string, parts: OpenStateParts): Promise<OpenState> {
-  const engine = await parts.openEngine(directory);
+export async function openState(directory: string, deps: OpenStateDeps): Promise<OpenState> {
+  const engine = await deps.openEngine(directory);
   try {
-    const { sliceMs, state: limits, keyIndex: keyIndexLimits, resultBytesMax } = parts.options;
+    const { sliceMs, state: limits, keyIndex: keyIndexLimits, resultBytesMax } = deps.options;
     const group = FIRST_GROUP;
     // Keep only the latest versions of keys in memory: each get reads one. Other rows are rarely
     // read again.
     const recentPrefix = rowLayout(group).currentPrefix;
     const store = StateStore.open({
-      ...parts,
+      ...deps,
       engine,
       limits,
       recentPrefix,
-      chunks: parts.budgets?.chunks,
+      chunks: deps.budgets?.chunks,
     });
-    const rows = new PrefetchedRows(store, parts.budgets && new WritePermit(parts.budgets));
+    const rows = new PrefetchedRows(store, deps.budgets && new WritePermit(deps.budgets));
     const machine = new StateMachine({
       group,
       writer: rows,
       resultBytesMax,
       entryResultsBytesMax: 4 * resultBytesMax,
-      heldBytesMax: parts.options.heldBytesMax,
+      heldBytesMax: deps.options.heldBytesMax,
       keyIndexLimits,
-      published: parts.published,
+      published: deps.published,
     });
-    await runSteps(machine.open(), rows, new Slices(parts.clock, parts.eventLoop, sliceMs));
+    await runSteps(machine.open(), rows, new TimeSlicer(deps.clock, deps.eventLoop, sliceMs));
     return { directory, engine, store, rows, machine };
-  } catch (failure) {
+  } catch (error) {
     await engine.close();
-    throw failure;
+    throw error;
   }
 }
 
-export interface AppliedStateParts {
+export interface AppliedStateDeps {
   readonly clock: Clock;
   readonly eventLoop: EventLoop;
   readonly logger: Logger;
@@ -112,7 +112,7 @@ export interface AppliedStateParts {
   readonly core: Pick<CoreLoop, "enqueue">;
   readonly log: Pick<LogReader, "entries">;
   readonly proposer: Pick<Proposer, "applied">;
-  /** See {@link import("./applier.ts").ApplierParts.advanced}. */
+  /** See {@link import("./applier.ts").ApplierDeps.advanced}. */
   advanced(index: LogIndex): void;
   /** Called after each batch of the engine. */
   flushed?(): void;
@@ -133,16 +133,16 @@ export class AppliedState {
   readonly #logger: Logger;
   readonly #fail: (failure: unknown) => void;
 
-  constructor(files: OpenState, parts: AppliedStateParts) {
-    const { clock, eventLoop, logger, options, core, observe, fail } = parts;
-    const { budgets = new NodeBudgets(clock, options) } = parts;
+  constructor(files: OpenState, deps: AppliedStateDeps) {
+    const { clock, eventLoop, logger, options, core, observe, fail } = deps;
+    const { budgets = new NodeBudgets(clock, options) } = deps;
     const { machine, store } = files;
     this.files = files;
     this.#logger = logger;
     this.#fail = fail;
     this.applier = new Applier({
       ...files,
-      ...parts,
+      ...deps,
       sliceMs: options.sliceMs,
       busy: budgets.applying,
     });
@@ -166,15 +166,15 @@ export class AppliedState {
     });
     store.onDurable((index) => {
       observe.stateWritten(store.stats().lastFlushMs / 1000);
-      const isTight = isDiskTight(parts.diskSpace ?? {});
+      const isTight = isDiskTight(deps.diskSpace ?? {});
       core.enqueue({ kind: "state-durable", index, isDiskTight: isTight });
-      parts.flushed?.();
+      deps.flushed?.();
     });
     store.onFailure(fail);
   }
 
   /**
-   * Runs `compute` on one consistent state, see {@link Reader.read}. Damage that the read finds
+   * Runs `compute` on one consistent state, see {@link Reader.read}. Corruption that the read finds
    * stops this member.
    */
   read<Result>(
@@ -184,13 +184,13 @@ export class AppliedState {
     try {
       const result = this.#reader.read(() => compute(this.files.machine.point), signal);
       return result instanceof Promise ? result.catch((why) => this.#readFailed(why)) : result;
-    } catch (failure) {
-      return this.#readFailed(failure);
+    } catch (error) {
+      return this.#readFailed(error);
     }
   }
 
   #readFailed(failure: unknown): Promise<never> {
-    if (damageIn(failure) !== undefined) this.#fail(failure);
+    if (corruptionIn(failure) !== undefined) this.#fail(failure);
     return Promise.reject(failure);
   }
 
@@ -226,16 +226,16 @@ export class AppliedState {
     const { store, directory } = this.files;
     try {
       await store.flush();
-    } catch (failure) {
-      const isFull = failure instanceof StateFailedError && failure.cause instanceof DiskFullError;
-      if (!isFull) throw failure;
-      const why = messageOf(failure.cause);
+    } catch (error) {
+      const isFull = error instanceof StateFailedError && error.cause instanceof DiskFullError;
+      if (!isFull) throw error;
+      const why = messageOf(error.cause);
       this.#logger.warn({ directory, why }, "the last applied entries are durable only in the log");
     }
   }
 }
 
-export interface ActiveStateParts extends AppliedStateParts, OpenStateParts {
+export interface ActiveStateDeps extends AppliedStateDeps, OpenStateDeps {
   readonly options: ReplicaOptions;
   readonly directories: StateDirectories;
   /** Called when an installed snapshot has become the active state. */
@@ -250,7 +250,7 @@ export interface ActiveStateParts extends AppliedStateParts, OpenStateParts {
  * active.
  */
 export class ActiveState {
-  readonly #parts: ActiveStateParts;
+  readonly #deps: ActiveStateDeps;
   #current: AppliedState;
   #target: LogIndex = 0;
   /** The number of snapshots that are being installed: from {@link hold} until they are active. */
@@ -260,8 +260,8 @@ export class ActiveState {
   #removing: Promise<void> = Promise.resolve();
   #isStopped = false;
 
-  constructor(files: OpenState, parts: ActiveStateParts) {
-    this.#parts = parts;
+  constructor(files: OpenState, deps: ActiveStateDeps) {
+    this.#deps = deps;
     this.#current = this.#appliedState(files);
   }
 
@@ -306,7 +306,7 @@ export class ActiveState {
     const before = this.#replacing ?? Promise.resolve();
     this.#replacing = before
       .then(() => this.#replaceBy(directory, meta))
-      .catch((failure: unknown) => this.#parts.fail(failure));
+      .catch((failure: unknown) => this.#deps.fail(failure));
   }
 
   /** See {@link AppliedState.read}. Starts again if it fails because the state was replaced. */
@@ -358,10 +358,10 @@ export class ActiveState {
 
   async #replaceBy(directory: string, { last }: SnapshotMeta): Promise<void> {
     if (this.#isStopped) return;
-    const { logger, replaced } = this.#parts;
+    const { logger, replaced } = this.#deps;
     const before = this.#current;
     await before.applier.stop();
-    const files = await openState(directory, this.#parts);
+    const files = await openState(directory, this.#deps);
     assert(
       compareEntryIds(files.machine.applied, last) === 0,
       "an installed snapshot is applied up to the entry that the log names",
@@ -382,22 +382,22 @@ export class ActiveState {
   /** Creates the applied state on these files. Its failures are ignored once it was replaced. */
   #appliedState(files: OpenState): AppliedState {
     const fail = (failure: unknown): void => {
-      if (this.#current.files === files) this.#parts.fail(failure);
+      if (this.#current.files === files) this.#deps.fail(failure);
     };
-    return new AppliedState(files, { ...this.#parts, fail });
+    return new AppliedState(files, { ...this.#deps, fail });
   }
 
   async #remove(state: AppliedState): Promise<void> {
-    const { directories, logger } = this.#parts;
+    const { directories, logger } = this.#deps;
     const { directory } = state.files;
     try {
       await state.stop({ flush: false });
       await directories.remove(directory);
-    } catch (failure) {
-      const why = messageOf(failure);
+    } catch (error) {
+      const why = messageOf(error);
       logger.warn(
         { directory, why },
-        "a replaced state was not removed; the next start removes it",
+        "failed to remove a replaced state; will retry at the next start",
       );
     }
   }

@@ -12,9 +12,9 @@ import { type DiskObserver, SLOW_APPLY_MS } from "../ports/observers.ts";
 import type { Proposer } from "../propose/proposer.ts";
 import type { Prefetch, PrefetchedRows } from "./prefetched-rows.ts";
 import { runSteps } from "./run-steps.ts";
-import { Slices } from "./slices.ts";
+import { TimeSlicer } from "./time-slicer.ts";
 
-export interface ApplierParts {
+export interface ApplierDeps {
   readonly machine: StateMachine;
   readonly store: StateStore;
   /** The rows that `machine` reads and writes. */
@@ -22,8 +22,8 @@ export interface ApplierParts {
   readonly clock: Clock;
   readonly eventLoop: EventLoop;
   readonly sliceMs: number;
-  /** See the constructor of {@link Slices}. */
-  readonly busy?: Set<Slices>;
+  /** See the constructor of {@link TimeSlicer}. */
+  readonly busy?: Set<TimeSlicer>;
   readonly log: Pick<LogReader, "entries">;
   /** Gets the results of each applied batch. */
   readonly proposer: Pick<Proposer, "applied">;
@@ -38,19 +38,19 @@ export interface ApplierParts {
  * continues every few milliseconds however large an entry is (decision 4).
  */
 export class Applier {
-  readonly #parts: ApplierParts;
+  readonly #deps: ApplierDeps;
   readonly #groups: EntryGroups;
-  readonly #slices: Slices;
+  readonly #slices: TimeSlicer;
   #applied: LogIndex;
   #target: LogIndex;
   #running: Promise<void> | undefined;
   #isStopped = false;
 
-  constructor(parts: ApplierParts) {
-    this.#parts = parts;
-    this.#slices = new Slices(parts.clock, parts.eventLoop, parts.sliceMs, parts.busy);
-    this.#groups = new EntryGroups(parts.machine, parts.rows, this.#slices);
-    this.#applied = parts.machine.applied.index;
+  constructor(deps: ApplierDeps) {
+    this.#deps = deps;
+    this.#slices = new TimeSlicer(deps.clock, deps.eventLoop, deps.sliceMs, deps.busy);
+    this.#groups = new EntryGroups(deps.machine, deps.rows, this.#slices);
+    this.#applied = deps.machine.applied.index;
     this.#target = this.#applied;
   }
 
@@ -67,12 +67,12 @@ export class Applier {
   /** Resolves when the current entry is applied. The applier ignores all later ones. */
   async stop(): Promise<void> {
     this.#isStopped = true;
-    this.#parts.rows.stopWaiting();
+    this.#deps.rows.stopWaiting();
     await this.#running;
   }
 
   async #run(): Promise<void> {
-    const { store, rows, log, fail } = this.#parts;
+    const { store, rows, log, fail } = this.#deps;
     try {
       while (this.#applied < this.#target && !this.#isStopped) {
         if (store.full) {
@@ -82,16 +82,16 @@ export class Applier {
         const entries = log.entries(this.#applied + 1, this.#target);
         await this.#applyAll(entries instanceof Promise ? await entries : entries);
       }
-    } catch (failure) {
+    } catch (error) {
       this.#isStopped = true;
-      fail(failure);
+      fail(error);
     } finally {
       this.#running = undefined;
     }
   }
 
   async #applyAll(entries: readonly Entry[]): Promise<void> {
-    const { advanced } = this.#parts;
+    const { advanced } = this.#deps;
     let at = 0;
     let group = this.#groups.take(entries, at);
     while (group !== undefined && !this.#mustPause) {
@@ -111,14 +111,14 @@ export class Applier {
   }
 
   get #mustPause(): boolean {
-    return this.#isStopped || this.#parts.store.full;
+    return this.#isStopped || this.#deps.store.full;
   }
 
   async #applyGroup(group: readonly PreparedEntry[]): Promise<void> {
-    const { clock, observe } = this.#parts;
+    const { clock, observe } = this.#deps;
     for (const entry of group) {
-      if (this.#slices.checkOver()) {
-        this.#parts.advanced(this.#applied);
+      if (this.#slices.shouldYield()) {
+        this.#deps.advanced(this.#applied);
         await this.#slices.next();
       }
       const since = clock.now();
@@ -131,7 +131,7 @@ export class Applier {
 
   /** Returns a promise only if the entry could not be applied synchronously. */
   #apply({ entry, prepared }: PreparedEntry): Promise<void> | undefined {
-    const { machine, rows } = this.#parts;
+    const { machine, rows } = this.#deps;
     assert(entry.index === this.#applied + 1, "entries are applied in order");
     const { index, term } = entry;
     const payload = entry.kind === "commands" ? entry.payload : undefined;
@@ -145,7 +145,7 @@ export class Applier {
   }
 
   #finish(entry: Entry, results: readonly OperationResult[], user: UserName | undefined): void {
-    const { rows, proposer } = this.#parts;
+    const { rows, proposer } = this.#deps;
     rows.markCommitPoint(entry.index);
     this.#applied = entry.index;
     const header = entry.kind === "commands" ? decodeBatchHeader(entry.payload) : undefined;
@@ -178,9 +178,9 @@ interface EntryGroup {
 class EntryGroups {
   readonly #machine: StateMachine;
   readonly #rows: PrefetchedRows;
-  readonly #slices: Slices;
+  readonly #slices: TimeSlicer;
 
-  constructor(machine: StateMachine, rows: PrefetchedRows, slices: Slices) {
+  constructor(machine: StateMachine, rows: PrefetchedRows, slices: TimeSlicer) {
     this.#machine = machine;
     this.#rows = rows;
     this.#slices = slices;
@@ -196,7 +196,7 @@ class EntryGroups {
     let keys = 0;
     for (let next = at; next < entries.length; next++) {
       // The first check starts the slice, so that the time for decoding counts too.
-      if ((this.#slices.checkOver() || keys >= GROUP_KEYS_MAX) && taken.length > 0) break;
+      if ((this.#slices.shouldYield() || keys >= GROUP_KEYS_MAX) && taken.length > 0) break;
       const entry = entries[next] as Entry;
       const prepared = entry.kind === "commands" ? this.#machine.prepare(entry.payload) : undefined;
       keys += prepared?.keys.length ?? 0;

@@ -8,7 +8,7 @@ import { GarbageCollector } from "./garbage-collector.ts";
 import { PrefetchedRows } from "./prefetched-rows.ts";
 import { Reader } from "./reader.ts";
 import { runSteps } from "./run-steps.ts";
-import { Slices } from "./slices.ts";
+import { TimeSlicer } from "./time-slicer.ts";
 
 const SESSION = new Uint8Array(16).fill(7);
 const OPTIONS = { sliceMs: 5, pendingReadsMax: 100, longReadsMax: 10 };
@@ -19,7 +19,7 @@ async function opened() {
   const { store, clock, eventLoop } = fixture;
   const rows = new PrefetchedRows(store);
   const machine = new StateMachine({ group: FIRST_GROUP, writer: rows });
-  const slices = new Slices(clock, eventLoop, 5);
+  const slices = new TimeSlicer(clock, eventLoop, 5);
   await fixture.until(Promise.resolve(runSteps(machine.open(), rows, slices)));
   const reader = new Reader(store, clock, eventLoop, OPTIONS);
   const failures: unknown[] = [];

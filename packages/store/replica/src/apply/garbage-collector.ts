@@ -1,17 +1,17 @@
 import type { Cancel, Clock, Logger, Millis, Revision } from "@holdfast/base";
-import { damageIn, messageOf } from "@holdfast/base";
+import { corruptionIn, messageOf } from "@holdfast/base";
 import type { CollectionPart, StateMachine } from "@holdfast/state-machine";
 import type { StateStore } from "@holdfast/storage";
 import { OverloadedError, ReplicaStoppedError, RequestTimedOutError } from "../replica-errors.ts";
 import type { Reader } from "./reader.ts";
 
-export interface GarbageCollectorParts {
+export interface GarbageCollectorDeps {
   readonly machine: StateMachine;
   readonly store: StateStore;
   readonly reader: Reader;
   readonly clock: Clock;
   readonly logger: Logger;
-  /** Called when the collector has stopped because of an error, such as damage to the state. */
+  /** Called when the collector has stopped because of an error, such as corruption to the state. */
   fail(failure: unknown): void;
 }
 
@@ -40,7 +40,7 @@ interface Waiter {
  * are applied, and written between two entries. No read sees a difference (decisions 4 and 26).
  */
 export class GarbageCollector {
-  readonly #parts: GarbageCollectorParts;
+  readonly #deps: GarbageCollectorDeps;
   readonly #waiters = new Set<Waiter>();
   #working: Promise<void> | undefined;
   /**
@@ -51,15 +51,15 @@ export class GarbageCollector {
   #cancelRest: Cancel = () => undefined;
   #isStopped = false;
 
-  constructor(parts: GarbageCollectorParts) {
-    this.#parts = parts;
-    parts.store.onSpace(() => this.#resume());
+  constructor(deps: GarbageCollectorDeps) {
+    this.#deps = deps;
+    deps.store.onSpace(() => this.#resume());
   }
 
   /** Call this when entries have been applied and none is being applied. */
   advanced(): void {
     this.#resume();
-    const { machine } = this.#parts;
+    const { machine } = this.#deps;
     if (this.#isStopped || this.#working !== undefined) return;
     if (machine.compactRevision > machine.collected) this.#working = this.#work();
   }
@@ -73,11 +73,11 @@ export class GarbageCollector {
    * @throws {ReplicaStoppedError}
    */
   untilCollected(revision: Revision, deadline: Millis): Promise<void> {
-    const { machine, clock } = this.#parts;
+    const { machine, clock } = this.#deps;
     if (machine.collected >= revision) return Promise.resolve();
     if (this.#isStopped) return Promise.reject(stopped());
     if (this.#waiters.size >= COLLECTION_WAITERS_MAX) {
-      const full = `${COLLECTION_WAITERS_MAX} callers are already waiting for a collection`;
+      const full = `${COLLECTION_WAITERS_MAX} callers are already waiting for garbage collection`;
       return Promise.reject(new OverloadedError(full));
     }
     return new Promise((resolve, reject) => {
@@ -115,7 +115,7 @@ export class GarbageCollector {
   }
 
   async #work(): Promise<void> {
-    const { clock, machine, fail } = this.#parts;
+    const { clock, machine, fail } = this.#deps;
     try {
       while (!this.#isStopped) {
         const since = clock.now();
@@ -132,9 +132,9 @@ export class GarbageCollector {
         if (!(await this.#write(part))) return;
         await this.#rest(Math.max(REST_MS_MIN, clock.now() - since));
       }
-    } catch (failure) {
+    } catch (error) {
       this.#isStopped = true;
-      fail(failure);
+      fail(error);
     } finally {
       this.#working = undefined;
     }
@@ -142,16 +142,16 @@ export class GarbageCollector {
 
   /**
    * Returns `undefined` if nothing is left to delete, and `retry` if the read failed without
-   * damage.
+   * corruption.
    */
   async #plan(): Promise<CollectionPart | undefined | "retry"> {
-    const { machine, logger, reader } = this.#parts;
+    const { machine, logger, reader } = this.#deps;
     try {
       return await reader.read(() => machine.planCollection());
-    } catch (failure) {
-      if (damageIn(failure) !== undefined) throw failure;
+    } catch (error) {
+      if (corruptionIn(error) !== undefined) throw error;
       if (!this.#isStopped) {
-        logger.debug({ failure: messageOf(failure) }, "garbage collection is delayed");
+        logger.debug({ failure: messageOf(error) }, "garbage collection is delayed");
       }
       return "retry";
     }
@@ -162,7 +162,7 @@ export class GarbageCollector {
    * the collector was stopped first.
    */
   async #write(part: CollectionPart): Promise<boolean> {
-    const { machine, store } = this.#parts;
+    const { machine, store } = this.#deps;
     while (!this.#isStopped && (!machine.isReady || store.full)) await this.#untilResumed();
     if (this.#isStopped) return false;
     machine.writeCollection(part);
@@ -181,7 +181,7 @@ export class GarbageCollector {
 
   #rest(forMs: Millis): Promise<void> {
     return new Promise((resume) => {
-      const cancel = this.#parts.clock.timer(forMs, resume);
+      const cancel = this.#deps.clock.timer(forMs, resume);
       this.#cancelRest = () => {
         cancel();
         resume();

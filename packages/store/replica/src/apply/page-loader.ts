@@ -1,4 +1,4 @@
-import { type Cancel, type Clock, damageIn, type Millis } from "@holdfast/base";
+import { type Cancel, type Clock, corruptionIn, type Millis } from "@holdfast/base";
 import type { StateMachine } from "@holdfast/state-machine";
 import type { Reader } from "./reader.ts";
 
@@ -24,7 +24,7 @@ export class PageLoader {
   #loading: Promise<void> | undefined;
   #isStopped = false;
 
-  /** @param fail Called if a load finds damage. */
+  /** @param fail Called if a load finds corruption. */
   constructor(
     machine: StateMachine,
     reader: Reader,
@@ -63,10 +63,10 @@ export class PageLoader {
       const hasRun = await this.#reader.read(() => keyIndex.loadNext(this.#machine.revision));
       const restMs = keyIndex.evictions > evictions ? REST_FACTOR * (this.#clock.now() - since) : 0;
       this.#loadAfter(hasRun ? Math.min(restMs, REST_MS_MAX) : RETRY_MS);
-    } catch (failure) {
+    } catch (error) {
       // A read also fails if too many run, or if writes need the memory of its view.
-      if (damageIn(failure) === undefined) this.#loadAfter(RETRY_MS);
-      else this.#fail(failure);
+      if (corruptionIn(error) === undefined) this.#loadAfter(RETRY_MS);
+      else this.#fail(error);
     }
   }
 }

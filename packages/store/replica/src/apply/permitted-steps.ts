@@ -27,13 +27,13 @@ function* checkedSteps<Result>(
   compute: () => Steps<Result>,
 ): Steps<Result> {
   if (user === undefined) throw new NotPermittedError("user-missing");
-  const refusal = yield* auth.refusal(request, user);
-  if (refusal !== undefined) throw new NotPermittedError(refusal.reason);
+  const rejection = yield* auth.refusal(request, user);
+  if (rejection !== undefined) throw new NotPermittedError(rejection.reason);
   return yield* compute();
 }
 
 /**
- * Call this before a node refuses a request because of the users that it knows: the permission may
+ * Call this before a node rejects a request because of the users that it knows: the permission may
  * have been granted a moment ago through another node. Without a leader, what the node knows
  * decides.
  */

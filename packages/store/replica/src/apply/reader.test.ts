@@ -137,7 +137,7 @@ describe("limits", () => {
     expect(fixture.store.stats().views).toBe(0);
   });
 
-  test("a long read above the limit is refused as retryable, and later ones are served", async () => {
+  test("a long read above the limit is rejected as retryable, and later ones are served", async () => {
     const { fixture, reader } = await opened({ syncReadMs: 0.005 });
     const long = (): Promise<readonly unknown[]> =>
       reader.read(() => needScan({ from: "k", to: "l", limit: 5 }));
@@ -149,13 +149,13 @@ describe("limits", () => {
     expect(refused).toMatchObject({
       code: "OVERLOADED",
       retryable: true,
-      message: "10 long reads are already under way",
+      message: "10 long reads are already in flight",
     });
     expect(await fixture.until(Promise.all(reads))).toHaveLength(10);
     expect(await fixture.until(long())).toHaveLength(5);
   });
 
-  test("another read is refused while too many wait for the event loop", async () => {
+  test("another read is rejected while too many wait for the event loop", async () => {
     const { fixture, reader } = await opened({ syncReadMs: 5 });
 
     const reads = KEYS.slice(0, 101).map((key) => reader.read(() => valuesOf([key])));

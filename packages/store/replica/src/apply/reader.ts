@@ -11,7 +11,7 @@ import type { StateStore, View } from "@holdfast/storage";
 import { CallAbortedError, OverloadedError } from "../replica-errors.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
 import { type RowSource, runSteps } from "./run-steps.ts";
-import { Slices, YieldingSlices } from "./slices.ts";
+import { TimeSlicer, YieldingTimeSlicer } from "./time-slicer.ts";
 
 /** Whether the caller of a read has cancelled it. */
 export type Aborted = Pick<AbortSignalLike, "aborted">;
@@ -29,8 +29,8 @@ const GATHERING_MAX = 16;
 export class Reader {
   readonly #store: StateStore;
   readonly #options: Pick<ReplicaOptions, "sliceMs" | "pendingReadsMax" | "longReadsMax">;
-  readonly #slices: Slices;
-  readonly #longSlices: Slices;
+  readonly #slices: TimeSlicer;
+  readonly #longSlices: TimeSlicer;
   readonly #turns = new Turns(GATHERING_MAX);
   #longReads = 0;
 
@@ -39,12 +39,12 @@ export class Reader {
     clock: Clock,
     eventLoop: EventLoop,
     options: Pick<ReplicaOptions, "sliceMs" | "pendingReadsMax" | "longReadsMax">,
-    busy?: Set<Slices>,
+    busy?: Set<TimeSlicer>,
   ) {
     this.#store = store;
     this.#options = options;
-    this.#slices = new Slices(clock, eventLoop, options.sliceMs, busy);
-    this.#longSlices = new YieldingSlices(clock, eventLoop, options.sliceMs, busy);
+    this.#slices = new TimeSlicer(clock, eventLoop, options.sliceMs, busy);
+    this.#longSlices = new YieldingTimeSlicer(clock, eventLoop, options.sliceMs, busy);
   }
 
   /**
@@ -55,7 +55,7 @@ export class Reader {
    * @throws {CallAbortedError} if the read has to wait and `signal` is aborted meanwhile.
    */
   read<Result>(begin: () => Steps<Result>, signal?: Aborted): Result | Promise<Result> {
-    const mustWait = this.#slices.waitingCount > 0 || this.#slices.checkOver();
+    const mustWait = this.#slices.waitingCount > 0 || this.#slices.shouldYield();
     return mustWait ? this.#readLater(begin, signal) : this.#readNow(begin, signal);
   }
 
@@ -81,7 +81,7 @@ export class Reader {
   readonly #takeView = (): View => {
     const { longReadsMax } = this.#options;
     if (this.#longReads >= longReadsMax) {
-      throw new OverloadedError(`${longReadsMax} long reads are already under way`);
+      throw new OverloadedError(`${longReadsMax} long reads are already in flight`);
     }
     const view = this.#store.view();
     this.#longReads++;

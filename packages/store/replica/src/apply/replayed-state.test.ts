@@ -38,7 +38,7 @@ function replay(state: ReplayedState, operations: readonly Operation[]): Promise
 test.for([
   ["writes of 0 MiB, but an earlier one needs 1 MiB", [...puts, del("k", "l")]],
   ["20 leases and sessions", grants],
-] as const)("a replay with the memory for %s refuses more", async ([what, operations]) => {
+] as const)("a replay with the memory for %s rejects more", async ([what, operations]) => {
   const state = await open(new MemoryEngine(), ITEMS_MAX);
 
   await expect(replay(state, operations)).rejects.toMatchObject({
@@ -47,7 +47,7 @@ test.for([
   });
 });
 
-test("a replay refuses a snapshot with too many leases", async () => {
+test("a replay rejects a snapshot with too many leases", async () => {
   const engine = new MemoryEngine();
   const ample = await open(engine, 2 * ITEMS_MAX);
   await replay(ample, grants);

@@ -28,7 +28,7 @@ const FLUSH_MS_MAX: Millis = 600_000;
 /** A drill runs beside the state of its node, so it must fit into the smallest memory budget. */
 const PART_BYTES = 2 * 1024 * 1024;
 
-export interface ReplayedStateParts {
+export interface ReplayedStateDeps {
   readonly clock: Clock;
   readonly eventLoop: EventLoop;
   readonly logger: Logger;
@@ -51,7 +51,7 @@ export class ReplayedState {
   /** @param engine Has the rows of a snapshot. The state closes it. */
   static async open(
     engine: Engine,
-    { clock, eventLoop, logger, heldBytesMax = Number.POSITIVE_INFINITY }: ReplayedStateParts,
+    { clock, eventLoop, logger, heldBytesMax = Number.POSITIVE_INFINITY }: ReplayedStateDeps,
   ): Promise<ReplayedState> {
     const options = resolveReplicaOptions({
       raft: resolveRaftOptions(),

@@ -4,12 +4,12 @@ import {
   type ByteString,
   type LogIndex,
   type Row,
-  type RowAnswer,
   type RowNeed,
+  type RowResponse,
   type RowScan,
   type Steps,
 } from "@holdfast/base";
-import type { Slices } from "./slices.ts";
+import type { TimeSlicer } from "./time-slicer.ts";
 import type { WritePermit } from "./write-permit.ts";
 
 /**
@@ -60,8 +60,8 @@ export interface RowSource {
 export function runSteps<Result>(
   steps: Steps<Result>,
   source: RowSource,
-  slices: Slices,
-  laterSlices: Slices = slices,
+  slices: TimeSlicer,
+  laterSlices: TimeSlicer = slices,
 ): Result | Promise<Result> {
   const stop = runSync(steps, undefined, source, slices);
   return "need" in stop ? runAsync(steps, stop, source, laterSlices) : stop.value;
@@ -69,7 +69,7 @@ export function runSteps<Result>(
 
 type Values = readonly (Uint8Array | undefined)[];
 
-interface PartialAnswer {
+interface PartialResponse {
   readonly need: RowNeed;
   /** The first of the needed rows, up to where the synchronous read stopped. */
   readonly found: Values | undefined;
@@ -78,11 +78,11 @@ interface PartialAnswer {
 /** Resumes a computation, and runs it until it ends or has to wait. */
 function runSync<Result>(
   steps: Steps<Result>,
-  answer: RowAnswer,
+  response: RowResponse,
   source: RowSource,
-  slices: Slices,
-): IteratorReturnResult<Result> | PartialAnswer {
-  let step = steps.next(answer);
+  slices: TimeSlicer,
+): IteratorReturnResult<Result> | PartialResponse {
+  let step = steps.next(response);
   while (step.done !== true) {
     const { value: need } = step;
     const found = need.kind === "rows" ? readSync(need.keys, source, slices) : undefined;
@@ -94,34 +94,34 @@ function runSync<Result>(
   return step;
 }
 
-function needsNoWait(need: RowNeed, source: RowSource, slices: Slices): boolean {
+function needsNoWait(need: RowNeed, source: RowSource, slices: TimeSlicer): boolean {
   if (need.kind === "memory") return source.permit?.isNeeded(need.bytes) !== true;
-  return need.kind === "pause" && need.ifDue === true && !slices.checkOver();
+  return need.kind === "pause" && need.ifDue === true && !slices.shouldYield();
 }
 
 async function runAsync<Result>(
   steps: Steps<Result>,
-  first: PartialAnswer,
+  first: PartialResponse,
   source: RowSource,
-  slices: Slices,
+  slices: TimeSlicer,
 ): Promise<Result> {
   source.beforeWait?.();
-  let answer = await complete(first, source, slices);
+  let response = await complete(first, source, slices);
   while (true) {
     // Many computations may get their rows at once. Together they get one slice per iteration.
-    if (slices.checkOver()) await slices.next();
+    if (slices.shouldYield()) await slices.next();
     source.afterWait?.();
-    const stop = runSync(steps, answer, source, slices);
+    const stop = runSync(steps, response, source, slices);
     if (!("need" in stop)) return stop.value;
-    answer = await complete(stop, source, slices);
+    response = await complete(stop, source, slices);
   }
 }
 
 /** Reads rows, in order, until the slice ends or a read would be slow. */
-function readSync(keys: readonly ByteString[], source: RowSource, slices: Slices): Values {
+function readSync(keys: readonly ByteString[], source: RowSource, slices: TimeSlicer): Values {
   const found: (Uint8Array | undefined)[] = [];
   for (const key of keys) {
-    if (slices.checkOver()) break;
+    if (slices.shouldYield()) break;
     if (source.readsNeedThreadPool && source.isInMemory?.(key) !== true) break;
     found.push(source.get(key));
   }
@@ -129,10 +129,10 @@ function readSync(keys: readonly ByteString[], source: RowSource, slices: Slices
 }
 
 async function complete(
-  { need, found = [] }: PartialAnswer,
+  { need, found = [] }: PartialResponse,
   source: RowSource,
-  slices: Slices,
-): Promise<RowAnswer> {
+  slices: TimeSlicer,
+): Promise<RowResponse> {
   switch (need.kind) {
     case "rows": {
       const { keys } = need;

@@ -17,7 +17,7 @@ const IDLE_HEARTBEATS_MIN = 4;
 
 /**
  * Drives the consensus core: passes it all inputs of an event-loop iteration, then has its effects
- * carried out once (decision 24). One timer wakes it at the core's next deadline.
+ * executed once (decision 24). One timer wakes it at the core's next deadline.
  */
 export class CoreLoop {
   /**
@@ -27,7 +27,7 @@ export class CoreLoop {
   leader: MemberId | undefined;
   readonly #context: MemberContext;
   readonly #raft: Raft;
-  readonly #carryOut: (effects: Effects) => void;
+  readonly #executeEffects: (effects: Effects) => void;
   readonly #requests = new RenewedMap<Token, (outcome: Outcome) => void>();
   readonly #group = new GroupCommit();
   #lastToken: Token = 0;
@@ -37,12 +37,15 @@ export class CoreLoop {
   readonly #timer: RepeatedTask;
   #writtenAt: Millis = Number.NEGATIVE_INFINITY;
 
-  /** @param carryOut Carries out the effects of one event-loop iteration: `Member.#carryOut`. */
-  constructor(context: MemberContext, raft: Raft, carryOut: (effects: Effects) => void) {
+  /**
+   * @param executeEffects Executes the effects of one event-loop iteration:
+   * `Member.#executeEffects`.
+   */
+  constructor(context: MemberContext, raft: Raft, executeEffects: (effects: Effects) => void) {
     this.#context = context;
     this.#raft = raft;
     this.#timer = new RepeatedTask(context.clock, () => void this.enqueue({ kind: "tick" }));
-    this.#carryOut = carryOut;
+    this.#executeEffects = executeEffects;
   }
 
   start(): void {
@@ -119,17 +122,17 @@ export class CoreLoop {
     try {
       const now = clock.now();
       for (const input of inputs) this.#raft.step(now, input);
-      const proposals = this.#group.take(now, this.#raft.hasEntriesUnderWay);
+      const proposals = this.#group.take(now, this.#raft.hasInflightEntries);
       if (proposals.length > 0) this.#raft.step(now, { kind: "propose", proposals });
       if (now >= this.#raft.nextDeadline()) this.#raft.step(now, { kind: "tick" });
       const effects = this.#raft.takeEffects();
-      if (effects !== undefined) this.#carryOut(effects);
+      if (effects !== undefined) this.#executeEffects(effects);
       if (effects?.persist !== undefined) this.#writtenAt = now;
       // An earlier timer stays: one needless tick costs less than a new timer per message.
       this.#timer.wakeAt(Math.min(this.#nextTick(now), this.#group.deadline));
-    } catch (failure) {
+    } catch (error) {
       this.stop();
-      fail(failure);
+      fail(error);
     }
   }
 
@@ -137,7 +140,7 @@ export class CoreLoop {
   #nextTick(now: Millis): Millis {
     const { heartbeatMs, electionTimeoutMs } = this.#context.options.raft;
     const at = this.#raft.nextDeadline();
-    const isIdle = now - this.#writtenAt > electionTimeoutMs && !this.#raft.hasEntriesUnderWay;
+    const isIdle = now - this.#writtenAt > electionTimeoutMs && !this.#raft.hasInflightEntries;
     if (!this.isLeader || !isIdle) return at;
     const shared = Math.ceil(at / TICK_MS) * TICK_MS;
     const gapMs = Math.floor(heartbeatMs + shared - at);

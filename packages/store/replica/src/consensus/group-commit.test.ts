@@ -14,15 +14,15 @@ function afterFirstProposal(bytes = 10): GroupCommit {
   return group;
 }
 
-function tokensOf(group: GroupCommit, now: number, hasEntriesUnderWay: boolean): number[] {
-  return group.take(now, hasEntriesUnderWay).map(({ token }) => token);
+function tokensOf(group: GroupCommit, now: number, hasInflightEntries: boolean): number[] {
+  return group.take(now, hasInflightEntries).map(({ token }) => token);
 }
 
 test("an idle leader does not wait", () => {
   expect(tokensOf(afterFirstProposal(), SENT_AT, false)).toEqual([2]);
 });
 
-test("proposals wait for the entries under way, and then form one group", () => {
+test("proposals wait for the entries in flight, and then form one group", () => {
   const group = afterFirstProposal();
   expect(tokensOf(group, SENT_AT + 1, true)).toEqual([]);
   group.add({ token: 3, payload: new Uint8Array(10) });

@@ -12,7 +12,7 @@ export const GROUP_BYTES_MAX: number = 256 * 1024;
 const NO_PROPOSALS: readonly Proposal[] = Object.freeze([]);
 
 /**
- * Gathers proposals while the leader's earlier entries are under way, so that they share one disk
+ * Gathers proposals while the leader's earlier entries are in flight, so that they share one disk
  * write on each member and one message to each follower (decision 24). An idle leader never waits.
  */
 export class GroupCommit {
@@ -31,9 +31,9 @@ export class GroupCommit {
     this.#bytes += proposal.payload.length;
   }
 
-  /** Removes and returns the proposals, unless they wait for the entries that are under way. */
-  take(now: Millis, hasEntriesUnderWay: boolean): readonly Proposal[] {
-    const waits = hasEntriesUnderWay && now < this.deadline && this.#bytes < GROUP_BYTES_MAX;
+  /** Removes and returns the proposals, unless they wait for the entries that are in flight. */
+  take(now: Millis, hasInflightEntries: boolean): readonly Proposal[] {
+    const waits = hasInflightEntries && now < this.deadline && this.#bytes < GROUP_BYTES_MAX;
     if (waits || this.#proposals.length === 0) return NO_PROPOSALS;
     const proposals = this.#proposals;
     this.#proposals = [];

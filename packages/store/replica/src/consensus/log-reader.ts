@@ -1,6 +1,6 @@
 import { FIRST_GROUP, type LogIndex, messageOf } from "@holdfast/base";
 import type { Entry, Fetch, Raft } from "@holdfast/raft";
-import { LogDamagedError, type WriteAheadLog } from "@holdfast/storage";
+import { LogCorruptError, type WriteAheadLog } from "@holdfast/storage";
 import type { MemberContext } from "../member-context.ts";
 import type { CoreLoop } from "./core-loop.ts";
 
@@ -44,11 +44,11 @@ export class LogReader {
     this.#log.read(FIRST_GROUP, from, to, bytesMax).then(
       (entries) => this.#core.enqueue({ kind: "entries-fetched", fetchId, entries }),
       (failure: unknown) => {
-        if (failure instanceof LogDamagedError) {
+        if (failure instanceof LogCorruptError) {
           fail(failure);
           return;
         }
-        logger.warn({ from, to, failure: messageOf(failure) }, "could not read entries for a peer");
+        logger.warn({ from, to, failure: messageOf(failure) }, "failed to read entries for a peer");
         this.#core.enqueue({ kind: "entries-fetched", fetchId, entries: undefined });
       },
     );

@@ -15,7 +15,7 @@ import type { CoreLoop } from "./core-loop.ts";
 
 const MIB = 1024 * 1024;
 
-export interface LogWriterParts {
+export interface LogWriterDeps {
   readonly core: Pick<CoreLoop, "enqueue">;
   readonly log: WriteAheadLog;
   readonly membershipCodec: MembershipCodec;
@@ -39,24 +39,24 @@ export interface LogWriterParts {
 }
 
 /**
- * Writes what the core must persist to the log. One write is under way at a time; batches that
+ * Writes what the core must persist to the log. One write is in flight at a time; batches that
  * arrive meanwhile form the next write (group commit, decision 14).
  */
 export class LogWriter {
-  readonly #parts: LogWriterParts;
+  readonly #deps: LogWriterDeps;
   #queue: PersistBatch[] = [];
   #writing: Promise<void> | undefined;
   #isStopped = false;
 
-  constructor(parts: LogWriterParts) {
-    this.#parts = parts;
+  constructor(deps: LogWriterDeps) {
+    this.#deps = deps;
   }
 
   /** Enqueues `persisted` in the core when the batch is durable. */
   write(batch: PersistBatch): void {
     if (batch.compact !== undefined) {
       const compact = this.#logStart(batch.compact.upTo, batch.compact.membership);
-      this.#parts.log.announceCompaction({ group: FIRST_GROUP, compact });
+      this.#deps.log.announceCompaction({ group: FIRST_GROUP, compact });
     }
     this.#queue.push(batch);
     this.#writing ??= this.#writeQueue();
@@ -65,13 +65,13 @@ export class LogWriter {
   /** Resolves when the current write has ended. Discards the queue. */
   async stop(): Promise<void> {
     this.#isStopped = true;
-    this.#parts.stalls?.stop();
-    this.#parts.log.stopWaiting();
+    this.#deps.stalls?.stop();
+    this.#deps.log.stopWaiting();
     await this.#writing;
   }
 
   async #writeQueue(): Promise<void> {
-    const { core, log, installed, fail, clock, observe, stalls } = this.#parts;
+    const { core, log, installed, fail, clock, observe, stalls } = this.#deps;
     try {
       while (this.#queue.length > 0 && !this.#isStopped) {
         const batches = this.#queue;
@@ -85,9 +85,9 @@ export class LogWriter {
         const last = batches.at(-1);
         if (last !== undefined) core.enqueue({ kind: "persisted", seq: last.seq });
       }
-    } catch (failure) {
+    } catch (error) {
       this.#isStopped = true;
-      fail(failure);
+      fail(error);
     } finally {
       this.#writing = undefined;
     }
@@ -107,7 +107,7 @@ export class LogWriter {
    * its own last entry.
    */
   #walWrites({ hardState, entries, compact, install }: PersistBatch): readonly WalWrite[] {
-    const { log, directoryOf, writeBytesMax = 4 * MIB } = this.#parts;
+    const { log, directoryOf, writeBytesMax = 4 * MIB } = this.#deps;
     const runs = splitBySize(entries, Math.min(writeBytesMax, log.segmentBytes / 2));
     const last = runs.length - 1;
     return runs.map((run, at) => ({
@@ -130,7 +130,7 @@ export class LogWriter {
 
   /** The header of a log whose first entry follows the given one. */
   #logStart({ index, term }: EntryId, membership: Membership): NonNullable<WalWrite["compact"]> {
-    return { index, term, membership: this.#parts.membershipCodec.encode(membership) };
+    return { index, term, membership: this.#deps.membershipCodec.encode(membership) };
   }
 }
 

@@ -97,7 +97,7 @@ test("a read ends at its deadline if its index is never applied", async () => {
   expect(await read).toMatchObject({ code: "REQUEST_TIMED_OUT" });
 });
 
-test("reads above the limit are refused, and cancelled reads do not count", async () => {
+test("reads above the limit are rejected, and cancelled reads do not count", async () => {
   const { time, readIndex, ready } = createFixture({ pendingReadsMax: 1 });
   const abort = new AbortController();
   const first = readIndex
@@ -114,7 +114,7 @@ test("reads above the limit are refused, and cancelled reads do not count", asyn
   await second;
 });
 
-test("a read that requires a leader is refused at once without one", async () => {
+test("a read that requires a leader is rejected at once without one", async () => {
   const { readIndex } = createFixture({ leader: false });
 
   await expect(readIndex.wait({ deadline: 1000, requireLeader: true })).rejects.toMatchObject({

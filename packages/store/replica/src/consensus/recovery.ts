@@ -1,12 +1,12 @@
-import { DamagedStoreError, type LogIndex, type MemberId, type Random } from "@holdfast/base";
+import { CorruptStoreError, type LogIndex, type MemberId, type Random } from "@holdfast/base";
 import { type MembershipCodec, Raft } from "@holdfast/raft";
 import type { WalRecovered } from "@holdfast/storage";
-import { type OpenState, type OpenStateParts, openState } from "../apply/applied-state.ts";
+import { type OpenState, type OpenStateDeps, openState } from "../apply/applied-state.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
 
-export interface RecoveryParts extends OpenStateParts {
+export interface RecoveryDeps extends OpenStateDeps {
   readonly id: MemberId;
-  readonly options: OpenStateParts["options"] & Pick<ReplicaOptions, "raft">;
+  readonly options: OpenStateDeps["options"] & Pick<ReplicaOptions, "raft">;
   readonly recovered: WalRecovered;
   readonly membershipCodec: MembershipCodec;
   readonly random: Random;
@@ -21,7 +21,7 @@ export interface RecoveredMember {
  * The log and the applied state contradict each other: durable data was lost, so this member must
  * not take part.
  */
-export class StoreInconsistentError extends DamagedStoreError {
+export class StoreInconsistentError extends CorruptStoreError {
   readonly code = "STORE_INCONSISTENT";
   readonly outcome = "unknown";
 }
@@ -33,17 +33,17 @@ export class StoreInconsistentError extends DamagedStoreError {
  * @throws {StoreInconsistentError} if the member could otherwise break an earlier vote or
  * acknowledgement.
  */
-export async function recoverMember(parts: RecoveryParts): Promise<RecoveredMember> {
-  const { recovered } = parts;
-  const files = await openState(recovered.head.stateDirectory, parts);
+export async function recoverMember(deps: RecoveryDeps): Promise<RecoveredMember> {
+  const { recovered } = deps;
+  const files = await openState(recovered.head.stateDirectory, deps);
   try {
     const { index } = files.machine.applied;
     checkConsistent(recovered, index);
-    return { files, raft: createRaft(parts, index) };
-  } catch (failure) {
+    return { files, raft: createRaft(deps, index) };
+  } catch (error) {
     await files.store.close();
     await files.engine.close();
-    throw failure;
+    throw error;
   }
 }
 
@@ -63,8 +63,8 @@ function checkConsistent({ head, lastIndex }: WalRecovered, applied: LogIndex): 
   }
 }
 
-function createRaft(parts: RecoveryParts, applied: LogIndex): Raft {
-  const { recovered, membershipCodec, id, random, options, clock } = parts;
+function createRaft(deps: RecoveryDeps, applied: LogIndex): Raft {
+  const { recovered, membershipCodec, id, random, options, clock } = deps;
   const { head } = recovered;
   const { hardState, compacted } = head;
   return new Raft({

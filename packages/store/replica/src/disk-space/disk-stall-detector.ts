@@ -28,7 +28,7 @@ export class DiskStallDetector {
   }
 
   ended(): void {
-    if (this.#isReported) this.#logger.info({ event: "disk" }, "the disk completes writes again");
+    if (this.#isReported) this.#logger.info({ event: "disk" }, "disk stall ended");
     this.#isReported = false;
     this.#since = undefined;
   }
@@ -42,10 +42,7 @@ export class DiskStallDetector {
     const ms = Math.ceil(this.#clock.now() - this.#since);
     this.#isReported = ms >= this.#stallMs;
     if (this.#isReported)
-      this.#logger.warn(
-        { event: "disk", ms },
-        "the disk has stalled: a write to the log does not end",
-      );
+      this.#logger.warn({ event: "disk", ms }, "disk stall: a WAL write is not completing");
     return this.#isReported ? undefined : this.#stallMs - ms;
   }
 }

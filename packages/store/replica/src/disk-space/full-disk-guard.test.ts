@@ -118,7 +118,7 @@ test("a leader waits for new reports before the transfer, because the other disk
   });
 });
 
-test("if no voter has disk space, the leader refuses proposals until it has space again", async () => {
+test("if no voter has disk space, the leader rejects proposals until it has space again", async () => {
   const { watch, setFullReason, transferTargets, time } = createFixture();
   setFullReason("full");
   await time.advance(SETTLE_MS);
@@ -185,7 +185,7 @@ test("old reports, and reports to a former leader, do not count", async () => {
   });
 });
 
-test("a leader with disk space refuses puts only if every quorum needs a full disk", () => {
+test("a leader with disk space rejects puts only if every quorum needs a full disk", () => {
   const { watch } = createFixture();
   watch.reported(SECOND, false);
   expect([watch.proposalPolicy, watch.fullVoter]).toEqual(["accept", undefined]);

@@ -16,6 +16,13 @@ import type { PeerRequests } from "../peers/peer-requests.ts";
 import type { PeerNotification } from "../peers/request-declaration.ts";
 import type { DiskSpace } from "../ports/disk-space.ts";
 import type { PeerNetwork } from "../ports/peer-network.ts";
+import {
+  fullFollower,
+  type ProposalPolicy,
+  policyOnFullDisk,
+  successor,
+  type VoterDisk,
+} from "./full-disk-policy.ts";
 import { SPACE_LEVELS } from "./space-policy.ts";
 
 export interface DiskUsage {
@@ -37,13 +44,7 @@ export const DISK_USAGE: PeerNotification<DiskUsage> = {
   }),
 };
 
-/**
- * What a leader does with proposals: it accepts them, holds them while it transfers its leadership
- * to a voter with disk space, or refuses those that need space.
- */
-export type ProposalPolicy = "accept" | "hold" | "refuse";
-
-export interface FullDiskGuardParts {
+export interface FullDiskGuardDeps {
   readonly self: MemberId;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -77,13 +78,13 @@ interface Report {
 }
 
 /**
- * Moves the leadership away from a member whose disk is nearly full, to the voter with disk space
+ * Moves leadership away from a member whose disk is nearly full, to the voter with disk space
  * that has the longest log (decision 16). If no majority has disk space, or no voter takes over,
- * the leader refuses puts.
+ * the leader rejects puts.
  */
 export class FullDiskGuard {
-  readonly #parts: FullDiskGuardParts;
-  /** The latest report of each voter, since the last change of leader. */
+  readonly #deps: FullDiskGuardDeps;
+  /** The latest report of each voter, since the last leader change. */
   readonly #reports = new Map<MemberId, Report>();
   readonly #usages = new Map<MemberId, DiskUsage & { readonly at: Millis }>();
   #usage: DiskUsage = { share: 0 };
@@ -94,15 +95,15 @@ export class FullDiskGuard {
   #isTransferring = false;
   readonly #task: RepeatedTask;
 
-  constructor(parts: FullDiskGuardParts) {
-    this.#parts = parts;
-    this.#task = new RepeatedTask(parts.clock, () => {
+  constructor(deps: FullDiskGuardDeps) {
+    this.#deps = deps;
+    this.#task = new RepeatedTask(deps.clock, () => {
       this.#check();
       return !this.isLow && this.#reportsOnlyFullDisks ? undefined : REPORT_EVERY_MS;
     });
-    parts.diskSpace.onChange(() => void this.#task.runNow());
-    parts.requests.listen(DISK_USAGE, (usage, from) => {
-      if (this.#isVoter(from)) this.#usages.set(from, { ...usage, at: parts.clock.now() });
+    deps.diskSpace.onChange(() => void this.#task.runNow());
+    deps.requests.listen(DISK_USAGE, (usage, from) => {
+      if (this.#isVoter(from)) this.#usages.set(from, { ...usage, at: deps.clock.now() });
     });
   }
 
@@ -125,7 +126,7 @@ export class FullDiskGuard {
   /** Call this when a follower reports whether its disk has space. */
   reported(from: MemberId, hasSpace: boolean): void {
     if (!this.#isLeader || !this.#otherVoters().includes(from)) return;
-    this.#reports.set(from, { hasSpace, at: this.#parts.clock.now() });
+    this.#reports.set(from, { hasSpace, at: this.#deps.clock.now() });
   }
 
   /** Call this after each measurement of this member's disk. */
@@ -135,7 +136,7 @@ export class FullDiskGuard {
     if (this.isLow && !wasLow) void this.#task.runNow();
   }
 
-  /** Whether this member's disk is too full to take over the leadership. */
+  /** Whether this member's disk is too full to take over leadership. */
   get isLow(): boolean {
     return this.#usage.share >= SPACE_LEVELS.low || this.diskFullReason !== undefined;
   }
@@ -157,13 +158,13 @@ export class FullDiskGuard {
   }
 
   get diskFullReason(): string | undefined {
-    return this.#parts.diskSpace.diskFullReason;
+    return this.#deps.diskSpace.diskFullReason;
   }
 
-  /** A voter whose full disk makes this leader refuse puts. */
+  /** A voter whose full disk makes this leader reject puts. */
   get fullVoter(): MemberId | undefined {
     if (this.proposalPolicy !== "refuse") return undefined;
-    return this.diskFullReason === undefined ? this.#fullFollower() : this.#parts.self;
+    return this.diskFullReason === undefined ? this.#fullFollower() : this.#deps.self;
   }
 
   /** Always `accept` on a follower. */
@@ -171,31 +172,36 @@ export class FullDiskGuard {
     if (!this.#isLeader) return "accept";
     if (this.diskFullReason === undefined)
       return this.#fullFollower() === undefined ? "accept" : "refuse";
-    if (this.#isTransferring) return "hold";
-    const { presence } = this.#parts;
-    const mayTakeOver = this.#isSettling
-      ? (id: MemberId) => presence.isConnected(id) && this.#hasSpace(id) !== false
-      : (id: MemberId) => this.#canTakeOver(id);
-    return this.#otherVoters().some(mayTakeOver) ? "hold" : "refuse";
+    return this.#isTransferring ? "hold" : policyOnFullDisk(this.#voterDisks(), this.#isSettling);
   }
 
-  /** A voter with a full disk, if the leader needs it for a quorum. */
   #fullFollower(): MemberId | undefined {
-    const { presence } = this.#parts;
-    for (const [id, { hasSpace }] of this.#reports) {
-      if (hasSpace || this.#hasSpace(id) !== false || !this.#isVoter(id)) continue;
-      const others = this.#otherVoters();
-      const able = others.filter(
-        (one) => presence.isConnected(one) && this.#hasSpace(one) !== false,
-      );
-      return 1 + able.length < majority(1 + others.length) ? id : undefined;
-    }
+    // Each proposal asks, so the usual case must not observe the voters.
+    for (const { hasSpace } of this.#reports.values())
+      if (!hasSpace) return fullFollower(this.#voterDisks());
     return undefined;
+  }
+
+  #voterDisks(): readonly VoterDisk[] {
+    const { clock, core, presence } = this.#deps;
+    const { peers } = core.status();
+    return this.#otherVoters().map((id) => {
+      const peer = peers.find((one) => one.id === id);
+      return {
+        id,
+        isConnected: presence.isConnected(id),
+        hasSpace: this.#hasSpace(id),
+        usedShare: this.#usageOf(id).share,
+        wasTried: clock.now() - (this.#triedAt.get(id) ?? -Infinity) < RETRY_VOTER_MS,
+        isReplicating: peer?.state === "replicate",
+        match: peer?.match ?? 0,
+      };
+    });
   }
 
   #usageOf(id: MemberId): DiskUsage {
     const usage = this.#usages.get(id);
-    if (usage !== undefined && this.#parts.clock.now() - usage.at <= REPORT_VALID_MS) return usage;
+    if (usage !== undefined && this.#deps.clock.now() - usage.at <= REPORT_VALID_MS) return usage;
     // Members before version 0.4.0 report only a full disk.
     const isFull = this.#hasSpace(id) === false;
     return { share: isFull ? SPACE_LEVELS.full : 0 };
@@ -203,20 +209,20 @@ export class FullDiskGuard {
 
   /** Whether only a full disk is reported again. Leaders before version 0.3.0 need all reports. */
   get #reportsOnlyFullDisks(): boolean {
-    return this.#parts.core.status().membership.clusterVersion >= THIRD_LEVEL;
+    return this.#deps.core.status().membership.clusterVersion >= THIRD_LEVEL;
   }
 
   get #isLeader(): boolean {
-    return this.#parts.core.leader === this.#parts.self;
+    return this.#deps.core.leader === this.#deps.self;
   }
 
   get #isSettling(): boolean {
     const since = this.#fullSince;
-    return since === undefined || this.#parts.clock.now() - since < SETTLE_MS;
+    return since === undefined || this.#deps.clock.now() - since < SETTLE_MS;
   }
 
   #check(): void {
-    const { self, clock, core, network, requests } = this.#parts;
+    const { self, clock, core, network, requests } = this.#deps;
     const { leader } = core;
     const hasSpace = this.diskFullReason === undefined;
     if (leader !== self) {
@@ -234,15 +240,13 @@ export class FullDiskGuard {
   }
 
   #transferLeadership(): void {
-    const { admin, clock, logger, electionTimeoutMs } = this.#parts;
-    const to = this.#isSettling || this.#isTransferring ? undefined : this.#successor();
+    const { admin, clock, logger, electionTimeoutMs } = this.#deps;
+    if (this.#isSettling || this.#isTransferring) return;
+    const to = successor(this.#voterDisks(), this.diskFullReason !== undefined);
     if (to === undefined) return;
     this.#isTransferring = true;
     this.#triedAt.set(to, clock.now());
-    logger.info(
-      { event: "transfer", successor: to },
-      "transferring the leadership, because this disk is nearly full",
-    );
+    logger.info({ event: "transfer", successor: to }, "transferring leadership: disk nearly full");
     const deadline = clock.now() + 2 * electionTimeoutMs;
     admin
       .request({ kind: "transfer-leadership", to }, { deadline })
@@ -252,34 +256,11 @@ export class FullDiskGuard {
       });
   }
 
-  /**
-   * The voter with disk space that has the longest log. One that is low on space takes over only
-   * from a full disk, so that similar disks do not pass the leadership around.
-   */
-  #successor(): MemberId | undefined {
-    const able = this.#parts.core.status().peers.filter(({ id }) => this.#canTakeOver(id));
-    able.sort((one, other) => other.match - one.match);
-    // A transfer blocks writes until its target has caught up.
-    const roomy = able.find(
-      ({ id, state }) => state === "replicate" && this.#usageOf(id).share < SPACE_LEVELS.low,
-    );
-    return (this.diskFullReason === undefined ? roomy : (roomy ?? able[0]))?.id;
-  }
-
-  #canTakeOver(id: MemberId): boolean {
-    const { clock, presence } = this.#parts;
-    const triedAt = this.#triedAt.get(id) ?? Number.NEGATIVE_INFINITY;
-    const wasTried = clock.now() - triedAt < RETRY_VOTER_MS;
-    return (
-      !wasTried && presence.isConnected(id) && this.#hasSpace(id) === true && this.#isVoter(id)
-    );
-  }
-
   /** Returns `undefined` if the leader cannot know it. */
   #hasSpace(id: MemberId): boolean | undefined {
     const report = this.#reports.get(id);
-    if (report === undefined || this.#parts.clock.now() - report.at > REPORT_VALID_MS) {
-      const { peers } = this.#parts.core.status();
+    if (report === undefined || this.#deps.clock.now() - report.at > REPORT_VALID_MS) {
+      const { peers } = this.#deps.core.status();
       const isLive = peers.some((peer) => peer.id === id && peer.isLive);
       return this.#reportsOnlyFullDisks && isLive ? true : undefined;
     }
@@ -287,11 +268,11 @@ export class FullDiskGuard {
   }
 
   #isVoter(id: MemberId): boolean {
-    return this.#parts.core.status().membership.voters.includes(id);
+    return this.#deps.core.status().membership.voters.includes(id);
   }
 
   #otherVoters(): readonly MemberId[] {
-    const { self, core } = this.#parts;
+    const { self, core } = this.#deps;
     return core.status().membership.voters.filter((id) => id !== self);
   }
 }

@@ -14,14 +14,17 @@ import type { DiskSpace } from "../ports/disk-space.ts";
 import type { NodeSession } from "../propose/node-session.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
 import type { FullDiskGuard } from "./full-disk-guard.ts";
-import {
-  diskShare,
-  isOverrun,
-  isWorthCompacting,
-  SPACE_LEVELS,
-  shareToFree,
-} from "./space-policy.ts";
+import { diskShare, isWorthCompacting, SPACE_LEVELS, shareToFree } from "./space-policy.ts";
 import { SpaceReclaimer, type SpaceReclaimerDeps } from "./space-reclaimer.ts";
+import {
+  type AbortScope,
+  alarmAction,
+  type ForcedCompaction,
+  forcedCompaction,
+  pauseAfter,
+  shouldReclaim,
+  snapshotsToAbort,
+} from "./space-remedies.ts";
 import {
   longKeyShare,
   quotaShare,
@@ -30,7 +33,7 @@ import {
   warningLevel,
 } from "./state-size.ts";
 
-export interface QuotaMonitorParts {
+export interface QuotaMonitorDeps {
   readonly self: MemberId;
   readonly options: Pick<ReplicaOptions, "quotaBytes">;
   readonly clock: Clock;
@@ -53,8 +56,8 @@ export interface QuotaMonitorParts {
   size(): Pick<StateSize, "bytes" | "pinnedBytes" | "longKeyBytes" | "compact"> | undefined;
   /** Finds the smallest compaction up to `upTo` that frees this share of the state. */
   planCompaction(share: number, upTo: Revision): Promise<CompactionEstimate | undefined>;
-  /** Aborts the snapshots that fault tolerance does not depend on. Returns their number. */
-  abortSnapshots(): number;
+  /** Returns the number of aborted snapshots. */
+  abortSnapshots(scope: AbortScope): number;
 }
 
 export const QUOTA_CHECK_MS: Millis = 500;
@@ -62,10 +65,6 @@ export const QUOTA_CHECK_MS: Millis = 500;
  * The check interval while a forced compaction is in progress, in ms. Writes continue meanwhile.
  */
 const BUSY_CHECK_MS: Millis = 50;
-/** The minimum pause before routine work is repeated, in ms. */
-const PAUSE_MS = 2_000;
-/** Routine work also pauses this many times as long as it took, to leave the disk to clients. */
-const PAUSE_FACTOR = 20;
 /**
  * During an alarm, the leader waits this long for followers to reclaim a compaction, in ms. One
  * with no space at all may never apply it.
@@ -77,10 +76,11 @@ const PROPOSAL_MS = 10_000;
  * Keeps the state within its quota, its disk and the memory for long keys (decision 16). The
  * remedies escalate: members reclaim deleted rows and abort snapshots that pin space, then the
  * leader compacts history, and finally it raises the NOSPACE alarm until there is space again.
+ * This class observes and acts; `space-remedies.ts` decides.
  */
 export class QuotaMonitor {
   readonly reclaimer: SpaceReclaimer;
-  readonly #parts: QuotaMonitorParts;
+  readonly #deps: QuotaMonitorDeps;
   readonly #task: RepeatedTask;
   #warnedLevel = 0;
   /** Compactions stop at `previous`, at least one check ago, so current watches lose no events. */
@@ -92,10 +92,10 @@ export class QuotaMonitor {
   readonly #inProgress = new Set<"alarm" | "compact">();
   #isStopped = false;
 
-  constructor(parts: QuotaMonitorParts) {
-    this.#parts = parts;
-    this.reclaimer = new SpaceReclaimer(parts);
-    this.#task = new RepeatedTask(parts.clock, () => this.#check());
+  constructor(deps: QuotaMonitorDeps) {
+    this.#deps = deps;
+    this.reclaimer = new SpaceReclaimer(deps);
+    this.#task = new RepeatedTask(deps.clock, () => this.#check());
   }
 
   start(): void {
@@ -111,30 +111,30 @@ export class QuotaMonitor {
   flushed(): void {
     if (this.#longKeyShare < SPACE_LEVELS.full) return;
     this.#isOverQuota = true;
-    this.#raise(this.#parts.self, "the memory for long keys is used up");
+    this.#raise(this.#deps.self, "the memory for long keys is exhausted");
   }
 
   get #bytes(): number {
-    return this.#parts.size()?.bytes ?? 0;
+    return this.#deps.size()?.bytes ?? 0;
   }
 
   get #longKeyShare(): number {
-    return longKeyShare(this.#parts.size()?.longKeyBytes ?? 0, this.#parts.state.machine.limits);
+    return longKeyShare(this.#deps.size()?.longKeyBytes ?? 0, this.#deps.state.machine.limits);
   }
 
   /** Whether a leader or a client has raised the alarm. */
   get #hasAlarm(): boolean {
-    return this.#parts.state.machine.alarms.all().some(({ kind }) => kind === "nospace");
+    return this.#deps.state.machine.alarms.all().some(({ kind }) => kind === "nospace");
   }
 
   /** Whether the effect of the last compaction is known. */
   get #isReclaimed(): boolean {
-    return this.reclaimer.last.revision >= this.#parts.state.machine.compactRevision;
+    return this.reclaimer.last.revision >= this.#deps.state.machine.compactRevision;
   }
 
   #check(): Millis {
     this.flushed();
-    const { options, core, state, diskSpace, budgets, clock } = this.#parts;
+    const { options, core, state, diskSpace, budgets, clock } = this.#deps;
     const { latest, at } = this.#revisions;
     if (clock.now() - at > QUOTA_CHECK_MS - BUSY_CHECK_MS)
       this.#revisions = { previous: latest, latest: state.machine.revision, at: clock.now() };
@@ -154,7 +154,7 @@ export class QuotaMonitor {
   }
 
   #warn(share: number): void {
-    const { options, logger } = this.#parts;
+    const { options, logger } = this.#deps;
     const { quotaBytes } = options;
     const level = warningLevel(share);
     if (level > this.#warnedLevel) {
@@ -167,15 +167,18 @@ export class QuotaMonitor {
 
   /** Returns the used share of the size that this member's disk allows. */
   #checkDisk(): number {
-    const { diskSpace, disks, logger, clock, budgets } = this.#parts;
+    const { diskSpace, disks, logger, clock, budgets } = this.#deps;
     const { roomBytes = Number.POSITIVE_INFINITY, usedShare = 0, deficitBytes = 0 } = diskSpace;
     const share = diskShare(this.#bytes, roomBytes);
-    const pinnedBytes = this.#parts.size()?.pinnedBytes ?? 0;
-    // On a low disk, garbage stays in pinned files, where it counts against the quota.
-    const pinnedBytesMax = this.#isOverQuota ? 0 : roomBytes;
-    const mustAbort =
-      Math.max(share, usedShare) >= SPACE_LEVELS.low && pinnedBytes > pinnedBytesMax;
-    const snapshots = mustAbort ? this.#parts.abortSnapshots() : 0;
+    const pinnedBytes = this.#deps.size()?.pinnedBytes ?? 0;
+    const scope = snapshotsToAbort({
+      diskShare: Math.max(share, usedShare),
+      pinnedBytes,
+      roomBytes,
+      deficitBytes,
+      isOverQuota: this.#isOverQuota,
+    });
+    const snapshots = scope === undefined ? 0 : this.#deps.abortSnapshots(scope);
     if (snapshots > 0) {
       const fields = { event: "disk", snapshots, pinnedBytes, roomBytes };
       logger.warn(fields, "aborted snapshots that pinned disk space needed for writes");
@@ -191,65 +194,71 @@ export class QuotaMonitor {
   }
 
   #reclaimIfDue(share: number): void {
-    const { clock, logger, state, diskSpace } = this.#parts;
+    const { clock, logger, state, diskSpace } = this.#deps;
     const { isDue, last, needsAnotherPass } = this.reclaimer;
-    const isDiskLow = (diskSpace.usedShare ?? 0) >= SPACE_LEVELS.low;
-    if (share < SPACE_LEVELS.low && !this.#hasAlarm && !(needsAnotherPass && isDiskLow)) return;
-    const isPressing = share >= SPACE_LEVELS.critical || this.#hasAlarm;
-    const isNew = state.machine.collected > last.revision;
-    const pauseMs = Math.max(PAUSE_MS, isPressing ? 0 : PAUSE_FACTOR * last.tookMs);
-    const mustPause = !(isPressing && isNew) && clock.now() - last.endedAt < pauseMs;
-    if (!isDue || mustPause) return;
+    const isTime = shouldReclaim({
+      share,
+      hasAlarm: this.#hasAlarm,
+      hasReleasedFiles: needsAnotherPass && (diskSpace.usedShare ?? 0) >= SPACE_LEVELS.low,
+      hasNewGarbage: state.machine.collected > last.revision,
+      sinceLastPassMs: clock.now() - last.endedAt,
+      lastPassMs: last.tookMs,
+    });
+    if (!isDue || !isTime) return;
     this.reclaimer.run().catch((error: unknown) => {
       if (this.#isStopped) return;
-      logger.warn({ why: messageOf(error) }, "could not free the disk space of deleted rows");
+      logger.warn({ why: messageOf(error) }, "failed to reclaim the disk space of deleted rows");
     });
   }
 
   #checkAlarm(): void {
-    const { self, state, disks, options } = this.#parts;
+    const { self, state, disks, options } = this.#deps;
     const { fullVoter } = disks;
     const active = state.machine.alarms.automatic().find(({ kind }) => kind === "nospace");
-    if (fullVoter !== undefined) this.#raise(fullVoter, "no majority has disk space");
-    else if (isOverrun(this.#bytes, options.quotaBytes)) this.#raise(self, "the quota is used up");
-    else if (active !== undefined && !this.#isOverQuota) this.#clear(active);
+    const action = alarmAction({
+      hasFullQuorum: fullVoter !== undefined,
+      stateBytes: this.#bytes,
+      quotaBytes: options.quotaBytes,
+      isOverQuota: this.#isOverQuota,
+    });
+    if (action === "raise-for-disk") this.#raise(fullVoter ?? self, "no quorum has disk space");
+    if (action === "raise-for-quota") this.#raise(self, "the quota is exhausted");
+    if (action === "clear" && active !== undefined) this.#clear(active);
   }
 
   #compactIfDue(share: number): void {
-    const { clock } = this.#parts;
-    const isBlocked = this.#isOverQuota && this.#hasAlarm;
-    // More compaction is no remedy for an engine that fails to free the last one.
-    const isMeasured = this.#isReclaimed && !this.reclaimer.last.hasFailed;
-    const isOfQuota = (share >= SPACE_LEVELS.critical || isBlocked) && isMeasured;
-    const used = isOfQuota ? share : this.#quorumDiskShare();
-    if (!isOfQuota && used < SPACE_LEVELS.critical) return;
-    const { upTo, retryAt } = this.#futilePlan;
-    const hasNewHistory = this.#revisions.previous > upTo;
-    const isDue = this.#hasAlarm
-      ? hasNewHistory
-      : used >= SPACE_LEVELS.full || (hasNewHistory && clock.now() >= retryAt);
-    if (isDue) this.#attempt("compact", () => this.#compact(used, isOfQuota ? "quota" : "disk"));
+    const compaction = forcedCompaction({
+      quotaShare: share,
+      quorumDiskShare: this.#quorumDiskShare(),
+      isOverQuota: this.#isOverQuota,
+      hasAlarm: this.#hasAlarm,
+      // More compaction is no remedy for an engine that fails to free the last one.
+      isMeasured: this.#isReclaimed && !this.reclaimer.last.hasFailed,
+      hasNewHistory: this.#revisions.previous > this.#futilePlan.upTo,
+      mayRetry: this.#deps.clock.now() >= this.#futilePlan.retryAt,
+    });
+    if (compaction !== undefined) this.#attempt("compact", () => this.#compact(compaction));
   }
 
   #quorumDiskShare(): number {
-    const { clock, state, disks } = this.#parts;
+    const { clock, state, disks } = this.#deps;
     const hasWaited = clock.now() - this.reclaimer.last.endedAt >= RECLAIM_WAIT_MS;
     const isStuck = hasWaited && this.#hasAlarm && this.#isReclaimed;
     return disks.quorumShare(isStuck ? Number.NEGATIVE_INFINITY : state.machine.compactRevision);
   }
 
-  async #compact(usedShare: number, cause: "quota" | "disk"): Promise<void> {
-    const { self, clock, core, state, logger } = this.#parts;
+  async #compact({ cause, usedShare }: ForcedCompaction): Promise<void> {
+    const { self, clock, core, state, logger } = this.#deps;
     const { compactRevision } = state.machine;
     const upTo = this.#revisions.previous;
     const startedAt = clock.now();
-    const plan = await this.#parts.planCompaction(shareToFree(usedShare), upTo);
+    const plan = await this.#deps.planCompaction(shareToFree(usedShare), upTo);
     if (!core.isLeader || state.machine.compactRevision !== compactRevision) return;
     const { freedShare = 0 } = plan ?? {};
     if (cause === "quota" && usedShare * (1 - freedShare) >= SPACE_LEVELS.full)
-      this.#raise(self, "the quota is used up");
+      this.#raise(self, "the quota is exhausted");
     if (plan === undefined || !(this.#hasAlarm || isWorthCompacting(freedShare, usedShare))) {
-      const pauseMs = Math.max(PAUSE_MS, PAUSE_FACTOR * (clock.now() - startedAt));
+      const pauseMs = pauseAfter(clock.now() - startedAt);
       this.#futilePlan = { upTo: plan === undefined ? upTo : -1, retryAt: clock.now() + pauseMs };
       return;
     }
@@ -261,15 +270,15 @@ export class QuotaMonitor {
     logger.warn(
       { event: cause, revision, retainedRevisions, usedPercent: Math.floor(100 * usedShare) },
       cause === "quota"
-        ? "compacted history beyond the configured retention: the quota is nearly used up"
+        ? "compacted history beyond the configured retention: the quota is nearly exhausted"
         : "compacted history beyond the configured retention: no quorum has enough disk space",
     );
   }
 
   #raise(member: MemberId, why: string): void {
-    if (this.#hasAlarm || !this.#parts.core.isLeader) return;
+    if (this.#hasAlarm || !this.#deps.core.isLeader) return;
     this.#attempt("alarm", () => {
-      this.#parts.logger.warn(this.#alarmFields(), `${why}: raising alarm NOSPACE`);
+      this.#deps.logger.warn(this.#alarmFields(), `${why}: raising alarm NOSPACE`);
       const alarm = { member: BigInt(member), kind: "nospace" } as const;
       return this.#propose({ kind: "alarm", action: "leader-raise", alarm });
     });
@@ -277,17 +286,17 @@ export class QuotaMonitor {
 
   #clear({ member, kind }: Alarm): void {
     this.#attempt("alarm", () => {
-      this.#parts.logger.info(this.#alarmFields(), "there is space again: ending alarm NOSPACE");
+      this.#deps.logger.info(this.#alarmFields(), "space available again: clearing alarm NOSPACE");
       return this.#propose({ kind: "alarm", action: "leader-clear", alarm: { member, kind } });
     });
   }
 
   #alarmFields() {
-    return { event: "alarm", stateBytes: this.#bytes, quotaBytes: this.#parts.options.quotaBytes };
+    return { event: "alarm", stateBytes: this.#bytes, quotaBytes: this.#deps.options.quotaBytes };
   }
 
   #propose(operation: CompactOperation | AlarmOperation) {
-    const { clock, session } = this.#parts;
+    const { clock, session } = this.#deps;
     return session.propose(operation, { deadline: clock.now() + PROPOSAL_MS });
   }
 
@@ -299,7 +308,7 @@ export class QuotaMonitor {
       .catch((error: unknown) => {
         if (this.#isStopped) return;
         const fields = { kind, why: messageOf(error) };
-        this.#parts.logger.warn(fields, "could not keep the state below its quota yet");
+        this.#deps.logger.warn(fields, "quota enforcement failed; will retry");
       })
       .finally(() => this.#inProgress.delete(kind));
   }

@@ -100,7 +100,7 @@ function leaderOf(given: Given) {
       connected.add(id);
       healing.peerChanged(id as MemberId);
     },
-    /** Carries out the last proposal. */
+    /** Executes the last proposal. */
     commit: async () => {
       const target = proposed.at(-1);
       if (target !== undefined) raft.membership = { ...raft.membership, ...target } as Membership;
@@ -199,7 +199,7 @@ describe("no voter is replaced", () => {
       "during another change",
       { membership: { outgoing: [1 as MemberId] } },
       [3],
-      "another change of the membership is in progress",
+      "another membership change is in progress",
     ],
     ["while healing is paused", { membership: { healingPaused: true } }, [3], "healing is paused"],
     ["without a standby", { standbys: [] }, [3], "no standby is ready"],
@@ -332,7 +332,7 @@ describe("a preferred zone of the leader", () => {
     await time.advance(RETURN_MS - 1_000);
     expect(successors).toEqual([]);
     expect(healing.explain()?.at(-1)).toBe(
-      "the leader is not in zone b: the zone lost the leadership 299 s ago, and the pause is 300 s",
+      "the leader is not in zone b: the zone lost leadership 299 s ago, and the backoff is 300 s",
     );
     await time.advance(2_000);
     expect(successors).toEqual([2]);

@@ -66,7 +66,7 @@ export class Healing {
     });
   }
 
-  /** Call this after each change of the leader. */
+  /** Call this after each leader change. */
   leaderChanged(leader: MemberId | undefined): void {
     this.stop();
     this.#observed.clear();
@@ -121,18 +121,18 @@ export class Healing {
     else this.#moveLeader(status, view);
   }
 
-  /** Transfers the leadership to the preferred zone, if a voter there is ready. */
+  /** Transfers leadership to the preferred zone, if a voter there is ready. */
   #moveLeader({ membership }: RaftStatus, view: HealingView): void {
     const { clock, logger, electionTimeoutMs } = this.#context;
     const now = clock.now();
     const { successor, decision } = this.#leaderZone.review(membership, view, now);
     if (successor === undefined) return;
     const fields = { event: "transfer", decision };
-    logger.info(fields, "transferring the leadership to the preferred zone");
+    logger.info(fields, "transferring leadership to the preferred zone");
     this.#leaderZone.transferring(now);
     const request = { kind: "transfer-leadership", to: successor } as const;
     this.#changes.serve(request, now + electionTimeoutMs).catch((failure: unknown) => {
-      logger.warn({ reason: messageOf(failure) }, "could not transfer the leadership");
+      logger.warn({ reason: messageOf(failure) }, "leadership transfer failed");
     });
   }
 
@@ -192,7 +192,7 @@ export class Healing {
       membership.profiles.find((profile) => profile.id === id)?.name;
     const names = { voter: nameOf(replacement.dead), standby: nameOf(replacement.standby) };
     const event = "healing";
-    logger.warn({ event, ...names }, "replacing a failed voter by a standby");
+    logger.warn({ event, ...names }, "replacing a failed voter with a standby");
     this.#isProposing = true;
     this.#replacedAt = clock.now();
     void this.#changes
@@ -202,10 +202,7 @@ export class Healing {
         const isDone = outcome?.kind === "membership-done";
         if (isDone) logger.info({ event, ...names }, "a standby has replaced a failed voter");
         else
-          logger.warn(
-            { ...names, outcome: outcome?.kind },
-            "the failed voter was not replaced yet",
-          );
+          logger.warn({ ...names, outcome: outcome?.kind }, "voter replacement failed; will retry");
       });
   }
 }

@@ -57,7 +57,7 @@ export class LeaderZone {
     if (this.#leftAt !== undefined && now - this.#leftAt < RETURN_MS) {
       const since = seconds(now - this.#leftAt);
       return stays(
-        `the zone lost the leadership ${since} ago, and the pause is ${seconds(RETURN_MS)}`,
+        `the zone lost leadership ${since} ago, and the backoff is ${seconds(RETURN_MS)}`,
       );
     }
     const successor = membership.voters.find((id) => {
@@ -68,7 +68,7 @@ export class LeaderZone {
     if (successor === undefined) {
       return stays(`none of its voters has been healthy for ${seconds(stableMs(view))}`);
     }
-    const decision = `the leadership moves to ${nameOf(membership, successor)} in zone ${zone}`;
+    const decision = `transferring leadership to ${nameOf(membership, successor)} in zone ${zone}`;
     return { decision, successor };
   }
 }

@@ -18,7 +18,7 @@ export interface Observed {
 export interface HealingView {
   /** Affects only the placement of leaders, never the membership (decision 86). */
   readonly isDegraded?: ((node: string) => boolean) | undefined;
-  /** Whether the last change of the membership is not complete. */
+  /** Whether the last membership change is not complete. */
   readonly isChanging: boolean;
   readonly deadAfterMs: Millis;
   readonly promoteStandbys: boolean;
@@ -123,7 +123,7 @@ function whyNotReplaced(
   const { deadAfterMs, sinceReplacementMs } = view;
   if (healingPaused === true) return "healing is paused";
   if (!view.promoteStandbys) return "only an operator promotes a standby in this cluster";
-  if (view.isChanging) return "another change of the membership is in progress";
+  if (view.isChanging) return "another membership change is in progress";
   const isMissing = (id: MemberId): boolean =>
     view.observed(id).condition === "disconnected" || view.wasJustMissing(id);
   const connected = voters.filter((id) => !isMissing(id)).length;
@@ -144,7 +144,7 @@ function whyNotReplaced(
   if (promotions.some(({ replaces }) => replaces === dead)) return "its new store is catching up";
   const pauseMs = stableMs(view);
   if (sinceReplacementMs !== undefined && sinceReplacementMs < pauseMs) {
-    return `the last replacement was ${seconds(sinceReplacementMs)} ago, and the pause is ${seconds(pauseMs)}`;
+    return `the last replacement was ${seconds(sinceReplacementMs)} ago, and the backoff is ${seconds(pauseMs)}`;
   }
   return undefined;
 }

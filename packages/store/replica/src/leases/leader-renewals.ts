@@ -26,7 +26,7 @@ export const RENEW_LEASES: PeerRequest<RenewalRequest, Ttls> = {
 
 const NOT_RENEWED: Ttls = [];
 
-export interface LeaderRenewalsParts extends MemberContext {
+export interface LeaderRenewalsDeps extends MemberContext {
   readonly core: CoreLoop;
   readonly readIndex: ReadIndex;
   readonly state: ActiveState;
@@ -37,19 +37,19 @@ export interface LeaderRenewalsParts extends MemberContext {
 export class LeaderRenewals {
   /** The number of renewals that this member has served as the leader. */
   renewedCount = 0;
-  readonly #parts: LeaderRenewalsParts;
+  readonly #deps: LeaderRenewalsDeps;
   readonly #keeper: LeaseKeeper;
   readonly #pending = new RenewedSet<(ttls: Ttls) => void>();
 
-  constructor(parts: LeaderRenewalsParts, keeper: LeaseKeeper) {
-    this.#parts = parts;
+  constructor(deps: LeaderRenewalsDeps, keeper: LeaseKeeper) {
+    this.#deps = deps;
     this.#keeper = keeper;
-    parts.requests.handle(RENEW_LEASES, (request, { from }) => this.#serve(request, from));
+    deps.requests.handle(RENEW_LEASES, (request, { from }) => this.#serve(request, from));
   }
 
   /** Never rejects. After any failure, such as a leader before version 0.4.0, use the log. */
   renew(ids: readonly bigint[]): Promise<Ttls> {
-    const { self, core, requests, electionTimeoutMs } = this.#parts;
+    const { self, core, requests, electionTimeoutMs } = this.#deps;
     const { leader, term } = core;
     if (leader === undefined) return Promise.resolve(NOT_RENEWED);
     const response =
@@ -72,7 +72,7 @@ export class LeaderRenewals {
   }
 
   async #serve({ term, ids }: RenewalRequest, sender: MemberId): Promise<Ttls> {
-    const { core, state, readIndex, clock, electionTimeoutMs } = this.#parts;
+    const { core, state, readIndex, clock, electionTimeoutMs } = this.#deps;
     // Extend first, so that a lease cannot expire while its renewal waits for the quorum.
     let ttls = this.#extend(ids);
     if (ttls.every((ttl) => ttl === 0)) return NOT_RENEWED;

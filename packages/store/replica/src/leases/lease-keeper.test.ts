@@ -131,7 +131,7 @@ describe("a leader", () => {
     expect(fixture.machine.leases.count).toBe(0);
   });
 
-  test("that was suspended for longer than a time to live gives the client time to renew", async () => {
+  test("that was suspended for longer than a TTL gives the client time to renew", async () => {
     const fixture = await keeping();
     fixture.grant(7n, 2);
     await fixture.time.advance(1_900);
@@ -224,7 +224,7 @@ test("a member that no longer leads ends no leases", async () => {
   expect(fixture.keeper.deadlines.size).toBe(0);
 });
 
-describe("a key with a time to live", () => {
+describe("a key with a TTL", () => {
   const put = (fixture: LeaseFixture, writtenAtMs: number): bigint => {
     const [key, flags] = [
       Uint8Array.of(fixture.machine.revision),

@@ -33,7 +33,7 @@ const WARN_MS = 10_000;
 /** The number of leases that a new leader takes over per event-loop iteration. */
 const TAKEN_OVER_PER_ITERATION = 500;
 
-/** Alarms refuse the end of either all leases or none, so checking one lease is enough. */
+/** Alarms reject the end of either all leases or none, so checking one lease is enough. */
 const ANY_EXPIRY: LeaseRevokeOperation = { kind: "lease-revoke", id: 0n, expiry: undefined };
 
 /**
@@ -41,11 +41,11 @@ const ANY_EXPIRY: LeaseRevokeOperation = { kind: "lease-revoke", id: 0n, expiry:
  *
  * A new leader takes over the leases after it has applied an entry of its own term, because only
  * then does it know all earlier renewals. It gives these leases their remaining time plus an
- * election timeout. A lease that is granted or renewed later gets its whole time to live, from the
+ * election timeout. A lease that is granted or renewed later gets its whole TTL, from the
  * moment when the operation is applied here, or from {@link extend}. The leader ends an expired
  * lease with a proposal, which has no effect if a renewal precedes it in the log.
  *
- * Nobody renews keys with a time to live. So their time also runs during a stall, and a new leader
+ * Nobody renews keys with a TTL. So their time also runs during a stall, and a new leader
  * takes it from the wall clocks of a majority (decision 76).
  */
 export class LeaseKeeper implements LeaseObserver {
@@ -71,7 +71,7 @@ export class LeaseKeeper implements LeaseObserver {
   /** Whether the dates of the inherited leases wait for the clocks of a majority. */
   #awaitsClocks = false;
   #observed: StateMachine | undefined;
-  #underWay = 0;
+  #inFlight = 0;
   #expiredCount = 0;
   #warnedAt: Millis = Number.NEGATIVE_INFINITY;
   /**
@@ -294,7 +294,7 @@ export class LeaseKeeper implements LeaseObserver {
 
   #expire(term: Term, now: Millis): void {
     if (this.#state.machine.alarms.refusal(ANY_EXPIRY) !== undefined) return;
-    while (this.#underWay < EXPIRIES_IN_FLIGHT_MAX) {
+    while (this.#inFlight < EXPIRIES_IN_FLIGHT_MAX) {
       const id =
         this.#deadlines.takeDue(now) ?? this.#datedDeadlines.takeDue(this.#context.clock.now());
       if (id === undefined) return;
@@ -311,7 +311,7 @@ export class LeaseKeeper implements LeaseObserver {
     const expiry = { renewedIndex: lease.renewedIndex, term };
     this.#proposedFor.set(id, expiry.renewedIndex);
     const weight = 1 + lease.keys;
-    this.#underWay += weight;
+    this.#inFlight += weight;
     try {
       const operation = { kind: "lease-revoke", id, expiry } as const;
       const result = await this.#session.propose(operation, {
@@ -320,11 +320,11 @@ export class LeaseKeeper implements LeaseObserver {
       const hasEnded = this.#state.machine.leases.find(id) !== lease;
       if (result.kind === "lease-revoke" && hasEnded) this.#expiredCount++;
     } finally {
-      this.#underWay -= weight;
+      this.#inFlight -= weight;
       this.#retryLater(id, term);
     }
     // The next batch does not wait for the next check.
-    if (this.#underWay === 0 && this.#term === term) this.#expire(term, this.#time.now());
+    if (this.#inFlight === 0 && this.#term === term) this.#expire(term, this.#time.now());
   }
 
   /** Schedules another attempt, unless the lease was renewed or has ended. */
@@ -361,7 +361,7 @@ export class LeaseKeeper implements LeaseObserver {
     if (this.#term === undefined || now - this.#warnedAt < WARN_MS) return;
     this.#warnedAt = now;
     const why = messageOf(failure);
-    this.#context.logger.warn({ why }, "could not end or checkpoint leases yet");
+    this.#context.logger.warn({ why }, "failed to expire or checkpoint leases; will retry");
   }
 }
 

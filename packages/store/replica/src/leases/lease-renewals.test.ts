@@ -92,7 +92,7 @@ describe("renewals", () => {
     expect(sent).toHaveLength(2);
   });
 
-  test("are refused above the limit, and fail when the node stops", async () => {
+  test("are rejected above the limit, and fail when the node stops", async () => {
     const { time, renewals, renew } = createFixture();
     const all = Array.from({ length: RENEWALS_PENDING_MAX }, () => renew(2n));
     await expect(renew(2n)).rejects.toMatchObject({ code: "OVERLOADED" });

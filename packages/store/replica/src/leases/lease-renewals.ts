@@ -62,7 +62,7 @@ export class LeaseRenewals {
   }
 
   /**
-   * Resolves with the new time to live in seconds; 0 if the lease does not exist. A call that
+   * Resolves with the new TTL in seconds; 0 if the lease does not exist. A call that
    * requires a leader fails when none has been known for some time.
    */
   renew(id: bigint, call: ReplicaCall): Promise<number> {
@@ -145,8 +145,8 @@ export class LeaseRenewals {
       for (const [index, [, callers]] of renewals.entries()) {
         for (const { resolve } of callers) resolve(ttls[index] ?? 0);
       }
-    } catch (failure) {
-      for (const [, callers] of renewals) for (const { reject } of callers) reject(failure);
+    } catch (error) {
+      for (const [, callers] of renewals) for (const { reject } of callers) reject(error);
     }
   }
 

@@ -6,12 +6,12 @@ import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { MemberContext } from "../member-context.ts";
 import type { NodeSession } from "../propose/node-session.ts";
 import type { LeaseCounts } from "../replica-api.ts";
-import { LeaderRenewals, type LeaderRenewalsParts } from "./leader-renewals.ts";
+import { LeaderRenewals, type LeaderRenewalsDeps } from "./leader-renewals.ts";
 import { LeaseKeeper, wallRemainingMs } from "./lease-keeper.ts";
 import { LeaseRenewals } from "./lease-renewals.ts";
-import { TimeToLiveRequests } from "./time-to-live-requests.ts";
+import { TtlRequests } from "./ttl-requests.ts";
 
-export interface MemberLeasesParts extends LeaderRenewalsParts {
+export interface MemberLeasesDeps extends LeaderRenewalsDeps {
   readonly clusterClock: ClusterClock;
   readonly session: Pick<NodeSession, "propose">;
 }
@@ -28,7 +28,7 @@ const POLL_MS = 5;
  */
 export class MemberLeases {
   readonly renewals: LeaseRenewals;
-  readonly timeToLive: TimeToLiveRequests;
+  readonly timeToLive: TtlRequests;
   readonly #keeper: LeaseKeeper;
   readonly #leaderRenewals: LeaderRenewals;
   readonly #context: MemberContext;
@@ -36,17 +36,17 @@ export class MemberLeases {
   readonly #core: CoreLoop;
   readonly #state: ActiveState;
 
-  constructor(parts: MemberLeasesParts) {
-    this.#context = parts;
-    this.#core = parts.core;
-    this.#state = parts.state;
-    this.#keeper = new LeaseKeeper(parts, parts.core, parts.state, parts.session);
-    this.#leaderRenewals = new LeaderRenewals(parts, this.#keeper);
-    this.renewals = new LeaseRenewals(parts, parts.core, parts.session, this.#leaderRenewals);
-    this.timeToLive = new TimeToLiveRequests({
-      ...parts,
+  constructor(deps: MemberLeasesDeps) {
+    this.#context = deps;
+    this.#core = deps.core;
+    this.#state = deps.state;
+    this.#keeper = new LeaseKeeper(deps, deps.core, deps.state, deps.session);
+    this.#leaderRenewals = new LeaderRenewals(deps, this.#keeper);
+    this.renewals = new LeaseRenewals(deps, deps.core, deps.session, this.#leaderRenewals);
+    this.timeToLive = new TtlRequests({
+      ...deps,
       keeper: this.#keeper,
-      answerMs: parts.electionTimeoutMs,
+      answerMs: deps.electionTimeoutMs,
       exists: (id) => this.#state.machine.leases.find(id) !== undefined,
     });
   }
@@ -57,7 +57,7 @@ export class MemberLeases {
     this.#leaderRenewals.abandon();
   }
 
-  /** Waits until the keys whose time to live is over by this member's wall clock are deleted. */
+  /** Waits until the keys whose TTL is over by this member's wall clock are deleted. */
   async untilExpired(): Promise<void> {
     const { clock, wallClock } = this.#context;
     const now = wallClock();

@@ -20,7 +20,7 @@ function leader(
 ) {
   const time = new ManualTime();
   const proposed: MembershipTarget[] = [];
-  const answers = ["membership-refused", "membership-done"];
+  const responses = ["membership-refused", "membership-done"];
   const profiles = [1, 2, 3].map((id) => ({ id, storeId: `store-${id}` }));
   const membership = { ...NO_MEMBERSHIP, voters: [1, 2, 3], profiles, ...given };
   const version = new ClusterVersion(
@@ -36,7 +36,7 @@ function leader(
     {
       propose: (_basedOn, target) => {
         proposed.push(target);
-        const kind = answers.shift() ?? "membership-done";
+        const kind = responses.shift() ?? "membership-done";
         return Promise.resolve({ kind, token: 1, index: 2, reason: "in-progress" } as never);
       },
     },

@@ -49,7 +49,7 @@ export class ClusterVersion {
     this.#changes = changes;
   }
 
-  /** Call this after each change of the leader, the membership or a connection. */
+  /** Call this after each leader change, the membership or a connection. */
   check(): void {
     const { self } = this.#context;
     const { role, membership, membershipIndex } = this.#core.status();

@@ -46,8 +46,8 @@ export class MemberLevels {
     const levels = Object.values(this.#build.operations);
     if (levels.every((level) => level <= this.#clusterVersion)) return undefined;
     for (const operation of decodeBatch(bytes).operations) {
-      const refusal = this.refusal(operation);
-      if (refusal !== undefined) return refusal;
+      const rejection = this.refusal(operation);
+      if (rejection !== undefined) return rejection;
     }
     return undefined;
   }

@@ -1,7 +1,7 @@
 import { REVISION_DELETIONS_MAX } from "@holdfast/protocol/commands";
 import { endBytes, type StateMachine } from "@holdfast/state-machine";
 import { longKeyShare, quotaShare, type StateSize } from "../disk-space/state-size.ts";
-import type { ReplicaParts } from "../replica-options.ts";
+import type { ReplicaDeps } from "../replica-options.ts";
 
 /** The limits whose use a node reports (docs/reference/limits.md#warnings). */
 export type LimitName =
@@ -14,12 +14,12 @@ export type LimitName =
   | "sessions"
   | "watches";
 
-/** The used share of each limit. From 1 on, the limit refuses requests. */
+/** The used share of each limit. From 1 on, the limit rejects requests. */
 export type LimitUsage = Readonly<Partial<Record<LimitName, number>>>;
 
 /** `size` and `machine` are `undefined` while the replica has no state. */
 export function usageOf(
-  { options, diskSpace }: Pick<ReplicaParts, "options" | "diskSpace">,
+  { options, diskSpace }: Pick<ReplicaDeps, "options" | "diskSpace">,
   size: StateSize | undefined,
   machine: StateMachine | undefined,
 ): LimitUsage {

@@ -5,7 +5,7 @@ import { ITEM_BYTES } from "@holdfast/state-machine";
 import { expect, test } from "vitest";
 import { ManualTime } from "../../test/manual-time.ts";
 import { resolveReplicaOptions } from "../replica-options.ts";
-import { LimitsKeeper, type LimitsKeeperParts } from "./limits-keeper.ts";
+import { LimitsKeeper, type LimitsKeeperDeps } from "./limits-keeper.ts";
 import { type Holdings, offerOf } from "./node-shares.ts";
 
 const LARGE = 80_000 * ITEM_BYTES;
@@ -39,7 +39,7 @@ function decide({ clusterVersion = 4, current, report, others = [] }: Situation)
     reports: { of: () => report },
     budgets: { shares: others.length + 1 },
     others: () => others,
-  } as unknown as LimitsKeeperParts).check();
+  } as unknown as LimitsKeeperDeps).check();
   return decided;
 }
 

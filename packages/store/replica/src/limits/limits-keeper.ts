@@ -9,7 +9,7 @@ import type { MemberReports } from "../peers/member-reports.ts";
 import type { NodeSession } from "../propose/node-session.ts";
 import { type Holdings, lowerOf, offerOf } from "./node-shares.ts";
 
-export interface LimitsKeeperParts extends MemberContext {
+export interface LimitsKeeperDeps extends MemberContext {
   readonly core: Pick<CoreLoop, "isLeader" | "status">;
   readonly state: Pick<ActiveState, "machine">;
   readonly session: Pick<NodeSession, "propose">;
@@ -31,7 +31,7 @@ const RENEWAL_SHARE = 1 / 8;
  * (decision 81). One report can lower them, but a missing report never does.
  */
 export class LimitsKeeper {
-  readonly #parts: LimitsKeeperParts;
+  readonly #deps: LimitsKeeperDeps;
   #seen: { readonly limits: KeyspaceLimits | undefined; readonly term: number } | undefined;
   /** The usage at which the next check is due. */
   #checkAt = 0;
@@ -39,19 +39,19 @@ export class LimitsKeeper {
   #isStopped = false;
   #cancel: Cancel = () => undefined;
 
-  constructor(parts: LimitsKeeperParts) {
-    this.#parts = parts;
+  constructor(deps: LimitsKeeperDeps) {
+    this.#deps = deps;
   }
 
   /** The limits that this node can afford. */
   offer(): KeyspaceLimits {
-    const { options, budgets, others } = this.#parts;
+    const { options, budgets, others } = this.#deps;
     return offerOf(options.writeBytesMax, others(), Math.max(1, budgets.shares));
   }
 
   /** Call this when entries have been applied. */
   advanced(term: number): void {
-    const { limits } = this.#parts.state.machine;
+    const { limits } = this.#deps.state.machine;
     const isSame = this.#seen?.term === term && this.#seen.limits === limits;
     if (isSame && this.#used < this.#checkAt) return;
     this.#seen = { limits, term };
@@ -60,7 +60,7 @@ export class LimitsKeeper {
 
   /** Call this after each change of the members, of their reports, or of this node's replicas. */
   check(): void {
-    const { core, state } = this.#parts;
+    const { core, state } = this.#deps;
     this.#checkAt = Number.POSITIVE_INFINITY;
     if (!core.isLeader || this.#isProposing || this.#isStopped) return;
     const { term, membership } = core.status();
@@ -87,18 +87,18 @@ export class LimitsKeeper {
   }
 
   get #used(): number {
-    const { leases, sessionCount } = this.#parts.state.machine;
+    const { leases, sessionCount } = this.#deps.state.machine;
     return Math.max(leases.count, sessionCount);
   }
 
   async #propose(limits: KeyspaceLimits): Promise<void> {
-    const { state, session, reports, clock, logger } = this.#parts;
+    const { state, session, reports, clock, logger } = this.#deps;
     const level = limits.revisionBytes === state.machine.limits?.revisionBytes ? "debug" : "info";
     this.#isProposing = true;
     const result = await session
       .propose({ kind: "set-limits", ...limits }, { deadline: clock.now() + PROPOSAL_MS })
       .catch((error: unknown) =>
-        logger.debug({ why: messageOf(error) }, "could not set the limits"),
+        logger.debug({ why: messageOf(error) }, "failed to set the limits"),
       );
     this.#isProposing = false;
     this.#cancel();
@@ -107,13 +107,13 @@ export class LimitsKeeper {
       this.#cancel = clock.timer(RETRY_MS, () => this.check());
       return;
     }
-    logger[level]({ ...limits }, "the limits of the keyspace follow its smallest member");
+    logger[level]({ ...limits }, "keyspace limits follow the smallest member");
     reports.askAll();
     this.check();
   }
 
   #smallest(current: KeyspaceLimits | undefined): KeyspaceLimits {
-    const { self, core, reports, budgets, others } = this.#parts;
+    const { self, core, reports, budgets, others } = this.#deps;
     const assumed = current && assumedOffer(current, budgets.shares);
     const reported = core
       .status()

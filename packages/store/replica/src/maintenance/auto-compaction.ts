@@ -104,10 +104,7 @@ export class AutoCompaction {
     this.#fileWork = this.#fileWork
       .then(() => this.#file.write(this.#history?.dated() ?? []))
       .catch((failure: unknown) =>
-        this.#context.logger.debug(
-          { why: messageOf(failure) },
-          "could not save the age of the history",
-        ),
+        this.#context.logger.debug({ why: messageOf(failure) }, "failed to save the history age"),
       );
   }
 
@@ -134,8 +131,8 @@ export class AutoCompaction {
       const result = await this.#session.propose({ kind: "compact", revision }, { deadline });
       this.#succeededAt = clock.now();
       if (result.kind === "compact") logger.info({ revision, mode: this.#rule.mode }, "compacted");
-    } catch (failure) {
-      logger.warn({ revision, why: messageOf(failure) }, "could not compact yet");
+    } catch (error) {
+      logger.warn({ revision, why: messageOf(error) }, "compaction failed; will retry");
     } finally {
       this.#isCompacting = false;
     }

@@ -4,13 +4,13 @@ import { QuotaMonitor } from "../disk-space/quota.ts";
 import type { StateSize } from "../disk-space/state-size.ts";
 import type { Member } from "../member.ts";
 import type { NodeBudgets } from "../node-budgets.ts";
-import type { ReplicaParts } from "../replica-options.ts";
+import type { ReplicaDeps } from "../replica-options.ts";
 import { AutoCompaction } from "./auto-compaction.ts";
 import { SessionExpiry } from "./session-expiry.ts";
 import { TableCheck } from "./table-check.ts";
 
 /**
- * The regular work that keeps the replicated state small and undamaged. Most of it runs on the
+ * The regular work that keeps the replicated state small and intact. Most of it runs on the
  * leader only.
  */
 export class Maintenance {
@@ -23,7 +23,7 @@ export class Maintenance {
     member: Member,
     budgets: NodeBudgets,
     size: () => StateSize | undefined,
-    { directories: { revisionTimes }, diskSpace }: Pick<ReplicaParts, "directories" | "diskSpace">,
+    { directories: { revisionTimes }, diskSpace }: Pick<ReplicaDeps, "directories" | "diskSpace">,
   ) {
     const { context, core, state, session, diskSpace: disks } = member;
     this.compaction = new AutoCompaction(context, core, state, session, revisionTimes);
@@ -36,7 +36,7 @@ export class Maintenance {
       diskSpace,
       disks,
       budgets,
-      abortSnapshots: () => member.abortSnapshots(),
+      abortSnapshots: (scope) => member.abortSnapshots(scope),
       planCompaction: async (share, upTo) => {
         const range = { after: state.machine.compactRevision, upTo };
         const survey = new HistorySurvey(rowLayout(FIRST_GROUP), context.random, range);

@@ -11,7 +11,7 @@ import { ManualTime } from "../../test/manual-time.ts";
 import { testContext } from "../../test/test-context.ts";
 import { PrefetchedRows } from "../apply/prefetched-rows.ts";
 import { runSteps } from "../apply/run-steps.ts";
-import { Slices } from "../apply/slices.ts";
+import { TimeSlicer } from "../apply/time-slicer.ts";
 import { EXPIRE_MAX, SessionExpiry } from "./session-expiry.ts";
 
 const IDLE_MS = 3_600_000;
@@ -29,7 +29,7 @@ class Fixture {
   /** Proposals are applied when this resolves. */
   held: Promise<void> = Promise.resolve();
   readonly #rows: PrefetchedRows;
-  readonly #slices = new Slices(this.time, this.time, 5);
+  readonly #slices = new TimeSlicer(this.time, this.time, 5);
   #sessions = 0;
   #sequence = 2;
 

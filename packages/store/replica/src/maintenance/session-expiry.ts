@@ -92,8 +92,11 @@ export class SessionExpiry {
     this.#isExpiring = true;
     try {
       while (await this.#expire(idleSince));
-    } catch (failure) {
-      this.#context.logger.warn({ failure: messageOf(failure) }, "could not end idle sessions yet");
+    } catch (error) {
+      this.#context.logger.warn(
+        { failure: messageOf(error) },
+        "failed to expire idle sessions; will retry",
+      );
     } finally {
       this.#isExpiring = false;
     }

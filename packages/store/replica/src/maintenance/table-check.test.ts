@@ -1,5 +1,5 @@
 import { RateLimiter } from "@holdfast/base";
-import { StateDamagedError } from "@holdfast/storage";
+import { StateCorruptError } from "@holdfast/storage";
 import { expect, test } from "vitest";
 import { ManualTime } from "../../test/manual-time.ts";
 import { testContext } from "../../test/test-context.ts";
@@ -39,8 +39,8 @@ test("tables are verified repeatedly, at a limited speed", async () => {
   expect(steps).toBe(14);
 });
 
-test("damage stops the member; after another failure the check is repeated", async () => {
-  const outcomes = [new Error("EIO"), new StateDamagedError("state.1", { cause: "rot" })];
+test("corruption stops the member; after another failure the check is repeated", async () => {
+  const outcomes = [new Error("EIO"), new StateCorruptError("state.1", { cause: "rot" })];
   const { time, failures } = checkOf(() => Promise.reject(outcomes.shift()));
 
   await time.advance(TABLE_CHECK_REST_MS);

@@ -1,4 +1,10 @@
-import { damageIn, type Millis, messageOf, type RateLimiter, RepeatedTask } from "@holdfast/base";
+import {
+  corruptionIn,
+  type Millis,
+  messageOf,
+  type RateLimiter,
+  RepeatedTask,
+} from "@holdfast/base";
 import type { Engine } from "@holdfast/storage";
 import type { MemberContext } from "../member-context.ts";
 
@@ -46,11 +52,11 @@ export class TableCheck {
     const engine = this.#engine();
     try {
       await engine.verify?.((bytes) => this.#pace(bytes));
-    } catch (failure) {
+    } catch (error) {
       // Ignore failures of a state that was replaced meanwhile, because its files are removed.
       if (this.#isStopped || engine !== this.#engine()) return;
-      if (damageIn(failure) !== undefined) return fail(failure);
-      logger.warn({ why: messageOf(failure) }, "scrub failed; retrying");
+      if (corruptionIn(error) !== undefined) return fail(error);
+      logger.warn({ why: messageOf(error) }, "scrub failed; retrying");
     }
   }
 

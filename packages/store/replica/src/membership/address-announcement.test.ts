@@ -11,10 +11,10 @@ const SELF = { id: ID, peerAddress: "new:2380", clientAddress: "new:2379" };
 const PAUSE_MS = 1000;
 
 /**
- * A member with the addresses `recorded` in the membership. Its leader refuses the first `refusals`
+ * A member with the addresses `recorded` in the membership. Its leader rejects the first `refusals`
  * requests.
  */
-function announcing(recorded: Partial<typeof SELF>, refusals = 0) {
+function announcing(recorded: Partial<typeof SELF>, rejections = 0) {
   const time = new ManualTime();
   const requests: MembershipRequest[] = [];
   let profile = { ...SELF, ...recorded };
@@ -31,7 +31,7 @@ function announcing(recorded: Partial<typeof SELF>, refusals = 0) {
     admin: {
       request: (request) => {
         if (request.kind === "change-membership") requests.push(request.request);
-        if (requests.length <= refusals) return Promise.reject(new NoLeaderError("no leader"));
+        if (requests.length <= rejections) return Promise.reject(new NoLeaderError("no leader"));
         profile = SELF;
         return Promise.resolve(ID);
       },

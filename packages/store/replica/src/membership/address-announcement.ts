@@ -12,7 +12,7 @@ import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { ReadIndex } from "../consensus/read-index.ts";
 import type { MembershipAdmin } from "./membership-admin.ts";
 
-export interface AddressAnnouncementParts {
+export interface AddressAnnouncementDeps {
   /** This node, with the addresses of its configuration. */
   readonly self: Pick<MemberProfile, "peerAddress" | "clientAddress"> & { readonly id: MemberId };
   /** Whether the recorded peer address stays. */
@@ -39,13 +39,13 @@ const PAUSE_MS_MAX: Millis = 60_000;
  * start.
  */
 export class AddressAnnouncement {
-  readonly #parts: AddressAnnouncementParts;
+  readonly #deps: AddressAnnouncementDeps;
   #retries = 0;
   #isStopped = false;
   #cancel: Cancel = () => undefined;
 
-  constructor(parts: AddressAnnouncementParts) {
-    this.#parts = parts;
+  constructor(deps: AddressAnnouncementDeps) {
+    this.#deps = deps;
   }
 
   start(): void {
@@ -67,14 +67,14 @@ export class AddressAnnouncement {
 
   /** Returns whether the membership contains the addresses of this node. */
   async #attempt(): Promise<boolean> {
-    const { self, clock, logger, core, readIndex, admin } = this.#parts;
+    const { self, clock, logger, core, readIndex, admin } = this.#deps;
     const call = { deadline: clock.now() + ATTEMPT_MS };
     // After a linearizable read the membership here is as new as the leader's.
     await readIndex.wait(call);
     const recorded = core.status().membership.profiles.find(({ id }) => id === self.id);
     if (recorded === undefined || this.#isStopped) return false;
     const { id, clientAddress } = self;
-    const { peerAddress } = this.#parts.keepsPeerAddress ? recorded : self;
+    const { peerAddress } = this.#deps.keepsPeerAddress ? recorded : self;
     if (recorded.peerAddress === peerAddress && recorded.clientAddress === clientAddress) {
       return true;
     }
@@ -87,8 +87,8 @@ export class AddressAnnouncement {
 
   #startLater(failure?: HoldfastError): void {
     if (this.#isStopped) return;
-    const { clock, logger } = this.#parts;
-    const pauseMs = backoffMs(this.#retries++, this.#parts.pauseMs, PAUSE_MS_MAX);
+    const { clock, logger } = this.#deps;
+    const pauseMs = backoffMs(this.#retries++, this.#deps.pauseMs, PAUSE_MS_MAX);
     if (failure !== undefined && !failure.retryable) {
       const fields = { reason: failure.message, againInMs: pauseMs };
       logger.warn(fields, "the addresses of this node are not recorded yet");

@@ -40,7 +40,7 @@ function replacementBy(name: string): readonly [Membership, Membership, Membersh
 
 test("a node that returns without its data is not said to be removed", () => {
   expect(textsOf(FIRST, ...replacementBy("n2"))).toEqual([
-    "n2 has returned without its data, and receives them from the other members",
+    "n2 has rejoined without its data, and is receiving it from the other members",
     "n2 votes now",
     "n2 has replaced its former store",
   ]);
@@ -58,7 +58,7 @@ test("a node that replaces another one is added, and the other one is removed", 
 test("a returned node that is removed before it votes has replaced nobody", () => {
   const [returned] = replacementBy("n2");
 
-  expect(textsOf(returned, FIRST)).toEqual(["n2 did not finish its return"]);
+  expect(textsOf(returned, FIRST)).toEqual(["n2 did not finish rejoining"]);
 });
 
 test("a standby that returns without its data is replaced in one step", () => {
@@ -69,6 +69,6 @@ test("a standby that returns without its data is replaced in one step", () => {
   });
 
   expect(textsOf(before, { ...others, profiles: profiles.filter(({ id }) => id !== TWO) })).toEqual(
-    ["n2 has returned without its data, and receives them from the other members"],
+    ["n2 has rejoined without its data, and is receiving it from the other members"],
   );
 });

@@ -1,7 +1,7 @@
 import { hexId, type MemberId } from "@holdfast/base";
 import type { Membership } from "@holdfast/raft";
 
-/** A change of the membership, for operators. */
+/** A membership change, for operators. */
 export interface DescribedChange {
   /** The kind of event. */
   readonly event: "member" | "cluster-version" | "healing";
@@ -43,10 +43,10 @@ function changeOf(id: MemberId, before: Membership, after: Membership): string |
  */
 function changeOfReturned(id: MemberId, before: Membership, after: Membership): string | undefined {
   if (!isIn(before, id)) {
-    return "has returned without its data, and receives them from the other members";
+    return "has rejoined without its data, and is receiving it from the other members";
   }
   if (!isIn(after, id)) {
-    if (before.promotions.some(({ learner }) => learner === id)) return "did not finish its return";
+    if (before.promotions.some(({ learner }) => learner === id)) return "did not finish rejoining";
     // A learner is replaced in the change that adds its new store.
     return before.learners.includes(id) ? undefined : "has replaced its former store";
   }

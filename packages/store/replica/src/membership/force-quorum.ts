@@ -9,7 +9,7 @@ import {
 import { type MemberProfile, type Membership, NO_MEMBERSHIP } from "@holdfast/raft";
 import { newNodeSessionId } from "@holdfast/state-machine";
 import type { ReplicaStatus } from "../replica-api.ts";
-import type { ReplicaParts } from "../replica-options.ts";
+import type { ReplicaDeps } from "../replica-options.ts";
 import { isReserved } from "./plan-change.ts";
 import { loggedMemberships } from "./removal.ts";
 
@@ -39,7 +39,7 @@ export interface ForcedQuorum {
 export async function forceQuorum(
   forced: ForcedQuorum,
   { memberId, alarms, applied }: ReplicaStatus,
-  { log, membershipCodec, random }: Pick<ReplicaParts, "log" | "membershipCodec" | "random">,
+  { log, membershipCodec, random }: Pick<ReplicaDeps, "log" | "membershipCodec" | "random">,
 ): Promise<void> {
   const outline = log.outline(FIRST_GROUP);
   const memberships = loggedMemberships(outline, membershipCodec);
@@ -89,7 +89,7 @@ function forcedMembership(
 
 /** Returns the changes of alarms in the entries after `applied`, which the replica will apply. */
 async function loggedAlarms(
-  log: ReplicaParts["log"],
+  log: ReplicaDeps["log"],
   applied: LogIndex,
 ): Promise<readonly AlarmOperation[]> {
   const { head, lastIndex } = log.outline(FIRST_GROUP);
@@ -110,7 +110,7 @@ function revisionJump(
   logged: readonly AlarmOperation[],
 ): readonly Operation[] {
   const user = "root";
-  // This alarm would refuse both operations. The log does not show whether a change is refused, so
+  // This alarm would reject both operations. The log does not show whether a change is rejected, so
   // an alarm stays in case of doubt.
   const raised = logged.filter(({ action }) => action === "activate" || action === "leader-raise");
   const members = [...applied, ...raised.map(({ alarm }) => alarm)]

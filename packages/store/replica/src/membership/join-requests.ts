@@ -135,7 +135,7 @@ export function reviewJoinRequest(
     return { kind: "wait", reason: `node ${request.name}: ${newerBuildMessage(reads, written)}` };
   }
   if (current.outgoing.length > 0) {
-    return { kind: "wait", reason: "another change of the membership is under way" };
+    return { kind: "wait", reason: "another membership change is in progress" };
   }
   const { name, storeId, peerAddress, clientAddress } = request;
   // The former store of the same node has the same name and may have the same address.
@@ -149,7 +149,7 @@ export function reviewJoinRequest(
   }
   if (isReserved(profile)) {
     if (current.profiles.some((each) => each.id !== profile.id && each.name === name)) {
-      return { kind: "wait", reason: `there is a member ${name} already, at another address` };
+      return { kind: "wait", reason: `member ${name} already exists at another address` };
     }
     const bound = { id: profile.id, name, storeId, peerAddress, clientAddress };
     return { kind: "bind", member: profile.id, target: withProfile(current, bound) };

@@ -8,7 +8,7 @@ export type LeaderRequest =
   /** Without `to`, the leadership goes to the voter with the longest log. */
   | { readonly kind: "transfer-leadership"; readonly to: MemberId | undefined };
 
-/** A requested change of the membership. Addresses are `host:port`. */
+/** A requested membership change. Addresses are `host:port`. */
 export type MembershipRequest =
   | {
       readonly kind: "add";
@@ -45,7 +45,7 @@ const ADDRESSES = { peerAddress: z.string(), clientAddress: z.string() };
 
 /**
  * The response is the member that was added, changed or removed, or that leads now. The request is
- * not repeated, because the leader might carry out both copies.
+ * not repeated, because the leader might execute both copies.
  */
 export const LEADER_REQUEST: PeerRequest<LeaderRequest, MemberId> = {
   name: "membership",

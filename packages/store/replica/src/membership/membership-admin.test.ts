@@ -60,7 +60,7 @@ function busyLeader() {
   return { ...leader, failures, receive };
 }
 
-test("a leader handles a limited number of requests at a time, and refuses the others", async () => {
+test("a leader handles a limited number of requests at a time, and rejects the others", async () => {
   const { time, failures, receive } = busyLeader();
   for (let id = 1; id <= CHANGES_MAX + 10; id++) receive(1_000);
   await time.advance(1);
@@ -142,7 +142,7 @@ describe("the leadership transfer before a stop", () => {
 
   /**
    * Returns the number of transfers, and when the call ended; `outcome` undefined: the core does
-   * not answer.
+   * not respond.
    */
   async function transferred(
     { role = "leader", voters = [SELF, PEER] }: { role?: RoleName; voters?: readonly MemberId[] },

@@ -12,7 +12,7 @@ import { JoinRequests } from "./join-requests.ts";
 import { LEADER_REQUEST, type LeaderRequest } from "./leader-request.ts";
 import { MembershipChanges } from "./membership-changes.ts";
 
-export interface MembershipAdminParts extends MemberContext {
+export interface MembershipAdminDeps extends MemberContext {
   readonly peerAddress: string;
   readonly core: Pick<CoreLoop, "leader" | "status" | "request">;
   readonly presence: Pick<
@@ -33,17 +33,17 @@ export class MembershipAdmin {
   readonly joinRequests: JoinRequests;
   readonly healing: Healing;
   readonly changes: MembershipChanges;
-  readonly #parts: MembershipAdminParts;
+  readonly #deps: MembershipAdminDeps;
   #isRemoved = false;
 
-  constructor(parts: MembershipAdminParts) {
-    const { core, presence } = parts;
-    this.#parts = parts;
-    this.changes = new MembershipChanges(parts, core, presence, parts.peerAddress);
-    this.joinRequests = new JoinRequests(parts, core, presence, this.changes);
-    this.clusterVersion = new ClusterVersion(parts, core, presence, this.changes);
-    this.healing = new Healing(parts, core, presence, this.changes, parts.places);
-    parts.requests.handle(LEADER_REQUEST, (request, { deadline }) =>
+  constructor(deps: MembershipAdminDeps) {
+    const { core, presence } = deps;
+    this.#deps = deps;
+    this.changes = new MembershipChanges(deps, core, presence, deps.peerAddress);
+    this.joinRequests = new JoinRequests(deps, core, presence, this.changes);
+    this.clusterVersion = new ClusterVersion(deps, core, presence, this.changes);
+    this.healing = new Healing(deps, core, presence, this.changes, deps.places);
+    deps.requests.handle(LEADER_REQUEST, (request, { deadline }) =>
       this.changes.serve(request, deadline),
     );
   }
@@ -51,12 +51,12 @@ export class MembershipAdmin {
   /**
    * Resolves with the member that was added, changed or removed, or that leads now.
    *
-   * @throws {import("@holdfast/base").HoldfastError} with the code of the leader's refusal.
+   * @throws {import("@holdfast/base").HoldfastError} with the code of the leader's rejection.
    * @throws {NoLeaderError | OverloadedError | CallAbortedError} if the request was not sent.
    * @throws {RequestTimedOutError} if there was no response in time: the outcome is unknown.
    */
   async request(request: LeaderRequest, call: ReplicaCall): Promise<MemberId> {
-    const { self, core, clock, requests } = this.#parts;
+    const { self, core, clock, requests } = this.#deps;
     if (call.signal?.aborted === true) {
       throw new CallAbortedError("the call was cancelled", "not-applied");
     }
@@ -65,21 +65,21 @@ export class MembershipAdmin {
     if (leader === self) return this.changes.serve(request, call.deadline);
     try {
       return await requests.request(leader, LEADER_REQUEST, request, call.deadline - clock.now());
-    } catch (failure) {
+    } catch (error) {
       const change = request.kind === "change-membership" ? request.request : undefined;
       if (this.#isRemoved && change?.kind === "remove" && change.id === self) return self;
       // The former leader is starting again.
-      throw codeOf(failure) === "NOT_SERVED" ? new NoLeaderError(messageOf(failure)) : failure;
+      throw codeOf(error) === "NOT_SERVED" ? new NoLeaderError(messageOf(error)) : error;
     }
   }
 
   /**
-   * Transfers the leadership to another voter before this member stops, so that the others need not
+   * Transfers leadership to another voter before this member stops, so that the others need not
    * detect its absence first (decision 31). Resolves within `withinMs`, even if the transfer fails,
    * and immediately if this member is not the leader or is the only voter.
    */
   async transferBeforeStop(withinMs: Millis): Promise<void> {
-    const { self, core, clock, logger } = this.#parts;
+    const { self, core, clock, logger } = this.#deps;
     const { role, membership } = core.status();
     if (role !== "leader" || membership.voters.every((id) => id === self)) return;
     const since = clock.now();
@@ -91,7 +91,7 @@ export class MembershipAdmin {
       },
       // The others elect a leader when they detect that this node has stopped.
       (failure: unknown) =>
-        logger.warn({ reason: messageOf(failure) }, "could not transfer the leadership"),
+        logger.warn({ reason: messageOf(failure) }, "leadership transfer failed"),
     );
     await new Promise<void>((resolve) => {
       const cancel = clock.timer(withinMs, resolve);

@@ -10,7 +10,7 @@ import {
   unknownOutcome,
 } from "../replica-errors.ts";
 import type { LeaderRequest, MembershipRequest } from "./leader-request.ts";
-import { type ClusterView, MembershipRefusedError, planChange } from "./plan-change.ts";
+import { type ClusterView, MembershipRejectedError, planChange } from "./plan-change.ts";
 
 /** The pause before a request is tried again while another change is in progress, in ms. */
 const RETRY_MS = 50;
@@ -22,16 +22,16 @@ const IN_SYNC_SHARE = 0.9;
 /** A member that lacks more entries than this is behind. */
 export const BEHIND_ENTRIES = 1_000;
 
-const NOT_LEADER = "the member that got the request no longer leads";
+const NOT_LEADER = "the member that received the request is no longer the leader";
 const STOPPING = "the node is stopping";
 
 /**
- * Carries out membership changes and leadership transfers on the leader. It computes the new
+ * Executes membership changes and leadership transfers on the leader. It computes the new
  * membership from the current one, proposes it to the core, and responds when it is committed.
  */
 export class MembershipChanges {
-  /** See {@link import("../replica.ts").Replica.refusalToRemove}. */
-  refusalToRemove: ((node: string) => string | undefined) | undefined;
+  /** See {@link import("../replica.ts").Replica.rejectionToRemove}. */
+  rejectionToRemove: ((node: string) => string | undefined) | undefined;
   readonly #context: MemberContext;
   readonly #core: Pick<CoreLoop, "status" | "request">;
   readonly #presence: Pick<PeerPresence, "isConnected" | "addressOf" | "isReadReplica">;
@@ -79,7 +79,7 @@ export class MembershipChanges {
     const outcome = await this.propose(basedOn, { ...this.#core.status().membership, catalogue });
     if (outcome?.kind === "membership-done") return true;
     if (outcome?.kind === "membership-refused") return false;
-    throw unknownOutcome("the change may be in the log, but this member no longer leads");
+    throw unknownOutcome("the change may be in the log, but this member is no longer the leader");
   }
 
   /** Call this when the core stops. The outcome of the open requests remains unknown. */
@@ -107,7 +107,7 @@ export class MembershipChanges {
       const attempt = await this.#attempt(request);
       if (attempt !== "busy") return attempt;
       if (this.#context.clock.now() + RETRY_MS >= deadline) {
-        throw new MembershipRefusedError(
+        throw new MembershipRejectedError(
           "CHANGE_IN_PROGRESS",
           "other membership changes were in progress until the deadline",
         );
@@ -122,7 +122,7 @@ export class MembershipChanges {
     if (status.membership.outgoing.length > 0) return "busy";
     if (votersIn(request).some((id) => this.#presence.isReadReplica(id))) {
       const message = "the member is a read replica: change its role in its cluster file first";
-      throw new MembershipRefusedError("NOT_A_LEARNER", message);
+      throw new MembershipRejectedError("NOT_A_LEARNER", message);
     }
     const { target, member } = planChange(status.membership, request, this.#view(status, request));
     this.#checkRemovals(status.membership, target);
@@ -136,15 +136,16 @@ export class MembershipChanges {
       case undefined:
         throw unknownOutcome(STOPPING);
       default:
-        throw unknownOutcome("the change is in the log, but this member no longer leads");
+        throw unknownOutcome("the change is in the log, but this member is no longer the leader");
     }
   }
 
   #checkRemovals(current: MembershipTarget, target: MembershipTarget): void {
     for (const { name } of current.profiles) {
       const stays = target.profiles.some((profile) => profile.name === name);
-      const refusal = stays ? undefined : this.refusalToRemove?.(name);
-      if (refusal !== undefined) throw new MembershipRefusedError("QUORUM_NOT_CONNECTED", refusal);
+      const rejection = stays ? undefined : this.rejectionToRemove?.(name);
+      if (rejection !== undefined)
+        throw new MembershipRejectedError("QUORUM_NOT_CONNECTED", rejection);
     }
   }
 

@@ -10,7 +10,7 @@ const CLUSTER = 7 as ClusterId;
 const EVERY_MS = 1000;
 
 interface Answers {
-  /** The answer of each member. Missing members do not answer. */
+  /** The response of each member. Missing members do not respond. */
   readonly [id: number]: Partial<PeerIdentity>;
 }
 

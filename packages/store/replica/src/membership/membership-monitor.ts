@@ -18,7 +18,7 @@ import {
 import { majority } from "./plan-change.ts";
 import type { OwnMembership } from "./removal.ts";
 
-export interface MembershipMonitorParts {
+export interface MembershipMonitorDeps {
   readonly self: MemberId;
   readonly core: Pick<CoreLoop, "leader" | "status">;
   readonly own: Pick<OwnMembership, "membershipToAsk">;
@@ -50,17 +50,17 @@ interface Answer extends PeerIdentity {
  * - Its data directory is that of another cluster (decision 28).
  */
 export class MembershipMonitor {
-  readonly #parts: MembershipMonitorParts;
+  readonly #parts: MembershipMonitorDeps;
   readonly #task: RepeatedTask;
   #isStopped = false;
-  /** Whether a member of this cluster has answered, or was the leader, since the start. */
+  /** Whether a member of this cluster has responded, or was the leader, since the start. */
   #hasReachedCluster = false;
   #foreignReason: string | undefined;
   #settle: () => void = () => undefined;
-  /** Resolves when a member of this cluster has answered, or all first requests have ended. */
+  /** Resolves when a member of this cluster has responded, or all first requests have ended. */
   readonly settled: Promise<void>;
 
-  constructor(parts: MembershipMonitorParts) {
+  constructor(parts: MembershipMonitorDeps) {
     this.#parts = parts;
     this.#task = new RepeatedTask(parts.clock, async () => {
       await this.#review();
@@ -97,11 +97,11 @@ export class MembershipMonitor {
   async #review(): Promise<void> {
     const { core, own } = this.#parts;
     const membership = own.membershipToAsk(core.status().membership);
-    const answers = core.leader === undefined ? await this.#ask(membership) : [];
+    const responses = core.leader === undefined ? await this.#ask(membership) : [];
     if (this.#isStopped) return;
     if (core.leader !== undefined) this.#reachedCluster();
-    else if (this.#isRemoved(membership, answers)) this.#parts.removed();
-    else if (!this.#hasReachedCluster) this.#noteForeign(answers);
+    else if (this.#isRemoved(membership, responses)) this.#parts.removed();
+    else if (!this.#hasReachedCluster) this.#noteForeign(responses);
   }
 
   async #ask({ profiles }: Membership): Promise<readonly Answer[]> {
@@ -114,14 +114,14 @@ export class MembershipMonitor {
           address,
         })),
       );
-    const answers = await Promise.all(
+    const responses = await Promise.all(
       places.map(async ({ expected, address }) => {
         const identity = await network.hello(address, everyMs).catch(() => undefined);
         if (identity?.clusterId === clusterId) this.#reachedCluster();
         return identity && { ...identity, expected };
       }),
     );
-    return answers.filter((answer) => answer !== undefined);
+    return responses.filter((response) => response !== undefined);
   }
 
   #reachedCluster(): void {
@@ -130,8 +130,8 @@ export class MembershipMonitor {
     this.#setForeignReason(undefined);
   }
 
-  #isRemoved(membership: Membership, answers: readonly Answer[]): boolean {
-    const without = answers.filter((answer) => this.#isWithoutSelf(answer));
+  #isRemoved(membership: Membership, responses: readonly Answer[]): boolean {
+    const without = responses.filter((response) => this.#isWithoutSelf(response));
     // Member ids are never reused, so a confirmed membership without this id is later than this
     // member's removal.
     if (without.some(({ membershipConfirmed }) => membershipConfirmed)) return true;
@@ -145,11 +145,11 @@ export class MembershipMonitor {
     return membership?.profiles.every(({ id }) => id !== self) ?? false;
   }
 
-  #noteForeign(answers: readonly Answer[]): void {
-    const found = answers.flatMap(({ name, clusterId }) =>
+  #noteForeign(responses: readonly Answer[]): void {
+    const found = responses.flatMap(({ name, clusterId }) =>
       clusterId === undefined ? [] : [`${name}: ${hexId(clusterId)}`],
     );
-    // Without an answer nothing is known, so the former finding remains.
+    // Without a response nothing is known, so the former finding remains.
     if (found.length === 0) return;
     this.#setForeignReason(
       `this node belongs to cluster ${hexId(this.#parts.clusterId)} and has reached only members of other clusters (${found.join(", ")}): ` +

@@ -35,7 +35,7 @@ describe("setting the voters", () => {
     ["MEMBER_NOT_FOUND", () => plan([1, 9], [1, 2])],
     ["LEARNER_NOT_READY", () => plan([3, 4], [1, 2, 3, 4], false)],
     ["QUORUM_NOT_CONNECTED", () => plan([3, 4], [1, 2, 3])],
-  ])("the leader refuses with %s", (code, attempt) => {
+  ])("the leader rejects with %s", (code, attempt) => {
     expect(attempt).toThrow(expect.objectContaining({ code }));
   });
 });
@@ -69,7 +69,7 @@ describe("adding", () => {
     expect(planChange(cluster([1]), add, seeing([1])).target.learners).toEqual([NEW]);
   });
 
-  test("a voter is refused if the larger quorum would not be connected", () => {
+  test("a voter is rejected if the larger quorum would not be connected", () => {
     // Three of four would be needed, and two are connected.
     expect(() => planChange(cluster([1, 2, 3]), add, seeing([1, 2]))).toThrow(
       expect.objectContaining({ code: "QUORUM_NOT_CONNECTED", retryable: true }),
@@ -79,7 +79,7 @@ describe("adding", () => {
   test.each([
     [{ peerAddress: "n2:2380" }, "PEER_ADDRESS_TAKEN"],
     [{ name: "n2" }, "MEMBER_NAME_TAKEN"],
-  ])("a name or address of another member is refused: %o", (part, code) => {
+  ])("a name or address of another member is rejected: %o", (part, code) => {
     expect(() => planChange(cluster([1, 2, 3]), { ...add, ...part }, seeing([1, 2, 3]))).toThrow(
       expect.objectContaining({ code, outcome: "not-applied" }),
     );
@@ -115,13 +115,13 @@ describe("removing", () => {
     expect(target.profiles.map(({ id }) => id)).toEqual([1, 2]);
   });
 
-  test("a removal is refused if the remaining voters have no connected quorum", () => {
+  test("a removal is rejected if the remaining voters have no connected quorum", () => {
     expect(() => planChange(cluster([1, 2, 3]), remove(1), seeing([1, 2]))).toThrow(
       expect.objectContaining({ code: "QUORUM_NOT_CONNECTED" }),
     );
   });
 
-  test("the last voter and an unknown member are refused", () => {
+  test("the last voter and an unknown member are rejected", () => {
     expect(() => planChange(cluster([1]), remove(1), seeing([1]))).toThrow(
       expect.objectContaining({ code: "LAST_VOTER" }),
     );
@@ -169,7 +169,7 @@ describe("promoting", () => {
     expect(target.profiles.map(({ id: member }) => member)).toEqual([1, 2, 4]);
   });
 
-  test("a lagging learner and a voter are refused", () => {
+  test("a lagging learner and a voter are rejected", () => {
     expect(() => planChange(cluster([1, 2], [4]), promote(4), seeing([1, 2]))).toThrow(
       expect.objectContaining({ code: "LEARNER_NOT_READY" }),
     );
@@ -193,7 +193,7 @@ test("an update changes only the given addresses", () => {
   });
 });
 
-test("the address of another member is refused, unless the leader reaches the updated member there", () => {
+test("the address of another member is rejected, unless the leader reaches the updated member there", () => {
   const request = {
     kind: "update",
     id: id(2),

@@ -18,8 +18,8 @@ export function isReserved({ storeId }: MemberProfile): boolean {
   return storeId === RESERVED_STORE;
 }
 
-/** Why a change of the membership was refused. Programs may depend on these names. */
-export type MembershipRefusedCode =
+/** Why a membership change was rejected. Programs may depend on these names. */
+export type MembershipRejectedCode =
   | "MEMBER_NOT_FOUND"
   | "MEMBER_NAME_TAKEN"
   | "PEER_ADDRESS_TAKEN"
@@ -32,20 +32,20 @@ export type MembershipRefusedCode =
   | "LAST_VOTER";
 
 /** The request is invalid, or would endanger the cluster. Nothing was changed. */
-export class MembershipRefusedError extends HoldfastError {
-  readonly code: MembershipRefusedCode;
+export class MembershipRejectedError extends HoldfastError {
+  readonly code: MembershipRejectedCode;
   readonly outcome = "not-applied";
   override readonly retryable: boolean;
 
-  constructor(code: MembershipRefusedCode, message: string) {
+  constructor(code: MembershipRejectedCode, message: string) {
     super(message);
     this.code = code;
     this.retryable = TEMPORARY.has(code);
   }
 }
 
-/** Refusals whose cause may disappear without an operator. */
-const TEMPORARY: ReadonlySet<MembershipRefusedCode> = new Set<MembershipRefusedCode>([
+/** Rejections whose cause may disappear without an operator. */
+const TEMPORARY: ReadonlySet<MembershipRejectedCode> = new Set<MembershipRejectedCode>([
   "LEARNER_NOT_READY",
   "QUORUM_NOT_CONNECTED",
   "CHANGE_IN_PROGRESS",
@@ -75,8 +75,8 @@ export interface PlannedChange {
 /**
  * Computes the membership that a request leads to.
  *
- * @throws {MembershipRefusedError} if the request is invalid, or if too few voters are connected to
- * form a quorum afterwards.
+ * @throws {MembershipRejectedError} if the request is invalid, or if too few voters are connected
+ * to form a quorum afterwards.
  */
 export function planChange(
   current: Membership,
@@ -84,7 +84,7 @@ export function planChange(
   view: ClusterView,
 ): PlannedChange {
   if (current.outgoing.length > 0) {
-    throw new MembershipRefusedError("CHANGE_IN_PROGRESS", "another change is under way");
+    throw new MembershipRejectedError("CHANGE_IN_PROGRESS", "another change is in progress");
   }
   switch (request.kind) {
     case "add":
@@ -119,16 +119,16 @@ function planAdd(
   if (current.profiles.some((profile) => profile.peerAddress === NO_PEER_ADDRESS)) {
     const message =
       "a store without a cluster file has no peer port, so it cannot get more members: open it with a config that lists its node, n1";
-    throw new MembershipRefusedError("TOO_MANY_MEMBERS", message);
+    throw new MembershipRejectedError("TOO_MANY_MEMBERS", message);
   }
   refuseTaken(current, undefined, request);
   if (current.profiles.length >= MEMBERS_MAX) {
     const message = `a cluster has at most ${MEMBERS_MAX} members`;
-    throw new MembershipRefusedError("TOO_MANY_MEMBERS", message);
+    throw new MembershipRejectedError("TOO_MANY_MEMBERS", message);
   }
   if (current.learners.length >= LEARNERS_MAX) {
     const message = `there are already ${current.learners.length} learners, including new voters that are catching up; at most ${LEARNERS_MAX} are allowed`;
-    throw new MembershipRefusedError("TOO_MANY_LEARNERS", message);
+    throw new MembershipRejectedError("TOO_MANY_LEARNERS", message);
   }
   if (!learner && replaces === undefined) requireQuorumWithOneMore(current, view);
   const id = view.newId();
@@ -151,7 +151,7 @@ function planRemove(current: Membership, id: MemberId, view: ClusterView): Plann
   profileOf(current, id);
   const voters = current.voters.filter((voter) => voter !== id);
   if (voters.length === 0) {
-    throw new MembershipRefusedError("LAST_VOTER", "the last voter cannot be removed");
+    throw new MembershipRejectedError("LAST_VOTER", "the last voter cannot be removed");
   }
   if (voters.length < current.voters.length) requireConnected(voters, view);
   const promotions = current.promotions.map((promotion) =>
@@ -171,7 +171,10 @@ function planRemove(current: Membership, id: MemberId, view: ClusterView): Plann
 function planPromote(current: Membership, id: MemberId, view: ClusterView): PlannedChange {
   const profile = profileOf(current, id);
   if (!current.learners.includes(id)) {
-    throw new MembershipRefusedError("NOT_A_LEARNER", `member ${nameAndId(profile)} votes already`);
+    throw new MembershipRejectedError(
+      "NOT_A_LEARNER",
+      `member ${nameAndId(profile)} votes already`,
+    );
   }
   requireInSync(profile, view);
   const promotion = current.promotions.find(({ learner }) => learner === id);
@@ -196,9 +199,9 @@ function planVoters(
   const voters = ascending([...new Set(ids)]);
   const [member] = voters;
   if (member === undefined)
-    throw new MembershipRefusedError("LAST_VOTER", "at least one member must vote");
+    throw new MembershipRejectedError("LAST_VOTER", "at least one member must vote");
   if (promotions.length > 0)
-    throw new MembershipRefusedError("CHANGE_IN_PROGRESS", "a new voter is still catching up");
+    throw new MembershipRejectedError("CHANGE_IN_PROGRESS", "a new voter is still catching up");
   for (const id of voters) {
     if (!current.voters.includes(id)) requireInSync(profileOf(current, id), view);
   }
@@ -210,7 +213,7 @@ function planVoters(
 function requireInSync(profile: MemberProfile, view: ClusterView): void {
   if (!isReserved(profile) && view.isInSync(profile.id)) return;
   const message = `member ${nameAndId(profile)} has not caught up with the leader yet`;
-  throw new MembershipRefusedError("LEARNER_NOT_READY", message);
+  throw new MembershipRejectedError("LEARNER_NOT_READY", message);
 }
 
 function planUpdate(
@@ -240,7 +243,7 @@ export function withProfile(current: Membership, profile: MemberProfile): Member
 function profileOf(current: Membership, id: MemberId): MemberProfile {
   const found = current.profiles.find((profile) => profile.id === id);
   if (found !== undefined) return found;
-  throw new MembershipRefusedError("MEMBER_NOT_FOUND", `there is no member ${hexId(id)}`);
+  throw new MembershipRejectedError("MEMBER_NOT_FOUND", `there is no member ${hexId(id)}`);
 }
 
 function refuseTaken(
@@ -252,17 +255,17 @@ function refuseTaken(
     if (id === self) continue;
     if (wanted.peerAddress !== "" && peerAddress === wanted.peerAddress) {
       const message = `peer address ${peerAddress} belongs to member ${nameAndId({ id, name })}`;
-      throw new MembershipRefusedError("PEER_ADDRESS_TAKEN", message);
+      throw new MembershipRejectedError("PEER_ADDRESS_TAKEN", message);
     }
     if (wanted.name !== "" && name === wanted.name) {
-      const message = `there is a member ${nameAndId({ id, name })} already`;
-      throw new MembershipRefusedError("MEMBER_NAME_TAKEN", message);
+      const message = `member ${nameAndId({ id, name })} already exists`;
+      throw new MembershipRejectedError("MEMBER_NAME_TAKEN", message);
     }
   }
 }
 
 /**
- * Refuses a new voter if the larger quorum would not be connected, because then writes would stop.
+ * Rejects a new voter if the larger quorum would not be connected, because then writes would stop.
  */
 function requireQuorumWithOneMore(current: Membership, view: ClusterView): void {
   const connected = current.voters.filter((id) => view.isConnected(id)).length;
@@ -271,16 +274,16 @@ function requireQuorumWithOneMore(current: Membership, view: ClusterView): void 
   // one anyway: the new member starts as a learner, which blocks no writes.
   if (connected >= needed || current.voters.length === 1) return;
   const message = `with one more voter, a quorum needs ${needed} voters, but only ${connected} are connected`;
-  throw new MembershipRefusedError("QUORUM_NOT_CONNECTED", message);
+  throw new MembershipRejectedError("QUORUM_NOT_CONNECTED", message);
 }
 
-/** Refuses a removal if the remaining voters have no connected quorum. */
+/** Rejects a removal if the remaining voters have no connected quorum. */
 function requireConnected(staying: readonly MemberId[], view: ClusterView): void {
   const connected = staying.filter((id) => view.isConnected(id)).length;
   const needed = majority(staying.length);
   if (connected >= needed) return;
   const message = `a quorum of the ${staying.length} remaining voters needs ${needed}, but only ${connected} are connected`;
-  throw new MembershipRefusedError("QUORUM_NOT_CONNECTED", message);
+  throw new MembershipRejectedError("QUORUM_NOT_CONNECTED", message);
 }
 
 function nameAndId({ id, name }: Pick<MemberProfile, "id" | "name">): string {

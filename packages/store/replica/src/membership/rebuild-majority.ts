@@ -8,16 +8,16 @@ export interface RebuildHelper {
   readonly membership: Membership | undefined;
 }
 
-/** Voters that could rebuild a node whose store is damaged. */
+/** Voters that could rebuild a node whose store is corrupted. */
 export interface RebuildMajority {
-  /** A majority of the voters, of which the damaged node may be one. */
+  /** A majority of the voters, of which the corrupted node may be one. */
   readonly needed: number;
   readonly found: number;
 }
 
 /**
- * Counts the other voters that could rebuild a damaged node. If they are a majority, they have all
- * committed entries.
+ * Counts the other voters that could rebuild a corrupted node. If they are a majority, they have
+ * all committed entries.
  *
  * Only voters with the same latest membership count together, because a removed or slow node still
  * has an earlier one. A later membership cannot be committed without a majority of these voters

@@ -1,6 +1,6 @@
 import { type BootId, type Clock, type MemberId, silentLogger } from "@holdfast/base";
 import { expect, test } from "vitest";
-import { MemberReports, type MemberReportsParts } from "./member-reports.ts";
+import { MemberReports, type MemberReportsDeps } from "./member-reports.ts";
 import { PeerRequests } from "./peer-requests.ts";
 
 const [A, B] = [1 as MemberId, 2 as MemberId];
@@ -31,7 +31,7 @@ test("a member gets the report of a peer that learns of their connection later",
       presence: { isConnected: () => connected.has(self) },
       ownLimits: () => ({ revisionBytes: 1, items: 1 }),
       received: () => undefined,
-    } as unknown as MemberReportsParts);
+    } as unknown as MemberReportsDeps);
     reports.start();
     return reports;
   };

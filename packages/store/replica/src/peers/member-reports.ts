@@ -33,7 +33,7 @@ export interface MemberReport extends ReportBody {
   readonly receivedAt: Millis;
 }
 
-export interface MemberReportsParts extends MemberContext {
+export interface MemberReportsDeps extends MemberContext {
   readonly core: Pick<CoreLoop, "status">;
   readonly requests: PeerRequests;
   readonly presence: Pick<PeerPresence, "isConnected">;
@@ -48,14 +48,14 @@ const TIMEOUT_MS: Millis = 5_000;
 
 /** The latest reports of the connected members, so that no member decides alone (decision 81). */
 export class MemberReports {
-  readonly #parts: MemberReportsParts;
+  readonly #parts: MemberReportsDeps;
   readonly #reports = new Map<MemberId, MemberReport>();
-  /** The members that have not answered yet, and whether this node must ask each one again. */
+  /** The members that have not responded yet, and whether this node must ask each one again. */
   readonly #asked = new Map<MemberId, boolean>();
   readonly #task: RepeatedTask;
   #isRunning = false;
 
-  constructor(parts: MemberReportsParts) {
+  constructor(parts: MemberReportsDeps) {
     this.#parts = parts;
     this.#task = new RepeatedTask(parts.clock, () => {
       this.askAll();

@@ -100,7 +100,7 @@ export class PeerPresence {
     const missing = voters.filter((id) => id !== self && !this.#connections.has(id));
     const reachable = voters.length - missing.length;
     const needed = (voters.length >> 1) + 1;
-    if (reachable >= needed) return "no leader: an election is under way";
+    if (reachable >= needed) return "no leader: an election is in progress";
     const names = missing.map((id) => profiles.find((profile) => profile.id === id)?.name ?? id);
     return `no leader: ${needed} of ${voters.length} members are needed, ${reachable} can be reached; missing: ${names.join(", ")}`;
   }

@@ -107,7 +107,7 @@ test("the sender gets the error of a handler, and the receiver logs an unexpecte
     retryable: true,
   });
   expect(await ask(2)).toMatchObject({ outcome: "unknown" });
-  expect(logged).toEqual(["the request of a peer failed unexpectedly"]);
+  expect(logged).toEqual(["a peer request failed unexpectedly"]);
 });
 
 test("an unknown type, an invalid request and an invalid response fail at once", async () => {

@@ -242,7 +242,7 @@ export class PeerRequests {
   #errorOf(thrown: unknown, { from, name }: RequestMessage): HoldfastError {
     if (thrown instanceof HoldfastError) return thrown;
     const fields = { member: from, request: name, failure: messageOf(thrown) };
-    this.#logger.error(fields, "the request of a peer failed unexpectedly");
+    this.#logger.error(fields, "a peer request failed unexpectedly");
     return unknownOutcome(`the request "${name}" failed unexpectedly: see the other member's log`);
   }
 

@@ -15,9 +15,9 @@ interface RemovedPeer {
 
 /**
  * Chooses the members that this one connects to: those of the current membership, and for an
- * election timeout also removed ones. A leader that removes itself needs the answers of the others
- * to commit its removal (Raft dissertation, section 4.2.2), and a removed member should see its
- * removal in the log.
+ * election timeout also removed ones. A leader that removes itself needs the responses of the
+ * others to commit its removal (Raft dissertation, section 4.2.2), and a removed member should see
+ * its removal in the log.
  */
 export class PeerSet {
   readonly #context: MemberContext;

@@ -35,7 +35,7 @@ export interface PeerCall {
   readonly deadline: Millis;
 }
 
-/** The schema of a whole number from 0 to 2^53 - 1. */
+/** The schema of an integer from 0 to 2^53 - 1. */
 export const COUNT: z.ZodType<number> = z.custom<number>(
   (value) => typeof value === "number" && Number.isSafeInteger(value) && value >= 0,
 );

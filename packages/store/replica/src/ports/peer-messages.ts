@@ -21,7 +21,7 @@ export type PeerMessage =
       readonly from: MemberId;
       readonly session: Uint8Array;
       readonly firstSequence: number;
-      readonly reason: ForwardRefusal;
+      readonly reason: ForwardRejection;
     }
   /** A follower reports whether its disk has space. It repeats the report regularly. */
   | { readonly kind: "disk-space"; readonly from: MemberId; readonly hasSpace: boolean }
@@ -82,10 +82,10 @@ export interface RequestFailure {
 }
 
 /**
- * Why a leader refused a batch: it no longer leads, has too much to do, or the disks are nearly
+ * Why a leader rejected a batch: it no longer leads, has too much to do, or the disks are nearly
  * full.
  */
-export type ForwardRefusal = "not-leader" | "overloaded" | "no-space";
+export type ForwardRejection = "not-leader" | "overloaded" | "no-space";
 
 /** Requests one chunk of a snapshot that the leader has offered (decision 7). */
 export interface SnapshotRequest {
@@ -103,7 +103,7 @@ export interface SnapshotRequest {
   readonly keyspace?: { readonly id: ClusterId; readonly member: MemberId };
 }
 
-export type SnapshotAnswer =
+export type SnapshotReply =
   | { readonly kind: "chunk"; readonly chunk: SnapshotChunk }
   /**
    * The leader no longer has the snapshot: discard the received part and wait for another offer.

@@ -1,6 +1,6 @@
 import type { BootId, ClusterId, FeatureLevel, MemberId, Millis, StoreId } from "@holdfast/base";
 import type { MemberProfile, Membership } from "@holdfast/raft";
-import type { PeerMessage, SnapshotAnswer, SnapshotRequest } from "./peer-messages.ts";
+import type { PeerMessage, SnapshotReply, SnapshotRequest } from "./peer-messages.ts";
 
 /**
  * Sends messages to peers. It may lose them, but never blocks and never throws, because Raft does
@@ -15,7 +15,7 @@ export interface PeerNetwork {
   setPeers(peers: readonly PeerTarget[]): void;
   send(to: MemberId, messages: readonly PeerMessage[]): void;
   /**
-   * Requests the identity of the node at an address. Rejects if it does not answer within
+   * Requests the identity of the node at an address. Rejects if it does not respond within
    * `timeoutMs`, and with an `EarlierBuildError` if it runs such a build.
    */
   hello(address: string, timeoutMs: number): Promise<PeerIdentity>;
@@ -56,11 +56,11 @@ export interface PeerEvents {
   /**
    * A node requests the identity of this one. From an uninitialized node, this is also a join
    * request (decision 8). Resolves with {@link PeerIdentity.membershipConfirmed} when the identity
-   * may be sent. Rejects if the node does not answer.
+   * may be sent. Rejects if the node does not respond.
    */
   identityRequested(caller: PeerIdentity): Promise<boolean>;
   /** A peer of the same cluster requests a chunk of a snapshot. Never rejects. */
-  snapshotRequested(request: SnapshotRequest): Promise<SnapshotAnswer>;
+  snapshotRequested(request: SnapshotRequest): Promise<SnapshotReply>;
 }
 
 /** The identity of a node. Nodes refuse connections to themselves and to other clusters. */
@@ -84,7 +84,7 @@ export interface PeerIdentity {
   /** The newest feature level that the node reads. */
   readonly readsLevel: FeatureLevel;
   /**
-   * The node is uninitialized because its former store, which belonged to a cluster, was damaged.
+   * The node is uninitialized because its former store, which belonged to a cluster, was corrupted.
    */
   readonly isRebuilt: boolean;
   /**
@@ -117,17 +117,18 @@ export type PeerProcess = Pick<
 
 /** A member to connect to. */
 export interface PeerTarget extends MemberProfile {
-  /** Addresses to try if the member does not answer at the one in the membership. */
+  /** Addresses to try if the member does not respond at the one in the membership. */
   readonly otherAddresses?: readonly string[];
 }
 
 /** A connection for one snapshot, separate from all other traffic (decision 32). */
 export interface SnapshotSource {
   /**
-   * Rejects with a retryable error if there is no connection, or no answer within `timeoutMs`, and
-   * with an `EarlierBuildError` if it runs such a build. Rejects immediately after {@link close}.
+   * Rejects with a retryable error if there is no connection, or no response within `timeoutMs`,
+   * and with an `EarlierBuildError` if it runs such a build. Rejects immediately after
+   * {@link close}.
    */
-  request(request: SnapshotRequest, timeoutMs: Millis): Promise<SnapshotAnswer>;
+  request(request: SnapshotRequest, timeoutMs: Millis): Promise<SnapshotReply>;
   /** Makes the current request fail. May be repeated. */
   close(): void;
 }

@@ -64,7 +64,7 @@ describe("the session of a node", () => {
     await expect(Promise.all(all)).resolves.toHaveLength(11);
   });
 
-  test("refuses an operation that a member cannot read, and names the member", async () => {
+  test("rejects an operation that a member cannot read, and names the member", async () => {
     const { time, state, log, session, apply, opened } = createFixture();
     state.clusterVersion = 1;
     await opened();
@@ -160,7 +160,7 @@ describe("the session of a node", () => {
     await expect(write).resolves.toMatchObject({ kind: "put" });
   });
 
-  test("is replaced if the cluster refuses its opening, because the applied index in it is too old", async () => {
+  test("is replaced if the cluster rejects its opening, because the applied index in it is too old", async () => {
     const { time, log, session, apply } = createFixture();
     const write = session.propose(put("a"), { deadline: 60_000 });
     await time.runDeferred();
@@ -199,7 +199,7 @@ describe("the session of a node", () => {
       for (const bytes of forwarded.splice(0)) {
         openings++;
         const opening = decodeBatch(bytes);
-        proposer.forwardRefused(opening, "overloaded");
+        proposer.forwardRejected(opening, "overloaded");
       }
     };
 
@@ -224,7 +224,7 @@ describe("the session of a node", () => {
     expect(await write).toMatchObject({ code: "REQUEST_TIMED_OUT", outcome: "unknown" });
   });
 
-  test("refuses operations that are too large, and all operations while applying is behind", async () => {
+  test("rejects operations that are too large, and all operations while applying is behind", async () => {
     const { state, session } = createFixture();
     const large = { ...put("k"), value: new Uint8Array(20_000) } as Operation;
     const role = "r".repeat(20_000);
@@ -290,7 +290,7 @@ describe("a batch without a result", () => {
     proposer.add(batch());
     expect(failures).toMatchObject([{ outcome: "unknown" }]);
 
-    // The batch is in no log only if both copies were refused.
+    // The batch is in no log only if both copies were rejected.
     const [first, second] = log;
     first?.settle({ kind: "refused", token: 0, reason: "busy" });
     expect(failures).toHaveLength(1);
@@ -300,7 +300,7 @@ describe("a batch without a result", () => {
 });
 
 describe("a leader whose disk is nearly full", () => {
-  test("refuses writes at once, and accepts them again when there is disk space", async () => {
+  test("rejects writes at once, and accepts them again when there is disk space", async () => {
     const { time, state, session, log, opened, apply } = createFixture();
     await opened();
     state.policy = "refuse";
@@ -320,7 +320,7 @@ describe("a leader whose disk is nearly full", () => {
     await expect(write).resolves.toMatchObject({ kind: "put" });
   });
 
-  test("holds writes while it transfers the leadership, and sends them to the next leader", async () => {
+  test("holds writes while it transfers leadership, and sends them to the next leader", async () => {
     const { time, state, session, proposer, log, forwarded, opened } = createFixture();
     await opened();
     state.policy = "hold";
@@ -347,7 +347,7 @@ describe("a leader whose disk is nearly full", () => {
     expect(await write).toMatchObject({ code: "NO_SPACE", outcome: "not-applied" });
   });
 
-  test("refuses forwarded writes, and the other node fails them", async () => {
+  test("rejects forwarded writes, and the other node fails them", async () => {
     const { time, state, session, proposer, forwarded, opened } = createFixture();
     await opened();
     state.leader = OTHER;
@@ -356,7 +356,7 @@ describe("a leader whose disk is nearly full", () => {
     const header = decodeBatchHeader(forwarded[0] ?? new Uint8Array());
     if (header === undefined) throw new Error("nothing was forwarded");
 
-    proposer.forwardRefused(header, "no-space");
+    proposer.forwardRejected(header, "no-space");
 
     expect(await write).toMatchObject({ code: "NO_SPACE", outcome: "not-applied" });
   });
@@ -369,7 +369,7 @@ describe("a leader whose disk is nearly full", () => {
     const opening = decodeBatchHeader(forwarded[0] ?? new Uint8Array());
     if (opening === undefined) throw new Error("nothing was forwarded");
 
-    proposer.forwardRefused(opening, "no-space");
+    proposer.forwardRejected(opening, "no-space");
     await time.advance(5_000);
 
     expect(await write).toMatchObject({ code: "NO_SPACE" });

@@ -119,8 +119,8 @@ export class NodeSession {
     const { user } = call;
     const operation = user === undefined ? requested : { ...requested, user };
     const bytes = operationBytes(operation);
-    const refusal = this.#refusal(bytes, call) ?? this.#proposer.diskFullErrorOf(operation);
-    if (refusal !== undefined) return Promise.reject(refusal);
+    const rejection = this.#rejection(bytes, call) ?? this.#proposer.diskFullErrorOf(operation);
+    if (rejection !== undefined) return Promise.reject(rejection);
     return new Promise((resolve, reject) => {
       const abort = (): void => this.#abort(caller);
       const caller: Caller = { operation, bytes, call, abort, resolve, reject, batch: undefined };
@@ -145,7 +145,7 @@ export class NodeSession {
     for (const caller of this.#open) this.#reject(caller, failure);
   }
 
-  #refusal(bytes: number, call: ReplicaCall): HoldfastError | undefined {
+  #rejection(bytes: number, call: ReplicaCall): HoldfastError | undefined {
     const { options } = this.#context;
     const { entryBytesMax, pendingOperationsMax } = options;
     const { pendingBytesMax } = this.#proposer;
@@ -158,10 +158,12 @@ export class NodeSession {
       );
     }
     if (this.#open.size >= pendingOperationsMax) {
-      return new OverloadedError(`${pendingOperationsMax} operations are already under way`);
+      return new OverloadedError(`${pendingOperationsMax} operations are already in flight`);
     }
     if (this.openBytes + bytes > pendingBytesMax) {
-      return new OverloadedError(`at most ${pendingBytesMax} bytes of operations can be under way`);
+      return new OverloadedError(
+        `at most ${pendingBytesMax} bytes of operations can be in progress`,
+      );
     }
     if (this.#proposer.isBehind && !this.#isUrgent)
       return new OverloadedError("this node is behind in applying entries");
@@ -266,9 +268,9 @@ export class NodeSession {
 
   /** Whether every member can read the operation. Rejects the caller if not. */
   #checkWritable(caller: Caller): boolean {
-    const refusal = this.#levels.refusal(caller.operation);
-    if (refusal !== undefined) this.#reject(caller, refusal);
-    return refusal === undefined;
+    const rejection = this.#levels.refusal(caller.operation);
+    if (rejection !== undefined) this.#reject(caller, rejection);
+    return rejection === undefined;
   }
 
   #openSession(session: Session): void {
@@ -300,9 +302,9 @@ export class NodeSession {
         this.#schedule();
       },
       fail: (failure) => {
-        // A leader of version 0.2.0 would refuse the next attempt too.
+        // A leader of version 0.2.0 would reject the next attempt too.
         if (failure instanceof NoSpaceError) return this.#openFailed(session, failure);
-        // The next sweep tries again, because an overloaded leader would refuse an immediate
+        // The next sweep tries again, because an overloaded leader would reject an immediate
         // attempt.
         if (this.#open.size > 0) this.#sweeps.wake(SWEEP_MS);
         this.#replace(session);

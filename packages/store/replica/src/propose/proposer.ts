@@ -14,10 +14,11 @@ import type { Operation, OperationResult, UserName } from "@holdfast/protocol/co
 import type { Outcome } from "@holdfast/raft";
 import { needsSpace, onlyNeedsSpace } from "@holdfast/state-machine";
 import type { CoreLoop } from "../consensus/core-loop.ts";
-import type { FullDiskGuard, ProposalPolicy } from "../disk-space/full-disk-guard.ts";
+import type { FullDiskGuard } from "../disk-space/full-disk-guard.ts";
+import type { ProposalPolicy } from "../disk-space/full-disk-policy.ts";
 import type { MemberLevels } from "../levels/member-levels.ts";
 import { firstSweepMs, SWEEP_MS } from "../member-context.ts";
-import type { ForwardRefusal } from "../ports/peer-messages.ts";
+import type { ForwardRejection } from "../ports/peer-messages.ts";
 import type { PeerNetwork } from "../ports/peer-network.ts";
 import type { ReplicaCall, ReplicaLeases, SessionBatch } from "../replica-api.ts";
 import {
@@ -31,7 +32,7 @@ import type { ReplicaOptions } from "../replica-options.ts";
 import type { PhaseTimes, RequestPhases } from "./request-phases.ts";
 import { isUrgentBatch, URGENT_RESERVE } from "./urgent-operations.ts";
 
-export interface ProposerParts {
+export interface ProposerDeps {
   readonly self: MemberId;
   readonly core: Pick<CoreLoop, "leader" | "status" | "request">;
   readonly network: Pick<PeerNetwork, "send">;
@@ -43,7 +44,7 @@ export interface ProposerParts {
   readonly retryMs: Millis;
   readonly phases: PhaseTimes;
   readonly leases: Pick<ReplicaLeases, "find">;
-  /** Whether applying is so far behind that this member refuses proposals (decision 26). */
+  /** Whether applying is so far behind that this member rejects proposals (decision 26). */
   isBehind(): boolean;
 }
 
@@ -61,7 +62,7 @@ export interface PendingBatch {
   readonly deadline: Millis;
   /** How many times the batch was proposed or forwarded. */
   timesSent: number;
-  /** How many times it was refused. If that equals `timesSent`, the batch is in no log. */
+  /** How many times it was rejected. If that equals `timesSent`, the batch is in no log. */
   timesRefused: number;
   sentAt: Millis;
   /** The term in which this member, as the leader, appended the batch to its log. */
@@ -97,10 +98,10 @@ const BYTES_PER_RETRY = 256 * 1024;
 const TRANSFER_SHARE_MAX = 0.75;
 const TRANSFER_RETRIES_MAX = 4;
 const LEADER_OVERLOADED =
-  "the leader has too many uncommitted entries, or slows writes while a member catches up";
-const SEQUENCE_IN_USE = "a batch of another user with the same session and sequence is under way";
+  "the leader has too many uncommitted entries, or is throttling writes while a member catches up";
+const SEQUENCE_IN_USE = "a batch of another user with the same session and sequence is in progress";
 const ALL_DISKS_FULL =
-  "no majority of the voters has disk space for puts: delete keys, or free disk space";
+  "no quorum of voters has disk space for puts: delete keys, or free disk space";
 
 /**
  * Gets batches into the log, on whichever member leads (decision 29).
@@ -112,34 +113,34 @@ const ALL_DISKS_FULL =
 export class Proposer {
   /** This replica's part of the node's memory for pending operations. */
   shareBytes: number = Number.POSITIVE_INFINITY;
-  readonly #parts: ProposerParts;
+  readonly #deps: ProposerDeps;
   readonly #pending = new RenewedMap<string, PendingBatch>();
   #operations = 0;
   #bytes = 0;
   readonly #sweeps: RepeatedTask;
 
-  constructor(parts: ProposerParts) {
-    this.#parts = parts;
-    this.#sweeps = new RepeatedTask(parts.clock, () => {
+  constructor(deps: ProposerDeps) {
+    this.#deps = deps;
+    this.#sweeps = new RepeatedTask(deps.clock, () => {
       this.#sweep();
       return this.#pending.size > 0 ? SWEEP_MS : undefined;
     });
   }
 
   get isBehind(): boolean {
-    return this.#parts.isBehind();
+    return this.#deps.isBehind();
   }
 
   get hasLeader(): boolean {
-    return this.#parts.core.leader !== undefined;
+    return this.#deps.core.leader !== undefined;
   }
 
   /**
    * The error for an operation that needs space, while this member leads and the disks are full.
    */
   diskFullErrorOf(operation: Operation): NoSpaceError | undefined {
-    const isRefused = this.#parts.diskSpace.proposalPolicy === "refuse" && needsSpace(operation);
-    return isRefused ? this.#diskFullError : undefined;
+    const isRejected = this.#deps.diskSpace.proposalPolicy === "refuse" && needsSpace(operation);
+    return isRejected ? this.#diskFullError : undefined;
   }
 
   get pendingBytes(): number {
@@ -147,12 +148,12 @@ export class Proposer {
   }
 
   get pendingBytesMax(): number {
-    return Math.min(this.#parts.options.pendingBytesMax, this.shareBytes);
+    return Math.min(this.#deps.options.pendingBytesMax, this.shareBytes);
   }
 
   /** Whether `count` more operations with `bytes` can be pending. */
   hasCapacity(count: number, bytes: number, isUrgent = false): boolean {
-    const { pendingOperationsMax } = this.#parts.options;
+    const { pendingOperationsMax } = this.#deps.options;
     return (
       this.#operations + count <=
         pendingOperationsMax + (isUrgent ? URGENT_RESERVE.operations : 0) &&
@@ -162,8 +163,8 @@ export class Proposer {
 
   /** Proposes a client's batch unchanged, in the client's own session. */
   submit(batch: SessionBatch, call: ReplicaCall): Promise<readonly OperationResult[]> {
-    const refusal = this.#refusal(batch, call);
-    if (refusal !== undefined) return Promise.reject(refusal);
+    const rejection = this.#rejection(batch, call);
+    if (rejection !== undefined) return Promise.reject(rejection);
     const { bytes, session, firstSequence, count, user, isUrgent } = batch;
     return new Promise((resolve, reject) => {
       const abort = (): void => {
@@ -181,7 +182,7 @@ export class Proposer {
         deadline: call.deadline,
         timesSent: 0,
         timesRefused: 0,
-        sentAt: this.#parts.clock.now(),
+        sentAt: this.#deps.clock.now(),
         acceptedInTerm: undefined,
         settle: (results, phases) => {
           finish();
@@ -214,11 +215,11 @@ export class Proposer {
       );
     }
     this.#pending.set(key, batch);
-    batch.writtenBefore = this.#parts.phases.writtenMs;
+    batch.writtenBefore = this.#deps.phases.writtenMs;
     this.#operations += batch.count;
     this.#bytes += batch.bytes.length;
     this.#send(key, batch);
-    this.#sweeps.wake(firstSweepMs(this.#parts.clock, batch.deadline));
+    this.#sweeps.wake(firstSweepMs(this.#deps.clock, batch.deadline));
   }
 
   /** Call this when this member has applied a batch of any session. */
@@ -228,25 +229,25 @@ export class Proposer {
     // The results of one user must not answer the batch of another.
     if (batch === undefined || batch.user !== user) return;
     this.#remove(key, batch);
-    batch.settle(results, this.#parts.phases.applied(index, batch.writtenBefore ?? 0));
+    batch.settle(results, this.#deps.phases.applied(index, batch.writtenBefore ?? 0));
   }
 
   /** Call this when a peer forwards a batch to this member as the leader. */
   forwarded(peer: MemberId, header: BatchHeader, bytes: Uint8Array): void {
     const proposalPolicy = this.#policyFor(bytes);
     if (proposalPolicy !== "accept") {
-      this.#refuse(peer, header, proposalPolicy === "refuse" ? "no-space" : "not-leader");
-    } else if (this.isBehind && !this.#isUrgent(bytes)) this.#refuse(peer, header, "overloaded");
+      this.#reject(peer, header, proposalPolicy === "refuse" ? "no-space" : "not-leader");
+    } else if (this.isBehind && !this.#isUrgent(bytes)) this.#reject(peer, header, "overloaded");
     else {
       this.#propose(bytes, (outcome) => {
-        if (outcome.kind === "refused") this.#refuse(peer, header, forwardRefusal(outcome));
+        if (outcome.kind === "refused") this.#reject(peer, header, forwardRejection(outcome));
       });
     }
   }
 
-  /** Call this when the leader has refused a batch that this member had forwarded. */
-  forwardRefused({ session, firstSequence }: BatchHeader, reason: ForwardRefusal): void {
-    this.#refused(batchKey(toByteString(session), firstSequence), reason);
+  /** Call this when the leader has rejected a batch that this member had forwarded. */
+  forwardRejected({ session, firstSequence }: BatchHeader, reason: ForwardRejection): void {
+    this.#rejected(batchKey(toByteString(session), firstSequence), reason);
   }
 
   /**
@@ -265,37 +266,40 @@ export class Proposer {
     }
   }
 
-  #refusal({ bytes, count, isUrgent }: SessionBatch, call: ReplicaCall): HoldfastError | undefined {
+  #rejection(
+    { bytes, count, isUrgent }: SessionBatch,
+    call: ReplicaCall,
+  ): HoldfastError | undefined {
     if (call.signal?.aborted === true) {
       return new CallAbortedError("the call was cancelled", "not-applied");
     }
     if ((this.isBehind && !isUrgent) || !this.hasCapacity(count, bytes.length, isUrgent)) {
-      return new OverloadedError("too many operations are under way on this node");
+      return new OverloadedError("too many operations are in flight on this node");
     }
     if (call.requireLeader === true && !this.hasLeader) {
       return new NoLeaderError("no leader is known");
     }
     if (this.#policyFor(bytes) === "refuse") return this.#diskFullError;
-    return this.#parts.levels.refusalOfBatch(bytes);
+    return this.#deps.levels.refusalOfBatch(bytes);
   }
 
   /**
    * On full disks, a batch of puts stays out of the log. Any other batch may be the way back, and
-   * the alarm refuses its puts (decision 16).
+   * the alarm rejects its puts (decision 16).
    */
   #policyFor(batch: Uint8Array): ProposalPolicy {
-    const policy = this.#parts.diskSpace.proposalPolicy;
+    const policy = this.#deps.diskSpace.proposalPolicy;
     if (policy === "hold" && this.#isUrgent(batch)) return "accept";
     return policy === "refuse" && !onlyNeedsSpace(batch) ? "accept" : policy;
   }
 
   /** The leader classifies a batch itself, because forwarded batches carry no priority. */
   #isUrgent(batch: Uint8Array): boolean {
-    return isUrgentBatch(batch, this.#parts.leases);
+    return isUrgentBatch(batch, this.#deps.leases);
   }
 
   get #diskFullError(): NoSpaceError {
-    return new NoSpaceError(this.#parts.diskSpace.diskFullReason ?? ALL_DISKS_FULL);
+    return new NoSpaceError(this.#deps.diskSpace.diskFullReason ?? ALL_DISKS_FULL);
   }
 
   /**
@@ -303,11 +307,11 @@ export class Proposer {
    * (decision 20).
    */
   #sendIfReadable(key: string, batch: PendingBatch): void {
-    if (this.#parts.levels.refusalOfBatch(batch.bytes) === undefined) this.#send(key, batch);
+    if (this.#deps.levels.refusalOfBatch(batch.bytes) === undefined) this.#send(key, batch);
   }
 
   #send(key: string, batch: PendingBatch): void {
-    const { self, core, clock, network } = this.#parts;
+    const { self, core, clock, network } = this.#deps;
     const to = core.leader;
     if (to === undefined) return;
     batch.sentAt = clock.now();
@@ -323,14 +327,14 @@ export class Proposer {
       return;
     }
     this.#propose(batch.bytes, (outcome) => {
-      if (outcome.kind === "refused") this.#refused(key, forwardRefusal(outcome));
+      if (outcome.kind === "refused") this.#rejected(key, forwardRejection(outcome));
       else if (outcome.kind === "accepted") this.#accepted(key, outcome.id.term);
     });
   }
 
   /** Has the core append a batch to the log of this leader. */
   #propose(payload: Uint8Array, settle: (outcome: Outcome) => void): void {
-    this.#parts.core.request(
+    this.#deps.core.request(
       (token) => ({
         kind: "propose",
         proposals: [{ token, payload, isUrgent: () => this.#isUrgent(payload) }],
@@ -351,7 +355,7 @@ export class Proposer {
    * Call this when an attempt did not append the batch to a log. Earlier attempts may have appended
    * it.
    */
-  #refused(key: string, reason: ForwardRefusal): void {
+  #rejected(key: string, reason: ForwardRejection): void {
     const batch = this.#pending.get(key);
     if (batch === undefined) return;
     batch.timesRefused++;
@@ -367,13 +371,13 @@ export class Proposer {
     }
   }
 
-  #refuse(peer: MemberId, header: BatchHeader, reason: ForwardRefusal): void {
-    const { self: from, network } = this.#parts;
+  #reject(peer: MemberId, header: BatchHeader, reason: ForwardRejection): void {
+    const { self: from, network } = this.#deps;
     const { session, firstSequence } = header;
     network.send(peer, [{ kind: "forward-refused", from, session, firstSequence, reason }]);
   }
 
-  /** Fails a batch if all attempts were refused. Otherwise a copy may be in a log. */
+  /** Fails a batch if all attempts were rejected. Otherwise a copy may be in a log. */
   #failIfInNoLog(key: string, batch: PendingBatch, failure: HoldfastError): void {
     if (batch.timesRefused < batch.timesSent) return;
     this.#remove(key, batch);
@@ -381,7 +385,7 @@ export class Proposer {
   }
 
   #sweep(): void {
-    const now = this.#parts.clock.now();
+    const now = this.#deps.clock.now();
     for (const [key, batch] of this.#pending) {
       if (batch.deadline <= now) {
         this.#remove(key, batch);
@@ -398,16 +402,16 @@ export class Proposer {
    */
   #isDue(batch: PendingBatch, now: Millis): boolean {
     const { acceptedInTerm, sentAt, deadline, timesSent, timesRefused } = batch;
-    const { core, self, retryMs } = this.#parts;
+    const { core, self, retryMs } = this.#deps;
     if (acceptedInTerm === core.status().term && core.leader === self) return false;
     const forTransfer =
       timesSent > timesRefused && !batch.isUrgent ? Math.floor(this.#bytes / BYTES_PER_RETRY) : 0;
-    const forAnswer = 2 ** Math.min(Math.max(timesSent - 1, 0), RETRY_DOUBLINGS_MAX);
+    const forResponse = 2 ** Math.min(Math.max(timesSent - 1, 0), RETRY_DOUBLINGS_MAX);
     const transferMs = Math.min(
       retryMs * Math.min(forTransfer, TRANSFER_RETRIES_MAX),
       TRANSFER_SHARE_MAX * (deadline - sentAt),
     );
-    return now - sentAt >= Math.max(retryMs * forAnswer, transferMs);
+    return now - sentAt >= Math.max(retryMs * forResponse, transferMs);
   }
 
   #timedOut(batch: PendingBatch): HoldfastError {
@@ -432,11 +436,11 @@ function batchKey(session: ByteString, firstSequence: number): string {
 }
 
 /**
- * A leader that transfers its leadership refuses like one that has lost it: the next leader gets
+ * A leader that transfers its leadership rejects like one that has lost it: the next leader gets
  * the batch.
  */
-function forwardRefusal({
+function forwardRejection({
   reason,
-}: Extract<Outcome, { readonly kind: "refused" }>): ForwardRefusal {
+}: Extract<Outcome, { readonly kind: "refused" }>): ForwardRejection {
   return reason === "busy" ? "overloaded" : "not-leader";
 }

@@ -1,7 +1,7 @@
 import {
   type Cancel,
   type Clock,
-  damageIn,
+  corruptionIn,
   type EventLoop,
   type LogIndex,
   type Millis,
@@ -58,7 +58,7 @@ export interface ClientSnapshot {
   close(): Promise<void>;
 }
 
-export interface ClientSnapshotsParts {
+export interface ClientSnapshotsDeps {
   readonly clock: Clock;
   readonly eventLoop: EventLoop;
   readonly engine: Engine;
@@ -66,25 +66,25 @@ export interface ClientSnapshotsParts {
   /** The maximum speed of all snapshots together, so that other clients are not slowed down. */
   readonly pace: RateLimiter;
   applied(): LogIndex;
-  /** Called when the state is damaged. */
+  /** Called when the state is corrupted. */
   fail(failure: unknown): void;
 }
 
 /** Opens snapshots of one applied state for clients. */
 export class ClientSnapshots {
-  readonly #parts: ClientSnapshotsParts;
+  readonly #deps: ClientSnapshotsDeps;
   readonly #open = new Set<OpenSnapshot>();
   readonly #opening = new Set<Promise<ClientSnapshot>>();
   #isStopped = false;
 
-  constructor(parts: ClientSnapshotsParts) {
-    this.#parts = parts;
+  constructor(deps: ClientSnapshotsDeps) {
+    this.#deps = deps;
   }
 
   /** The snapshot contains at least everything that is applied at the time of the call. */
   async open(deadline: Millis): Promise<ClientSnapshot> {
     if (this.#open.size + this.#opening.size >= CLIENT_SNAPSHOTS_MAX) {
-      throw new OverloadedError(`${CLIENT_SNAPSHOTS_MAX} snapshots are being saved already`);
+      throw new OverloadedError(`${CLIENT_SNAPSHOTS_MAX} snapshot saves are already in progress`);
     }
     const opening = this.#openOne(deadline);
     this.#opening.add(opening);
@@ -110,9 +110,9 @@ export class ClientSnapshots {
 
   async #openOne(deadline: Millis): Promise<ClientSnapshot> {
     const { snapshot, meta } = await this.#takeSnapshot(deadline);
-    const approximateBytes = await this.#parts.engine.approximateBytes();
-    const parts = { ...this.#parts, snapshot, meta, approximateBytes };
-    const open = new OpenSnapshot(parts, () => this.#open.delete(open));
+    const approximateBytes = await this.#deps.engine.approximateBytes();
+    const deps = { ...this.#deps, snapshot, meta, approximateBytes };
+    const open = new OpenSnapshot(deps, () => this.#open.delete(open));
     this.#open.add(open);
     return open;
   }
@@ -124,7 +124,7 @@ export class ClientSnapshots {
   async #takeSnapshot(
     deadline: Millis,
   ): Promise<{ readonly snapshot: EngineSnapshot; readonly meta: StateMeta }> {
-    const { clock, engine, store, applied } = this.#parts;
+    const { clock, engine, store, applied } = this.#deps;
     const wanted = Math.max(applied(), 1);
     while (!this.#isStopped) {
       await store.flush();
@@ -143,7 +143,7 @@ export class ClientSnapshots {
   }
 }
 
-interface OpenSnapshotParts extends ClientSnapshotsParts {
+interface OpenSnapshotDeps extends ClientSnapshotsDeps {
   readonly pace: RateLimiter;
   readonly snapshot: EngineSnapshot;
   readonly meta: StateMeta;
@@ -157,7 +157,7 @@ class OpenSnapshot implements ClientSnapshot {
   readonly compactRevision: Revision;
   readonly rollingHash: number;
   readonly approximateBytes: number;
-  readonly #parts: OpenSnapshotParts;
+  readonly #deps: OpenSnapshotDeps;
   readonly #reader: SnapshotReader;
   readonly #closed: () => void;
   #reading: Promise<unknown> = Promise.resolve();
@@ -165,27 +165,27 @@ class OpenSnapshot implements ClientSnapshot {
   #abortReason: Error | undefined;
   #cancelIdle: Cancel = () => undefined;
 
-  constructor(parts: OpenSnapshotParts, closed: () => void) {
-    const { appliedIndex, appliedTerm, revision, compactRevision } = parts.meta;
+  constructor(deps: OpenSnapshotDeps, closed: () => void) {
+    const { appliedIndex, appliedTerm, revision, compactRevision } = deps.meta;
     this.appliedIndex = appliedIndex;
     this.appliedTerm = appliedTerm;
     this.revision = revision;
     this.compactRevision = compactRevision;
-    this.rollingHash = parts.meta.rollingHash;
-    this.approximateBytes = parts.approximateBytes;
-    this.#parts = parts;
+    this.rollingHash = deps.meta.rollingHash;
+    this.approximateBytes = deps.approximateBytes;
+    this.#deps = deps;
     this.#closed = closed;
-    this.#reader = new SnapshotReader(parts);
+    this.#reader = new SnapshotReader(deps);
     this.#startIdleTimer();
   }
 
   async next(): Promise<SnapshotChunk> {
     this.#cancelIdle();
-    await this.#parts.pace.pass(SNAPSHOT_LIMITS.chunkBytes);
+    await this.#deps.pace.pass(SNAPSHOT_LIMITS.chunkBytes);
     if (this.#closing !== undefined) throw this.#abortReason ?? stateClosed();
     const reading = this.#reader.next();
     this.#reading = reading.catch((failure: unknown) => {
-      if (damageIn(failure) !== undefined) this.#parts.fail(failure);
+      if (corruptionIn(failure) !== undefined) this.#deps.fail(failure);
     });
     const chunk = await reading;
     this.#startIdleTimer();
@@ -207,13 +207,13 @@ class OpenSnapshot implements ClientSnapshot {
     this.#cancelIdle();
     await this.#reading;
     await this.#reader.close();
-    await this.#parts.snapshot.close();
+    await this.#deps.snapshot.close();
     this.#closed();
   }
 
   #startIdleTimer(): void {
     if (this.#closing !== undefined) return;
-    this.#cancelIdle = this.#parts.clock.timer(CLIENT_IDLE_MS, () => this.abort(idle()));
+    this.#cancelIdle = this.#deps.clock.timer(CLIENT_IDLE_MS, () => this.abort(idle()));
   }
 }
 

@@ -21,12 +21,12 @@ import {
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import { separateValues } from "../levels/value-separation.ts";
 import type { SnapshotObserver } from "../ports/observers.ts";
-import type { SnapshotAnswer } from "../ports/peer-messages.ts";
+import type { SnapshotReply } from "../ports/peer-messages.ts";
 import type { PeerNetwork, SnapshotSource } from "../ports/peer-network.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
 import { readApplied } from "./state-meta.ts";
 
-export interface SnapshotFetcherParts {
+export interface SnapshotFetcherDeps {
   readonly self: MemberId;
   readonly options: Pick<ReplicaOptions, "quotaBytes">;
   readonly clock: Clock;
@@ -52,7 +52,7 @@ const CHUNKS_MIN = 4;
  * state. A newer offer ends the current transfer.
  */
 export class SnapshotFetcher {
-  readonly #parts: SnapshotFetcherParts;
+  readonly #deps: SnapshotFetcherDeps;
   #transfer: Transfer | undefined;
   /** The directories of complete snapshots that the core has neither installed nor dropped. */
   readonly #staged = new Map<string, string>();
@@ -63,21 +63,21 @@ export class SnapshotFetcher {
   #hasFailed = false;
   #cancelReport: Cancel = () => undefined;
 
-  constructor(parts: SnapshotFetcherParts) {
-    this.#parts = parts;
+  constructor(deps: SnapshotFetcherDeps) {
+    this.#deps = deps;
   }
 
-  /** Starts a transfer, unless it is already under way. Enqueues the result in the core. */
+  /** Starts a transfer, unless it is already in progress. Enqueues the result in the core. */
   fetch(wanted: SnapshotFetch): void {
     if (this.#isStopped || this.#transfer?.isFor(wanted) === true) return;
     this.#transfer?.giveUp("a newer one was offered");
     this.#cancelReport();
     const transfer = new Transfer(wanted, {
-      ...this.#parts,
-      chunksMax: this.#hasFailed ? CHUNKS_MIN : this.#parts.chunksMax,
+      ...this.#deps,
+      chunksMax: this.#hasFailed ? CHUNKS_MIN : this.#deps.chunksMax,
     });
     this.#transfer = transfer;
-    this.#parts.observe.snapshotsUnderWay("received", 1);
+    this.#deps.observe.snapshotsUnderWay("received", 1);
     this.#work = this.#work.then(() => this.#run(transfer));
   }
 
@@ -114,9 +114,9 @@ export class SnapshotFetcher {
   }
 
   async #run(transfer: Transfer): Promise<void> {
-    const { core, directories, clock, observe, nameOf } = this.#parts;
+    const { core, directories, clock, observe, nameOf } = this.#deps;
     const { from, meta } = transfer.wanted;
-    const logger = this.#parts.logger.child({ peer: nameOf(from), index: meta.last.index });
+    const logger = this.#deps.logger.child({ peer: nameOf(from), index: meta.last.index });
     const startedAt = clock.now();
     const directory = directories.next();
     let isComplete = false;
@@ -126,10 +126,10 @@ export class SnapshotFetcher {
       this.#staged.set(keyOf(meta), directory);
       const { bytes } = transfer;
       logger.info({ rows, bytes, seconds: (clock.now() - startedAt) / 1000 }, "snapshot received");
-    } catch (failure) {
-      const why = messageOf(failure);
-      if (failure instanceof TransferGivenUp) logger.info({ why }, "gave up fetching a snapshot");
-      else logger.warn({ why }, "could not fetch a snapshot");
+    } catch (error) {
+      const why = messageOf(error);
+      if (error instanceof TransferGivenUp) logger.info({ why }, "snapshot fetch abandoned");
+      else logger.warn({ why }, "snapshot fetch failed");
       await this.#remove(directory);
     }
     const seconds = (clock.now() - startedAt) / 1000;
@@ -149,8 +149,8 @@ export class SnapshotFetcher {
 
   #reportGivenUpLater(meta: SnapshotMeta): void {
     if (this.#isStopped) return;
-    this.#cancelReport = this.#parts.clock.timer(REFETCH_MS, () =>
-      this.#parts.core.enqueue({ kind: "snapshot-given-up", meta }),
+    this.#cancelReport = this.#deps.clock.timer(REFETCH_MS, () =>
+      this.#deps.core.enqueue({ kind: "snapshot-given-up", meta }),
     );
   }
 
@@ -161,10 +161,10 @@ export class SnapshotFetcher {
 
   async #remove(directory: string): Promise<void> {
     try {
-      await this.#parts.directories.remove(directory);
-    } catch (failure) {
-      const why = messageOf(failure);
-      this.#parts.logger.warn({ directory, why }, "could not remove a snapshot that is not needed");
+      await this.#deps.directories.remove(directory);
+    } catch (error) {
+      const why = messageOf(error);
+      this.#deps.logger.warn({ directory, why }, "failed to remove an obsolete snapshot");
     }
   }
 }
@@ -187,7 +187,7 @@ export const FETCH_IDLE_TIMEOUT_MS = 60_000;
 /** The pause before a request is repeated, in ms. It doubles each time, up to the maximum. */
 const RETRY_MS = 50;
 const RETRY_MS_MAX = 1_000;
-/** How many times a damaged chunk is requested again. */
+/** How many times a corrupted chunk is requested again. */
 const CORRUPT_MAX = 3;
 /**
  * A transfer requests fewer chunks at once if one takes this much longer than twice the fastest, in
@@ -201,7 +201,7 @@ const QUEUE_MS = 50;
  */
 class Transfer {
   readonly wanted: SnapshotFetch;
-  readonly #parts: SnapshotFetcherParts;
+  readonly #deps: SnapshotFetcherDeps;
   #source: SnapshotSource | undefined;
   #staged: StagedState | undefined;
   /** Why the transfer was given up. */
@@ -212,9 +212,9 @@ class Transfer {
   #ahead = 1;
   #fastestMs = Number.POSITIVE_INFINITY;
 
-  constructor(wanted: SnapshotFetch, parts: SnapshotFetcherParts) {
+  constructor(wanted: SnapshotFetch, deps: SnapshotFetcherDeps) {
     this.wanted = wanted;
-    this.#parts = parts;
+    this.#deps = deps;
   }
 
   /** The number of bytes received so far. */
@@ -243,7 +243,7 @@ class Transfer {
    */
   async run(directory: string): Promise<{ readonly rows: number }> {
     this.#checkGivenUp();
-    const { openEngine, network, directories, eventLoop } = this.#parts;
+    const { openEngine, network, directories, eventLoop } = this.#deps;
     const engine = await openEngine(directory);
     try {
       separateValues(engine, this.wanted.meta.membership);
@@ -251,7 +251,7 @@ class Transfer {
       // Each batch costs a sync, so it is as large as the memory allows.
       const batchBytes = Math.max(
         SNAPSHOT_LIMITS.batchBytes,
-        (this.#parts.chunksMax / 4) * SNAPSHOT_LIMITS.chunkBytes,
+        (this.#deps.chunksMax / 4) * SNAPSHOT_LIMITS.chunkBytes,
       );
       const staged = new StagedState({
         engine,
@@ -282,9 +282,9 @@ class Transfer {
       try {
         await staged.take(chunk);
         corrupt = 0;
-      } catch (failure) {
-        const mayRepeat = failure instanceof SnapshotCorruptError && staged.next === sequence;
-        if (!mayRepeat || ++corrupt > CORRUPT_MAX) throw failure;
+      } catch (error) {
+        const mayRepeat = error instanceof SnapshotCorruptError && staged.next === sequence;
+        if (!mayRepeat || ++corrupt > CORRUPT_MAX) throw error;
         open.unshift(this.#requestAhead(sequence));
       }
     }
@@ -292,7 +292,7 @@ class Transfer {
 
   /** Nobody awaits the result if the snapshot ends, or the transfer fails, before this chunk. */
   #requestAhead(sequence: number): Promise<SnapshotChunk> {
-    const { clock, chunksMax } = this.#parts;
+    const { clock, chunksMax } = this.#deps;
     const since = clock.now();
     const request = this.#request(sequence);
     request.then(
@@ -307,25 +307,25 @@ class Transfer {
     return request;
   }
 
-  /** Repeats the request until there is an answer, or for {@link FETCH_IDLE_TIMEOUT_MS}. */
+  /** Repeats the request until there is a response, or for {@link FETCH_IDLE_TIMEOUT_MS}. */
   async #request(sequence: number): Promise<SnapshotChunk> {
-    const { self, clock } = this.#parts;
+    const { self, clock } = this.#deps;
     const { from, term, epoch, meta } = this.wanted;
     const request = { from: self, to: from, term, epoch, last: meta.last, sequence };
     const until = clock.now() + FETCH_IDLE_TIMEOUT_MS;
     for (let retries = 0; ; retries++) {
       this.#checkGivenUp();
-      let answer: SnapshotAnswer | undefined;
+      let response: SnapshotReply | undefined;
       let failed = "";
       try {
-        answer = await this.#source?.request(request, CHUNK_WITHIN_MS);
-      } catch (failure) {
-        failed = messageOf(failure);
+        response = await this.#source?.request(request, CHUNK_WITHIN_MS);
+      } catch (error) {
+        failed = messageOf(error);
       }
       this.#checkGivenUp();
-      if (answer?.kind === "chunk") return answer.chunk;
-      if (answer?.kind === "gone")
-        throw new TransferGivenUp(`the leader refused: ${answer.reason}`);
+      if (response?.kind === "chunk") return response.chunk;
+      if (response?.kind === "gone")
+        throw new TransferGivenUp(`the leader rejected: ${response.reason}`);
       if (clock.now() >= until) throw new TransferGivenUp(`the leader does not respond: ${failed}`);
       await this.#pause(backoffMs(retries, RETRY_MS, RETRY_MS_MAX));
     }
@@ -338,7 +338,7 @@ class Transfer {
         this.#pauses.delete(end);
         resume();
       };
-      const cancel: Cancel = this.#parts.clock.timer(forMs, end);
+      const cancel: Cancel = this.#deps.clock.timer(forMs, end);
       this.#pauses.add(end);
     });
   }
@@ -347,7 +347,7 @@ class Transfer {
     if (this.#giveUpReason !== undefined) throw new TransferGivenUp(this.#giveUpReason);
   }
 
-  /** Refuses a snapshot that is not the offered one, because the log would not continue from it. */
+  /** Rejects a snapshot that is not the offered one, because the log would not continue from it. */
   #checkApplied(engine: Engine): void {
     const { last } = this.wanted.meta;
     const applied = readApplied(engine);

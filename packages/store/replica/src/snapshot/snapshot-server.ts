@@ -1,7 +1,7 @@
 import {
   type Cancel,
   type Clock,
-  damageIn,
+  corruptionIn,
   type EventLoop,
   type Logger,
   type LogIndex,
@@ -25,26 +25,27 @@ import {
   SnapshotReader,
 } from "@holdfast/storage";
 import type { CoreLoop } from "../consensus/core-loop.ts";
+import type { AbortScope } from "../disk-space/space-remedies.ts";
 import type { SnapshotObserver } from "../ports/observers.ts";
-import type { SnapshotAnswer, SnapshotRequest } from "../ports/peer-messages.ts";
+import type { SnapshotReply, SnapshotRequest } from "../ports/peer-messages.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
 import { readApplied } from "./state-meta.ts";
 
-export interface SnapshotServerParts {
+export interface SnapshotServerDeps {
   readonly clock: Clock;
   readonly eventLoop: EventLoop;
   readonly logger: Logger;
   readonly options: Pick<ReplicaOptions, "snapshotBytesPerSecond">;
   /** The maximum speed of all transfers together. */
   readonly pace: RateLimiter;
-  /** The number of chunks that stay in memory, in case the peer did not get an answer. */
+  /** The number of chunks that stay in memory, in case the peer did not get a response. */
   readonly chunksMax: number;
   readonly observe: SnapshotObserver;
   readonly core: { status(): OfferStatus & Pick<RaftStatus, "peers"> } & Pick<CoreLoop, "enqueue">;
   /** Returns the engine of the active state. */
   engine(): Engine;
   nameOf(peer: MemberId): string;
-  /** Called when the state is damaged. */
+  /** Called when the state is corrupted. */
   fail(failure: unknown): void;
 }
 
@@ -76,13 +77,13 @@ interface Transfer {
  * has (decision 7).
  */
 export class SnapshotServer {
-  readonly #parts: SnapshotServerParts;
+  readonly #deps: SnapshotServerDeps;
   readonly #transfers = new Map<MemberId, Transfer>();
   #closing: Promise<unknown> = Promise.resolve();
   #cancelCheck: Cancel | undefined;
 
-  constructor(parts: SnapshotServerParts) {
-    this.#parts = parts;
+  constructor(deps: SnapshotServerDeps) {
+    this.#deps = deps;
   }
 
   /**
@@ -90,7 +91,7 @@ export class SnapshotServer {
    * yet are missing, but the log still has them: it is compacted only up to the durable state.
    */
   wanted({ peer, epoch }: SnapshotWanted): void {
-    const { core, engine, clock, eventLoop, logger, nameOf } = this.#parts;
+    const { core, engine, clock, eventLoop, logger, nameOf } = this.#deps;
     const opened = (index: LogIndex | undefined): void =>
       core.enqueue({ kind: "snapshot-opened", peer, epoch, index });
     this.#end(peer);
@@ -103,8 +104,8 @@ export class SnapshotServer {
       opened(undefined);
       return;
     }
-    const { chunksMax } = this.#parts;
-    const served: ServedSnapshotParts = {
+    const { chunksMax } = this.#deps;
+    const served: ServedSnapshotDeps = {
       epoch,
       last,
       snapshot,
@@ -126,27 +127,24 @@ export class SnapshotServer {
   }
 
   /** Returns the chunk that a peer requests. */
-  async chunk({ from, epoch, last, sequence }: SnapshotRequest): Promise<SnapshotAnswer> {
+  async chunk({ from, epoch, last, sequence }: SnapshotRequest): Promise<SnapshotReply> {
     const transfer = this.#transfers.get(from);
     if (transfer === undefined) return gone("no snapshot is open for this member");
     const { snapshot } = transfer;
     if (snapshot.epoch !== epoch || snapshot.last.index !== last.index) {
       return gone(`a newer offer has replaced the snapshot of entry ${last.index}`);
     }
-    snapshot.usedAt = this.#parts.clock.now();
+    snapshot.usedAt = this.#deps.clock.now();
     this.#noteStart(transfer);
     try {
       const chunk = await snapshot.chunk(sequence);
       if (chunk === undefined) return gone(`chunk ${sequence} is not in memory`);
-      snapshot.usedAt = this.#parts.clock.now();
+      snapshot.usedAt = this.#deps.clock.now();
       if (chunk.end !== undefined) this.#noteSent(transfer, chunk.end);
       return { kind: "chunk", chunk };
-    } catch (failure) {
-      transfer.logger.warn(
-        { failure: messageOf(failure) },
-        "could not read the snapshot for a peer",
-      );
-      if (damageIn(failure) !== undefined) this.#parts.fail(failure);
+    } catch (error) {
+      transfer.logger.warn({ failure: messageOf(error) }, "failed to read the snapshot for a peer");
+      if (corruptionIn(error) !== undefined) this.#deps.fail(error);
       if (this.#transfers.get(from) === transfer) this.#end(from);
       return gone("the snapshot could not be read");
     }
@@ -156,15 +154,15 @@ export class SnapshotServer {
     return this.#transfers.get(peer)?.isSent === false;
   }
 
-  /** Ends the transfers that fault tolerance does not depend on. Returns their number. */
-  abortOptional(): number {
-    const { peers } = this.#parts.core.status();
-    const optional = [...this.#transfers.keys()].filter(
+  /** Aborts transfers to free disk space. Returns their number. */
+  abort(scope: AbortScope): number {
+    const spared = scope === "all" ? [] : this.#deps.core.status().peers;
+    const aborted = [...this.#transfers.keys()].filter(
       (peer) =>
-        !peers.some(({ id, isNeeded, state }) => id === peer && isNeeded && state === "snapshot"),
+        !spared.some(({ id, isNeeded, state }) => id === peer && isNeeded && state === "snapshot"),
     );
-    for (const peer of optional) this.#end(peer);
-    return optional.length;
+    for (const peer of aborted) this.#end(peer);
+    return aborted.length;
   }
 
   /** Ends all transfers, because this member no longer leads. */
@@ -184,7 +182,7 @@ export class SnapshotServer {
    * because they would otherwise have to wait for it (decision 11).
    */
   async #pass(peer: MemberId): Promise<void> {
-    const { core, options, pace } = this.#parts;
+    const { core, options, pace } = this.#deps;
     const isUrgent = core.status().peers.some((one) => one.id === peer && one.isSnapshotUrgent);
     const hasFixedRate = options.snapshotBytesPerSecond > 0;
     if (hasFixedRate || !isUrgent) await pace.pass(SNAPSHOT_LIMITS.chunkBytes);
@@ -197,16 +195,16 @@ export class SnapshotServer {
     this.#transfers.delete(peer);
     this.#observeCount();
     if (startedAt !== undefined && !isSent) {
-      const seconds = (this.#parts.clock.now() - startedAt) / 1000;
+      const seconds = (this.#deps.clock.now() - startedAt) / 1000;
       const { bytes } = snapshot;
-      logger.info({ bytes, seconds }, "the transfer of a snapshot ended early");
-      this.#parts.observe.snapshotEnded({ direction: "sent", isComplete: false, bytes, seconds });
+      logger.info({ bytes, seconds }, "snapshot transfer aborted");
+      this.#deps.observe.snapshotEnded({ direction: "sent", isComplete: false, bytes, seconds });
     }
     const closing = snapshot.close().catch((failure: unknown) => {
-      logger.warn({ failure: messageOf(failure) }, "could not close a snapshot");
+      logger.warn({ failure: messageOf(failure) }, "failed to close a snapshot");
     });
     this.#closing = Promise.all([this.#closing, closing]);
-    this.#parts.core.enqueue({ kind: "snapshot-closed", peer, epoch: snapshot.epoch });
+    this.#deps.core.enqueue({ kind: "snapshot-closed", peer, epoch: snapshot.epoch });
   }
 
   /**
@@ -216,7 +214,7 @@ export class SnapshotServer {
    */
   #makeRoom(): boolean {
     if (this.#transfers.size < SERVED_MAX) return true;
-    const since = this.#parts.clock.now() - SERVED_YIELDS_MS;
+    const since = this.#deps.clock.now() - SERVED_YIELDS_MS;
     const idle = [...this.#transfers.values()].filter(
       ({ isSent, snapshot }) => isSent || snapshot.usedAt <= since,
     );
@@ -227,7 +225,7 @@ export class SnapshotServer {
 
   #noteStart(transfer: Transfer): void {
     if (transfer.startedAt !== undefined) return;
-    transfer.startedAt = this.#parts.clock.now();
+    transfer.startedAt = this.#deps.clock.now();
     transfer.logger.info({}, "sending a snapshot to a peer");
   }
 
@@ -237,19 +235,19 @@ export class SnapshotServer {
   ): void {
     if (transfer.isSent) return;
     transfer.isSent = true;
-    const seconds = (this.#parts.clock.now() - (transfer.startedAt ?? 0)) / 1000;
+    const seconds = (this.#deps.clock.now() - (transfer.startedAt ?? 0)) / 1000;
     transfer.logger.info({ rows, bytes, seconds }, "sent a snapshot to a peer");
-    this.#parts.observe.snapshotEnded({ direction: "sent", isComplete: true, bytes, seconds });
+    this.#deps.observe.snapshotEnded({ direction: "sent", isComplete: true, bytes, seconds });
   }
 
   #observeCount(): void {
-    this.#parts.observe.snapshotsUnderWay("sent", this.#transfers.size);
+    this.#deps.observe.snapshotsUnderWay("sent", this.#transfers.size);
   }
 
   #checkLater(): void {
-    this.#cancelCheck ??= this.#parts.clock.timer(CHECK_EVERY_MS, () => {
+    this.#cancelCheck ??= this.#deps.clock.timer(CHECK_EVERY_MS, () => {
       this.#cancelCheck = undefined;
-      const now = this.#parts.clock.now();
+      const now = this.#deps.clock.now();
       for (const { peer, snapshot } of [...this.#transfers.values()]) {
         if (now - snapshot.usedAt >= SERVED_IDLE_MS) this.#end(peer);
       }
@@ -258,7 +256,7 @@ export class SnapshotServer {
   }
 }
 
-function gone(reason: string): SnapshotAnswer {
+function gone(reason: string): SnapshotReply {
   return { kind: "gone", reason };
 }
 
@@ -280,7 +278,7 @@ export function oldestOffer(
   return membershipIndex <= commit || !isVoter(membership, peer) ? membershipIndex : 0;
 }
 
-interface ServedSnapshotParts {
+interface ServedSnapshotDeps {
   readonly epoch: Epoch;
   readonly last: EntryId;
   readonly snapshot: EngineSnapshot;
@@ -301,19 +299,19 @@ class ServedSnapshot {
   readonly last: EntryId;
   /** When the snapshot was opened, or a chunk was last requested or returned. */
   usedAt: Millis;
-  readonly #parts: ServedSnapshotParts;
+  readonly #deps: ServedSnapshotDeps;
   #reader: SnapshotReader;
   #kept: SnapshotChunk[] = [];
   #reading: Promise<void> = Promise.resolve();
   #failure: unknown;
   #isClosed = false;
 
-  constructor(parts: ServedSnapshotParts, openedAt: Millis) {
-    this.#parts = parts;
-    this.epoch = parts.epoch;
-    this.last = parts.last;
+  constructor(deps: ServedSnapshotDeps, openedAt: Millis) {
+    this.#deps = deps;
+    this.epoch = deps.epoch;
+    this.last = deps.last;
     this.usedAt = openedAt;
-    this.#reader = new SnapshotReader(parts);
+    this.#reader = new SnapshotReader(deps);
   }
 
   /** The size of all chunks so far. */
@@ -338,7 +336,7 @@ class ServedSnapshot {
     this.#isClosed = true;
     await this.#reading;
     await this.#reader.close();
-    await this.#parts.snapshot.close();
+    await this.#deps.snapshot.close();
     this.#kept = [];
   }
 
@@ -351,7 +349,7 @@ class ServedSnapshot {
   }
 
   async #readTo(sequence: number): Promise<void> {
-    const { eventLoop, snapshot, beforeRead } = this.#parts;
+    const { eventLoop, snapshot, beforeRead } = this.#deps;
     if (this.#failure !== undefined) throw this.#failure;
     const isDiscarded = sequence < (this.#kept[0]?.sequence ?? 0);
     if (isDiscarded && sequence === 0 && !this.#isClosed) {
@@ -359,7 +357,7 @@ class ServedSnapshot {
       this.#reader = new SnapshotReader({ snapshot, eventLoop });
       this.#kept = [];
     }
-    if (sequence >= this.#nextSequence + this.#parts.chunksMax) return;
+    if (sequence >= this.#nextSequence + this.#deps.chunksMax) return;
     while (this.#nextSequence <= sequence && !this.#isAtEnd && !this.#isClosed) {
       await beforeRead();
       if (this.#isClosed) return;
@@ -370,12 +368,12 @@ class ServedSnapshot {
   async #readNext(): Promise<void> {
     try {
       this.#kept.push(await this.#reader.next());
-      if (this.#kept.length > this.#parts.chunksMax) this.#kept.shift();
-    } catch (failure) {
+      if (this.#kept.length > this.#deps.chunksMax) this.#kept.shift();
+    } catch (error) {
       // A reader that has failed within a chunk cannot continue.
-      this.#failure = failure;
-      throw failure;
+      this.#failure = error;
+      throw error;
     }
-    if (!this.#isClosed) this.#parts.afterRead(this.bytes);
+    if (!this.#isClosed) this.#deps.afterRead(this.bytes);
   }
 }

@@ -10,14 +10,15 @@ import type { Effects, SnapshotMeta } from "@holdfast/raft";
 import type { Engine, StateDirectories } from "@holdfast/storage";
 import type { ActiveState } from "../apply/applied-state.ts";
 import type { CoreLoop } from "../consensus/core-loop.ts";
+import type { AbortScope } from "../disk-space/space-remedies.ts";
 import type { SnapshotObserver } from "../ports/observers.ts";
-import type { SnapshotAnswer, SnapshotRequest } from "../ports/peer-messages.ts";
+import type { SnapshotReply, SnapshotRequest } from "../ports/peer-messages.ts";
 import type { PeerNetwork } from "../ports/peer-network.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
 import { SnapshotFetcher } from "./snapshot-fetcher.ts";
 import { SnapshotServer } from "./snapshot-server.ts";
 
-export interface SnapshotsParts {
+export interface SnapshotsDeps {
   readonly self: MemberId;
   readonly clock: Clock;
   readonly eventLoop: EventLoop;
@@ -31,7 +32,7 @@ export interface SnapshotsParts {
   readonly chunksMax: number;
   readonly observe: SnapshotObserver;
   openEngine(directory: string): Promise<Engine>;
-  /** Called when the state is damaged. */
+  /** Called when the state is corrupted. */
   fail(failure: unknown): void;
 }
 
@@ -41,25 +42,25 @@ export class Snapshots {
   readonly #server: SnapshotServer;
   readonly #fetcher: SnapshotFetcher;
 
-  constructor(parts: SnapshotsParts) {
+  constructor(deps: SnapshotsDeps) {
     const nameOf = (peer: MemberId): string => this.#nameOf(peer);
-    this.#core = parts.core;
+    this.#core = deps.core;
     this.#server = new SnapshotServer({
-      ...parts,
+      ...deps,
       nameOf,
-      engine: () => parts.state.files.engine,
+      engine: () => deps.state.files.engine,
     });
-    this.#fetcher = new SnapshotFetcher({ ...parts, nameOf });
+    this.#fetcher = new SnapshotFetcher({ ...deps, nameOf });
   }
 
-  carryOut({ snapshotsWanted, snapshotDropped, snapshotFetch }: Effects): void {
+  executeEffects({ snapshotsWanted, snapshotDropped, snapshotFetch }: Effects): void {
     for (const wanted of snapshotsWanted) this.#server.wanted(wanted);
     if (snapshotDropped !== undefined) this.#fetcher.dropped(snapshotDropped);
     if (snapshotFetch !== undefined) this.#fetcher.fetch(snapshotFetch);
   }
 
   /** Returns the chunk that a peer requests from this member as the leader. */
-  async chunk(request: SnapshotRequest): Promise<SnapshotAnswer> {
+  async chunk(request: SnapshotRequest): Promise<SnapshotReply> {
     const { role, term } = this.#core.status();
     if (role === "leader" && term === request.term) return this.#server.chunk(request);
     return { kind: "gone", reason: `it is not the leader in term ${request.term}` };
@@ -69,9 +70,9 @@ export class Snapshots {
     return this.#server.isSendingTo(peer);
   }
 
-  /** See {@link SnapshotServer.abortOptional}. */
-  abortOptional(): number {
-    return this.#server.abortOptional();
+  /** See {@link SnapshotServer.abort}. */
+  abort(scope: AbortScope): number {
+    return this.#server.abort(scope);
   }
 
   /** Call this when this member no longer leads. */

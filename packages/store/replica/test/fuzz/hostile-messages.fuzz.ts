@@ -4,7 +4,7 @@ import { type CommandBatch, encodeBatch, MalformedCommandError } from "@holdfast
 import { LogRegressedError, NO_MEMBERSHIP } from "@holdfast/raft";
 import { HASHES } from "../../src/corruption-check.ts";
 import { RENEW_LEASES } from "../../src/leases/leader-renewals.ts";
-import { LEASE_TIMES } from "../../src/leases/time-to-live-requests.ts";
+import { LEASE_TIMES } from "../../src/leases/ttl-requests.ts";
 import { LEADER_REQUEST, type LeaderRequest } from "../../src/membership/leader-request.ts";
 import type { PeerMessage } from "../../src/ports/peer-messages.ts";
 import type { Replica } from "../../src/replica.ts";

@@ -1,7 +1,7 @@
 import type { Socket } from "node:net";
 import type { Logger } from "@holdfast/base";
 import { Listeners } from "@holdfast/base/node";
-import { type CertificateFiles, RefusalLog, TlsHandshakes } from "@holdfast/certificates";
+import { type CertificateFiles, RejectionLog, TlsHandshakes } from "@holdfast/certificates";
 import {
   ClientConnection,
   CONNECTION_DEFAULTS,
@@ -13,7 +13,7 @@ import {
 } from "@holdfast/grpc-http2";
 import { endLater } from "@holdfast/protocol";
 import type { HttpServers } from "../http/http-server.ts";
-import type { CallCounters } from "../requests/call-counters.ts";
+import type { RpcMetrics } from "../requests/rpc-metrics.ts";
 import { listen, type TlsUse } from "./listen.ts";
 import { type PeekFailure, peekProtocol } from "./peek-protocol.ts";
 import { RECEIVE_BYTES_MAX } from "./shared-limits.ts";
@@ -57,7 +57,7 @@ interface ByteCounts {
   sent: number;
 }
 
-export interface ClientPortParts {
+export interface ClientPortDeps {
   /** {@link import("../keyspaces/keyspace-dispatch.ts").KeyspaceDispatch} has their handlers. */
   readonly methods: ServedMethods;
   readonly overload: Overload;
@@ -65,7 +65,7 @@ export interface ClientPortParts {
   readonly handshakeDelayMs?: () => number;
   /** The servers for HTTP/1.1, which do not listen themselves. */
   readonly http: HttpServers;
-  readonly calls: Pick<CallCounters, "idle">;
+  readonly calls: Pick<RpcMetrics, "idle">;
   /** Optional: without it, only the limits of each connection apply. */
   readonly shared?: SharedLimits;
   /** Without certificates, the port does not use TLS. */
@@ -91,34 +91,34 @@ const FLUSH_MS = 500;
  * (decision 33).
  *
  * States: constructed, listening, draining, stopped. A drain refuses new connections and gRPC
- * calls, and waits for the calls in flight. `stop` waits only if a drain is under way.
+ * calls, and waits for the calls in flight. `stop` waits only if a drain is in progress.
  */
 export class ClientPort {
-  readonly #parts: ClientPortParts;
+  readonly #deps: ClientPortDeps;
   readonly #options: ClientPortOptions;
   readonly #listeners: Listeners;
   readonly #handshakes: TlsHandshakes | undefined;
-  readonly #refusals: RefusalLog;
+  readonly #rejections: RejectionLog;
   readonly #sockets = new Set<Socket>();
   readonly #grpcConnections = new Map<Socket, ClientConnection>();
   /** The bytes of closed gRPC connections. */
   readonly #closedBytes: ByteCounts = { received: 0, sent: 0 };
   #draining: Promise<void> | undefined;
   #resolveAllClosed: () => void = () => undefined;
-  #refused = 0;
+  #rejected = 0;
 
   constructor(
-    parts: ClientPortParts,
+    deps: ClientPortDeps,
     options: Pick<ClientPortOptions, "listen"> & Partial<ClientPortOptions>,
   ) {
-    this.#parts = parts;
+    this.#deps = deps;
     this.#options = Object.freeze({ ...CLIENT_PORT_DEFAULTS, ...options });
-    const { certificates: files } = parts;
-    const logger = parts.logger.child({ port: "client" });
+    const { certificates: files } = deps;
+    const logger = deps.logger.child({ port: "client" });
     const { connectionsMax } = this.#options;
     const dropped = (): void => this.#dropped();
     this.#listeners = new Listeners(logger, { ...KEPT_ALIVE, connectionsMax, dropped });
-    this.#refusals = new RefusalLog(logger);
+    this.#rejections = new RejectionLog(logger);
     this.#handshakes =
       files &&
       new TlsHandshakes(files, logger, (socket) => this.#serve(socket), {
@@ -131,7 +131,7 @@ export class ClientPort {
   async start(): Promise<void> {
     // Node.js enforces the time limits of HTTP requests only after the "listening" event. These
     // servers never listen.
-    const { http, sockets } = this.#parts.http;
+    const { http, sockets } = this.#deps.http;
     http.emit("listening");
     sockets.emit("listening");
     const hasTls = this.#handshakes !== undefined;
@@ -157,10 +157,10 @@ export class ClientPort {
   }
 
   /**
-   * The number of connections refused because {@link ClientPortOptions.connectionsMax} were open.
+   * The number of connections rejected because {@link ClientPortOptions.connectionsMax} were open.
    */
   get connectionsRefused(): number {
-    return this.#refused;
+    return this.#rejected;
   }
 
   /**
@@ -177,8 +177,8 @@ export class ClientPort {
   }
 
   async #drain(graceMs: number): Promise<void> {
-    const { calls } = this.#parts;
-    const { http, sockets } = this.#parts.http;
+    const { calls } = this.#deps;
+    const { http, sockets } = this.#deps.http;
     const closed = this.#listeners.close();
     for (const connection of this.#grpcConnections.values()) connection.drain();
     http.closeIdleConnections();
@@ -217,7 +217,7 @@ export class ClientPort {
   }
 
   #serve(socket: Socket, mayBeginTls = false): void {
-    const { http, sockets } = this.#parts.http;
+    const { http, sockets } = this.#deps.http;
     peekProtocol(socket, this.#options.peekTimeoutMs, (outcome) => {
       switch (outcome) {
         case "http2":
@@ -231,8 +231,8 @@ export class ClientPort {
           break;
         case "tls":
           if (mayBeginTls) return this.#handshakes?.begin(socket);
-          this.#refusals.add(socket.remoteAddress, "the client uses TLS, and this port does not");
-          // The HTTP server answers with the status 400.
+          this.#rejections.add(socket.remoteAddress, "the client uses TLS, and this port does not");
+          // The HTTP server responds with the status 400.
           http.emit("connection", socket);
           break;
         default:
@@ -242,7 +242,7 @@ export class ClientPort {
   }
 
   #acceptGrpc(socket: Socket): void {
-    const delayMs = this.#parts.handshakeDelayMs?.() ?? 0;
+    const delayMs = this.#deps.handshakeDelayMs?.() ?? 0;
     if (delayMs === 0) return this.#serveGrpc(socket);
     const timer = setTimeout(() => this.#serveGrpc(socket), delayMs);
     socket.once("close", () => clearTimeout(timer));
@@ -250,7 +250,7 @@ export class ClientPort {
 
   #serveGrpc(socket: Socket): void {
     const { pingMs, pingTimeoutMs, streamsMax, messageBytesMax } = this.#options;
-    const connection = new ClientConnection(socket, this.#parts, {
+    const connection = new ClientConnection(socket, this.#deps, {
       pingMs,
       pingTimeoutMs,
       streamsMax,
@@ -265,21 +265,21 @@ export class ClientPort {
   }
 
   #gaveUp(socket: Socket, reason: PeekFailure): void {
-    this.#parts.logger.debug(
+    this.#deps.logger.debug(
       { reason, peer: socket.remoteAddress },
-      "connection ended before its protocol was known",
+      "connection closed before protocol detection",
     );
     socket.destroy();
   }
 
   #dropped(): void {
-    this.#refused += 1;
-    // Log the first refusal, then one in a thousand: a client that floods the port must not flood
+    this.#rejected += 1;
+    // Log the first rejection, then one in a thousand: a client that floods the port must not flood
     // the log.
-    if (this.#refused % 1000 !== 1) return;
-    this.#parts.logger.warn(
-      { connectionsMax: this.#options.connectionsMax, refused: this.#refused },
-      "too many client connections; refused",
+    if (this.#rejected % 1000 !== 1) return;
+    this.#deps.logger.warn(
+      { connectionsMax: this.#options.connectionsMax, refused: this.#rejected },
+      "too many client connections; connection rejected",
     );
   }
 }

@@ -21,7 +21,7 @@ test("port 0 becomes one that the system chose", async () => {
   expect(port).toBeGreaterThan(0);
 });
 
-test("a taken port is refused with the port, the process and its command", async ({ skip }) => {
+test("a taken port is rejected with the port, the process and its command", async ({ skip }) => {
   skip(process.platform !== "linux", "needs Linux");
   const { port } = await listenOn(`${HOST}:0`);
 
@@ -34,7 +34,7 @@ test("a taken port is refused with the port, the process and its command", async
   );
 });
 
-test("an address of another machine is refused with what to check", async () => {
+test("an address of another machine is rejected with what to check", async () => {
   const refused = await listenOn("192.0.2.1:0").catch((failure: unknown) => failure);
 
   expect(refused).toBeInstanceOf(ListenError);

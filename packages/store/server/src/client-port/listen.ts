@@ -31,8 +31,8 @@ export async function listen(
   for (const { endpoint, tls } of uses.values()) {
     try {
       await listeners.listen(endpoint, (socket) => accept(socket, tls));
-    } catch (failure) {
-      throw await explain(endpoint, failure);
+    } catch (error) {
+      throw await explain(endpoint, error);
     }
   }
 }

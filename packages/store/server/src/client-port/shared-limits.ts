@@ -26,7 +26,7 @@ const UNREAD_BYTES_MAX = 1024 * 1024 * 1024;
  */
 const TRANSFERRED_BYTES_MAX = 512 * 1024;
 /**
- * Maximum size of everything that the node holds for connections without a log-in, and for all
+ * Maximum size of everything that the node holds for connections without a login, and for all
  * others, in bytes.
  */
 const ANONYMOUS_BYTES_MAX = 32 * 1024 * 1024;

@@ -147,9 +147,9 @@ export class EventLog {
         await writeFile(`${path}.new`, JSON.stringify(this.all()), { mode: 0o600 });
         await rename(`${path}.new`, path);
         this.#hasFailed = false;
-      } catch (failure) {
+      } catch (error) {
         if (!this.#hasFailed) {
-          this.#logger.warn({ path, why: messageOf(failure) }, "could not write the events");
+          this.#logger.warn({ path, why: messageOf(error) }, "failed to write the event log");
         }
         this.#hasFailed = true;
       }

@@ -19,13 +19,13 @@ export interface NodeSupervisor {
   setFault(node: string, fault: ProcessFault | undefined): void;
 }
 
-export interface FaultServiceParts {
+export interface FaultServiceDeps {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
   /** The names of all other nodes that this node knows. */
   members(): readonly string[];
-  /** Kills and pauses processes. Optional: without it, the node refuses such faults. */
+  /** Kills and pauses processes. Optional: without it, the node rejects such faults. */
   readonly supervisor?: NodeSupervisor | undefined;
 }
 
@@ -38,28 +38,28 @@ export interface FaultServiceParts {
 export class FaultService {
   readonly links: LinkFaults;
   readonly disk: DiskFaults;
-  readonly #parts: FaultServiceParts;
+  readonly #deps: FaultServiceDeps;
   readonly #wallClock = new WallClockOffset();
   #active: Faults = {};
   #endsAt: Millis = 0;
   #cancel: Cancel = () => undefined;
 
   /** @param disk Those that the storage of the node uses. */
-  constructor(parts: FaultServiceParts, disk: DiskFaults = new DiskFaults(parts.clock)) {
-    this.#parts = parts;
-    this.links = new LinkFaults(parts.clock, parts.random);
+  constructor(deps: FaultServiceDeps, disk: DiskFaults = new DiskFaults(deps.clock)) {
+    this.#deps = deps;
+    this.links = new LinkFaults(deps.clock, deps.random);
     this.disk = disk;
   }
 
   /** The active faults, with the time that they have left. */
   get active(): Faults {
     if (Object.keys(this.#active).length === 0) return {};
-    return { ...this.#active, forMs: Math.ceil(this.#endsAt - this.#parts.clock.now()) };
+    return { ...this.#active, forMs: Math.ceil(this.#endsAt - this.#deps.clock.now()) };
   }
 
   /**
    * Replaces all faults by those of a JSON text. The caller stalls the event loop after it has
-   * answered.
+   * responded.
    *
    * @returns the time for which the event loop is to stall, if the faults contain it
    * @throws ConfigError with all problems
@@ -73,17 +73,17 @@ export class FaultService {
       return undefined;
     }
     this.#apply(lasting);
-    this.#endsAt = this.#parts.clock.now() + forMs;
+    this.#endsAt = this.#deps.clock.now() + forMs;
     if (Object.keys(lasting).length > 0) {
-      this.#cancel = this.#parts.clock.timer(forMs, () => this.end("their time is over"));
+      this.#cancel = this.#deps.clock.timer(forMs, () => this.end("their time is over"));
     }
-    this.#parts.logger.warn({ faults: { ...faults, forMs } }, "faults injected");
+    this.#deps.logger.warn({ faults: { ...faults, forMs } }, "faults injected");
     return stallMs;
   }
 
   /** The nodes whose processes can be killed and paused. */
   get supervised(): readonly string[] {
-    return this.#parts.supervisor?.nodes ?? [];
+    return this.#deps.supervisor?.nodes ?? [];
   }
 
   /**
@@ -92,7 +92,7 @@ export class FaultService {
    * @throws ConfigError with all problems
    */
   setProcess(node: string, text: string | undefined): void {
-    const { supervisor, logger } = this.#parts;
+    const { supervisor, logger } = this.#deps;
     if (supervisor === undefined || !supervisor.nodes.includes(node)) {
       const expected =
         supervisor === undefined
@@ -115,7 +115,7 @@ export class FaultService {
   end(reason: string): void {
     if (Object.keys(this.#active).length === 0) return;
     this.#apply({});
-    this.#parts.logger.warn({ reason }, "injected faults ended");
+    this.#deps.logger.warn({ reason }, "injected faults ended");
   }
 
   #apply(faults: Faults): void {
@@ -128,7 +128,7 @@ export class FaultService {
 
   /** A misspelt name would have no effect. */
   #checkNames({ links = {} }: Faults): void {
-    const members = this.#parts.members();
+    const members = this.#deps.members();
     const problems = Object.keys(links)
       .filter((name) => name !== "*" && !members.includes(name))
       .map((name) => ({

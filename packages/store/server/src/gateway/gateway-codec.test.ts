@@ -25,7 +25,7 @@ test.each(["Y", "YWJjZ", "YW*j", "ä"])("%j is not base64", (value) => {
 });
 
 test.each(["}", "[{}", "{1}", '{"password":secret}'])(
-  "refuses %s without quoting it",
+  "rejects %s without quoting it",
   async (text) => {
     for (const padded of [text, text.padStart(20_000)]) {
       await expect(async () => codec.request(padded)).rejects.toThrow(/^[^"]*JSON[^"]*$/);

@@ -63,9 +63,9 @@ type Json = Parameters<JsonMethod["request"]["encode"]>[0];
 function parse(text: string): Json {
   try {
     return JSON.parse(text);
-  } catch (failure) {
+  } catch (error) {
     // Some messages of V8 quote the text, which may contain a password.
-    if (!(failure as Error).message.includes('"')) throw failure;
+    if (!(error as Error).message.includes('"')) throw error;
     throw new SyntaxError("the request is not valid JSON: it has an unexpected token");
   }
 }

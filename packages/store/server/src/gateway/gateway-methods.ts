@@ -54,7 +54,7 @@ export const GATEWAY_PATHS: Readonly<Record<string, readonly string[]>> = {
   "/v3electionpb.Election/Resign": ["/election/resign"],
 };
 
-/** The prefixes that clients of etcd 3.2 and 3.3 use. */
+/** The prefixes that etcd clients 3.2 and 3.3 use. */
 const OLDER_PREFIX = /^\/v3(alpha|beta)\//;
 
 /** Replaces the prefix of an older etcd client. */

@@ -44,8 +44,8 @@ export function gatewaySocketServer(
   );
   let loading: Promise<WebSocketServer> | undefined;
   server.on("upgrade", (request, connection, head) => {
-    const refusal = access.checkOrigin(request) ?? access.checkHost(request);
-    if (refusal !== undefined) return refuse(connection, "403 Forbidden", refusal);
+    const rejection = access.checkOrigin(request) ?? access.checkHost(request);
+    if (rejection !== undefined) return refuse(connection, "403 Forbidden", rejection);
     const path = requestedMethod(request, methods);
     if (path === undefined) return refuse(connection);
     loading ??= socketServer(methods.requestBytesMax);
@@ -233,8 +233,8 @@ class SocketReader {
         this.#waiting = [];
         for (const message of messages) await this.#read(message);
       }
-    } catch (failure) {
-      this.#writer.end(statusOfUnread(failure));
+    } catch (error) {
+      this.#writer.end(statusOfUnread(error));
       this.#stream.close();
     }
     this.#isReading = false;
@@ -268,8 +268,8 @@ class SocketStream {
     if (!call.requestStream) return;
     try {
       this.#begin(undefined);
-    } catch (failure) {
-      writer.end(statusOfUnread(failure));
+    } catch (error) {
+      writer.end(statusOfUnread(error));
     }
   }
 

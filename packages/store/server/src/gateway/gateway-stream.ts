@@ -62,8 +62,8 @@ export async function serveStream(
     reply.raw.once("close", () => call.cancel());
     serve(call);
     if (requestStream) await readRequests(call, body, { codec, writer, requestBytesMax, shared });
-  } catch (failure) {
-    writer.end(statusOfUnread(failure));
+  } catch (error) {
+    writer.end(statusOfUnread(error));
   }
 }
 
@@ -106,9 +106,9 @@ async function readRequests(
     if (call.isOver) return;
     sequence.end();
     call.push(null);
-  } catch (failure) {
+  } catch (error) {
     if (call.cancelled) return;
-    writer.end(statusOfUnread(failure));
+    writer.end(statusOfUnread(error));
     call.cancel();
   } finally {
     reservation.release();

@@ -17,6 +17,6 @@ test("a large body is scanned in several event-loop iterations", async () => {
   expect(iterations).toBeGreaterThanOrEqual(1);
 });
 
-test.each(["{}{}", "{", "{}}"])("the body %j is refused", async (body) => {
+test.each(["{}{}", "{", "{}}"])("the body %j is rejected", async (body) => {
   await expect(oneObject(Buffer.from(body))).rejects.toThrow();
 });

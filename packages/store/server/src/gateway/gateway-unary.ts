@@ -46,8 +46,8 @@ export async function serveUnary(
     const metadata = metadataOf(request.headers);
     const connection = describeConnection(request.socket);
     call = new UnaryCall(decoded, { metadata, connection });
-  } catch (failure) {
-    return refuse(reply, statusOfUnread(failure));
+  } catch (error) {
+    return refuse(reply, statusOfUnread(error));
   }
   const abort = (): void => void request.socket.destroy();
   const unread = call.connection.budget.open(shared.responses.open(abort));
@@ -59,11 +59,11 @@ export async function serveUnary(
     });
   });
   try {
-    const answer = await answerOf(handler as unknown as Handler, call, { ended, abort });
-    return await send(reply, codec.response(answer, unread.resize));
-  } catch (failure) {
-    if (failure instanceof CallFailure) return refuse(reply, failure.status);
-    return refuse(reply, statusOfError(failure) ?? unexpectedStatus(failure));
+    const response = await answerOf(handler as unknown as Handler, call, { ended, abort });
+    return await send(reply, codec.response(response, unread.resize));
+  } catch (error) {
+    if (error instanceof CallFailure) return refuse(reply, error.status);
+    return refuse(reply, statusOfError(error) ?? unexpectedStatus(error));
   }
 }
 
@@ -137,10 +137,10 @@ class CallFailure extends Error {
 
 function answerOf(handler: Handler, call: UnaryCall, delivery: Delivery): Promise<object> {
   return new Promise((resolve, reject) => {
-    handler(call, (failure, answer) => {
+    handler(call, (failure, response) => {
       if (failure) return reject(new CallFailure(fullStatus(failure)));
       call.delivery = delivery;
-      resolve(answer ?? {});
+      resolve(response ?? {});
     });
   });
 }

@@ -15,7 +15,7 @@ test("splits concatenated objects in pieces of any size", () => {
   }
 });
 
-test.each(["{", '{"a":"}', "nonsense", "{}]"])("%j is refused", (text) => {
+test.each(["{", '{"a":"}', "nonsense", "{}]"])("%j is rejected", (text) => {
   const sequence = new JsonSequence(1000);
 
   expect(() => {
@@ -25,7 +25,7 @@ test.each(["{", '{"a":"}', "nonsense", "{}]"])("%j is refused", (text) => {
 });
 
 test.each([1, 7, 300])(
-  "refuses an object above the size limit before its end, in pieces of %d",
+  "rejects an object above the size limit before its end, in pieces of %d",
   (size) => {
     const sequence = new JsonSequence(100);
     const text = `{"a":"${"x".repeat(200)}`;
@@ -43,7 +43,7 @@ test.each([
   ["objects", "{}"],
   ["numbers", "1"],
   ["arrays", "[]"],
-])("yields a request, and refuses the next one with very many %s", (_, value) => {
+])("yields a request, and rejects the next one with very many %s", (_, value) => {
   const many = `{"a":[${`${value},`.repeat(150_000)}1]}`;
   const found: string[] = [];
   const sequence = new JsonSequence(Number.POSITIVE_INFINITY);

@@ -35,7 +35,7 @@ export function wholeBody(
     return Promise.reject(new BodyTooLargeError(bytesMax));
   }
   // No later event would report that.
-  if (body.destroyed) return Promise.reject(new Error("the client has left"));
+  if (body.destroyed) return Promise.reject(new Error("the client has disconnected"));
   return new Promise((resolve, reject) => {
     const pieces: Buffer[] = [];
     const budget = ConnectionBudget.of(body.socket);
@@ -56,7 +56,7 @@ export function wholeBody(
       if (bytes > bytesMax) return end(new BodyTooLargeError(bytesMax));
       reservation.resize(bytes);
       const becomesLarge = bytes >= SMALL_BODY_BYTES && bytes - piece.length < SMALL_BODY_BYTES;
-      // Clients without a log-in have their own limit, and must not keep users waiting.
+      // Clients without a login have their own limit, and must not keep users waiting.
       if (!becomesLarge || large === undefined || budget.isAnonymous)
         return pace(WORK_BYTES.frame + piece.length);
       body.pause();

@@ -81,8 +81,8 @@ export class BoundedRequests {
     function decodeTxn(bytes: Buffer): object {
       try {
         return method.requestDeserialize(bytes);
-      } catch (failure) {
-        if (!TOO_DEEP.test(messageOf(failure))) throw failure;
+      } catch (error) {
+        if (!TOO_DEEP.test(messageOf(error))) throw error;
         return tooManyComparisons(method);
       }
     }
@@ -100,7 +100,7 @@ function withTooManyParts(method: MethodDefinition<object, object>): object {
 }
 
 /**
- * Encodes a request that is refused like one with too many parts, also by a node to which it is
+ * Encodes a request that is rejected like one with too many parts, also by a node to which it is
  * forwarded.
  */
 export function encodeTooManyParts(method: MethodDefinition<object, object>): Buffer {

@@ -1,7 +1,7 @@
 import { type ServerDuplexStream, type StatusObject, status } from "@grpc/grpc-js";
-import type { AnswerReservation } from "@holdfast/api";
+import type { ResponseReservation } from "@holdfast/api";
 import type { StreamCall } from "@holdfast/grpc-http2";
-import type { MethodCalls } from "../requests/call-counters.ts";
+import type { MethodCalls } from "../requests/rpc-metrics.ts";
 
 /** Memory that a response needs in addition to its bytes, until it is sent. */
 export const RESPONSE_OVERHEAD_BYTES = 1024;
@@ -55,7 +55,7 @@ export class CallOutbox<Request, Response> {
   }
 
   /** Releases `reservation` when the response is sent or discarded. */
-  write(response: Response, bytes: number, reservation?: AnswerReservation): void {
+  write(response: Response, bytes: number, reservation?: ResponseReservation): void {
     if (this.#isClosed) return reservation?.release();
     reservation?.sending(() => (this.#call as unknown as StreamCall).abort());
     const weight = bytes + RESPONSE_OVERHEAD_BYTES;

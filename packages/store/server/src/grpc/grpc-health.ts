@@ -15,7 +15,7 @@ export class GrpcHealth {
 
   readonly handlers: HealthHandlers & UntypedServiceImplementation = {
     Check: ({ request: { service } }, answer) => {
-      if (service === "") return answer(null, this.#answer());
+      if (service === "") return answer(null, this.#respond());
       const details = `Health status unknown for service ${excerpt(service)}`;
       return answer({ code: status.NOT_FOUND, details });
     },
@@ -23,17 +23,17 @@ export class GrpcHealth {
       if (call.request.service !== "") return void call.write({ status: "SERVICE_UNKNOWN" });
       this.#watchers.add(call);
       call.on("cancelled", () => this.#watchers.delete(call));
-      return void call.write(this.#answer());
+      return void call.write(this.#respond());
     },
-    List: (_call, answer) => answer(null, { statuses: { "": this.#answer() } }),
+    List: (_call, answer) => answer(null, { statuses: { "": this.#respond() } }),
   };
 
   set isServing(isServing: boolean) {
     this.#isServing = isServing;
-    for (const watcher of this.#watchers) watcher.write(this.#answer());
+    for (const watcher of this.#watchers) watcher.write(this.#respond());
   }
 
-  #answer(): WireHealth {
+  #respond(): WireHealth {
     return { status: this.#isServing ? "SERVING" : "NOT_SERVING" };
   }
 }

@@ -20,14 +20,15 @@ import { addLazyReflection } from "./lazy-reflection.ts";
 import { decodingLongTransactions } from "./long-transactions.ts";
 
 /**
- * Creates the gRPC services of one keyspace. `restrict` may refuse more calls than its permissions
+ * Creates the gRPC services of one keyspace. `restrict` may reject more calls than its permissions
  * do.
  */
 export function createGrpcServices(
   services: ClientServices,
   restrict: (own: Authorization) => Authorization = (own) => own,
 ): ServedMethods {
-  const { replica, calls, authenticator, locks, elections, sessions, headers, ledger } = services;
+  const { replica, calls, authenticator, locks, elections, sessions, headers, rpcMetrics } =
+    services;
   const { audit } = services.edge;
   const bounded = new BoundedRequests();
   const methods = new ServedMethods(
@@ -46,17 +47,17 @@ export function createGrpcServices(
   methods.addService(service("etcdserverpb.Maintenance"), maintenanceHandlers(services));
   const watch = service("etcdserverpb.Watch");
   methods.addService(acceptEncoded(watch, ["Watch"]), watchHandlers(services));
-  methods.addService(service("v3lockpb.Lock"), lockHandlers(locks, headers, ledger));
+  methods.addService(service("v3lockpb.Lock"), lockHandlers(locks, headers, rpcMetrics));
   methods.addService(
     service("v3electionpb.Election"),
-    electionHandlers(elections, headers, ledger),
+    electionHandlers(elections, headers, rpcMetrics),
   );
   methods.addService(service("etcdserverpb.Auth"), authHandlers(services));
   methods.addService(service("holdfast.v1.Admin"), adminHandlers(services));
   methods.addService(service("holdfast.v1.Keyspaces"), keyspaceHandlers(services));
   methods.addService(
     withoutLargeCopies(service("holdfast.v1.Session")),
-    sessionHandlers(sessions, ledger, audit),
+    sessionHandlers(sessions, rpcMetrics, audit),
   );
   methods.addService(service("grpc.health.v1.Health"), services.grpcHealth.handlers);
   addLazyReflection(methods, services.logger);

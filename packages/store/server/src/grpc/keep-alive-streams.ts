@@ -11,7 +11,7 @@ import {
   type WireKeepAliveResponse,
 } from "@holdfast/protocol";
 import { LeaderMonitor, NoLeaderError, type ReplicaApi } from "@holdfast/replica";
-import type { MethodCalls } from "../requests/call-counters.ts";
+import type { MethodCalls } from "../requests/rpc-metrics.ts";
 import { RESPONSE_OVERHEAD_BYTES } from "./call-outbox.ts";
 
 export type KeepAliveCall = ServerDuplexStream<WireKeepAliveRequest, WireKeepAliveResponse>;

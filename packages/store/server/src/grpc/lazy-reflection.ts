@@ -20,7 +20,7 @@ export function addLazyReflection(methods: ServedMethods, logger: Logger): void 
       (loaded) => new loaded.Reflection(CLIENT_DEFINITION),
     );
     loading
-      .then((reflection) => answerInTurn(call, reflection))
+      .then((reflection) => respondInOrder(call, reflection))
       .catch((failure: unknown) => {
         logger.error({ failure: messageOf(failure) }, "a reflection call failed");
         call.end();
@@ -37,7 +37,7 @@ export function addLazyReflection(methods: ServedMethods, logger: Logger): void 
  * Answers each request after the previous response is sent. The responses count as rationed work of
  * the connection.
  */
-function answerInTurn(call: StreamCall, reflection: Reflection): void {
+function respondInOrder(call: StreamCall, reflection: Reflection): void {
   const { budget } = call.connection;
   let isBusy = false;
   const respond = (request: Buffer): void => {
@@ -54,8 +54,8 @@ function answerInTurn(call: StreamCall, reflection: Reflection): void {
         if (call.readableEnded) call.end();
         else call.resume();
       });
-    } catch (failure) {
-      call.emit("error", { code: status.INVALID_ARGUMENT, details: messageOf(failure) });
+    } catch (error) {
+      call.emit("error", { code: status.INVALID_ARGUMENT, details: messageOf(error) });
     }
   };
   call.on("data", (request: Buffer) => {

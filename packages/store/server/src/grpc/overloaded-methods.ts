@@ -1,30 +1,30 @@
 import { type Metadata, type StatusObject, status } from "@grpc/grpc-js";
 import type { Admission } from "@holdfast/api";
 import type { Overload } from "@holdfast/grpc-http2";
-import type { CallCounters, MethodCalls } from "../requests/call-counters.ts";
+import type { MethodCalls, RpcMetrics } from "../requests/rpc-metrics.ts";
 import { TOO_MANY_REQUESTS } from "./too-many-requests.ts";
 import { requestPriority } from "./unary-call.ts";
 
 /**
- * The service whose unary calls are refused early. Other calls that need admission (decision 22)
- * are refused only later.
+ * The service whose unary calls are rejected early. Other calls that need admission (decision 22)
+ * are rejected only later.
  */
 const REFUSED_EARLY = "etcdserverpb.KV";
 /** Only the body shows whether such a call releases a lock, which must not be shed. */
 const MAY_RELEASE_LOCK = "DeleteRange";
 
 /**
- * Refuses calls to an overloaded node as soon as their headers arrive. {@link Admission.run} would
- * refuse them later.
+ * Rejects calls to an overloaded node as soon as their headers arrive. {@link Admission.run} would
+ * reject them later.
  */
 export class OverloadedMethods implements Overload {
   readonly status: StatusObject = TOO_MANY_REQUESTS;
   readonly #admission: Pick<Admission, "refuses">;
   readonly #calls = new Map<string, MethodCalls>();
 
-  constructor(admission: Pick<Admission, "refuses">, ledger: CallCounters) {
+  constructor(admission: Pick<Admission, "refuses">, rpcMetrics: RpcMetrics) {
     this.#admission = admission;
-    for (const calls of ledger.methods()) {
+    for (const calls of rpcMetrics.methods()) {
       const { service, method, type } = calls.name;
       if (service === REFUSED_EARLY && type === "unary" && method !== MAY_RELEASE_LOCK) {
         this.#calls.set(`/${service}/${method}`, calls);
@@ -32,7 +32,7 @@ export class OverloadedMethods implements Overload {
     }
   }
 
-  /** Returns whether the node refuses the call, and counts a refused call in the metrics. */
+  /** Returns whether the node rejects the call, and counts a rejected call in the metrics. */
   refuses(path: string, peer: string, metadata: Metadata): boolean {
     const calls = this.#calls.get(path);
     if (calls === undefined) return false;

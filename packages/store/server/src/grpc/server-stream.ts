@@ -1,7 +1,7 @@
 import { type handleServerStreamingCall, type ServerWritableStream, status } from "@grpc/grpc-js";
 import type { CallContext } from "@holdfast/api";
 import { statusOfError, type WireStatus } from "@holdfast/protocol";
-import type { MethodCalls } from "../requests/call-counters.ts";
+import type { MethodCalls } from "../requests/rpc-metrics.ts";
 import { abortSignalOf, contextOf } from "./unary-call.ts";
 
 /**
@@ -17,7 +17,7 @@ export interface StreamMethod<Request, Response> {
 }
 
 /** Thrown by a generator to end its stream with a status. */
-export class RefusedCallError extends Error {
+export class RejectedCallError extends Error {
   readonly status: WireStatus;
 
   constructor(refused: WireStatus) {
@@ -54,9 +54,9 @@ async function send<Request, Response>(
     if (call.cancelled) return status.CANCELLED;
     call.end();
     return status.OK;
-  } catch (failure) {
+  } catch (error) {
     if (call.cancelled) return status.CANCELLED;
-    const final = statusOf(method, failure);
+    const final = statusOf(method, error);
     call.emit("error", final);
     return final.code;
   }
@@ -66,7 +66,7 @@ function statusOf<Request, Response>(
   { calls }: StreamMethod<Request, Response>,
   failure: unknown,
 ): WireStatus {
-  if (failure instanceof RefusedCallError) return failure.status;
+  if (failure instanceof RejectedCallError) return failure.status;
   return statusOfError(failure) ?? calls.unexpected(failure);
 }
 

@@ -1,5 +1,5 @@
 import type { MethodDefinition, ServiceDefinition } from "@grpc/grpc-js";
-import type { AnswerReservation, ReadContext } from "@holdfast/api";
+import type { ReadContext, ResponseReservation } from "@holdfast/api";
 import { assert } from "@holdfast/base";
 import { MessageError, StreamedResponse } from "@holdfast/grpc-http2";
 import {
@@ -7,11 +7,11 @@ import {
   encodeKeyValue,
   encodeRange,
   statusOfError,
-  statusOfRefusal,
+  statusOfRejection,
 } from "@holdfast/protocol";
-import type { RangeQuery, RangeResult, ReadRefusal } from "@holdfast/protocol/commands";
+import type { RangeQuery, RangeResult, ReadRejection } from "@holdfast/protocol/commands";
 import { CallAbortedError } from "@holdfast/replica";
-import { AnswerTooLargeError } from "@holdfast/state-machine";
+import { ResponseTooLargeError } from "@holdfast/state-machine";
 import type { ClientServices } from "../client-services.ts";
 import { SLICES } from "../requests/shared-slices.ts";
 
@@ -43,17 +43,17 @@ export class StreamedRanges {
   /**
    * Streams a range whose read has failed because of its size.
    *
-   * @throws `failure` if streaming does not help; AnswerTooLargeError above `rangeBytesMax`; the
+   * @throws `failure` if streaming does not help; ResponseTooLargeError above `rangeBytesMax`; the
    * errors of a read
    */
   async insteadOf(
     failure: unknown,
     query: RangeQuery,
     context: ReadContext,
-  ): Promise<StreamedResponse | ReadRefusal> {
+  ): Promise<StreamedResponse | ReadRejection> {
     const { calls, headers, rangeBytesMax } = this.#services;
     const { caller, timeoutMs } = context;
-    const helps = failure instanceof AnswerTooLargeError && query.sortTarget === "key";
+    const helps = failure instanceof ResponseTooLargeError && query.sortTarget === "key";
     if (!helps || caller?.takesParts !== true) throw failure;
     const terms = { timeoutMs, receiver: caller };
     const reservation = await calls.streamedAnswers.reserve(STREAMED_RANGE_BYTES, terms);
@@ -66,7 +66,7 @@ export class StreamedRanges {
       encodeRange(encodeHeader(headers.at(end.revision)), { ...end, kvs: [] }),
     );
     const bytes = measured.bytes + last.length;
-    if (bytes > rangeBytesMax) throw new AnswerTooLargeError(rangeBytesMax);
+    if (bytes > rangeBytesMax) throw new ResponseTooLargeError(rangeBytesMax);
 
     const revision = query.revision > 0 ? query.revision : end.revision;
     const local = { ...context, serializable: true, requireLeader: false };
@@ -83,13 +83,13 @@ export class StreamedRanges {
       if (chunk.end !== undefined) return { bytes, end: chunk.end };
       if (bytes > rangeBytesMax) break;
     }
-    throw new AnswerTooLargeError(rangeBytesMax);
+    throw new ResponseTooLargeError(rangeBytesMax);
   }
 
   async *#chunks(
     query: RangeQuery,
     context: ReadContext,
-  ): AsyncGenerator<EncodedChunk | ReadRefusal> {
+  ): AsyncGenerator<EncodedChunk | ReadRejection> {
     const chunks = this.#services.kv.rangeStream(query, context);
     assert(!("kind" in chunks), "the first read has validated the query");
     for await (const chunk of chunks) {
@@ -105,13 +105,13 @@ export class StreamedRanges {
 
 /** Concatenated protobuf messages are one message: repeated fields are appended. */
 async function* partsOf(
-  chunks: AsyncIterable<EncodedChunk | ReadRefusal>,
+  chunks: AsyncIterable<EncodedChunk | ReadRejection>,
   last: Buffer,
-  reservation: AnswerReservation,
+  reservation: ResponseReservation,
 ): AsyncGenerator<Buffer> {
   for await (const chunk of chunks) {
     if ("kind" in chunk) {
-      const { code, details } = statusOfRefusal(chunk);
+      const { code, details } = statusOfRejection(chunk);
       throw new MessageError(code, details);
     }
     yield chunk.pairs;
@@ -140,13 +140,13 @@ async function* padAfterFailure(
       left -= part.length;
       yield part;
     }
-  } catch (failure) {
+  } catch (error) {
     left -= PADDING_HEAD_BYTES;
     const length = [0, 7, 14, 21].map((shift) => ((left >>> shift) & 0x7f) | 0x80);
     yield Buffer.from([PADDING_TAG, ...length, left >>> 28]);
     const zeros = Buffer.alloc(PADDING_PART_BYTES);
     for (; left > 0; left -= zeros.length) yield zeros.subarray(0, left);
-    const known = statusOfError(failure);
-    throw known === undefined ? failure : new MessageError(known.code, known.details);
+    const known = statusOfError(error);
+    throw known === undefined ? error : new MessageError(known.code, known.details);
   }
 }

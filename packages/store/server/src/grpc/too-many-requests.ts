@@ -16,7 +16,7 @@ const metadata = new Metadata();
 for (const [name, value] of Object.entries(RETRY_HINT)) metadata.set(name, value);
 
 /**
- * The status of a call that the node refuses because it is overloaded. The server encodes this
+ * The status of a call that the node rejects because it is overloaded. The server encodes this
  * object only once.
  */
 export const TOO_MANY_REQUESTS: StatusObject = { ...tooManyRequests(), metadata };

@@ -6,7 +6,7 @@ import {
   type sendUnaryData,
   status,
 } from "@grpc/grpc-js";
-import type { AnswerReservation, CallContext, Caller, Identity } from "@holdfast/api";
+import type { CallContext, Caller, Identity, ResponseReservation } from "@holdfast/api";
 import {
   type AbortSignalLike,
   HoldfastError,
@@ -17,7 +17,7 @@ import {
 import type { UnaryCall } from "@holdfast/grpc-http2";
 import { statusOfError, type WireStatus } from "@holdfast/protocol";
 import { OverloadedError, type RequestPhases } from "@holdfast/replica";
-import type { MeasuredCall, MethodCalls } from "../requests/call-counters.ts";
+import type { MeasuredCall, MethodCalls } from "../requests/rpc-metrics.ts";
 import { TOO_MANY_REQUESTS } from "./too-many-requests.ts";
 
 /** How a unary method runs a request and encodes the result. */
@@ -28,7 +28,7 @@ export interface UnaryMethod<Request, Served, Response> {
    * aborted when the caller no longer waits.
    */
   serve(request: Request, context: CallContext, signal: () => AbortSignal): Served;
-  /** Returns the status of a result that is a refusal; otherwise `undefined`. */
+  /** Returns the status of a result that is a rejection; otherwise `undefined`. */
   refusal?(result: NoInfer<Awaited<Served>>): WireStatus | undefined;
   encode(result: Awaited<Served>): Response;
   /** Maps an error to a status of its own. Without this function the client gets etcd's status. */
@@ -50,8 +50,8 @@ export function unaryCall<Request, Served, Response>(
         (result: Awaited<Served>) => answer(method, callback, result, caller),
         (failure: unknown) => fail(method, callback, failure, caller),
       );
-    } catch (failure) {
-      fail(method, callback, failure, caller);
+    } catch (error) {
+      fail(method, callback, error, caller);
     }
   };
 }
@@ -89,7 +89,7 @@ class GrpcCaller implements Caller, MeasuredCall, AbortSignalLike {
   admittedAt: Millis | undefined;
   phases: RequestPhases | undefined;
   readonly #call: GrpcCall;
-  #reservation: AnswerReservation | undefined;
+  #reservation: ResponseReservation | undefined;
 
   constructor(call: GrpcCall, since: Millis) {
     this.#call = call;
@@ -125,13 +125,13 @@ class GrpcCaller implements Caller, MeasuredCall, AbortSignalLike {
     return this.#call.takesStreamedResponse === true;
   }
 
-  keep(reservation: AnswerReservation): void {
+  keep(reservation: ResponseReservation): void {
     this.#reservation?.release();
     this.#reservation = reservation;
   }
 
   /**
-   * Call this after the callback. A large answer keeps its reservation until the client has
+   * Call this after the callback. A large response keeps its reservation until the client has
    * received it.
    */
   responded(): void {
@@ -186,8 +186,8 @@ function answer<Request, Served, Response>(
       return;
     }
     response = method.encode(result);
-  } catch (failure) {
-    fail(method, callback, failure, caller);
+  } catch (error) {
+    fail(method, callback, error, caller);
     return;
   }
   callback(null, response);

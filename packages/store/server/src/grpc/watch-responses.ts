@@ -7,8 +7,8 @@ import {
 } from "@holdfast/api";
 import type { EventLoop, HoldfastError } from "@holdfast/base";
 import {
-  encodeWatchAnswer,
   encodeWatchHead,
+  encodeWatchResponse,
   statusOfError,
   unexpectedStatus,
   type WireWatchRequest,
@@ -18,7 +18,7 @@ import { RECEIVE_BYTES_MAX } from "../client-port/shared-limits.ts";
 import type { CallOutbox } from "./call-outbox.ts";
 import type { EventEncoder } from "./event-encoder.ts";
 
-type EventsAnswer = Extract<WatchAnswer, { readonly kind: "events" }>;
+type EventsResponse = Extract<WatchAnswer, { readonly kind: "events" }>;
 
 /**
  * A response with events is encoded already, and in parts, so that watches can share its events
@@ -72,25 +72,25 @@ export class WatchResponses implements WatchSink {
     return this.#outbox.bytes + this.#encodingBytes + this.#behindBytes;
   }
 
-  send(answer: WatchAnswer): void {
-    const isNext = this.#incomplete === undefined || belongsTo(this.#incomplete, answer);
-    if (this.#isEncoding || !isNext) this.#queue(answer);
-    else this.#send(answer);
+  send(response: WatchAnswer): void {
+    const isNext = this.#incomplete === undefined || belongsTo(this.#incomplete, response);
+    if (this.#isEncoding || !isNext) this.#queue(response);
+    else this.#send(response);
   }
 
-  #send(answer: WatchAnswer): void {
+  #send(response: WatchAnswer): void {
     const fail = (failure: unknown): void => this.#outbox.close(unexpectedStatus(failure));
     const wasIncomplete = this.#incomplete !== undefined;
-    this.#incomplete = answer.kind === "events" && answer.isPart ? answer.watchId : undefined;
-    if (answer.kind !== "events") this.#write(answer);
-    else if (isLarge(answer)) this.#sendInSlices(answer).catch(fail);
-    else this.#sendEvents(answer);
+    this.#incomplete = response.kind === "events" && response.isPart ? response.watchId : undefined;
+    if (response.kind !== "events") this.#write(response);
+    else if (isLarge(response)) this.#sendInSlices(response).catch(fail);
+    else this.#sendEvents(response);
     if (wasIncomplete && this.#incomplete === undefined) this.#sendQueued();
   }
 
-  #queue(answer: WatchAnswer): void {
-    if (answer.kind === "events") this.#behindBytes += weightOfAll(answer.events);
-    this.#behind.push(answer);
+  #queue(response: WatchAnswer): void {
+    if (response.kind === "events") this.#behindBytes += weightOfAll(response.events);
+    this.#behind.push(response);
     if (this.#behind.length === BEHIND_MAX) this.#outbox.pause();
   }
 
@@ -100,25 +100,25 @@ export class WatchResponses implements WatchSink {
     if (behind.length >= BEHIND_MAX) this.#outbox.resume();
     this.#behind = [];
     this.#behindBytes = 0;
-    for (const answer of behind) this.send(answer);
+    for (const response of behind) this.send(response);
   }
 
   fail(failure: HoldfastError): void {
     this.#outbox.close(statusOfError(failure) ?? unexpectedStatus(failure));
   }
 
-  #write(answer: Exclude<WatchAnswer, EventsAnswer>): void {
-    const revision = answer.kind === "compacted" ? 0 : answer.revision;
-    this.#outbox.write(encodeWatchAnswer(this.#headers.at(revision), answer), 0);
+  #write(response: Exclude<WatchAnswer, EventsResponse>): void {
+    const revision = response.kind === "compacted" ? 0 : response.revision;
+    this.#outbox.write(encodeWatchResponse(this.#headers.at(revision), response), 0);
   }
 
   /** Encodes the events first. The encoder keeps the bytes until they are written. */
-  async #sendInSlices(answer: EventsAnswer): Promise<void> {
+  async #sendInSlices(response: EventsResponse): Promise<void> {
     this.#isEncoding = true;
-    this.#encodingBytes = weightOfAll(answer.events);
+    this.#encodingBytes = weightOfAll(response.events);
     let count = 0;
     let bytes = 0;
-    for (const event of answer.events) {
+    for (const event of response.events) {
       if (this.#outbox.isClosed) break;
       count += 1;
       bytes += this.#encoder.bytesOf(event).length;
@@ -127,25 +127,25 @@ export class WatchResponses implements WatchSink {
       bytes = 0;
       await this.#eventLoop.next();
     }
-    const messages = this.#messagesOf(answer);
+    const messages = this.#messagesOf(response);
     for (const events of messages) {
       const isLast = events === messages.at(-1);
       // The stream looks at the outbox again only when a message has been sent.
       if (isLast) this.#encodingBytes = 0;
-      this.#writeEvents(answer, events, isLast);
+      this.#writeEvents(response, events, isLast);
       await this.#eventLoop.next();
     }
     this.#isEncoding = false;
     this.#sendQueued();
   }
 
-  #sendEvents(answer: EventsAnswer): void {
-    const messages = this.#messagesOf(answer);
-    for (const events of messages) this.#writeEvents(answer, events, events === messages.at(-1));
+  #sendEvents(response: EventsResponse): void {
+    const messages = this.#messagesOf(response);
+    for (const events of messages) this.#writeEvents(response, events, events === messages.at(-1));
   }
 
-  #writeEvents(answer: EventsAnswer, events: readonly WatchedEvent[], isLast: boolean): void {
-    const { watchId, revision, isPart } = answer;
+  #writeEvents(response: EventsResponse, events: readonly WatchedEvent[], isLast: boolean): void {
+    const { watchId, revision, isPart } = response;
     const head = encodeWatchHead(this.#headers.at(revision), watchId, !isLast || isPart);
     const body = this.#encoder.joined(events);
     this.#outbox.write([head, body], body.length);
@@ -155,7 +155,7 @@ export class WatchResponses implements WatchSink {
    * Returns the events of each message. If the client accepts fragments, each message is below half
    * of the size that gRPC clients accept by default. A single event may exceed it.
    */
-  #messagesOf({ events, fragment }: EventsAnswer): readonly (readonly WatchedEvent[])[] {
+  #messagesOf({ events, fragment }: EventsResponse): readonly (readonly WatchedEvent[])[] {
     if (!fragment) return [events];
     const messages: WatchedEvent[][] = [];
     let bytes = Number.POSITIVE_INFINITY;
@@ -173,14 +173,15 @@ export class WatchResponses implements WatchSink {
 }
 
 /** Returns whether a response continues or ends the incomplete response of a watch. */
-function belongsTo(watchId: bigint, answer: WatchAnswer): boolean {
-  const { kind } = answer;
+function belongsTo(watchId: bigint, response: WatchAnswer): boolean {
+  const { kind } = response;
   return (
-    (kind === "events" || kind === "canceled" || kind === "compacted") && answer.watchId === watchId
+    (kind === "events" || kind === "canceled" || kind === "compacted") &&
+    response.watchId === watchId
   );
 }
 
-function isLarge({ events }: EventsAnswer): boolean {
+function isLarge({ events }: EventsResponse): boolean {
   return events.length > EVENTS_PER_ITERATION || weightOfAll(events) > BYTES_PER_ITERATION;
 }
 

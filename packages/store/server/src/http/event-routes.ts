@@ -21,7 +21,7 @@ export async function eventRoutes(
     const { since = "0", node } = query;
     const from = /^\d+$/.test(since) ? Number(since) : Date.parse(since);
     if (Number.isNaN(from)) {
-      const error = `since is not a time: ${excerpt(String(since))}. Use ms since 1970, or a date such as 2026-01-31T12:00:00Z`;
+      const error = `since is not a valid time: ${excerpt(String(since))}. Use Unix milliseconds, or a date such as 2026-01-31T12:00:00Z`;
       return reply.code(400).send({ error });
     }
     const found = events

@@ -8,7 +8,7 @@ import type { WebAccess } from "./web-access.ts";
 /**
  * Adds `/faults`: GET returns the injected faults, PUT replaces them, and DELETE ends them.
  * `/faults/processes/NODE` does the same for the process of any node, because a dead one cannot
- * answer.
+ * respond.
  */
 export async function faultRoutes(
   app: FastifyInstance,

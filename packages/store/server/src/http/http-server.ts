@@ -43,7 +43,7 @@ const CORS_HEADERS: Readonly<Record<string, string>> = {
   vary: "origin",
 };
 
-export interface HttpParts extends NodeReportSource {
+export interface HttpDeps extends NodeReportSource {
   readonly healthOf: HealthOf;
   /** Whether a port serves only one keyspace. */
   isKeyspacePort(port: number | undefined): boolean;
@@ -78,13 +78,13 @@ export interface HttpServers {
  *
  * The servers do not listen. The client port passes its connections with `emit("connection", …)`.
  */
-export async function createHttpServers(parts: HttpParts): Promise<HttpServers> {
-  const served = parts.hasGateway ? parts.methods : new ServedMethods();
+export async function createHttpServers(deps: HttpDeps): Promise<HttpServers> {
+  const served = deps.hasGateway ? deps.methods : new ServedMethods();
   const methods = new GatewayMethods(
     served,
     await gatewayCodec(),
-    parts.shared,
-    parts.messageBytesMax,
+    deps.shared,
+    deps.messageBytesMax,
   );
   const app = fastify({
     bodyLimit: BODY_BYTES_MAX,
@@ -98,48 +98,48 @@ export async function createHttpServers(parts: HttpParts): Promise<HttpServers> 
     rewriteUrl: ({ url = "/" }) => currentPath(url),
   });
   closeLateUpgrades(app);
-  refuseForeignPages(app, parts.access);
-  refuseUnknownPaths(app, parts);
+  refuseForeignPages(app, deps.access);
+  refuseUnknownPaths(app, deps);
   app.setErrorHandler((failure, request, reply) => {
     const { statusCode } = failure as { readonly statusCode?: number };
     if (statusCode !== undefined && statusCode < 500) {
       return reply.code(statusCode).send({ error: excerpt((failure as Error).message) });
     }
-    parts.logger.error(
+    deps.logger.error(
       { failure, route: request.routeOptions.url },
       "an HTTP request failed unexpectedly",
     );
     return reply.code(500).send({ error: "the request failed unexpectedly; see the node's log" });
   });
-  healthRoutes(app, parts.healthOf, (isHealthy) => parts.metrics.noteHealth(isHealthy));
-  if (parts.hasGateway) await app.register(gatewayRoutes, { prefix: "/v3", methods });
+  healthRoutes(app, deps.healthOf, (isHealthy) => deps.metrics.noteHealth(isHealthy));
+  if (deps.hasGateway) await app.register(gatewayRoutes, { prefix: "/v3", methods });
   app.get("/version", () => ({
     etcdserver: ETCD_VERSION,
-    etcdcluster: parts.status().clusterId === undefined ? "not_decided" : ETCD_CLUSTER_VERSION,
+    etcdcluster: deps.status().clusterId === undefined ? "not_decided" : ETCD_CLUSTER_VERSION,
     storage: ETCD_CLUSTER_VERSION,
   }));
   // Of etcd's variables only these, which the metrics show too. The command line may contain
   // secrets.
   app.get("/debug/vars", () => {
-    const { term, committed: commit, applied } = parts.status();
+    const { term, committed: commit, applied } = deps.status();
     return { "raft.status": { term, commit, applied } };
   });
-  metricsRoute(app, parts.metrics);
-  const { faults, events } = parts;
-  const { authorize } = parts.methods;
+  metricsRoute(app, deps.metrics);
+  const { faults, events } = deps;
+  const { authorize } = deps.methods;
   if (events !== undefined) await app.register(eventRoutes, { events, authorize });
-  consoleRoutes(app, parts);
-  await app.register(nodeReportRoute, { report: parts.report, authorize });
+  consoleRoutes(app, deps);
+  await app.register(nodeReportRoute, { report: deps.report, authorize });
   if (faults !== undefined) {
-    await app.register((scope) => faultRoutes(scope, faults, parts.access, authorize));
+    await app.register((scope) => faultRoutes(scope, faults, deps.access, authorize));
   }
   await app.ready();
   const servers = {
     http: app.server,
-    sockets: gatewaySocketServer(app.server, methods, parts.access),
+    sockets: gatewaySocketServer(app.server, methods, deps.access),
   };
   for (const server of Object.values(servers))
-    queueRequests(server, parts.methods.logIns, parts.shared);
+    queueRequests(server, deps.methods.logIns, deps.shared);
   return servers;
 }
 
@@ -152,7 +152,7 @@ function withoutSchemas(): never {
 }
 
 /**
- * Refuses foreign web pages. Other pages get the CORS headers, and answers to their preflight
+ * Rejects foreign web pages. Other pages get the CORS headers, and answers to their preflight
  * requests.
  */
 function refuseForeignPages(app: FastifyInstance, access: WebAccess): void {
@@ -177,7 +177,7 @@ function refuseForeignPages(app: FastifyInstance, access: WebAccess): void {
  * A not-found handler would run too late: fastify first parses the body, and reports its errors as
  * JSON.
  */
-function refuseUnknownPaths(app: FastifyInstance, { logger, isKeyspacePort }: HttpParts): void {
+function refuseUnknownPaths(app: FastifyInstance, { logger, isKeyspacePort }: HttpDeps): void {
   let hasWarned = false;
   app.addHook("onRequest", ({ is404, url, socket }, reply, next) => {
     const isHidden = isKeyspacePort(socket.localPort) && !ROUTES_OF_A_KEYSPACE.test(url);

@@ -3,7 +3,7 @@ import type { Socket } from "node:net";
 import type { Logger } from "@holdfast/base";
 import { descriptorShares, Listeners } from "@holdfast/base/node";
 import { type CertificateFiles, TlsHandshakes } from "@holdfast/certificates";
-import type { LogIns, SharedLimits } from "@holdfast/grpc-http2";
+import type { Logins, SharedLimits } from "@holdfast/grpc-http2";
 import { listen } from "../client-port/listen.ts";
 import type { HttpServers } from "./http-server.ts";
 import { queueRequests } from "./request-queue.ts";
@@ -18,7 +18,7 @@ export class MetricsPort {
   #listeners: Listeners | undefined;
 
   /** @param http Serves the requests. */
-  constructor({ http }: HttpServers, logIns: LogIns, shared: SharedLimits) {
+  constructor({ http }: HttpServers, logIns: Logins, shared: SharedLimits) {
     this.#server = createServer((request, response) => {
       if (!SERVED.test(request.url ?? "")) {
         response.writeHead(404).end();

@@ -3,7 +3,7 @@ import type { Socket } from "node:net";
 import {
   ConnectionBudget,
   describeConnection,
-  type LogIns,
+  type Logins,
   type SharedLimits,
   WORK_BYTES,
 } from "@holdfast/grpc-http2";
@@ -35,7 +35,7 @@ export function waitingSince(request: IncomingMessage): number {
  * Lets a server work on one request of each connection at a time, within the connection's budget.
  * Node.js would start all requests that arrive together.
  */
-export function queueRequests(server: Server, logIns: LogIns, shared: SharedLimits): void {
+export function queueRequests(server: Server, logIns: Logins, shared: SharedLimits): void {
   parseInPieces(server);
   const queues = new WeakMap<Socket, RequestQueue>();
   server.prependListener("connection", (socket) =>
@@ -60,14 +60,14 @@ export function queueRequests(server: Server, logIns: LogIns, shared: SharedLimi
 /** The requests of one connection. The first one is in work. */
 class RequestQueue {
   readonly #socket: Socket;
-  readonly #logIns: LogIns;
+  readonly #logIns: Logins;
   readonly #budget: ConnectionBudget;
   readonly #large: SharedLimits["large"];
   readonly #starts: (() => void)[] = [];
   #hasRefused = false;
   #countedWrites = 0;
 
-  constructor(socket: Socket, logIns: LogIns, shared: SharedLimits) {
+  constructor(socket: Socket, logIns: Logins, shared: SharedLimits) {
     this.#socket = socket;
     this.#logIns = logIns;
     this.#large = shared.large;
@@ -82,7 +82,7 @@ class RequestQueue {
     );
     const memory = this.#budget.open();
     memory.resize(bytes);
-    if (this.#starts.length > WAITING_MAX) return this.#refuse(response);
+    if (this.#starts.length > WAITING_MAX) return this.#reject(response);
     response.once("prefinish", () => {
       memory.resize(bytes + this.#socket.writableLength);
       if (!request.complete) this.#discardBody(request);
@@ -125,10 +125,10 @@ class RequestQueue {
         connection,
         identity: undefined,
       });
-    } catch (failure) {
+    } catch (error) {
       // The route reports the header if it needs it.
-      if (failure instanceof InvalidHeaderError) return undefined;
-      throw failure;
+      if (error instanceof InvalidHeaderError) return undefined;
+      throw error;
     }
   }
 
@@ -142,7 +142,7 @@ class RequestQueue {
     });
   }
 
-  #refuse(response: ServerResponse): void {
+  #reject(response: ServerResponse): void {
     this.#hasRefused = true;
     stopParsing(this.#socket);
     response.writeHead(429, { connection: "close", "content-type": "text/plain" }).end(TOO_MANY);

@@ -3,7 +3,7 @@ import type { FastifyInstance } from "fastify";
 import { httpStatusOf } from "../gateway/gateway-calls.ts";
 import { metadataOf } from "../gateway/gateway-codec.ts";
 
-/** Refuses the requests of callers who may not use `path`. */
+/** Rejects the requests of callers who may not use `path`. */
 export function requirePermission(
   app: FastifyInstance,
   path: string,

@@ -1,7 +1,7 @@
 import type { IncomingMessage } from "node:http";
 import { TLSSocket } from "node:tls";
 import { addressOf, endpointsOf, type Logger } from "@holdfast/base";
-import { RefusalLog } from "@holdfast/certificates";
+import { RejectionLog } from "@holdfast/certificates";
 import type { ClusterConfig } from "@holdfast/config";
 import type { ReplicaApi } from "@holdfast/replica";
 
@@ -27,7 +27,7 @@ const LOOPBACK_HOST = /^(localhost|127\.\d+\.\d+\.\d+|\[::1\])$/;
  */
 export class WebAccess {
   readonly #replica: () => Pick<ReplicaApi, "status" | "auth">;
-  readonly #refusals: RefusalLog;
+  readonly #rejections: RejectionLog;
   readonly #settings: WebSettings;
 
   constructor(
@@ -36,12 +36,12 @@ export class WebAccess {
     settings: WebSettings = () => ({ nodes: [] }),
   ) {
     this.#replica = replica;
-    this.#refusals = new RefusalLog(logger);
+    this.#rejections = new RejectionLog(logger);
     this.#settings = settings;
   }
 
   /**
-   * Returns and logs why the node refuses the `Origin` of a request; `undefined` if the node
+   * Returns and logs why the node rejects the `Origin` of a request; `undefined` if the node
    * accepts it.
    */
   checkOrigin(request: IncomingMessage): string | undefined {
@@ -50,11 +50,11 @@ export class WebAccess {
       origin === undefined ||
       allows(this.#settings().http?.allowedOrigins, origin) ||
       this.isFromConsole(request);
-    return isAllowed ? undefined : this.#refuse(request, FOREIGN_ORIGIN);
+    return isAllowed ? undefined : this.#reject(request, FOREIGN_ORIGIN);
   }
 
   /**
-   * Returns and logs why the node refuses the `Host` of a request; `undefined` if the node accepts
+   * Returns and logs why the node rejects the `Host` of a request; `undefined` if the node accepts
    * it.
    */
   checkHost(request: IncomingMessage): string | undefined {
@@ -67,7 +67,7 @@ export class WebAccess {
       allows(this.#settings().http?.allowedHosts, name) ||
       this.#nodeAddresses().some((address) => hostNameOf(address) === name) ||
       (socket instanceof TLSSocket && isInCertificate(socket, name));
-    return isAllowed ? undefined : this.#refuse(request, FOREIGN_HOST);
+    return isAllowed ? undefined : this.#reject(request, FOREIGN_HOST);
   }
 
   /**
@@ -99,8 +99,8 @@ export class WebAccess {
     ].flatMap((list) => endpointsOf(list).map(addressOf));
   }
 
-  #refuse({ socket }: IncomingMessage, reason: string): string {
-    this.#refusals.add(socket.remoteAddress, reason);
+  #reject({ socket }: IncomingMessage, reason: string): string {
+    this.#rejections.add(socket.remoteAddress, reason);
     return reason;
   }
 }

@@ -49,7 +49,7 @@ export class ForwardedConnections {
     this.#logger = logger;
     this.#methods = served.mapMethods((method) => {
       const routed = routedMethod(method.definition.path);
-      // The refusal of a large public request would slow down all clients of this connection.
+      // The rejection of a large public request would slow down all clients of this connection.
       return withHandler({ ...method, isPublic: false }, (call, respond) =>
         this.#serve(routed, call, respond),
       );

@@ -1,7 +1,7 @@
 import { status } from "@grpc/grpc-js";
 import { type CallStatus, StreamCall } from "@holdfast/grpc-http2";
 import type { Attempt, Destination, Node } from "@holdfast/replica-host";
-import type { ClientEdgeParts } from "../client-services.ts";
+import type { ClientEdgeDeps } from "../client-services.ts";
 import { TOO_MANY_REQUESTS } from "../grpc/too-many-requests.ts";
 import { contextOf } from "../grpc/unary-call.ts";
 import { ForwardedCall } from "./forwarded-call.ts";
@@ -31,7 +31,7 @@ const LARGE_METADATA: CallStatus = {
 export class Forwarder {
   readonly #node: Node;
   readonly #served: ServedKeyspaces;
-  readonly #peers: ClientEdgeParts["peers"];
+  readonly #peers: ClientEdgeDeps["peers"];
   /**
    * The links for new calls. Each keyspace has its own, so that its load and its limits do not
    * affect the others.
@@ -43,7 +43,7 @@ export class Forwarder {
   #isDraining = false;
   #isStopped = false;
 
-  constructor(node: Node, served: ServedKeyspaces, peers: ClientEdgeParts["peers"]) {
+  constructor(node: Node, served: ServedKeyspaces, peers: ClientEdgeDeps["peers"]) {
     this.#node = node;
     this.#served = served;
     this.#peers = peers;

@@ -7,8 +7,8 @@ export const FORWARDING_WINDOW_BYTES: number = 1024 * 1024;
 /** The time in which the other node must accept a new connection, in ms. */
 const CONNECT_MS_MAX = 2_000;
 /**
- * The interval of pings, in ms. The node closes a connection that has had no call or no answer for
- * a whole interval.
+ * The interval of pings, in ms. The node closes a connection that has had no call or no response
+ * for a whole interval.
  */
 const CHECK_MS = 15_000;
 /** The time in which a node that has disconnected from this one must connect again, in ms. */
@@ -20,7 +20,7 @@ export class ForwardingLink {
   readonly connection: OutgoingConnection;
   readonly largeHeaders: LargeHeaders = new LargeHeaders();
   readonly #socket: Duplex;
-  /** Resolves when the other node has answered, or the connection has failed. */
+  /** Resolves when the other node has responded, or the connection has failed. */
   readonly #settled: Promise<void>;
   #closing: NodeJS.Timeout | undefined;
   #calls = 0;

@@ -8,7 +8,7 @@ import { NoLeaderError, type ReplicaApi } from "@holdfast/replica";
 import type { ClientServices } from "../client-services.ts";
 
 /**
- * The methods that act only on their keyspace. A new method of `Cluster` or `Admin` is refused
+ * The methods that act only on their keyspace. A new method of `Cluster` or `Admin` is rejected
  * until it is listed here.
  */
 const OF_A_KEYSPACE =
@@ -34,7 +34,7 @@ export const OF_THE_CLUSTER: CallStatus = {
 
 type Verdict = ReturnType<Authorization>;
 
-/** What a named keyspace refuses in addition to its own permissions. */
+/** What a named keyspace rejects in addition to its own permissions. */
 export class KeyspaceAccess {
   readonly #replica: ReplicaApi;
   readonly #keyspaces: Keyspaces;
@@ -59,8 +59,8 @@ export class KeyspaceAccess {
     return (path, call) => {
       const verdict = usual(path, call);
       if (verdict === undefined || !FOR_BACKUPS.test(path)) return verdict;
-      return Promise.resolve(verdict).then(async (refusal) =>
-        refusal === undefined || (await this.#admitClusterRoot(call)) ? undefined : refusal,
+      return Promise.resolve(verdict).then(async (rejection) =>
+        rejection === undefined || (await this.#admitClusterRoot(call)) ? undefined : rejection,
       );
     };
   }
@@ -86,7 +86,7 @@ export class KeyspaceAccess {
       const decide = (): Verdict => {
         const verdict = own(path, call);
         if (!(verdict instanceof Promise)) return verdict ?? this.checkSetUp(call);
-        return verdict.then((refusal) => refusal ?? this.checkSetUp(call));
+        return verdict.then((rejection) => rejection ?? this.checkSetUp(call));
       };
       const isOff =
         this.#ofDefault().replica.auth?.isEnabled === false && !this.#keyspaces.hasMissedAuth;
@@ -96,12 +96,12 @@ export class KeyspaceAccess {
         (isOff && this.#trustsCopy)
       )
         return decide();
-      return this.#catchUp(call).then((refusal) => refusal ?? decide());
+      return this.#catchUp(call).then((rejection) => rejection ?? decide());
     };
   }
 
   /**
-   * While only `default` has authentication on, refuses all but the cluster's root. So a new
+   * While only `default` has authentication on, rejects all but the cluster's root. So a new
    * keyspace is never open.
    */
   checkSetUp(call: AuthorizedCall): CallStatus | undefined {
@@ -115,7 +115,7 @@ export class KeyspaceAccess {
     return statusOfError(rootProblem(replica.auth, identity));
   }
 
-  /** Learns the latest users of both keyspaces, before the first call and before a refusal. */
+  /** Learns the latest users of both keyspaces, before the first call and before a rejection. */
   async #catchUp(call: AuthorizedCall): Promise<CallStatus | undefined> {
     const { replica, authenticator } = this.#ofDefault();
     if (!this.#trustsCopy || this.checkSetUp(call) !== undefined) {

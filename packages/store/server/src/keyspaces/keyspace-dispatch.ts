@@ -38,7 +38,7 @@ const LOG_IN = "/etcdserverpb.Auth/Authenticate";
 /** Every valid user may call this method, and it needs no quorum. */
 const CHECK_USER = "/etcdserverpb.Cluster/MemberList";
 /**
- * How long a log-in waits for the latest bindings of users, and a new connection for the check of
+ * How long a login waits for the latest bindings of users, and a new connection for the check of
  * its user, in ms.
  */
 const LOOK_UP_MS = 1_000;
@@ -165,7 +165,7 @@ export class KeyspaceDispatch implements Overload {
     });
   }
 
-  async #chooseForLogIn(call: RoutedCall): Promise<Choice> {
+  async #chooseForLogin(call: RoutedCall): Promise<Choice> {
     const {
       keyspaces,
       services: { calls },
@@ -188,11 +188,11 @@ export class KeyspaceDispatch implements Overload {
   }
 
   /**
-   * A joining or stale node may learn the binding of a user only during its log-in to `default`,
+   * A joining or stale node may learn the binding of a user only during its login to `default`,
    * which catches up.
    */
   async #logIn(method: RoutedMethod, call: RoutedCall, respond: Respond): Promise<void> {
-    const choice = await this.#chooseForLogIn(call);
+    const choice = await this.#chooseForLogin(call);
     if (choice !== DEFAULT_KEYSPACE || this.explicitChoice(call) !== undefined)
       return this.#serve(choice, method, call, respond);
     const { name } = call.request as { readonly name: string };

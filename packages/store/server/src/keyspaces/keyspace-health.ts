@@ -24,8 +24,8 @@ export async function healthOf(
   try {
     if (typeof name !== "string") throw name;
     return await node.health(name);
-  } catch (failure) {
-    const { code, details } = unservedStatus(failure);
+  } catch (error) {
+    const { code, details } = unservedStatus(error);
     throw Object.assign(new Error(details), { statusCode: httpStatusOf(code) });
   }
 }

@@ -1,7 +1,7 @@
 import { addressOf, endpointsOf, mainAddress, urlOf } from "@holdfast/base";
 import { StreamCall } from "@holdfast/grpc-http2";
 import type { SessionReply, WireAdminMember, WireMember } from "@holdfast/protocol";
-import type { ClientEdgeParts } from "../client-services.ts";
+import type { ClientEdgeDeps } from "../client-services.ts";
 import type { Respond, RoutedCall } from "./routed-call.ts";
 
 /** Returns the TCP endpoints in a list with another port. */
@@ -20,7 +20,7 @@ export function onPort(list: string, port: number): string {
 export function showKeyspacePorts(
   call: RoutedCall,
   respond: Respond,
-  { node: { keyspaces }, settings, certificates }: ClientEdgeParts,
+  { node: { keyspaces }, settings, certificates }: ClientEdgeDeps,
 ): Respond {
   const { keyspace = "", keyspacePort = "" } = call;
   const endpointsFor = (shared: string | undefined = "", fallback = keyspacePort): string => {

@@ -9,7 +9,7 @@ const CLIENT_EXCESS_BYTES_MAX = 4 * 1024 * 1024;
 
 /**
  * Limits the large headers on a forwarding link. The client port counts equal headers once, but the
- * receiver of the link may keep a copy for each call, and refuses all calls when it is full.
+ * receiver of the link may keep a copy for each call, and rejects all calls when it is full.
  */
 export class LargeHeaders {
   readonly #pool = new BytePool(LINK_EXCESS_BYTES_MAX);

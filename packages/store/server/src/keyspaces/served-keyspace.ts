@@ -15,7 +15,7 @@ export class ServedKeyspace {
   readonly #access: KeyspaceAccess | undefined;
   readonly #streams = new Set<StreamCall>();
 
-  /** @param access What a named keyspace refuses in addition to its own permissions. */
+  /** @param access What a named keyspace rejects in addition to its own permissions. */
   constructor(services: ClientServices, access: KeyspaceAccess | undefined) {
     this.services = services;
     this.#access = access;
@@ -23,7 +23,7 @@ export class ServedKeyspace {
       services,
       (own) => access?.restrict(own) ?? whileRunning(services, own),
     );
-    this.overload = new OverloadedMethods(services.calls.admission, services.ledger);
+    this.overload = new OverloadedMethods(services.calls.admission, services.rpcMetrics);
   }
 
   /** Runs the handler of a method. {@link createGrpcServices} lists the handlers. */
@@ -52,13 +52,13 @@ export class ServedKeyspace {
   checkStreams(): void {
     if (this.#access === undefined) return;
     for (const call of this.#streams) {
-      const refusal = this.#access.checkSetUp(call);
-      if (refusal !== undefined) call.fail(refusal);
+      const rejection = this.#access.checkSetUp(call);
+      if (rejection !== undefined) call.fail(rejection);
     }
   }
 
   /**
-   * Ends all streams, and refuses new ones. Without `failure`, their clients continue on another
+   * Ends all streams, and rejects new ones. Without `failure`, their clients continue on another
    * node.
    */
   close(failure?: CallStatus): void {

@@ -2,10 +2,10 @@ import { Authenticator } from "@holdfast/auth";
 import { CLUSTER_LIMITS, type ClientsConfig } from "@holdfast/config";
 import type { ServedMethod, ServedMethods } from "@holdfast/grpc-http2";
 import { droppedError, type OpenReplica } from "@holdfast/replica-host";
-import type { ClientEdgeParts, ClientServices } from "../client-services.ts";
+import type { ClientEdgeDeps, ClientServices } from "../client-services.ts";
 import { GrpcHealth } from "../grpc/grpc-health.ts";
 import { KeepAliveStreams } from "../grpc/keep-alive-streams.ts";
-import { CallCounters } from "../requests/call-counters.ts";
+import { RpcMetrics } from "../requests/rpc-metrics.ts";
 import type { MetricSources } from "../telemetry/metric-sources.ts";
 import { NodeLoad } from "../telemetry/node-load.ts";
 import { KeyspaceAccess } from "./keyspace-access.ts";
@@ -27,16 +27,16 @@ const NO_TRAFFIC: Traffic = { connections: () => 0, grpcBytes: () => ({ received
 /** Gives each replica of the node its gRPC methods, with its first call. */
 export class ServedKeyspaces {
   /** Counts the calls of `default`, through all its replicas. */
-  readonly ledger: CallCounters;
+  readonly rpcMetrics: RpcMetrics;
   readonly health: GrpcHealth = new GrpcHealth();
-  readonly #edge: ClientEdgeParts;
+  readonly #edge: ClientEdgeDeps;
   readonly #traffic: Traffic;
   readonly #options: HandlerOptions;
   readonly #served = new WeakMap<OpenReplica, ServedKeyspace>();
 
-  constructor(edge: ClientEdgeParts, traffic: Traffic, options: HandlerOptions) {
+  constructor(edge: ClientEdgeDeps, traffic: Traffic, options: HandlerOptions) {
     const { keyspaces, replicas, router } = edge.node;
-    this.ledger = new CallCounters(edge.logger, replicas.services.meter);
+    this.rpcMetrics = new RpcMetrics(edge.logger, replicas.services.meter);
     this.#edge = edge;
     this.#traffic = traffic;
     this.#options = options;
@@ -104,7 +104,7 @@ export class ServedKeyspaces {
       }),
       keepAlives: new KeepAliveStreams(replica, lease, headers, clock),
       grpcHealth: this.health,
-      ledger: keyspace ? new CallCounters(logger, meter) : this.ledger,
+      rpcMetrics: keyspace ? new RpcMetrics(logger, meter) : this.rpcMetrics,
       load: new NodeLoad({
         status: () => replica.status(),
         watches: () => watches.counts(),

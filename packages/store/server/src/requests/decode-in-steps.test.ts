@@ -8,7 +8,7 @@ function* twoSteps(): Generator<void, string> {
   return "decoded";
 }
 
-test("a large request is refused while too many wait, and a small one is not", async () => {
+test("a large request is rejected while too many wait, and a small one is not", async () => {
   const waiting = [decodeInSteps(twoSteps(), 63 * MIB), decodeInSteps(twoSteps(), 64 * MIB)];
 
   expect(() => decodeInSteps(twoSteps(), MIB)).toThrow("too many large requests wait");

@@ -96,8 +96,7 @@ export function logStalls(logger: Logger): () => void {
   return SAMPLER.listen((lateMs) => {
     const ms = Math.round(lateMs);
     if (ms < STALL_MS_MIN) return;
-    const message =
-      "this process did not run: its event loop was blocked, or the machine paused it";
+    const message = "process stall: the event loop was blocked, or the machine paused the process";
     logger.warn({ event: "stall", ms }, message);
   });
 }

@@ -8,7 +8,7 @@ import { Counter, Gauge, Registry } from "prom-client";
 type Series<Source> = readonly [name: string, help: string, read: (source: Source) => number];
 
 const OF_THE_GROUP: readonly Series<KeyspaceState>[] = [
-  ["has_leader", "Whether this node knows a leader.", ({ leader }) => Number(leader !== undefined)],
+  ["has_leader", "Whether this node has a leader.", ({ leader }) => Number(leader !== undefined)],
   ["missing_replicas", "Voters that the keyspace lacks.", missingReplicas],
   [
     "last_copy",
@@ -17,15 +17,15 @@ const OF_THE_GROUP: readonly Series<KeyspaceState>[] = [
   ],
 ];
 const OF_THE_REPLICA: readonly Series<ReplicaStatus>[] = [
-  ["is_leader", "Whether this replica leads.", ({ role }) => Number(role === "leader")],
+  ["is_leader", "Whether this replica is the leader.", ({ role }) => Number(role === "leader")],
   ["revision", "The revision of this replica.", ({ revision }) => revision],
   ["size_bytes", "Size of the applied state on disk.", ({ stateBytes }) => stateBytes],
-  ["quota_bytes", "Limit of that size; negative: no limit.", ({ quotaBytes }) => quotaBytes],
+  ["quota_bytes", "Storage quota; negative: unlimited.", ({ quotaBytes }) => quotaBytes],
   ["alarms", "Active alarms.", ({ alarms }) => alarms.length],
 ];
 const DEGRADATION: Series<OpenReplica> = [
   "degradation_level",
-  "What this replica refuses; see holdfast_degradation_level.",
+  "What this replica rejects; see holdfast_degradation_level.",
   ({ services }) => services.maintenance.degradationLevel(),
 ];
 const BACKUP_TIME: Series<OpenReplica> = [
@@ -101,7 +101,7 @@ export function limitMetrics({ replicas }: Node): Promise<string> {
   const registry = new Registry();
   const gauge = new Gauge({
     name: "holdfast_limit_used_ratio",
-    help: "The used share of a limit. From 1 on, the limit refuses requests.",
+    help: "Utilization of a limit. At 1 and above, requests are rejected.",
     labelNames: ["keyspace", "limit"],
     registers: [registry],
   });

@@ -42,8 +42,8 @@ export class LogOutput {
     while (bytes.length > 0 && performance.now() < deadline) {
       try {
         bytes = bytes.subarray(writeSync(this.#descriptor, bytes));
-      } catch (failure) {
-        if ((failure as NodeJS.ErrnoException).code !== "EAGAIN") return;
+      } catch (error) {
+        if ((error as NodeJS.ErrnoException).code !== "EAGAIN") return;
         Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, RETRY_MS);
       }
     }
@@ -83,7 +83,7 @@ export class LogOutput {
 }
 
 function lostLine(lines: number): string {
-  const msg = "lines of this log are missing: its disk was full, or its reader too slow";
+  const msg = "log lines dropped: the disk was full, or the reader too slow";
   return `${JSON.stringify({ level: "warn", time: new Date().toISOString(), lines, msg })}\n`;
 }
 

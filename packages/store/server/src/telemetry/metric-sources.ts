@@ -6,7 +6,7 @@ import type { OpenReplica } from "@holdfast/replica-host";
 import type { DiskSpaceStatus } from "@holdfast/storage";
 import type { PeerStats } from "@holdfast/transport";
 import type { NodeCertificates } from "../node-certificates.ts";
-import type { CallCounters } from "../requests/call-counters.ts";
+import type { RpcMetrics } from "../requests/rpc-metrics.ts";
 import type { EventLoopDelay } from "./event-loop-delay.ts";
 import type { ReplicaMetrics } from "./replica-metrics.ts";
 
@@ -21,7 +21,7 @@ export interface WatchCounts {
 
 export interface MetricSources {
   status(): ReplicaStatus;
-  readonly ledger: CallCounters;
+  readonly rpcMetrics: RpcMetrics;
   readonly meter: RequestMeter;
   readonly eventLoopDelay: EventLoopDelay;
   /** Each request for the metrics resets it. */

@@ -5,7 +5,7 @@ import { BUILD, ETCD_VERSION, hexId, type MemberId } from "@holdfast/base";
 import type { DiskSpaceStatus } from "@holdfast/storage";
 import { Counter, collectDefaultMetrics, Gauge, type Metric, type Registry } from "prom-client";
 import type { NodeCertificates } from "../node-certificates.ts";
-import type { CallCounters, MethodCalls } from "../requests/call-counters.ts";
+import type { MethodCalls, RpcMetrics } from "../requests/rpc-metrics.ts";
 import type { DurationCounts } from "./duration-counts.ts";
 import type { EventLoopDelay } from "./event-loop-delay.ts";
 import type { MetricSources } from "./metric-sources.ts";
@@ -37,17 +37,17 @@ export class NodeMetrics {
     this.#defaultMetrics(sources.scrapedDelay);
     this.#leaderChanges = new Counter({
       name: "etcd_server_leader_changes_seen_total",
-      help: "Changes of the leader that this member has seen.",
+      help: "Leader changes that this member has seen.",
       registers: [this.#registry],
     });
     this.#seconds(
       "etcd_disk_wal_fsync_duration_seconds",
-      "Duration of durable writes to the log.",
+      "WAL fsync latency.",
       replicaMetrics.logWrites,
     );
     this.#seconds(
       "etcd_disk_backend_commit_duration_seconds",
-      "Duration of durable writes to the applied state.",
+      "Latency of durable writes to the applied state.",
       replicaMetrics.stateWrites,
     );
     this.peers = new PeerMetrics(this.#registry, {
@@ -67,8 +67,8 @@ export class NodeMetrics {
     this.#identity(sources);
     this.#clientTraffic(sources);
     this.#replicaGauges(sources);
-    this.#proposals(sources.ledger);
-    this.#handledCalls(sources.ledger);
+    this.#proposals(sources.rpcMetrics);
+    this.#handledCalls(sources.rpcMetrics);
     this.#callCounter(
       "grpc_server_started_total",
       "Started calls.",
@@ -82,10 +82,10 @@ export class NodeMetrics {
       ({ receivedMessages }) => receivedMessages,
     );
     this.#histograms(CALL_DURATIONS, "Duration of unary calls.", () =>
-      sources.ledger.methods().flatMap(durationsOfCalls),
+      sources.rpcMetrics.methods().flatMap(durationsOfCalls),
     );
     this.#operations(sources.meter);
-    this.#callsInFlight(sources.ledger);
+    this.#callsInFlight(sources.rpcMetrics);
     this.#eventLoop(sources.eventLoopDelay);
     this.#watches(sources);
     this.#leases(sources);
@@ -94,7 +94,7 @@ export class NodeMetrics {
     if (space !== undefined) this.#disk(space, sources);
     this.#total(
       "holdfast_audit_lost_lines_total",
-      "Lines that are missing in the audit log.",
+      "Dropped audit log lines.",
       () => audit?.lostLines ?? 0,
     );
     this.#backup(sources);
@@ -125,7 +125,7 @@ export class NodeMetrics {
     );
     this.#gauge(
       "holdfast_degradation_level",
-      "What the node refuses: 0 nothing, 1 background requests, 2 requests, 3 writes, 4 all but serializable reads.",
+      "What the node rejects: 0 nothing, 1 background requests, 2 requests, 3 writes, 4 all but serializable reads.",
       () => sources.degradationLevel(),
     );
   }
@@ -138,7 +138,7 @@ export class NodeMetrics {
     return (await this.#registry.metrics()) + (await this.#keyspaceSeries());
   }
 
-  /** Call this after each change of the leader. */
+  /** Call this after each leader change. */
   noteLeader(leader: MemberId | undefined): void {
     if (leader === undefined || leader === this.#leader) return;
     if (this.#leader !== undefined) this.#leaderChanges.inc();
@@ -200,7 +200,7 @@ export class NodeMetrics {
     );
     gauge(
       "holdfast_backup_drill_age_seconds",
-      "Time since the continuous backup was last restored for a test, or since it began; 0 without a backup.",
+      "Time since the last restore drill, or since the continuous backup began; 0 without a backup.",
       "drillAgeSeconds",
     );
     gauge(
@@ -224,13 +224,13 @@ export class NodeMetrics {
     this.#gauge("holdfast_client_connections", "Open connections on the client port.", connections);
     this.#counter(
       "etcd_network_client_grpc_received_bytes_total",
-      "Bytes received over gRPC connections of clients.",
+      "Bytes received from gRPC clients.",
       [],
       (counter) => counter.inc(grpcBytes().received),
     );
     this.#counter(
       "etcd_network_client_grpc_sent_bytes_total",
-      "Bytes sent over gRPC connections of clients.",
+      "Bytes sent to gRPC clients.",
       [],
       (counter) => counter.inc(grpcBytes().sent),
     );
@@ -239,11 +239,11 @@ export class NodeMetrics {
   #callCounter(
     name: string,
     help: string,
-    { ledger }: MetricSources,
+    { rpcMetrics }: MetricSources,
     read: (calls: MethodCalls) => number,
   ): void {
     this.#counter(name, help, ["grpc_type", "grpc_service", "grpc_method"], (counter) => {
-      for (const calls of ledger.methods()) {
+      for (const calls of rpcMetrics.methods()) {
         const { type, service, method } = calls.name;
         counter.inc({ grpc_type: type, grpc_service: service, grpc_method: method }, read(calls));
       }
@@ -262,7 +262,7 @@ export class NodeMetrics {
   }
 
   #replicaGauges({ status: read }: MetricSources): void {
-    this.#gauge("etcd_server_has_leader", "Whether this member knows a leader.", () =>
+    this.#gauge("etcd_server_has_leader", "Whether this member has a leader.", () =>
       Number(read().leader !== undefined),
     );
     this.#gauge("etcd_server_is_leader", "Whether this member is the leader.", () =>
@@ -290,12 +290,12 @@ export class NodeMetrics {
     );
     this.#gauge(
       "etcd_server_quota_backend_bytes",
-      "Size limit of the applied state; negative: no limit.",
+      "Storage quota of the applied state; negative: unlimited.",
       () => read().quotaBytes,
     );
     this.#gauge(
       "holdfast_clock_seconds",
-      "The wall clock of this node, in seconds since 1970.",
+      "This node's wall clock, in Unix seconds.",
       () => Date.now() / 1000,
     );
     this.#gauge("holdfast_raft_term", "The term of this member.", () => read().term);
@@ -303,8 +303,8 @@ export class NodeMetrics {
     this.#gauge("holdfast_sessions", "Open sessions.", () => read().sessions);
   }
 
-  #proposals(ledger: CallCounters): void {
-    const writes = () => ledger.methods().filter(({ name }) => WRITES.has(name.method));
+  #proposals(rpcMetrics: RpcMetrics): void {
+    const writes = () => rpcMetrics.methods().filter(({ name }) => WRITES.has(name.method));
     this.#gauge("etcd_server_proposals_pending", "Writes in progress.", () =>
       writes().reduce((sum, { inFlight }) => sum + inFlight, 0),
     );
@@ -320,7 +320,7 @@ export class NodeMetrics {
     );
   }
 
-  #handledCalls(ledger: CallCounters): void {
+  #handledCalls(rpcMetrics: RpcMetrics): void {
     const codes = Object.entries(status).filter(
       (entry): entry is [string, number] => typeof entry[1] === "number",
     );
@@ -329,7 +329,7 @@ export class NodeMetrics {
       "Completed calls, by status code.",
       ["grpc_type", "grpc_service", "grpc_method", "grpc_code"],
       (counter) => {
-        for (const calls of ledger.methods()) {
+        for (const calls of rpcMetrics.methods()) {
           const { type, service, method } = calls.name;
           for (const [name, code] of codes) {
             const handled = calls.handled(code);
@@ -357,14 +357,14 @@ export class NodeMetrics {
     );
   }
 
-  #callsInFlight(ledger: CallCounters): void {
+  #callsInFlight(rpcMetrics: RpcMetrics): void {
     const gauge: Gauge<"grpc_service" | "grpc_method"> = new Gauge({
       name: "holdfast_grpc_calls_in_flight",
       help: "Open calls and streams.",
       labelNames: ["grpc_service", "grpc_method"],
       registers: [this.#registry],
       collect: () => {
-        for (const { name, inFlight } of ledger.methods()) {
+        for (const { name, inFlight } of rpcMetrics.methods()) {
           gauge.set({ grpc_service: name.service, grpc_method: name.method }, inFlight);
         }
       },
@@ -380,7 +380,7 @@ export class NodeMetrics {
     for (const figure of ["min", "max", "mean", "stddev", "p50", "p90", "p99"]) {
       this.#registry.removeSingleMetric(`nodejs_eventloop_lag_${figure}_seconds`);
     }
-    const help = "99th percentile of the event loop's delay since the last scrape.";
+    const help = "99th percentile of event-loop delay since the last scrape.";
     this.#gauge("nodejs_eventloop_lag_p99_seconds", help, () => {
       const { p99 } = delay.read();
       delay.reset();
@@ -391,7 +391,7 @@ export class NodeMetrics {
   #eventLoop(delay: EventLoopDelay): void {
     const gauge: Gauge<"quantile"> = new Gauge({
       name: "holdfast_event_loop_delay_seconds",
-      help: "Delay of the event loop since the node started.",
+      help: "Event-loop delay since the node started.",
       labelNames: ["quantile"],
       registers: [this.#registry],
       collect: () => {
@@ -408,7 +408,7 @@ export class NodeMetrics {
     this.#gauge("etcd_debugging_mvcc_watcher_total", "Watches.", () => read().watches);
     this.#gauge(
       "etcd_debugging_mvcc_slow_watcher_total",
-      "Watches that are behind, so that the node reads their events from disk.",
+      "Lagging watches, whose events the node reads from disk.",
       () => read().behind,
     );
     this.#total("etcd_debugging_mvcc_events_total", "Events sent to watches.", () => read().events);
@@ -422,7 +422,7 @@ export class NodeMetrics {
     );
     this.#total(
       "etcd_debugging_lease_revoked_total",
-      "Leases ended, as applied by this member.",
+      "Leases revoked or expired, as applied by this member.",
       () => read().revoked,
     );
     this.#total(
@@ -432,7 +432,7 @@ export class NodeMetrics {
     );
     this.#total(
       "etcd_debugging_server_lease_expired_total",
-      "Expired leases that this member ended as the leader.",
+      "Expired leases that this member revoked as the leader.",
       () => read().expired,
     );
     this.#gauge("holdfast_leases", "Existing leases.", () => read().leases);
@@ -441,7 +441,7 @@ export class NodeMetrics {
   #certificates(certificates: NodeCertificates): void {
     const gauge: Gauge<"port"> = new Gauge({
       name: "holdfast_certificate_expiry_days",
-      help: "Days until the certificate of a port expires.",
+      help: "Days until a port's certificate expires.",
       labelNames: ["port"],
       registers: [this.#registry],
       collect: () => {

@@ -1,5 +1,5 @@
 import { DEFAULT_KEYSPACE } from "@holdfast/keyspaces";
-import type { ReplicaParts } from "@holdfast/replica";
+import type { ReplicaDeps } from "@holdfast/replica";
 import { Registry } from "prom-client";
 import { DurationCounts } from "./duration-counts.ts";
 import { SnapshotMetrics } from "./snapshot-metrics.ts";
@@ -17,7 +17,7 @@ export class ReplicaMetrics {
   readonly #snapshots = new SnapshotMetrics(this.registry);
 
   /** These metrics have etcd's names, and no label for the keyspace. */
-  observerOf(keyspace: string): ReplicaParts["observe"] | undefined {
+  observerOf(keyspace: string): ReplicaDeps["observe"] | undefined {
     if (keyspace !== DEFAULT_KEYSPACE) return undefined;
     return {
       logWritten: (seconds) => this.logWrites.add(seconds),

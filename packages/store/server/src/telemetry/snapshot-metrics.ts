@@ -14,7 +14,7 @@ export class SnapshotMetrics {
 
   constructor(registry: Registry) {
     this.#byDirection = {
-      sent: directionMetrics(registry, "send", "sent to members that the log no longer reaches"),
+      sent: directionMetrics(registry, "send", "sent to members that have fallen behind the log"),
       received: directionMetrics(registry, "receive", "received from the leader"),
     };
   }

@@ -31,7 +31,7 @@ export const JSON_TARGETS: readonly FuzzTarget[] = [
   },
 ];
 
-/** Returns the requests in a text, followed by the refusal if there is one. */
+/** Returns the requests in a text, followed by the rejection if there is one. */
 function scanned(text: string, pieceLength: number): readonly unknown[] {
   const sequence = new JsonSequence(Number.POSITIVE_INFINITY);
   const found: unknown[] = [];
@@ -40,9 +40,9 @@ function scanned(text: string, pieceLength: number): readonly unknown[] {
       for (const request of sequence.push(text.slice(at, at + pieceLength))) found.push(request);
     }
     sequence.end();
-  } catch (failure) {
-    if (!(failure instanceof JsonSequenceError)) throw failure;
-    found.push(failure);
+  } catch (error) {
+    if (!(error instanceof JsonSequenceError)) throw error;
+    found.push(error);
   }
   return found;
 }

@@ -50,7 +50,7 @@ test("describes the node, with its load after a second", async () => {
   expect((await report(Number.MAX_SAFE_INTEGER)).load).toEqual([]);
 });
 
-test("a secured node describes itself only to users, but serves the page for their log-in", async () => {
+test("a secured node describes itself only to users, but serves the page for their login", async () => {
   const node = await SecuredNode.open();
   const { url } = node.edge;
   const authorization = node.tokens.get("nothing") ?? "";

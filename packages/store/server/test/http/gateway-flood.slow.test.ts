@@ -83,7 +83,7 @@ test("the gateway reads many requests in one body", async () => {
   });
 });
 
-test("a body with many requests is refused at the second request if the method takes one", async () => {
+test("a body with many requests is rejected at the second request if the method takes one", async () => {
   const { url } = await openEdge();
   const ask = async (body: string): Promise<string> => {
     const response = await fetch(`${url}/v3/kv/range`, { method: "POST", body });
@@ -97,5 +97,5 @@ test("a body with many requests is refused at the second request if the method t
   });
 
   expect(answer).toContain("the body holds more than one request");
-  reportFigure("longest iteration for a refused body, ms", longest, { below: ITERATION_MS_MAX });
+  reportFigure("longest iteration for a rejected body, ms", longest, { below: ITERATION_MS_MAX });
 });

@@ -122,7 +122,7 @@ test.each([
   ["/v3/kv/range", "websocket"],
   ["/v3/nothing", "websocket"],
   ["/v3/watch", "h2c"],
-])("%s refuses an upgrade to %s", async (path, upgrade) => {
+])("%s rejects an upgrade to %s", async (path, upgrade) => {
   const { url } = await openEdge();
   const requested = request(`${url}${path}`, { headers: { connection: "upgrade", upgrade } });
   requested.end();
@@ -150,7 +150,7 @@ test("a client that offers HTTP/2 gets its response over HTTP/1.1", async () => 
   expect(response.statusCode).toBe(200);
 });
 
-test("a connection is closed after a refused upgrade, even if the client sends more data", async () => {
+test("a connection is closed after a rejected upgrade, even if the client sends more data", async () => {
   const { target, url, edge } = await openEdge({ connectionsMax: 5 });
   const refused = Array.from({ length: 5 }, () => new RawWebSocket(target, "/v3/nothing"));
   for (const one of refused) {
@@ -211,18 +211,18 @@ test("a header that is not valid as metadata ends the call with the reason", asy
   await socket.waitFor('{"error":{"code":3,"message":"');
 });
 
-test("an upgrade after another request is refused, and the connection is closed", async () => {
+test("an upgrade after another request is rejected, and the connection is closed", async () => {
   const { target } = await openEdge();
   const [host, port] = target.split(":");
   const socket = connect({ host: host as string, port: Number(port) });
   onTestFinished(() => void socket.destroy());
-  let answers = "";
-  socket.on("data", (chunk) => (answers += chunk));
+  let responses = "";
+  socket.on("data", (chunk) => (responses += chunk));
   socket.write("GET /version HTTP/1.1\r\nHost: node\r\n\r\n");
-  await expect.poll(() => answers).toContain("etcdserver");
+  await expect.poll(() => responses).toContain("etcdserver");
 
   socket.write(upgradeOf("/v3/watch"));
   await once(socket, "close");
 
-  expect(answers).toMatch(/HTTP\/1.1 501 .*connection: close/is);
+  expect(responses).toMatch(/HTTP\/1.1 501 .*connection: close/is);
 });

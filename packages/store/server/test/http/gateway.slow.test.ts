@@ -92,7 +92,7 @@ const REFUSED = [
   ["no such path", "/v3/kv/nope", {}, 404, 5, "Not Found"],
 ] as const;
 
-test("a refused request returns the gRPC code and the HTTP status", async () => {
+test("a rejected request returns the gRPC code and the HTTP status", async () => {
   const { post } = await opened();
 
   for (const [what, path, body, status, code, message] of REFUSED) {
@@ -103,7 +103,7 @@ test("a refused request returns the gRPC code and the HTTP status", async () => 
   }
 });
 
-test("methods other than POST are refused", async () => {
+test("methods other than POST are rejected", async () => {
   const { url } = await opened();
 
   const response = await fetch(`${url}/v3/kv/range`);
@@ -142,7 +142,7 @@ test("the paths of older clients work too", async () => {
   }
 });
 
-test("a body above the size limit is refused", async () => {
+test("a body above the size limit is rejected", async () => {
   const { post } = await opened();
 
   const refused = await post("/v3/kv/put", { key: KEY, value: "A".repeat(2_100_000) });
@@ -268,7 +268,7 @@ test("a body may contain several requests", async () => {
   expect(seen.at(-1)).toMatchObject({ canceled: true, watch_id: "7" });
 });
 
-test("a lease is kept alive, and an unknown lease has no time to live", async () => {
+test("a lease is kept alive, and an unknown lease has no TTL", async () => {
   const { post } = await opened();
   const { json: granted } = await post("/v3/lease/grant", { TTL: 60 });
 

@@ -120,8 +120,8 @@ test("under an unknown host name, a node serves only probes and metrics", async 
   const host = "other.example";
 
   for (const route of PRIVATE_ROUTES) {
-    const refusal = { status: 403, body: expect.stringContaining("http.allowedHosts") };
-    expect(await send(route, { host }), route).toMatchObject(refusal);
+    const rejection = { status: 403, body: expect.stringContaining("http.allowedHosts") };
+    expect(await send(route, { host }), route).toMatchObject(rejection);
   }
   for (const route of PROBES) expect((await send(route, { host })).status, route).toBe(200);
 });

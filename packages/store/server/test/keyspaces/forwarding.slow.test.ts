@@ -50,7 +50,7 @@ describe.each(["holder", "forwarder"] as const)("through the %s", (role) => {
       expect(await clientAt(address, other).get(role)).toBeUndefined();
   });
 
-  test("an unknown or invalid name is refused", async () => {
+  test("an unknown or invalid name is rejected", async () => {
     const client = clientAt(address, choose("none"));
     for (const failure of [
       await client.put("a").catch((one) => one),
@@ -60,7 +60,9 @@ describe.each(["holder", "forwarder"] as const)("through the %s", (role) => {
       expect(failure.metadata.get("holdfast-code")).toEqual(["KEYSPACE_NOT_FOUND"]);
     }
     for (const name of ["", "../a"])
-      await expect(clientAt(address, choose(name)).put("a")).rejects.toThrow("not a valid name");
+      await expect(clientAt(address, choose(name)).put("a")).rejects.toThrow(
+        "not a valid keyspace name",
+      );
   });
 
   test("a session writes, a watch sees it, and both ends of a stream pass", async () => {
@@ -167,7 +169,7 @@ describe.each(["holder", "forwarder"] as const)("through the %s", (role) => {
   });
 });
 
-test("the shared connection passes a long log-in of the JSON gateway to its handler", async () => {
+test("the shared connection passes a long login of the JSON gateway to its handler", async () => {
   const request = { name: "a", password: MIB.slice(0, 20_000) };
   const response = await post(forwarder, "/v3/auth/authenticate", request, choose("shop"));
   expect(await response.text()).toContain("password");
@@ -178,7 +180,7 @@ test("a user who is not bound learns that default has authentication off", async
   await expect(logIn).rejects.toThrow("authentication is not enabled");
 });
 
-test("a node without keyspaces refuses the choice of one", async () => {
+test("a node without keyspaces rejects the choice of one", async () => {
   const { target, url } = await openEdge();
   await expect(clientAt(target, choose("shop")).put("a")).rejects.toThrow(
     'NOT_FOUND: there is no keyspace "shop"',
@@ -187,7 +189,7 @@ test("a node without keyspaces refuses the choice of one", async () => {
   expect(await clientAt(target, choose("default")).get("a")).toBeUndefined();
 });
 
-test("large answers pass while another client does not read, and that client misses nothing", async () => {
+test("large responses pass while another client does not read, and that client misses nothing", async () => {
   const client = clientAt(forwarder, choose("shop"));
   const range = { key: bytes("large/"), range_end: bytes("large0") };
   const slow = clientAt(forwarder, choose("shop")).open("Watch/Watch", { create_request: range });
@@ -277,7 +279,7 @@ test("a node that has missed the binding of a user does not send it to default",
   const first = cluster.nodes[0];
   if (cluster.nodes[3]?.node.services.replica.status().role === "leader")
     await clientAt(forwarder).call("Admin/MoveLeader");
-  // Longer than the first look-up of the log-in.
+  // Longer than the first look-up of the login.
   await inject(forwarder, { links: { "*": { receive: { blocked: true } } }, forMs: 1_500 });
   await first?.node.keyspaces.update("ported", { users: ["late"] }, patiently());
 

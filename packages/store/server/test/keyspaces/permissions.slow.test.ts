@@ -181,10 +181,10 @@ test("no credentials of a keyspace count for the whole node", async () => {
   }
   for (const [name, metadata] of ways) {
     const client = connect(name, metadata, cluster.holder);
-    const refusal = /permission denied|invalid auth token/;
+    const rejection = /permission denied|invalid auth token/;
     for (const method of ["ListKeyspaces", "DropKeyspace"])
-      await expect(client.call(`Keyspaces/${method}`, { name: "blog" })).rejects.toThrow(refusal);
-    await expect(client.open("Keyspaces/RestoreKeyspace", {}).next()).rejects.toThrow(refusal);
+      await expect(client.call(`Keyspaces/${method}`, { name: "blog" })).rejects.toThrow(rejection);
+    await expect(client.open("Keyspaces/RestoreKeyspace", {}).next()).rejects.toThrow(rejection);
   }
 });
 

@@ -21,7 +21,7 @@ async function fullNode() {
   return { ...node, put, taken };
 }
 
-test("a request beyond the limit is refused with a delay for the retry, and has no effect", async () => {
+test("a request beyond the limit is rejected with a delay for the retry, and has no effect", async () => {
   const { kv, put, replica, taken } = await fullNode();
 
   const refused = await put("refused").catch((failure: unknown) => failure);
@@ -42,7 +42,7 @@ test("a request beyond the limit is refused with a delay for the retry, and has 
   ]);
 });
 
-test("a JSON request may have a priority, and is refused in the same way", async () => {
+test("a JSON request may have a priority, and is rejected in the same way", async () => {
   const { url, replica, taken } = await fullNode();
 
   const refused = await fetch(`${url}/v3/kv/put`, {
@@ -57,7 +57,7 @@ test("a JSON request may have a priority, and is refused in the same way", async
   await Promise.all(taken);
 });
 
-test("a node serves critical requests while it refuses others, and reports its degradation level", async () => {
+test("a node serves critical requests while it rejects others, and reports its degradation level", async () => {
   const { kv, put, replica, taken, admin, url } = await fullNode();
   const level = async () => {
     const metrics = await (await fetch(`${url}/metrics`)).text();

@@ -29,7 +29,7 @@ function repeated(bytes: number, ...field: readonly number[]): Buffer {
   return Buffer.alloc(bytes, Uint8Array.from(field));
 }
 
-test("a transaction of a million comparisons is not decoded, but refused as one with too many", () => {
+test("a transaction of a million comparisons is not decoded, but rejected as one with too many", () => {
   const { request, handed } = decoded("etcdserverpb.KV", "Txn", repeated(2_000_000, 0x0a, 0));
 
   expect(handed).toBeLessThan(1_000);
@@ -45,7 +45,7 @@ function field(tag: number, inner: Buffer): Buffer {
   }
 }
 
-test.each([200, 3_000])("%i nested transactions are refused as too many", (depth) => {
+test.each([200, 3_000])("%i nested transactions are rejected as too many", (depth) => {
   let transaction: Buffer = Buffer.alloc(0);
   for (let at = 0; at < depth; at++) transaction = field(0x12, field(0x22, transaction));
 
@@ -95,7 +95,7 @@ test("a put of a large value is decoded", async () => {
   expect((await kv("Range", { key })).kvs[0].value).toHaveLength(1_500_000);
 });
 
-test("a watch with two million filters in one field is refused", () => {
+test("a watch with two million filters in one field is rejected", () => {
   const filters = Buffer.alloc(2_000_000, 1);
   const inner = Buffer.concat([Buffer.of(0x2a), length(filters), filters]);
   const request = Buffer.concat([Buffer.of(0x0a), length(inner), inner]);
@@ -103,7 +103,7 @@ test("a watch with two million filters in one field is refused", () => {
   expect(() => decoded("etcdserverpb.Watch", "Watch", request)).toThrow("131072 fields");
 });
 
-test("a JSON transaction of 650,000 comparisons is refused", async () => {
+test("a JSON transaction of 650,000 comparisons is rejected", async () => {
   const { url } = await openEdge();
   const ask = async (body: string) => {
     const response = await fetch(`${url}/v3/kv/txn`, { method: "POST", body });

@@ -3,7 +3,7 @@ import { type ClientHttp2Stream, connect as connectHttp2 } from "node:http2";
 import { connect, type Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import { type MethodDefinition, type ServiceDefinition, status } from "@grpc/grpc-js";
-import { LARGE_ANSWER_LIMITS } from "@holdfast/api";
+import { RESPONSE_MEMORY_LIMITS } from "@holdfast/api";
 import { BytePool } from "@holdfast/base";
 import { encodeMessage } from "@holdfast/grpc-http2";
 import { CLIENT_DEFINITION } from "@holdfast/protocol";
@@ -27,9 +27,9 @@ const VALUE = Buffer.alloc(1_000_000, "x");
 /** More than the operating system buffers for a client that does not read. */
 const ALL = { key: bytes("G"), range_end: bytes("H") };
 const VALUES = 16;
-/** A large answer that the gRPC client of the tests accepts. */
+/** A large response that the gRPC client of the tests accepts. */
 const THREE = { ...ALL, limit: 3 };
-const ONE_AT_A_TIME = { ...LARGE_ANSWER_LIMITS, reservedBytesMax: 1 };
+const ONE_AT_A_TIME = { ...RESPONSE_MEMORY_LIMITS, reservedBytesMax: 1 };
 
 async function withValues(options: EdgeOptions) {
   const edge = await openEdge(options);
@@ -66,7 +66,7 @@ async function untilClosed(stream: Duplex): Promise<void> {
 }
 
 /**
- * Each function resolves when the node has begun to send an answer of which the client reads no
+ * Each function resolves when the node has begun to send a response of which the client reads no
  * more.
  */
 const STALLED_READERS = {
@@ -176,7 +176,7 @@ test("the large result of a write arrives whole on a session stream", async () =
 
 const PART = " ".repeat(1_000_000);
 
-/** Each function sends half a request, and resolves when the node has refused it. */
+/** Each function sends half a request, and resolves when the node has rejected it. */
 const STALLED_SENDERS = {
   gRPC: async (target: string) => {
     const call = openCall(target, "/etcdserverpb.KV/Put");
@@ -201,7 +201,7 @@ const STALLED_SENDERS = {
 };
 
 test.each(Object.entries(STALLED_SENDERS))(
-  "an incomplete %s request above the node's limit is refused, and smaller ones are served",
+  "an incomplete %s request above the node's limit is rejected, and smaller ones are served",
   async (_, stall) => {
     const requests = new BytePool(PART.length / 2);
     const { kv, target } = await openEdge({ shared: { ...createSharedLimits(), requests } });

@@ -28,14 +28,14 @@ async function dial(url: string, initialWindowSize = 65_535) {
     session
       .request({ ":method": "POST", ":path": path, "content-type": "application/grpc", ...headers })
       .on("error", () => undefined);
-  /** The first headers of the response. They have a status only if the node refuses the call. */
+  /** The first headers of the response. They have a status only if the node rejects the call. */
   const ask = async (path: string, headers: object = {}): Promise<IncomingHttpHeaders> =>
     (await once(open(path, headers).end(EMPTY), "response"))[0];
   return { session, open, ask };
 }
 
 test.each([
-  ["without a log-in", false, 40],
+  ["without a login", false, 40],
   ["of a user", true, 600],
 ])("the headers of open calls %s are limited until the calls end", async (_, isUser, count) => {
   const node = await SecuredNode.open();
@@ -93,7 +93,7 @@ test("the node stops reading requests for reflection while their responses are u
   expect(call.writableLength).toBeGreaterThan(0);
 });
 
-test("unread responses use up the budget of a connection without a log-in", async () => {
+test("unread responses use up the budget of a connection without a login", async () => {
   const { session, open, ask } = await dial((await SecuredNode.open()).edge.url, 0);
   const create = encodeMessage(Buffer.from("\n\x03\n\x01k"));
 
@@ -112,7 +112,7 @@ test("unread responses use up the budget of a connection without a log-in", asyn
 test.each([
   [1_025, "holdfast: a password may have at most 1024 bytes"],
   [1_000_000, "the request is longer than 16384 bytes"],
-])("a log-in with a password of %d bytes is refused before it waits", async (length, details) => {
+])("a login with a password of %d bytes is rejected before it waits", async (length, details) => {
   const { auth } = (await SecuredNode.open()).edge;
 
   const logIn = auth("Authenticate", { name: "root", password: "x".repeat(length) });
@@ -129,23 +129,23 @@ test("a token with added text is invalid", async () => {
   );
 });
 
-test("the refusal of an unknown method repeats only the beginning of its path", async () => {
+test("the rejection of an unknown method repeats only the beginning of its path", async () => {
   const { ask } = await dial((await openEdge()).url);
 
-  const refusal = await ask(`/${"x".repeat(30_000)}`);
+  const rejection = await ask(`/${"x".repeat(30_000)}`);
 
-  expect(decodeURI(String(refusal["grpc-message"]))).toMatch(/the method \/x{199}…$/);
+  expect(decodeURI(String(rejection["grpc-message"]))).toMatch(/the method \/x{199}…$/);
 });
 
 test("an error shortens and escapes the text of a client", async () => {
   const { open } = await dial((await openEdge()).url);
 
-  const [refusal] = await once(
+  const [rejection] = await once(
     open(HEALTH).end(encodeMessage(Buffer.from("\n\x03a\n\x1b"))),
     "response",
   );
 
-  expect(decodeURI(refusal["grpc-message"])).toContain("service a\\u{a}\\u{1b}");
+  expect(decodeURI(rejection["grpc-message"])).toContain("service a\\u{a}\\u{1b}");
 });
 
 test("a header that gRPC forbids is dropped without any output", async () => {
@@ -185,7 +185,7 @@ test.each([
   ["the client port", "/livez"],
   ["the client port", "/v3/watch"],
   ["the metrics port", "/livez"],
-])("%s answers a few pipelined requests after %s, and refuses the rest", async (name, first) => {
+])("%s answers a few pipelined requests after %s, and rejects the rest", async (name, first) => {
   const [port = 0] = await freePorts(1);
   const { edge } = await openEdge({ metrics: `127.0.0.1:${port}` });
 

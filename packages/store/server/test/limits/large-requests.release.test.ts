@@ -66,7 +66,7 @@ const TXN_HEADERS = {
 const TOO_MANY = "etcdserver: too many operations in txn request";
 const TOO_MANY_VALUES = "more than 16384 values: split it, or use gRPC";
 /**
- * The node decodes all of it, and then refuses the empty operation. The replica of this test would
+ * The node decodes all of it, and then rejects the empty operation. The replica of this test would
  * apply it in one step.
  */
 const NESTED_TXN = {
@@ -90,7 +90,7 @@ test.each([
     TOO_MANY_VALUES,
   ],
   ["a number of 2,000,000 digits", "range", { key, limit: "1".repeat(2e6) }, "RangeRequest.limit"],
-])("a JSON request with %s is refused", async (what, method, request, expected) => {
+])("a JSON request with %s is rejected", async (what, method, request, expected) => {
   const { url } = await openEdge();
   const body = Buffer.from(JSON.stringify(request));
 
@@ -102,7 +102,7 @@ test.each([
   reportFigure(`longest iteration for ${what}, ms`, longest, { below: ITERATION_MS_MAX });
 });
 
-test("a gRPC transaction with 16,000 comparisons is refused", async () => {
+test("a gRPC transaction with 16,000 comparisons is rejected", async () => {
   const { url } = await openEdge();
   const session = connect(url);
   onTestFinished(() => session.destroy());

@@ -126,7 +126,7 @@ test("the log names user, client, method, keys and result, and no values or pass
   ]);
 });
 
-test("every method that needs a user writes a line when it refuses a client without one", async () => {
+test("every method that needs a user writes a line when it rejects a client without one", async () => {
   const { audit, lines } = await openLog();
   const node = await SecuredNode.open({ audit });
   // The HTTP routes have no package, and so no dot.
@@ -141,7 +141,7 @@ test("every method that needs a user writes a line when it refuses a client with
   expect(refused.map(({ method }) => method)).toEqual(methods);
 });
 
-test("a stream that renews leases writes a line for a refusal after other renewals", async () => {
+test("a stream that renews leases writes a line for a rejection after other renewals", async () => {
   const { audit, lines } = await openLog();
   const node = await SecuredNode.open({ audit });
   const [free, foreign] = [await node.leaseOf(), await node.leaseOf("a")];

@@ -74,8 +74,8 @@ export class SecuredNode {
     const { requestStream, responseStream } = methods[method] as MethodDefinition<object, object>;
     const client = this.#clientOf(service) as unknown as Methods;
     return new Promise((resolve, reject) => {
-      const done = (failure: ServiceError | null, answer: Answer): void =>
-        failure === null ? resolve(answer) : reject(failure);
+      const done = (failure: ServiceError | null, response: Answer): void =>
+        failure === null ? resolve(response) : reject(failure);
       if (!responseStream) {
         client[method]?.(request, metadata, done);
         return;
@@ -83,9 +83,9 @@ export class SecuredNode {
       const stream = requestStream
         ? client[method]?.(metadata)
         : client[method]?.(request, metadata);
-      stream?.once("data", (answer: Answer) => {
+      stream?.once("data", (response: Answer) => {
         stream.cancel();
-        resolve(answer);
+        resolve(response);
       });
       stream?.on("error", reject);
       stream?.on("end", () => reject(new Error("the stream ended without a response")));

@@ -7,7 +7,7 @@ import { CALLERS, type CallerName, SecuredNode } from "./auth-fixture.ts";
 
 type Request = object | ((node: SecuredNode) => Promise<object> | object);
 /**
- * `expected` has one letter for each of the `CALLERS`: `-` refused without a user, `d` denied, `o`
+ * `expected` has one letter for each of the `CALLERS`: `-` rejected without a user, `d` denied, `o`
  * permitted.
  */
 type Row = readonly [path: string, expected: string, request: Request, what?: string];
@@ -28,7 +28,7 @@ const leaseKeys = (key?: string) => async (node: SecuredNode) => ({
 const leader = { name: bytes("a"), key: bytes("a/1"), rev: 1, lease: 1 };
 
 /**
- * The tables of etcd 3.7.4. There is one difference: etcd refuses locks and elections with other
+ * The tables of etcd 3.7.4. There is one difference: etcd rejects locks and elections with other
  * status codes.
  */
 const METHODS: readonly Row[] = [
@@ -191,12 +191,12 @@ const CASES: readonly Row[] = [
   ["etcdserverpb.Lease/LeaseRevoke", "-ddddo", lease("z"), "a foreign lease"],
 ];
 
-const REFUSALS: Readonly<Record<string, string>> = {
+const REJECTIONS: Readonly<Record<string, string>> = {
   [`${status.INVALID_ARGUMENT} etcdserver: user name is empty`]: "-",
   [`${status.PERMISSION_DENIED} etcdserver: permission denied`]: "d",
   [`${status.UNAUTHENTICATED} etcdserver: invalid auth token`]: "t",
 };
-const WATCH_REFUSALS: Readonly<Record<string, string>> = {
+const WATCH_REJECTIONS: Readonly<Record<string, string>> = {
   "rpc error: code = InvalidArgument desc = etcdserver: user name is empty": "-",
   "rpc error: code = PermissionDenied desc = etcdserver: permission denied": "d",
   "rpc error: code = Unauthenticated desc = etcdserver: invalid auth token": "t",
@@ -207,10 +207,10 @@ async function outcome(node: SecuredNode, [path, , request]: Row, caller: Caller
   const sent = typeof request === "function" ? await request(node) : request;
   try {
     const { canceled, cancel_reason: reason } = await node.call(path, sent, caller);
-    return canceled === true ? WATCH_REFUSALS[reason] : "o";
-  } catch (failure) {
-    const { code, details } = failure as { readonly code: number; readonly details: string };
-    return REFUSALS[`${code} ${details}`] ?? "o";
+    return canceled === true ? WATCH_REJECTIONS[reason] : "o";
+  } catch (error) {
+    const { code, details } = error as { readonly code: number; readonly details: string };
+    return REJECTIONS[`${code} ${details}`] ?? "o";
   }
 }
 
@@ -248,7 +248,7 @@ test("every method of the client port has a rule and a row in the table", () => 
   expect([...new Set(METHODS.map(([path]) => path))].sort()).toEqual(paths.sort());
 });
 
-test("a bad token is refused by every method except those for everybody", async () => {
+test("a bad token is rejected by every method except those for everybody", async () => {
   const node = await SecuredNode.open();
   node.tokens.set("root", "bad");
 

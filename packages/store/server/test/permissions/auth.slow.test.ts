@@ -31,8 +31,8 @@ function openStream(node: SecuredNode, service: string, method: string, caller: 
   const call = client[method]?.(metadata) as ClientDuplexStream<object, Answer>;
   onTestFinished(() => call.cancel());
   const ended = new Promise<ServiceError>((resolve) => call.on("error", resolve));
-  const answers = call[Symbol.asyncIterator]();
-  const next = async (): Promise<Answer> => (await answers.next()).value;
+  const responses = call[Symbol.asyncIterator]();
+  const next = async (): Promise<Answer> => (await responses.next()).value;
   return { send: (request: object) => call.write(request), next, ended };
 }
 
@@ -44,7 +44,7 @@ test.each([
   ["UserGrantRole", { user: "a", role: "root" }, "etcdserver: user name not found"],
   ["RoleGet", { role: "root" }, "etcdserver: role name not found"],
   ["RoleGrantPermission", { name: "r", perm: A }, "etcdserver: role name not found"],
-])("without users, %s is refused with etcd's status", async (method, request, details) => {
+])("without users, %s is rejected with etcd's status", async (method, request, details) => {
   const { auth } = await openEdge();
 
   const refused = auth(method, request);
@@ -81,7 +81,7 @@ test.each([
   await expect(refused).rejects.toMatchObject({ code: status.INVALID_ARGUMENT, details });
 });
 
-test("a log-in fails without the right password, and for users without one", async () => {
+test("a login fails without the right password, and for users without one", async () => {
   const node = await SecuredNode.open();
   const { auth } = node.edge;
   const refused = "etcdserver: authentication failed, invalid user ID or password";
@@ -91,8 +91,11 @@ test("a log-in fails without the right password, and for users without one", asy
     ["nobody", "x"],
     ["", ""],
   ]) {
-    const answer = auth("Authenticate", { name, password });
-    await expect(answer).rejects.toMatchObject({ code: status.INVALID_ARGUMENT, details: refused });
+    const response = auth("Authenticate", { name, password });
+    await expect(response).rejects.toMatchObject({
+      code: status.INVALID_ARGUMENT,
+      details: refused,
+    });
   }
   await node.call(
     "etcdserverpb.Auth/UserAdd",
@@ -114,15 +117,15 @@ test("a user with an empty password cannot log in until it gets another one", as
   expect(await logIn("p")).toHaveProperty("token");
 });
 
-test("many simultaneous log-ins with the right password do not wait", async () => {
+test("many simultaneous logins with the right password do not wait", async () => {
   const { auth } = (await SecuredNode.open()).edge;
   const login = { name: "READ", password: "READ" };
 
-  const answers = await Promise.all(
+  const responses = await Promise.all(
     Array.from({ length: 150 }, () => auth("Authenticate", login, { timeoutMs: 5_000 })),
   );
 
-  expect(answers).toHaveLength(150);
+  expect(responses).toHaveLength(150);
 });
 
 test("every node accepts a token, and none after a new password", async () => {
@@ -245,8 +248,8 @@ test("the JSON gateway takes the token from the header Authorization", async () 
   const post = async (path: string, token?: string) => {
     const headers = token === undefined ? {} : { authorization: token };
     const body = JSON.stringify({ key: "YQ==" });
-    const answer = await fetch(`${node.edge.url}/v3/${path}`, { method: "POST", headers, body });
-    return [answer.status, ((await answer.json()) as { readonly message?: string }).message];
+    const response = await fetch(`${node.edge.url}/v3/${path}`, { method: "POST", headers, body });
+    return [response.status, ((await response.json()) as { readonly message?: string }).message];
   };
 
   expect(await post("kv/range")).toEqual([400, "etcdserver: user name is empty"]);

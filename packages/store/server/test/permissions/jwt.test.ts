@@ -110,7 +110,7 @@ test("a token with the id of its key is accepted, also if the keys in the file h
   }
 });
 
-test("tokens with a wrong signature, claim or user are refused", async () => {
+test("tokens with a wrong signature, claim or user are rejected", async () => {
   const { get, auditLog } = await openNode(pemOf(rsa, ec));
   const [header, , signature] = (await sign("ES256", ec)).split(".");
   const changed = Buffer.from('{"username":"root","aud":"holdfast","exp":9999999999}');

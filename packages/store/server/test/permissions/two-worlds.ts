@@ -117,7 +117,7 @@ function textOf(value: unknown): string {
  * Runs random requests of a user with random permissions in two worlds that differ only in what the
  * user may not see.
  *
- * @returns what went wrong: the user saw a difference, changed a foreign key, or was refused or
+ * @returns what went wrong: the user saw a difference, changed a foreign key, or was rejected or
  * permitted wrongly
  */
 export async function findLeak(seed: number): Promise<string | undefined> {
@@ -160,8 +160,8 @@ export async function findLeak(seed: number): Promise<string | undefined> {
 
 /** All events of the watches. Different watches get them in any order. */
 function eventsOf({ client }: World): string {
-  const events = client.answers.flatMap((answer) =>
-    answer.kind === "events" ? answer.events.map(textOf) : [],
+  const events = client.answers.flatMap((response) =>
+    response.kind === "events" ? response.events.map(textOf) : [],
   );
   return events.sort().join("\n");
 }
@@ -237,8 +237,8 @@ async function outcome(asked: Asked, world: World): Promise<string> {
     return result?.failure?.reason === "permission-denied"
       ? "PERMISSION_DENIED"
       : textOf(result ?? {});
-  } catch (failure) {
-    return (failure as { readonly code: string }).code;
+  } catch (error) {
+    return (error as { readonly code: string }).code;
   }
 }
 
@@ -283,8 +283,8 @@ class Dice {
           run: async ({ watches, client }) => {
             const known = client.answers.length;
             await watches.open(client, ALICE).create(watch(key, rest));
-            const isRefused = client.answers[known]?.kind === "not-permitted";
-            return isRefused ? { failure: { reason: "permission-denied" } } : {};
+            const isRejected = client.answers[known]?.kind === "not-permitted";
+            return isRejected ? { failure: { reason: "permission-denied" } } : {};
           },
         };
       }

@@ -100,8 +100,10 @@ export function resultsOf(reply: SessionReply__Output): readonly OperationResult
 }
 
 export function valuesOf(reply: SessionReply__Output): readonly string[] {
-  const answers = decodeRangeResults(reply.read_results?.results ?? new Uint8Array(0));
-  return answers.flatMap((answer) =>
-    "kind" in answer ? [] : answer.kvs.map(({ value }) => Buffer.from(value).toString("latin1")),
+  const responses = decodeRangeResults(reply.read_results?.results ?? new Uint8Array(0));
+  return responses.flatMap((response) =>
+    "kind" in response
+      ? []
+      : response.kvs.map(({ value }) => Buffer.from(value).toString("latin1")),
   );
 }

@@ -136,7 +136,7 @@ test("a stream starts at once, even without a leader, and needs no log entry", (
   expect(replica.counts.entries).toBe(before);
 });
 
-test("streams receive new endpoints after a change of the membership, and a node without streams does not poll it", () => {
+test("streams receive new endpoints after a membership change, and a node without streams does not poll it", () => {
   const { replica, sessions, clock } = service();
   const [sink, unstarted] = [new Transcript(), new Transcript()];
   expect(clock.fireAll()).toBe(0);
@@ -159,7 +159,7 @@ test("streams receive new endpoints after a change of the membership, and a node
   expect(clock.fireAll()).toBe(0);
 });
 
-test("a stopped node sends the last endpoints, ends its streams and refuses new ones", async () => {
+test("a stopped node sends the last endpoints, ends its streams and rejects new ones", async () => {
   const served = service();
   const { replica, sessions, clock } = served;
   const [sink, late] = [new Transcript(), new Transcript()];
@@ -267,7 +267,7 @@ test("the commands and queries of a request count as one request until both have
   expect(sink.replies.slice(2)).toEqual(["results 2", "resume"]);
 });
 
-test("after the client has left, replies are dropped and the stream is removed", async () => {
+test("after the client has disconnected, replies are dropped and the stream is removed", async () => {
   const served = service();
   const { replica, sessions } = served;
   const sink = new Transcript();
@@ -284,7 +284,7 @@ test("after the client has left, replies are dropped and the stream is removed",
   expect(sessions.streams).toBe(0);
 });
 
-test("a result above the size limit is refused", async () => {
+test("a result above the size limit is rejected", async () => {
   const served = service({ answerBytesMax: 36 });
   const { replica } = served;
   const sink = new Transcript();
@@ -308,7 +308,7 @@ test("a result above the size limit is refused", async () => {
   expect(sink.replies.at(-1)).toBe("failed ANSWER_TOO_LARGE");
 });
 
-test("a stream above the limit is refused, and all streams are while the node drains", () => {
+test("a stream above the limit is rejected, and all streams are while the node drains", () => {
   const { sessions } = service({ streamsMax: 1 });
   sessions.open(new Transcript());
 

@@ -53,7 +53,7 @@ describe("a session", () => {
     expect((await stream.next()).failure?.message).toContain("reserved for nodes");
   });
 
-  test("refuses a batch in which the client names a user", async () => {
+  test("rejects a batch in which the client names a user", async () => {
     const stream = await inSession(client);
     const batch = {
       session: SESSION,

@@ -17,8 +17,8 @@ class OpenStream {
 
   constructor(call: ClientDuplexStream<object, Answer>) {
     this.#call = call;
-    call.on("data", (answer) => {
-      this.answers.push(answer);
+    call.on("data", (response) => {
+      this.answers.push(response);
       this.#dataArrived();
     });
     this.ended = new Promise((resolve) => {
@@ -135,7 +135,7 @@ test("the changes of one transaction are in one response, in order", async () =>
   expect(events.map((event: Answer) => event.kv.key.toString())).toEqual(["c", "a", "b"]);
 });
 
-test("watch ids are the lowest free ones or the client's, and a used one is refused", async () => {
+test("watch ids are the lowest free ones or the client's, and a used one is rejected", async () => {
   const { open } = await openWatch();
   const stream = open();
   stream.create({ key: bytes("a"), watch_id: "1" });
@@ -144,21 +144,21 @@ test("watch ids are the lowest free ones or the client's, and a used one is refu
   stream.create({ key: bytes("a"), watch_id: "1" });
   stream.create({ key: bytes("a"), watch_id: "9223372036854775807" });
 
-  const answers = await stream.first(5);
-  expect(answers.map(({ watch_id }) => watch_id)).toEqual([
+  const responses = await stream.first(5);
+  expect(responses.map(({ watch_id }) => watch_id)).toEqual([
     "1",
     "0",
     "2",
     "-1",
     "9223372036854775807",
   ]);
-  expect(answers[3]).toMatchObject({
+  expect(responses[3]).toMatchObject({
     ...REFUSED,
     cancel_reason: "mvcc: duplicate watch ID provided on the WatchStream",
   });
 });
 
-test("a watch of an empty range or a negative revision is refused", async () => {
+test("a watch of an empty range or a negative revision is rejected", async () => {
   const { open } = await openWatch();
   const stream = open();
   stream.create({ key: bytes("b"), range_end: bytes("a") });
@@ -285,9 +285,9 @@ test("a progress response for the whole stream has the id -1 and follows all eve
   stream.create({ key: bytes("k"), range_end: bytes("l"), start_revision: "1" });
   stream.send({ progress_request: {} });
 
-  const answers = await stream.first(3);
-  expect(answers[1].events).toHaveLength(20);
-  expect(answers[2]).toMatchObject({ watch_id: "-1", events: [], header: { revision: "21" } });
+  const responses = await stream.first(3);
+  expect(responses[1].events).toHaveLength(20);
+  expect(responses[2]).toMatchObject({ watch_id: "-1", events: [], header: { revision: "21" } });
 });
 
 test("a watch without a key starts at the first key", async () => {
@@ -371,7 +371,7 @@ test("a stream that requires a leader may be opened during an election, and cont
   expect(await stream.answer(1)).toMatchObject({ created: true });
 });
 
-test("a stream that requires a leader is refused without a quorum, and ends after a long time without a leader", async () => {
+test("a stream that requires a leader is rejected without a quorum, and ends after a long time without a leader", async () => {
   const { open, replica } = await openWatch();
   const metadata = new Metadata();
   metadata.set("hasleader", "true");

@@ -125,7 +125,7 @@ test("such a stream answers a progress request during steady writes, after all e
   await putSteadily(fixture, 5);
 
   const at = client.answers.findIndex(({ kind }) => kind === "progress");
-  const before = client.answers.slice(0, at).filter((answer) => answer.kind === "events");
+  const before = client.answers.slice(0, at).filter((response) => response.kind === "events");
   const lastRevisions = new Map(before.map(({ watchId, revision }) => [watchId, revision]));
   const [revision, ...others] = new Set(lastRevisions.values());
   expect(client.answers[at]).toEqual({ kind: "progress", watchId: undefined, revision });
@@ -200,10 +200,10 @@ async function putAndRead(
  */
 function progressOf({ client }: OpenClient): readonly { revision: number; received: number[] }[] {
   const last = new Map<bigint, number>();
-  return client.answers.flatMap((answer) => {
-    if (answer.kind === "events") last.set(answer.watchId, answer.revision);
-    return answer.kind === "progress"
-      ? [{ revision: answer.revision, received: [...new Set(last.values())] }]
+  return client.answers.flatMap((response) => {
+    if (response.kind === "events") last.set(response.watchId, response.revision);
+    return response.kind === "progress"
+      ? [{ revision: response.revision, received: [...new Set(last.values())] }]
       : [];
   });
 }
@@ -225,9 +225,9 @@ test("a stream answers progress requests during steady writes, although its even
   open.stream.progress();
   await putAndRead(fixture, open, 30);
 
-  const answers = progressOf(open);
-  expect(answers).toEqual(answers.map(({ revision }) => ({ revision, received: [revision] })));
-  expect(answers.map(({ revision }) => [revision >= first, revision >= second])).toEqual([
+  const responses = progressOf(open);
+  expect(responses).toEqual(responses.map(({ revision }) => ({ revision, received: [revision] })));
+  expect(responses.map(({ revision }) => [revision >= first, revision >= second])).toEqual([
     [true, false],
     [true, true],
   ]);

@@ -29,10 +29,10 @@ export class WatchClient implements WatchSink {
   countsPreviousValues = false;
   #waiting = 0;
 
-  send(answer: WatchAnswer): void {
-    this.answers.push(answer);
-    if (answer.kind !== "events") this.#waiting += 1;
-    else for (const { previous } of answer.events) this.#waiting += this.#weightOf(previous);
+  send(response: WatchAnswer): void {
+    this.answers.push(response);
+    if (response.kind !== "events") this.#waiting += 1;
+    else for (const { previous } of response.events) this.#waiting += this.#weightOf(previous);
   }
 
   #weightOf(previous: { readonly value: Uint8Array } | undefined): number {
@@ -52,14 +52,16 @@ export class WatchClient implements WatchSink {
   }
 
   wasCompacted(watchId: bigint): boolean {
-    return this.answers.some((answer) => answer.kind === "compacted" && answer.watchId === watchId);
+    return this.answers.some(
+      (response) => response.kind === "compacted" && response.watchId === watchId,
+    );
   }
 
   /** The changes in each response of a watch, in the format of {@link WatchFixture.history}. */
   received(watchId: bigint): readonly (readonly string[])[] {
     return this.answers
-      .filter((answer) => answer.kind === "events")
-      .filter((answer) => answer.watchId === watchId)
+      .filter((response) => response.kind === "events")
+      .filter((response) => response.watchId === watchId)
       .map(({ events }) =>
         events.map(({ event, previous }) => {
           const before = previous === undefined ? "-" : toByteString(previous.value);

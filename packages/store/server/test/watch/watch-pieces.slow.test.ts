@@ -32,7 +32,7 @@ async function deleteAll({ replica }: WatchFixture): Promise<void> {
  */
 function answersOf({ client }: OpenClient) {
   return client.answers
-    .filter((answer) => answer.kind === "events")
+    .filter((response) => response.kind === "events")
     .map(({ events, isPart, watchId }) => ({
       watchId,
       isPart,

@@ -11,7 +11,7 @@ function opened(count: number) {
   return { replica, fixture, clients };
 }
 
-test("a refused read of previous pairs is repeated, and later changes wait for it", async () => {
+test("a rejected read of previous pairs is repeated, and later changes wait for it", async () => {
   const { replica, fixture, clients } = opened(1);
   const [{ client, stream }] = clients as [(typeof clients)[number]];
   await fixture.put("a");
@@ -69,7 +69,7 @@ test.each([
     );
     await settle([...clients, open]);
     return open.client.answers
-      .filter((answer) => answer.kind === "events")
+      .filter((response) => response.kind === "events")
       .map(({ events }) => events.map(({ previous }) => previous?.value.length ?? 0));
   };
   expect(await received()).toEqual([Array(8).fill(size)]);

@@ -15,7 +15,7 @@ import { expect, test } from "vitest";
 import { CallOutbox } from "../../src/grpc/call-outbox.ts";
 import { EventEncoder } from "../../src/grpc/event-encoder.ts";
 import { type WatchResponse, WatchResponses } from "../../src/grpc/watch-responses.ts";
-import { CallCounters } from "../../src/requests/call-counters.ts";
+import { RpcMetrics } from "../../src/requests/rpc-metrics.ts";
 
 const SERVICE = CLIENT_DEFINITION["etcdserverpb.Watch"] as ServiceDefinition;
 const WATCH = SERVICE["Watch"] as MethodDefinition<WireWatchRequest, WireWatchResponse>;
@@ -69,7 +69,7 @@ function opened() {
   const outbox = new CallOutbox(
     call as unknown as ServerDuplexStream<WireWatchRequest, WatchResponse>,
     {
-      calls: new CallCounters(silentLogger).method(METHOD),
+      calls: new RpcMetrics(silentLogger).method(METHOD),
       bytesMax: Number.POSITIVE_INFINITY,
       responseRead: () => outboxAfterRead.push(responses.outboxBytes),
     },

@@ -111,10 +111,10 @@ class Play {
     const rest = { ...options, rangeEnd: bytes(range.end), startRevision };
     const request = watch(KEYS[range.at] as string, rest);
     open.stream.create(request);
-    const answer = open.client.answers.at(-1);
+    const response = open.client.answers.at(-1);
     const from = startRevision === 0 ? revision + 1 : startRevision;
-    if (answer?.kind === "created")
-      this.watched.push({ ...open, id: answer.watchId, from, request });
+    if (response?.kind === "created")
+      this.watched.push({ ...open, id: response.watchId, from, request });
   }
 }
 
@@ -134,10 +134,12 @@ function expectExactProgress({ client: { answers } }: OpenClient): void {
   for (const [at, progress] of answers.entries()) {
     if (progress.kind !== "progress") continue;
     const earlier = answers.slice(0, at);
-    const ids = earlier.flatMap((answer) => (answer.kind === "created" ? [answer.watchId] : []));
-    for (const [position, answer] of answers.entries()) {
-      if (answer.kind !== "events" || !ids.includes(answer.watchId)) continue;
-      for (const { event } of answer.events)
+    const ids = earlier.flatMap((response) =>
+      response.kind === "created" ? [response.watchId] : [],
+    );
+    for (const [position, response] of answers.entries()) {
+      if (response.kind !== "events" || !ids.includes(response.watchId)) continue;
+      for (const { event } of response.events)
         expect(event.modRevision <= progress.revision).toBe(position < at);
     }
   }

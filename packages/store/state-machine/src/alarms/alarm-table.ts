@@ -90,7 +90,7 @@ export class AlarmTable {
 
 /**
  * A client's `NOSPACE` alarm replaces the leader's, so that no leader clears it. A leader's
- * `CORRUPT` alarm replaces the client's, because only the leader's stops the damaged member.
+ * `CORRUPT` alarm replaces the client's, because only the leader's stops the corrupted member.
  */
 function replaces(raised: RaisedAlarm, current: RaisedAlarm): boolean {
   if (raised.isAutomatic === current.isAutomatic) return false;

@@ -16,8 +16,8 @@ function filled(keys: readonly string[] = KEYS, revisionDeletionsMax = MAX): Tes
 }
 
 function keysLeft(store: TestStore): readonly string[] {
-  const answer = store.range({ from: "\0", to: "\0", keysOnly: true });
-  return "kvs" in answer ? keysOf(answer.kvs) : [];
+  const response = store.range({ from: "\0", to: "\0", keysOnly: true });
+  return "kvs" in response ? keysOf(response.kvs) : [];
 }
 
 /** `count` keys in order. */

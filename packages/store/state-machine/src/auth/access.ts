@@ -27,7 +27,7 @@ export type Read =
 /**
  * The user name in a client's operation if the client has no user, but nodes propose such
  * operations too. Theirs have no user name and are always permitted. No user can have this name, so
- * the client's operation is refused if authentication is on.
+ * the client's operation is rejected if authentication is on.
  */
 export const NOBODY: UserName = "";
 

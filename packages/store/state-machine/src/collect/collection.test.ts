@@ -1,5 +1,5 @@
 import type { ByteString } from "@holdfast/base";
-import { isReadRefusal, type OperationResult } from "@holdfast/protocol/commands";
+import { isReadRejection, type OperationResult } from "@holdfast/protocol/commands";
 import { del, keysOf, put, txn } from "@holdfast/protocol/samples";
 import { describe, expect, test } from "vitest";
 import { TestStore } from "../../test/test-store.ts";
@@ -15,7 +15,7 @@ function blockBytes(store: TestStore): number {
 
 function keysAt(store: TestStore, revision: number): readonly ByteString[] {
   const range = store.range({ from: "\0", to: "\0", revision });
-  return isReadRefusal(range) ? [range.reason] : keysOf(range.kvs);
+  return isReadRejection(range) ? [range.reason] : keysOf(range.kvs);
 }
 
 describe("a compaction", () => {

@@ -132,7 +132,7 @@ function addListed(
  * All dead events of a block: the `marked` ones, and earlier changes of the same key in the same
  * revision, to which no row refers. The garbage collection and the hash both use this rule.
  *
- * @throws DamagedRowError
+ * @throws CorruptRowError
  */
 export function deadEvents(
   id: BlockId,

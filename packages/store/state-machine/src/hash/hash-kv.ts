@@ -10,9 +10,9 @@ import {
   type Revision,
   type Steps,
 } from "@holdfast/base";
-import type { HashKv, ReadRefusal } from "@holdfast/protocol/commands";
+import type { HashKv, ReadRejection } from "@holdfast/protocol/commands";
 import { deadEvents } from "../collect/garbage.ts";
-import { revisionRefusal, type StatePoint } from "../read/state-point.ts";
+import { revisionRejection, type StatePoint } from "../read/state-point.ts";
 import { BLOCK_SCAN, BlockTable, readBlockEvent } from "../rows/block.ts";
 import { decodeCollection, NOTHING_COLLECTED } from "../rows/collection-row.ts";
 import {
@@ -44,9 +44,9 @@ export function* hashKvSteps(
   point: StatePoint,
   layout: RowLayout,
   options: { readonly deadEventKeysMax?: number } = {},
-): Steps<HashKv | ReadRefusal> {
-  const refusal = revisionRefusal({ revision }, point);
-  if (refusal !== undefined) return refusal;
+): Steps<HashKv | ReadRejection> {
+  const rejection = revisionRejection({ revision }, point);
+  if (rejection !== undefined) return rejection;
   const { compactRevision } = point;
   const upTo = revision <= 0 ? point.revision : revision;
   const max = options.deadEventKeysMax ?? DEAD_EVENT_KEYS_MAX;
@@ -202,11 +202,11 @@ export function* hashStateSteps(
 ): Steps<{ readonly hash: number; readonly storeRevision: number }> {
   const kv = (yield* hashKvSteps(0, point, layout)) as HashKv;
   const sessions = { from: layout.sessionPrefix, to: layout.sessionEnd };
-  const answers = { from: layout.answersPrefix, to: layout.answersEnd };
+  const responses = { from: layout.answersPrefix, to: layout.answersEnd };
   const leases = { from: layout.leasePrefix, to: layout.attachmentEnd };
   const alarms = { from: layout.alarmPrefix, to: layout.alarmEnd };
   let hash = yield* hashRows(sessions, kv.hash);
-  hash = yield* hashRows(answers, hash);
+  hash = yield* hashRows(responses, hash);
   hash = yield* hashRows(leases, hash);
   hash = yield* hashRows(alarms, hash);
   hash = yield* hashRows({ from: layout.authPrefix, to: layout.authEnd }, hash);

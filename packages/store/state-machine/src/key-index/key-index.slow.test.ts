@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { answerOf, drive, type SortedRows } from "../../test/memory-rows.ts";
 import { TestStore } from "../../test/test-store.ts";
 import { rangeSteps } from "../read/range-steps.ts";
-import { DamagedRowError } from "../rows/row-decoder.ts";
+import { CorruptRowError } from "../rows/row-decoder.ts";
 import type { KeyIndexLimits } from "./key-index-limits.ts";
 import { BOUND_BYTES_MAX } from "./page.ts";
 
@@ -262,12 +262,12 @@ test("a state without page rows gets them from its keys", () => {
   expect(measured(store, ALL)).toEqual({ count: KEYS, keys: KEYS, rowsRead: 0 });
 });
 
-test("a count that contradicts the keys is damage", () => {
+test("a count that contradicts the keys is corruption", () => {
   const damaged = filled();
   damaged.rows.published.delete(damaged.rowsOf("current")[0]?.key ?? "");
   const store = damaged.restarted();
 
   store.range(ALL);
 
-  expect(() => store.loadPages()).toThrow(DamagedRowError);
+  expect(() => store.loadPages()).toThrow(CorruptRowError);
 });

@@ -48,7 +48,7 @@ export interface PartialCount {
 /**
  * The keys in order, divided into pages (decision 52). The index knows the number of keys in each
  * page, and has the `current` rows of the loaded pages. Its methods never wait: where the index
- * cannot answer, the caller reads the rows, and the index requests a load.
+ * cannot respond, the caller reads the rows, and the index requests a load.
  *
  * Invariants: (1) counts and loaded rows include every write, published or not; (2) a read gets
  * rows only from pages that have not changed after its revision; (3) at each commit point, the
@@ -174,7 +174,7 @@ export class KeyIndex {
    * Calls must not overlap. Returns false if all requested pages have unpublished changes: then
    * call again later.
    *
-   * @throws DamagedRowError
+   * @throws CorruptRowError
    */
   *loadNext(revision: Revision): Steps<boolean> {
     for (const [page, withValues] of this.#requested) {

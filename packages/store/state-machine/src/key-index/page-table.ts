@@ -8,7 +8,7 @@ import {
   type Steps,
 } from "@holdfast/base";
 import { decodePage, encodePage } from "../rows/page-row.ts";
-import { DamagedRowError } from "../rows/row-decoder.ts";
+import { CorruptRowError } from "../rows/row-decoder.ts";
 import { RowEncoder } from "../rows/row-encoder.ts";
 import type { KeyRange, RowLayout } from "../rows/row-layout.ts";
 import type { KeyIndexLimits } from "./key-index-limits.ts";
@@ -59,7 +59,7 @@ export class PageTable {
       this.#pages.push(new Page(key.slice(pagePrefix.length), decodePage(value), revision));
     });
     if (this.#pages.length > 0) {
-      if (this.at(0).from !== "") throw new DamagedRowError("the first page row is missing");
+      if (this.at(0).from !== "") throw new CorruptRowError("the first page row is missing");
       return;
     }
     const page = new Page("", 0, revision);
@@ -125,13 +125,13 @@ export class PageTable {
    * Gives a page the rows of its keys. With `bound`, the keys from there on become a page that is
    * not loaded.
    *
-   * @throws DamagedRowError if the stored count contradicts the rows
+   * @throws CorruptRowError if the stored count contradicts the rows
    */
   load(position: number, loaded: Page, bound: ByteString | undefined): void {
     const page = this.at(position);
     const count = loaded.rows?.size ?? 0;
     if (bound === undefined ? count !== page.count : count > page.count) {
-      throw new DamagedRowError(`a page row counts ${page.count} keys, but ${count} exist`);
+      throw new CorruptRowError(`a page row counts ${page.count} keys, but ${count} exist`);
     }
     this.#addMemory(page, -1);
     page.rows = loaded.rows;

@@ -60,7 +60,7 @@ export interface Lease extends LeaseRecord {
 
 /** Follows the leases while entries are applied. It cannot change them. */
 export interface LeaseObserver {
-  /** Called when the lease has been granted or renewed, so its full time to live starts now. */
+  /** Called when the lease has been granted or renewed, so its full TTL starts now. */
   begun(lease: Lease): void;
   /** Called when the log has recorded the remaining time of the lease. */
   checkpointed(lease: Lease): void;
@@ -241,7 +241,7 @@ export class LeaseTable {
     this.#observer?.begun(lease);
   }
 
-  /** Restarts the time to live of a lease and returns it; 0 if the lease does not exist. */
+  /** Restarts the TTL of a lease and returns it; 0 if the lease does not exist. */
   renew(id: bigint, index: LogIndex): number {
     const lease = this.#leases.get(id);
     if (lease === undefined || this.isEnding(lease)) return 0;
@@ -418,7 +418,7 @@ function ttlClass(ttlSeconds: number): number {
 /**
  * The keys attached to a lease, in order.
  *
- * @throws AnswerTooLargeError if they exceed the budget
+ * @throws ResponseTooLargeError if they exceed the budget
  */
 export function* attachedKeysSteps(
   id: bigint,

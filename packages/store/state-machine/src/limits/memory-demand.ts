@@ -11,7 +11,12 @@ import { readCurrent } from "../read/current-rows.ts";
 import { EventReader, loadValue } from "../read/load-events.ts";
 import { PAGE_ROWS, planRange } from "../read/range-plan.ts";
 import { ResponseBudget } from "../read/response-budget.ts";
-import { type RowSource, revisionRefusal, type StatePoint, sourceAt } from "../read/state-point.ts";
+import {
+  type RowSource,
+  revisionRejection,
+  type StatePoint,
+  sourceAt,
+} from "../read/state-point.ts";
 import { countKeys, type VersionsPage, versionsAt } from "../read/versions-at.ts";
 import { isEmptyRange, type KeyRange, keyRange } from "../rows/row-layout.ts";
 import type { StateMachine } from "../state-machine.ts";
@@ -35,7 +40,7 @@ export type Excess = "deletions" | "lease-keys" | "expiring-keys" | "values";
  * a keyspace has replicated limits (decision 81). Both branches of a transaction count.
  */
 export class MemoryDemand {
-  /** The number of leases that the operations may create, also for a time to live. */
+  /** The number of leases that the operations may create, also for a TTL. */
   grants = 0;
   opensSession = false;
   readonly #operations: readonly Operation[];
@@ -96,7 +101,7 @@ export class MemoryDemand {
     }
     for (const put of this.#copies) yield* weighCopy(put, source);
     for (const query of this.#sorts) {
-      if (revisionRefusal(query, point) === undefined) yield* weighSort(query, source);
+      if (revisionRejection(query, point) === undefined) yield* weighSort(query, source);
     }
     return budget.isExceeded ? "values" : undefined;
   }
@@ -135,7 +140,7 @@ export class MemoryDemand {
 
   #addPut(put: PutOperation): void {
     if (put.ignoreValue) this.#copies.push(put);
-    // No member can refuse the end of a lease, so its size has the limit of a deletion.
+    // No member can reject the end of a lease, so its size has the limit of a deletion.
     if (put.lease !== 0n && (this.#machine.leases.find(put.lease)?.keys ?? 0) >= this.#keysMax)
       this.#ofFullLeases.push(put);
     if (put.ttlSeconds !== undefined) this.#addExpiring(put.ttlSeconds);

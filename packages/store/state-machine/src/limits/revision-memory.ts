@@ -4,7 +4,7 @@ export const ITEM_BYTES = 640;
 const SHORT_KEY_BYTES = 32;
 /**
  * A deleted key is in up to four rows, and each row is in the overlay, in its sorted keys, in a
- * batch and in LevelDB's memory table. All members must use the same number.
+ * batch and in LevelDB's memtable. All members must use the same number.
  */
 const KEY_COPIES = 16;
 /** A copied value is in memory as it was read, and in its new block. */

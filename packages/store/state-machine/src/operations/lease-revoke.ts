@@ -13,7 +13,7 @@ const UNITS_PER_KEY = 5;
 
 /**
  * Ends a lease and deletes its keys in one revision, in key order. A lease can be too large for
- * that if it is shared, or if the limits have fallen. Nobody can refuse its expiry, so each one
+ * that if it is shared, or if the limits have fallen. Nobody can reject its expiry, so each one
  * then deletes a part of the keys (decision 81).
  */
 export const LEASE_REVOKE: OperationRules<"lease-revoke"> = {

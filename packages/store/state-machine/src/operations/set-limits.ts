@@ -1,6 +1,6 @@
 import { none, type OperationRules, rootOnly } from "../operation-rules.ts";
 
-/** Data above the new limits stays. Only further growth is refused (decision 81). */
+/** Data above the new limits stays. Only further growth is rejected (decision 81). */
 export const SET_LIMITS: OperationRules<"set-limits"> = {
   keys: none,
   access: rootOnly,

@@ -5,7 +5,7 @@ import type {
   FailedResult,
   PutOperation,
   RangeOperation,
-  ReadRefusal,
+  ReadRejection,
   TxnBranchOperation,
   TxnOperation,
   TxnResult,
@@ -16,7 +16,7 @@ import { VALUE_COPIES } from "../limits/revision-memory.ts";
 import { type Needs, none, type OperationRules } from "../operation-rules.ts";
 import { addCompareKeys } from "../read/compare-steps.ts";
 import { readRange } from "../read/range-steps.ts";
-import { type Revisions, txnRevisionRefusal } from "../read/state-point.ts";
+import { type Revisions, txnRevisionRejection } from "../read/state-point.ts";
 import { keyRange } from "../rows/row-layout.ts";
 import { DELETE_RANGE, deleteRange } from "./delete-range.ts";
 import { additionFailure, copyFailure, PUT, putFailure, writePut } from "./put.ts";
@@ -133,8 +133,8 @@ function failureOf(
 
 function rangeFailureOf(operation: DecidedOperation, point: Revisions): ApplyFailure | undefined {
   if (operation.kind !== "range") return undefined;
-  const refusal = txnRevisionRefusal(operation.query, point);
-  return refusal === undefined ? undefined : asFailure(refusal);
+  const rejection = txnRevisionRejection(operation.query, point);
+  return rejection === undefined ? undefined : asFailure(rejection);
 }
 
 /** The operations in their order, with those of nested transactions in place. */
@@ -150,9 +150,9 @@ function operationsOf(
   return into;
 }
 
-function asFailure(refusal: ReadRefusal): ApplyFailure {
-  return refusal.reason === "compacted"
-    ? { reason: "compacted", compactRevision: refusal.compactRevision }
+function asFailure(rejection: ReadRejection): ApplyFailure {
+  return rejection.reason === "compacted"
+    ? { reason: "compacted", compactRevision: rejection.compactRevision }
     : { reason: "future-revision" };
 }
 

@@ -33,7 +33,7 @@ class FollowedStore {
     let next = from;
     while (next <= this.store.machine.revision) {
       const page = this.page(next, limits);
-      if (page.kind !== "history") throw new Error(`revision ${next} is refused`);
+      if (page.kind !== "history") throw new Error(`revision ${next} is rejected`);
       expect(page.next).toBeGreaterThan(next);
       events.push(...page.events.map((event) => plain(event)));
       next = page.next;

@@ -7,7 +7,7 @@ import {
   type Row,
   type Steps,
 } from "@holdfast/base";
-import { compactedRefusal, type ReadRefusal } from "@holdfast/protocol/commands";
+import { compactedRejection, type ReadRejection } from "@holdfast/protocol/commands";
 import { BLOCK_SCAN, type BlockEvent, BlockTable, readBlockEvent } from "../rows/block.ts";
 import { blockKey, blockOf, type RowLayout } from "../rows/row-layout.ts";
 import type { StatePoint } from "./state-point.ts";
@@ -43,8 +43,8 @@ export function* historyPageSteps(
   from: Revision,
   point: StatePoint,
   { layout, limits }: { readonly layout: RowLayout; readonly limits: HistoryPageLimits },
-): Steps<HistoryPage | ReadRefusal> {
-  if (from < point.compactRevision) return compactedRefusal(point.compactRevision);
+): Steps<HistoryPage | ReadRejection> {
+  if (from < point.compactRevision) return compactedRejection(point.compactRevision);
   const builder = new HistoryPageBuilder(from, limits);
   let at = yield* blockKeyWith(from, layout);
   // A few blocks of small events already fill a page.

@@ -2,7 +2,7 @@ import { emptyBytes, needRows, type Steps } from "@holdfast/base";
 import type { KeyValue } from "@holdfast/protocol/commands";
 import { type BlockEvent, readBlockEvent } from "../rows/block.ts";
 import type { CurrentRecord } from "../rows/current-row.ts";
-import { DamagedRowError } from "../rows/row-decoder.ts";
+import { CorruptRowError } from "../rows/row-decoder.ts";
 import { RowEncoder } from "../rows/row-encoder.ts";
 import { blockKey, type EventReference, isSameBlock } from "../rows/row-layout.ts";
 import type { ResponseBudget } from "./response-budget.ts";
@@ -32,7 +32,7 @@ export function valuesInto(budget: ResponseBudget): Weigh {
  * With `weigh`, loading stops when the response is too large, and only the first events are
  * returned.
  *
- * @throws DamagedRowError if a block or an event is missing
+ * @throws CorruptRowError if a block or an event is missing
  */
 export function* loadEvents(
   source: RowSource,
@@ -85,7 +85,7 @@ export class EventReader {
     this.#withValues = withValues;
   }
 
-  /** @throws DamagedRowError if the block or the event is missing */
+  /** @throws CorruptRowError if the block or the event is missing */
   *next(): Steps<BlockEvent> {
     const at = this.#at++;
     const reference = this.#references[at] as EventReference;
@@ -95,7 +95,7 @@ export class EventReader {
     const block = this.#blocks[at - this.#first];
     if (block === undefined) {
       const { blockRevision, blockSub } = reference;
-      throw new DamagedRowError(`the block of revision ${blockRevision}.${blockSub} is missing`);
+      throw new CorruptRowError(`the block of revision ${blockRevision}.${blockSub} is missing`);
     }
     const event = readBlockEvent(reference, block, reference.ordinal);
     return this.#withValues ? detached(event, block) : withoutValue(event);

@@ -9,7 +9,7 @@ import { bytes, keys, operations, put } from "@holdfast/protocol/samples";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { TestStore } from "../../test/test-store.ts";
-import { AnswerTooLargeError, pointReadsSteps, ResponseBudget, rangeSteps } from "../index.ts";
+import { pointReadsSteps, ResponseBudget, ResponseTooLargeError, rangeSteps } from "../index.ts";
 
 function storeWith(written: readonly Operation[]): TestStore {
   const store = TestStore.withSession();
@@ -17,7 +17,7 @@ function storeWith(written: readonly Operation[]): TestStore {
   return store;
 }
 
-test("answers with the same results as reads of ranges, within the same budget", () => {
+test("responds with the same results as reads of ranges, within the same budget", () => {
   fc.assert(
     fc.property(
       fc.array(operations, { maxLength: 12 }),
@@ -45,8 +45,8 @@ test("answers with the same results as reads of ranges, within the same budget",
 function outcomeOf(read: () => Uint8Array): string {
   try {
     return toByteString(encodeRangeResults(decodeRangeResults(read())));
-  } catch (failure) {
-    expect(failure).toBeInstanceOf(AnswerTooLargeError);
+  } catch (error) {
+    expect(error).toBeInstanceOf(ResponseTooLargeError);
     return "too large";
   }
 }
@@ -64,7 +64,7 @@ test("the budget includes the bytes of keys and values", () => {
   expect(read(2 * bytesOfPair - 1)).toBe("too large");
 });
 
-test("answers with values of several megabytes", () => {
+test("responds with values of several megabytes", () => {
   const large = "x".repeat(1_500_000);
   const { machine, rows } = storeWith([put("a", large), put("b", "small"), put("c", large)]);
   const wanted = ["c", "b", "a", "c", "d", "a", "c"];

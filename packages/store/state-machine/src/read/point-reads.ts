@@ -10,7 +10,7 @@ import { type RowSource, type StatePoint, sourceAt } from "./state-point.ts";
  * Reads the latest versions of single keys, which are most reads of clients. Returns the same
  * results as `rangeSteps`, encoded, at a fraction of the cost.
  *
- * @throws AnswerTooLargeError if the results exceed `budget`
+ * @throws ResponseTooLargeError if the results exceed `budget`
  */
 export function* pointReadsSteps(
   keys: readonly ByteString[],

@@ -284,8 +284,8 @@ test("a query for one key has the same result as one for a range with only this 
           const budget = new ResponseBudget(bytesMax);
           try {
             return rows.read(rangeSteps(query, machine.point, machine.layout, budget));
-          } catch (failure) {
-            return String(failure);
+          } catch (error) {
+            return String(error);
           }
         };
         const one = pointQuery(fromByteString(key));

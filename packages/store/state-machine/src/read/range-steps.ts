@@ -6,7 +6,7 @@ import {
   type Steps,
   toByteString,
 } from "@holdfast/base";
-import type { KeyValue, RangeQuery, RangeResult, ReadRefusal } from "@holdfast/protocol/commands";
+import type { KeyValue, RangeQuery, RangeResult, ReadRejection } from "@holdfast/protocol/commands";
 import { isEmptyRange, keyRange, type RowLayout } from "../rows/row-layout.ts";
 import { readCurrent } from "./current-rows.ts";
 import { budgetOfValues, findKeys } from "./find-keys.ts";
@@ -14,7 +14,7 @@ import { loadEvents, valuesInto, type Weigh } from "./load-events.ts";
 import { boundsOf, type FoundKey, PAGE_ROWS, planRange, type RangePlan } from "./range-plan.ts";
 import { ResponseBudget } from "./response-budget.ts";
 import { orderOf, sortSteps } from "./sort-steps.ts";
-import { type RowSource, revisionRefusal, type StatePoint, sourceAt } from "./state-point.ts";
+import { type RowSource, revisionRejection, type StatePoint, sourceAt } from "./state-point.ts";
 
 const NO_BYTES: Uint8Array = emptyBytes();
 /** A read of this many values from their blocks lets other requests go first (decision 4). */
@@ -24,14 +24,14 @@ const LONG_READ_VALUES = 64;
  * Reads a range as in etcd. All rows must come from one view, created in the same event-loop
  * iteration as `point`.
  *
- * @throws AnswerTooLargeError if the result exceeds `budget`
+ * @throws ResponseTooLargeError if the result exceeds `budget`
  */
 export function* rangeSteps(
   query: RangeQuery,
   point: StatePoint,
   layout: RowLayout,
   budget: ResponseBudget = new ResponseBudget(),
-): Steps<RangeResult | ReadRefusal> {
+): Steps<RangeResult | ReadRejection> {
   const source = sourceAt(point, layout, budget);
   const range = wantsOneLatest(query)
     ? yield* readOneLatest(query.key, point, source)
@@ -74,10 +74,10 @@ export function* readRange(
   { compactRevision }: Pick<StatePoint, "compactRevision">,
   source: RowSource,
   plan: RangePlan = planRange(query),
-): Steps<RangeResult | ReadRefusal> {
+): Steps<RangeResult | ReadRejection> {
   const { revision } = source;
-  const refusal = revisionRefusal(query, { revision, compactRevision });
-  if (refusal !== undefined) return refusal;
+  const rejection = revisionRejection(query, { revision, compactRevision });
+  if (rejection !== undefined) return rejection;
   const range = keyRange(query);
   if (isEmptyRange(range)) return { revision, kvs: [], more: false, count: 0 };
   const at = query.revision <= 0 ? revision : query.revision;
@@ -162,14 +162,14 @@ export function* withValues(
  * Reads one page of a range, up to the query's limit. Unlike {@link rangeSteps} it does not count
  * the rest of the range, so reading all pages costs no more than one large read.
  *
- * @throws AnswerTooLargeError if the page exceeds `budget`
+ * @throws ResponseTooLargeError if the page exceeds `budget`
  */
 export function* rangePageSteps(
   query: RangeQuery,
   point: StatePoint,
   layout: RowLayout,
   budget: ResponseBudget,
-): Steps<Omit<RangeResult, "count"> | ReadRefusal> {
+): Steps<Omit<RangeResult, "count"> | ReadRejection> {
   const plan = { ...planRange(query), countsAll: false };
   const page = yield* readRange(query, point, sourceAt(point, layout, budget), plan);
   budget.check();

@@ -2,7 +2,7 @@ import type { ByteString, Steps } from "@holdfast/base";
 import type {
   RangeOperation,
   RangeOperationResult,
-  ReadRefusal,
+  ReadRejection,
   TxnBranchOperation,
   TxnOperation,
   TxnResult,
@@ -12,7 +12,7 @@ import { addCompareKeys, compareSteps } from "./compare-steps.ts";
 import { fetchRecords } from "./current-rows.ts";
 import { readRange } from "./range-steps.ts";
 import { ResponseBudget } from "./response-budget.ts";
-import { type StatePoint, sourceAt, txnRevisionRefusal } from "./state-point.ts";
+import { type StatePoint, sourceAt, txnRevisionRejection } from "./state-point.ts";
 
 /** A transaction without writes in either branch. It needs no log entry. */
 export interface ReadOnlyTxn extends TxnOperation {
@@ -28,14 +28,14 @@ export function isReadOnlyTxn(txn: TxnOperation): txn is ReadOnlyTxn {
 /**
  * Executes a read-only transaction at one point.
  *
- * @throws AnswerTooLargeError if its results together exceed `budget`
+ * @throws ResponseTooLargeError if its results together exceed `budget`
  */
 export function* readOnlyTxnSteps(
   txn: ReadOnlyTxn,
   point: StatePoint,
   layout: RowLayout,
   budget: ResponseBudget = new ResponseBudget(),
-): Steps<TxnResult | ReadRefusal> {
+): Steps<TxnResult | ReadRejection> {
   const source = sourceAt(point, layout, budget);
   const keys = new Set<ByteString>();
   addCompareKeys(txn.compares, keys);
@@ -43,8 +43,8 @@ export function* readOnlyTxnSteps(
   const succeeded = yield* compareSteps(txn.compares, records, source);
   const branch = succeeded ? txn.success : txn.failure;
   for (const { query } of branch) {
-    const refusal = txnRevisionRefusal(query, point);
-    if (refusal !== undefined) return refusal;
+    const rejection = txnRevisionRejection(query, point);
+    if (rejection !== undefined) return rejection;
   }
   const responses: RangeOperationResult[] = [];
   for (const { query } of branch) {

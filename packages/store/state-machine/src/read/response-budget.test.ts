@@ -4,7 +4,7 @@ import { del, put, queryOf, range, sessionId, txn } from "@holdfast/protocol/sam
 import { describe, expect, test } from "vitest";
 import { drive, MemoryRows } from "../../test/memory-rows.ts";
 import { TestStore } from "../../test/test-store.ts";
-import { AnswerTooLargeError, ResponseBudget, rangeSteps, StateMachine } from "../index.ts";
+import { ResponseBudget, ResponseTooLargeError, rangeSteps, StateMachine } from "../index.ts";
 import { PAGE_ROWS } from "./range-plan.ts";
 
 const KEYS = 3_000;
@@ -66,7 +66,7 @@ describe("a response", () => {
     ],
   ])("to %s succeeds up to its limit and fails above it", (_what, query, bytes) => {
     expect(() => reading(query, bytes)).not.toThrow();
-    expect(() => reading(query, bytes - 340)).toThrow(AnswerTooLargeError);
+    expect(() => reading(query, bytes - 340)).toThrow(ResponseTooLargeError);
   });
 
   test("with the last keys at an old revision counts only those, whichever page has them", () => {
@@ -85,7 +85,7 @@ describe("a response", () => {
     const all = queryOf({ from: "\0", to: "\0" });
     const steps = rangeSteps(all, machine.point, machine.layout, new ResponseBudget(1000));
 
-    expect(() => rows.read(steps)).toThrow(AnswerTooLargeError);
+    expect(() => rows.read(steps)).toThrow(ResponseTooLargeError);
     expect(rows.published.scanned).toBe(PAGE_ROWS);
   });
 });
@@ -135,7 +135,7 @@ describe("values larger than the limit of the response", () => {
       })(),
     );
 
-    expect(failure).toBeInstanceOf(AnswerTooLargeError);
+    expect(failure).toBeInstanceOf(ResponseTooLargeError);
     // The filter needs one pass over all blocks, but keeps no values.
     const walks = query.minModRevision !== undefined && query.revision !== undefined ? 1 : 0;
     expect(bytes).toBeLessThan(READ_BYTES_MAX + walks * (COUNT + 4) * VALUE_BYTES);

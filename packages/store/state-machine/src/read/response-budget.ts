@@ -17,7 +17,7 @@ const BYTES_PER_KEY = 256;
 const KEYS_MIN = 32_768;
 
 /** The read was stopped, because its response would exceed the limit. */
-export class AnswerTooLargeError extends HoldfastError {
+export class ResponseTooLargeError extends HoldfastError {
   readonly code = "ANSWER_TOO_LARGE";
   readonly outcome = "not-applied";
 
@@ -95,10 +95,10 @@ export class ResponseBudget {
     this.#keys = 0;
   }
 
-  /** @throws AnswerTooLargeError */
+  /** @throws ResponseTooLargeError */
   check(): void {
-    if (this.#keys > this.#keysMax) throw new AnswerTooLargeError(this.bytesMax, this.#keysMax);
-    if (this.isExceeded) throw new AnswerTooLargeError(this.bytesMax);
+    if (this.#keys > this.#keysMax) throw new ResponseTooLargeError(this.bytesMax, this.#keysMax);
+    if (this.isExceeded) throw new ResponseTooLargeError(this.bytesMax);
   }
 }
 

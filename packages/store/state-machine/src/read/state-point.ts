@@ -1,9 +1,9 @@
 import type { Revision } from "@holdfast/base";
 import {
-  compactedRefusal,
-  futureRefusal,
+  compactedRejection,
+  futureRejection,
   type RangeQuery,
-  type ReadRefusal,
+  type ReadRejection,
 } from "@holdfast/protocol/commands";
 import type { KeyIndex } from "../key-index/key-index.ts";
 import type { OpenBlock } from "../rows/block.ts";
@@ -42,28 +42,28 @@ export function sourceAt(point: StatePoint, layout: RowLayout, budget: ResponseB
 }
 
 /**
- * Like {@link revisionRefusal}, for reads inside a transaction. As in etcd, a negative revision
+ * Like {@link revisionRejection}, for reads inside a transaction. As in etcd, a negative revision
  * there counts as compacted if it is below `compactRevision`, otherwise as the latest one.
  */
-export function txnRevisionRefusal(
+export function txnRevisionRejection(
   query: Pick<RangeQuery, "revision">,
   point: Revisions,
-): ReadRefusal | undefined {
+): ReadRejection | undefined {
   if (query.revision < 0 && query.revision < point.compactRevision)
-    return compactedRefusal(point.compactRevision);
-  return revisionRefusal(query, point);
+    return compactedRejection(point.compactRevision);
+  return revisionRejection(query, point);
 }
 
 /**
  * Why `query.revision` cannot be read; `undefined` if it can. 0 and negative numbers mean the
  * latest revision.
  */
-export function revisionRefusal(
+export function revisionRejection(
   query: Pick<RangeQuery, "revision">,
   point: Revisions,
-): ReadRefusal | undefined {
+): ReadRejection | undefined {
   if (query.revision <= 0) return undefined;
-  if (query.revision > point.revision) return futureRefusal();
-  if (query.revision < point.compactRevision) return compactedRefusal(point.compactRevision);
+  if (query.revision > point.revision) return futureRejection();
+  if (query.revision < point.compactRevision) return compactedRejection(point.compactRevision);
   return undefined;
 }

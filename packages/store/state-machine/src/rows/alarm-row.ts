@@ -1,6 +1,6 @@
 import type { ByteString } from "@holdfast/base";
 import type { Alarm, AlarmKind } from "@holdfast/protocol/commands";
-import { DamagedRowError, RowDecoder } from "./row-decoder.ts";
+import { CorruptRowError, RowDecoder } from "./row-decoder.ts";
 import type { RowLayout } from "./row-layout.ts";
 
 const VERSION = 1;
@@ -11,10 +11,10 @@ export function encodeAlarm(isAutomatic: boolean): Uint8Array {
   return Uint8Array.of(VERSION, isAutomatic ? AUTOMATIC : 0);
 }
 
-/** @throws DamagedRowError on bytes that {@link encodeAlarm} never makes */
+/** @throws CorruptRowError on bytes that {@link encodeAlarm} never makes */
 export function isAutomaticAlarm(row: Uint8Array): boolean {
   const cause = new RowDecoder(row, "alarm").version(VERSION).byte();
-  if (cause > AUTOMATIC) throw new DamagedRowError("an alarm row has an unknown cause");
+  if (cause > AUTOMATIC) throw new CorruptRowError("an alarm row has an unknown cause");
   return cause === AUTOMATIC;
 }
 
@@ -31,13 +31,13 @@ export function alarmKey(layout: RowLayout, { member, kind }: Alarm): ByteString
   return key + String.fromCharCode(KINDS[kind]);
 }
 
-/** @throws DamagedRowError on a key that {@link alarmKey} never makes */
+/** @throws CorruptRowError on a key that {@link alarmKey} never makes */
 export function alarmOfKey(layout: RowLayout, rowKey: ByteString): Alarm {
   const at = layout.alarmPrefix.length;
   const number = rowKey.charCodeAt(at + MEMBER_BYTES);
   const kind = (Object.keys(KINDS) as AlarmKind[]).find((known) => KINDS[known] === number);
   if (kind === undefined || rowKey.length !== at + MEMBER_BYTES + 1) {
-    throw new DamagedRowError("an alarm row has an invalid key");
+    throw new CorruptRowError("an alarm row has an invalid key");
   }
   let member = 0n;
   for (let byte = 0; byte < MEMBER_BYTES; byte++) {

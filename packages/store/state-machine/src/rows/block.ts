@@ -1,7 +1,7 @@
 import { assert, emptyBytes, type Revision } from "@holdfast/base";
 import type { KeyEvent } from "@holdfast/protocol/commands";
 import { INLINE_VALUE_BYTES } from "./current-row.ts";
-import { DamagedRowError, RowDecoder } from "./row-decoder.ts";
+import { CorruptRowError, RowDecoder } from "./row-decoder.ts";
 import type { RowEncoder } from "./row-encoder.ts";
 import type { BlockId, EventReference } from "./row-layout.ts";
 
@@ -74,11 +74,11 @@ export function eventCount(block: Uint8Array): number {
 /**
  * Reads one event of a block. `key` and `value` are views of the block.
  *
- * @throws DamagedRowError if the event is missing, garbage-collected or damaged
+ * @throws CorruptRowError if the event is missing, garbage-collected or corrupted
  */
 export function readBlockEvent(id: BlockId, block: Uint8Array, ordinal: number): BlockEvent {
   const count = eventCount(block);
-  if (ordinal >= count) throw new DamagedRowError(`a block row has no event ${ordinal}`);
+  if (ordinal >= count) throw new CorruptRowError(`a block row has no event ${ordinal}`);
   const events = HEADER_BYTES + OFFSET_BYTES * count;
   const start = ordinal === 0 ? 0 : endOf(block, ordinal - 1);
   const decoder = new RowDecoder(block, "block", events + start, events + endOf(block, ordinal));
@@ -102,13 +102,13 @@ export class BlockTable {
   /** The position of the first event. */
   readonly #events: number;
 
-  /** @throws DamagedRowError */
+  /** @throws CorruptRowError */
   constructor(block: Uint8Array) {
     this.count = eventCount(block);
     this.#block = block;
     this.#view = new DataView(block.buffer, block.byteOffset, block.byteLength);
     this.#events = HEADER_BYTES + OFFSET_BYTES * this.count;
-    if (this.#events > block.length) throw new DamagedRowError("a block row ends in its offsets");
+    if (this.#events > block.length) throw new CorruptRowError("a block row ends in its offsets");
   }
 
   startOf(ordinal: number): number {
@@ -117,7 +117,7 @@ export class BlockTable {
 
   endOf(ordinal: number): number {
     const end = this.#events + this.#view.getUint32(HEADER_BYTES + OFFSET_BYTES * ordinal);
-    if (end > this.#block.length) throw new DamagedRowError("a block row ends within an event");
+    if (end > this.#block.length) throw new CorruptRowError("a block row ends within an event");
     return end;
   }
 
@@ -133,7 +133,7 @@ export class BlockTable {
  * Removes events from a block; `undefined` if none is left. The other events keep their ordinals,
  * because rows refer to them.
  *
- * @throws DamagedRowError
+ * @throws CorruptRowError
  */
 export function withoutEvents(
   block: Uint8Array,

@@ -1,5 +1,5 @@
 import { type ByteString, fromByteString, type Revision, toByteString } from "@holdfast/base";
-import { DamagedRowError, RowDecoder } from "./row-decoder.ts";
+import { CorruptRowError, RowDecoder } from "./row-decoder.ts";
 import type { RowEncoder } from "./row-encoder.ts";
 
 /**
@@ -40,11 +40,11 @@ export function encodeCollection(encoder: RowEncoder, state: CollectionState): U
     .finish();
 }
 
-/** @throws DamagedRowError on bytes that {@link encodeCollection} never makes */
+/** @throws CorruptRowError on bytes that {@link encodeCollection} never makes */
 export function decodeCollection(row: Uint8Array): CollectionState {
   const decoder = new RowDecoder(row, "collection").version(VERSION);
   const phase = PHASES[decoder.byte()];
-  if (phase === undefined) throw new DamagedRowError("a collection row has no known phase");
+  if (phase === undefined) throw new CorruptRowError("a collection row has no known phase");
   return {
     phase,
     collected: decoder.varint() - 1,

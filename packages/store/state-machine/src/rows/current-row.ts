@@ -87,7 +87,7 @@ export function isShortRow(row: Uint8Array): boolean {
   return ((row[FLAGS_AT] as number) & SHORT) !== 0;
 }
 
-/** @throws DamagedRowError on bytes that {@link encodeCurrent} never makes */
+/** @throws CorruptRowError on bytes that {@link encodeCurrent} never makes */
 export function decodeCurrent(row: Uint8Array): CurrentRecord {
   const decoder = new RowDecoder(row, "current").version(VERSION);
   const flags = decoder.byte();

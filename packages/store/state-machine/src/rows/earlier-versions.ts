@@ -38,7 +38,7 @@ export function withVersion(
 /**
  * Decodes a list, oldest version first.
  *
- * @throws DamagedRowError
+ * @throws CorruptRowError
  */
 export function decodeEarlierVersions(list: Uint8Array): readonly EarlierVersion[] {
   const decoder = new RowDecoder(list, "current or history");

@@ -21,7 +21,7 @@ export type ExportedRow =
  * Returns the data of a lease, a key or a block; `undefined` for all other rows, which only refer
  * to blocks or belong to this cluster.
  *
- * @throws DamagedRowError
+ * @throws CorruptRowError
  */
 export function exportedRow({ key, value }: Row, layout: RowLayout): ExportedRow | undefined {
   if (key >= layout.leasePrefix && key < layout.leaseEnd) {

@@ -41,7 +41,7 @@ export function encodeHistory(
   return encoder.raw(earlier).finish();
 }
 
-/** @throws DamagedRowError on bytes that {@link encodeHistory} never makes */
+/** @throws CorruptRowError on bytes that {@link encodeHistory} never makes */
 export function decodeHistory(row: Uint8Array, revision: Revision): HistoryRecord {
   const decoder = new RowDecoder(row, "history").version(VERSION);
   const flags = decoder.byte();

@@ -13,7 +13,7 @@ import { KEY_SCAN_BYTES, type RowLayout } from "./row-layout.ts";
 
 /** A replicated lease. The keys attached to it have their own rows. */
 export interface LeaseRecord {
-  /** The granted time to live. */
+  /** The granted TTL. */
   readonly ttlSeconds: number;
   /**
    * The remaining time at the last renewal or checkpoint. A new leader grants at least this much
@@ -78,7 +78,7 @@ export function encodeLease(encoder: RowEncoder, lease: LeaseRecord): Uint8Array
   return encoder.finish();
 }
 
-/** @throws DamagedRowError on bytes that {@link encodeLease} never makes */
+/** @throws CorruptRowError on bytes that {@link encodeLease} never makes */
 export function decodeLease(row: Uint8Array): LeaseRecord {
   const decoder = new RowDecoder(row, "lease").version(VERSION);
   const lease = {

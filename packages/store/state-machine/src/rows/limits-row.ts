@@ -18,7 +18,7 @@ export function encodeLimits({ revisionBytes, items, shares }: KeyspaceLimits): 
   return encoder.finish();
 }
 
-/** @throws DamagedRowError on bytes that {@link encodeLimits} never makes */
+/** @throws CorruptRowError on bytes that {@link encodeLimits} never makes */
 export function decodeLimits(row: Uint8Array): KeyspaceLimits {
   const hasShares = row[0] !== VERSION;
   const decoder = new RowDecoder(row, "limits").version(hasShares ? VERSION_WITH_SHARES : VERSION);

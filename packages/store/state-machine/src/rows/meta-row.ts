@@ -1,5 +1,5 @@
 import { HoldfastError, type LogIndex, type Revision, type Term } from "@holdfast/base";
-import { DamagedRowError, RowDecoder } from "./row-decoder.ts";
+import { CorruptRowError, RowDecoder } from "./row-decoder.ts";
 import type { RowEncoder } from "./row-encoder.ts";
 
 /** The progress of the state. Written together with the data of each entry. */
@@ -57,12 +57,12 @@ export class NewerStateError extends HoldfastError {
  * Decodes a meta row.
  *
  * @throws NewerStateError if the state has a newer format
- * @throws DamagedRowError on other bytes that {@link encodeMeta} never makes
+ * @throws CorruptRowError on other bytes that {@link encodeMeta} never makes
  */
 export function decodeMeta(row: Uint8Array): StateMeta {
   const decoder = new RowDecoder(row, "meta").version(VERSION);
   const format = decoder.byte();
-  if (format < STATE_FORMAT) throw new DamagedRowError("there is no state of format 0");
+  if (format < STATE_FORMAT) throw new CorruptRowError("there is no state of format 0");
   if (format > STATE_FORMAT) {
     throw new NewerStateError(
       `the state has format ${format}, but this build reads only format ${STATE_FORMAT}: start the newer software that wrote it`,

@@ -9,7 +9,7 @@ export function encodePage(encoder: RowEncoder, count: number): Uint8Array {
   return encoder.begin(ROW_BYTES).byte(VERSION).varint(count).finish();
 }
 
-/** @throws DamagedRowError on bytes that {@link encodePage} never makes */
+/** @throws CorruptRowError on bytes that {@link encodePage} never makes */
 export function decodePage(row: Uint8Array): number {
   return new RowDecoder(row, "page").version(VERSION).varint();
 }

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { decodeMeta, encodeMeta, FRESH_STATE } from "./meta-row.ts";
 import { restoredRow } from "./restored-row.ts";
 import { RowEncoder } from "./row-encoder.ts";
-import { answersKey, currentKey, rowLayout, sessionKey } from "./row-layout.ts";
+import { currentKey, resultsKey, rowLayout, sessionKey } from "./row-layout.ts";
 
 const LAYOUT = rowLayout(FIRST_GROUP);
 const VALUE = new Uint8Array([1]);
@@ -36,7 +36,7 @@ test("drops sessions, their results and alarms, and keeps all other rows", () =>
   ];
   const dropped = [
     { key: sessionKey(LAYOUT, session), value: VALUE },
-    { key: answersKey(LAYOUT, { session, first: 1, count: 2 }), value: VALUE },
+    { key: resultsKey(LAYOUT, { session, first: 1, count: 2 }), value: VALUE },
     { key: `${LAYOUT.alarmPrefix}member`, value: VALUE },
   ];
 

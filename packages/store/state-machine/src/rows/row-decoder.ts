@@ -1,6 +1,6 @@
-import { DamagedStoreError } from "@holdfast/base";
+import { CorruptStoreError } from "@holdfast/base";
 
-/** Reads the fields of one row. Missing or invalid fields mean that the row is damaged. */
+/** Reads the fields of one row. Missing or invalid fields mean that the row is corrupted. */
 export class RowDecoder {
   readonly #bytes: Uint8Array;
   readonly #what: string;
@@ -12,7 +12,7 @@ export class RowDecoder {
     this.#what = what;
     this.#at = start;
     this.#end = end;
-    if (start > end || end > bytes.length) throw this.#damage();
+    if (start > end || end > bytes.length) throw this.#corruption();
   }
 
   get isAtEnd(): boolean {
@@ -25,7 +25,7 @@ export class RowDecoder {
 
   byte(): number {
     const value = this.#at < this.#end ? this.#bytes[this.#at] : undefined;
-    if (value === undefined) throw this.#damage();
+    if (value === undefined) throw this.#corruption();
     this.#at += 1;
     return value;
   }
@@ -34,8 +34,8 @@ export class RowDecoder {
   version(known: number): this {
     const version = this.byte();
     if (version !== known) {
-      throw new DamagedRowError(
-        `a ${this.#what} row has version ${version} instead of ${known}: it is damaged, or newer software wrote it`,
+      throw new CorruptRowError(
+        `a ${this.#what} row has version ${version} instead of ${known}: it is corrupted, or newer software wrote it`,
       );
     }
     return this;
@@ -45,10 +45,10 @@ export class RowDecoder {
     return ((this.byte() << 24) | (this.byte() << 16) | (this.byte() << 8) | this.byte()) >>> 0;
   }
 
-  /** A whole number below 2^53. */
+  /** An integer below 2^53. */
   uint64(): number {
     const value = this.uint32() * 0x1_0000_0000 + this.uint32();
-    if (!Number.isSafeInteger(value)) throw this.#damage();
+    if (!Number.isSafeInteger(value)) throw this.#corruption();
     return value;
   }
 
@@ -75,16 +75,16 @@ export class RowDecoder {
       const byte = this.byte();
       value += (byte & 0x7f) * scale;
       if (byte < 0x80) {
-        if (!Number.isSafeInteger(value)) throw this.#damage();
+        if (!Number.isSafeInteger(value)) throw this.#corruption();
         return value;
       }
       scale *= 0x80;
     }
-    throw this.#damage();
+    throw this.#corruption();
   }
 
   skip(length: number): void {
-    if (length > this.#end - this.#at) throw this.#damage();
+    if (length > this.#end - this.#at) throw this.#corruption();
     this.#at += length;
   }
 
@@ -100,18 +100,18 @@ export class RowDecoder {
     return this.raw(this.#end - this.#at);
   }
 
-  #damage(): DamagedRowError {
-    return new DamagedRowError(
+  #corruption(): CorruptRowError {
+    return new CorruptRowError(
       `a ${this.#what} row of ${this.#bytes.length} bytes is truncated or has an invalid field`,
     );
   }
 }
 
 /**
- * A row is damaged or has a version that this build does not know. The member must stop, because it
- * can neither answer nor vote with such a state (decision 27).
+ * A row is corrupted or has a version that this build does not know. The member must stop, because
+ * it can neither answer nor vote with such a state (decision 27).
  */
-export class DamagedRowError extends DamagedStoreError {
+export class CorruptRowError extends CorruptStoreError {
   readonly code = "DAMAGED_STATE";
   readonly outcome = "unknown";
 }

@@ -68,7 +68,7 @@ export class RowEncoder {
     return this;
   }
 
-  /** 8 bytes, big-endian, for a whole number below 2^53. */
+  /** 8 bytes, big-endian, for an integer below 2^53. */
   uint64(value: number): this {
     return this.uint32(Math.floor(value / 0x1_0000_0000)).uint32(value % 0x1_0000_0000);
   }
@@ -79,7 +79,7 @@ export class RowEncoder {
     return this.uint32(Number(unsigned >> 32n)).uint32(Number(unsigned & 0xffff_ffffn));
   }
 
-  /** Seven bits in each byte, lowest first, for a whole number below 2^53: 1 to 8 bytes. */
+  /** Seven bits in each byte, lowest first, for an integer below 2^53: 1 to 8 bytes. */
   varint(value: number): this {
     const bytes = this.#bytes;
     let at = this.#at;

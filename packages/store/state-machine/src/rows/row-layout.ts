@@ -1,5 +1,5 @@
 import { type ByteString, type GroupId, type Revision, toByteString } from "@holdfast/base";
-import { DamagedRowError } from "./row-decoder.ts";
+import { CorruptRowError } from "./row-decoder.ts";
 
 /**
  * The key prefixes of one group's rows, each `group (2) kind (1)`; see
@@ -82,7 +82,7 @@ const ESCAPED_ZERO = "\u0000\u00ff";
 /** The row layout of a group, from 0 to 65,535. */
 export function rowLayout(group: GroupId): RowLayout {
   if (!Number.isInteger(group) || group < 0 || group > GROUP_MAX) {
-    throw new RangeError(`a group must be a whole number from 0 to ${GROUP_MAX}, got ${group}`);
+    throw new RangeError(`a group must be an integer from 0 to ${GROUP_MAX}, got ${group}`);
   }
   const prefix = (kind: number): ByteString => String.fromCharCode(group >>> 8, group & 0xff, kind);
   return Object.freeze({
@@ -143,7 +143,7 @@ export function partsOfHistory(
 ): { readonly key: ByteString; readonly revision: Revision } {
   const end = rowKey.length - REVISION_BYTES - TERMINATOR.length;
   if (end < layout.historyPrefix.length || !rowKey.startsWith(TERMINATOR, end)) {
-    throw new DamagedRowError("a history row has no key");
+    throw new CorruptRowError("a history row has no key");
   }
   return {
     key: unescapeKey(rowKey.slice(layout.historyPrefix.length, end)),
@@ -195,7 +195,7 @@ export function sessionKey(layout: RowLayout, session: ByteString): ByteString {
 }
 
 /** Contains the whole run, so that loading the sessions reads only the keys of these rows. */
-export function answersKey(
+export function resultsKey(
   layout: RowLayout,
   run: { readonly session: ByteString; readonly first: number; readonly count: number },
 ): ByteString {
@@ -208,7 +208,7 @@ export function sessionOf(layout: RowLayout, rowKey: ByteString): ByteString {
 }
 
 /** The run of results in an `answers` row. */
-export function partsOfAnswers(
+export function partsOfResponses(
   layout: RowLayout,
   rowKey: ByteString,
 ): { readonly session: ByteString; readonly first: number; readonly count: number } {

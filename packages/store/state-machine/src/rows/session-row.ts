@@ -27,7 +27,7 @@ export function encodeSessionHead(encoder: RowEncoder, head: SessionHead): Uint8
   return encoder.finish();
 }
 
-/** @throws DamagedRowError on bytes that {@link encodeSessionHead} never makes */
+/** @throws CorruptRowError on bytes that {@link encodeSessionHead} never makes */
 export function decodeSessionHead(row: Uint8Array): SessionHead {
   const decoder = new RowDecoder(row, "session").version(VERSION);
   return {

@@ -6,9 +6,9 @@ import {
   type OperationResult,
   SESSION_WINDOW,
 } from "@holdfast/protocol/commands";
-import { DamagedRowError } from "../rows/row-decoder.ts";
-import { answersKey, type RowLayout } from "../rows/row-layout.ts";
-import type { AnsweredRun } from "./answered-runs.ts";
+import { CorruptRowError } from "../rows/row-decoder.ts";
+import { type RowLayout, resultsKey } from "../rows/row-layout.ts";
+import type { CompletedRun } from "./completed-runs.ts";
 import { storedResult } from "./entry-results.ts";
 import type { Session } from "./session-table.ts";
 
@@ -44,21 +44,21 @@ export class SessionBatch {
   *recall(sequence: number): Steps<OperationResult> {
     const run = this.session.answered.find(sequence);
     const answers = run === undefined ? undefined : yield* this.#answersOf(run);
-    const answer = answers?.[sequence - (run?.first ?? 0)];
-    if (answer === undefined) {
-      throw new DamagedRowError(`the stored result ${sequence} of a session is missing`);
+    const response = answers?.[sequence - (run?.first ?? 0)];
+    if (response === undefined) {
+      throw new CorruptRowError(`the stored result ${sequence} of a session is missing`);
     }
-    return answer;
+    return response;
   }
 
   /** Stores the result of a new operation. Call it in the order of the sequence numbers. */
   record(sequence: number, result: OperationResult): void {
     const last = this.#runs.at(-1);
-    const answer = storedResult(result);
+    const response = storedResult(result);
     if (last !== undefined && last.first + last.answers.length === sequence) {
-      last.answers.push(answer);
+      last.answers.push(response);
     } else {
-      this.#runs.push({ first: sequence, answers: [answer] });
+      this.#runs.push({ first: sequence, answers: [response] });
     }
   }
 
@@ -66,32 +66,32 @@ export class SessionBatch {
   writeAnswers(): void {
     for (const { first, answers } of this.#runs.splice(0)) {
       const run = { first, count: answers.length };
-      const key = answersKey(this.#layout, { session: this.session.id, ...run });
+      const key = resultsKey(this.#layout, { session: this.session.id, ...run });
       this.#rows.put(key, encodeResults(answers));
       this.session.answered.add(run);
     }
   }
 
-  *#answersOf(run: AnsweredRun): Steps<readonly OperationResult[]> {
+  *#answersOf(run: CompletedRun): Steps<readonly OperationResult[]> {
     const known = this.#recalled.get(run.first);
     if (known !== undefined) return known;
-    const key = answersKey(this.#layout, { session: this.session.id, ...run });
+    const key = resultsKey(this.#layout, { session: this.session.id, ...run });
     const [row] = yield* needRows([key]);
-    const answers = row === undefined ? [] : readAnswers(row);
+    const answers = row === undefined ? [] : readResponses(row);
     this.#recalled.set(run.first, answers);
     return answers;
   }
 }
 
-function readAnswers(row: Uint8Array): readonly OperationResult[] {
+function readResponses(row: Uint8Array): readonly OperationResult[] {
   try {
     return decodeResults(row);
-  } catch (failure) {
-    if (failure instanceof MalformedCommandError) {
-      throw new DamagedRowError(`an answers row cannot be read: ${failure.message}`, {
-        cause: failure,
+  } catch (error) {
+    if (error instanceof MalformedCommandError) {
+      throw new CorruptRowError(`a session results row cannot be read: ${error.message}`, {
+        cause: error,
       });
     }
-    throw failure;
+    throw error;
   }
 }

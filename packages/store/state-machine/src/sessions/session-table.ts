@@ -18,14 +18,14 @@ import type { Auth } from "../auth/auth-table.ts";
 import type { LimitsTable } from "../limits/limits-table.ts";
 import { RowEncoder } from "../rows/row-encoder.ts";
 import {
-  answersKey,
-  partsOfAnswers,
+  partsOfResponses,
   type RowLayout,
+  resultsKey,
   sessionKey,
   sessionOf,
 } from "../rows/row-layout.ts";
 import { decodeSessionHead, encodeSessionHead } from "../rows/session-row.ts";
-import { AnsweredRuns } from "./answered-runs.ts";
+import { CompletedRuns } from "./completed-runs.ts";
 import { isNodeSession } from "./node-session-id.ts";
 
 /** Maximum number of sessions, however much memory the members have (decision 29). */
@@ -45,7 +45,7 @@ export interface Session {
   lastIndex: LogIndex;
   /** The first user who has sent a batch; empty until then. */
   owner: UserName;
-  readonly answered: AnsweredRuns;
+  readonly answered: CompletedRuns;
 }
 
 export interface IdleSession {
@@ -105,7 +105,7 @@ export class SessionTable {
       const rows = yield* needScan({ from, to: this.#layout.sessionEnd, limit: PAGE_ROWS });
       for (const row of rows) {
         const id = sessionOf(this.#layout, row.key);
-        const session = { id, ...decodeSessionHead(row.value), answered: new AnsweredRuns() };
+        const session = { id, ...decodeSessionHead(row.value), answered: new CompletedRuns() };
         this.#sessions.set(id, session);
       }
       grown?.();
@@ -113,7 +113,7 @@ export class SessionTable {
       from = `${rows.at(-1)?.key}\0`;
       yield* pause();
     }
-    yield* this.#loadAnswers();
+    yield* this.#loadResponses();
     const sessions = [...this.#sessions.values()].sort((a, b) => a.lastIndex - b.lastIndex);
     this.#sessions = new Map(sessions.map((session) => [session.id, session]));
   }
@@ -143,7 +143,7 @@ export class SessionTable {
     if (batch.ackedBelow > session.ackedBelow) {
       session.ackedBelow = batch.ackedBelow;
       for (const run of session.answered.takeBelow(session.ackedBelow)) {
-        this.#rows.delete(answersKey(this.#layout, { session: session.id, ...run }));
+        this.#rows.delete(resultsKey(this.#layout, { session: session.id, ...run }));
       }
     }
     return session;
@@ -167,7 +167,7 @@ export class SessionTable {
       ? SESSIONS_MAX + NODES_SESSIONS_MAX
       : Math.min(this.countMax, this.#limits.items);
     if (this.#sessions.size >= max) return "too-many-sessions";
-    const answered = new AnsweredRuns();
+    const answered = new CompletedRuns();
     const { ackedBelow, user: owner = NOBODY } = batch;
     const session = { id, ackedBelow, lastIndex: index, owner, answered };
     this.#sessions.set(id, session);
@@ -185,7 +185,7 @@ export class SessionTable {
       this.#sessions.delete(session.id);
       this.#rows.delete(sessionKey(this.#layout, session.id));
       for (const run of session.answered.takeBelow(Number.POSITIVE_INFINITY)) {
-        this.#rows.delete(answersKey(this.#layout, { session: session.id, ...run }));
+        this.#rows.delete(resultsKey(this.#layout, { session: session.id, ...run }));
       }
       yield* pause();
     }
@@ -202,13 +202,13 @@ export class SessionTable {
     this.#sessions.set(session.id, session);
   }
 
-  *#loadAnswers(): Steps<void> {
+  *#loadResponses(): Steps<void> {
     let from = this.#layout.answersPrefix;
     const to = this.#layout.answersEnd;
     while (true) {
       const rows = yield* needScan({ from, to, limit: PAGE_ROWS, keysOnly: true });
       for (const row of rows) {
-        const { session, first, count } = partsOfAnswers(this.#layout, row.key);
+        const { session, first, count } = partsOfResponses(this.#layout, row.key);
         this.#sessions.get(session)?.answered.add({ first, count });
       }
       if (rows.length < PAGE_ROWS) return;

@@ -22,8 +22,8 @@ describe("the largest batch of the smallest operations", () => {
   test("has 8,192 operations", () => {
     const most = txns(64, () => nothing);
 
-    expect(refusalOf(most)).toBeUndefined();
-    expect(refusalOf([...most, nothing])).toBe("request-too-large");
+    expect(rejectionOf(most)).toBeUndefined();
+    expect(rejectionOf([...most, nothing])).toBe("request-too-large");
   });
 
   test("has as many arrays as the decoder accepts from clients", () => {
@@ -38,7 +38,7 @@ describe("the largest batch of the smallest operations", () => {
   test("is applied in slices of about five hundred writes", () => {
     const store = TestStore.withSession();
     const operations = txns(62, (at) => put(`k${at}`, ""));
-    expect(refusalOf(operations)).toBeUndefined();
+    expect(rejectionOf(operations)).toBeUndefined();
     const payload = encodeBatch({
       session: store.session,
       firstSequence: 1,
@@ -76,6 +76,6 @@ function encoded(operations: readonly Operation[]): Uint8Array {
   return encodeBatch(batchOf(operations));
 }
 
-function refusalOf(operations: readonly Operation[]): string | undefined {
+function rejectionOf(operations: readonly Operation[]): string | undefined {
   return validateBatch(batchOf(operations), DEFAULT_OPERATION_LIMITS)?.reason;
 }

@@ -84,7 +84,7 @@ describe("an entry that copies stored values", () => {
     expect(plain(again.results)).toEqual(plain(whole.results));
   });
 
-  test("refuses a transaction that copies more than 64 MiB, and changes nothing", () => {
+  test("rejects a transaction that copies more than 64 MiB, and changes nothing", () => {
     const store = withLargeValues(9);
     const { revision } = store.machine;
     const most = txn([], keys.slice(1).map(copy), []);
@@ -93,7 +93,7 @@ describe("an entry that copies stored values", () => {
     expect(store.do(most)).toMatchObject({ kind: "txn", revision: revision + 1 });
   });
 
-  test("refuses further copies if it cannot have parts", () => {
+  test("rejects further copies if it cannot have parts", () => {
     const one = copy("large0");
     const operations = [
       put("early"),

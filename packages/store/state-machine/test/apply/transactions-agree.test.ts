@@ -18,9 +18,9 @@ test.each([2, 3, 4, 7])(
     expect(swept.collect()).toBe(false);
     const asks = txn([], [range({ from: "a", revision }), put("c", "seen")], []);
 
-    const answers = [swept.do(asks), unswept.do(asks)].map(plain);
+    const responses = [swept.do(asks), unswept.do(asks)].map(plain);
 
-    expect(answers[0]).toEqual(answers[1]);
+    expect(responses[0]).toEqual(responses[1]);
     const restarted = unswept.restarted();
     expect(restarted.hashKv()).toEqual(swept.hashKv());
     expect(restarted.machine.point).toEqual(swept.machine.point);

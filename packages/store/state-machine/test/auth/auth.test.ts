@@ -103,7 +103,7 @@ describe("while authentication is on", () => {
       "permission-denied",
     ],
     ["an addition", put("a", "", { amount: 1 }), "permission-denied", "permission-denied"],
-    ["a put with a time to live", put("a", "", { ttlSeconds: 9 }), "put", "permission-denied"],
+    ["a put with a TTL", put("a", "", { ttlSeconds: 9 }), "put", "permission-denied"],
     ["a deletion of the range", del("a", "c"), "delete-range", "permission-denied"],
     ["a longer deletion", del("a", "d"), "permission-denied", "permission-denied"],
     ["a read", txn([], [range({ from: "a" })]), "permission-denied", "txn"],

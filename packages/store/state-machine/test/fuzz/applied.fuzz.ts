@@ -2,7 +2,7 @@ import { below, fromByteString, type Random, toByteString } from "@holdfast/base
 import { type FuzzTarget, mutateBytes, pick, scenarioTarget } from "@holdfast/base/fuzz";
 import { encodeBatch, MalformedCommandError } from "@holdfast/protocol/commands";
 import { BATCHES, put, queryOf, sessionId } from "@holdfast/protocol/samples";
-import { DamagedRowError } from "../../src/index.ts";
+import { CorruptRowError } from "../../src/index.ts";
 import { NewerStateError } from "../../src/rows/meta-row.ts";
 import { COMPACTION, LOG } from "../golden-samples.ts";
 import { SortedRows } from "../memory-rows.ts";
@@ -26,21 +26,21 @@ function applyWhatever(random: Random): void {
     const payload = below(random, 3) === 0 ? pick(random, batches) : mutateBytes(random, batches);
     try {
       store.applyBytes(payload);
-    } catch (failure) {
-      if (isUnknownVersion(failure)) return;
-      throw failure;
+    } catch (error) {
+      if (isUnknownVersion(error)) return;
+      throw error;
     }
     other.applyBytes(payload);
   }
   if (store.machine.rollingHash !== other.machine.rollingHash) {
     throw new Error("two members have different states");
   }
-  const answer = store.send([put("after", "all")], { session: sessionId(1), firstSequence: 900 });
-  if (answer.length !== 1) throw new Error("a write after the random entries has no result");
+  const response = store.send([put("after", "all")], { session: sessionId(1), firstSequence: 900 });
+  if (response.length !== 1) throw new Error("a write after the random entries has no result");
 }
 
-/** A state with one damaged row: each operation either succeeds or reports the damage. */
-function workOnDamagedRows(random: Random): void {
+/** A state with one corrupted row: each operation either succeeds or reports the corruption. */
+function workOnCorruptRows(random: Random): void {
   const sound = soundRows.all();
   const rows = new SortedRows();
   const damaged = below(random, sound.length);
@@ -58,8 +58,8 @@ function workOnDamagedRows(random: Random): void {
     store.applyBytes(encodeBatch({ ...COMPACTION, session: sessionId(1) }));
     store.collect();
     store.hashKv();
-  } catch (failure) {
-    if (!(failure instanceof DamagedRowError || failure instanceof NewerStateError)) throw failure;
+  } catch (error) {
+    if (!(error instanceof CorruptRowError || error instanceof NewerStateError)) throw error;
   }
 }
 
@@ -83,5 +83,5 @@ function madeRows(): SortedRows {
 
 export const APPLIED_TARGETS: readonly FuzzTarget[] = [
   scenarioTarget({ name: "applied-entries", inputCount: 100, runScenario: applyWhatever }),
-  scenarioTarget({ name: "damaged-rows", inputCount: 60, runScenario: workOnDamagedRows }),
+  scenarioTarget({ name: "damaged-rows", inputCount: 60, runScenario: workOnCorruptRows }),
 ];

@@ -15,14 +15,14 @@ import { decodeLease, encodeLease } from "../../src/rows/lease-row.ts";
 import { decodeLimits, encodeLimits } from "../../src/rows/limits-row.ts";
 import { decodeMeta, encodeMeta, NewerStateError } from "../../src/rows/meta-row.ts";
 import { decodePage, encodePage } from "../../src/rows/page-row.ts";
-import { DamagedRowError } from "../../src/rows/row-decoder.ts";
+import { CorruptRowError } from "../../src/rows/row-decoder.ts";
 import { RowEncoder } from "../../src/rows/row-encoder.ts";
 import { rowLayout } from "../../src/rows/row-layout.ts";
 import { decodeSessionHead, encodeSessionHead } from "../../src/rows/session-row.ts";
 import { LISTS_LOG, LOG } from "../golden-samples.ts";
 import { TestStore } from "../test-store.ts";
 
-const refusals = [DamagedRowError];
+const refusals = [CorruptRowError];
 const inputCount = 1_500;
 const BLOCK = { blockRevision: 2, blockSub: 0 };
 const EVENTS_READ_MAX = 1_000;
@@ -143,7 +143,7 @@ export const ROW_TARGETS: readonly FuzzTarget[] = [
   bytesTarget({
     name: "meta-row",
     inputCount,
-    refusals: [DamagedRowError, NewerStateError],
+    refusals: [CorruptRowError, NewerStateError],
     examples: rowsOf(layout.metaKey),
     read: decodeMeta,
     write: (meta) => encodeMeta(encoder, meta),

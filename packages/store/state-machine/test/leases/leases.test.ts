@@ -41,7 +41,7 @@ function reasonOf(store: TestStore, operation: Operation): string | undefined {
   return result.kind === "failed" ? result.failure.reason : undefined;
 }
 
-test("a full lease table refuses only the operations that need a new lease", () => {
+test("a full lease table rejects only the operations that need a new lease", () => {
   const store = TestStore.withSession();
   store.do(put("counter", "1"));
   const leases = store.machine.leases as LeaseTable;

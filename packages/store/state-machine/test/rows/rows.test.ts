@@ -11,14 +11,14 @@ import {
 } from "../../src/rows/block.ts";
 import { decodeCurrent, encodeCurrent } from "../../src/rows/current-row.ts";
 import { decodeMeta, encodeMeta, FRESH_STATE } from "../../src/rows/meta-row.ts";
-import { DamagedRowError, RowDecoder } from "../../src/rows/row-decoder.ts";
+import { CorruptRowError, RowDecoder } from "../../src/rows/row-decoder.ts";
 import { RowEncoder } from "../../src/rows/row-encoder.ts";
 import {
-  answersKey,
   historyBounds,
   historyKey,
-  partsOfAnswers,
   partsOfHistory,
+  partsOfResponses,
+  resultsKey,
   rowLayout,
 } from "../../src/rows/row-layout.ts";
 
@@ -68,7 +68,7 @@ test("rows of different groups do not overlap", () => {
 test("the key of an answers row contains its run", () => {
   const run = { session: toByteString(new Uint8Array(16).fill(255)), first: 2 ** 52, count: 1024 };
 
-  expect(partsOfAnswers(layout, answersKey(layout, run))).toEqual(run);
+  expect(partsOfResponses(layout, resultsKey(layout, run))).toEqual(run);
 });
 
 test("a row can store numbers up to 2^53", () => {
@@ -146,7 +146,7 @@ test("each event of a block can be read alone", () => {
   }
 });
 
-test("detects any damage to a row", () => {
+test("detects any corruption to a row", () => {
   const id = { blockRevision: 10, blockSub: 0 };
   const block = encodeBlock(new RowEncoder(), id, [
     tombstone({ key: bytes("k"), modRevision: 10, sub: 0 }),
@@ -159,14 +159,14 @@ test("detects any damage to a row", () => {
       try {
         const event = readBlockEvent(id, damaged.subarray(0, 1 + (cut % damaged.length)), 0);
         expect(event.key.length).toBeLessThanOrEqual(block.length);
-      } catch (failure) {
-        expect(failure).toBeInstanceOf(DamagedRowError);
+      } catch (error) {
+        expect(error).toBeInstanceOf(CorruptRowError);
       }
     }),
     { numRuns: 1000 },
   );
-  expect(() => readBlockEvent(id, block, 1)).toThrow(DamagedRowError);
-  expect(() => partsOfHistory(layout, layout.historyPrefix)).toThrow(DamagedRowError);
+  expect(() => readBlockEvent(id, block, 1)).toThrow(CorruptRowError);
+  expect(() => partsOfHistory(layout, layout.historyPrefix)).toThrow(CorruptRowError);
 });
 
 test("the meta row of a store without compactions can be decoded", () => {

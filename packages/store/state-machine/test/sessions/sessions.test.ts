@@ -160,7 +160,7 @@ describe("a session", () => {
 });
 
 function kvsOf(store: TestStore, from: string, to: string) {
-  const answer = store.range({ from, to });
-  if ("kind" in answer) throw new Error(answer.message);
-  return answer.kvs;
+  const response = store.range({ from, to });
+  if ("kind" in response) throw new Error(response.message);
+  return response.kvs;
 }

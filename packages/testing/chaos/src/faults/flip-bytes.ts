@@ -8,8 +8,8 @@ const DAMAGED_STORE = "damaged/";
 const STEP_BYTES = 1024 * 1024;
 
 /**
- * Returns the paths of all files in a node's directory, sorted, without those of an earlier damaged
- * store.
+ * Returns the paths of all files in a node's directory, sorted, without those of an earlier
+ * corrupted store.
  */
 export async function filesOf(node: NodeProcess): Promise<readonly string[]> {
   const found = await readdir(node.data, { recursive: true, withFileTypes: true });

@@ -22,10 +22,10 @@ export function nodeFault(step: NodeFault, ...nodes: readonly TargetNode[]): Fau
       try {
         await Promise.all(nodes.map((node) => cause(node, step)));
         return end;
-      } catch (failure) {
+      } catch (error) {
         // The other nodes may have the fault already.
         await end();
-        throw failure;
+        throw error;
       }
     },
   };
@@ -64,7 +64,7 @@ async function setFaults(node: TargetNode, faults: object): Promise<void> {
   const { status, text } = await requestNode(node.client, "/faults", request);
   if (status === 404)
     throw new Error(`${node.id} has no fault service: start it with --enable-faults`);
-  if (status !== 200) throw new Error(`${node.id} refused the faults: ${text}`);
+  if (status !== 200) throw new Error(`${node.id} rejected the faults: ${text}`);
 }
 
 /** Flips bytes in a random file of the log or of the applied state. */
@@ -72,7 +72,7 @@ async function damage(node: NodeProcess): Promise<void> {
   const random = new SystemRandom();
   const files = (await filesOf(node)).filter((path) => /\.(wal|ldb)$/.test(path));
   const path = files[below(random, files.length)];
-  if (path === undefined) throw new Error(`${node.id} has no files to damage`);
+  if (path === undefined) throw new Error(`${node.id} has no files to corrupt`);
   await flipBytes(join(node.data, path), random);
 }
 
@@ -81,7 +81,7 @@ const DONE: Readonly<Record<NodeFault & string, string>> = {
   stop: "stopped",
   pause: "paused",
   wipe: "killed, with its directory deleted,",
-  damage: "damaged a file of",
+  damage: "corrupted a file of",
 };
 
 function describe(step: NodeFault): string {

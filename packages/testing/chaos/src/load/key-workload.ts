@@ -116,9 +116,9 @@ export class KeyWorkload implements AsyncDisposable {
       const key = this.#key(below(worker.random, KEYS));
       try {
         await this.#act({ ...worker, name }, key, read);
-      } catch (failure) {
+      } catch (error) {
         // The history contains the failed call. Other errors are bugs of the test.
-        if (!(failure instanceof HoldfastError)) throw failure;
+        if (!(error instanceof HoldfastError)) throw error;
         lives += 1;
         if (worker.node !== undefined) await this.#untilServing(worker.node);
       }

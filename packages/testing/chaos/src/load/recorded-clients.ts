@@ -83,7 +83,7 @@ export class RecordedClient implements RecordedKeys {
     const { entries } = await this.#history.record(
       { client, input: { kind: "get", key } },
       () => this.#client.range(key, { timeoutMs }),
-      (answer) => ({ revision: answer.revision, before: observed(answer.entries[0]) }),
+      (response) => ({ revision: response.revision, before: observed(response.entries[0]) }),
     );
     return entries[0];
   }
@@ -121,9 +121,9 @@ export class RecordedClient implements RecordedKeys {
           },
           { timeoutMs },
         ),
-      ({ revision, succeeded: hasSucceeded, answers: [answer] }) =>
-        answer?.kind === "range"
-          ? { revision, hasSucceeded, before: observed(answer.entries[0]) }
+      ({ revision, succeeded: hasSucceeded, answers: [response] }) =>
+        response?.kind === "range"
+          ? { revision, hasSucceeded, before: observed(response.entries[0]) }
           : { revision, hasSucceeded },
     );
   }

@@ -22,7 +22,7 @@ export interface Acknowledged {
   readonly acknowledgedAt: number;
 }
 
-/** A failed write. It was refused, or its outcome is unknown. */
+/** A failed write. It was rejected, or its outcome is unknown. */
 export interface FailedWrite {
   readonly node: string | undefined;
   readonly failure: RequestError;
@@ -108,10 +108,10 @@ export class UniqueWrites implements AsyncDisposable {
       const key = this.#key(at + 1);
       return { key, end: this.history.begin({ client: "last", input: { kind: "get", key } }) };
     });
-    const answer = await client.range({ prefix: this.#prefix }, { timeoutMs: 20_000 });
-    const found = new Map(answer.entries.map((entry) => [entry.key, entry]));
+    const response = await client.range({ prefix: this.#prefix }, { timeoutMs: 20_000 });
+    const found = new Map(response.entries.map((entry) => [entry.key, entry]));
     for (const { key, end } of reads) {
-      end.answered({ revision: answer.revision, before: observed(found.get(key)) });
+      end.answered({ revision: response.revision, before: observed(found.get(key)) });
     }
     return this.acknowledged
       .filter(({ key, value }) => found.get(key)?.text() !== value)

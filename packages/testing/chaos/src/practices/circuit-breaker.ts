@@ -24,9 +24,9 @@ export async function showCircuitBreaker(print: (line: string) => void): Promise
     try {
       await client.put("price", "43");
       return undefined;
-    } catch (failure) {
-      if (failure instanceof RequestError) return failure;
-      throw failure;
+    } catch (error) {
+      if (error instanceof RequestError) return error;
+      throw error;
     }
   };
   let [slowestMs, unclear] = [0, 0];
@@ -59,7 +59,7 @@ export async function showCircuitBreaker(print: (line: string) => void): Promise
     found: `${count(CALLS - unclear)} of ${count(CALLS)} writes failed immediately and did not take effect; writes succeed again`,
     isCorrect: unclear === 0,
     budgets: [
-      { what: "slowest refusal", ms: slowestMs, limitMs: REFUSED_MS_MAX },
+      { what: "slowest rejection", ms: slowestMs, limitMs: REFUSED_MS_MAX },
       { what: "writes again after the start", ms: recoveryMs, limitMs: RECOVERY_MS_MAX },
     ],
     outcomes: [],

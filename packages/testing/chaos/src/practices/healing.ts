@@ -11,8 +11,8 @@ const GAP_MS_MAX = 1500;
 const LIMIT_MS = 90_000;
 
 /**
- * Kills a voter for good. A standby takes its place, so the cluster survives the loss of a second
- * voter.
+ * Kills a voter permanently. A standby takes its place, so the cluster survives the loss of a
+ * second voter.
  */
 export async function showHealing(print: (line: string) => void): Promise<Shown> {
   const healing = { deadAfterMs: DEAD_AFTER_MS };

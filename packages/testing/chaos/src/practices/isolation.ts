@@ -32,7 +32,7 @@ export async function showFullQuota(
   const { found, isCorrect } = await tenants.finish();
   return {
     did: `one tenant exceeds its quota while ${TENANTS} others write`,
-    found: `its writes were refused; the others had ${found}`,
+    found: `its writes were rejected; the others had ${found}`,
     isCorrect,
     budgets: [],
     outcomes: [],

@@ -6,13 +6,13 @@ import { count, type Shown } from "../practice.ts";
 
 const FLOOD_MS = 12_000;
 /**
- * The delay of the followers' disks. It is long enough that the leader must refuse writes on any
+ * The delay of the followers' disks. It is long enough that the leader must reject writes on any
  * machine.
  */
 const DISK_MS = 500;
 const FLOOD_IN_FLIGHT = 100;
-/** The pause before a refused client tries again, as the node demands. */
-const REFUSED_PAUSE_MS = 500;
+/** The pause before a rejected client tries again, as the node demands. */
+const REJECTED_PAUSE_MS = 500;
 const READ_PAUSE_MS = 50;
 /** The lease ends during the flood unless it is renewed. */
 const TTL_SECONDS = 10;
@@ -44,8 +44,8 @@ export async function showOverload(print: (line: string) => void): Promise<Shown
     try {
       await client.get("price");
       times.push(performance.now() - since);
-    } catch (failure) {
-      if (!(failure instanceof RequestError)) throw failure;
+    } catch (error) {
+      if (!(error instanceof RequestError)) throw error;
       failures += 1;
     }
     await pause(READ_PAUSE_MS);
@@ -54,7 +54,7 @@ export async function showOverload(print: (line: string) => void): Promise<Shown
   const { answered, refused } = await flooding;
   return {
     did: `flood a slow cluster with background writes of ${count(FLOOD_IN_FLIGHT)} clients`,
-    found: `${count(answered)} writes answered, ${count(refused)} refused; ${failures} of ${times.length + failures} critical reads failed; a lease of ${TTL_SECONDS} s ${isAlive ? "lived" : "ended"}`,
+    found: `${count(answered)} writes answered, ${count(refused)} rejected; ${failures} of ${times.length + failures} critical reads failed; a lease of ${TTL_SECONDS} s ${isAlive ? "lived" : "ended"}`,
     isCorrect: failures === 0 && isAlive && refused > 0,
     budgets: [
       { what: "p99 of the critical reads", ms: percentile(times, 99), limitMs: P99_MS_MAX },
@@ -64,7 +64,7 @@ export async function showOverload(print: (line: string) => void): Promise<Shown
 }
 
 /**
- * Sends writes from many clients until `endsAt`. The endpoint does not retry, so each refusal is
+ * Sends writes from many clients until `endsAt`. The endpoint does not retry, so each rejection is
  * counted.
  */
 async function flood(address: string, endsAt: number) {
@@ -75,10 +75,10 @@ async function flood(address: string, endsAt: number) {
       try {
         await endpoint.put(`noise/${at}`, "x", { timeoutMs: LIMIT_MS, priority: "background" });
         result.answered += 1;
-      } catch (failure) {
-        if (!(failure instanceof RequestError)) throw failure;
+      } catch (error) {
+        if (!(error instanceof RequestError)) throw error;
         result.refused += 1;
-        await pause(REFUSED_PAUSE_MS);
+        await pause(REJECTED_PAUSE_MS);
       }
     }
   };

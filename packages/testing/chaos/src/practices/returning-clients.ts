@@ -104,8 +104,8 @@ class Writers implements AsyncDisposable {
       try {
         await client.put(key, "x");
         this.written.add(key);
-      } catch (failure) {
-        if (!(failure instanceof RequestError)) throw failure;
+      } catch (error) {
+        if (!(error instanceof RequestError)) throw error;
       }
     }
   }

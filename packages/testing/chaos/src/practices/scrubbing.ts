@@ -13,8 +13,8 @@ const LIMIT_MS = 90_000;
 const TABLE_OF_STATE = /^state\.\d+\/\d+\.ldb$/;
 
 /**
- * Damages a table that no client reads. The node must find the damage by itself, and get a new copy
- * of the data.
+ * Corrupts a table that no client reads. The node must find the corruption by itself, and get a new
+ * copy of the data.
  */
 export async function showScrubbing(print: (line: string) => void): Promise<Shown> {
   await using cluster = await startCluster();
@@ -33,23 +33,23 @@ export async function showScrubbing(print: (line: string) => void): Promise<Show
   let damagedAt = 0;
   await eventually(
     async () => {
-      // A compaction may replace a damaged table before the node verifies it, and the old file may
-      // stay.
+      // A compaction may replace a corrupted table before the node verifies it, and the old file
+      // may stay.
       const tables = (await filesOf(victim)).filter((path) => TABLE_OF_STATE.test(path));
-      if (await hasFoundDamage(victim)) return true;
+      if (await hasFoundCorruption(victim)) return true;
       for (const table of tables.filter((path) => !damaged.has(path))) {
         const flipped = await flipBytes(join(victim.data, table), new SystemRandom());
         if (flipped.length === 0) continue;
-        print(`damage ${table} of ${victim.id}`);
+        print(`corruption ${table} of ${victim.id}`);
         damaged.add(table);
         damagedAt = performance.now();
       }
       return false;
     },
-    { within: LIMIT_MS, what: `${victim.id} finds the damage` },
+    { within: LIMIT_MS, what: `${victim.id} finds the corruption` },
   );
   const foundMs = performance.now() - damagedAt;
-  print(`${victim.id} has found the damage`);
+  print(`${victim.id} has found the corruption`);
   // LevelDB may have ended the process. A supervisor would start it again.
   await victim.start();
   await untilCaughtUp(victim, cluster, LIMIT_MS);
@@ -60,13 +60,13 @@ export async function showScrubbing(print: (line: string) => void): Promise<Show
   const { entries } = await client.range({ prefix: "archive/" }, { timeoutMs: LIMIT_MS });
   return {
     did: "flip bytes in a table of a running node that no client reads",
-    found: `the node found the damage and votes again with a new copy; ${entries.length} of ${KEYS} keys are there`,
+    found: `the node found the corruption and votes again with a new copy; ${entries.length} of ${KEYS} keys are there`,
     isCorrect: entries.length === KEYS,
-    budgets: [{ what: "until the node found the damage", ms: foundMs, limitMs: FOUND_MS_MAX }],
+    budgets: [{ what: "until the node found the corruption", ms: foundMs, limitMs: FOUND_MS_MAX }],
     outcomes: [],
   };
 }
 
-async function hasFoundDamage(node: NodeProcess): Promise<boolean> {
+async function hasFoundCorruption(node: NodeProcess): Promise<boolean> {
   return !node.isRunning || (await node.logs()).includes("so the node stops serving clients");
 }

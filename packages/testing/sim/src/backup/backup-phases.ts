@@ -11,7 +11,7 @@ import type { OpenReplica } from "@holdfast/replica-host";
 import { restoredRow, rowLayout } from "@holdfast/state-machine";
 import { leaderOf, statusOf } from "../cluster-status.ts";
 import type { Dice } from "../dice.ts";
-import { ensureRefusal } from "../invariants/backup-checker.ts";
+import { ensureRejection } from "../invariants/backup-checker.ts";
 import type { Machine } from "../machine/machine.ts";
 import type { SimulatedCluster } from "../simulated-cluster.ts";
 import { ensure } from "../violation.ts";
@@ -126,7 +126,7 @@ export class BackupPhases {
       () => `a restored cluster starts at revision ${start}, but ${used} was used`,
     );
     const cluster = await this.#completed(
-      this.#restoreTo(history, revision, start).catch(ensureRefusal),
+      this.#restoreTo(history, revision, start).catch(ensureRejection),
     );
     if (cluster === undefined) return;
     cluster.start();
@@ -218,8 +218,8 @@ export class BackupPhases {
     const line: string[] = [];
     try {
       line.push(chooseHistory(histories).id);
-    } catch (failure) {
-      if (codeOf(failure) !== "CLUSTER_NOT_CHOSEN") throw failure;
+    } catch (error) {
+      if (codeOf(error) !== "CLUSTER_NOT_CHOSEN") throw error;
       return this.#run.marks.hit("restore asked for the cluster");
     }
     for (const id of line) {

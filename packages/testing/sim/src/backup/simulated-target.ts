@@ -16,7 +16,7 @@ export const LATE_MS_MAX = 5_000;
 const PART_BYTES = 64;
 const PAGE_NAMES = 10;
 
-/** What a target refuses for a while. A quota refuses only large objects. */
+/** What a target rejects for a while. A quota rejects only large objects. */
 export type Outage = "everything" | "writes" | "snapshots";
 
 /** Follows what one process does with the target. */
@@ -36,7 +36,7 @@ export interface HeldRequest {
 }
 
 /**
- * The target of backups. It loses, delays, repeats and refuses writes, and its lists are not
+ * The target of backups. It loses, delays, repeats and rejects writes, and its lists are not
  * atomic. It has the deviations of the servers in docs/guides/backup.md.
  */
 export class SimulatedTarget {

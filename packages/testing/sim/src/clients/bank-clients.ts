@@ -17,8 +17,7 @@ const LAST_CALL = { timeoutMs: 60_000 };
 const CALLS_AT_ONCE = 4;
 
 /**
- * SDK clients that use a {@link Bank} through a namespace, mirror it, and write keys with a time to
- * live.
+ * SDK clients that use a {@link Bank} through a namespace, mirror it, and write keys with a TTL.
  */
 export class BankClients {
   readonly #workload: Workload;
@@ -56,7 +55,7 @@ export class BankClients {
     if (store === undefined) return;
     await this.#bank.check(store, LAST_CALL);
     const { count } = await store.range({ prefix: EXPIRING }, LAST_CALL);
-    ensure(count === 0, "I22", () => `${count} keys have outlived their time to live`);
+    ensure(count === 0, "I22", () => `${count} keys have outlived their TTL`);
     await Promise.all(this.#clients.map((client) => client.close()));
   }
 

@@ -88,11 +88,11 @@ export class CallLoops {
       this.#openCalls++;
       try {
         await loop.call(name);
-      } catch (failure) {
-        if (!(failure instanceof HoldfastError)) throw failure;
-        loop.failed(name, failure);
-        this.#markFailure(failure);
-        if (failure.outcome === "unknown") life++;
+      } catch (error) {
+        if (!(error instanceof HoldfastError)) throw error;
+        loop.failed(name, error);
+        this.#markFailure(error);
+        if (error.outcome === "unknown") life++;
       } finally {
         this.#openCalls--;
       }
@@ -108,7 +108,7 @@ export class CallLoops {
 
   #markFailure({ outcome, code }: HoldfastError): void {
     const { marks } = this.#workload;
-    if (outcome === "not-applied") marks.hit("call refused");
+    if (outcome === "not-applied") marks.hit("call rejected");
     if (outcome === "unknown") marks.hit("call with unknown outcome");
     if (code === "SESSION_EXPIRED") marks.hit("session expired");
   }

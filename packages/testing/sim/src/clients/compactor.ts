@@ -36,8 +36,8 @@ export class Compactor {
       await client.compact(revision);
       // At revision 1 the store is still empty: nothing was compacted.
       if (revision > 1) this.#workload.marks.hit("history compacted");
-    } catch (failure) {
-      if (!(failure instanceof HoldfastError)) throw failure;
+    } catch (error) {
+      if (!(error instanceof HoldfastError)) throw error;
     }
   }
 }

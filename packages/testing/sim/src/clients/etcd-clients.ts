@@ -15,7 +15,7 @@ import type { Machine } from "../machine/machine.ts";
 import { CallLoops, sharedKey, uniqueKey } from "./call-loop.ts";
 import type { Workload } from "./workload.ts";
 
-/** Clients of etcd's KV API. They have no session, and send each request once, to a random node. */
+/** Etcd clients's KV API. They have no session, and send each request once, to a random node. */
 export class EtcdClients {
   readonly #workload: Workload;
   readonly #dice: Dice;
@@ -76,9 +76,9 @@ export class EtcdClients {
     try {
       const { revision } = await this.#put(key, this.#value(), timeoutMs, patientlyOn);
       uniqueWrites.acknowledged(key, revision);
-    } catch (failure) {
-      uniqueWrites.failed(key, failure instanceof HoldfastError ? failure.outcome : "unknown");
-      throw failure;
+    } catch (error) {
+      uniqueWrites.failed(key, error instanceof HoldfastError ? error.outcome : "unknown");
+      throw error;
     }
   }
 
@@ -92,11 +92,11 @@ export class EtcdClients {
   }
 
   async range(query: RangeQuery, timeoutMs: Millis): Promise<RangeResult> {
-    const answer = await this.#call("read", timeoutMs, async (kv, context) =>
+    const response = await this.#call("read", timeoutMs, async (kv, context) =>
       kv.range(query, { ...context, serializable: false }),
     );
-    if (!("kvs" in answer)) throw new Error("a read failed permanently");
-    return answer;
+    if (!("kvs" in response)) throw new Error("a read failed permanently");
+    return response;
   }
 
   async #put(
@@ -114,19 +114,20 @@ export class EtcdClients {
       ignoreValue: false,
       ignoreLease: false,
     };
-    const answer = await this.#call(
+    const response = await this.#call(
       "write",
       timeoutMs,
       async (kv, context) => kv.put(operation, context),
       patientlyOn,
     );
-    if (!("kind" in answer)) throw new Error("a put failed permanently");
+    if (!("kind" in response)) throw new Error("a put failed permanently");
     // The node repeated the put, and the first response was too large to be kept.
-    if (answer.kind === "answer-gone") return { revision: answer.revision, previous: "unknown" };
-    if (answer.kind === "failed" && answer.failure.reason === "no-space")
+    if (response.kind === "answer-gone")
+      return { revision: response.revision, previous: "unknown" };
+    if (response.kind === "failed" && response.failure.reason === "no-space")
       throw new NoSpaceError("the alarm NOSPACE is raised");
-    if (answer.kind !== "put") throw new Error(`the response to a put is ${answer.kind}`);
-    return { revision: answer.revision, previous: answer.prevKv };
+    if (response.kind !== "put") throw new Error(`the response to a put is ${response.kind}`);
+    return { revision: response.revision, previous: response.prevKv };
   }
 
   #call<Answer>(

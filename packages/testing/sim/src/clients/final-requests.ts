@@ -14,8 +14,8 @@ export type KnownClients = ReadonlyMap<string, Holdfast>;
 const CALL_MS = 5_000;
 const TTL_SECONDS = 2;
 /**
- * A client can trust a lease only if the grant and the first renewal both end within its time to
- * live. Through a follower, each takes four delays between members. Two more allow for the rest.
+ * A client can trust a lease only if the grant and the first renewal both end within its TTL.
+ * Through a follower, each takes four delays between members. Two more allow for the rest.
  */
 const LOCK_DELAYS = 10;
 /** `LeaseClients` counts its lease ids up from 1, so they stay below this one. */
@@ -75,10 +75,10 @@ export class FinalRequests {
     const key = fromByteString(keyOf(node.name));
     const put = { kind: "put", key, value: key, lease: 0n } as const;
     const options = { prevKv: false, ignoreValue: false, ignoreLease: false } as const;
-    const answer = await this.#workload.unary.call(node, CALL_MS, async (kv) =>
+    const response = await this.#workload.unary.call(node, CALL_MS, async (kv) =>
       kv.put({ ...put, ...options }, this.#context),
     );
-    requireKind("put", answer);
+    requireKind("put", response);
   }
 
   async #grantAndRevoke(node: Machine): Promise<void> {
@@ -100,10 +100,10 @@ class UnexpectedResponseError extends HoldfastError {
   override readonly retryable = true;
 }
 
-function requireKind(kind: string, answer: { readonly kind?: string } | object): void {
-  if (!("kind" in answer) || answer.kind !== kind) {
+function requireKind(kind: string, response: { readonly kind?: string } | object): void {
+  if (!("kind" in response) || response.kind !== kind) {
     throw new UnexpectedResponseError(
-      `${"kind" in answer ? answer.kind : "an error"} instead of ${kind}`,
+      `${"kind" in response ? response.kind : "an error"} instead of ${kind}`,
     );
   }
 }

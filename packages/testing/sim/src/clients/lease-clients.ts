@@ -146,7 +146,7 @@ export class LeaseClients {
 
   /** The key must exist as long as the lease. */
   async #look(held: Held): Promise<void> {
-    if (!held.hasKey) return this.#askTimeToLive(held);
+    if (!held.hasKey) return this.#requestTtl(held);
     const { answer, ...asked } = await this.#call(({ kv }, context) =>
       settled(kv.range(pointQuery(keyOf(held)), { ...context, serializable: false })),
     );
@@ -156,12 +156,12 @@ export class LeaseClients {
   }
 
   /** A follower has to ask the leader. */
-  async #askTimeToLive(held: Held): Promise<void> {
+  async #requestTtl(held: Held): Promise<void> {
     const { answer, ...asked } = await this.#call(({ lease }, context) =>
       lease.timeToLive({ id: held.id, keys: false }, context),
     );
-    if (answer.remainingSeconds < 0) return this.#gone(held, asked, "had no time to live");
-    this.#checker.seen(held.id, asked, "had time to live");
+    if (answer.remainingSeconds < 0) return this.#gone(held, asked, "had no TTL");
+    this.#checker.seen(held.id, asked, "had TTL");
   }
 
   async #revoke(held: Held): Promise<void> {
@@ -191,9 +191,9 @@ export class LeaseClients {
   async #trying(holder: number, act: () => Promise<void>): Promise<void> {
     try {
       await act();
-    } catch (failure) {
-      if (!(failure instanceof HoldfastError) || failure.code === "VIOLATION") throw failure;
-      this.#workload.note("a call for a lease failed", holder, failure.message);
+    } catch (error) {
+      if (!(error instanceof HoldfastError) || error.code === "VIOLATION") throw error;
+      this.#workload.note("a call for a lease failed", holder, error.message);
     }
   }
 

@@ -58,22 +58,24 @@ export class ListClient {
     });
   }
 
-  /** Returns `undefined` if the node does not answer, or does not have the revision. */
+  /** Returns `undefined` if the node does not respond, or does not have the revision. */
   async #read(query: RangeQuery): Promise<string | undefined> {
     const { machines, unary, marks } = this.#workload;
     const context = { timeoutMs: TIMEOUT_MS, requireLeader: false, identity: unary.identity };
     try {
-      const answer = await unary.call(
+      const response = await unary.call(
         this.#dice.pick(machines) as Machine,
         TIMEOUT_MS,
         async (kv) => kv.range(query, { ...context, serializable: true }),
       );
-      if (!("count" in answer)) return undefined;
+      if (!("count" in response)) return undefined;
       marks.hit("list at an earlier revision");
-      const page = answer.kvs.map(({ key, modRevision }) => `${toByteString(key)}@${modRevision}`);
-      return `${page} of ${answer.count}`;
-    } catch (failure) {
-      if (!(failure instanceof HoldfastError) || failure.code === "VIOLATION") throw failure;
+      const page = response.kvs.map(
+        ({ key, modRevision }) => `${toByteString(key)}@${modRevision}`,
+      );
+      return `${page} of ${response.count}`;
+    } catch (error) {
+      if (!(error instanceof HoldfastError) || error.code === "VIOLATION") throw error;
       return undefined;
     }
   }

@@ -64,9 +64,9 @@ export class LockClients {
       try {
         const holder = `holder ${number}, turn ${turn}`;
         await (turn % 3 === 0 ? this.#holdFenced(client, holder) : this.#hold(client, holder));
-      } catch (failure) {
-        if (!(failure instanceof HoldfastError) || failure instanceof Violation) throw failure;
-        this.#workload.note("a lock client failed", number, failure.message);
+      } catch (error) {
+        if (!(error instanceof HoldfastError) || error instanceof Violation) throw error;
+        this.#workload.note("a lock client failed", number, error.message);
       } finally {
         this.#openCalls--;
       }
@@ -110,6 +110,6 @@ export class LockClients {
     const options = { timeoutMs: CALL_MS };
     const { succeeded, revision } = await client.txn({ compare: [guard], then: [put] }, options);
     if (succeeded) this.#checker.written({ token, revision, holder });
-    else marks.hit("write without the lock refused");
+    else marks.hit("write without the lock rejected");
   }
 }

@@ -132,12 +132,12 @@ export class SdkClients {
       const { revision } = await client.put(key, this.#loops.newValue(), terms);
       this.#workload.uniqueWrites.acknowledged(key, revision);
       this.#workload.note("a client is answered", number, `${key} at revision ${revision}`);
-    } catch (failure) {
+    } catch (error) {
       this.#workload.uniqueWrites.failed(
         key,
-        failure instanceof HoldfastError ? failure.outcome : "unknown",
+        error instanceof HoldfastError ? error.outcome : "unknown",
       );
-      throw failure;
+      throw error;
     }
   }
 
@@ -145,7 +145,7 @@ export class SdkClients {
     await this.#workload.history.record(
       { client: name, input: { kind: "get", key } },
       () => client.range(key, terms),
-      (answer) => ({ revision: answer.revision, before: observed(answer.entries[0]) }),
+      (response) => ({ revision: response.revision, before: observed(response.entries[0]) }),
     );
   }
 
@@ -192,9 +192,9 @@ export class SdkClients {
           },
           terms,
         ),
-      ({ revision, succeeded, answers: [answer] }) =>
-        answer?.kind === "range"
-          ? { revision, hasSucceeded: succeeded, before: observed(answer.entries[0]) }
+      ({ revision, succeeded, answers: [response] }) =>
+        response?.kind === "range"
+          ? { revision, hasSucceeded: succeeded, before: observed(response.entries[0]) }
           : { revision, hasSucceeded: succeeded },
     );
   }

@@ -31,7 +31,7 @@ export function withIntruder(
         if (reply.kind === "started") return;
         ensure(!hasTxnResult(reply), "I30", () => `${ROOT} got a result in a session of ${owner}`);
         if (reply.kind === "failure" && reply.code === "PERMISSION_DENIED") {
-          marks.hit("foreign session refused");
+          marks.hit("foreign session rejected");
         }
         stream.close();
       },

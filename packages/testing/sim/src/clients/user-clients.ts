@@ -123,11 +123,10 @@ export class UserClients {
     try {
       await request();
       respond(true);
-    } catch (failure) {
-      if (!(failure instanceof HoldfastError) || failure.code !== "PERMISSION_DENIED")
-        throw failure;
+    } catch (error) {
+      if (!(error instanceof HoldfastError) || error.code !== "PERMISSION_DENIED") throw error;
       respond(false);
-      this.#workload.marks.hit("user refused");
+      this.#workload.marks.hit("user rejected");
     }
   }
 
@@ -138,9 +137,9 @@ export class UserClients {
       try {
         for await (const { revision } of client.watch(key))
           this.#checker.received(user, key, revision);
-      } catch (failure) {
-        if (!(failure instanceof HoldfastError) || failure.code === "VIOLATION") throw failure;
-        if (failure.code === "WATCH_REFUSED") marks.hit("watch of a user refused");
+      } catch (error) {
+        if (!(error instanceof HoldfastError) || error.code === "VIOLATION") throw error;
+        if (error.code === "WATCH_REFUSED") marks.hit("watch of a user rejected");
       }
       await timeline.pause(this.#dice.exponential(CALL_MS));
     }
@@ -172,8 +171,8 @@ export class UserClients {
         const isRepeated = result.kind === "failed" && result.failure.reason.endsWith("-exists");
         ensure(isRepeated, "I30", () => `a change of users failed: ${JSON.stringify(result)}`);
         return result.revision;
-      } catch (failure) {
-        if (!(failure instanceof HoldfastError) || failure.code === "VIOLATION") throw failure;
+      } catch (error) {
+        if (!(error instanceof HoldfastError) || error.code === "VIOLATION") throw error;
         await this.#workload.timeline.pause(PAUSE_MS);
       }
     }

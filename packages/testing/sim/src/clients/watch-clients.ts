@@ -65,11 +65,11 @@ export class WatchClients {
           lists?.received(event);
           marks.hit("watch received an event");
         }
-      } catch (failure) {
-        if (!(failure instanceof CompactedError)) throw failure;
-        note("a watch needs compacted events", number, failure.compactRevision);
+      } catch (error) {
+        if (!(error instanceof CompactedError)) throw error;
+        note("a watch needs compacted events", number, error.compactRevision);
         marks.hit("watch needed compacted events");
-        from = failure.compactRevision;
+        from = error.compactRevision;
         after = undefined;
       }
     }

@@ -23,7 +23,7 @@ export interface Examination {
   /** `undefined` if `plan` names a plan file. */
   readonly seed: number | undefined;
   readonly plan: string | undefined;
-  /** The planted bug of this process, if any. */
+  /** The mutant of this process, if any. */
   readonly mutant: string | undefined;
   readonly faultsMs: number | undefined;
   readonly hasKeyspaces: boolean;

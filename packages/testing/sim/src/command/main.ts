@@ -10,7 +10,7 @@ import { UsageError, wholeNumber } from "./usage.ts";
 const HELP = `npm run sim -- [options]
 
 Simulates whole clusters under random faults. The exit status is 0 only if no run violates an invariant
-(with --mutants: only if the simulator detects each planted bug).
+(with --mutants: only if the simulator detects each mutant).
 
 many runs:
   --minutes <m>          new seeds for this time, on all processor cores
@@ -34,7 +34,7 @@ one run:
   --values               tiny value files, also with the options above. Default: half of the new seeds
   --faults-ms <ms>       how long faults occur, in simulated time. Default: 40000, with a mutant 20000
 
-planted bugs:
+mutants:
   --mutants [name]       check that the simulator detects all, or those with this text in their name
 `;
 
@@ -185,12 +185,10 @@ function minutesOf(text: string): number {
 
 try {
   process.exitCode = (await main()) ? 0 : 1;
-} catch (failure) {
+} catch (error) {
   const isUsage =
-    failure instanceof UsageError ||
-    failure instanceof PlanFileError ||
-    failure instanceof TypeError;
-  const text = isUsage ? `${messageOf(failure)}\nnext: npm run sim -- --help` : String(failure);
+    error instanceof UsageError || error instanceof PlanFileError || error instanceof TypeError;
+  const text = isUsage ? `${messageOf(error)}\nnext: npm run sim -- --help` : String(error);
   process.stderr.write(`error: ${text}\n`);
   process.exitCode = 2;
 }

@@ -1,4 +1,4 @@
-// Loaded with --import before all other modules: inserts the planted bug that HOLDFAST_SIM_MUTANT
+// Loaded with --import before all other modules: inserts the mutant that HOLDFAST_SIM_MUTANT
 // names.
 import { type LoadHook, register } from "node:module";
 import { isMainThread } from "node:worker_threads";

@@ -15,7 +15,7 @@ import { settle } from "./settle.ts";
 import { UsageError } from "./usage.ts";
 
 /**
- * The environment variable that names the planted bug of a process. `mutant-hooks.ts` inserts the
+ * The environment variable that names the mutant of a process. `mutant-hooks.ts` inserts the
  * bug.
  */
 const VARIABLE = "HOLDFAST_SIM_MUTANT";
@@ -57,7 +57,7 @@ export function isDetected({ seenBy }: Mutant, result: HuntResult): boolean {
   return result.seenBy !== undefined && seenBy.includes(result.seenBy);
 }
 
-/** Runs seeds in a process that has the planted bug. */
+/** Runs seeds in a process that has the mutant. */
 export async function detectInProcess({ name }: Mutant): Promise<HuntResult> {
   const { stdout } = start(name, ["--detect", name], "pipe");
   if (stdout === null) throw new Error("the output of a process is not piped");
@@ -94,13 +94,13 @@ export async function detectMutant(name: string): Promise<boolean> {
   return true;
 }
 
-/** Whether this process has the planted bug. */
+/** Whether this process has the mutant. */
 export function isPlanted(name: string): boolean {
   return process.env[VARIABLE] === name;
 }
 
 /**
- * Runs this command again in a process that has the planted bug. Returns whether its exit status
+ * Runs this command again in a process that has the mutant. Returns whether its exit status
  * is 0.
  */
 export async function repeatWithMutant(name: string): Promise<boolean> {

@@ -43,7 +43,7 @@ export class Nemesis {
     this.#every("membership", (dice) => this.operator.changeMembership(dice));
     this.#every("move", (dice) => this.#move(dice));
     this.#every("build", (dice) => this.#changeBuild(dice));
-    this.#every("damage", (dice) => this.#damage(dice));
+    this.#every("damage", (dice) => this.#corruption(dice));
     this.#every("goBack", (dice) => this.#goBack(dice));
     this.#every("absence", (dice) => this.#turnOff(dice));
     this.#every("pauseHealing", (dice) => this.operator.pauseHealing(dice));
@@ -99,7 +99,7 @@ export class Nemesis {
       ["remove", part],
       ["remove", store.path],
     ]);
-    const reason = `${path} ${action === "remove" ? "disappears" : "is damaged"}`;
+    const reason = `${path} ${action === "remove" ? "disappears" : "is corrupted"}`;
     cluster.recordFault("keyspaceDamage", `on node ${machine.slot}, ${reason}`);
     cluster.crash(machine, { powerLost: true, reason });
     machine.disk[action](path);
@@ -138,7 +138,7 @@ export class Nemesis {
     const forMs = dice.logarithmic(1_000, 30_000);
     cluster.recordFault(
       "backupTarget",
-      `the backup target refuses ${outage} for ${formatMs(forMs)}`,
+      `the backup target rejects ${outage} for ${formatMs(forMs)}`,
     );
     target.refuse(outage, forMs);
   }
@@ -318,14 +318,14 @@ export class Nemesis {
     cluster.wipe(machine);
   }
 
-  #damage(dice: Dice): void {
+  #corruption(dice: Dice): void {
     const cluster = this.#cluster;
     const members = membersOf(cluster.machines);
     if (!this.#canLoseStore()) return;
     const machine = dice.pick(members) as Machine;
-    cluster.marks.hit("log damaged");
+    cluster.marks.hit("log corrupted");
     cluster.recordFault("damage", `a byte of the log of node ${machine.slot} changes`);
-    cluster.damage(machine, "its log is damaged", (disk) => disk.flipByte("wal"));
+    cluster.damage(machine, "its log is corrupted", (disk) => disk.flipByte("wal"));
   }
 
   /**

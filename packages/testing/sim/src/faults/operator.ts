@@ -22,7 +22,7 @@ const TIMEOUTS_MAX = 10;
 /** Requests leadership transfers and membership changes from random nodes. */
 export class Operator {
   readonly #cluster: SimulatedCluster;
-  /** Until then, the cluster may still carry out a removal. */
+  /** Until then, the cluster may still execute a removal. */
   #removesUntil: Millis = 0;
 
   constructor(cluster: SimulatedCluster) {

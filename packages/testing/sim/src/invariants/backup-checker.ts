@@ -32,10 +32,10 @@ import type { BackupPlan } from "../plan/backup-plan.ts";
 import { ensure, Violation } from "../violation.ts";
 
 /**
- * The codes with which a restore may be refused. The simulated target changes no bytes, so only the
- * remains of uploads may count as damaged.
+ * The codes with which a restore may be rejected. The simulated target changes no bytes, so only
+ * the remains of uploads may count as corrupted.
  */
-const REFUSALS: readonly string[] = [
+const REJECTIONS: readonly string[] = [
   "NOT_RESTORABLE",
   "BACKUP_TARGET_UNUSABLE",
   "BACKUP_OBJECT_MISSING",
@@ -43,14 +43,14 @@ const REFUSALS: readonly string[] = [
 /** The time of day at which each run begins: the first moment of 2027. */
 const START = 1_798_761_600_000;
 
-function isRefusal(failure: unknown): boolean {
-  return REFUSALS.includes(codeOf(failure));
+function isRejection(failure: unknown): boolean {
+  return REJECTIONS.includes(codeOf(failure));
 }
 
-/** A restore may be refused, but it may not fail in another way (I31). */
-export function ensureRefusal(failure: unknown): undefined {
+/** A restore may be rejected, but it may not fail in another way (I31). */
+export function ensureRejection(failure: unknown): undefined {
   if (failure instanceof Violation) throw failure;
-  ensure(isRefusal(failure), "I31", () => `a restore failed: ${messageOf(failure)}`);
+  ensure(isRejection(failure), "I31", () => `a restore failed: ${messageOf(failure)}`);
 }
 
 /** Returns the time of day at a simulated time, in ms since 1970. */
@@ -139,7 +139,7 @@ export class BackupChecker {
     return undefined;
   }
 
-  /** Restores a random revision or time of a random history. The restore may be refused. */
+  /** Restores a random revision or time of a random history. The restore may be rejected. */
   async restoreAny(): Promise<void> {
     const { store, random, wallTime } = this.host;
     try {
@@ -156,9 +156,9 @@ export class BackupChecker {
         history,
         [{ revision }, { revision }, { time, now }, { time, now }, {}][below(random, 5)] ?? {},
       );
-    } catch (failure) {
-      ensureRefusal(failure);
-      this.#marks.hit("restore refused");
+    } catch (error) {
+      ensureRejection(error);
+      this.#marks.hit("restore rejected");
     }
   }
 
@@ -259,9 +259,9 @@ export class BackupChecker {
         if ((await this.restore(history, {})).includes(record))
           return await this.#drill(history, replica, revision);
         problems.push(`${history.id} has the data of another cluster`);
-      } catch (failure) {
-        if (failure instanceof Violation) throw failure;
-        problems.push(messageOf(failure));
+      } catch (error) {
+        if (error instanceof Violation) throw error;
+        problems.push(messageOf(error));
       }
     }
     throw new Violation(

@@ -17,7 +17,7 @@ export interface CallTimes {
 }
 
 /**
- * Checks that a lease lives for its time to live after the call of its last renewal unless it is
+ * Checks that a lease lives for its TTL after the call of its last renewal unless it is
  * revoked (I21), and that it does not exist again after its end (I22).
  */
 export class LeaseChecker {

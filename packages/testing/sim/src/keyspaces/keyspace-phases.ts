@@ -163,7 +163,7 @@ export class KeyspacePhases {
     await dice.pick([
       () => this.#requireRateLimit(tenant),
       () => this.#requireUnnoticedMove(tenant, machines),
-      () => this.#requireVoteOfDamagedNode(tenant, machines),
+      () => this.#requireVoteOfCorruptNode(tenant, machines),
     ])();
   }
 
@@ -186,7 +186,7 @@ export class KeyspacePhases {
   /** No write may fail because its replica leaves a drained node (I50). */
   async #requireUnnoticedMove(tenant: Present, [leaving]: readonly Machine[]): Promise<void> {
     const { keyspace, group } = tenant;
-    // The leader refuses the drain if any keyspace would have too few nodes.
+    // The leader rejects the drain if any keyspace would have too few nodes.
     const needed = Math.max(...this.#keyspaces.present.map((one) => one.keyspace.replicas));
     if (leaving === undefined || this.#usable.length <= needed) return;
     await this.#limitRate(tenant, 0);
@@ -213,7 +213,7 @@ export class KeyspacePhases {
   /**
    * A keyspace must serve if its majority needs a node that has lost the log of `default` (I51).
    */
-  async #requireVoteOfDamagedNode(
+  async #requireVoteOfCorruptNode(
     tenant: Present,
     [damaged, ...others]: readonly Machine[],
   ): Promise<void> {
@@ -222,7 +222,7 @@ export class KeyspacePhases {
     for (const machine of others.slice(others.length / 2)) cluster.turnOff(machine, true);
     cluster.damage(damaged, "it loses its log", (disk) => disk.remove("wal"));
     await this.requireData("I51", [tenant]);
-    cluster.marks.hit("keyspace served by a damaged node");
+    cluster.marks.hit("keyspace served by a corrupted node");
     cluster.startAll();
     await this.requirePlacement();
   }

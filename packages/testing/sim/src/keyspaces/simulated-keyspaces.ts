@@ -1,6 +1,6 @@
 import {
   type ClusterId,
-  damageIn,
+  corruptionIn,
   hexId,
   messageOf,
   SECOND_LEVEL,
@@ -35,7 +35,7 @@ export class SimulatedKeyspaces {
   catalogue: LoggedCatalogue = catalogueIn(NO_MEMBERSHIP);
   readonly tenants: Map<ClusterId, Tenant> = new Map();
   readonly controller: ControllerChecker;
-  /** The stores that a fault has damaged or set back in time. */
+  /** The stores that a fault has corrupted or set back in time. */
   readonly harmed: Set<StoreId> = new Set();
   readonly #workload: Workload;
   readonly #dice: Dice;
@@ -92,8 +92,8 @@ export class SimulatedKeyspaces {
     return (check) => {
       try {
         if (machine.process !== undefined && machine.lives === lives) check();
-      } catch (failure) {
-        this.#workload.failed(failure);
+      } catch (error) {
+        this.#workload.failed(error);
       }
     };
   }
@@ -141,11 +141,11 @@ export class SimulatedKeyspaces {
     return { group, clients };
   }
 
-  /** A replica may stop only because of a failed or damaged disk, or an old build. */
+  /** A replica may stop only because of a failed or corrupted disk, or an old build. */
   #checkFailure(machine: Machine, { name, replica }: OpenReplica, cause: unknown): void {
     if (machine.diskFailed && isOfDisk(cause))
       return this.#workload.marks.hit("write of a keyspace failed");
-    if (this.harmed.has(replica.status().storeId) && damageIn(cause) !== undefined) return;
+    if (this.harmed.has(replica.status().storeId) && corruptionIn(cause) !== undefined) return;
     if (cause instanceof BuildTooOldError && machine.readsLevel < NEXT_LEVEL) return;
     throw new Violation("stop", `${name} on ${machine.name}: ${messageOf(cause)}`, { cause });
   }
@@ -161,7 +161,7 @@ export class SimulatedKeyspaces {
         "I40",
         () => `a node takes the intact ${path} for ${suffix}`,
       );
-      return marks.hit("damaged store set aside");
+      return marks.hit("corrupted store set aside");
     }
     const group = this.tenants.get(keyspace)?.group;
     const { founders = [] } = this.catalogue.keyspaces.find(({ id }) => id === keyspace) ?? {};

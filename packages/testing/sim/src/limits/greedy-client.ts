@@ -17,8 +17,8 @@ const MARKS: Readonly<Record<string, Situation>> = {
   "too-many-deletions": "deletion too large",
   "lease-full": "lease full",
   "too-many-leases": "too many leases",
-  "no-space": "put refused by the alarm",
-  NO_SPACE: "put refused by the leader",
+  "no-space": "put rejected by the alarm",
+  NO_SPACE: "put rejected by the leader",
 };
 
 type Act<Answer> = (kv: KvService, lease: LeaseService, context: CallContext) => Answer;
@@ -62,7 +62,7 @@ export class GreedyClient {
     this.#isStopped = true;
   }
 
-  /** Rejects if the cluster refuses the put. */
+  /** Rejects if the cluster rejects the put. */
   async put(valueBytes: number, lease: bigint): Promise<void> {
     const dice = this.#dice;
     const name = `${PREFIX}${dice.below(FOLDERS)}/${this.#keys++}`;
@@ -74,7 +74,7 @@ export class GreedyClient {
     if (reason !== undefined) throw new CallLostError(reason, "not-applied");
   }
 
-  /** Rejects if the cluster refuses the lease. */
+  /** Rejects if the cluster rejects the lease. */
   async grant(ttlSeconds: number): Promise<void> {
     const id = ++this.#lastId;
     this.#mayExist.add(id);
@@ -112,7 +112,7 @@ export class GreedyClient {
     return this.#write((kv, _, context) => kv.deleteRange(deletion, context));
   }
 
-  /** Resolves with the reason if the state machine has refused the write. */
+  /** Resolves with the reason if the state machine has rejected the write. */
   async #write(act: Act<object | Promise<object>>): Promise<string | undefined> {
     const result = (await this.#call("write", act)) as OperationResult;
     if (result.kind !== "failed") return undefined;

@@ -17,7 +17,7 @@ const DAY_MS = 86_400_000;
 const REPORTS_MS: Millis = 12_000;
 /** The deletions take this many times as long as a cluster may need to settle. */
 const CLEAN_UP_FACTOR = 4;
-/** Keys with the same time to live share a lease, and a right date would hide a wrong one. */
+/** Keys with the same TTL share a lease, and a right date would hide a wrong one. */
 const LASTING = { prefix: "lasting/", days: [4, 8, 16], everyMs: 8_000 };
 
 /**
@@ -29,7 +29,7 @@ export class LimitPhases {
   readonly #dice: Dice;
   readonly #patienceMs: Millis;
   #clients: readonly GreedyClient[] = [];
-  /** The acknowledged keys whose time to live outlasts the run. */
+  /** The acknowledged keys whose TTL outlasts the run. */
   readonly #lasting: string[] = [];
   #isActive = false;
 

@@ -12,7 +12,7 @@ import type { Dice } from "../dice.ts";
 import type { Timeline } from "../timeline.ts";
 import type { ProcessTime } from "./process-time.ts";
 
-export interface MachineDiskParts {
+export interface MachineDiskDeps {
   readonly timeline: Timeline;
   readonly dice: Dice;
   /** The mean duration of a write. */
@@ -39,23 +39,23 @@ export function isOfDisk(failure: unknown): boolean {
 export class MachineDisk {
   /** The space that another program has taken. */
   foreignBytes = 0;
-  readonly #parts: MachineDiskParts;
+  readonly #deps: MachineDiskDeps;
   readonly #disk: CrashDisk;
   #stalledUntil: Millis = 0;
   /** Writes that began during a stall wait until then. */
   #heldUntil: Millis = 0;
   #slowdown = { byMs: 0, until: 0 };
 
-  constructor(parts: MachineDiskParts) {
-    this.#parts = parts;
+  constructor(deps: MachineDiskDeps) {
+    this.#deps = deps;
     this.#disk = new CrashDisk({
-      random: parts.dice.random,
+      random: deps.dice.random,
       takeTime: (of) => new Promise((ended) => this.#write(of, ended)),
     });
   }
 
   get volumeBytes(): number {
-    return this.#parts.volumeBytes ?? 0;
+    return this.#deps.volumeBytes ?? 0;
   }
 
   get freeBytes(): number {
@@ -94,7 +94,7 @@ export class MachineDisk {
   }
 
   slowDown(byMs: Millis, forMs: Millis): void {
-    this.#slowdown = { byMs, until: this.#parts.timeline.now + forMs };
+    this.#slowdown = { byMs, until: this.#deps.timeline.now + forMs };
   }
 
   stall(until: Millis): void {
@@ -103,7 +103,7 @@ export class MachineDisk {
 
   /** Whether a write may wait for the end of a stall. */
   get isStalled(): boolean {
-    return this.#parts.timeline.now < Math.max(this.#stalledUntil, this.#heldUntil);
+    return this.#deps.timeline.now < Math.max(this.#stalledUntil, this.#heldUntil);
   }
 
   /** Ends a stall for new writes. */
@@ -116,7 +116,7 @@ export class MachineDisk {
   }
 
   #write(of: Changed, ended: () => void): void {
-    const { timeline, dice, writeMs, rowsMs, process, atCrashPoint } = this.#parts;
+    const { timeline, dice, writeMs, rowsMs, process, atCrashPoint } = this.#deps;
     const extraMs = timeline.now < this.#slowdown.until ? this.#slowdown.byMs : 0;
     const usual = extraMs + (of === "rows" ? writeMs + rowsMs : writeMs);
     const writer = process();

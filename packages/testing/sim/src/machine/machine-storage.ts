@@ -15,7 +15,7 @@ import { RESERVE_BYTES } from "../plan/limits-plan.ts";
 import type { Plan } from "../plan/plan.ts";
 import type { MachineDisk } from "./machine-disk.ts";
 
-/** What outlasts the processes of a machine. No fault damages the identity of its store. */
+/** What outlasts the processes of a machine. No fault corrupts the identity of its store. */
 export interface MachineStore {
   disk: MachineDisk;
   storeId: StoreId;

@@ -19,7 +19,7 @@ import type {
 import {
   type KeyspaceServices,
   Node,
-  type NodeParts,
+  type NodeDeps,
   type OpenReplica,
 } from "@holdfast/replica-host";
 import { type NodeStorage, newStoreId } from "@holdfast/storage";
@@ -67,7 +67,7 @@ export interface Machine extends MachineStore {
   reportsLostUntil: Millis;
   /** A crash during one of the next writes. */
   plannedCrash: PlannedCrash | undefined;
-  /** Whether its disk was damaged or replaced by an older copy. Then the process may stop. */
+  /** Whether its disk was corrupted or replaced by an older copy. Then the process may stop. */
   isDamaged: boolean;
   /** An older copy of its disk. */
   copy: OldCopy | undefined;
@@ -148,7 +148,7 @@ export function drawDownTime(dice: Dice, electionTimeoutMs: Millis): Millis {
   return dice.logarithmic(1, 6 * electionTimeoutMs);
 }
 
-export interface ProcessParts {
+export interface ProcessDeps {
   readonly machine: Machine;
   readonly timeline: Timeline;
   readonly hub: MemoryPeerHub;
@@ -178,27 +178,27 @@ export interface ProcessParts {
 export class Process {
   readonly time: ProcessTime;
   /** What the node runs on. */
-  readonly host: NodeParts;
+  readonly host: NodeDeps;
   /** `undefined` while the log is being opened. Then the ports are closed. */
   node: Node | undefined;
-  readonly #parts: ProcessParts;
+  readonly #deps: ProcessDeps;
   #isStopping = false;
 
-  constructor(parts: ProcessParts) {
-    const { machine, nodes, logger } = parts;
+  constructor(deps: ProcessDeps) {
+    const { machine, nodes, logger } = deps;
     const { name, peerAddress, clientAddress, zone, region, dice } = machine;
-    const { underWayMax, watchLimits, closeDelayMs } = parts.plan;
-    const time = new ProcessTime(parts.timeline, machine.clock);
-    const storage = bootStorage(machine, time, dice, parts.plan);
+    const { underWayMax, watchLimits, closeDelayMs } = deps.plan;
+    const time = new ProcessTime(deps.timeline, machine.clock);
+    const storage = bootStorage(machine, time, dice, deps.plan);
     const isStandby = nodes.find((node) => node.name === name)?.isStandby;
-    this.#parts = parts;
+    this.#deps = deps;
     this.time = time;
     this.host = {
       clock: time,
       eventLoop: time,
       random: dice.random,
       logger,
-      storage: parts.watch?.(storage) ?? storage,
+      storage: deps.watch?.(storage) ?? storage,
       membershipCodec: MEMBERSHIP_CODEC,
       self: { name, peerAddress, clientAddress, isStandby, zone, region },
       nodes,
@@ -208,17 +208,17 @@ export class Process {
         rejoin: machine.rejoins,
       },
       wallClock: () => WALL_CLOCK_START + machine.wallClockOffsetMs + Math.floor(time.now()),
-      replicaOptions: parts.options,
+      replicaOptions: deps.options,
       serviceOptions: {
         slowRequestMs: Number.POSITIVE_INFINITY,
         admissionLimits: { ...ADMISSION_LIMITS, underWayMax, waitingMax: 2 * underWayMax },
         sessionLimits: { ...SESSION_LIMITS, closeDelayMs },
         watchLimits,
       },
-      backups: parts.backupsOf(time),
+      backups: deps.backupsOf(time),
       observerOf: (keyspace) => ({
         snapshotEnded: ({ direction, isComplete }) => {
-          if (direction === "received" && isComplete) parts.snapshotReceived?.(keyspace);
+          if (direction === "received" && isComplete) deps.snapshotReceived?.(keyspace);
         },
       }),
     };
@@ -248,9 +248,9 @@ export class Process {
     return name === undefined ? undefined : { name, ...(since !== undefined && { since }) };
   }
 
-  start(prepare?: (host: NodeParts) => Promise<void>): void {
+  start(prepare?: (host: NodeDeps) => Promise<void>): void {
     (prepare?.(this.host).then(() => this.#run()) ?? this.#run()).catch((failure: unknown) => {
-      if (!this.time.hasEnded) this.#parts.failed(failure);
+      if (!this.time.hasEnded) this.#deps.failed(failure);
     });
   }
 
@@ -261,14 +261,14 @@ export class Process {
   async stop(): Promise<void> {
     const { node } = this;
     this.#isStopping = true;
-    await node?.transferBeforeStop(this.#parts.options.raft.electionTimeoutMs);
+    await node?.transferBeforeStop(this.#deps.options.raft.electionTimeoutMs);
     await node?.stop();
   }
 
   /** Ends immediately, as after SIGKILL. */
   end(): void {
     this.time.end();
-    this.#parts.hub.crash(this.#parts.machine.peerAddress);
+    this.#deps.hub.crash(this.#deps.machine.peerAddress);
   }
 
   async #run(): Promise<void> {
@@ -277,15 +277,15 @@ export class Process {
     if (time.hasEnded) return;
     this.node = node;
     // The allowed connections change with the membership.
-    node.onStatus(() => this.#parts.hub.refresh());
-    node.replicas.onOpen((open) => time.hasEnded || this.#parts.opened(open, time));
+    node.onStatus(() => this.#deps.hub.refresh());
+    node.replicas.onOpen((open) => time.hasEnded || this.#deps.opened(open, time));
     await node.start(this.#connect(node));
     throw await node.failed;
   }
 
   /** Joins the network, and shows the messages in both directions to the checkers. */
   #connect({ endpoint: { identity, helloIdentity, events } }: Node): NodeNetwork {
-    const { hub, machine, receives, sends } = this.#parts;
+    const { hub, machine, receives, sends } = this.#deps;
     const network = hub.join({
       address: machine.peerAddress,
       identity,

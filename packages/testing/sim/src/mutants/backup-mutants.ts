@@ -163,7 +163,7 @@ const BUGS: readonly (Omit<Mutant, "seeds"> & { readonly seeds?: number })[] = [
   },
 ];
 
-/** Planted bugs of the continuous backup. */
+/** Mutants of the continuous backup. */
 export const BACKUP_MUTANTS: readonly Mutant[] = BUGS.map((bug) => ({
   from: "decision 43",
   seeds: 60,

@@ -17,7 +17,7 @@ const BUSY_BANK = {
   },
 };
 
-/** Bugs in transactions as functions, additions, mirrors, fences and times to live. */
+/** Bugs in transactions as functions, additions, mirrors, fences and TTLs. */
 export const BANK_MUTANTS: readonly Mutant[] = [
   {
     name: "a-new-leader-ends-keys-at-their-date",

@@ -17,9 +17,9 @@ const BUGS: readonly Omit<Mutant, "seeds" | "seenBy">[] = [
   },
   {
     name: "bystander-a-reader-may-fill-the-disk",
-    file: "store/replica/dist/disk-space/quota.js",
-    code: "pinnedBytes > pinnedBytesMax",
-    instead: "false",
+    file: "store/replica/dist/disk-space/space-remedies.js",
+    code: "diskShare < SPACE_LEVELS.low",
+    instead: "true",
     focus: { pressures: "slow-reader small-disks", nodes: 1 },
   },
   {

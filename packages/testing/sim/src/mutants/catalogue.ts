@@ -225,8 +225,8 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "a-failed-request-counts-as-running",
     file: "store/api/dist/admission/admission.js",
-    code: "answer.then(ended, ended);",
-    instead: "answer.then(ended, () => undefined);",
+    code: "response.then(ended, ended);",
+    instead: "response.then(ended, () => undefined);",
     seenBy: ["I18", "liveness", "I23"],
     seeds: 60,
     focus: { nodes: 3, underWayMax: 1, workload: { etcdClients: 4, thinkMs: 500 } },
@@ -332,7 +332,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
     name: "watches-miss-the-changes-of-a-snapshot",
     from: "etcd#9386",
     file: "store/replica/dist/member.js",
-    code: "this.#parts.published({",
+    code: "this.#deps.published({",
     instead: "void ({",
     seenBy: ["I23", "liveness"],
     seeds: 200,
@@ -423,7 +423,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "a-lease-has-a-format-that-older-members-cannot-read",
     file: "store/replica/dist/propose/node-session.js",
-    code: "return refusal === undefined;",
+    code: "return rejection === undefined;",
     instead: "return true;",
     seenBy: ["I26"],
     seeds: 60,

@@ -42,7 +42,7 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
     code: "3 * missing > nodes.length",
     instead: "false",
     seenBy: ["I42"],
-    // Beside five standbys, the limit of learners would refuse a spare.
+    // Beside five standbys, the limit of learners would reject a spare.
     focus: {
       ...only({ absence: 2_000, drain: 500, leaderShare: 0 }, 5_000),
       standbys: 5,

@@ -1,6 +1,6 @@
 import type { PlanFocus } from "../plan/plan.ts";
 
-/** A planted bug: a change in one place of the built code. */
+/** A mutant: a change in one place of the built code. */
 export interface Mutant {
   readonly name: string;
   /**

@@ -13,7 +13,7 @@ const BUGS: readonly Pick<Mutant, "name" | "file" | "code" | "instead" | "focus"
     file: "storage/dist/values/value-files.js",
     code: "await files.syncDirectory(directory);",
     instead: "",
-    // The last power cut damages a majority, so a single node must lose its power before it.
+    // The last power cut corrupts a majority, so a single node must lose its power before it.
     focus: { faults: { powerShare: 1 } },
   },
 ];

@@ -105,14 +105,14 @@ export async function restore(operated: OperatedCluster): Promise<void> {
   cluster.marks.hit("cluster restored beside old nodes");
 }
 
-/** A member of a healthy cluster starts with `--force-new-cluster`, and must refuse it (I58). */
+/** A member of a healthy cluster starts with `--force-new-cluster`, and must reject it (I58). */
 async function forgetFlag(operated: OperatedCluster): Promise<void> {
   const { cluster, members, ledgers } = operated;
   operated.stopFaults();
   for (const member of members) await operated.untilReady(member);
   const machine = members.find((one) => storesOn(one).length >= ledgers.length - 1);
   if (machine !== undefined && members.length > 2) {
-    await requireRefusal(operated, machine, "I58", "its cluster has a quorum");
+    await requireRejection(operated, machine, "I58", "its cluster has a quorum");
     cluster.marks.hit("forced start beside a quorum");
     await operated.untilReady(machine);
   }
@@ -124,11 +124,11 @@ async function tryForcedStart(operated: OperatedCluster): Promise<void> {
   const { cluster, members, ledgers, dice } = operated;
   const machine = members.find((one) => storesOn(one).length < ledgers.length - 1);
   if (machine === undefined || dice.chance(0.5)) return;
-  await requireRefusal(operated, machine, "I54", "it lacks a keyspace");
-  cluster.marks.hit("forced start refused");
+  await requireRejection(operated, machine, "I54", "it lacks a keyspace");
+  cluster.marks.hit("forced start rejected");
 }
 
-async function requireRefusal(
+async function requireRejection(
   operated: OperatedCluster,
   machine: Machine,
   invariant: string,
@@ -136,7 +136,7 @@ async function requireRefusal(
 ): Promise<void> {
   operated.cluster.crash(machine, { powerLost: false, reason: "--force-new-cluster" });
   machine.forcesNewCluster = true;
-  await operated.until("the forced start is refused", async () => {
+  await operated.until("the forced start is rejected", async () => {
     ensure(
       !machine.process?.replica?.isServing || !machine.forcesNewCluster,
       invariant,
@@ -194,7 +194,7 @@ async function giveUp(operated: OperatedCluster, ledger: Ledger): Promise<void> 
 }
 
 /**
- * Old nodes that reach the new cluster must refuse all writes, also after a restart without it
+ * Old nodes that reach the new cluster must reject all writes, also after a restart without it
  * (I56).
  */
 async function requireOldNodesStop(
@@ -203,7 +203,7 @@ async function requireOldNodesStop(
   ledgers: readonly Ledger[],
 ): Promise<void> {
   const { cluster } = operated;
-  const requireRefusals = async (): Promise<void> => {
+  const requireRejections = async (): Promise<void> => {
     await cluster.timeline.pause(MEETING_MS);
     const puts = await Promise.allSettled(
       old.flatMap((machine) => ledgers.map((ledger) => ledger.put(machine))),
@@ -218,7 +218,7 @@ async function requireOldNodesStop(
   operated.turnOn(old);
   await cluster.timeline.pause(operated.dice.logarithmic(1, MEETING_MS));
   operated.stopFaults();
-  await requireRefusals();
+  await requireRejections();
   await operated.until(
     "the old nodes have recorded their end",
     async () => old.find(({ disk }) => !disk.list("keyspaces").includes("superseded"))?.name,
@@ -230,7 +230,7 @@ async function requireOldNodesStop(
   operated.cutOff(old);
   for (const machine of old) cluster.crash(machine, { powerLost: false, reason: "it restarts" });
   operated.turnOn(old);
-  await requireRefusals();
+  await requireRejections();
   ensure(stores() === kept, "I56", () => "an old node has deleted a store");
   operated.cutOff([]);
   operated.startFaults();

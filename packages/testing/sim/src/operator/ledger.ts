@@ -55,16 +55,16 @@ export class Ledger {
       value: new Uint8Array(0),
       ...options,
     } as const;
-    const answer = await unary.call(machine, CALL_MS, async (kv) => kv.put(put, CALL), {
+    const response = await unary.call(machine, CALL_MS, async (kv) => kv.put(put, CALL), {
       keyspace: this.#keyspace,
       kind: "write",
     });
     ensure(
-      "kind" in answer && answer.kind === "put",
+      "kind" in response && response.kind === "put",
       "liveness",
-      () => `${this.name} has refused a put`,
+      () => `${this.name} has rejected a put`,
     );
-    const { revision } = answer;
+    const { revision } = response;
     ensure(
       this.writes.every((write) => write.revision !== revision),
       "I55",
@@ -78,14 +78,14 @@ export class Ledger {
     await this.put(machine);
     const expected = this.writes.filter((write) => !this.#excuses.some((excuse) => excuse(write)));
     const all = { ...pointQuery(fromByteString("\0")), rangeEnd: fromByteString("\0") };
-    const answer = await this.#cluster.unary.call(
+    const response = await this.#cluster.unary.call(
       machine,
       CALL_MS,
       async (kv) => kv.range(all, { ...CALL, serializable: false }),
       { keyspace: this.#keyspace, kind: "read" },
     );
     const found = new Map(
-      ("kvs" in answer ? answer.kvs : []).map(({ key, modRevision }) => [
+      ("kvs" in response ? response.kvs : []).map(({ key, modRevision }) => [
         toByteString(key),
         modRevision,
       ]),

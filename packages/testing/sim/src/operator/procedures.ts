@@ -19,7 +19,7 @@ const PROCEDURES: Readonly<Record<string, (operated: OperatedCluster) => Promise
 const RUN_MS_MAX = 86_400_000;
 
 /**
- * Lets an operator carry out the procedures of the plan while clients write and faults continue.
+ * Lets an operator execute the procedures of the plan while clients write and faults continue.
  * The operator takes each step as soon as the signals of the nodes allow it (I53 to I56).
  */
 export function runProcedures(cluster: SimulatedCluster): Promise<void> {

@@ -9,7 +9,7 @@ export interface BackupPlan {
   readonly drillEveryMs: Millis;
   /** The mean duration of a request to the target. */
   readonly latencyMs: Millis;
-  /** The share of writes that the target refuses, delays or repeats. */
+  /** The share of writes that the target rejects, delays or repeats. */
   readonly faultProbability: number;
   /** The share of writes that the target acknowledges and loses, or of which it keeps a part. */
   readonly lossProbability: number;

@@ -3,7 +3,7 @@ import type { Dice } from "../dice.ts";
 import type { Plan } from "./plan.ts";
 
 const MACHINES_MAX = 7;
-/** The limit of a cluster file. With one more standby, the leader would refuse every new voter. */
+/** The limit of a cluster file. With one more standby, the leader would reject every new voter. */
 const STANDBYS_MAX = 3;
 
 /**

@@ -37,7 +37,7 @@ export const FAULT_KINDS = [
   "absence",
   /** An operator pauses or resumes healing. */
   "pauseHealing",
-  /** The target of the backup refuses requests for a while, or loses objects. */
+  /** The target of the backup rejects requests for a while, or loses objects. */
   "backupTarget",
   /** An operator creates, updates, drops or restores a keyspace. */
   "keyspaceRequest",

@@ -5,7 +5,7 @@ import type { Dice } from "../dice.ts";
 export interface WorkloadPlan {
   /** SDK clients that read and write keys. */
   readonly clients: number;
-  /** Clients of etcd's KV API. */
+  /** Etcd clients's KV API. */
   readonly etcdClients: number;
   /** Concurrent calls of each SDK client. */
   readonly concurrency: number;
@@ -21,7 +21,7 @@ export interface WorkloadPlan {
   readonly leaseClients: number;
   readonly lockClients: number;
   /**
-   * SDK clients with transactions as functions, counters, a mirror and keys with a time to live.
+   * SDK clients with transactions as functions, counters, a mirror and keys with a TTL.
    */
   readonly bankClients: number;
   /** Watches of all keys. */

@@ -18,7 +18,7 @@ export interface ServerStream<Reply> {
   end(reason: string): void;
 }
 
-export interface StreamParts<Frame, Reply> {
+export interface StreamDeps<Frame, Reply> {
   readonly machine: Machine;
   sendToServer(delivery: Delivery): void;
   sendToClient(delivery: Delivery): void;
@@ -39,7 +39,7 @@ type Sent<Frame> = { readonly frame: Frame } | "dial" | "close";
  * frame resets the connection. A cut link ends it silently: neither side receives an error.
  */
 export class StreamConnection<Frame, Reply> {
-  readonly #parts: StreamParts<Frame, Reply>;
+  readonly #deps: StreamDeps<Frame, Reply>;
   #process: Process | undefined;
   #served: ServerHandlers<Frame> | undefined;
   /** The client has closed it, or has received its end. */
@@ -56,12 +56,12 @@ export class StreamConnection<Frame, Reply> {
   #isPaused = false;
   #held: Sent<Frame>[] = [];
 
-  constructor(parts: StreamParts<Frame, Reply>) {
-    this.#parts = parts;
+  constructor(deps: StreamDeps<Frame, Reply>) {
+    this.#deps = deps;
   }
 
   get machine(): Machine {
-    return this.#parts.machine;
+    return this.#deps.machine;
   }
 
   dial(): void {
@@ -105,8 +105,8 @@ export class StreamConnection<Frame, Reply> {
   #endSilently(): void {
     if (this.#isSilent) return;
     this.#isSilent = true;
-    this.#parts.removed();
-    if (!this.#isClosed) this.#parts.silent?.();
+    this.#deps.removed();
+    if (!this.#isClosed) this.#deps.silent?.();
   }
 
   #deliveryFailed(why: Parameters<NonNullable<Delivery["fails"]>>[0]): void {
@@ -116,7 +116,7 @@ export class StreamConnection<Frame, Reply> {
 
   #send(sent: Sent<Frame>): void {
     if (this.#isOver) return;
-    this.#parts.sendToServer({
+    this.#deps.sendToServer({
       arrive: () => this.#arrive(sent),
       fails: (why) => this.#deliveryFailed(why),
     });
@@ -129,15 +129,15 @@ export class StreamConnection<Frame, Reply> {
   }
 
   #accept(): void {
-    const { process } = this.#parts.machine;
+    const { process } = this.#deps.machine;
     if (process === undefined) return this.#endWithReason("connection refused");
     this.#process = process;
     process.time.run(() => {
       try {
-        this.#served = this.#parts.serve(process, this.#serverStream());
+        this.#served = this.#deps.serve(process, this.#serverStream());
         if (this.#served === undefined) this.#endWithReason("connection refused");
-      } catch (failure) {
-        this.#endWithReason(messageOf(failure));
+      } catch (error) {
+        this.#endWithReason(messageOf(error));
       }
     });
   }
@@ -157,7 +157,7 @@ export class StreamConnection<Frame, Reply> {
     this.#served = undefined;
     this.#process?.time.run(() => served?.close());
     this.#process = undefined;
-    this.#parts.removed();
+    this.#deps.removed();
   }
 
   #serverStream(): ServerStream<Reply> {
@@ -183,7 +183,7 @@ export class StreamConnection<Frame, Reply> {
     if (this.#isClosed || this.#isReset) return;
     if (nth !== this.#repliesReceived) return this.break();
     this.#repliesReceived++;
-    this.#parts.received(reply);
+    this.#deps.received(reply);
   }
 
   #endWithReason(reason: string): void {
@@ -192,9 +192,9 @@ export class StreamConnection<Frame, Reply> {
     this.#deliverToClient(() => {
       if (this.#isClosed) return;
       this.#isClosed = true;
-      this.#parts.ended(reason);
+      this.#deps.ended(reason);
     });
-    this.#parts.removed();
+    this.#deps.removed();
   }
 
   #replyWith(arrive: () => void): void {
@@ -202,7 +202,7 @@ export class StreamConnection<Frame, Reply> {
   }
 
   #deliverToClient(arrive: () => void): void {
-    this.#parts.sendToClient({
+    this.#deps.sendToClient({
       arrive: () => {
         if (!this.#isSilent) arrive();
       },

@@ -3,9 +3,9 @@ import type { Dice } from "../dice.ts";
 import type { Machine } from "../machine/machine.ts";
 import type { Network } from "../network/network.ts";
 import type { Timeline } from "../timeline.ts";
-import { StreamConnection, type StreamParts } from "./stream-connection.ts";
+import { StreamConnection, type StreamDeps } from "./stream-connection.ts";
 
-export interface StreamWireParts {
+export interface StreamWireDeps {
   readonly timeline: Timeline;
   readonly dice: Dice;
   readonly machines: readonly Machine[];
@@ -16,27 +16,24 @@ export interface StreamWireParts {
   readonly user: UserName | undefined;
 }
 
-type Ends<Frame, Reply> = Pick<
-  StreamParts<Frame, Reply>,
-  "serve" | "received" | "ended" | "silent"
->;
+type Ends<Frame, Reply> = Pick<StreamDeps<Frame, Reply>, "serve" | "received" | "ended" | "silent">;
 
 /** Streams between clients and nodes: the base of the SDK's sessions and of watches. */
 export class StreamWire<Frame, Reply> {
-  readonly #parts: StreamWireParts;
+  readonly #deps: StreamWireDeps;
   readonly #connections = new Set<StreamConnection<Frame, Reply>>();
 
-  constructor(parts: StreamWireParts) {
-    this.#parts = parts;
+  constructor(deps: StreamWireDeps) {
+    this.#deps = deps;
   }
 
   protected get user(): UserName | undefined {
-    return this.#parts.user;
+    return this.#deps.user;
   }
 
   /** Returns `undefined` if the address does not exist. The client receives an error. */
   dial(address: string, ends: Ends<Frame, Reply>): StreamConnection<Frame, Reply> | undefined {
-    const { timeline, machines, network, clientSlot } = this.#parts;
+    const { timeline, machines, network, clientSlot } = this.#deps;
     const machine = machines.find(({ clientAddress }) => clientAddress === address);
     if (machine === undefined) {
       timeline.after(0, () => ends.ended("no such host"));
@@ -63,7 +60,7 @@ export class StreamWire<Frame, Reply> {
 
   /** Resets a share of the connections and returns their number. */
   breakSome(share: number): number {
-    const chosen = [...this.#connections].filter(() => this.#parts.dice.chance(share));
+    const chosen = [...this.#connections].filter(() => this.#deps.dice.chance(share));
     for (const connection of chosen) connection.break();
     return chosen.length;
   }

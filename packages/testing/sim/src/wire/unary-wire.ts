@@ -20,7 +20,7 @@ import { ensure } from "../violation.ts";
 const PRIORITIES: readonly Priority[] = ["critical", "normal", "background"];
 /** The messages of {@link Admission.run} for requests that lost their place. */
 const NO_PLACE =
-  /^this node is overloaded: (too many requests are already waiting|requests of other clients went first)/;
+  /^this node is overloaded: (too many requests are already waiting|other clients' requests took priority)/;
 
 /** The time until a node notices that the connection of a forwarded call has broken, in ms. */
 const BREAK_MS = 50;
@@ -55,7 +55,7 @@ interface OpenCall extends Routing {
   refusal(failure: unknown): Response;
 }
 
-interface UnaryWireParts {
+interface UnaryWireDeps {
   readonly timeline: Timeline;
   readonly network: Network;
   /** The clients have the next index in the network. */
@@ -79,7 +79,7 @@ export class UnaryWire {
 
   /** @param identity The user of all clients. */
   constructor(
-    { timeline, network, machines, marks }: UnaryWireParts,
+    { timeline, network, machines, marks }: UnaryWireDeps,
     identity: Identity | undefined,
   ) {
     this.#timeline = timeline;
@@ -138,7 +138,7 @@ export class UnaryWire {
               ensure(
                 kept === undefined,
                 "I27",
-                () => `a ${priority} request was refused while a ${kept} one waited`,
+                () => `a ${priority} request was rejected while a ${kept} one waited`,
               );
               reject(failure);
             };
@@ -262,7 +262,7 @@ export class UnaryWire {
 }
 
 /**
- * Returns the priority of a request that waits although the node has refused one with a higher
+ * Returns the priority of a request that waits although the node has rejected one with a higher
  * priority.
  */
 function keptInstead(

@@ -5,21 +5,21 @@ import type { UserName } from "@holdfast/protocol/commands";
 import { ResponseChecker } from "../invariants/watch-checker.ts";
 import type { Process } from "../machine/machine.ts";
 import type { ServerHandlers, ServerStream } from "./stream-connection.ts";
-import { StreamWire, type StreamWireParts } from "./stream-wire.ts";
+import { StreamWire, type StreamWireDeps } from "./stream-wire.ts";
 
 /** After this time without a response, gRPC's keepalive pings fail. */
 const SILENCE_MS: Millis = 15_000;
 
 /** Watches of the SDK. Each has its own stream. */
 export class WatchWire
-  extends StreamWire<WatchCreateRequest | "progress", SentAnswer>
+  extends StreamWire<WatchCreateRequest | "progress", SentResponse>
   implements WatchTransport
 {
-  readonly #timeline: StreamWireParts["timeline"];
+  readonly #timeline: StreamWireDeps["timeline"];
 
-  constructor(parts: StreamWireParts) {
-    super(parts);
-    this.#timeline = parts.timeline;
+  constructor(deps: StreamWireDeps) {
+    super(deps);
+    this.#timeline = deps.timeline;
   }
 
   /** The same wire for the clients of a user. */
@@ -69,7 +69,7 @@ export class WatchWire
 }
 
 /** A response in flight. */
-interface SentAnswer {
+interface SentResponse {
   readonly answer: WatchAnswer;
   /** Called when the client has received it. */
   taken(): void;
@@ -80,7 +80,7 @@ const ANSWER_BYTES = 100;
 
 function serve(
   process: Process,
-  connection: ServerStream<SentAnswer>,
+  connection: ServerStream<SentResponse>,
   user: UserName | undefined,
 ): ServerHandlers<WatchCreateRequest | "progress"> | undefined {
   let outboxBytes = 0;

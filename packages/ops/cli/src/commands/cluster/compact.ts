@@ -20,7 +20,7 @@ export async function compact(
 ): Promise<number> {
   const target = Number(given);
   if (!/^\d+$/.test(given) || !Number.isSafeInteger(target)) {
-    throw new UsageError(`REV must be a revision, such as holdfast status shows, not ${given}`);
+    throw new UsageError(`REV must be a revision, as shown by holdfast status, not ${given}`);
   }
   const { revision } =
     options.physical === true

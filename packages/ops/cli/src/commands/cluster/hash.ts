@@ -2,14 +2,14 @@ import { clusterSafety, messageOf } from "@holdfast/base";
 import type { Placement } from "@holdfast/client";
 import { EXIT } from "../../exit-codes.ts";
 import { endpointsOf, type GlobalOptions, timeoutOf } from "../../global-options.ts";
-import { type HashAnswer, type HashVerdict, hashVerdict } from "../../hash/hash-verdict.ts";
+import { type HashReply, type HashVerdict, hashVerdict } from "../../hash/hash-verdict.ts";
 import { replicaAddresses } from "../../hash/replica-addresses.ts";
 import { hashJson } from "../../output/etcd-json.ts";
 import { table } from "../../output/table.ts";
 import { askCluster } from "../../status/ask-cluster.ts";
 import { type Terminal, write } from "../../terminal.ts";
 import { findTunnels } from "../../tunnels.ts";
-import { foreignAddresses, memberAddresses, throwIfKeyspaceRefused } from "../../with-client.ts";
+import { foreignAddresses, memberAddresses, throwIfKeyspaceRejected } from "../../with-client.ts";
 
 const HEAD: readonly string[] = ["ENDPOINT", "HASH", "REVISION", "COMPACT REVISION", "PROBLEMS"];
 
@@ -36,7 +36,7 @@ export async function hash(terminal: Terminal, options: GlobalOptions): Promise<
       }),
     );
     const common = commonRevision(latest);
-    return Promise.all(latest.map((answer) => atRevision(answer, common, call)));
+    return Promise.all(latest.map((response) => atRevision(response, common, call)));
   };
   const { placement, placementFailure, known, nodes } = await askCluster(given, timeoutMs);
   if (placementFailure !== undefined) throw placementFailure;
@@ -57,7 +57,7 @@ export async function hash(terminal: Terminal, options: GlobalOptions): Promise<
     compared.push({ keyspace: name, answers: [...hashes, ...missing] });
   }
   const json = compared.flatMap(({ keyspace, answers: all }) =>
-    all.map((answer) => ({ ...hashJson(answer), keyspace })),
+    all.map((response) => ({ ...hashJson(response), keyspace })),
   );
   await write(
     terminal.out,
@@ -71,7 +71,7 @@ export async function hash(terminal: Terminal, options: GlobalOptions): Promise<
 interface Compared {
   /** Absent for the keyspace that the options have chosen. */
   readonly keyspace?: string;
-  readonly answers: readonly HashAnswer[];
+  readonly answers: readonly HashReply[];
 }
 
 interface HashCall {
@@ -103,53 +103,55 @@ function formatted(terminal: Terminal, compared: readonly Compared[]): string {
   const { state, sentence } = worstOf(compared);
   const shown = (cells: readonly string[]) => cells.slice(compared.length > 1 ? 0 : 1);
   const rows = compared.flatMap(({ keyspace = "default", answers }) =>
-    answers.map((answer) => shown([keyspace, ...row(answer)])),
+    answers.map((response) => shown([keyspace, ...row(response)])),
   );
   const colour = { agree: green, unclear: yellow, differ: red }[state];
   return `${colour(sentence)}\n\n${table(terminal, shown(["KEYSPACE", ...HEAD]), rows)}`;
 }
 
-function commonRevision(answers: readonly HashAnswer[]): number {
+function commonRevision(answers: readonly HashReply[]): number {
   return Math.min(
-    ...answers.map((answer) => (answer.kind === "up" ? answer.revision : Number.POSITIVE_INFINITY)),
+    ...answers.map((response) =>
+      response.kind === "up" ? response.revision : Number.POSITIVE_INFINITY,
+    ),
   );
 }
 
 /** Returns `answer` if it has the hash at `revision`; otherwise requests that hash. */
 function atRevision(
-  answer: HashAnswer,
+  response: HashReply,
   revision: number,
   call: HashCall,
-): HashAnswer | Promise<HashAnswer> {
-  if (answer.kind === "down" || answer.revision === revision) return answer;
-  return hashOf(answer.endpoint, revision, call);
+): HashReply | Promise<HashReply> {
+  if (response.kind === "down" || response.revision === revision) return response;
+  return hashOf(response.endpoint, revision, call);
 }
 
 async function hashOf(
   endpoint: string,
   revision: number,
   { timeoutMs, keyspace, placement }: HashCall,
-): Promise<HashAnswer> {
+): Promise<HashReply> {
   const { EtcdEndpoint } = await import("@holdfast/client");
   const { inKeyspace } = await import("@holdfast/client");
   try {
     const scope = { chosen: undefined, placement };
-    const answer = await inKeyspace(keyspace, scope, endpoint, async (access) => {
+    const response = await inKeyspace(keyspace, scope, endpoint, async (access) => {
       using node = new EtcdEndpoint(endpoint, access);
       return await node.hashKv(revision, { timeoutMs });
     });
-    return { kind: "up", endpoint, ...answer };
-  } catch (failure) {
-    throwIfKeyspaceRefused(failure);
-    return { kind: "down", endpoint, reason: messageOf(failure) };
+    return { kind: "up", endpoint, ...response };
+  } catch (error) {
+    throwIfKeyspaceRejected(error);
+    return { kind: "down", endpoint, reason: messageOf(error) };
   }
 }
 
-function row(answer: HashAnswer): readonly string[] {
-  if (answer.kind === "down") {
-    return [answer.endpoint, "-", "-", "-", answer.reason.split("\n")[0] ?? ""];
+function row(response: HashReply): readonly string[] {
+  if (response.kind === "down") {
+    return [response.endpoint, "-", "-", "-", response.reason.split("\n")[0] ?? ""];
   }
-  const { endpoint, revision, compactRevision } = answer;
+  const { endpoint, revision, compactRevision } = response;
   const compacted = compactRevision < 0 ? "-" : String(compactRevision);
-  return [endpoint, answer.hash.toString(16).padStart(8, "0"), String(revision), compacted, ""];
+  return [endpoint, response.hash.toString(16).padStart(8, "0"), String(revision), compacted, ""];
 }

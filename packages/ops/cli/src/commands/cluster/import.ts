@@ -42,7 +42,7 @@ function copiedText({ digest, revision }: KeysAt, { output }: GlobalOptions): st
   const { keys, hash } = digest;
   if (output === "json") return `${JSON.stringify({ revision, keys, hash })}\n`;
   const count = keys === 1 ? "1 key" : `${keys} keys`;
-  return `copied and compared ${count} at revision ${revision} of the source; hash of keys and values: ${hash.slice(0, 16)}\n`;
+  return `copied and verified ${count} at source revision ${revision}; hash of keys and values: ${hash.slice(0, 16)}\n`;
 }
 
 /** @throws UsageError if `source` is not etcd://HOST:PORT[,HOST:PORT...] */
@@ -66,7 +66,7 @@ async function sourceAccess(terminal: Terminal, options: ImportOptions): Promise
   if (sourceUser === undefined) return { tls, keyspace: false, user: "" };
   const [user, afterColon] = splitUser(sourceUser);
   const given = sourcePassword ?? afterColon;
-  const password = given ?? (await askPassword(terminal, `Password of ${user} in the source`));
+  const password = given ?? (await askPassword(terminal, `Source password for ${user}`));
   return { tls, keyspace: false, user, password };
 }
 
@@ -75,7 +75,7 @@ function readPem(option: string, file: string | undefined): Uint8Array | undefin
   if (file === undefined) return undefined;
   try {
     return readFileSync(file);
-  } catch (failure) {
-    throw new UsageError(`${option}: ${messageOf(failure)}`, { cause: failure });
+  } catch (error) {
+    throw new UsageError(`${option}: ${messageOf(error)}`, { cause: error });
   }
 }

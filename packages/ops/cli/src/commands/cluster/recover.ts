@@ -44,7 +44,7 @@ export async function recover(terminal: Terminal, options: RecoverOptions): Prom
 async function confirm(terminal: Terminal): Promise<void> {
   if (terminal.input.isTTY !== true)
     throw new UsageError("nothing was changed: confirm the plan with --yes");
-  if ((await askLine(terminal, 'Type "recover" to carry out this plan'))?.trim() !== "recover")
+  if ((await askLine(terminal, 'Type "recover" to execute this plan'))?.trim() !== "recover")
     throw new UsageError("the plan was not confirmed: nothing was changed");
 }
 
@@ -56,9 +56,9 @@ function planText(
   const rows = keyspaces.map(({ name, action, node, revision }) => {
     const texts: Readonly<Record<string, string>> = {
       keep: "keeps its quorum, and stays untouched",
-      force: `forces a new quorum on ${node}, which has its data up to revision ${revision}`,
+      force: `forces a new quorum on ${node}, which has data up to revision ${revision}`,
       wait: "waits for a replica, then forces a new quorum if it still has none",
-      restore: "has no surviving replica, and needs its backup",
+      restore: "has no surviving replica, and must be restored from a backup",
     };
     return [name, texts[action] ?? action];
   });

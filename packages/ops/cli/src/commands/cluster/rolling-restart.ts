@@ -18,7 +18,7 @@ interface Restarted {
 }
 
 interface Plan {
-  /** The leader is the last one, because each transfer of the leadership delays writes. */
+  /** The leader is the last one, because each leadership transfer delays writes. */
   readonly waiting: readonly { readonly name: string; readonly node: NodeUp }[];
   /** The names of the members that neither respond nor vote. */
   readonly skipped: readonly string[];
@@ -84,7 +84,7 @@ function planRestarts(view: ClusterView, done: ReadonlySet<number>): Plan {
   const missing = members.find(({ member, node }) => node === undefined && votes(member));
   if (missing !== undefined) {
     const problem = missing.member.isConnected
-      ? "works, but cannot be reached from here"
+      ? "is running, but unreachable from here"
       : "does not respond";
     throw new NodesNotReadyError(`the voter ${missing.name} ${problem}${reasonsOfSilence(view)}`);
   }

@@ -30,7 +30,7 @@ export async function tolerance(terminal: Terminal, options: GlobalOptions): Pro
     ["can lose now", lossesOf({ ...found, criticalNodes: [] })],
     ...(found.standbys.length === 0
       ? []
-      : [["after healing", `${countOf(found.nodesAfterHealing, "node")}, one after the other`]]),
+      : [["after healing", `${countOf(found.nodesAfterHealing, "node")}, one at a time`]]),
     ["standby nodes", listed(found.standbys)],
     ["critical nodes", listed(found.criticalNodes)],
   ];

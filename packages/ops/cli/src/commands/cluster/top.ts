@@ -13,7 +13,7 @@ import {
 import { listenForStopSignal } from "../../stop-signals.ts";
 import { type Terminal, write } from "../../terminal.ts";
 import { findTunnels } from "../../tunnels.ts";
-import { foreignAddresses, throwIfKeyspaceRefused } from "../../with-client.ts";
+import { foreignAddresses, throwIfKeyspaceRejected } from "../../with-client.ts";
 
 export interface TopOptions extends GlobalOptions {
   readonly once?: boolean | undefined;
@@ -126,9 +126,9 @@ class Nodes implements Disposable {
       const before = this.#before.get(endpoint);
       this.#before.set(endpoint, load);
       return { endpoint, load, rates: before && ratesOf(before, load) };
-    } catch (failure) {
-      throwIfKeyspaceRefused(failure);
-      return { endpoint, reason: messageOf(failure) };
+    } catch (error) {
+      throwIfKeyspaceRejected(error);
+      return { endpoint, reason: messageOf(error) };
     }
   }
 

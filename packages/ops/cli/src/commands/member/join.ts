@@ -60,10 +60,10 @@ async function joinCluster(
   const text = formatClusterConfig({ ...config, nodes: [...others, own] });
   try {
     parseClusterConfig(text, "options");
-  } catch (failure) {
-    throw new UsageError(`the node's settings are invalid for this cluster: ${messageOf(failure)}`);
+  } catch (error) {
+    throw new UsageError(`the node's settings are invalid for this cluster: ${messageOf(error)}`);
   }
-  // A member that the others refuse would stay a learner until an operator removes it.
+  // A member that the others reject would stay a learner until an operator removes it.
   const { checkFiles } = await import("@holdfast/server");
   await checkFiles(config, own);
 

@@ -34,8 +34,8 @@ export async function memberApply(
   if (!dryRun && (steps.length > 0 || !onlyRemove)) {
     const removed = steps.flatMap((step) => (step.kind === "remove" ? step.name : []));
     if (options.yes !== true) await confirmRemovals(terminal, removed);
-    await changes.carryOut(steps, show);
-    await show(onlyRemove ? `all members are in ${file}` : `the members are those of ${file}`);
+    await changes.executeEffects(steps, show);
+    await show(onlyRemove ? `all members are in ${file}` : `the membership matches ${file}`);
     if (removed.length > 0) await show(`next: stop ${removed.join(", ")}`);
   }
   if (output === "json")

@@ -101,7 +101,7 @@ export function memberUpdate(
   const peerAddress = optionalAddress("--peer", options.peer);
   const clientAddress = optionalAddress("--client", options.client);
   if (peerAddress === undefined && clientAddress === undefined) {
-    throw new UsageError("nothing to update: give --peer, --client or both");
+    throw new UsageError("nothing to update: specify --peer, --client or both");
   }
   return changeMembers(terminal, options, {
     plan: (members) => {
@@ -127,7 +127,7 @@ function addressOf(option: string, given: string): string {
   const address = parseAddress(given);
   if (address !== undefined && !isWildcardHost(address.host)) return given;
   throw new UsageError(
-    `${option} expects host:port to which others can connect, such as 10.0.0.4:2380, found "${given}"`,
+    `${option} expects a host:port that others can reach, such as 10.0.0.4:2380, found "${given}"`,
   );
 }
 

@@ -99,7 +99,7 @@ test.each([
   expect(() => decodeBatch(Uint8Array.from(bytes))).toThrow(MalformedCommandError);
 });
 
-test("reports an unknown version differently from damage", () => {
+test("reports an unknown version differently from corruption", () => {
   const bytes = encodeBatch(emptyBatch());
   bytes[0] = 7;
 
@@ -143,9 +143,9 @@ function complaintOf(bytes: Uint8Array): MalformedCommandError | undefined {
   try {
     decodeBatch(bytes);
     return undefined;
-  } catch (failure) {
-    if (failure instanceof MalformedCommandError) return failure;
-    throw failure;
+  } catch (error) {
+    if (error instanceof MalformedCommandError) return error;
+    throw error;
   }
 }
 

@@ -17,7 +17,7 @@ test("after a large message, other encoders of the process still work", () => {
   expect(other.unpack(other.pack(text))).toBe(text);
 });
 
-test("refuses a request with very many elements in few arrays before it decodes them", () => {
+test("rejects a request with very many elements in few arrays before it decodes them", () => {
   const half = new Array<number>(65_535).fill(0);
   const over = encodeMessage([half, half, 0]);
 

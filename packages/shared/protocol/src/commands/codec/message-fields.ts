@@ -37,18 +37,18 @@ export function bytesAt(fields: Fields, at: number, what: string): Uint8Array {
   return value;
 }
 
-/** A whole number from 0 to 2^53 - 1. */
+/** An integer from 0 to 2^53 - 1. */
 export function countAt(fields: Fields, at: number, what: string): number {
   const value = integerAt(fields, at, what);
   if (value < 0) throw unexpected(value, what, "a number of at least 0");
   return value;
 }
 
-/** A whole number between -(2^53 - 1) and 2^53 - 1. */
+/** An integer between -(2^53 - 1) and 2^53 - 1. */
 export function integerAt(fields: Fields, at: number, what: string): number {
   const value = fields[at];
   if (typeof value === "number") return value;
-  if (typeof value !== "bigint") throw unexpected(value, what, "a whole number");
+  if (typeof value !== "bigint") throw unexpected(value, what, "an integer");
   const number = Number(value);
   if (!Number.isSafeInteger(number)) throw unexpected(value, what, "a number below 2^53");
   return number;
@@ -57,7 +57,7 @@ export function integerAt(fields: Fields, at: number, what: string): number {
 export function bigintAt(fields: Fields, at: number, what: string): bigint {
   const value = fields[at];
   if (typeof value === "number") return BigInt(value);
-  if (typeof value !== "bigint") throw unexpected(value, what, "a whole number");
+  if (typeof value !== "bigint") throw unexpected(value, what, "an integer");
   if (value > INT64_MAX) throw unexpected(value, what, "a number below 2^63");
   return value;
 }
@@ -106,9 +106,9 @@ export function readEach<Item>(
   const found: Item[] = [];
   try {
     for (const item of items) found.push(read(item));
-  } catch (failure) {
-    if (failure instanceof MalformedCommandError) throw failure.within(`${what} ${found.length}`);
-    throw failure;
+  } catch (error) {
+    if (error instanceof MalformedCommandError) throw error.within(`${what} ${found.length}`);
+    throw error;
   }
   return found;
 }

@@ -90,6 +90,6 @@ test.each<[string, (bytes: Uint8Array) => unknown, MessageField[]]>([
   ["bytes of no pair", decodeRangeResults, [Uint8Array.of(...RECORD, 0), 1]],
   ["a pair without a version", decodeRangeResults, [RECORD.subarray(0, 24), 1]],
   ["a negative revision", decodeRangeResults, [RECORD.with(8, 0xc0), 1]],
-])("refuses %s", (_, decode, fields) => {
+])("rejects %s", (_, decode, fields) => {
   expect(() => decode(encodeMessage(fields))).toThrow(MalformedCommandError);
 });

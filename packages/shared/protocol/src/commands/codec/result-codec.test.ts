@@ -1,5 +1,5 @@
 import {
-  compactedRefusal,
+  compactedRejection,
   decodeQueries,
   decodeRangeResults,
   decodeResults,
@@ -7,8 +7,8 @@ import {
   encodeRangeResults,
   encodeRangeResultsSteps,
   encodeResultsSteps,
-  futureRefusal,
-  isReadRefusal,
+  futureRejection,
+  isReadRejection,
   MalformedCommandError,
   type RangeResult,
 } from "@holdfast/protocol/commands";
@@ -26,15 +26,15 @@ test("decodes queries as they were encoded", () => {
   );
 });
 
-test("encodes refusals between results", () => {
+test("encodes rejections between results", () => {
   const found = { revision: 9, kvs: [], more: false, count: 0 };
 
-  const answers = decodeRangeResults(
-    encodeRangeResults([found, compactedRefusal(4), futureRefusal()]),
+  const responses = decodeRangeResults(
+    encodeRangeResults([found, compactedRejection(4), futureRejection()]),
   );
 
-  expect(answers).toEqual([found, compactedRefusal(4), futureRefusal()]);
-  expect(answers.map(isReadRefusal)).toEqual([false, true, true]);
+  expect(responses).toEqual([found, compactedRejection(4), futureRejection()]);
+  expect(responses.map(isReadRejection)).toEqual([false, true, true]);
 });
 
 /** The number and size of the pairs in each result; small, or too large for one slice. */
@@ -62,14 +62,14 @@ test("a step encodes at most 1,024 pairs of a write's result, or about 1 MiB", (
 test("encoding in slices gives the same bytes, and no slice is long", () => {
   fc.assert(
     fc.property(shapes, (list) => {
-      const answers = [futureRefusal(), ...list.map(rangeOf)];
-      const steps = encodeRangeResultsSteps(answers);
+      const responses = [futureRejection(), ...list.map(rangeOf)];
+      const steps = encodeRangeResultsSteps(responses);
       let pauses = 0;
 
       let step = steps.next();
       for (; step.done !== true; step = steps.next()) pauses += 1;
 
-      expect(Buffer.compare(step.value, encodeRangeResults(answers))).toBe(0);
+      expect(Buffer.compare(step.value, encodeRangeResults(responses))).toBe(0);
       const pairs = list.reduce((sum, shape) => sum + shape.pairs, 0);
       expect(pauses).toBeGreaterThanOrEqual(Math.floor(pairs / 2048));
     }),
@@ -87,8 +87,8 @@ test.each([
       const input = framed ? Uint8Array.of(1, 0x91, ...bytes) : bytes;
       try {
         expect(decode(input)).toBeTypeOf("object");
-      } catch (failure) {
-        expect(failure).toBeInstanceOf(MalformedCommandError);
+      } catch (error) {
+        expect(error).toBeInstanceOf(MalformedCommandError);
       }
     }),
     { numRuns: 1000 },

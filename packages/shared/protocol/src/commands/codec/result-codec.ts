@@ -8,7 +8,7 @@ import {
   revisionResult,
 } from "../operation-format.ts";
 import type { RangeResult } from "../query.ts";
-import { compactedRefusal, futureRefusal, type ReadRefusal } from "../refusal.ts";
+import { compactedRejection, futureRejection, type ReadRejection } from "../rejection.ts";
 import { decodeMessage, encodeMessage, type MessageField, wholeNumber } from "./message-codec.ts";
 import {
   bytesAt,
@@ -22,10 +22,10 @@ import {
 import { rangeFields, readRange } from "./pair-codec.ts";
 import { hasPointForm, readPointResults } from "./point-codec.ts";
 
-/** The result of one query. Only a refusal has a `kind`. */
-export type RangeAnswer = RangeResult | ReadRefusal;
+/** The result of one query. Only a rejection has a `kind`. */
+export type RangeAnswer = RangeResult | ReadRejection;
 
-const REFUSAL_REASONS: readonly ReadRefusal["reason"][] = ["compacted", "future-revision"];
+const REJECTION_REASONS: readonly ReadRejection["reason"][] = ["compacted", "future-revision"];
 
 const FAILED: ResultFormat<FailedResult> = {
   tag: 6,
@@ -70,8 +70,8 @@ export function decodeResults(bytes: Uint8Array): readonly OperationResult[] {
 }
 
 /** Encodes `RangeResults` of docs/reference/formats/commands.md. */
-export function encodeRangeResults(answers: readonly RangeAnswer[]): Uint8Array {
-  return encodeMessage(answers.map(answerFields));
+export function encodeRangeResults(responses: readonly RangeAnswer[]): Uint8Array {
+  return encodeMessage(responses.map(responseFields));
 }
 
 /**
@@ -83,11 +83,11 @@ export function decodeRangeResults(bytes: Uint8Array): readonly RangeAnswer[] {
   const fields = decodeMessage(bytes);
   return hasPointForm(fields)
     ? readPointResults(fields)
-    : readEach(fields, "range result", readAnswer);
+    : readEach(fields, "range result", readResponse);
 }
 
-export function isReadRefusal(answer: RangeAnswer): answer is ReadRefusal {
-  return "kind" in answer;
+export function isReadRejection(response: RangeAnswer): response is ReadRejection {
+  return "kind" in response;
 }
 
 /**
@@ -122,16 +122,18 @@ function readFailure(fields: Fields): ApplyFailure {
     : { reason };
 }
 
-export function answerFields(answer: RangeAnswer): MessageField[] {
-  if (!isReadRefusal(answer)) return rangeFields(answer);
-  const reason = REFUSAL_REASONS.indexOf(answer.reason);
-  return answer.reason === "compacted" ? [reason, wholeNumber(answer.compactRevision)] : [reason];
+export function responseFields(response: RangeAnswer): MessageField[] {
+  if (!isReadRejection(response)) return rangeFields(response);
+  const reason = REJECTION_REASONS.indexOf(response.reason);
+  return response.reason === "compacted"
+    ? [reason, wholeNumber(response.compactRevision)]
+    : [reason];
 }
 
-function readAnswer(value: unknown): RangeAnswer {
+function readResponse(value: unknown): RangeAnswer {
   const fields = fieldsOf(value, "range result", 1, 4);
   if (fields.length > 2) return readRange(fields);
-  return choiceAt(fields, 0, "reason", REFUSAL_REASONS) === "compacted"
-    ? compactedRefusal(integerAt(fields, 1, "compact revision"))
-    : futureRefusal();
+  return choiceAt(fields, 0, "reason", REJECTION_REASONS) === "compacted"
+    ? compactedRejection(integerAt(fields, 1, "compact revision"))
+    : futureRejection();
 }

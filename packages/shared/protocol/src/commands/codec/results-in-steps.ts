@@ -10,9 +10,9 @@ import { encodeMessage, FORMAT_VERSION, type MessageField, wholeNumber } from ".
 import { keyValueFields } from "./pair-codec.ts";
 import { encodePointResults, type PointPair } from "./point-codec.ts";
 import {
-  answerFields,
-  isReadRefusal,
+  isReadRejection,
   type RangeAnswer,
+  responseFields,
   resultBytes,
   resultFields,
 } from "./result-codec.ts";
@@ -29,9 +29,9 @@ export function* encodeResultsSteps(results: readonly OperationResult[]): Steps<
 }
 
 /** Returns the same bytes as `encodeRangeResults`. */
-export function* encodeRangeResultsSteps(answers: readonly RangeAnswer[]): Steps<Uint8Array> {
+export function* encodeRangeResultsSteps(responses: readonly RangeAnswer[]): Steps<Uint8Array> {
   const message = new LargeMessage();
-  yield* message.answers(answers);
+  yield* message.answers(responses);
   return yield* message.finish();
 }
 
@@ -45,11 +45,11 @@ export function* encodePointResultsSteps(
   pairs: readonly (PointPair | undefined)[],
 ): Steps<Uint8Array> {
   if (bytesOf(pairs) <= BYTES_PER_STEP) return encodePointResults(revision, pairs);
-  const answers = pairs.map((pair) => {
+  const responses = pairs.map((pair) => {
     const kvs = pair === undefined ? [] : [{ ...pair, key: fromByteString(pair.key) }];
     return { revision, count: kvs.length, more: false, kvs };
   });
-  return yield* encodeRangeResultsSteps(answers);
+  return yield* encodeRangeResultsSteps(responses);
 }
 
 function fitsOneStep(pairs: readonly KeyValue[]): boolean {
@@ -96,14 +96,14 @@ class LargeMessage {
     }
   }
 
-  *answers(answers: readonly RangeAnswer[]): Steps<void> {
-    this.#array(answers.length);
-    for (const answer of answers) {
-      if (isReadRefusal(answer) || fitsOneStep(answer.kvs)) {
-        this.#values.push(answerFields(answer));
-        const kvs = isReadRefusal(answer) ? [] : answer.kvs;
+  *answers(responses: readonly RangeAnswer[]): Steps<void> {
+    this.#array(responses.length);
+    for (const response of responses) {
+      if (isReadRejection(response) || fitsOneStep(response.kvs)) {
+        this.#values.push(responseFields(response));
+        const kvs = isReadRejection(response) ? [] : response.kvs;
         if (this.#endsStep(bytesOf(kvs), 1 + kvs.length)) yield* pause();
-      } else yield* this.#range(answer);
+      } else yield* this.#range(response);
     }
   }
 

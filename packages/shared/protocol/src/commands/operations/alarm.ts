@@ -3,7 +3,7 @@ import { MalformedCommandError, wholeBigint, wholeNumber } from "../codec/messag
 import { bigintAt, booleanAt, choiceAt, countAt, fieldsOf } from "../codec/message-fields.ts";
 import type { OperationFormat } from "../operation-format.ts";
 
-/** Why a cluster refuses writes (decision 16). */
+/** Why a cluster rejects writes (decision 16). */
 export type AlarmKind = "nospace" | "corrupt";
 
 export interface Alarm {

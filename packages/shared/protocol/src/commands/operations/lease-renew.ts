@@ -3,14 +3,14 @@ import { countAt, fieldsOf, leaseIdAt, listOf } from "../codec/message-fields.ts
 import type { OperationFormat, RevisionResult } from "../operation-format.ts";
 import { LEASE_IDS_MAX, OPERATION_OVERHEAD_BYTES } from "../validate/operation-limits.ts";
 
-/** Restarts the time to live of each lease. */
+/** Restarts the TTL of each lease. */
 export interface LeaseRenewOperation {
   readonly kind: "lease-renew";
   readonly ids: readonly bigint[];
 }
 
 export interface LeaseRenewResult extends RevisionResult<"lease-renew"> {
-  /** The time to live of each lease, in seconds; 0 if the lease does not exist. */
+  /** The TTL of each lease, in seconds; 0 if the lease does not exist. */
   readonly ttls: readonly number[];
 }
 

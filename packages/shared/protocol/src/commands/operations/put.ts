@@ -17,7 +17,7 @@ import {
 import { keyValueFields, pairBytes, readKeyValue } from "../codec/pair-codec.ts";
 import type { OperationFormat } from "../operation-format.ts";
 import type { KeyValue } from "../query.ts";
-import type { RequestRefusalReason } from "../refusal.ts";
+import type { RequestRejectionReason } from "../rejection.ts";
 import { LEASE_TTL_SECONDS_MAX } from "../validate/operation-limits.ts";
 
 export interface PutOperation {
@@ -87,11 +87,11 @@ export const PUT: OperationFormat<PutOperation, PutResult> = {
       ignoreLease: (flags & PUT_IGNORE_LEASE) !== 0,
     };
     if (fields.length <= 5) return put;
-    const ttlSeconds = countAt(fields, 5, "time to live");
+    const ttlSeconds = countAt(fields, 5, "TTL");
     const timed = ttlSeconds === 0 ? put : { ...put, ttlSeconds };
     if (fields.length === 6) return timed;
     if (fields.length === 7) return { ...timed, amount: integerAt(fields, 6, "amount") };
-    if (ttlSeconds === 0) throw new MalformedCommandError("time: the put has no time to live");
+    if (ttlSeconds === 0) throw new MalformedCommandError("time: the put has no TTL");
     const dated = { ...timed, writtenAtMs: countAt(fields, 7, "time") };
     return fields[6] === false ? dated : { ...dated, amount: integerAt(fields, 6, "amount") };
   },
@@ -100,7 +100,7 @@ export const PUT: OperationFormat<PutOperation, PutResult> = {
     if (put.ignoreValue && put.value.length > 0) return "value-provided";
     if (put.ignoreLease && put.lease !== 0n) return "lease-provided";
     if (put.writtenAtMs !== undefined) return "time-provided";
-    return additionRefusal(put) ?? ttlRefusal(put);
+    return additionRejection(put) ?? ttlRejection(put);
   },
   bytes: ({ key, value }) => key.length + value.length,
   result: {
@@ -140,17 +140,17 @@ function lastFields({ ttlSeconds = 0, amount, writtenAtMs }: PutOperation): Mess
   return amount === undefined ? [ttl] : [ttl, added];
 }
 
-function additionRefusal(put: PutOperation): RequestRefusalReason | undefined {
+function additionRejection(put: PutOperation): RequestRejectionReason | undefined {
   if (put.amount === undefined) return undefined;
   const hasMore = put.value.length > 0 || put.prevKv || put.ignoreValue || put.ignoreLease;
   return hasMore ? "addition" : undefined;
 }
 
-function ttlRefusal({
+function ttlRejection({
   ttlSeconds,
   lease,
   ignoreLease,
-}: PutOperation): RequestRefusalReason | undefined {
+}: PutOperation): RequestRejectionReason | undefined {
   if (ttlSeconds === undefined) return undefined;
   if (lease !== 0n || ignoreLease) return "lease-provided";
   return ttlSeconds > LEASE_TTL_SECONDS_MAX ? "lease-ttl" : undefined;

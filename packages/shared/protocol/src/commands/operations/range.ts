@@ -3,7 +3,7 @@ import { pairsBytes, rangeFields, readRange } from "../codec/pair-codec.ts";
 import { queryFields, readQuery } from "../codec/query-codec.ts";
 import type { OperationFormat } from "../operation-format.ts";
 import type { RangeQuery, RangeResult } from "../query.ts";
-import type { RequestRefusalReason } from "../refusal.ts";
+import type { RequestRejectionReason } from "../rejection.ts";
 
 /** A read in a transaction. A batch cannot have it. */
 export interface RangeOperation {
@@ -24,7 +24,7 @@ export const RANGE: OperationFormat<RangeOperation, RangeOperationResult> = {
   tag: 2,
   encode: (tag, { query }) => [tag, queryFields(query)],
   decode: (fields) => ({ kind: "range", query: readQuery(fieldsOf(fields, "range", 2)[1]) }),
-  validate: ({ query }) => queryRefusal(query),
+  validate: ({ query }) => queryRejection(query),
   bytes: ({ query }) => query.key.length + query.rangeEnd.length,
   result: {
     tag: 2,
@@ -41,7 +41,7 @@ export const RANGE: OperationFormat<RangeOperation, RangeOperationResult> = {
   },
 };
 
-export function queryRefusal(query: RangeQuery): RequestRefusalReason | undefined {
+export function queryRejection(query: RangeQuery): RequestRejectionReason | undefined {
   if (query.key.length === 0) return "key-not-provided";
   if (!SORT_ORDERS.has(query.sortOrder) || !SORT_TARGETS.has(query.sortTarget)) {
     return "invalid-sort-option";

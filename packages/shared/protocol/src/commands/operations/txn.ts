@@ -18,7 +18,7 @@ import {
   type OperationFormat,
   RESULT_OVERHEAD_BYTES,
 } from "../operation-format.ts";
-import type { RequestRefusalReason } from "../refusal.ts";
+import type { RequestRejectionReason } from "../rejection.ts";
 import { hasDuplicateKeys } from "../validate/duplicate-keys.ts";
 import { OPERATION_OVERHEAD_BYTES, type OperationLimits } from "../validate/operation-limits.ts";
 import { DELETE_RANGE, type DeleteRangeOperation, type DeleteRangeResult } from "./delete-range.ts";
@@ -91,7 +91,7 @@ export const TXN: OperationFormat<TxnOperation, TxnResult> = {
     };
   },
   validate: (txn, limits) =>
-    txnRefusal(txn, limits, limits.txnOperationsMax) ??
+    txnRejection(txn, limits, limits.txnOperationsMax) ??
     (hasDuplicateKeys(txn) ? "duplicate-key" : undefined),
   bytes({ compares, success, failure }) {
     let bytes = OPERATION_OVERHEAD_BYTES * (compares.length + success.length + failure.length);
@@ -197,11 +197,11 @@ function readCompare(value: unknown): Compare {
     : { key, rangeEnd, result, target, operand: bigintAt(fields, 3, "operand") };
 }
 
-function txnRefusal(
+function txnRejection(
   txn: TxnOperation,
   limits: OperationLimits,
   operationsMax: number,
-): RequestRefusalReason | undefined {
+): RequestRejectionReason | undefined {
   // Only the SDK can send such a read. It returns nothing, and checks a revision (decision 83).
   const last = txn.success.at(-1);
   const checks = last?.kind === "range" && last.query.countOnly && last.query.skipsCount ? 1 : 0;
@@ -211,11 +211,11 @@ function txnRefusal(
   const left = operationsMax - operations;
   for (const branch of [txn.success, txn.failure]) {
     for (const operation of branch) {
-      const refusal =
+      const rejection =
         operation.kind === "txn"
-          ? txnRefusal(operation, limits, left)
+          ? txnRejection(operation, limits, left)
           : formatOf(operation).validate(operation, limits);
-      if (refusal !== undefined) return refusal;
+      if (rejection !== undefined) return rejection;
     }
   }
   return undefined;

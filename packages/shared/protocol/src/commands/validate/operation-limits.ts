@@ -61,7 +61,7 @@ export const REQUEST_ELEMENTS_MAX = 131_072;
  */
 export const SESSION_WINDOW = 8192;
 
-/** The longest time to live of a lease, in seconds, as in etcd. */
+/** The longest TTL of a lease, in seconds, as in etcd. */
 export const LEASE_TTL_SECONDS_MAX = 9_000_000_000;
 
 /**
@@ -81,7 +81,7 @@ export const AUTH_NAMES_MAX = 100_000;
 export const PERMISSIONS_MAX = 10_000;
 /**
  * The highest cost of a bcrypt hash from etcd, whose default is 10. Each step doubles the time of a
- * log-in.
+ * login.
  */
 export const BCRYPT_COST_MAX = 14;
 /**

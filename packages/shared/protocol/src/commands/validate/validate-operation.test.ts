@@ -127,7 +127,7 @@ const accepted: readonly (readonly [string, Operation])[] = [
 ];
 
 describe("a client's operation", () => {
-  test.each(refused)("%s is refused", (_, operation, message) => {
+  test.each(refused)("%s is rejected", (_, operation, message) => {
     expect(validateOperation(operation, LIMITS)).toMatchObject({
       kind: "refusal",
       code: "INVALID_ARGUMENT",
@@ -140,9 +140,9 @@ describe("a client's operation", () => {
   });
 
   test("cannot expire sessions", () => {
-    const refusal = validateOperation({ kind: "session-expire", sessions: [] }, LIMITS);
+    const rejection = validateOperation({ kind: "session-expire", sessions: [] }, LIMITS);
 
-    expect(refusal?.reason).toBe("session-operation");
+    expect(rejection?.reason).toBe("session-operation");
   });
 
   test("with 79,000 nested operations is checked quickly", () => {
@@ -206,9 +206,12 @@ describe("a client's batch", () => {
   test("with 1,024 operations at the end of its window is accepted", () => {
     const operations = many(1024, () => put("a"));
 
-    const refusal = validateBatch({ ...batch, firstSequence: 5 + 8192 - 1024, operations }, LIMITS);
+    const rejection = validateBatch(
+      { ...batch, firstSequence: 5 + 8192 - 1024, operations },
+      LIMITS,
+    );
 
-    expect(refusal).toBeUndefined();
+    expect(rejection).toBeUndefined();
   });
 
   test("that only opens its session is accepted", () => {

@@ -1,8 +1,8 @@
 import { SESSION_ID_BYTES } from "../codec/batch-header.ts";
 import { type CommandBatch, formatOf, type Operation, operationBytes } from "../command.ts";
-import { queryRefusal } from "../operations/range.ts";
+import { queryRejection } from "../operations/range.ts";
 import type { RangeQuery } from "../query.ts";
-import { type RequestRefusal, requestRefusal } from "../refusal.ts";
+import { type RequestRejection, requestRejection } from "../rejection.ts";
 import { type OperationLimits, SESSION_WINDOW } from "./operation-limits.ts";
 
 /**
@@ -12,18 +12,18 @@ import { type OperationLimits, SESSION_WINDOW } from "./operation-limits.ts";
 export function validateOperation(
   operation: Operation,
   limits: OperationLimits,
-): RequestRefusal | undefined {
+): RequestRejection | undefined {
   const reason = formatOf(operation.kind).validate(operation, limits);
-  if (reason !== undefined) return requestRefusal(reason);
+  if (reason !== undefined) return requestRejection(reason);
   return operationBytes(operation) > limits.requestBytesMax
-    ? requestRefusal("request-too-large")
+    ? requestRejection("request-too-large")
     : undefined;
 }
 
 /**
  * Why a batch was rejected. `operation` is the position of the invalid operation, if there is one.
  */
-export type BatchRefusal = RequestRefusal & { readonly operation: number | undefined };
+export type BatchRejection = RequestRejection & { readonly operation: number | undefined };
 
 /**
  * Why a client's batch cannot be proposed; `undefined` if it can. `session-open` must be alone in
@@ -32,7 +32,7 @@ export type BatchRefusal = RequestRefusal & { readonly operation: number | undef
 export function validateBatch(
   batch: CommandBatch,
   limits: OperationLimits,
-): BatchRefusal | undefined {
+): BatchRejection | undefined {
   const { operations } = batch;
   if (batch.session.length !== SESSION_ID_BYTES) return whole("session-id");
   if (operations.length < 1 || operations.length > limits.batchOperationsMax) {
@@ -47,18 +47,18 @@ export function validateBatch(
       return whole("session-operation");
     }
     const reason = formatOf(operation.kind).validate(operation, limits);
-    if (reason !== undefined) return { ...requestRefusal(reason), operation: position };
+    if (reason !== undefined) return { ...requestRejection(reason), operation: position };
     bytes += operationBytes(operation);
   }
   return bytes > limits.requestBytesMax ? whole("request-too-large") : undefined;
 }
 
-function whole(reason: RequestRefusal["reason"]): BatchRefusal {
-  return { ...requestRefusal(reason), operation: undefined };
+function whole(reason: RequestRejection["reason"]): BatchRejection {
+  return { ...requestRejection(reason), operation: undefined };
 }
 
 /** Why a query is invalid at any revision; `undefined` if it is valid. */
-export function validateQuery(query: RangeQuery): RequestRefusal | undefined {
-  const reason = queryRefusal(query);
-  return reason && requestRefusal(reason);
+export function validateQuery(query: RangeQuery): RequestRejection | undefined {
+  const reason = queryRejection(query);
+  return reason && requestRejection(reason);
 }

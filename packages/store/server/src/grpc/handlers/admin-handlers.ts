@@ -4,7 +4,7 @@ import { BUILD, type HoldfastError } from "@holdfast/base";
 import { nameProblems } from "@holdfast/base/node";
 import {
   type AdminHandlers,
-  RefusedRequestError,
+  RejectedRequestError,
   type WireAdminMember,
   type WireMembershipRequestRead,
   type WireStatus,
@@ -12,7 +12,7 @@ import {
 import type { MembershipRequest } from "@holdfast/replica";
 import { limitsInUse, standbyLagSeconds, WARNING_SHARE } from "@holdfast/replica-host";
 import type { ClientServices } from "../../client-services.ts";
-import type { MethodCalls } from "../../requests/call-counters.ts";
+import type { MethodCalls } from "../../requests/rpc-metrics.ts";
 import { unaryCall } from "../unary-call.ts";
 import { checkedAddress, memberIdOf } from "./cluster-handlers.ts";
 
@@ -23,11 +23,11 @@ import { checkedAddress, memberIdOf } from "./cluster-handlers.ts";
 export function adminHandlers(
   services: ClientServices,
 ): AdminHandlers & UntypedServiceImplementation {
-  const { cluster, ledger, logger, load } = services;
+  const { cluster, rpcMetrics, logger, load } = services;
   const { node, certificates, stopNode, clusterFile } = services.edge;
   const keyspaces = visibleKeyspaces(services);
   const method = (name: string): MethodCalls =>
-    ledger.method({ service: "holdfast.v1.Admin", method: name, type: "unary" });
+    rpcMetrics.method({ service: "holdfast.v1.Admin", method: name, type: "unary" });
   const wireMembers = (members: readonly ClusterMember[]): WireAdminMember[] =>
     members.map((member) => ({
       ...wireMember(member),
@@ -86,7 +86,7 @@ export function adminHandlers(
       failed: detailedStatus,
       serve: async ({ force }, context) => {
         if (!force) await cluster.checkStop(context, keyspaces);
-        logger.info({ force }, "an operator stops this node");
+        logger.info({ force }, "an operator is stopping this node");
         stopNode();
       },
       encode: () => ({}),
@@ -150,7 +150,7 @@ function requestOf(wire: WireMembershipRequestRead): MembershipRequest {
   }
   if (voters) return { kind: "set-voters", ids: voters.ids.map(memberIdOf) };
   if (healing) return { kind: healing.paused ? "pause-healing" : "resume-healing" };
-  throw new RefusedRequestError("EMPTY_REQUEST_OP", "the request contains no change");
+  throw new RejectedRequestError("EMPTY_REQUEST_OP", "the request contains no change");
 }
 
 function optionalAddress(address: string): string {

@@ -38,8 +38,8 @@ export function authHandlers(
   const logIn: AuthHandlers["Authenticate"] = methods.handler(
     "Authenticate",
     async (request, context) => {
-      const refusal = tooLong("password", request.password, PASSWORD_BYTES_MAX);
-      if (refusal !== undefined) return refusal;
+      const rejection = tooLong("password", request.password, PASSWORD_BYTES_MAX);
+      if (rejection !== undefined) return rejection;
       const token = await authenticator.logIn(request, context);
       return typeof token === "string" ? { token } : token;
     },
@@ -70,10 +70,10 @@ function userHandlers(methods: AuthMethods) {
     UserAdd: methods.change("UserAdd", async ({ name, password, options }: WireUserAdd) => {
       const user = nameOf(name);
       const hasPassword = options?.no_password !== true;
-      const refusal =
+      const rejection =
         invalidName("user", name) ??
         (hasPassword && tooLong("password", password, PASSWORD_BYTES_MAX));
-      if (refusal) return refusal;
+      if (rejection) return rejection;
       // Nobody may log in with an empty password, but such a user can use a certificate, and get a
       // password later.
       const secret = password || randomBytes(SECRET_BYTES).toString("hex");
@@ -199,9 +199,9 @@ class AuthMethods {
     method: keyof AuthHandlers & string,
     serve: (request: Request, context: CallContext) => Promise<Answer<Response>>,
   ) {
-    const { headers, ledger } = this.#services;
+    const { headers, rpcMetrics } = this.#services;
     return unaryCall({
-      calls: ledger.method({ service: "etcdserverpb.Auth", method, type: "unary" }),
+      calls: rpcMetrics.method({ service: "etcdserverpb.Auth", method, type: "unary" }),
       serve: (request: Request, context) => serve(request, context),
       refusal: (answer: Answer<Response>) => {
         if ("details" in answer) return answer as WireStatus;

@@ -24,7 +24,7 @@ describe("a peer URL", () => {
     [["http://:2380"]],
     [["http://n1:0"]],
     [["http://n1:65536"]],
-  ])("%s is refused", (urls) => {
+  ])("%s is rejected", (urls) => {
     expect(() => peerAddressOf(urls)).toThrow(
       expect.objectContaining({ code: "INVALID_MEMBER_URLS" }),
     );

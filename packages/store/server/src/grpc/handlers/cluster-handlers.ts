@@ -12,19 +12,19 @@ import { parseAddress } from "@holdfast/config";
 import {
   type ClusterHandlers,
   encodeHeader,
-  RefusedRequestError,
+  RejectedRequestError,
   type WireHeader,
   type WireMember,
 } from "@holdfast/protocol";
 import type { ClientServices } from "../../client-services.ts";
-import type { CallCounters, MethodCalls } from "../../requests/call-counters.ts";
+import type { MethodCalls, RpcMetrics } from "../../requests/rpc-metrics.ts";
 import { unaryCall } from "../unary-call.ts";
 
 /** etcdserverpb.Cluster. As in etcd, the revision in its headers is 0. */
 export function clusterHandlers(
   services: ClientServices,
 ): ClusterHandlers & UntypedServiceImplementation {
-  const { cluster, headers, ledger } = services;
+  const { cluster, headers, rpcMetrics } = services;
   const { certificates } = services.edge;
   /** etcd's clients show a member without a name as unstarted. */
   const wireMember = ({ isStarted, ...member }: ClusterMember): WireMember => ({
@@ -41,13 +41,13 @@ export function clusterHandlers(
   });
   return {
     MemberList: unaryCall({
-      calls: clusterMethod(ledger, "MemberList"),
+      calls: clusterMethod(rpcMetrics, "MemberList"),
       serve: ({ linearizable }, { timeoutMs, requireLeader }) =>
         cluster.members({ linearizable, timeoutMs, requireLeader }),
       encode: (members) => ({ header: header(), members: members.map(wireMember) }),
     }),
     MemberAdd: unaryCall({
-      calls: clusterMethod(ledger, "MemberAdd"),
+      calls: clusterMethod(rpcMetrics, "MemberAdd"),
       serve: ({ peerURLs, isLearner }, context) => {
         const peerAddress = peerAddressOf(peerURLs);
         const given = { name: "", clientAddress: "", peerAddress, learner: isLearner };
@@ -59,12 +59,12 @@ export function clusterHandlers(
       },
     }),
     MemberRemove: unaryCall({
-      calls: clusterMethod(ledger, "MemberRemove"),
+      calls: clusterMethod(rpcMetrics, "MemberRemove"),
       serve: ({ ID }, context) => cluster.change({ kind: "remove", id: memberIdOf(ID) }, context),
       encode: encodeChange,
     }),
     MemberUpdate: unaryCall({
-      calls: clusterMethod(ledger, "MemberUpdate"),
+      calls: clusterMethod(rpcMetrics, "MemberUpdate"),
       serve: ({ ID, peerURLs }, context) => {
         const id = memberIdOf(ID);
         const isKnown = (): boolean => cluster.has(id);
@@ -74,7 +74,7 @@ export function clusterHandlers(
       encode: encodeChange,
     }),
     MemberPromote: unaryCall({
-      calls: clusterMethod(ledger, "MemberPromote"),
+      calls: clusterMethod(rpcMetrics, "MemberPromote"),
       serve: ({ ID }, context) => cluster.change({ kind: "promote", id: memberIdOf(ID) }, context),
       encode: encodeChange,
     }),
@@ -85,16 +85,16 @@ export function clusterHandlers(
 function newAddressOf(peerURLs: readonly string[], isKnown: () => boolean): string {
   try {
     return peerAddressOf(peerURLs);
-  } catch (failure) {
-    if (isKnown()) throw failure;
-    throw new RefusedRequestError("MEMBER_NOT_FOUND", "there is no such member");
+  } catch (error) {
+    if (isKnown()) throw error;
+    throw new RejectedRequestError("MEMBER_NOT_FOUND", "there is no such member");
   }
 }
 
 /**
  * Returns the peer addresses of a list of URLs, as the membership has them.
  *
- * @throws RefusedRequestError with etcd's status for malformed URLs
+ * @throws RejectedRequestError with etcd's status for malformed URLs
  */
 export function peerAddressOf(urls: readonly string[]): string {
   const endpoints = urls.map((url) => {
@@ -113,17 +113,17 @@ export function checkedAddress(address: string): string {
   return address;
 }
 
-/** @throws RefusedRequestError MEMBER_NOT_FOUND if no member can have this id */
+/** @throws RejectedRequestError MEMBER_NOT_FOUND if no member can have this id */
 export function memberIdOf(id: string): MemberId {
   const number = Number(id);
   if (isWireId(number) && String(number) === id) return number as MemberId;
-  throw new RefusedRequestError("MEMBER_NOT_FOUND", `there is no member ${hexId(BigInt(id))}`);
+  throw new RejectedRequestError("MEMBER_NOT_FOUND", `there is no member ${hexId(BigInt(id))}`);
 }
 
-function invalidUrls(why: string): RefusedRequestError {
-  return new RefusedRequestError("INVALID_MEMBER_URLS", why);
+function invalidUrls(why: string): RejectedRequestError {
+  return new RejectedRequestError("INVALID_MEMBER_URLS", why);
 }
 
-function clusterMethod(ledger: CallCounters, method: string): MethodCalls {
-  return ledger.method({ service: "etcdserverpb.Cluster", method, type: "unary" });
+function clusterMethod(rpcMetrics: RpcMetrics, method: string): MethodCalls {
+  return rpcMetrics.method({ service: "etcdserverpb.Cluster", method, type: "unary" });
 }

@@ -4,7 +4,7 @@ import {
   type ElectionService,
   type Headers,
   type LockService,
-  RecipeRefusedError,
+  RecipeRejectedError,
 } from "@holdfast/api";
 import { assert } from "@holdfast/base";
 import {
@@ -17,35 +17,35 @@ import {
   type WireLeaderResponse,
   type WireStatus,
 } from "@holdfast/protocol";
-import type { CallCounters, MethodCalls } from "../../requests/call-counters.ts";
-import { RefusedCallError, serverStream } from "../server-stream.ts";
+import type { MethodCalls, RpcMetrics } from "../../requests/rpc-metrics.ts";
+import { RejectedCallError, serverStream } from "../server-stream.ts";
 import { unaryCall } from "../unary-call.ts";
 
 /** v3lockpb.Lock */
 export function lockHandlers(
   locks: LockService,
   headers: Headers,
-  ledger: CallCounters,
+  rpcMetrics: RpcMetrics,
 ): LockHandlers & UntypedServiceImplementation {
   return {
     Lock: unaryCall({
-      calls: lockMethod(ledger, "Lock"),
+      calls: lockMethod(rpcMetrics, "Lock"),
       serve: ({ name, lease }, context, signal) =>
-        resultOrRefusal(
+        resultOrRejection(
           locks.lock({ name, lease: BigInt(lease) }, { ...context, signal: signal() }),
         ),
-      refusal: statusOfRefused,
+      refusal: statusOfRejected,
       encode: (held) => {
-        assert(!(held instanceof RecipeRefusedError), "refusals must be handled earlier");
+        assert(!(held instanceof RecipeRejectedError), "rejections must be handled earlier");
         return { header: encodeHeader(headers.at(held.revision)), key: held.key };
       },
     }),
     Unlock: unaryCall({
-      calls: lockMethod(ledger, "Unlock"),
-      serve: ({ key }, context) => resultOrRefusal(locks.unlock(key, context)),
-      refusal: statusOfRefused,
+      calls: lockMethod(rpcMetrics, "Unlock"),
+      serve: ({ key }, context) => resultOrRejection(locks.unlock(key, context)),
+      refusal: statusOfRejected,
       encode: (revision) => {
-        assert(typeof revision === "number", "refusals must be handled earlier");
+        assert(typeof revision === "number", "rejections must be handled earlier");
         return { header: encodeHeader(headers.at(revision)) };
       },
     }),
@@ -56,7 +56,7 @@ export function lockHandlers(
 export function electionHandlers(
   elections: ElectionService,
   headers: Headers,
-  ledger: CallCounters,
+  rpcMetrics: RpcMetrics,
 ): ElectionHandlers & UntypedServiceImplementation {
   const header = (revision: number): WireHeader => encodeHeader(headers.at(revision));
   const leaderResponse = ({ kv, revision }: ElectedLeader): WireLeaderResponse => ({
@@ -65,57 +65,57 @@ export function electionHandlers(
   });
   return {
     Campaign: unaryCall({
-      calls: electionMethod(ledger, "Campaign"),
+      calls: electionMethod(rpcMetrics, "Campaign"),
       serve: ({ name, lease, value }, context, signal) =>
-        resultOrRefusal(
+        resultOrRejection(
           elections.campaign(
             { name, lease: BigInt(lease), value },
             { ...context, signal: signal() },
           ),
         ),
-      refusal: statusOfRefused,
+      refusal: statusOfRejected,
       encode: (won) => {
-        assert(!(won instanceof RecipeRefusedError), "refusals must be handled earlier");
+        assert(!(won instanceof RecipeRejectedError), "rejections must be handled earlier");
         const { name, key, revision, lease } = won.claim;
         const leader = { name, key, rev: revision, lease: lease.toString() };
         return { header: header(won.revision), leader };
       },
     }),
     Proclaim: unaryCall({
-      calls: electionMethod(ledger, "Proclaim"),
+      calls: electionMethod(rpcMetrics, "Proclaim"),
       serve: ({ leader, value }, context) =>
         leader === null
           ? LEADER_MISSING
-          : resultOrRefusal(elections.proclaim(claimOf(leader), value, context)),
-      refusal: statusOfRefused,
+          : resultOrRejection(elections.proclaim(claimOf(leader), value, context)),
+      refusal: statusOfRejected,
       encode: (revision) => {
-        assert(typeof revision === "number", "refusals must be handled earlier");
+        assert(typeof revision === "number", "rejections must be handled earlier");
         return { header: header(revision) };
       },
     }),
     Resign: unaryCall({
-      calls: electionMethod(ledger, "Resign"),
+      calls: electionMethod(rpcMetrics, "Resign"),
       serve: ({ leader }, context) =>
         leader === null
           ? LEADER_MISSING
-          : resultOrRefusal(elections.resign(claimOf(leader), context)),
-      refusal: statusOfRefused,
+          : resultOrRejection(elections.resign(claimOf(leader), context)),
+      refusal: statusOfRejected,
       encode: (revision) => {
-        assert(typeof revision === "number", "refusals must be handled earlier");
+        assert(typeof revision === "number", "rejections must be handled earlier");
         return { header: header(revision) };
       },
     }),
     Leader: unaryCall({
-      calls: electionMethod(ledger, "Leader"),
-      serve: ({ name }, context) => resultOrRefusal(elections.leader(name, context)),
-      refusal: statusOfRefused,
+      calls: electionMethod(rpcMetrics, "Leader"),
+      serve: ({ name }, context) => resultOrRejection(elections.leader(name, context)),
+      refusal: statusOfRejected,
       encode: (found) => {
-        assert(!(found instanceof RecipeRefusedError), "refusals must be handled earlier");
+        assert(!(found instanceof RecipeRejectedError), "rejections must be handled earlier");
         return leaderResponse(found);
       },
     }),
     Observe: serverStream({
-      calls: ledger.method({
+      calls: rpcMetrics.method({
         service: "v3electionpb.Election",
         method: "Observe",
         type: "server_stream",
@@ -125,16 +125,16 @@ export function electionHandlers(
           for await (const leader of elections.observe(name, { ...context, signal })) {
             yield leaderResponse(leader);
           }
-        } catch (failure) {
-          if (!(failure instanceof RecipeRefusedError)) throw failure;
-          throw new RefusedCallError(wireStatusOf(failure));
+        } catch (error) {
+          if (!(error instanceof RecipeRejectedError)) throw error;
+          throw new RejectedCallError(wireStatusOf(error));
         }
       },
     }),
   };
 }
 
-const LEADER_MISSING = new RecipeRefusedError('"leader" field must be provided');
+const LEADER_MISSING = new RecipeRejectedError('"leader" field must be provided');
 
 function claimOf({ key, rev, lease }: WireLeaderKey): {
   readonly key: Uint8Array;
@@ -144,30 +144,30 @@ function claimOf({ key, rev, lease }: WireLeaderKey): {
   return { key, revision: Number(rev), lease: BigInt(lease) };
 }
 
-/** Returns a refusal as a value, so that it is not handled as an unexpected failure. */
-async function resultOrRefusal<Result>(
+/** Returns a rejection as a value, so that it is not handled as an unexpected failure. */
+async function resultOrRejection<Result>(
   pending: Promise<Result>,
-): Promise<Result | RecipeRefusedError> {
+): Promise<Result | RecipeRejectedError> {
   try {
     return await pending;
-  } catch (failure) {
-    if (failure instanceof RecipeRefusedError) return failure;
-    throw failure;
+  } catch (error) {
+    if (error instanceof RecipeRejectedError) return error;
+    throw error;
   }
 }
 
-function statusOfRefused(result: unknown): WireStatus | undefined {
-  return result instanceof RecipeRefusedError ? wireStatusOf(result) : undefined;
+function statusOfRejected(result: unknown): WireStatus | undefined {
+  return result instanceof RecipeRejectedError ? wireStatusOf(result) : undefined;
 }
 
-function wireStatusOf(refused: RecipeRefusedError): WireStatus {
+function wireStatusOf(refused: RecipeRejectedError): WireStatus {
   return { code: status[refused.status], details: refused.message };
 }
 
-function lockMethod(ledger: CallCounters, method: string): MethodCalls {
-  return ledger.method({ service: "v3lockpb.Lock", method, type: "unary" });
+function lockMethod(rpcMetrics: RpcMetrics, method: string): MethodCalls {
+  return rpcMetrics.method({ service: "v3lockpb.Lock", method, type: "unary" });
 }
 
-function electionMethod(ledger: CallCounters, method: string): MethodCalls {
-  return ledger.method({ service: "v3electionpb.Election", method, type: "unary" });
+function electionMethod(rpcMetrics: RpcMetrics, method: string): MethodCalls {
+  return rpcMetrics.method({ service: "v3electionpb.Election", method, type: "unary" });
 }

@@ -19,14 +19,14 @@ const CHANGE_MS_MAX = 120_000;
 export function keyspaceHandlers(
   services: ClientServices,
 ): KeyspacesHandlers & UntypedServiceImplementation {
-  const { replica, calls, ledger } = services;
+  const { replica, calls, rpcMetrics } = services;
   const { keyspaces } = services.edge.node;
   const method = <Request, Reply>(
     name: string,
     serve: (request: Request, context: CallContext) => Promise<Reply>,
   ) =>
     unaryCall<Request, Promise<Reply>, Reply>({
-      calls: ledger.method({ service: "holdfast.v1.Keyspaces", method: name, type: "unary" }),
+      calls: rpcMetrics.method({ service: "holdfast.v1.Keyspaces", method: name, type: "unary" }),
       failed: detailedStatus,
       serve,
       encode: (reply) => reply,
@@ -96,9 +96,9 @@ async function catchUp(
   try {
     await edge.node.keyspaces.refresh(calls.call({ ...context, timeoutMs, requireLeader: true }));
     return true;
-  } catch (failure) {
+  } catch (error) {
     // A new node has no catalogue that it could return.
-    if (!replica.status().hasJoined) throw failure;
+    if (!replica.status().hasJoined) throw error;
     return false;
   }
 }

@@ -21,26 +21,26 @@ import {
   encodeTxn,
   isSerializableTxn,
   type KVHandlers,
-  statusOfRefusal,
+  statusOfRejection,
   statusOfResult,
   type WireHeader,
   type WireRangeRequest,
   type WireRangeStreamResponse,
 } from "@holdfast/protocol";
 import {
-  isReadRefusal,
+  isReadRejection,
   type OperationResult,
   type RangeAnswer,
-  type ReadRefusal,
+  type ReadRejection,
 } from "@holdfast/protocol/commands";
 import { isReadOnlyTxn } from "@holdfast/state-machine";
 import type { ClientServices } from "../../client-services.ts";
-import type { CallCounters, MethodCalls } from "../../requests/call-counters.ts";
+import type { MethodCalls, RpcMetrics } from "../../requests/rpc-metrics.ts";
 import { isLarge, LargeKvResponse } from "../large-kv-responses.ts";
-import { RefusedCallError, serverStream } from "../server-stream.ts";
+import { RejectedCallError, serverStream } from "../server-stream.ts";
 import { StreamedRanges } from "../streamed-ranges.ts";
 import { unaryCall } from "../unary-call.ts";
-import type { WriteAnswers } from "../write-answers.ts";
+import type { WriteResponses } from "../write-responses.ts";
 
 type RangeResponse = ReturnType<typeof encodeRange>;
 type DeleteRangeResponse = ReturnType<typeof encodeDeleteRange>;
@@ -55,7 +55,7 @@ export function kvHandlers(
   services: ClientServices,
   service: ServiceDefinition,
 ): Served & UntypedServiceImplementation {
-  const { kv, headers, ledger } = services;
+  const { kv, headers, rpcMetrics } = services;
   const header = (revision: number): WireHeader => encodeHeader(headers.at(revision));
   const { encodeReadsIfLarge, encodeResultIfLarge } = encodersOfLarge(
     service,
@@ -66,7 +66,7 @@ export function kvHandlers(
     Range: rangeCall(services, service),
     RangeStream: rangeStreamCall(services),
     Put: unaryCall({
-      calls: kvMethod(ledger, "Put"),
+      calls: kvMethod(rpcMetrics, "Put"),
       serve: (request, context) => kv.put(decodePut(request), context),
       refusal: statusOfResult,
       encode: (result) => {
@@ -75,7 +75,7 @@ export function kvHandlers(
       },
     }),
     DeleteRange: unaryCall({
-      calls: kvMethod(ledger, "DeleteRange"),
+      calls: kvMethod(rpcMetrics, "DeleteRange"),
       serve: (request, context) => {
         const result = kv.deleteRange(decodeDeleteRange(request), context);
         return result instanceof Promise
@@ -90,14 +90,14 @@ export function kvHandlers(
       },
     }),
     Txn: unaryCall({
-      calls: kvMethod(ledger, "Txn"),
+      calls: kvMethod(rpcMetrics, "Txn"),
       serve: (request, context) => {
         const serializable = isSerializableTxn(request);
         const txn = decodeTxn(request);
         const result = kv.txn(txn, { ...context, serializable });
         const encode = isReadOnlyTxn(txn) ? encodeReadsIfLarge : encodeResultIfLarge;
         return result instanceof Promise
-          ? result.then<OperationResult | ReadRefusal | Buffer>(encode)
+          ? result.then<OperationResult | ReadRejection | Buffer>(encode)
           : result;
       },
       refusal: (result) => (Buffer.isBuffer(result) ? undefined : statusOfResult(result)),
@@ -108,7 +108,7 @@ export function kvHandlers(
       },
     }),
     Compact: unaryCall({
-      calls: kvMethod(ledger, "Compact"),
+      calls: kvMethod(rpcMetrics, "Compact"),
       serve: (request, context) => {
         const { physical } = request;
         return kv.compact(decodeCompaction(request), { ...context, physical });
@@ -127,21 +127,21 @@ export function kvHandlers(
  * memory while it is sent.
  */
 function rangeCall(services: ClientServices, service: ServiceDefinition): Served["Range"] {
-  const { kv, headers, ledger } = services;
+  const { kv, headers, rpcMetrics } = services;
   const large = new LargeKvResponse(service);
   const streamed = new StreamedRanges(services, service);
   const encodeIfLarge = (answer: RangeAnswer): RangeAnswer | Promise<Buffer> =>
-    isReadRefusal(answer) || !isLarge(answer)
+    isReadRejection(answer) || !isLarge(answer)
       ? answer
       : large.range(encodeHeader(headers.at(answer.revision)), answer);
   return unaryCall({
-    calls: kvMethod(ledger, "Range"),
+    calls: kvMethod(rpcMetrics, "Range"),
     serve: (request, context) => {
       const query = decodeRange(request);
       const read = { ...context, serializable: request.serializable };
       const found = kv.range(query, read);
       if (!(found instanceof Promise)) return found;
-      return found.then<RangeAnswer | Buffer, StreamedResponse | ReadRefusal>(
+      return found.then<RangeAnswer | Buffer, StreamedResponse | ReadRejection>(
         encodeIfLarge,
         (failure) => streamed.insteadOf(failure, query, read),
       );
@@ -167,15 +167,15 @@ function isEncoded(response: object): response is Buffer | StreamedResponse {
 function encodersOfLarge(
   service: ServiceDefinition,
   header: (revision: number) => WireHeader,
-  writes: WriteAnswers,
+  writes: WriteResponses,
 ) {
   const large = new LargeKvResponse(service);
   return {
-    encodeReadsIfLarge: (result: OperationResult | ReadRefusal) =>
+    encodeReadsIfLarge: (result: OperationResult | ReadRejection) =>
       result.kind === "txn" && isLarge(result)
         ? large.txn(header(result.revision), result)
         : result,
-    encodeResultIfLarge: <Result extends OperationResult | ReadRefusal>(
+    encodeResultIfLarge: <Result extends OperationResult | ReadRejection>(
       result: Result,
     ): Result | OperationResult | Promise<Buffer> => {
       if (result.kind === "txn" && isLarge(result)) {
@@ -196,10 +196,10 @@ function encodersOfLarge(
 function rangeStreamCall({
   kv,
   headers,
-  ledger,
+  rpcMetrics,
 }: ClientServices): handleServerStreamingCall<WireRangeRequest, WireRangeStreamResponse> {
   return serverStream({
-    calls: ledger.method({
+    calls: rpcMetrics.method({
       service: "etcdserverpb.KV",
       method: "RangeStream",
       type: "server_stream",
@@ -208,13 +208,13 @@ function rangeStreamCall({
       const query = decodeRange(request);
       const reason = whyUnstreamable(query);
       if (reason !== undefined) {
-        throw new RefusedCallError({ code: status.UNIMPLEMENTED, details: reason });
+        throw new RejectedCallError({ code: status.UNIMPLEMENTED, details: reason });
       }
       const { serializable } = request;
       const chunks = kv.rangeStream(query, { ...context, serializable });
-      if ("kind" in chunks) throw new RefusedCallError(statusOfRefusal(chunks));
+      if ("kind" in chunks) throw new RejectedCallError(statusOfRejection(chunks));
       for await (const chunk of chunks) {
-        if ("kind" in chunk) throw new RefusedCallError(statusOfRefusal(chunk));
+        if ("kind" in chunk) throw new RejectedCallError(statusOfRejection(chunk));
         const { kvs, end } = chunk;
         const range_response =
           end === undefined
@@ -226,6 +226,6 @@ function rangeStreamCall({
   });
 }
 
-function kvMethod(ledger: CallCounters, method: string): MethodCalls {
-  return ledger.method({ service: "etcdserverpb.KV", method, type: "unary" });
+function kvMethod(rpcMetrics: RpcMetrics, method: string): MethodCalls {
+  return rpcMetrics.method({ service: "etcdserverpb.KV", method, type: "unary" });
 }

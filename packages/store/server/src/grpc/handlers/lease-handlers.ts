@@ -12,7 +12,7 @@ import {
   type WireHeader,
 } from "@holdfast/protocol";
 import type { ClientServices } from "../../client-services.ts";
-import type { CallCounters, MethodCalls } from "../../requests/call-counters.ts";
+import type { MethodCalls, RpcMetrics } from "../../requests/rpc-metrics.ts";
 import { encodeInSlices } from "../encode-in-slices.ts";
 import { contextOf, unaryCall } from "../unary-call.ts";
 
@@ -27,35 +27,35 @@ export function leaseHandlers(
   services: ClientServices,
   service: ServiceDefinition,
 ): LeaseHandlers & UntypedServiceImplementation {
-  const { lease, keepAlives, headers, ledger } = services;
+  const { lease, keepAlives, headers, rpcMetrics } = services;
   const header = (revision: number): WireHeader => encodeHeader(headers.at(revision));
   const headerNow = (): WireHeader => header(headers.replicaStatus().revision);
-  const keepAliveCalls = ledger.method({
+  const keepAliveCalls = rpcMetrics.method({
     service: "etcdserverpb.Lease",
     method: "LeaseKeepAlive",
     type: "bidi_stream",
   });
   return {
     LeaseGrant: unaryCall({
-      calls: leaseMethod(ledger, "LeaseGrant"),
+      calls: leaseMethod(rpcMetrics, "LeaseGrant"),
       serve: (request, context) => lease.grant(decodeLeaseGrant(request), context),
       refusal: (result) => (result.kind === "granted" ? undefined : statusOfResult(result)),
       encode: (granted) => {
-        assert(granted.kind === "granted", "refusals must be handled earlier");
+        assert(granted.kind === "granted", "rejections must be handled earlier");
         return encodeLeaseGrant(header(granted.revision), granted);
       },
     }),
     LeaseRevoke: unaryCall({
-      calls: leaseMethod(ledger, "LeaseRevoke"),
+      calls: leaseMethod(rpcMetrics, "LeaseRevoke"),
       serve: (request, context) => lease.revoke(decodeLeaseId(request), context),
       refusal: statusOfResult,
       encode: (result) => {
-        assert(result.kind === "lease-revoke", "refusals must be handled earlier");
+        assert(result.kind === "lease-revoke", "rejections must be handled earlier");
         return { header: header(result.revision) };
       },
     }),
     LeaseTimeToLive: unaryCall({
-      calls: leaseMethod(ledger, "LeaseTimeToLive"),
+      calls: leaseMethod(rpcMetrics, "LeaseTimeToLive"),
       serve: async (request, context) => {
         const id = decodeLeaseId(request);
         const found = { id, ...(await lease.timeToLive({ id, keys: request.keys }, context)) };
@@ -73,7 +73,7 @@ export function leaseHandlers(
           : encodeLeaseTimeToLive(headerNow(), found),
     }),
     LeaseLeases: unaryCall({
-      calls: leaseMethod(ledger, "LeaseLeases"),
+      calls: leaseMethod(rpcMetrics, "LeaseLeases"),
       serve: async (_, context) => {
         const ids = await lease.leases(context);
         if (ids.length <= ITEMS_PER_ITERATION) return ids;
@@ -117,6 +117,6 @@ function asEncoded<Response>(bytes: Buffer): Response {
   return bytes as Response;
 }
 
-function leaseMethod(ledger: CallCounters, method: string): MethodCalls {
-  return ledger.method({ service: "etcdserverpb.Lease", method, type: "unary" });
+function leaseMethod(rpcMetrics: RpcMetrics, method: string): MethodCalls {
+  return rpcMetrics.method({ service: "etcdserverpb.Lease", method, type: "unary" });
 }

@@ -17,8 +17,8 @@ import {
   invalid,
   type MaintenanceHandlers,
   precondition,
-  RefusedRequestError,
-  statusOfRefusal,
+  RejectedRequestError,
+  statusOfRejection,
   statusOfResult,
   type WireDowngradeRequest,
   type WireSnapshotRequest,
@@ -27,7 +27,7 @@ import {
 } from "@holdfast/protocol";
 import type { Alarm, OperationResult } from "@holdfast/protocol/commands";
 import type { ClientServices } from "../../client-services.ts";
-import type { CallCounters, MethodCalls } from "../../requests/call-counters.ts";
+import type { MethodCalls, RpcMetrics } from "../../requests/rpc-metrics.ts";
 import { serverStream } from "../server-stream.ts";
 import { unaryCall } from "../unary-call.ts";
 
@@ -56,10 +56,10 @@ const NO_DOWNGRADE: WireStatus = {
 export function maintenanceHandlers(
   services: ClientServices,
 ): Served & UntypedServiceImplementation {
-  const { maintenance, headers, ledger } = services;
+  const { maintenance, headers, rpcMetrics } = services;
   return {
     Status: unaryCall({
-      calls: maintenanceMethod(ledger, "Status"),
+      calls: maintenanceMethod(rpcMetrics, "Status"),
       serve: () => {
         maintenance.checkRunning();
         return maintenance.status();
@@ -82,7 +82,7 @@ export function maintenanceHandlers(
     }),
     Alarm: alarmCall(services),
     Hash: unaryCall({
-      calls: maintenanceMethod(ledger, "Hash"),
+      calls: maintenanceMethod(rpcMetrics, "Hash"),
       serve: (_request, context) => maintenance.hash(context),
       encode: ({ hash, storeRevision }) => ({
         header: encodeHeader(headers.at(storeRevision)),
@@ -90,16 +90,16 @@ export function maintenanceHandlers(
       }),
     }),
     HashKV: unaryCall({
-      calls: maintenanceMethod(ledger, "HashKV"),
+      calls: maintenanceMethod(rpcMetrics, "HashKV"),
       serve: (request, context) => maintenance.hashKv(decodeHashKv(request), context),
-      refusal: (found) => ("kind" in found ? statusOfRefusal(found) : undefined),
+      refusal: (found) => ("kind" in found ? statusOfRejection(found) : undefined),
       encode: (found) => {
-        assert(!("kind" in found), "refusals must be handled earlier");
+        assert(!("kind" in found), "rejections must be handled earlier");
         return encodeHashKv(encodeHeader(headers.at(found.storeRevision)), found);
       },
     }),
     MoveLeader: unaryCall({
-      calls: maintenanceMethod(ledger, "MoveLeader"),
+      calls: maintenanceMethod(rpcMetrics, "MoveLeader"),
       serve: ({ targetID }, context) => maintenance.moveLeader(transferTarget(targetID), context),
       refusal: (leader) => (leader === undefined ? NOT_LEADER : undefined),
       failed: ({ code }, usualStatus) =>
@@ -109,14 +109,14 @@ export function maintenanceHandlers(
     }),
     Snapshot: snapshotCall(services),
     Defragment: unaryCall({
-      calls: maintenanceMethod(ledger, "Defragment"),
+      calls: maintenanceMethod(rpcMetrics, "Defragment"),
       serve: (_request, context) => maintenance.defragment(context),
       encode: () => ({}),
     }),
     Downgrade: unaryCall({
-      calls: maintenanceMethod(ledger, "Downgrade"),
+      calls: maintenanceMethod(rpcMetrics, "Downgrade"),
       serve: (request) => request,
-      refusal: downgradeRefusal,
+      refusal: downgradeRejection,
       encode: () => ({
         header: encodeHeader(headers.at(headers.replicaStatus().revision)),
         version: `${MAJOR}.${MINOR}`,
@@ -126,20 +126,20 @@ export function maintenanceHandlers(
 }
 
 /** The active alarms, the alarm that was changed, or the reason why it was not. */
-type AlarmAnswer = { readonly kind: "alarms"; readonly alarms: readonly Alarm[] } | OperationResult;
+type AlarmReply = { readonly kind: "alarms"; readonly alarms: readonly Alarm[] } | OperationResult;
 
 function alarmCall({
   alarms,
   headers,
-  ledger,
+  rpcMetrics,
   logger,
 }: ClientServices): MaintenanceHandlers["Alarm"] {
   return unaryCall({
-    calls: maintenanceMethod(ledger, "Alarm"),
+    calls: maintenanceMethod(rpcMetrics, "Alarm"),
     serve: async (wire, context) => {
       const request = decodeAlarmRequest(wire);
-      const answer = await answerAlarm(alarms, request, context);
-      if (request.kind === "change" && answer.kind === "alarms" && answer.alarms.length > 0) {
+      const response = await handleAlarm(alarms, request, context);
+      if (request.kind === "change" && response.kind === "alarms" && response.alarms.length > 0) {
         const { action, alarm } = request;
         const fields = {
           event: "alarm",
@@ -149,22 +149,22 @@ function alarmCall({
         };
         logger.info(fields, "a client changed an alarm");
       }
-      return answer;
+      return response;
     },
-    refusal: (answer) => (answer.kind === "alarms" ? undefined : statusOfResult(answer)),
-    encode: (answer) => {
-      assert(answer.kind === "alarms", "refusals must be handled earlier");
+    refusal: (response) => (response.kind === "alarms" ? undefined : statusOfResult(response)),
+    encode: (response) => {
+      assert(response.kind === "alarms", "rejections must be handled earlier");
       const { revision } = headers.replicaStatus();
-      return encodeAlarms(encodeHeader(headers.at(revision)), answer.alarms);
+      return encodeAlarms(encodeHeader(headers.at(revision)), response.alarms);
     },
   });
 }
 
-async function answerAlarm(
+async function handleAlarm(
   alarms: AlarmService,
   request: AlarmRequest,
   context: CallContext,
-): Promise<AlarmAnswer> {
+): Promise<AlarmReply> {
   if (request.kind === "no-alarm") return { kind: "alarms", alarms: [] };
   if (request.kind === "list") {
     return { kind: "alarms", alarms: await alarms.list(request.of, context) };
@@ -184,10 +184,10 @@ function snapshotCall({
   edge,
   maintenance,
   headers,
-  ledger,
+  rpcMetrics,
 }: ClientServices): handleServerStreamingCall<WireSnapshotRequest, WireSnapshotResponse> {
   return serverStream({
-    calls: ledger.method({
+    calls: rpcMetrics.method({
       service: "etcdserverpb.Maintenance",
       method: "Snapshot",
       type: "server_stream",
@@ -217,33 +217,33 @@ function snapshotCall({
  * Checks the target version as etcd does. No downgrade is ever started, so CANCEL does nothing and
  * succeeds.
  */
-function downgradeRefusal({ action, version }: WireDowngradeRequest): WireStatus | undefined {
+function downgradeRejection({ action, version }: WireDowngradeRequest): WireStatus | undefined {
   switch (action) {
     case "CANCEL":
       return undefined;
     case "VALIDATE":
-      return targetRefusal(version);
+      return targetRejection(version);
     case "ENABLE":
-      return targetRefusal(version) ?? NO_DOWNGRADE;
+      return targetRejection(version) ?? NO_DOWNGRADE;
     default:
       return { code: status.UNKNOWN, details: "etcdserver: unknown method" };
   }
 }
 
-function targetRefusal(version: string): WireStatus | undefined {
+function targetRejection(version: string): WireStatus | undefined {
   const parts = /^(\d+)\.(\d+)(?:\.\d+)?$/.exec(version);
   if (parts === null) return invalid("wrong downgrade target version format");
   const isOneBelow = Number(parts[1]) === MAJOR && Number(parts[2]) === MINOR - 1;
   return isOneBelow ? undefined : invalid("invalid downgrade target version");
 }
 
-/** @throws RefusedRequestError if no member can have this id */
+/** @throws RejectedRequestError if no member can have this id */
 function transferTarget(id: string): MemberId {
   const number = Number(id);
   if (isWireId(number)) return number as MemberId;
-  throw new RefusedRequestError("BAD_TRANSFER_TARGET", `there is no member ${hexId(BigInt(id))}`);
+  throw new RejectedRequestError("BAD_TRANSFER_TARGET", `there is no member ${hexId(BigInt(id))}`);
 }
 
-function maintenanceMethod(ledger: CallCounters, method: string): MethodCalls {
-  return ledger.method({ service: "etcdserverpb.Maintenance", method, type: "unary" });
+function maintenanceMethod(rpcMetrics: RpcMetrics, method: string): MethodCalls {
+  return rpcMetrics.method({ service: "etcdserverpb.Maintenance", method, type: "unary" });
 }

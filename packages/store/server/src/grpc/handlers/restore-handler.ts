@@ -20,7 +20,7 @@ type Call = Parameters<Handler>[0];
 
 /** holdfast.v1.Keyspaces/RestoreKeyspace. `services` are those of the keyspace `default`. */
 export function restoreHandler(services: ClientServices): Handler {
-  const calls = services.ledger.method({
+  const calls = services.rpcMetrics.method({
     service: "holdfast.v1.Keyspaces",
     method: "RestoreKeyspace",
     type: "bidi_stream",

@@ -5,7 +5,12 @@ import {
   status,
   type UntypedServiceImplementation,
 } from "@grpc/grpc-js";
-import type { AnswerReservation, SessionService, SessionSink, SessionStream } from "@holdfast/api";
+import type {
+  ResponseReservation,
+  SessionService,
+  SessionSink,
+  SessionStream,
+} from "@holdfast/api";
 import type { AuditLog } from "@holdfast/auth";
 import { priorityOf } from "@holdfast/base";
 import type { AuthorizedCall } from "@holdfast/grpc-http2";
@@ -16,7 +21,7 @@ import {
   statusOfError,
   wholeNumberOf,
 } from "@holdfast/protocol";
-import type { CallCounters } from "../../requests/call-counters.ts";
+import type { RpcMetrics } from "../../requests/rpc-metrics.ts";
 import { CallOutbox } from "../call-outbox.ts";
 import { nested } from "../large-kv-responses.ts";
 import { identityOf } from "../unary-call.ts";
@@ -62,10 +67,10 @@ export function withoutLargeCopies(service: ServiceDefinition): ServiceDefinitio
 /** holdfast.v1.Session */
 export function sessionHandlers(
   sessions: SessionService,
-  ledger: CallCounters,
+  rpcMetrics: RpcMetrics,
   audit?: AuditLog,
 ): SessionHandlers & UntypedServiceImplementation {
-  const calls = ledger.method({
+  const calls = rpcMetrics.method({
     service: "holdfast.v1.Session",
     method: "Open",
     type: "bidi_stream",
@@ -77,8 +82,8 @@ export function sessionHandlers(
       try {
         const audited = audit?.session(call as unknown as AuthorizedCall);
         serve(call, outbox, sessions.open(new CallSink(outbox), identityOf(call), audited));
-      } catch (failure) {
-        outbox.close(statusOfError(failure) ?? calls.unexpected(failure));
+      } catch (error) {
+        outbox.close(statusOfError(error) ?? calls.unexpected(error));
       }
     },
   };
@@ -156,7 +161,7 @@ class CallSink implements SessionSink {
     readId: number,
     results: Uint8Array,
     ageMs: number,
-    reservation?: AnswerReservation,
+    reservation?: ResponseReservation,
   ): void {
     const reply = { read_id: readId, results, age_ms: ageMs };
     this.#outbox.write({ read_results: reply }, results.length, reservation);

@@ -1,5 +1,5 @@
 import type { ServerDuplexStream, UntypedServiceImplementation } from "@grpc/grpc-js";
-import type { WatchRefusal, WatchStream } from "@holdfast/api";
+import type { WatchRejection, WatchStream } from "@holdfast/api";
 import type { AuditLog } from "@holdfast/auth";
 import type { EventLoop } from "@holdfast/base";
 import type { AuthorizedCall } from "@holdfast/grpc-http2";
@@ -33,11 +33,11 @@ const REQUESTS_PER_ITERATION = 128;
 export function watchHandlers({
   watches,
   headers,
-  ledger,
+  rpcMetrics,
   edge: { eventLoop, audit },
 }: ClientServices): WatchHandlers & UntypedServiceImplementation {
   const name = { service: "etcdserverpb.Watch", method: "Watch", type: "bidi_stream" } as const;
-  const calls = ledger.method(name);
+  const calls = rpcMetrics.method(name);
   const encoder = new EventEncoder();
   return {
     Watch: (call: Call) => {
@@ -49,8 +49,8 @@ export function watchHandlers({
       try {
         stream = watches.open(sink, contextOf(call));
         forwardRequests(call, stream, { outbox, audit, eventLoop });
-      } catch (failure) {
-        outbox.close(statusOfError(failure) ?? calls.unexpected(failure));
+      } catch (error) {
+        outbox.close(statusOfError(error) ?? calls.unexpected(error));
       }
       call.on("cancelled", () => {
         stream?.close();
@@ -82,13 +82,13 @@ function forwardRequests(
     }
     if (create_request) {
       const request = decodeWatchCreate(create_request);
-      const note = (refusal: WatchRefusal | undefined): void =>
-        audit?.watch(call as unknown as AuthorizedCall, request, refusal);
+      const note = (rejection: WatchRejection | undefined): void =>
+        audit?.watch(call as unknown as AuthorizedCall, request, rejection);
       const created = stream.create(request);
       if (!(created instanceof Promise)) return note(created);
       outbox.pause();
-      void created.then((refusal) => {
-        note(refusal);
+      void created.then((rejection) => {
+        note(rejection);
         outbox.resume();
       });
     } else if (cancel_request) stream.cancel(BigInt(cancel_request.watch_id));

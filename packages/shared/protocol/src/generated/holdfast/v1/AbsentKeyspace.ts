@@ -3,7 +3,7 @@
 import type { KeyspaceSettings as _holdfast_v1_KeyspaceSettings, KeyspaceSettings__Output as _holdfast_v1_KeyspaceSettings__Output } from '../../holdfast/v1/KeyspaceSettings.ts';
 
 /**
- * A name without data. The cluster refuses its bound users, and the next keyspace of this name gets its settings.
+ * A name without data. The cluster rejects its bound users, and the next keyspace of this name gets its settings.
  */
 export interface AbsentKeyspace {
   'name'?: (string);
@@ -16,7 +16,7 @@ export interface AbsentKeyspace {
 }
 
 /**
- * A name without data. The cluster refuses its bound users, and the next keyspace of this name gets its settings.
+ * A name without data. The cluster rejects its bound users, and the next keyspace of this name gets its settings.
  */
 export interface AbsentKeyspace__Output {
   'name': (string);

@@ -77,7 +77,7 @@ export interface AdminClient extends grpc.Client {
   
   /**
    * Explains which voters the leader replaces by standbys, which replicas of keyspaces it moves, and why not. Only the
-   * leader can answer: others refuse with NO_LEADER.
+   * leader can respond: others reject with NO_LEADER.
    */
   ExplainHealing(argument: _holdfast_v1_ExplainHealingRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_holdfast_v1_ExplainHealingReply__Output>): grpc.ClientUnaryCall;
   ExplainHealing(argument: _holdfast_v1_ExplainHealingRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_holdfast_v1_ExplainHealingReply__Output>): grpc.ClientUnaryCall;
@@ -85,7 +85,7 @@ export interface AdminClient extends grpc.Client {
   ExplainHealing(argument: _holdfast_v1_ExplainHealingRequest, callback: grpc.requestCallback<_holdfast_v1_ExplainHealingReply__Output>): grpc.ClientUnaryCall;
   /**
    * Explains which voters the leader replaces by standbys, which replicas of keyspaces it moves, and why not. Only the
-   * leader can answer: others refuse with NO_LEADER.
+   * leader can respond: others reject with NO_LEADER.
    */
   explainHealing(argument: _holdfast_v1_ExplainHealingRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_holdfast_v1_ExplainHealingReply__Output>): grpc.ClientUnaryCall;
   explainHealing(argument: _holdfast_v1_ExplainHealingRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_holdfast_v1_ExplainHealingReply__Output>): grpc.ClientUnaryCall;
@@ -123,14 +123,14 @@ export interface AdminClient extends grpc.Client {
   listMembers(argument: _holdfast_v1_ListMembersRequest, callback: grpc.requestCallback<_holdfast_v1_ListMembersReply__Output>): grpc.ClientUnaryCall;
   
   /**
-   * Transfers the leadership to another voter and responds when that one leads.
+   * Transfers leadership to another voter and responds when that one leads.
    */
   MoveLeader(argument: _holdfast_v1_MoveLeaderRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_holdfast_v1_MoveLeaderReply__Output>): grpc.ClientUnaryCall;
   MoveLeader(argument: _holdfast_v1_MoveLeaderRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_holdfast_v1_MoveLeaderReply__Output>): grpc.ClientUnaryCall;
   MoveLeader(argument: _holdfast_v1_MoveLeaderRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_holdfast_v1_MoveLeaderReply__Output>): grpc.ClientUnaryCall;
   MoveLeader(argument: _holdfast_v1_MoveLeaderRequest, callback: grpc.requestCallback<_holdfast_v1_MoveLeaderReply__Output>): grpc.ClientUnaryCall;
   /**
-   * Transfers the leadership to another voter and responds when that one leads.
+   * Transfers leadership to another voter and responds when that one leads.
    */
   moveLeader(argument: _holdfast_v1_MoveLeaderRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_holdfast_v1_MoveLeaderReply__Output>): grpc.ClientUnaryCall;
   moveLeader(argument: _holdfast_v1_MoveLeaderRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_holdfast_v1_MoveLeaderReply__Output>): grpc.ClientUnaryCall;
@@ -139,7 +139,7 @@ export interface AdminClient extends grpc.Client {
   
   /**
    * Stops the process of the node that receives the call, as SIGTERM does, so that its supervisor starts it again.
-   * Refused with NODE_CRITICAL if the connected voters of any keyspace have no quorum without this node.
+   * Rejected with NODE_CRITICAL if the connected voters of any keyspace have no quorum without this node.
    */
   StopNode(argument: _holdfast_v1_StopNodeRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_holdfast_v1_StopNodeReply__Output>): grpc.ClientUnaryCall;
   StopNode(argument: _holdfast_v1_StopNodeRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_holdfast_v1_StopNodeReply__Output>): grpc.ClientUnaryCall;
@@ -147,7 +147,7 @@ export interface AdminClient extends grpc.Client {
   StopNode(argument: _holdfast_v1_StopNodeRequest, callback: grpc.requestCallback<_holdfast_v1_StopNodeReply__Output>): grpc.ClientUnaryCall;
   /**
    * Stops the process of the node that receives the call, as SIGTERM does, so that its supervisor starts it again.
-   * Refused with NODE_CRITICAL if the connected voters of any keyspace have no quorum without this node.
+   * Rejected with NODE_CRITICAL if the connected voters of any keyspace have no quorum without this node.
    */
   stopNode(argument: _holdfast_v1_StopNodeRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_holdfast_v1_StopNodeReply__Output>): grpc.ClientUnaryCall;
   stopNode(argument: _holdfast_v1_StopNodeRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_holdfast_v1_StopNodeReply__Output>): grpc.ClientUnaryCall;
@@ -182,7 +182,7 @@ export interface AdminHandlers extends grpc.UntypedServiceImplementation {
   
   /**
    * Explains which voters the leader replaces by standbys, which replicas of keyspaces it moves, and why not. Only the
-   * leader can answer: others refuse with NO_LEADER.
+   * leader can respond: others reject with NO_LEADER.
    */
   ExplainHealing: grpc.handleUnaryCall<_holdfast_v1_ExplainHealingRequest__Output, _holdfast_v1_ExplainHealingReply>;
   
@@ -197,13 +197,13 @@ export interface AdminHandlers extends grpc.UntypedServiceImplementation {
   ListMembers: grpc.handleUnaryCall<_holdfast_v1_ListMembersRequest__Output, _holdfast_v1_ListMembersReply>;
   
   /**
-   * Transfers the leadership to another voter and responds when that one leads.
+   * Transfers leadership to another voter and responds when that one leads.
    */
   MoveLeader: grpc.handleUnaryCall<_holdfast_v1_MoveLeaderRequest__Output, _holdfast_v1_MoveLeaderReply>;
   
   /**
    * Stops the process of the node that receives the call, as SIGTERM does, so that its supervisor starts it again.
-   * Refused with NODE_CRITICAL if the connected voters of any keyspace have no quorum without this node.
+   * Rejected with NODE_CRITICAL if the connected voters of any keyspace have no quorum without this node.
    */
   StopNode: grpc.handleUnaryCall<_holdfast_v1_StopNodeRequest__Output, _holdfast_v1_StopNodeReply>;
   

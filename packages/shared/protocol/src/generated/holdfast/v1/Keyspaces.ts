@@ -110,7 +110,7 @@ export interface KeyspacesClient extends grpc.Client {
   listKeyspaces(argument: _holdfast_v1_ListKeyspacesRequest, callback: grpc.requestCallback<_holdfast_v1_ListKeyspacesReply__Output>): grpc.ClientUnaryCall;
   
   /**
-   * Plans or carries out the recovery from lost nodes (docs/guides/recover.md). Needs no quorum. These codes mean that
+   * Plans or executes the recovery from lost nodes (docs/guides/recover.md). Needs no quorum. These codes mean that
    * nothing has changed: MEMBER_NOT_FOUND, NODE_NOT_LOST, SURVIVOR_UNREACHABLE, PLAN_OUTDATED and NOT_RECOVERABLE.
    * A recovery continues if its call ends, and the call may be repeated.
    */
@@ -119,7 +119,7 @@ export interface KeyspacesClient extends grpc.Client {
   Recover(argument: _holdfast_v1_RecoverRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_holdfast_v1_RecoveryPlan__Output>): grpc.ClientUnaryCall;
   Recover(argument: _holdfast_v1_RecoverRequest, callback: grpc.requestCallback<_holdfast_v1_RecoveryPlan__Output>): grpc.ClientUnaryCall;
   /**
-   * Plans or carries out the recovery from lost nodes (docs/guides/recover.md). Needs no quorum. These codes mean that
+   * Plans or executes the recovery from lost nodes (docs/guides/recover.md). Needs no quorum. These codes mean that
    * nothing has changed: MEMBER_NOT_FOUND, NODE_NOT_LOST, SURVIVOR_UNREACHABLE, PLAN_OUTDATED and NOT_RECOVERABLE.
    * A recovery continues if its call ends, and the call may be repeated.
    */
@@ -188,7 +188,7 @@ export interface KeyspacesHandlers extends grpc.UntypedServiceImplementation {
   ListKeyspaces: grpc.handleUnaryCall<_holdfast_v1_ListKeyspacesRequest__Output, _holdfast_v1_ListKeyspacesReply>;
   
   /**
-   * Plans or carries out the recovery from lost nodes (docs/guides/recover.md). Needs no quorum. These codes mean that
+   * Plans or executes the recovery from lost nodes (docs/guides/recover.md). Needs no quorum. These codes mean that
    * nothing has changed: MEMBER_NOT_FOUND, NODE_NOT_LOST, SURVIVOR_UNREACHABLE, PLAN_OUTDATED and NOT_RECOVERABLE.
    * A recovery continues if its call ends, and the call may be repeated.
    */

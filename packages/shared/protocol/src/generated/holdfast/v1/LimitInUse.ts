@@ -8,7 +8,7 @@ export interface LimitInUse {
    */
   'limit'?: (string);
   /**
-   * From 1 on, the limit refuses requests.
+   * From 1 on, the limit rejects requests.
    */
   'share'?: (number | string);
   /**
@@ -24,7 +24,7 @@ export interface LimitInUse__Output {
    */
   'limit': (string);
   /**
-   * From 1 on, the limit refuses requests.
+   * From 1 on, the limit rejects requests.
    */
   'share': (number);
   /**

@@ -43,7 +43,7 @@ export interface PeerIdentity {
    */
   'reads_level'?: (number);
   /**
-   * The node is uninitialized because its former store was damaged; that store is kept beside the new one. The
+   * The node is uninitialized because its former store was corrupted; that store is kept beside the new one. The
    * node takes no part in a bootstrap.
    */
   'rebuilt'?: (boolean);
@@ -114,7 +114,7 @@ export interface PeerIdentity__Output {
    */
   'reads_level': (number);
   /**
-   * The node is uninitialized because its former store was damaged; that store is kept beside the new one. The
+   * The node is uninitialized because its former store was corrupted; that store is kept beside the new one. The
    * node takes no part in a bootstrap.
    */
   'rebuilt': (boolean);

@@ -3,22 +3,22 @@
 
 export interface RecoverRequest {
   /**
-   * The names of the nodes that are lost for good.
+   * The names of the nodes that are lost permanently.
    */
   'lost'?: (string)[];
   /**
-   * Empty: only return the plan. Otherwise carry out the plan with this id, and return the state after it.
+   * Empty: only return the plan. Otherwise execute the plan with this id, and return the state after it.
    */
   'plan_id'?: (string);
 }
 
 export interface RecoverRequest__Output {
   /**
-   * The names of the nodes that are lost for good.
+   * The names of the nodes that are lost permanently.
    */
   'lost': (string)[];
   /**
-   * Empty: only return the plan. Otherwise carry out the plan with this id, and return the state after it.
+   * Empty: only return the plan. Otherwise execute the plan with this id, and return the state after it.
    */
   'plan_id': (string);
 }

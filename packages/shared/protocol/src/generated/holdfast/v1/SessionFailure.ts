@@ -3,7 +3,7 @@
 import type { Long } from '@grpc/proto-loader';
 
 /**
- * The node refused the commands or the queries of a SessionRequest. If both ids are 0, it refused the stream and closes it.
+ * The node rejected the commands or the queries of a SessionRequest. If both ids are 0, it rejected the stream and closes it.
  */
 export interface SessionFailure {
   'first_sequence'?: (number | string | Long);
@@ -21,7 +21,7 @@ export interface SessionFailure {
 }
 
 /**
- * The node refused the commands or the queries of a SessionRequest. If both ids are 0, it refused the stream and closes it.
+ * The node rejected the commands or the queries of a SessionRequest. If both ids are 0, it rejected the stream and closes it.
  */
 export interface SessionFailure__Output {
   'first_sequence': (string);

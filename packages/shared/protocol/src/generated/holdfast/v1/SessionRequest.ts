@@ -30,7 +30,7 @@ export interface SessionRequest {
    */
   'serializable'?: (boolean);
   /**
-   * "critical" or "background"; empty: normal. An overloaded node serves critical requests first, and refuses
+   * "critical" or "background"; empty: normal. An overloaded node serves critical requests first, and rejects
    * background ones first.
    */
   'priority'?: (string);
@@ -73,7 +73,7 @@ export interface SessionRequest__Output {
    */
   'serializable': (boolean);
   /**
-   * "critical" or "background"; empty: normal. An overloaded node serves critical requests first, and refuses
+   * "critical" or "background"; empty: normal. An overloaded node serves critical requests first, and rejects
    * background ones first.
    */
   'priority': (string);

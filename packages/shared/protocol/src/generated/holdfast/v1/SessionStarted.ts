@@ -24,7 +24,7 @@ export interface SessionStarted {
    */
   'endpoints'?: (string)[];
   /**
-   * What the node refuses: 0 nothing, 1 background requests, 2 requests of any priority, 3 writes, 4 everything except
+   * What the node rejects: 0 nothing, 1 background requests, 2 requests of any priority, 3 writes, 4 everything except
    * serializable reads.
    */
   'degradation_level'?: (number);
@@ -74,7 +74,7 @@ export interface SessionStarted__Output {
    */
   'endpoints': (string)[];
   /**
-   * What the node refuses: 0 nothing, 1 background requests, 2 requests of any priority, 3 writes, 4 everything except
+   * What the node rejects: 0 nothing, 1 background requests, 2 requests of any priority, 3 writes, 4 everything except
    * serializable reads.
    */
   'degradation_level': (number);

@@ -1,0 +1,271 @@
+import {
+  type ApplyFailure,
+  type DeleteRangeResult,
+  describeFailure,
+  type OperationResult,
+  type PutResult,
+  type RangeOperationResult,
+  type TxnResult,
+} from "@holdfast/protocol/commands";
+import type { Millis, Revision } from "@holdfast/protocol/runtime";
+import {
+  detailsOf,
+  malformedResponseError,
+  RequestError,
+  type RequestErrorDetails,
+  readRejectedError,
+  refused,
+  sessionExpiredError,
+  withRemedy,
+} from "../request-error.ts";
+import type { ReadResponse } from "../session/read-queue.ts";
+import { Entry } from "./entry.ts";
+
+export interface PutAnswer {
+  readonly kind: "put";
+  /** The store's revision after the put, which is also the entry's `modRevision`. */
+  readonly revision: Revision;
+  /** The replaced entry, if it was requested and existed. */
+  readonly previous: Entry | undefined;
+}
+
+export interface AddAnswer {
+  readonly kind: "add";
+  readonly revision: Revision;
+  /** The key's value after the addition. */
+  readonly value: number;
+}
+
+export interface DeleteAnswer {
+  readonly kind: "delete";
+  readonly revision: Revision;
+  readonly deleted: number;
+  /** The deleted entries, if they were requested. */
+  readonly previous: readonly Entry[];
+}
+
+export interface CompactAnswer {
+  readonly kind: "compact";
+  /** The store's revision. A compaction does not change it. */
+  readonly revision: Revision;
+}
+
+export interface RangeAnswer {
+  readonly kind: "range";
+  /** The store's revision at the time of the read. */
+  readonly revision: Revision;
+  readonly entries: readonly Entry[];
+  /** Whether `limit` left out further entries. */
+  readonly more: boolean;
+  /** The number of keys in the range, regardless of the limit. */
+  readonly count: number;
+  /**
+   * Only for serializable reads: how old the data may be, in ms. Writes of this time may be
+   * missing. `undefined` if the node cannot say, because it has not heard from a leader since it
+   * started.
+   */
+  readonly stateAgeMs: Millis | undefined;
+}
+
+export interface TxnAnswer {
+  readonly kind: "txn";
+  readonly revision: Revision;
+  /** Whether all comparisons matched, so that `then` was run and not `else`. */
+  readonly succeeded: boolean;
+  /** One for each operation of the branch that was run. */
+  readonly answers: readonly TxnBranchAnswer[];
+}
+
+export type TxnBranchAnswer = PutAnswer | AddAnswer | DeleteAnswer | RangeAnswer | TxnAnswer;
+
+/** @throws RequestError if the cluster rejected the put. */
+export function putResponse(result: OperationResult): PutAnswer {
+  if (result.kind !== "answer-gone") return putResponseWithPrevious(result);
+  return { kind: "put", revision: result.revision, previous: undefined };
+}
+
+/** @throws RequestError if the cluster rejected the put, or does not have the previous entry. */
+export function putResponseWithPrevious(result: OperationResult): PutAnswer {
+  if (result.kind === "put") return fromPut(result);
+  throw resultError(result, "put");
+}
+
+/** @throws RequestError if the cluster rejected the addition. */
+export function addResponse(result: OperationResult): AddAnswer {
+  if (result.kind !== "put" || result.sum === undefined) throw resultError(result, "sum");
+  return { kind: "add", revision: result.revision, value: result.sum };
+}
+
+/** @throws RequestError if the cluster rejected the operation or does not have its result. */
+export function deleteResponse(result: OperationResult): DeleteAnswer {
+  if (result.kind === "delete-range") return fromDelete(result);
+  throw resultError(result, "delete-range");
+}
+
+/** @throws RequestError if the cluster rejected the operation or does not have its result. */
+export function txnResponse(result: OperationResult): TxnAnswer {
+  if (result.kind === "txn") return fromTxn(result);
+  throw resultError(result, "txn");
+}
+
+/** @throws RequestError if the cluster rejected the compaction, such as `COMPACTED`. */
+export function compactResponse(result: OperationResult): CompactAnswer {
+  if (result.kind === "compact") return { kind: "compact", revision: result.revision };
+  throw resultError(result, "compact");
+}
+
+/** Returns the entry of a read of one key. */
+export function entryOf({ kvs, stateAgeMs }: ReadResponse): Entry | undefined {
+  const [kv] = kvs;
+  return kv === undefined ? undefined : new Entry(kv, stateAgeMs);
+}
+
+export function rangeResponse(range: ReadResponse): RangeAnswer {
+  const { revision, kvs, more, count, stateAgeMs } = range;
+  const entries = kvs.map((kv) => new Entry(kv, stateAgeMs));
+  return { kind: "range", revision, entries, more, count, stateAgeMs };
+}
+
+export function failureError(failure: ApplyFailure): RequestError {
+  return new RequestError(failureDetails(failure));
+}
+
+function fromPut({ revision, prevKv }: PutResult): PutAnswer {
+  return { kind: "put", revision, previous: prevKv === undefined ? undefined : new Entry(prevKv) };
+}
+
+function fromDelete({ revision, deleted, prevKvs }: DeleteRangeResult): DeleteAnswer {
+  return { kind: "delete", revision, deleted, previous: prevKvs.map((kv) => new Entry(kv)) };
+}
+
+function fromTxn({ revision, succeeded, responses }: TxnResult): TxnAnswer {
+  return { kind: "txn", revision, succeeded, answers: responses.map(fromBranch) };
+}
+
+function fromBranch(
+  response: PutResult | DeleteRangeResult | RangeOperationResult | TxnResult,
+): TxnBranchAnswer {
+  switch (response.kind) {
+    case "put":
+      return response.sum === undefined ? fromPut(response) : addResponse(response);
+    case "delete-range":
+      return fromDelete(response);
+    case "range":
+      return rangeResponse(response.range);
+    case "txn":
+      return fromTxn(response);
+  }
+}
+
+export function resultError(result: OperationResult, expected: string): RequestError {
+  if (result.kind === "failed") return failureError(result.failure);
+  if (result.kind === "answer-gone") {
+    return new RequestError({
+      code: "ANSWER_GONE",
+      message: `the operation was applied at revision ${result.revision}, but its result was too large to store or send; do not repeat it, and read what you need`,
+      outcome: "applied",
+      retryable: false,
+    });
+  }
+  return malformedResponseError(
+    `the result of a ${result.kind} instead of a ${expected}`,
+    undefined,
+  );
+}
+
+const REJECTIONS = {
+  "lease-not-found": refused(
+    "LEASE_NOT_FOUND",
+    "the lease does not exist; grant a new one, and write its keys again",
+  ),
+  "key-not-found": refused(
+    "KEY_NOT_FOUND",
+    "the put was to keep the key's value or lease, but the key does not exist; write it without keepLease",
+  ),
+  "not-an-integer": refused(
+    "NOT_AN_INTEGER",
+    "cannot add: the key's value is not a decimal integer; put one first, or use another key",
+  ),
+  overflow: refused(
+    "OVERFLOW",
+    "cannot add: the value or the sum is beyond ±(2^53 - 1); keep larger numbers as text, in a transaction",
+  ),
+  "too-many-copies": refused(
+    "REQUEST_TOO_LARGE",
+    "the puts would copy too many stored values: use several requests",
+  ),
+  "too-many-deletions": refused(
+    "TOO_MANY_KEYS",
+    "the operation would delete more keys than one revision may; delete them in batches, with the delete option { atomic: false }",
+  ),
+  malformed: refused(
+    "MALFORMED_REQUEST",
+    "the cluster could not decode the request; use the SDK of the cluster's version",
+  ),
+  "lease-full": refused(
+    "TOO_MANY_KEYS",
+    "the lease has as many keys as one revision may delete; use another lease",
+  ),
+  "lease-exists": refused(
+    "LEASE_EXISTS",
+    "the lease already exists; choose another ID, or omit the option",
+  ),
+  "expiry-overtaken": refused(
+    "LEASE_EXISTS",
+    "the lease already exists; choose another ID, or omit the option",
+  ),
+  "no-space": refused(
+    "NO_SPACE",
+    "the store is full and accepts only deletions; delete keys, free disk space, or raise limits.quotaBytes (quotaBytes of a keyspace); holdfast status names the limit",
+  ),
+  corrupt: refused(
+    "CORRUPT",
+    "the members' data has diverged, so the cluster rejects writes; holdfast doctor names the member",
+  ),
+};
+
+function failureDetails(failure: ApplyFailure): RequestErrorDetails {
+  switch (failure.reason) {
+    case "compacted":
+      return detailsOf(readRejectedError(failure));
+    case "future-revision":
+      return detailsOf(readRejectedError({ reason: failure.reason }));
+    case "too-many-leases": {
+      const message = describeFailure(failure).message.replace("holdfast: ", "");
+      return { code: "OVERLOADED", message, outcome: "not-applied", retryable: true };
+    }
+    case "too-many-alarms":
+    case "too-many-sessions":
+    case "sequence-beyond-window":
+      return {
+        code: "OVERLOADED",
+        message: "the cluster has reached a limit for sessions or alarms; retry later",
+        outcome: "not-applied",
+        retryable: true,
+      };
+    case "session-expired":
+    case "sequence-forgotten":
+      return detailsOf(sessionExpiredError("unknown"));
+    case "user-missing":
+    case "permission-denied":
+    case "foreign-session":
+    case "no-root-user":
+    case "no-root-role":
+    case "invalid-auth-management":
+    case "user-exists":
+    case "user-not-found":
+    case "role-exists":
+    case "role-not-found":
+    case "role-not-granted":
+    case "permission-not-granted":
+    case "too-many-names":
+      // The SDK gets only the first three, because its sessions contain no changes of users and
+      // roles.
+      return refused(
+        "PERMISSION_DENIED",
+        withRemedy("PERMISSION_DENIED", describeFailure(failure).message),
+      );
+    default:
+      return REJECTIONS[failure.reason];
+  }
+}

@@ -1,0 +1,31 @@
+import type { PointQuery, RangeQuery } from "@holdfast/protocol/commands";
+import type { CallOptions } from "../call-options.ts";
+import { isTemporary } from "../request-error.ts";
+import { Deadline } from "../waiting.ts";
+import { entryOf } from "./operation-response.ts";
+import type { PrefixedKeys } from "./prefixed-keys.ts";
+
+const RETRY_MS = 50;
+
+/** Reads a key, and then asks for the remaining time of its lease. */
+export async function readTtl(
+  keys: PrefixedKeys,
+  key: PointQuery | RangeQuery,
+  options: CallOptions,
+): Promise<number | undefined> {
+  const { connection } = keys;
+  const { timeoutMs = connection.timeoutMs } = options;
+  const deadline = new Deadline(connection.ports.clock, { ...options, timeoutMs });
+  for (;;) {
+    const entry = await keys.read(key, deadline.remaining(), entryOf);
+    if (entry === undefined || entry.lease === 0n) return undefined;
+    const asked = connection
+      .leaseSeconds(entry.lease)
+      .catch((failure: unknown) => (isTemporary(failure) ? undefined : Promise.reject(failure)));
+    await deadline.wait(Number.POSITIVE_INFINITY, Promise.allSettled([asked]));
+    const seconds = await asked;
+    if (seconds !== undefined) return seconds;
+    // The next read finds a working node, or the key's new lease.
+    await deadline.wait(RETRY_MS);
+  }
+}

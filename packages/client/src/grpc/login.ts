@@ -1,0 +1,268 @@
+import { setTimeout as pause } from "node:timers/promises";
+import {
+  type CallOptions,
+  type ChannelCredentials,
+  InterceptingCall,
+  type Interceptor,
+  Metadata,
+  type ServiceError,
+  status,
+} from "@grpc/grpc-js";
+import { endLater } from "@holdfast/protocol";
+import { messageOf } from "@holdfast/protocol/runtime";
+import type { ErrorCode } from "../core/error-codes.ts";
+import { invalidArgument, RequestError } from "../core/request-error.ts";
+import { TIMEOUT_MS_MAX } from "../core/session/call.ts";
+import { clientArguments } from "./client-arguments.ts";
+import { loadEtcdProtocol } from "./etcd-protocol.ts";
+import { choosing, KEYSPACE_HEADER } from "./keyspace-metadata.ts";
+
+/** Who the client is, for clusters with authentication. */
+export type LoginOptions = {
+  /**
+   * The name of the user. The client logs in with `password`, and again before its token expires.
+   *
+   * @default the environment variable HOLDFAST_USER
+   */
+  readonly user?: string | undefined;
+  /** @default the environment variable HOLDFAST_PASSWORD */
+  readonly password?: string | undefined;
+  /**
+   * A token, or a function that returns one for each call and each stream, instead of a user and a
+   * password.
+   */
+  readonly token?: string | (() => string | Promise<string>) | undefined;
+} & ({ readonly token?: undefined } | { readonly user?: undefined; readonly password?: undefined });
+
+/** @deprecated Use {@link LoginOptions}. */
+export type LogInOptions = LoginOptions;
+
+/** A token is renewed when less than this part of its life is left. */
+const RENEWED_PART = 0.2;
+const LOG_IN_MS = 10_000;
+/**
+ * A call without a token ends this long before its deadline, because grpc-js 1.14.7 does not report
+ * every deadline that passes before the start of a call.
+ */
+const START_MS = 10;
+
+const NO_USER = "etcdserver: user name is empty";
+const INVALID_TOKEN = "etcdserver: invalid auth token";
+/** Each change of users or roles ends the JWTs of etcd. */
+const OLD_TOKEN = "etcdserver: revision of auth store is old";
+const BOUND_USER = /this user is bound to the keyspace/;
+const WRONG_PASSWORD = /authentication failed/;
+/** The tokens of a named keyspace begin with its name and its id. */
+const KEYSPACE_PREFIX = /^([\w-]+)~\d+~/;
+
+interface Token {
+  /** Empty while authentication is off. */
+  readonly text: string;
+  /** On the wall clock, in ms. */
+  readonly renewAt: number;
+  readonly expiresAt: number;
+}
+
+const NEVER = Number.POSITIVE_INFINITY;
+const OFF: Token = { text: "", renewAt: NEVER, expiresAt: NEVER };
+
+/** Logs in when a call needs a token, and adds the token to all calls. */
+export class Login {
+  readonly #provider: LoginOptions["token"];
+  readonly #user: string | undefined;
+  readonly #password: string | undefined;
+  /**
+   * The chosen keyspace, or that of the first token. After a drop, a bound user must not continue
+   * in `default`.
+   */
+  #keyspace: string | undefined;
+  /** The newest token. All nodes accept it. */
+  #token: Token | undefined;
+  /**
+   * The logins without a response, by address: a node that does not respond must not delay calls
+   * to the others.
+   */
+  readonly #pending = new Map<string, Promise<string>>();
+
+  /** @throws RequestError INVALID_ARGUMENT */
+  constructor(given: LoginOptions = {}, keyspace?: string) {
+    const {
+      user = process.env["HOLDFAST_USER"],
+      password = process.env["HOLDFAST_PASSWORD"],
+      token,
+    } = given;
+    if (token !== undefined && (given.user ?? given.password) !== undefined)
+      throw invalidArgument("specify either a token, or a user and password");
+    if (token === undefined && user && password === undefined) {
+      throw invalidArgument(`the user ${user} needs a password (HOLDFAST_PASSWORD)`);
+    }
+    this.#provider = token;
+    this.#user = user || undefined;
+    this.#password = password;
+    this.#keyspace = keyspace;
+  }
+
+  /** Returns the interceptors for a client of the node at `address`. */
+  interceptors(address: string, credentials: ChannelCredentials): Interceptor[] {
+    if (this.#provider === undefined && this.#user === undefined) return [];
+    return [
+      (options, nextCall) =>
+        new InterceptingCall(nextCall(options), {
+          start: (metadata, listener, next) => {
+            const failed = (failure: unknown): void => {
+              const { code = status.UNAUTHENTICATED, metadata: trailers = new Metadata() } =
+                failure as Partial<ServiceError>;
+              const details = (failure as Partial<ServiceError>).details ?? messageOf(failure);
+              listener.onReceiveStatus({ code, details, metadata: trailers });
+            };
+            beforeDeadline(this.tokenFor(address, credentials), options.deadline).then((token) => {
+              if (token !== "") metadata.set("token", token);
+              if (this.#keyspace !== undefined) metadata.set(KEYSPACE_HEADER, this.#keyspace);
+              next(metadata, {
+                onReceiveStatus: (final, pass) => {
+                  this.refused(final.details);
+                  pass(final);
+                },
+              });
+            }, failed);
+          },
+        }),
+    ];
+  }
+
+  /**
+   * Forgets the token if a node rejected a call because its token was invalid or missing. Returns
+   * whether a new call can get another one.
+   */
+  refused(details: string): boolean {
+    if (!needsLogin(details)) return false;
+    this.#token = undefined;
+    return this.#user !== undefined || typeof this.#provider === "function";
+  }
+
+  /**
+   * Returns the error for a rejected user; `undefined` if a new call may get another token, and for
+   * other failures.
+   */
+  rejectionOf(details: string): RequestError | undefined {
+    return this.refused(details) ? undefined : accessError(details);
+  }
+
+  /**
+   * Returns a token for the node at `address`; an empty text if the client has no user, or
+   * authentication is off.
+   */
+  async tokenFor(address: string, credentials: ChannelCredentials): Promise<string> {
+    const provider = this.#provider;
+    if (provider !== undefined) {
+      return headerValueOf(typeof provider === "string" ? provider : await provider());
+    }
+    if (this.#user === undefined) return "";
+    const known = this.#token;
+    const now = Date.now();
+    if (known !== undefined && now < known.renewAt) return known.text;
+    const renewed = this.#pending.get(address) ?? this.#renew(address, credentials);
+    if (known === undefined || now >= known.expiresAt) return renewed;
+    // The next call tries again.
+    renewed.catch(() => undefined);
+    return known.text;
+  }
+
+  #renew(address: string, credentials: ChannelCredentials): Promise<string> {
+    const renewed = this.#authenticate(address, credentials)
+      .then((token) => {
+        this.#token = token;
+        this.#keyspace ??= KEYSPACE_PREFIX.exec(token.text)?.[1];
+        return token.text;
+      })
+      .finally(() => this.#pending.delete(address));
+    this.#pending.set(address, renewed);
+    return renewed;
+  }
+
+  /** Without a token and a chosen keyspace, the calls of a bound user would go to `default`. */
+  #isMisled({ details }: ServiceError): boolean {
+    return this.#keyspace === undefined && BOUND_USER.test(details);
+  }
+
+  #authenticate(address: string, credentials: ChannelCredentials): Promise<Token> {
+    const client = new (loadEtcdProtocol().etcdserverpb.Auth)(
+      ...clientArguments(address, credentials, choosing(this.#keyspace)),
+    );
+    const request = { name: this.#user ?? "", password: this.#password ?? "" };
+    const since = Date.now();
+    return new Promise<Token>((resolve, reject) => {
+      client.Authenticate(request, { deadline: since + LOG_IN_MS }, (failure, response) => {
+        // Authentication is off. If it is enabled later, a rejected call makes the client log in.
+        if (failure?.code === status.FAILED_PRECONDITION && !this.#isMisled(failure)) resolve(OFF);
+        else if (failure !== null) reject(failure);
+        else {
+          const text = response?.token ?? "";
+          const expiresAt = expiryOf(text);
+          resolve({ text, expiresAt, renewAt: since + (1 - RENEWED_PART) * (expiresAt - since) });
+        }
+      });
+    }).finally(() => endLater(() => client.close()));
+  }
+}
+
+/** Rejects with the status of the call if the token arrives too late. */
+async function beforeDeadline(
+  token: Promise<string>,
+  deadline: CallOptions["deadline"],
+): Promise<string> {
+  if (deadline === undefined) return token;
+  const leftMs = Math.min(Number(deadline) - Date.now() - START_MS, TIMEOUT_MS_MAX);
+  const late = { code: status.DEADLINE_EXCEEDED, details: "login timed out" };
+  const end = pause(leftMs, undefined, { ref: false }).then(() => Promise.reject(late));
+  return Promise.race([token, end]);
+}
+
+/**
+ * Whether a node has rejected a call, with this text, because its token was missing or has ended.
+ */
+function needsLogin(details: string): boolean {
+  return [NO_USER, INVALID_TOKEN, OLD_TOKEN].some((text) => details.endsWith(text));
+}
+
+/** Returns the error for a node's rejection of a user; `undefined` for other rejections. */
+export function accessError(details: string, cause?: unknown): RequestError | undefined {
+  const refused = (code: ErrorCode, message: string): RequestError =>
+    new RequestError({ code, message, outcome: "not-applied", retryable: false, cause });
+  if (details.endsWith("etcdserver: permission denied")) {
+    return refused("PERMISSION_DENIED", "permission denied for this user");
+  }
+  if (details.endsWith(NO_USER)) {
+    return refused("NOT_AUTHENTICATED", "authentication is enabled, but the client has no user");
+  }
+  const isRejected =
+    needsLogin(details) || WRONG_PASSWORD.test(details) || BOUND_USER.test(details);
+  return isRejected ? refused("NOT_AUTHENTICATED", details.replace(/^.*?: /, "")) : undefined;
+}
+
+/**
+ * When a token expires, in ms on the wall clock. Only tokens of Holdfast say that; others are
+ * renewed when a node rejects them.
+ */
+function expiryOf(token: string): number {
+  const [claims = ""] = token.replace(KEYSPACE_PREFIX, "").split(".");
+  try {
+    const text = Buffer.from(claims, "base64url").toString();
+    // A JWT also starts with JSON, but without this field.
+    const { expires = NEVER } = JSON.parse(text) as { readonly expires?: number };
+    return expires * 1000;
+  } catch {
+    return NEVER;
+  }
+}
+
+/**
+ * Removes the white space around a token of the application, which may come from a file.
+ *
+ * @throws RequestError INVALID_ARGUMENT, without the token, because it is a secret
+ */
+function headerValueOf(token: string): string {
+  const trimmed = token.trim();
+  if (/^[ -~]*$/.test(trimmed)) return trimmed;
+  throw invalidArgument("the token must be one line of printable ASCII characters");
+}

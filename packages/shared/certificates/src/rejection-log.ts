@@ -1,0 +1,27 @@
+import type { Logger } from "@holdfast/base";
+
+/** The time between two log lines with the same reason, in ms. */
+const LOG_MS = 10_000;
+
+/** Logs refused connections, but not each one, so that clients cannot fill the log. */
+export class RejectionLog {
+  readonly #logger: Logger;
+  /** By reason: when it was logged last, and how many connections were rejected since. */
+  readonly #reasons = new Map<string, { loggedAt: number; count: number }>();
+
+  constructor(logger: Logger) {
+    this.#logger = logger;
+  }
+
+  /** `reason` must be one of a limited number of texts. */
+  add(from: string | undefined, reason: string): void {
+    const now = performance.now();
+    const refused = this.#reasons.get(reason) ?? { loggedAt: Number.NEGATIVE_INFINITY, count: 0 };
+    this.#reasons.set(reason, refused);
+    refused.count += 1;
+    if (now - refused.loggedAt < LOG_MS) return;
+    this.#logger.warn({ from, reason, count: refused.count }, "connections rejected");
+    refused.loggedAt = now;
+    refused.count = 0;
+  }
+}

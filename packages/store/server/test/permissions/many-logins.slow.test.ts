@@ -1,0 +1,73 @@
+import { ReplicaCalls } from "@holdfast/api";
+import { Authenticator, hashPassword } from "@holdfast/auth";
+import { Semaphore } from "@holdfast/base";
+import { SystemClock } from "@holdfast/base/node";
+import { expect, onTestFinished, test } from "vitest";
+import { SecuredNode } from "./auth-fixture.ts";
+
+/** More than the hashes that may wait. */
+const MANY = 80;
+
+/** Returns a function that logs in from an address. The end of the test cancels the logins. */
+async function openNode() {
+  const { replica } = (await SecuredNode.open()).edge;
+  const clock = new SystemClock();
+  const authenticator = new Authenticator(replica, new ReplicaCalls({ clock, replica }), clock);
+  const callers = new AbortController();
+  onTestFinished(() => callers.abort());
+  const logIn = (name: string, address: string) =>
+    authenticator.logIn(
+      { name, password: name },
+      {
+        timeoutMs: Number.POSITIVE_INFINITY,
+        requireLeader: false,
+        caller: { client: `${address}:1`, priority: "normal", signal: callers.signal },
+      },
+    );
+  return { logIn, callers };
+}
+
+test("many logins from one address do not delay one from another address", async () => {
+  const { logIn } = await openNode();
+  let ended = 0;
+  const others = Array.from({ length: MANY }, async (_, at) => {
+    await logIn(`nobody-${at}`, "10.0.0.1");
+    ended++;
+  });
+  void Promise.allSettled(others);
+
+  expect(await logIn("READ", "10.0.0.2")).toEqual(expect.any(String));
+
+  expect(ended).toBeLessThan(5);
+});
+
+test("the node neither remembers nor delays logins with names that no user can have", async () => {
+  const { logIn } = await openNode();
+
+  for (let attempt = 0; attempt < 30; attempt++) {
+    expect(await logIn("x".repeat(129), "10.0.0.1")).toMatchObject({
+      details: expect.stringContaining("failed"),
+    });
+  }
+});
+
+test("the node computes no hashes for callers that have left", async () => {
+  const { logIn, callers } = await openNode();
+  const users = Array.from({ length: 30 }, (_, at) => `nobody-${at}`);
+  const ended = Promise.allSettled(users.map((user) => logIn(user, "10.0.0.1")));
+  await logIn("READ", "10.0.0.2");
+
+  callers.abort();
+
+  const refused = (await ended).filter(({ status }) => status === "rejected");
+  expect(refused.length).toBeGreaterThan(25);
+});
+
+test("a new password does not wait for the logins", async () => {
+  const { logIn } = await openNode();
+  const others = Array.from({ length: MANY }, (_, at) => logIn("nobody", `10.0.0.${at}`));
+  void Promise.allSettled(others);
+  await expect(Promise.race(others)).rejects.toMatchObject({ code: "OVERLOADED" });
+
+  expect(await hashPassword("new", new Semaphore(1))).toBeInstanceOf(Uint8Array);
+});
