@@ -195,7 +195,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "Keyspace {{ $labels.keyspace }} has no leader, so its writes and linearizable reads fail."
-          next: "Start its missing nodes: docs/guides/monitor.md#alerts-of-keyspaces."
+          next: "Start its missing nodes: docs/guides/monitor.md#keyspace-alerts."
 
       - alert: HoldfastKeyspaceLastCopy
         expr: min by (job, keyspace) (holdfast_keyspace_last_copy{job="holdfast"}) > 0
@@ -203,7 +203,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "Only one running node has the data of keyspace {{ $labels.keyspace }}."
-          next: "Keep that node and its directory: docs/guides/monitor.md#alerts-of-keyspaces."
+          next: "Keep that node and its directory: docs/guides/monitor.md#keyspace-alerts."
 
       - alert: HoldfastKeyspaceAlarm
         expr: max by (job, keyspace) (holdfast_keyspace_alarms{job="holdfast"}) > 0
@@ -211,7 +211,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "Keyspace {{ $labels.keyspace }} rejects writes, because it has an alarm."
-          next: "Usually its quota is used up: docs/guides/monitor.md#alerts-of-keyspaces."
+          next: "Usually its quota is used up: docs/guides/monitor.md#keyspace-alerts."
 
       - alert: HoldfastKeyspaceDegraded
         # A node that is cut off misses all replicas, so the best view counts.
@@ -220,7 +220,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "Keyspace {{ $labels.keyspace }} lacks replicas, and the cluster has not replaced them."
-          next: "`holdfast cluster heal explain` says why: docs/guides/monitor.md#alerts-of-keyspaces."
+          next: "`holdfast cluster heal explain` says why: docs/guides/monitor.md#keyspace-alerts."
 
       - alert: HoldfastStandbyLags
         expr: holdfast_standby_lag_seconds{job="holdfast"} > 10
@@ -238,4 +238,4 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "Keyspace {{ $labels.keyspace }} uses more than 80 % of its quota. At 100 % it rejects writes."
-          next: "Compact, delete keys, or raise the quota: docs/guides/monitor.md#alerts-of-keyspaces."
+          next: "Compact, delete keys, or raise the quota: docs/guides/monitor.md#keyspace-alerts."

@@ -186,7 +186,7 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
   "a member in a later term does not respond to the leader": {
     from: "etcd#3866",
     file: "receive.ts",
-    line: 'state.outbox.hold({ kind: "heartbeat-response", ...answer, epoch: 0, round: 0 });',
+    line: 'state.outbox.hold({ kind: "heartbeat-response", ...response, epoch: 0, round: 0 });',
     instead: "",
     scenario: "elections/stranded-by-higher-term.txt",
   },

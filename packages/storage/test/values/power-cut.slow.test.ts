@@ -31,7 +31,7 @@ const MUTANTS: Readonly<Record<string, Mutant>> = {
   },
   "a file is removed while a snapshot reads it": {
     file: at("value-files"),
-    line: "Promise.all(this.#readers.keys())",
+    line: "Promise.all(readers.map(({ ended }) => ended))",
     instead: "Promise.resolve()",
   },
   "a collection copies a value that a batch has replaced meanwhile": {

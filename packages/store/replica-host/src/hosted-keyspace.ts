@@ -28,7 +28,7 @@ const RECOVERED_MS = 10_000;
  *
  * ```
  * closed ──▶ open ──▶ failed ──▶ closed again, and opened after a growing pause
- *                       └──▶ corrupted ──▶ set aside when the others have a quorum ──▶ an empty store
+ *                       └──▶ corrupted ──▶ set aside once peers have a quorum ──▶ an empty store
  * ```
  *
  * The subclasses know where the stores are, and how to reach the other replicas.

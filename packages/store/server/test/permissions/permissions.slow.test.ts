@@ -41,7 +41,7 @@ const MUTANTS = {
   },
   "the user of a read": {
     file: "packages/store/replica/src/apply/permitted-steps.ts",
-    line: "if (refusal !== undefined) throw",
+    line: "if (rejection !== undefined) throw",
     instead: "if (false) throw",
   },
 } as const;
