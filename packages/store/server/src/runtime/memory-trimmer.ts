@@ -2,13 +2,9 @@ import { getHeapSpaceStatistics } from "node:v8";
 import { type Clock, type Millis, RepeatedTask } from "@holdfast/base";
 import type { ChunkPool } from "@holdfast/storage";
 import { type Allocator, loadAllocator } from "./allocator.ts";
+import { CHECK_MS, nextTrimStep } from "./trim-policy.ts";
 import { type Collect, exposeCollector } from "./v8-flags.ts";
 
-const CHECK_MS: Millis = 1_000;
-/** Below this share of one core, the load is light. */
-const LIGHT_CPU_SHARE = 0.3;
-/** The number of consecutive light checks before each return of free memory. */
-const CHECKS_PER_TRIM = 15;
 /** The used part of the young generation at which a check collects it. */
 const YOUNG_BYTES = 2 * 1024 * 1024;
 /**
@@ -29,35 +25,45 @@ export class MemoryTrimmer {
   readonly #task: RepeatedTask;
   #collect: Collect | undefined;
   #allocator: Promise<Allocator | undefined> | undefined;
-  #cpuMs = 0;
-  #lightChecks = 0;
+  #lastCheck: { readonly at: Millis; readonly cpuMs: Millis };
+  #quietSince: Millis;
+  #cpuAtTrimMs: Millis = 0;
 
   constructor(clock: Clock, chunks: ChunkPool) {
     this.#chunks = chunks;
-    this.#task = new RepeatedTask(clock, () => {
-      this.#check();
-      return CHECK_MS;
-    });
-    this.#task.wake(CHECK_MS);
+    this.#quietSince = clock.now();
+    this.#lastCheck = { at: clock.now(), cpuMs: 0 };
+    this.#task = new RepeatedTask(clock, () => this.#check(clock.now()));
+    this.#task.wake(CHECK_MS.active);
   }
 
   close(): Promise<void> {
     return this.#task.stop();
   }
 
-  #check(): void {
+  /** Returns the pause before the next check. */
+  #check(now: Millis): Millis {
     const { user, system } = process.cpuUsage();
-    const beforeMs = this.#cpuMs;
-    this.#cpuMs = (user + system) / 1000;
-    const isLight = this.#cpuMs - beforeMs <= LIGHT_CPU_SHARE * CHECK_MS;
-    this.#lightChecks = isLight ? this.#lightChecks + 1 : 0;
-    Buffer.poolSize = isLight ? BUFFER_POOL_BYTES.light : BUFFER_POOL_BYTES.heavy;
-    if (!isLight) return;
-    if (youngBytes() > YOUNG_BYTES) {
+    const cpuMs = (user + system) / 1000;
+    const { load, shouldTrim, nextCheckMs } = nextTrimStep({
+      cpuShare: (cpuMs - this.#lastCheck.cpuMs) / (now - this.#lastCheck.at),
+      quietMs: now - this.#quietSince,
+      cpuSinceTrimMs: cpuMs - this.#cpuAtTrimMs,
+    });
+    this.#lastCheck = { at: now, cpuMs };
+    // A burst may hit an idle node long before its next check.
+    Buffer.poolSize = load === "light" ? BUFFER_POOL_BYTES.light : BUFFER_POOL_BYTES.heavy;
+    if (load === "heavy" || shouldTrim) this.#quietSince = now;
+    if (load !== "heavy" && youngBytes() > YOUNG_BYTES) {
       this.#collect ??= exposeCollector();
       this.#collect({ type: "minor" });
     }
-    if (this.#lightChecks % CHECKS_PER_TRIM !== 0) return;
+    if (shouldTrim) this.#trim(cpuMs);
+    return nextCheckMs;
+  }
+
+  #trim(cpuMs: Millis): void {
+    this.#cpuAtTrimMs = cpuMs;
     this.#chunks.clear();
     this.#allocator ??= loadAllocator();
     void this.#allocator.then((allocator) => allocator?.trim());
