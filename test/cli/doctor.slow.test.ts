@@ -79,7 +79,9 @@ test("peer-unreachable", { timeout: TEST_MS }, async () => {
   await expect.poll(links, { timeout: WITHIN_MS }).toMatchObject([
     {
       problem: expect.stringMatching(/^n[12] is degraded: bad link to n[12]$/),
-      cause: expect.stringContaining(`n1 cannot connect to ${second.peer}: no `),
+      cause: expect.stringMatching(
+        `(n1 cannot connect to ${second.peer}|n2 cannot connect to ${first.peer}): no `,
+      ),
     },
   ]);
 });

@@ -26,7 +26,7 @@ test("a surviving node explains the end of the leader, and the leader's own even
   expect(kinds).toEqual(expect.arrayContaining(["start", "election", "leader"]));
 
   await repair(cluster());
-  await follow.prints(new RegExp(`${leader.id} +crash +the last process`));
+  await follow.prints(new RegExp(`${leader.id} +crash +the previous process`));
 });
 
 test("the leader records membership changes", async () => {

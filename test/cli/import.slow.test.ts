@@ -146,7 +146,7 @@ test("an etcd with authentication is copied with --source-user", async () => {
   });
   const copied = await holdfast([...args, "--source-user", "root"], { input: "pw\n" });
 
-  expect(copied).toMatchObject({ code: 0, stdout: expect.stringContaining("compared 1 key ") });
+  expect(copied).toMatchObject({ code: 0, stdout: expect.stringContaining("verified 1 key ") });
 });
 
 test("a wrong address and a wrong scheme are rejected with a next step", async () => {

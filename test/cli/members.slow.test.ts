@@ -137,7 +137,7 @@ test("an unknown member is rejected with a list of the members, and a used name 
 
   expect(missing.code).toBe(3);
   expect(missing.stderr).toMatch(
-    /^error MEMBER_NOT_FOUND: there is no member n9\n {2}members: n\d \([0-9a-f]+\), /,
+    /^error MEMBER_NOT_FOUND: member n9 not found\n {2}members: n\d \([0-9a-f]+\), /,
   );
   expect(taken.code).toBe(3);
   expect(taken.stderr).toMatch(

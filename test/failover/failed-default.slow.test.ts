@@ -122,13 +122,13 @@ test.each(["starts", "runs"])(
     else await failed.injectFaults({ disk: { failing: true } });
     await store.put("key", "value");
 
-    await failed.untilLogged("the replica of default has failed");
+    await failed.untilLogged("the default replica has failed");
     if (moment === "runs") await failed.endFaults();
     for (const name of ["default", "shop"])
       await eventually(() => putThrough(failed, name), PATIENT);
     const endpoints = ["--endpoints", cluster.nodes.map(({ client }) => client).join()];
     const { stdout } = await holdfast(["status", ...endpoints]);
-    expect(stdout).toContain("n1: its replica of default has failed");
+    expect(stdout).toContain("n1: its default replica has failed");
     expect(stdout).not.toContain("can lose any 1 node");
 
     expect((await fetch(`http://${failed.client}/livez`)).status).toBe(200);

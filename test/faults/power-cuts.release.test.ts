@@ -60,7 +60,7 @@ describe.each(["ext4", "xfs"])("power cuts on %s", (fileSystem) => {
         expect(await lostKeys(cluster, acknowledged)).toEqual([]);
       }
       // A rebuild from the other members would hide a loss.
-      for (const node of cluster.nodes) expect(await node.logs()).not.toContain("damaged");
+      for (const node of cluster.nodes) expect(await node.logs()).not.toContain("corrupted");
     },
   );
 

@@ -22,7 +22,7 @@ test("metrics and doctor show a backup that cannot save a snapshot", LONG, async
   for (const gauge of ["lag_seconds", "drill_age_seconds", "snapshot_age_seconds"]) {
     await expect.poll(() => node.gauge(gauge), POLL).toBeGreaterThan(4);
   }
-  expect((await node.run("doctor")).stdout).toMatch(/the continuous backup (fails|is behind)/);
+  expect((await node.run("doctor")).stdout).toMatch(/the continuous backup is (failing|behind)/);
   await rm(snapshots);
   await untilArchived(node.target, revision);
   await expect.poll(() => node.gauge("lag_seconds"), POLL).toBeLessThan(2);
@@ -128,7 +128,7 @@ test(
       [restore(`${target}/${await readdir(root)}`), "is a part of a backup"],
       [restore(`file://${file}`), "without file://"],
       [restore(`${file}s`), "no such file"],
-      [restore(path), "is not a snapshot file"],
+      [restore(path), "is not a Holdfast snapshot file"],
       [["restore", file, "--prefix", "a", "--bump-revision", "0"], "needs --config"],
       [["export", file, file], "would overwrite"],
       [["export", file, `${file}.link`], "would overwrite"],

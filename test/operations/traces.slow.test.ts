@@ -11,7 +11,7 @@ import {
 } from "@opentelemetry/sdk-trace-node";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { grpcCall } from "../support/grpc-call.ts";
-import { workerCluster } from "../support/shared-cluster.ts";
+import { sharedCluster } from "../support/shared-cluster.ts";
 
 interface Span {
   readonly name: string;
@@ -51,7 +51,7 @@ beforeAll(async () => {
 });
 // With more nodes, the followers can commit a put before the leader has written it. The put then
 // has no phase "disk".
-const cluster = workerCluster({ nodes: 1 });
+const cluster = sharedCluster({ nodes: 1 });
 afterAll(() => {
   // Other test files use the same process.
   for (const name of Object.keys(VARIABLES)) delete process.env[name];

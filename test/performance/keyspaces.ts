@@ -132,7 +132,7 @@ async function idleEtcd() {
   // Each start of a cluster listens for the exit of this process.
   process.setMaxListeners(3 * IDLE_STORES);
   try {
-    // One process has too few ports for all members, so each cluster gets a unique address.
+    // One process has too few ports for all members, so each cluster gets its own address.
     for (let number = 1; number <= IDLE_STORES; number++) {
       const hosts = Array(3).fill({ ip: `127.0.1.${number}`, enter: [] });
       clusters.push(await startEtcd({ nodes: 3, hosts, start: [] }));

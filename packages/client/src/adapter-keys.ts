@@ -8,7 +8,7 @@ export function folderOf(store: Namespace, name: string): Namespace {
   return store.namespace(`${encodeURIComponent(name)}/`);
 }
 
-/** Rounds up, to at least a second. 0 and infinity mean that the key stays. */
+/** Rounds up, to at least a second. 0 and infinity mean no expiry. */
 export function lifetimeOf(seconds: number): Lifetime {
   if (seconds === 0 || seconds === Number.POSITIVE_INFINITY) return {};
   return { ttlSeconds: Math.max(1, Math.ceil(seconds)) };

@@ -4,8 +4,8 @@ import type { CallSpan } from "./core/session/connection.ts";
 const tracer = trace.getTracer("@holdfast/client");
 
 /**
- * Begins the span of a call if the caller has an active span in a sampled trace. Without an SDK of
- * OpenTelemetry in the application, no span is ever active.
+ * Starts a call's span if the caller has an active span in a sampled trace. Without an
+ * OpenTelemetry SDK in the application, no span is ever active.
  */
 export function startCallSpan(operation: string): CallSpan | undefined {
   const parent = trace.getActiveSpan();

@@ -8,7 +8,7 @@ import { GrpcKeyspaces } from "./grpc/grpc-keyspaces.ts";
 import { ACCESS_FIELDS, type AccessOptions, NodeAccess } from "./grpc/node-access.ts";
 
 /**
- * Returns a client for the administration of a cluster. `addresses` are client addresses of any of
+ * Returns a cluster admin client. `addresses` are client addresses of any of
  * its nodes. The client connects on first use. The caller must close it.
  *
  * @throws RequestError `INVALID_ARGUMENT` for an invalid address, option or certificate.

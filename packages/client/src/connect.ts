@@ -24,13 +24,13 @@ import {
 export type ConnectOptions = AccessOptions & ClientOptions;
 
 /**
- * Connects to a cluster by the address of any of its nodes. The client learns the other addresses
+ * Connects to a cluster through any of its nodes. The client learns the other addresses
  * from that node. It rejects nodes of other clusters, and emits a process warning `HoldfastWarning`
  * for each.
  *
  * @throws RequestError `INVALID_ARGUMENT` for an invalid address, option or certificate; `TIMEOUT`
- * with the error of each address if no node was reached in time; `ABORTED`; a node's code if each
- * rejects the client; `INVALID_KEYSPACE` and `KEYSPACE_NOT_FOUND` for the option `keyspace`.
+ * with each address's error if no node was reached in time; `ABORTED`; a node's code if each
+ * rejects the client; `INVALID_KEYSPACE` and `KEYSPACE_NOT_FOUND` for the `keyspace` option.
  */
 export async function connect(
   addresses: string | readonly string[],

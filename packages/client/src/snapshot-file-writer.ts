@@ -57,7 +57,7 @@ export class SnapshotFileWriter {
   }
 }
 
-/** Replaces the file at `path` in one step, or leaves it unchanged. Calls may overlap. */
+/** Replaces the file at `path` atomically, or leaves it unchanged. Calls may overlap. */
 export async function saveFile(
   path: string,
   fill: (writer: SnapshotFileWriter) => Promise<unknown>,

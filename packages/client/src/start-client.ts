@@ -27,13 +27,13 @@ export interface ClientOptions {
    */
   readonly timeoutMs?: number;
   /**
-   * The default timeout of calls, in ms.
+   * The default call timeout, in ms.
    *
    * @default 5000
    */
   readonly callTimeoutMs?: number;
   /**
-   * The default priority of calls. See {@link CallOptions.priority}.
+   * The default call priority. See {@link CallOptions.priority}.
    *
    * @default "normal"
    */

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { ListOptions } from "../src/index.ts";
 import { collect, running, texts } from "./client-fixture.ts";
 
-test("each addition gets its own sum, also if its response is lost", () =>
+test("each addition gets its own sum, even if its response is lost", () =>
   running(async ({ client, cluster, time }) => {
     cluster.set({ kind: "silent" });
     time.clock.timer(100, () => cluster.set({ kind: "healthy" }));

@@ -55,7 +55,7 @@ test("a rejected read rejects", async () => {
   expect(fine).toMatchObject({ status: "fulfilled", value: { count: 0 } });
 });
 
-test("if no node is reachable, connect() fails with the reason of each address, and the status is down", async () => {
+test("if no node is reachable, connect() fails with each address's reason, and the status is down", async () => {
   const node = new GrpcNode();
   await node.start();
   const { address } = node;

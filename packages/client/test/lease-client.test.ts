@@ -20,7 +20,7 @@ async function leaseExists({ time, client }: ClientFixture, id: bigint): Promise
 }
 
 describe("revoke()", () => {
-  test("may be repeated if no reply arrived", async () => {
+  test("may be retried if no reply arrived", async () => {
     const fixture = await connectedWithLease();
     const { time, cluster, lease } = fixture;
     cluster.set({ kind: "without-quorum" });

@@ -44,7 +44,7 @@ test("a client drops the address of another cluster, and uses it again after its
   expect(client.endpoint).toBe(N2);
 });
 
-test("a given address introduces no other cluster while a node of the own one responses", async () => {
+test("a given address introduces no other cluster while a node of the client's cluster responds", async () => {
   const { time, cluster, client } = await connectedWithSession();
   cluster.clusterIds.set(N1, 2);
 
@@ -58,7 +58,7 @@ test("a given address introduces no other cluster while a node of the own one re
   expect(requestsTo(cluster, N1)).toBe(0);
 });
 
-test("after a restore, open writes fail and are not repeated, and all nodes are used again", async () => {
+test("after a restore, open writes fail and are not retried, and all nodes are used again", async () => {
   const { time, cluster, client } = await connectedWithSession();
   cluster.set({ kind: "paused" });
   const sent = track(client.put("k", "sent"));

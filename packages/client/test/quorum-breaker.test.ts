@@ -14,7 +14,7 @@ async function putFor(
   return puts;
 }
 
-test("after an outage of 5 s calls fail at once, and they succeed within 1 s after the nodes are back", async () => {
+test("after an outage of 5 s calls fail fast, and they succeed within 1 s after the nodes are back", async () => {
   const fixture = await connectedWithSession();
   const { time, cluster, client } = fixture;
   cluster.kill(N1, N2, N3);
@@ -91,7 +91,7 @@ test("calls with their own timeout and serializable reads are sent during an out
   expect(client.resilience.cluster.breaker).toBe("closed");
 });
 
-test("the breaker closes within 1 s after the quorum is back, also if one node still does not reply", async () => {
+test("the breaker closes within 1 s after the quorum is back, even if one node still does not reply", async () => {
   for (let phase = 0; phase < 10; phase++) {
     const fixture = await connectedWithSession();
     const { time, cluster, client } = fixture;
@@ -107,7 +107,7 @@ test("the breaker closes within 1 s after the quorum is back, also if one node s
   }
 });
 
-test("single failures with long pauses in between do not open the breaker", async () => {
+test("isolated failures far apart do not open the breaker", async () => {
   const { time, cluster, client } = await connectedWithSession();
   for (let round = 0; round < 3; round++) {
     cluster.set({ kind: "paused" });

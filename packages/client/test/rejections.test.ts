@@ -12,7 +12,7 @@ function setAlarm(
 }
 
 describe("lead", () => {
-  test.for(["nospace", "corrupt"] as const)("outlasts the alarm %s before its campaign", (kind) =>
+  test.for(["nospace", "corrupt"] as const)("survives the %s alarm before its campaign", (kind) =>
     running(async (fixture) => {
       await setAlarm(fixture, kind, "activate");
       fixture.time.clock.timer(5000, () => void setAlarm(fixture, kind, "deactivate"));
@@ -23,7 +23,7 @@ describe("lead", () => {
     }),
   );
 
-  test.for(["NO_SPACE", "NO_MEMORY"])("outlasts %s in its function, with growing pauses", (code) =>
+  test.for(["NO_SPACE", "NO_MEMORY"])("survives %s in its function, with growing backoff", (code) =>
     running(async ({ client, cluster, time }) => {
       let runs = 0;
 
@@ -40,7 +40,7 @@ describe("lead", () => {
   );
 });
 
-test("a deletion in steps works in a full store", () =>
+test("a batched delete works in a full store", () =>
   running(async (fixture) => {
     const { client } = fixture;
     await Promise.all(Array.from({ length: 100 }, (_, at) => client.put(`n/p/${at}`, "")));
@@ -53,14 +53,14 @@ test("a deletion in steps works in a full store", () =>
     expect(await texts(client)).toEqual(["n/q=kept"]);
   }));
 
-test("a deletion in steps deletes keys that are too long to be the bounds of one request", () =>
+test("a batched delete deletes keys that are too long to be the bounds of one request", () =>
   running(async ({ client }) => {
     for (const name of ["p/a", "p/b"]) await client.put(name.padEnd(800 * 1024, "x"), "");
 
     expect((await client.delete({ prefix: "p/" }, { atomic: false })).deleted).toBe(2);
   }));
 
-test("a deletion in steps ends although a writer is faster", () =>
+test("a batched delete finishes even if a writer is faster", () =>
   running(async ({ client }) => {
     let written = 0;
     const write = (length: number) =>
@@ -74,7 +74,7 @@ test("a deletion in steps ends although a writer is faster", () =>
     expect((await client.range({ from: "p/", to: "p/1000100" })).count).toBe(0);
   }));
 
-test("a deletion in steps shrinks them to the limit that the rejection of an atomic one is about", () =>
+test("a batched delete shrinks its batches to the limit that rejects an atomic one", () =>
   running(async ({ client, cluster }) => {
     await Promise.all(Array.from({ length: 100 }, (_, at) => client.put(`p/${at}`, "")));
     cluster.deletionsMax = 5;
@@ -86,7 +86,7 @@ test("a deletion in steps shrinks them to the limit that the rejection of an ato
     expect((await client.delete({ prefix: "p/" }, { atomic: false })).deleted).toBe(100);
   }));
 
-test("a repeated call times out with its own rejection, although another call has succeeded", () =>
+test("a retried call times out with its own rejection, although another call has succeeded", () =>
   running(async ({ client, cluster, time }) => {
     await client.put("k", "1");
     cluster.set({ kind: "refuses-requests", code: "NO_QUORUM", retryable: true });

@@ -207,7 +207,7 @@ describe("a rejected opening", () => {
     expect(later.value?.revision).toBe(2);
   });
 
-  test("that is retryable is repeated as long as a write is queued", async () => {
+  test("that is retryable is retried as long as a write is queued", async () => {
     const fixture = await connected();
     const { time, cluster, client } = fixture;
     cluster.set({ kind: "refuses-requests", code: "OVERLOADED", retryable: true });

@@ -82,7 +82,7 @@ test.each<
   }),
 );
 
-test("reads see one revision, and a compaction of it starts the function again", () =>
+test("reads see one revision, and a compaction of it restarts the function", () =>
   running(async ({ client }) => {
     const seen: unknown[] = [];
 
@@ -171,7 +171,7 @@ test.each([
     }),
 );
 
-test("a commit without a response has an unknown outcome, and is not repeated", () =>
+test("a commit without a response has an unknown outcome, and is not retried", () =>
   running(async ({ client, cluster }) => {
     const failing = client.transaction(async (tx) => {
       await increment(tx);

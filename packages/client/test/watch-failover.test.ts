@@ -71,7 +71,7 @@ test("a watch fails with the reason if a node rejects it as invalid", async () =
   });
 });
 
-test("a watch that connects again uses the client's current certificate", async () => {
+test("a watch that reconnects uses the client's current certificate", async () => {
   const notAfter = new Date(Date.now() + 3_600_000);
   const authority = await createAuthority({ name: "CA", notAfter });
   const issue = async (name: string) => {

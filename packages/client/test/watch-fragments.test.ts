@@ -50,7 +50,7 @@ test("the changes of a revision are reported when all fragments have arrived", a
   expect(await next(4)).toEqual(["3 b", "3 c", "3 d", "4 e"]);
 });
 
-test("a stream that breaks within a revision loses and repeats no change", async () => {
+test("a stream that breaks within a revision neither loses nor duplicates changes", async () => {
   const { node, next } = await opened();
   const first = await node.accept();
   first.sendFragment("2 a", "3 b");

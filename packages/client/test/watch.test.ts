@@ -51,7 +51,7 @@ function put(key: string, modRevision: Revision) {
   };
 }
 
-test("concurrent calls of next() get the changes in order", async () => {
+test("concurrent next() calls get the changes in order", async () => {
   const { watch, tell } = opened();
   const asked = [watch.next(), watch.next(), watch.next()];
 
@@ -65,7 +65,7 @@ test("concurrent calls of next() get the changes in order", async () => {
   expect(told.map(({ value }) => value?.revision)).toEqual([2, 3, 4, 5]);
 });
 
-test("all pending calls of next() end when the watch is closed", async () => {
+test("all pending next() calls resolve when the watch is closed", async () => {
   const { watch, tell } = opened();
   const asked = [watch.next(), watch.next(), watch.next()];
   tell(2);

@@ -19,7 +19,7 @@ describe("while no node is both reachable and connected to a quorum", () => {
     }
   });
 
-  test("serializable reads succeed, also beside a failing put", async () => {
+  test("serializable reads succeed, even alongside a failing put", async () => {
     const fixture = await connectedWithSession();
     const { time, cluster, client } = fixture;
     track(client.put("a", "0"));
@@ -36,7 +36,7 @@ describe("while no node is both reachable and connected to a quorum", () => {
     expect(get.value?.text()).toBe("0");
   });
 
-  test("the result of a serializable read says how old the data may be", async () => {
+  test("the result of a serializable read says how stale the data may be", async () => {
     const { time, cluster, client } = await connectedWithSession();
     cluster.stateAgeMs = 7_000;
     const stale = track(client.range("a", { serializable: true }));
@@ -69,7 +69,7 @@ describe("while no node is both reachable and connected to a quorum", () => {
   });
 });
 
-test("the client leaves a node that is cut off from the others, also if it still owes replies", async () => {
+test("the client leaves a node that is cut off from the others, even if it still owes replies", async () => {
   const { time, cluster, client } = await connectedWithSession();
   const unanswered = track(client.put("b", "1"));
   cluster.set({ kind: "without-quorum" }, [client.endpoint ?? ""]);

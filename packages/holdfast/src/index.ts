@@ -5,7 +5,7 @@ export * from "@holdfast/client/api";
 export * from "@holdfast/embedded";
 
 /**
- * Connects to a cluster by the address of any of its nodes, `host:port`. The client learns the
+ * Connects to a cluster through the `host:port` of any node. The client discovers the
  * other addresses.
  *
  * @throws RequestError `INVALID_ARGUMENT`; `TIMEOUT` if no node was reached; `ABORTED`;
@@ -15,6 +15,6 @@ export async function connect(
   addresses: string | readonly string[],
   options?: ConnectOptions,
 ): Promise<Holdfast> {
-  // A store in memory starts faster without gRPC.
+  // An in-memory store starts faster without gRPC.
   return (await import("@holdfast/client")).connect(addresses, options);
 }

@@ -10,9 +10,9 @@ export {
 } from "@holdfast/testkit";
 
 /**
- * Starts a process for each node, on free ports and in a temporary directory, and waits for a
- * leader. `await using` or `stop` removes the processes and the files, and so does the end of this
- * process, even by `kill -9`.
+ * Starts a process per node, on free ports and in a temporary directory, and waits for a leader.
+ * `await using` or `stop` removes the processes and the files, as does this process exiting, even
+ * on `kill -9`.
  *
  * ```ts
  * await using cluster = await startCluster({ nodes: 3 });

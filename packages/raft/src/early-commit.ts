@@ -14,7 +14,7 @@ import type { LeaderDurable } from "./types/message.ts";
 const SLOW_COMMIT_MS = 50;
 /** Below this round trip, in ms, a busy leader saves more by omitting the announcement. */
 const NEAR_MS = 5;
-/** The leader announces entries again after this many faster commits in a row. */
+/** The leader announces entries again after this many consecutive faster commits. */
 export const FAST_COMMITS_MIN = 64;
 
 /**

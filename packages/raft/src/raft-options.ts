@@ -1,9 +1,9 @@
 import { HoldfastError, type Millis } from "@holdfast/base";
 
-/** Times and limits of one member. Times are in milliseconds, on a monotonic clock. */
+/** Timings and limits of one member. Times are in milliseconds, on a monotonic clock. */
 export interface RaftOptions {
   /**
-   * Time between two heartbeats of a leader.
+   * The leader's heartbeat interval.
    *
    * @default 100
    */
@@ -97,14 +97,14 @@ export interface RaftOptions {
    */
   readonly pendingReadsMax: number;
   /**
-   * When the leader's process has ended, a member starts an election after a random delay of at
+   * When the leader's process has exited, a member starts an election after a random delay of at
    * most this time.
    *
    * @default 30
    */
   readonly leaderGoneCampaignMs: Millis;
   /**
-   * Minimum time until a failed pre-vote is repeated after the leader's process has ended. Doubles
+   * Minimum time until a failed pre-vote is retried after the leader's process has exited. Doubles
    * with each election.
    *
    * @default 50
@@ -139,7 +139,7 @@ export class InvalidRaftOptionsError extends HoldfastError {
   readonly outcome = "not-applied";
 }
 
-/** Adds the defaults and checks all values. The result is frozen. */
+/** Applies defaults and validates all values. The result is frozen. */
 export function resolveRaftOptions(given: Partial<RaftOptions> = {}): RaftOptions {
   const options: RaftOptions = { ...RAFT_DEFAULTS, ...given };
   for (const [name, value] of Object.entries(options)) {

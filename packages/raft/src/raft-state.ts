@@ -31,7 +31,7 @@ export interface CandidateRole {
 
 export type Role = FollowerRole | PreCandidateRole | CandidateRole | LeaderRole;
 
-/** The last leader that this member gave up because its process ended (decision 31). */
+/** The last leader that this member gave up because its process exited (decision 31). */
 export interface GoneLeader {
   readonly term: Term;
   readonly at: Millis;
@@ -39,7 +39,7 @@ export interface GoneLeader {
 
 /** The snapshot that the leader of a term offers and that the caller was asked to fetch. */
 export interface AcceptedOffer extends SnapshotFetch {
-  /** Round of the latest repetition of the offer. */
+  /** Round in which the offer was last resent. */
   round: Round;
 }
 
@@ -76,7 +76,7 @@ export interface RaftState {
   currentAt: Millis;
   gone: GoneLeader | undefined;
   /**
-   * Until then this member retries elections quickly: the leader's process ended, or this member
+   * Until then this member retries elections quickly: the leader's process exited, or this member
    * has just started.
    */
   fastElectionsUntil: Millis;
@@ -106,7 +106,7 @@ export interface RaftState {
   acknowledged: EntryId;
   /** Followers only: the leader of `term` has the log up to `index` on its disk. */
   leaderDurable: EntryId;
-  /** The latest heartbeat round that this member has responded. Not persisted. */
+  /** The latest heartbeat round that this member has acknowledged. Not persisted. */
   answered: Pick<HeartbeatResponse, "term" | "epoch" | "round">;
   readonly timer: ElectionTimer;
   readonly log: RaftLog;

@@ -79,7 +79,7 @@ export class Raft {
     return confirmedReadIndex(this.#state, sender, senderTerm);
   }
 
-  /** Entries from memory; `undefined` if the caller must read them from the log on disk. */
+  /** Entries from memory; `undefined` if the caller must read them from the WAL. */
   entriesInMemory(from: LogIndex, to: LogIndex, bytesMax: number): readonly Entry[] | undefined {
     return this.#state.log.slice(from, to, bytesMax);
   }

@@ -27,7 +27,7 @@ export function onReadIndexResponse(state: RaftState, message: ReadIndexResponse
   }
 }
 
-/** Answers a member that wrongly believes that this one leads. */
+/** Responds to a member that wrongly believes that this one leads. */
 export function rejectReadIndex(state: RaftState, { from: to, id }: ReadIndexRequest): void {
   const { id: from, term } = state;
   const index = undefined;
@@ -54,7 +54,7 @@ export function failForwardedReads(state: RaftState): void {
  */
 export function addRead(state: RaftState, role: LeaderRole, origin: ReadOrigin): void {
   const readable = readableIndex(state, role);
-  // A follower may have committed, and answered for, what this leader has announced as durable.
+  // A follower may have committed, and acknowledged, what this leader has announced as durable.
   const index = Math.max(readable, role.announcedDurable);
   // The request itself shows that its sender followed this leader after the read began.
   const isConfirmed =

@@ -40,8 +40,8 @@ export function onMessage(state: RaftState, message: Message): void {
 
 /**
  * While its leader is alive, a member ignores other candidates and their terms, except in a
- * leadership transfer (docs/design/raft.md F03). Otherwise it answers even candidates that it does
- * not know: entries that it lacks may have made them voters, and they may need its vote (Raft
+ * leadership transfer (docs/design/raft.md F03). Otherwise it responds even to candidates that it
+ * does not know: entries that it lacks may have made them voters, and they may need its vote (Raft
  * dissertation, section 4.2.3).
  */
 function ignoresCandidate(state: RaftState, message: Message): boolean {

@@ -12,7 +12,7 @@ export interface PeerStatus {
   readonly next: LogIndex;
   /** Whether the peer has responded within the last election timeout. */
   readonly isLive: boolean;
-  /** Whether its snapshot will soon slow the clients, or makes the log exceed `retainBytesMax`. */
+  /** Whether its snapshot will soon throttle clients, or makes the log exceed `retainBytesMax`. */
   readonly isSnapshotUrgent: boolean;
   /** Whether the cluster needs it for its fault tolerance. */
   readonly isNeeded: boolean;
@@ -33,7 +33,7 @@ export interface RaftStatus {
   readonly compacted: LogIndex;
   readonly uncommittedBytes: number;
   readonly membership: Membership;
-  /** Log index of the membership in force. */
+  /** Log index of the membership in effect. */
   readonly membershipIndex: LogIndex;
   /** Set while the leader transfers its leadership and rejects proposals. */
   readonly transferringTo: MemberId | undefined;
@@ -41,7 +41,7 @@ export interface RaftStatus {
   readonly peers: readonly PeerStatus[];
   /**
    * At this time every entry that was committed was also known as committed here, except entries
-   * whose messages were still on their way. Minus infinity if this member has not heard from a
+   * whose messages were still in flight. Minus infinity if this member has not heard from a
    * leader since it started.
    */
   readonly currentAt: Millis;

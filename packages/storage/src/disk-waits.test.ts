@@ -16,7 +16,7 @@ function cachedFile(): string {
   return path;
 }
 
-test("a long read of a cached file is no wait for the disk", ({ skip }) => {
+test("a long read of a cached file is not a disk wait", ({ skip }) => {
   skip(process.platform !== "linux", "needs Linux: other systems count disk reads differently");
   const path = cachedFile();
   const before = process.resourceUsage();

@@ -6,7 +6,7 @@ const NOTABLE_MS: Millis = 0.5;
 
 /**
  * Adds up the time that synchronous reads have waited for the disk. A busy machine also delays
- * reads of cached files, but the thread pool would not help those (decision 84).
+ * cached reads, but the thread pool would not help those (decision 84).
  */
 export class DiskWaits {
   waitedMs: Millis = 0;

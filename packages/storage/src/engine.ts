@@ -44,14 +44,14 @@ export interface Engine extends EngineReads {
    */
   readonly longKeyBytes?: number | undefined;
   /**
-   * Frees the disk space of deleted rows in the background. Absent if the engine frees it by
-   * itself.
+   * Frees the disk space of deleted rows in the background. Absent if the engine frees it
+   * automatically.
    *
    * @param onStart Called when the compaction no longer waits for those of other engines.
    */
   compact?(onStart?: () => void): Promise<CompactionResult>;
   /**
-   * Reads all tables and checks their checksums while other reads and writes continue. Then reads
+   * Reads all tables and verifies their checksums while other reads and writes continue. Then reads
    * values from where the previous call stopped. After each step, awaits `pace` with the number of
    * bytes read. Absent if the engine has no checksums.
    *
@@ -70,7 +70,7 @@ export interface Engine extends EngineReads {
   readonly waitedMs?: number | undefined;
   /** Batches no longer wait for disk space but fail without it. Absent if batches never wait. */
   stopWaiting?(): void;
-  /** Closes open snapshots and scans, and releases the lock. May be repeated. */
+  /** Closes open snapshots and scans, and releases the lock. Idempotent. */
   close(): Promise<void>;
 }
 
@@ -113,6 +113,6 @@ export interface EngineSnapshot extends EngineReads {
 export interface EngineCursor {
   /** Returns the next rows; an empty array at the end. */
   next(): Promise<readonly Row[]>;
-  /** May be repeated. */
+  /** Idempotent. */
   close(): Promise<void>;
 }

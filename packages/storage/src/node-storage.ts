@@ -23,7 +23,7 @@ export interface NodeStorage {
    * @throws CorruptStoreError
    */
   identity(): DefaultIdentity;
-  /** Opens the log of a store. `directory` is one of {@link files}, and `""` for `default`. */
+  /** Opens a store's WAL. `directory` is one of {@link files}, and `""` for `default`. */
   openStore(directory: string, logger: Logger): Promise<ReplicaDisk>;
   /** Sets the closed store of `default` aside, and gives the node a new identity (decision 21). */
   replaceDefault(corruption: StoreCorruption): Promise<void>;
@@ -37,7 +37,7 @@ export type DefaultIdentity = Pick<
 > &
   Partial<Pick<DataDirectory, "clusterId">>;
 
-/** The log and the applied states of one replica. */
+/** The WAL and the applied states of one replica. */
 export interface ReplicaDisk {
   readonly log: WriteAheadLog;
   readonly recovered: ReadonlyMap<GroupId, WalRecovered>;

@@ -55,7 +55,7 @@ test("the next segment is ready before the current one is half full", async () =
   });
 });
 
-test("when half of a segment is used, the log reports that the next one does not fit on the disk", async () => {
+test("when half of a segment is used, the WAL reports that the next one does not fit on the disk", async () => {
   const log = await openLimited(new MemoryFiles({ capacityBytes: SEGMENT + 1_000 }));
   await appendAll(log, 1, 2);
   expect(log.diskFullReason).toBeUndefined();
@@ -224,7 +224,7 @@ test("if a file size limit prevents a segment, the attempts become rare and writ
   await log.close();
 });
 
-test("a log with small segments creates a large one only for a write that needs it", async () => {
+test("a WAL with small segments creates a large one only for a write that needs it", async () => {
   const files = new MemoryFiles();
   const options = { files, directory: "wal", segmentBytes: 8 * SEGMENT, logger: silentLogger };
   const { log } = await WriteAheadLog.open({ ...options, usualSegmentBytes: SEGMENT });

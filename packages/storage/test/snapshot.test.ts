@@ -108,7 +108,7 @@ test("a changed byte is detected at its chunk", async () => {
   }
 });
 
-test("a missing, repeated or foreign chunk is detected", async () => {
+test("a missing, duplicate or foreign chunk is detected", async () => {
   const chunks = await chunksOf(someRows(20));
   const others = await chunksOf(someRows(21).slice(1));
   const [first, second] = chunks;

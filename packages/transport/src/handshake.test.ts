@@ -13,7 +13,7 @@ test("a node that reaches itself does not report a copied data directory", () =>
   expect(rejectionOfCaller(own, copy)).toContain("two nodes use copies of one data directory");
 });
 
-describe("a node that responds with another store than expected", () => {
+describe("a node that responds with an unexpected store", () => {
   const levels = { readsLevel: 1, clusterVersion: 1 };
   const own = memberIdentity(1, levels);
   const former = memberIdentity(2, levels);

@@ -3,7 +3,7 @@ import type { PeerTarget } from "@holdfast/replica";
 import { PeerAddressError } from "./peer-errors.ts";
 
 /**
- * Whether the text is a list of addresses that {@link parsePeerAddress} accepts, separated by
+ * Whether the string is a list of addresses that {@link parsePeerAddress} accepts, separated by
  * commas.
  */
 export function isPeerAddress(list: string): boolean {
@@ -13,7 +13,7 @@ export function isPeerAddress(list: string): boolean {
 /**
  * Parses `host:port`, `[v6]:port` or `unix://path`.
  *
- * @throws PeerAddressError if the text is anything else.
+ * @throws PeerAddressError if the string is anything else.
  */
 export function parsePeerAddress(address: string): Endpoint {
   const endpoint = peerEndpoint(address);

@@ -27,7 +27,7 @@ const DISK_SPACE = 6;
 const NOTIFICATION = 7;
 const KEYSPACE = 8;
 
-/** The maximum length of the id of a request. The receiver keeps the id and sends it back. */
+/** The maximum request id length. The receiver keeps the id and sends it back. */
 const REQUEST_ID_LENGTH_MAX = 64;
 
 const REASONS: readonly ForwardRejection[] = ["not-leader", "overloaded", "no-space"];

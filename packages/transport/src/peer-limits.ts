@@ -34,7 +34,7 @@ export interface PeerLimits {
    */
   readonly streamWindowBytes: number;
   /**
-   * The largest window, for a fast and long link.
+   * The largest window, for a fast, high-latency link.
    *
    * @default 12 MiB
    */
@@ -52,26 +52,26 @@ export interface PeerLimits {
    */
   readonly handshakeTimeoutMs: number;
   /**
-   * A TCP dial without a response is given up after this time, in ms.
+   * The TCP dial timeout, in ms.
    *
    * @default 1000
    */
   readonly probeTimeoutMs: number;
   /**
-   * Time between two dials of a lost peer, plus a random part of up to a fifth, in ms.
+   * Redial interval for a lost peer, plus jitter of up to a fifth, in ms.
    *
    * @default 50
    */
   readonly redialMs: number;
   /**
-   * After twenty failed dials, the time between dials doubles up to this limit, in ms.
+   * After twenty failed dials, the redial backoff doubles up to this limit, in ms.
    *
    * @default 400
    */
   readonly redialMsMax: number;
   /**
-   * A connection that lasted at least this long is dialled again at once when it breaks; after a
-   * shorter one there is a pause, in ms.
+   * A connection that lasted at least this long is redialled immediately when it breaks; after a
+   * shorter one there is a backoff, in ms.
    *
    * @default 1000
    */
@@ -84,15 +84,15 @@ export interface PeerLimits {
    */
   readonly firstContactMs: number;
   /**
-   * Time between two pings of an idle connection, in ms. Pings detect a broken link, so that the
-   * peer is dialled again soon after the link recovers.
+   * Ping interval for an idle connection, in ms. Pings detect a broken link, so that the
+   * peer is redialled soon after the link recovers.
    *
    * @default 1000
    */
   readonly pingMs: number;
   /**
-   * A connection is closed if a ping is not responded for this long, in ms. The peer's process does
-   * not count as ended.
+   * A connection is closed if a ping goes unanswered for this long, in ms. The peer's process does
+   * not count as exited.
    *
    * @default 1500
    */
@@ -112,7 +112,7 @@ export interface PeerLimits {
    */
   readonly connectionsMax: number;
   /**
-   * How long a stop waits until peers have received the last messages, in ms.
+   * How long shutdown waits until peers have received the last messages, in ms.
    *
    * @default 200
    */
@@ -150,7 +150,7 @@ export class InvalidPeerLimitError extends HoldfastError {
   readonly outcome = "not-applied";
 }
 
-/** Adds the defaults and checks all values. The result is frozen. */
+/** Applies defaults and validates all values. The result is frozen. */
 export function resolvePeerLimits(given: Partial<PeerLimits> = {}): PeerLimits {
   const limits = { ...DEFAULTS, ...given };
   for (const [name, value] of Object.entries(limits)) {

@@ -76,7 +76,7 @@ test("a new connection to a blocked member opens when the fault ends", async () 
   await connected;
 });
 
-test("the peer notices the end of a blocked connection only when the fault ends", async () => {
+test("the peer sees a blocked connection close only when the fault ends", async () => {
   const { faults, open } = await fixture();
   const [blocked, peer] = await open("n2");
   peer.resume();

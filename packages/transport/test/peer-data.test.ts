@@ -61,7 +61,7 @@ test("the data of a frame follows its version", () => {
   expect(unpackPeerData(frame, 1)).toEqual([1, "two"]);
 });
 
-test("a node rejects data that ends too early, at any position", () => {
+test("a node rejects truncated data, at any position", () => {
   fc.assert(
     fc.property(fields, fc.nat(), (value, cut) => {
       const bytes = packPeerData(value);

@@ -99,7 +99,7 @@ test("an uninitialized node rejects messages with a reason", async () => {
   expect(end.details).toMatch(/n4 is uninitialized/);
 });
 
-test("a rejection is logged as a sentence, without the status of gRPC", async () => {
+test("a rejection is logged as a sentence, without the gRPC status", async () => {
   const { identity, address } = await clusterOf().start(4);
   const { b } = await pair();
   const lines: LogLine[] = [];

@@ -82,7 +82,7 @@ test("a node does not talk to an address that is not in the certificate of the p
   await expect(dialler(own).hello(address, 1_000)).rejects.toThrow("not in the cert's list");
 });
 
-test("a node without TLS does not reach a peer with TLS, and the reverse", async () => {
+test("a node without TLS does not reach a peer with TLS, and vice versa", async () => {
   const secure = await listening();
   const plain = networkOf(newIdentity(3, 1), []);
   await plain.listen(`${HOST}:0`);

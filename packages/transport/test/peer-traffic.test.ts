@@ -47,7 +47,7 @@ test("24 MiB of one event-loop iteration arrive in order in several frames", asy
   expect(payloadsOf(b).map((payload) => payload[0])).toEqual(sent.map((payload) => payload[0]));
 });
 
-test("more messages than frames may be in flight arrive, although the sender stops at once", async () => {
+test("more messages than frames may be in flight arrive, although the sender stops immediately", async () => {
   const { a, b } = await pair();
   const sent = Array.from({ length: 50 }, (_, at) => at);
 
@@ -105,7 +105,7 @@ test("a peer that reads nothing uses no more memory than the queue limit and is 
   expect(warnings.length).toBeLessThanOrEqual(3);
 });
 
-test("a peer that breaks every connection is dialled with pauses", async () => {
+test("a peer that breaks every connection is redialled with backoff", async () => {
   let streams = 0;
   const startedAt = realClock.now();
 

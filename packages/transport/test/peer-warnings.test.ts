@@ -34,7 +34,7 @@ test("a peer that stays away causes a warning, although the reason is the same",
   await expect.poll(() => warningsIn(lines)).toContain("peer is not connected");
 });
 
-test("a lost peer causes a warning at once", async () => {
+test("a lost peer causes a warning immediately", async () => {
   const { a, b } = await pair();
   const lines: LogLine[] = [];
   const peer = { ...a.identity, id: a.identity.memberId as MemberId, peerAddress: a.address };

@@ -8,7 +8,7 @@ import { realClock, until } from "./support/real-time.ts";
 
 const HANDSHAKE_MS = 2_000;
 
-test("a peer that accepts connections without answering, like a paused process, gets few of them", async () => {
+test("a peer that accepts connections without responding, like a paused process, gets few of them", async () => {
   const sockets: Socket[] = [];
   const silent = createServer((socket) => {
     sockets.push(socket);

@@ -22,7 +22,7 @@ test.each([
   await until(() => !knownTo(called).includes(caller.id), "it is forgotten");
 });
 
-test("an unknown member is answered as long as one of its streams is open", async () => {
+test("an unknown member gets responses as long as one of its streams is open", async () => {
   const { called, caller } = await clusterOf().addedWhileAway({ knowsMember: true });
   await until(() => isConnected(called, caller), "the caller is answered");
   const older = dial(called);

@@ -188,7 +188,7 @@ test("members find each other through a discovery service, and a further one is 
   await Promise.all([ready(start(0)), ready(start(1))]);
 
   expect(await members.etcdctl(`--endpoints ${at(0, "client")} member list`)).toContain("m1");
-  await logged(start(2), "has its 2 members already");
+  await logged(start(2), "already has its 2 members");
 });
 
 test("a member checks the certificate with which a peer dials", { tags: "release" }, async () => {

@@ -125,5 +125,5 @@ test("an import fails if the source counts keys that it does not return", async 
     code: 3,
     stderr: expect.stringContaining("reports 43 keys, but returned 42"),
   });
-  expect((await holdfast([...args, "--prefix", "/"])).stdout).toContain("compared 41 keys");
+  expect((await holdfast([...args, "--prefix", "/"])).stdout).toContain("verified 41 keys");
 });

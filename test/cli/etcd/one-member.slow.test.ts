@@ -67,7 +67,7 @@ test("a killed member takes its socket again, with new client URLs and its old p
   await expect
     .poll(() => members.etcdctl(`--endpoints ${socket} member list`), { timeout: 60_000 })
     .toContain("default, unix://peer:1, http://localhost:2379");
-  expect(await readFile(join(members.path, "etcd.log"), "utf8")).toContain("only etcd.yml counts");
+  expect(await readFile(join(members.path, "etcd.log"), "utf8")).toContain("only etcd.yml applies");
 });
 
 test("the TLS flags restrict clients, also on a port with and without TLS", async () => {

@@ -66,7 +66,7 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     where: "Alarm: the header",
     etcd: "3.4: missing in the response to GET",
     holdfast: "set, as in 3.6",
-    why: "Bug of 3.4.",
+    why: "A 3.4 bug.",
     fields: ["Alarm.header"],
   },
   {
@@ -80,7 +80,7 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     where: "Range with an unknown number as sort order or sort target",
     etcd: "3.4: handles them wrongly",
     holdfast: '"invalid sort option", as in 3.6',
-    why: "Bug of 3.4. Not compared.",
+    why: "A 3.4 bug. Not compared.",
   },
   {
     where: "A compare with an unknown number as result or target",
@@ -91,14 +91,14 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
   {
     where: "Some transactions with deletions and `ignore_value` or `ignore_lease`",
     etcd: "no response",
-    holdfast: "answers",
-    why: "Bug of etcd. Not compared.",
+    holdfast: "responds",
+    why: "An etcd bug. Not compared.",
   },
   {
     where: "Reads after some compactions",
-    etcd: "the process ends",
-    holdfast: "answers",
-    why: "Bug of etcd. Not compared.",
+    etcd: "the process exits",
+    holdfast: "responds",
+    why: "An etcd bug. Not compared.",
   },
   {
     where: "A transaction that writes, and reads at a compacted revision, on several members",
@@ -119,7 +119,7 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     why: "proto3 does not distinguish empty from missing, and no client sends it. Not compared.",
   },
   {
-    where: "Sort with equal pairs: their order, and which of them a limit cuts off",
+    where: "Sort with equal pairs: their order, and which of them a limit drops",
     etcd: "random",
     holdfast: "by key",
     why: "etcd's sort is not stable. The comparison sorts them first.",
@@ -128,10 +128,10 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     where: "A watch that starts at the compact revision: a deletion at that revision",
     etcd: "3.4: lost",
     holdfast: "delivered, as in 3.4.34 and later",
-    why: "Bug of 3.4. Not compared.",
+    why: "A 3.4 bug. Not compared.",
   },
   {
-    where: "A new watch with the id of one that a compaction has ended, on the same stream",
+    where: "A new watch that reuses the id of one cancelled by compaction, on the same stream",
     etcd: "rejected: duplicate watch ID",
     holdfast: "accepted",
     why: "etcd does not release the id. Not compared.",
@@ -139,15 +139,15 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
   {
     where:
       "A progress request while a watch of the stream is behind or starts at a future revision",
-    etcd: "3.4: answered at once",
-    holdfast: "not responded, as in 3.4.31 and later",
+    etcd: "3.4: immediate response",
+    holdfast: "no response, as in 3.4.31 and later",
     why: "The response would say that everything up to its revision was delivered. Not compared.",
   },
   {
     where: "Range with `keys_only`: the lease of each pair",
     etcd: "0, except with a sort by value; 3.4 sets it",
     holdfast: "set",
-    why: "etcd 3.7 answers from its index, which does not contain leases.",
+    why: "etcd 3.7 serves it from its index, which does not contain leases.",
   },
   {
     where: "A transaction with several invalid operations: the error",
@@ -169,10 +169,10 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
         fieldOf(etcd, "compact_revision") !== fieldOf(holdfast, "compact_revision")),
   },
   {
-    where: "A progress request on a stream with a watch that a compaction has ended",
-    etcd: "never responded; 3.4 answers",
+    where: "A progress request on a stream with a watch cancelled by compaction",
+    etcd: "never answered, except by 3.4",
     holdfast: "answered",
-    why: "etcd keeps the ended watch and treats it as one that is behind. Not compared.",
+    why: "etcd keeps the cancelled watch and treats it as unsynced. Not compared.",
   },
   {
     where: "A progress request while a watch of the stream starts at the next revision",
@@ -194,7 +194,7 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
   {
     where: "MemberAdd: number of learners",
     etcd: "1",
-    holdfast: "4, including new voters that still catch up",
+    holdfast: "4, including new voters still catching up",
     why: "Holdfast has its own limit (docs/reference/limits.md). Not compared.",
   },
   {
@@ -216,24 +216,24 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     why: "Otherwise history would grow without limit (decision 15). Not compared.",
   },
   {
-    where: "The alarm NOSPACE when the quota is reached",
-    etcd: "each member raises it for itself; only `alarm disarm` ends it",
+    where: "The NOSPACE alarm when the quota is reached",
+    etcd: "each member raises it for itself; only `alarm disarm` clears it",
     holdfast:
       "the leader raises it after it has compacted history, and disarms it when there is space again",
-    why: "The cluster recovers by itself (decision 16). An alarm that a client raised stays, as in etcd. Not compared.",
+    why: "The cluster recovers automatically (decision 16). An alarm that a client raised stays, as in etcd. Not compared.",
   },
   {
     where:
       "A request within the size limit with more than 16,384 messages or 131,072 fields, or 16,384 JSON values",
     etcd: "accepted",
-    holdfast: "refused",
+    holdfast: "rejected",
     why: "Decoding it would block all other clients. Not compared.",
   },
   {
-    where: "Many reads at once whose responses have more than 2 MiB",
-    etcd: "all run at once",
+    where: "Many concurrent reads with responses over 2 MiB",
+    etcd: "all run concurrently",
     holdfast:
-      "they take turns; after 15 s `too many requests`; a client that needs more than 10 s for its response loses it if others wait",
+      "they queue; after 15 s `too many requests`; a client that needs more than 10 s for its response loses it if others wait",
     why: "A node limits the memory of large responses. Not compared.",
   },
   {
@@ -250,9 +250,9 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
   },
   {
     where: "MemberUpdate with invalid URLs; MemberUpdate of a learner that never started",
-    etcd: "3.4: accepted; the process ends",
+    etcd: "3.4: accepted; the process exits",
     holdfast: "rejected: invalid member URLs; accepted",
-    why: "Bugs of 3.4. Not compared.",
+    why: "3.4 bugs. Not compared.",
   },
   {
     where: "Requests to a learner, except Status and serializable Range",
@@ -264,18 +264,18 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     where: "Lock or Campaign with a lease that already has a key in the queue",
     etcd: "the key stays as it is, so the first of two such calls removes it when it ends",
     holdfast: "the key is put again and belongs to the last call",
-    why: "A client that repeats its call on another node must not lose the lock. Not compared.",
+    why: "A client that retries its call on another node must not lose the lock. Not compared.",
   },
   {
     where: "An invalid request without a valid token",
-    etcd: "the error of the request",
-    holdfast: "the error of the token",
+    etcd: "the request error",
+    holdfast: "the token error",
     why: "Holdfast looks at a request only if its user is known. Not compared.",
   },
   {
     where: "An empty transaction without a user",
     etcd: "runs",
-    holdfast: "the error of the missing user",
+    holdfast: "a missing-user error",
     why: "Every request needs a user. Not compared.",
   },
   {
@@ -287,7 +287,7 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
   {
     where: "RoleGet: permissions for the same key",
     etcd: "in any order",
-    holdfast: "ordered by their ends",
+    holdfast: "ordered by range end",
     why: "Not compared.",
   },
   {
@@ -298,7 +298,7 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
   },
   {
     where: "RangeStream with a sort target, but without a sort order",
-    etcd: "sorts each chunk by itself",
+    etcd: "sorts each chunk separately",
     holdfast: "sorts all pairs; rejects more than one chunk of 1.5 MiB",
     why: "The chunks together must be the response of Range. Not compared.",
   },
@@ -306,12 +306,12 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     where: "Status and serializable reads directly after a crash of the node",
     etcd: "no response until the node has reached a quorum",
     holdfast:
-      "`holdfast-etcd` and a single node wait for up to 5 s; otherwise answered, with an older revision until the node has applied its log again",
+      "`holdfast-etcd` and a single node wait for up to 5 s; otherwise answered, with an older revision until the node has replayed its log",
     why: "The state reaches the disk about a second after the log, and a node without a quorum must be able to say so. No write is lost. Not compared.",
   },
   {
     where: "`/debug/vars`",
-    etcd: "the command line, Go's memory, the status of Raft",
+    etcd: "the command line, Go's memory, the Raft status",
     holdfast: "`term`, `commit` and `applied` of `raft.status`",
     why: "The page needs no login. Not compared.",
   },
@@ -331,7 +331,7 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
   {
     where: "A watch whose user loses the permission",
     etcd: "continues",
-    holdfast: "ends with the text of a rejected watch",
+    holdfast: "is cancelled with the rejected-watch message",
     why: "Not compared.",
   },
   {

@@ -23,7 +23,7 @@ const GROWTH = 1.5;
 const ANSWERED_SHARE = 0.9;
 
 /**
- * Increases the rate of requests until some are not responded. Returns the highest number of
+ * Increases the rate of requests until some get no response. Returns the highest number of
  * answers per second.
  */
 export async function findPeak(

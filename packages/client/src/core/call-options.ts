@@ -15,9 +15,9 @@ export interface CallOptions {
   /** Cancels the call. A write may still take effect: see the error's `outcome`. */
   readonly signal?: AbortSignal;
   /**
-   * The timeout of the whole call, including retries on other nodes, in ms. A call with an explicit
+   * The overall timeout, including retries on other nodes, in ms. A call with an explicit
    * timeout retries until then. A call without one, unless it is a serializable read, fails with
-   * `NO_QUORUM` as soon as a node says that there is no quorum, and no other node is available.
+   * `NO_QUORUM` as soon as a node reports no quorum, and no other node is available.
    *
    * @default `callTimeoutMs` of the client
    */
@@ -34,7 +34,7 @@ export interface CallOptions {
 
 export interface ReadOptions extends CallOptions {
   /**
-   * Reads the applied state of one node, which may be old, without asking a quorum.
+   * Reads the applied state of one node, which may be stale, without a quorum check.
    *
    * @default false: linearizable
    */
@@ -53,9 +53,9 @@ export interface DeleteOptions extends CallOptions {
   /** Returns the deleted entries. */
   readonly previous?: boolean;
   /**
-   * With `false`, deletes any number of keys in steps, each with its own revision and timeout.
-   * Others see a part of the keys meanwhile, and keys that they create may stay. After a failure,
-   * repeat the call. It needs the permission to read the keys, and excludes `previous`.
+   * With `false`, deletes any number of keys in batches, each with its own revision and timeout.
+   * Other clients see a partial deletion, and keys they create meanwhile may survive. After a
+   * failure, retry the call. Requires read permission on the keys; incompatible with `previous`.
    *
    * @default true
    */
@@ -64,7 +64,7 @@ export interface DeleteOptions extends CallOptions {
 
 export interface ListSettings {
   /**
-   * Begins with the highest key.
+   * Starts from the highest key.
    *
    * @default false
    */

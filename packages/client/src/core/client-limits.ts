@@ -30,7 +30,7 @@ export interface ClientLimits {
    */
   readonly stallMs: number;
   /**
-   * Pauses between attempts, in ms: they double from `min` up to `max`, and half of each is random.
+   * Retry backoff, in ms: it doubles from `min` up to `max`, and half of it is jitter.
    */
   readonly backoffMs: { readonly min: number; readonly max: number };
   /**
@@ -39,7 +39,7 @@ export interface ClientLimits {
    */
   readonly sessionIdleMs: number;
   /**
-   * After an outage of this length, in ms, calls that need a quorum fail at once until the quorum
+   * After an outage of this length, in ms, calls that need a quorum fail fast until the quorum
    * is back.
    */
   readonly outageMs: number;

@@ -1,4 +1,4 @@
-/** Errors that can end while the caller changes nothing (decision 83). */
+/** Transient errors, which can clear without caller action (decision 83). */
 export const TEMPORARY_CODES = {
   CLUSTER_CHANGED: "outage",
   NO_LEADER: "outage",
@@ -18,7 +18,7 @@ export const TEMPORARY_CODES = {
 } as const;
 
 /**
- * The `code` of a `RequestError`. A node of a later version may send further codes, so give each
+ * The `code` of a `RequestError`. Newer nodes may send additional codes, so give each
  * `switch` a default.
  */
 export type ErrorCode =
@@ -56,7 +56,7 @@ export type ErrorCode =
   | "TOO_MANY_OPERATIONS"
   | "TOO_MANY_QUERIES"
   | "WATCH_REFUSED"
-  // A node says with `retryable` whether these can end.
+  // A node sets `retryable` if these are transient.
   | "LEADER_CHANGED"
   | "NOT_SERVED"
   | "REQUEST_TIMED_OUT"
@@ -87,13 +87,13 @@ export type ErrorCode =
   | "TOO_MANY_LEARNERS"
   | "TOO_MANY_MEMBERS"
   | "TOO_MANY_REPLICAS"
-  // Calls of etcd's API, by their gRPC status.
+  // etcd API calls, by gRPC status.
   | "FAILED_PRECONDITION"
   | "NOT_FOUND"
   | "OUT_OF_RANGE"
   | "RESOURCE_EXHAUSTED"
   | "UNIMPLEMENTED"
-  // Files, and the start or the end of an embedded member.
+  // Files, and embedded member startup and shutdown.
   | "ADDED_AGAIN"
   | "BACKUP_OBJECT_MISSING"
   | "BACKUP_TARGET_UNUSABLE"

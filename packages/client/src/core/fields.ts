@@ -12,7 +12,7 @@ export type Fields<Shape> = Readonly<Record<keyof Shape, Rule>>;
 
 /**
  * Rejects unknown fields and invalid values. A known field that is `undefined` counts as absent.
- * Errors name the object by `what`. They never repeat a value, because it may be a secret.
+ * Errors name the object by `what`. They never echo a value, because it may be a secret.
  *
  * @throws RequestError `INVALID_ARGUMENT`
  */

@@ -100,7 +100,7 @@ test("an operation that cannot be encoded fails alone", async () => {
   ]);
 });
 
-test("text is returned as it was written, including a byte order mark", async () => {
+test("a string is returned as it was written, including a byte order mark", async () => {
   const { time, client } = await connectedWithSession();
   const put = track(client.put("\uFEFFk", '\uFEFF{"a":1}'));
   await time.settle();

@@ -39,9 +39,9 @@ import type { SessionClient } from "./session/session-client.ts";
  */
 export type KeyspaceOptions = LoginOptions &
   Pick<AccessOptions, "tls"> & {
-    /** The default timeout of calls, in ms. */
+    /** The default call timeout, in ms. */
     readonly callTimeoutMs?: number;
-    /** The default priority of calls. */
+    /** The default call priority. */
     readonly priority?: Priority;
   };
 
@@ -58,11 +58,11 @@ const KEYSPACE_CLIENTS_MAX = 1024;
 /**
  * A connection to a cluster.
  *
- * - No write is applied twice, also after retries. If a write fails, the error's `outcome`
+ * - No write is applied twice, even after retries. If a write fails, the error's `outcome`
  *   is `applied`, `not-applied` or `unknown`.
  * - The calls of one event-loop iteration are sent in one message. Calls that are not separated by
  *   an `await` may take effect in any order.
- * - Unknown or contradicting fields in an argument fail with `INVALID_ARGUMENT`, before anything is
+ * - Unknown or conflicting fields in an argument fail with `INVALID_ARGUMENT`, before anything is
  *   sent.
  * - A missing key is `undefined`, not an exception. All exceptions are `HoldfastError`s.
  */
@@ -95,17 +95,17 @@ export class Holdfast extends Namespace implements AsyncDisposable {
     this.#ports = ports;
   }
 
-  /** Creates, lists, changes and drops the keyspaces of the cluster. */
+  /** Creates, lists, changes and drops the cluster's keyspaces. */
   get keyspaces(): Keyspaces {
     this.#keyspaces ??= this.#ports?.admin() ?? NO_KEYSPACES;
     return this.#keyspaces;
   }
 
   /**
-   * Returns a client of a keyspace, which connects to that keyspace's nodes and closes with this
+   * Returns a keyspace client, which connects to that keyspace's nodes and closes with this
    * client. Its calls fail with `KEYSPACE_NOT_FOUND` while the keyspace does not exist.
    *
-   * Without `options`, all callers share one client for each name until it is closed. With
+   * Without `options`, all callers share one client per name until it is closed. With
    * `options`, each call returns a new client.
    *
    * @throws RequestError `INVALID_KEYSPACE` for an invalid name; `INVALID_ARGUMENT`; `CLOSED`;
@@ -164,11 +164,11 @@ export class Holdfast extends Namespace implements AsyncDisposable {
   }
 
   /**
-   * Raises the store's revision to `revision`, unless it is higher already, and returns the store's
-   * revision. The skipped revisions have no changes. This is for tools that move data in from
+   * Raises the store's revision to `revision`, unless it is already higher, and returns the store's
+   * revision. The skipped revisions have no changes. This is for tools that import data from
    * another store; it cannot be undone.
    *
-   * @throws RequestError `PERMISSION_DENIED` without the role `root`; `INVALID_ARGUMENT` above 8 ×
+   * @throws RequestError `PERMISSION_DENIED` without the `root` role; `INVALID_ARGUMENT` above 8 ×
    * 10^15.
    */
   async raiseRevision(revision: number, options: CallOptions = {}): Promise<number> {
@@ -227,8 +227,8 @@ export class Holdfast extends Namespace implements AsyncDisposable {
 
   /**
    * Saves a snapshot to a file, for `open({ restoreFrom })` or `holdfast backup restore-cluster`.
-   * It has all keyspaces, unless this client is that of one. With authentication, this needs the
-   * role `root`. An older file stays until the new one is complete, checked and durable.
+   * It covers all keyspaces, unless this is a keyspace client. With authentication, this needs the
+   * `root` role. An existing file is kept until the new one is complete, verified and durable.
    *
    * @throws RequestError `FILE_UNUSABLE`; `UNAVAILABLE` if no node can send one of the keyspaces
    */
@@ -255,10 +255,10 @@ export class Holdfast extends Namespace implements AsyncDisposable {
   }
 
   /**
-   * Closes the connection, ends all watches and mirrors, and gives up all locks and leaderships
-   * after their `lost` signals. Other leases expire. Open and later calls fail with `CLOSED`.
+   * Closes the connection, stops all watches and mirrors, and releases all locks and leaderships
+   * after their `lost` signals. Other leases expire. Pending and later calls fail with `CLOSED`.
    * Resolves when the node has ended the session, after a second at most. A lock that no node has
-   * released by then ends with its lease. Also closes the clients from {@link keyspace}.
+   * released by then expires with its lease. Also closes the clients from {@link keyspace}.
    */
   async close(): Promise<void> {
     if (!this.#session.isClosed) this.#leaveParent?.();

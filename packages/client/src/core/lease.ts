@@ -17,7 +17,7 @@ export interface LeaseOptions {
    */
   readonly ttlSeconds?: number;
   /**
-   * The id of the lease. The call fails with `LEASE_EXISTS` if it is taken.
+   * The lease id. The call fails with `LEASE_EXISTS` if it is taken.
    *
    * @default a random number
    */
@@ -36,14 +36,14 @@ export const LEASE_FIELDS: Fields<LeaseOptions> = {
 export interface LeasePorts {
   readonly clock: Clock;
   write(operation: Operation, timeoutMs: Millis): Promise<OperationResult>;
-  /** Called when the lease sends no more requests by itself. */
+  /** Called when the lease stops sending automatic requests. */
   closed(lease: Lease): void;
 }
 
 export const LEASE_TTL_SECONDS = 10;
-/** Renewals within one TTL. */
+/** Renewals per TTL. */
 const RENEWALS_PER_TTL = 3;
-/** The pause after a failed renewal, in ms. */
+/** The backoff after a failed renewal, in ms. */
 const RETRY_MS = 250;
 
 /**
@@ -85,9 +85,9 @@ export class Lease implements AsyncDisposable {
   }
 
   /**
-   * Ends the lease and deletes the keys attached to it. Also succeeds if the cluster no longer has
-   * the lease. Sends nothing after `abandon`, or if {@link lost} fired before the first call. After
-   * a failure `revoke` may be called again.
+   * Revokes the lease and deletes the keys attached to it. Succeeds even if the cluster no longer
+   * has the lease. Sends nothing after `abandon`, or if {@link lost} fired before the first call.
+   * After a failure `revoke` may be called again.
    */
   async revoke(options: { readonly timeoutMs?: number } = {}): Promise<void> {
     checkFields("the revoke options", options, { timeoutMs: TIMEOUT });
@@ -118,7 +118,7 @@ export class Lease implements AsyncDisposable {
   }
 
   /**
-   * Stops the renewals, so that the lease expires. `why` becomes the message of the reason of
+   * Stops the renewals, so that the lease expires. `why` becomes the abort message of
    * {@link lost}.
    */
   abandon(why = "the client no longer renews the lease"): void {
@@ -140,7 +140,9 @@ export class Lease implements AsyncDisposable {
     return this.ttlSeconds * 1000;
   }
 
-  /** Call this when the cluster has answered the grant or renewal that was sent at `askedAt`. */
+  /**
+   * Call this when the cluster has acknowledged the grant or renewal that was sent at `askedAt`.
+   */
   #extendFrom(askedAt: Millis): void {
     const tookMs = this.#ports.clock.now() - askedAt;
     this.#livesUntil = askedAt + this.#ttlMs;

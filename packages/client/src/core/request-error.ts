@@ -11,8 +11,8 @@ export interface RequestErrorDetails {
 }
 
 /**
- * A request failed. `outcome` says whether a write took effect; for the read methods of the class
- * `Holdfast` it is always `not-applied`.
+ * A request failed. `outcome` says whether a write took effect; for `Holdfast`'s read
+ * methods it is always `not-applied`.
  */
 export class RequestError extends HoldfastError {
   static {
@@ -58,7 +58,7 @@ export function withRemedy(code: string, message: string): string {
   return Object.hasOwn(REMEDIES, code) ? `${plain}; ${REMEDIES[code]}` : plain;
 }
 
-/** Whether a failure can end while the caller changes nothing, so that waiting may help. */
+/** Whether a failure is transient, so that waiting may help. */
 export function isTemporary(failure: unknown): failure is RequestError {
   if (!(failure instanceof RequestError)) return false;
   return failure.retryable || Object.hasOwn(TEMPORARY_CODES, failure.code);
@@ -174,7 +174,7 @@ export function malformedResponseError(what: string, cause: unknown): RequestErr
   });
 }
 
-/** Nodes send their codes as text, and one of a later version may have further ones. */
+/** Nodes send their codes as strings, and newer nodes may have additional ones. */
 export function withKnownCode<Details extends { readonly code: string }>(
   details: Details,
 ): Details & { readonly code: ErrorCode } {

@@ -160,8 +160,8 @@ export class AdminEndpoint implements AdminNode {
   }
 
   /**
-   * Stops the process of this node, so that its supervisor starts it again. Resolves before the
-   * process has ended.
+   * Stops this node's process, so that its supervisor restarts it. Resolves before the
+   * process exits.
    *
    * @throws RequestError `NODE_CRITICAL` if the cluster would lose its quorum, unless `force` is
    * set.
@@ -176,7 +176,7 @@ export class AdminEndpoint implements AdminNode {
   }
 
   /**
-   * Returns the text of a cluster file with the current members, for a node that joins.
+   * Returns the text of a cluster file with the current members, for a joining node.
    *
    * @throws RequestError
    */

@@ -7,7 +7,7 @@ import { NodeAccess } from "./node-access.ts";
 
 export type PermissionType = "read" | "write" | "readwrite";
 
-/** Permits to read or write the keys from `key` to `rangeEnd`, without `rangeEnd`. */
+/** Grants read or write access to the keys from `key` to `rangeEnd`, exclusive. */
 export interface RolePermission {
   readonly type: PermissionType;
   readonly key: Uint8Array;
@@ -67,14 +67,14 @@ export class AuthEndpoint {
     this.#client = new Auth(...access.to(address)) as unknown as Client;
   }
 
-  /** Turns authentication on. The user `root` must have the role `root`. */
+  /** Turns authentication on. The `root` user must have the `root` role. */
   async enable(call: EndpointCall): Promise<void> {
     await this.#ask("AuthEnable", {}, call);
   }
 
   /**
-   * Gives the user `root` the role `root`, and turns authentication on. With a password, it first
-   * adds that user, unless authentication is on already. A caller may repeat it after any failure.
+   * Gives the `root` user the `root` role, and turns authentication on. With a password, it first
+   * adds that user, unless authentication is on already. Safe to retry after any failure.
    */
   async enableWithRoot(password: string | undefined, call: EndpointCall): Promise<void> {
     const { enabled } = await this.status(call);
@@ -114,7 +114,7 @@ export class AuthEndpoint {
     await this.#ask("UserDelete", { name }, call);
   }
 
-  /** Also ends the tokens of the user. */
+  /** Also revokes the user's tokens. */
   async changePassword(name: string, password: string, call: EndpointCall): Promise<void> {
     await this.#ask("UserChangePassword", { name, password }, call);
   }

@@ -29,7 +29,7 @@ const MESSAGE_BYTES_MAX: number = 64 * 1024 * 1024;
 const WINDOW_BYTES: number = 4 * 1024 * 1024;
 
 /**
- * Each channel has its own connection and reconnects quickly. The client retries by itself, not
+ * Each channel has its own connection and reconnects quickly. The client retries on its own, not
  * through gRPC.
  */
 const KNOWN_OPTIONS: Omit<KnownChannelOptions, "grpc.enable_http_proxy"> = {
@@ -50,7 +50,7 @@ export function channelOptions(address: string): ChannelOptions {
   const isProxied = httpProxyFor(address, process.env) !== undefined;
   const options: KnownChannelOptions = {
     ...KNOWN_OPTIONS,
-    // grpc-js would send the address as the server name of TLS, which Node.js 26 rejects
+    // grpc-js would send the address as the TLS server name, which Node.js 26 rejects
     // (findings/grpc-js-cannot-reach-ip-addresses-with-tls.sh).
     ...(ipAddressOf(address) && { "grpc.ssl_target_name_override": "ip-address.invalid" }),
     "grpc.enable_http_proxy": isProxied ? 1 : 0,

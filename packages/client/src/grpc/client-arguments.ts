@@ -12,8 +12,8 @@ import { targetByName } from "./name-resolver.ts";
 
 /**
  * The arguments for a gRPC client of the node at `host:port`. grpc-js uses the global timers, which
- * a test of the application may fake. With these arguments the client still connects, and its calls
- * still end at their deadlines.
+ * application tests may fake. With these arguments the client still connects, and its calls
+ * still time out on schedule.
  */
 export function clientArguments(
   address: string,

@@ -42,7 +42,7 @@ export interface EndpointHash {
   readonly compactRevision: number;
 }
 
-/** The remaining time and the keys of a lease. */
+/** A lease's remaining TTL and keys. */
 export interface EndpointLease {
   readonly remainingSeconds: number;
   readonly grantedSeconds: number;
@@ -69,10 +69,10 @@ type KvClient = InstanceType<EtcdProtocol["etcdserverpb"]["KV"]>;
 type MaintenanceClient = InstanceType<EtcdProtocol["etcdserverpb"]["Maintenance"]>;
 
 /**
- * Calls one node through etcd's API, over connections of its own.
+ * Calls one node through etcd's API, over dedicated connections.
  *
- * For status requests, tests and measurements, which must know the replying node. It does not retry
- * or switch to another node; applications use {@link connect}.
+ * For status requests, tests and measurements, which must know the responding node. It does not
+ * retry or switch to another node; applications use {@link connect}.
  */
 export class EtcdEndpoint {
   readonly address: string;
@@ -172,7 +172,7 @@ export class EtcdEndpoint {
   }
 
   /**
-   * Returns the remaining time of a lease, or `undefined` if it does not exist.
+   * Returns a lease's remaining TTL, or `undefined` if it does not exist.
    *
    * @throws RequestError with the node's rejection.
    */
@@ -189,7 +189,7 @@ export class EtcdEndpoint {
   }
 
   /**
-   * Returns all leases. The leader sorts them by their end, unless there are too many.
+   * Returns all leases. The leader sorts them by expiry, unless there are too many.
    *
    * @throws RequestError
    */

@@ -1,7 +1,7 @@
 import type { ServiceError } from "@grpc/grpc-js";
 import { httpProxyFor } from "./http-proxy.ts";
 
-/** Short texts for the system's error codes. */
+/** Short messages for system error codes. */
 const REASON_BY_CODE: Readonly<Record<string, string>> = {
   ECONNREFUSED: "connection refused",
   ECONNRESET: "connection reset",
@@ -23,12 +23,12 @@ export function failureReason(
   const proxy = wasNeverSent(error) ? httpProxyFor(address, env) : undefined;
   if (proxy === undefined) return reasonOf(error);
   const said = reasonOf(error);
-  // grpc-js gives no reason if a proxy rejects or does not reply.
+  // grpc-js gives no reason if a proxy refuses or does not reply.
   const why = said === "no connection: undefined" ? "no connection" : said;
   return `HTTP proxy ${proxy.address} (${proxy.variable}): ${why}; name the node in no_proxy to connect without a proxy`;
 }
 
-/** Shortens gRPC's texts about connections and timeouts. Other messages stay unchanged. */
+/** Shortens gRPC's connection and timeout messages. Other messages stay unchanged. */
 function reasonOf(error: ServiceError): string {
   const said = error.details || error.message;
   const code = /\b(?:connect|read|write) (E[A-Z]+)\b/.exec(said)?.[1] ?? "";

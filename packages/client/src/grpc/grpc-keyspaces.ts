@@ -78,7 +78,7 @@ const UPDATE_FIELDS: Fields<KeyspaceSettings & KeyspaceCall> = {
   ...CALL_FIELDS,
 };
 
-/** How long the client waits for a confirmed list after one that may be old, in ms. */
+/** How long the client waits for a confirmed list after one that may be stale, in ms. */
 const CONFIRMATION_MS = 1000;
 /** The shortest default timeout of a creation, once a node has responded, in ms. */
 const CREATE_MS = 30_000;
@@ -246,8 +246,8 @@ export class GrpcKeyspaces implements Keyspaces {
   }
 
   /**
-   * Asks all nodes at once. Returns the first confirmed list, or else that of the node which sees
-   * the most leaders.
+   * Asks all nodes in parallel. Returns the first confirmed list, or else that of the node which
+   * sees the most leaders.
    */
   async #bestList(timeoutMs: number): Promise<NodeList> {
     const cancels: (() => void)[] = [];

@@ -87,7 +87,7 @@ export class GrpcWatchTransport implements WatchTransport {
 }
 
 const clock = new SystemClock();
-/** The pause between two checks of a connection that is not ready, in ms. */
+/** The poll interval for a connection that is not ready, in ms. */
 const CHECK_MS = 250;
 /**
  * Counted in checks and not in time, so that a blocked event loop does not count against the node.
@@ -170,7 +170,7 @@ class GrpcWatch implements OpenWatch {
   }
 
   /**
-   * grpc-js waits without a limit for a silent node, and reports no failed connection under fake
+   * grpc-js waits indefinitely for a silent node, and reports no failed connection under fake
    * timers.
    */
   #expectConnection(channel: ChannelInterface, checksLeft: number): void {

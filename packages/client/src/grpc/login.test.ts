@@ -100,7 +100,7 @@ test("calls use the old token while the client renews it", async () => {
   await expect.poll(() => node.call(logIn).then(() => node.token)).not.toBe(old);
 });
 
-test("a call ends at its deadline if the node has not responded to the login", async () => {
+test("a call times out at its deadline if the node has not responded to the login", async () => {
   const node = await AuthNode.start();
   const logIn = new Login({ user: "alice", password: "secret" });
   const late = node.call(logIn, 100).catch((failure: unknown) => failure);

@@ -37,7 +37,7 @@ export type LoginOptions = {
 /** @deprecated Use {@link LoginOptions}. */
 export type LogInOptions = LoginOptions;
 
-/** A token is renewed when less than this part of its life is left. */
+/** A token is renewed when less than this share of its TTL is left. */
 const RENEWED_PART = 0.2;
 const LOG_IN_MS = 10_000;
 /**
@@ -48,7 +48,7 @@ const START_MS = 10;
 
 const NO_USER = "etcdserver: user name is empty";
 const INVALID_TOKEN = "etcdserver: invalid auth token";
-/** Each change of users or roles ends the JWTs of etcd. */
+/** Each change of users or roles invalidates etcd's JWTs. */
 const OLD_TOKEN = "etcdserver: revision of auth store is old";
 const BOUND_USER = /this user is bound to the keyspace/;
 const WRONG_PASSWORD = /authentication failed/;
@@ -149,7 +149,7 @@ export class Login {
   }
 
   /**
-   * Returns a token for the node at `address`; an empty text if the client has no user, or
+   * Returns a token for the node at `address`; an empty string if the client has no user, or
    * authentication is off.
    */
   async tokenFor(address: string, credentials: ChannelCredentials): Promise<string> {
@@ -219,7 +219,8 @@ async function beforeDeadline(
 }
 
 /**
- * Whether a node has rejected a call, with this text, because its token was missing or has ended.
+ * Whether a node has rejected a call, with this message, because its token was missing or is no
+ * longer valid.
  */
 function needsLogin(details: string): boolean {
   return [NO_USER, INVALID_TOKEN, OLD_TOKEN].some((text) => details.endsWith(text));
@@ -241,7 +242,7 @@ export function accessError(details: string, cause?: unknown): RequestError | un
 }
 
 /**
- * When a token expires, in ms on the wall clock. Only tokens of Holdfast say that; others are
+ * When a token expires, in ms on the wall clock. Only Holdfast tokens carry that; others are
  * renewed when a node rejects them.
  */
 function expiryOf(token: string): number {
@@ -257,7 +258,7 @@ function expiryOf(token: string): number {
 }
 
 /**
- * Removes the white space around a token of the application, which may come from a file.
+ * Trims whitespace from an application's token, which may come from a file.
  *
  * @throws RequestError INVALID_ARGUMENT, without the token, because it is a secret
  */

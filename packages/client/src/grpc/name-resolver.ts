@@ -3,11 +3,11 @@ import * as timers from "node:timers";
 import { experimental, status } from "@grpc/grpc-js";
 import { addressesOfName, messageOf } from "@holdfast/protocol/runtime";
 
-// Tests of applications may replace these functions.
+// Application tests may replace these functions.
 const { clearTimeout, setTimeout } = timers;
 
 const SCHEME = "holdfast";
-/** The minimum pause between two look-ups of a channel, in ms. Each failed dial asks for one. */
+/** The minimum interval between a channel's lookups, in ms. Each failed dial asks for one. */
 const LOOK_UP_EVERY_MS = 500;
 
 /**

@@ -23,7 +23,7 @@ export interface ClientTls {
    * @default the CAs that Node.js trusts
    */
   readonly ca?: string | Uint8Array | undefined;
-  /** The certificate of this client, for nodes with `clientCertAuth`. */
+  /** The client certificate, for nodes with `clientCertAuth`. */
   readonly cert?: string | Uint8Array | undefined;
   /** The private key of `cert`. */
   readonly key?: string | Uint8Array | undefined;
@@ -33,14 +33,14 @@ export interface ClientTls {
 export type AccessOptions = LoginOptions & {
   /**
    * Connects with TLS. If this is a function, the client calls it for each new connection, so it
-   * can return renewed certificates. `false`: without TLS, whatever the environment says.
+   * can return renewed certificates. `false`: without TLS, overriding the environment.
    *
    * @default the files that the environment variables HOLDFAST_CACERT, HOLDFAST_CERT and
    * HOLDFAST_KEY name; without them no TLS
    */
   readonly tls?: ClientTls | (() => ClientTls) | false | undefined;
   /**
-   * The keyspace that the client uses. `false`: no choice, whatever the environment says.
+   * The keyspace that the client uses. `false`: no choice, overriding the environment.
    *
    * @default the environment variable HOLDFAST_KEYSPACE; without it the keyspace to which the user
    * is bound, or `default`
@@ -120,7 +120,7 @@ export class NodeAccess {
       try {
         this.#context = create(this.#tls);
       } catch {
-        // While the files are replaced they may not belong together, and the old certificates may
+        // While the files are being replaced they may not match, and the old certificates may
         // still be valid.
       }
     }

@@ -54,7 +54,7 @@ export async function requestMetrics(
   return parseMetrics(text);
 }
 
-/** Parses the text format of Prometheus, and skips its comments. */
+/** Parses the Prometheus text format, and skips its comments. */
 export function parseMetrics(text: string): ReadonlyMap<string, number> {
   const values = new Map<string, number>();
   for (const line of text.split("\n")) {

@@ -43,7 +43,7 @@ const NEXT_STEPS: Readonly<Record<string, string>> = {
   DRILL_FAILED:
     "save a snapshot with holdfast snapshot save, and begin a new backup with another backup.target",
   NOT_A_SNAPSHOT:
-    "name a file that holdfast snapshot save wrote; a continuous backup, such as file:///PATH, is for holdfast backup",
+    "specify a file written by holdfast snapshot save; a continuous backup, such as file:///PATH, is for holdfast backup",
   MALFORMED_FILE: "fix that line and import again; see docs/reference/formats/key-export.md",
   CLUSTER_NOT_CHOSEN: "rerun the command with one of these options",
   NOT_RESTORABLE: "holdfast backup status TARGET shows what can be restored",

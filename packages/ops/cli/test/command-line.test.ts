@@ -106,7 +106,7 @@ test.each([
   { given: ["del", "", "--from-key"], says: "add --yes to confirm" },
   { given: ["member", "add", "n4"], says: "required option '--peer <address>' not specified" },
   { given: ["member", "add", "n 4", "--peer", "a:1"], says: "NAME must be the node's `id`" },
-  { given: ["member", "add", "n4", "--peer", "0.0.0.0:2380"], says: "--peer expects host:port" },
+  { given: ["member", "add", "n4", "--peer", "0.0.0.0:2380"], says: "--peer expects a host:port" },
   { given: ["member", "add", "n4", "--peer", "10.0.0.4"], says: "such as 10.0.0.4:2380" },
   {
     given: ["member", "update", "n4"],
@@ -149,7 +149,7 @@ test("nodes are not started if a port is in use, and the error names the process
   expect(err).toContain(
     `127.0.0.1:${port} (n1 client) is in use by process ${process.pid}: ${process.argv0}`,
   );
-  expect(err).toContain("next: end that process");
+  expect(err).toContain("next: stop that process");
   expect(exitCode).toBe(1);
 });
 

@@ -134,7 +134,7 @@ const FAULTS: readonly (readonly [code: string, problem: RegExp, given: Given])[
     /^n3 is down$/,
     { nodes: [node(1), node(2)], down: [down(3)], members: [member(1), member(2), gone(3)] },
   ],
-  ["client-address", /^n3 works/, { nodes: [node(1), node(2)], down: [down(3)] }],
+  ["client-address", /^n3 is running/, { nodes: [node(1), node(2)], down: [down(3)] }],
   [
     "slow-disk",
     /^n2 has a slow disk$/,
@@ -211,7 +211,7 @@ const FAULTS: readonly (readonly [code: string, problem: RegExp, given: Given])[
   ],
   [
     "behind",
-    /^n2 does not catch up/,
+    /^n2 is not catching up/,
     { others: { view: { ...observation().view, behind: new Set([2]) } } },
   ],
   [

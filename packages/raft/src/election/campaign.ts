@@ -133,7 +133,7 @@ function countVotes(state: RaftState): void {
   if (result === "won" && state.persist.durableTerm === state.term) becomeLeader(state);
   else if (result === "lost") {
     becomeFollower(state, undefined, "lost the election");
-    // The vote was probably split: retry after a new random time.
+    // The vote was probably split: retry after a new random delay.
     campaignSoon(state, 0);
   }
 }
@@ -155,11 +155,11 @@ export function campaignSoon(
   state.timer.shorten(state.now, floorMs * factor, options.leaderGoneCampaignMs * factor);
 }
 
-/** Call this when the transport is certain that the process of `peer` has ended. */
+/** Call this when the transport is certain that `peer`'s process has exited. */
 export function onPeerGone(state: RaftState, peer: MemberId): void {
   const { role, options, gone } = state;
   if (role.kind !== "follower" || role.leader !== peer) return;
-  // False reports must not unseat a leader again and again.
+  // False reports must not unseat a leader repeatedly.
   const again = gone?.term === state.term && state.now - gone.at < options.electionTimeoutMs;
   if (again) return;
   state.gone = { term: state.term, at: state.now };

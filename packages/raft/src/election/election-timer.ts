@@ -2,7 +2,7 @@ import { below, type Millis, type Random } from "@holdfast/base";
 import type { RaftOptions } from "../raft-options.ts";
 
 /**
- * The time of the next election. Each reset draws a new random timeout, so that members rarely
+ * The time of the next election. Each reset picks a new random timeout, so that members rarely
  * become candidates together.
  */
 export class ElectionTimer {
@@ -34,7 +34,7 @@ export class ElectionTimer {
   }
 
   /**
-   * Postpones the election after a pause of the process, so that received messages are read first.
+   * Postpones the election after a process pause, so that received messages are read first.
    */
   shift(byMs: Millis): void {
     this.#deadline += byMs;

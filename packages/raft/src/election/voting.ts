@@ -44,7 +44,7 @@ function isUpToDate(last: EntryId, voter: Pick<VoterView, "last">): boolean {
 }
 
 /**
- * Learners answer too: entries that they lack may have made them voters (docs/design/raft.md F11).
+ * Learners respond too: entries that they lack may have made them voters (docs/design/raft.md F11).
  */
 export function onPreVoteRequest(state: RaftState, request: PreVoteRequest): void {
   const voter = {

@@ -44,7 +44,7 @@ export class ForwardedReads {
   }
 
   /**
-   * Removes and returns the reads of an answered request. A confirmation includes the reads of
+   * Removes and returns the reads of a completed request. A confirmation includes the reads of
    * earlier requests, whose responses may be lost, because they began before this request was sent.
    * A rejection does not: the leader may still confirm them.
    */

@@ -49,7 +49,7 @@ function mayChange({ log, memberships }: RaftState, role: LeaderRole): boolean {
   return settled && !isJoint(memberships.effective) && role.change === undefined;
 }
 
-/** The membership takes effect at once (Raft dissertation, section 4.1). */
+/** The membership takes effect immediately (Raft dissertation, section 4.1). */
 function appendMembership(state: RaftState, role: LeaderRole, membership: Membership): EntryId {
   const payload = state.membershipCodec.encode(membership);
   const entry = state.log.append(state.term, "membership", payload);

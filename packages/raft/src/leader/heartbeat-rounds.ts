@@ -7,9 +7,9 @@ import type { Round } from "../types/message.ts";
 const ROUND_TRIP_MEMORY_MS = 5_000;
 
 /**
- * Numbers the leader's heartbeats. If a quorum answers a round, no other leader had been elected
- * when the round began. This confirms reads, and shows that the leader still has contact with a
- * quorum (docs/design/raft.md).
+ * Numbers the leader's heartbeats. If a quorum acknowledges a round, no other leader had been
+ * elected when the round began. This confirms reads, and shows that the leader still has contact
+ * with a quorum (docs/design/raft.md).
  */
 export class HeartbeatRounds {
   /** The latest round sent. Round 0 is the election. */
@@ -31,7 +31,7 @@ export class HeartbeatRounds {
     return this.#latest;
   }
 
-  /** The latest round that a quorum has responded. */
+  /** The latest round that a quorum has acknowledged. */
   get confirmed(): Round {
     return this.#confirmed;
   }
@@ -69,8 +69,8 @@ export class HeartbeatRounds {
   }
 
   /**
-   * Returns whether another round was confirmed. The leader itself counts as having answered every
-   * round.
+   * Returns whether another round was confirmed. The leader itself counts as having acknowledged
+   * every round.
    */
   advanceConfirmed(
     self: MemberId,

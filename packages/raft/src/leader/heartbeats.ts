@@ -5,7 +5,7 @@ import { resolveConfirmedReads } from "../read-index.ts";
 import { type LeaderRole, peerOf } from "./leader-role.ts";
 
 /**
- * Updates the confirmed round from the peers' responses (a sole voter needs none), and answers its
+ * Updates the confirmed round from the peers' responses (a sole voter needs none), and serves its
  * reads.
  */
 export function confirmRounds(state: RaftState, role: LeaderRole): void {
@@ -19,7 +19,7 @@ export function confirmRounds(state: RaftState, role: LeaderRole): void {
   resolveConfirmedReads(state, role);
 }
 
-/** Heartbeats have a stream of their own, so that they never wait behind an append. */
+/** Heartbeats have their own stream, so that they never wait behind an append. */
 export function sendHeartbeat(state: RaftState, role: LeaderRole, peer: PeerProgress): void {
   const commit = Math.min(peer.match, state.log.commit);
   peer.sentCommit = Math.max(peer.sentCommit, commit);
@@ -36,8 +36,8 @@ export function sendHeartbeat(state: RaftState, role: LeaderRole, peer: PeerProg
 }
 
 /**
- * Sends a new commit index at once if no append has carried it: followers need it to answer reads
- * and clients.
+ * Sends a new commit index immediately if no append has carried it: followers need it to serve
+ * reads and clients.
  */
 export function sendCommit(state: RaftState, role: LeaderRole, peer: PeerProgress): void {
   const commit = Math.min(peer.match, state.log.commit);

@@ -24,7 +24,7 @@ export interface LeaderRole {
   missingFastCommits: number;
   /** Proposals of this leadership that are not committed yet, or not durable on this member. */
   readonly uncommitted: UncommittedQuota;
-  /** Proposals that wait for a peer that catches up, oldest first. */
+  /** Proposals that wait for a peer to catch up, oldest first. */
   readonly waiting: { bytes: number; readonly proposals: (Proposal & { until: Millis })[] };
   nextHeartbeatAt: number;
   /** A requested membership change that is not complete. */

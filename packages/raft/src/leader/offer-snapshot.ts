@@ -10,8 +10,8 @@ type SnapshotProgress = Extract<Input, { readonly kind: "snapshot-progress" }>;
 type SnapshotClosed = Extract<Input, { readonly kind: "snapshot-closed" }>;
 
 /**
- * Call this when the peer needs compacted entries (Raft, section 7). Only a peer that answers gets
- * a snapshot, because the caller must keep it open; other peers are probed until they answer.
+ * Call this when the peer needs compacted entries (Raft, section 7). Only a responsive peer gets
+ * a snapshot, because the caller must keep it open; other peers are probed until they respond.
  */
 export function wantSnapshot(state: RaftState, peer: PeerProgress): void {
   const waits = peer.state === "probe" && peer.probing;

@@ -20,8 +20,8 @@ const READ_ROUNDS_MAX = 2;
 const MS_PER_READ_ROUND = 2;
 
 /**
- * Reads at the leader. Each waits until a quorum has answered a round that started after the read
- * arrived, and until its index is committed.
+ * Reads at the leader. Each waits until a quorum has acknowledged a round that started after the
+ * read arrived, and until its index is committed.
  */
 export class PendingReads {
   #fresh: Read[] = [];

@@ -11,15 +11,17 @@ import { isNeeded } from "./needed-peers.ts";
 const URGENT_RESERVE_BYTES = 1024 * 1024;
 /** Entries up to this size may overtake those that wait. */
 const SMALL_ENTRY_BYTES = 2048;
-/** A proposal waits for this part of an election timeout. After a whole one it is sent again. */
+/**
+ * A proposal waits for this fraction of an election timeout. After a whole one it is sent again.
+ */
 const WAITS_PER_TIMEOUT = 2;
 
 const IN_ORDER = { overtakes: false } as const;
 const OVERTAKING = { overtakes: true } as const;
 
 /**
- * Appends proposals or rejects them; a rejected proposal is in no log. They wait while a peer that
- * catches up needs that (decision 11).
+ * Appends proposals or rejects them; a rejected proposal is in no log. They wait while a
+ * catching-up peer requires it (decision 11).
  */
 export function propose(state: RaftState, role: LeaderRole, proposals: readonly Proposal[]): void {
   for (const proposal of proposals) proposeOne(state, role, proposal);

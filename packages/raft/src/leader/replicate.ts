@@ -52,7 +52,7 @@ function sendEntries(
   if (peer.state === "snapshot") return;
   if (peer.next <= state.log.compacted.index) return wantSnapshot(state, peer);
   // Heartbeats overtake entries, so a response to one does not show that a probe was lost.
-  // Repeating its entries for longer would delay a slow peer even more.
+  // Resending its entries for longer would delay a slow peer even more.
   const takes = peer.takesEntries(state.now, 2 * state.options.heartbeatMs);
   while (takes && peer.open && peer.next <= lastFor(state, peer)) {
     if (!sendBatch(state, role, peer, floor)) return;

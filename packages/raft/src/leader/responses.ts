@@ -66,7 +66,7 @@ export function onAppendAccepted(
 
 /**
  * The peer has committed entries that this leader lacks, so it has their last copy. Only entries
- * show it the conflict: it would accept empty probes for ever.
+ * show it the conflict: it would accept empty probes forever.
  */
 function probeWithEntries(role: LeaderRole, { from, epoch }: AppendAccepted): void {
   const peer = peerOf(role, from);
@@ -94,7 +94,7 @@ export function onAppendRejected(
 }
 
 /**
- * A rejection at or below `match` is old, or the peer has lost entries. The round of the request
+ * A rejection at or below `match` is stale, or the peer has lost entries. The round of the request
  * distinguishes them.
  */
 function reportRegression(

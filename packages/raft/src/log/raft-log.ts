@@ -117,7 +117,7 @@ export class RaftLog {
     this.#tail.evict(this.#durable);
   }
 
-  /** Lets entries up to `upTo` leave the memory early. They stay in the log. */
+  /** Lets entries up to `upTo` be evicted early. They stay in the log. */
   release(upTo: LogIndex): void {
     this.#tail.release(Math.min(upTo, this.#durable));
   }

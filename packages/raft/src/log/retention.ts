@@ -28,7 +28,7 @@ export function onStateDurable(state: RaftState, applied: LogIndex, isDiskTight 
   const hardLimit = Math.min(ready, log.beyondTrailing(retainedBytesMax(state)));
   const floor = isDiskTight ? neededFloorOf(state) : floorOf(state);
   const upTo = Math.max(Math.min(trailing, floor), hardLimit);
-  // Compacts in steps, because each compaction is written to the log.
+  // Compacts in batches, because each compaction is written to the WAL.
   const step = upTo <= beyondBytes ? 1 : Math.max(1, Math.floor(options.trailingEntries / 4));
   if (upTo < log.compacted.index + step || !identifiesThisMember(state, upTo)) return;
   const membership = state.memberships.compact(upTo);
@@ -53,7 +53,7 @@ export function compactLongLog(state: RaftState): void {
   if (isLong) onStateDurable(state, stateDurable);
 }
 
-/** Whether the peer's snapshot will soon slow the clients, or makes the log exceed its limit. */
+/** Whether the peer's snapshot will soon throttle clients, or makes the log exceed its limit. */
 export function isSnapshotUrgent(
   { log, now, options }: RaftState,
   { offered, pace }: PeerProgress,

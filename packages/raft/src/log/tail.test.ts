@@ -26,6 +26,6 @@ test("small entries that stay in memory do not pin their network buffers", () =>
     expect(payload).toEqual(new Uint8Array(100).fill(index));
 });
 
-test("entries leave memory early if the log on disk keeps at least as many", () => {
+test("entries are evicted early if the WAL keeps at least as many", () => {
   expect(releasedTail(1_000, 2_000).tail.bytes).toBeLessThanOrEqual(UNNEEDED_BYTES_MAX);
 });

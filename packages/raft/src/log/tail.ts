@@ -6,7 +6,7 @@ import { type Entry, entryBytes } from "../types/entry.ts";
  */
 const TRIM_AT = 1024;
 /**
- * Entries that nobody needs stay in memory up to this size, in bytes. More of them would live long
+ * Entries that are unneeded stay in memory up to this size, in bytes. More of them would live long
  * enough to cause full garbage collections (decision 46).
  */
 export const UNNEEDED_BYTES_MAX: number = 1024 * 1024;
@@ -70,7 +70,7 @@ export class Tail {
   /**
    * Drops the oldest entries up to `unneeded`, which are durable, while the tail exceeds
    * {@link UNNEEDED_BYTES_MAX}. Entries stay if they are so small that memory holds more of them
-   * than the log on disk does, because a late backup needs them.
+   * than the WAL does, because a late backup needs them.
    */
   release(unneeded: LogIndex): void {
     const count = this.#entries.length - this.#head;

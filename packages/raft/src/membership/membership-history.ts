@@ -7,7 +7,7 @@ export interface IndexedMembership {
 }
 
 /**
- * The memberships in the log. The last one is in force from when it is appended until it is
+ * The memberships in the log. The last one is in effect from when it is appended until it is
  * truncated (Raft dissertation, section 4.1).
  */
 export class MembershipHistory {
@@ -24,7 +24,7 @@ export class MembershipHistory {
     return this.#effective.membership;
   }
 
-  /** Log index of the membership in force. */
+  /** Log index of the membership in effect. */
   get effectiveIndex(): LogIndex {
     return this.#effective.index;
   }
@@ -40,7 +40,7 @@ export class MembershipHistory {
     this.#indexed.push(this.#effective);
   }
 
-  /** Returns whether the membership in force has changed. */
+  /** Returns whether the membership in effect has changed. */
   truncate(from: LogIndex): boolean {
     const before = this.#indexed.length;
     this.#indexed = this.#indexed.filter(({ index }, at) => at === 0 || index < from);
@@ -48,7 +48,7 @@ export class MembershipHistory {
     return this.#indexed.length !== before;
   }
 
-  /** The membership in force at `index`, which must not be compacted. */
+  /** The membership in effect at `index`, which must not be compacted. */
   at(index: LogIndex): Membership {
     return this.indexedAt(index).membership;
   }
@@ -58,12 +58,12 @@ export class MembershipHistory {
     return this.#indexed[this.#positionAt(index)] ?? this.#effective;
   }
 
-  /** The membership in force at `index` and all later ones. */
+  /** The membership in effect at `index` and all later ones. */
   since(index: LogIndex): readonly Membership[] {
     return this.#indexed.slice(this.#positionAt(index)).map(({ membership }) => membership);
   }
 
-  /** Returns the membership in force at `upTo` and drops earlier ones. */
+  /** Returns the membership in effect at `upTo` and drops earlier ones. */
   compact(upTo: LogIndex): Membership {
     this.#indexed = this.#indexed.slice(this.#positionAt(upTo));
     const [kept] = this.#indexed;

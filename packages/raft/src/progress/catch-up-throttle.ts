@@ -3,15 +3,15 @@ import type { RaftOptions } from "../raft-options.ts";
 
 /** Clients may write this share of the bytes that the peer receives. */
 const WRITE_SHARE = 0.75;
-/** They may be ahead of that by this part of `retainBytesMax`. */
+/** They may be ahead of that by this fraction of `retainBytesMax`. */
 const BURSTS_PER_LOG = 4;
 /** A smaller burst would reject light writers while the peer installs its snapshot. */
 const BURST_BYTES_MIN = 128 * 1024;
-/** A peer must receive `retainBytesMax` in this time to slow the clients without a break, in ms. */
+/** A peer must receive `retainBytesMax` in this time to throttle clients continuously, in ms. */
 const SLOWEST_PEER_MS = 1_024_000;
-/** Its progress slows them for at most this many election timeouts. */
+/** Its progress throttles them for at most this many election timeouts. */
 const STALL_TIMEOUTS = 2;
-/** Small entries may overtake with this part of the allowance. */
+/** Small entries may overtake with this fraction of the allowance. */
 const SMALL_PARTS = 4;
 /** Rejected clients back off, so the status reports throttling for this long afterward, in ms. */
 const REPORTED_FOR_MS = 10_000;

@@ -12,7 +12,8 @@ export interface PeerStart {
   /** The first guess for the next entry to send. */
   readonly next: LogIndex;
   /**
-   * This round counts as answered: a new peer counts as just contacted (docs/design/raft.md F02).
+   * This round counts as acknowledged: a new peer counts as just contacted
+   * (docs/design/raft.md F02).
    */
   readonly round: Round;
   readonly now: Millis;
@@ -46,14 +47,14 @@ export class PeerProgress {
   state: "probe" | "replicate" | "snapshot" = "probe";
   match: LogIndex = 0;
   /**
-   * The latest round when `match` increased. The peer answers requests of later rounds with at
+   * The latest round when `match` increased. The peer acknowledges requests of later rounds with at
    * least `match`.
    */
   matchRound: Round = 0;
   /** It lacks entries up to `match` that it had acknowledged. */
   hasRegressed = false;
   next: LogIndex;
-  /** The latest round that this peer has responded. */
+  /** The latest round that this peer has acknowledged. */
   ackedRound: Round;
   /** When it last responded. A new session counts as a response. */
   heardAt: Millis;
@@ -99,7 +100,7 @@ export class PeerProgress {
   }
 
   /**
-   * Whether a probe carries entries. A peer that answers only heartbeats has probably received
+   * Whether a probe carries entries. A peer that acknowledges only heartbeats has probably received
    * them, but is slow: sending them with every heartbeat would be useless.
    */
   takesEntries(now: Millis, patienceMs: Millis): boolean {

@@ -146,7 +146,7 @@ export type Transition =
 export interface Effects {
   /** Reply with `persisted` when it is durable. */
   readonly persist: PersistBatch | undefined;
-  /** To send at once; the core has already held back what must wait for the disk. */
+  /** To send immediately; the core has already held back what must wait for the disk. */
   readonly messages: readonly Message[];
   /** Entries up to here are committed and durable on this member: apply them in order. */
   readonly applyTo: LogIndex;

@@ -73,13 +73,13 @@ export type Input =
       readonly epoch: Epoch;
       readonly bytes: number;
     }
-  /** The peer's download has ended or was given up; the leader probes the peer again. */
+  /** The peer's download has ended or was abandoned; the leader probes the peer again. */
   | { readonly kind: "snapshot-closed"; readonly peer: MemberId; readonly epoch: Epoch }
   /** A snapshot was fetched and verified, and is durable beside the current state. */
   | { readonly kind: "snapshot-staged"; readonly meta: SnapshotMeta }
   /** A snapshot could not be fetched; the next offer starts a new attempt. */
   | { readonly kind: "snapshot-given-up"; readonly meta: SnapshotMeta }
-  /** The peer's process is known to have ended (decision 31). */
+  /** The peer's process is known to have exited (decision 31). */
   | { readonly kind: "peer-gone"; readonly peer: MemberId }
   | { readonly kind: "peer-disconnected"; readonly peer: MemberId }
   | { readonly kind: "peer-connected"; readonly peer: MemberId };

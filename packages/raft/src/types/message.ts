@@ -102,7 +102,7 @@ export interface ReadIndexResponse extends Envelope {
   readonly index: LogIndex | undefined;
 }
 /**
- * Tells the target of a leadership transfer to start an election at once (Raft dissertation,
+ * Tells the target of a leadership transfer to start an election immediately (Raft dissertation,
  * section 3.10).
  */
 export interface TimeoutNow extends Envelope {
@@ -116,7 +116,7 @@ export interface SnapshotOffer extends Envelope {
   readonly meta: SnapshotMeta;
 }
 
-/** All messages between peers. The network may lose, repeat and reorder them. */
+/** All messages between peers. The network may drop, duplicate and reorder them. */
 export type Message =
   | PreVoteRequest
   | PreVoteResponse

@@ -160,7 +160,7 @@ describe("log replication (Raft, section 5.3)", () => {
     expect(cluster.applied(late.id)).toHaveLength(50);
   });
 
-  test("large entries leave the memory early only if they are applied and all live members have them", () => {
+  test("large entries are evicted early only if they are applied and all live members have them", () => {
     const cluster = new RaftCluster();
     const leader = cluster.elect();
     const { raft } = leader;

@@ -67,7 +67,7 @@ describe("log compaction (Raft, section 7)", () => {
     expect(cluster.nodes.map(({ disk }) => disk.compacted.index)).toEqual([2, 4, 6]);
   });
 
-  test("a snapshot contains the membership in force at its last entry", () => {
+  test("a snapshot contains the membership in effect at its last entry", () => {
     const { cluster, leader, behind } = withOneBehind();
     const { commit } = leader.raft.status();
     cluster.change(leader.id, [1, 2, 3], { learners: [4] });

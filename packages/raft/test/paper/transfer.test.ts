@@ -80,7 +80,7 @@ describe("leadership transfer (dissertation, section 3.10)", () => {
     expect(cluster.applied(target.id)).toEqual(["x"]);
   });
 
-  test("if the target is down, the leader ends the transfer and stays", () => {
+  test("if the target is down, the leader aborts the transfer and stays leader", () => {
     const { cluster, leader, target } = ready();
     cluster.crash(target.id);
     cluster.transfer(leader.id, target.id);

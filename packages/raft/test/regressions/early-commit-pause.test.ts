@@ -31,7 +31,7 @@ test("after one slow commit, the leader announces its entries again when commits
   expect(countAnnounced(commit, 3)).toBe(3);
 });
 
-test("a slow commit during the pause starts the count again", () => {
+test("a slow commit during the pause resets the count", () => {
   const commit = committer();
   commit(51);
   countAnnounced(commit, FAST_COMMITS_MIN - 1);

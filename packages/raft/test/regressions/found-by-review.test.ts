@@ -66,7 +66,7 @@ test("a leader with a stalled disk accepts no more than its quota, although its 
   expect(refused.length).toBeGreaterThan(90);
 });
 
-test("a failed read of old entries is retried with the next heartbeat, not at once", () => {
+test("a failed read of old entries is retried with the next heartbeat, not immediately", () => {
   const cluster = new RaftCluster({ cacheBytesMax: 64 });
   const leader = cluster.elect();
   const [late] = others(cluster, leader);

@@ -52,7 +52,7 @@ test("the number of responses that wait for a stalled disk is limited", () => {
   expect(stall({ reconnects: false }).held).toBeLessThan(100);
 });
 
-test("a probe that waits for a stalled disk is not repeated with all its entries", () => {
+test("a probe that waits for a stalled disk is not resent with all its entries", () => {
   const { held, sentBytes, lastIndex } = stall({ reconnects: true });
 
   expect(held).toBeLessThan(100);

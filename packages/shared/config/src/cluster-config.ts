@@ -127,7 +127,7 @@ export interface ClientsConfig {
   /** The node sends a ping to a client that was silent for this time, in ms. Default: 30000. */
   readonly pingMs?: number;
   /**
-   * The node closes a connection whose ping is not responded in this time, in ms. Default: 10000.
+   * The node closes a connection whose ping gets no response in this time, in ms. Default: 10000.
    */
   readonly pingTimeoutMs?: number;
   /** How long the token of a login is valid, in ms. Default: 3600000. */

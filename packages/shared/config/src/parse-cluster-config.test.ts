@@ -229,7 +229,7 @@ test.each([
   {
     wrong: "a directory used twice",
     text: file({ nodes: [N1, N2.replace(".data/n2", "./.data/x/../n1")] }),
-    says: /nodes\[1\]\.data: expected a directory of its own, .*while nodes\[0\]\.data is \.data\/n1/,
+    says: /nodes\[1\]\.data: expected a dedicated directory, .*while nodes\[0\]\.data is \.data\/n1/,
   },
   {
     wrong: "a directory inside another node's",

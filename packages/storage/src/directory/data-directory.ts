@@ -31,7 +31,7 @@ import {
 } from "./store-identity.ts";
 import { WriterCheck } from "./writer-check.ts";
 
-/** The directory has a log, but its identity is missing. */
+/** The directory has a WAL, but its identity is missing. */
 export class IdentityLostError extends CorruptStoreError {
   readonly code = "IDENTITY_LOST";
   readonly outcome = "not-applied";
@@ -124,7 +124,7 @@ export class DataDirectory {
   }
 
   /**
-   * Refuses to start a member without its log: it would have forgotten its vote and the entries
+   * Refuses to start a member without its WAL: it would have forgotten its vote and the entries
    * that it acknowledged.
    *
    * @throws LogLostError if the store was a member and `isLogInitialized` is false
@@ -135,7 +135,7 @@ export class DataDirectory {
   }
 
   /**
-   * Records that the store is a member of a cluster. The log must record that first. Resolves when
+   * Records that the store is a member of a cluster. The WAL must record that first. Resolves when
    * the record is durable.
    */
   recordMember(clusterId: ClusterId): Promise<void> {
@@ -154,7 +154,7 @@ export class DataDirectory {
     await this.#update({ rebuild: undefined });
   }
 
-  /** May be repeated. */
+  /** Idempotent. */
   async close(): Promise<void> {
     if (this.#isClosed) return;
     this.#isClosed = true;
@@ -274,7 +274,7 @@ async function writePid(path: string): Promise<void> {
 }
 
 /**
- * A node writes its identity before its log. So if there is a log, the identity was lost, and the
+ * A node writes its identity before its WAL. So if there is a WAL, the identity was lost, and the
  * cluster would not know a new one.
  *
  * @throws IdentityLostError

@@ -15,8 +15,8 @@ const O_EXLOCK = 0x20;
 type Release = () => Promise<void>;
 
 /**
- * Keeps all other threads and processes out of a directory, until the release or the end of this
- * thread (decision 65).
+ * Keeps all other threads and processes out of a directory, until it is released or this thread
+ * exits (decision 65).
  *
  * LevelDB's lock is not enough: a process loses it when it closes any descriptor of the file, as a
  * copy of the directory does. A claim has no file. Windows needs none, because nobody can open

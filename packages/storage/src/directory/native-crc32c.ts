@@ -1,7 +1,7 @@
 import { accelerateCrc32c } from "@holdfast/base";
 
 /**
- * Uses the processor's instruction for CRC-32C. Returns false if its optional package is missing,
+ * Uses the CPU's CRC-32C instruction. Returns false if its optional package is missing,
  * or has no binary for this platform.
  */
 export async function loadNativeCrc32c(): Promise<boolean> {

@@ -20,10 +20,10 @@ import { FIRST_SEGMENT_BYTES } from "../wal/segment-files.ts";
 import type { WalRecovered } from "../wal/wal-records.ts";
 import { WriteAheadLog } from "../wal/write-ahead-log.ts";
 
-/** The places at which a node with `--enable-faults` delays or fails its writes. */
+/** The points at which a node with `--enable-faults` delays or fails its writes. */
 export interface InjectedDiskFaults {
   wrap(files: Files): Files;
-  /** Runs before each write of LevelDB, which does not use {@link Files}. */
+  /** Runs before each LevelDB write, which does not use {@link Files}. */
   beforeGrowth(): Promise<void>;
 }
 
@@ -41,10 +41,10 @@ export interface StoreDiskDeps {
   readonly sizes?: StoreSizes | undefined;
 }
 
-/** The share of the free space at the start that one WAL segment may take. */
+/** The share of the free space at startup that one WAL segment may take. */
 const SEGMENT_SHARE = 1 / 128;
 const THREAD_POOL_DEFAULT = 4;
-/** Threads of libuv's pool that the applied state's LevelDB leaves free for the log. */
+/** Threads of libuv's pool that the applied state's LevelDB leaves free for the WAL. */
 const LOG_THREADS = 2;
 /** Small, because a received state is written once and not read. */
 const STAGING_CACHE_BYTES = 1024 * 1024;
@@ -52,7 +52,7 @@ const STAGING_CACHE_BYTES = 1024 * 1024;
 /** These sizes cannot change while a store is open. */
 export interface StoreSizes extends LevelEngineOptions {
   readonly segmentBytes?: number;
-  /** How many jobs of the thread pool a state leaves to those of other stores. Default: 0. */
+  /** How many thread pool jobs a state leaves to those of other stores. Default: 0. */
   readonly jobsLeftFree?: number;
 }
 
@@ -73,7 +73,7 @@ export async function openSharedDisk(files: Files, logger: Logger): Promise<Shar
   };
 }
 
-/** The log and the applied states of one replica, in a directory. */
+/** The WAL and the applied states of one replica, in a directory. */
 export class StoreDisk implements ReplicaDisk {
   readonly log: WriteAheadLog;
   readonly recovered: ReadonlyMap<GroupId, WalRecovered>;
@@ -139,7 +139,7 @@ export class StoreDisk implements ReplicaDisk {
   }
 
   /**
-   * Opens the state that a snapshot is written to. All such states together use one of the log's
+   * Opens the state that a snapshot is written to. All such states together use one of the WAL's
    * two threads.
    */
   openStagingEngine(directory: string): Promise<Engine> {
@@ -182,7 +182,7 @@ export class StoreDisk implements ReplicaDisk {
   }
 }
 
-/** A log keeps up to four segments even if it is empty, so they must be small on a small disk. */
+/** A WAL keeps up to four segments even if it is empty, so they must be small on a small disk. */
 function segmentBytesFor(freeBytes: number = Number.POSITIVE_INFINITY): number {
   return Math.max(FIRST_SEGMENT_BYTES, 2 ** Math.floor(Math.log2(freeBytes * SEGMENT_SHARE)));
 }

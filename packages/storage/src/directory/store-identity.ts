@@ -45,7 +45,7 @@ export interface StoreIdentity {
   readonly born?: boolean;
   readonly clusterId?: ClusterId | undefined;
   readonly rebuild?: Rebuild | undefined;
-  /** The id of the backup's history, or of the cluster, from which this store was restored. */
+  /** The backup history's id, or of the cluster, from which this store was restored. */
   readonly restoredFrom?: string | undefined;
   /** The backup directory that this node has used. The node does not create it again. */
   readonly backupDirectory?: { readonly target: string; readonly isMountPoint: boolean };

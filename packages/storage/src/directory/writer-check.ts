@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { DirectoryInUseError } from "./directory-lock.ts";
 
 /**
- * Notices a second writer that no lock has kept out. Each writer, also one of version 0.1.0, first
- * opens the LevelDB with the identity, and LevelDB then replaces its file `CURRENT`.
+ * Detects a second writer that no lock has kept out. Each writer, including one of version 0.1.0,
+ * first opens the LevelDB with the identity, and LevelDB then replaces its file `CURRENT`.
  */
 export class WriterCheck {
   readonly #directory: string;

@@ -79,7 +79,7 @@ test("a full disk is logged once, with the path, the free space, the reserve and
   );
   expect({ changes, lines }).toEqual({
     changes: 1,
-    lines: [expect.stringContaining("warn the disk is nearly full")],
+    lines: [expect.stringContaining("warn disk nearly full")],
   });
 
   disk.free = 5_000;
@@ -90,7 +90,7 @@ test("a full disk is logged once, with the path, the free space, the reserve and
   });
 });
 
-test("if the log has no next segment, writes are rejected and the log tries again", async () => {
+test("if the WAL has no next segment, writes are rejected and the WAL tries again", async () => {
   const { log, space, look } = await watched();
   log.diskFullReason = "the file would be too large";
   expect(space.diskFullReason).toContain("the file would be too large");
@@ -114,7 +114,7 @@ test("the reserved space is created some time after the start, if a quarter more
   expect(reservedSpace.made).toBe(1);
 });
 
-test("if the system does not report the free space, only the log decides", async () => {
+test("if the system does not report the free space, only the WAL decides", async () => {
   const { disk, space, look } = await watched();
   disk.free = undefined;
 

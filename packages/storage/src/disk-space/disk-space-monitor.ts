@@ -28,7 +28,7 @@ export interface DiskSpaceStatus {
 
 /** The free disk space that puts must leave. */
 export const DISK_RESERVE_BYTES: number = 64 * 1024 * 1024;
-/** The interval between two checks of the disk, in ms. */
+/** The interval between disk checks, in ms. */
 export const SPACE_CHECK_MS: Millis = 250;
 /**
  * The reserved space is created this long after the start, in ms: earlier writes are more urgent.
@@ -36,15 +36,15 @@ export const SPACE_CHECK_MS: Millis = 250;
 export const RESERVED_SPACE_DELAY_MS: Millis = 5_000;
 /**
  * After a full disk, writes resume when this multiple of the reserve is free. Without the margin,
- * the member would alternate between rejecting and accepting writes.
+ * the member would flap between rejecting and accepting writes.
  */
 const AFTER_FULL_FACTOR = 1.25;
 /** Writes also resume when the reserve has been free for this long, in ms. */
 const AFTER_FULL_MS: Millis = 30_000;
 const MIB = 1024 * 1024;
 /**
- * Puts stop this much above the reserve, but at most a quarter of the volume. The margin takes the
- * writes that are in flight, and the new tables of a compaction.
+ * Puts stop this much above the reserve, but at most a quarter of the volume. The margin absorbs
+ * in-flight writes, and the new tables of a compaction.
  */
 const MARGIN_BYTES_MAX = 96 * MIB;
 /** The used share of a larger volume counts as if it had this size, so warnings begin at 1 GiB. */
@@ -52,7 +52,7 @@ const WARNED_BYTES_MAX = 5 * 1024 * MIB;
 
 /**
  * Reports a full disk while there is still room to delete (decision 16): if the free space is below
- * the reserve and its margin, or if the log has no next segment when half of the current one is
+ * the reserve and its margin, or if the WAL has no next segment when half of the current one is
  * used. Creates the reserved space when there is enough free space.
  */
 export class DiskSpaceMonitor {
@@ -104,7 +104,7 @@ export class DiskSpaceMonitor {
     };
   }
 
-  /** The result of the last check, or a lack of space that the log has found since. */
+  /** The result of the last check, or a lack of space that the WAL has found since. */
   get diskFullReason(): string | undefined {
     return this.#diskFullReason ?? this.#explain(this.#deps.log?.diskFullReason);
   }
@@ -115,7 +115,7 @@ export class DiskSpaceMonitor {
     return Math.max(0, (this.#freeBytes ?? Number.POSITIVE_INFINITY) - this.#reserveBytes);
   }
 
-  /** How much must be freed to restore the reserve, or else for puts to resume at once. */
+  /** How much must be freed to restore the reserve, or else for puts to resume immediately. */
   get deficitBytes(): number {
     const free = this.#freeBytes ?? Number.POSITIVE_INFINITY;
     if (free < this.#reserveBytes) return this.#reserveBytes - free;
@@ -135,7 +135,7 @@ export class DiskSpaceMonitor {
     return reserveBytes + Math.floor(this.isSmallKeyspace ? margin / 2 : margin);
   }
 
-  /** Registers a listener for each change between full and not full. */
+  /** Registers a listener for each transition between full and not full. */
   onChange(listener: () => void): void {
     this.#listeners.push(listener);
   }

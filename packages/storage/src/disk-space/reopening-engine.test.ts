@@ -170,7 +170,7 @@ test("an old view expires, a new one sees everything, and no applied row is lost
   expect(store).toMatchObject({ durableIndex: 2 });
 });
 
-test("a read of the applier is repeated on the reopened engine", async () => {
+test("an applier read is retried on the reopened engine", async () => {
   const disk = new FullDisk();
   const { engine, clock } = await openOn(disk);
   const store = StateStore.open({ engine, clock, logger: silentLogger });

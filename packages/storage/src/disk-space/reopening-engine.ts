@@ -39,7 +39,7 @@ export interface ReopeningLimits {
    */
   readonly openBytes: number;
   /**
-   * The pause before each attempt after the second, in ms.
+   * The backoff before each attempt after the second, in ms.
    *
    * @default 1000
    */
@@ -288,7 +288,7 @@ export class ReopeningSnapshot implements EngineSnapshot {
   #isInvalid = false;
   #isClosed = false;
 
-  /** `reopened` resolves after {@link take}; `undefined` if `take` follows at once. */
+  /** `reopened` resolves after {@link take}; `undefined` if `take` follows immediately. */
   constructor(reopened: Promise<void> | undefined, closed: () => void) {
     this.#reopened = reopened;
     this.#closed = closed;

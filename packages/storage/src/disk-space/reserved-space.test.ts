@@ -27,7 +27,7 @@ test("the reserved space occupies the disk and is released once", async () => {
   expect(await files.freeBytes()).toBe(BYTES);
 });
 
-test("an existing file is used again, and an incomplete one is removed", async () => {
+test("an existing file is reused, and an incomplete one is removed", async () => {
   const files = new MemoryFiles();
   await made(files);
   const half = files.clone();

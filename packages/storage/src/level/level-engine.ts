@@ -81,7 +81,7 @@ const LAST_KEY = Buffer.alloc(64, 255);
  * database with a row.
  */
 const PLACEHOLDER = Buffer.alloc(0);
-/** A batch copies each value at once, so all engines can use the same memory. */
+/** A batch copies each value immediately, so all engines can use the same memory. */
 const STORED = new ScratchBuffer();
 
 type Database = Level<Buffer, Buffer>;
@@ -139,7 +139,7 @@ class LevelEngine implements Engine {
   #failure: unknown;
   readonly #snapshots = new Set<LevelSnapshot>();
   /**
-   * A batch and a compaction can both end LevelDB's memtable. They take turns: see
+   * A batch and a compaction can both rotate LevelDB's memtable. They take turns: see
    * {@link #pinSnapshots}.
    */
   readonly #turns = new Semaphore(1);
@@ -234,7 +234,7 @@ class LevelEngine implements Engine {
 
   /**
    * Verifies the tables first: LevelDB does not, and would give a corrupted row a valid checksum.
-   * The compaction occupies one job of the thread pool, which waits for LevelDB's own thread.
+   * The compaction occupies one thread pool job, which waits for LevelDB's own thread.
    */
   compact(onStart?: () => void): Promise<CompactionResult> {
     return this.#jobs.compactions.run(() => {
@@ -297,7 +297,7 @@ class LevelEngine implements Engine {
   }
 
   /**
-   * Call this before LevelDB may turn its memtable into a table. No table may have a row that
+   * Call this before LevelDB may flush its memtable. No table may have a row that
    * is newer than an open snapshot of LevelDB: compactions would keep two versions of the row, and
    * LevelDB 1.20 can later swap them (decision 50).
    */

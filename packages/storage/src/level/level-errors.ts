@@ -6,7 +6,7 @@ import {
   spaceLimitOf,
 } from "../storage-errors.ts";
 
-/** Converts an error of LevelDB. Some errors have a code, others only a message. */
+/** Converts a LevelDB error. Some errors have a code, others only a message. */
 export function toStorageError(failure: unknown, directory: string): unknown {
   const causes = causesOf(failure);
   const has = (test: (cause: CodedError) => boolean): boolean => causes.some(test);

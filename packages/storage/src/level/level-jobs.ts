@@ -1,11 +1,11 @@
 import { Semaphore } from "@holdfast/base";
 
 /**
- * Limits the jobs of a node's LevelDB engines in libuv's thread pool, so that writes of logs never
+ * Limits the jobs of a node's LevelDB engines in libuv's thread pool, so that WAL writes never
  * wait for them (decision 26).
  */
 export class LevelJobs {
-  /** A compaction keeps its thread for a long time, so the engines compact one after the other. */
+  /** A compaction keeps its thread for a long time, so the engines compact one at a time. */
   readonly compactions: Semaphore = new Semaphore(1);
   readonly #jobsMax: number;
   readonly #all: Semaphore;
@@ -16,7 +16,7 @@ export class LevelJobs {
   }
 
   /**
-   * Returns the entrance for one engine. Its surplus jobs wait in a queue of its own, where they
+   * Returns the gate for one engine. Its surplus jobs wait in its own queue, where they
    * delay no other engine.
    */
   createGate(jobsLeftFree = 0): Pick<Semaphore, "run"> {

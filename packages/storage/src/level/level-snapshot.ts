@@ -103,8 +103,7 @@ export class LevelSnapshot implements EngineSnapshot {
   }
 
   /**
-   * Replaces LevelDB's snapshot with iterators. Resolves when that snapshot is closed. May be
-   * repeated.
+   * Replaces LevelDB's snapshot with iterators. Resolves when that snapshot is closed. Idempotent.
    */
   async pin(): Promise<void> {
     if (!this.#isPinned && !this.#isClosed) {
@@ -272,7 +271,7 @@ export class LevelSnapshot implements EngineSnapshot {
   }
 
   /**
-   * An iterator skips a table that it cannot read, and so finds old rows or none. It keeps the
+   * An iterator skips a table that it cannot read, and so finds stale rows or none. It keeps the
    * error, but `classic-level` reports it only at the iterator's end. So this moves the iterator
    * there, with a key that is out of every range.
    */

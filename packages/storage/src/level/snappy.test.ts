@@ -5,7 +5,7 @@ const literal = (text: string): number[] => [(text.length - 1) << 2, ...Buffer.f
 const decompressed = (length: number, ...elements: number[][]): string =>
   Buffer.from(snappyUncompress(Uint8Array.of(length, ...elements.flat()))).toString();
 
-test("repeats patterns of every short length, also where a copy overlaps its source", () => {
+test("repeats patterns of every short length, even where a copy overlaps its source", () => {
   for (let offset = 1; offset <= 9; offset++) {
     for (let size = 1; size <= 64; size++) {
       const pattern = "abcdefghi".slice(0, offset);

@@ -14,7 +14,7 @@ export function toStored(key: Uint8Array, value: Uint8Array, scratch: ScratchBuf
     stored.writeUInt32BE(checksumOf(key, value), value.length);
     return stored;
   }
-  // For a short row, a call of `crc32` costs more than its bytes. So the key follows the value
+  // For a short row, a `crc32` call costs more than its bytes. So the key follows the value
   // until the checksum replaces it.
   const withKey = scratch.ofLength(value.length + key.length);
   withKey.set(key, value.length);

@@ -15,7 +15,7 @@ export const OPEN_TABLE_MS = 1_000;
  * class keeps files open for a moment.
  */
 export class TableFiles {
-  /** The limit of open files applies to the process, so all instances share this count. */
+  /** The open-file limit is per process, so all instances share this count. */
   static #openInProcess = 0;
   readonly waits: DiskWaits = new DiskWaits();
   readonly #open = new Map<string, number>();

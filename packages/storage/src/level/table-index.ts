@@ -15,7 +15,7 @@ import { ScratchBuffer } from "./scratch-buffer.ts";
 import { snappyUncompress, snappyUncompressedLength } from "./snappy.ts";
 import type { TableFiles } from "./table-files.ts";
 
-/** The result of a lookup that only LevelDB can respond. */
+/** The result of a lookup that only LevelDB can resolve. */
 export const ASK_LEVELDB = "ask LevelDB";
 
 /**

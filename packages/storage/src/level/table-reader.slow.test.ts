@@ -94,7 +94,7 @@ test.each(process.env["TESTS"] === "release" ? [true, false] : [true])(
   },
 );
 
-test("leaves a key to LevelDB until two memtables have ended", async () => {
+test("leaves a key to LevelDB until two memtables have been rotated", async () => {
   const { reader, write, compact } = await opened();
   await write([[KEY, VALUE]]);
   expect(reader.get(KEY)).toBe(ASK_LEVELDB);

@@ -106,7 +106,8 @@ export class TableReader {
       return undefined;
     } catch (error) {
       if (codeOf(error) === "") throw error;
-      // Usually a compaction has removed the table. LevelDB's own read reports a lasting failure.
+      // Usually a compaction has removed the table. LevelDB's own read reports a persistent
+      // failure.
       if (this.#updates.isIdle) this.update().catch(() => undefined);
       return ASK_LEVELDB;
     }
@@ -187,8 +188,8 @@ const WORD_BITS = 18;
 const FIRST_HASHES_MAX = 256;
 
 /**
- * A Bloom filter that sets two bits of one word for each key. More keys make it less exact, but not
- * larger or slower.
+ * A Bloom filter that sets two bits of one word for each key. More keys make it less accurate, but
+ * not larger or slower.
  */
 class KeyFilter {
   readonly #first = new Set<number>();

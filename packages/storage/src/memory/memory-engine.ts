@@ -7,7 +7,7 @@ import { VersionedRows } from "./versioned-rows.ts";
 const LAST_KEY: ByteString = "\xff".repeat(64);
 
 /**
- * An engine in memory that behaves like the one on disk: atomic batches, snapshots and ordered
+ * An in-memory engine that behaves like the one on disk: atomic batches, snapshots and ordered
  * scans. It copies values, so that later changes by the caller have no effect.
  */
 export class MemoryEngine implements Engine {

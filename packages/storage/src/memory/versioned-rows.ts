@@ -8,7 +8,7 @@ import {
 } from "../row-version.ts";
 import { SortedKeys } from "../sorted-keys.ts";
 
-/** The rows of the engine in memory, with the versions that its snapshots need. */
+/** The rows of the in-memory engine, with the versions that its snapshots need. */
 export class VersionedRows {
   readonly #rows = new Map<ByteString, RowVersion>();
   readonly keys: SortedKeys = new SortedKeys();

@@ -83,7 +83,7 @@ function hex(value: Uint8Array | null | undefined): string | null | undefined {
   return value && Buffer.from(value).toString("hex");
 }
 
-test("scans return their ranges in order while other keys wait to be sorted, also beyond the limit of such keys", () => {
+test("scans return their ranges in order while other keys wait to be sorted, even beyond the limit of such keys", () => {
   const rows = new GenerationRows(new ChunkPool());
   const write = { sequence: 1, readers: new OpenSequences() };
   const all = Array.from({ length: 20_011 }, (_, at) => String((at * 7_919) % 20_011));

@@ -56,9 +56,9 @@ const ROW = 2;
  * The rows of one generation, with several versions. A reader at sequence s sees the last write at
  * or below s.
  *
- * Each version is a record of a {@link RowTable}. Writes use the records of versions that no reader
- * needs, so rows that change often do not fill the memory, and their records are still in the
- * processor's caches.
+ * Each version is a record of a {@link RowTable}. Writes reuse the records of versions that no
+ * reader needs, so hot rows do not fill the memory, and their records are still in the
+ * CPU caches.
  */
 export class GenerationRows {
   readonly #table: RowTable;

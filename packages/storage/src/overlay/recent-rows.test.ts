@@ -24,7 +24,7 @@ test("knows which rows exist, and only those with the prefix", () => {
   expect(["a1", "a2", "a3", "b1"].map(find)).toEqual([VALUE, null, undefined, undefined]);
 });
 
-test("keeps a row that is read again and again, and forgets the others", () => {
+test("keeps a row that is read repeatedly, and forgets the others", () => {
   const { add, find } = recentRows();
   add("read", VALUE);
   add("unread", VALUE);
@@ -66,7 +66,7 @@ test("adds the rows of a batch one by one, when the engine takes them", () => {
   expect(find("b")).toEqual(VALUE);
 });
 
-test("a row that changes often does not displace the others", () => {
+test("a hot row does not displace the others", () => {
   const { add, find } = recentRows();
   add("other", VALUE);
 

@@ -13,7 +13,7 @@ const BYTES_INITIAL = 256;
 const HASHED_BYTES_MAX = 16 * 1024;
 
 /**
- * A key in the form in which a `RowTable` finds it. One object serves for one key after the other.
+ * A key in the form in which a `RowTable` finds it. One object is reused for successive keys.
  */
 export class RowKey {
   /** The key's bytes, followed by zeros up to a whole word. */

@@ -70,7 +70,7 @@ test("distinguishes long keys that differ only after the hashed bytes", () => {
   expect(records.map((record) => table.key(record))).toEqual(long);
 });
 
-test("a new table uses the memory of a released one, up to the limit of the pool", () => {
+test("a new table reuses the memory of a released one, up to the pool limit", () => {
   const pool = new ChunkPool();
   const buffersOf = (table: RowTable): readonly unknown[] =>
     Array.from({ length: 1_100 }, (_, at) => {

@@ -40,7 +40,7 @@ const SLOTS_INITIAL = 64;
  * the same size.
  */
 const SIZE_STEP = 16;
-/** Larger records are not used again. */
+/** Larger records are not reused. */
 const FREE_SIZE_MAX = 1_024;
 
 /**
@@ -53,7 +53,7 @@ let copiesUsed = 0;
 
 /**
  * A hash table of rows that is stored in a few large buffers (decision 46). It holds no
- * object for a row, so the garbage collector has no work with it. The table uses its memory again,
+ * per-row objects, so the garbage collector has no work with it. The table reuses its memory,
  * so readers get copies of values.
  */
 export class RowTable {

@@ -46,7 +46,7 @@ test("while reads are slow, one is measured every 50 ms", () => {
   expect(detector.readsNeedThreadPool).toBe(true);
 });
 
-test("reads return to the event loop after enough fast ones in a row", () => {
+test("reads return to the event loop after enough consecutive fast ones", () => {
   const { detector, read, wait } = newDetector();
   for (let at = 0; at < 11; at++) read(25);
 

@@ -1,7 +1,7 @@
 import type { Clock, Millis } from "@holdfast/base";
 import type { Engine } from "../engine.ts";
 
-/** A point read of the engine is slow if it takes at least this long, in ms (decision 4). */
+/** A point read from the engine is slow if it takes at least this long, in ms (decision 4). */
 export const SLOW_READ_MS: Millis = 1;
 const WINDOW_READS = 256;
 /**
@@ -13,13 +13,13 @@ const WINDOW_WAIT_MS = 64;
 const COUNTED_MS = 6;
 /** The interval, in ms, at which one read is tried on the event loop while reads are slow. */
 const PROBE_EVERY_MS: Millis = 50;
-/** After this many fast measured reads in a row, all reads are synchronous again. */
+/** After this many consecutive fast measured reads, all reads are synchronous again. */
 const FAST_PROBES_MIN = 32;
 
 /**
  * Measures how long synchronous reads of the engine block the event loop. If their waits cost more
  * than the thread pool would, reads should use the thread pool. They return to the event loop after
- * {@link FAST_PROBES_MIN} fast reads, so that the choice does not alternate.
+ * {@link FAST_PROBES_MIN} fast reads, so that the choice does not flap.
  */
 export class SlowReadDetector {
   readonly #clock: Clock;

@@ -11,14 +11,14 @@ export interface StateLimits {
    */
   readonly overlayBytesMax: number;
   /**
-   * The store flushes at once when applied rows of this size have accumulated.
+   * The store flushes immediately when applied rows of this size have accumulated.
    *
    * @default 20 MiB
    */
   readonly flushBytes: number;
   /**
    * The delay before applied rows are flushed together, in ms. A longer delay means fewer syncs,
-   * and fewer writes of rows that change often, but more log entries to replay after a crash. The
+   * and fewer writes of hot rows, but more log entries to replay after a crash. The
    * delay is twice as long if the rows have a quarter of `flushBytes` by then.
    *
    * @default 1000
@@ -72,7 +72,7 @@ export interface StateStoreOptions {
 }
 
 /**
- * The reads of the applier, which also see its unpublished writes. It must not write during a scan.
+ * The applier's reads, which also see its unpublished writes. It must not write during a scan.
  */
 export interface RowReads {
   /**

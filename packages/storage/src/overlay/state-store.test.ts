@@ -85,7 +85,7 @@ test("a durable row that was written or read is not read from the engine again",
   expect(store.isInMemory("other")).toBe(false);
 });
 
-test("the applier sees a write at once, and readers see it when it is published", async () => {
+test("the applier sees a write immediately, and readers see it when it is published", async () => {
   const { store } = openStore();
   entry(store, 1, { a: "1" });
 
@@ -198,7 +198,7 @@ test("a view does not change when its rows are flushed and overwritten", async (
   expect(store.stats()).toMatchObject({ keptForViewsBytes: 0, views: 0 });
 });
 
-test("a scan of the applier finds the rows of a generation that becomes durable meanwhile", async () => {
+test("an applier scan finds the rows of a generation that becomes durable meanwhile", async () => {
   const { store, engine } = openStore();
   entry(store, 1, { a: "1" });
   const frozen = engine.snapshot();
@@ -373,7 +373,7 @@ test("close() closes the views and waits for the running batch", async () => {
   expect(() => view.get("a")).toThrow(ViewExpiredError);
 });
 
-test("later batches use the memory of durable ones", async () => {
+test("later batches reuse the memory of durable ones", async () => {
   const { store, engine } = openStore({ recentBytesMax: 1e9 });
   const buffers = new Set<unknown>();
   const write = engine.writeDurably.bind(engine);

@@ -25,8 +25,8 @@ import { OpenViews } from "./views.ts";
 const FAST_GROWTH_SHARE = 0.25;
 
 /**
- * The rows of the applied state. A write is visible at once in memory (the overlay), and reaches
- * the engine a little later in a durable batch (decision 26). There is one writer.
+ * The rows of the applied state. A write is visible immediately in memory (the overlay), and
+ * reaches the engine a little later in a durable batch (decision 26). There is one writer.
  *
  * Invariants: (1) the engine contains a row only if it contains everything up to a commit point
  * after that row; (2) at most one generation is being written; (3) the engine contains every
@@ -191,7 +191,7 @@ export class StateStore implements RowWriter {
     return this.#get(key, this.#write.sequence - 1);
   }
 
-  /** The reads of the applier: see {@link RowReads}. */
+  /** The applier's reads: see {@link RowReads}. */
   applyReads(): RowReads {
     return {
       isInMemory: (key) => this.#isInMemory(key, this.#write.sequence),
@@ -240,7 +240,7 @@ export class StateStore implements RowWriter {
     );
   }
 
-  /** Closes all views and waits for a running flush, but does not start one. May be repeated. */
+  /** Closes all views and waits for a running flush, but does not start one. Idempotent. */
   async close(): Promise<void> {
     this.#closed = true;
     this.#flushTimer?.();

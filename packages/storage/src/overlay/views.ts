@@ -29,7 +29,7 @@ export interface View {
   get(key: ByteString): Uint8Array | undefined;
   rows(keys: readonly ByteString[]): Promise<readonly (Uint8Array | undefined)[]>;
   scan(scan: RowScan): Promise<readonly Row[]>;
-  /** May be repeated. */
+  /** Idempotent. */
   close(): void;
 }
 
@@ -162,7 +162,7 @@ export class OpenViews {
   }
 
   /**
-   * Reads from a shared snapshot without opening a view. Repeats the read if the engine was
+   * Reads from a shared snapshot without opening a view. Retries the read if the engine was
    * reopened meanwhile.
    */
   async read<Result>(
@@ -261,7 +261,7 @@ export interface SharedSnapshot {
 
 /**
  * Later views get a new snapshot after this time, in ms. Otherwise overlapping views of a state
- * without writes would keep its deleted rows on disk for ever.
+ * without writes would keep its deleted rows on disk forever.
  */
 const SHARED_MS: Millis = 1_000;
 

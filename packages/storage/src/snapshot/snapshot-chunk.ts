@@ -6,8 +6,8 @@ export interface SnapshotChunk {
   readonly sequence: number;
   readonly bytes: Uint8Array;
   /**
-   * CRC-32C of the stream up to the end of this chunk, so that it also detects missing and repeated
-   * chunks.
+   * CRC-32C of the stream up to the end of this chunk, so that it also detects missing and
+   * duplicate chunks.
    */
   readonly crc: number;
   /** The totals of the stream; only in the last chunk. */

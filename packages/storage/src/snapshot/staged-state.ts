@@ -107,7 +107,7 @@ export class StagedState {
 
   /**
    * A chunk with many small rows would block the event loop for too long, so it is decoded in
-   * steps.
+   * batches.
    */
   async #decode(bytes: Uint8Array): Promise<void> {
     const { readBytes } = this.#limits;

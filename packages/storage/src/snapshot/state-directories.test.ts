@@ -37,7 +37,7 @@ test("remove() succeeds for a missing state", async () => {
   expect(await files.list("")).toEqual(["state.1"]);
 });
 
-test("a name that is no state directory violates an assertion", async () => {
+test("a name that is not a state directory violates an assertion", async () => {
   const directories = new StateDirectories(new MemoryFiles());
 
   await expect(directories.keepOnly("wal")).rejects.toThrow("wal must be a state's directory");

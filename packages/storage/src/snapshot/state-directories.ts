@@ -5,7 +5,7 @@ import { RevisionTimes } from "../revision-times.ts";
 const NAME = /^state\.([1-9][0-9]{0,14})$/;
 
 /**
- * The directories of applied states: `state.1`, `state.2` and so on. The log contains the name of
+ * The directories of applied states: `state.1`, `state.2` and so on. The WAL contains the name of
  * the current one. The others are snapshots being received, and replaced states (decision 7).
  */
 export class StateDirectories {
@@ -37,7 +37,7 @@ export class StateDirectories {
     return others;
   }
 
-  /** Returns a new name, with a higher number than all names since the log was opened. */
+  /** Returns a new name, with a higher number than all names since the WAL was opened. */
   next(): string {
     this.#last++;
     return `state.${this.#last}`;

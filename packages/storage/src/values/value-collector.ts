@@ -11,7 +11,7 @@ import type { ValueWriter } from "./value-writer.ts";
 const GARBAGE_SHARE = { values: 1 / 3, rows: 1 / 4 } as const;
 /** A file with this share of live values is not worth its copy. */
 const FULL_FILE_SHARE = 31 / 32;
-/** LevelDB is at rest if it gets less than this share of `garbageBytes` during the delay. */
+/** LevelDB is idle if it gets less than this share of `garbageBytes` during the delay. */
 const RESTING_SHARE = 1 / 8;
 /** Background collection skips pinned files while readers keep this many retired files. */
 const HELD_FILES_MAX = 2;
@@ -27,7 +27,7 @@ const STEP_RECORDS_MAX = 256;
 type Placed = readonly [offset: number, record: ValueRecord];
 
 /**
- * Returns the disk space of deleted rows, without further writes (decision 84). It copies the live
+ * Reclaims the disk space of deleted rows, without further writes (decision 84). It copies the live
  * values of the emptiest files to the last one, and the writer retires the emptied files. It also
  * lets LevelDB compact after large deletions.
  */

@@ -12,7 +12,7 @@ import { ValueWriter } from "./value-writer.ts";
 
 /**
  * Keeps large values in append-only files, and their pointers in another engine, so that its
- * compactions do not copy them (decision 84). Callers cannot tell where a value lies.
+ * compactions do not copy them (decision 84). Callers cannot tell where a value is stored.
  */
 export class ValueEngine implements Engine {
   readonly #rows: Engine;

@@ -1,4 +1,4 @@
-/** Where a value lies. LevelDB stores this instead of the value. */
+/** Where a value is stored. LevelDB stores this instead of the value. */
 export interface ValuePointer {
   /** The number of the value file. */
   readonly file: number;

@@ -31,16 +31,16 @@ const ROW_OVERHEAD_BYTES = 12;
 type Separable = Map<ByteString, Uint8Array | undefined>;
 
 /**
- * Writes the batches of a state with value files, one after the other (decision 84).
+ * Writes the batches of a state with value files, one at a time (decision 84).
  *
- * Rules of order: (1) a value and the name of its file are durable before its pointer; (2) the list
+ * Ordering rules: (1) a value and the name of its file are durable before its pointer; (2) the list
  * of files changes in the same batch as the pointers; (3) a file is retired after the batch that
  * removes its last pointer is durable.
  */
 export class ValueWriter {
   /** As of the last durable batch; `undefined` while the state has the format of version 0.2.0. */
   list: FileList | undefined;
-  /** Corruption, or a failed batch of LevelDB. The writer then rejects all further batches. */
+  /** Corruption, or a failed LevelDB batch. The writer then rejects all further batches. */
   failure: unknown;
   readonly pointers: PointerCache;
   readonly #rows: Engine;
@@ -164,7 +164,7 @@ export class ValueWriter {
     const large: Row[] = [];
     for (const [key, value] of separable) {
       if (value === undefined) continue;
-      // A reader would take a value that begins like a pointer for one.
+      // A reader would mistake a value that begins like a pointer for one.
       if (value.length < this.#deps.limits.valueBytesMin && !isPointer(value)) continue;
       assert(key.length <= RECORD_KEY_BYTES_MAX, "the rows with the prefix have short keys");
       large.push({ key, value });

@@ -5,7 +5,7 @@ import type { WalEntry, WalGroupHead, WalWrite } from "./wal-records.ts";
 /** The first directory of the applied state, before any snapshot is installed. */
 export const FIRST_STATE_DIRECTORY = "state.1";
 
-/** The head of a group without any record in the log. */
+/** The head of a group without any record in the WAL. */
 export function uninitializedHead(group: GroupId): WalGroupHead {
   return {
     group,

@@ -220,7 +220,7 @@ describe("several segments", () => {
     await expect(openLog(files)).rejects.toBeInstanceOf(LogCorruptError);
   });
 
-  test("a segment of another log is reported as corruption", async () => {
+  test("a segment of another WAL is reported as corruption", async () => {
     const files = await longLog();
     const other = new MemoryFiles();
     const { log } = await openLog(other);

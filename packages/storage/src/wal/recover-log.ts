@@ -27,7 +27,7 @@ export interface RecoveredLog {
 const WINDOW_BYTES = 1024 * 1024;
 
 /**
- * Reads the whole log in steps and removes an incomplete last write.
+ * Reads the whole WAL incrementally and truncates a torn last write.
  *
  * @throws {LogCorruptError} on corruption that no crash explains.
  * @throws {LogVersionError} on a frame of a newer format.
@@ -92,7 +92,7 @@ class Recovery {
       file: file.name,
       size: segment.size,
       segmentNumber: number,
-      // Segment 1 begins the log. Any other oldest segment follows removed segments.
+      // Segment 1 begins the WAL. Any other oldest segment follows removed segments.
       expected: this.#expected ?? (number === 1 ? { sequence: 1, previousCrc: 0 } : undefined),
       sealed: !newest,
     };
@@ -123,7 +123,7 @@ class Recovery {
   }
 
   /**
-   * A killed process may have left a frame that is in the system's cache but not on disk. From now
+   * A killed process may have left a frame that is in the page cache but not on disk. From now
    * on this member relies on it, so it must survive a power cut.
    */
   async #makeDurable(): Promise<void> {

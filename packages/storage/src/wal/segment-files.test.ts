@@ -59,7 +59,7 @@ test("a spare contains sectors of one segment only, so that its name identifies 
   expect([...markers]).toEqual([markerOf(1), 0]);
 });
 
-test("incomplete spares and those of another size are removed at the start", async () => {
+test("incomplete spares and those of another size are removed at startup", async () => {
   const files = new MemoryFiles();
   files.replace("wal/spare-0000000000000000.tmp", new Uint8Array(100));
   files.replace("wal/spare-0000000000000003.wal", new Uint8Array(SECTOR));
@@ -70,7 +70,7 @@ test("incomplete spares and those of another size are removed at the start", asy
   expect(files.paths()).toEqual([]);
 });
 
-test("a new log begins with a small segment, and a frame that does not fit goes into the next one", async () => {
+test("a new WAL begins with a small segment, and a frame that does not fit goes into the next one", async () => {
   const files = new MemoryFiles();
   const segmentBytes = 2 * FIRST_SEGMENT_BYTES;
   const { log } = await openLog(files, { segmentBytes });
@@ -96,7 +96,7 @@ test("a first write that needs a large segment gets one", async () => {
   expect(await readAll(log)).toHaveLength(1);
 });
 
-test("a log with larger segments of earlier versions can be read and continued", async () => {
+test("a WAL with larger segments of earlier versions can be read and continued", async () => {
   const files = new MemoryFiles();
   const { log } = await openLog(files, { segmentBytes: 2 * SEGMENT });
   for (let index = 1; index <= 20; index++) await log.append([append(entry(index, 1, 900))]);

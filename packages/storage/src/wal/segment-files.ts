@@ -3,7 +3,7 @@ import type { Files, StoreFile } from "../files.ts";
 import { DiskFullError } from "../storage-errors.ts";
 import { SECTOR_BYTES, sameMarker } from "./sectors.ts";
 
-/** An open file of the log. */
+/** An open WAL file. */
 export interface Segment {
   readonly number: number;
   readonly path: string;
@@ -38,7 +38,7 @@ interface Spare {
 export const SEGMENT_BYTES_MIN: number = 4 * SECTOR_BYTES;
 
 /**
- * The size of the log's first segment. It is small because a new node can write nothing before it
+ * The size of the WAL's first segment. It is small because a new node can write nothing before it
  * exists.
  */
 export const FIRST_SEGMENT_BYTES: number = 4 * 1024 * 1024;
@@ -51,17 +51,17 @@ const ZEROS = new Uint8Array(1024 * 1024);
  */
 const ZEROS_PART_BYTES = 64 * 1024;
 const SYNC_BYTES = 4 * 1024 * 1024;
-/** After a failure to create a spare this many calls of `prepare` do nothing. */
+/** After a failure to create a spare this many `prepare` calls do nothing. */
 const PREPARE_PAUSE_CALLS = 256;
 /** The interval between checks while {@link SegmentFiles.take} waits for disk space, in ms. */
 const ROOM_RETRY_MS = 250;
-/** The longest pause between failed attempts, in ms. */
+/** The maximum retry backoff, in ms. */
 const TRY_PAUSE_MS_MAX = 5_000;
 const MIB = 1024 * 1024;
 
 /**
- * The files of the log. Creates spares in advance, renames them to segments, and turns retired
- * segments into spares.
+ * The WAL files. Preallocates spares, renames them to segments, and recycles retired
+ * segments as spares.
  *
  * A spare contains zeros, or sectors of exactly one earlier segment. If that segment has the same
  * marker as the new one, `take` first fills the file with zeros (decision 14).
@@ -152,7 +152,7 @@ export class SegmentFiles {
     }, "failed to preallocate the next WAL segment");
   }
 
-  /** Tries again without a pause, because there may be disk space now. */
+  /** Retries without backoff, because there may be disk space now. */
   prepareAgain(): void {
     this.#prepareCallsToSkip = 0;
     this.prepare();
@@ -210,7 +210,7 @@ export class SegmentFiles {
     await files.syncDirectory(directory);
   }
 
-  /** Runs tasks one after the other. A failure is only logged. */
+  /** Runs tasks sequentially. A failure is only logged. */
   background(task: () => Promise<void>, failed: string): void {
     this.#work = this.#work.then(task).catch((failure: unknown) => {
       this.#options.logger.warn({ cause: messageOf(failure) }, failed);
@@ -266,7 +266,7 @@ export class SegmentFiles {
     if (this.#mayCreateSpare) await this.#createSpare(bytes);
   }
 
-  /** A failed attempt may have written most of a segment, so the pauses between attempts grow. */
+  /** A failed attempt may have written most of a segment, so the backoff grows. */
   get #mayCreateSpare(): boolean {
     const { clock } = this.#options;
     return clock === undefined || clock.now() >= this.#tryAgainAt;
@@ -319,9 +319,9 @@ export class SegmentFiles {
       partBytesMax: ZEROS_PART_BYTES,
     });
     try {
-      // Writes the end first, to detect a limit on the size of files at once.
+      // Writes the end first, to detect a file size limit immediately.
       await file.writeAt(size - SECTOR_BYTES, ZEROS.subarray(0, SECTOR_BYTES));
-      // Syncs in steps: a single sync of the whole file would block the log's own writes.
+      // Syncs in chunks: a single sync of the whole file would block the WAL's own writes.
       for (let from = 0; from < size; from += SYNC_BYTES) {
         await writeZeros(file, { from, to: Math.min(size, from + SYNC_BYTES) });
         await file.sync();
@@ -359,7 +359,7 @@ function mebibytes(bytes: number): string {
   return `${(bytes / MIB).toFixed(1)} MiB`;
 }
 
-/** Writes zeros in steps, so that the log's own writes can run in between. */
+/** Writes zeros in chunks, so that the WAL's own writes can run in between. */
 export async function writeZeros(
   file: StoreFile,
   range: { readonly from: number; readonly to: number },

@@ -117,7 +117,7 @@ export async function scanSegment(
 }
 
 /**
- * Reads the frame at `offset`; `undefined` at the end of the log, also if an incomplete write
+ * Reads the frame at `offset`; `undefined` at the end of the WAL, also if an incomplete write
  * follows.
  */
 async function readFrame(

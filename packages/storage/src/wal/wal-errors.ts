@@ -1,6 +1,6 @@
 import { CorruptStoreError, HoldfastError, type LogIndex, messageOf } from "@holdfast/base";
 
-/** Where the log is corrupted, and how. */
+/** Where the WAL is corrupted, and how. */
 export interface LogCorruption {
   readonly file: string;
   readonly offset: number;
@@ -8,7 +8,7 @@ export interface LogCorruption {
 }
 
 /**
- * The log has corruption that no crash explains, such as bit rot or a missing file. Removing the
+ * The WAL has corruption that no crash explains, such as bit rot or a missing file. Removing the
  * corrupted part could lose acknowledged entries, so this member must not vote any more (decision
  * 21).
  */
@@ -23,7 +23,7 @@ export class LogCorruptError extends CorruptStoreError {
   }
 }
 
-/** The log has a newer format than this version supports. */
+/** The WAL has a newer format than this version supports. */
 export class LogVersionError extends HoldfastError {
   readonly code = "LOG_VERSION";
   readonly outcome = "not-applied";
@@ -36,7 +36,7 @@ export class LogVersionError extends HoldfastError {
 }
 
 /**
- * A write to the log failed, so the log accepts no further writes. What reached the disk is known
+ * A WAL write failed, so the WAL accepts no further writes. What reached the disk is known
  * only after a restart.
  */
 export class LogFailedError extends HoldfastError {
@@ -72,7 +72,7 @@ export class LogCompactedError extends HoldfastError {
 }
 
 /**
- * The log of a member is missing, and with it the votes and entries that the member has
+ * A member's WAL is missing, and with it the votes and entries that the member has
  * acknowledged.
  */
 export class LogLostError extends CorruptStoreError {

@@ -8,7 +8,7 @@ export interface WriteAheadLogOptions {
    */
   readonly directory: string;
   /**
-   * The size of a segment, a multiple of the sector size. With larger segments the log switches
+   * The size of a segment, a multiple of the sector size. With larger segments the WAL switches
    * files less often, keeps more compacted entries on disk, and takes longer to recover.
    *
    * @default 32 MiB
@@ -46,10 +46,10 @@ export interface WalStats {
   readonly frames: number;
   readonly segments: number;
   /**
-   * Whether the next segment exists already. If not, a full disk can stop the log (decision 16).
+   * Whether the next segment exists already. If not, a full disk can stop the WAL (decision 16).
    */
   readonly spareReady: boolean;
-  /** The size of the log's index in memory: places of frames, not of single entries. */
+  /** The size of the WAL's index in memory: places of frames, not of single entries. */
   readonly places: number;
   readonly failed: boolean;
 }

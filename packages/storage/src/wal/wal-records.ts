@@ -15,7 +15,7 @@ export interface WalHardState {
 }
 
 /**
- * Each segment starts with this record of every group's state at that time, so that the log can
+ * Each segment starts with this record of every group's state at that time, so that the WAL can
  * remove older segments without reading them (decision 14).
  */
 export interface WalGroupHead {
@@ -73,7 +73,7 @@ export interface WalRecovered {
   readonly termRuns: readonly (readonly [LogIndex, Term])[];
   /** The membership entries after `compacted`, in ascending order. */
   readonly memberships: readonly WalEntry[];
-  /** An incomplete last write, which was removed. It was never acknowledged. */
+  /** A torn last write, which was truncated. It was never acknowledged. */
   readonly torn: { readonly file: string; readonly offset: number } | undefined;
 }
 

@@ -17,7 +17,7 @@ test("an empty directory is an uninitialized store, and opening it writes nothin
   expect(files.paths()).toEqual([]);
 });
 
-test("appended entries remain after the log is opened again", async () => {
+test("appended entries remain after the WAL is opened again", async () => {
   const files = new MemoryFiles();
   const first = await openLog(files);
   await first.log.append([
@@ -139,7 +139,7 @@ test("compacted entries are rejected, and their segments are recycled", async ()
   await expect(again.log.read(1, 95, 95, 1)).rejects.toBeInstanceOf(LogCompactedError);
 });
 
-test("the log can recycle its segments many times", async () => {
+test("the WAL can recycle its segments many times", async () => {
   const files = new MemoryFiles();
   let { log } = await openLog(files, { segmentBytes: 2048 });
   for (let index = 1; index <= 1_200; index++) {
@@ -161,7 +161,7 @@ test("the log can recycle its segments many times", async () => {
   expect(last.stats().places).toBe(0);
 });
 
-test("after a reset the log continues after the snapshot", async () => {
+test("after a reset the WAL continues after the snapshot", async () => {
   const files = new MemoryFiles();
   const { log } = await openLog(files);
   await log.append(entries({ from: 1, to: 30, size: 300 }).map((one) => append(one)));
@@ -248,7 +248,7 @@ test.each([
   expect(await readAll(again)).toEqual(["1/2"]);
 });
 
-test("after a failed write the log accepts no further writes", async () => {
+test("after a failed write the WAL accepts no further writes", async () => {
   const files = new MemoryFiles();
   let broken = false;
   const failing = new WatchedFiles(files, () => {

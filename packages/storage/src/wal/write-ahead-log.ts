@@ -70,7 +70,7 @@ export class WriteAheadLog {
   }
 
   /**
-   * Recovers the log. In an empty directory the first append writes the first file.
+   * Recovers the WAL. In an empty directory the first append writes the first file.
    *
    * @throws {LogCorruptError} on corruption that no crash explains.
    * @throws {LogVersionError} on a frame of a newer format.
@@ -123,7 +123,7 @@ export class WriteAheadLog {
   }
 
   /**
-   * Why callers should stop appending; `undefined` if they may continue. The log knows this before
+   * Why callers should stop appending; `undefined` if they may continue. The WAL knows this before
    * an append fails: when half of a segment is used, either the next one exists or there was no
    * disk space for it.
    */
@@ -168,7 +168,7 @@ export class WriteAheadLog {
    * WriteAheadLogOptions.clock}).
    *
    * @throws {LogWriteTooLargeError} before anything is written.
-   * @throws {LogFailedError} if a write failed, now or before: the log accepts no further writes.
+   * @throws {LogFailedError} if a write failed, now or before: the WAL accepts no further writes.
    */
   async append(writes: readonly WalWrite[]): Promise<void> {
     this.#checkUsable();
@@ -232,7 +232,7 @@ export class WriteAheadLog {
     }
   }
 
-  /** Fails a waiting append, waits for background work and closes the files. May be repeated. */
+  /** Fails a waiting append, waits for background work and closes the files. Idempotent. */
   async close(): Promise<void> {
     if (this.#closed) return;
     this.#closed = true;

@@ -23,7 +23,7 @@ const IDENTITY: Required<StoreIdentity> = {
   cluster: "shop",
   born: true,
   clusterId: 0x1f_1234_5678_9abc as ClusterId,
-  rebuild: { why: "/ü is corrupted", committed: 7, isKept: true, isReady: false },
+  rebuild: { why: "/ü is damaged", committed: 7, isKept: true, isReady: false },
   restoredFrom: "abc.0",
   backupDirectory: { target: "file:///backups", isMountPoint: true },
 };

@@ -60,7 +60,7 @@ const action: fc.Arbitrary<Action> = fc.oneof(
 );
 const actions = fc.array(action, { minLength: 5, maxLength: 120 });
 
-test("the store behaves like a map with snapshots, over an engine in memory", async () => {
+test("the store behaves like a map with snapshots, over an in-memory engine", async () => {
   await fc.assert(
     fc.asyncProperty(actions, async (given) => runOn(new MemoryEngine(), given)),
     { numRuns: 300 },
@@ -81,7 +81,7 @@ test("the store behaves like a map with snapshots, over LevelDB", async () => {
   );
 });
 
-test("a scan continues after a deleted row that has filled its limit of bytes", async () => {
+test("a scan continues after a deleted row that has filled its byte limit", async () => {
   await runOn(new MemoryEngine(), [
     { kind: "put", key: "a", value: "large" },
     { kind: "put", key: "b", value: "x" },

@@ -61,7 +61,7 @@ const SUPERSEDED_BEYOND_A_READ: Action[] = [
 ];
 const RUNS = Number(process.env["HOLDFAST_RUNS"] ?? 120);
 
-test("the log behaves like an array of entries under any appends, truncations, compactions and restarts", async () => {
+test("the WAL behaves like an array of entries under any appends, truncations, compactions and restarts", async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(action, { minLength: 1, maxLength: 60 }), async (actions) => {
       const run = new LogRun();

@@ -112,7 +112,7 @@ function others(found: ReadonlyMap<number, Outcome>, ...expected: readonly Outco
   return [...found].filter(([, one]) => !expected.includes(one));
 }
 
-test("the test log has two segments, and its last two frames have one sector and two", () => {
+test("the test WAL has two segments, and its last two frames have one sector and two", () => {
   expect(upTo.at(-1)).toBe(acknowledged);
   expect(ends.length).toBeGreaterThan(LAST_FRAMES + 1);
   expect((beginOf(0) - beginOf(1)) / SECTOR).toBe(2);

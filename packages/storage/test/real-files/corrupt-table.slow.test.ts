@@ -115,7 +115,7 @@ describe.each([{ compression: true }, { compression: false }])("tables, %o", (op
     expect(seen.right).toBeGreaterThan(seen.refused + seen.hidden);
   });
 
-  test("corruption to a table in use is found by verify()", async () => {
+  test("corruption in a table in use is found by verify()", async () => {
     const directory = join(root, "in-use");
     cpSync(untouched, directory, { recursive: true });
     const engine = await openLevelEngine(directory, options);

@@ -30,7 +30,7 @@ async function refusal(attempt: Promise<unknown>): Promise<string> {
   return String(failure);
 }
 
-test("a directory in place of a file of the log is rejected with its path", async ({ skip }) => {
+test("a directory in place of a WAL file is rejected with its path", async ({ skip }) => {
   skip(process.platform === "win32", "needs POSIX: Windows opens a directory like a file");
   const root = await emptyDirectory();
   mkdirSync(join(root, "file"));
@@ -41,7 +41,7 @@ test("a directory in place of a file of the log is rejected with its path", asyn
   expect(await refusal(nodeFiles(root).rename("spare", "file"))).toContain(text);
 });
 
-test("a file in place of the log's directory is rejected with its path", async () => {
+test("a file in place of the WAL directory is rejected with its path", async () => {
   const root = await emptyDirectory();
   writeFileSync(join(root, "wal"), "x");
 

@@ -58,7 +58,7 @@ test.each(["a snapshot", "a cursor"])(
   },
 );
 
-test("compactions that LevelDB starts by itself keep one version of each row despite a snapshot", async () => {
+test("compactions that LevelDB starts automatically keep one version of each row despite a snapshot", async () => {
   const { directory, engine } = await opened(MIB);
   engine.snapshot();
 

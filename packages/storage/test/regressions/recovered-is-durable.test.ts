@@ -6,7 +6,7 @@ import { append, entry, openLog } from "../log-fixture.ts";
 // Found by test/power-cut with seeds 1, 2 and 6: a process was killed during a write. The next
 // process read the frame from the system's cache, treated it as durable and continued after it;
 // then the power failed.
-test("everything that the log recovers survives a later power cut", async () => {
+test("everything that the WAL recovers survives a later power cut", async () => {
   const left = new Set<string>();
   for (let seed = 1; seed <= 20; seed++) {
     const disk = new CrashDisk({ random: new SeededRandom(seed) });

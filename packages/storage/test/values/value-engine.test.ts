@@ -109,7 +109,7 @@ test("scans and cursors limit the bytes of the values, not those of the pointers
   );
 });
 
-describe("space returns without further writes", () => {
+describe("space is reclaimed without further writes", () => {
   test("when few values stay in each file", async () => {
     const store = await startSpread();
 
@@ -204,7 +204,7 @@ describe("space returns without further writes", () => {
     store.files.capacityBytes = await valueBytesIn(store.files);
     store.files.freeBytes = async () => MIB;
     const names = store.files.paths();
-    await expect(store.engine.compact()).rejects.toThrow("no space is left");
+    await expect(store.engine.compact()).rejects.toThrow("no space left");
     await rest(store);
     expect(store.files.paths()).toEqual(names);
 
@@ -270,7 +270,7 @@ test("a requested compaction does not fill a low disk with copies of pinned file
   expect(await valueBytesIn(files)).toBeLessThan(1.2 * before);
 });
 
-test("a step of a collection limits the size of its values before their compression", async () => {
+test("a collection step limits the size of its values before compression", async () => {
   const inner = new MemoryEngine();
   const { engine } = await openValues(inner, new MemoryFiles());
   const rows = rowsOf(20, 0).map(({ key }) => ({ key, value: new Uint8Array(5_000) }));
@@ -319,7 +319,7 @@ test.for([1_200, 2_048, 16_384, 200_000])(
   },
 );
 
-describe("damage", () => {
+describe("corruption", () => {
   async function start(seed = 1) {
     const [inner, files, rows] = [new MemoryEngine(), new MemoryFiles(), rowsOf(4, 100, seed)];
     const { engine } = await openValues(inner, files);
@@ -366,7 +366,7 @@ describe("damage", () => {
     }
   });
 
-  test("an interrupted scrub resumes, and ends although writes outpace it", async () => {
+  test("an interrupted scrub resumes, and finishes even if writes outpace it", async () => {
     const { engine } = await startSpread();
     const later = rowsOf(1_000, 1_000).slice(200);
     let scrubbedBytes = 0;
@@ -413,7 +413,7 @@ describe("damage", () => {
     await expect(engine.verify?.(async () => undefined)).rejects.toThrow(".ldb is missing");
   });
 
-  test("the file of another store gives no response", async () => {
+  test("a read from another store's file fails", async () => {
     const { rows, reopen } = await start();
     const engine = await reopen((await start(2)).files);
 

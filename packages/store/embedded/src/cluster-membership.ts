@@ -15,13 +15,13 @@ import type { ClusterPlan } from "./messages.ts";
 import type { OpenOptions } from "./open-options.ts";
 
 const CALL = { timeoutMs: 5_000 };
-/** A member with data asks only this long for the other nodes, in ms: they may start later. */
+/** A member with data polls the other nodes only this long, in ms: they may start later. */
 const RESTART_CALL = { timeoutMs: 1_000 };
 const RETRY_MS = 200;
 
-/** Adds a member to its cluster and removes it, with the requests of an operator. */
+/** Adds a member to its cluster and removes it, using the admin API. */
 export class ClusterMembership {
-  /** Why the last request must be repeated. */
+  /** Why the last request must be retried. */
   waitsFor: string | undefined;
   readonly #plan: ClusterPlan;
   readonly #access: AccessOptions;

@@ -16,20 +16,20 @@ export interface MemberEvents {
 /** The member behind a store of `open`. */
 export interface EmbeddedMember extends EventEmitter<MemberEvents> {
   readonly status: NodeStatus;
-  /** Why the member has stopped by itself; `undefined` while it runs. */
+  /** Why the member has stopped on its own; `undefined` while it runs. */
   readonly failure: RequestError | undefined;
   /**
    * Moves this member's replicas to the others, removes it from its cluster, and stops it. The
-   * store continues as a client until it is closed. With authentication, this needs the role
-   * `root`.
+   * store continues as a client until it is closed. With authentication, this needs the `root`
+   * role.
    *
    * @param options `timeoutMs` is 60000 by default
    * @throws RequestError with the leader's rejection, if the cluster needs this member
    */
   leave(options?: { readonly timeoutMs?: number }): Promise<void>;
   /**
-   * For tests with a store in memory: lets this many ms pass for keys with `ttlSeconds` and for the
-   * history. Resolves when the expired keys are gone. Locks and renewed leases stay.
+   * For tests with an in-memory store: advances time by this many ms for keys with `ttlSeconds` and
+   * for the history. Resolves when the expired keys are gone. Locks and renewed leases stay.
    */
   advanceTime(ms: number): Promise<void>;
 }

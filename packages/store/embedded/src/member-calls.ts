@@ -3,7 +3,7 @@ import type { KeyspaceServices, Node } from "@holdfast/replica-host";
 import type { MemberCalls, StatusReply } from "./messages.ts";
 import { OWNER } from "./served-streams.ts";
 
-/** @param time by how much the member's wall clock is ahead */
+/** @param time how far the member's wall clock is ahead */
 export function memberCalls(node: Node, time: { aheadMs: number }): MemberCalls {
   const { services, replica } = node.replicas.default;
   return {

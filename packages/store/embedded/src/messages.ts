@@ -43,7 +43,7 @@ export interface MemberPlan {
   readonly restoreFrom: string | undefined;
   readonly waitForDirectory: boolean;
   /**
-   * `unread[0]` counts the lines on their way to the application. Both threads share its memory.
+   * `unread[0]` counts the lines in flight to the application. Both threads share its memory.
    */
   readonly log: { readonly level: "debug" | "info"; readonly unread: Int32Array } | undefined;
 }
@@ -57,7 +57,7 @@ export type StreamStart =
 export type StreamRequest =
   | SessionFrame
   | { readonly kind: "progress" }
-  /** Ends a call early. It still replies, when it has removed its files. */
+  /** Cancels a call. It still replies, when it has removed its files. */
   | { readonly kind: "cancel" }
   /** The watch has room again for changes of this size. */
   | { readonly kind: "taken"; readonly bytes: number };
@@ -91,7 +91,7 @@ export type ToMember = ToStream | { readonly kind: "stop" };
 export type FromMember =
   | FromStream
   | { readonly kind: "status"; readonly status: NodeStatus }
-  /** What the start waits for; `undefined` when the member is ready. */
+  /** What startup is waiting for; `undefined` when the member is ready. */
   | { readonly kind: "start"; readonly waitsFor: string | undefined }
   | { readonly kind: "log"; readonly line: string }
   /** The last message: the member has closed its files and ports. */

@@ -11,7 +11,7 @@ import {
 import type { WrittenConfig, WrittenNode } from "@holdfast/config";
 import { parseAddress } from "@holdfast/config/address";
 
-/** A logger of pino, or any object with these methods. */
+/** A pino logger, or any object with these methods. */
 export interface MemberLogger {
   /** With `debug` or `trace` at the time of `open`, the member also logs individual messages. */
   readonly level?: string;
@@ -29,7 +29,7 @@ export interface MemberLogger {
 export interface MemberConfig extends Omit<WrittenConfig, "cluster" | "nodes"> {
   /** @default "embedded" */
   readonly cluster?: string;
-  /** The option `data` may stand in for their directories. */
+  /** The `data` option may stand in for their directories. */
   readonly nodes?: readonly (Omit<WrittenNode, "data"> & { readonly data?: string })[];
 }
 
@@ -50,18 +50,18 @@ export interface MemberOptions {
   /** The id of this member in the cluster file. */
   readonly node?: string;
   /**
-   * The client addresses of members of a running cluster. A member without data adds itself to that
-   * cluster, and never creates one. With authentication, this needs the role `root`.
+   * Client addresses of a running cluster's members. A member without data adds itself to that
+   * cluster, and never creates one. With authentication, this needs the `root` role.
    */
   readonly join?: string | readonly string[];
   /**
-   * A snapshot file, or the target of a continuous backup, whose latest state the store begins
-   * with. The directory must be empty, and the store must have one member. Others can then `join`
+   * A snapshot file, or a continuous backup target, whose latest state the store starts
+   * from. The directory must be empty, and the store must have one member. Others can then `join`
    * it.
    */
   readonly restoreFrom?: string;
   /**
-   * Waits until the timeout for a directory that another process or store still has.
+   * Waits until the timeout for a directory that another process or store still holds.
    *
    * @default false: fails with `DIRECTORY_IN_USE`
    */
@@ -77,7 +77,7 @@ export interface MemberOptions {
   /** Receives the member's log. Default: no log. */
   readonly logger?: MemberLogger;
   /**
-   * The timeout of all phases of `open`, in ms, or `Infinity`.
+   * The timeout across all phases of `open`, in ms, or `Infinity`.
    *
    * @default 60000
    */

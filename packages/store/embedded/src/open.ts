@@ -43,8 +43,8 @@ const STOP_WAIT_MS = 500;
  * ```
  *
  * @throws RequestError `INVALID_ARGUMENT`; `DIRECTORY_IN_USE`; `TIMEOUT`, for example if the other
- * members of a new cluster do not start; `ABORTED`; or the code with which `holdfast serve` would
- * end. Nothing stays open, but after `TIMEOUT` or `ABORTED` the member may stop in the background.
+ * members of a new cluster do not start; `ABORTED`; or the code `holdfast serve` would exit
+ * with. Nothing stays open, but after `TIMEOUT` or `ABORTED` the member may stop in the background.
  */
 export async function open(options: OpenOptions = {}): Promise<EmbeddedStore> {
   checkOpenOptions(options);
@@ -58,8 +58,8 @@ export async function open(options: OpenOptions = {}): Promise<EmbeddedStore> {
   try {
     assertRuntimeRunsNodes();
     signal.throwIfAborted();
-    // The application may change its working directory later. The import would slow the start of a
-    // store in memory.
+    // The application may change its working directory later. The import would slow in-memory store
+    // startup.
     const plan =
       config === undefined
         ? { data: data && resolve(data), listen }

@@ -14,7 +14,7 @@ import { OWNER, ServedStreams } from "./served-streams.ts";
 /** The member drops further lines while the application has not read this many. */
 const UNREAD_LINES_MAX = 10_000;
 
-/** The longest pause between two checks of a start, in ms. */
+/** The maximum interval between startup checks, in ms. */
 const POLL_MS = 50;
 const REVOKE_MS = 5_000;
 
@@ -41,7 +41,7 @@ export async function runMember(plan: MemberPlan, port: MessagePort): Promise<vo
     message.kind === "stop" ? stopping.abort() : streams?.receive(message),
   );
   try {
-    // Tests of applications replace `Date`, and a store in memory runs in their thread.
+    // Application tests replace `Date`, and an in-memory store runs in their thread.
     const isInMemory = directoryOf(plan.node) === undefined;
     const run: Run = {
       logger: await loggerOf(plan, post),
@@ -113,7 +113,7 @@ async function becomeReady(node: Node, isLone: boolean, run: Run): Promise<void>
   run.waitsFor("it is deleting expired keys");
   const { replica, lease } = node.services;
   const context = { timeoutMs: REVOKE_MS, requireLeader: false, identity: OWNER };
-  // Their holder had this directory, so it has ended. If a revocation fails, the lease expires.
+  // Their holder had this directory, so it has exited. If a revocation fails, the lease expires.
   const orphans = isLone ? replica.leases.all().filter(isLocalClaimId) : [];
   await Promise.allSettled(orphans.map((id) => lease.revoke(id, context)));
   await Promise.all(node.replicas.all.map((open) => open.replica.removeExpired()));

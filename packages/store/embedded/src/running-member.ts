@@ -33,9 +33,9 @@ export class RunningMember extends EventEmitter<MemberEvents> implements Embedde
     notServingReason: "starting",
   };
   failure: RequestError | undefined;
-  /** What the start waits for. */
+  /** What startup is waiting for. */
   waitsFor: string | undefined;
-  /** Rejects if the member ends first. */
+  /** Rejects if the member stops first. */
   readonly ready: Promise<void>;
   /** Resolves when the member has released its directory and its ports. */
   readonly ended: Promise<void>;
@@ -107,7 +107,7 @@ export class RunningMember extends EventEmitter<MemberEvents> implements Embedde
     await this.transports.call("advanceTime", ms);
   }
 
-  /** Resolves when the member has released its directory and its ports. May be repeated. */
+  /** Resolves when the member has released its directory and its ports. Idempotent. */
   stop(): Promise<void> {
     this.#isStopping = true;
     this.#post({ kind: "stop" });
@@ -181,7 +181,7 @@ function runInThread(plan: MemberPlan): Worker {
   const env = {
     ...process.env,
     NODE_OPTIONS: "",
-    // The SDK for S3 would warn on standard error of the end of its support for Node.js 20.
+    // The S3 SDK would warn on stderr that its Node.js 20 support is ending.
     AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED: "true",
   };
   return new Worker(repositoryUrl(THREAD), { workerData: plan, execArgv: [], env });

@@ -39,7 +39,7 @@ export class SharedMember {
    * Returns the member that this thread runs in the directory, or a new one. The caller must call
    * {@link release} once.
    *
-   * @throws RequestError `DIRECTORY_IN_USE`, or the reason of the signal
+   * @throws RequestError `DIRECTORY_IN_USE`, or the signal's reason
    */
   static async use(
     node: NodePlan,
@@ -114,7 +114,7 @@ export class SharedMember {
   }
 }
 
-/** Also works before the directory exists. */
+/** Works even before the directory exists. */
 function realPathOf(path: string): Promise<string> {
   return realpath(path).catch(async () =>
     dirname(path) === path ? path : join(await realPathOf(dirname(path)), basename(path)),

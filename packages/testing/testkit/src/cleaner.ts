@@ -12,9 +12,9 @@ while read -r line; do pids=$line; done
 [ -z "$1" ] || rm -rf -- "$1" || { sleep 1; rm -rf -- "$1"; }`;
 
 /**
- * A shell that kills processes and deletes a directory when this process ends, however it ends: the
+ * A shell that kills processes and deletes a directory when this process exits for any reason: the
  * system then closes the shell's input. The processes cannot do this themselves, because they may
- * be paused. Windows needs no shell: it ends the children of a process itself, but leaves the
+ * be paused. Windows needs no shell: it kills child processes itself, but leaves the
  * directory.
  */
 export class Cleaner {
@@ -27,7 +27,7 @@ export class Cleaner {
     this.#directory = directory;
   }
 
-  /** Starts the shell unless it runs. */
+  /** Starts the shell unless it is running. */
   start(): void {
     if (this.#shell !== undefined || !PLATFORM.isPosix) return;
     // In its own process group, it survives a signal to the group of the test.
@@ -50,13 +50,13 @@ export class Cleaner {
     this.#sendPids();
   }
 
-  /** Call this when the process has ended, because the system may give its pid to another. */
+  /** Call this when the process has exited, because the system may reuse its pid. */
   delete(pid: number): void {
     this.#pids.delete(pid);
     this.#sendPids();
   }
 
-  /** Cleans up now, and waits for the end of the shell. */
+  /** Cleans up now, and waits for the shell to exit. */
   async close(): Promise<void> {
     this.#shell?.ref();
     this.#shell?.stdin?.end();

@@ -34,9 +34,9 @@ export interface ClusterOptions {
   /** @default 3 */
   readonly nodes?: number;
   /**
-   * An application that embeds the members. Each node then is a process `node APP CONFIG ID`, which
-   * must call `open({ config, node })` with these two arguments. Default: each node is a process of
-   * `holdfast serve`.
+   * An application that embeds the members. Each node then runs `node APP CONFIG ID`, which
+   * must call `open({ config, node })` with these two arguments. Default: each node runs `holdfast
+   * serve`.
    */
   readonly app?: string | URL;
   /**
@@ -84,12 +84,12 @@ export interface ClusterOptions {
   readonly enableFaults?: boolean;
   /** The roles of nodes by their ids. Default: all vote. */
   readonly roles?: Readonly<Record<string, NodeRole>>;
-  /** The zone in which the leader should be. */
+  /** The leader's preferred zone. */
   readonly leaderZone?: string;
   /** @default HEALING_DEFAULT */
   readonly healing?: HealingConfig;
   /**
-   * For a TLS of the client port, this process needs the variables HOLDFAST_CACERT, HOLDFAST_CERT
+   * For TLS on the client port, this process needs the variables HOLDFAST_CACERT, HOLDFAST_CERT
    * and HOLDFAST_KEY.
    */
   readonly tls?: TlsPorts;
@@ -101,7 +101,7 @@ export interface ClusterOptions {
 }
 
 /**
- * Starts the built command as one process for each node, on free ports, and waits for a leader.
+ * Starts the built command as one process per node, on free ports, and waits for a leader.
  *
  * `await using` kills the processes and deletes temporary files.
  */
@@ -191,14 +191,14 @@ export class Cluster implements AsyncDisposable {
     if (hasEnded()) throw new Error("a node has ended during its start");
   }
 
-  /** Ends a node as `kill -9` does. Its files stay. */
+  /** Kills a node as `kill -9` does. Its files stay. */
   async kill(node: NodeOrId): Promise<void> {
     await this.node(node).kill();
   }
 
   /**
-   * Freezes a node until `resume` or `heal`. Its connections stay open, as those of a machine that
-   * hangs.
+   * Freezes a node until `resume` or `heal`. Its connections stay open, like those of a hung
+   * machine.
    *
    * @throws Error with the code `UNSUPPORTED_PLATFORM` on Windows
    */
@@ -214,7 +214,7 @@ export class Cluster implements AsyncDisposable {
   }
 
   /**
-   * Kills a node if it runs, starts it with its files, and waits until it responds. Then a
+   * Kills a node if running, starts it with its files, and waits until it responds. Then a
    * partition applies to it again.
    */
   async restart(node: NodeOrId): Promise<void> {
@@ -252,7 +252,7 @@ export class Cluster implements AsyncDisposable {
     await this.#setLinks();
   }
 
-  /** Ends the partition and resumes all paused nodes. A killed node needs `restart`. */
+  /** Heals the partition and resumes all paused nodes. A killed node needs `restart`. */
   async heal(): Promise<void> {
     for (const node of this.nodes) node.resume();
     if (this.#groups.length === 0) return;
@@ -300,7 +300,7 @@ export class Cluster implements AsyncDisposable {
     this.#nodes = this.others(node);
   }
 
-  /** Changes the settings of nodes in the cluster file. Changed nodes must not run. */
+  /** Changes the settings of nodes in the cluster file. Changed nodes must be stopped. */
   async configure(change: (node: NodeConfig) => NodeConfig): Promise<void> {
     const nodes = this.#config.nodes.map(change);
     this.#nodes = nodes.map((node, at) => {

@@ -5,14 +5,14 @@ export interface EventuallyOptions {
   readonly within?: number;
   /** Describes the condition for the error message. */
   readonly what?: string;
-  /** The longest pause between two attempts, in ms. Default: 200. */
+  /** The maximum retry backoff, in ms. Default: 200. */
   readonly pauseMsMax?: number;
 }
 
 const PAUSE_MS = { min: 5, max: 200 } as const;
 
 /**
- * Repeats `condition` until it returns a value other than `false` and `undefined`, without an
+ * Retries `condition` until it returns a value other than `false` and `undefined`, without an
  * error.
  *
  * @throws Error after the time limit, with the last error as its cause.

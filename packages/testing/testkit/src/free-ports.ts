@@ -1,7 +1,7 @@
 import { createServer } from "node:net";
 
 /**
- * Below the ports of outgoing connections (Linux: from 32768), which could take a port before its
+ * Below the ephemeral ports (Linux: from 32768), which could take a port before its
  * node starts.
  */
 const FIRST_PORT = 10_000;

@@ -13,7 +13,7 @@ import type { Cleaner } from "./cleaner.ts";
 import { eventually } from "./eventually.ts";
 import { type Launch, Subprocess } from "./subprocess.ts";
 
-/** How a process ended. */
+/** How a process exited. */
 export interface ExitStatus {
   readonly code: number | undefined;
   readonly signal: string | undefined;
@@ -91,7 +91,7 @@ export class NodeProcess {
     return this.isRunning && this.#isPaused;
   }
 
-  /** Starts the process unless it runs. Does not wait until it serves requests. */
+  /** Starts the process unless it is running. Does not wait until it serves requests. */
   async start(): Promise<void> {
     if (this.isRunning) return;
     const { launch = () => this.#launchHoldfast(), enter = [], ...options } = this.#options;
@@ -168,7 +168,7 @@ export class NodeProcess {
     return { code: await last.exited, signal: last.endedBy };
   }
 
-  /** Deletes the data directory. The process must not run. */
+  /** Deletes the data directory. The process must be stopped. */
   async wipe(): Promise<void> {
     if (this.isRunning)
       throw new Error(`${this.id} is still running: kill it before you wipe its directory`);
@@ -185,7 +185,7 @@ export class NodeProcess {
   }
 
   /**
-   * Waits for a complete line of the log that contains the text or matches the pattern, and returns
+   * Waits for a complete log line that contains the text or matches the pattern, and returns
    * the first such line.
    *
    * @throws Error if the log has no such line after 40 seconds.
@@ -223,7 +223,7 @@ export class NodeProcess {
     await this.#requestFaults({ method: "PUT", body: JSON.stringify(faults) });
   }
 
-  /** Ends all injected faults of the node. */
+  /** Clears the node's injected faults. */
   async endFaults(): Promise<void> {
     await this.#requestFaults({ method: "DELETE" });
   }

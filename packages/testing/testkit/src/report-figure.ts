@@ -1,5 +1,5 @@
 /**
- * Prints a figure of speed or memory with its limit, and PASS or MISS. The figure varies with the
+ * Prints a speed or memory figure with its limit, and PASS or MISS. The figure varies with the
  * machine, so a miss fails no test. It fails `npm run bench -- limits`, which reads these lines.
  */
 export function reportFigure(

@@ -13,7 +13,7 @@ const USER = { accessKey: `GK${"0".repeat(24)}`, secretKey: "1".repeat(64) };
 /** The commands of SeaweedFS, Garage and rclone. */
 type S3Program = "weed" | "garage" | "rclone";
 
-/** A server with the API of S3 and one bucket. */
+/** An S3-compatible server with one bucket. */
 export interface S3Server extends AsyncDisposable {
   /** `s3://BUCKET?endpoint=…` */
   target(prefix: string): string;

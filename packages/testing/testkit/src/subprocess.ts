@@ -28,7 +28,7 @@ export interface SubprocessOptions extends Launch {
 }
 
 /**
- * The limit of a wait that includes the start of a process, in ms. A start needs about a second of
+ * The timeout for a wait that includes process startup, in ms. A start needs about a second of
  * CPU time, which can take 20 s while other test files share the cores.
  */
 export const STARTS_WITHIN_MS = 60_000;
@@ -41,7 +41,7 @@ const started = channel("holdfast:subprocess");
 const defaultCleaner = new Cleaner();
 
 /**
- * One run of a program: a node, etcd, an application or a command. It ends with this process, even
+ * One run of a program: a node, etcd, an application or a command. It dies with this process, even
  * after `kill -9`.
  */
 export class Subprocess implements AsyncDisposable {
@@ -84,7 +84,7 @@ export class Subprocess implements AsyncDisposable {
         this[stream] += text;
       });
     }
-    // The program may end without reading its input.
+    // The program may exit without reading its input.
     child.stdin?.on("error", () => undefined).end(input);
     this.exited = new Promise((resolve) => {
       child.once("close", (code) => {
@@ -100,12 +100,12 @@ export class Subprocess implements AsyncDisposable {
     return this.#isRunning;
   }
 
-  /** The signal that has ended the process. */
+  /** The signal that terminated the process. */
   get endedBy(): string | undefined {
     return this.#child.signalCode ?? undefined;
   }
 
-  /** The end of the output so far. */
+  /** The tail of the output so far. */
   get lastLines(): string {
     const outputs = [this.#readEndOfLog(), this.stdout, this.stderr];
     return outputs
@@ -130,7 +130,7 @@ export class Subprocess implements AsyncDisposable {
   /**
    * Waits until the standard output matches, and resolves with the match.
    *
-   * @throws Error with the output, if the process ends first or `within` ms pass.
+   * @throws Error with the output, if the process exits first or `within` ms pass.
    */
   async prints(
     pattern: RegExp,
@@ -143,7 +143,7 @@ export class Subprocess implements AsyncDisposable {
     throw new Error(`the process ended without ${what}\n${this.stdout}${this.stderr}`);
   }
 
-  /** Sends SIGTERM, so that the process can end its own children, and SIGKILL after 10 s. */
+  /** Sends SIGTERM, so that the process can stop its own children, and SIGKILL after 10 s. */
   async [Symbol.asyncDispose](): Promise<void> {
     this.signal("SIGTERM");
     const killTimer = setTimeout(() => this.signal("SIGKILL"), ENDS_WITHIN_MS);

@@ -18,7 +18,7 @@ import {
 const FORMAT = 1;
 
 /**
- * Encodes a membership for log entries, the log's headers, snapshot offers and handshakes: a format
+ * Encodes a membership for log entries, WAL headers, snapshot offers and handshakes: a format
  * byte, then a MessagePack array (docs/reference/formats/peer-messages.md).
  */
 export function encodeMembership(membership: Membership): Uint8Array {

@@ -9,7 +9,7 @@ const DEPTH_MAX = 16;
 const LIMITS = { depthMax: DEPTH_MAX, allowsObjects: true };
 /** For fewer bytes, two copies cost less than further parts. */
 const LARGE_BYTES = 64 * 1024;
-/** Formats of MessagePack that a length of four bytes follows. */
+/** MessagePack formats followed by a four-byte length. */
 const BIN_32 = 0xc6;
 const ARRAY_32 = 0xdd;
 
@@ -53,7 +53,7 @@ function partsOf(value: unknown): readonly Uint8Array[] {
 }
 
 /**
- * Checks and decodes MessagePack from peers. Byte strings are views of `bytes`. Integers of 64 bits
+ * Checks and decodes MessagePack from peers. Byte strings are views of `bytes`. 64-bit integers
  * become `bigint`.
  *
  * @param start the position of the value

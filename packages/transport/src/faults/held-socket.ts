@@ -13,7 +13,7 @@ export interface HeldSocketDeps {
 }
 
 /**
- * Maximum number of bytes that a connection holds back in each direction. Like with TCP, the sender
+ * Maximum number of bytes that a connection holds back in each direction. As with TCP, the sender
  * then waits.
  */
 const HELD_BYTES_MAX: number = 4 * 1024 * 1024;

@@ -8,7 +8,7 @@ export interface LinkFault {
   readonly receive?: DirectionFault | undefined;
 }
 
-/** The faults of links by the member's name. `*` is for all members without faults of their own. */
+/** Link faults by member name. `*` is for all members without faults of their own. */
 export type LinkFaultTable = Readonly<Record<string, LinkFault>>;
 
 const ALL_OTHERS = "*";
@@ -30,7 +30,7 @@ export class LinkFaults {
     this.#random = random;
   }
 
-  /** Replaces all faults. Connections without a fault continue at once. */
+  /** Replaces all faults. Connections without a fault continue immediately. */
   set(table: LinkFaultTable): void {
     this.#table = table;
     for (const socket of this.#sockets) socket.faultsChanged();

@@ -4,7 +4,7 @@ import type { Cancel, Clock } from "@holdfast/base";
 /**
  * Closes an incoming connection without a complete request or an identified peer. A request that
  * has only begun does not count as activity, so that such a client cannot occupy one of the few
- * connections for ever.
+ * connections forever.
  */
 export class ConnectionActivity {
   #isHeard = false;

@@ -44,7 +44,7 @@ export interface PeerPortListeners {
   readonly roundTrip?: (to: MemberId, seconds: number) => void;
 }
 
-/** Time between two measurements of response times, in ms; as in etcd. */
+/** The response time probe interval, in ms; as in etcd. */
 const ROUND_TRIP_EVERY_MS = 5_000;
 
 /**
@@ -141,7 +141,7 @@ export class GrpcPeerNetwork implements NodeNetwork {
   }
 
   /**
-   * Opens a connection for the calls of clients to the member with this name; `undefined` if it is
+   * Opens a connection for calls from clients to the member with this name; `undefined` if it is
    * not a peer.
    */
   dialForwarding(name: string): Duplex | undefined {

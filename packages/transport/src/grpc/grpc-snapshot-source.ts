@@ -24,7 +24,7 @@ export interface GrpcSnapshotSourceDeps {
 }
 
 /**
- * Fetches a snapshot over a connection of its own, so that it shares no socket with heartbeats
+ * Fetches a snapshot over a dedicated connection, so that it shares no socket with heartbeats
  * (decision 32). Each request uses the peer's current address: the peer may move, and a new node
  * may not know the leader's address yet when the leader offers it a snapshot.
  */

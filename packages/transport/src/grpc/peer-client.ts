@@ -140,7 +140,7 @@ export class PeerClient {
   }
 
   /**
-   * An idle connection gets pings, which detect a broken link, so that it is dialled again soon
+   * An idle connection gets pings, which detect a broken link, so that it is redialled soon
    * after it recovers.
    */
   #pingLater(): void {

@@ -26,15 +26,15 @@ const onRaftStream: readonly Message[] = [
   { kind: "append-request", ...session, prev: entry, entries: [], commit: 0, floor: 0 },
 ];
 
-test.each(onHeartbeatStream)("$kind is not sent on the stream of appends", (message) => {
+test.each(onHeartbeatStream)("$kind is not sent on the append stream", (message) => {
   expect(streamNameOf({ kind: "raft", message })).toBe("heartbeat");
 });
 
-test.each(onRaftStream)("$kind is sent on the stream of appends", (message) => {
+test.each(onRaftStream)("$kind is sent on the append stream", (message) => {
   expect(streamNameOf({ kind: "raft", message })).toBe("raft");
 });
 
-test("forwarded proposals are sent on the stream of appends", () => {
+test("forwarded proposals are sent on the append stream", () => {
   expect(streamNameOf({ kind: "forward", from: envelope.from, batch: new Uint8Array(1) })).toBe(
     "raft",
   );

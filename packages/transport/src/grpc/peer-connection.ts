@@ -116,13 +116,13 @@ export class PeerConnection {
     for (const message of messages) {
       if (this.#writers.get(streamNameOf(message))?.push(message) !== true) dropped += 1;
     }
-    // The writers flush now, so that the peer works while this node writes its log and applies
+    // The writers flush now, so that the peer works while this node writes its WAL and applies
     // entries.
     for (const writer of this.#writers.values()) writer.flush();
     return dropped;
   }
 
-  /** Seconds until the peer answers a call on this connection; `undefined` if it does not. */
+  /** Seconds until the peer responds to a call on this connection; `undefined` if it does not. */
   async roundTrip(identity: WireIdentity): Promise<number | undefined> {
     const { clock, limits } = this.#deps;
     const since = clock.now();
@@ -134,7 +134,7 @@ export class PeerConnection {
     return (clock.now() - since) / 1000;
   }
 
-  /** Ends the connection at once and without a callback. */
+  /** Closes the connection immediately, without a callback. */
   close(): void {
     if (this.#closed) return;
     this.#retire();
@@ -143,7 +143,7 @@ export class PeerConnection {
 
   /**
    * Sends all queued messages, then ends the streams. Resolves when the peer has received them, or
-   * after a grace time.
+   * after a grace period.
    */
   finish(): Promise<void> {
     if (!this.isReady) {

@@ -31,19 +31,19 @@ export interface PeerLinkDeps {
   readonly connect?: Dial | undefined;
 }
 
-/** Time between two log lines about dropped messages, in ms. */
+/** Interval between log lines about dropped messages, in ms. */
 const DROP_LOG_MS = 1_000;
 
 /**
- * Keeps one peer connected and detects the end of its process (decision 31).
+ * Keeps one peer connected and detects its process exiting (decision 31).
  *
  * 1. At most one of these exists: a connection, an attempt to connect, a timer for the next dial.
  * 2. Each `connected` is followed by one `disconnected`, which comes before a `gone`.
  * 3. `gone` is reported at most once between two connections, and only for a process whose boot id
- * is known: its address rejects a dial, or another boot id identifies itself as the same member. A
+ * is known: its address refuses a dial, or another boot id identifies itself as the same member. A
  * missing response proves nothing.
  * 4. After a failed dial the link tries the member's next address. It starts with the one that
- * answered last.
+ * responded last.
  */
 export class PeerLink {
   readonly #deps: PeerLinkDeps;
@@ -131,7 +131,8 @@ export class PeerLink {
   }
 
   /**
-   * Seconds until the peer answers a call; `undefined` if it is not connected or does not respond.
+   * Seconds until the peer responds to a call; `undefined` if it is not connected or does not
+   * respond.
    */
   async roundTrip(): Promise<number | undefined> {
     if (!this.#connected) return undefined;
@@ -168,7 +169,7 @@ export class PeerLink {
 
   /**
    * Call this when the peer has opened a stream and identified itself. It is alive, so a waiting
-   * dial starts at once.
+   * dial starts immediately.
    */
   introducedItself(identity: PeerIdentity): void {
     const address = isPeerAddress(identity.peerAddress)
@@ -268,7 +269,7 @@ export class PeerLink {
   }
 
   /**
-   * A dying process may accept a connection without ever answering. A slow attempt is therefore
+   * A dying process may accept a connection without ever responding. A slow attempt is therefore
    * checked with TCP probes. Their interval grows, because a paused process has to accept every
    * probe when it resumes.
    */
@@ -346,7 +347,7 @@ export class PeerLink {
   }
 
   /**
-   * Whether the connection lasted long enough to dial again at once. Otherwise a connection that
+   * Whether the connection lasted long enough to redial immediately. Otherwise a connection that
    * always breaks would cause a busy loop.
    */
   #resetPausesIfSteady(): boolean {
@@ -378,7 +379,7 @@ export class PeerLink {
     else logger.warn({ event: "connection", reason }, "peer is not connected");
   }
 
-  /** A new boot id means that the peer's earlier process has ended. */
+  /** A new boot id means that the peer's earlier process has exited. */
   #noteProcess({ bootId }: PeerIdentity, address: string): void {
     if (this.#bootId === bootId) return;
     const replaced = this.#bootId !== undefined;

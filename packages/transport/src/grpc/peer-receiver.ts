@@ -10,9 +10,9 @@ export interface PeerReceiverDeps extends PeerEndpoint {
   readonly logger: Logger;
 }
 
-/** Time between two log lines about messages with a wrong sender or receiver, in ms. */
+/** Interval between log lines about messages with a wrong sender or receiver, in ms. */
 const MISADDRESSED_LOG_MS = 1_000;
-/** Time between two log lines about the same rejection, in ms. */
+/** Interval between log lines about the same rejection, in ms. */
 const REJECTION_LOG_MS = 30_000;
 /** Maximum number of rejection reasons that the log distinguishes. */
 const REJECTIONS_KEPT_MAX = 64;
@@ -54,7 +54,7 @@ export class PeerReceiver {
   }
 
   /**
-   * Answers a `Hello`, even if the caller's identity is unreadable: the caller only wants this
+   * Responds to a `Hello`, even if the caller's identity is unreadable: the caller only wants this
    * node's identity.
    */
   async hello(wire: WireIdentity): Promise<PeerIdentity> {

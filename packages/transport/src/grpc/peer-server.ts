@@ -46,7 +46,7 @@ import { decodeSnapshotRequest, encodeSnapshotChunk } from "./snapshot-codec.ts"
 /** The first bytes of every HTTP/2 connection (RFC 9113, section 3.4). */
 const PREFACE = Buffer.from("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n", "latin1");
 /**
- * A node sends these bytes before HTTP/2 on a connection for the calls of its clients. As long as
+ * A node sends these bytes before HTTP/2 on a connection for calls from its clients. As long as
  * {@link PREFACE}.
  */
 export const FORWARDING_PREFACE: Buffer = Buffer.from("HOLDFAST FORWARDING/1.0\n", "latin1");
@@ -276,7 +276,7 @@ export class PeerServer {
 }
 
 /**
- * Answers one request for a chunk, if it comes from a member of this cluster and is meant for this
+ * Serves one chunk request, if it comes from a member of this cluster and is meant for this
  * node.
  */
 function handleSnapshotRequest(

@@ -31,10 +31,10 @@ test("skips a field of a newer build after the messages", () => {
   expect(decode(frame).messages).toEqual(Buffer.from([7]));
 });
 
-test("does not take another field for the messages", () => {
+test("does not mistake another field for the messages", () => {
   expect(decode(Buffer.from([0x1a, 1, 7])).messages ?? undefined).toBeUndefined();
 });
 
-test.each([[[0x12]], [[0x12, 0x80]], [[0x12, 2, 7]]])("rejects the cut-off frame %j", (bytes) => {
+test.each([[[0x12]], [[0x12, 0x80]], [[0x12, 2, 7]]])("rejects the truncated frame %j", (bytes) => {
   expect(() => decode(Buffer.from(bytes))).toThrow();
 });

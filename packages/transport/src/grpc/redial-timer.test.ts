@@ -2,7 +2,7 @@ import { type Clock, SeededRandom } from "@holdfast/base";
 import { expect, test } from "vitest";
 import { RedialTimer } from "./redial-timer.ts";
 
-test("pauses are short for a second, then grow to the maximum, plus up to a fifth at random", () => {
+test("backoff is short for a second, then grows to the maximum, plus up to a fifth of jitter", () => {
   const { timer, pauses, fire } = timerOf();
 
   for (let dial = 0; dial < 30; dial++) {
@@ -16,7 +16,7 @@ test("pauses are short for a second, then grow to the maximum, plus up to a fift
   expect(pauses.slice(23).filter((pause) => pause < 400 || pause >= 480)).toEqual([]);
 });
 
-test("a second start changes nothing while a dial is pending, and stop ends it", () => {
+test("a second start changes nothing while a dial is pending, and stop cancels it", () => {
   const { timer, pauses } = timerOf();
 
   timer.start();
@@ -28,7 +28,7 @@ test("a second start changes nothing while a dial is pending, and stop ends it",
   expect(timer.isPending).toBe(false);
 });
 
-test("a rejection causes the longest pause, a connection the shortest", () => {
+test("a rejection causes the longest backoff, a connection the shortest", () => {
   const { timer, pauses, fire } = timerOf();
 
   timer.lengthenPauses();
@@ -41,7 +41,7 @@ test("a rejection causes the longest pause, a connection the shortest", () => {
   expect(pauses[1]).toBe(5);
 });
 
-test("after a rejection and a connection, the next pause is short but not zero", () => {
+test("after a rejection and a connection, the next backoff is short but not zero", () => {
   const { timer, pauses, fire } = timerOf();
 
   timer.lengthenPauses();

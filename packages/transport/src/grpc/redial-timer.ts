@@ -1,12 +1,12 @@
 import { backoffMs, below, type Cancel, type Clock, type Random } from "@holdfast/base";
 import type { PeerLimits } from "../peer-limits.ts";
 
-/** Number of dials before the pauses grow. */
+/** Number of dials before the backoff grows. */
 const QUICK_DIALS = 20;
-/** After this many dials the pause is close to its maximum. */
+/** After this many dials the backoff is close to its maximum. */
 const SLOW_DIALS = QUICK_DIALS + 3;
 
-/** The pause before the next dial of a peer. At most one is pending. */
+/** The backoff before the next dial of a peer. At most one is pending. */
 export class RedialTimer {
   readonly #clock: Clock;
   readonly #random: Random;
@@ -32,7 +32,7 @@ export class RedialTimer {
     return this.#cancel !== undefined;
   }
 
-  /** Dials after a pause that depends on the number of failed dials. */
+  /** Dials after a backoff that depends on the number of failed dials. */
   start(): void {
     if (this.#cancel !== undefined) return;
     const pause = this.#nextPause();
@@ -48,17 +48,19 @@ export class RedialTimer {
     this.#cancel = undefined;
   }
 
-  /** Makes the next pause as short as the first one. */
+  /** Makes the next backoff as short as the first one. */
   resetPauses(): void {
     this.#dials = 0;
   }
 
-  /** Makes the next pauses long, because a peer that rejects this node will not accept it soon. */
+  /**
+   * Makes the next backoffs long, because a peer that rejects this node will not accept it soon.
+   */
   lengthenPauses(): void {
     this.#dials = Math.max(this.#dials, SLOW_DIALS);
   }
 
-  /** Makes the next pauses short after a successful connection, but longer than the first one. */
+  /** Makes the next backoffs short after a successful connection, but longer than the first one. */
   shortenPauses(): void {
     this.#dials = Math.min(this.#dials, 1);
   }

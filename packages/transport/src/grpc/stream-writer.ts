@@ -26,7 +26,7 @@ export class StreamWriter {
 
   /**
    * @param write Writes the parts of a frame to the stream and calls `taken` when the socket has
-   * accepted it, possibly at once.
+   * accepted it, possibly immediately.
    */
   constructor(
     write: (frame: readonly Uint8Array[], taken: () => void) => void,

@@ -32,7 +32,7 @@ export function whySilent(address: string): string {
 /**
  * Opens and closes a TCP connection to an address.
  *
- * A name with several addresses counts as rejected if all of them reject.
+ * A name with several addresses counts as refused if all of them refuse.
  */
 export function probe({ address, timeoutMs, clock, dial }: ProbeOptions): Promise<ProbeResponse> {
   return new Promise((resolve) => {

@@ -50,7 +50,7 @@ export interface MemoryPeerHubOptions {
  * 1. Messages arrive in a later event-loop iteration, in order.
  * 2. A broken link drops messages, including those in flight, without any event. Nothing is known
  * about the other side until the link is restored.
- * 3. The end of a killed process is reported wherever its address can be reached.
+ * 3. A killed process's exit is reported wherever its address can be reached.
  */
 export class MemoryPeerHub implements MemoryWire {
   readonly #clock: Clock;

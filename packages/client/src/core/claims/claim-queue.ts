@@ -40,7 +40,7 @@ export class ClaimQueue {
   }
 
   /**
-   * Returns the claims without their values, oldest first. A claim that begins or ends during the
+   * Returns the claims without their values, oldest first. A claim that comes or goes during the
    * call may be missing, because the pages share no revision: reads of an old revision take much
    * longer.
    */

@@ -38,8 +38,8 @@ export const CLAIM_FIELDS: Fields<ClaimOptions> = { ttlSeconds: INTEGER, signal:
 
 export interface LockOptions extends ClaimOptions {
   /**
-   * The longest wait, in ms. After it the call leaves the queue and fails with `TIMEOUT`. It does
-   * not limit the time for which the caller holds the lock.
+   * The maximum wait, in ms. The call then leaves the queue and fails with `TIMEOUT`. It does
+   * not limit how long the lock is held.
    *
    * @default no limit
    */
@@ -52,7 +52,7 @@ export const LOCK_FIELDS: Fields<LockOptions> = { waitMs: TIMEOUT, ...CLAIM_FIEL
 export interface Claim {
   readonly lease: Lease;
   readonly key: Uint8Array;
-  /** The create revision of the key. Each holder has a higher one than the holder before it. */
+  /** The key's create revision. It increases with each new holder. */
   readonly revision: Revision;
   readonly known: KnownRevision;
 }
@@ -83,7 +83,7 @@ export const CLAIM_RECOVERED =
 /**
  * Joins a lock queue and waits until no earlier claim exists. Rejects if the claim's lease ends,
  * and with `ABORTED` if the caller gives up. After any failure it revokes the lease, which deletes
- * the claim. It waits up to 200 ms for this before it rejects; a slower revocation continues.
+ * the claim. It waits up to 200 ms for this before rejecting; a slower revocation continues.
  */
 export async function claim(
   client: ClaimClient,
@@ -190,7 +190,7 @@ async function waitUntilFirst(
       await watch.next();
     } catch (error) {
       if (either.aborted) throw abortReason(own, signal);
-      // A compaction may have removed the awaited deletion, or a repeated read has lost its result:
+      // A compaction may have removed the awaited deletion, or a retried read has lost its result:
       // check again.
       if (!hasCode(error, "COMPACTED", "ANSWER_GONE")) throw error;
     }

@@ -9,7 +9,7 @@ import type { ClaimQueue } from "./claim-queue.ts";
 import { HeldClaim } from "./lock.ts";
 
 /**
- * The leadership of an election, until the leader resigns or loses it. The value of {@link key} is
+ * Leadership of an election, held until resigned or lost. The value of {@link key} is
  * what the leader has published.
  */
 export class Leadership extends HeldClaim {
@@ -21,7 +21,7 @@ export class Leadership extends HeldClaim {
   }
 
   /**
-   * Publishes another value.
+   * Publishes a new value.
    *
    * @throws RequestError `NOT_LEADER`
    */

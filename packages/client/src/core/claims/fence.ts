@@ -12,10 +12,10 @@ import { revisionCheck, toTxn } from "../keys/operations.ts";
 import { invalidArgument, RequestError, refused } from "../request-error.ts";
 import { CLAIM_LOST, CLAIM_RECOVERED, type Claim, guardOf } from "./claim.ts";
 
-/** How often a write is sent, if a new compaction overtakes it each time. */
+/** Maximum attempts for a write that keeps racing with a compaction. */
 const SENDS_MAX = 8;
 
-/** Knows inside which functions of `withLock` the current call runs. */
+/** Tracks which `withLock` functions enclose the current call. */
 export interface HolderContext {
   current(): readonly Fence[];
   run<Result>(fence: Fence, run: () => Result | Promise<Result>): Promise<Result>;
@@ -27,9 +27,9 @@ export class Fence {
   readonly lost: AbortSignal;
   readonly #claim: Claim;
   readonly #clusterId: number;
-  /** The whole key of the claim. */
+  /** The claim's full key. */
   readonly #key: Uint8Array;
-  /** With whole keys, so that they hold in every namespace. */
+  /** With full keys, so that they apply in every namespace. */
   readonly #compares: readonly Compare[];
 
   constructor(
@@ -48,12 +48,12 @@ export class Fence {
       outer === undefined ? claim.lease.lost : AbortSignal.any([outer.lost, claim.lease.lost]);
   }
 
-  /** How many of the operations of a transaction the fence takes. */
+  /** The number of transaction operations that the fence uses. */
   get operations(): number {
     return this.#compares.length;
   }
 
-  /** Whether this claim or an enclosing one has this whole name. */
+  /** Whether this claim or an enclosing one has this full name. */
   holds(clusterId: number, name: ByteString): boolean {
     const keys = this.#compares.map(({ key }) => toByteString(key));
     return (

@@ -16,14 +16,14 @@ export abstract class HeldClaim implements AsyncDisposable {
   }
 
   /**
-   * A fencing token: each holder has a higher one than the holder before it. Reject requests with a
+   * A fencing token: it increases with each new holder. Reject requests with a
    * token lower than the highest one seen.
    */
   get token(): Revision {
     return this.claim.revision;
   }
 
-  /** Aborted when the lease may have ended, or somebody has deleted the key. */
+  /** Aborted when the lease may have ended, or the key was deleted. */
   get lost(): AbortSignal {
     return this.claim.lease.lost;
   }

@@ -15,7 +15,7 @@ export interface ClaimedWork<Result> {
   run(fenced: PrefixedKeys, signal: AbortSignal, claim: Claim): Result | Promise<Result>;
 }
 
-/** How many causes of a function's error are searched for one that can end. */
+/** How deep an error's cause chain is searched for a transient error. */
 const CAUSES_MAX = 8;
 
 /** Runs the work once, and always gives up the claim. */
@@ -38,7 +38,7 @@ export async function runWithLock<Result>(work: ClaimedWork<Result>): Promise<Re
   return runWith(claim, { ...work, run });
 }
 
-/** Turns the option `waitMs` into a signal that ends with the wait. */
+/** Turns the `waitMs` option into a signal that ends with the wait. */
 export async function limitWait(
   { connection }: PrefixedKeys,
   { waitMs, ...options }: LockOptions,
@@ -59,7 +59,9 @@ export async function limitWait(
   }
 }
 
-/** Runs the work in each leadership, until it ends by itself or the caller stops (decision 77). */
+/**
+ * Runs the work whenever it leads, until it finishes on its own or the caller stops (decision 77).
+ */
 export async function runAsLeader<Result>(work: ClaimedWork<Result>): Promise<Result | undefined> {
   const { connection, fence } = work.keys;
   const { signal } = work.options;
@@ -80,7 +82,7 @@ export async function runAsLeader<Result>(work: ClaimedWork<Result>): Promise<Re
   return undefined;
 }
 
-/** Throws the reason of the signal if the work has ended after it, however the work has ended. */
+/** Throws the signal's reason if the work finished after the abort, whatever its result. */
 async function unlessStopped<Result>(
   work: ClaimedWork<Result>,
   fenced: PrefixedKeys,
@@ -111,7 +113,7 @@ async function runWith<Result>(
   { keys, options: { signal }, run }: ClaimedWork<Result>,
 ): Promise<Result> {
   const fenced = keys.fencedBy(claim);
-  // `AbortSignal.any` would leave a reference in the caller's signal, which may live for long.
+  // `AbortSignal.any` would leave a reference in the caller's signal, which may be long-lived.
   const stop = new AbortController();
   const sources = [fenced.fence?.lost, signal].filter((source) => source !== undefined);
   const abort = (): void => stop.abort(sources.find(({ aborted }) => aborted)?.reason);
@@ -133,11 +135,11 @@ function temporaryCause(failure: unknown, depth = 0): RequestError | undefined {
   return temporaryCause(failure.cause, depth + 1);
 }
 
-/** The end of the running call of each function, by its election. */
+/** Completion of each function's running call, by election. */
 const running = new WeakMap<object, Map<string, Promise<unknown>>>();
 
 /**
- * Calls `start` when this process runs `work` for that election no more. Two calls of `lead` may
+ * Calls `start` once this process no longer runs `work` for that election. Two calls of `lead` may
  * have the same function, and a former leader may be slow to stop.
  */
 export async function runAlone<Result>(

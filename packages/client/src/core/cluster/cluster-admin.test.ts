@@ -110,7 +110,7 @@ test("a request that was certainly not applied is retried", async () => {
   expect(node.asked).toEqual(["change", "change", "change"]);
 });
 
-test("a request that may have been applied is never repeated", async () => {
+test("a request that may have been applied is never retried", async () => {
   const node = new FakeNode("a:1", { code: "UNAVAILABLE", outcome: "unknown" });
   const { admin, clock } = adminOf(node);
 
@@ -121,7 +121,7 @@ test("a request that may have been applied is never repeated", async () => {
   expect(node.asked).toEqual(["change"]);
 });
 
-test("an error that is not transient is returned at once", async () => {
+test("a permanent error is returned immediately", async () => {
   const refused = {
     code: "LEARNER_NOT_READY",
     outcome: "not-applied",
@@ -132,7 +132,7 @@ test("an error that is not transient is returned at once", async () => {
   await expect(settled(admin.change(REMOVE, CALL), clock)).rejects.toMatchObject(refused);
 });
 
-test("if no node replies in time, the error has the reason of each node", async () => {
+test("if no node replies in time, the error has each node's reason", async () => {
   const [a, b, c] = [new FakeNode("a:1"), new FakeNode("b:1"), new FakeNode("c:1")];
   const refused = { outcome: "not-applied", message: "a:1: connection refused" } as const;
   a.members = () => Promise.reject(failed(refused));
@@ -148,7 +148,7 @@ test("if no node replies in time, the error has the reason of each node", async 
   });
 });
 
-test("if the last request has too little time, the error has the reason of the request before it", async () => {
+test("if the last request has too little time, the error has the previous request's reason", async () => {
   const [down, node] = [new FakeNode("b:1"), new FakeNode("a:1")];
   down.members = () =>
     Promise.reject(failed({ code: "UNAVAILABLE", outcome: "not-applied", message: "refused" }));
@@ -163,7 +163,7 @@ test("if the last request has too little time, the error has the reason of the r
   await expect(settled(admin.members(CALL), clock)).rejects.toMatchObject({
     code: "TIMEOUT",
     outcome: "not-applied",
-    message: "no response within 1000 ms: b:1: rejected; a:1: no leader",
+    message: "no response within 1000 ms: b:1: refused; a:1: no leader",
   });
 });
 

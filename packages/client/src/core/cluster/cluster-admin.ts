@@ -35,13 +35,13 @@ export interface ClusterMember {
    * will replace.
    */
   readonly replaces: number | undefined;
-  /** Whether the replying node is connected to the member's node. */
+  /** Whether the responding node is connected to the member's node. */
   readonly isConnected: boolean;
   /** The member's zone in the cluster file, or empty. */
   readonly zone: string;
   /** The member's region in the cluster file, if it has one. */
   readonly region?: string | undefined;
-  /** Whether it must never vote. False if the replying node was never connected to it. */
+  /** Whether it must never vote. False if the responding node was never connected to it. */
   readonly isReadReplica?: boolean | undefined;
   /**
    * Set during a joint change if the member votes in only one half: with the new or the old voters.
@@ -74,7 +74,7 @@ export type MembershipChange =
       /** Default: unchanged. */
       readonly clientAddress?: string | undefined;
     }
-  /** Gives exactly these members a vote, in one change. The others become learners. */
+  /** Makes exactly these members voters, in one change. The others become learners. */
   | { readonly kind: "set-voters"; readonly ids: readonly number[] }
   /** Pauses or resumes the replacement of failed voters. */
   | { readonly kind: "set-healing"; readonly paused: boolean };
@@ -103,7 +103,7 @@ export interface AdminNode {
 }
 
 export interface AdminCall {
-  /** The timeout of the whole call, including retries on other nodes, in ms. */
+  /** The overall timeout, including retries on other nodes, in ms. */
   readonly timeoutMs: number;
 }
 
@@ -117,7 +117,7 @@ const CHANGE_FIELDS: FieldsByKind<MembershipChange> = {
   "set-healing": { kind: TEXT, paused: BOOLEAN },
 };
 
-/** Temporary errors, such as those during an election. */
+/** Transient errors, such as those during an election. */
 const TRANSIENT_ERRORS: ReadonlySet<string> = new Set([
   "NO_LEADER",
   "LEADER_CHANGED",
@@ -125,14 +125,14 @@ const TRANSIENT_ERRORS: ReadonlySet<string> = new Set([
   "UNAVAILABLE",
   "WRONG_CLUSTER",
 ]);
-/** The pause between two rounds over the nodes, in ms. */
+/** The backoff between rounds over the nodes, in ms. */
 const ROUND_MS = 100;
 
 /**
  * Administers a cluster through any of the given nodes that replies.
  *
- * Retries a request until the timeout if the error is temporary and the request was certainly not
- * applied. Never repeats one that may have been applied: the error's `outcome` is then `unknown`.
+ * Retries a request until the timeout if the error is transient and the request was definitely not
+ * applied. Never retries one that may have been applied: the error's `outcome` is then `unknown`.
  */
 export class ClusterAdmin implements Disposable {
   readonly #nodes: readonly AdminNode[];
@@ -151,7 +151,7 @@ export class ClusterAdmin implements Disposable {
   }
 
   /**
-   * Returns all members. With `serializable` any node replies, and the list may be old. Otherwise
+   * Returns all members. With `serializable` any node replies, and the list may be stale. Otherwise
    * there must be a leader.
    *
    * @throws RequestError with the messages of all nodes, if none returned the list.
@@ -213,7 +213,8 @@ export class ClusterAdmin implements Disposable {
   }
 
   /**
-   * Asks all nodes at once and uses the first reply, because a connection to a dead node may hang.
+   * Asks all nodes in parallel and uses the first reply, because a connection to a dead node may
+   * hang.
    */
   async #list(call: Parameters<AdminNode["members"]>[0]): Promise<readonly ClusterMember[]> {
     const asked = this.#nodes.map(async (node) => ({ node, members: await membersOf(node, call) }));
@@ -238,7 +239,7 @@ export class ClusterAdmin implements Disposable {
 }
 
 /**
- * Repeats `attempt` until the timeout while it fails with a temporary error and was certainly not
+ * Retries `attempt` until the timeout while it fails with a transient error and was definitely not
  * applied.
  */
 export async function retryTransient<Answer>(
@@ -301,7 +302,7 @@ function withAddress(address: string, failure: RequestError): RequestError {
 export function combinedError(failures: readonly unknown[]): unknown {
   const known = failures.filter((failure) => failure instanceof RequestError);
   // The error of a node that replied says more than that of an unreachable one. A timeout means
-  // that the call's time is over.
+  // that the deadline has passed.
   const first =
     known.find(({ code }) => code !== "UNAVAILABLE" && code !== "TIMEOUT") ??
     known.find(({ code }) => code === "TIMEOUT") ??

@@ -34,21 +34,21 @@ export interface NodeDescription {
   readonly putsRefusedReason: string;
   /** What the node rejects (docs/reference/diagnostics.md#degradation-level). */
   readonly degradationLevel: number;
-  /** Differs after each start of the node's process. */
+  /** Changes on each process restart. */
   readonly bootId: string;
-  /** What an operator should do something about soon, such as a certificate that expires. */
+  /** Issues that need an operator's attention soon, such as an expiring certificate. */
   readonly warnings: readonly string[];
   /** Why the node would not work after a restart, such as invalid certificate files. */
   readonly restartProblems: readonly string[];
-  /** How old the oldest copy on a standby is; `Infinity` if it lacks one. 0 on other nodes. */
+  /** The age of the oldest copy on a standby; `Infinity` if it lacks one. 0 on other nodes. */
   readonly standbyLagSeconds?: number;
-  /** The memory that the node uses, in bytes. 0 or absent if it does not say. */
+  /** The memory that the node uses, in bytes. 0 or absent if not reported. */
   readonly memoryUsedBytes?: number;
-  /** The memory that the node may use, in bytes. 0 or absent if it does not say. */
+  /** The memory that the node may use, in bytes. 0 or absent if not reported. */
   readonly memoryBudgetBytes?: number;
   /**
-   * The limits of which a replica on the node uses 80 % or more, such as `leases`. From a `share`
-   * of 1 on, the limit rejects requests.
+   * Limits that a replica on the node has used to 80 % or more, such as `leases`. Once `share`
+   * reaches 1, the limit rejects requests.
    */
   readonly limits?: readonly {
     readonly keyspace: string;
@@ -57,7 +57,7 @@ export interface NodeDescription {
     /** For `user-leases`: the user with the most leases. Empty unless the caller is root. */
     readonly user?: string;
   }[];
-  /** By how much its wall clock is ahead of the majority; negative if it is behind. */
+  /** How far its wall clock is ahead of the majority; negative if it is behind. */
   readonly clockOffsetSeconds?: number;
   /** The degraded nodes of the cluster, as this node sees them. */
   readonly degradedNodes?: readonly DegradedNodeReport[];
@@ -67,7 +67,7 @@ export interface NodeDescription {
   readonly keyspace?: string | undefined;
 }
 
-/** A node that runs, but is much slower than its peers or cut off from them. */
+/** A node that is up, but much slower than its peers or cut off from them. */
 export interface DegradedNodeReport {
   readonly name: string;
   /** `disk`, `cpu`, `network`, `link`, `apply` or `isolated`. */
@@ -88,7 +88,7 @@ export interface NodeDown {
 export interface StatusSource {
   /** An unreachable node is `down`, not an exception. */
   status(endpoint: string, timeoutMs: number): Promise<EndpointStatus>;
-  /** The remaining time of a lease in whole seconds; `undefined` if it does not exist. */
+  /** A lease's remaining TTL in whole seconds; `undefined` if it does not exist. */
   leaseSeconds?(endpoint: string, id: bigint, timeoutMs: number): Promise<number | undefined>;
   /** Uses the first of the nodes that responds. */
   saveSnapshot?(endpoints: readonly string[], path: string, signal: AbortSignal): Promise<void>;

@@ -2,22 +2,22 @@ import { keyspaceNameProblem } from "@holdfast/protocol/runtime";
 import type { ErrorCode } from "../error-codes.ts";
 import { RequestError, refused } from "../request-error.ts";
 
-/** The settings of a keyspace that can change. In an update, 0, `""` and `[]` clear a setting. */
+/** A keyspace's mutable settings. In an update, 0, `""` and `[]` clear a setting. */
 export interface KeyspaceSettings {
   /** The maximum size on each node's disk. Default: `limits.quotaBytes` of the cluster file. */
   readonly quotaBytes?: number | undefined;
-  /** The zone in which the leader should be. Default: any. */
+  /** The leader's preferred zone. Default: any. */
   readonly leaderZone?: string | undefined;
   /** The rate limit. Default: none. */
   readonly requestsPerSecond?: number | undefined;
-  /** The users who get this keyspace without choosing it. A user can be bound to only one. */
+  /** The users who use this keyspace by default. A user can be bound to only one. */
   readonly users?: readonly string[] | undefined;
 }
 
 /** A keyspace as one node sees it. The figures may be two seconds old. */
 export interface KeyspaceDescription extends KeyspaceSettings {
   readonly name: string;
-  /** A name that is created again gets another id. */
+  /** A recreated keyspace gets a new id. */
   readonly id: number;
   readonly replicas: number;
   /** `degraded`: a voter is missing. `unavailable`: there is no leader. */
@@ -32,7 +32,7 @@ export interface KeyspaceDescription extends KeyspaceSettings {
   readonly quorum: number;
   /** The names of the nodes that should have a voter. */
   readonly nodes: readonly string[];
-  /** The nodes in another region that should have a replica without a vote. */
+  /** The nodes in another region that should have a non-voting replica. */
   readonly standbys?: readonly string[];
   /** The nodes that have or should have a replica. */
   readonly members: readonly {
@@ -46,7 +46,7 @@ export interface KeyspaceDescription extends KeyspaceSettings {
       | "joining"
       | "failed"
       | "unreachable";
-    /** Why the replica does not run. */
+    /** Why the replica is not running. */
     readonly problem: string | undefined;
     /** Whether the replica has not caught up since its node started. */
     readonly isBehind?: boolean;
@@ -59,8 +59,8 @@ export interface KeyspaceCall {
 }
 
 /**
- * Manages the named keyspaces of a cluster. With authentication, this needs the role `root` of the
- * keyspace `default`. Changes need a quorum of `default`. The client never repeats a change that
+ * Manages the named keyspaces of a cluster. With authentication, this needs the `root` role in the
+ * `default` keyspace. Changes need a quorum of `default`. The client never retries a change that
  * may have been applied: the error's `outcome` is then `unknown`.
  */
 export interface Keyspaces {
@@ -77,7 +77,7 @@ export interface Keyspaces {
   ): Promise<KeyspaceDescription>;
   /**
    * Lists the keyspaces by name, without `default`. While `default` has no quorum, the list may be
-   * old.
+   * stale.
    */
   list(options?: KeyspaceCall): Promise<readonly KeyspaceDescription[]>;
   /** @throws RequestError `KEYSPACE_NOT_FOUND` */
@@ -95,7 +95,7 @@ export interface Keyspaces {
    */
   drop(name: string, options?: KeyspaceCall): Promise<void>;
   /**
-   * Lets the cluster move all replicas of named keyspaces away from a node, and resolves before
+   * Starts moving all named-keyspace replicas off a node, and resolves before
    * they have moved. With `undo`, the node takes replicas again.
    *
    * @throws RequestError `MEMBER_NOT_FOUND`; `TOO_FEW_NODES` or `TOO_MANY_REPLICAS` if the others

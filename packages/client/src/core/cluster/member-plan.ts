@@ -28,7 +28,7 @@ export type MemberStep =
   | { readonly kind: "set-voters"; readonly names: readonly string[] };
 
 /**
- * Lists the steps that bring the members to the nodes of a cluster file. It depends only on the
+ * Lists the steps that reconcile the membership with a cluster file. It depends only on the
  * current state, so a caller can stop after any step and plan again.
  *
  * @throws RequestError `MEMBER_DIFFERS` if a node needs a restart with the file first, or
@@ -214,7 +214,7 @@ function whyUnfinished(wanted: readonly WantedNode[], state: MemberState): strin
   const { near, remote } = hostsOf(wanted);
   const unfinished = state.keyspaces.filter(({ members, replicas }) => {
     // Only a restore brings back a keyspace without any replica, and that needs the new nodes.
-    // A node that still starts also reports no replica, although it may have the last copy.
+    // A node that is still starting also reports no replica, although it may have the last copy.
     const isLost = members.every(
       ({ role, isBehind }) => role === "unreachable" || (role === "joining" && !isBehind),
     );

@@ -1,4 +1,4 @@
-/** How busy a node is. Counters begin at the start of its process. */
+/** How busy a node is. Counters reset when its process starts. */
 export interface NodeLoad {
   readonly name: string;
   /** As in Raft, such as `leader` or `follower`. */
@@ -6,7 +6,7 @@ export interface NodeLoad {
   readonly uptimeSeconds: number;
   readonly cpuSeconds: number;
   readonly reads: OperationCounts;
-  /** Also transactions. */
+  /** Includes transactions. */
   readonly writes: OperationCounts;
   readonly receivedBytes: number;
   readonly sentBytes: number;
@@ -14,7 +14,7 @@ export interface NodeLoad {
   readonly watches: number;
   /** Changes that were sent to watches. */
   readonly events: number;
-  /** The 99th percentile since the last request for the load; 0 after the first one. */
+  /** The 99th percentile since the last load request; 0 after the first one. */
   readonly eventLoopDelaySeconds: number;
   /** The keys that clients requested most in the last minute. */
   readonly keys: readonly FrequentKey[];

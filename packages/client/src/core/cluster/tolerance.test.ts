@@ -136,7 +136,7 @@ test.each([
   expect(faultTolerance(members).warnings).toEqual(warnings);
 });
 
-test("the list of the members shows which of them vote, also during a joint change", () => {
+test("the member list shows who votes, even during a joint change", () => {
   const member = (id: number, given: Partial<ClusterMember> = {}): ClusterMember => ({
     id,
     name: `n${id}`,

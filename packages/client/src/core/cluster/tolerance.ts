@@ -1,10 +1,10 @@
 import type { ClusterMember } from "./cluster-admin.ts";
 
 /**
- * The part that a member has in quorums.
+ * A member's role in quorums.
  *
  * - `voter`, `learner`: it votes, or it does not. A learner is a standby that can replace a voter.
- * - `read-replica`: it never gets a vote by itself. A standby in another region counts as one.
+ * - `read-replica`: it never votes automatically. A standby in another region counts as one.
  * - `joining`, `leaving`: during a joint change it votes only in the new or only in the old half.
  * - `promoted`: a learner that becomes a voter when it has caught up.
  * - `replaced`: a voter that leaves when its successor becomes a voter.
@@ -31,19 +31,19 @@ export interface ToleranceMember {
 export interface Tolerance {
   /** The number of voters that must come back before writes resume; 0 if there is a quorum. */
   readonly missing: number;
-  /** This many nodes may fail at the same time, whichever they are. */
+  /** Any set of this many nodes may fail simultaneously. */
   readonly nodes: number;
-  /** The zones with working voters. Any one of them may fail, but not two. */
+  /** The zones with healthy voters. Any one of them may fail, but not two. */
   readonly zones: readonly string[];
   /** This many nodes may fail one after the other, if standbys replace failed voters in between. */
   readonly nodesAfterHealing: number;
-  /** The working learners. */
+  /** The healthy learners. */
   readonly standbys: readonly string[];
-  /** The voters that do not work. */
+  /** The voters that have failed. */
   readonly failedNodes: readonly string[];
   /** Writes stop if any one of these nodes fails. */
   readonly criticalNodes: readonly string[];
-  /** Weaknesses of the cluster's layout. They exist even while all nodes work. */
+  /** Weaknesses of the cluster's layout. They exist even when all nodes are up. */
   readonly warnings: readonly string[];
 }
 

@@ -10,8 +10,8 @@ type Listener<Value> = (changes: readonly CollectionChange<Value>[]) => void;
 type Unchecked = Pick<Change, "entry" | "revision">;
 
 /**
- * A {@link Mirror} with the values of a collection. Do not change them. If a value becomes invalid
- * and the collection has no `onInvalid`, reads of that value throw until somebody repairs it.
+ * A {@link Mirror} with the values of a collection. Do not mutate them. If a value becomes invalid
+ * and the collection has no `onInvalid`, reads of that value throw until it is repaired.
  */
 export class CollectionMirror<Value> implements Iterable<[string, Value]>, AsyncDisposable {
   readonly #mirror: Mirror;
@@ -100,7 +100,7 @@ export class CollectionMirror<Value> implements Iterable<[string, Value]>, Async
   }
 
   /**
-   * See {@link Mirror.onChange}. Of several quick changes of a key, it may report only the last.
+   * See {@link Mirror.onChange}. Rapid changes to a key may be coalesced into the last one.
    */
   onChange(listener: Listener<Value>): () => void {
     if (typeof listener !== "function") throw invalidArgument("onChange needs a function");
@@ -108,7 +108,7 @@ export class CollectionMirror<Value> implements Iterable<[string, Value]>, Async
     return () => void this.#listeners.delete(listener);
   }
 
-  /** Waits until the mirror has all writes that ended before this call. */
+  /** Waits until the mirror has all writes that completed before this call. */
   async sync(options?: CallOptions): Promise<void> {
     await this.#mirror.sync(options);
     await this.#checking;
@@ -123,7 +123,7 @@ export class CollectionMirror<Value> implements Iterable<[string, Value]>, Async
     this.close();
   }
 
-  /** Shows all changes in one step, so that nobody sees a part of a transaction. */
+  /** Publishes all changes atomically, so that no reader sees a partial transaction. */
   async #check(): Promise<void> {
     const [unchecked, upTo] = [this.#unchecked, this.#mirror.revision];
     this.#unchecked = new Map();

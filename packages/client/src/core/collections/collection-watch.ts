@@ -35,7 +35,7 @@ export class CollectionWatch<Value>
     return this.#changes.return(undefined);
   }
 
-  /** Ends the watch. Callers that wait for a change get `done`. */
+  /** Closes the watch. Callers waiting for a change get `done`. */
   close(): void {
     this.#watch.close();
   }

@@ -55,7 +55,7 @@ export class Collection<Input, Output = Input> {
     return entry && this.#format.decode(entry);
   }
 
-  /** Reads all values at one revision, in the order of their keys. */
+  /** Reads all values at one revision, in key order. */
   async *list(
     options: ListSettings & CallOptions = {},
   ): AsyncGenerator<CollectionEntry<Output>, void> {
@@ -70,11 +70,11 @@ export class Collection<Input, Output = Input> {
   }
 
   /**
-   * Writes one value, with the defaults of the schema and without the fields that it removes. If
+   * Writes one value, with the schema's defaults and without the fields that it removes. If
    * the schema transforms a field, this writes the field as it was given.
    *
-   * @throws InvalidValueError also if {@link get} could not return the same value, as with a `Date`
-   * that JSON turns into text.
+   * @throws InvalidValueError including when {@link get} could not return the same value, as with a
+   * `Date` that JSON turns into a string.
    */
   async put(key: string, value: Input, options?: Lifetime & CallOptions): Promise<void> {
     await this.#store.put(this.#format.keyOf(key), await this.#format.encode(key, value), options);

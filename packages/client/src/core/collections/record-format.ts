@@ -14,7 +14,7 @@ export class InvalidValueError extends RequestError {
     recognizeCopies(InvalidValueError, "InvalidValueError");
   }
 
-  /** With the prefix of the collection. */
+  /** Includes the collection's prefix. */
   readonly key: string;
   readonly issues: readonly StandardSchemaV1.Issue[];
 
@@ -34,7 +34,7 @@ export class InvalidValueError extends RequestError {
 export interface CollectionOptions {
   /**
    * Makes `list`, `page`, `watch` and `mirror` skip invalid values, and is called for each. `get`
-   * and `update` still fail, so that nobody takes such a key for a free one.
+   * and `update` still fail, so that such a key is not mistaken for a free one.
    */
   readonly onInvalid?: (error: InvalidValueError) => void;
 }
@@ -72,7 +72,7 @@ export class RecordFormat<Input, Output> {
     throw invalidArgument("a collection key must be a non-empty string");
   }
 
-  /** @throws InvalidValueError also if a read would fail, or return another value */
+  /** @throws InvalidValueError including when a read would fail, or return a different value */
   async encode(key: string, value: Input): Promise<string> {
     const whole = this.keyOf(key);
     const output = valid(whole, "the value", await this.#validate(value));
@@ -140,7 +140,7 @@ export class RecordFormat<Input, Output> {
     try {
       value = JSON.parse(json);
     } catch {
-      // The parser's message would repeat the value, which may be a secret.
+      // The parser's message would echo the value, which may be a secret.
       return { issues: [{ message: "it is not JSON" }] };
     }
     return this.#validate(value);

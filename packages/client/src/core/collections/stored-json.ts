@@ -3,7 +3,7 @@ import { isRecord } from "../fields.ts";
 /** If a schema needs some of the fields that it removes, this many are tried one by one. */
 const TRIED_FIELDS_MAX = 64;
 
-/** Returns what a read makes of a JSON text; `undefined` if the schema rejects it. */
+/** Returns the result of reading a JSON string; `undefined` if the schema rejects it. */
 type Read = (json: string) => Promise<{ readonly value: unknown } | undefined>;
 type Fields = Record<string, unknown>;
 

@@ -25,7 +25,7 @@ export type Update<Input, Output> = (current: Output | undefined) => Input | Pro
 
 /**
  * A {@link Collection} in a transaction. Its calls have the timeout, signal and priority of the
- * transaction, which writes nothing if its function returns before they have ended.
+ * transaction, which writes nothing if its function returns before they complete.
  */
 export class TransactionCollection<Input, Output = Input> {
   readonly #tx: TransactionKeys;
@@ -48,7 +48,7 @@ export class TransactionCollection<Input, Output = Input> {
     });
   }
 
-  /** Reads values in the order of their keys. */
+  /** Reads values in key order. */
   async *list(options: ListSettings = {}): AsyncGenerator<CollectionEntry<Output>, void> {
     checkFields("the list options in a transaction", options, LIST_SETTINGS_FIELDS);
     const { limit, ...others } = options;
@@ -86,7 +86,7 @@ export class TransactionCollection<Input, Output = Input> {
 
   /** Deletes one key, if it exists. */
   delete(key: string, options: CallOptions = {}): Promise<void> {
-    // The deletion is complete at once, so it needs no `await`.
+    // The deletion is synchronous, so it needs no `await`.
     checkFields("the delete options", options, CALL_FIELDS);
     this.#tx.delete(this.#format.keyOf(key));
     return Promise.resolve();

@@ -9,7 +9,7 @@ import { toDelete } from "./operations.ts";
 import type { PrefixedKeys } from "./prefixed-keys.ts";
 import { FIRST_PAGE_KEYS, keysAfterPage } from "./snapshot.ts";
 
-/** The growth of a step after a success. After a rejection, the step has half as many keys. */
+/** Batch growth after a success. A rejection halves the batch. */
 const STEP_GROWTH = 1.25;
 
 export async function deleteAtOnce(
@@ -20,7 +20,7 @@ export async function deleteAtOnce(
   try {
     return await keys.write(toDelete(selector, options.previous ?? false), options, deleteResponse);
   } catch (error) {
-    // The message of an older node does not name the option.
+    // An older node's message does not name the option.
     const isTooLarge = hasCode(error, "TOO_MANY_KEYS");
     throw isTooLarge ? failureError({ reason: "too-many-deletions" }) : error;
   }
@@ -30,7 +30,7 @@ export async function deleteAtOnce(
  * Deletes at least the keys that exist at the start. It only reads and deletes, so it works in a
  * full store. Its reads name no revision, so a compaction does not stop it.
  */
-export async function deleteInSteps(
+export async function deleteInBatches(
   keys: PrefixedKeys,
   selector: KeySelector,
   options: DeleteOptions,
@@ -63,7 +63,7 @@ export async function deleteInSteps(
   return { kind: "delete", revision, deleted, previous: [] };
 }
 
-/** Each step passes a key from before the start, so no writer can prolong the deletion. */
+/** Each batch passes a key from before the start, so no writer can prolong the deletion. */
 function oldKeys(span: KeySpan, maxCreateRevision: Revision, limit: number) {
   const { key, rangeEnd } = rangeOf(span);
   return {

@@ -56,12 +56,12 @@ export class Entry {
     this.stateAgeMs = stateAgeMs;
   }
 
-  /** The key as UTF-8 text. Use {@link keyBytes} for binary keys. */
+  /** The key as a UTF-8 string. Use {@link keyBytes} for binary keys. */
   get key(): string {
     return textOf(this.keyBytes);
   }
 
-  /** The value as UTF-8 text. */
+  /** The value as a UTF-8 string. */
   text(): string {
     return textOf(this.value);
   }
@@ -76,8 +76,8 @@ export class Entry {
   }
 
   /**
-   * The entry for logs and `JSON.stringify`. The lease is decimal text. A key or value that is not
-   * UTF-8 becomes `{ base64 }`.
+   * The entry for logs and `JSON.stringify`. The lease is a decimal string. A key or value that is
+   * not UTF-8 becomes `{ base64 }`.
    */
   toJSON(): Record<string, unknown> {
     const { createRevision, modRevision, version } = this;

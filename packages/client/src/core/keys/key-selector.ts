@@ -9,7 +9,7 @@ import { BYTES, checkFields, type Fields, isBytes, isRecord, type Rule, rule } f
 import { invalidArgument } from "../request-error.ts";
 
 /**
- * Text is encoded as UTF-8. The client copies bytes, so the caller may reuse them as soon as a
+ * Strings are encoded as UTF-8. The client copies bytes, so the caller may reuse them as soon as a
  * method returns.
  */
 export type BytesLike = string | Uint8Array;
@@ -95,7 +95,7 @@ export function toKey(given: BytesLike): Uint8Array {
 
 /**
  * @throws RequestError `INVALID_ARGUMENT` for an empty key, an empty range, and unknown or
- * contradicting fields.
+ * conflicting fields.
  */
 export function toKeyRange(selector: KeySelector): KeyRange {
   if (!isRange(selector)) return { key: toKey(selector), rangeEnd: emptyBytes() };

@@ -53,7 +53,7 @@ import {
 import type { Transaction } from "../transactions/transaction.ts";
 import { MIRROR_FIELDS, Mirror, type MirrorOptions } from "../watch/mirror.ts";
 import { WATCH_FIELDS, type Watch, type WatchOptions } from "../watch/watch.ts";
-import { deleteAtOnce, deleteInSteps } from "./delete-keys.ts";
+import { deleteAtOnce, deleteInBatches } from "./delete-keys.ts";
 import { Entry } from "./entry.ts";
 import {
   type BytesLike,
@@ -82,16 +82,16 @@ import type { PrefixedKeys } from "./prefixed-keys.ts";
 import { Snapshot } from "./snapshot.ts";
 import { readTtl } from "./ttl.ts";
 
-/** What the function of {@link Namespace.withLock} or {@link Namespace.lead} gets. */
+/** What the callback of {@link Namespace.withLock} or {@link Namespace.lead} receives. */
 export interface Holder {
   /**
-   * Fires when the function must stop: at the loss of its claim, at `close`, or at the caller's
+   * Fires when the function must stop: on loss of its claim, on `close`, or on the caller's
    * signal.
    */
   readonly signal: AbortSignal;
-  /** The keys of the caller. Once the claim has ended, each write fails with `LEASE_LOST`. */
+  /** The caller's keys. Once the claim has ended, every write fails with `LEASE_LOST`. */
   readonly store: Namespace;
-  /** A fencing token for other systems: each holder has a higher one than the holder before it. */
+  /** A fencing token for other systems: it increases with each new holder. */
   readonly token: Revision;
 }
 
@@ -101,7 +101,7 @@ export interface LeadOptions extends ClaimOptions {
 }
 
 /**
- * The calls on keys. A client is the namespace of all keys, and {@link namespace} returns one for
+ * The key-value API. A client is the namespace of all keys, and {@link namespace} returns one for
  * the keys below a prefix.
  */
 export class Namespace {
@@ -131,7 +131,7 @@ export class Namespace {
   }
 
   /**
-   * Reads any number of keys at one revision, page by page, in the order of their bytes. The
+   * Reads any number of keys at one revision, page by page, in byte order. The
    * iteration fails with `COMPACTED` if the cluster compacts that revision before the last page.
    *
    * ```ts
@@ -146,10 +146,10 @@ export class Namespace {
   }
 
   /**
-   * Reads one page of keys. Its cursor may go to a browser: it outlives compactions, and cannot
-   * lead outside `keys`. It shows the last key of the page. Each page has the latest data.
+   * Reads one page of keys. Its cursor can be sent to a browser: it survives compactions, and
+   * cannot lead outside `keys`. It reveals the page's last key. Each page has the latest data.
    *
-   * @throws RequestError `INVALID_ARGUMENT` for a cursor of other keys
+   * @throws RequestError `INVALID_ARGUMENT` for a cursor from other keys
    */
   page(keys: KeySelector, options: PageOptions = {}): Promise<Page<Entry>> {
     return readPage<Entry>(this, keys, options, same);
@@ -165,7 +165,7 @@ export class Namespace {
   }
 
   /**
-   * Gives a key a new TTL from now on, and keeps its value. Watches see a put. Returns
+   * Sets a key's TTL, counted from now, and keeps its value. Watches see a put. Returns
    * false if the key is missing.
    */
   async expire(
@@ -192,7 +192,7 @@ export class Namespace {
 
   /**
    * Adds an integer, which may be negative, to a key's value, exactly once. The value is a
-   * decimal integer as text, and a missing key counts as 0.
+   * decimal integer string, and a missing key counts as 0.
    *
    * @throws RequestError `NOT_AN_INTEGER` for any other value; `OVERFLOW` beyond ±(2^53 - 1). The
    * key is unchanged.
@@ -205,12 +205,12 @@ export class Namespace {
   /**
    * Deletes one key, or all selected keys.
    *
-   * @throws RequestError `TOO_MANY_KEYS` if one revision cannot delete them all; see the option
-   * `atomic`
+   * @throws RequestError `TOO_MANY_KEYS` if one revision cannot delete them all; see the `atomic`
+   * option
    */
   async delete(keys: KeySelector, options: DeleteOptions = {}): Promise<DeleteAnswer> {
     checkFields("the delete options", options, DELETE_FIELDS);
-    return (options.atomic === false ? deleteInSteps : deleteAtOnce)(this.#keys, keys, options);
+    return (options.atomic === false ? deleteInBatches : deleteAtOnce)(this.#keys, keys, options);
   }
 
   /** Evaluates comparisons and then runs one of two lists of operations, atomically. */
@@ -222,7 +222,7 @@ export class Namespace {
 
   /**
    * Runs a function as a serializable transaction, and returns its result. If another write changes
-   * what the function has read, the function runs again, so it should have no other effects. If it
+   * what the function has read, the function runs again, so it should have no side effects. If it
    * throws, nothing is written.
    *
    * ```ts
@@ -231,9 +231,9 @@ export class Namespace {
    * });
    * ```
    *
-   * @throws RequestError `CONFLICT` after `attemptsMax` runs, or earlier if faster writers leave
-   * the function no chance. After the outcome `unknown`, the
-   * writes of the last run take effect either once or never.
+   * @throws RequestError `CONFLICT` after `attemptsMax` runs, or earlier if faster writers starve
+   * the function. If the outcome is
+   * `unknown`, the last run's writes take effect at most once.
    */
   async transaction<Result>(
     run: (tx: Transaction) => Result | Promise<Result>,
@@ -247,8 +247,8 @@ export class Namespace {
 
   /**
    * Watches one key or several. The watch continues on another node if its node fails. Without
-   * `from`, it reports every write that this client starts after this call, and no write that ended
-   * before it.
+   * `from`, it reports every write that this client starts after this call, and no write that
+   * completed before it.
    *
    * ```ts
    * for await (const change of client.watch({ prefix: "carts/" }, { from: revision + 1 })) {
@@ -288,8 +288,8 @@ export class Namespace {
   }
 
   /**
-   * Returns the keys below a prefix as JSON values. A Standard Schema, if there is one, checks them
-   * at each read and write.
+   * Returns the keys below a prefix as JSON values. A Standard Schema, if given, validates them
+   * on each read and write.
    */
   collection<Input = unknown, Output = Input>(
     prefix: string,
@@ -313,7 +313,7 @@ export class Namespace {
   }
 
   /**
-   * Waits for a lock, in the order of the callers, and holds it until it is released. A lease
+   * Waits for a lock, in FIFO order, and holds it until it is released. A lease
    * protects the lock: if this process dies, the next caller gets it.
    *
    * ```ts
@@ -327,12 +327,12 @@ export class Namespace {
   }
 
   /**
-   * Like {@link lock}, but returns `undefined` if another caller holds the lock or waits for it.
+   * Like {@link lock}, but returns `undefined` if another caller holds or is waiting for the lock.
    */
   async tryLock(name: BytesLike, options: ClaimOptions = {}): Promise<Lock | undefined> {
     checkFields("the tryLock options", options, CLAIM_FIELDS);
     const [own, { ttlSeconds: _, ...call }] = [toBytes(name), options];
-    // A rejected caller then writes nothing, and is in nobody's way.
+    // A rejected caller then writes nothing, and blocks no one.
     if ((await this.leader(own, call)) !== undefined) return undefined;
     return this.#claim(own, "", { ...options, isTry: true }).then(
       (held) => new Lock(held),
@@ -348,8 +348,8 @@ export class Namespace {
    * await client.withLock("settle", ({ store }) => store.put("settled", "yes"));
    * ```
    *
-   * @throws RequestError `LEASE_LOST` if the lock ended before the function did; `TIMEOUT` after
-   * `waitMs`; `INVALID_ARGUMENT` inside a function that holds the same lock
+   * @throws RequestError `LEASE_LOST` if the lock was lost before the function finished; `TIMEOUT`
+   * after `waitMs`; `INVALID_ARGUMENT` inside a function that holds the same lock
    */
   async withLock<Result>(
     name: BytesLike,
@@ -362,11 +362,11 @@ export class Namespace {
 
   /**
    * Runs a function while this caller leads an election, with fenced writes as in {@link withLock}.
-   * After a loss, an outage or a rejection that can end, such as `NO_SPACE`, it waits for the
-   * function to end, campaigns, and runs it again.
+   * After a loss, an outage or a transient rejection, such as `NO_SPACE`, it waits for the
+   * function to finish, campaigns, and runs it again.
    *
-   * It ends with the function's result or error if the function ends by itself. It resolves with
-   * `undefined` after the option `signal` or `close`, when the function has ended.
+   * If the function finishes on its own, it settles with its result or error. It resolves with
+   * `undefined` after the `signal` option or `close`, once the function finishes.
    */
   async lead<Result>(
     name: BytesLike,
@@ -406,7 +406,7 @@ export class Namespace {
   }
 
   /**
-   * Waits until this client leads an election, in the order of the callers. The leader's entry then
+   * Waits until this client leads an election, in FIFO order. The leader's entry then
    * has `value`.
    */
   async campaign(
@@ -441,14 +441,14 @@ export class Namespace {
     return claim(this, connection.ports, request);
   }
 
-  /** Returns the entry of an election's leader; `undefined` if nobody leads. */
+  /** Returns the election leader's entry; `undefined` if nobody leads. */
   async leader(name: BytesLike, options: CallOptions = {}): Promise<Entry | undefined> {
     checkFields("the leader options", options, CALL_FIELDS);
     return (await leaderOf(this, new ClaimQueue(name), options)).entry;
   }
 
   /**
-   * Yields the entry of an election's leader, and again after each change; `undefined` if nobody
+   * Yields the election leader's entry, and again after each change; `undefined` if nobody
    * leads.
    */
   observe(

@@ -55,12 +55,12 @@ export interface RangeAnswer {
   /** The store's revision at the time of the read. */
   readonly revision: Revision;
   readonly entries: readonly Entry[];
-  /** Whether `limit` left out further entries. */
+  /** Whether `limit` truncated the result. */
   readonly more: boolean;
   /** The number of keys in the range, regardless of the limit. */
   readonly count: number;
   /**
-   * Only for serializable reads: how old the data may be, in ms. Writes of this time may be
+   * Only for serializable reads: how stale the data may be, in ms. Writes in this window may be
    * missing. `undefined` if the node cannot say, because it has not heard from a leader since it
    * started.
    */
@@ -259,8 +259,8 @@ function failureDetails(failure: ApplyFailure): RequestErrorDetails {
     case "role-not-granted":
     case "permission-not-granted":
     case "too-many-names":
-      // The SDK gets only the first three, because its sessions contain no changes of users and
-      // roles.
+      // The SDK gets only the first three, because its sessions contain no user or role
+      // changes.
       return refused(
         "PERMISSION_DENIED",
         withRemedy("PERMISSION_DENIED", describeFailure(failure).message),

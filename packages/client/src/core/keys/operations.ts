@@ -63,11 +63,12 @@ export interface RangeSelection {
 export type Lifetime = {
   /** Attaches the key to this lease, which must exist. */
   readonly lease?: bigint;
-  /** Keeps the key's lease or TTL. The key must exist. Excludes `lease`. */
+  /** Keeps the key's lease or TTL. The key must exist. Incompatible with `lease`. */
   readonly keepLease?: boolean;
   /**
    * Deletes the key this many whole seconds after this write: never earlier, and normally at most 5
-   * % plus a second later. The next put replaces the time. Excludes `lease` and `keepLease`.
+   * % plus a second later. The next put replaces the TTL. Incompatible with `lease` and
+   * `keepLease`.
    */
   readonly ttlSeconds?: number;
 } & (
@@ -83,8 +84,8 @@ export type PutSettings = Lifetime & {
 
 export interface AddSettings {
   /**
-   * The TTL, in whole seconds, if the addition creates the key. A key that exists keeps
-   * its time.
+   * The TTL, in whole seconds, if the addition creates the key. An existing key keeps
+   * its TTL.
    */
   readonly ttlSeconds?: number;
 }
@@ -100,9 +101,9 @@ interface Operands {
 }
 
 /**
- * A condition of a transaction on a key's value, version, revisions or lease. It needs at least one
- * of them. With several, each must match, and each counts as one comparison towards the limit of a
- * transaction.
+ * A transaction condition on a key's value, version, revisions or lease. It needs at least one
+ * of them. With several, each must match, and each counts as one comparison towards the transaction
+ * limit.
  */
 export type Comparison = {
   /** If this selects a range, every key in it must match. */
@@ -230,7 +231,7 @@ export function toCompact(revision: number): CompactOperation {
 
 /** @throws RequestError `INVALID_ARGUMENT` */
 export function toPointQuery(key: BytesLike): PointQuery | RangeQuery {
-  // An ASCII text has the same code units as its bytes, so it needs no conversion.
+  // An ASCII string has the same code units as its bytes, so it needs no conversion.
   return typeof key === "string" && isAscii(key) ? key : pointQuery(toKey(key));
 }
 
@@ -268,7 +269,7 @@ export function revisionCheck(key: Uint8Array, revision: number): TxnBranchOpera
   return { kind: "range", query };
 }
 
-/** @throws RequestError `INVALID_ARGUMENT`, also if a branch changes one key twice. */
+/** @throws RequestError `INVALID_ARGUMENT`, including when a branch changes one key twice. */
 export function toTxn(request: TxnRequest): TxnOperation {
   checkFields("a transaction", request, TXN_FIELDS);
   const txn = toNestedTxn(request, 1);

@@ -21,10 +21,10 @@ export interface PageOptions extends CallOptions {
    * @default 100
    */
   readonly limit?: number;
-  /** That of the page before. With `undefined`, `null` or `""`: the first page. */
+  /** The previous page's cursor. With `undefined`, `null` or `""`: the first page. */
   readonly cursor?: string | null | undefined;
   /**
-   * Begins with the highest key.
+   * Starts from the highest key.
    *
    * @default false
    */
@@ -33,7 +33,7 @@ export interface PageOptions extends CallOptions {
 
 export interface Page<Item> {
   readonly entries: readonly Item[];
-  /** Leads to the next page; `undefined` on the last one. It needs no escaping in a URL. */
+  /** Points to the next page; `undefined` on the last one. It needs no escaping in a URL. */
   readonly cursor: string | undefined;
 }
 
@@ -83,7 +83,7 @@ export async function readPage<Item>(
   return { entries, cursor: undefined };
 }
 
-/** A cursor is a key in base64url. It names no revision, so it outlives compactions. */
+/** A cursor is a key in base64url. It names no revision, so it survives compactions. */
 function cursorOf(key: ByteString): string {
   return btoa(key).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }

@@ -17,7 +17,7 @@ import type { PrefixedKeys } from "./prefixed-keys.ts";
  */
 export const FIRST_PAGE_KEYS = 32;
 const PAGE_KEYS_MAX = 2000;
-/** The size that a page should have, judged by the page before it. */
+/** The target page size, estimated from the previous page. */
 const PAGE_BYTES: number = 1024 * 1024;
 
 /** Reads that all see one revision of one cluster. */

@@ -7,7 +7,7 @@ import type { PrefixedKeys } from "./prefixed-keys.ts";
 
 const RETRY_MS = 50;
 
-/** Reads a key, and then asks for the remaining time of its lease. */
+/** Reads a key, and then asks for its lease's remaining TTL. */
 export async function readTtl(
   keys: PrefixedKeys,
   key: PointQuery | RangeQuery,

@@ -5,17 +5,17 @@ import { jitteredBackoffMs } from "./retry-budget.ts";
 
 const PAUSE_MS_MIN = 100;
 const PAUSE_MS_MAX = 2000;
-/** The process gets a warning at this failure in a row, after about three seconds. */
+/** Warn after this many consecutive failures, about three seconds. */
 const FAILURES_UNTIL_WARNING = 6;
 
 export interface BackoffPorts {
   readonly clock: Clock;
   readonly random: Random;
-  /** Gets a text for the operator. */
+  /** Receives a message for the operator. */
   readonly warn?: ((message: string) => void) | undefined;
 }
 
-/** The pauses between the attempts of a long-running call (decision 83). */
+/** The backoff between attempts of a long-running call (decision 83). */
 export class Backoff {
   readonly #ports: BackoffPorts;
   readonly #call: string;
@@ -32,7 +32,7 @@ export class Backoff {
   /** Resolves when the next attempt may begin, or when the signal fires. */
   async after(failure: RequestError, signal: AbortSignal | undefined): Promise<void> {
     const { clock, random, warn } = this.#ports;
-    // A short success does not count: a leader may win each election and then fail at once.
+    // A short success does not count: a leader may win each election and then fail immediately.
     if (clock.now() - this.#attemptAt >= PAUSE_MS_MAX) {
       this.#failures = 0;
       this.#hasWarned = false;
@@ -48,7 +48,7 @@ export class Backoff {
   }
 
   /**
-   * Repeats a step until it has a result or a final error.
+   * Retries a step until it has a result or a permanent error.
    *
    * @throws RequestError `ABORTED` after the signal
    */

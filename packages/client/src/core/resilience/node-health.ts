@@ -4,7 +4,7 @@ import { jitteredBackoffMs } from "./retry-budget.ts";
 
 /** What the client knows about one node. */
 interface NodeRecord {
-  /** Connections in a row that failed, or on which the node did not reply. */
+  /** Consecutive connections that failed, or on which the node did not reply. */
   failures: number;
   /** The client does not use the node until then, if another one is available. */
   avoidedUntil: Millis;
@@ -14,7 +14,7 @@ interface NodeRecord {
 const AVOIDED = { backoffMs: { min: 500, max: 4000 } } as const;
 
 /**
- * One circuit breaker for each node. After a failure the client avoids the node for some time
+ * One circuit breaker per node. After a failure the client avoids the node for some time
  * (open), and then tries it again (half-open). A connection that the node accepts closes the
  * breaker.
  */

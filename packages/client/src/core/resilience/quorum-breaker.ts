@@ -2,11 +2,11 @@ import type { Clock, Millis } from "@holdfast/protocol/runtime";
 import { RequestError } from "../request-error.ts";
 
 /**
- * The circuit breaker of the whole cluster (decision 39). It opens when calls that need a quorum
- * have failed for `outageMs`, and none has succeeded in that time. An election ends earlier, so
+ * The cluster-wide circuit breaker (decision 39). It opens when calls that need a quorum
+ * have failed for `outageMs`, and none has succeeded in that time. An election finishes sooner, so
  * calls survive it.
  *
- * While the breaker is open, the client fails such calls at once, and one read of its own waits for
+ * While the breaker is open, the client fails such calls fast, and one read of its own waits for
  * the quorum.
  */
 export class QuorumBreaker {
@@ -43,7 +43,7 @@ export class QuorumBreaker {
     });
   }
 
-  /** Call this when a node has answered a request that needs a quorum. */
+  /** Call this when a node has served a request that needs a quorum. */
   succeeded(): void {
     this.#lastSuccessAt = this.#clock.now();
     this.#failingSince = undefined;

@@ -10,9 +10,9 @@ import type { NodeResilience } from "./resilience.ts";
 interface Reader {
   readonly address: string;
   readonly session: SessionClient;
-  /** The number of reads that it has responded. */
+  /** The number of reads that it has served. */
   reads: number;
-  /** The moving average of the duration of reads, in ms. */
+  /** The moving average of read latency, in ms. */
   latencyMs: Millis | undefined;
 }
 
@@ -30,13 +30,13 @@ const LATENCY_WEIGHT = 0.2;
 const SHARE_MIN = 0.05;
 /** If a node does not reply for this long, in ms, its reads move to the client's session. */
 const STALL_MS = 1000;
-/** The pauses between attempts to connect to a node, in ms. */
+/** The reconnect backoff for a node, in ms. */
 const BACKOFF_MS = { min: 50, max: 4000 } as const;
 
 /**
  * Spreads serializable reads over the nodes in the client's zone, or over all nodes if none is
  * there. The reads of one event-loop iteration go to the same node. A slower node gets fewer of
- * them, and one that the client avoids gets none. If a node fails, the client's session repeats its
+ * them, and one that the client avoids gets none. If a node fails, the client's session retries its
  * reads on the node to which it is connected.
  */
 export class ReadBalancer {
@@ -63,7 +63,7 @@ export class ReadBalancer {
   }
 
   /**
-   * Answers a query. If a node has not applied the latest revision that this client has seen,
+   * Serves a query. If a node has not applied the latest revision that this client has seen,
    * another node is asked.
    */
   async read<Result>(
@@ -125,7 +125,7 @@ export class ReadBalancer {
   }
 
   /**
-   * Draws one of the connected nodes. A node that takes twice as long gets a quarter of the reads.
+   * Picks one of the connected nodes. A node that takes twice as long gets a quarter of the reads.
    */
   #draw(): Reader | undefined {
     // What was measured before a node recovered must not limit its share afterwards.

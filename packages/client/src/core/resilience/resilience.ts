@@ -10,8 +10,8 @@ export type BreakerState = "closed" | "open" | "half-open";
 export interface Resilience {
   readonly cluster: {
     /**
-     * While it is open, calls that need a quorum fail at once, unless they have a timeout of their
-     * own.
+     * While it is open, calls that need a quorum fail fast, unless they have an explicit
+     * timeout.
      */
     readonly breaker: "closed" | "open";
     /** Why it is open. */
@@ -30,12 +30,12 @@ export interface NodeResilience {
   /** Open while the node is unreachable, slow or degraded. The client then uses other nodes. */
   readonly breaker: BreakerState;
   /**
-   * The number of serializable reads that it has responded, after the client has connected to all
+   * The number of serializable reads that it has served, after the client has connected to all
    * nodes for them.
    */
   readonly reads: number;
   /**
-   * The average duration of its latest serializable reads, in ms; `undefined` if this client has
+   * The average latency of its latest serializable reads, in ms; `undefined` if this client has
    * not measured it.
    */
   readonly readMs: Millis | undefined;

@@ -7,13 +7,13 @@ import type { ClientLimits } from "../client-limits.ts";
  */
 const REPLIES_PER_RETRY = 5;
 
-/** The longest pause between two retries, in ms. */
+/** The maximum retry backoff, in ms. */
 const PAUSE_MS_MAX = 5000;
 
 /**
  * Limits the retries of a client to a share of its normal load. Otherwise many clients that each
- * send little would overload the nodes after a long outage: all would retry within one pause, which
- * is shorter than their usual time between requests.
+ * send little would overload the nodes after a long outage: all would retry within one backoff,
+ * which is shorter than their usual time between requests.
  *
  * The limit applies after `outageMs`, so that it delays no client during an election.
  */
@@ -38,7 +38,7 @@ export class RetryBudget {
     if (this.#repliesAt.length > REPLIES_PER_RETRY + 1) this.#repliesAt.shift();
   }
 
-  /** Returns the pause before retry `round`, counted from 1. */
+  /** Returns the backoff before retry `round`, counted from 1. */
   pauseMs(round: number): Millis {
     const now = this.#clock.now();
     this.#failingSince ??= now;
@@ -51,8 +51,8 @@ export class RetryBudget {
 }
 
 /**
- * The pause before retry `round`, counted from 1, in ms. It doubles up to a maximum; half of it is
- * random.
+ * The backoff before retry `round`, counted from 1, in ms. It doubles up to a maximum; half of it
+ * is jitter.
  */
 export function jitteredBackoffMs(
   { backoffMs: { min, max } }: Pick<ClientLimits, "backoffMs">,

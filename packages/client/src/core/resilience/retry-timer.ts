@@ -1,7 +1,7 @@
 import type { Cancel, Clock } from "@holdfast/protocol/runtime";
 import type { RetryBudget } from "./retry-budget.ts";
 
-/** Runs `retry` after a pause that grows with each failure in a row. */
+/** Runs `retry` after a backoff that grows with each consecutive failure. */
 export class RetryTimer {
   readonly #clock: Clock;
   readonly #budget: RetryBudget;

@@ -6,7 +6,7 @@ import type { ProbePorts } from "./node-probe.ts";
 const SUSPICION_MS = 10_000;
 /** The pause after a comparison that found nothing: this many round trips, within bounds in ms. */
 const COOLDOWN = { roundTrips: 100, min: 2000, max: 30_000 } as const;
-/** The pause before a slow node is compared again, in ms. It doubles each time. */
+/** The backoff before a slow node is compared again, in ms. It doubles each time. */
 const RECHECK_MS = { min: 5000, max: 60_000 } as const;
 /** How long a comparison affects the expected latency and the recheck backoff, in ms. */
 const MEMORY_MS = 120_000;

@@ -13,11 +13,11 @@ export interface StallEvents {
   stalled(ms: number): void;
 }
 
-/** Writes in flight get `stallMs` for each so many bytes. */
+/** Writes in flight get `stallMs` per this many bytes. */
 const BYTES_PER_STALL = 512 * 1024;
 
 /**
- * Notices a node that keeps its connection open but does not reply, because it is paused or cut off
+ * Detects a node that keeps its connection open but does not reply, because it is paused or cut off
  * from the others. After a full round over all nodes the timeout doubles, so that copies of
  * requests do not flood a slow cluster.
  */

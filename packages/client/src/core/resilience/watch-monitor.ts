@@ -23,7 +23,8 @@ export interface MonitoredWatch {
 
 /**
  * Probes the nodes that serve a client's watches, and moves the watches off slow ones. A watch
- * cannot tell by itself whether its events are late, or whether silence means that nothing changed.
+ * cannot tell on its own whether its events are late, or whether silence means that nothing
+ * changed.
  */
 export class WatchMonitor {
   readonly #ports: ProbePorts;

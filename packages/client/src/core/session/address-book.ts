@@ -10,7 +10,7 @@ export class AddressBook {
   #addresses: readonly string[];
   #at: number;
 
-  /** `start` chooses the first address to try: any integer from 0 on. */
+  /** `start` chooses the first address to try: any non-negative integer. */
   constructor(
     given: readonly string[],
     { max, start }: { readonly max: number; readonly start: number },

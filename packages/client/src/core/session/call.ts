@@ -2,7 +2,7 @@ import type { AbortSignalLike, Cancel, Clock, Millis, Priority } from "@holdfast
 import { type Rule, rule } from "../fields.ts";
 import { invalidArgument, type RequestError } from "../request-error.ts";
 
-/** The longest timeout of a call: a day. */
+/** The maximum call timeout: a day. */
 export const TIMEOUT_MS_MAX = 86_400_000;
 
 export const TIMEOUT: Rule = rule(
@@ -20,7 +20,7 @@ export interface CallConstraints {
   readonly timeoutMs: number;
   readonly signal?: CallSignal | undefined;
   /**
-   * Fails as soon as a node says that there is no quorum, and no other node is available.
+   * Fails as soon as a node reports no quorum, and no other node is available.
    *
    * @default false: retries until the timeout
    */
@@ -28,12 +28,12 @@ export interface CallConstraints {
   /** @default "normal" */
   readonly priority?: Priority;
   /**
-   * The span of a call that belongs to a sampled trace, in the format of the W3C header
-   * `traceparent`.
+   * The span of a call that belongs to a sampled trace, in W3C `traceparent`
+   * format.
    */
   readonly traceParent?: string;
   /**
-   * Only for reads: answered from the applied state of any node.
+   * Only for reads: served from the applied state of any node.
    *
    * @default false: linearizable
    */
@@ -50,7 +50,7 @@ export class Call<Kind extends string, Request, Answer> {
   readonly deadline: Millis;
   /** Fulfilled with what `toResult` returns. */
   readonly promise: Promise<unknown>;
-  /** The last rejection after which the client has repeated the call. */
+  /** The last rejection after which the client has retried the call. */
   refusal: RequestError | undefined;
   readonly #toResult: (response: Answer) => unknown;
   #resolve: (result: unknown) => void = ignore;

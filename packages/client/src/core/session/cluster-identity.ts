@@ -8,16 +8,16 @@ import { RequestError } from "../request-error.ts";
 const DROPPED_MS = 60_000;
 
 /**
- * The cluster of one client: the first one that answered. All connections of the client check their
- * nodes here, because an advertised address may lead somewhere else from the client's machine, as
- * with a tunnel.
+ * The cluster of one client: the first one that responded. All connections of the client check
+ * their nodes here, because an advertised address may lead somewhere else from the client's
+ * machine, as with a tunnel.
  */
 export class ClusterIdentity {
   readonly #clock: Clock;
   readonly #warn: ((message: string) => void) | undefined;
   /** 0 until a member of a cluster has responded. */
   #id = 0;
-  /** The addresses at which another cluster answered last, and when. */
+  /** The addresses at which another cluster responded last, and when. */
   readonly #foreign = new Map<string, Millis>();
   /** Called when another cluster has responded. */
   onForeign: (() => void) | undefined;
@@ -48,7 +48,7 @@ export class ClusterIdentity {
       this.#foreign.delete(address);
       return undefined;
     }
-    // It may found a new cluster while it has requests of this client.
+    // It may bootstrap a new cluster while it has requests of this client.
     if (clusterId === 0) return "the node has not joined a cluster yet";
     const reason = otherClusterReason(clusterId, this.#id);
     if (!this.#foreign.has(address)) this.#warn?.(`${address}: ${reason}`);

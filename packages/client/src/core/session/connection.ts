@@ -45,10 +45,10 @@ export interface CallSpan {
 export interface HoldfastOptions {
   /** Whether this process runs the only member of the store. */
   readonly isLocal?: boolean | undefined;
-  /** The default timeout of calls, in ms. */
+  /** The default call timeout, in ms. */
   readonly timeoutMs: number;
   /**
-   * The default priority of calls.
+   * The default call priority.
    *
    * @default "normal"
    */
@@ -58,7 +58,7 @@ export interface HoldfastOptions {
   /** Without it the client can neither watch nor wait for a lock or an election. */
   readonly watching?: { readonly ports: WatchPorts; readonly limits: ClientLimits } | undefined;
   /**
-   * Begins the span of a call; returns `undefined` if the caller belongs to no sampled trace.
+   * Starts a call's span; returns `undefined` if the caller belongs to no sampled trace.
    *
    * @default no call has a span
    */
@@ -127,7 +127,7 @@ export class Connection {
     return this.#session.cluster.id;
   }
 
-  /** Returns `undefined` if the lease has ended, or if the client is changing its node. */
+  /** Returns `undefined` if the lease has ended, or if the client is switching nodes. */
   async leaseSeconds(id: bigint): Promise<number | undefined> {
     const { address, limits } = this.#session;
     if (this.#nodes.leaseSeconds === undefined)
@@ -206,7 +206,7 @@ export class Connection {
     const terms = signal === undefined ? {} : { signal };
     const granted = await this.write({ kind: "lease-grant", id, ttlSeconds }, terms, same);
     if (granted.kind !== "lease-grant") throw resultError(granted, "lease-grant");
-    // The client was closed while the reply was on its way: nobody would stop the renewals.
+    // The client was closed while the reply was in flight: nobody would stop the renewals.
     if (this.#isClosed) throw closedError("applied");
     const session = this.#session;
     const lease: Lease = new Lease(

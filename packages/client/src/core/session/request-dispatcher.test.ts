@@ -10,7 +10,7 @@ import {
 import { CLIENT_LIMITS } from "../client-limits.ts";
 
 describe("exactly once", () => {
-  test("a write whose reply was lost is repeated as the same bytes and applied once", async () => {
+  test("a write whose reply was lost is retried as the same bytes and applied once", async () => {
     const fixture = await connectedWithSession();
     const { time, cluster, client } = fixture;
     cluster.set({ kind: "silent" });
@@ -45,7 +45,7 @@ describe("exactly once", () => {
     expect(write.value?.revision).toBe(2);
   });
 
-  test("reads without a reply are repeated", async () => {
+  test("reads without a reply are retried", async () => {
     const { time, cluster, client } = await connectedWithSession();
     cluster.set({ kind: "paused" });
     const read = track(client.range({ prefix: "" }));
@@ -98,7 +98,7 @@ describe("exactly once", () => {
     expect(cluster.seen.at(-1)?.address).toBe(N3);
   });
 
-  test("the timeout for a reply doubles after each round over all nodes", async () => {
+  test("the reply timeout doubles after each round over all nodes", async () => {
     const { time, cluster, client } = await connectedWithSession();
     cluster.set({ kind: "without-quorum" });
     track(client.put("k", "v", { timeoutMs: 60_000 }));
@@ -128,7 +128,7 @@ describe("exactly once", () => {
     },
   );
 
-  test("after OVERLOADED the client retries on the same node after a pause", async () => {
+  test("after OVERLOADED the client retries on the same node after a backoff", async () => {
     const { time, cluster, client } = await connectedWithSession();
     cluster.set({ kind: "refuses-requests", code: "OVERLOADED", retryable: true });
     const write = track(client.put("k", "v"));
@@ -143,7 +143,7 @@ describe("exactly once", () => {
   });
 });
 
-test("a write that was reported as not applied is not repeated with the rest of its batch", async () => {
+test("a write that was reported as not applied is not retried with the rest of its batch", async () => {
   const fixture = await connectedWithSession();
   const { time, cluster, client } = fixture;
   cluster.set({ kind: "refuses-requests", code: "OVERLOADED", retryable: true });
@@ -159,7 +159,7 @@ test("a write that was reported as not applied is not repeated with the rest of 
   expect(await versionOf(fixture, "a")).toBeUndefined();
 });
 
-test("writes are repeated on a new stream if authentication was enabled after the old one was opened", async () => {
+test("writes are retried on a new stream if authentication was enabled after the old one was opened", async () => {
   const fixture = await connectedWithSession();
   const { time, cluster, client } = fixture;
   cluster.machine.enableAuthentication();
@@ -177,7 +177,7 @@ test("writes are repeated on a new stream if authentication was enabled after th
 });
 
 describe("an expired session", () => {
-  test("writes in flight fail with the outcome unknown and are not repeated; later writes use a new session", async () => {
+  test("writes in flight fail with the outcome unknown and are not retried; later writes use a new session", async () => {
     const fixture = await connectedWithSession();
     const { time, cluster, client } = fixture;
     track(client.put("before", "v"));

@@ -38,7 +38,7 @@ interface DispatcherDeps {
   readonly link: SessionLink;
   readonly writes: WriteWindow;
   readonly reads: ReadQueue;
-  /** Called when a node has answered a request that needs a quorum. */
+  /** Called when a node has served a request that needs a quorum. */
   quorumAnswered(): void;
 }
 
@@ -63,12 +63,12 @@ const NO_TRACES: readonly string[] = [];
 const NO_CALLS: readonly (WriteCall | ReadCall)[] = [];
 
 /**
- * Sends the queued calls, repeats what was lost or rejected, and settles the calls with the
+ * Sends the queued calls, retries what was lost or rejected, and settles the calls with the
  * replies.
  *
- * 1. A batch that may have been applied is repeated only as the same bytes, so that the cluster
+ * 1. A batch that may have been applied is retried only as the same bytes, so that the cluster
  *    recognises the copy.
- * 2. After `SESSION_EXPIRED` nothing of that session is repeated (decision 29).
+ * 2. After `SESSION_EXPIRED` nothing of that session is retried (decision 29).
  */
 export class RequestDispatcher {
   readonly #ports: SessionPorts;
@@ -107,7 +107,7 @@ export class RequestDispatcher {
   }
 
   /**
-   * Why a node last rejected a request that the client repeats; `undefined` once a node has sent
+   * Why a node last rejected a request that the client retries; `undefined` once a node has sent
    * results.
    */
   get lastRejection(): RequestError | undefined {
@@ -128,7 +128,7 @@ export class RequestDispatcher {
 
   /**
    * Sends at the end of this event-loop iteration, so that its calls share one message. Many reads
-   * are sent earlier, so that the node answers them while the application makes further calls.
+   * are sent earlier, so that the node serves them while the application makes further calls.
    */
   scheduleSend(): void {
     if (!this.#link.isReady) return;
@@ -234,7 +234,7 @@ export class RequestDispatcher {
     return commands.length + queries.length <= this.#limits.batchBytesMax;
   }
 
-  /** Repeats the requests in flight that no node is working on. */
+  /** Retries the requests in flight that no node is working on. */
   #resend(): void {
     if (!this.#link.isReady) return;
     for (const batch of this.#writes.batches()) {
@@ -264,7 +264,7 @@ export class RequestDispatcher {
       queries: group?.bytes ?? emptyBytes(),
       timeoutMs: Math.max(1, Math.ceil(latestDeadline(calls) - now), this.#openingMs(batch)),
       serializable: group?.serializable ?? false,
-      // All queued writes wait for the opening of the session.
+      // All queued writes wait for the session to open.
       priority: highestPriority(batch?.isOpening === true ? this.#writes.calls() : calls),
       commandTraces: tracesOf(batch),
       queryTraces: tracesOf(group),

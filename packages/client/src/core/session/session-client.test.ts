@@ -189,7 +189,7 @@ describe("calls without a reply", () => {
     expect(read.error).toMatchObject({ code: "MALFORMED_ANSWER", outcome: "not-applied" });
   });
 
-  test("an aborted call ends, and the other calls of its message succeed", async () => {
+  test("an aborted call settles, and the other calls of its message succeed", async () => {
     const { time, cluster, client } = await connectedWithSession();
     cluster.set({ kind: "silent" });
     const abort = new AbortController();

@@ -41,7 +41,7 @@ export interface SessionClientOptions {
   readonly addresses: readonly string[];
   readonly limits: ClientLimits;
   /**
-   * Whether calls are repeated when the connection breaks. Otherwise they fail with `UNAVAILABLE`.
+   * Whether calls are retried when the connection breaks. Otherwise they fail with `UNAVAILABLE`.
    *
    * @default true
    */
@@ -50,14 +50,16 @@ export interface SessionClientOptions {
   readonly cluster?: ClusterIdentity;
   /** Present if the client has chosen a keyspace. */
   readonly route?: KeyspaceRoute | undefined;
-  /** Gets texts for the operator: a node belongs to another cluster, or a rejection lasts. */
+  /**
+   * Receives messages for the operator: a node belongs to another cluster, or a rejection persists.
+   */
   readonly warn?: (message: string) => void;
 }
 
 type ConnectCall = Call<"connect", undefined, undefined>;
 type AnyCall = ConnectCall | WriteCall | ReadCall;
 
-/** Any key: the answer only shows that there is a quorum. */
+/** Any key: the response only shows that there is a quorum. */
 const PROBED_KEY: Uint8Array = Uint8Array.of(0);
 
 const NO_REPLY: RequestError = new RequestError({
@@ -239,7 +241,7 @@ export class SessionClient {
     this.#link.open();
   }
 
-  /** Connects again if the keyspace was missing. Reads and writes do so by themselves. */
+  /** Connects again if the keyspace was missing. Reads and writes do so automatically. */
   wake(): void {
     this.#link.wake();
   }
@@ -262,7 +264,7 @@ export class SessionClient {
   }
 
   /**
-   * Answers one query. `toResult` converts the response for the caller.
+   * Serves one query. `toResult` converts the response for the caller.
    *
    * @throws RequestError as {@link write} does
    */
@@ -280,13 +282,13 @@ export class SessionClient {
   }
 
   /**
-   * Returns a revision that includes all writes that have ended, and none that this client starts
-   * from now on: those wait for the response. The user needs the permission to read `key`. Waits
+   * Returns a revision that includes all completed writes, and none that this client starts
+   * from now on: those wait for the response. The user needs permission to read `key`. Waits
    * for a quorum until `signal` fires.
    */
   async revisionNow(key: Uint8Array, signal: AbortSignal): Promise<Revision> {
     const endBarrier = this.#writes.beginBarrier();
-    // Critical writes, such as renewals of leases, may wait for this read.
+    // Critical writes, such as lease renewals, may wait for this read.
     const terms = { signal, timeoutMs: TIMEOUT_MS_MAX, priority: "critical" } as const;
     const read = () => this.read({ ...pointQuery(key), countOnly: true }, terms, same);
     try {
@@ -298,8 +300,8 @@ export class SessionClient {
   }
 
   /**
-   * Fails all open calls with `CLOSED` at once, and tries to apply `lastWrites`. Resolves when the
-   * node has ended the session and the stream, after a second at most.
+   * Fails all open calls with `CLOSED` immediately, and tries to apply `lastWrites`. Resolves when
+   * the node has ended the session and the stream, after a second at most.
    */
   close(lastWrites: readonly Operation[] = []): Promise<void> {
     this.#closing ??= this.#close(lastWrites);
@@ -344,7 +346,7 @@ export class SessionClient {
     this.#unanswered(this.#failCalls(error, needsQuorum), error);
   }
 
-  /** Call this with calls that ended because no quorum answered. They may open the breaker. */
+  /** Call this with calls that ended because no quorum responded. They may open the breaker. */
   #unanswered(calls: readonly AnyCall[], reason: RequestError): void {
     const starts = calls
       .filter(

@@ -27,7 +27,7 @@ test("the client finds the only reachable node", async () => {
   expect(session.address).toBe(N3);
 });
 
-test("open() fails at its deadline with the reason of each address if no node is reachable", async () => {
+test("open() fails at its deadline with each address's reason if no node is reachable", async () => {
   const time = new ManualTime();
   const cluster = new MemoryCluster(time, [N1, N2]);
   cluster.kill(N1, N2);
@@ -49,7 +49,7 @@ test("open() fails at its deadline with the reason of each address if no node is
   expect(opened.error?.message).toMatch(/n2:2379: connection refused/);
 });
 
-test("open() fails at once if every node rejects with an error that is not retryable, and retries otherwise", async () => {
+test("open() fails immediately if every node rejects with a non-retryable error, and retries otherwise", async () => {
   const time = new ManualTime();
   const cluster = new MemoryCluster(time, [N1, N2]);
   const connect = () => {

@@ -45,7 +45,7 @@ export interface SessionPorts {
 /** A member of the cluster, as the connected node reported it. */
 export interface SessionMember {
   readonly address: string;
-  /** Its zone in the cluster file, or empty text. */
+  /** Its zone in the cluster file, or an empty string. */
   readonly zone: string;
 }
 
@@ -60,8 +60,8 @@ export interface KeyspaceRoute {
 /**
  * Keeps one stream to one node, and connects to another node when it breaks.
  *
- * - The first round over all addresses has no pauses. Each further round has longer ones.
- * - A reply, or a stream that lasted {@link STEADY_MS}, resets the pauses.
+ * - The first round over all addresses has no backoff. Each later round backs off longer.
+ * - A reply, or a stream that lasted {@link STEADY_MS}, resets the backoff.
  * - The home node is the leader, because every other node forwards writes to it. Until a node names
  *   the leader, it is the first node of the client. A client returns to it later.
  * - The link leaves a slow node, even the leader, and does not return before it has recovered.
@@ -371,7 +371,7 @@ export class SessionLink {
   }
 
   #started(attempt: Attempt, reply: StartedReply): void {
-    // A keyspace's client leaves its first node at once, and also one that only forwards to the
+    // A keyspace's client leaves its first node immediately, and also one that only forwards to the
     // replicas.
     const isDetour =
       this.#route !== undefined &&
@@ -523,7 +523,7 @@ export class SessionLink {
     if (startedAt === undefined) this.#noteUnavailable(attempt.address);
   }
 
-  /** The delay is random, so that the clients of a node that failed do not all return at once. */
+  /** The delay is random, so that the clients of a failed node do not all return at once. */
   #scheduleMove(returnMs: DelayRange, leaveMs: DelayRange = LEAVE_MS): void {
     this.#cancelMove();
     const { current, all } = this.#book;

@@ -14,14 +14,14 @@ export const RETURN_HOME_MS = { min: 30_000, max: 60_000 } as const;
  * arrive at once.
  */
 export const TO_LEADER_MS = { min: 1000, max: 10_000 } as const;
-/** The same delay when the connected node has handed over its leadership: it may be sick. */
+/** The same delay when the connected node has handed over its leadership: it may be unhealthy. */
 export const FOLLOW_TRANSFER_MS = { min: 100, max: 1000 } as const;
 /** The delay before a client leaves a slow node, and before each further attempt, in ms. */
 export const LEAVE_MS = { min: 0, max: 250 } as const;
 export const LEAVE_RETRY_MS = { min: 500, max: 2000 } as const;
 export const AT_ONCE_MS = { min: 0, max: 1 } as const;
 
-/** Decides whether a session that works should change its node. */
+/** Decides whether a healthy session should switch nodes. */
 export function planMove(current: string, home: string, slowNodes: SlowNodes): Move {
   if (slowNodes.isAvoided(current)) return "leave";
   return home === current || slowNodes.isAvoided(home) ? "stay" : "return";

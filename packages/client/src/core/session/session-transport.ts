@@ -57,7 +57,7 @@ export interface StartedReply {
   readonly inFlightBytesMax?: number;
   /** Client addresses of the members, `host:port`. */
   readonly endpoints: readonly string[];
-  /** The zone of each endpoint, or empty text. */
+  /** The zone of each endpoint, or an empty string. */
   readonly zones: readonly string[];
   /** The endpoint of the latest leader; empty if the node has known none. */
   readonly leaderEndpoint: string;
@@ -77,7 +77,7 @@ export interface ReadResultsReply {
   readonly kind: "read-results";
   readonly readId: number;
   readonly results: Uint8Array;
-  /** How old the node's state may be; 0 if unknown or linearizable. */
+  /** How stale the node's state may be; 0 if unknown or linearizable. */
   readonly ageMs: number;
 }
 
@@ -105,7 +105,7 @@ export interface SessionStreamHandlers {
 export interface SessionStream {
   /** Sends frames in order; drops the frame if the stream is broken. Never waits, never throws. */
   send(frame: SessionFrame): void;
-  /** Closes the stream; no further event occurs. May be repeated. */
+  /** Closes the stream; no further event occurs. Idempotent. */
   close(): void;
 }
 

@@ -94,7 +94,7 @@ export class WriteWindow {
   readonly #alone = new Set<WriteCall>();
   /** The queued lease renewals and revocations. They never share a batch with other calls. */
   readonly #urgent = new Set<WriteCall>();
-  /** The numbers of the barriers that have not ended, in rising order. */
+  /** The numbers of the barriers that have not ended, in ascending order. */
   readonly #barriers = new Set<number>();
   #lastBarrier = 0;
   #session: Uint8Array;
@@ -142,7 +142,7 @@ export class WriteWindow {
 
   /**
    * Whether the client may end the session on the cluster. It must not if a second copy of the
-   * opening was sent: that copy may still be on its way, and would open the session again. Such a
+   * opening was sent: that copy may still be in flight, and would open the session again. Such a
    * session expires when it has been idle for too long.
    */
   get mayEndSession(): boolean {
@@ -254,7 +254,7 @@ export class WriteWindow {
     return calls;
   }
 
-  /** Queues an open call again of which nothing was applied. */
+  /** Requeues an open call that had no effect. */
   requeue(call: WriteCall): void {
     if (call.settled) return;
     this.#queue(call);
@@ -403,7 +403,7 @@ export class WriteWindow {
     return inFlight === 0 || inFlight + call.bytes <= this.#inFlightBytesMax || isUrgent(call);
   }
 
-  /** Removes a batch of which nothing was applied, and queues its calls again, except `without`. */
+  /** Removes a batch that had no effect, and requeues its calls, except `without`. */
   #requeue(batch: WriteBatch, without?: WriteCall): void {
     this.remove(batch);
     for (const call of batch.calls) if (call !== without) this.requeue(call);

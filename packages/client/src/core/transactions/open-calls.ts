@@ -13,7 +13,7 @@ class ObservedPromise<Value> extends Promise<Value> {
   }
 }
 
-/** Finds a missing `await` in a transaction, which would commit only a part of its writes. */
+/** Finds a missing `await` in a transaction, which would commit only part of its writes. */
 export class OpenCalls {
   #running = 0;
   #isChecked = false;
@@ -25,7 +25,7 @@ export class OpenCalls {
     if (this.#isChecked) return call;
     const tracked = new ObservedPromise<Value>((resolve) => resolve(call));
     this.#running++;
-    // The transaction reports a failure that nobody handles, so the process need not end.
+    // The transaction reports a failure that nobody handles, so the process need not exit.
     tracked.then(
       () => this.#running--,
       (failure) => {
@@ -43,7 +43,7 @@ export class OpenCalls {
     return Object.assign(items, { next: () => this.track(next()) });
   }
 
-  /** Two updates of a key at once would read the same value, and one of them would be lost. */
+  /** Two concurrent updates of a key would read the same value, and one of them would be lost. */
   async updateAlone<Value>(key: string, update: () => Promise<Value>): Promise<Value> {
     if (this.#updating.has(key))
       throw invalidArgument(

@@ -14,7 +14,7 @@ export interface Turn {
 }
 
 /**
- * Lets the transactions of one client that had a conflict run one after the other, for each key.
+ * Serializes one client's conflicting transactions per key.
  * Otherwise only one of them would succeed in each round. This only saves attempts: the cluster
  * checks every commit.
  */
@@ -35,8 +35,8 @@ export class RetryQueue {
   }
 
   /**
-   * Joins the queues of all keys at once, so that no two turns wait for each other. Turns that only
-   * read a key run together.
+   * Joins the queues of all keys atomically, so that no two turns wait for each other. Turns that
+   * only read a key run together.
    */
   take(keys: ReadonlyMap<ByteString, "read" | "write">): Turn {
     const begun = Promise.all(

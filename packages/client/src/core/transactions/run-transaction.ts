@@ -15,7 +15,7 @@ import { Transaction } from "./transaction.ts";
 
 export interface TransactionOptions extends CallOptions {
   /**
-   * The timeout of all attempts together, in ms. It does not interrupt the function.
+   * The timeout across all attempts, in ms. It does not interrupt the function.
    *
    * @default none, but each request has the `callTimeoutMs` of the client
    */
@@ -35,7 +35,7 @@ export const TRANSACTION_FIELDS: Fields<TransactionOptions> = {
 };
 
 const ATTEMPTS_MAX = 100;
-/** The pause before an attempt is random, below a bound that doubles up to this, in ms. */
+/** The retry backoff is random, below a bound that doubles up to this, in ms. */
 const PAUSE_MS_MAX = 250;
 
 /** Runs the function until its writes are committed on the state that it has read (decision 61). */
@@ -56,7 +56,7 @@ export async function runTransaction<Result>(
       const startedAt = ports.clock.now();
       const ran = await runOnce(attempt, run);
       const ranMs = ports.clock.now() - startedAt;
-      // New transactions would otherwise overtake the waiting ones again and again.
+      // New transactions would otherwise overtake the waiting ones repeatedly.
       const givesWay =
         turn === undefined &&
         attempts < attemptsMax &&

@@ -4,7 +4,7 @@ import type { ByteString, Millis } from "@holdfast/protocol/runtime";
 const CONFLICTS_MIN = 10;
 const CONFLICTS_MS_MIN = 2000;
 /**
- * The writes to one key during an average run of the function, from which it has no chance. Among
+ * The writes to one key during an average run of the function, at which it starves. Among
  * equally slow transactions this is below 1, because those that commit do not overlap.
  */
 const WRITES_PER_RUN_MAX = 1.5;

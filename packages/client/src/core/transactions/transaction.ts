@@ -28,9 +28,9 @@ import type { Attempt } from "./attempt.ts";
 const RANGE_FIELDS = { limit: SELECTION_FIELDS.limit, order: SELECTION_FIELDS.order };
 
 /**
- * The reads and writes of a transaction's function. Reads see one revision, and the earlier writes
- * of the function. Writes stay in the client until the function returns, so their entries have 0 as
- * revisions and version.
+ * The reads and writes of a transaction function. Reads see one revision, and the function's
+ * earlier writes. Writes are buffered in the client until the function returns, so their entries
+ * have 0 as revisions and version.
  */
 export class Transaction {
   readonly #attempt: Attempt;

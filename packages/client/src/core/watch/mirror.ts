@@ -40,7 +40,7 @@ export interface MirrorOptions extends CallOptions {
    */
   readonly staleAfterMs?: number;
   /**
-   * Limit for the keys and values, in bytes. Above it the mirror ends with `MIRROR_TOO_LARGE`.
+   * Limit for the keys and values, in bytes. Above it the mirror fails with `MIRROR_TOO_LARGE`.
    *
    * @default 268435456 (256 MiB)
    */
@@ -60,9 +60,9 @@ const MIRROR_BYTES_MAX: number = 256 * 1024 * 1024;
 const PROGRESS_MS = { backoffMs: { min: 10, max: 500 } };
 
 /**
- * A copy of keys in memory, which follows the cluster. It always shows the keys as they were at
- * {@link revision}, and never a part of a transaction. In an outage it keeps that state. After a
- * compaction, a recovery or a restore it reads the keys again. It leaves out the keys of locks. It
+ * An in-memory copy of keys that follows the cluster. It always shows the keys as they were at
+ * {@link revision}, and never a partial transaction. In an outage it keeps that state. After a
+ * compaction, a recovery or a restore it reads the keys again. It omits lock keys. It
  * iterates in no particular order.
  */
 export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
@@ -80,7 +80,7 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
   #revision: Revision = 0;
   /** `undefined` from the failure of a watch until the keys are read again. */
   #watch: Watch | undefined;
-  /** The mirror has all writes that had ended by this time. */
+  /** The mirror has all writes that had completed by this time. */
   #currentAt: Millis = Number.NEGATIVE_INFINITY;
   #error: RequestError | undefined;
 
@@ -112,14 +112,15 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
   }
 
   /**
-   * False only if the mirror is known to have every write that ended more than `staleAfterMs` ago.
+   * False only if the mirror is known to have every write that completed more than `staleAfterMs`
+   * ago.
    */
   get isStale(): boolean {
     return this.#watch === undefined || this.#clock.now() - this.#currentAt > this.#staleAfterMs;
   }
 
   /**
-   * The last failure since the mirror was current. It keeps trying, except after `CLOSED` and
+   * The last failure since the mirror was current. It keeps retrying, except after `CLOSED` and
    * `MIRROR_TOO_LARGE`.
    */
   get error(): RequestError | undefined {
@@ -132,7 +133,7 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
   }
 
   /**
-   * Takes the whole key, with the prefix that selected it. Do not change the bytes of the entry.
+   * Takes the full key, with the prefix that selected it. Do not mutate the entry's bytes.
    */
   get(key: BytesLike): Entry | undefined {
     const kv = this.#pairs.get(toByteString(toBytes(key)));
@@ -144,7 +145,7 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
     return this.get(key) !== undefined;
   }
 
-  /** The keys as text. */
+  /** The keys as strings. */
   *keys(): IterableIterator<string> {
     for (const { key } of this.values()) yield key;
   }
@@ -165,7 +166,7 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
 
   /**
    * Calls the listener after the mirror has changed. If the mirror had to read the keys again, the
-   * changes are the differences, including deletions. An exception of the listener becomes an
+   * changes are the differences, including deletions. A listener exception becomes an
    * unhandled rejection.
    *
    * @returns a function that removes the listener
@@ -176,7 +177,7 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
     return () => void this.#listeners.delete(listener);
   }
 
-  /** Waits until the mirror has all writes, of any client, that ended before this call. */
+  /** Waits until the mirror has all writes, of any client, that completed before this call. */
   async sync(options: CallOptions = {}): Promise<void> {
     checkFields("the sync options", options, CALL_FIELDS);
     const { timeoutMs = this.#keys.connection.timeoutMs } = options;
@@ -261,7 +262,7 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
     this.#publish(deletions, this.#revision);
   }
 
-  /** Replaces all keys at once, and watches from their revision on. */
+  /** Replaces all keys atomically, and watches from their revision on. */
   async #load(options: CallOptions): Promise<Watch> {
     const askedAt = this.#clock.now();
     const snapshot = new Snapshot(this.#keys, () => options);
@@ -292,7 +293,7 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
   }
 
   #apply(changes: readonly ReportedChange[], revision: Revision): void {
-    // A node that is behind answers each request for progress with an old revision.
+    // A node that is behind returns a stale revision for each progress request.
     if (revision === this.#revision) return;
     const applied = changes.flatMap(({ kind: reported, kv }) => {
       const kind = isLock(kv) ? "delete" : reported;

@@ -36,7 +36,7 @@ export class Change {
     this.previous = previous === undefined ? undefined : new Entry(previous);
   }
 
-  /** The key as UTF-8 text. */
+  /** The key as a UTF-8 string. */
   get key(): string {
     return textOf(this.keyBytes);
   }
@@ -73,12 +73,12 @@ export class CompactedError extends RequestError {
 
 export interface WatchOptions {
   /**
-   * The first revision to report. It must not be compacted.
+   * The first revision to report. It must not have been compacted.
    *
    * @default only future changes
    */
   readonly from?: Revision;
-  /** Ends the watch with `ABORTED`. */
+  /** Fails the watch with `ABORTED`. */
   readonly signal?: AbortSignal;
   /**
    * Reports the entry before each change.
@@ -122,7 +122,7 @@ const QUEUED_CHANGES_MAX = 1024;
 const PROGRESS_WAIT_MS = 500;
 
 /**
- * The changes of the selected keys, each once and in order. Ends with `break` or `close`.
+ * Changes to the selected keys, exactly once and in order. Ends with `break` or `close`.
  *
  * If a node fails or is slow, the watch continues on the next one after the last received change.
  * If no node has capacity for it, it waits. It fails only if the next changes were compacted
@@ -258,12 +258,12 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     return { done: true, value: undefined };
   }
 
-  /** Asks the node for its revision, so that the watch advances although its keys do not change. */
+  /** Asks the node for its revision, so that the watch advances even if its keys do not change. */
   requestProgress(): void {
     this.#stream?.requestProgress();
   }
 
-  /** Ends the watch. Callers that wait for a change get `done`. */
+  /** Closes the watch. Callers waiting for a change get `done`. */
   close(): void {
     if (this.#isOver) return;
     this.#isOver = true;

@@ -4,7 +4,7 @@ import { ageNote } from "./get.ts";
 test.each([
   { age: 1, says: /^$/ },
   { age: 2000, says: /^$/ },
-  { age: 14_200, says: /may be 14 s old/ },
+  { age: 14_200, says: /may be stale by 14 s/ },
   { age: undefined, says: /does not know its age/ },
 ])("a serializable read whose data may be $age ms old", ({ age, says }) => {
   expect(ageNote(age)).toMatch(says);

@@ -27,7 +27,7 @@ export async function restoreNodes(
 ): Promise<number> {
   if (options.keyspace !== undefined && options.keyspaceFrom === "environment") {
     throw new UsageError(
-      `HOLDFAST_KEYSPACE does not choose the data of a new cluster: unset it, or add --keyspace default or --keyspace ${options.keyspace}`,
+      `HOLDFAST_KEYSPACE does not select what to restore into a new cluster: unset it, or add --keyspace default or --keyspace ${options.keyspace}`,
     );
   }
   if (!(await isNeeded(terminal, options))) return EXIT.ok;

@@ -53,7 +53,7 @@ test.each([
   { text: "mod(k) = 9007199254740993", says: "is not an integer from 0 to 2^53 - 1" },
   { text: "\nput a", says: "line 2: put takes a key and a value" },
   { text: "\nput a b c", says: "line 2: put takes a key and a value" },
-  { text: '\nput a "b', says: "line 2: a quote in" },
+  { text: '\nput a "b', says: "line 2: unterminated or misplaced quote in" },
   { text: "\n\nwatch a", says: "line 3: `watch` is not a request" },
   { text: "\n\nget a --limit", says: "line 3: get in a transaction has no option --limit" },
   { text: '\nput a "b\tc"', says: "contains a control character or an invalid JSON escape" },

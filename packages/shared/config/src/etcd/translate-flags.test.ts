@@ -84,7 +84,7 @@ test.each([
   ["--force-new-cluster false", 1, '"false" is not a flag'],
   ["--force-new-cluster --listen-peer-urls http://10.0.0.7:1", 1, "that new members dial"],
   ["--name a/b", 1, "--name: expected a name"],
-  ["--config-file missing.yml", undefined, "missing.yml: expected a file"],
+  ["--config-file missing.yml", undefined, "missing.yml: expected a readable file"],
   ["--discovery-token t", 1, "must be used together"],
   [
     "--discovery-token t --discovery-endpoints a:1 --initial-cluster a=http://a:2",
@@ -96,7 +96,7 @@ test.each([
   ["--auto-compaction-retention 1d", 1, "--auto-compaction-retention: expected"],
   ["--listen-peer-urls http://example.com:1", 1, "an IP address or localhost"],
   ["--listen-client-urls http://127.0.0.1:1", 1, "needs --advertise-client-urls"],
-  ["--listen-metrics-urls http://0.0.0.0:2379", 1, "a unique port"],
+  ["--listen-metrics-urls http://0.0.0.0:2379", 1, "its own port"],
   ["--initial-cluster a=http://a:1", 1, "has no member default"],
   ["--initial-cluster default=http://a:2380", 1, "make them equal"],
   ["--initial-cluster a=http://a:1,b=http://a:1", 1, "to two members"],
