@@ -69,5 +69,8 @@ test.each(["shop", "default"])(
       "1",
     );
     expect((await fresh.call("Maintenance/Status")).version).toBeDefined();
+    // A verdict that arrived during the next case would forward its watch from the start.
+    await eventually(() => cluster.nodes[0]?.node.outliers.own?.cause === "disk");
+    await eventually(() => router?.local("default", false) === undefined);
   },
 );
