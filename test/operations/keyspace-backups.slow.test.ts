@@ -151,7 +151,7 @@ test("a restore does not guess its source keyspace", async () => {
   const { stderr } = await holdfast(["snapshot", "restore", target, "--config", "new.yaml"], {
     env,
   });
-  expect(stderr).toContain("HOLDFAST_KEYSPACE does not choose");
+  expect(stderr).toContain("HOLDFAST_KEYSPACE does not select");
 });
 
 test("an earlier state becomes a keyspace beside its source", async () => {

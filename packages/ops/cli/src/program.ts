@@ -38,7 +38,7 @@ export function makeProgram(terminal: Terminal, finish: (exitCode: number) => vo
       outputError: (text, write) => write(text.replace(/^error: /, "error USAGE: ")),
     })
     .showHelpAfterError("  next: run holdfast --help, or holdfast COMMAND --help")
-    .option("--endpoints <list>", "HOST:PORT,… (HOLDFAST_ENDPOINTS; default: local cluster)")
+    .option("--endpoints <list>", "HOST:PORT,… (HOLDFAST_ENDPOINTS; default: localhost)")
     .option("--keyspace <name>", "keyspace to use instead of default (HOLDFAST_KEYSPACE)")
     .addOption(new Option("-o, --output <format>", "simple, table or json").choices(OUTPUT_FORMATS))
     .option("--timeout <time>", "request timeout, such as 500ms or 2s (default: 5s)")
