@@ -158,8 +158,10 @@ test("a compaction overtakes an append that waits for disk space, and frees a se
 
 test("a compaction that frees no segment leaves the reserved sectors to a later one", async () => {
   const { log, state, retry } = await blockedAppend(() => []);
-  log.announceCompaction(compaction(3));
-  await retry();
+  for (let index = 1; index <= 5; index++) {
+    log.announceCompaction(compaction(index));
+    await retry();
+  }
   expect(state.isDone).toBe(false);
 
   log.announceCompaction(compaction(25));
