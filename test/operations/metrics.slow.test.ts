@@ -5,7 +5,7 @@ import { sharedCluster } from "../support/shared-cluster.ts";
 
 const cluster = sharedCluster();
 const DOCUMENT = new URL("../../docs/reference/metrics.md", import.meta.url);
-/** The nodes measure the round-trip times to their peers every 5 s. */
+/** Idle nodes probe their peers every 10 s. */
 const MEASURED_WITHIN_MS = 15_000;
 const POLL = { timeout: 60_000, interval: 250 };
 

@@ -151,6 +151,7 @@ export class NodeServer {
       edgeOptions(settings(), self, connections.client),
     );
     new EventExchange(events, node.links);
+    node.outliers.onRoundTrip((peer, ms) => edge.metrics.peers.roundTrip(peer, ms / 1000));
     // A removed node still responds to requests, with an error. But a watch would wait forever.
     node.onStatus(({ state }) => state === "removed" && edge.endStreams());
     this.node = node;
@@ -173,10 +174,7 @@ export class NodeServer {
     const edge = this.#edge;
     try {
       const opened = this.node.start(this.#network, () =>
-        this.#network.listen(peerAddress, {
-          serveForwarded: (socket) => edge.serveForwarded(socket),
-          roundTrip: (to, seconds) => edge.metrics.peers.roundTrip(to, seconds),
-        }),
+        this.#network.listen(peerAddress, (socket) => edge.serveForwarded(socket)),
       );
       const isOpen = await endOrTimeout(opened, OPENING_MS_MAX);
       // Until then, the node would reject writes, and its state could lack acknowledged ones.

@@ -1,6 +1,6 @@
 import { Socket } from "node:net";
 import type { Duplex } from "node:stream";
-import type { Cancel, Clock, Logger, MemberId, Random } from "@holdfast/base";
+import type { Clock, Logger, MemberId, Random } from "@holdfast/base";
 import type { ClientSocket } from "@holdfast/grpc-http2";
 import type {
   NodeNetwork,
@@ -35,18 +35,6 @@ export interface GrpcPeerNetworkDeps extends PeerEndpoint {
   readonly tls?: PeerTls | undefined;
 }
 
-export interface PeerPortListeners {
-  /**
-   * Takes the connections of {@link GrpcPeerNetwork.dialForwarding}. Default: the node closes them.
-   */
-  readonly serveForwarded?: (socket: ClientSocket) => void;
-  /** Called every 5 s for each connected peer with its response time. */
-  readonly roundTrip?: (to: MemberId, seconds: number) => void;
-}
-
-/** The response time probe interval, in ms; as in etcd. */
-const ROUND_TRIP_EVERY_MS = 5_000;
-
 /**
  * The peer network over gRPC. Each node opens the streams that it sends on.
  *
@@ -60,7 +48,6 @@ export class GrpcPeerNetwork implements NodeNetwork {
   readonly #sources = new Set<GrpcSnapshotSource>();
   readonly #server: PeerServer;
   #stopping: Promise<void> | undefined;
-  #cancelMeasuring: Cancel = () => undefined;
 
   constructor(deps: GrpcPeerNetworkDeps) {
     this.#deps = deps;
@@ -83,15 +70,12 @@ export class GrpcPeerNetwork implements NodeNetwork {
   /**
    * Opens the peer port on a list of addresses, separated by commas.
    *
+   * @param serveForwarded Accepts connections from {@link dialForwarding}. Default: closes them.
    * @throws PeerPortTakenError if another process listens there.
    * @throws PeerAddressError if the address is not one of this host.
    */
-  async listen(
-    address: string,
-    { serveForwarded, roundTrip }: PeerPortListeners = {},
-  ): Promise<void> {
-    await this.#server.listen(address, serveForwarded);
-    if (roundTrip !== undefined) this.#measureLater(roundTrip);
+  listen(address: string, serveForwarded?: (socket: ClientSocket) => void): Promise<void> {
+    return this.#server.listen(address, serveForwarded);
   }
 
   disconnectAll(): void {
@@ -157,20 +141,7 @@ export class GrpcPeerNetwork implements NodeNetwork {
     return this.#links.all.map((link) => link.stats());
   }
 
-  #measureLater(roundTrip: (to: MemberId, seconds: number) => void): void {
-    if (this.#stopping !== undefined) return;
-    this.#cancelMeasuring = this.#deps.clock.timer(ROUND_TRIP_EVERY_MS, () => {
-      for (const link of this.#links.all) {
-        void link.roundTrip().then((seconds) => {
-          if (seconds !== undefined) roundTrip(link.profile.id, seconds);
-        });
-      }
-      this.#measureLater(roundTrip);
-    });
-  }
-
   async #stopAll(): Promise<void> {
-    this.#cancelMeasuring();
     for (const source of [...this.#sources]) source.close();
     // Closed first, so that the ends of incoming streams cause no new dials.
     const links = this.#links.close();

@@ -122,18 +122,6 @@ export class PeerConnection {
     return dropped;
   }
 
-  /** Seconds until the peer responds to a call on this connection; `undefined` if it does not. */
-  async roundTrip(identity: WireIdentity): Promise<number | undefined> {
-    const { clock, limits } = this.#deps;
-    const since = clock.now();
-    try {
-      await this.#client.hello(identity, limits.pingTimeoutMs);
-    } catch {
-      return undefined;
-    }
-    return (clock.now() - since) / 1000;
-  }
-
   /** Closes the connection immediately, without a callback. */
   close(): void {
     if (this.#closed) return;

@@ -130,16 +130,6 @@ export class PeerLink {
     this.#counters.bytesReceived += bytes;
   }
 
-  /**
-   * Seconds until the peer responds to a call; `undefined` if it is not connected or does not
-   * respond.
-   */
-  async roundTrip(): Promise<number | undefined> {
-    if (!this.#connected) return undefined;
-    // The identity must be current: an uninitialized one would be a request to join.
-    return this.#connection?.roundTrip(encodeIdentity(this.#deps.identity()));
-  }
-
   /** Starts a connection attempt if there is neither a connection nor an attempt. */
   dial(): void {
     if (this.#closed || this.#connection !== undefined) return;

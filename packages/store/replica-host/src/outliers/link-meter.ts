@@ -9,6 +9,13 @@ const JITTER_FACTOR = 2;
 /** Long enough for several probes of an idle cluster. */
 const EXPIRY_MS: Millis = 45_000;
 
+interface ProbeTiming {
+  /** How much longer the probe was in transit than the previous one. */
+  readonly delayMs: Millis;
+  /** `undefined` unless the probe echoes one from this process. */
+  readonly rttMs: Millis | undefined;
+}
+
 /** Measures the round trips to one peer. The baseline survives the peer's restarts. */
 export class LinkMeter {
   /** The peer's latest probe. */
@@ -23,20 +30,19 @@ export class LinkMeter {
     this.receivedAt = now;
   }
 
-  /** Returns how much longer the probe was in transit than the previous one. */
-  received(probe: Probe, ownBootId: string, now: Millis): Millis {
+  received(probe: Probe, ownBootId: string, now: Millis): ProbeTiming {
     const { bootId, sentAt, echo } = probe;
     const isSameProcess = bootId === this.probe.bootId;
-    if (isSameProcess && sentAt < this.probe.sentAt) return 0;
+    if (isSameProcess && sentAt < this.probe.sentAt) return { delayMs: 0, rttMs: undefined };
     const transitMs = now - sentAt;
     const delayMs = isSameProcess ? transitMs - (this.receivedAt - this.probe.sentAt) : 0;
     if (this.#echo?.bootId !== bootId || transitMs > this.#echo.transitMs)
       this.#echo = { bootId, transitMs };
-    if (echo?.bootId === ownBootId)
-      this.#roundTrips.add(Math.max(0, transitMs + echo.transitMs), now);
+    const rttMs = echo?.bootId === ownBootId ? Math.max(0, transitMs + echo.transitMs) : undefined;
+    if (rttMs !== undefined) this.#roundTrips.add(rttMs, now);
     this.probe = probe;
     this.receivedAt = now;
-    return delayMs;
+    return { delayMs, rttMs };
   }
 
   takeEcho(): Probe["echo"] {

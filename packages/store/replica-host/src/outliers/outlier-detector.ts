@@ -57,6 +57,7 @@ export class OutlierDetector {
   readonly #verdicts = new Verdicts();
   readonly #changeListeners: (() => void)[] = [];
   readonly #reviewListeners: ((statuses: ReplicaStatuses) => void)[] = [];
+  readonly #roundTripListeners: ((peer: MemberId, ms: Millis) => void)[] = [];
   #outliers: readonly Outlier[] = [];
   #dueAt: Millis = Number.POSITIVE_INFINITY;
   #probedAt: Millis = Number.NEGATIVE_INFINITY;
@@ -121,6 +122,11 @@ export class OutlierDetector {
     this.#reviewListeners.push(listener);
   }
 
+  /** Calls `listener` with each round-trip sample: one per peer every 10 s in an idle cluster. */
+  onRoundTrip(listener: (peer: MemberId, ms: Millis) => void): void {
+    this.#roundTripListeners.push(listener);
+  }
+
   frameReceived(): void {
     if (++this.#frames === this.#framesPerRound) this.#schedule(PROBE_MS.busy);
   }
@@ -153,7 +159,9 @@ export class OutlierDetector {
     const peer = this.#peers.get(name) ?? new LinkMeter(probe, now);
     this.#peers.set(name, peer);
     this.#exited.delete(name);
-    if (peer.received(probe, system.bootId, now) > ANOMALY_MS) this.#suspect();
+    const { delayMs, rttMs } = peer.received(probe, system.bootId, now);
+    if (rttMs !== undefined) for (const listener of this.#roundTripListeners) listener(from, rttMs);
+    if (delayMs > ANOMALY_MS) this.#suspect();
     if (probe.isSuspicious) this.#probeFastUntil(now + 3 * PROBE_MS.fast);
     if (probe.eviction !== undefined) this.evictions.received(probe.eviction, now);
   }

@@ -68,7 +68,7 @@ export class PeerMetrics {
     });
     this.#roundTrips = new Histogram({
       name: "etcd_network_peer_round_trip_time_seconds",
-      help: "Duration of calls to each peer.",
+      help: "Round-trip time to each peer.",
       labelNames: ["To"],
       buckets: ROUND_TRIP_BUCKETS,
       registers,
