@@ -14,6 +14,7 @@ import { isPeerAddress, PeerAddresses } from "../peer-address.ts";
 import type { PeerLimits } from "../peer-limits.ts";
 import { newPeerCounters, type PeerCounters, type PeerStats } from "../peer-stats.ts";
 import { encodeIdentity } from "./identity-codec.ts";
+import { actionAfterProbe, type DialReport, dialReport } from "./link-policy.ts";
 import { type ConnectionEnd, PeerConnection } from "./peer-connection.ts";
 import { RedialTimer } from "./redial-timer.ts";
 import { type Dial, type ProbeResponse, probe, whySilent } from "./tcp-probe.ts";
@@ -31,6 +32,14 @@ export interface PeerLinkDeps {
   readonly connect?: Dial | undefined;
 }
 
+/** The peer's last known process, whichever side dialed. */
+interface KnownProcess {
+  readonly bootId: BootId;
+  /** The address where it was reached, or that it announced. */
+  address: string;
+  isReportedGone: boolean;
+}
+
 /** Interval between log lines about dropped messages, in ms. */
 const DROP_LOG_MS = 1_000;
 
@@ -44,6 +53,8 @@ const DROP_LOG_MS = 1_000;
  * missing response proves nothing.
  * 4. After a failed dial the link tries the member's next address. It starts with the one that
  * responded last.
+ *
+ * `link-policy.ts` decides what follows a probe or a failed dial.
  */
 export class PeerLink {
   readonly #deps: PeerLinkDeps;
@@ -51,28 +62,19 @@ export class PeerLink {
   readonly #addresses: PeerAddresses;
   readonly #counters: PeerCounters = newPeerCounters();
   #connection: PeerConnection | undefined;
-  #connected = false;
-  /** The peer's identity in the last handshake. */
-  #peer: PeerIdentity | undefined;
+  /** Set once the connection has completed its handshake. */
+  #handshake: { readonly peer: PeerIdentity; readonly at: number } | undefined;
   #probing = false;
   readonly #redial: RedialTimer;
-  #connectedAt = 0;
   /** The number of TCP probes that have checked the current attempt. */
   #probes = 0;
   #closed = false;
-  /** The peer's last known process, whichever side dialled. */
-  #bootId: BootId | undefined;
-  /** The address where that process was reached, or that it announced. */
-  #seenAt: string | undefined;
-  #goneReported = false;
+  #process: KnownProcess | undefined;
   /** The failure of each address since the last connection, or since all had failed. */
   #failures: readonly string[] = [];
-  #lastFailure: string | undefined;
-  /**
-   * Until this time the peer may still be starting; `undefined` afterwards, and after its first
-   * connection.
-   */
-  #expectedBy: number | undefined;
+  #lastReport: DialReport | undefined;
+  /** Until this time, a peer that has never connected may still be starting. */
+  readonly #expectedBy: number;
   #warnedTimings: BootId | undefined;
   #dropLogAt = 0;
 
@@ -91,6 +93,10 @@ export class PeerLink {
     return this.#profile;
   }
 
+  get #connected(): boolean {
+    return this.#handshake !== undefined;
+  }
+
   /** The address of the connection or of the next dial. */
   get address(): string {
     return this.#addresses.current;
@@ -105,8 +111,8 @@ export class PeerLink {
     this.#profile = profile;
     this.#addresses.setKnown(profile);
     if (isMoved) this.#tryFirst(profile.peerAddress);
-    const rejection = this.#peer === undefined ? undefined : this.#rejectionOf(this.#peer);
-    if (!this.#connected || rejection === undefined) return;
+    const rejection = this.#handshake && this.#rejectionOf(this.#handshake.peer);
+    if (rejection === undefined) return;
     this.#drop(rejection);
     this.#redial.start();
   }
@@ -175,7 +181,7 @@ export class PeerLink {
    * listens.
    */
   incomingStreamBroke(bootId: BootId): void {
-    if (this.#closed || bootId !== this.#bootId) return;
+    if (this.#closed || bootId !== this.#process?.bootId) return;
     if (this.#connected) this.#probe();
     else if (this.#redial.isPending) this.dial();
   }
@@ -216,22 +222,23 @@ export class PeerLink {
   #probed(address: string, response: ProbeResponse): void {
     if (response === "refused") {
       if (this.#connection !== undefined) this.#drop("the address refuses connections");
-      if (address === this.#seenAt) this.#reportGone();
+      if (address === this.#process?.address) this.#reportGone();
     }
-    if (this.#connection !== undefined) {
-      this.#probeIfSlow(this.#connection);
-      return;
+    const pending = this.#connection === undefined ? "disconnected" : "handshaking";
+    const state = this.#connected ? "connected" : pending;
+    switch (actionAfterProbe({ response, state, isCurrentAddress: address === this.address })) {
+      case "none":
+        return;
+      case "probe-again":
+        return this.#probeIfSlow();
+      case "dial-new-address":
+        return this.dial();
+      case "connect":
+        return this.#connect();
+      case "back-off":
+        this.#failed(response === "refused" ? "connection refused" : whySilent(address));
+        return this.#redial.start();
     }
-    if (address !== this.address) {
-      this.dial();
-      return;
-    }
-    if (response === "open") {
-      this.#connect();
-      return;
-    }
-    this.#failed(response === "refused" ? "connection refused" : whySilent(address));
-    this.#redial.start();
   }
 
   #connect(): void {
@@ -255,7 +262,7 @@ export class PeerLink {
     this.#connection = connection;
     this.#probes = 0;
     connection.open();
-    this.#probeIfSlow(connection);
+    this.#probeIfSlow();
   }
 
   /**
@@ -263,8 +270,9 @@ export class PeerLink {
    * checked with TCP probes. Their interval grows, because a paused process has to accept every
    * probe when it resumes.
    */
-  #probeIfSlow(connection: PeerConnection): void {
-    if (this.#connected) return;
+  #probeIfSlow(): void {
+    const connection = this.#connection;
+    if (connection === undefined || this.#connected) return;
     const { clock, limits } = this.#deps;
     const waitMs = backoffMs(this.#probes++, limits.redialMs, limits.redialMsMax);
     clock.timer(waitMs, () => {
@@ -280,9 +288,9 @@ export class PeerLink {
   #answered(peer: PeerIdentity): string | undefined {
     const rejection = this.#rejectionOf(peer);
     if (rejection === undefined) {
-      this.#noteProcess(peer, this.address);
-      this.#seenAt = this.address;
-    } else if (this.#seenAt === this.address && this.#bootId !== peer.bootId) {
+      const known = this.#noteProcess(peer, this.address);
+      known.address = this.address;
+    } else if (this.#process?.address === this.address && this.#process.bootId !== peer.bootId) {
       // Another process has the address, so the peer's process no longer listens there.
       this.#reportGone();
     }
@@ -290,15 +298,12 @@ export class PeerLink {
   }
 
   #ready(peer: PeerIdentity): void {
-    this.#connected = true;
-    this.#peer = peer;
-    this.#connectedAt = this.#deps.clock.now();
-    this.#goneReported = false;
+    this.#handshake = { peer, at: this.#deps.clock.now() };
+    if (this.#process !== undefined) this.#process.isReportedGone = false;
     this.#redial.shortenPauses();
     this.#addresses.setCurrent(this.address);
     this.#failures = [];
-    this.#lastFailure = undefined;
-    this.#expectedBy = undefined;
+    this.#lastReport = undefined;
     this.#counters.connections += 1;
     this.#warnOfTimings(peer);
     this.#deps.logger.info({ bootId: peer.bootId }, "peer connected");
@@ -331,7 +336,7 @@ export class PeerLink {
   }
 
   #reportDisconnected(reason: string): void {
-    this.#connected = false;
+    this.#handshake = undefined;
     this.#deps.logger.info({ reason }, "peer disconnected");
     this.#deps.events.disconnected(this.#profile.id);
   }
@@ -342,17 +347,18 @@ export class PeerLink {
    */
   #resetPausesIfSteady(): boolean {
     const { clock, limits } = this.#deps;
-    const stood = clock.now() - this.#connectedAt >= limits.steadyMs;
-    if (stood) this.#redial.resetPauses();
-    return stood;
+    const isSteady =
+      this.#handshake !== undefined && clock.now() - this.#handshake.at >= limits.steadyMs;
+    if (isSteady) this.#redial.resetPauses();
+    return isSteady;
   }
 
   /**
    * Records a failure of the current address. Once all addresses have failed, logs all failures and
    * returns true.
    */
-  #failed(trouble: string): boolean {
-    this.#failures = [...this.#failures, `${this.address}: ${trouble}`];
+  #failed(reason: string): boolean {
+    this.#failures = [...this.#failures, `${this.address}: ${reason}`];
     if (!this.#addresses.fail()) return false;
     this.#logOnce(this.#failures.join("; "));
     this.#failures = [];
@@ -361,32 +367,30 @@ export class PeerLink {
 
   #logOnce(reason: string): void {
     const { clock, logger } = this.#deps;
-    if (this.#expectedBy !== undefined && clock.now() >= this.#expectedBy) {
-      this.#expectedBy = undefined;
-    } else if (reason === this.#lastFailure) return;
-    this.#lastFailure = reason;
-    if (this.#expectedBy !== undefined) logger.info({ reason }, "waiting for peer");
+    const mayBeStarting = this.#counters.connections === 0 && clock.now() < this.#expectedBy;
+    const report = dialReport({ reason, mayBeStarting, lastReport: this.#lastReport });
+    if (report === undefined) return;
+    this.#lastReport = report;
+    if (report.level === "info") logger.info({ reason }, "waiting for peer");
     else logger.warn({ event: "connection", reason }, "peer is not connected");
   }
 
   /** A new boot id means that the peer's earlier process has exited. */
-  #noteProcess({ bootId }: PeerIdentity, address: string): void {
-    if (this.#bootId === bootId) return;
-    const replaced = this.#bootId !== undefined;
-    if (replaced && this.#connected) {
+  #noteProcess({ bootId }: PeerIdentity, address: string): KnownProcess {
+    if (this.#process?.bootId === bootId) return this.#process;
+    if (this.#connected) {
       this.#drop("another process has identified itself as the peer");
       this.#redial.start();
     }
-    if (replaced) this.#reportGone();
-    this.#bootId = bootId;
-    this.#seenAt = address;
-    this.#goneReported = false;
+    this.#reportGone();
+    this.#process = { bootId, address, isReportedGone: false };
+    return this.#process;
   }
 
   #reportGone(): void {
-    if (this.#bootId === undefined || this.#goneReported) return;
-    this.#goneReported = true;
-    this.#deps.logger.info({ bootId: this.#bootId }, "peer process has exited");
+    if (this.#process === undefined || this.#process.isReportedGone) return;
+    this.#process.isReportedGone = true;
+    this.#deps.logger.info({ bootId: this.#process.bootId }, "peer process has exited");
     this.#deps.events.gone(this.#profile.id);
   }
 
