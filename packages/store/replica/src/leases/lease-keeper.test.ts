@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { ELECTION_MS, LeaseFixture } from "../../test/lease-fixture.ts";
-import { CHECKPOINT_MS, EXPIRIES_IN_FLIGHT_MAX } from "./lease-keeper.ts";
+import { EXPIRIES_IN_FLIGHT_MAX } from "./lease-keeper.ts";
+import { CHECKPOINT_MS } from "./lease-policy.ts";
 
 const CHECK_MS = 100;
 

@@ -1,13 +1,15 @@
-import type { Cancel, Clock, LogIndex, Millis, Term } from "@holdfast/base";
+import type { Cancel, LogIndex, Millis, Term } from "@holdfast/base";
 import { messageOf } from "@holdfast/base";
 import type { LeaseCheckpointOperation, LeaseRevokeOperation } from "@holdfast/protocol/commands";
-import { type Lease, type LeaseObserver, openMs, type StateMachine } from "@holdfast/state-machine";
+import type { Lease, LeaseObserver, StateMachine } from "@holdfast/state-machine";
 import type { ActiveState } from "../apply/applied-state.ts";
 import type { ClusterClock } from "../cluster-clock.ts";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { MemberContext } from "../member-context.ts";
 import type { NodeSession } from "../propose/node-session.ts";
 import { DeadlineQueue } from "./deadline-queue.ts";
+import { CHECKPOINT_MS, checkpointDueAt, renewalAction, wallRemainingMs } from "./lease-policy.ts";
+import { RunningTime } from "./running-time.ts";
 
 type KeeperContext = MemberContext & { readonly clusterClock: Pick<ClusterClock, "earliest"> };
 
@@ -21,11 +23,6 @@ export const EXPIRIES_IN_FLIGHT_MAX = 1000;
 /** The pause before a proposal to end a lease is repeated, in ms. */
 const RETRY_MS = 500;
 const PROPOSAL_MS = 5_000;
-/**
- * The interval at which the log records the remaining time of leases that live longer than this, in
- * ms.
- */
-export const CHECKPOINT_MS = 60_000;
 const CHECKPOINT_LEASES_MAX = 1000;
 
 /** The minimum time between two warnings, in ms. */
@@ -47,6 +44,8 @@ const ANY_EXPIRY: LeaseRevokeOperation = { kind: "lease-revoke", id: 0n, expiry:
  *
  * Nobody renews keys with a TTL. So their time also runs during a stall, and a new leader
  * takes it from the wall clocks of a majority (decision 76).
+ *
+ * `lease-policy.ts` decides how a lease is renewed, and when it is checkpointed.
  */
 export class LeaseKeeper implements LeaseObserver {
   readonly #context: KeeperContext;
@@ -65,11 +64,10 @@ export class LeaseKeeper implements LeaseObserver {
   readonly #proposedFor = new Map<bigint, LogIndex>();
   /** The term in which this leader keeps the leases; `undefined` if it does not. */
   #term: Term | undefined;
-  #isTakingOver = false;
+  /** Progress within that term. Inherited key TTLs need the wall clocks of a majority. */
+  #phase: "taking-over" | "awaiting-clocks" | "steady" = "taking-over";
   /** When this member became the leader, and the last entry of its log then. */
   #elected: { readonly at: Millis; readonly lastIndex: LogIndex } = { at: 0, lastIndex: 0 };
-  /** Whether the dates of the inherited leases wait for the clocks of a majority. */
-  #awaitsClocks = false;
   #observed: StateMachine | undefined;
   #inFlight = 0;
   #expiredCount = 0;
@@ -156,24 +154,26 @@ export class LeaseKeeper implements LeaseObserver {
   extend(id: bigint): number | undefined {
     const lease = this.#state.machine.leases.find(id);
     if (!this.#isActive || lease === undefined) return undefined;
-    const { ttlSeconds, remainingSeconds, renewedIndex, writtenAtMs } = lease;
-    if (writtenAtMs !== undefined || ttlSeconds === 0) return undefined;
-    this.begun(lease);
-    // A former leader's checkpoint may still be in flight.
-    if (this.#isInherited(lease)) return undefined;
-    if (this.#proposedFor.get(id) === renewedIndex) return undefined;
-    return remainingSeconds === ttlSeconds ? ttlSeconds : undefined;
+    const action = renewalAction(lease, {
+      isInherited: this.#isInherited(lease),
+      hasProposal: this.#proposedFor.get(id) === lease.renewedIndex,
+    });
+    if (action !== "log") this.begun(lease);
+    return action === "extend" ? lease.ttlSeconds : undefined;
   }
 
   get #isActive(): boolean {
-    return this.#term !== undefined && !this.#isTakingOver && this.#ownTerm() === this.#term;
+    return (
+      this.#term !== undefined && this.#phase !== "taking-over" && this.#ownTerm() === this.#term
+    );
   }
 
   /** Whether the clocks of a majority may soon shorten a lease. Version 0.2.0 sends no clock. */
   #lacksDate(id: bigint): boolean {
     const { clock, electionTimeoutMs } = this.#context;
     const lease = this.#state.machine.leases.find(id);
-    const isSoon = this.#awaitsClocks && clock.now() - this.#elected.at < electionTimeoutMs;
+    const isSoon =
+      this.#phase === "awaiting-clocks" && clock.now() - this.#elected.at < electionTimeoutMs;
     return isSoon && lease?.writtenAtMs !== undefined && !this.#datedDeadlines.has(id);
   }
 
@@ -190,15 +190,15 @@ export class LeaseKeeper implements LeaseObserver {
     this.#check();
   }
 
-  begun({ id, ttlSeconds, isOpen, writtenAtMs }: Lease): void {
+  begun(lease: Lease): void {
+    const { id, ttlSeconds, writtenAtMs } = lease;
     this.#startChecks();
     const now = this.#time.now();
     this.#deadlines.set(id, now + ttlSeconds * 1000);
     if (writtenAtMs === undefined) this.#datedDeadlines.delete(id);
     else this.#datedDeadlines.set(id, this.#context.clock.now() + ttlSeconds * 1000);
-    // The first checkpoint closes a shared lease, so further keys must not delay it.
-    if (isOpen) this.#checkpoints.set(id, this.#checkpoints.at(id) ?? now + openMs(ttlSeconds));
-    else if (isLong(ttlSeconds)) this.#checkpoints.set(id, now + CHECKPOINT_MS);
+    const dueAt = checkpointDueAt(lease, { now, closesAt: this.#checkpoints.at(id) });
+    if (dueAt !== undefined) this.#checkpoints.set(id, dueAt);
   }
 
   checkpointed({ id }: Lease): void {
@@ -220,8 +220,8 @@ export class LeaseKeeper implements LeaseObserver {
       this.#clear();
       if (term !== undefined) this.#takeOver(term, now).catch((failure) => this.#warn(failure));
     }
-    if (this.#term === undefined || this.#isTakingOver) return;
-    if (this.#awaitsClocks) this.#followDates();
+    if (this.#term === undefined || this.#phase === "taking-over") return;
+    if (this.#phase === "awaiting-clocks") this.#followDates();
     this.#expire(this.#term, now);
     this.#checkpoint(now);
     if (this.#state.machine.leases.count === 0) this.#stopChecks();
@@ -237,7 +237,7 @@ export class LeaseKeeper implements LeaseObserver {
     const { machine } = this.#state;
     const { leases } = machine;
     this.#term = term;
-    this.#isTakingOver = true;
+    this.#phase = "taking-over";
     this.#observed = machine;
     leases.observe(this);
     for (const [at, lease] of [...leases.all()].entries()) {
@@ -248,17 +248,16 @@ export class LeaseKeeper implements LeaseObserver {
       // Skip leases that were renewed or ended meanwhile.
       if (!this.#deadlines.has(lease.id) && leases.find(lease.id) === lease) this.#keep(lease, now);
     }
-    this.#isTakingOver = false;
-    this.#awaitsClocks = true;
+    this.#phase = "awaiting-clocks";
   }
 
   #keep(lease: Lease, now: Millis): void {
-    const { id, ttlSeconds, remainingSeconds } = lease;
+    const { id, remainingSeconds } = lease;
     this.#deadlines.set(id, now + remainingSeconds * 1000 + this.#context.electionTimeoutMs);
     // A put that has waited for this leader has an old date, but its time begins now.
     if (lease.writtenAtMs !== undefined && !this.#isInherited(lease)) this.begun(lease);
-    if (lease.isOpen) this.#checkpoints.set(id, now);
-    else if (isLong(ttlSeconds)) this.#checkpoints.set(id, now + CHECKPOINT_MS);
+    const dueAt = checkpointDueAt(lease, { now, closesAt: now });
+    if (dueAt !== undefined) this.#checkpoints.set(id, dueAt);
   }
 
   #isInherited({ renewedIndex }: Lease): boolean {
@@ -268,7 +267,7 @@ export class LeaseKeeper implements LeaseObserver {
   #followDates(): void {
     const wallNow = this.#context.clusterClock.earliest(this.#elected.at);
     if (wallNow === undefined) return;
-    this.#awaitsClocks = false;
+    this.#phase = "steady";
     for (const lease of this.#state.machine.leases.all())
       if (this.#isInherited(lease)) this.#limitByDate(lease, wallNow);
   }
@@ -285,7 +284,6 @@ export class LeaseKeeper implements LeaseObserver {
     this.#observed?.leases.observe(undefined);
     this.#observed = undefined;
     this.#term = undefined;
-    this.#isTakingOver = false;
     this.#deadlines.clear();
     this.#datedDeadlines.clear();
     this.#checkpoints.clear();
@@ -362,45 +360,5 @@ export class LeaseKeeper implements LeaseObserver {
     this.#warnedAt = now;
     const why = messageOf(failure);
     this.#context.logger.warn({ why }, "failed to expire or checkpoint leases; will retry");
-  }
-}
-
-/** The remaining time of a lease by the wall clock, in ms; infinite if the lease has no date. */
-export function wallRemainingMs({ writtenAtMs, ttlSeconds }: Lease, wallNow: number): Millis {
-  return (writtenAtMs ?? Number.POSITIVE_INFINITY) + ttlSeconds * 1000 - wallNow;
-}
-
-function isLong(ttlSeconds: number): boolean {
-  return ttlSeconds * 1000 > CHECKPOINT_MS;
-}
-
-/** If the clock was not read for longer than this, the process was blocked or suspended, in ms. */
-const STALL_MS: Millis = 250;
-/** The time after a stall in which the node reads and applies what has arrived meanwhile, in ms. */
-const GRACE_MS: Millis = 500;
-
-/**
- * A clock that stops while the process is blocked or suspended, and for {@link GRACE_MS} longer,
- * because nobody can renew a lease here in that time. Read it more often than every
- * {@link STALL_MS}.
- */
-class RunningTime {
-  readonly #clock: Clock;
-  #readAt: Millis;
-  #elapsed: Millis = 0;
-  #stoppedUntil: Millis = Number.NEGATIVE_INFINITY;
-
-  constructor(clock: Clock) {
-    this.#clock = clock;
-    this.#readAt = clock.now();
-  }
-
-  now(): Millis {
-    const now = this.#clock.now();
-    const from = Math.max(this.#readAt, this.#stoppedUntil);
-    if (now - this.#readAt > STALL_MS) this.#stoppedUntil = now + GRACE_MS;
-    else if (now > from) this.#elapsed += now - from;
-    this.#readAt = now;
-    return this.#elapsed;
   }
 }

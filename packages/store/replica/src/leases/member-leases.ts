@@ -7,7 +7,8 @@ import type { MemberContext } from "../member-context.ts";
 import type { NodeSession } from "../propose/node-session.ts";
 import type { LeaseCounts } from "../replica-api.ts";
 import { LeaderRenewals, type LeaderRenewalsDeps } from "./leader-renewals.ts";
-import { LeaseKeeper, wallRemainingMs } from "./lease-keeper.ts";
+import { LeaseKeeper } from "./lease-keeper.ts";
+import { wallRemainingMs } from "./lease-policy.ts";
 import { LeaseRenewals } from "./lease-renewals.ts";
 import { TtlRequests } from "./ttl-requests.ts";
 

@@ -22,7 +22,7 @@ export const BANK_MUTANTS: readonly Mutant[] = [
   {
     name: "a-new-leader-ends-keys-at-their-date",
     from: "decision 76",
-    file: "store/replica/dist/leases/lease-keeper.js",
+    file: "store/replica/dist/leases/lease-policy.js",
     code: "+ ttlSeconds * 1000 - wallNow",
     instead: "- wallNow",
     seenBy: ["I21"],

@@ -17,16 +17,16 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
   },
   {
     name: "lease-renewal-ignores-a-former-leaders-checkpoint",
-    file: "store/replica/dist/leases/lease-keeper.js",
-    code: "if (this.#isInherited(lease))\n            return undefined;",
-    instead: "",
+    file: "store/replica/dist/leases/lease-policy.js",
+    code: "isInherited || hasProposal",
+    instead: "hasProposal",
     seenBy: ["I21"],
   },
   {
     name: "lease-renewal-keeps-the-old-deadline",
     file: "store/replica/dist/leases/lease-keeper.js",
-    code: "return undefined;\n        this.begun(lease);",
-    instead: "return undefined;",
+    code: 'action !== "log"',
+    instead: "false",
     seenBy: ["I21"],
   },
   {
