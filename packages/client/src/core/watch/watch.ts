@@ -11,6 +11,8 @@ import { RetryTimer } from "../resilience/retry-timer.ts";
 import type { MonitoredWatch, WatchMonitor } from "../resilience/watch-monitor.ts";
 import type { AddressBook } from "../session/address-book.ts";
 import { clusterChangedError } from "../session/cluster-identity.ts";
+import { DeliveryQueue } from "./delivery-queue.ts";
+import { actionAfterRejection, candidateAddresses } from "./watch-policy.ts";
 import type { OpenWatch, ReportedChange, WatchRequest, WatchTransport } from "./watch-transport.ts";
 
 /** A put or a deletion of one key. */
@@ -110,12 +112,6 @@ export interface WatchPorts extends BackoffPorts {
  */
 export type ChangeSink = (changes: readonly ReportedChange[], revision: Revision) => void;
 
-/** A caller of `next` that waits for a change. */
-interface PendingNext {
-  resolve(result: IteratorResult<Change, undefined>): void;
-  reject(failure: RequestError): void;
-}
-
 /** The watch stops reading from the node while this many changes are queued. */
 const QUEUED_CHANGES_MAX = 1024;
 /** How long a watch waits for a progress notification before it leaves a slow node, in ms. */
@@ -148,7 +144,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   readonly #abort: () => void;
   /** The first revision not received yet; 0 before the first node has replied. */
   #nextRevision: Revision;
-  #queue = new ChangeQueue();
+  readonly #queue = new DeliveryQueue<Change>();
   #stream: OpenWatch | undefined;
   readonly #monitor: WatchMonitor | undefined;
   #monitored: MonitoredWatch | undefined;
@@ -157,13 +153,9 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   #rejections = 0;
   #firstClusterId: number | undefined;
   #isPaused = false;
-  #isOver = false;
   readonly #ended = new AbortController();
   /** The result of `revisionNow`. */
   #createdAt: Revision | undefined;
-  #failure: RequestError | undefined;
-  /** Callers that wait for a change, in order; empty while changes are queued. */
-  #pending: PendingNext[] = [];
   readonly #startRevision: Promise<Revision>;
   #started: (revision: Revision) => void = () => undefined;
   #notStarted: (failure: RequestError) => void = () => undefined;
@@ -247,10 +239,9 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
 
   /** May be called again before it has resolved. Changes go to the callers in order. */
   next(): Promise<IteratorResult<Change, undefined>> {
-    return new Promise((resolve, reject) => {
-      this.#pending.push({ resolve, reject });
-      this.#respond();
-    });
+    const next = this.#queue.next();
+    this.#updateFlow();
+    return next;
   }
 
   async return(): Promise<IteratorResult<Change, undefined>> {
@@ -265,17 +256,23 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
 
   /** Closes the watch. Callers waiting for a change get `done`. */
   close(): void {
+    this.#end(undefined);
+  }
+
+  get #isOver(): boolean {
+    return this.#ended.signal.aborted;
+  }
+
+  #end(error: RequestError | undefined): void {
     if (this.#isOver) return;
-    this.#isOver = true;
-    this.#queue = new ChangeQueue();
     this.#ended.abort("the watch has ended");
     this.#retry.stop();
     this.#signal?.removeEventListener("abort", this.#abort);
     this.#stream?.close();
     this.#stopMonitoring();
     this.#closed(this);
-    this.#notStarted(this.#failure ?? closedError("not-applied"));
-    this.#respond();
+    this.#notStarted(error ?? closedError("not-applied"));
+    this.#queue.end(error);
   }
 
   [Symbol.asyncIterator](): this {
@@ -326,11 +323,14 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   }
 
   #nextAddress(): string {
-    const isAvoided = (one: string): boolean => this.#monitor?.isAvoided(one) === true;
-    const isCandidate = (one: string): boolean => !this.#tried.has(one) && !isAvoided(one);
     const { current, all } = this.#addresses;
-    let untried = this.#preferredAddresses?.().filter(isCandidate) ?? [];
-    if (untried.length === 0 && isAvoided(current)) untried = all.filter(isCandidate);
+    const untried = candidateAddresses({
+      current,
+      all,
+      preferred: this.#preferredAddresses?.() ?? [],
+      tried: this.#tried,
+      isAvoided: (address) => this.#monitor?.isAvoided(address) === true,
+    });
     const address =
       untried.length === 0
         ? current
@@ -370,9 +370,11 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
 
   #refusedByNode(rejection: RequestError): void {
     this.#stopMonitoring();
-    this.#rejections = (this.#rejections + 1) % this.#addresses.size;
-    if (this.#rejections > 0) this.#retryOnNextNode();
-    else if (!isTemporary(rejection)) this.fail(rejection);
+    const [rejections, nodes] = [this.#rejections + 1, this.#addresses.size];
+    this.#rejections = rejections % nodes;
+    const action = actionAfterRejection({ rejections, nodes, isTemporary: isTemporary(rejection) });
+    if (action === "next-node") this.#retryOnNextNode();
+    else if (action === "fail") this.fail(rejection);
     else
       void this.#backoff.after(rejection, this.#ended.signal).then(() => this.#retryOnNextNode());
   }
@@ -392,27 +394,12 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     const last = changes.at(-1)?.kv.modRevision ?? revision;
     this.#nextRevision = Math.max(this.#nextRevision, last + 1);
     this.#sink?.(changes, this.#nextRevision - 1);
-    this.#respond();
-  }
-
-  #respond(): void {
-    while (this.#pending.length > 0 && (this.#queue.size > 0 || this.#isOver)) {
-      const { resolve, reject } = this.#pending.shift() as PendingNext;
-      const value = this.#queue.take();
-      if (value !== undefined) resolve({ done: false, value });
-      else if (this.#failure !== undefined) reject(this.#failure);
-      else resolve({ done: true, value: undefined });
-    }
     this.#updateFlow();
   }
 
   /** Ends the watch. Callers get the queued changes first, and then the failure. */
   fail(failure: RequestError): void {
-    if (this.#isOver) return;
-    const waiting = this.#queue;
-    this.#failure = failure;
-    this.close();
-    this.#queue = waiting;
+    this.#end(failure);
   }
 
   #updateFlow(): void {
@@ -440,39 +427,4 @@ function overloadedError(reason: string): RequestError {
     outcome: "not-applied",
     retryable: true,
   });
-}
-
-/**
- * Removes taken changes from the array only in bulk, at least this many: on average, `take` then
- * moves at most one change.
- */
-const REMOVED_AT_ONCE_MIN = 1024;
-
-/**
- * A queue of changes. One revision may have a million of them, and `Array.shift` would move all
- * that remain each time.
- */
-export class ChangeQueue {
-  #changes: Change[] = [];
-  /** The changes before this index were taken. */
-  #begin = 0;
-
-  get size(): number {
-    return this.#changes.length - this.#begin;
-  }
-
-  add(change: Change): void {
-    this.#changes.push(change);
-  }
-
-  take(): Change | undefined {
-    if (this.size === 0) return undefined;
-    const change = this.#changes[this.#begin];
-    this.#begin += 1;
-    if (this.#begin >= Math.max(REMOVED_AT_ONCE_MIN, this.size)) {
-      this.#changes = this.#changes.slice(this.#begin);
-      this.#begin = 0;
-    }
-    return change;
-  }
 }
