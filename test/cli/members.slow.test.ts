@@ -113,7 +113,7 @@ test("a learner is added, receives the data, does not vote, is promoted and remo
   const promoted = await prints("member", "promote", node.id);
   const removed = await prints("member", "remove", node.id);
 
-  expect(added).toContain(`${node.id} is added as a learner`);
+  expect(added).toContain(`${node.id} was added as a learner`);
   expect(added).toContain(`holdfast serve --config FILE --node ${node.id}`);
   expect(early).toMatchObject({
     code: 3,

@@ -143,7 +143,7 @@ test.for<[object, string]>([
   [{ data: FILE }, FILE],
   [{ data: PROJECT }, "store contains other files"],
   [{ listen: 2379 }, "must be host:port"],
-  [{ logger: {} }, "must be a logger of pino"],
+  [{ logger: {} }, "must be a pino logger"],
   [{ node: "n1" }, "node needs config"],
   [{ user: "app", password: "secret" }, "user needs config"],
   [{ config: FILE }, "config needs node"],

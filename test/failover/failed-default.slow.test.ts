@@ -10,7 +10,7 @@ import { PATIENT, Tenant, untilHealth } from "./tenant.ts";
 
 const TEST_MS = 400_000;
 const NAMES = ["shop", "mail"];
-const REBUILT = "this node votes again, and has removed its corrupted store";
+const REBUILT = "this node is a voter again, and has removed its corrupted store";
 
 async function damageLog({ data }: NodeProcess): Promise<void> {
   for (const name of await readdir(join(data, "wal"))) {
@@ -79,7 +79,7 @@ test(
     await damaged.untilLogged(REBUILT);
 
     await Promise.all([shop.check(), mail.check(), ofDefault.check()]);
-    const lines = (await damaged.logs()).split("node starts").at(-1)?.split("\n") ?? [];
+    const lines = (await damaged.logs()).split("starting node").at(-1)?.split("\n") ?? [];
     expect(lines.filter((line) => /keyspace.*log opened/.test(line))).toHaveLength(NAMES.length);
   },
   TEST_MS,
@@ -102,7 +102,7 @@ test("a node whose default differs from the others takes every write of a keyspa
   await damaged.start();
 
   await eventually(() => putThrough(damaged, "shop"), PATIENT);
-  while (!(await damaged.logs()).includes("this node votes again"))
+  while (!(await damaged.logs()).includes("this node is a voter again"))
     expect(await putThrough(damaged, "shop")).toBe(true);
 });
 

@@ -36,7 +36,7 @@ test("a fault ends by itself after its time", async () => {
 
   await leader.injectFaults({ links: { "*": { send: BLOCKED, receive: BLOCKED } }, forMs: 1_000 });
 
-  await leader.untilLogged("their time is over");
+  await leader.untilLogged("their duration has elapsed");
   await using client = await connect([leader.client]);
   await client.put("after", "1");
 });

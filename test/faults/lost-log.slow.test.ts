@@ -53,7 +53,7 @@ test("when the other nodes are a majority, they rebuild the node, and no acknowl
   await using client = await cluster().connect({ timeoutMs: 15_000 });
   expect(await late.lost(client)).toEqual([]);
   const n2 = cluster().node("n2");
-  await n2.untilLogged("this node votes again, and has removed its corrupted store");
+  await n2.untilLogged("this node is a voter again, and has removed its corrupted store");
   expect(await readdir(n2.data)).not.toContain("damaged");
 });
 

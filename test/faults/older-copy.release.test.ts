@@ -112,7 +112,7 @@ function termOf(node: NodeProcess): Promise<number> {
       const status = await node.status();
       return status.kind === "up" ? status.raftTerm : undefined;
     },
-    { within: STARTS_WITHIN_MS, what: `a response of ${node.id}` },
+    { within: STARTS_WITHIN_MS, what: `a response from ${node.id}` },
   );
 }
 

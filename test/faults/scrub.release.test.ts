@@ -47,5 +47,5 @@ test("a member with a corrupt value that nobody reads is rebuilt", async () => {
   await cluster.restart(cluster.node("n1"));
 
   await cluster.node("n1").untilLogged("000001.values is corrupted");
-  await cluster.node("n1").untilLogged("this node votes again");
+  await cluster.node("n1").untilLogged("this node is a voter again");
 });

@@ -13,7 +13,7 @@ async function lineOf(key: string): Promise<Line> {
   return eventually(
     async () => {
       const lines = (await node?.logs())?.split("\n") ?? [];
-      const line = lines.find((one) => one.includes('"a request was slow"') && one.includes(key));
+      const line = lines.find((one) => one.includes('"slow request"') && one.includes(key));
       return line === undefined ? undefined : JSON.parse(line);
     },
     { within: 10_000, what: `a log line about ${key}` },

@@ -38,7 +38,7 @@ test("a first start restores only when all other nodes respond that they are emp
 
   expect(await run(`${restore} n1`)).toContain("is not empty");
   await empty("n1");
-  expect(await run(`${restore} n1`)).toContain("n2 has data of a cluster");
+  expect(await run(`${restore} n1`)).toContain("n2 already has cluster data");
   await empty("n2", "n3");
   expect(await run(`${restore} n2`)).toContain("only n1 creates a cluster");
   await cluster.node("n2").start();

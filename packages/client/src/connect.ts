@@ -87,7 +87,7 @@ function inherit(parent: ConnectOptions, own: KeyspaceOptions): ConnectOptions {
   // environment.
   if (hasLogin && (user ?? token) === undefined)
     throw invalidArgument(
-      "the user or token of the keyspace is undefined: give one, or omit these fields",
+      "the keyspace user or token is undefined: provide one, or omit these fields",
     );
   return { ...parent, ...Object.fromEntries(given), user, password, token } as ConnectOptions;
 }

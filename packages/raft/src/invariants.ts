@@ -17,7 +17,7 @@ export function checkInvariants(state: RaftState): void {
   assert(log.commit <= log.last.index, "commit ≤ last");
   assert(log.durable <= log.last.index, "durable ≤ last");
   assert(log.last.term <= state.term, "no entry has a later term than the member");
-  assert(memberships.effectiveIndex <= log.last.index, "the membership in force is in the log");
+  assert(memberships.effectiveIndex <= log.last.index, "the effective membership is in the log");
   assert(log.applicable >= state.lastApplyTo, "applyTo never decreases");
   if (role.kind !== "leader") return;
   assert(outbox.install === undefined, "a leader's log is never replaced");
@@ -41,7 +41,7 @@ export function checkDeeply(state: RaftState): void {
   log.checkDeeply();
   let before = -1;
   for (const { index, membership } of memberships.all) {
-    assert(index > before, "memberships are in the order of the log");
+    assert(index > before, "memberships are in log order");
     assert(
       before < 0 || index > log.compacted.index,
       "only one membership is at or below the compacted index",
@@ -64,7 +64,7 @@ function checkLeader(state: RaftState, role: LeaderRole): void {
   const staying = role.peers.filter(({ leaving }) => leaving === undefined);
   assert(
     staying.length === members.length && staying.every(({ id }, at) => id === members[at]),
-    "a leader's peers are the members in force",
+    "a leader's peers match the effective membership",
   );
   const open = memberships.all.filter(({ index }) => index > log.commit);
   const own = open.filter(({ index }) => index > role.noopIndex);

@@ -125,7 +125,7 @@ export class Raft {
 
   #guard<Result>(work: () => Result): Result {
     assert(!this.#poisoned, "an earlier call has broken an invariant");
-    assert(!this.#running, "the core is not called while it runs");
+    assert(!this.#running, "the core is not reentrant");
     this.#running = true;
     this.#status = undefined;
     try {
@@ -144,7 +144,7 @@ export class Raft {
    */
   #advanceClock(now: Millis): void {
     const state = this.#state;
-    assert(now >= state.now, "time never goes back");
+    assert(now >= state.now, "time is monotonic");
     const { pauseThresholdMs, heartbeatMs } = state.options;
     const late = now - state.timer.deadline;
     if (state.role.kind !== "leader" && late > pauseThresholdMs)

@@ -193,7 +193,7 @@ function messageOfFields(value: unknown): PeerMessage {
 function keyspaceMessage(fields: readonly unknown[]): PeerMessage {
   const message = messageOfFields(fields[4]);
   if (message.kind === "keyspace") {
-    throw new MalformedPeerDataError("keyspace: the message contains another one of its kind");
+    throw new MalformedPeerDataError("keyspace: nested keyspace message");
   }
   return {
     kind: "keyspace",

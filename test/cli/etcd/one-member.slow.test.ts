@@ -193,7 +193,7 @@ test("etcd declines the directory of a member, and a directory of both stores is
   expect(etcd.status).toBeGreaterThan(0);
   await rm(marker);
   await mkdir(join(marker, "wal"), { recursive: true });
-  await expectEnd(members.start(ANY_PORT), 1, "data of both Holdfast and etcd");
+  await expectEnd(members.start(ANY_PORT), 1, "both Holdfast and etcd data");
 });
 
 test("with one CA for both ports, the certificate of a client is not that of a peer", {
@@ -246,7 +246,7 @@ test("the first responses of a member are right, in a new directory and after a 
     members.start(
       `--name ${name} ${urlFlags(client, `unix://${name}`)} --initial-cluster a=unix://a,b=unix://b`,
     );
-  await logged(start("b", "http://127.0.0.1:0"), "node starts");
+  await logged(start("b", "http://127.0.0.1:0"), "starting node");
   const killed = start("a", url);
 
   for (let revision = 2; revision <= 50; revision++)

@@ -44,7 +44,7 @@ test("a failed connection through an HTTP proxy names the proxy and its variable
   const env = { http_proxy: "http://proxy:3128" };
 
   expect(failureReason(error, "10.0.0.1:2379", env)).toBe(
-    "HTTP proxy proxy:3128 (http_proxy): no connection; name the node in no_proxy to connect without a proxy",
+    "HTTP proxy proxy:3128 (http_proxy): no connection; add the node to no_proxy to bypass the proxy",
   );
   expect(failureReason(failed("etcdserver: no leader"), "10.0.0.1:2379", env)).toBe(
     "etcdserver: no leader",

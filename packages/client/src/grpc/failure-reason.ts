@@ -25,7 +25,7 @@ export function failureReason(
   const said = reasonOf(error);
   // grpc-js gives no reason if a proxy refuses or does not reply.
   const why = said === "no connection: undefined" ? "no connection" : said;
-  return `HTTP proxy ${proxy.address} (${proxy.variable}): ${why}; name the node in no_proxy to connect without a proxy`;
+  return `HTTP proxy ${proxy.address} (${proxy.variable}): ${why}; add the node to no_proxy to bypass the proxy`;
 }
 
 /** Shortens gRPC's connection and timeout messages. Other messages stay unchanged. */

@@ -54,7 +54,7 @@ const NEXT_STEPS: Readonly<Record<string, string>> = {
   KEYS_EXIST: `import another --prefix, or into an empty keyspace. If an interrupted import left these keys, ${IMPORT_AGAIN}`,
   KEYS_DIFFER: `stop all clients that write to either cluster, ${IMPORT_AGAIN}`,
   CANNOT_SORT:
-    "set TMPDIR to a directory with room for all keys and values, or import them in parts with --prefix",
+    "set TMPDIR to a directory with room for all keys and values, or import them in batches with --prefix",
   SOURCE_COMPACTED: `pause auto-compaction on the source, ${IMPORT_AGAIN}`,
   SOURCE_REFUSED: "log in with --source-user NAME, and check the options that start with --source-",
   SOURCE_INCOMPLETE:

@@ -99,7 +99,7 @@ test.each([
   },
   {
     nodes: [up(0), up(0), down(3)],
-    says: "NO QUORUM: 2 of 3 nodes respond, and none has joined a cluster yet; a new cluster needs all nodes of its file",
+    says: "NO QUORUM: 2 of 3 nodes respond, and none has joined a cluster yet; a new cluster needs all nodes in its cluster file",
   },
   {
     nodes: [down(1)],

@@ -53,7 +53,7 @@ test("a killed node is restarted at once, and the next leader is shown", async (
 
   expect(await line(/^n1, the leader, was killed by SIGKILL; restarting it$/)).toBeDefined();
   expect(await line(/^n1 has restarted as process \d+ in \d+ ms$/)).not.toContain(`${killed}`);
-  expect(await line(/^n1 is the new leader, term 2, \d+ ms after the end of n1$/)).toBeDefined();
+  expect(await line(/^n1 is the new leader, term 2, \d+ ms after the exit of n1$/)).toBeDefined();
 });
 
 test("a node that a fault has killed stays down until the fault ends", async () => {

@@ -116,7 +116,7 @@ test("with two of three nodes down, writes wait", () => {
   expect(summaryOf(clusterOf({ down, reports: { n3: { leaderId: 0 } } }))).toEqual({
     state: "bad",
     sentence: "No quorum. Writes wait until 1 more node works.",
-    detail: "n1 and n2 failed. Reads of old data still work.",
+    detail: "n1 and n2 failed. Stale reads still work.",
   });
 });
 

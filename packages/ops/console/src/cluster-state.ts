@@ -174,7 +174,7 @@ export function summaryOf(cluster: ClusterState): Summary {
     const missing = countOf(tolerance.missing, "more node");
     return bad(
       `No quorum. Writes wait until ${missing} ${tolerance.missing === 1 ? "works" : "work"}.`,
-      `${alternatives(tolerance.failedNodes).replace(" or ", " and ")} failed. Reads of old data still work.`,
+      `${alternatives(tolerance.failedNodes).replace(" or ", " and ")} failed. Stale reads still work.`,
     );
   }
   if (condition === "NO LEADER" || leader === undefined)

@@ -35,7 +35,7 @@ function unsaved({ view, nodes }: Observation): readonly Finding[] {
       severity: "warning",
       problem: `these keyspaces have no recent backup: ${names.join(", ")}`,
       cause:
-        "the running nodes have sent a snapshot only of default, as etcdctl snapshot save requests it",
+        "only the default keyspace has been saved, which is all that etcdctl snapshot save covers",
       next: "use holdfast snapshot save, or a continuous backup: docs/guides/backup.md",
     },
   ];

@@ -422,7 +422,7 @@ function notFormed(responding: number, count: number): Verdict {
   const respond = responding === 1 ? "responds" : "respond";
   return bad(
     "NO QUORUM",
-    `${responding} of ${countOf(count, "node")} ${respond}, and none has joined a cluster yet; a new cluster needs all nodes of its file`,
+    `${responding} of ${countOf(count, "node")} ${respond}, and none has joined a cluster yet; a new cluster needs all nodes in its cluster file`,
   );
 }
 

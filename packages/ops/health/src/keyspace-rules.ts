@@ -20,7 +20,7 @@ export function keyspaceFindings({ placement, placementFailure }: ClusterView): 
       severity: "warning",
       problem: "the named keyspaces were not checked",
       cause: messageOf(placementFailure),
-      next: "run the command again, as a user with the role root",
+      next: "run the command again, as a user with the root role",
     },
   ];
 }

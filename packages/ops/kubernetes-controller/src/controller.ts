@@ -59,8 +59,8 @@ export class Controller {
     const responsible = pods.find((pod) => declarationOf(pod) === declarationOf(set));
     const problem = responsible === undefined ? "it has no pod" : whyDown(responsible);
     if (problem === undefined)
-      return waiting("the StatefulSet has the declaration of another controller");
-    const progress = waiting(`the controller of the new declaration does not run: ${problem}`);
+      return waiting("the StatefulSet's declaration belongs to another controller");
+    const progress = waiting(`the new declaration's controller is not running: ${problem}`);
     await this.#reporter.publish(set, progress);
     return progress;
   }
@@ -131,7 +131,10 @@ async function take(
       await client?.auth.enableWithRoot(password, CALL);
       return "turn authentication on";
     default:
-      assert(client !== undefined && seen.cluster !== undefined, "a member step needs a quorum");
+      assert(
+        client !== undefined && seen.cluster !== undefined,
+        "a membership change needs a quorum",
+      );
       await takeMemberStep(step, seen.cluster, client, CALL);
       return describeStep(step);
   }
@@ -170,7 +173,7 @@ async function adopt(set: StatefulSet): Promise<Progress> {
   await kubernetes("merge", `statefulsets/${set.metadata.name}`, {
     spec: { updateStrategy: { type: "OnDelete", rollingUpdate: null } },
   });
-  return { reason: "Step", message: "take over the pods of the former chart" };
+  return { reason: "Step", message: "adopt the previous chart's pods" };
 }
 
 function declarationOf({ metadata }: Pod | StatefulSet): string | undefined {

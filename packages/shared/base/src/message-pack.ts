@@ -110,7 +110,7 @@ function tokenBytes(bytes: Uint8Array, at: number, allowsObjects: boolean): numb
       return 9;
     default:
       if (allowsObjects) return objectTokenBytes(bytes, at, token);
-      throw malformed(at, "a type that is not allowed");
+      throw malformed(at, "unsupported type");
   }
 }
 
@@ -124,7 +124,7 @@ function objectTokenBytes(bytes: Uint8Array, at: number, token: number): number 
   if (token === 0xdb) return 5 + unsigned(bytes, at + 1, 4);
   // msgpackr writes `undefined` as an extension.
   if (token === 0xd4 && unsigned(bytes, at + 1, 2) === 0) return 3;
-  throw malformed(at, "a type that is not allowed");
+  throw malformed(at, "unsupported type");
 }
 
 function unsigned(bytes: Uint8Array, at: number, length: number): number {

@@ -47,7 +47,7 @@ export function parseCertificates(
 ): PortCertificates {
   // Node.js ignores empty texts. Without `ca` it would trust the public CAs.
   for (const text of [cert, key, ca, dialCert, dialKey]) {
-    if (text?.includes("-----BEGIN") === false) throw new Error("a file has no PEM text");
+    if (text?.includes("-----BEGIN") === false) throw new Error("a file contains no PEM data");
   }
   const lists = crl === undefined ? undefined : revocationListsIn(crl);
   const isStrict = lists !== undefined && crlMode === "strict";

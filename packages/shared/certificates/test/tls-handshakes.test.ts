@@ -203,7 +203,7 @@ test("an empty file of trusted CAs leaves the old one in use", async () => {
 
   await writeFile(paths.trustedCaFile, "");
 
-  await expect.poll(() => lines.at(-1)?.["reason"]).toBe("a file has no PEM text");
+  await expect.poll(() => lines.at(-1)?.["reason"]).toBe("a file contains no PEM data");
   expect(await received(dial(credentials(await issue("eve", 60, stranger))))).toBe("");
   expect(await received(dial(credentials(await issue("alice"))))).toBe("welcome");
 });

@@ -73,7 +73,7 @@ export function writtenBackup(config: BackupConfig): WrittenBackup {
 }
 
 function time(max: number, shown: string): z.ZodType<string> {
-  const error = `a time such as 30m or 24h, from 1m to ${shown}`;
+  const error = `a duration such as 30m or 24h, from 1m to ${shown}`;
   return z.string({ error }).refine(
     (text) => {
       const ms = durationMs(text) ?? 0;

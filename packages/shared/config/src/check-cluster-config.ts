@@ -143,14 +143,14 @@ function checkClientCertificates({ client }: TlsPorts): readonly BrokenRule[] {
     ? [
         {
           path: ["tls", "client", "trustedCaFile"],
-          expected: "the CAs of the clients' certificates, because clientCertAuth is true",
+          expected: "the client CAs, because clientCertAuth is true",
           found: "nothing",
         },
       ]
     : [
         {
           path: ["tls", "client", "clientCertAuth"],
-          expected: "true, because trustedCaFile names the CAs of the clients' certificates",
+          expected: "true, because trustedCaFile names the client CAs",
           found: "false",
         },
       ];
@@ -164,10 +164,7 @@ function checkPeerCertificates({ peer }: TlsPorts): readonly BrokenRule[] {
     return [{ path, expected: "a certificate together with its key", found: "nothing" }];
   }
   if ((verify === "both") === (trustedCaFile !== undefined)) return [];
-  const expected =
-    verify === "both"
-      ? "the CAs of the peers' certificates"
-      : "nothing, because peers are not verified";
+  const expected = verify === "both" ? "the peer CAs" : "nothing, because peers are not verified";
   return [{ path: ["tls", "peer", "trustedCaFile"], expected, found: trustedCaFile ?? "nothing" }];
 }
 

@@ -65,8 +65,8 @@ const ADDRESS_EXPECTED =
 const WILDCARD_EXPECTED =
   "host:port that others can dial; to listen on all interfaces, set listen.client or listen.peer";
 const LISTEN_EXPECTED = "host:port of this machine, such as 0.0.0.0:2379, the port from 0 to 65535";
-const DATA_EXPECTED = "the path of a directory, at most 1024 characters";
-const FILE_EXPECTED = "the path of a file, at most 1024 characters";
+const DATA_EXPECTED = "a directory path of at most 1024 characters";
+const FILE_EXPECTED = "a file path of at most 1024 characters";
 
 const name = z.string({ error: NAME_EXPECTED }).regex(/^[A-Za-z0-9._-]{1,253}$/, {
   error: NAME_EXPECTED,
@@ -96,7 +96,7 @@ export const dataSchema: z.ZodType<string> = path(DATA_EXPECTED);
 export const heartbeatSchema: z.ZodType<number> = milliseconds(HEARTBEAT_MS_MAX);
 export const electionTimeoutSchema: z.ZodType<number> = milliseconds(ELECTION_TIMEOUT_MS_MAX);
 
-const QUOTA_EXPECTED = "an integer of bytes, 0 for the default, below 0 for no quota";
+const QUOTA_EXPECTED = "a whole number of bytes, 0 for the default, below 0 for no quota";
 
 /** Limit for the applied state, in bytes. */
 export const quotaSchema: z.ZodType<number> = z
@@ -163,7 +163,7 @@ const tlsFields = {
     .optional(),
 };
 
-const CLAIM_EXPECTED = "the text that tokens must have in this claim";
+const CLAIM_EXPECTED = "the required value of this claim";
 const claim = z.string({ error: CLAIM_EXPECTED }).min(1, { error: CLAIM_EXPECTED });
 
 /**
@@ -343,18 +343,18 @@ function path(error: string): z.ZodType<string> {
 }
 
 function milliseconds(max: number, min = 1): z.ZodType<number> {
-  const error = `an integer of milliseconds from ${min} to ${max}`;
+  const error = `a whole number of milliseconds from ${min} to ${max}`;
   return z.int({ error }).min(min, { error }).max(max, { error });
 }
 
 function bytesOrZero(min: number, max: number): z.ZodType<number> {
-  const error = `0, or an integer of bytes from ${min} to ${max}`;
+  const error = `0, or a whole number of bytes from ${min} to ${max}`;
   return z
     .int({ error })
     .refine((value) => value === 0 || (value >= min && value <= max), { error });
 }
 
 function bytes(min: number, max: number): z.ZodType<number> {
-  const error = `an integer of bytes from ${min} to ${max}`;
+  const error = `a whole number of bytes from ${min} to ${max}`;
   return z.int({ error }).min(min, { error }).max(max, { error });
 }

@@ -13,7 +13,7 @@ export const RETENTION_MS_MIN = 1000;
 
 const MODE_EXPECTED = "one of periodic, revision";
 const RETENTION_EXPECTED =
-  "0 for no compaction, or for periodic a time such as 30m or 1h30m from 1s to 366 days (a bare number is hours), for revision an integer of revisions";
+  "0 for no compaction, or for periodic a duration such as 30m or 1h30m from 1s to 366 days (a bare number is hours), for revision a number of revisions";
 
 export const compactionModeSchema: z.ZodType<"periodic" | "revision"> = z.enum(
   ["periodic", "revision"],

@@ -25,7 +25,7 @@ test("each problem is named with its place, what was expected and what was found
       'faults:5: links.n2.send.delay: expected only the fields blocked, delayMs, jitterMs, found "delay" (did you mean delayMs?)',
       'faults:10: links.n3.receive.blocked: expected true or false, found "yes"',
       "faults:14: disk: expected only one of the fields delayMs, stalled, full, failing, found a group of fields",
-      "faults:18: forMs: expected an integer of milliseconds from 1 to 600000, found 600001",
+      "faults:18: forMs: expected a whole number of milliseconds from 1 to 600000, found 600001",
     ].join("\n"),
   );
 });

@@ -138,6 +138,6 @@ function parseWith<Parsed>(schema: z.ZodType<Parsed>, text: string): Parsed {
 }
 
 function milliseconds(min: number, max: number): z.ZodType<number> {
-  const error = `an integer of milliseconds from ${min} to ${max}`;
+  const error = `a whole number of milliseconds from ${min} to ${max}`;
   return z.int({ error }).min(min, { error }).max(max, { error });
 }

@@ -199,12 +199,12 @@ test.each([
   {
     wrong: "a missing key",
     text: file({ nodes: [N1.replace(", data: .data/n1", "")] }),
-    says: "demo.yaml:3: nodes[0].data: expected the path of a directory, at most 1024 characters, found nothing",
+    says: "demo.yaml:3: nodes[0].data: expected a directory path of at most 1024 characters, found nothing",
   },
   {
     wrong: "a time that is not a number",
     text: file({ raft: '{ heartbeatMs: "100ms" }' }),
-    says: 'demo.yaml:2: raft.heartbeatMs: expected an integer of milliseconds from 1 to 10000, found "100ms"',
+    says: 'demo.yaml:2: raft.heartbeatMs: expected a whole number of milliseconds from 1 to 10000, found "100ms"',
   },
   {
     wrong: "an election timeout of less than three heartbeats",
@@ -214,7 +214,7 @@ test.each([
   {
     wrong: "a disk reserve that is not a number",
     text: file({ limits: "{ diskReserveBytes: 64MiB }" }),
-    says: 'demo.yaml:2: limits.diskReserveBytes: expected an integer of bytes from 0 to 1099511627776, found "64MiB"',
+    says: 'demo.yaml:2: limits.diskReserveBytes: expected a whole number of bytes from 0 to 1099511627776, found "64MiB"',
   },
   {
     wrong: "an id used twice",
@@ -244,7 +244,7 @@ test.each([
   {
     wrong: "a replacement after less than three seconds",
     text: `${file({})}\nhealing: { deadAfterMs: 2999 }`,
-    says: "demo.yaml:5: healing.deadAfterMs: expected an integer of milliseconds from 3000 to 2592000000, found 2999",
+    says: "demo.yaml:5: healing.deadAfterMs: expected a whole number of milliseconds from 3000 to 2592000000, found 2999",
   },
   {
     wrong: "a leader zone without nodes",

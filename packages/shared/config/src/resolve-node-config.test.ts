@@ -76,7 +76,7 @@ test("a negative quota means no quota, and 0 means the default", () => {
   expect(resolve({ env: { HOLDFAST_QUOTA_BYTES: "8589934592" } }).config.limits).toMatchObject({
     quotaBytes: 8_589_934_592,
   });
-  expect(() => quota("2GiB")).toThrow("--quota-bytes: expected an integer of bytes");
+  expect(() => quota("2GiB")).toThrow("--quota-bytes: expected a whole number of bytes");
 });
 
 test("an empty variable counts as not set", () => {
@@ -92,7 +92,7 @@ test.each([
   {
     wrong: "a time in the environment that is not a number",
     run: () => resolve({ env: { HOLDFAST_HEARTBEAT_MS: "fast" } }),
-    says: 'HOLDFAST_HEARTBEAT_MS: expected an integer of milliseconds from 1 to 10000, found "fast"',
+    says: 'HOLDFAST_HEARTBEAT_MS: expected a whole number of milliseconds from 1 to 10000, found "fast"',
   },
   {
     wrong: "an invalid address in a flag",

@@ -379,7 +379,7 @@ export class ClientConnection implements StreamConnection {
     const { fields, ends } = headers;
     this.#openHeaders.decoded(fields);
     if (streamId % 2 === 0)
-      throw new ConnectionError(PROTOCOL_ERROR, "a client opened a stream with an even number");
+      throw new ConnectionError(PROTOCOL_ERROR, "a client opened a stream with an even ID");
     if (streamId > this.#lastStreamId) {
       this.#lastStreamId = streamId;
       this.#open(streamId, headers);

@@ -15,7 +15,7 @@ test.each([
   [SYMBOL, "etcdserverpb.KV.Other", "no such"],
   [EXTENSION, "", "no such"],
   [EXTENSION_NUMBERS, "Other", "no such"],
-  [9, "", "asks for nothing"],
+  [9, "", "unsupported reflection request"],
 ])("field %d with %j gets a response with %j", (field, name, expected) => {
   const request = Buffer.concat([Buffer.of(8 * field + 2, name.length), Buffer.from(name)]);
 

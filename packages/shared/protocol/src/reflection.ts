@@ -66,7 +66,7 @@ export class Reflection {
         );
       }
       default:
-        return error(status.UNIMPLEMENTED, "the request asks for nothing that this server knows");
+        return error(status.UNIMPLEMENTED, "unsupported reflection request");
     }
   }
 

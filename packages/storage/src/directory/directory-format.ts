@@ -44,13 +44,13 @@ export async function checkDirectoryFormat(path: string): Promise<void> {
   const hasEtcd = ofMember.includes("snap") || ofMember.includes("wal");
   if (hasEtcd && names.includes(FORMAT_FILE)) {
     throw new EtcdDirectoryError(
-      `${path} contains data of both Holdfast and etcd, and was left untouched. etcd has run here without Holdfast's keys. ` +
+      `${path} contains both Holdfast and etcd data, and was left untouched. etcd has run here without Holdfast's keys. ` +
         `To continue with Holdfast's data, stop etcd and move ${join(path, ETCD_MEMBER)} away: it has only what clients wrote to etcd`,
     );
   }
   if (hasEtcd) {
     throw new EtcdDirectoryError(
-      `${path} contains data of etcd, and was left untouched. To move the data, run etcdctl snapshot save against etcd, ` +
+      `${path} contains etcd data, and was left untouched. To move the data, run etcdctl snapshot save against etcd, ` +
         "then holdfast backup restore-cluster or holdfast-etcdutl snapshot restore into an empty directory",
     );
   }

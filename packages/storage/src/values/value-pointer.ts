@@ -39,7 +39,7 @@ export function encodePointer(pointer: ValuePointer): Uint8Array {
 
 /** @throws {Error} with a message that begins with "corruption". */
 export function decodePointer(bytes: Uint8Array): ValuePointer {
-  if (bytes.length !== POINTER_BYTES) throw new Error("corruption: a pointer has a wrong length");
+  if (bytes.length !== POINTER_BYTES) throw new Error("corruption: invalid value pointer length");
   return {
     file: uint32At(bytes, 1),
     offset: uint32At(bytes, 5),

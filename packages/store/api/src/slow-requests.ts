@@ -68,7 +68,7 @@ export class SlowRequests {
         why: failure,
         omitted: this.#omitted || undefined,
       },
-      "a request was slow",
+      "slow request",
     );
     this.#omitted = 0;
   }

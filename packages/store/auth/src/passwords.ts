@@ -104,7 +104,7 @@ async function inTurn(
 
 async function enqueue(queue: Semaphore, job: () => Promise<Buffer>): Promise<Buffer> {
   if (queue.waiting >= WAITING_MAX) {
-    throw new OverloadedError(`${WAITING_MAX} passwords are already waiting for their hashes`);
+    throw new OverloadedError(`${WAITING_MAX} password hashes are already queued`);
   }
   return queue.run(job);
 }

@@ -369,7 +369,7 @@ export class ArchiveWriter {
     } else if (before !== undefined) {
       logger.error(
         { event: "backup", kept: before.id, history: id },
-        "the backup has entries that this cluster lacks, so its data went back in time or a copy of it runs: the leader keeps that backup and begins a new history",
+        "the backup has entries that this cluster lacks, so the cluster was rolled back or a clone is running: the leader keeps that backup and begins a new history",
       );
     } else if (hasUsedTarget) {
       logger.error(
@@ -379,7 +379,7 @@ export class ArchiveWriter {
     } else if (others.length > 0 && restoredFrom === undefined) {
       logger.warn(
         { event: "backup", other: others.at(-1)?.id, history: id },
-        "the target already has the backup of another cluster; if this cluster should have those data, restore them with --cluster",
+        "the target already has the backup of another cluster; if this cluster should have that data, restore them with --cluster",
       );
     }
     return new History(id, [], origin);

@@ -259,7 +259,7 @@ class Replay {
       block.time >= this.#currentAt - JUMP_MS_MIN && block.time <= object.time + JUMP_MS_MIN;
     if (isInOrder) return;
     throw this.#rejection(
-      `has dates of a wrong clock near ${isoTime(time)}: use --revision, from ${this.#state.point.revision} to ${object.revision}`,
+      `has timestamps from a skewed clock near ${isoTime(time)}: use --revision, from ${this.#state.point.revision} to ${object.revision}`,
     );
   }
 

@@ -192,7 +192,9 @@ test.each([-1e9, 1e9])("a merged object without clock marks hides no jump by %i 
   );
   await archive.store.write(nameOf({ ...objectFor("log", 5, 6), time: start + 60_000 }), blocks);
 
-  await expect(archive.restore({ time: start + 1_000 })).rejects.toThrow("dates of a wrong clock");
+  await expect(archive.restore({ time: start + 1_000 })).rejects.toThrow(
+    "timestamps from a skewed clock",
+  );
 });
 
 test.each(["1", "3"])(

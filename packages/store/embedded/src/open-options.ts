@@ -113,7 +113,7 @@ const MEMBER_FIELDS = {
   waitForDirectory: BOOLEAN,
   tuneMemory: BOOLEAN,
   node: NAME,
-  logger: rule("a logger of pino", (value) =>
+  logger: rule("a pino logger", (value) =>
     LEVELS.every((level) => typeof Object(value)[level] === "function"),
   ),
 };

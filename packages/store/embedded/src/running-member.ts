@@ -103,7 +103,7 @@ export class RunningMember extends EventEmitter<MemberEvents> implements Embedde
     if (this.#port instanceof Worker)
       throw invalidArgument("advanceTime needs a store in memory: open it without data");
     if (!Number.isSafeInteger(ms) || ms < 0)
-      throw invalidArgument("advanceTime needs an integer of ms, at least 0");
+      throw invalidArgument("advanceTime needs a non-negative whole number of milliseconds");
     await this.transports.call("advanceTime", ms);
   }
 

@@ -142,7 +142,7 @@ export function changeCatalogue(
   if (request.kind === "create" && isUnknown)
     return create(withoutLost(catalogue, request.replaces, nodes, clusterVersion), request, nodes);
   if (found === undefined)
-    throw new KeyspaceError("KEYSPACE_NOT_FOUND", "the keyspace was dropped just now");
+    throw new KeyspaceError("KEYSPACE_NOT_FOUND", "the keyspace was just dropped");
   if (request.kind === "create") return catalogue;
   return withoutClaimed(
     withKeyspace(catalogue, updated(catalogue, found, request.settings, nodes)),

@@ -424,10 +424,7 @@ export class Keyspaces {
     do {
       const keyspace = this.find(name);
       if (keyspace?.id !== id)
-        throw new KeyspaceError(
-          "KEYSPACE_NOT_FOUND",
-          `the keyspace "${name}" was dropped just now`,
-        );
+        throw new KeyspaceError("KEYSPACE_NOT_FOUND", `the keyspace "${name}" was just dropped`);
       if (!keyspace.isRestoring && this.#links.group(id).leader !== undefined) return keyspace;
     } while (await this.#pause(call));
     throw new RequestTimedOutError(

@@ -129,7 +129,7 @@ export class SystemGroup {
     return { ...identity, ...NO_MEMBER, bootId, isRebuilt: true, generation: successor };
   }
 
-  /** Calls `listener` when the replica, its status or the identity of the node has changed. */
+  /** Calls `listener` when the replica, its status or the node's identity has changed. */
   onChange(listener: () => void): void {
     this.#listeners.push(listener);
   }

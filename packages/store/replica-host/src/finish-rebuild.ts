@@ -51,11 +51,14 @@ export async function finishRebuild(
       const { why, isKept } = rebuild;
       const event = "rebuild";
       if (!isKept) {
-        logger.info({ event, why }, "this node votes again, and has removed its corrupted store");
+        logger.info(
+          { event, why },
+          "this node is a voter again, and has removed its corrupted store",
+        );
       } else {
         logger.warn(
           { event, why, path: `${path}/damaged` },
-          "this node votes again, and keeps its former store: it may have the only copy of some writes",
+          "this node is a voter again, and keeps its former store: it may have the only copy of some writes",
         );
       }
     },

@@ -270,7 +270,7 @@ export class NamedKeyspace extends HostedKeyspace<GroupNetwork> {
     const path = pathOf(store);
     try {
       await this.#files.remove(store);
-      this.#logger.info({ path }, "the node has deleted a replica");
+      this.#logger.info({ path }, "replica deleted");
     } catch (error) {
       // After the rename, the directory is no longer the replica. So the replica has not failed.
       if (store.state === undefined && (await this.#stores()).some(({ state }) => !state))

@@ -189,7 +189,7 @@ export class Bootstrap {
     const silent = responses.filter(({ identity }) => identity === undefined);
     if (silent.length > 0 && !this.#deps.bootstrap) {
       return this.#keepWaiting(
-        `no cluster is formed until every node of the cluster file responds; no response from ${silent.map(({ node }) => `${node.name} (${node.peerAddress})`).join(", ")}`,
+        `no cluster is formed until every node in the cluster file responds; no response from ${silent.map(({ node }) => `${node.name} (${node.peerAddress})`).join(", ")}`,
       );
     }
     return this.#create(responses, silent.length > 0);

@@ -47,7 +47,7 @@ export async function awaitBootstrap(
       const member = responses
         .filter((one) => typeof one !== "string")
         .find(({ clusterId, isRebuilt }) => clusterId !== undefined || isRebuilt);
-      if (member !== undefined) return `${member.name} has data of a cluster`;
+      if (member !== undefined) return `${member.name} already has cluster data`;
       const failures = responses.filter((one) => typeof one === "string").join("; ");
       if (failures === "") return undefined;
       if (failures !== reported) waiting(failures);

@@ -72,7 +72,7 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
       pid: process.pid,
       data: options.node.data,
     },
-    "node starts",
+    "starting node",
   );
   for (const warning of options.warnings ?? []) logger.warn({}, warning);
   const events = new EventLog(options.node.id, logger);

@@ -42,7 +42,7 @@ test.each([
     problem: "a time that is too long",
     text: "{ what: x, steps: [{ do: wait, forMs: 9999999 }], budgets: {} }",
     message:
-      "a.yaml: steps.0.forMs: expected an integer of milliseconds from 1 to 600000, found 9999999",
+      "a.yaml: steps.0.forMs: expected a whole number of milliseconds from 1 to 600000, found 9999999",
   },
 ])("$problem is rejected with its place", ({ text, message }) => {
   expect(() => parseScenario(text, "a.yaml")).toThrow(message);

@@ -51,7 +51,7 @@ const target: z.ZodType<string> = z
   .string({ error: TARGET_EXPECTED })
   .regex(/^(zone:)?[A-Za-z0-9._-]{1,253}$/, { error: TARGET_EXPECTED });
 const duration: z.ZodType<number> = z
-  .int({ error: `an integer of milliseconds from 1 to ${DURATION_MS_MAX}` })
+  .int({ error: `a whole number of milliseconds from 1 to ${DURATION_MS_MAX}` })
   .min(1)
   .max(DURATION_MS_MAX);
 

@@ -188,7 +188,7 @@ export class Cluster implements AsyncDisposable {
       within,
       what: AGREED_LEADER,
     });
-    if (hasEnded()) throw new Error("a node has ended during its start");
+    if (hasEnded()) throw new Error("a node exited during startup");
   }
 
   /** Kills a node as `kill -9` does. Its files stay. */
@@ -221,7 +221,7 @@ export class Cluster implements AsyncDisposable {
     const restarted = this.node(node);
     await restarted.kill();
     await restarted.start();
-    const what = `a response of ${restarted.id}`;
+    const what = `a response from ${restarted.id}`;
     await eventually(async () => (await restarted.status()).kind === "up", {
       within: LEADER_WITHIN_MS,
       what,
@@ -307,7 +307,7 @@ export class Cluster implements AsyncDisposable {
       const process = this.#nodes[at];
       if (process !== undefined && node === this.#config.nodes[at]) return process;
       if (process?.isRunning)
-        throw new Error(`${node.id} runs: stop it before changing its settings`);
+        throw new Error(`${node.id} is running: stop it before changing its settings`);
       return this.#process(node);
     });
     await this.#rewrite({ ...this.#config, nodes });

@@ -79,7 +79,7 @@ export class GrpcPeerNetwork implements NodeNetwork {
   }
 
   disconnectAll(): void {
-    this.#server.endStreams("the identity of the node has changed");
+    this.#server.endStreams("the node's identity has changed");
     this.#links.removeAll();
   }
 

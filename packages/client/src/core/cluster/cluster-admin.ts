@@ -173,7 +173,7 @@ export class ClusterAdmin implements Disposable {
     checkKind("a membership change", change, CHANGE_FIELDS);
     checkFields("the change options", call, CALL_FIELDS);
     if (change.kind === "set-voters" && !change.ids?.every(COUNT.accepts))
-      throw invalidArgument("set-voters needs `ids`, the ids of members");
+      throw invalidArgument("set-voters needs `ids`, an array of member IDs");
     if (change.kind === "set-healing" && change.paused === undefined)
       throw invalidArgument("set-healing needs `paused`");
     return this.#retry(call, async (leftMs) =>
@@ -190,7 +190,7 @@ export class ClusterAdmin implements Disposable {
   async moveLeader(target: number | undefined, call: AdminCall): Promise<number> {
     checkFields("the moveLeader options", call, CALL_FIELDS);
     if (target !== undefined && !COUNT.accepts(target))
-      throw invalidArgument("the target of moveLeader must be the id of a member, or undefined");
+      throw invalidArgument("the moveLeader target must be a member ID, or undefined");
     return this.#retry(call, async (leftMs) =>
       (await this.#respondingNode(leftMs())).moveLeader(target, { timeoutMs: leftMs() }),
     );

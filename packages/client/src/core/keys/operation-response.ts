@@ -180,7 +180,7 @@ const REJECTIONS = {
   ),
   "key-not-found": refused(
     "KEY_NOT_FOUND",
-    "the put was to keep the key's value or lease, but the key does not exist; write it without keepLease",
+    "cannot keep the value or lease of a key that does not exist; write it without keepLease",
   ),
   "not-an-integer": refused(
     "NOT_AN_INTEGER",
@@ -202,10 +202,7 @@ const REJECTIONS = {
     "MALFORMED_REQUEST",
     "the cluster could not decode the request; use the SDK of the cluster's version",
   ),
-  "lease-full": refused(
-    "TOO_MANY_KEYS",
-    "the lease has as many keys as one revision may delete; use another lease",
-  ),
+  "lease-full": refused("TOO_MANY_KEYS", "the lease has reached its key limit; use another lease"),
   "lease-exists": refused(
     "LEASE_EXISTS",
     "the lease already exists; choose another ID, or omit the option",

@@ -423,7 +423,7 @@ function refusedError(reason: string): RequestError {
 function overloadedError(reason: string): RequestError {
   return new RequestError({
     code: "OVERLOADED",
-    message: `no node accepts another watch: ${reason}`,
+    message: `all nodes have reached their watch limit: ${reason}`,
     outcome: "not-applied",
     retryable: true,
   });

@@ -31,7 +31,7 @@ interface RestoreFlags {
 /** Creates `holdfast-etcdutl`. As in etcdutl, each flag may stand before its command. */
 export function etcdutlProgram(terminal: Terminal): Command {
   const program = new Command("holdfast-etcdutl")
-    .description("Checks and restores snapshots of Holdfast or etcd, with etcdutl's flags.")
+    .description("Checks and restores Holdfast or etcd snapshots, with etcdutl's flags.")
     .exitOverride()
     .configureHelp({ showGlobalOptions: true })
     .configureOutput({

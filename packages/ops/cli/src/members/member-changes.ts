@@ -77,7 +77,7 @@ export class MemberChanges implements Disposable {
     this.#wanted = this.#wanted.filter(({ id }) => state.members.some(({ name }) => name === id));
     if (this.#wanted.every(({ role }) => role !== "voter"))
       throw new UsageError(
-        "no voter of the file is a member yet: check the file, or omit --only-remove",
+        "no voter in the file is a member yet: check the file, or omit --only-remove",
       );
     const steps = planMembers(this.#wanted, state);
     return steps.some(({ kind }) => kind === "remove") ? steps : [];

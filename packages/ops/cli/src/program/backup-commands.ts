@@ -11,11 +11,14 @@ export function addBackupCommands(context: Context): void {
   backup
     .command("status <target>")
     .description("show which states can be restored, and how old the newest one is")
-    .option("--cluster <id>", "only the backups of the cluster with this id or name")
+    .option("--cluster <id>", "only backups from the cluster with this ID or name")
     .addHelpText(
       "after",
       examples(
-        ["holdfast backup status file:///mnt/backups/holdfast", "as in backup.target of the file"],
+        [
+          "holdfast backup status file:///mnt/backups/holdfast",
+          "same as backup.target in the cluster file",
+        ],
         [
           "holdfast backup restore-cluster file:///mnt/backups/holdfast --config cluster.yaml",
           "restores the newest state",
@@ -26,10 +29,7 @@ export function addBackupCommands(context: Context): void {
   backup
     .command("drill <target>")
     .description("restore it into a temporary directory, and compare it with the running cluster")
-    .option(
-      "--cluster <id>",
-      "the backup of the cluster with this id or name (default: that of the running cluster)",
-    )
+    .option("--cluster <id>", "source cluster ID or name (default: the running cluster)")
     .addHelpText(
       "after",
       examples(

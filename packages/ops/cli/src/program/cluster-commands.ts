@@ -37,7 +37,7 @@ export function addClusterCommands(context: Context): void {
 function addStatus({ program, action }: Context): void {
   program
     .command("status")
-    .description("show what the cluster can lose, and the state of each node")
+    .description("show the cluster's fault tolerance and each node's status")
     .addHelpText(
       "after",
       examples(
@@ -79,8 +79,8 @@ function addTop({ cluster, action }: Context): void {
     .addHelpText(
       "after",
       examples(
-        ["holdfast cluster top", "shows the rates of the last 2 seconds until Ctrl-C"],
-        ["holdfast cluster top --once --interval 10", "the averages of the next 10 seconds"],
+        ["holdfast cluster top", "shows rates over the last 2 seconds until Ctrl-C"],
+        ["holdfast cluster top --once --interval 10", "averages over the next 10 seconds"],
         ["holdfast cluster top -o json", "for scripts: one measurement"],
       ),
     )
@@ -125,7 +125,7 @@ function addCompact({ cluster, action }: Context): void {
 function addUp({ program, action }: Context): void {
   program
     .command("up [file]")
-    .description("run all nodes of a cluster file on this machine, until Ctrl-C")
+    .description("run all nodes in a cluster file on this machine, until Ctrl-C")
     .addOption(logLevelOption())
     .addOption(enableFaultsOption())
     .addHelpText(
@@ -145,7 +145,7 @@ function addUp({ program, action }: Context): void {
 }
 
 function addServe({ program, terminal, action }: Context): void {
-  const command = program.command("serve").description("run one node of a cluster file");
+  const command = program.command("serve").description("run one node from a cluster file");
   if (!terminal.isInteractive) {
     const outputError = (text: string) => {
       const failure = new UsageError(text.replace(/^error: /, "").trimEnd());
@@ -230,7 +230,7 @@ function addJoin({ member, action }: Context): void {
       "after",
       examples([
         "holdfast member join 10.0.0.1:2379 --name n4 --client 10.0.0.4:2379 --peer 10.0.0.4:2380",
-        "after a restart of the machine, the same command starts the node again",
+        "after a reboot, the same command restarts the node",
       ]),
     )
     .action(

@@ -52,7 +52,7 @@ function addEvents({ cluster, action }: Context): void {
   cluster
     .command("events")
     .description("show what happened in the cluster: elections, full disks, alarms, restarts")
-    .option("--since <time>", "only events of the last 30m, 2h or 7d, or since a date")
+    .option("--since <time>", "only events from the last 30m, 2h or 7d, or since a date")
     .option("--node <name>", "only events that this node recorded")
     .option("--follow", "also print new events, until Ctrl-C")
     .option("--json", "print each event as a line of JSON, as -o json does")
@@ -65,7 +65,7 @@ function addEvents({ cluster, action }: Context): void {
         ],
         [
           "holdfast cluster events --node n2 --follow",
-          "the events of n2 so far, then each new one",
+          "prints n2's past events, then follows new ones",
         ],
       ),
     )

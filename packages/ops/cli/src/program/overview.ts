@@ -11,7 +11,7 @@ const SECTIONS = {
   },
   Data: {
     "del KEY": "delete a key or a range",
-    "watch KEY": "print the changes of a key or a range",
+    "watch KEY": "stream changes to a key or a range",
     txn: "run a transaction",
     kv: "export keys to an editable file, or import them",
     lease: "grant, renew or revoke leases",
@@ -20,7 +20,7 @@ const SECTIONS = {
     keyspace: "manage separate stores on the same nodes",
   },
   Operation: {
-    serve: "run one node of a cluster file",
+    serve: "run one node from a cluster file",
     cluster: "events, load, alarms, restarts, recovery, import",
     member: "list, add, drain or remove nodes",
     snapshot: "save all data to a file, or check a file",

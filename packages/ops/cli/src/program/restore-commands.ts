@@ -38,10 +38,13 @@ export function addRestoreCommands(backup: Command, { action }: Context): void {
     "restore-keyspace",
     keyspace,
     ["holdfast backup restore-keyspace backup.db --keyspace shop", "after shop was dropped"],
-    ["holdfast backup restore-keyspace backup.db --keyspace shop --into old", "a copy beside shop"],
+    [
+      "holdfast backup restore-keyspace backup.db --keyspace shop --into old",
+      "a copy next to shop",
+    ],
   )
     .description("create a keyspace in the running cluster")
-    .option("--into <name>", "the name of the new keyspace (default: that of --keyspace)")
+    .option("--into <name>", "name of the new keyspace (default: same as --keyspace)")
     .option("--replace", "replace a keyspace that has lost all its replicas");
   addSettings(addNewStoreOptions(ofKeyspace));
   const ofCluster = add(
@@ -49,7 +52,7 @@ export function addRestoreCommands(backup: Command, { action }: Context): void {
     cluster,
     [
       "holdfast backup restore-cluster backup.db --config cluster.yaml",
-      "then move each directory to its machine; a snapshot of etcd works too",
+      "then move each directory to its machine; an etcd snapshot works too",
     ],
     [
       "holdfast backup restore-cluster file:///mnt/backups/holdfast --config cluster.yaml --at 2026-12-24T15:00:00Z",
@@ -116,7 +119,7 @@ function refuseOtherOptions(options: RestoreOptions): void {
 
 function addSourceOptions(command: Command): Command {
   return command
-    .argument("<from>", "a file of holdfast snapshot save, or the target of a continuous backup")
+    .argument("<from>", "a snapshot file, or a continuous backup target")
     .option("--dry-run", "read and check the data, and change nothing")
     .option("--revision <n>", "from a continuous backup: the state at this revision")
     .option("--at <time>", "from a continuous backup: the state at this time, with its time zone")
@@ -130,12 +133,12 @@ function addNewStoreOptions(command: Command): Command {
   return command
     .option(
       "--bump-revision <n>",
-      "add this number to the snapshot's revision, and compact all revisions below the sum; safe only if no client has seen a later one (default: start at a revision that grows with the clock; 0 for a snapshot of etcd)",
+      "add this number to the snapshot's revision, and compact all revisions below the sum; safe only if no client has seen a later one (default: start at a revision that grows with the clock; 0 for an etcd snapshot)",
     )
     .addOption(
       new Option(
         "--replicas <n>",
-        "nodes of a named keyspace (default: as in the backup, or 3)",
+        "replicas per named keyspace (default: as in the backup, or 3)",
       ).choices(["3", "5"]),
     );
 }

@@ -73,7 +73,7 @@ function addImport({ cluster, action }: Context): void {
     .usage("etcd://HOST:PORT[,HOST:PORT...] [OPTIONS]")
     .option("--prefix <prefix>", "only keys that start with PREFIX")
     .option("--follow", "also copy later changes, until Ctrl-C")
-    .option("--source-user <name>", "log in to etcd as this user; NAME:PASSWORD is possible too")
+    .option("--source-user <name>", "log in to etcd as NAME or NAME:PASSWORD")
     .option("--source-password <text>", "source password (default: prompt)")
     .option("--source-cacert <file>", "connect to etcd with TLS, and trust the CAs in this file")
     .option("--source-cert <file>", "client certificate for etcd")

@@ -79,7 +79,7 @@ export async function findArchivedState(
   // The operator may mean the earlier data, and must not get other data instead.
   if (earlier.length > 0 && options.cluster === undefined) {
     throw new ClusterNotChosenError(
-      `the target also has data of an earlier build (${earlier.join(", ")}), which needs that build and holdfast cluster import. This build can restore:\n${listHistories(histories)}`,
+      `the target also has data from an earlier build (${earlier.join(", ")}), which needs that build and holdfast cluster import. This build can restore:\n${listHistories(histories)}`,
     );
   }
   const history = chooseHistory(histories, options.cluster, point);

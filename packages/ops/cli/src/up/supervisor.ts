@@ -242,5 +242,5 @@ export function logPath(data: string): string {
 function since(before: Leader | undefined): string {
   if (before === undefined) return "";
   if (before.lostAt === undefined) return `, after ${before.id}`;
-  return `, ${Math.round(performance.now() - before.lostAt)} ms after the end of ${before.id}`;
+  return `, ${Math.round(performance.now() - before.lostAt)} ms after the exit of ${before.id}`;
 }

@@ -101,7 +101,7 @@ function past(second: number, state: ClusterState, happened: readonly ClusterEve
   const time = timeOfDay(second * 1_000);
   const writes =
     writesPerSecond === undefined
-      ? "the nodes that run now have not recorded the load"
+      ? "no running node has load data for this time"
       : `${number(writesPerSecond)} ${writesPerSecond === 1 ? "write" : "writes"} per second`;
   return {
     title: leader === undefined ? `No leader at ${time}` : `${leader} led at ${time}`,

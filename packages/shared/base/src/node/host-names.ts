@@ -51,7 +51,7 @@ class HostName {
       this.#problem = undefined;
     } catch (cause) {
       const isUnknown = codeOf(cause) === "ENOTFOUND";
-      this.#problem = isUnknown ? `DNS does not know ${this.#name}` : unanswered;
+      this.#problem = isUnknown ? `no DNS record for ${this.#name}` : unanswered;
       if (isUnknown) this.#lastGood = undefined;
       const code = isUnknown ? "ENOTFOUND" : "EAI_AGAIN";
       if (this.#lastGood === undefined)

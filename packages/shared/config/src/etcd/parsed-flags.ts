@@ -30,7 +30,7 @@ const EXPECTED: Readonly<Record<FlagType, string>> = {
   list: "a list",
   urls: "URLs such as http://127.0.0.1:2379 or unix:///run/etcd.sock, with a port and no trailing slash",
   integer: "an integer",
-  duration: "a time such as 500ms, 5s or 1h30m",
+  duration: "a duration such as 500ms, 5s or 1h30m",
   boolean: "true or false",
 };
 

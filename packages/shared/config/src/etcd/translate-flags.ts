@@ -151,7 +151,7 @@ class ClusterFile {
     if (isTime && flags.text("auto-compaction-mode") === "revision") {
       this.#fields.set("compaction.retention", 0);
       this.warnings.push(
-        "--auto-compaction-retention is a time, but the mode is revision: as in etcd, nothing is compacted",
+        "--auto-compaction-retention is a duration, but the mode is revision: as in etcd, nothing is compacted",
       );
     }
   }
@@ -249,7 +249,7 @@ class ClusterFile {
     const tokenMs = durationMs(option("ttl") ?? "5m");
     if (kind !== "jwt" || tokenMs === undefined) {
       throw new FlagError(
-        "--auth-token: expected simple, or a text such as jwt,pub-key=FILE,ttl=10m",
+        "--auth-token: expected simple, or a value such as jwt,pub-key=FILE,ttl=10m",
       );
     }
     this.#fields.set("clients.tokenMs", tokenMs);

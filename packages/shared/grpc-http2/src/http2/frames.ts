@@ -213,7 +213,7 @@ export class Preface {
     const bytes = Math.min(PREFACE.length - this.#received, chunk.length);
     const expected = PREFACE.subarray(this.#received, this.#received + bytes);
     if (!expected.equals(chunk.subarray(0, bytes))) {
-      throw new ConnectionError(PROTOCOL_ERROR, "the connection preface is wrong");
+      throw new ConnectionError(PROTOCOL_ERROR, "invalid connection preface");
     }
     this.#received += bytes;
     return chunk.subarray(bytes);

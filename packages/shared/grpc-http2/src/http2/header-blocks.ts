@@ -133,7 +133,8 @@ export class HeaderDecoder {
     while (this.#at < block.length) {
       const first = block[this.#at] as number;
       if ((first & 0xe0) === 0x20) {
-        if (list.length > 0) throw new HeaderBlockError("the table's size changes amid a block");
+        if (list.length > 0)
+          throw new HeaderBlockError("dynamic table size update in the middle of a header block");
         this.#resize(this.#integer(5));
         continue;
       }
@@ -211,7 +212,7 @@ export class HeaderDecoder {
 
   #byte(): number {
     const byte = this.#block[this.#at];
-    if (byte === undefined) throw new HeaderBlockError("the block ends too early");
+    if (byte === undefined) throw new HeaderBlockError("truncated header block");
     return byte;
   }
 }
@@ -307,7 +308,7 @@ function decodeHuffman(block: Buffer, from: number, to: number): string {
   }
   // The last byte is padded with at most 7 bits, which are all 1 (section 5.2).
   if (end - codeAt >= 8 || (codeAt < end && eightBits(bytes, codeAt) !== 0xff)) {
-    throw new HeaderBlockError("a string's last code is not complete");
+    throw new HeaderBlockError("a string ends with an incomplete Huffman code");
   }
   return DECODED.toString("latin1", 0, length);
 }

@@ -41,7 +41,7 @@ export class HeaderFrames {
   checkOrder({ type, streamId }: Frame): void {
     const continued = this.#block?.streamId;
     if (type === CONTINUATION ? continued !== streamId : continued !== undefined) {
-      throw new ConnectionError(PROTOCOL_ERROR, "a header block is not complete");
+      throw new ConnectionError(PROTOCOL_ERROR, "incomplete header block");
     }
   }
 

@@ -70,7 +70,7 @@ class Walk {
       const kind = fields.get(Math.floor(tag / 8));
       const wire = tag % 8;
       if (kind !== undefined && !mayHave(kind, wire)) {
-        throw new UnreadableError("a field is of another type");
+        throw new UnreadableError("a field has the wrong wire type");
       }
       switch (wire) {
         case VARINT:

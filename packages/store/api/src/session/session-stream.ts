@@ -327,7 +327,7 @@ export class SessionStream {
       );
     }
     if (batch.user !== undefined || batch.operations.some(({ user }) => user !== undefined)) {
-      throw new SessionRejectedError("INVALID_REQUEST", "only a node may name the user");
+      throw new SessionRejectedError("INVALID_REQUEST", "only a node may set the user");
     }
     const rejection = validateBatch(batch, this.#ports.operationLimits);
     if (rejection !== undefined) {
@@ -478,7 +478,7 @@ export class SessionStream {
 
   #fail(part: Part, failure: unknown): void {
     if (!(failure instanceof HoldfastError)) {
-      this.#ports.logger.error({ failure }, "a session's request failed unexpectedly");
+      this.#ports.logger.error({ failure }, "a session request failed unexpectedly");
     }
     if (!this.#canReply()) return;
     this.#sink.failed({ ...part, ...describe(failure) });

@@ -10,7 +10,7 @@ export const CLOCK_UNCERTAINTY_MS = 900_000;
 /** A date is in the future if it is this far ahead of the clock of the restoring machine, in ms. */
 const FUTURE_MS_MIN = 5_000;
 
-/** All entries up to `last` were committed before `time`, by the clock of a leader. */
+/** All entries up to `last` were committed before `time`, by a leader's clock. */
 export interface Reading {
   readonly last: LogIndex;
   readonly revision: Revision;
@@ -63,7 +63,7 @@ export function locateTime(
       : doubtAbout(span, spans, { time, dated: place.before?.time ?? time }, isFuture);
   if (doubt === undefined) return place;
   const choices = [span, ...others].map((each) => revisionsOf(placeIn(each, time)));
-  return `${doubt}. The dates point to ${choices.join(", or to ")}`;
+  return `${doubt}. The timestamps point to ${choices.join(", or to ")}`;
 }
 
 function spansOf(log: readonly ArchiveObject[], marks: readonly ClockMark[]): readonly Span[] {
@@ -111,10 +111,10 @@ function placeOutside(
   const isSteady = spans.every((each) => each.jumpMs === 0 && !isFuture(each));
   if (former === undefined || next === undefined) {
     // Only a snapshot can have this time, and its date may be one of the wrong ones.
-    return isSteady || next?.readings[0]?.isFirst ? place : "the clock of a leader has jumped";
+    return isSteady || next?.readings[0]?.isFirst ? place : "a leader's clock has jumped";
   }
   if (isSteady && next.from - former.to < CLOCK_UNCERTAINTY_MS) return place;
-  return `it has no dates from ${isoTime(former.to)} to ${isoTime(next.from)}, because no leader ran or a clock jumped. At the first of these times it had revision ${place.before?.revision}`;
+  return `it has no timestamps from ${isoTime(former.to)} to ${isoTime(next.from)}, because no leader ran or a clock jumped. At the first of these times it had revision ${place.before?.revision}`;
 }
 
 /** @param dated the last reading up to `time` */
@@ -125,7 +125,7 @@ function doubtAbout(
   isFuture: (span: Span) => boolean,
 ): string | undefined {
   if (isFuture(span))
-    return `its dates reach ${isoTime(span.to)}, so the clock of the leader or of this machine is wrong`;
+    return `its timestamps reach ${isoTime(span.to)}, so the clock of the leader or of this machine is wrong`;
   const near = spans.find(({ from, jumpMs }) => {
     const size = Math.abs(jumpMs);
     return (
@@ -133,13 +133,13 @@ function doubtAbout(
     );
   });
   if (near !== undefined)
-    return `the clock of a leader jumped by ${Math.round(near.jumpMs / 1000)} s, to ${isoTime(near.from)}`;
+    return `a leader's clock jumped by ${Math.round(near.jumpMs / 1000)} s, to ${isoTime(near.from)}`;
   // A clock that went back must prove itself, unless the former one was clearly ahead.
   const ahead = spans
     .slice(0, spans.indexOf(span))
     .find((each) => each.to > dated + JUMP_MS_MIN && !isFuture(each));
   if (ahead !== undefined && (dated - span.from < CLOCK_UNCERTAINTY_MS || time > span.to))
-    return `the clock of a leader went back from ${isoTime(ahead.to)} to ${isoTime(span.from)}`;
+    return `a leader's clock went back from ${isoTime(ahead.to)} to ${isoTime(span.from)}`;
   return undefined;
 }
 

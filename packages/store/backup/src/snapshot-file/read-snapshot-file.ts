@@ -202,7 +202,7 @@ class SnapshotFileDecoder {
       throw new EarlierBuildError(`the snapshot ${this.#name}`, "restore it with that build");
     }
     const head = decodeHead(bytes);
-    if (head === undefined) throw this.#corrupted("its first block is not that of a snapshot");
+    if (head === undefined) throw this.#corrupted("its first block is not a snapshot header");
     if (typeof head !== "number") return head;
     throw this.#corrupted(
       `it has format version ${head}, and this build reads version ${SNAPSHOT_FILE_VERSION}: use the newer build that wrote it`,

@@ -84,10 +84,7 @@ export class ClusterVersion {
   #log(clusterVersion: FeatureLevel): void {
     if (clusterVersion === this.#logged) return;
     this.#logged = clusterVersion;
-    this.#context.logger.info(
-      { clusterVersion },
-      "the members write the formats of this cluster version",
-    );
+    this.#context.logger.info({ clusterVersion }, "cluster version in effect");
   }
 
   #checkLater(): void {

@@ -86,7 +86,7 @@ export class PeerRequests {
     assert(!this.#handlers.has(name), `only one type of request has the name ${name}`);
     const run = (body: unknown, call: PeerCall) => {
       if (this.#isValid(request, body, name, call.from)) return handler(request.parse(body), call);
-      throw notServed(`the member cannot read the request "${name}": it may run another version`);
+      throw notServed(`the member cannot decode the request "${name}": it may run another version`);
     };
     this.#handlers.set(name, { running: new Set(), run });
   }

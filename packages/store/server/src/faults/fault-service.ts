@@ -75,7 +75,7 @@ export class FaultService {
     this.#apply(lasting);
     this.#endsAt = this.#deps.clock.now() + forMs;
     if (Object.keys(lasting).length > 0) {
-      this.#cancel = this.#deps.clock.timer(forMs, () => this.end("their time is over"));
+      this.#cancel = this.#deps.clock.timer(forMs, () => this.end("their duration has elapsed"));
     }
     this.#deps.logger.warn({ faults: { ...faults, forMs } }, "faults injected");
     return stallMs;
@@ -108,7 +108,7 @@ export class FaultService {
         { path: "state", line: undefined, expected, found: "paused" },
       ]);
     }
-    logger.warn({ of: node, fault }, "the fault of a process was replaced");
+    logger.warn({ of: node, fault }, "process fault updated");
     supervisor.setFault(node, fault);
   }
 

@@ -167,5 +167,5 @@ export function whileRunning(
 }
 
 function usersUnknown(): CallStatus | undefined {
-  return statusOfError(new NoLeaderError("this node does not know the users of the cluster yet"));
+  return statusOfError(new NoLeaderError("this node does not know the cluster's users yet"));
 }

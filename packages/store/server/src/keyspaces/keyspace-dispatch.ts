@@ -109,7 +109,7 @@ export class KeyspaceDispatch implements Overload {
     if (other === undefined) return chosen;
     return new KeyspaceError(
       "INVALID_KEYSPACE",
-      `the request chooses the keyspace "${excerpt(other)}", but its port or another header chooses "${excerpt(chosen)}"`,
+      `the request selects the keyspace "${excerpt(other)}", but its port or another header selects "${excerpt(chosen)}"`,
     );
   }
 

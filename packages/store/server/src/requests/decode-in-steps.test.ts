@@ -11,7 +11,7 @@ function* twoSteps(): Generator<void, string> {
 test("a large request is rejected while too many wait, and a small one is not", async () => {
   const waiting = [decodeInSteps(twoSteps(), 63 * MIB), decodeInSteps(twoSteps(), 64 * MIB)];
 
-  expect(() => decodeInSteps(twoSteps(), MIB)).toThrow("too many large requests wait");
+  expect(() => decodeInSteps(twoSteps(), MIB)).toThrow("too many large requests are waiting");
   expect(decodeInSteps({ next: () => ({ done: true, value: "small" }) }, MIB)).toBe("small");
 
   await Promise.all(waiting);

@@ -31,7 +31,7 @@ export function decodeInSteps<Request>(
   const weight = bytes + REQUEST_OVERHEAD_BYTES;
   if (undecodedBytes + weight > UNDECODED_BYTES_MAX) {
     throw new OverloadedError(
-      "this node is overloaded: too many large requests wait to be decoded; try again",
+      "this node is overloaded: too many large requests are waiting to be decoded; try again",
     );
   }
   undecodedBytes += weight;

@@ -120,7 +120,7 @@ export class NodeMetrics {
     );
     this.#gauge(
       "holdfast_default_failed",
-      "1 while the replica of default has failed, and the node runs without it.",
+      "1 while the default replica has failed, and the node runs without it.",
       () => Number(sources.isAbsent()),
     );
     this.#gauge(
@@ -254,7 +254,7 @@ export class NodeMetrics {
     const labels = { ...BUILD, etcd_version: ETCD_VERSION, node_version: process.version };
     const gauge: Gauge = new Gauge({
       name: "holdfast_build_info",
-      help: "1, with the build of this node in its labels.",
+      help: "Always 1; the labels carry build information.",
       labelNames: Object.keys(labels),
       registers: [this.#registry],
     });
@@ -343,7 +343,7 @@ export class NodeMetrics {
   }
 
   #operations(meter: RequestMeter): void {
-    this.#histograms(OPERATION_DURATIONS, "Duration of operations of all clients.", () =>
+    this.#histograms(OPERATION_DURATIONS, "Client operation latency.", () =>
       (["read", "write"] as const).flatMap((kind) => {
         const { buckets, seconds } = meter[`${kind}s`];
         const durations = { bounds: DURATION_BUCKETS, counts: buckets, seconds };
@@ -461,7 +461,7 @@ export class NodeMetrics {
       "Free space below which the node has no room for puts: limits.diskReserveBytes and a margin.",
       () => space.status.reserveBytes,
     );
-    this.#gauge("holdfast_disk_short", "1 while the disk of the node has no room for puts.", () =>
+    this.#gauge("holdfast_disk_short", "1 while the node's disk has no room for puts.", () =>
       Number((space.status.diskFullReason ?? read().diskFullReason) !== undefined),
     );
   }

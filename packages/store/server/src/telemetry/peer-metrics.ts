@@ -37,13 +37,13 @@ export class PeerMetrics {
     };
     counter(
       "etcd_network_peer_sent_bytes_total",
-      "Bytes of messages sent to each peer.",
+      "Message bytes sent to each peer.",
       "To",
       ({ bytesSent }) => bytesSent,
     );
     counter(
       "etcd_network_peer_received_bytes_total",
-      "Bytes of messages received from each peer.",
+      "Message bytes received from each peer.",
       "From",
       ({ bytesReceived }) => bytesReceived,
     );

@@ -64,7 +64,7 @@ describe("a session", () => {
 
     stream.send({ request: { commands: encodeBatch({ ...batch, user: "root" }) } });
 
-    expect((await stream.next()).failure?.message).toBe("only a node may name the user");
+    expect((await stream.next()).failure?.message).toBe("only a node may set the user");
   });
 
   test("returns a result that it encodes in slices, also if the client has ended the stream", async () => {

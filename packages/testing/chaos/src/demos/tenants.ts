@@ -40,13 +40,13 @@ export async function tenants(print: (line: string) => void): Promise<Shown> {
     isCorrect,
     budgets: [
       {
-        what: "p99 of the others, during the flood",
+        what: "other tenants' p99 during the flood",
         ms: floodedMs,
         limitMs: SLOWDOWN_MAX * Math.max(aloneMs, NOISE_MS),
       },
       // The keyspace has saved some operations for a burst.
       {
-        what: "writes of the flood",
+        what: "flood writes",
         perSecond,
         limitPerSecond: 1.1 * RATE_LIMIT,
       },

@@ -28,7 +28,7 @@ export async function showMonitoring(print: (line: string) => void): Promise<Sho
   });
   const seenMs = performance.now() - killedAt;
   return {
-    did: "kill a follower, and read the metrics of another one",
+    did: "kill a follower, and read another node's metrics",
     found: "the metrics show the dead node",
     isCorrect: true,
     budgets: [{ what: "until then", ms: seenMs, limitMs: SEEN_MS_MAX }],

@@ -32,7 +32,7 @@ export async function showOverload(print: (line: string) => void): Promise<Shown
   });
   await client.put("price", "42");
   const lease = await client.lease({ ttlSeconds: TTL_SECONDS });
-  print(`slow disks of the followers; background writes flood ${leader.id}`);
+  print(`slow follower disks; background writes flood ${leader.id}`);
   const followers = cluster.others(leader);
   await Promise.all(followers.map((node) => node.injectFaults({ disk: { delayMs: DISK_MS } })));
   const endsAt = performance.now() + FLOOD_MS;
@@ -53,12 +53,10 @@ export async function showOverload(print: (line: string) => void): Promise<Shown
   const isAlive = !lease.lost.aborted;
   const { answered, refused } = await flooding;
   return {
-    did: `flood a slow cluster with background writes of ${count(FLOOD_IN_FLIGHT)} clients`,
+    did: `flood a slow cluster with background writes from ${count(FLOOD_IN_FLIGHT)} clients`,
     found: `${count(answered)} writes answered, ${count(refused)} rejected; ${failures} of ${times.length + failures} critical reads failed; a lease of ${TTL_SECONDS} s ${isAlive ? "lived" : "ended"}`,
     isCorrect: failures === 0 && isAlive && refused > 0,
-    budgets: [
-      { what: "p99 of the critical reads", ms: percentile(times, 99), limitMs: P99_MS_MAX },
-    ],
+    budgets: [{ what: "critical read p99", ms: percentile(times, 99), limitMs: P99_MS_MAX }],
     outcomes: [],
   };
 }

@@ -32,7 +32,7 @@ export async function showRedundancy(print: (line: string) => void): Promise<Sho
         const { nodes, criticalNodes } = await toleranceOf(cluster);
         return nodes === 0 && criticalNodes.length > 0 ? criticalNodes : undefined;
       },
-      { within: LIMIT_MS, what: "the cluster says that it can lose no node" },
+      { within: LIMIT_MS, what: "the cluster reports that it cannot tolerate another failure" },
     );
     const seenMs = performance.now() - killedAt;
     await pause(DOWN_MS);

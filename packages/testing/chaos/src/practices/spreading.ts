@@ -87,7 +87,7 @@ export async function showSpreadLeaders(
 
 function slowestWrite(tenants: Tenants): Budget {
   return {
-    what: "slowest write of a tenant",
+    what: "slowest tenant write",
     ms: Math.max(...tenants.durations()),
     limitMs: WRITE_MS_MAX,
   };

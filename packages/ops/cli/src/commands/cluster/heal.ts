@@ -41,7 +41,7 @@ async function setHealing(
   );
   const text = paused
     ? "healing is paused: no voter is replaced until holdfast cluster heal resume"
-    : "healing is resumed: standbys replace voters that stay disconnected for too long";
+    : "healing resumed: standbys replace voters that stay disconnected for too long";
   await write(terminal.out, `${options.output === "json" ? JSON.stringify({ paused }) : text}\n`);
   return EXIT.ok;
 }

@@ -61,8 +61,7 @@ export async function rollingRestart(
     plan = planRestarts(view, done);
   }
   const { skipped } = plan;
-  for (const name of skipped)
-    await show(`${name} was skipped: it does not respond, and it does not vote`);
+  for (const name of skipped) await show(`${name} was skipped: it is an unresponsive non-voter`);
   if (isJson) await write(terminal.out, `${JSON.stringify({ restarted, skipped })}\n`);
   return EXIT.ok;
 }
@@ -144,7 +143,7 @@ async function restart(
       },
     ),
   );
-  await untilReady(`${name} has stopped, and no supervisor has started it again`, async () => {
+  await untilReady(`${name} has stopped, and no supervisor has restarted it`, async () => {
     const status = await ask(endpoint, call.timeoutMs);
     if (status.kind === "down" || status.leaderId === 0) return false;
     return status.description !== undefined && status.description.bootId !== description?.bootId;

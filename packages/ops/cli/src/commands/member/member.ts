@@ -57,8 +57,8 @@ export function memberAdd(
     plan: () => ({ kind: "add", name, peerAddress, clientAddress, learner }),
     describe: (member) => ({
       done: learner
-        ? `${name} is added as a learner: it receives all data and does not vote`
-        : `${name} is added: it votes after its node has joined and caught up`,
+        ? `${name} was added as a learner: it receives all data and does not vote`
+        : `${name} was added: it becomes a voter after its node has joined and caught up`,
       next: joiningHint(member),
     }),
   });

@@ -129,5 +129,5 @@ async function recover(
 function describe(keyspaces: Keyspaces, name: string): WireKeyspace {
   const found = keyspaces.list().find((keyspace) => keyspace.name === name);
   if (found !== undefined) return wireKeyspace(found);
-  throw new KeyspaceError("KEYSPACE_NOT_FOUND", "there is no keyspace of this name");
+  throw new KeyspaceError("KEYSPACE_NOT_FOUND", "keyspace not found");
 }
