@@ -20,18 +20,26 @@ export class Semaphore {
   }
 
   async run<Result>(job: () => Promise<Result>): Promise<Result> {
-    if (this.#running >= this.#jobsMax) {
-      // A job that ends passes its slot on to the next one, so that no later job can take it.
-      await new Promise<void>((enter) => this.#waiting.push(enter));
-    } else {
-      this.#running++;
-    }
+    const waiting = this.acquire();
+    if (waiting !== undefined) await waiting;
     try {
       return await job();
     } finally {
-      const next = this.#waiting.shift();
-      if (next === undefined) this.#running--;
-      else next();
+      this.release();
     }
+  }
+
+  /** Takes a slot until {@link release}. Returns a promise only if none is free. */
+  acquire(): Promise<void> | undefined {
+    if (this.#running >= this.#jobsMax) return new Promise((enter) => this.#waiting.push(enter));
+    this.#running++;
+    return undefined;
+  }
+
+  /** Hands the slot directly to the next waiter, so that no later job can take it. */
+  release(): void {
+    const next = this.#waiting.shift();
+    if (next === undefined) this.#running--;
+    else next();
   }
 }

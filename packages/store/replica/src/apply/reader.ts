@@ -1,12 +1,4 @@
-import type {
-  AbortSignalLike,
-  ByteString,
-  Clock,
-  EventLoop,
-  Row,
-  RowScan,
-  Steps,
-} from "@holdfast/base";
+import { type AbortSignalLike, type ByteString, type Clock, type EventLoop, type Row, type RowScan, Semaphore, type Steps } from "@holdfast/base";
 import type { StateStore, View } from "@holdfast/storage";
 import { CallAbortedError, OverloadedError } from "../replica-errors.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
@@ -19,7 +11,7 @@ export type Aborted = Pick<AbortSignalLike, "aborted">;
 /**
  * The maximum number of reads that gather many rows at the same time, because the rows take memory.
  */
-const GATHERING_MAX = 16;
+const BULK_READS_MAX = 16;
 
 /**
  * Runs reads of clients. Each read sees one consistent state. A read of a few rows ends in the
@@ -31,7 +23,7 @@ export class Reader {
   readonly #options: Pick<ReplicaOptions, "sliceMs" | "pendingReadsMax" | "longReadsMax">;
   readonly #slices: TimeSlicer;
   readonly #longSlices: TimeSlicer;
-  readonly #turns = new Turns(GATHERING_MAX);
+  readonly #bulkReads = new Semaphore(BULK_READS_MAX);
   #longReads = 0;
 
   constructor(
@@ -70,7 +62,7 @@ export class Reader {
   }
 
   #readNow<Result>(begin: () => Steps<Result>, signal?: Aborted): Result | Promise<Result> {
-    const rows = new ReadRows(this.#store, this.#turns, this.#takeView, signal);
+    const rows = new ReadRows(this.#store, this.#bulkReads, this.#takeView, signal);
     const result = runSteps(begin(), rows, this.#slices, this.#longSlices);
     if (!(result instanceof Promise)) return result;
     return result.finally(() => {
@@ -96,46 +88,19 @@ function checkWanted(signal: Aborted | undefined): void {
 }
 
 /**
- * Limits how many reads continue at the same time. The others wait, in the order of their arrival.
- */
-class Turns {
-  #free: number;
-  readonly #waiting = new Set<() => void>();
-
-  constructor(count: number) {
-    this.#free = count;
-  }
-
-  take(): Promise<void> | undefined {
-    if (this.#free === 0) return new Promise((resolve) => this.#waiting.add(resolve));
-    this.#free--;
-    return undefined;
-  }
-
-  release(): void {
-    const [next] = this.#waiting;
-    if (next === undefined) this.#free++;
-    else {
-      this.#waiting.delete(next);
-      next();
-    }
-  }
-}
-
-/**
  * The rows of one read: from the store until the read waits for the first time, then from a view.
  */
 class ReadRows implements RowSource {
   readonly #store: StateStore;
-  readonly #turns: Turns;
+  readonly #bulkReads: Semaphore;
   readonly #takeView: () => View;
   readonly #signal: Aborted | undefined;
   #view: View | undefined;
-  #hasTurn = false;
+  #hasSlot = false;
 
-  constructor(store: StateStore, turns: Turns, takeView: () => View, signal: Aborted | undefined) {
+  constructor(store: StateStore, bulkReads: Semaphore, takeView: () => View, signal: Aborted | undefined) {
     this.#store = store;
-    this.#turns = turns;
+    this.#bulkReads = bulkReads;
     this.#takeView = takeView;
     this.#signal = signal;
   }
@@ -163,9 +128,9 @@ class ReadRows implements RowSource {
   async rows(keys: readonly ByteString[]): Promise<readonly (Uint8Array | undefined)[]> {
     const view = this.#viewed();
     // A read of a single row does not wait for reads of many rows.
-    if (keys.length > 1 && !this.#hasTurn) {
-      await this.#turns.take();
-      this.#hasTurn = true;
+    if (keys.length > 1 && !this.#hasSlot) {
+      await this.#bulkReads.acquire();
+      this.#hasSlot = true;
     }
     checkWanted(this.#signal);
     return view.rows(keys);
@@ -179,7 +144,7 @@ class ReadRows implements RowSource {
   /** Returns whether the read had taken a view. */
   close(): boolean {
     this.#view?.close();
-    if (this.#hasTurn) this.#turns.release();
+    if (this.#hasSlot) this.#bulkReads.release();
     return this.#view !== undefined;
   }
 
