@@ -17,7 +17,7 @@ test("a client with one address learns the others", async () => {
   expect([...one.endpoints].sort()).toEqual([...cluster().endpoints].sort());
 });
 
-test("calls of one event-loop iteration share a request, but each gets its own result", async () => {
+test("calls in one event-loop iteration share a request, but each gets its own result", async () => {
   const responses = await Promise.all([
     client.put("turn/1", "one"),
     client.put("turn/2", "two"),

@@ -44,7 +44,7 @@ test("a client drops the address of another cluster, and uses it again after its
   expect(client.endpoint).toBe(N2);
 });
 
-test("a given address introduces no other cluster while a node of the client's cluster responds", async () => {
+test("a seed address cannot switch clusters while the current cluster responds", async () => {
   const { time, cluster, client } = await connectedWithSession();
   cluster.clusterIds.set(N1, 2);
 

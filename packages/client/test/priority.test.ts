@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { Holdfast } from "../src/core/holdfast.ts";
 import { connected, connectedWithSession, track } from "./client-fixture.ts";
 
-test("calls of one event-loop iteration share a message with the highest of their priorities", async () => {
+test("calls in one event-loop iteration share a message with the highest of their priorities", async () => {
   const { time, client, cluster } = await connectedWithSession();
 
   for (const priorities of [["background"], ["background", undefined], ["critical", "normal"]]) {

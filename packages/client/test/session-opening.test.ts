@@ -116,7 +116,7 @@ test("without a quorum, a client connects and reads serializably, and its write 
   expect(later.value).toMatchObject({ count: 0 });
 });
 
-describe("a connection that breaks before the opening has a reply", () => {
+describe("a connection that breaks while the session is being opened", () => {
   test.each([{ kind: "silent" as const }, { kind: "paused" as const }])(
     "leads to one session and one applied write if the node is $kind",
     async (behavior) => {
@@ -232,7 +232,7 @@ describe("a rejected opening", () => {
   });
 });
 
-test("the opening's timeout is that of the last queued write, and at least a second", async () => {
+test("opening a session uses the last queued write's timeout, but at least a second", async () => {
   const { time, cluster, client } = await connected();
   cluster.set({ kind: "silent" });
   track(client.put("a", "v", { timeoutMs: 20 }));

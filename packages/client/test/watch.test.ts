@@ -75,7 +75,7 @@ test("all pending next() calls resolve when the watch is closed", async () => {
   expect((await Promise.all(asked)).map(({ done }) => done)).toEqual([false, true, true]);
 });
 
-test("300,000 changes of one revision are taken in linear time", async () => {
+test("300,000 changes in one revision are consumed in linear time", async () => {
   const { watch, tell } = opened();
   const keys = Array.from({ length: 300_000 }, (_, n) => String(n));
   tell(2, keys);

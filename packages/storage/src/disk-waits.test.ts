@@ -28,7 +28,7 @@ test("a long read of a cached file is not a disk wait", ({ skip }) => {
   expect(waits.waitedMs > 0).toBe(process.resourceUsage().fsRead > before.fsRead);
 });
 
-test("a read from the disk is one", ({ skip }) => {
+test("an uncached read is a disk wait", ({ skip }) => {
   skip(process.platform !== "linux", "needs Linux: GNU dd evicts the page cache");
   const path = cachedFile();
   execFileSync("dd", [`if=${path}`, "iflag=nocache", "count=0", "status=none"]);

@@ -19,7 +19,7 @@ const { length } = snappyUncompress(block);
 console.log(JSON.stringify({ length, isOptimized: %ActiveTierIsTurbofan(firstByte) }));
 `;
 
-test("the first large compressed block leaves other code optimized", () => {
+test("the first large compressed block does not deoptimize other code", () => {
   const flags = ["--allow-natives-syntax", "--input-type=module", "--eval", PROGRAM];
 
   const output = execFileSync(process.execPath, flags, { encoding: "utf8" });

@@ -28,7 +28,7 @@ const { fields } = fc.letrec<{ fields: unknown[] }>((tie) => ({
   ),
 }));
 
-test("a node reads what a node writes", () => {
+test("encoding and decoding round-trip", () => {
   fc.assert(
     fc.property(fields, (value) => {
       expect(unpackPeerData(packPeerData(value))).toEqual(value);

@@ -27,7 +27,7 @@ describe("rejects hostile peer data without a crash", () => {
     );
   });
 
-  test("any value instead of a message", () => {
+  test("an arbitrary value in place of a message", () => {
     fc.assert(
       fc.property(fc.anything({ withBigInt: true, withTypedArray: true }), (value) => {
         refusesOrReads(() => decodeMessage(value));

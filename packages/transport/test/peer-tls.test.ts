@@ -34,7 +34,7 @@ async function answerTo(socket: Socket): Promise<string> {
 
 const dialler = (tls?: PeerTls) => networkOf(newIdentity(2, 1), [], {}, tls);
 
-test("peers with certificates of their CA find each other", async () => {
+test("peers with certificates from the same CA connect", async () => {
   const { address } = await listening();
 
   const identity = await dialler(await certificatesOf("n2")).hello(address, 5_000);
@@ -76,7 +76,7 @@ test("allowed names restrict both sides of a connection", async () => {
   ).rejects.toThrow("the peer has a certificate without an allowed name");
 });
 
-test("a node does not talk to an address that is not in the certificate of the peer", async () => {
+test("a node rejects a peer whose certificate lacks the dialed address", async () => {
   const { address } = await listening(await certificatesOf("n1", { hosts: ["n1.example"] }));
 
   await expect(dialler(own).hello(address, 1_000)).rejects.toThrow("not in the cert's list");

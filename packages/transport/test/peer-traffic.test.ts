@@ -34,7 +34,7 @@ test("a message of 7 MiB arrives completely", async () => {
   expect(Buffer.compare(payloadsOf(b)[0] ?? new Uint8Array(0), payload)).toBe(0);
 });
 
-test("24 MiB of one event-loop iteration arrive in order in several frames", async () => {
+test("24 MiB sent in one event-loop iteration arrive in order in several frames", async () => {
   const { a, b } = await pair();
   const sent = Array.from({ length: 24 }, (_, at) => new Uint8Array(MEBIBYTE).fill(at + 1));
 

@@ -28,7 +28,7 @@ test("a peer that may still be starting causes no warning", async () => {
   expect(warningsIn(lines)).toEqual([]);
 });
 
-test("a peer that stays away causes a warning, although the reason is the same", async () => {
+test("a peer that stays down causes a warning, although the reason is the same", async () => {
   const lines = await dialUninitializedPeer(300);
 
   await expect.poll(() => warningsIn(lines)).toContain("peer is not connected");

@@ -34,7 +34,7 @@ const IDENTITY: PeerIdentity = {
   isReadReplica: true,
 };
 
-test("the bytes of the calls between nodes never change", async () => {
+test("the peer RPC wire format never changes", async () => {
   const fetch = PEER_SERVICE["FetchSnapshot"];
   const request = {
     from,

@@ -24,7 +24,7 @@ export interface CallOptions {
   readonly timeoutMs?: number;
   /**
    * How important the call is. An overloaded node serves `critical` calls first, and rejects
-   * `background` ones first. The calls of one event-loop iteration may share a message, which has
+   * `background` ones first. The calls in one event-loop iteration may share a message, which has
    * the highest of their priorities.
    *
    * @default `priority` of the client

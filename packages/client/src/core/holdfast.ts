@@ -60,7 +60,7 @@ const KEYSPACE_CLIENTS_MAX = 1024;
  *
  * - No write is applied twice, even after retries. If a write fails, the error's `outcome`
  *   is `applied`, `not-applied` or `unknown`.
- * - The calls of one event-loop iteration are sent in one message. Calls that are not separated by
+ * - The calls in one event-loop iteration are sent in one message. Calls that are not separated by
  *   an `await` may take effect in any order.
  * - Unknown or conflicting fields in an argument fail with `INVALID_ARGUMENT`, before anything is
  *   sent.

@@ -22,7 +22,7 @@ class AuthNode {
   readonly #server = new Server();
   address = "";
   /** Responds to each login that has arrived: with a token, or with a rejection. */
-  readonly logIns: ((rejection?: Partial<ServiceError>) => void)[] = [];
+  readonly logins: ((rejection?: Partial<ServiceError>) => void)[] = [];
   /** The token of the last other call. */
   token: unknown;
 
@@ -32,7 +32,7 @@ class AuthNode {
       Authenticate: (_call: unknown, respond: sendUnaryData<object>) => {
         const claims = { expires: (Date.now() + HOUR_MS) / 1000 };
         const token = `${Buffer.from(JSON.stringify(claims)).toString("base64url")}.signature`;
-        node.logIns.push((rejection) => respond(rejection ?? null, { token }));
+        node.logins.push((rejection) => respond(rejection ?? null, { token }));
       },
       AuthStatus: (call: { metadata: Metadata }, respond: sendUnaryData<object>) => {
         [node.token] = call.metadata.get("token");
@@ -69,14 +69,14 @@ test("a node that does not respond to a login delays no call to another node", a
   const [silent, healthy] = [await AuthNode.start(), await AuthNode.start()];
   const logIn = new Login({ user: "alice", password: "secret" });
   const waiting = silent.call(logIn);
-  await expect.poll(() => silent.logIns).toHaveLength(1);
+  await expect.poll(() => silent.logins).toHaveLength(1);
 
   const answered = healthy.call(logIn);
-  await expect.poll(() => healthy.logIns).toHaveLength(1);
-  healthy.logIns[0]?.();
+  await expect.poll(() => healthy.logins).toHaveLength(1);
+  healthy.logins[0]?.();
 
   await answered;
-  silent.logIns[0]?.();
+  silent.logins[0]?.();
   await waiting;
 });
 
@@ -86,16 +86,16 @@ test("calls use the old token while the client renews it", async () => {
   const node = await AuthNode.start();
   const logIn = new Login({ user: "alice", password: "secret" });
   const first = node.call(logIn);
-  await expect.poll(() => node.logIns).toHaveLength(1);
-  node.logIns[0]?.();
+  await expect.poll(() => node.logins).toHaveLength(1);
+  node.logins[0]?.();
   await first;
   const old = node.token;
 
   vi.setSystemTime(Date.now() + 0.9 * HOUR_MS);
   await node.call(logIn);
   expect(node.token).toBe(old);
-  await expect.poll(() => node.logIns).toHaveLength(2);
-  node.logIns[1]?.();
+  await expect.poll(() => node.logins).toHaveLength(2);
+  node.logins[1]?.();
 
   await expect.poll(() => node.call(logIn).then(() => node.token)).not.toBe(old);
 });
@@ -104,10 +104,10 @@ test("a call times out at its deadline if the node has not responded to the logi
   const node = await AuthNode.start();
   const logIn = new Login({ user: "alice", password: "secret" });
   const late = node.call(logIn, 100).catch((failure: unknown) => failure);
-  await expect.poll(() => node.logIns).toHaveLength(1);
+  await expect.poll(() => node.logins).toHaveLength(1);
 
   expect(await late).toMatchObject({ code: status.DEADLINE_EXCEEDED });
-  node.logIns[0]?.();
+  node.logins[0]?.();
   await node.call(logIn);
 });
 
@@ -131,10 +131,10 @@ test("a watch fails if the node rejects the password", async () => {
       ended: (reason) => resolve(`ended: ${reason}`),
     });
   });
-  await expect.poll(() => node.logIns).toHaveLength(1);
+  await expect.poll(() => node.logins).toHaveLength(1);
 
   const details = "etcdserver: authentication failed, invalid user ID or password";
-  node.logIns[0]?.({ code: status.INVALID_ARGUMENT, details });
+  node.logins[0]?.({ code: status.INVALID_ARGUMENT, details });
 
   expect(await outcome).toMatchObject({
     code: "NOT_AUTHENTICATED",

@@ -130,7 +130,7 @@ class Trial {
   }
 }
 
-test("under any faults, each write is applied at most once, and its outcome is true", async () => {
+test("under any faults, each write is applied at most once, and its reported outcome is accurate", async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(step, { maxLength: 60 }), fc.nat(), async (steps, seed) => {
       const trial = new Trial(seed);

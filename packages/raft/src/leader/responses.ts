@@ -121,7 +121,7 @@ export function onHeartbeatResponse(
   const peer = noteResponse(state, role, response);
   if (peer === undefined) return;
   countRound(state, role, peer, response.round);
-  peer.heartbeatAnswered(state.now, state.log.last.index, state.options.heartbeatMs);
+  peer.heartbeatAcked(state.now, state.log.last.index, state.options.heartbeatMs);
   checkCatchUp(state, role, peer);
 }
 

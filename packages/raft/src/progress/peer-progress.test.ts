@@ -11,7 +11,7 @@ test("a heartbeat response restarts the probe of a peer that has the whole log",
   peer.fetchFailed();
   expect(peer).toMatchObject({ state: "probe", match: 5, open: false });
 
-  peer.heartbeatAnswered(10, 5, 100);
+  peer.heartbeatAcked(10, 5, 100);
 
   expect(peer.open).toBe(true);
   peer.accepted(5, 0);

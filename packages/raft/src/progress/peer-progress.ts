@@ -200,7 +200,7 @@ export class PeerProgress {
    * The connection works, so an append that is still unacknowledged after `patienceMs` was probably
    * lost.
    */
-  heartbeatAnswered(now: Millis, lastIndex: LogIndex, patienceMs: Millis): void {
+  heartbeatAcked(now: Millis, lastIndex: LogIndex, patienceMs: Millis): void {
     // Needed even if the peer has the whole log: a failed disk read sets `probing` without sending
     // a probe (as in etcd).
     if (this.state === "probe") this.probing = false;

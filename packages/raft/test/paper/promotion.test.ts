@@ -33,7 +33,7 @@ describe("catching up before voting (dissertation, section 4.2.1)", () => {
     expect(cluster.applied(2)).toHaveLength(52);
   });
 
-  test("the new store of a node replaces its former one as a voter", () => {
+  test("a node's new store replaces its former one as a voter", () => {
     const cluster = new RaftCluster();
     const leader = cluster.elect();
     cluster.advance(200);

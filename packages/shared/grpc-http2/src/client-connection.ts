@@ -119,7 +119,7 @@ export class ClientConnection implements StreamConnection {
   #isEnded = false;
   readonly #pingTimer: NodeJS.Timeout;
   /** Whether the server has rejected a call because of overload since it last stopped reading. */
-  #hasRefused = false;
+  #hasRejected = false;
   /** Whether the last chunk has opened a gRPC call. */
   #hasAccepted = false;
   readonly #readPause: ReadPause;
@@ -131,7 +131,7 @@ export class ClientConnection implements StreamConnection {
     deps: ConnectionDeps,
     options: Partial<ConnectionOptions> = {},
   ) {
-    this.budget = ConnectionBudget.of(socket, deps.methods.logIns.isRequired, deps.shared);
+    this.budget = ConnectionBudget.of(socket, deps.methods.logins.isRequired, deps.shared);
     this.#stopped = new StoppedStreams(this.budget);
     this.#requests = new RequestReader(this.budget);
     this.#openHeaders = new OpenHeaders(this.budget, options.openHeaderBytesMax);
@@ -183,7 +183,7 @@ export class ClientConnection implements StreamConnection {
     } catch (error) {
       this.#fail(error);
     }
-    if (this.#hasRefused) this.#pauseReading(this.#deps.overload.pauseMsMax);
+    if (this.#hasRejected) this.#pauseReading(this.#deps.overload.pauseMsMax);
     else if (this.#hasAccepted) this.#readPause.shorten();
     this.#hasAccepted = false;
     // If the output is congested, the client sends, but does not read.
@@ -200,7 +200,7 @@ export class ClientConnection implements StreamConnection {
   }
 
   #pauseReading(msMax?: number): void {
-    this.#hasRefused = false;
+    this.#hasRejected = false;
     this.#readPause.begin(this.#streams.values(), msMax);
   }
 
@@ -246,7 +246,7 @@ export class ClientConnection implements StreamConnection {
         checkLength(frame, 8);
         this.#countControl(1);
         if ((flags & ACK) === 0) this.#pings.add(payload, this.#responses.waitingBytes > 0);
-        else this.#windows.pingAnswered();
+        else this.#windows.pingAcked();
         return;
       case WINDOW_UPDATE:
         checkLength(frame, 4);
@@ -310,8 +310,8 @@ export class ClientConnection implements StreamConnection {
    * keep their order.
    */
   #receiveLater(stream: ClientStream, data: Buffer, ends: boolean): void {
-    const turns = this.budget.mustWait ? this.budget : this.#deps.shared?.reads;
-    turns?.wait(this.#pauseFrames(() => this.#receive(stream, data, data.length, ends)));
+    const budget = this.budget.mustWait ? this.budget : this.#deps.shared?.reads;
+    budget?.wait(this.#pauseFrames(() => this.#receive(stream, data, data.length, ends)));
   }
 
   /**
@@ -441,7 +441,7 @@ export class ClientConnection implements StreamConnection {
    */
   #recognize(metadata: Metadata): void {
     const call = { metadata, connection: this, identity: undefined };
-    const checked = this.#deps.methods.logIns.recognize(call);
+    const checked = this.#deps.methods.logins.recognize(call);
     if (checked === undefined) return;
     const resume = this.#pauseFrames();
     void checked.then(() => this.budget.wait(resume));
@@ -546,7 +546,7 @@ export class ClientConnection implements StreamConnection {
 
   /** Returns the headers that reject a call because of overload. */
   #overloaded(): Buffer {
-    this.#hasRefused = true;
+    this.#hasRejected = true;
     this.#rejection ??= encodeStatus(this.#deps.overload.status);
     return this.#rejection;
   }

@@ -33,7 +33,7 @@ type Take = (message: Buffer, wasCompressed: boolean) => void;
 export class MessageReader {
   readonly #encoding: string;
   readonly bytesMax: number;
-  readonly #turns: TransferBudget | undefined;
+  readonly #budget: TransferBudget | undefined;
   /**
    * The first part of an incomplete message, with its prefix. A copy, so that the received chunk
    * can be freed.
@@ -51,8 +51,8 @@ export class MessageReader {
    * @param encoding the call's `grpc-encoding`
    * @param turns limits the bytes that are decompressed in one event-loop iteration
    */
-  constructor(encoding: string, bytesMax: number, turns?: TransferBudget) {
-    this.#turns = turns;
+  constructor(encoding: string, bytesMax: number, budget?: TransferBudget) {
+    this.#budget = budget;
     this.#encoding = encoding;
     this.bytesMax = bytesMax;
   }
@@ -97,7 +97,7 @@ export class MessageReader {
   }
 
   #mustWait(data: Buffer, prefixAt: number): boolean {
-    return data[prefixAt] !== 0 && this.#turns?.isUsedUp === true;
+    return data[prefixAt] !== 0 && this.#budget?.isUsedUp === true;
   }
 
   /** Discards the incomplete message. */
@@ -178,7 +178,7 @@ export class MessageReader {
         `Received message that decompresses to a size larger than ${this.bytesMax}`,
       );
     } finally {
-      this.#turns?.add(bytes + DECOMPRESSION_OVERHEAD_BYTES);
+      this.#budget?.add(bytes + DECOMPRESSION_OVERHEAD_BYTES);
     }
   }
 }

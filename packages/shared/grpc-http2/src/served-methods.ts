@@ -68,16 +68,16 @@ export type HandlerWrapper = (
 /** The methods that clients may call. All calls are authorized here. */
 export class ServedMethods {
   readonly authorize: Authorization;
-  readonly logIns: Logins;
+  readonly logins: Logins;
   readonly #wrap: HandlerWrapper;
   readonly #methods = new Map<string, ServedMethod>();
 
   constructor(
     authorize: Authorization = ALLOW_ALL,
     wrap: HandlerWrapper = (_definition, handler) => handler,
-    logIns: Logins = NO_LOG_INS,
+    logins: Logins = NO_LOG_INS,
   ) {
-    this.logIns = logIns;
+    this.logins = logins;
     this.authorize = authorize;
     this.#wrap = wrap;
   }
@@ -91,7 +91,7 @@ export class ServedMethods {
       const handler = handlers[name] ?? handlers[definition.originalName ?? name];
       this.#methods.set(definition.path, {
         definition,
-        isPublic: this.logIns.isPublic(definition.path),
+        isPublic: this.logins.isPublic(definition.path),
         handler:
           handler === undefined
             ? undefined
@@ -111,10 +111,10 @@ export class ServedMethods {
    */
   map(
     replace: (method: ServedMethod) => ServedMethod,
-    logIns?: Logins,
+    logins?: Logins,
     authorize?: Authorization,
   ): ServedMethods {
-    const copy = new ServedMethods(authorize ?? this.authorize, this.#wrap, logIns);
+    const copy = new ServedMethods(authorize ?? this.authorize, this.#wrap, logins);
     for (const [path, method] of this.#methods) {
       copy.#methods.set(path, method.handler === undefined ? method : replace(method));
     }

@@ -41,7 +41,7 @@ async function watched(volumeBytes?: number) {
   return { disk, log, reservedSpace, lines, space, look };
 }
 
-test("a disk below the reserve is full until a quarter more than the reserve is free", async () => {
+test("a disk below the reserve stays full until 125% of the reserve is free", async () => {
   const { disk, space, look } = await watched();
   const short: boolean[] = [];
   for (const free of [RESERVE, RESERVE - 1, RESERVE, RESERVE * 1.25 - 1, RESERVE * 1.25]) {
@@ -53,7 +53,7 @@ test("a disk below the reserve is full until a quarter more than the reserve is 
   expect(short).toEqual([false, true, true, true, false]);
 });
 
-test("a disk that cannot get that much has space again after it has kept its reserve for a while", async () => {
+test("a disk below that margin accepts writes again once its reserve has stayed free", async () => {
   const { disk, space, look } = await watched();
   disk.free = RESERVE - 1;
   await look();
@@ -102,7 +102,7 @@ test("if the WAL has no next segment, writes are rejected and the WAL tries agai
   expect(space.diskFullReason).toBeUndefined();
 });
 
-test("the reserved space is created some time after the start, if a quarter more than the reserve remains free", async () => {
+test("the reserved space is created some time after the start, if 125% of the reserve remains free", async () => {
   const { disk, reservedSpace, look } = await watched();
   disk.free = 2_000 + RESERVE * 1.25 - 1;
   for (let ms = 0; ms < RESERVED_SPACE_DELAY_MS; ms += SPACE_CHECK_MS) await look();

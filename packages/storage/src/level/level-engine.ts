@@ -142,7 +142,7 @@ class LevelEngine implements Engine {
    * A batch and a compaction can both rotate LevelDB's memtable. They take turns: see
    * {@link #pinSnapshots}.
    */
-  readonly #turns = new Semaphore(1);
+  readonly #mutex = new Semaphore(1);
   /** The number of batches that were written. */
   #batches = 0;
   readonly #beforeWrite: LevelEngineOptions["beforeWrite"];
@@ -175,7 +175,7 @@ class LevelEngine implements Engine {
         await new Promise(setImmediate);
         left = BATCH_SLICE_ROWS;
       }
-      await this.#turns.run(async () => {
+      await this.#mutex.run(async () => {
         await this.#pinSnapshots();
         await gate.run(() => batch.write({ sync: true }));
         this.#batches++;
@@ -252,7 +252,7 @@ class LevelEngine implements Engine {
       compactRange(from: Buffer, to: Buffer): Promise<void>;
     };
     const before = [...this.#snapshots];
-    const { compacted } = await this.#turns.run(async () => {
+    const { compacted } = await this.#mutex.run(async () => {
       await this.#pinSnapshots();
       const log = await currentLog(directory);
       const compacting = gate.run(() => database.compactRange(Buffer.alloc(0), LAST_KEY));

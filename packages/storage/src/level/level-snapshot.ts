@@ -79,7 +79,7 @@ export class LevelSnapshot implements EngineSnapshot {
   /** The iterators by {@link kindOf}; empty before {@link pin}. */
   readonly #pinned = new Map<string, LevelIterator>();
   /** An iterator has one position, so reads of the pinned ones take turns. */
-  readonly #turns = new Semaphore(1);
+  readonly #mutex = new Semaphore(1);
   #hasCursor = false;
   #isClosed = false;
   #resolveClosed: () => void = () => undefined;
@@ -231,7 +231,7 @@ export class LevelSnapshot implements EngineSnapshot {
     read: (iterator: LevelIterator) => Promise<Result>,
   ): Promise<Result> {
     const iterator = this.#pinned.get(kindOf(kind)) as LevelIterator;
-    return this.#turns.run(() => {
+    return this.#mutex.run(() => {
       if (start !== undefined) iterator.seek(start);
       return read(iterator);
     });

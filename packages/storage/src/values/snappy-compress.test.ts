@@ -19,7 +19,7 @@ const inputs = fc
   )
   .map((runs) => Buffer.concat(runs.map(([part, length]) => Buffer.alloc(length, part))));
 
-test("another implementation of Snappy reads what it writes", () => {
+test("another Snappy implementation reads what it writes", () => {
   fc.assert(
     fc.property(
       inputs,
@@ -38,6 +38,6 @@ test.for([1, 3, 4, 5, 60, 61, 257, 65_535, 65_536, 65_537, 200_000])(
   },
 );
 
-test("random bytes that repeat shrink", () => {
+test("repeated random bytes compress", () => {
   expect(compress(Buffer.alloc(60_000, randomBytes(1_000))).length).toBeLessThan(6_000);
 });

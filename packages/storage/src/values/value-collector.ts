@@ -36,7 +36,7 @@ export class ValueCollector {
   readonly #files: ValueFiles;
   readonly #writer: ValueWriter;
   readonly #deps: ValueDeps;
-  readonly #turns = new Semaphore(1);
+  readonly #mutex = new Semaphore(1);
   /** Set from the start of the delay until the end of the collection. */
   #cancel: Cancel | undefined;
   /** The size of LevelDB at the last check. */
@@ -90,7 +90,7 @@ export class ValueCollector {
     if (numbers.length === 0) return;
     const names = new Set(await files.list(directory));
     for (const number of numbers.filter((one) => !names.has(nameOf(one)))) {
-      await this.#turns.run(async () => {
+      await this.#mutex.run(async () => {
         const use = this.#listed.get(number);
         if (this.#isStopped || use === undefined) return;
         const fields = { event: "scrub", file: `${path}/${nameOf(number)}` };
@@ -111,7 +111,7 @@ export class ValueCollector {
   stop(): Promise<void> {
     this.#isStopped = true;
     this.#cancel?.();
-    return this.#turns.run(async () => undefined);
+    return this.#mutex.run(async () => undefined);
   }
 
   get #listed(): ReadonlyMap<number, FileUse> {
@@ -163,7 +163,7 @@ export class ValueCollector {
     isEligible: (number: number, use: FileUse, freeBytes: number) => boolean,
     isDue = () => true,
   ): Promise<void> {
-    return this.#turns.run(async () => {
+    return this.#mutex.run(async () => {
       while (!this.#isStopped && isDue()) {
         if (!this.#files.isHeld) await this.#files.removed();
         const { files, limits } = this.#deps;

@@ -46,7 +46,7 @@ export class ValueWriter {
   readonly #rows: Engine;
   readonly #files: ValueFiles;
   readonly #deps: ValueDeps;
-  readonly #turns = new Semaphore(1);
+  readonly #mutex = new Semaphore(1);
   /** No value is appended to the files up to this number. */
   #sealed = 0;
 
@@ -72,7 +72,7 @@ export class ValueWriter {
   }
 
   idle(): Promise<void> {
-    return this.#turns.run(async () => undefined);
+    return this.#mutex.run(async () => undefined);
   }
 
   /** Records that LevelDB has compacted this many of the deleted bytes. */
@@ -86,7 +86,7 @@ export class ValueWriter {
   }
 
   #inTurn(write: () => Promise<void>): Promise<void> {
-    return this.#turns.run(async () => {
+    return this.#mutex.run(async () => {
       if (this.failure !== undefined) throw this.failure;
       await write();
     });

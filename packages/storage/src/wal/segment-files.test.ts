@@ -96,7 +96,7 @@ test("a first write that needs a large segment gets one", async () => {
   expect(await readAll(log)).toHaveLength(1);
 });
 
-test("a WAL with larger segments of earlier versions can be read and continued", async () => {
+test("a WAL with larger segments from earlier versions can be read and continued", async () => {
   const files = new MemoryFiles();
   const { log } = await openLog(files, { segmentBytes: 2 * SEGMENT });
   for (let index = 1; index <= 20; index++) await log.append([append(entry(index, 1, 900))]);

@@ -87,7 +87,7 @@ test("the rows stay as in version 0.2.0 until the separation is allowed", async 
   expect(files.paths()).toEqual([]);
 });
 
-test("the formats of value files never change", async () => {
+test("the value file formats never change", async () => {
   const [inner, files] = [new MemoryEngine(), new MemoryFiles()];
   const { engine } = await openValues(inner, files);
 
@@ -270,7 +270,7 @@ test("a requested compaction does not fill a low disk with copies of pinned file
   expect(await valueBytesIn(files)).toBeLessThan(1.2 * before);
 });
 
-test("a collection step limits the size of its values before compression", async () => {
+test("a garbage collection step limits the size of its values before compression", async () => {
   const inner = new MemoryEngine();
   const { engine } = await openValues(inner, new MemoryFiles());
   const rows = rowsOf(20, 0).map(({ key }) => ({ key, value: new Uint8Array(5_000) }));
@@ -431,7 +431,7 @@ describe("corruption", () => {
     );
   });
 
-  test("a collection copies no corrupted value, and the next verification reports it", async () => {
+  test("garbage collection copies no corrupted value, and the next scrub reports it", async () => {
     const store = await startSpread();
     await store.engine.writeDurably(store.deletions);
     const file = await store.files.open(FIRST_FILE, { create: false, durableWrites: false });

@@ -45,7 +45,7 @@ export class ReplicaCalls {
   readonly admission: Admission;
   readonly answers: ResponseMemoryLimiter;
   /** Streamed responses may take minutes, so they must not use the reservations of the others. */
-  readonly streamedAnswers: ResponseMemoryLimiter;
+  readonly streamedResponses: ResponseMemoryLimiter;
   readonly #clock: Clock;
   readonly #replica: ReplicaApi;
   readonly #limitMs: number;
@@ -59,7 +59,7 @@ export class ReplicaCalls {
     readonly limits?: AdmissionLimits;
     /** Default for both: memory that no other keyspace shares. */
     readonly answers?: ResponseMemoryLimiter;
-    readonly streamedAnswers?: ResponseMemoryLimiter;
+    readonly streamedResponses?: ResponseMemoryLimiter;
   }) {
     const { clock, replica, limits } = ports;
     this.#clock = clock;
@@ -67,7 +67,7 @@ export class ReplicaCalls {
     this.#limitMs = requestLimitMs(replica.status().electionTimeoutMs);
     this.admission = new Admission({ clock, status: () => replica.status() }, limits, ports.share);
     this.answers = ports.answers ?? new ResponseMemoryLimiter(clock);
-    this.streamedAnswers = ports.streamedAnswers ?? new ResponseMemoryLimiter(clock);
+    this.streamedResponses = ports.streamedResponses ?? new ResponseMemoryLimiter(clock);
   }
 
   /**

@@ -23,7 +23,7 @@ test.each<[string, number, Partial<ReplicaStatus>, readonly Priority[]]>([
   ["no quorum", 4, { ...ALARM, lacksQuorum: true }, []],
   ["a node that has not joined", 4, { role: "uninitialized" }, []],
 ])("%s: level %i", (_, level, status, refused) => {
-  const hasRefused = (...asked: readonly Priority[]) => asked.some((one) => refused.includes(one));
+  const hasRejected = (...asked: readonly Priority[]) => asked.some((one) => refused.includes(one));
 
-  expect(degradationLevel({ ...HEALTHY, ...status }, { hasRefused })).toBe(level);
+  expect(degradationLevel({ ...HEALTHY, ...status }, { hasRejected })).toBe(level);
 });

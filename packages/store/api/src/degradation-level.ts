@@ -22,12 +22,12 @@ export function degradationLevel(
     alarms,
     diskFullReason,
   }: Pick<ReplicaStatus, "role" | "lacksQuorum" | "alarms" | "diskFullReason">,
-  admission: Pick<Admission, "hasRefused">,
+  admission: Pick<Admission, "hasRejected">,
 ): DegradationLevel {
   if (lacksQuorum || role === "uninitialized" || role === "stopped") return 4;
   // Followers with a full disk accept writes, because a majority with free space can still commit
   // them (decision 16).
   if (alarms.length > 0 || (role === "leader" && diskFullReason !== undefined)) return 3;
-  if (admission.hasRefused("critical", "normal")) return 2;
-  return admission.hasRefused("background") ? 1 : 0;
+  if (admission.hasRejected("critical", "normal")) return 2;
+  return admission.hasRejected("background") ? 1 : 0;
 }

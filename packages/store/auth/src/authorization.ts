@@ -140,7 +140,7 @@ export function authorization(
 }
 
 /** Tells the client port which connections have logged in, with a token or with a certificate. */
-export function logIns(replica: ReplicaApi, authenticator: Authenticator): Logins {
+export function logins(replica: ReplicaApi, authenticator: Authenticator): Logins {
   return {
     isRequired: () => replica.auth?.isEnabled === true,
     isPublic: (path) => RULES[path] === "anyone",

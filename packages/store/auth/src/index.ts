@@ -1,6 +1,6 @@
 export { AuditLog } from "./audit-log.ts";
 export { Authenticator, nameOf, textOf, tokenOf } from "./authenticator.ts";
-export { authorization, logIns, RULES, type Rule } from "./authorization.ts";
+export { authorization, logins, RULES, type Rule } from "./authorization.ts";
 export { JwtTokens } from "./jwt-tokens.ts";
 export { hashPassword } from "./passwords.ts";
 export { requestedOperation } from "./requested-keys.ts";

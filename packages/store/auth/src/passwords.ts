@@ -19,12 +19,12 @@ const BCRYPT_COST = /^\$2[aby]\$(\d\d)\$/;
 
 /** Hashes that may wait in a queue. The queues take turns. */
 const WAITING_MAX = 64;
-const logIns = new Semaphore(1);
+const logins = new Semaphore(1);
 /**
- * Of each address, only one login is in the queue `logIns`, so that many logins from one address
+ * Of each address, only one login is in the queue `logins`, so that many logins from one address
  * do not delay the others.
  */
-const logInsByAddress = new Map<string, Semaphore>();
+const loginsByAddress = new Map<string, Semaphore>();
 
 /** Who logs in. */
 export interface LoginCaller {
@@ -90,15 +90,15 @@ async function inTurn(
   { address, signal }: LoginCaller,
   job: () => Promise<Buffer>,
 ): Promise<Buffer> {
-  const ofAddress = logInsByAddress.get(address) ?? new Semaphore(1);
-  logInsByAddress.set(address, ofAddress);
+  const ofAddress = loginsByAddress.get(address) ?? new Semaphore(1);
+  loginsByAddress.set(address, ofAddress);
   try {
     return await enqueue(ofAddress, async () => {
       if (signal?.aborted) throw new CallAbortedError("the call was cancelled", "not-applied");
-      return enqueue(logIns, job);
+      return enqueue(logins, job);
     });
   } finally {
-    if (ofAddress.isIdle) logInsByAddress.delete(address);
+    if (ofAddress.isIdle) loginsByAddress.delete(address);
   }
 }
 

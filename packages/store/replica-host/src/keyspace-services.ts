@@ -93,7 +93,7 @@ export class NodeServices {
   readonly #budgets: NodeBudgets;
   readonly #options: ServiceOptions;
   readonly #responses: ResponseMemoryLimiter;
-  readonly #streamedAnswers: ResponseMemoryLimiter;
+  readonly #streamedResponses: ResponseMemoryLimiter;
   readonly #watchMemory = { bytes: 0, replicaCount: () => this.#budgets.replicaCount };
   readonly #waiting = { bytes: 0 };
 
@@ -110,7 +110,7 @@ export class NodeServices {
     this.meter = new RequestMeter(host.clock, host.random, host.logger, options.slowRequestMs);
     this.meter.trace = options.trace;
     this.#responses = new ResponseMemoryLimiter(host.clock, options.answerLimits);
-    this.#streamedAnswers = new ResponseMemoryLimiter(host.clock, options.answerLimits);
+    this.#streamedResponses = new ResponseMemoryLimiter(host.clock, options.answerLimits);
   }
 
   create({ keyspace, replica, logger }: ServedReplica, rate?: RateLimit): KeyspaceServices {
@@ -191,10 +191,10 @@ export class NodeServices {
         rate,
       ),
       answers: new ResponseMemoryLimiter(clock, answerLimits, this.#responses, isNamed),
-      streamedAnswers: new ResponseMemoryLimiter(
+      streamedResponses: new ResponseMemoryLimiter(
         clock,
         answerLimits,
-        this.#streamedAnswers,
+        this.#streamedResponses,
         isNamed,
       ),
     });

@@ -60,7 +60,7 @@ class Fixture {
   readonly checks: readonly CorruptionCheck[];
   revision = 50;
   readonly failed: MemberId[] = [];
-  readonly hashTurns = new Semaphore(1);
+  readonly hashMutex = new Semaphore(1);
   /** No member collects garbage. */
   readonly point = { compactRevision: -1 };
   /** Alarms that a leader raised. */
@@ -104,7 +104,7 @@ class Fixture {
       core: this.#core(all),
       presence: { isConnected: (id) => !this.isAwayKnown || id !== this.away },
       requests,
-      hashTurns: this.hashTurns,
+      hashMutex: this.hashMutex,
       session: {
         propose: (operation) => Promise.resolve(this.#apply(operation as AlarmOperation)),
       },
@@ -159,13 +159,13 @@ test.each([
 ])(
   "only hashes that must skip garbage wait for that of another keyspace: %o",
   async ({ compactRevision, waiting }) => {
-    const { time, point, hashTurns } = new Fixture(3);
+    const { time, point, hashMutex } = new Fixture(3);
     point.compactRevision = compactRevision;
-    void hashTurns.run(() => new Promise(() => undefined));
+    void hashMutex.run(() => new Promise(() => undefined));
 
     await time.advance(KV_EVERY_MS + CHECK_MS);
 
-    expect(hashTurns.waiting).toBe(waiting);
+    expect(hashMutex.waiting).toBe(waiting);
   },
 );
 

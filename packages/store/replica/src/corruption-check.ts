@@ -41,8 +41,8 @@ export interface CorruptionCheckDeps {
   readonly core: Pick<CoreLoop, "leader" | "status">;
   readonly presence: Pick<PeerPresence, "isConnected">;
   readonly requests: PeerRequests;
-  /** See `NodeBudgets.hashTurns`. */
-  readonly hashTurns: Semaphore;
+  /** See `NodeBudgets.hashMutex`. */
+  readonly hashMutex: Semaphore;
   readonly session: Pick<NodeSession, "propose">;
   readonly state: Pick<ActiveState, "read"> & {
     readonly machine: Pick<
@@ -283,7 +283,7 @@ export class CorruptionCheck {
     const hash = () => this.#hashOfDisk(revision);
     try {
       const hasGarbage = collected < point.compactRevision;
-      return { rolling, kv: await (hasGarbage ? this.#deps.hashTurns.run(hash) : hash()) };
+      return { rolling, kv: await (hasGarbage ? this.#deps.hashMutex.run(hash) : hash()) };
     } finally {
       this.#isReading = false;
     }

@@ -202,7 +202,7 @@ export class Member {
     this.#corruptionCheck = new CorruptionCheck({
       ...working,
       session: this.session,
-      hashTurns: deps.budgets.hashTurns,
+      hashMutex: deps.budgets.hashMutex,
     });
     this.ownMembership = OwnMembership.recovered(id, deps.recovered, deps.membershipCodec);
     this.#peers = new PeerSet(context, this.#network, deps.nodes);

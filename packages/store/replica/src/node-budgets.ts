@@ -45,7 +45,7 @@ export class NodeBudgets {
   readonly backups: RateLimiter;
   readonly tableChecks: RateLimiter;
   /** Hashes that must skip garbage take turns, because each keeps up to 32 MiB of its keys. */
-  readonly hashTurns: Semaphore = new Semaphore(1);
+  readonly hashMutex: Semaphore = new Semaphore(1);
   /** Writes above {@link concurrentWriteBytes} are applied one at a time. */
   readonly largeWrites: Semaphore = new Semaphore(1);
   /** Returns the number of replicas that the node should run, also those that are not open yet. */

@@ -215,7 +215,7 @@ test("a proposal that was applied in the snapshot gets its result when it is sen
   const response = new Promise<readonly OperationResult[]>((settle, fail) => {
     const session = String.fromCharCode(...SESSION);
     const batch = { session, firstSequence: 199, count: 1, bytes: entry.payload, deadline: 60_000 };
-    const sending = { timesSent: 0, timesRefused: 0, sentAt: 0, acceptedInTerm: undefined };
+    const sending = { timesSent: 0, timesRejected: 0, sentAt: 0, acceptedInTerm: undefined };
     proposer.add({ ...batch, ...sending, settle, fail });
   });
   await life.stage(leader.engine.snapshot());

@@ -151,7 +151,7 @@ export class ClientEdge {
     );
     await this.#port.start();
     if (this.#options.metrics !== undefined) {
-      this.#metricsPort = new MetricsPort(http, methods.logIns, shared);
+      this.#metricsPort = new MetricsPort(http, methods.logins, shared);
       await this.#metricsPort.start(this.#options.metrics, certificates.client, logger);
     }
     this.#eventLoopDelay.start();

@@ -24,7 +24,7 @@ export interface ClientEdgeDeps {
   readonly eventLoop: EventLoop;
   readonly logger: Logger;
   readonly certificates: NodeCertificates;
-  readonly writeAnswers: WriteResponses;
+  readonly writeResponses: WriteResponses;
   readonly replicaMetrics: ReplicaMetrics;
   /** Optional: without it, the node forwards no calls, and the metrics of peers are missing. */
   readonly peers?: Pick<GrpcPeerNetwork, "dialForwarding" | "stats">;

@@ -137,7 +137,7 @@ export class NodeServer {
         faults,
         events,
         settings,
-        writeAnswers: machine.writeAnswers,
+        writeResponses: machine.writeResponses,
         replicaMetrics: machine.replicaMetrics,
         audit: machine.audit,
         jwt: machine.jwt,
@@ -262,7 +262,7 @@ async function openMachine(
     traces: resources.add(await openTraces(self.id, logger)),
     jwt: config.jwt && (await JwtTokens.open(config.jwt, { logger })),
     backups: nodeBackups(storage, settings, logger, memory),
-    writeAnswers: new WriteResponses(memory.part(1 / 8, ENCODING_BYTES_MAX)),
+    writeResponses: new WriteResponses(memory.part(1 / 8, ENCODING_BYTES_MAX)),
     replicaMetrics: new ReplicaMetrics(),
   };
 }
@@ -271,7 +271,7 @@ function openNode(
   { start, settings, self, logger }: NodeServerDeps,
   machine: Machine,
 ): Promise<Node> {
-  const { clock, eventLoop, random, storage, backups, traces, writeAnswers, replicaMetrics } =
+  const { clock, eventLoop, random, storage, backups, traces, writeResponses, replicaMetrics } =
     machine;
   const config = settings();
   return Node.open({
@@ -291,7 +291,7 @@ function openNode(
     serviceOptions: {
       ...serviceOptions(config, machine.memory),
       trace: traces?.record,
-      encodeResults: (results) => writeAnswers.encodeBatch(results),
+      encodeResults: (results) => writeResponses.encodeBatch(results),
     },
     observerOf: (keyspace) => replicaMetrics.observerOf(keyspace),
   });

@@ -124,7 +124,7 @@ async function startNode(
     listen === undefined
       ? undefined
       : new (await import("./telemetry/replica-metrics.ts")).ReplicaMetrics();
-  const writeAnswers = new WriteResponses(memory.part(1 / 8, ENCODING_BYTES_MAX));
+  const writeResponses = new WriteResponses(memory.part(1 / 8, ENCODING_BYTES_MAX));
   const self = { ...STANDALONE_NODE, clientAddress: listen ?? NO_ADDRESS };
   const node = await Node.open({
     wallClock,
@@ -141,7 +141,7 @@ async function startNode(
     replicaOptions: replicaOptions(settings, memory),
     serviceOptions: {
       ...serviceOptions(settings, memory),
-      encodeResults: (results) => writeAnswers.encodeBatch(results),
+      encodeResults: (results) => writeResponses.encodeBatch(results),
     },
     observerOf: (keyspace) => replicaMetrics?.observerOf(keyspace),
   });
@@ -159,7 +159,7 @@ async function startNode(
       clock,
       eventLoop,
       logger,
-      writeAnswers,
+      writeResponses,
       replicaMetrics,
       events,
       stopNode,

@@ -67,7 +67,7 @@ export async function createEdge(
 ): Promise<ClientEdge> {
   const [clock, eventLoop, random] = [new SystemClock(), new SystemEventLoop(), new SystemRandom()];
   const self = { name: "n1", peerAddress: NO_PEER_ADDRESS, clientAddress: "" };
-  const writeAnswers = new WriteResponses();
+  const writeResponses = new WriteResponses();
   const node = await Node.open({
     wallClock: Date.now,
     ...{ clock, eventLoop, random, logger, self, nodes: [self] },
@@ -77,7 +77,7 @@ export async function createEdge(
     replicaOptions: resolveReplicaOptions({ raft: resolveRaftOptions({}) }),
     serviceOptions: {
       slowRequestMs: CLUSTER_LIMITS.slowRequestMs,
-      encodeResults: (results) => writeAnswers.encodeBatch(results),
+      encodeResults: (results) => writeResponses.encodeBatch(results),
       ...options,
     },
   });
@@ -86,7 +86,7 @@ export async function createEdge(
   Object.assign(node.replicas.default, { services });
   return new ClientEdge(
     {
-      ...{ node, clock, eventLoop, logger, writeAnswers, memory: new MemoryBudget(), stopNode },
+      ...{ node, clock, eventLoop, logger, writeResponses, memory: new MemoryBudget(), stopNode },
       certificates: new NodeCertificates(),
       replicaMetrics: new ReplicaMetrics(),
       clusterFile: () => "cluster: test",

@@ -18,7 +18,7 @@ const clock = new SystemClock();
 const eventLoop = new SystemEventLoop();
 const ANY = { timeoutMs: Number.POSITIVE_INFINITY, requireLeader: false };
 
-test("a header does not read the status of the replica, and calls of one event-loop iteration share one status", async () => {
+test("a header does not read the status of the replica, and calls in one event-loop iteration share one status", async () => {
   const replica = new SingleReplica();
   const headers = new Headers(replica, eventLoop);
 

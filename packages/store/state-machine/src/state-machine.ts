@@ -388,7 +388,7 @@ export class StateMachine {
 
   #writeSession(sessionBatch: SessionBatch | undefined): void {
     if (sessionBatch === undefined) return;
-    sessionBatch.writeAnswers();
+    sessionBatch.writeResponses();
     this.#sessions.writeHead(sessionBatch.session);
   }
 

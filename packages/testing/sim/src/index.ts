@@ -1,6 +1,6 @@
 export { Bank } from "./invariants/bank.ts";
 export { MUTANTS } from "./mutants/catalogue.ts";
-export { type HuntResult, MUTANT_FAULTS_MS, type Mutant, mutated } from "./mutants/mutant.ts";
+export { MUTANT_FAULTS_MS, type Mutant, type MutantResult, mutated } from "./mutants/mutant.ts";
 export { describeCluster, FAULT_KINDS, focused, machinesIn, type Plan } from "./plan/plan.ts";
 export {
   addRunStats,

@@ -300,7 +300,7 @@ export class PeerLink {
   #ready(peer: PeerIdentity): void {
     this.#handshake = { peer, at: this.#deps.clock.now() };
     if (this.#process !== undefined) this.#process.isReportedGone = false;
-    this.#redial.shortenPauses();
+    this.#redial.shortenBackoff();
     this.#addresses.setCurrent(this.address);
     this.#failures = [];
     this.#lastReport = undefined;
@@ -315,11 +315,11 @@ export class PeerLink {
     this.#connection = undefined;
     if (!this.#connected) {
       const haveAllFailed = this.#failed(reason);
-      if (refused && haveAllFailed) this.#redial.lengthenPauses();
+      if (refused && haveAllFailed) this.#redial.lengthenBackoff();
       this.#redial.start();
       return;
     }
-    const steady = this.#resetPausesIfSteady();
+    const steady = this.#resetBackoffIfSteady();
     // Dial before the event, so that the dial does not wait for the replica.
     if (steady) this.dial();
     else this.#redial.start();
@@ -331,7 +331,7 @@ export class PeerLink {
     this.#connection?.close();
     this.#connection = undefined;
     if (!this.#connected) return;
-    this.#resetPausesIfSteady();
+    this.#resetBackoffIfSteady();
     this.#reportDisconnected(reason);
   }
 
@@ -345,11 +345,11 @@ export class PeerLink {
    * Whether the connection lasted long enough to redial immediately. Otherwise a connection that
    * always breaks would cause a busy loop.
    */
-  #resetPausesIfSteady(): boolean {
+  #resetBackoffIfSteady(): boolean {
     const { clock, limits } = this.#deps;
     const isSteady =
       this.#handshake !== undefined && clock.now() - this.#handshake.at >= limits.steadyMs;
-    if (isSteady) this.#redial.resetPauses();
+    if (isSteady) this.#redial.resetBackoff();
     return isSteady;
   }
 

@@ -25,7 +25,7 @@ test.each([0, 1, 127, 128, 16_383, 16_384, 2 ** 21 - 1, 2 ** 21])(
   },
 );
 
-test("skips a field of a newer build after the messages", () => {
+test("skips a field from a newer build after the messages", () => {
   const frame = Buffer.from([0x12, 1, 7, 0x18, 5]);
 
   expect(decode(frame).messages).toEqual(Buffer.from([7]));

@@ -31,10 +31,10 @@ test("a second start changes nothing while a dial is pending, and stop cancels i
 test("a rejection causes the longest backoff, a connection the shortest", () => {
   const { timer, pauses, fire } = timerOf();
 
-  timer.lengthenPauses();
+  timer.lengthenBackoff();
   timer.start();
   fire();
-  timer.resetPauses();
+  timer.resetBackoff();
   timer.start();
 
   expect(pauses[0]).toBeGreaterThanOrEqual(400);
@@ -44,10 +44,10 @@ test("a rejection causes the longest backoff, a connection the shortest", () => 
 test("after a rejection and a connection, the next backoff is short but not zero", () => {
   const { timer, pauses, fire } = timerOf();
 
-  timer.lengthenPauses();
+  timer.lengthenBackoff();
   timer.start();
   fire();
-  timer.shortenPauses();
+  timer.shortenBackoff();
   timer.start();
 
   expect(pauses[0]).toBeGreaterThanOrEqual(400);

@@ -13,7 +13,7 @@ export class RedialTimer {
   readonly #limits: Pick<PeerLimits, "redialMs" | "redialMsMax">;
   readonly #dial: () => void;
   #cancel: Cancel | undefined;
-  /** Dials since the last {@link resetPauses}. */
+  /** Dials since the last {@link resetBackoff}. */
   #dials = 0;
 
   constructor(
@@ -49,19 +49,19 @@ export class RedialTimer {
   }
 
   /** Makes the next backoff as short as the first one. */
-  resetPauses(): void {
+  resetBackoff(): void {
     this.#dials = 0;
   }
 
   /**
    * Makes the next backoffs long, because a peer that rejects this node will not accept it soon.
    */
-  lengthenPauses(): void {
+  lengthenBackoff(): void {
     this.#dials = Math.max(this.#dials, SLOW_DIALS);
   }
 
   /** Makes the next backoffs short after a successful connection, but longer than the first one. */
-  shortenPauses(): void {
+  shortenBackoff(): void {
     this.#dials = Math.min(this.#dials, 1);
   }
 

@@ -63,11 +63,11 @@ test.each([
   ["ABCd", "ABC", { shop: "ABD", drained: "d" }, "d still has replicas of shop"],
   ["abcXYZ", "abcXYZ", { shop: "ABCxyz" }, "the replicas of shop are not in place"],
   ["ABCxyz", "ABCxyz", { shop: "ABCxy" }, "the replicas of shop are not in place"],
-])("the way from %s to %s with %o waits: %s", (from, to, given, reason) => {
+])("the change from %s to %s with %o waits: %s", (from, to, given, reason) => {
   expect(nextMemberStep(file(to), cluster(from, given))).toEqual({ kind: "wait", reason });
 });
 
-test("the wait for a node that has not joined says what a removed node needs", () => {
+test("waiting for an unjoined node explains how a removed node rejoins", () => {
   const state = cluster("Ab", { down: "b" });
   const members = state.members.map((one) => ({ ...one, isStarted: one.isConnected }));
 

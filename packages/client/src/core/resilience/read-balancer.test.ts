@@ -77,7 +77,7 @@ describe("serializable reads", () => {
     expect(readsLater(N1)).toBe(100);
   });
 
-  test("use a new node soon, and a removed one no longer", async () => {
+  test("start using a new node, and stop using a removed one", async () => {
     const fixture = await connectedWithSession();
     const { time, cluster } = fixture;
     await readFor(fixture, 1_000);

@@ -40,7 +40,7 @@ test("if learn() removes the current address, advance() goes to the first; an em
   expect(addresses.current).toBe("a:1");
 });
 
-test("the book keeps at most `max` addresses", () => {
+test("the address book keeps at most `max` addresses", () => {
   const addresses = book("a:1");
 
   addresses.learn(["b:1", "c:1", "d:1", "e:1", "f:1"]);

@@ -75,7 +75,7 @@ export const NO_OPTIONS: Readonly<Record<never, never>> = Object.freeze({});
 export class Connection {
   readonly ports: BackoffPorts;
   readonly reads: ReadBalancer;
-  readonly turns: RetryQueue;
+  readonly retries: RetryQueue;
   readonly holders: HolderContext | undefined;
   readonly mirrors: Set<{ close(): void }> = new Set();
   /**
@@ -102,7 +102,7 @@ export class Connection {
     this.holders = options.holders;
     this.#isLocal = options.isLocal ?? false;
     this.#session = session;
-    this.turns = new RetryQueue(session.ports.clock);
+    this.retries = new RetryQueue(session.ports.clock);
     this.timeoutMs = options.timeoutMs;
     this.#priority = options.priority ?? "normal";
     this.#defaultTerms = this.#terms({});

@@ -39,7 +39,7 @@ interface DispatcherDeps {
   readonly writes: WriteWindow;
   readonly reads: ReadQueue;
   /** Called when a node has served a request that needs a quorum. */
-  quorumAnswered(): void;
+  quorumResponded(): void;
 }
 
 /**
@@ -76,7 +76,7 @@ export class RequestDispatcher {
   readonly #link: SessionLink;
   readonly #writes: WriteWindow;
   readonly #reads: ReadQueue;
-  readonly #quorumAnswered: () => void;
+  readonly #quorumResponded: () => void;
   readonly #stall: StallDetector;
   readonly #retry: RetryTimer;
   #lastRejection: RequestError | undefined;
@@ -92,7 +92,7 @@ export class RequestDispatcher {
     this.#link = deps.link;
     this.#writes = deps.writes;
     this.#reads = deps.reads;
-    this.#quorumAnswered = () => deps.quorumAnswered();
+    this.#quorumResponded = () => deps.quorumResponded();
     this.#stall = new StallDetector(ports.clock, limits.stallMs, {
       awaitsReply: () => this.awaitsReply,
       writeBytes: () => this.#writes.inFlightBytes,
@@ -292,7 +292,7 @@ export class RequestDispatcher {
     }
     this.#sessionUsedAt = this.#ports.clock.now();
     this.#link.responded(batch.sentAt, false);
-    this.#quorumAnswered();
+    this.#quorumResponded();
     if (batch.isOpening) {
       this.#settleOpening(batch, results[0]);
       return;
@@ -348,7 +348,7 @@ export class RequestDispatcher {
     }
     this.#reads.remove(group);
     this.#link.responded(group.sentAt, group.serializable);
-    if (!group.serializable) this.#quorumAnswered();
+    if (!group.serializable) this.#quorumResponded();
     // The node may have read its state at any time since the request was sent.
     const sinceMs = Math.ceil(this.#ports.clock.now() - group.sentAt);
     const stateAgeMs = reply.ageMs === 0 ? undefined : reply.ageMs + sinceMs;

@@ -11,7 +11,7 @@ import {
   versionOf,
 } from "../../../test/client-fixture.ts";
 
-describe("calls of one event-loop iteration", () => {
+describe("calls in one event-loop iteration", () => {
   test("are sent in one message, and each gets its own result", async () => {
     const fixture = await connectedWithSession();
     const { time, cluster, client } = fixture;
@@ -283,7 +283,7 @@ describe("calls without a reply", () => {
     expect(cluster.streams).toBe(0);
   });
 
-  test("close() leaves a session open if a second copy of its opening may still arrive", async () => {
+  test("close() leaves a session open if a duplicate open request may still arrive", async () => {
     const { time, cluster, client } = await connected();
     cluster.set({ kind: "paused" });
     const put = track(client.put("a", "1"));

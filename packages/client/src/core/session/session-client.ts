@@ -76,7 +76,7 @@ const QUERY_OVERHEAD_BYTES = 64;
  * Takes operations and returns their results; applies each write exactly once (decision 29).
  * Applications use `Holdfast`, which is built on this class.
  *
- * All calls of one event-loop iteration share one message and may take effect in any order. Every
+ * All calls in one event-loop iteration share one message and may take effect in any order. Every
  * call ends: with its result, an error, its deadline or its signal. The error's `outcome` says
  * whether a write took effect.
  */
@@ -160,7 +160,7 @@ export class SessionClient {
       budget,
       writes: this.#writes,
       reads: this.#reads,
-      quorumAnswered: () => this.#breaker.succeeded(),
+      quorumResponded: () => this.#breaker.succeeded(),
     });
   }
 

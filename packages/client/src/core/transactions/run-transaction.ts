@@ -44,7 +44,7 @@ export async function runTransaction<Result>(
   run: (tx: Transaction) => Result | Promise<Result>,
   { attemptsMax: givenMax, ...options }: TransactionOptions,
 ): Promise<Result> {
-  const { ports, turns } = keys.connection;
+  const { ports, retries } = keys.connection;
   const deadline = new Deadline(ports.clock, options);
   const prefix = keys.prefix?.text ?? "";
   const attemptsMax = givenMax ?? ATTEMPTS_MAX;
@@ -61,13 +61,13 @@ export async function runTransaction<Result>(
         turn === undefined &&
         attempts < attemptsMax &&
         attempt.hasRead &&
-        attempt.writes.keys.some((key) => turns.isTaken(prefix + key));
+        attempt.writes.keys.some((key) => retries.isTaken(prefix + key));
       if (ran !== undefined && !givesWay && (await commit(keys, attempt, deadline)))
         return ran.result;
       const why = starvation?.conflict(attempt.versions, { startedAt, ranMs });
       throwIfLast({ attempts, attemptsMax, why }, attempt.snapshot.loss);
       if (turn === undefined) {
-        turn = turns.take(attempt.uses(prefix));
+        turn = retries.take(attempt.uses(prefix));
         await deadline.wait(Number.POSITIVE_INFINITY, turn.begun);
       } else await deadline.wait(below(ports.random, backoffMs(attempts, 1, PAUSE_MS_MAX)));
     }

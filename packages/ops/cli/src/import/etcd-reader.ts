@@ -155,7 +155,7 @@ export class EtcdReader implements Disposable {
   async #ask<Answer>(
     request: (node: EtcdEndpoint, call: EndpointCall) => Promise<Answer>,
   ): Promise<Answer> {
-    let logIns = 0;
+    let logins = 0;
     for (let attempt = 1; ; attempt++) {
       const node = this.#nodes[this.#at % this.#nodes.length] as EtcdEndpoint;
       try {
@@ -165,7 +165,7 @@ export class EtcdReader implements Disposable {
       } catch (error) {
         if (!(error instanceof RequestError)) throw error;
         // The endpoint has dropped the rejected token, so the next attempt logs in again.
-        if (error.code === "NOT_AUTHENTICATED" && this.#hasAnswered && logIns++ < LOG_INS_MAX)
+        if (error.code === "NOT_AUTHENTICATED" && this.#hasAnswered && logins++ < LOG_INS_MAX)
           continue;
         if (!this.#mayRepeat(error, attempt)) throw this.#toError(error);
       }

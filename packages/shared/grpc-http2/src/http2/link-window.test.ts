@@ -13,7 +13,7 @@ function saturate(window: LinkWindow, roundTripMs: number, mbits: number) {
   for (let round = 0; round < 20; round++) {
     window.received(window.bytes, 0);
     window.received(window.bytes, 0);
-    window.pingAnswered(pingMs());
+    window.pingAcked(pingMs());
   }
   return { queueMs: pingMs() - roundTripMs, used: window.bytes / pingMs() / bytesPerMs };
 }
@@ -21,7 +21,7 @@ function saturate(window: LinkWindow, roundTripMs: number, mbits: number) {
 function connect(roundTripMs: number): LinkWindow {
   const window = new LinkWindow(512 * KIB, 12 * KIB * KIB);
   expect(window.received(100, 0)).toBe(true);
-  window.pingAnswered(roundTripMs);
+  window.pingAcked(roundTripMs);
   return window;
 }
 

@@ -33,7 +33,7 @@ export class LinkWindow {
     return true;
   }
 
-  pingAnswered(now: number): void {
+  pingAcked(now: number): void {
     if (this.#pingedAt === undefined) return;
     const ms = Math.max(1, now - this.#pingedAt);
     this.#pingedAt = undefined;

@@ -63,7 +63,7 @@ export interface SharedBudget {
 export class ConnectionBudget {
   static readonly #ofSockets = new WeakMap<Duplex, ConnectionBudget>();
   readonly #socket: Duplex;
-  readonly #isLogInRequired: () => boolean;
+  readonly #isLoginRequired: () => boolean;
   readonly #turns: TransferBudget | undefined;
   readonly #anonymous: Reservation | undefined;
   readonly #users: Reservation | undefined;
@@ -86,19 +86,19 @@ export class ConnectionBudget {
    */
   static of(
     socket: Duplex,
-    isLogInRequired: () => boolean = () => false,
+    isLoginRequired: () => boolean = () => false,
     shared?: SharedBudget,
   ): ConnectionBudget {
     return (
       ConnectionBudget.#ofSockets.get(socket) ??
-      new ConnectionBudget(socket, isLogInRequired, shared)
+      new ConnectionBudget(socket, isLoginRequired, shared)
     );
   }
 
-  private constructor(socket: Duplex, isLogInRequired: () => boolean, shared?: SharedBudget) {
+  private constructor(socket: Duplex, isLoginRequired: () => boolean, shared?: SharedBudget) {
     ConnectionBudget.#ofSockets.set(socket, this);
     this.#socket = socket;
-    this.#isLogInRequired = isLogInRequired;
+    this.#isLoginRequired = isLoginRequired;
     if (socket.destroyed) return;
     this.#turns = shared?.turns;
     this.#anonymous = shared?.anonymous.open(() => socket.destroy());
@@ -113,7 +113,7 @@ export class ConnectionBudget {
   }
 
   get isAnonymous(): boolean {
-    return !this.#hasLoggedIn && this.#isLogInRequired();
+    return !this.#hasLoggedIn && this.#isLoginRequired();
   }
 
   /** Whether the server must reject calls that need more memory. */

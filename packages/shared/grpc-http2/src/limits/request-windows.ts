@@ -69,8 +69,8 @@ export class RequestWindows {
     this.#uncredited = 0;
   }
 
-  pingAnswered(): void {
-    this.#link?.pingAnswered(performance.now());
+  pingAcked(): void {
+    this.#link?.pingAcked(performance.now());
   }
 
   /** @param awaitedBytes The rest of a request, which the client may send at once. */

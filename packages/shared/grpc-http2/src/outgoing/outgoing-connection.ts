@@ -99,7 +99,7 @@ export class OutgoingConnection {
   /** Bytes of DATA received since the last WINDOW_UPDATE for the connection. */
   #uncredited = 0;
   #unsentResponses = 0;
-  #pingAnswered: (() => void) | undefined;
+  #pingAcked: (() => void) | undefined;
   #isDraining = false;
   /** Why the connection is closed. */
   #reason: string | undefined;
@@ -176,7 +176,7 @@ export class OutgoingConnection {
 
   /** Sends a ping. Wait for its response before you send the next one. */
   ping(answered: () => void): void {
-    this.#pingAnswered = answered;
+    this.#pingAcked = answered;
     this.#write(encodeFrame(PING, {}, Buffer.alloc(8)));
   }
 
@@ -362,8 +362,8 @@ export class OutgoingConnection {
 
   #takePing({ flags, payload }: Frame): void {
     if ((flags & ACK) === 0) return this.#respond(encodeFrame(PING, { flags: ACK }, payload));
-    const answered = this.#pingAnswered;
-    this.#pingAnswered = undefined;
+    const answered = this.#pingAcked;
+    this.#pingAcked = undefined;
     answered?.();
   }
 

@@ -127,11 +127,11 @@ test("requests of a higher priority are served first and rejected last", async (
     busy.ask(priority, { priority });
 
   expect(busy.admission.refuses("new", "background")).toBe(true);
-  expect(busy.admission.hasRefused("critical", "normal")).toBe(false);
+  expect(busy.admission.hasRejected("critical", "normal")).toBe(false);
   busy.ask("critical 2", { priority: "critical" });
   busy.ask("critical 3", { priority: "critical" });
   busy.ask("critical 4", { priority: "critical" });
-  expect(busy.admission.hasRefused("critical")).toBe(true);
+  expect(busy.admission.hasRejected("critical")).toBe(true);
   await busy.respondToAll();
 
   expect(busy.served).toEqual(["first", "critical", "critical 2", "critical 3"]);
@@ -141,7 +141,7 @@ test("requests of a higher priority are served first and rejected last", async (
     "critical 4 OVERLOADED not-applied",
   ]);
   busy.nowMs += 11_000;
-  expect(busy.admission.hasRefused("critical", "normal", "background")).toBe(false);
+  expect(busy.admission.hasRejected("critical", "normal", "background")).toBe(false);
 });
 
 test("clients of one priority take turns, also if one of them floods the node with critical requests", async () => {

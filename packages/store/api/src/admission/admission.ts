@@ -124,8 +124,8 @@ export class Admission {
    * Returns whether the node has rejected a request of one of these priorities in the last few
    * seconds.
    */
-  hasRefused(...priorities: readonly Priority[]): boolean {
-    if (this.#urgent?.hasRefused(...priorities)) return true;
+  hasRejected(...priorities: readonly Priority[]): boolean {
+    if (this.#urgent?.hasRejected(...priorities)) return true;
     const since = this.#ports.clock.now() - OVERLOADED_MS;
     return priorities.some((priority) => (this.#refusedAt.get(priority) ?? -Infinity) > since);
   }

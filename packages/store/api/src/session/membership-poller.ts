@@ -8,7 +8,7 @@ import type { SessionMembers } from "./session-messages.ts";
 export interface MembershipPollerDeps {
   readonly clock: Clock;
   readonly replica: Pick<ReplicaApi, "status">;
-  readonly admission: Pick<Admission, "hasRefused" | "inFlightMax">;
+  readonly admission: Pick<Admission, "hasRejected" | "inFlightMax">;
   /** The zones of the nodes by their names. */
   readonly zones: Pick<ReadonlyMap<string, string>, "get">;
   readonly addressesOf?: AddressesOf | undefined;

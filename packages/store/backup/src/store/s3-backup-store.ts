@@ -56,9 +56,9 @@ export class S3BackupStore implements BackupStore {
    * @throws BackupTargetError
    */
   constructor(target: URL, memoryScale = 1) {
-    const turns = Math.ceil((memoryScale * PARTS_AT_ONCE) / 2);
-    this.#firstParts = new Semaphore(turns);
-    this.#laterParts = new Semaphore(turns);
+    const slots = Math.ceil((memoryScale * PARTS_AT_ONCE) / 2);
+    this.#firstParts = new Semaphore(slots);
+    this.#laterParts = new Semaphore(slots);
     const { host, pathname } = target;
     const {
       endpoint,
@@ -96,7 +96,7 @@ export class S3BackupStore implements BackupStore {
   async write(name: string, content: ObjectContent): Promise<void> {
     const parts = new ObjectParts(content);
     try {
-      if (await parts.exceeds(SMALL_OBJECT_BYTES)) await this.#writeInTurns(name, parts);
+      if (await parts.exceeds(SMALL_OBJECT_BYTES)) await this.#writeLarge(name, parts);
       else await this.#put(name, await parts.next(SMALL_OBJECT_BYTES));
     } finally {
       await parts.close();
@@ -142,7 +142,7 @@ export class S3BackupStore implements BackupStore {
    * Reads and sends each part in one turn. The `Upload` of the AWS SDK keeps two parts for each
    * object in memory, and all keyspaces may upload at once.
    */
-  async #writeInTurns(name: string, parts: ObjectParts): Promise<void> {
+  async #writeLarge(name: string, parts: ObjectParts): Promise<void> {
     const sdk = await this.#open();
     const { client } = sdk;
     const place = this.#place(name);

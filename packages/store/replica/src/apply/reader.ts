@@ -1,4 +1,13 @@
-import { type AbortSignalLike, type ByteString, type Clock, type EventLoop, type Row, type RowScan, Semaphore, type Steps } from "@holdfast/base";
+import {
+  type AbortSignalLike,
+  type ByteString,
+  type Clock,
+  type EventLoop,
+  type Row,
+  type RowScan,
+  Semaphore,
+  type Steps,
+} from "@holdfast/base";
 import type { StateStore, View } from "@holdfast/storage";
 import { CallAbortedError, OverloadedError } from "../replica-errors.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
@@ -98,7 +107,12 @@ class ReadRows implements RowSource {
   #view: View | undefined;
   #hasSlot = false;
 
-  constructor(store: StateStore, bulkReads: Semaphore, takeView: () => View, signal: Aborted | undefined) {
+  constructor(
+    store: StateStore,
+    bulkReads: Semaphore,
+    takeView: () => View,
+    signal: Aborted | undefined,
+  ) {
     this.#store = store;
     this.#bulkReads = bulkReads;
     this.#takeView = takeView;

@@ -1,7 +1,7 @@
 import type { MemberId } from "@holdfast/base";
 import { describe, expect, test } from "vitest";
 import { LinkedRequests } from "../../test/linked-requests.ts";
-import { LEASE_TIMES, TIME_TO_LIVE_REQUESTS_MAX, TtlRequests } from "./ttl-requests.ts";
+import { LEASE_TIMES, PENDING_TTL_REQUESTS_MAX, TtlRequests } from "./ttl-requests.ts";
 
 const SELF = 1 as MemberId;
 const LEADER = 2 as MemberId;
@@ -111,7 +111,7 @@ test("a request ends at its deadline, and when the node stops; too many are reje
   await time.advance(6_000);
   expect(await late).toMatchObject({ code: "REQUEST_TIMED_OUT", outcome: "not-applied" });
 
-  const all = Array.from({ length: TIME_TO_LIVE_REQUESTS_MAX }, () => ask(7n).catch((e) => e));
+  const all = Array.from({ length: PENDING_TTL_REQUESTS_MAX }, () => ask(7n).catch((e) => e));
   await expect(ask(7n)).rejects.toMatchObject({ code: "OVERLOADED" });
   requests.failAll({ code: "STOPPED" } as never);
   await time.advance(200);

@@ -22,7 +22,7 @@ export interface TtlRequestsDeps {
 }
 
 /** The maximum number of callers that wait for the remaining time of a lease. */
-export const TIME_TO_LIVE_REQUESTS_MAX = 4096;
+export const PENDING_TTL_REQUESTS_MAX = 4096;
 /** The pause before a request is repeated, in ms. */
 const RETRY_MS = 100;
 
@@ -63,9 +63,9 @@ export class TtlRequests {
 
   /** Resolves with the remaining time in ms; `undefined` if the lease does not exist. */
   async remainingMs(id: bigint, call: ReplicaCall): Promise<Millis | undefined> {
-    if (this.#waiting >= TIME_TO_LIVE_REQUESTS_MAX) {
+    if (this.#waiting >= PENDING_TTL_REQUESTS_MAX) {
       throw new OverloadedError(
-        `${TIME_TO_LIVE_REQUESTS_MAX} lease TTL requests are already waiting`,
+        `${PENDING_TTL_REQUESTS_MAX} lease TTL requests are already waiting`,
       );
     }
     this.#waiting++;

@@ -3,7 +3,7 @@ import { StateCorruptError } from "@holdfast/storage";
 import { expect, test } from "vitest";
 import { ManualTime } from "../../test/manual-time.ts";
 import { testContext } from "../../test/test-context.ts";
-import { TABLE_CHECK_BYTES_PER_SECOND, TABLE_CHECK_REST_MS, TableCheck } from "./table-check.ts";
+import { TABLE_CHECK_BYTES_PER_SECOND, TABLE_CHECK_PAUSE_MS, TableCheck } from "./table-check.ts";
 
 type Pace = (bytes: number) => Promise<void>;
 
@@ -29,9 +29,9 @@ test("tables are verified repeatedly, at a limited speed", async () => {
     }
   });
 
-  await time.advance(TABLE_CHECK_REST_MS + 5_000);
+  await time.advance(TABLE_CHECK_PAUSE_MS + 5_000);
   expect(steps).toBe(5);
-  await time.advance(5_000 + TABLE_CHECK_REST_MS + 3_000);
+  await time.advance(5_000 + TABLE_CHECK_PAUSE_MS + 3_000);
   expect(steps).toBe(13);
 
   check.stop();
@@ -43,9 +43,9 @@ test("corruption stops the member; after another failure the check is repeated",
   const outcomes = [new Error("EIO"), new StateCorruptError("state.1", { cause: "rot" })];
   const { time, failures } = checkOf(() => Promise.reject(outcomes.shift()));
 
-  await time.advance(TABLE_CHECK_REST_MS);
+  await time.advance(TABLE_CHECK_PAUSE_MS);
   expect(failures).toEqual([]);
-  await time.advance(TABLE_CHECK_REST_MS);
+  await time.advance(TABLE_CHECK_PAUSE_MS);
 
   expect(failures).toMatchObject([{ code: "STATE_DAMAGED" }]);
   expect(outcomes).toEqual([]);

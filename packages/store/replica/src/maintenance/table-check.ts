@@ -14,7 +14,7 @@ import type { MemberContext } from "../member-context.ts";
  */
 export const TABLE_CHECK_BYTES_PER_SECOND: number = 4 * 1024 * 1024;
 /** The pause between two checks, in ms. */
-export const TABLE_CHECK_REST_MS: Millis = 10_000;
+export const TABLE_CHECK_PAUSE_MS: Millis = 10_000;
 
 /**
  * The scrub: continuously verifies LevelDB's tables and the value files. Reads do not verify
@@ -32,13 +32,13 @@ export class TableCheck {
     this.#rate = rate;
     this.#context = context;
     this.#task = new RepeatedTask(context.clock, () =>
-      this.#check().then(() => TABLE_CHECK_REST_MS),
+      this.#check().then(() => TABLE_CHECK_PAUSE_MS),
     );
     this.#engine = engine;
   }
 
   start(): void {
-    this.#task.wake(TABLE_CHECK_REST_MS);
+    this.#task.wake(TABLE_CHECK_PAUSE_MS);
   }
 
   /** The current check ends at its next step. */

@@ -280,7 +280,7 @@ describe("a batch without a result", () => {
       bytes: new Uint8Array(3),
       deadline: 60_000,
       timesSent: 0,
-      timesRefused: 0,
+      timesRejected: 0,
       sentAt: time.now(),
       acceptedInTerm: undefined,
       settle: () => undefined,

@@ -223,7 +223,7 @@ export class NodeSession {
       isUrgent: this.#isUrgent,
       deadline: Math.max(...callers.map(({ call }) => call.deadline)),
       timesSent: 0,
-      timesRefused: 0,
+      timesRejected: 0,
       sentAt: clock.now(),
       acceptedInTerm: undefined,
       settle: (results, phases) => {
@@ -289,7 +289,7 @@ export class NodeSession {
       isUrgent: this.#isUrgent,
       deadline: clock.now() + OPENING_MS_MAX,
       timesSent: 0,
-      timesRefused: 0,
+      timesRejected: 0,
       sentAt: clock.now(),
       acceptedInTerm: undefined,
       settle: ([result]) => {

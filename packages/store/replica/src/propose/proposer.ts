@@ -63,7 +63,7 @@ export interface PendingBatch {
   /** How many times the batch was proposed or forwarded. */
   timesSent: number;
   /** How many times it was rejected. If that equals `timesSent`, the batch is in no log. */
-  timesRefused: number;
+  timesRejected: number;
   sentAt: Millis;
   /** The term in which this member, as the leader, appended the batch to its log. */
   acceptedInTerm: Term | undefined;
@@ -181,7 +181,7 @@ export class Proposer {
         isUrgent,
         deadline: call.deadline,
         timesSent: 0,
-        timesRefused: 0,
+        timesRejected: 0,
         sentAt: this.#deps.clock.now(),
         acceptedInTerm: undefined,
         settle: (results, phases) => {
@@ -209,7 +209,7 @@ export class Proposer {
       if (older.user !== batch.user) return batch.fail(new OverloadedError(SEQUENCE_IN_USE));
       this.#remove(key, older);
       batch.timesSent = older.timesSent;
-      batch.timesRefused = older.timesRefused;
+      batch.timesRejected = older.timesRejected;
       older.fail(
         new RequestTimedOutError("the same batch was sent again on another stream", "unknown"),
       );
@@ -358,7 +358,7 @@ export class Proposer {
   #rejected(key: string, reason: ForwardRejection): void {
     const batch = this.#pending.get(key);
     if (batch === undefined) return;
-    batch.timesRefused++;
+    batch.timesRejected++;
     switch (reason) {
       case "not-leader":
         return;
@@ -379,7 +379,7 @@ export class Proposer {
 
   /** Fails a batch if all attempts were rejected. Otherwise a copy may be in a log. */
   #failIfInNoLog(key: string, batch: PendingBatch, failure: HoldfastError): void {
-    if (batch.timesRefused < batch.timesSent) return;
+    if (batch.timesRejected < batch.timesSent) return;
     this.#remove(key, batch);
     batch.fail(failure);
   }
@@ -401,11 +401,11 @@ export class Proposer {
    * growing intervals, because copies slow a busy leader down further.
    */
   #isDue(batch: PendingBatch, now: Millis): boolean {
-    const { acceptedInTerm, sentAt, deadline, timesSent, timesRefused } = batch;
+    const { acceptedInTerm, sentAt, deadline, timesSent, timesRejected } = batch;
     const { core, self, retryMs } = this.#deps;
     if (acceptedInTerm === core.status().term && core.leader === self) return false;
     const forTransfer =
-      timesSent > timesRefused && !batch.isUrgent ? Math.floor(this.#bytes / BYTES_PER_RETRY) : 0;
+      timesSent > timesRejected && !batch.isUrgent ? Math.floor(this.#bytes / BYTES_PER_RETRY) : 0;
     const forResponse = 2 ** Math.min(Math.max(timesSent - 1, 0), RETRY_DOUBLINGS_MAX);
     const transferMs = Math.min(
       retryMs * Math.min(forTransfer, TRANSFER_RETRIES_MAX),

@@ -128,7 +128,7 @@ export class SnapshotFetcher {
       logger.info({ rows, bytes, seconds: (clock.now() - startedAt) / 1000 }, "snapshot received");
     } catch (error) {
       const why = messageOf(error);
-      if (error instanceof TransferGivenUp) logger.info({ why }, "snapshot fetch abandoned");
+      if (error instanceof TransferAborted) logger.info({ why }, "snapshot fetch abandoned");
       else logger.warn({ why }, "snapshot fetch failed");
       await this.#remove(directory);
     }
@@ -174,7 +174,7 @@ function keyOf({ last }: SnapshotMeta): string {
 }
 
 /** A transfer ended early, but not because of a failure of this member. */
-class TransferGivenUp extends HoldfastError {
+class TransferAborted extends HoldfastError {
   readonly code = "SNAPSHOT_GIVEN_UP";
   readonly outcome = "not-applied";
   override readonly retryable = true;
@@ -238,7 +238,7 @@ class Transfer {
   /**
    * Resolves when the snapshot is complete, verified, durable and closed.
    *
-   * @throws {TransferGivenUp}
+   * @throws {TransferAborted}
    * @throws {SnapshotCorruptError}
    */
   async run(directory: string): Promise<{ readonly rows: number }> {
@@ -325,8 +325,8 @@ class Transfer {
       this.#checkGivenUp();
       if (response?.kind === "chunk") return response.chunk;
       if (response?.kind === "gone")
-        throw new TransferGivenUp(`the leader rejected: ${response.reason}`);
-      if (clock.now() >= until) throw new TransferGivenUp(`the leader does not respond: ${failed}`);
+        throw new TransferAborted(`the leader rejected: ${response.reason}`);
+      if (clock.now() >= until) throw new TransferAborted(`the leader does not respond: ${failed}`);
       await this.#pause(backoffMs(retries, RETRY_MS, RETRY_MS_MAX));
     }
   }
@@ -344,7 +344,7 @@ class Transfer {
   }
 
   #checkGivenUp(): void {
-    if (this.#giveUpReason !== undefined) throw new TransferGivenUp(this.#giveUpReason);
+    if (this.#giveUpReason !== undefined) throw new TransferAborted(this.#giveUpReason);
   }
 
   /** Rejects a snapshot that is not the offered one, because the log would not continue from it. */

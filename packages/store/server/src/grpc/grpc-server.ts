@@ -1,5 +1,5 @@
 import type { ServiceDefinition } from "@grpc/grpc-js";
-import { authorization, logIns } from "@holdfast/auth";
+import { authorization, logins } from "@holdfast/auth";
 import { type Authorization, ServedMethods } from "@holdfast/grpc-http2";
 import { CLIENT_DEFINITION, withCommonKvMessages } from "@holdfast/protocol";
 import type { ClientServices } from "../client-services.ts";
@@ -37,7 +37,7 @@ export function createGrpcServices(
       const audited = audit?.wrap(method, handler) ?? handler;
       return method.path === TXN_PATH ? decodingLongTransactions(audited) : audited;
     },
-    logIns(replica, authenticator),
+    logins(replica, authenticator),
   );
   const kv = bounded.deferLongTransactions(service("etcdserverpb.KV"));
   methods.addService(acceptEncoded(kv, LARGE_KV_RESPONSES), kvHandlers(services, kv));

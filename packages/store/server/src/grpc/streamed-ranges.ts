@@ -56,7 +56,7 @@ export class StreamedRanges {
     const helps = failure instanceof ResponseTooLargeError && query.sortTarget === "key";
     if (!helps || caller?.takesParts !== true) throw failure;
     const terms = { timeoutMs, receiver: caller };
-    const reservation = await calls.streamedAnswers.reserve(STREAMED_RANGE_BYTES, terms);
+    const reservation = await calls.streamedResponses.reserve(STREAMED_RANGE_BYTES, terms);
     caller.keep?.(reservation);
 
     const measured = await this.#measure(query, context);

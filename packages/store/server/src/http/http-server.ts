@@ -139,7 +139,7 @@ export async function createHttpServers(deps: HttpDeps): Promise<HttpServers> {
     sockets: gatewaySocketServer(app.server, methods, deps.access),
   };
   for (const server of Object.values(servers))
-    queueRequests(server, deps.methods.logIns, deps.shared);
+    queueRequests(server, deps.methods.logins, deps.shared);
   return servers;
 }
 

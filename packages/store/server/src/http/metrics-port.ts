@@ -18,7 +18,7 @@ export class MetricsPort {
   #listeners: Listeners | undefined;
 
   /** @param http Serves the requests. */
-  constructor({ http }: HttpServers, logIns: Logins, shared: SharedLimits) {
+  constructor({ http }: HttpServers, logins: Logins, shared: SharedLimits) {
     this.#server = createServer((request, response) => {
       if (!SERVED.test(request.url ?? "")) {
         response.writeHead(404).end();
@@ -26,7 +26,7 @@ export class MetricsPort {
       }
       http.emit("request", request, response);
     });
-    queueRequests(this.#server, logIns, shared);
+    queueRequests(this.#server, logins, shared);
   }
 
   /**

@@ -35,11 +35,11 @@ export function waitingSince(request: IncomingMessage): number {
  * Lets a server work on one request of each connection at a time, within the connection's budget.
  * Node.js would start all requests that arrive together.
  */
-export function queueRequests(server: Server, logIns: Logins, shared: SharedLimits): void {
+export function queueRequests(server: Server, logins: Logins, shared: SharedLimits): void {
   parseInPieces(server);
   const queues = new WeakMap<Socket, RequestQueue>();
   server.prependListener("connection", (socket) =>
-    queues.set(socket, new RequestQueue(socket, logIns, shared)),
+    queues.set(socket, new RequestQueue(socket, logins, shared)),
   );
   const queued =
     (serve: RequestListener): RequestListener =>
@@ -60,22 +60,22 @@ export function queueRequests(server: Server, logIns: Logins, shared: SharedLimi
 /** The requests of one connection. The first one is in work. */
 class RequestQueue {
   readonly #socket: Socket;
-  readonly #logIns: Logins;
+  readonly #logins: Logins;
   readonly #budget: ConnectionBudget;
   readonly #large: SharedLimits["large"];
   readonly #starts: (() => void)[] = [];
-  #hasRefused = false;
+  #hasRejected = false;
   #countedWrites = 0;
 
-  constructor(socket: Socket, logIns: Logins, shared: SharedLimits) {
+  constructor(socket: Socket, logins: Logins, shared: SharedLimits) {
     this.#socket = socket;
-    this.#logIns = logIns;
+    this.#logins = logins;
     this.#large = shared.large;
-    this.#budget = ConnectionBudget.of(socket, logIns.isRequired, shared);
+    this.#budget = ConnectionBudget.of(socket, logins.isRequired, shared);
   }
 
   add(request: IncomingMessage, response: ServerResponse, serve: RequestListener): void {
-    if (this.#socket.destroyed || this.#hasRefused) return;
+    if (this.#socket.destroyed || this.#hasRejected) return;
     const bytes = request.rawHeaders.reduce(
       (sum, text) => sum + text.length + 32,
       EXCHANGE_BYTES + (request.url?.length ?? 0),
@@ -120,7 +120,7 @@ class RequestQueue {
   #recognize({ headers, socket }: IncomingMessage): Promise<void> | undefined {
     try {
       const connection = describeConnection(socket);
-      return this.#logIns.recognize({
+      return this.#logins.recognize({
         metadata: metadataOf(headers),
         connection,
         identity: undefined,
@@ -143,7 +143,7 @@ class RequestQueue {
   }
 
   #reject(response: ServerResponse): void {
-    this.#hasRefused = true;
+    this.#hasRejected = true;
     stopParsing(this.#socket);
     response.writeHead(429, { connection: "close", "content-type": "text/plain" }).end(TOO_MANY);
     const timer = setTimeout(() => this.#socket.destroy(), CLOSING_MS).unref();

@@ -86,11 +86,11 @@ export class KeyspaceDispatch implements Overload {
       (method) =>
         withHandler(forwardable(method), this.#handler(routedMethod(method.definition.path))),
       {
-        isRequired: () => served.default.methods.logIns.isRequired(),
-        isPublic: (path) => served.default.methods.logIns.isPublic(path),
+        isRequired: () => served.default.methods.logins.isRequired(),
+        isPublic: (path) => served.default.methods.logins.isPublic(path),
         recognize: (call) =>
           this.#choose(call) === DEFAULT_KEYSPACE && node.router.local(DEFAULT_KEYSPACE, false)
-            ? served.default.methods.logIns.recognize(call)
+            ? served.default.methods.logins.recognize(call)
             : this.#recognize(call),
       },
     );

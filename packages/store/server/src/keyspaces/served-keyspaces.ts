@@ -71,11 +71,11 @@ export class ServedKeyspaces {
   /** Returns all methods with other handlers. They keep no replica in memory. */
   mapMethods(
     replace: (method: ServedMethod) => ServedMethod,
-    logIns?: ServedMethods["logIns"],
+    logins?: ServedMethods["logins"],
   ): ServedMethods {
     return this.default.methods.map(
       (method) => replace({ ...method, handler: undefined }),
-      logIns,
+      logins,
       (path, call) => this.default.methods.authorize(path, call),
     );
   }

@@ -63,7 +63,7 @@ export class SessionBatch {
   }
 
   /** Writes the results recorded since the last call. */
-  writeAnswers(): void {
+  writeResponses(): void {
     for (const { first, answers } of this.#runs.splice(0)) {
       const run = { first, count: answers.length };
       const key = resultsKey(this.#layout, { session: this.session.id, ...run });

@@ -3,7 +3,7 @@ import { parseArgs } from "node:util";
 import { messageOf } from "@holdfast/base";
 import { PlanFileError } from "../index.ts";
 import { examineRun } from "./examine-run.ts";
-import { detectMutant, detectMutants, isPlanted, repeatWithMutant } from "./mutants.ts";
+import { detectMutant, detectMutants, isInjected, repeatWithMutant } from "./mutants.ts";
 import { runSeeds, runWorker } from "./run-seeds.ts";
 import { UsageError, wholeNumber } from "./usage.ts";
 
@@ -98,7 +98,7 @@ function runOne(values: Values): Promise<boolean> {
   const { seed, plan, mutant, verbose = false, shrink } = values;
   if (seed !== undefined && plan !== undefined)
     throw new UsageError("use --seed or --plan, not both");
-  if (mutant !== undefined && !isPlanted(mutant)) return repeatWithMutant(mutant);
+  if (mutant !== undefined && !isInjected(mutant)) return repeatWithMutant(mutant);
   return examineRun({
     seed: optional(seed, (text) => wholeNumber("--seed", text, 0, SEED_MAX)),
     faultsMs: faultsMsOf(values),

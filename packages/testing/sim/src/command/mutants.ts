@@ -4,10 +4,10 @@ import { text } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
 import {
   focused,
-  type HuntResult,
   MUTANT_FAULTS_MS,
   MUTANTS,
   type Mutant,
+  type MutantResult,
   type Plan,
   runSeed,
 } from "../index.ts";
@@ -53,12 +53,12 @@ export async function detectMutants(part: string, jobs: number): Promise<boolean
  * A violation of an invariant that is not in `seenBy` of the mutant does not count: it might have
  * another cause.
  */
-export function isDetected({ seenBy }: Mutant, result: HuntResult): boolean {
+export function isDetected({ seenBy }: Mutant, result: MutantResult): boolean {
   return result.seenBy !== undefined && seenBy.includes(result.seenBy);
 }
 
 /** Runs seeds in a process that has the mutant. */
-export async function detectInProcess({ name }: Mutant): Promise<HuntResult> {
+export async function detectInProcess({ name }: Mutant): Promise<MutantResult> {
   const { stdout } = start(name, ["--detect", name], "pipe");
   if (stdout === null) throw new Error("the output of a process is not piped");
   return JSON.parse(await text(stdout));
@@ -72,7 +72,7 @@ export async function detectMutant(name: string): Promise<boolean> {
   const mutant = mutantNamed(name);
   const { seeds, focus, hasKeyspaces, hasLimits, hasValueFiles } = mutant;
   const adjust = focus && ((drawn: Plan) => focused(drawn, focus));
-  let result: HuntResult = { name, seenBy: undefined, message: undefined, seeds };
+  let result: MutantResult = { name, seenBy: undefined, message: undefined, seeds };
   for (let seed = 1; seed <= seeds; seed++) {
     const { violation } = await runSeed({
       seed,
@@ -95,7 +95,7 @@ export async function detectMutant(name: string): Promise<boolean> {
 }
 
 /** Whether this process has the mutant. */
-export function isPlanted(name: string): boolean {
+export function isInjected(name: string): boolean {
   return process.env[VARIABLE] === name;
 }
 
@@ -124,7 +124,7 @@ function mutantNamed(name: string): Mutant {
   throw new UsageError(`there is no mutant "${name}", only\n${names.join("\n")}`);
 }
 
-function describe({ seeds: limit }: Mutant, { seenBy, message, seeds }: HuntResult): string {
+function describe({ seeds: limit }: Mutant, { seenBy, message, seeds }: MutantResult): string {
   if (seenBy === undefined) return `no violation in ${seeds} seeds`;
   return `${seenBy} fails at seed ${seeds} of ${limit}: ${message}`.split("\n")[0] ?? "";
 }

@@ -31,7 +31,7 @@ export interface Mutant {
 /** How long faults occur in each run with a mutant, in simulated ms. */
 export const MUTANT_FAULTS_MS = 20_000;
 
-export interface HuntResult {
+export interface MutantResult {
   readonly name: string;
   /**
    * The first violated invariant, even if `seenBy` of the mutant does not contain it; `undefined`

@@ -60,7 +60,7 @@ export function kvHandlers(
   const { encodeReadsIfLarge, encodeResultIfLarge } = encodersOfLarge(
     service,
     header,
-    services.edge.writeAnswers,
+    services.edge.writeResponses,
   );
   return {
     Range: rangeCall(services, service),
