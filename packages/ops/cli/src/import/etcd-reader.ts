@@ -62,7 +62,8 @@ export class EtcdReader implements Disposable {
       node.timeToLive(0n, call).then(
         () => false,
         (failure: unknown) => {
-          if (messageOf(failure).includes("lease TTL is not supported")) return true;
+          // kine's error text, verbatim.
+          if (messageOf(failure).includes("lease time to live is not supported")) return true;
           throw failure;
         },
       ),
