@@ -40,7 +40,7 @@ export async function showScrubbing(print: (line: string) => void): Promise<Show
       for (const table of tables.filter((path) => !damaged.has(path))) {
         const flipped = await flipBytes(join(victim.data, table), new SystemRandom());
         if (flipped.length === 0) continue;
-        print(`corruption ${table} of ${victim.id}`);
+        print(`corrupt ${table} on ${victim.id}`);
         damaged.add(table);
         damagedAt = performance.now();
       }
@@ -68,5 +68,5 @@ export async function showScrubbing(print: (line: string) => void): Promise<Show
 }
 
 async function hasFoundCorruption(node: NodeProcess): Promise<boolean> {
-  return !node.isRunning || (await node.logs()).includes("so the node stops serving clients");
+  return !node.isRunning || (await node.logs()).includes("store corruption detected");
 }
