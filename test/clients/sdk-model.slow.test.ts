@@ -4,7 +4,7 @@ import type {
   KeySelector,
   Namespace,
   PageOptions,
-  TxnBranchAnswer,
+  TxnBranchResponse,
   TxnRequestOperation,
 } from "@holdfast/client";
 import fc from "fast-check";
@@ -239,7 +239,7 @@ async function run(store: Namespace, call: TxnRequestOperation): Promise<Answer>
   }
 }
 
-function answerOf(response: TxnBranchAnswer): Answer {
+function answerOf(response: TxnBranchResponse): Answer {
   switch (response.kind) {
     case "put":
       return { rows: rowsOf(response.previous) };

@@ -11,7 +11,7 @@ const KEYS_PER_READ = 100;
 const READS_PER_SECOND = 60;
 const READ_TIMEOUT_MS = 5_000;
 
-interface RangeAnswer {
+interface RangeResponse {
   readonly kvs?: readonly { readonly key: string; readonly value: string }[];
 }
 
@@ -109,7 +109,7 @@ async function rangeOf(node: NodeProcess, from: number): Promise<ReadonlyMap<str
     signal: AbortSignal.timeout(READ_TIMEOUT_MS),
   });
   if (!response.ok) throw new Error(await response.text());
-  const { kvs = [] } = (await response.json()) as RangeAnswer;
+  const { kvs = [] } = (await response.json()) as RangeResponse;
   return new Map(kvs.map(({ key, value }) => [atob(key), value]));
 }
 

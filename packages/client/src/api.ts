@@ -45,13 +45,13 @@ export { Entry } from "./core/keys/entry.ts";
 export type { BytesLike, KeySelector } from "./core/keys/key-selector.ts";
 export { type Holder, type LeadOptions, Namespace } from "./core/keys/namespace.ts";
 export type {
-  AddAnswer,
-  CompactAnswer,
-  DeleteAnswer,
-  PutAnswer,
-  RangeAnswer,
-  TxnAnswer,
-  TxnBranchAnswer,
+  AddResponse,
+  CompactResponse,
+  DeleteResponse,
+  PutResponse,
+  RangeResponse,
+  TxnBranchResponse,
+  TxnResponse,
 } from "./core/keys/operation-response.ts";
 export type {
   AddSettings,
@@ -70,6 +70,7 @@ export type { TransactionOptions } from "./core/transactions/run-transaction.ts"
 export { Transaction } from "./core/transactions/transaction.ts";
 export { Mirror, type MirrorOptions } from "./core/watch/mirror.ts";
 export { Change, CompactedError, Watch, type WatchOptions } from "./core/watch/watch.ts";
+export type * from "./deprecated-aliases.ts";
 export type { LogInOptions, LoginOptions } from "./grpc/login.ts";
 export type { AccessOptions, ClientTls } from "./grpc/node-access.ts";
 export type { ClientOptions } from "./start-client.ts";

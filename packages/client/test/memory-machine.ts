@@ -15,7 +15,7 @@ import {
   type Operation,
   type OperationResult,
   pointQuery,
-  type RangeAnswer,
+  type RangeOutcome,
 } from "@holdfast/protocol/commands";
 import { rangeSteps, SESSIONS_MAX, StateMachine } from "@holdfast/state-machine";
 
@@ -47,7 +47,7 @@ export class MemoryMachine {
     return this.#run(this.#machine.apply({ index: this.#index, term: 1, payload }));
   }
 
-  read(asked: ReturnType<typeof decodeQueries>): readonly RangeAnswer[] {
+  read(asked: ReturnType<typeof decodeQueries>): readonly RangeOutcome[] {
     const queries = "kind" in asked ? asked.keys.map(fromByteString).map(pointQuery) : asked;
     const { point, layout } = this.#machine;
     return queries.map((query) => this.#run(rangeSteps(query, point, layout)));

@@ -12,7 +12,7 @@ import {
 import { checkFields, SIGNAL } from "./fields.ts";
 import { Namespace } from "./keys/namespace.ts";
 import {
-  type CompactAnswer,
+  type CompactResponse,
   compactResponse,
   failureError,
   resultError,
@@ -158,7 +158,7 @@ export class Holdfast extends Namespace implements AsyncDisposable {
    * Removes the history before `revision` on all nodes. Reads below it fail with `COMPACTED`. The
    * nodes free the disk space in the background.
    */
-  async compact(revision: number, options: CallOptions = {}): Promise<CompactAnswer> {
+  async compact(revision: number, options: CallOptions = {}): Promise<CompactResponse> {
     checkFields("the compact options", options, CALL_FIELDS);
     return this.#connection.write(toCompact(revision), options, compactResponse);
   }

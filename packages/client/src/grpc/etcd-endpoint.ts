@@ -13,7 +13,7 @@ import {
   toKey,
   toKeyRange,
 } from "../core/keys/key-selector.ts";
-import type { RangeAnswer } from "../core/keys/operation-response.ts";
+import type { RangeResponse } from "../core/keys/operation-response.ts";
 import { RequestError } from "../core/request-error.ts";
 import { decodeKeyValue, loadEtcdProtocol, type WireKeyValue } from "./etcd-protocol.ts";
 import { failureReason } from "./failure-reason.ts";
@@ -138,7 +138,7 @@ export class EtcdEndpoint {
     keys: KeySelector,
     { limit, revision }: { readonly limit: number; readonly revision: number },
     call: EndpointCall,
-  ): Promise<RangeAnswer> {
+  ): Promise<RangeResponse> {
     const { key, rangeEnd } = toKeyRange(keys);
     const request = { key, range_end: rangeEnd, limit, revision };
     const response = await this.#ask<WireRange>((settle) =>

@@ -7,7 +7,7 @@ import {
   type OperationLimits,
   type OperationResult,
   type PutOperation,
-  type RangeAnswer,
+  type RangeOutcome,
   type RangeQuery,
   type ReadRejection,
   type RequestRejection,
@@ -65,7 +65,7 @@ export class KvService {
     this.#replyBytesMax = ports.replyBytesMax;
   }
 
-  range(query: RangeQuery, context: ReadContext): RequestRejection | Promise<RangeAnswer> {
+  range(query: RangeQuery, context: ReadContext): RequestRejection | Promise<RangeOutcome> {
     return (
       validateQuery(query) ??
       this.#read(context, query, (point, budget) => rangeSteps(query, point, this.#layout, budget))

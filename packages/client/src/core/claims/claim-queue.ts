@@ -2,7 +2,7 @@ import { fromByteString, toByteString } from "@holdfast/protocol/runtime";
 import type { RangeOptions } from "../call-options.ts";
 import type { Entry } from "../keys/entry.ts";
 import { type BytesLike, type KeySelector, toBytes } from "../keys/key-selector.ts";
-import type { RangeAnswer } from "../keys/operation-response.ts";
+import type { RangeResponse } from "../keys/operation-response.ts";
 import { isClaimKey } from "./claim-key.ts";
 
 /** Keys in one read of {@link ClaimQueue.list}. */
@@ -45,7 +45,7 @@ export class ClaimQueue {
    * longer.
    */
   async list(
-    client: { range(keys: KeySelector, options: RangeOptions): Promise<RangeAnswer> },
+    client: { range(keys: KeySelector, options: RangeOptions): Promise<RangeResponse> },
     options: RangeOptions,
   ): Promise<readonly Entry[]> {
     const claims: Entry[] = [];

@@ -3,7 +3,7 @@ import type { CallOptions, PutOptions, RangeOptions } from "../call-options.ts";
 import { type Fields, INTEGER, SIGNAL } from "../fields.ts";
 import type { Entry } from "../keys/entry.ts";
 import { type BytesLike, type KeySelector, toBytes } from "../keys/key-selector.ts";
-import type { PutAnswer, RangeAnswer, TxnAnswer } from "../keys/operation-response.ts";
+import type { PutResponse, RangeResponse, TxnResponse } from "../keys/operation-response.ts";
 import type { Comparison, TxnRequest, TxnRequestOperation } from "../keys/operations.ts";
 import type { Lease, LeaseOptions } from "../lease.ts";
 import { abortedError, hasCode, isTemporary, RequestError, refused } from "../request-error.ts";
@@ -17,9 +17,9 @@ import { KnownRevision } from "./known-revision.ts";
 
 /** The methods of `Holdfast` that locks and elections use. */
 export interface ClaimClient {
-  put(key: BytesLike, value: BytesLike, options: PutOptions): Promise<PutAnswer>;
-  range(keys: KeySelector, options: RangeOptions): Promise<RangeAnswer>;
-  txn(request: TxnRequest, options?: CallOptions): Promise<TxnAnswer>;
+  put(key: BytesLike, value: BytesLike, options: PutOptions): Promise<PutResponse>;
+  range(keys: KeySelector, options: RangeOptions): Promise<RangeResponse>;
+  txn(request: TxnRequest, options?: CallOptions): Promise<TxnResponse>;
   watch(keys: KeySelector, options: WatchOptions): Watch;
 }
 
@@ -219,7 +219,7 @@ async function previousClaim(
   // The wait ends only when the lease ends or the caller aborts it: a temporary loss of quorum must
   // not cost the claim its place in the queue.
   const options = { signal, timeoutMs: TIMEOUT_MS_MAX };
-  const whileQueued = async (then: readonly TxnRequestOperation[]): Promise<TxnAnswer> => {
+  const whileQueued = async (then: readonly TxnRequestOperation[]): Promise<TxnResponse> => {
     const response = await client.txn({ compare: [guardOf(own)], then }, options);
     if (response.succeeded) return response;
     throw lostError(CLAIM_LOST);

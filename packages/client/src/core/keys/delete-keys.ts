@@ -4,7 +4,7 @@ import type { DeleteOptions } from "../call-options.ts";
 import { detailsOf, hasCode, invalidArgument, RequestError } from "../request-error.ts";
 import { same } from "../session/call.ts";
 import { type KeySelector, type KeySpan, rangeOf, selectorOf, spanOf } from "./key-selector.ts";
-import { type DeleteAnswer, deleteResponse, failureError } from "./operation-response.ts";
+import { type DeleteResponse, deleteResponse, failureError } from "./operation-response.ts";
 import { toDelete } from "./operations.ts";
 import type { PrefixedKeys } from "./prefixed-keys.ts";
 import { FIRST_PAGE_KEYS, keysAfterPage } from "./snapshot.ts";
@@ -16,7 +16,7 @@ export async function deleteAtOnce(
   keys: PrefixedKeys,
   selector: KeySelector,
   options: DeleteOptions,
-): Promise<DeleteAnswer> {
+): Promise<DeleteResponse> {
   try {
     return await keys.write(toDelete(selector, options.previous ?? false), options, deleteResponse);
   } catch (error) {
@@ -34,7 +34,7 @@ export async function deleteInBatches(
   keys: PrefixedKeys,
   selector: KeySelector,
   options: DeleteOptions,
-): Promise<DeleteAnswer> {
+): Promise<DeleteResponse> {
   if (options.previous === true)
     throw invalidArgument("a batched deletion cannot return the entries; list them first");
   const whole = toDelete(selector, false);

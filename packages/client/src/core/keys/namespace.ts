@@ -64,16 +64,16 @@ import {
   toKeyRange,
 } from "./key-selector.ts";
 import {
-  type AddAnswer,
+  type AddResponse,
   addResponse,
-  type DeleteAnswer,
+  type DeleteResponse,
   entryOf,
-  type PutAnswer,
+  type PutResponse,
   putResponse,
   putResponseWithPrevious,
-  type RangeAnswer,
+  type RangeResponse,
   rangeResponse,
-  type TxnAnswer,
+  type TxnResponse,
   txnResponse,
 } from "./operation-response.ts";
 import { type TxnRequest, toAdd, toPointQuery, toPut, toQuery, toTxn } from "./operations.ts";
@@ -125,7 +125,7 @@ export class Namespace {
    * Reads several keys at one revision. The whole result arrives in one message: use {@link list}
    * for large ranges.
    */
-  async range(keys: KeySelector, options: RangeOptions = {}): Promise<RangeAnswer> {
+  async range(keys: KeySelector, options: RangeOptions = {}): Promise<RangeResponse> {
     checkFields("the range options", options, RANGE_FIELDS);
     return this.#keys.read(toQuery(keys, options), options, rangeResponse);
   }
@@ -181,7 +181,7 @@ export class Namespace {
   }
 
   /** Writes one key. */
-  put(key: BytesLike, value: BytesLike, options: PutOptions = NO_OPTIONS): Promise<PutAnswer> {
+  put(key: BytesLike, value: BytesLike, options: PutOptions = NO_OPTIONS): Promise<PutResponse> {
     return startCall(() => {
       if (options !== NO_OPTIONS) checkFields("the put options", options, PUT_FIELDS);
       const operation = toPut(key, value, options);
@@ -197,7 +197,11 @@ export class Namespace {
    * @throws RequestError `NOT_AN_INTEGER` for any other value; `OVERFLOW` beyond ±(2^53 - 1). The
    * key is unchanged.
    */
-  async add(key: BytesLike, amount: number, options: AddOptions = NO_OPTIONS): Promise<AddAnswer> {
+  async add(
+    key: BytesLike,
+    amount: number,
+    options: AddOptions = NO_OPTIONS,
+  ): Promise<AddResponse> {
     checkFields("the add options", options, ADD_FIELDS);
     return this.#keys.write(toAdd(key, amount, options), options, addResponse);
   }
@@ -208,13 +212,13 @@ export class Namespace {
    * @throws RequestError `TOO_MANY_KEYS` if one revision cannot delete them all; see the `atomic`
    * option
    */
-  async delete(keys: KeySelector, options: DeleteOptions = {}): Promise<DeleteAnswer> {
+  async delete(keys: KeySelector, options: DeleteOptions = {}): Promise<DeleteResponse> {
     checkFields("the delete options", options, DELETE_FIELDS);
     return (options.atomic === false ? deleteInBatches : deleteAtOnce)(this.#keys, keys, options);
   }
 
   /** Evaluates comparisons and then runs one of two lists of operations, atomically. */
-  async txn(request: TxnRequest, options: CallOptions = {}): Promise<TxnAnswer> {
+  async txn(request: TxnRequest, options: CallOptions = {}): Promise<TxnResponse> {
     checkFields("the txn options", options, CALL_FIELDS);
     const operation = toTxn(request);
     return this.#keys.write(operation, options, txnResponse);

@@ -21,7 +21,7 @@ import {
 import type { ReadResponse } from "../session/read-queue.ts";
 import { Entry } from "./entry.ts";
 
-export interface PutAnswer {
+export interface PutResponse {
   readonly kind: "put";
   /** The store's revision after the put, which is also the entry's `modRevision`. */
   readonly revision: Revision;
@@ -29,14 +29,14 @@ export interface PutAnswer {
   readonly previous: Entry | undefined;
 }
 
-export interface AddAnswer {
+export interface AddResponse {
   readonly kind: "add";
   readonly revision: Revision;
   /** The key's value after the addition. */
   readonly value: number;
 }
 
-export interface DeleteAnswer {
+export interface DeleteResponse {
   readonly kind: "delete";
   readonly revision: Revision;
   readonly deleted: number;
@@ -44,13 +44,13 @@ export interface DeleteAnswer {
   readonly previous: readonly Entry[];
 }
 
-export interface CompactAnswer {
+export interface CompactResponse {
   readonly kind: "compact";
   /** The store's revision. A compaction does not change it. */
   readonly revision: Revision;
 }
 
-export interface RangeAnswer {
+export interface RangeResponse {
   readonly kind: "range";
   /** The store's revision at the time of the read. */
   readonly revision: Revision;
@@ -67,49 +67,54 @@ export interface RangeAnswer {
   readonly stateAgeMs: Millis | undefined;
 }
 
-export interface TxnAnswer {
+export interface TxnResponse {
   readonly kind: "txn";
   readonly revision: Revision;
   /** Whether all comparisons matched, so that `then` was run and not `else`. */
   readonly succeeded: boolean;
   /** One for each operation of the branch that was run. */
-  readonly answers: readonly TxnBranchAnswer[];
+  readonly answers: readonly TxnBranchResponse[];
 }
 
-export type TxnBranchAnswer = PutAnswer | AddAnswer | DeleteAnswer | RangeAnswer | TxnAnswer;
+export type TxnBranchResponse =
+  | PutResponse
+  | AddResponse
+  | DeleteResponse
+  | RangeResponse
+  | TxnResponse;
 
 /** @throws RequestError if the cluster rejected the put. */
-export function putResponse(result: OperationResult): PutAnswer {
+export function putResponse(result: OperationResult): PutResponse {
   if (result.kind !== "answer-gone") return putResponseWithPrevious(result);
   return { kind: "put", revision: result.revision, previous: undefined };
 }
 
 /** @throws RequestError if the cluster rejected the put, or does not have the previous entry. */
-export function putResponseWithPrevious(result: OperationResult): PutAnswer {
+export function putResponseWithPrevious(result: OperationResult): PutResponse {
   if (result.kind === "put") return fromPut(result);
   throw resultError(result, "put");
 }
 
 /** @throws RequestError if the cluster rejected the addition. */
-export function addResponse(result: OperationResult): AddAnswer {
+export function addResponse(result: OperationResult): AddResponse {
   if (result.kind !== "put" || result.sum === undefined) throw resultError(result, "sum");
   return { kind: "add", revision: result.revision, value: result.sum };
 }
 
 /** @throws RequestError if the cluster rejected the operation or does not have its result. */
-export function deleteResponse(result: OperationResult): DeleteAnswer {
+export function deleteResponse(result: OperationResult): DeleteResponse {
   if (result.kind === "delete-range") return fromDelete(result);
   throw resultError(result, "delete-range");
 }
 
 /** @throws RequestError if the cluster rejected the operation or does not have its result. */
-export function txnResponse(result: OperationResult): TxnAnswer {
+export function txnResponse(result: OperationResult): TxnResponse {
   if (result.kind === "txn") return fromTxn(result);
   throw resultError(result, "txn");
 }
 
 /** @throws RequestError if the cluster rejected the compaction, such as `COMPACTED`. */
-export function compactResponse(result: OperationResult): CompactAnswer {
+export function compactResponse(result: OperationResult): CompactResponse {
   if (result.kind === "compact") return { kind: "compact", revision: result.revision };
   throw resultError(result, "compact");
 }
@@ -120,7 +125,7 @@ export function entryOf({ kvs, stateAgeMs }: ReadResponse): Entry | undefined {
   return kv === undefined ? undefined : new Entry(kv, stateAgeMs);
 }
 
-export function rangeResponse(range: ReadResponse): RangeAnswer {
+export function rangeResponse(range: ReadResponse): RangeResponse {
   const { revision, kvs, more, count, stateAgeMs } = range;
   const entries = kvs.map((kv) => new Entry(kv, stateAgeMs));
   return { kind: "range", revision, entries, more, count, stateAgeMs };
@@ -130,21 +135,21 @@ export function failureError(failure: ApplyFailure): RequestError {
   return new RequestError(failureDetails(failure));
 }
 
-function fromPut({ revision, prevKv }: PutResult): PutAnswer {
+function fromPut({ revision, prevKv }: PutResult): PutResponse {
   return { kind: "put", revision, previous: prevKv === undefined ? undefined : new Entry(prevKv) };
 }
 
-function fromDelete({ revision, deleted, prevKvs }: DeleteRangeResult): DeleteAnswer {
+function fromDelete({ revision, deleted, prevKvs }: DeleteRangeResult): DeleteResponse {
   return { kind: "delete", revision, deleted, previous: prevKvs.map((kv) => new Entry(kv)) };
 }
 
-function fromTxn({ revision, succeeded, responses }: TxnResult): TxnAnswer {
+function fromTxn({ revision, succeeded, responses }: TxnResult): TxnResponse {
   return { kind: "txn", revision, succeeded, answers: responses.map(fromBranch) };
 }
 
 function fromBranch(
   response: PutResult | DeleteRangeResult | RangeOperationResult | TxnResult,
-): TxnBranchAnswer {
+): TxnBranchResponse {
   switch (response.kind) {
     case "put":
       return response.sum === undefined ? fromPut(response) : addResponse(response);

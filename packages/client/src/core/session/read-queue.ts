@@ -10,7 +10,7 @@ import { overloadedError, type RequestError } from "../request-error.ts";
 import { Call } from "./call.ts";
 
 export interface ReadResponse extends RangeResult {
-  /** See `RangeAnswer`. */
+  /** See `RangeResponse`. */
   readonly stateAgeMs?: Millis | undefined;
 }
 

@@ -1,4 +1,4 @@
-import type { RangeAnswer } from "@holdfast/client";
+import type { RangeResponse } from "@holdfast/client";
 import { EXIT } from "../exit-codes.ts";
 import { type GlobalOptions, wholeNumber } from "../global-options.ts";
 import { isSingleKey, type KeyOptions, selectKeys } from "../key-arguments.ts";
@@ -62,7 +62,7 @@ export function ageNote(stateAgeMs: number | undefined): string {
 
 function formatted(
   terminal: Terminal,
-  response: RangeAnswer,
+  response: RangeResponse,
   options: GetOptions,
 ): string | Uint8Array {
   const { output, keysOnly = false, countOnly = false } = options;

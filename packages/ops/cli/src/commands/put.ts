@@ -1,5 +1,5 @@
 import { HoldfastError } from "@holdfast/base";
-import type { Comparison, Holdfast, PutAnswer, TxnRequestOperation } from "@holdfast/client";
+import type { Comparison, Holdfast, PutResponse, TxnRequestOperation } from "@holdfast/client";
 import { EXIT } from "../exit-codes.ts";
 import { type GlobalOptions, wholeNumber } from "../global-options.ts";
 import { entryLines } from "../output/entries.ts";
@@ -91,7 +91,7 @@ async function putIf(
   store: Holdfast,
   compare: readonly Comparison[],
   put: TxnRequestOperation & { readonly kind: "put"; readonly key: string },
-): Promise<PutAnswer> {
+): Promise<PutResponse> {
   const { answers } = await store.txn({
     compare,
     then: [put],

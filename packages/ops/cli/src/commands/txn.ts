@@ -1,4 +1,4 @@
-import type { TxnAnswer, TxnBranchAnswer } from "@holdfast/client";
+import type { TxnBranchResponse, TxnResponse } from "@holdfast/client";
 import { EXIT } from "../exit-codes.ts";
 import type { GlobalOptions } from "../global-options.ts";
 import { entryLines } from "../output/entries.ts";
@@ -29,11 +29,11 @@ export async function txn(terminal: Terminal, options: GlobalOptions): Promise<n
 }
 
 /** Formats the result like etcdctl: one word, then the results of the branch that was run. */
-function txnLines({ succeeded, answers }: TxnAnswer): string {
+function txnLines({ succeeded, answers }: TxnResponse): string {
   return `${succeeded ? "SUCCESS" : "FAILURE"}\n${answers.map(branchLines).join("")}`;
 }
 
-function branchLines(response: TxnBranchAnswer): string {
+function branchLines(response: TxnBranchResponse): string {
   switch (response.kind) {
     case "put":
     case "add":

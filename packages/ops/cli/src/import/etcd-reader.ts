@@ -6,7 +6,7 @@ import {
   EtcdEndpoint,
   type KeySelector,
   NodeAccess,
-  type RangeAnswer,
+  type RangeResponse,
   RequestError,
 } from "@holdfast/client";
 import { SourceIncompleteError } from "./import-errors.ts";
@@ -80,7 +80,7 @@ export class EtcdReader implements Disposable {
    *
    * @throws SourceIncompleteError if the cluster has counted another number of keys
    */
-  async *pages(prefix: string): AsyncGenerator<RangeAnswer> {
+  async *pages(prefix: string): AsyncGenerator<RangeResponse> {
     const to = this.#isKine && prefix === "" ? { to: AFTER_ALL_TEXT } : endOf(prefix);
     let page = await this.#page({ prefix }, { limit: FIRST_PAGE_KEYS, revision: 0 });
     const { revision, count } = page;
@@ -139,7 +139,7 @@ export class EtcdReader implements Disposable {
   async #page(
     keys: KeySelector,
     { limit, revision }: { readonly limit: number; readonly revision: number },
-  ): Promise<RangeAnswer> {
+  ): Promise<RangeResponse> {
     for (let fewer = limit; ; fewer = Math.ceil(fewer / 8)) {
       try {
         return await this.#ask((node, call) => node.range(keys, { limit: fewer, revision }, call));
@@ -184,7 +184,7 @@ export class EtcdReader implements Disposable {
 }
 
 /** How many keys the next page may have, if they are as large as those of this page. */
-function nextLimit({ entries }: RangeAnswer): number {
+function nextLimit({ entries }: RangeResponse): number {
   const bytes = entries.reduce(
     (sum, { keyBytes, value }) => sum + keyBytes.length + value.length,
     0,

@@ -1,5 +1,5 @@
 import { setTimeout as pause } from "node:timers/promises";
-import { type AccessOptions, connect, type Holdfast, type RangeAnswer } from "@holdfast/client";
+import { type AccessOptions, connect, type Holdfast, type RangeResponse } from "@holdfast/client";
 import { progressBar } from "../snapshot/progress-bar.ts";
 import { listenForStopSignal } from "../stop-signals.ts";
 import { type Terminal, write } from "../terminal.ts";
@@ -102,7 +102,7 @@ async function checkTarget(store: Holdfast, prefix: string, timeoutMs: number): 
 async function copySnapshot(
   terminal: Terminal,
   copier: KeyCopier,
-  pages: AsyncIterable<RangeAnswer>,
+  pages: AsyncIterable<RangeResponse>,
 ): Promise<KeysAt> {
   using sorter = new KeySorter();
   const keys = await withProgress(terminal, "reading", (progress) =>

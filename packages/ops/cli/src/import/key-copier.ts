@@ -1,4 +1,4 @@
-import type { Change, RangeAnswer } from "@holdfast/client";
+import type { Change, RangeResponse } from "@holdfast/client";
 import type { EtcdReader } from "./etcd-reader.ts";
 import { KeyDigest, type KeysAt } from "./key-digest.ts";
 import type { KeySorter } from "./key-sorter.ts";
@@ -28,12 +28,12 @@ export class KeyCopier {
    * keys.
    */
   async read(
-    pages: AsyncIterable<RangeAnswer>,
+    pages: AsyncIterable<RangeResponse>,
     sorter: KeySorter,
     progress: Progress,
   ): Promise<KeysAt> {
     const digest = new KeyDigest();
-    let first: RangeAnswer | undefined;
+    let first: RangeResponse | undefined;
     for await (const page of pages) {
       first ??= page;
       const keys = await this.#withLeases(

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import type { RangeAnswer } from "@holdfast/client";
+import type { RangeResponse } from "@holdfast/client";
 import type { EtcdReader } from "./etcd-reader.ts";
 
 /**
@@ -49,7 +49,7 @@ export async function digestOf(
 ): Promise<KeysAt & { readonly lastPut: number }> {
   let lastPut = 0;
   const digest = new KeyDigest();
-  let first: RangeAnswer | undefined;
+  let first: RangeResponse | undefined;
   for await (const page of reader.pages(prefix)) {
     for (const { keyBytes, value, modRevision } of page.entries) {
       digest.add(keyBytes, value);

@@ -1,4 +1,4 @@
-import type { Change, Entry, RangeAnswer } from "@holdfast/client";
+import type { Change, Entry, RangeResponse } from "@holdfast/client";
 import type { Terminal } from "../terminal.ts";
 import { printable } from "./printable.ts";
 import { table } from "./table.ts";
@@ -6,7 +6,7 @@ import { table } from "./table.ts";
 const HEAD = ["KEY", "VALUE", "REVISION", "CREATED", "VERSION"];
 
 /** Formats entries as a table. A line below it says if there are more. */
-export function entryTable(terminal: Terminal, { entries, more, count }: RangeAnswer): string {
+export function entryTable(terminal: Terminal, { entries, more, count }: RangeResponse): string {
   const rows = entries.map((entry) => [
     printable(entry.keyBytes),
     printable(entry.value),

@@ -1,12 +1,12 @@
 import type {
   Change,
-  DeleteAnswer,
+  DeleteResponse,
   EndpointStatus,
   Entry,
-  PutAnswer,
-  RangeAnswer,
-  TxnAnswer,
-  TxnBranchAnswer,
+  PutResponse,
+  RangeResponse,
+  TxnBranchResponse,
+  TxnResponse,
 } from "@holdfast/client";
 import type { HashReply } from "../hash/hash-verdict.ts";
 import { asText } from "./printable.ts";
@@ -18,18 +18,18 @@ import { asText } from "./printable.ts";
 /** An object for `JSON.stringify`. */
 export type Json = { readonly [name: string]: unknown };
 
-export function rangeJson({ revision, entries, more, count }: RangeAnswer): Json {
+export function rangeJson({ revision, entries, more, count }: RangeResponse): Json {
   return { header: header(revision), kvs: entries.map(entryJson), more, count: String(count) };
 }
 
-export function putJson({ revision, previous }: PutAnswer): Json {
+export function putJson({ revision, previous }: PutResponse): Json {
   return {
     header: header(revision),
     ...(previous === undefined ? {} : { prev_kv: entryJson(previous) }),
   };
 }
 
-export function deleteJson({ revision, deleted, previous }: DeleteAnswer): Json {
+export function deleteJson({ revision, deleted, previous }: DeleteResponse): Json {
   return {
     header: header(revision),
     deleted: String(deleted),
@@ -37,7 +37,7 @@ export function deleteJson({ revision, deleted, previous }: DeleteAnswer): Json 
   };
 }
 
-export function txnJson({ revision, succeeded, answers }: TxnAnswer): Json {
+export function txnJson({ revision, succeeded, answers }: TxnResponse): Json {
   return { header: header(revision), succeeded, responses: answers.map(responseJson) };
 }
 
@@ -89,7 +89,7 @@ export function hashJson(response: HashReply): Json {
   };
 }
 
-function responseJson(response: TxnBranchAnswer): Json {
+function responseJson(response: TxnBranchResponse): Json {
   switch (response.kind) {
     case "put":
       return { response_put: putJson(response) };

@@ -20,7 +20,7 @@ export {
   encodeRangeResults,
   encodeResults,
   isReadRejection,
-  type RangeAnswer,
+  type RangeOutcome,
   resultBytes,
 } from "./codec/result-codec.ts";
 export {

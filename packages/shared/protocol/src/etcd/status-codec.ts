@@ -4,7 +4,7 @@ import {
   type ApplyFailure,
   describeFailure,
   type OperationResult,
-  type RangeAnswer,
+  type RangeOutcome,
   type RejectionCode,
   type RequestRejection,
 } from "../commands/index.ts";
@@ -165,7 +165,7 @@ function unavailable(text: string): WireStatus {
  * result the node no longer has.
  */
 export function statusOfResult(
-  result: RequestRejection | OperationResult | RangeAnswer,
+  result: RequestRejection | OperationResult | RangeOutcome,
 ): WireStatus | undefined {
   if (!("kind" in result)) return undefined;
   switch (result.kind) {

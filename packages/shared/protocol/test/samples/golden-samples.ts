@@ -6,7 +6,7 @@ import {
   type KeyValue,
   type Operation,
   type OperationResult,
-  type RangeAnswer,
+  type RangeOutcome,
   type RangeQuery,
 } from "@holdfast/protocol/commands";
 import {
@@ -261,7 +261,7 @@ export const RESULTS: Readonly<Record<string, readonly OperationResult[]>> = {
   ],
 };
 
-export const RANGE_RESULTS: Readonly<Record<string, readonly RangeAnswer[]>> = {
+export const RANGE_RESULTS: Readonly<Record<string, readonly RangeOutcome[]>> = {
   found: [{ revision: 9, kvs: [PAIR], more: false, count: 1 }],
   missing: [{ revision: 9, kvs: [], more: false, count: 0 }],
   refused: [compactedRejection(5), futureRejection()],

@@ -3,7 +3,7 @@ import {
   declaredQueries,
   decodeQueries,
   encodeRangeResultsSteps,
-  type RangeAnswer,
+  type RangeOutcome,
   type RangeQuery,
   validateQuery,
 } from "@holdfast/protocol/commands";
@@ -65,7 +65,7 @@ function* serveQueries(
   layout: RowLayout,
   budget: ResponseBudget,
 ): Steps<Uint8Array> {
-  const responses: RangeAnswer[] = [];
+  const responses: RangeOutcome[] = [];
   for (const query of queries) {
     responses.push(yield* rangeSteps(query, point, layout, budget));
   }

@@ -23,7 +23,7 @@ import { rangeFields, readRange } from "./pair-codec.ts";
 import { hasPointForm, readPointResults } from "./point-codec.ts";
 
 /** The result of one query. Only a rejection has a `kind`. */
-export type RangeAnswer = RangeResult | ReadRejection;
+export type RangeOutcome = RangeResult | ReadRejection;
 
 const REJECTION_REASONS: readonly ReadRejection["reason"][] = ["compacted", "future-revision"];
 
@@ -70,7 +70,7 @@ export function decodeResults(bytes: Uint8Array): readonly OperationResult[] {
 }
 
 /** Encodes `RangeResults` of docs/reference/formats/commands.md. */
-export function encodeRangeResults(responses: readonly RangeAnswer[]): Uint8Array {
+export function encodeRangeResults(responses: readonly RangeOutcome[]): Uint8Array {
   return encodeMessage(responses.map(responseFields));
 }
 
@@ -79,14 +79,14 @@ export function encodeRangeResults(responses: readonly RangeAnswer[]): Uint8Arra
  *
  * @throws MalformedCommandError on any other bytes
  */
-export function decodeRangeResults(bytes: Uint8Array): readonly RangeAnswer[] {
+export function decodeRangeResults(bytes: Uint8Array): readonly RangeOutcome[] {
   const fields = decodeMessage(bytes);
   return hasPointForm(fields)
     ? readPointResults(fields)
     : readEach(fields, "range result", readResponse);
 }
 
-export function isReadRejection(response: RangeAnswer): response is ReadRejection {
+export function isReadRejection(response: RangeOutcome): response is ReadRejection {
   return "kind" in response;
 }
 
@@ -122,7 +122,7 @@ function readFailure(fields: Fields): ApplyFailure {
     : { reason };
 }
 
-export function responseFields(response: RangeAnswer): MessageField[] {
+export function responseFields(response: RangeOutcome): MessageField[] {
   if (!isReadRejection(response)) return rangeFields(response);
   const reason = REJECTION_REASONS.indexOf(response.reason);
   return response.reason === "compacted"
@@ -130,7 +130,7 @@ export function responseFields(response: RangeAnswer): MessageField[] {
     : [reason];
 }
 
-function readResponse(value: unknown): RangeAnswer {
+function readResponse(value: unknown): RangeOutcome {
   const fields = fieldsOf(value, "range result", 1, 4);
   if (fields.length > 2) return readRange(fields);
   return choiceAt(fields, 0, "reason", REJECTION_REASONS) === "compacted"

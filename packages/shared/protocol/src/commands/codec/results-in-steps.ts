@@ -11,7 +11,7 @@ import { keyValueFields } from "./pair-codec.ts";
 import { encodePointResults, type PointPair } from "./point-codec.ts";
 import {
   isReadRejection,
-  type RangeAnswer,
+  type RangeOutcome,
   responseFields,
   resultBytes,
   resultFields,
@@ -29,7 +29,7 @@ export function* encodeResultsSteps(results: readonly OperationResult[]): Steps<
 }
 
 /** Returns the same bytes as `encodeRangeResults`. */
-export function* encodeRangeResultsSteps(responses: readonly RangeAnswer[]): Steps<Uint8Array> {
+export function* encodeRangeResultsSteps(responses: readonly RangeOutcome[]): Steps<Uint8Array> {
   const message = new LargeMessage();
   yield* message.answers(responses);
   return yield* message.finish();
@@ -96,7 +96,7 @@ class LargeMessage {
     }
   }
 
-  *answers(responses: readonly RangeAnswer[]): Steps<void> {
+  *answers(responses: readonly RangeOutcome[]): Steps<void> {
     this.#array(responses.length);
     for (const response of responses) {
       if (isReadRejection(response) || fitsOneStep(response.kvs)) {

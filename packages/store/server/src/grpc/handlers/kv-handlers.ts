@@ -30,7 +30,7 @@ import {
 import {
   isReadRejection,
   type OperationResult,
-  type RangeAnswer,
+  type RangeOutcome,
   type ReadRejection,
 } from "@holdfast/protocol/commands";
 import { isReadOnlyTxn } from "@holdfast/state-machine";
@@ -130,7 +130,7 @@ function rangeCall(services: ClientServices, service: ServiceDefinition): Served
   const { kv, headers, rpcMetrics } = services;
   const large = new LargeKvResponse(service);
   const streamed = new StreamedRanges(services, service);
-  const encodeIfLarge = (answer: RangeAnswer): RangeAnswer | Promise<Buffer> =>
+  const encodeIfLarge = (answer: RangeOutcome): RangeOutcome | Promise<Buffer> =>
     isReadRejection(answer) || !isLarge(answer)
       ? answer
       : large.range(encodeHeader(headers.at(answer.revision)), answer);
@@ -141,7 +141,7 @@ function rangeCall(services: ClientServices, service: ServiceDefinition): Served
       const read = { ...context, serializable: request.serializable };
       const found = kv.range(query, read);
       if (!(found instanceof Promise)) return found;
-      return found.then<RangeAnswer | Buffer, StreamedResponse | ReadRejection>(
+      return found.then<RangeOutcome | Buffer, StreamedResponse | ReadRejection>(
         encodeIfLarge,
         (failure) => streamed.insteadOf(failure, query, read),
       );
