@@ -1,8 +1,0 @@
-// Original file: proto/etcd/rpc.proto
-
-
-export interface AuthRoleListRequest {
-}
-
-export interface AuthRoleListRequest__Output {
-}

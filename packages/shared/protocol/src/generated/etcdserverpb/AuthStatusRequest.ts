@@ -1,8 +1,0 @@
-// Original file: proto/etcd/rpc.proto
-
-
-export interface AuthStatusRequest {
-}
-
-export interface AuthStatusRequest__Output {
-}

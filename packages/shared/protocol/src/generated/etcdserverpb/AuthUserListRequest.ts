@@ -1,8 +1,0 @@
-// Original file: proto/etcd/rpc.proto
-
-
-export interface AuthUserListRequest {
-}
-
-export interface AuthUserListRequest__Output {
-}

@@ -1,8 +1,0 @@
-// Original file: proto/etcd/rpc.proto
-
-
-export interface DefragmentRequest {
-}
-
-export interface DefragmentRequest__Output {
-}

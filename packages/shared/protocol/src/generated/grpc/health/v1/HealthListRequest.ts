@@ -1,8 +1,0 @@
-// Original file: proto/grpc/health.proto
-
-
-export interface HealthListRequest {
-}
-
-export interface HealthListRequest__Output {
-}

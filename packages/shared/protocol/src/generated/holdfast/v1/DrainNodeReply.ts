@@ -1,8 +1,0 @@
-// Original file: proto/holdfast/v1/keyspaces.proto
-
-
-export interface DrainNodeReply {
-}
-
-export interface DrainNodeReply__Output {
-}

@@ -1,8 +1,0 @@
-// Original file: proto/holdfast/v1/keyspaces.proto
-
-
-export interface DropKeyspaceReply {
-}
-
-export interface DropKeyspaceReply__Output {
-}

@@ -1,8 +1,0 @@
-// Original file: proto/holdfast/v1/keyspaces.proto
-
-
-export interface ListKeyspacesRequest {
-}
-
-export interface ListKeyspacesRequest__Output {
-}

@@ -1,8 +1,0 @@
-// Original file: proto/holdfast/v1/admin.proto
-
-
-export interface StopNodeReply {
-}
-
-export interface StopNodeReply__Output {
-}
