@@ -20,7 +20,7 @@ const HEAD = `# API reference
 <!-- \`npm run docs:api\` writes this page from the docstrings. -->
 <!-- rumdl-disable MD013 -->
 
-For developers who look up a call. \`@holdfast/client\` has these exports too, except \`open\` and \`testing\`.`;
+The TypeScript API reference. \`@holdfast/client\` has these exports too, except \`open\` and \`testing\`.`;
 
 /** Returns the Markdown of an entry point: its exports, and the classes that they extend. */
 async function describeEntry([entry, path]) {

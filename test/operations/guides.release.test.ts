@@ -123,10 +123,10 @@ describe("three nodes", { timeout: 180_000 }, () => {
   });
 
   test("keyspaces.md: a keyspace gets its own users", async () => {
-    await guided.follow("keyspaces.md", "Give it users");
+    await guided.follow("keyspaces.md", "Add users");
 
     expect(await guided.operate("get", "seed/0", "--user", "bob:PASSWORD")).toBe("blog\n");
-    expect(await guided.follow("keyspaces.md", "Check the health")).toMatch(/blog +healthy/);
+    expect(await guided.follow("keyspaces.md", "Check health")).toMatch(/blog +healthy/);
   });
 
   test("members.md: a machine joins", async () => {

@@ -34,7 +34,7 @@ import { Connection, type HoldfastOptions } from "./session/connection.ts";
 import type { SessionClient } from "./session/session-client.ts";
 
 /**
- * What the client of a keyspace does not inherit. Any of `user`, `password` and `token` replaces
+ * Overrides for a keyspace client. Any of `user`, `password` and `token` replaces
  * all three.
  */
 export type KeyspaceOptions = LoginOptions &

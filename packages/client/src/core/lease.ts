@@ -50,7 +50,7 @@ const RETRY_MS = 250;
  * A lease that is renewed until it is revoked. When it ends, the cluster deletes the keys attached
  * to it.
  *
- * {@link lost} fires when the lease may have ended: the cluster says so, or no renewal succeeded
+ * {@link lost} fires when the lease may have expired: the cluster says so, or no renewal succeeded
  * for a whole TTL. That time is measured with this machine's monotonic clock from the
  * moment the last successful renewal was requested, so `lost` never fires after the lease expires.
  * If another client revokes the lease, `lost` fires at the next renewal.
@@ -79,7 +79,7 @@ export class Lease implements AsyncDisposable {
     this.#extendFrom(granted.requestedAt);
   }
 
-  /** Aborted when the lease may have ended, and by `revoke` and `abandon`; `reason` says why. */
+  /** Aborted when the lease may have expired, and by `revoke` and `abandon`; `reason` says why. */
   get lost(): AbortSignal {
     return this.#lost.signal;
   }

@@ -17,7 +17,7 @@ import { clientArguments } from "./client-arguments.ts";
 import { loadEtcdProtocol } from "./etcd-protocol.ts";
 import { choosing, KEYSPACE_HEADER } from "./keyspace-metadata.ts";
 
-/** Who the client is, for clusters with authentication. */
+/** The client's credentials, for clusters with authentication. */
 export type LoginOptions = {
   /**
    * The name of the user. The client logs in with `password`, and again before its token expires.

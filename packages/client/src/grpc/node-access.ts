@@ -29,7 +29,7 @@ export interface ClientTls {
   readonly key?: string | Uint8Array | undefined;
 }
 
-/** How a client gets access to the nodes. */
+/** A client's TLS settings and credentials. */
 export type AccessOptions = LoginOptions & {
   /**
    * Connects with TLS. If this is a function, the client calls it for each new connection, so it

@@ -13,7 +13,7 @@ export interface MemberEvents {
   failure: [failure: RequestError];
 }
 
-/** The member behind a store of `open`. */
+/** The member behind a store returned by `open`. */
 export interface EmbeddedMember extends EventEmitter<MemberEvents> {
   readonly status: NodeStatus;
   /** Why the member has stopped on its own; `undefined` while it runs. */

@@ -23,7 +23,7 @@ export abstract class HeldClaim implements AsyncDisposable {
     return this.claim.revision;
   }
 
-  /** Aborted when the lease may have ended, or the key was deleted. */
+  /** Aborted when the lease may have expired, or the key was deleted. */
   get lost(): AbortSignal {
     return this.claim.lease.lost;
   }

@@ -82,7 +82,7 @@ export class Collection<Input, Output = Input> {
 
   /**
    * Changes or creates one value in a transaction, and returns the new value. The function may run
-   * several times. The key keeps its TTL, unless the options name another lifetime.
+   * several times. The key keeps its TTL, unless the options override it.
    */
   async update(
     key: string,

@@ -43,7 +43,7 @@ export class Entry {
   readonly version: number;
   /** 0n if there is none. */
   readonly lease: bigint;
-  /** See {@link import("./operation-response.ts").RangeResponse.stateAgeMs}. */
+  /** See `RangeResponse.stateAgeMs`. */
   readonly stateAgeMs: Millis | undefined;
 
   constructor(kv: KeyValue, stateAgeMs?: Millis) {
