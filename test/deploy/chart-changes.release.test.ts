@@ -46,7 +46,7 @@ test("a failed upgrade changes no pod, and leaves nothing that acts later", asyn
 
   await expect(
     release.upgrade("nodes=1,image.tag=missing", "--wait --timeout 20s"),
-  ).rejects.toThrow(/does not run: (ErrImagePull|ImagePullBackOff)/);
+  ).rejects.toThrow(/is not running: (ErrImagePull|ImagePullBackOff)/);
   await release.upgrade();
   await expect.poll(() => release.get("pods,jobs", "{..image}")).not.toContain("missing");
   for (const [values, reason] of [

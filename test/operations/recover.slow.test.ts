@@ -84,7 +84,7 @@ test(
     const refusal = async (names: string) =>
       (await guided.run("recover", "--lost", names, "--yes")).stderr;
     expect(await refusal("n3,n4,n9")).toContain("there is no member n9");
-    expect(await refusal("n3,n4")).toContain("n5 does not respond");
+    expect(await refusal("n3,n4")).toContain("n5 is not responding");
     expect(await refusal("n2,n3,n4,n5")).toContain("n2 is not lost");
     expect((await guided.run("recover", "--lost", "n3,n4,n5")).stderr).toContain("--yes");
     const since = performance.now();

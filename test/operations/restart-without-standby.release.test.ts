@@ -38,5 +38,5 @@ test("a dead voter stops a rolling restart before the first node, even with --fo
   ]);
 
   expect(stdout).toBe("");
-  expect(stderr).toContain("NODES_NOT_READY: the voter n1 does not respond");
+  expect(stderr).toContain("NODES_NOT_READY: the voter n1 is not responding");
 });

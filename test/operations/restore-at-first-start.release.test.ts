@@ -45,7 +45,7 @@ test("a first start restores only when all other nodes respond that they are emp
   await using restoring = new RunningCommand(`${restore} n1`.split(" "), options);
   await expect
     .poll(() => restoring.stderr, { timeout: within })
-    .toContain(`no peer responds at ${cluster.node("n3").peer}`);
+    .toContain(`no response from peer ${cluster.node("n3").peer}`);
   await cluster.node("n3").start();
   expect(await restoring.exited, restoring.stderr).toBe(0);
   await cluster.node("n1").start();

@@ -99,7 +99,7 @@ test("rejects a membership with an unknown old format", () => {
   const bytes = encodeMembership(MEMBERSHIP);
   bytes[0] = 0;
 
-  expect(() => decodeMembership(bytes)).toThrow("there is no membership of format 0");
+  expect(() => decodeMembership(bytes)).toThrow("unknown membership format 0");
 });
 
 test("rejects a membership with a duplicate voter", () => {

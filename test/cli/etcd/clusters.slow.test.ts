@@ -171,7 +171,7 @@ test("members of an existing cluster never form a new one", { tags: "release" },
       --initial-cluster a=unix://a,b=unix://b --initial-cluster-state existing`);
 
   await logged(start("b"), "node serves");
-  await logged(start("a"), "no member of the existing cluster responds");
+  await logged(start("a"), "no member of the existing cluster is responding");
 });
 
 test("members find each other through a discovery service, and a further one is rejected", {

@@ -133,7 +133,7 @@ function statusOf(node: SeenNode): EndpointStatus {
     return {
       kind: "down",
       endpoint,
-      reason: (isUp && report?.errors.join("; ")) || "it does not respond",
+      reason: (isUp && report?.errors.join("; ")) || "it is not responding",
     };
   const { role, term, lastIndex, applied, putsRefused } = report;
   return {
@@ -311,7 +311,7 @@ function connectionProblems(node: SeenNode): Finding | readonly Finding[] {
     code: "client-address",
     severity: "warning",
     problem: `this browser cannot reach ${name}`,
-    cause: `the other nodes are connected to it, but ${member?.clientAddress} does not respond here`,
+    cause: `the other nodes are connected to it, but ${member?.clientAddress} is not responding here`,
     next: "open that address in a new tab: the network or its certificate may be the reason",
   };
 }

@@ -129,7 +129,7 @@ function starved(observation: Observation): readonly Finding[] {
     .map(({ node, time, text }) => ({
       code: "slow-cpu",
       severity: "error",
-      problem: `${node} does not respond: starved of CPU or paused`,
+      problem: `${node} is not responding: starved of CPU or paused`,
       cause: `${time}: ${text}`,
       next: `${CPU_REMEDY}: ${RUNBOOK}`,
     }));
@@ -153,7 +153,7 @@ function nodesDown(observation: Observation): readonly Finding[] {
     const cause = node.reason.split("\n")[0] ?? "";
     if (isExplained(observation, shown) && !cause.includes("connection refused")) return [];
     if (member === undefined && known?.isConfirmed === true) {
-      const problem = `${shown} does not respond, and no member has this address`;
+      const problem = `${shown} is not responding, and no member has this address`;
       const next = "remove it from --endpoints or HOLDFAST_ENDPOINTS; do not start a former member";
       return [{ code: "no-member", severity: "warning", problem, cause, next }];
     }

@@ -313,7 +313,7 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
         if (left < 0) break;
         await this.#connection.send(this, part);
       }
-      if (left !== 0) throw new Error(`the parts of a response do not have ${bytes} bytes`);
+      if (left !== 0) throw new Error(`response length mismatch: expected ${bytes} bytes`);
       this.end(undefined);
     } catch (error) {
       if (error instanceof MessageError) return this.#fail(error.status);

@@ -149,7 +149,7 @@ export class ArchiveWriter {
   }
 
   /**
-   * For how long leaders have run since the newest snapshot. Without one it equals the lag.
+   * The leader uptime since the newest snapshot. Without one it equals the lag.
    */
   get snapshotAgeSeconds(): number {
     if (this.#progress === undefined || !this.#leaderPoint()) return this.lagSeconds;

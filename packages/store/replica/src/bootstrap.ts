@@ -184,7 +184,7 @@ export class Bootstrap {
       if (failure instanceof EarlierBuildError) return this.#keepWaiting(failure.message);
     }
     if (this.#deps.mustJoin) {
-      return this.#keepWaiting("no member of the existing cluster responds");
+      return this.#keepWaiting("no member of the existing cluster is responding");
     }
     const silent = responses.filter(({ identity }) => identity === undefined);
     if (silent.length > 0 && !this.#deps.bootstrap) {
@@ -282,7 +282,7 @@ export class Bootstrap {
     const founders = [self, ...others].sort((a, b) => (a.name < b.name ? -1 : 1));
     const [first] = founders;
     if (founders.every(({ isStandby }) => isStandby === true)) {
-      return this.#keepWaiting("only standbys respond, and a cluster needs a voter");
+      return this.#keepWaiting("only standbys are responding, and a cluster needs a voter");
     }
     // If some nodes did not respond, only a node that was started with --bootstrap gets here.
     if (first !== undefined && first.name !== self.name && !isIncomplete) {

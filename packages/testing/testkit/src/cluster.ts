@@ -388,7 +388,7 @@ export class Cluster implements AsyncDisposable {
     const [largest] = this.#groups.toSorted((a, b) => b.length - a.length);
     const running = this.#awake.filter(({ id }) => largest?.includes(id) ?? true);
     const exited = this.nodes.length - running.length;
-    if (running.length === 0) throw new Error(`none of the ${exited} nodes runs`);
+    if (running.length === 0) throw new Error(`none of the ${exited} nodes is running`);
     const statuses = await Promise.all(
       running.map((node) => node.status({ timeoutMs: STATUS_MS })),
     );

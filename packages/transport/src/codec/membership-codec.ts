@@ -49,7 +49,7 @@ export function decodeMembership(bytes: Uint8Array): Membership {
     throw new MalformedPeerDataError(newerBuildMessage(NEWEST_LEVEL, written));
   }
   if (format !== FORMAT) {
-    throw new MalformedPeerDataError(`there is no membership of format ${format}`);
+    throw new MalformedPeerDataError(`unknown membership format ${format}`);
   }
   const hasCatalogue = fieldsOf(unpacked, "membership").length === 10;
   const fields = exactFields(unpacked, hasCatalogue ? 10 : 9, "membership");

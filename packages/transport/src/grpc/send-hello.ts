@@ -31,7 +31,7 @@ export function sendHello(
       return decodeIdentity(await client.hello(request, timeoutMs));
     } catch (cause) {
       if (cause instanceof Error && cause.cause instanceof EarlierBuildError) throw cause.cause;
-      throw new PeerSilentError(`no peer responds at ${address}: ${messageOf(cause)}`, { cause });
+      throw new PeerSilentError(`no response from peer ${address}: ${messageOf(cause)}`, { cause });
     } finally {
       client.disconnect();
     }

@@ -69,7 +69,7 @@ export class MemoryPeerHub implements MemoryWire {
   /** Starts a process at a free address; also restarts a killed one. */
   join(deps: MemoryPeerDeps): MemoryPeerNetwork {
     const taken = this.#networks.get(deps.address)?.running === true;
-    assert(!taken, `a process already runs at ${deps.address}`);
+    assert(!taken, `a process is already listening on ${deps.address}`);
     const network = new MemoryPeerNetwork(this, deps);
     this.#networks.set(deps.address, network);
     this.refresh();
@@ -145,7 +145,7 @@ export class MemoryPeerHub implements MemoryWire {
   /** Implements {@link MemoryPeerNetwork.hello}. */
   hello(from: MemoryPeerNetwork, address: string, timeoutMs: number): Promise<PeerIdentity> {
     return new Promise((resolve, reject) => {
-      const silent = (): void => reject(new PeerSilentError(`no peer responds at ${address}`));
+      const silent = (): void => reject(new PeerSilentError(`no response from peer ${address}`));
       const cancel = this.#clock.timer(timeoutMs, () => from.run(silent));
       const answer = (told: PeerIdentity | undefined): void => {
         cancel();

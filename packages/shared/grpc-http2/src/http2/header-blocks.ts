@@ -166,7 +166,7 @@ export class HeaderDecoder {
       index <= STATIC_TABLE.length
         ? STATIC_TABLE[index - 1]
         : this.#entries[this.#entries.length - (index - STATIC_TABLE.length)];
-    if (entry === undefined) throw new HeaderBlockError(`no entry has the index ${index}`);
+    if (entry === undefined) throw new HeaderBlockError(`invalid header table index ${index}`);
     return entry;
   }
 

@@ -252,7 +252,7 @@ export class OutgoingConnection {
    */
   #respond(frame: Buffer): void {
     if (++this.#unsentResponses > UNSENT_RESPONSES_MAX) {
-      throw new ConnectionError(ENHANCE_YOUR_CALM, "it sends too many control frames");
+      throw new ConnectionError(ENHANCE_YOUR_CALM, "too many control frames");
     }
     this.#write(frame, () => this.#unsentResponses--);
   }
@@ -304,7 +304,7 @@ export class OutgoingConnection {
         checkOnConnection(frame);
         return this.#takeGoaway(payload);
       case PUSH_PROMISE:
-        throw new ConnectionError(PROTOCOL_ERROR, "it pushes a stream");
+        throw new ConnectionError(PROTOCOL_ERROR, "unexpected server push");
     }
   }
 

@@ -86,7 +86,7 @@ class Walk {
           this.#field(kind, end, depth);
           break;
         default:
-          throw new UnreadableError(`a field is of wire type ${wire}`);
+          throw new UnreadableError(`unsupported wire type ${wire}`);
       }
     }
   }

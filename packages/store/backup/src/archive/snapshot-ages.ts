@@ -17,7 +17,7 @@ export interface CaughtUp {
 }
 
 /**
- * For how long leaders have run since each snapshot of a history, by their monotonic clocks
+ * The leader uptime since each snapshot of a history, by their monotonic clocks
  * (decision 43). An age is never more than the real one, so a lost or old record only keeps a
  * snapshot longer.
  */

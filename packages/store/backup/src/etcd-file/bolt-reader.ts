@@ -69,7 +69,7 @@ export class BoltReader {
     const page = root === 0n ? value.subarray(BUCKET_HEADER_BYTES) : this.#page(root);
     let last: Buffer | undefined;
     for (const entry of this.#walk(page, 1)) {
-      checkIntact(last === undefined || last.compare(entry[0]) < 0, "its keys are not in order");
+      checkIntact(last === undefined || last.compare(entry[0]) < 0, "its keys are out of order");
       [last] = entry;
       yield entry;
     }

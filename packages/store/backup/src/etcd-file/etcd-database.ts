@@ -198,7 +198,10 @@ function* authChanges(database: BoltReader): Generator<AuthChange> {
     }
   }
   if (byName(database, "auth", ([first]) => first).get("authEnabled") !== 1) return;
-  checkIntact(users.get(ROOT)?.roles.includes(ROOT) === true, "authentication is on without root");
+  checkIntact(
+    users.get(ROOT)?.roles.includes(ROOT) === true,
+    "authentication is enabled, but there is no root user",
+  );
   yield { action: "enable", secret: randomBytes(SECRET_BYTES) };
 }
 

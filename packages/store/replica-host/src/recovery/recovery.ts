@@ -191,7 +191,7 @@ export class Recovery {
     );
     return new Promise((resolve) => {
       const cancel = clock.timer(BACKUP_MS_MAX, () =>
-        resolve(unknown("the target does not respond")),
+        resolve(unknown("the target is not responding")),
       );
       void comparing.then(resolve).finally(cancel);
     });

@@ -160,7 +160,7 @@ export class Survivors {
     const problems = stores.flatMap(({ node, delay, damage }) => {
       if (damage !== undefined)
         return `the replica on ${node} is corrupted, and its files stay: ${damage}`;
-      return delay === undefined ? [] : `the replica on ${node} does not run: ${delay}`;
+      return delay === undefined ? [] : `the replica on ${node} is not running: ${delay}`;
     });
     const action = recoveryAction(
       survivors,
@@ -221,6 +221,6 @@ function unanswered(node: string, failure: unknown): RecoveryError {
   const message =
     codeOf(failure) === "NOT_SERVED"
       ? `${node} runs a version without this command: upgrade it first`
-      : `${node} does not respond (${messageOf(failure)}): start it with its data, or add it to --lost`;
+      : `${node} is not responding (${messageOf(failure)}): start it with its data, or add it to --lost`;
   return new RecoveryError("SURVIVOR_UNREACHABLE", message);
 }

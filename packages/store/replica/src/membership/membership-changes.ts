@@ -160,7 +160,7 @@ export class MembershipChanges {
       case "no-target":
         throw new PeerRequestError({
           code: "BAD_TRANSFER_TARGET",
-          message: "the target is not another voter, or no other voter responds",
+          message: "the target is not another voter, or no other voter is responding",
           outcome: "not-applied",
           retryable: false,
         });

@@ -326,7 +326,8 @@ class Transfer {
       if (response?.kind === "chunk") return response.chunk;
       if (response?.kind === "gone")
         throw new TransferAborted(`the leader rejected: ${response.reason}`);
-      if (clock.now() >= until) throw new TransferAborted(`the leader does not respond: ${failed}`);
+      if (clock.now() >= until)
+        throw new TransferAborted(`the leader is not responding: ${failed}`);
       await this.#pause(backoffMs(retries, RETRY_MS, RETRY_MS_MAX));
     }
   }

@@ -44,7 +44,7 @@ export function encodeCollection(encoder: RowEncoder, state: CollectionState): U
 export function decodeCollection(row: Uint8Array): CollectionState {
   const decoder = new RowDecoder(row, "collection").version(VERSION);
   const phase = PHASES[decoder.byte()];
-  if (phase === undefined) throw new CorruptRowError("a collection row has no known phase");
+  if (phase === undefined) throw new CorruptRowError("a collection row has an unknown phase");
   return {
     phase,
     collected: decoder.varint() - 1,

@@ -54,7 +54,7 @@ async function heal(node: TargetNode, step: NodeFault): Promise<void> {
 
 function processOf(node: TargetNode): NodeProcess {
   if (node instanceof NodeProcess) return node;
-  throw new Error(`${node.id} does not run on this machine`);
+  throw new Error(`${node.id} is not running on this machine`);
 }
 
 /** Replaces the faults inside a node, which must run with `--enable-faults`. */

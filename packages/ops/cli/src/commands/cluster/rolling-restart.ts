@@ -84,7 +84,7 @@ function planRestarts(view: ClusterView, done: ReadonlySet<number>): Plan {
   if (missing !== undefined) {
     const problem = missing.member.isConnected
       ? "is running, but unreachable from here"
-      : "does not respond";
+      : "is not responding";
     throw new NodesNotReadyError(`the voter ${missing.name} ${problem}${reasonsOfSilence(view)}`);
   }
   const left = members.filter(({ member }) => !done.has(member.id));
