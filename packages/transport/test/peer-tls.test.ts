@@ -68,7 +68,7 @@ test("allowed names restrict both sides of a connection", async () => {
   const allowedNames = ["n1", "n2"];
   const { address, lines } = await listening(await certificatesOf("n1", { allowedNames }));
 
-  await expect(dialler(n9).hello(address, 1_000)).rejects.toThrow("no peer responds");
+  await expect(dialler(n9).hello(address, 1_000)).rejects.toThrow("no response from peer");
   expect(lines).toMatchObject([{ fields: { reason: "a certificate without an allowed name" } }]);
   await expect(dialler(n2).hello(address, 5_000)).resolves.toMatchObject({ name: "n1" });
   await expect(
@@ -87,8 +87,8 @@ test("a node without TLS does not reach a peer with TLS, and vice versa", async 
   const plain = networkOf(newIdentity(3, 1), []);
   await plain.listen(`${HOST}:0`);
 
-  await expect(dialler().hello(secure.address, 1_000)).rejects.toThrow("no peer responds");
+  await expect(dialler().hello(secure.address, 1_000)).rejects.toThrow("no response from peer");
   await expect(dialler(own).hello(`${HOST}:${plain.port}`, 1_000)).rejects.toThrow(
-    "no peer responds",
+    "no response from peer",
   );
 });

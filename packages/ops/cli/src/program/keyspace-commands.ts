@@ -38,7 +38,7 @@ export function useKeyspace(program: Command, command: Command, { env }: Termina
   const name = option ?? (isUnder("keyspace") ? undefined : env["HOLDFAST_KEYSPACE"] || undefined);
   if (name === undefined) return;
   if (name === "")
-    throw new UsageError("--keyspace is empty: give the name of a keyspace, or default");
+    throw new UsageError("--keyspace is empty: specify a keyspace name, or default");
   if (name !== "default" && !ON_A_KEYSPACE.some(isUnder)) {
     const next =
       option === undefined

@@ -64,7 +64,7 @@ test("the encoder's headers leave the receiver's table as it is", () => {
   const list = [":path", "/etcdserverpb.KV/Put", "long", "y".repeat(700), "empty", ""];
 
   expect(decode(decoder, encodeHeaders(list))).toEqual(list);
-  expect(() => decoder.decode(Buffer.from([0x80 + 62]))).toThrow("no entry has the index 62");
+  expect(() => decoder.decode(Buffer.from([0x80 + 62]))).toThrow("invalid header table index 62");
 });
 
 test.each([

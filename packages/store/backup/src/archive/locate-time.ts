@@ -114,7 +114,7 @@ function placeOutside(
     return isSteady || next?.readings[0]?.isFirst ? place : "a leader's clock has jumped";
   }
   if (isSteady && next.from - former.to < CLOCK_UNCERTAINTY_MS) return place;
-  return `it has no timestamps from ${isoTime(former.to)} to ${isoTime(next.from)}, because no leader ran or a clock jumped. At the first of these times it had revision ${place.before?.revision}`;
+  return `it has no timestamps from ${isoTime(former.to)} to ${isoTime(next.from)}, because no leader ran or a clock jumped. Before that gap it was at revision ${place.before?.revision}`;
 }
 
 /** @param dated the last reading up to `time` */
