@@ -118,7 +118,7 @@ test(
       [restore(target, "--at", "5"), "--at needs a time"],
       [
         restore(target, "--at", "2020-01-01 10:00+02:00"),
-        "the state of 2020-01-01T08:00:00.000Z; it has revisions 1 to 1",
+        "the state at 2020-01-01T08:00:00.000Z; it has revisions 1 to 1",
       ],
       [restore(target, "--revision", "99"), "does not have revision 99; it has revisions 1 to 1"],
       [restore(target, "--cluster", "f00"), "has no cluster f00, only:"],

@@ -96,7 +96,7 @@ describe.each(KINDS)("a backup in %s", { timeout: TEST_MS }, (kind) => {
 
     await node.restart(() => node.process.wipe().then(() => rename(`${data}.copy`, data)));
 
-    await node.untilEvent("error", /went back in time/);
+    await node.untilEvent("error", /was rolled back/);
     await node.putAndArchive("new1");
     const [old = "", current = ""] = await offeredClusters(node);
     expect(await node.restoredKeys("--cluster", old)).toEqual(["base", "old1", "old2", "old3"]);
