@@ -79,7 +79,7 @@ test("after the loss of all volumes, a release starts from the backup, and only 
   await release.deletePods([0], { withVolume: true });
 
   expect(await release.kubectl("logs holdfast-0 -c restore")).toMatch(
-    /nothing to restore: holdfast-\d has data/,
+    /nothing to restore: holdfast-\d already has cluster data/,
   );
   await release.expectAllWrites();
   await release.expectState(3, "first");

@@ -89,7 +89,7 @@ describe.for([
 
   test("logs through the given logger", () => {
     expect(lines).toContainEqual(
-      expect.objectContaining({ level: 30, app: "shop", node: "n1", msg: "node serves" }),
+      expect.objectContaining({ level: 30, app: "shop", node: "n1", msg: "node started" }),
     );
   });
 });

@@ -15,7 +15,7 @@ test("a running node serves requests of every kind after an upgrade has deleted 
   const program = join(installed, "bin/holdfast.mjs");
   await using node = new RunningCommand(["serve", "--config", path, "--node", "n1"], { program });
   await node.prints(/"won the election"/, { within: 30_000 });
-  await node.prints(/"node serves"/, { within: 30_000 });
+  await node.prints(/"node started"/, { within: 30_000 });
 
   await rm(installed, { recursive: true });
 

@@ -170,7 +170,7 @@ test("members of an existing cluster never form a new one", { tags: "release" },
     members.start(`--name ${name} ${urlFlags("http://127.0.0.1:0", `unix://${name}`)}
       --initial-cluster a=unix://a,b=unix://b --initial-cluster-state existing`);
 
-  await logged(start("b"), "node serves");
+  await logged(start("b"), "node started");
   await logged(start("a"), "no member of the existing cluster is responding");
 });
 

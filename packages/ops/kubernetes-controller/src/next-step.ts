@@ -61,7 +61,7 @@ export function nextStep(seen: Observation): Step {
   const { cluster, pods } = seen;
   const repair = resize(seen) ?? replaceBrokenPod(seen);
   if (repair !== undefined) return repair;
-  if (cluster === undefined) return wait("no quorum responds", ...podProblems(seen));
+  if (cluster === undefined) return wait("no quorum is responding", ...podProblems(seen));
   if (seen.lacksAuthentication) return { kind: "enable-authentication" };
   // The leader still counts on a node that is about to stop.
   const stopping = pods.find(

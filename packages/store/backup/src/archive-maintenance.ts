@@ -171,8 +171,7 @@ export class ArchiveMaintenance {
         logger.error({ event: "backup", why: messageOf(failure) }, problem);
       });
     }
-    if (this.isFailing && problems.length === 0)
-      logger.info({ event: "backup" }, "the backup continues");
+    if (this.isFailing && problems.length === 0) logger.info({ event: "backup" }, "backup resumed");
     this.#problems = problems;
     this.#retryMs = this.isFailing ? Math.min(RETRY_MS_MAX, 2 * this.#retryMs || RETRY_MS_MIN) : 0;
     this.#retryAt = clock.now() + this.#retryMs;

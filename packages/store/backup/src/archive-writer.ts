@@ -204,7 +204,7 @@ export class ArchiveWriter {
     try {
       await step();
       if (this.#failing.delete(task) && this.#failing.size === 0)
-        logger.info({ event: "backup" }, "the backup continues");
+        logger.info({ event: "backup" }, "backup resumed");
       return true;
     } catch (error) {
       if (!this.#leaderPoint()) return false;

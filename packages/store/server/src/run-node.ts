@@ -97,7 +97,7 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
   // Readers of the events take a node for failed until its next start.
   onDefault(node, (replica) => {
     const fields = { event: "start", version: buildName(BUILD), client, peer, listen };
-    if (replica.status().role !== "stopped") eventLogger.info(fields, "node serves");
+    if (replica.status().role !== "stopped") eventLogger.info(fields, "node started");
   });
   return new NodeRun(server, config, events, eventLogger);
 }
@@ -166,7 +166,7 @@ class NodeRun implements RunningNode {
   }
 
   async #stop(): Promise<void> {
-    this.logger.info({ event: "stop" }, "node stops");
+    this.logger.info({ event: "stop" }, "stopping node");
     await this.#server.stop();
     await this.#events.close();
     this.logger.info({}, "node stopped");

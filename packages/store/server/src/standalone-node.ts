@@ -80,7 +80,7 @@ export async function runStandaloneNode(
       resources,
     );
     void node.failed.then((failure) => end({ reason: "failed", message: messageOf(failure) }));
-    logger.info({ event: "start", data: options.data, client: options.listen }, "node serves");
+    logger.info({ event: "start", data: options.data, client: options.listen }, "node started");
     return {
       node,
       stopped,

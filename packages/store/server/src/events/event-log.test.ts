@@ -12,8 +12,8 @@ async function directory(): Promise<string> {
   return temporary.path;
 }
 
-const START = { severity: "info", kind: "start", text: "node serves" } as const;
-const STOP = { severity: "info", kind: "stop", text: "node stops" } as const;
+const START = { severity: "info", kind: "start", text: "node started" } as const;
+const STOP = { severity: "info", kind: "stop", text: "stopping node" } as const;
 
 test("the events remain after a restart, which tells a crash from a stop", async () => {
   const path = await directory();
