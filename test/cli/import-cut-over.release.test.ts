@@ -236,7 +236,7 @@ test("a user without the role root is rejected before the import writes anything
 
   const refused = await holdfast(importArgs(source, target, "--user", "mover:pw"));
 
-  expect(refused.stderr).toMatch(/PERMISSION_DENIED.*role root/);
+  expect(refused.stderr).toMatch(/PERMISSION_DENIED.*root role/);
   expect(await holdfast(importArgs(source, target, "--user", "root:pw"))).toMatchObject({
     code: 0,
   });

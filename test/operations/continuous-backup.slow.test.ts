@@ -90,7 +90,7 @@ test(
 
     await untilEvent(/ backup +the continuous backup has stalled: .*not a directory/);
     await rm(fileURLToPath(target));
-    await untilEvent(/ backup +the backup continues/);
+    await untilEvent(/ backup +backup resumed/);
   },
   TEST_MS,
 );

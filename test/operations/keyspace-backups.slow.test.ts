@@ -266,7 +266,7 @@ test("--force-new-cluster also forces the named keyspaces of its node", async ()
     "n1",
     "--force-new-cluster",
   ]);
-  await forced.prints(/node serves/, { within: POLL.timeout });
+  await forced.prints(/node started/, { within: POLL.timeout });
 
   await using old = await cluster.connect({ ...PATIENT, keyspace: "old" });
   expect((await old.put("forced", "")).revision).toBeGreaterThan(revision + 1);
