@@ -287,7 +287,7 @@ test("the port of one keyspace rejects a client of another without a timeout", L
 
   await expect(connect(`127.0.0.1:${port}`, { keyspace: "blog" })).rejects.toMatchObject({
     code: "INVALID_KEYSPACE",
-    message: expect.stringContaining('chooses "shop"'),
+    message: expect.stringContaining('selects "shop"'),
   });
   const status = await holdfast(["status", `--endpoints=127.0.0.1:${port}`, "--keyspace=blog"]);
   expect(status.stderr).toContain("error INVALID_KEYSPACE");

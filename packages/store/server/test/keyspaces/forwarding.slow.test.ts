@@ -136,7 +136,7 @@ describe.each(["holder", "forwarder"] as const)("through the %s", (role) => {
       ),
     ];
     for (const list of shown) expect(new Set(list)).toEqual(new Set([cluster.ported.holder, port]));
-    await expect(clientAt(port, choose("default")).get("a")).rejects.toThrow('chooses "ported"');
+    await expect(clientAt(port, choose("default")).get("a")).rejects.toThrow('selects "ported"');
     expect(await (await post(port, "/v3/kv/range", { key: btoa("port") })).json()).toMatchObject({
       count: "1",
     });
