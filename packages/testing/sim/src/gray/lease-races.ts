@@ -42,6 +42,7 @@ export class LeaseRaces {
     await this.#pausedLeader();
     await this.#checkpointInFlight();
     await this.#formerLeadersCheckpoint();
+    await this.#loggedRenewalInFlight();
   }
 
   /** A follower acknowledges a revocation before the leader knows of its commit (decision 42). */
@@ -57,6 +58,20 @@ export class LeaseRaces {
   async #expiryInFlight(): Promise<void> {
     await this.#grant(TTL_SECONDS.short);
     await this.#renewDuringProposalAt(1000 * TTL_SECONDS.short);
+    await this.#observeAfter(1_000);
+  }
+
+  /** The leader proposes an expiry behind a renewal that a node before version 0.4.0 would log. */
+  async #loggedRenewalInFlight(): Promise<void> {
+    const cluster = this.#cluster;
+    const [, follower] = await this.#grant(TTL_SECONDS.short);
+    await cluster.run(1000 * TTL_SECONDS.short - 200);
+    for (const { disk } of cluster.machines) disk.stall(cluster.timeline.now + 600);
+    const renewal = await this.#call(follower, (replica, call) =>
+      replica.propose({ kind: "lease-renew", ids: [this.#id] }, call),
+    );
+    if (renewal.response?.kind === "lease-renew" && renewal.response.ttls[0] !== 0)
+      this.#checker.renewed(this.#id, renewal);
     await this.#observeAfter(1_000);
   }
 

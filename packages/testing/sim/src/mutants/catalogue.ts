@@ -258,8 +258,8 @@ const NODE_MUTANTS: readonly Mutant[] = [
     code: "expiry?.renewedIndex !== lease.renewedIndex",
     instead: "false",
     seenBy: ["I21"],
-    seeds: 200,
-    focus: { workload: { leaseClients: 3, thinkMs: 500 } },
+    seeds: 20,
+    focus: { grayFault: "lease-races", nodes: 3 },
   },
   {
     name: "a-new-leader-expires-all-leases",
