@@ -71,3 +71,10 @@ test("a move waits for a write that a lagging replica has accepted", async () =>
 
   expect(run.violation, violationReport(run)).toBeUndefined();
 });
+
+test("a forwarded role change completes although the forwarding node is killed", async () => {
+  const adjust = (plan: Plan) => focused(plan, { workload: { leaseClients: 3, thinkMs: 500 } });
+  const run = await runSeed({ seed: 192, faultsMs: 20_000, adjust, settle });
+
+  expect(run.violation, violationReport(run)).toBeUndefined();
+});

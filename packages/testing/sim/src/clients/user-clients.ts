@@ -182,10 +182,10 @@ export class UserClients {
     const { machines, timeline, unary } = this.#workload;
     const timeoutAt = timeline.now + CALL_MS;
     const machine = this.#dice.pick(machines) as Machine;
-    return unary.call(machine, CALL_MS, async () => {
+    return unary.call(machine, CALL_MS, async (_kv, _lease, _caller, server) => {
       // The caller has repeated this change already, so it would overwrite later ones.
       if (timeline.now >= timeoutAt) throw new CallLostError("the call timed out", "not-applied");
-      const { replica, time } = machine.process ?? {};
+      const { replica, time } = server.process ?? {};
       if (replica === undefined || time === undefined)
         throw new CallLostError("connection refused", "not-applied");
       const call = { deadline: time.now() + CALL_MS, requireLeader: false, user: ROOT };

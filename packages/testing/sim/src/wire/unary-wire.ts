@@ -37,7 +37,13 @@ export class CallLostError extends HoldfastError {
   }
 }
 
-type Act<Answer> = (kv: KvService, lease: LeaseService, caller: Caller) => Promise<Answer>;
+/** Runs on `server`, which is not the dialed node if the call was forwarded. */
+type Act<Answer> = (
+  kv: KvService,
+  lease: LeaseService,
+  caller: Caller,
+  server: Machine,
+) => Promise<Answer>;
 
 interface Routing {
   /** Default: `default`. */
@@ -51,7 +57,10 @@ type Response = () => void;
 interface OpenCall extends Routing {
   readonly timeoutMs: Millis;
   readonly signal: AbortSignal;
-  run(open: OpenReplica): Promise<{ readonly response: Response; readonly failure?: unknown }>;
+  run(
+    open: OpenReplica,
+    server: Machine,
+  ): Promise<{ readonly response: Response; readonly failure?: unknown }>;
   refusal(failure: unknown): Response;
 }
 
@@ -129,8 +138,8 @@ export class UnaryWire {
             settle();
           },
         });
-      const run: OpenCall["run"] = ({ services: { kv, lease, calls } }) =>
-        act(kv, lease, caller).then(
+      const run: OpenCall["run"] = ({ services: { kv, lease, calls } }, server) =>
+        act(kv, lease, caller, server).then(
           (answer) => ({ response: () => resolve(answer) }),
           (failure: unknown) => {
             const kept = keptInstead(failure, priority, calls.admission);
@@ -182,7 +191,7 @@ export class UnaryWire {
     const runHere = (open: OpenReplica): boolean => {
       // The clients of a dropped keyspace must not enter the history of a new one with its name.
       if (open.services.keyspace?.().id !== keyspace?.id) respond(call.refusal(droppedError(name)));
-      else void call.run(open).then(({ response }) => respond(response));
+      else void call.run(open, machine).then(({ response }) => respond(response));
       isHere = true;
       return true;
     };
@@ -232,7 +241,7 @@ export class UnaryWire {
         const calls = this.#callsOf(process).add(fails);
         const serve = async (): Promise<void> => {
           const open = process.node?.router.accept(keyspace, false);
-          const { response, failure } = (open && (await call.run(open))) ?? {};
+          const { response, failure } = (open && (await call.run(open, to))) ?? {};
           calls.delete(fails);
           reply(failure instanceof ReplicaStoppedError ? "stopped" : (response ?? "unserved"));
         };
