@@ -80,7 +80,7 @@ test(
 
     await Promise.all([shop.check(), mail.check(), ofDefault.check()]);
     const lines = (await damaged.logs()).split("starting node").at(-1)?.split("\n") ?? [];
-    expect(lines.filter((line) => /keyspace.*log opened/.test(line))).toHaveLength(NAMES.length);
+    expect(lines.filter((line) => /keyspace.*WAL opened/.test(line))).toHaveLength(NAMES.length);
   },
   TEST_MS,
 );
