@@ -251,7 +251,10 @@ describe("with single frames", () => {
     ["closed the connection with the HTTP/2 error 2", encodeGoaway(1, INTERNAL_ERROR)],
     ["GOAWAY is cut off", encodeFrame(GOAWAY, {}, Buffer.alloc(4))],
     ["unexpected server push", encodeFrame(PUSH_PROMISE, { streamId: 1 }, Buffer.alloc(4))],
-    ["invalid header table index", encodeFrame(HEADERS, { streamId: 1, flags: 4 }, Buffer.of(0xfe))],
+    [
+      "invalid header table index",
+      encodeFrame(HEADERS, { streamId: 1, flags: 4 }, Buffer.of(0xfe)),
+    ],
     ["a frame has", Buffer.from("HTTP/1.1 400 Bad Request\r\n\r\n")],
   ])("the connection closes and ignores later frames: %s", async (reason, frame) => {
     const { connection, receive } = openConnection();

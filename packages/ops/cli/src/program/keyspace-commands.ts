@@ -37,8 +37,7 @@ export function useKeyspace(program: Command, command: Command, { env }: Termina
   // The argument of these commands overrides the variable.
   const name = option ?? (isUnder("keyspace") ? undefined : env["HOLDFAST_KEYSPACE"] || undefined);
   if (name === undefined) return;
-  if (name === "")
-    throw new UsageError("--keyspace is empty: specify a keyspace name, or default");
+  if (name === "") throw new UsageError("--keyspace is empty: specify a keyspace name, or default");
   if (name !== "default" && !ON_A_KEYSPACE.some(isUnder)) {
     const next =
       option === undefined
