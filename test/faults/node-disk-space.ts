@@ -19,7 +19,7 @@ export async function diskSpaceOf(node: NodeProcess): Promise<{
     isShort: metrics.get("holdfast_disk_short") === 1,
     health,
     errors: status.kind === "up" ? status.errors : [status.reason],
-    timesLogged: log.split("disk nearly full").length - 1,
+    timesLogged: log.split('"msg":"disk nearly full').length - 1,
   };
 }
 
