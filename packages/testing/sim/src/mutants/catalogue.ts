@@ -495,7 +495,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
     instead: "if (false)",
     seenBy: ["I28"],
     seeds: 200,
-    focus: { ...ABSENCES, faults: { absence: 2_000 } },
+    focus: { ...ABSENCES, standbys: 2, faults: { absence: 4_000, pauseHealing: undefined } },
   },
   {
     name: "a-replaced-voter-is-no-standby",
