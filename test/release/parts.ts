@@ -37,7 +37,9 @@ export const PARTS: readonly Part[] = [
     watches: /^packages\/(testing\/sim|raft|store\/(replica|replica-host|keyspaces|api))\//,
   },
   { name: "new-seeds", command: "npm run sim -- --minutes 20" },
-  { name: "mutants", command: "npm run sim -- --mutants" },
+  { name: "mutants-1", command: "npm run sim -- --mutants --shard 1/3" },
+  { name: "mutants-2", command: "npm run sim -- --mutants --shard 2/3" },
+  { name: "mutants-3", command: "npm run sim -- --mutants --shard 3/3" },
   {
     name: "backups",
     files: /backup|restore-at-first-start/,

@@ -57,6 +57,9 @@ test.each<[string, readonly string[]]>([
   ["--shrink needs a run with a violation", ["--seed", "51", "--faults-ms", "9", "--shrink", "x"]],
   ['there is no mutant "votes"', ["--seed", "1", "--mutant", "votes"]],
   ['no mutant has "xyz" in its name', ["--mutants", "xyz"]],
+  ['--shard expects a value such as 1/3, got "4/3"', ["--mutants", "--shard", "4/3"]],
+  ["shard 999/999 has no mutants", ["--mutants", "--shard", "999/999"]],
+  ["--shard needs --mutants", ["--shard", "1/3"]],
   ["Unknown option", ["--lane", "core"]],
   ["invalid plan: its format is undefined", ["--plan", "package.json"]],
 ])("%s", (message, args) => {

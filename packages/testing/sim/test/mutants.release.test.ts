@@ -8,7 +8,7 @@ test("more than five mutants are marked as quick", () => {
   expect(quick.length).toBeGreaterThan(5);
 });
 
-// The part `mutants` of the release run detects all. These are quick enough for the sample of CI.
+// The `mutants-*` release parts run all mutants. These are fast enough for CI's release sample.
 test.each(quick)("the simulator detects $name", async (mutant) => {
   expect(await detectInProcess(mutant)).toSatisfy((result) => isDetected(mutant, result));
 });

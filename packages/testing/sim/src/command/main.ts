@@ -3,7 +3,13 @@ import { parseArgs } from "node:util";
 import { messageOf } from "@holdfast/base";
 import { PlanFileError } from "../index.ts";
 import { examineRun } from "./examine-run.ts";
-import { detectMutant, detectMutants, isInjected, repeatWithMutant } from "./mutants.ts";
+import {
+  detectMutant,
+  detectMutants,
+  isInjected,
+  repeatWithMutant,
+  type Shard,
+} from "./mutants.ts";
 import { runSeeds, runWorker } from "./run-seeds.ts";
 import { UsageError, wholeNumber } from "./usage.ts";
 
@@ -24,7 +30,7 @@ one run:
   --shrink <file>        search for a simpler run that violates the same invariant, and write its plan
   --shrink-seconds <s>   time limit for the search. Default: 120
   --plan <file>          repeat the run of a plan
-  --mutant <name>        plant this bug
+  --mutant <name>        inject this mutant
 
   --keyspaces            clusters with named keyspaces. Default: a fifth of new seeds, and no seed that you name
   --operator             an operator replaces disks, scales and recovers. Default: each seventh new seed
@@ -36,6 +42,7 @@ one run:
 
 mutants:
   --mutants [name]       check that the simulator detects all, or those with this text in their name
+  --shard <n/m>          only the nth of every m mutants
 `;
 
 const SEED_MAX = 2 ** 50;
@@ -68,6 +75,7 @@ const OPTIONS = {
   mutant: { type: "string" },
   "faults-ms": { type: "string" },
   mutants: { type: "boolean" },
+  shard: { type: "string" },
   help: { type: "boolean" },
   /** For processes that this command starts. */
   worker: { type: "string" },
@@ -89,7 +97,9 @@ async function main(): Promise<boolean> {
   const unexpected = mutants === true ? others[0] : part;
   if (unexpected !== undefined) throw new UsageError(`unexpected argument "${unexpected}"`);
   const jobs = optional(values.jobs, (text) => wholeNumber("--jobs", text, 1, JOBS_MAX));
-  if (mutants === true) return detectMutants(part ?? "", jobs ?? availableParallelism());
+  const shard = optional(values.shard, parseShard);
+  if (mutants === true) return detectMutants(part ?? "", jobs ?? availableParallelism(), shard);
+  if (shard !== undefined) throw new UsageError("--shard needs --mutants");
   const isOneRun = seed !== undefined || plan !== undefined;
   return isOneRun ? runOne(values) : runMany(values, jobs);
 }
@@ -175,6 +185,12 @@ function seedsOf(
   if (to === "" || rest.length > 0) throw new UsageError("--seeds expects a range such as 1..200");
   const first = wholeNumber("--seeds", from, 0, SEED_MAX);
   return { first, last: wholeNumber("--seeds", to, first, SEED_MAX) };
+}
+
+function parseShard(text: string): Shard {
+  const [, index = 0, count = 0] = /^(\d+)\/(\d+)$/.exec(text)?.map(Number) ?? [];
+  if (index >= 1 && index <= count) return { index, count };
+  throw new UsageError(`--shard expects a value such as 1/3, got "${text}"`);
 }
 
 function minutesOf(text: string): number {

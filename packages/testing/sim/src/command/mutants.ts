@@ -19,19 +19,30 @@ import { UsageError } from "./usage.ts";
  * bug.
  */
 const VARIABLE = "HOLDFAST_SIM_MUTANT";
-/** Bugs can be planted only in built files. */
+/** Mutants patch the compiled files. */
 const COMMAND_PATH = fileURLToPath(new URL("../../dist/command/main.js", import.meta.url));
 const HOOKS = new URL("../../dist/command/mutant-hooks.js", import.meta.url).href;
 
+/** Selects the `index`th of every `count` mutants. `index` starts at 1. */
+export interface Shard {
+  readonly index: number;
+  readonly count: number;
+}
+
 /**
- * Checks that the simulator detects each mutant that has `part` in its name, and prints the
- * results.
+ * Runs the shard's mutants whose names contain `part`, and prints the results.
  *
- * @returns whether it detects all.
+ * @returns whether the simulator detected all of them.
  */
-export async function detectMutants(part: string, jobs: number): Promise<boolean> {
-  const mutants = MUTANTS.filter(({ name }) => name.includes(part));
-  if (mutants.length === 0) throw new UsageError(`no mutant has "${part}" in its name`);
+export async function detectMutants(
+  part: string,
+  jobs: number,
+  { index, count }: Shard = { index: 1, count: 1 },
+): Promise<boolean> {
+  const matches = MUTANTS.filter(({ name }) => name.includes(part));
+  if (matches.length === 0) throw new UsageError(`no mutant has "${part}" in its name`);
+  const mutants = matches.filter((_, at) => at % count === index - 1);
+  if (mutants.length === 0) throw new UsageError(`shard ${index}/${count} has no mutants`);
   const waiting = [...mutants];
   const width = Math.max(...mutants.map(({ name }) => name.length));
   let detected = 0;
