@@ -1,5 +1,5 @@
-# Three voters that notice a lost leader five times sooner than usual, at the price of an election
-# whenever a machine stalls for a fifth of a second.
+# Three voters that detect a leader failure five times faster than the default, at the cost of an
+# election whenever a machine stalls for 200 ms.
 cluster: fast-timeouts
 raft: { heartbeatMs: 20, electionTimeoutMs: 200 }
 nodes:

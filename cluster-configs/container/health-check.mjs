@@ -1,5 +1,5 @@
 // health-check.mjs [PORT...]
-// The health check of the image. It asks /livez on the metrics port 2381 and on the client port 2379,
+// The image's health check. It probes /livez on the metrics port 2381 and on the client port 2379,
 // with and without TLS. A node that requires client certificates needs the metrics port.
 import * as http from "node:http";
 import * as https from "node:https";

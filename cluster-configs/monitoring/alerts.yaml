@@ -1,15 +1,15 @@
-# Alerts for Prometheus. They expect that the job is called `holdfast`, as in prometheus.yaml.
+# Prometheus alerting rules. They expect the job name `holdfast`, as in prometheus.yaml.
 groups:
   - name: holdfast
     rules:
       - alert: HoldfastNoLeader
-        # Nodes that are down have no other series than `up`.
+        # A node that is down has no series except `up`.
         expr: max by (job) (etcd_server_has_leader{job="holdfast"} or up{job="holdfast"}) == 0
         for: 30s
         labels: { severity: critical }
         annotations:
-          summary: No node responds and knows a leader, so writes and linearizable reads fail.
-          next: "`holdfast status` says which nodes are missing. Start them, or see docs/guides/recover.md#lost-quorum."
+          summary: No reachable node has a leader, so writes and linearizable reads fail.
+          next: "`holdfast status` shows which nodes are down. Start them, or see docs/guides/recover.md#lost-quorum."
 
       - alert: HoldfastWritesRefused
         expr: holdfast_degradation_level{job="holdfast"} >= 3 unless holdfast_default_failed == 1
@@ -17,7 +17,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.instance }} rejects writes."
-          next: "`holdfast status` has the reason: a full disk, an alarm or a missing quorum. See docs/guides/recover.md#alarms."
+          next: "`holdfast status` shows the cause: a full disk, an alarm or quorum loss. See docs/guides/recover.md#alarms."
 
       # A node keeps its ports open for named keyspaces while its default replica has failed.
       - record: holdfast:member_up
@@ -36,7 +36,7 @@ groups:
         for: 2m
         labels: { severity: critical }
         annotations:
-          summary: So many voters are down that the cluster loses its quorum if one more fails.
+          summary: The cluster will lose quorum if one more voter fails.
           next: "Start or replace the missing nodes now: docs/guides/members.md#replace-a-node."
 
       - alert: HoldfastNodeDown
@@ -44,10 +44,10 @@ groups:
         for: 2m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} does not respond, or its default replica has failed."
-          next: "Read the last lines of its log, and start it again."
+          summary: "{{ $labels.instance }} is not responding, or its default replica has failed."
+          next: "Check its log, and restart it."
 
-      # Peers report a degraded node too. The alerts for its symptoms stay silent.
+      # Peers report a degraded node too. This suppresses the alerts for its symptoms.
       - alert: HoldfastNodeDegraded
         expr: max by (job, member, cause) (holdfast_member_degraded{job="holdfast"}) == 1
         for: 1m
@@ -65,14 +65,14 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} has rejected requests{{ with $labels.keyspace }} of keyspace {{ . }}{{ end }} for five minutes, because clients send more than it can serve."
-          next: "Find the client that sends too much, or use faster machines."
+          next: "Find the client that causes the load, or use faster machines."
 
       - alert: HoldfastFrequentElections
         expr: increase(etcd_server_leader_changes_seen_total{job="holdfast"}[15m]) >= 4
         labels: { severity: warning }
         annotations:
           summary: '{{ $labels.instance }} has seen {{ $value | printf "%.0f" }} leader changes in 15 minutes.'
-          next: "Look for a slow disk, a busy processor or lost packets, then for a too short raft.electionTimeoutMs."
+          next: "Check for a slow disk, CPU starvation or packet loss, then whether raft.electionTimeoutMs is too low."
 
       - alert: HoldfastSlowDisk
         expr: >-
@@ -81,8 +81,8 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "1 % of the durable writes of {{ $labels.instance }} take more than {{ $value | humanizeDuration }}."
-          next: "Writes wait for the disks of a majority. Move the data directory to a faster disk."
+          summary: "WAL fsync p99 on {{ $labels.instance }} is {{ $value | humanizeDuration }}."
+          next: "Each write waits for an fsync on a quorum. Move the data directory to a faster disk."
 
       - alert: HoldfastSlowRequests
         expr: >-
@@ -91,8 +91,8 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "1 % of the reads and writes at {{ $labels.instance }} take more than {{ $value | humanizeDuration }}."
-          next: "Compare with HoldfastSlowDisk and HoldfastOverloaded, and with the processor time of the node."
+          summary: "KV request p99 on {{ $labels.instance }} is {{ $value | humanizeDuration }}."
+          next: "Check HoldfastSlowDisk, HoldfastOverloaded and the node's CPU usage."
 
       - alert: HoldfastNodeBehind
         expr: >-
@@ -102,8 +102,8 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} has not applied the last {{ $value | humanize }} log entries."
-          next: "The node is too slow, or was away for long. Serializable reads from it return old data meanwhile."
+          summary: "{{ $labels.instance }} is {{ $value | humanize }} log entries behind."
+          next: "The node is too slow, or is catching up after downtime. Its serializable reads may be stale."
 
       - alert: HoldfastDiskFillsUp
         expr: >-
@@ -122,7 +122,7 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} uses more than 80 % of limits.quotaBytes. At 100 % the cluster rejects writes."
+          summary: "{{ $labels.instance }} uses more than 80% of limits.quotaBytes. At 100% the cluster rejects writes."
           next: "Compact old revisions, delete keys, or raise the quota."
 
       - alert: HoldfastLimitNearlyUsed
@@ -130,51 +130,51 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: 'Keyspace {{ $labels.keyspace }} uses more than 80 % of the limit "{{ $labels.limit }}".'
+          summary: 'Keyspace {{ $labels.keyspace }} uses more than 80% of the limit "{{ $labels.limit }}".'
           next: "`holdfast doctor` names the remedy: docs/reference/limits.md#warnings."
 
       - alert: HoldfastCertificateExpires
         expr: holdfast_certificate_expiry_days{job="holdfast"} < 14
         labels: { severity: warning }
         annotations:
-          summary: 'The certificate of the {{ $labels.port }} port of {{ $labels.instance }} expires in {{ $value | printf "%.0f" }} days.'
-          next: "Write the new files. The node reads them without a restart: docs/guides/tls.md#rotate-certificates."
+          summary: 'The {{ $labels.port }} certificate on {{ $labels.instance }} expires in {{ $value | printf "%.0f" }} days.'
+          next: "Replace the files. The node reloads them without a restart: docs/guides/tls.md#rotate-certificates."
 
       - alert: HoldfastAuditLinesLost
         expr: increase(holdfast_audit_lost_lines_total{job="holdfast"}[10m]) > 0 or holdfast_audit_failing{job="holdfast"} == 1
         labels: { severity: warning }
         annotations:
-          summary: "The audit log of {{ $labels.instance }} lacks lines."
+          summary: "{{ $labels.instance }} is dropping audit log entries."
           next: "Its disk is full or too slow, or the node cannot write the file."
 
       - alert: HoldfastBackupStopped
         expr: holdfast_backup_lag_seconds{job="holdfast"} > 60
         labels: { severity: critical }
         annotations:
-          summary: "The continuous backup{{ with $labels.keyspace }} of keyspace {{ . }}{{ end }} cannot restore the last {{ $value | humanizeDuration }} of {{ $labels.instance }}."
-          next: "Its log says why. If the cluster lost all nodes now, the writes since then would be lost."
+          summary: "The continuous backup{{ with $labels.keyspace }} of keyspace {{ . }}{{ end }} is {{ $value | humanizeDuration }} behind {{ $labels.instance }}."
+          next: "Check the node's log. Writes since then would not survive the loss of all nodes."
 
       - alert: HoldfastBackupFailing
         expr: max by (job, keyspace) (holdfast_backup_failing{job="holdfast"}) == 1
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "The leader cannot write a part of the continuous backup{{ with $labels.keyspace }} of keyspace {{ . }}{{ end }}, or a drill has found corruption."
-          next: "`holdfast doctor` says why: docs/guides/backup.md#continuous-backup."
+          summary: "Continuous backup uploads{{ with $labels.keyspace }} for keyspace {{ . }}{{ end }} are failing, or a restore drill has found corruption."
+          next: "`holdfast doctor` shows the cause: docs/guides/backup.md#continuous-backup."
 
       - alert: HoldfastBackupSnapshotOld
         expr: holdfast_backup_snapshot_age_seconds{job="holdfast"} > 2 * holdfast_backup_snapshot_interval_seconds{job="holdfast"}
         labels: { severity: warning }
         annotations:
           summary: "The continuous backup{{ with $labels.keyspace }} of keyspace {{ . }}{{ end }} has had no new snapshot for {{ $value | humanizeDuration }}."
-          next: "`holdfast doctor` says why. The backup grows, and a restore takes longer."
+          next: "`holdfast doctor` shows the cause. The backup grows, and a restore takes longer."
 
       - alert: HoldfastBackupNotTested
         expr: max by (job, keyspace) (holdfast_backup_drill_age_seconds{job="holdfast"}) > 172800
         labels: { severity: warning }
         annotations:
-          summary: "No restore of the continuous backup{{ with $labels.keyspace }} of keyspace {{ . }}{{ end }} has been tested successfully for {{ $value | humanizeDuration }}."
-          next: "`holdfast backup drill TARGET` says why: docs/guides/backup.md#continuous-backup."
+          summary: "No restore drill{{ with $labels.keyspace }} for keyspace {{ . }}{{ end }} has passed in {{ $value | humanizeDuration }}."
+          next: "`holdfast backup drill TARGET` shows the cause: docs/guides/backup.md#continuous-backup."
 
       - alert: HoldfastKeyspaceNoBackup
         # A node forgets its snapshots when it restarts.
@@ -186,7 +186,7 @@ groups:
         for: 15m
         labels: { severity: warning }
         annotations:
-          summary: "A job saves the keyspace default, but keyspace {{ $labels.keyspace }} has no recent backup."
+          summary: "The default keyspace is backed up, but keyspace {{ $labels.keyspace }} has no recent backup."
           next: "Use `holdfast snapshot save` instead of etcdctl, or a continuous backup: docs/guides/backup.md."
 
       - alert: HoldfastKeyspaceNoLeader
@@ -211,23 +211,23 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "Keyspace {{ $labels.keyspace }} rejects writes, because it has an alarm."
-          next: "Usually its quota is used up: docs/guides/monitor.md#keyspace-alerts."
+          next: "Usually its quota is exhausted: docs/guides/monitor.md#keyspace-alerts."
 
       - alert: HoldfastKeyspaceDegraded
-        # A node that is cut off misses all replicas, so the best view counts.
+        # An isolated node reports all replicas as missing, so use the minimum.
         expr: min by (job, keyspace) (holdfast_keyspace_missing_replicas{job="holdfast"}) > 0
         for: 15m
         labels: { severity: warning }
         annotations:
-          summary: "Keyspace {{ $labels.keyspace }} lacks replicas, and the cluster has not replaced them."
-          next: "`holdfast cluster heal explain` says why: docs/guides/monitor.md#keyspace-alerts."
+          summary: "Keyspace {{ $labels.keyspace }} is under-replicated, and the cluster has not healed it."
+          next: "`holdfast cluster heal explain` shows the cause: docs/guides/monitor.md#keyspace-alerts."
 
       - alert: HoldfastStandbyLags
         expr: holdfast_standby_lag_seconds{job="holdfast"} > 10
         for: 2m
         labels: { severity: warning }
         annotations:
-          summary: "Standby {{ $labels.instance }} lacks more than 10 s of writes. A recovery from it would lose them."
+          summary: "Standby {{ $labels.instance }} lags by more than 10 s. A recovery from it would lose those writes."
           next: "Check its link and its disk: docs/guides/regions.md#set-up."
 
       - alert: HoldfastKeyspaceQuotaNearlyUsed
@@ -237,5 +237,5 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "Keyspace {{ $labels.keyspace }} uses more than 80 % of its quota. At 100 % it rejects writes."
+          summary: "Keyspace {{ $labels.keyspace }} uses more than 80% of its quota. At 100% it rejects writes."
           next: "Compact, delete keys, or raise the quota: docs/guides/monitor.md#keyspace-alerts."

@@ -1,4 +1,4 @@
-// A job whose writes happen once for each tick, also for the ticks that an outage has delayed.
+// A job whose writes happen once per tick, including ticks that an outage delayed.
 // Start each instance in its own terminal: node app.mjs ../single-job/cluster.yaml n1
 import { setTimeout } from "node:timers/promises";
 import { open } from "holdfast";
@@ -7,7 +7,7 @@ const [config, node] = process.argv.slice(2);
 const store = await open({ config, node, timeoutMs: Infinity });
 process.once("SIGTERM", () => store.close());
 store.member.on("failure", (error) => {
-  throw error; // the supervisor starts this program again
+  throw error; // the supervisor restarts this program
 });
 
 // Each whole second. For a cron expression, let a library such as croner compute this time.
@@ -26,7 +26,7 @@ async function runTicks({ signal, store }) {
       tx.put("next-tick", `${next}`);
       return next;
     });
-    // A timer ignores changes of the clock, and cannot wait for a month.
+    // A timer ignores clock changes, and cannot wait for a month.
     await setTimeout(Math.min(60_000, Math.max(0, next - Date.now())), undefined, { signal });
   }
 }

@@ -7,11 +7,10 @@ const [config, node] = process.argv.slice(2);
 console.log(`${node} waits for the other instances`);
 const store = await open({ config, node, timeoutMs: Infinity });
 
-// `close` ends `lead`, and passes the job on at once.
+// `close` ends `lead`, and hands the job over immediately.
 for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => store.close());
 
-// The member has stopped, for example for a rolling restart. The supervisor starts this program
-// again.
+// The member has stopped, for example for a rolling restart. The supervisor restarts this program.
 store.member.on("failure", (error) => {
   console.error(error.message);
   process.exit(1);
@@ -23,7 +22,8 @@ await store.lead("job", runJob, { value: node, ttlSeconds: 3 });
 async function runJob({ signal, store }) {
   console.log(`${node} runs the job`);
   while (true) {
-    // A paused instance may not know yet that it has lost. The cluster rejects its write.
+    // A paused instance may not know yet that it has lost leadership. The cluster rejects its
+    // write.
     await store.put("last-run", node);
     await setTimeout(200, undefined, { signal });
   }

@@ -7,7 +7,7 @@ const [config, node] = process.argv.slice(2);
 const store = await open({ config, node, timeoutMs: Infinity });
 process.once("SIGTERM", () => store.close());
 store.member.on("failure", (error) => {
-  throw error; // the supervisor starts this program again
+  throw error; // the supervisor restarts this program
 });
 
 const webhooks = {

@@ -1,4 +1,4 @@
-// A work queue with delays and retries. Its keys sort by the time at which their items are due.
+// A work queue with delays and retries. Its keys sort by due time.
 import { randomUUID } from "node:crypto";
 import { setTimeout } from "node:timers/promises";
 

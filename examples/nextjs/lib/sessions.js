@@ -5,7 +5,7 @@ import { getStore } from "./store.js";
 const SESSION_SECONDS = 3600;
 
 export const digest = (text) => createHash("sha256").update(text).digest();
-// The store has only hashes, so a backup lets nobody log in.
+// Only hashes are stored, so a leaked backup exposes no session.
 const keyOf = (token) => `sessions/${digest(token).toString("hex")}`;
 
 export async function logIn(name) {

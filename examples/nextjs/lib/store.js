@@ -19,7 +19,7 @@ async function embed(data) {
   const store = await open({ data, waitForDirectory: true });
   store.member.on("failure", (error) => {
     console.error(error);
-    process.exit(1); // the supervisor starts the server again
+    process.exit(1); // the supervisor restarts the server
   });
   return store;
 }

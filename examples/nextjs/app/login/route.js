@@ -10,7 +10,7 @@ export async function POST(request) {
   const name = String(form.get("name")).slice(0, 100);
   const store = await getStore();
 
-  // The first attempt sets the time to live, and later ones keep it.
+  // The first attempt sets the TTL, and later ones keep it.
   const attempts = await store.add(`attempts/${name}`, 1, { ttlSeconds: WINDOW_SECONDS });
   if (attempts.value > ATTEMPTS_MAX) {
     const headers = { "retry-after": `${(await store.timeToLive(`attempts/${name}`)) ?? 0}` };
