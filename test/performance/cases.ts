@@ -45,21 +45,21 @@ export interface Case {
 }
 
 export const FAILOVER: Case = {
-  title: "`kill -9` of the leader to the next accepted put: median ms",
+  title: "failover after `kill -9` of the leader: median ms",
   load: "failover",
   figure: "p50Ms",
   target: 0.1,
 };
 
 export const EXPIRY: Case = {
-  title: "10,000 leases end in one second: ms until the last key is gone",
+  title: "10,000 leases expire in one second: ms to delete all keys",
   load: "expire:10000",
   figure: "p50Ms",
   target: 0.25,
 };
 
 export const IDLE: Case = {
-  title: "CPU time of an idle cluster: ms/s",
+  title: "idle cluster: CPU ms/s",
   load: "idle",
   figure: "cpuMs",
   target: 1.5,
@@ -72,14 +72,14 @@ const SMALL_KEYS: Fill = { kind: "fill", keys: 10_000 };
 /** What programs do besides single puts and gets. */
 const PATTERNS: readonly Case[] = [
   {
-    title: "keys/s of a paged list of 100,000 objects",
+    title: "paged list of 100,000 objects: keys/s",
     load: "list:1",
     fill: OBJECTS,
     figure: "answered",
     target: 2,
   },
   {
-    title: "resident memory of a node after that list: MiB",
+    title: "RSS per node after that list: MiB",
     name: "list-memory",
     load: "list:1",
     fill: OBJECTS,
@@ -87,7 +87,7 @@ const PATTERNS: readonly Case[] = [
     target: 1,
   },
   {
-    title: "counts/s of 100,000 objects",
+    title: "count of 100,000 objects: calls/s",
     load: "count:1",
     fill: OBJECTS,
     figure: "answered",
@@ -101,21 +101,21 @@ const PATTERNS: readonly Case[] = [
     target: 1.2,
   },
   {
-    title: "keys/s of a paged list of 30,000 objects, keys only",
+    title: "keys-only paged list of 30,000 objects: keys/s",
     load: "keylist:1",
     fill: FEWER_OBJECTS,
     figure: "answered",
     target: 1.5,
   },
   {
-    title: "1,000 puts/s beside lists of 6,000 objects: p99 ms",
+    title: "1,000 puts/s during lists of 6,000 objects: p99 ms",
     load: "beside:1000/s",
     fill: FEWER_OBJECTS,
     figure: "p99Ms",
     target: 1,
   },
   {
-    title: "reads/s of a prefix with 10 keys, 64 in flight",
+    title: "10-key prefix reads/s, 64 in flight",
     load: "prefix:64",
     fill: SMALL_KEYS,
     figure: "answered",
@@ -136,7 +136,7 @@ const PATTERNS: readonly Case[] = [
     target: 1,
   },
   {
-    title: "puts/s of 1 MB, 4 in flight",
+    title: "1 MB puts/s, 4 in flight",
     load: "large:4",
     fill: SMALL_KEYS,
     figure: "answered",
@@ -178,7 +178,7 @@ export const CASES: readonly Case[] = [
     target: 1.2,
   },
   {
-    title: "events/s to 1000 watchers of one key",
+    title: "events/s to 1000 watchers on one key",
     load: "watch:1000",
     figure: "answered",
     target: 1.5,
@@ -192,7 +192,7 @@ export const CASES: readonly Case[] = [
 ];
 
 export const MEMORY: Case = {
-  title: "resident memory of a node with 1 M keys: MiB",
+  title: "RSS per node with 1 M keys: MiB",
   name: "memory",
   load: "fill",
   figure: "residentMiB",
@@ -252,7 +252,7 @@ export function cpuRows(measured: Measured): readonly Row[] {
       const microseconds = (side: keyof Pair) =>
         rounds.map(({ [side]: { cpuMs = 0, answered = 0 } }) => (1000 * cpuMs) / answered);
       return {
-        title: `${title}: µs of CPU time for each`,
+        title: `${title}: CPU µs/op`,
         measured: microseconds("candidate"),
         against: microseconds("baseline"),
       };

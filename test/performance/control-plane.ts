@@ -7,7 +7,7 @@ import { costOf, LOAD } from "./everyday.ts";
 import { checkoutOf } from "./gray/testbed.ts";
 import { type GoProgram, goProgram, THIS_CHECKOUT } from "./load-process.ts";
 import { measure, residentMiB } from "./measure.ts";
-import { type Given, UsageError } from "./options.ts";
+import { type BenchFlags, UsageError } from "./options.ts";
 import { type Row, show } from "./report.ts";
 import { WARM_UP_SECONDS } from "./store.ts";
 
@@ -43,7 +43,7 @@ const PARTS: Readonly<Record<string, (run: Run) => Promise<readonly Row[]>>> = {
 };
 
 /** Runs all parts except `soak`, unless `--only` selects some. */
-export async function measureControlPlane(given: Given): Promise<readonly Row[]> {
+export async function measureControlPlane(given: BenchFlags): Promise<readonly Row[]> {
   const { only = ["requests", "keep-alive", "steady"], store: baselines = [RELEASE, "etcd"] } =
     given;
   if (!only.every((name) => Object.hasOwn(PARTS, name)))

@@ -13,14 +13,14 @@ const time = (load: string, title: string, target?: number): Case => ({
   ...rate(load, title, target),
   figure: "p50Ms",
 });
-const MEDIUM = ["medium:16", "puts/s of 64 KiB, 16 in flight"] as const;
-const LARGE = ["large:4", "puts/s of 1 MB, 4 in flight"] as const;
+const MEDIUM = ["medium:16", "64 KiB puts/s, 16 in flight"] as const;
+const LARGE = ["large:4", "1 MB puts/s, 4 in flight"] as const;
 
 /** The targets are those for three members that are 60 ms apart. */
 const DISTANT_CASES: readonly Case[] = [
   rate("put:1", "puts/s, 1 in flight", 1.5),
   rate("put:256", "puts/s, 256 in flight", 1.4),
-  rate("create:64", "created objects/s of 2 KiB, 64 in flight", 1.4),
+  rate("create:64", "2 KiB object creates/s, 64 in flight", 1.4),
   rate("mutex:16", "lock handovers/s among 16 sessions", 1.5),
   rate("get:128", "linearizable gets/s, 128 in flight", 1.65),
   rate("update:64", "updates/s (get, put if unchanged), 64 in flight", 1.46),
@@ -33,17 +33,17 @@ const NEAR_CASES: readonly Case[] = [
   rate("get:128", "linearizable gets/s, 128 in flight"),
   rate(...MEDIUM, 1.2),
   rate(...LARGE, 1.2),
-  time("restart", "from the start after `kill -9` to ready, after these writes: ms", 1),
+  time("restart", "restart after these writes and `kill -9`: ms until ready", 1),
   time("save", "`etcdctl snapshot save` of 200 MiB: ms", 1.5),
   {
     load: "saving",
-    title: "1,000 puts/s during that: p99 in per cent of its normal value",
+    title: "1,000 puts/s during the snapshot: p99 as % of baseline",
     figure: "p99Ms",
   },
 ];
 
 /** etcd needs an operator for this. */
-const EMPTIED = time("emptied", "an emptied member with 200 MiB answers again: ms");
+const EMPTIED = time("emptied", "rebuild of a wiped member with 200 MiB: ms");
 /** These cases get a cluster of their own, so that both stores have the same data. */
 const WITH_200_MIB = new Set(["save", "saving", "emptied"]);
 

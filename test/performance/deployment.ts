@@ -89,7 +89,7 @@ export class Deployment implements AsyncDisposable {
   /** @throws Error with the logs if a member has ended. */
   async checkRunning(during: string): Promise<void> {
     if (this.nodes.every((node) => node.isRunning)) return;
-    throw new Error(`a member ended during ${during}\n${await this.#cluster?.lastLogLines()}`);
+    throw new Error(`a member exited during ${during}\n${await this.#cluster?.lastLogLines()}`);
   }
 
   /** Connects the SDK, with the certificates. */

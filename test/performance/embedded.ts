@@ -35,7 +35,7 @@ export async function measureEmbedded(rounds: number): Promise<readonly Row[]> {
     target,
   });
   return [
-    row("new process to its first put: ms", "start", { atMost: 0.7 }),
+    row("process start to first put: ms", "start", { atMost: 0.7 }),
     {
       ...row("each further open and put: ms", "further", { atMost: 0.05 }),
       against: all(ours, "further").map(() => median(all(theirs, "start"))),

@@ -8,7 +8,7 @@ import { buildEtcdTools } from "../etcd/etcd-tools.ts";
 import { Deployment } from "./deployment.ts";
 import { type GoProgram, goProgram, THIS_CHECKOUT } from "./load-process.ts";
 import { cpuMs, residentMiB } from "./measure.ts";
-import type { Given } from "./options.ts";
+import type { BenchFlags } from "./options.ts";
 import type { Row } from "./report.ts";
 import type { Side } from "./take-turns.ts";
 
@@ -40,10 +40,14 @@ interface Case {
 const CASES: readonly Case[] = [
   { title: "idle: CPU ms/s", of: ({ idle }) => idle.cpuMs, toEtcd: { atMost: 1 } },
   { title: "idle: KiB/s read", of: ({ idle }) => idle.readKiB, toCheckout: { atMost: 0.1 } },
-  { title: "everyday: CPU ms/s", of: ({ day }) => day.cpuMs, toEtcd: { atMost: 1.1 } },
-  { title: "everyday: median put, ms", of: ({ putMs }) => putMs, toEtcd: { atMost: 1.1 } },
-  { title: "everyday: resident MiB", of: ({ mib }) => mib, toEtcd: { atMost: 1.4 } },
-  { title: "everyday: KiB/s written", of: ({ day }) => day.writtenKiB, toCheckout: { atMost: 1 } },
+  { title: "steady state: CPU ms/s", of: ({ day }) => day.cpuMs, toEtcd: { atMost: 1.1 } },
+  { title: "steady state: median put, ms", of: ({ putMs }) => putMs, toEtcd: { atMost: 1.1 } },
+  { title: "steady state: RSS, MiB", of: ({ mib }) => mib, toEtcd: { atMost: 1.4 } },
+  {
+    title: "steady state: KiB/s written",
+    of: ({ day }) => day.writtenKiB,
+    toCheckout: { atMost: 1 },
+  },
   {
     title: "lock handovers/s among 16 sessions, without a warm-up",
     of: ({ handovers }) => handovers,
@@ -52,7 +56,7 @@ const CASES: readonly Case[] = [
 ];
 
 /** The figures are those of the average member. Each round has new clusters. */
-export async function measureEveryday(given: Given): Promise<readonly Row[]> {
+export async function measureEveryday(given: BenchFlags): Promise<readonly Row[]> {
   const baseline = given.vs === undefined || given.vs === "etcd" ? "etcd" : resolve(given.vs);
   const [rounds, seconds] = [Number(given.rounds ?? 3), Number(given.seconds ?? 20)];
   await buildEtcdTools();

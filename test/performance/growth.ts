@@ -69,7 +69,7 @@ export async function measureGrowth(
       const each = (used * MICROSECONDS) / (report.answered * report.seconds);
       rows.push(
         { title: `${title}: per second`, measured: [report.answered] },
-        { title: `${title}: µs of CPU time for each`, measured: [each] },
+        { title: `${title}: CPU µs/op`, measured: [each] },
       );
     }
   }

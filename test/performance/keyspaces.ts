@@ -41,7 +41,7 @@ export async function measureIsolation(): Promise<readonly Row[]> {
   }
   return [
     {
-      title: "p99 of puts beside a flood: ms",
+      title: "put p99 during a flood: ms",
       measured: rounds.map(({ beside }) => beside.p99Ms),
       against: rounds.map(({ alone }) => alone.p99Ms),
       target: { atMost: 3 },
@@ -112,7 +112,7 @@ export async function measureIdleKeyspaces(): Promise<readonly Row[]> {
   });
   const target = { atMost: 0.25 };
   return [
-    { ...row("CPU time: per cent of a core", "cpuPercent"), target },
+    { ...row("CPU: % of a core", "cpuPercent"), target },
     { ...row("resident memory: MiB", "resident"), target },
     row("with shared pages counted once (PSS): MiB", "proportional"),
   ];

@@ -9,7 +9,7 @@ import type { Figures } from "./cases.ts";
 import { type Conditions, Deployment } from "./deployment.ts";
 import { type GoProgram, goProgram, THIS_CHECKOUT } from "./load-process.ts";
 import { WARM_UP } from "./measure.ts";
-import { type Given, UsageError } from "./options.ts";
+import { type BenchFlags, UsageError } from "./options.ts";
 import { median, type Row, report, show } from "./report.ts";
 import { WARM_UP_SECONDS } from "./store.ts";
 import { type Side, TURNS_ELECTION_TIMEOUT_MS, takeTurns } from "./take-turns.ts";
@@ -48,8 +48,8 @@ const TRIALS: Readonly<Record<string, Trial>> = {
     conditions: IN_TURNS,
     suitsEtcd: true,
     rows: [
-      { title: "puts/s of 1 MB, 4 in flight", target: { atLeast: 1.7 } },
-      { title: "puts/s of 64 KiB, 16 in flight", target: { atLeast: 1.7 } },
+      { title: "1 MB puts/s, 4 in flight", target: { atLeast: 1.7 } },
+      { title: "64 KiB puts/s, 16 in flight", target: { atLeast: 1.7 } },
     ],
     measure: async (stores, seconds) => [
       await warmRates(stores, "large:4", seconds),
@@ -65,7 +65,7 @@ const TRIALS: Readonly<Record<string, Trial>> = {
         title: "rewrites/s of 1,000 objects of 16 KiB, with compactions",
         target: { atLeast: 1.5 },
       },
-      { title: "bytes that a member writes for each byte of those", target: { atMost: 0.65 } },
+      { title: "write amplification per member", target: { atMost: 0.65 } },
     ],
     measure: async (stores, seconds) => {
       await rates(stores, "rewrite:16", seconds);
@@ -95,7 +95,7 @@ const TRIALS: Readonly<Record<string, Trial>> = {
     suitsEtcd: true,
     rows: [
       {
-        title: "seconds from the start after `kill -9` to ready, with 900 MiB",
+        title: "restart after `kill -9` with 900 MiB: seconds until ready",
         target: { atMost: 0.5 },
       },
       {
@@ -112,9 +112,7 @@ const TRIALS: Readonly<Record<string, Trial>> = {
   emptied: {
     objects: { keys: 100_000, objectBytes: 2 * KIB },
     suitsEtcd: false,
-    rows: [
-      { title: "seconds until an emptied member with 200 MiB answers", target: { atMost: 0.6 } },
-    ],
+    rows: [{ title: "rebuild of a wiped member with 200 MiB: seconds", target: { atMost: 0.6 } }],
     measure: async (stores) => [
       await restartSeconds(stores, { emptied: true, path: "/readyz/linearizable_read" }),
     ],
@@ -132,7 +130,7 @@ const TRIALS: Readonly<Record<string, Trial>> = {
 };
 
 /** Prints the comparison with etcd, and returns the one with the checkout. */
-export async function measureLargeData(given: Given): Promise<readonly Row[]> {
+export async function measureLargeData(given: BenchFlags): Promise<readonly Row[]> {
   const { vs, only = Object.keys(TRIALS) } = given;
   if (vs === undefined || vs === "etcd") throw new UsageError("--vs needs a built checkout");
   if (only.some((name) => !Object.hasOwn(TRIALS, name)))
@@ -154,7 +152,7 @@ async function measureRounds(
   trial: Trial,
   baseline: string,
   program: GoProgram,
-  { rounds, seconds }: Given,
+  { rounds, seconds }: BenchFlags,
 ): Promise<readonly Row[]> {
   const figures: (readonly Both<number>[])[] = [];
   while (figures.length < Number(rounds ?? 1))

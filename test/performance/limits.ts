@@ -4,7 +4,7 @@ import { Subprocess } from "@holdfast/testkit";
 import { KINDS, MAIN_KINDS } from "../security/hostile/misbehaviours.ts";
 import { GROWTH_MIB_MAX, ObservedNode, P99_MS_MAX } from "../security/hostile/observed-node.ts";
 import { THIS_CHECKOUT } from "./load-process.ts";
-import { type Given, UsageError } from "./options.ts";
+import { type BenchFlags, UsageError } from "./options.ts";
 import { type Row, show } from "./report.ts";
 
 const IN_CHECKOUT = { cwd: THIS_CHECKOUT, encoding: "utf8" } as const;
@@ -16,7 +16,7 @@ export async function measureCore(): Promise<readonly Row[]> {
 }
 
 /** Runs one misbehaving connection of each kind against a new node, all at once. */
-export async function measureHostileClients(given: Given): Promise<readonly Row[]> {
+export async function measureHostileClients(given: BenchFlags): Promise<readonly Row[]> {
   const { only = Object.keys(MAIN_KINDS), seconds = 20, tls = false } = given;
   const names = only.includes("all") ? Object.keys(KINDS) : only;
   if (!names.every((name) => Object.hasOwn(KINDS, name)))
@@ -26,8 +26,8 @@ export async function measureHostileClients(given: Given): Promise<readonly Row[
   const { growthMiB, p99Ms, badLine } = await node.endure(kinds, Number(seconds) * 1000);
   if (badLine !== undefined) show(`the node logged ${badLine.slice(0, 300)}`);
   return [
-    { title: "growth of memory: MiB", measured: [growthMiB], target: { atMost: GROWTH_MIB_MAX } },
-    { title: "p99 of a bystander: ms", measured: [p99Ms], target: { atMost: P99_MS_MAX } },
+    { title: "memory growth: MiB", measured: [growthMiB], target: { atMost: GROWTH_MIB_MAX } },
+    { title: "bystander p99: ms", measured: [p99Ms], target: { atMost: P99_MS_MAX } },
     { title: "bad lines in the log", measured: [badLine ? 1 : 0], target: { atMost: 0 } },
   ];
 }

@@ -6,7 +6,7 @@ import { measureGrowth } from "./growth.ts";
 import { measureIdleKeyspaces, measureIsolation, measureScaling } from "./keyspaces.ts";
 import { measureLargeData } from "./large-data.ts";
 import { measureCore, measureHostileClients, measureLimits } from "./limits.ts";
-import { checkNumbers, type Given, OPTIONS, parse, UsageError } from "./options.ts";
+import { type BenchFlags, checkNumbers, OPTIONS, parse, UsageError } from "./options.ts";
 import { measureOverload } from "./overload/measure-overload.ts";
 import { measureResumes } from "./pauses/pause-nodes.ts";
 import { measureRequests } from "./pauses/request-pauses.ts";
@@ -16,15 +16,16 @@ import { baselineOf, measureStore, WARM_UP_SECONDS } from "./store.ts";
 
 interface Benchmark {
   readonly about: string;
-  readonly options?: readonly (keyof Given)[];
+  readonly options?: readonly (keyof BenchFlags)[];
   /** The title of the column with the figures that Holdfast is compared with. */
-  baseline?(given: Given): string;
-  run(given: Given): Promise<readonly Row[]>;
+  baseline?(given: BenchFlags): string;
+  run(given: BenchFlags): Promise<readonly Row[]>;
 }
 
 const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
   store: {
-    about: "requests of etcd's Go client, against etcd or another checkout; the default case",
+    about:
+      "throughput and latency with etcd's Go client, versus etcd or another checkout (default)",
     options: [
       ...(["vs", "only", "rounds", "seconds", "large"] as const),
       ...(["tls", "cold", "rtt", "jitter", "mbits", "nodes", "memory"] as const),
@@ -33,25 +34,25 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
     run: measureStore,
   },
   everyday: {
-    about: "the cost of an idle cluster and of 60 requests a second, against etcd or 0.2.0",
+    about: "resource use when idle and at a steady 60 requests/s, versus etcd or 0.2.0",
     options: ["vs", "rounds", "seconds"],
     baseline: ({ vs = "etcd" }) => vs,
     run: measureEveryday,
   },
   "control-plane": {
-    about: "lease renewals, lists, updates, locks and memory, against 0.3.0 and etcd",
+    about: "lease renewals, lists, updates, locks and memory, versus 0.3.0 and etcd",
     options: ["only", "store", "rounds", "seconds"],
     baseline: () => "baseline",
     run: measureControlPlane,
   },
   publish: {
-    about: "everyday and store against etcd; writes the figures of the README and of its page",
+    about: "runs everyday and store versus etcd; updates the README and the performance page",
     options: ["rounds", "seconds"],
     baseline: () => "etcd",
     run: publish,
   },
   data: {
-    about: "large values, restarts and disk space, against a checkout of 0.2.0 and etcd",
+    about: "large values, restarts and disk space, versus a 0.2.0 checkout and etcd",
     options: ["vs", "only", "rounds", "seconds", "without-etcd"],
     baseline: baselineOf,
     run: measureLargeData,
@@ -65,15 +66,18 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
         [10_000, 100_000, 1_000_000],
       ),
   },
-  core: { about: "commits of three Raft cores, without disk and network", run: measureCore },
+  core: {
+    about: "commit throughput of three Raft cores, without disk or network",
+    run: measureCore,
+  },
   embedded: {
-    about: "the start, counters and gets of an embedded store",
+    about: "embedded store startup, counters and gets",
     options: ["rounds"],
     baseline: () => "etcd",
     run: ({ rounds = 3 }) => measureEmbedded(Number(rounds)),
   },
   isolation: {
-    about: "the latency of a quiet keyspace beside a flooded one",
+    about: "a quiet keyspace's latency while another is flooded",
     baseline: () => "alone",
     run: measureIsolation,
   },
@@ -84,11 +88,11 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
   },
   idle: {
     about: "the cost of 30 idle keyspaces",
-    baseline: () => "30 clusters of etcd",
+    baseline: () => "30 etcd clusters",
     run: measureIdleKeyspaces,
   },
   overload: {
-    about: "what a cluster answers under several times its capacity; needs two cores",
+    about: "goodput at several times the cluster's capacity; needs two cores",
     options: ["times", "clients", "seconds"],
     baseline: () => "capacity",
     run: ({ times = 5, clients = 200, seconds = 15 }) =>
@@ -96,17 +100,17 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
   },
   gray: {
     about:
-      "one slow or half-connected node, beside etcd; needs root, and 75 minutes without --only",
+      "one slow or half-connected node, versus etcd; needs root, and takes 75 minutes without --only",
     options: ["only", "store", "seconds", "rounds"],
     run: measureGray,
   },
   pauses: {
-    about: "how long each kind of large request holds the event loop",
+    about: "how long each kind of large request blocks the event loop",
     options: ["node"],
     run: ({ node = process.execPath }) => measureRequests(node),
   },
   resume: {
-    about: "how soon nodes answer after random pauses of 2 to 35 s",
+    about: "recovery time after random pauses of 2 to 35 s",
     options: ["seconds", "nodes", "node", "seed"],
     run: measureResumes,
   },
@@ -143,10 +147,12 @@ export async function main(args: readonly string[]): Promise<number> {
   }
 }
 
-function choose(name: string, given: Given): Benchmark {
+function choose(name: string, given: BenchFlags): Benchmark {
   const benchmark = Object.hasOwn(BENCHMARKS, name) ? BENCHMARKS[name] : undefined;
   if (benchmark === undefined) throw new UsageError(`there is no case "${name}"`);
-  const other = Object.keys(given).find((one) => !benchmark.options?.includes(one as keyof Given));
+  const other = Object.keys(given).find(
+    (one) => !benchmark.options?.includes(one as keyof BenchFlags),
+  );
   if (other !== undefined) throw new UsageError(`the case ${name} has no option --${other}`);
   checkNumbers(given);
   return benchmark;
@@ -163,7 +169,7 @@ function usage(): string {
   });
   return `npm run bench -- [CASE] [OPTIONS]
 
-Prints a table, and ends with status 1 if a row misses its target. Needs Linux, Go and npm run build.
+Prints a table, and exits with status 1 if a row misses its target. Needs Linux, Go and npm run build.
 
 Cases:
 ${cases.join("\n")}

@@ -15,30 +15,33 @@ export const OPTIONS = {
     value: "NAME",
     help: "only this store: holdfast, etcd, or a release such as 0.3.0",
   },
-  rounds: { type: "string", value: "N", help: "how often each figure is measured" },
-  seconds: { type: "string", value: "N", help: "the length of each measurement" },
+  rounds: { type: "string", value: "N", help: "number of rounds" },
+  seconds: { type: "string", value: "N", help: "duration of each measurement" },
   large: { type: "boolean", help: "millions of keys instead of the other rows; needs 20 GB" },
-  tls: { type: "boolean", help: "TLS for clients; in store also for peers, and mutual" },
+  tls: {
+    type: "boolean",
+    help: "client TLS; the store case uses mutual TLS for clients and peers",
+  },
   cold: { type: "boolean", help: "no warm-up" },
-  rtt: { type: "string", value: "MS,MS", help: "the round trip between members, or of each pair" },
+  rtt: { type: "string", value: "MS,MS", help: "round-trip time between members, or one per pair" },
   jitter: { type: "string", value: "N", help: "with --rtt: up to N ms more in each direction" },
-  mbits: { type: "string", value: "N", help: "with --rtt: the rate of each link, in Mbit/s" },
+  mbits: { type: "string", value: "N", help: "with --rtt: link bandwidth, in Mbit/s" },
   nodes: { type: "string", value: "N", help: "the number of members (default 3)" },
-  memory: { type: "string", value: "N", help: "cgroups of N MiB against no limit; needs root" },
+  memory: { type: "string", value: "N", help: "compare N MiB cgroups with no limit; needs root" },
   times: {
     type: "string",
     value: "N",
     help: "the load, as a multiple of the capacity (default 5)",
   },
   clients: { type: "string", value: "N", help: "the number of clients (default 200)" },
-  node: { type: "string", value: "FILE", help: "the Node.js that runs the nodes" },
-  seed: { type: "string", value: "N", help: "repeats the random choices of an earlier run" },
-  "without-etcd": { type: "boolean", help: "measures only the two checkouts" },
-  "without-auth": { type: "boolean", help: "leaves authentication off" },
-  help: { type: "boolean", help: "prints this text" },
+  node: { type: "string", value: "FILE", help: "the Node.js binary that runs the nodes" },
+  seed: { type: "string", value: "N", help: "replay an earlier run's random choices" },
+  "without-etcd": { type: "boolean", help: "measure only the two checkouts" },
+  "without-auth": { type: "boolean", help: "leave authentication off" },
+  help: { type: "boolean", help: "print this help" },
 } as const;
 
-export type Given = ReturnType<typeof parse>["values"];
+export type BenchFlags = ReturnType<typeof parse>["values"];
 
 /** The command line is wrong. The message says what to change. */
 export class UsageError extends Error {}
@@ -52,9 +55,9 @@ export function parse(args: readonly string[]) {
 }
 
 /** @throws UsageError if the value of a numeric option is no positive number. */
-export function checkNumbers(given: Given): void {
+export function checkNumbers(given: BenchFlags): void {
   for (const [name, text] of Object.entries(given)) {
-    const option = OPTIONS[name as keyof Given];
+    const option = OPTIONS[name as keyof BenchFlags];
     if (!("value" in option) || !["N", "MS,MS"].includes(option.value)) continue;
     const pattern = name === "seconds" ? /^\d*\.?\d+$/ : /^\d+$/;
     const numbers = name === "rtt" ? String(text).split(",") : [String(text)];

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { git, ROOT } from "../release/parts.ts";
 import { chart, factorOf } from "./chart.ts";
 import { measureEveryday } from "./everyday.ts";
-import type { Given } from "./options.ts";
+import type { BenchFlags } from "./options.ts";
 import { median, type Row, ratiosOf, report } from "./report.ts";
 import { measureStore } from "./store.ts";
 
@@ -28,24 +28,27 @@ const HIGHLIGHTS: readonly (readonly [
   label: string,
   unit?: string,
 ])[] = [
-  ["everyday", "everyday: median put", "steady state: median put", "ms"],
-  ["everyday", "everyday: CPU", "steady state: CPU per member", "ms/s"],
+  ["everyday", "steady state: median put", "steady state: median put", "ms"],
+  ["everyday", "steady state: CPU", "steady state: CPU per member", "ms/s"],
   ["everyday", "lock handovers", "steady state: lock handovers/s"],
   ["everyday", "idle: CPU", "idle: CPU per member", "ms/s"],
   ["loopback", "puts/s, 256 ", "puts/s, 256 in flight"],
   ["loopback", "linearizable gets/s, 128 ", "linearizable gets/s, 128 in flight"],
-  ["loopback", "keys/s of a paged list of 100,000", "list 100,000 keys in pages, keys/s"],
-  ["loopback", "counts/s", "count 100,000 keys, calls/s"],
-  ["loopback", "`kill -9`", "from `kill -9` of the leader to the next put", "ms"],
+  ["loopback", "paged list of 100,000", "list 100,000 keys in pages, keys/s"],
+  ["loopback", "count of 100,000", "count 100,000 keys, calls/s"],
+  ["loopback", "failover", "failover after `kill -9` of the leader", "ms"],
   ["loopback", "lease renewals/s, 1 ", "lease renewals/s, one at a time"],
   ["distant", "puts/s, 1 ", "TLS, members 60 ms apart: puts/s, one at a time"],
   ["distant", "puts/s, 256 ", "TLS, members 60 ms apart: puts/s, 256 in flight"],
-  ["cold", "puts/s, 256 ", "TLS, new processes: puts/s, 256 in flight"],
-  ["cold", "puts/s of 1 MB", "TLS, new processes: puts/s of 1 MB"],
+  ["cold", "puts/s, 256 ", "TLS, cold start: puts/s, 256 in flight"],
+  ["cold", "1 MB puts/s", "TLS, cold start: 1 MB puts/s"],
 ];
 
 /** Measures all sections against etcd, saves the figures, and writes the documents from them. */
-export async function publish({ rounds = "3", seconds = "5" }: Given): Promise<readonly Row[]> {
+export async function publish({
+  rounds = "3",
+  seconds = "5",
+}: BenchFlags): Promise<readonly Row[]> {
   const given = { vs: "etcd", rounds, seconds };
   const deployed = { ...given, tls: true, cold: true };
   const measurements: Record<Section, () => Promise<readonly Row[]>> = {

@@ -9,7 +9,7 @@ import { type DeployedOptions, deployedCases, measureDeployed } from "./deployed
 import { THIS_CHECKOUT } from "./load-process.ts";
 import { measure, measureLarge } from "./measure.ts";
 import { tryMemoryLimit } from "./memory-trial.ts";
-import { type Given, UsageError } from "./options.ts";
+import { type BenchFlags, UsageError } from "./options.ts";
 import { type Row, show } from "./report.ts";
 
 export const WARM_UP_SECONDS = 5;
@@ -17,25 +17,25 @@ const KILLS = 20;
 const LARGE = { memoryKeys: 1_000_000, manyKeys: 10_000_000 };
 const MEMORY_TRIAL = { values: 500_000, objects: 20_000, keyspaces: 10 };
 
-export function baselineOf({ vs = "without a limit" }: Given): string {
+export function baselineOf({ vs = "without a limit" }: BenchFlags): string {
   return vs;
 }
 
 /** The targets apply only against etcd, and to `--memory`. */
-export function measureStore(given: Given): Promise<readonly Row[]> {
+export function measureStore(given: BenchFlags): Promise<readonly Row[]> {
   const deployed = deployedOptions(given);
   const problem = whyUnusable(given, deployed !== undefined);
   if (problem !== undefined) throw new UsageError(problem);
   return deployed === undefined ? onLoopback(given) : asDeployed(deployed, given);
 }
 
-async function onLoopback(given: Given): Promise<readonly Row[]> {
+async function onLoopback(given: BenchFlags): Promise<readonly Row[]> {
   const cases = chosen(given.large ? LARGE_CASES : CASES, given);
   const checkout = given.vs === "etcd" ? undefined : resolve(given.vs ?? "");
   const notes = [
     ...(await notesOn(given, checkout)),
-    `Each new cluster first gets ${WARM_UP_SECONDS} s of puts and gets that do not count, because V8 compiles code at the start.`,
-    "Lists, counts, updates, queues, locks and large puts also get that time with their own load.",
+    `Each new cluster warms up with ${WARM_UP_SECONDS} s of puts and gets, so that V8 can compile its code.`,
+    "Lists, counts, updates, queues, locks and large puts also warm up with their own load.",
   ];
   show(notes.join("\n"));
   const options = { ...lengthOf(given), warmUpSeconds: WARM_UP_SECONDS, checkout };
@@ -45,7 +45,7 @@ async function onLoopback(given: Given): Promise<readonly Row[]> {
   return rowsOf(measured, checkout === undefined);
 }
 
-async function asDeployed(options: DeployedOptions, given: Given): Promise<readonly Row[]> {
+async function asDeployed(options: DeployedOptions, given: BenchFlags): Promise<readonly Row[]> {
   const { baseline, memoryMiB } = options;
   const cases = chosen(deployedCases(options), given);
   show((await notesOn(given)).join("\n"));
@@ -64,19 +64,19 @@ async function asDeployed(options: DeployedOptions, given: Given): Promise<reado
   return rows;
 }
 
-function chosen(cases: readonly Case[], { only }: Given): readonly Case[] {
+function chosen(cases: readonly Case[], { only }: BenchFlags): readonly Case[] {
   const names = cases.map(nameOf);
   if (only?.some((name) => !names.includes(name)))
     throw new UsageError(`--only takes ${names.join(", ")}`);
   return cases.filter((one) => only?.includes(nameOf(one)) ?? true);
 }
 
-function lengthOf({ rounds, seconds }: Given) {
+function lengthOf({ rounds, seconds }: BenchFlags) {
   return { rounds: Number(rounds ?? 5), seconds: Number(seconds ?? 5) };
 }
 
 /** Builds etcd, unless the benchmark needs only another checkout. */
-async function notesOn(given: Given, checkout?: string): Promise<readonly string[]> {
+async function notesOn(given: BenchFlags, checkout?: string): Promise<readonly string[]> {
   if (checkout === undefined) await buildEtcdTools();
   const version =
     checkout ?? execFileSync(etcdTool("etcd"), ["--version"], { encoding: "utf8" }).split("\n")[0];
@@ -87,7 +87,7 @@ async function notesOn(given: Given, checkout?: string): Promise<readonly string
   ];
 }
 
-function deployedOptions(given: Given): DeployedOptions | undefined {
+function deployedOptions(given: BenchFlags): DeployedOptions | undefined {
   const {
     tls = false,
     cold,
@@ -113,14 +113,14 @@ function deployedOptions(given: Given): DeployedOptions | undefined {
   };
 }
 
-function whyUnusable(given: Given, isDeployed: boolean): string | undefined {
+function whyUnusable(given: BenchFlags, isDeployed: boolean): string | undefined {
   const { vs, memory, large, rtt, jitter, mbits } = given;
   const isBuilt = existsSync(resolve(vs ?? "", "node_modules/holdfast/bundle"));
   const problems = [
     [(vs === undefined) === (memory === undefined), "give either --vs or --memory"],
     [(jitter || mbits) && !rtt, "--jitter and --mbits need --rtt"],
     [isDeployed && large, "--large excludes --tls, --cold, --rtt, --nodes and --memory"],
-    [vs !== "etcd" && !isBuilt, `${vs} is no built checkout of Holdfast; run npm run build there`],
+    [vs !== "etcd" && !isBuilt, `${vs} is not a built Holdfast checkout; run npm run build there`],
   ] as const;
   return problems.find(([applies]) => applies)?.[1];
 }

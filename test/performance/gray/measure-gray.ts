@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { buildEtcdTools } from "../../etcd/etcd-tools.ts";
 import { RELEASES } from "../../operations/releases/releases.ts";
 import { goProgram } from "../load-process.ts";
-import { type Given, UsageError } from "../options.ts";
+import { type BenchFlags, UsageError } from "../options.ts";
 import { type Row, show } from "../report.ts";
 import { measureCpuCost } from "./cpu-cost.ts";
 import { FALSE_POSITIVES, FAULTS, type Fault } from "./faults.ts";
@@ -22,7 +22,7 @@ const NAMES = [...SUITES, CPU, ...FAULTS, ...FALSE_POSITIVES].map(({ name }) => 
 const STORES = ["holdfast", "etcd", ...RELEASES.map(({ version }) => version)];
 
 /** Prints the figures of every store, and returns the targets of this checkout. */
-export async function measureGray(given: Given): Promise<readonly Row[]> {
+export async function measureGray(given: BenchFlags): Promise<readonly Row[]> {
   const only = chosen("only", given.only, NAMES) ?? NAMES;
   const stores = chosen("store", given.store, STORES) ?? ["holdfast", "etcd"];
   if (process.getuid?.() !== 0)

@@ -3,7 +3,7 @@ import { below, type Random, SeededRandom } from "@holdfast/base";
 import { EtcdEndpoint } from "@holdfast/client";
 import type { Cluster, NodeProcess } from "@holdfast/testkit";
 import { STARTS_WITHIN_MS, startCluster } from "@holdfast/testkit";
-import type { Given } from "../options.ts";
+import type { BenchFlags } from "../options.ts";
 import { type Row, show } from "../report.ts";
 
 export interface PauseOptions {
@@ -167,7 +167,7 @@ class LightLoad {
 }
 
 /** The case `resume` of the benchmark. */
-export async function measureResumes(given: Given): Promise<readonly Row[]> {
+export async function measureResumes(given: BenchFlags): Promise<readonly Row[]> {
   const { seconds = 300, nodes = 3, node = process.execPath, seed = Date.now() % 2 ** 31 } = given;
   const answerWithinMs = 5000;
   show(`seed ${seed}, nodes run ${node}`);
