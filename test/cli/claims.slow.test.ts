@@ -67,7 +67,7 @@ test("two commands with the same lock both succeed, with different tokens", asyn
 test("a command that cannot be started is reported, and the lock is released", async () => {
   expect(await run("lock", "broken", "--", "no-such-command")).toMatchObject({
     code: 1,
-    stderr: expect.stringContaining("the command cannot be started"),
+    stderr: expect.stringContaining("cannot start the command"),
   });
   expect((await run("get", "broken/", "--prefix", "--count-only")).stdout).toBe("0\n");
 });

@@ -15,7 +15,7 @@ test("a surviving node explains the end of the leader, and the leader's own even
   await leader.kill();
 
   const cause = `former leader ${leader.id}\\): the leader's process has exited`;
-  await follow.prints(new RegExp(`election +began an election \\(term \\d+, ${cause}`), {
+  await follow.prints(new RegExp(`election +started an election \\(term \\d+, ${cause}`), {
     within: 15_000,
   });
   const ofLeader = await holdfast([...endpoints, "events", "--node", leader.id, "--json"]);
@@ -26,7 +26,7 @@ test("a surviving node explains the end of the leader, and the leader's own even
   expect(kinds).toEqual(expect.arrayContaining(["start", "election", "leader"]));
 
   await repair(cluster());
-  await follow.prints(new RegExp(`${leader.id} +crash +the previous process`));
+  await follow.prints(new RegExp(`${leader.id} +crash +unclean shutdown`));
 });
 
 test("the leader records membership changes", async () => {

@@ -99,12 +99,12 @@ test("a node that only a keyspace needs is neither stopped nor removed", LONG, a
     "unhealthy cluster",
   );
   await expect(node.stopNode(CALL)).rejects.toThrow("no quorum: shop");
-  expect((await doctor).stdout).toContain("the keyspace shop lacks a replica");
+  expect((await doctor).stdout).toContain("keyspace shop lacks a replica");
 });
 
 test("drain empties a node", LONG, async () => {
   await cluster.restart("n1");
-  expect((await run("drain n4 --undo")).stdout).toBe("n4 takes replicas again\n");
+  expect((await run("drain n4 --undo")).stdout).toBe("n4 accepts replicas again\n");
 
   const { stdout } = await run("drain n2");
 

@@ -43,7 +43,7 @@ async function start(node: NodeProcess): Promise<void> {
 }
 
 test.for([
-  ["of another cluster", { cluster: "other" }, ["--yes"], "describes the cluster other"],
+  ["of another cluster", { cluster: "other" }, ["--yes"], "describes cluster other"],
   ["that removes nodes without --yes", {}, [], "confirm the removal of n2, n3 with --yes"],
 ] as const)("member apply rejects a file %s", async ([, changes, flags, reason]) => {
   const { config, directory } = cluster();

@@ -58,7 +58,7 @@ describe("withLock", () => {
       expect(holder.signal.aborted).toBe(true);
     });
 
-    await expect(held).rejects.toThrow("the lock ended before its function did");
+    await expect(held).rejects.toThrow("the lock was lost before its function returned");
     expect((await store.range({ prefix: "" })).entries).toMatchObject([{ modRevision: revision }]);
   });
 
@@ -142,7 +142,7 @@ describe("lead", () => {
     ["transaction", (store) => store.transaction((tx) => tx.delete({ from: "a" }))],
   ])("ends if its function would delete its own claim by %s", async ([, clean]) => {
     await expect(fresh().lead("jobs", ({ store }) => clean(store))).rejects.toThrow(
-      "a name outside the deleted keys",
+      "a name outside the range",
     );
   });
 

@@ -14,8 +14,10 @@ test("a partition holds through a restart, heal ends it and a pause, and stop le
   await using cluster = await startCluster({ nodes: 3 });
   await using store = await cluster.connect({ callTimeoutMs: 30_000 });
   const first = await cluster.leader();
-  await expect(cluster.partition()).rejects.toThrow("two or more groups");
-  await expect(cluster.partition("n1", ["n1", "n2"])).rejects.toThrow("without a common node");
+  await expect(cluster.partition()).rejects.toThrow("two or more disjoint groups");
+  await expect(cluster.partition("n1", ["n1", "n2"])).rejects.toThrow(
+    "two or more disjoint groups",
+  );
   await expect(cluster.kill("n4")).rejects.toThrow("there is no node n4");
 
   await cluster.partition(first);

@@ -35,7 +35,7 @@ test.each([
   {
     problem: "faults on more nodes than the cluster can lose",
     step: "{ do: faults, on: all, forMs: 1000, faults: { disk: { delayMs: 1 } } }",
-    message: "expected no more nodes with a fault than --max-nodes, which is 1, found 3",
+    message: "expected no more faulty nodes than --max-nodes, which is 1, found 3",
   },
   {
     problem: "a fault of a process",

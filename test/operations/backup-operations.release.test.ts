@@ -125,7 +125,7 @@ test(
       [restore(`${target}s`), "does not exist"],
       [restore(root), `write ${target}`],
       [restore(dirname(target)), "add /backup to the path"],
-      [restore(`${target}/${await readdir(root)}`), "is a part of a backup"],
+      [restore(`${target}/${await readdir(root)}`), "is inside a backup"],
       [restore(`file://${file}`), "without file://"],
       [restore(`${file}s`), "no such file"],
       [restore(path), "is not a Holdfast snapshot file"],

@@ -84,7 +84,7 @@ describe.each(KINDS)("a backup in %s", { timeout: TEST_MS }, (kind) => {
     const [old = "", ...others] = await offeredClusters(node);
     expect(others).toHaveLength(1);
     expect(await node.restoredKeys("--cluster", old)).toEqual(["a", "b"]);
-    await node.untilEvent("warn", /already has the backup of another cluster/);
+    await node.untilEvent("warn", /already has another cluster's backup/);
   });
 
   test("keeps both histories after the data directory went back in time", async (context) => {

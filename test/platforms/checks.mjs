@@ -28,7 +28,7 @@ const CHECKS = {
       const store = await open({ data: "state" });
       assert.equal((await store.get("key/99")).value.length, 5_000);
       assert.equal((await store.add("reopened", 1)).value, round);
-      await assert.rejects(runToEnd(script, "crash"), /serves one node at a time/);
+      await assert.rejects(runToEnd(script, "crash"), /only one node can use a directory/);
       await store.close();
     }
   },

@@ -25,7 +25,7 @@ export class KeyvHoldfast {
     return (await this.#keys.get(key))?.text() as Value | undefined;
   }
 
-  /** The cluster gets the TTL rounded up to whole seconds. */
+  /** The TTL is rounded up to whole seconds. */
   async set(key: string, value: string, ttlMs?: number): Promise<boolean> {
     await this.#keys.put(key, value, lifetimeOf((ttlMs ?? 0) / 1000));
     return true;

@@ -16,7 +16,7 @@ import type { SessionTransport } from "./core/session/session-transport.ts";
 import type { WatchTransport } from "./core/watch/watch-transport.ts";
 import { HOLDERS } from "./holder-context.ts";
 
-/** The settings of a client, however it reaches the nodes. */
+/** Client settings that apply to both remote and embedded stores. */
 export interface ClientOptions {
   /** Cancels the attempt to connect. It has no effect once the client is connected. */
   readonly signal?: AbortSignal;
@@ -39,7 +39,7 @@ export interface ClientOptions {
    */
   readonly priority?: Priority;
   /**
-   * The zone of this client. Serializable reads use the nodes in this zone of the cluster file, if
+   * This client's zone. Serializable reads use the nodes in this zone of the cluster file, if
    * there are any.
    */
   readonly zone?: string;

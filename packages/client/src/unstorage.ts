@@ -23,7 +23,7 @@ const DRIVER_FIELDS: Fields<HoldfastDriverOptions> = {
   ttl: rule("a number of at least 0", (value) => typeof value === "number" && value >= 0),
 };
 
-/** A part of unstorage's `Driver`, so that the SDK does not depend on that package. */
+/** A subset of unstorage's `Driver`, so that the SDK does not depend on that package. */
 export interface HoldfastDriver {
   readonly name: string;
   readonly flags: { readonly ttl: true };
@@ -41,7 +41,7 @@ export interface HoldfastDriver {
 
 /**
  * Returns a driver for unstorage, below the prefix `unstorage/<base>/`. It does not close the
- * client. `watch` reports the changes of all clients; it keeps a mirror of the items in memory, so
+ * client. `watch` reports changes from all clients; it keeps a mirror of the items in memory, so
  * that it survives compactions.
  *
  * ```ts

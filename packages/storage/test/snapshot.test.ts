@@ -82,7 +82,7 @@ test("an empty chunk before the last one is rejected", async () => {
   const staged = new StagedState({ eventLoop, engine: new MemoryEngine(), limits: LIMITS });
   const empty = { sequence: 0, bytes: new Uint8Array(0), crc: 0, end: undefined };
 
-  await expect(staged.take(empty)).rejects.toThrow("empty although it is not the last");
+  await expect(staged.take(empty)).rejects.toThrow("is empty");
   expect(staged.next).toBe(0);
 });
 

@@ -153,7 +153,7 @@ export function rejectionOfResponse(
 }
 
 function otherGeneration({ name }: PeerIdentity): string {
-  return `node ${name} and this node have not taken part in the same recovery`;
+  return `node ${name} and this node belong to different recovery generations`;
 }
 
 /**

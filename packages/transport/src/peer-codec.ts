@@ -186,7 +186,7 @@ function messageOfFields(value: unknown): PeerMessage {
       };
     }
     default:
-      throw new MalformedPeerDataError(`unknown kind ${kind} of a peer message`);
+      throw new MalformedPeerDataError(`unknown peer message kind ${kind}`);
   }
 }
 

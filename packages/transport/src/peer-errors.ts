@@ -20,7 +20,7 @@ export class PeerAddressError extends HoldfastError {
 }
 
 /** A peer did not respond, or not with a valid identity. */
-export class PeerSilentError extends HoldfastError {
+export class PeerUnresponsiveError extends HoldfastError {
   readonly code = "PEER_SILENT";
   readonly outcome = "not-applied";
   override readonly retryable = true;

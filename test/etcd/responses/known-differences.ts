@@ -37,8 +37,8 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
   },
   {
     where: "Status: version, sizes, indices, terms, leader",
-    etcd: "3.7.4, size of bbolt's file",
-    holdfast: "3.7.4, size of the state's files",
+    etcd: "3.7.4, bbolt file size",
+    holdfast: "3.7.4, size of the state files",
     why: "They describe a process.",
     fields: [
       "Status.version",
@@ -77,13 +77,13 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     fields: ["HashKV.hash"],
   },
   {
-    where: "Range with an unknown number as sort order or sort target",
-    etcd: "3.4: handles them wrongly",
+    where: "Range with an unknown sort order or sort target",
+    etcd: "3.4: mishandles them",
     holdfast: '"invalid sort option", as in 3.6',
     why: "A 3.4 bug. Not compared.",
   },
   {
-    where: "A compare with an unknown number as result or target",
+    where: "A compare with an unknown result or target",
     etcd: "the comparison succeeds, or counts as equal",
     holdfast: "rejected: INVALID_ARGUMENT",
     why: "A comparison that the server does not understand must not let a write pass. Not compared.",
@@ -102,7 +102,7 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
   },
   {
     where: "A transaction that writes, and reads at a compacted revision, on several members",
-    etcd: "some members reject it and others apply it, so they differ from then on",
+    etcd: "some members reject it and others apply it, so they diverge",
     holdfast: "all members reject it",
     why: "etcd issue 21432. Compared on one member only.",
   },
@@ -119,7 +119,7 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     why: "proto3 does not distinguish empty from missing, and no client sends it. Not compared.",
   },
   {
-    where: "Sort with equal pairs: their order, and which of them a limit drops",
+    where: "Sort with ties: their order, and which of them a limit drops",
     etcd: "random",
     holdfast: "by key",
     why: "etcd's sort is not stable. The comparison sorts them first.",
@@ -138,7 +138,7 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
   },
   {
     where:
-      "A progress request while a watch of the stream is behind or starts at a future revision",
+      "A progress request while a watch on the stream is behind or starts at a future revision",
     etcd: "3.4: immediate response",
     holdfast: "no response, as in 3.4.31 and later",
     why: "The response would say that everything up to its revision was delivered. Not compared.",
@@ -153,12 +153,12 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     where: "A transaction with several invalid operations: the error",
     etcd: "that of the first operation; 3.4 checks puts before ranges",
     holdfast: "checks puts before ranges, as 3.4 does",
-    why: "The error is a replicated result. That both reject the transaction is compared.",
+    why: "The error is a replicated result. Only the rejection itself is compared.",
     excuses: ({ asked, etcd, holdfast }) =>
       asked.method === "Txn" && REFUSED_STEPS.has(etcd.code) && REFUSED_STEPS.has(holdfast.code),
   },
   {
-    where: "HashKV at a revision at which etcd was compacted earlier",
+    where: "HashKV at an earlier compact revision",
     etcd: "the hash that it stored at that compaction, even if the revision has been compacted since",
     holdfast: "treated as any other revision",
     why: "etcd 3.7 stores the hashes of its last compactions.",
@@ -175,7 +175,7 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     why: "etcd keeps the cancelled watch and treats it as unsynced. Not compared.",
   },
   {
-    where: "A progress request while a watch of the stream starts at the next revision",
+    where: "A progress request while a watch on the stream starts at the next revision",
     etcd: "answered only when that revision exists",
     holdfast: "answered",
     why: "Everything up to the current revision was delivered. Not compared.",
@@ -201,13 +201,13 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     where: "MemberAdd of a second voter before the first new one has started",
     etcd: "rejected: not enough started members",
     holdfast: "accepted",
-    why: "A new voter starts as a learner and counts in no quorum until it has caught up. Not compared.",
+    why: "A new voter starts as a learner and does not count toward the quorum until it has caught up. Not compared.",
   },
   {
     where: "MemberAdd of a learner while a voter is down",
     etcd: "rejected: unhealthy cluster",
     holdfast: "accepted",
-    why: "A learner counts in no quorum. Not compared.",
+    why: "A learner does not count toward the quorum. Not compared.",
   },
   {
     where: "Auto-compaction if it is not configured",
@@ -233,7 +233,7 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     where: "Many concurrent reads with responses over 2 MiB",
     etcd: "all run concurrently",
     holdfast:
-      "they queue; after 15 s `too many requests`; a client that needs more than 10 s for its response loses it if others wait",
+      "they queue; after 15 s `too many requests`; a client that takes more than 10 s to read its response loses it if others are waiting",
     why: "A node limits the memory of large responses. Not compared.",
   },
   {
@@ -270,7 +270,7 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     where: "An invalid request without a valid token",
     etcd: "the request error",
     holdfast: "the token error",
-    why: "Holdfast looks at a request only if its user is known. Not compared.",
+    why: "Holdfast authenticates a request before validating it. Not compared.",
   },
   {
     where: "An empty transaction without a user",
@@ -294,7 +294,7 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     where: "MemberAdd and MemberRemove within 5 s after the members have connected",
     etcd: "rejected: unhealthy cluster",
     holdfast: "accepted",
-    why: "Holdfast checks which members respond now, and a new voter counts in no quorum until it has caught up. Not compared.",
+    why: "Holdfast checks which members respond now, and a new voter does not count toward the quorum until it has caught up. Not compared.",
   },
   {
     where: "RangeStream with a sort target, but without a sort order",
@@ -303,7 +303,7 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     why: "The chunks together must be the response of Range. Not compared.",
   },
   {
-    where: "Status and serializable reads directly after a crash of the node",
+    where: "Status and serializable reads immediately after a node crash",
     etcd: "no response until the node has reached a quorum",
     holdfast:
       "`holdfast-etcd` and a single node wait for up to 5 s; otherwise answered, with an older revision until the node has replayed its log",
@@ -320,13 +320,13 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     etcd: "known to the members that applied the login; 5 minutes",
     holdfast:
       "known to all nodes, also after a restart; 1 hour ([decision 41](../design/decisions/0041-authentication.md))",
-    why: "A watch or a call on another member must not fail for its token. Not compared.",
+    why: "A watch or a call on another member must not fail because of its token. Not compared.",
   },
   {
     where: "Lock and election calls without a permission; `Observe`",
     etcd: "code UNKNOWN; ends without an error",
     holdfast: "PERMISSION_DENIED or INVALID_ARGUMENT with the same text",
-    why: "Clients in other languages look at the code. Not compared.",
+    why: "Clients in other languages check the code. Not compared.",
   },
   {
     where: "A watch whose user loses the permission",

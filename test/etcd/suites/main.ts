@@ -161,7 +161,7 @@ function tally(outcomes: readonly Outcome[]): string {
   const count = (wanted: Outcome): number => outcomes.filter((each) => each === wanted).length;
   const run = outcomes.length - count("SKIP");
   const percent = ((100 * count("PASS")) / Math.max(1, run)).toFixed(1);
-  return `${count("PASS")} of ${run} pass (${percent} %), ${count("SKIP")} skip themselves`;
+  return `${count("PASS")} of ${run} pass (${percent}%), ${count("SKIP")} skip themselves`;
 }
 
 function print(text: string): void {

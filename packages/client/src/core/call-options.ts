@@ -10,7 +10,7 @@ import {
 } from "./keys/operations.ts";
 import { TIMEOUT } from "./session/call.ts";
 
-/** Options of every call. */
+/** Options that every call accepts. */
 export interface CallOptions {
   /** Cancels the call. A write may still take effect: see the error's `outcome`. */
   readonly signal?: AbortSignal;
@@ -23,7 +23,7 @@ export interface CallOptions {
    */
   readonly timeoutMs?: number;
   /**
-   * How important the call is. An overloaded node serves `critical` calls first, and rejects
+   * The call's priority. An overloaded node serves `critical` calls first, and rejects
    * `background` ones first. The calls in one event-loop iteration may share a message, which has
    * the highest of their priorities.
    *

@@ -1,7 +1,7 @@
 import { checkFields, type Fields, RECORD, rule } from "./fields.ts";
 import { invalidArgument } from "./request-error.ts";
 
-/** Limits and intervals of a client. The defaults are {@link CLIENT_LIMITS}. */
+/** Client limits and timeouts. The defaults are {@link CLIENT_LIMITS}. */
 export interface ClientLimits {
   /** Maximum number of operations in flight (decision 29). A node may set a lower limit. */
   readonly window: number;
@@ -25,8 +25,8 @@ export interface ClientLimits {
   /** Timeout for opening a stream, in ms. */
   readonly openMs: number;
   /**
-   * The client moves to another node if requests are open and the current one has sent nothing for
-   * this long, in ms. Large writes get this time for each 512 KiB, up to half of any timeout.
+   * The client moves to another node if requests are pending and the current one has sent nothing
+   * for this long, in ms. Large writes get this time for each 512 KiB, up to half of any timeout.
    */
   readonly stallMs: number;
   /**
@@ -77,8 +77,7 @@ export function toLimits(given: Partial<ClientLimits> = {}): ClientLimits {
   const { backoffMs = CLIENT_LIMITS.backoffMs } = given;
   checkFields("backoffMs", backoffMs, BACKOFF_FIELDS);
   const { min, max } = backoffMs;
-  if (!(min <= max))
-    throw invalidArgument("backoffMs needs `min`, and a `max` that is not below it");
+  if (!(min <= max)) throw invalidArgument("backoffMs needs `min` and `max`, with min <= max");
   const changes = Object.entries(given).filter(([, value]) => value !== undefined);
   return Object.freeze({
     ...CLIENT_LIMITS,

@@ -11,7 +11,7 @@ import { TIMEOUT, TIMEOUT_MS_MAX } from "./session/call.ts";
 
 export interface LeaseOptions {
   /**
-   * TTL without a renewal, whole seconds from 1 to 9,000,000,000.
+   * The lease TTL, in whole seconds from 1 to 9,000,000,000.
    *
    * @default 10
    */

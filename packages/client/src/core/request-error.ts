@@ -142,7 +142,7 @@ export function sessionExpiredError(outcome: Outcome): RequestError {
   return new RequestError({
     code: "SESSION_EXPIRED",
     message:
-      "the session has expired; it is unknown whether the write was applied, so read before you repeat it",
+      "the session has expired; the write may or may not have been applied, so read before you retry",
     outcome,
     retryable: false,
   });

@@ -194,7 +194,7 @@ export class GrpcKeyspaces implements Keyspaces {
     settings: KeyspaceSettings & KeyspaceCall,
   ): Promise<KeyspaceDescription> {
     checkKeyspaceName(name);
-    checkFields("the settings of update", settings, UPDATE_FIELDS);
+    checkFields("the update settings", settings, UPDATE_FIELDS);
     const request = { name, settings: wireSettings(settings) };
     return descriptionOf(
       await this.#send(settings, (node, ...call) => node.UpdateKeyspace(request, ...call)),
@@ -218,7 +218,7 @@ export class GrpcKeyspaces implements Keyspaces {
   }
 
   async drain(name: string, options: Parameters<Keyspaces["drain"]>[1] = {}): Promise<void> {
-    if (!TEXT.accepts(name)) throw invalidArgument('drain needs the name of a node, such as "n1"');
+    if (!TEXT.accepts(name)) throw invalidArgument('drain needs a node name, such as "n1"');
     checkFields("the drain options", options, { undo: BOOLEAN, ...CALL_FIELDS });
     const { undo = false } = options;
     await this.#send(options, (node, ...call) => node.DrainNode({ name, undo }, ...call));

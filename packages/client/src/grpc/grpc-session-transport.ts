@@ -63,7 +63,7 @@ class GrpcSessionStream implements SessionStream {
     this.#call.on("data", (wire) => {
       if (this.#isOver) return;
       const reply = decodeReply(wire);
-      if (reply === undefined) this.#end("the node sent a response of an unknown kind");
+      if (reply === undefined) this.#end("the node sent an unknown response type");
       else handlers.received(reply);
     });
     this.#call.on("error", (error: ServiceError) => {

@@ -20,7 +20,7 @@ import { choosing, KEYSPACE_HEADER } from "./keyspace-metadata.ts";
 /** The client's credentials, for clusters with authentication. */
 export type LoginOptions = {
   /**
-   * The name of the user. The client logs in with `password`, and again before its token expires.
+   * The user name. The client logs in with `password`, and again before its token expires.
    *
    * @default the environment variable HOLDFAST_USER
    */

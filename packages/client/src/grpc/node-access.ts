@@ -40,7 +40,7 @@ export type AccessOptions = LoginOptions & {
    */
   readonly tls?: ClientTls | (() => ClientTls) | false | undefined;
   /**
-   * The keyspace that the client uses. `false`: no choice, overriding the environment.
+   * The keyspace that the client uses. `false` selects none, overriding the environment.
    *
    * @default the environment variable HOLDFAST_KEYSPACE; without it the keyspace to which the user
    * is bound, or `default`

@@ -37,11 +37,11 @@ const NEXT_STEPS: Readonly<Record<string, string>> = {
     "holdfast user get NAME shows the roles of a user, holdfast role get NAME their permissions",
   COMPACTED: "use a later revision, or omit --rev to read the latest",
   FUTURE_REVISION: "omit --rev to read the latest revision",
-  TOO_MANY_KEYS: "holdfast del --no-atomic deletes a prefix or a range of any size in steps",
+  TOO_MANY_KEYS: "holdfast del --no-atomic deletes a prefix or a range of any size in batches",
   SNAPSHOT_DAMAGED:
     "use another snapshot file, or an older state of the backup; holdfast snapshot status checks a file",
   DRILL_FAILED:
-    "save a snapshot with holdfast snapshot save, and begin a new backup with another backup.target",
+    "save a snapshot with holdfast snapshot save, and start a new backup with another backup.target",
   NOT_A_SNAPSHOT:
     "specify a file written by holdfast snapshot save; a continuous backup, such as file:///PATH, is for holdfast backup",
   MALFORMED_FILE: "fix that line and import again; see docs/reference/formats/key-export.md",
@@ -60,7 +60,7 @@ const NEXT_STEPS: Readonly<Record<string, string>> = {
   SOURCE_INCOMPLETE:
     "the source does not serve this range as etcd does: import its keys in parts with --prefix",
   SOURCE_UNAVAILABLE:
-    "check the address; if the source uses TLS, --source-cacert names the file with its CA",
+    "check the address; if the source uses TLS, pass its CA file with --source-cacert",
   OVERLOADED: "try again in a moment",
   NO_SPACE:
     "holdfast status shows whether the quota, a disk or memory ran out; reads and deletions still work",

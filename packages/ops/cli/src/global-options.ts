@@ -1,5 +1,5 @@
 import { durationMs } from "@holdfast/config/duration";
-import { askPassword, type Terminal } from "./terminal.ts";
+import { promptPassword, type Terminal } from "./terminal.ts";
 import { UsageError } from "./usage-error.ts";
 
 /** The addresses in cluster-configs/three-nodes.yaml. */
@@ -42,7 +42,7 @@ export async function useAccessOptions(
     process.env["HOLDFAST_USER"] = name;
     const given = password ?? afterColon ?? terminal.env["HOLDFAST_PASSWORD"];
     process.env["HOLDFAST_PASSWORD"] =
-      given ?? (await askPassword(terminal, `Password of ${name}`));
+      given ?? (await promptPassword(terminal, `Password for ${name}`));
   }
   if (cacert !== undefined) process.env["HOLDFAST_CACERT"] = cacert;
   if (cert !== undefined) process.env["HOLDFAST_CERT"] = cert;

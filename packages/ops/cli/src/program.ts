@@ -130,7 +130,7 @@ function addMeasuringCommands({ cluster, action }: Context): void {
     .description("write to a running cluster as fast as one client can (keys bench/put/...)")
     .option("--seconds <n>", "duration", "10")
     .option("--in-flight <n>", "number of writes in flight", "256")
-    .option("--value-bytes <n>", "size of each value", "256")
+    .option("--value-bytes <n>", "value size", "256")
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(benchPut));
 }

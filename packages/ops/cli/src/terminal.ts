@@ -61,10 +61,10 @@ export async function readAll(input: NodeJS.ReadableStream, bytesMax: number): P
  * Asks for a new password. On a terminal it asks twice, because a typing error could lock the user
  * out.
  */
-export async function askNewPassword(terminal: Terminal, question: string): Promise<string> {
-  const password = await askPassword(terminal, question);
+export async function promptNewPassword(terminal: Terminal, question: string): Promise<string> {
+  const password = await promptPassword(terminal, question);
   const isTerminal = terminal.input.isTTY === true;
-  if (isTerminal && (await askPassword(terminal, "Type it again")) !== password) {
+  if (isTerminal && (await promptPassword(terminal, "Retype password")) !== password) {
     throw new UsageError("the passwords do not match: nothing was changed");
   }
   return password;
@@ -74,7 +74,7 @@ export async function askNewPassword(terminal: Terminal, question: string): Prom
  * Asks for a password, which the terminal does not show. Without a terminal it is the first line of
  * the standard input.
  */
-export async function askPassword({ input, err }: Terminal, question: string): Promise<string> {
+export async function promptPassword({ input, err }: Terminal, question: string): Promise<string> {
   const isTerminal = input.isTTY === true;
   if (isTerminal) err.write(`${question}: `);
   const silent = new Writable({ write: (_bytes, _encoding, done) => done() });
@@ -89,7 +89,7 @@ export async function askPassword({ input, err }: Terminal, question: string): P
 }
 
 /** Asks for one line. Returns `undefined` at the end of the input. */
-export async function askLine(
+export async function promptLine(
   { input, err }: Terminal,
   question: string,
 ): Promise<string | undefined> {

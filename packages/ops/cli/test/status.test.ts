@@ -403,8 +403,8 @@ test.each([
 
 test.each<[KeyspaceDescription["health"], RegExp]>([
   ["moving", /^HEALTHY: .*term 2$/],
-  ["degraded", /^DEGRADED: .*; the keyspace shop is degraded$/],
-  ["unavailable", /^DEGRADED: .*; the keyspace shop is unavailable$/],
+  ["degraded", /^DEGRADED: .*; keyspace shop is degraded$/],
+  ["unavailable", /^DEGRADED: .*; keyspace shop is unavailable$/],
 ])("the verdict with a keyspace that is %s", (health, says) => {
   const placement = {
     keyspaces: [keyspace("shop", health)],
@@ -426,19 +426,19 @@ test("the verdict names the keyspace with the worst health, and counts the other
     placement: { keyspaces, drainedNodes: [] },
   });
 
-  expect(sentence).toMatch(/; the keyspace c is unavailable; the table shows 1 more$/);
+  expect(sentence).toMatch(/; keyspace c is unavailable; the table shows 1 more$/);
 });
 
 test.each([
   [
     { limits: [{ keyspace: "shop", limit: "leases", share: 0.85 }] },
     /^HEALTHY/,
-    "uses 85 % of its leases",
+    "uses 85% of its leases",
   ],
   [
     { limits: [{ keyspace: "shop", limit: "leases", share: 1 }] },
-    /^DEGRADED: .*; the keyspace shop rejects new leases$/,
-    "uses 100 % of its leases",
+    /^DEGRADED: .*; keyspace shop rejects new leases$/,
+    "uses 100% of its leases",
   ],
   [
     { clockOffsetSeconds: 30 * 86_400 },
@@ -459,5 +459,5 @@ test("a cluster is not healthy while a named keyspace has an alarm", () => {
 
   const { sentence } = clusterVerdict({ nodes: [up(1), up(2), up(3)], placement });
 
-  expect(sentence).toMatch(/^DEGRADED: .*; the keyspace shop rejects puts$/);
+  expect(sentence).toMatch(/^DEGRADED: .*; keyspace shop rejects puts$/);
 });

@@ -191,7 +191,7 @@ test("the only node in reach reports its own clock and disk", () => {
   const [down, reports] = [["n1", "n3"], { n2: { clockOffsetSeconds: 30, limits } }];
 
   expect(problemsOf(clusterOf({ down, connected: down, reports })).slice(2)).toMatchObject([
-    { cause: "n2: the disk is 90 % full" },
+    { cause: "n2: the disk is 90% full" },
     { problem: "clock skew: n2 is 30.0 s ahead of the others" },
   ]);
 });

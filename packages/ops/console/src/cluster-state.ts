@@ -1,6 +1,6 @@
 import { alternatives, countOf } from "@holdfast/base";
 import type { EndpointStatus } from "@holdfast/client";
-import { type Tolerance, toleranceMembers, votesNow } from "@holdfast/client/tolerance";
+import { isCurrentVoter, type Tolerance, toleranceMembers } from "@holdfast/client/tolerance";
 import {
   type ClusterView,
   type Condition,
@@ -222,7 +222,7 @@ function servingSummary(
 function reasonOfDegradation(keyspaces: readonly ReportedKeyspace[]): string {
   if (keyspacesSummary(keyspaces).state !== "good") return "A replica is missing.";
   const isCatchingUp = keyspaces.some(({ members }) => members.some((one) => one.isBehind));
-  return isCatchingUp ? "A replica catches up." : "See the problems below.";
+  return isCatchingUp ? "A replica is catching up." : "See the problems below.";
 }
 
 function whenLeaderFails(cluster: ClusterState, leader: SeenNode, tolerance: Tolerance): string {
@@ -238,7 +238,7 @@ function whenLeaderFails(cluster: ClusterState, leader: SeenNode, tolerance: Tol
 
 function isVoter({ member }: SeenNode): boolean {
   if (member === undefined) return false;
-  return toleranceMembers([member], () => true).every(({ role }) => votesNow(role));
+  return toleranceMembers([member], () => true).every(({ role }) => isCurrentVoter(role));
 }
 
 /** Returns the role of a node for people. */

@@ -22,7 +22,8 @@ export function Login({ keyspace = "" }: { readonly keyspace?: string }) {
     <form class="card" onSubmit={(event) => void submit(event)}>
       <h1>{keyspace || "Holdfast"}</h1>
       <p class="muted">
-        {reason || `This ${keyspace === "" ? "cluster" : "keyspace"} needs a user and a password.`}
+        {reason ||
+          `This ${keyspace === "" ? "cluster" : "keyspace"} requires a user name and password.`}
       </p>
       <label>
         User

@@ -10,7 +10,7 @@ export function backupFindings(observation: Observation): readonly Finding[] {
     (name): Finding => ({
       code: "keyspace-not-restored",
       severity: "error",
-      problem: `the keyspace ${name} is not restored`,
+      problem: `keyspace ${name} is not restored`,
       cause: "it was omitted when this cluster was restored",
       next: `docs/guides/restore.md#restore-a-keyspace, or holdfast keyspace forget ${name}`,
     }),

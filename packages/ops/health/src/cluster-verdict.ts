@@ -8,10 +8,10 @@ import {
 import type { ClusterMember, EndpointStatus, NodeUp, Placement } from "@holdfast/client";
 import {
   faultTolerance,
+  isCurrentVoter,
   type Tolerance,
   type ToleranceMember,
   toleranceMembers,
-  votesNow,
 } from "@holdfast/client/tolerance";
 import { causeOf, degradedNodes, isDegraded } from "./degraded-nodes.ts";
 import { clockProblem, isThrottleWarning, limitWarnings } from "./limit-warnings.ts";
@@ -86,7 +86,7 @@ export function clusterVerdict({ nodes, known, behind = NONE, placement }: Clust
   const hasQuorum = toleranceOf(members).missing === 0;
   const usable = withoutFull(members, answering);
   const tolerance = toleranceOf(usable);
-  const voters = usable.filter(({ member }) => votesNow(member.role));
+  const voters = usable.filter(({ member }) => isCurrentVoter(member.role));
   const total = voters.length;
   const working = voters.filter(({ member }) => member.isWorking).length;
   const takePart = [working, total].includes(1) ? "takes part" : "take part";
@@ -110,7 +110,7 @@ export function clusterVerdict({ nodes, known, behind = NONE, placement }: Clust
   const keyspaces =
     impairedKeyspaces(placement) +
     notRestored(placement)
-      .map((name) => `; the keyspace ${name} is not restored`)
+      .map((name) => `; keyspace ${name} is not restored`)
       .join("") +
     rejectionsOf(answering, placement, known);
   const isHealthy = isWhole && keyspaces === "" && degradedNodes(answering).length === 0;
@@ -137,7 +137,7 @@ export function safetyOf({ nodes, known, behind = NONE, placement }: ClusterView
   const seen = withoutFull(seenMembers(nodes, answering, known, behind), answering);
   const members = seen.map(({ member: { name, role, isWorking } }) => {
     if (!isWorking || role === "promoted") return { node: name, role: "unreachable" };
-    return { node: name, role: votesNow(role) ? "follower" : "standby" };
+    return { node: name, role: isCurrentVoter(role) ? "follower" : "standby" };
   });
   // This is also right for a joint configuration, whose halves have different majorities.
   const { nodes: spare, missing } = toleranceOf(seen);
@@ -292,7 +292,7 @@ function membersKnown(known: KnownMembers, answering: readonly NodeUp[]): readon
   // A quorum has confirmed the list, so it works, even if the responding node has no connection to
   // it.
   const leader = latestFirst(answering)[0]?.leaderId;
-  const others = members.filter(({ member }) => !member.isWorking && votesNow(member.role));
+  const others = members.filter(({ member }) => !member.isWorking && isCurrentVoter(member.role));
   return workingUntilQuorum(
     members,
     others.toSorted((a, b) => Number(b.id === leader) - Number(a.id === leader)),
@@ -375,7 +375,7 @@ function rejectionsOf(
     .filter(({ alarms }) => alarms.length > 0)
     .map(
       ({ name, alarms }) =>
-        `the keyspace ${name} rejects ${alarms.includes("CORRUPT") ? "writes" : "puts"}`,
+        `keyspace ${name} rejects ${alarms.includes("CORRUPT") ? "writes" : "puts"}`,
     );
   const limits = answering.flatMap(limitWarnings).flatMap(({ refusal }) => refusal ?? []);
   const clocks = answering.flatMap((node) => {
@@ -410,7 +410,7 @@ function impairedKeyspaces(placement: Placement | undefined): string {
   if (first === undefined)
     return catchingUp ? `; a replica of keyspace ${catchingUp.name} is catching up` : "";
   const more = others.length === 0 ? "" : `; the table shows ${others.length} more`;
-  return `; the keyspace ${first.name} is ${first.health}${more}`;
+  return `; keyspace ${first.name} is ${first.health}${more}`;
 }
 
 function unreachable(count: number): Verdict {

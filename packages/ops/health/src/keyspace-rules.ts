@@ -36,9 +36,9 @@ function replicas({ name, health, members }: KeyspaceDescription): Finding | und
   return {
     code: `keyspace-${health}`,
     severity: health === "unavailable" ? "error" : "warning",
-    problem: `the keyspace ${name} ${what[health]}`,
+    problem: `keyspace ${name} ${what[health]}`,
     cause: states.join("; "),
-    next: "start the members that are down; holdfast cluster heal explain shows what the cluster does by itself; if they are lost permanently: docs/guides/recover.md#lost-quorum",
+    next: "start the members that are down; holdfast cluster heal explain shows the progress of automatic healing; if they are lost permanently: docs/guides/recover.md#lost-quorum",
   };
 }
 
@@ -59,8 +59,8 @@ function alarms({ name, alarms: active }: KeyspaceDescription): Finding | undefi
   return {
     code: "keyspace-alarm",
     severity: "error",
-    problem: `the keyspace ${name} rejects ${active.includes("CORRUPT") ? "writes" : "puts"}`,
-    cause: `it has the alarm ${active.join(" and ")}`,
+    problem: `keyspace ${name} rejects ${active.includes("CORRUPT") ? "writes" : "puts"}`,
+    cause: `alarm ${active.join(" and ")} is active`,
     next: `holdfast status --keyspace ${name}, then docs/guides/recover.md#alarms`,
   };
 }
@@ -70,7 +70,7 @@ function quota({ name, stateBytes, quotaBytes }: KeyspaceDescription): Finding |
   return {
     code: "keyspace-quota",
     severity: "warning",
-    problem: `the keyspace ${name} uses ${Math.round((100 * stateBytes) / quotaBytes)} % of its quota`,
+    problem: `keyspace ${name} uses ${Math.round((100 * stateBytes) / quotaBytes)}% of its quota`,
     cause: `it has ${byteCount(stateBytes)} of ${byteCount(quotaBytes)}`,
     next: `delete keys and compact, or run holdfast keyspace update ${name} --quota SIZE`,
   };
@@ -82,7 +82,7 @@ function zones(keyspace: KeyspaceDescription): Finding | undefined {
   return {
     code: "keyspace-layout",
     severity: "warning",
-    problem: `the keyspace ${keyspace.name} depends on one zone`,
+    problem: `keyspace ${keyspace.name} depends on one zone`,
     cause,
     next: "add or start a node in another zone",
   };

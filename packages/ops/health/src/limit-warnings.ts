@@ -3,9 +3,9 @@ import type { NodeUp } from "@holdfast/client";
 /** A limit of which a node reports 80 % or more. */
 export interface LimitWarning {
   readonly limit: string;
-  /** Such as `the keyspace shop uses 85 % of its leases`. */
+  /** Such as `keyspace shop uses 85% of its leases`. */
   readonly text: string;
-  /** What the keyspace rejects because of it, such as `the keyspace shop rejects new leases`. */
+  /** What the keyspace rejects because of it, such as `keyspace shop rejects new leases`. */
   readonly refusal: string | undefined;
   /** What an operator can do. */
   readonly next: string;
@@ -19,7 +19,7 @@ const LIMITS: Readonly<Record<string, readonly [string, string | undefined, stri
   "long-keys": ["its memory for long keys", undefined, `delete very long keys, ${MORE_MEMORY}`],
   leases: ["its leases", "new leases", `revoke leases, ${MORE_MEMORY}`],
   "lease-keys": ["the per-lease key limit", undefined, `use several leases, ${MORE_MEMORY}`],
-  sessions: ["its sessions", "new SDK clients", `close each client after its use, ${MORE_MEMORY}`],
+  sessions: ["its sessions", "new SDK clients", `close each client after use, ${MORE_MEMORY}`],
   watches: ["its watches", "new watches on a node", `cancel watches, ${MORE_MEMORY}`],
 };
 /** A node whose clock differs from the majority by this much is named, in seconds. */
@@ -33,8 +33,8 @@ export function limitWarnings({ description }: NodeUp): readonly LimitWarning[] 
     .filter((one) => one.limit !== "disk" || one === disk)
     .map(({ keyspace, limit, share, user }) => {
       const [used, refused, next] = LIMITS[limit] ?? [limit, undefined, "docs/reference/limits.md"];
-      const percent = `${Math.floor(100 * share)} %`;
-      const who = `the keyspace ${keyspace}`;
+      const percent = `${Math.floor(100 * share)}%`;
+      const who = `keyspace ${keyspace}`;
       if (limit === "user-leases") {
         const name = user ? `user ${JSON.stringify(user)}` : "one user";
         return {

@@ -145,7 +145,7 @@ function overload({ name, status, after }: NodeObservation): readonly Finding[] 
     const keyspace = /^holdfast_keyspace_degradation_level\{keyspace="(.+)"\}$/.exec(series)?.[1];
     // With --keyspace, the description is already that of the keyspace.
     if (keyspace === undefined || status.description?.keyspace !== undefined) return [];
-    return overloadOf(`the keyspace ${keyspace} on ${name}`, level);
+    return overloadOf(`keyspace ${keyspace} on ${name}`, level);
   });
   return [...overloadOf(name, status.description?.degradationLevel ?? 0), ...ofKeyspaces];
 }
@@ -246,12 +246,12 @@ function backupOf(
   if (lag >= BACKUP_SECONDS_MAX)
     return found(
       "the continuous backup is behind",
-      `it cannot restore the writes of the last ${lag} s`,
+      `the last ${lag} s of writes cannot be restored`,
     );
   if (gauge("failing") === 1)
     return found(
       "the continuous backup is failing",
-      `${name} cannot write all of it, or its restore drills fail`,
+      `uploads or restore drills are failing on ${name}`,
     );
   const age = gauge("snapshot_age_seconds");
   if (age <= 2 * gauge("snapshot_interval_seconds")) return [];

@@ -296,7 +296,7 @@ const FAULTS: readonly (readonly [code: string, problem: RegExp, given: Given])[
   ],
   [
     "overloaded",
-    /^the keyspace shop on n1 is overloaded$/,
+    /^keyspace shop on n1 is overloaded$/,
     {
       nodes: [
         node(1, { 'holdfast_keyspace_degradation_level{keyspace="shop"}': 2 }),

@@ -72,7 +72,7 @@ function alarms({ nodes, view }: Observation): readonly Finding[] {
       {
         code: `alarm-${alarm.toLowerCase()}`,
         severity: "error",
-        problem: `the alarm ${alarm} is active, so the cluster rejects ${isCorrupt ? "writes" : "puts"}`,
+        problem: `alarm ${alarm} is active, so the cluster rejects ${isCorrupt ? "writes" : "puts"}`,
         cause: isCorrupt
           ? `the data on ${shown} has diverged from the other members`
           : (reason ?? `${shown} is out of quota or disk space, or a client raised the alarm`),
@@ -165,7 +165,7 @@ function nodesDown(observation: Observation): readonly Finding[] {
     const { diskNeededBy } = safetyOf(view).of(shown);
     // The system refuses a connection to a process that has ended.
     const ifSilent = cause.includes("no response in time")
-      ? "its process may be paused or hung, or the network drops its packets; if it has ended, "
+      ? "its process may be paused or hung, or the network is dropping its packets; if it has exited, "
       : "";
     const start =
       diskNeededBy.length === 0
@@ -186,7 +186,7 @@ function behind({ view, nodes }: Observation): readonly Finding[] {
       severity: "warning",
       problem: `${name} is not catching up with the other nodes`,
       cause: "within a second, it did not apply the entries that another node had applied",
-      next: "holdfast status shows its lag: look at its disk, its CPU and its network",
+      next: "holdfast status shows its lag: check its disk, CPU and network",
     }));
 }
 
@@ -333,7 +333,7 @@ function incidents(observation: Observation): readonly Finding[] {
             severity: "warning",
             problem: `the leader changed ${leaders.length} times in 15 minutes`,
             cause: since(15, "election").at(-1)?.text ?? "operators transferred leadership",
-            next: "holdfast cluster events --since 15m shows why each election began",
+            next: "holdfast cluster events --since 15m shows the cause of each election",
           },
         ];
   const stalls = since(10, "stall").filter(({ node }) => !isExplained(observation, node));
@@ -413,7 +413,7 @@ function limits({ nodes }: Observation): readonly Finding[] {
       .filter(({ limit }) => after.size === 0 || (limit !== "quota" && limit !== "disk"))
       .map((one) => (one.limit === "disk" ? { ...one, text: `${name}: ${one.text}` } : one)),
   );
-  const distinct = new Map(all.map((warning) => [warning.text.replace(/\d+ %/, ""), warning]));
+  const distinct = new Map(all.map((warning) => [warning.text.replace(/\d+%/, ""), warning]));
   return [...distinct.values()].map(({ limit, text, refusal, next }) => ({
     code: `limit-${limit}`,
     severity: refusal === undefined ? "warning" : "error",

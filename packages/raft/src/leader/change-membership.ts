@@ -9,7 +9,7 @@ import type { Input } from "../types/input.ts";
 import type { Membership } from "../types/membership.ts";
 import { sendCommit } from "./heartbeats.ts";
 import type { LeaderRole } from "./leader-role.ts";
-import { mostAdvanced, sendTimeoutNow } from "./leadership-transfer.ts";
+import { mostUpToDate, sendTimeoutNow } from "./leadership-transfer.ts";
 import { dropRemoved, followMembership } from "./peers.ts";
 
 type ChangeMembership = Extract<Input, { readonly kind: "change-membership" }>;
@@ -97,7 +97,7 @@ function reportDone(state: RaftState, role: LeaderRole): void {
  */
 function stepDown(state: RaftState, role: LeaderRole): void {
   for (const peer of role.peers) sendCommit(state, role, peer);
-  const successor = mostAdvanced(state, role);
+  const successor = mostUpToDate(state, role);
   if (successor !== undefined) sendTimeoutNow(state, successor);
   becomeFollower(state, undefined, "no longer a voter");
 }

@@ -12,7 +12,7 @@ export function onTransferLeadership(
 ): void {
   const { role, transfer } = state;
   if (role.kind !== "leader") return fail(state, [token], "not-leader");
-  const target = to ?? transfer?.to ?? mostAdvanced(state, role);
+  const target = to ?? transfer?.to ?? mostUpToDate(state, role);
   if (target === undefined || !mayLead(state, role, target))
     return fail(state, [token], "no-target");
   if (transfer?.to === target) {
@@ -49,7 +49,7 @@ export function sendTimeoutNow(state: RaftState, to: MemberId): void {
 }
 
 /** The live voter with the most complete log, apart from this member. */
-export function mostAdvanced(state: RaftState, role: LeaderRole): MemberId | undefined {
+export function mostUpToDate(state: RaftState, role: LeaderRole): MemberId | undefined {
   const { now, options } = state;
   let best: LeaderRole["peers"][number] | undefined;
   for (const peer of role.peers) {
@@ -103,7 +103,7 @@ export function reactToStalledDisk(state: RaftState, role: LeaderRole): void {
   }
   const alone = !state.memberships.effective.voters.some((id) => id !== state.id);
   if (state.transfer !== undefined || (alone && role.stallHandled)) return;
-  const successor = role.stallHandled ? undefined : mostAdvanced(state, role);
+  const successor = role.stallHandled ? undefined : mostUpToDate(state, role);
   role.stallHandled = true;
   if (successor !== undefined) startTransfer(state, role, successor, []);
   else if (!alone) becomeFollower(state, undefined, "disk stalled");

@@ -70,7 +70,7 @@ export { type Priority, priorityOf } from "./priority.ts";
 export { below, type Random, randomBytes, randomWireId, SeededRandom } from "./random.ts";
 export { RateLimiter } from "./rate-limiter.ts";
 export { RenewedMap, RenewedSet } from "./renewed-collections.ts";
-export { endOfPause, RepeatedTask, TICK_MS } from "./repeated-task.ts";
+export { pauseDeadline, RepeatedTask, TICK_MS } from "./repeated-task.ts";
 export {
   commitPart,
   isFullScan,

@@ -17,10 +17,10 @@ export class TooLittleMemoryError extends HoldfastError {
 
   #what = "its work";
 
-  /** @param what Completes "the node has the memory for". */
+  /** @param what Completes "the node has enough memory for". */
   static beyond(what: string): TooLittleMemoryError {
     const failure = new TooLittleMemoryError(
-      `the node has the memory for ${what}: give it more memory, in its container or in limits.memoryBytes`,
+      `the node has enough memory for ${what}: raise its container limit or limits.memoryBytes`,
     );
     failure.#what = what;
     return failure;
@@ -29,7 +29,7 @@ export class TooLittleMemoryError extends HoldfastError {
   /** The same failure in a restore, which may run without a node. */
   ofRestore(): TooLittleMemoryError {
     return new TooLittleMemoryError(
-      `the restore has the memory for ${this.#what}: repeat it with more memory`,
+      `the restore has enough memory for ${this.#what}: retry with more memory`,
     );
   }
 }

@@ -58,7 +58,7 @@ export class RepeatedTask {
    * Runs a step within this time, once for any number of calls. A step that is due sooner stays.
    */
   wake(withinMs: Millis = 0): void {
-    this.wakeAt(endOfPause(this.#clock.now(), withinMs));
+    this.wakeAt(pauseDeadline(this.#clock.now(), withinMs));
   }
 
   /** Like {@link wake}, with an exact time of the clock. */
@@ -121,7 +121,7 @@ export class RepeatedTask {
 }
 
 /** When a pause of a {@link RepeatedTask} ends. */
-export function endOfPause(now: Millis, pauseMs: Millis): Millis {
+export function pauseDeadline(now: Millis, pauseMs: Millis): Millis {
   if (pauseMs === 0 || pauseMs % TICK_MS !== 0) return now + pauseMs;
   // A clock that rounds may be just before the tick that has fired.
   return Math.floor(Math.round(now + pauseMs) / TICK_MS) * TICK_MS;

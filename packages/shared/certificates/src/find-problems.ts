@@ -57,7 +57,7 @@ const EXPIRED = "the certificate or a CA has expired";
 
 function describe(code: string, usage: keyof HandshakeErrors): string {
   if (code === "CERT_HAS_EXPIRED") return EXPIRED;
-  if (code === "INVALID_PURPOSE") return `the certificate or its CA lacks the usage ${usage}`;
+  if (code === "INVALID_PURPOSE") return `the certificate or its CA lacks the key usage ${usage}`;
   return `handshakes fail: ${REASONS[code] ?? code}`;
 }
 

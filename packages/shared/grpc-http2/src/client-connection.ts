@@ -273,10 +273,7 @@ export class ClientConnection implements StreamConnection {
   /** @throws ConnectionError for a frame on a stream that was never open */
   #checkStream({ type, streamId }: Frame): void {
     if (streamId <= this.#lastStreamId && streamId % 2 === 1) return;
-    throw new ConnectionError(
-      PROTOCOL_ERROR,
-      `a frame of type ${type} on the idle stream ${streamId}`,
-    );
+    throw new ConnectionError(PROTOCOL_ERROR, `frame of type ${type} on idle stream ${streamId}`);
   }
 
   #data(frame: Frame): void {

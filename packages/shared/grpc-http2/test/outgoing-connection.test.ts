@@ -243,13 +243,13 @@ describe("with single frames", () => {
     expect([await later.ended, await callOn(connection).ended]).toEqual([closing, closing]);
     expect([earlier.responses.map(String), socket.destroyed]).toEqual([["still open"], false]);
     receive(encodeNumberFrame(RST_STREAM, 1, REFUSED_STREAM));
-    expect((await earlier.ended).details).toMatch(/reset the stream with the HTTP\/2 error 7/);
+    expect((await earlier.ended).details).toMatch(/reset the stream with HTTP\/2 error 7/);
     expect(socket.destroyed).toBe(true);
   });
 
   test.each([
-    ["closed the connection with the HTTP/2 error 2", encodeGoaway(1, INTERNAL_ERROR)],
-    ["GOAWAY is cut off", encodeFrame(GOAWAY, {}, Buffer.alloc(4))],
+    ["closed the connection with HTTP/2 error 2", encodeGoaway(1, INTERNAL_ERROR)],
+    ["truncated GOAWAY frame", encodeFrame(GOAWAY, {}, Buffer.alloc(4))],
     ["unexpected server push", encodeFrame(PUSH_PROMISE, { streamId: 1 }, Buffer.alloc(4))],
     [
       "invalid header table index",

@@ -305,7 +305,7 @@ function knownIdentity(
   if (found.cluster !== cluster) {
     throw new WrongDirectoryError(
       `${path} belongs to cluster ${found.cluster}, not to ${cluster}: give ${name} a directory of its own, ` +
-        `or write "cluster: ${found.cluster}" into the configuration`,
+        `or set "cluster: ${found.cluster}" in the configuration`,
     );
   }
   return found;

@@ -69,7 +69,7 @@ export async function replaceCorruptStore(
     const kept = isMoved ? join(path, DAMAGED) : undefined;
     logger.warn(
       { event: "rebuild", why, kept },
-      "the node has replaced its corrupted store: the other members rebuild it",
+      "replaced the corrupted store; rebuilding it from peers",
     );
     if (isMoved && !hasSpace) {
       logger.error(

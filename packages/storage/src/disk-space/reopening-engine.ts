@@ -232,7 +232,7 @@ export class ReopeningEngine implements Engine {
     const reservedSpace = released ? "released" : "none";
     logger.warn(
       { path, why: diskFullReason.message, reservedSpace },
-      "no disk space for the applied state: retrying",
+      "no disk space for the applied state; retrying",
     );
   }
 

@@ -28,7 +28,7 @@ export class LevelBytes {
 
   byte(): number {
     const byte = this.#bytes[this.#at];
-    if (byte === undefined) throw new Error("corruption: a LevelDB file ends inside a field");
+    if (byte === undefined) throw new Error("corruption: truncated field in a LevelDB file");
     this.#at++;
     return byte;
   }
@@ -51,7 +51,7 @@ export class LevelBytes {
   skip(length: number): number {
     const start = this.#at;
     if (start + length > this.#bytes.length) {
-      throw new Error("corruption: a LevelDB file ends inside a field");
+      throw new Error("corruption: truncated field in a LevelDB file");
     }
     this.#at = start + length;
     return start;

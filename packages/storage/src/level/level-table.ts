@@ -94,11 +94,11 @@ class TableCheck {
   async #read(offset: number, length: number): Promise<Uint8Array> {
     if (length < 0) throw this.#corruption(offset, "a block has a negative length");
     if (offset + length > this.#size)
-      throw this.#corruption(offset, "a block ends after the table's end");
+      throw this.#corruption(offset, "a block extends past the end of the table");
     const bytes = Buffer.allocUnsafe(length);
     for (let filled = 0; filled < length; ) {
       const { bytesRead } = await this.#file.read(bytes, filled, length - filled, offset + filled);
-      if (bytesRead === 0) throw this.#corruption(offset, "the table ends inside a block");
+      if (bytesRead === 0) throw this.#corruption(offset, "the table has a truncated block");
       filled += bytesRead;
     }
     return bytes;

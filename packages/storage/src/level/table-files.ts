@@ -37,7 +37,7 @@ export class TableFiles {
       }
     });
     if (count < bytes.length) {
-      throw new Error(`corruption: ${path} ends inside the block at offset ${offset}`);
+      throw new Error(`corruption: ${path} has a truncated block at offset ${offset}`);
     }
   }
 

@@ -67,7 +67,7 @@ export class StagedState {
     }
     // No node sends an empty chunk before the last; an endless number of them would use up memory.
     if (bytes.length === 0 && end === undefined) {
-      throw new SnapshotCorruptError(`chunk ${sequence} is empty although it is not the last`);
+      throw new SnapshotCorruptError(`non-final chunk ${sequence} is empty`);
     }
     if (crc32c(bytes, 0, bytes.length, this.#crc) !== crc) {
       throw new SnapshotCorruptError(`checksum mismatch in chunk ${sequence}`);

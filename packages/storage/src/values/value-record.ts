@@ -123,11 +123,12 @@ export class ValueRecord {
   valueAt({ crc, start, valueBytes }: ValuePointer): Uint8Array {
     const bytes = this.#bytes;
     // The file of another member has valid records too.
-    if (uint32At(bytes, 0) !== crc) throw new Error("corruption: another record is in its place");
+    if (uint32At(bytes, 0) !== crc)
+      throw new Error("corruption: found a different record at this offset");
     const stored = bytes.subarray(uint32At(bytes, AT.bodyAt));
     this.#body ??= bytes[AT.isCompressed] === 0 ? stored : snappyUncompress(stored);
     const value = this.#body.subarray(start, start + valueBytes);
-    if (value.length < valueBytes) throw new Error("corruption: a record ends inside a value");
+    if (value.length < valueBytes) throw new Error("corruption: truncated value in a record");
     return 8 * valueBytes >= 7 * value.buffer.byteLength ? value : Buffer.from(value);
   }
 }

@@ -161,11 +161,11 @@ class Recovery {
       const state = this.#groups.get(group.head.group);
       if (oldest) this.#groups.set(group.head.group, new GroupState(group));
       else if (state === undefined || !sameEnd(state.segmentGroup(), group)) {
-        throw this.#corruption(segment, 0, "its head does not match the segments before it");
+        throw this.#corruption(segment, 0, "its head does not match the preceding segments");
       }
     }
     if (!oldest && record.groups.length !== this.#groups.size) {
-      throw this.#corruption(segment, 0, "its head lacks a group of the segments before it");
+      throw this.#corruption(segment, 0, "its head lacks a group from the preceding segments");
     }
   }
 

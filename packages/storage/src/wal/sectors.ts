@@ -81,7 +81,7 @@ export class SectorReader {
   }
 
   u8(): number {
-    if (--this.#left < 0) throw new InvalidPayloadError("the payload ends inside a value");
+    if (--this.#left < 0) throw new InvalidPayloadError("truncated value in payload");
     if (this.#at % SECTOR_BYTES === 0) this.#at++;
     return this.#bytes[this.#at++] as number;
   }
@@ -126,7 +126,7 @@ export class SectorReader {
   }
 
   #claim(length: number): void {
-    if (length > this.#left) throw new InvalidPayloadError("the payload ends inside a block");
+    if (length > this.#left) throw new InvalidPayloadError("truncated block in payload");
     this.#left -= length;
   }
 

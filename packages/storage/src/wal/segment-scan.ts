@@ -130,7 +130,7 @@ async function readFrame(
   const header = readFrameHeader(sector);
   if (header === undefined) {
     if (sector[0] === markerOf(scan.segmentNumber))
-      throw damage(scan, offset, "a frame's header is corrupted");
+      throw damage(scan, offset, "corrupted frame header");
     return undefined;
   }
   if (header.segmentNumber !== scan.segmentNumber) return undefined;
@@ -138,7 +138,7 @@ async function readFrame(
   checkExpected(scan, offset, { header, expected });
   const bytes = await reader.frame(offset, header);
   if (bytes.length < frameBytes(header.payloadBytes)) {
-    throw damage(scan, offset, "a frame ends after the end of the file");
+    throw damage(scan, offset, "a frame extends past the end of the file");
   }
   if (frameCrc(bytes) === header.crc) return { header, bytes, offset };
   if (scan.sealed || hasAllMarkers(bytes, scan.segmentNumber)) {
@@ -194,7 +194,7 @@ async function scanRest(
     }
   }
   if (scan.sealed && torn.length > 0) {
-    throw damage(scan, end.offset, "a frame is incomplete although there is a later segment");
+    throw damage(scan, end.offset, "incomplete frame in a non-final segment");
   }
   return torn;
 }

@@ -417,7 +417,7 @@ describe("corruption", () => {
     const { rows, reopen } = await start();
     const engine = await reopen((await start(2)).files);
 
-    expect(() => engine.getSync(rows[0]?.key ?? "")).toThrow("another record is in its place");
+    expect(() => engine.getSync(rows[0]?.key ?? "")).toThrow("found a different record");
   });
 
   test("a state with a missing or a short file does not open", async () => {

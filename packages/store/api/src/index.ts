@@ -30,7 +30,7 @@ export {
   type RequestDescription,
   type RequestTimes,
 } from "./measured-request.ts";
-export { RANGE_STREAM_LIMITS, whyUnstreamable } from "./range-stream.ts";
+export { RANGE_STREAM_LIMITS, rangeStreamRejection } from "./range-stream.ts";
 export {
   DURATION_BUCKETS,
   type OperationCounts,
@@ -48,10 +48,10 @@ export {
 export { SessionService } from "./session/session-service.ts";
 export { SessionStream } from "./session/session-stream.ts";
 export type {
-  WatchAnswer,
   WatchCreateRequest,
   WatchedEvent,
   WatchLimits,
+  WatchOutput,
   WatchRejection,
   WatchSink,
 } from "./watch/watch-messages.ts";

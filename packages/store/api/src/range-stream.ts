@@ -38,7 +38,7 @@ export interface RangeStreamPorts {
 }
 
 /** Why etcd's RangeStream rejects a range, with its message; `undefined` if it does not. */
-export function whyUnstreamable(query: RangeQuery): string | undefined {
+export function rangeStreamRejection(query: RangeQuery): string | undefined {
   const { sortOrder, sortTarget } = query;
   if (sortOrder === "descend" || (sortOrder === "ascend" && sortTarget !== "key")) {
     return "RangeStream does not support custom sort orders";

@@ -262,7 +262,7 @@ export class ArchiveWriter {
       if (jumpMs !== 0)
         logger.warn(
           { event: "backup", jumpMs, revision },
-          "the wall clock has jumped: a restore to a time near the jump may need --revision",
+          "wall clock jump detected: a point-in-time restore near the jump may need --revision",
         );
     }
     progress.offsetMs = offsetMs;
@@ -359,17 +359,17 @@ export class ArchiveWriter {
     if (isRecovered) {
       logger.warn(
         { event: "backup", kept: follows, history: id },
-        "the backup may have writes that the recovery has lost: the leader keeps it and begins a new history",
+        "the backup may contain writes lost in the recovery; keeping it and starting a new history",
       );
     } else if (follows !== undefined) {
       logger.warn(
         { event: "backup", kept: follows, history: id },
-        "the backup ends before the log begins, so the leader cannot compare them: it keeps that backup and begins a new history",
+        "the backup does not overlap the log, so they cannot be compared; keeping it and starting a new history",
       );
     } else if (before !== undefined) {
       logger.error(
         { event: "backup", kept: before.id, history: id },
-        "the backup has entries that this cluster lacks, so the cluster was rolled back or a clone is running: the leader keeps that backup and begins a new history",
+        "the backup has entries that this cluster lacks, so the cluster was rolled back or a clone is running; keeping the backup and starting a new history",
       );
     } else if (hasUsedTarget) {
       logger.error(
@@ -379,7 +379,7 @@ export class ArchiveWriter {
     } else if (others.length > 0 && restoredFrom === undefined) {
       logger.warn(
         { event: "backup", other: others.at(-1)?.id, history: id },
-        "the target already has the backup of another cluster; if this cluster should have that data, restore them with --cluster",
+        "the target already has another cluster's backup; if this cluster should have that data, restore it with --cluster",
       );
     }
     return new History(id, [], origin);

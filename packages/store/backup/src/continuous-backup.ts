@@ -41,10 +41,7 @@ export class ContinuousBackup {
     const { clock, logger } = this.#host;
     return new Promise((resolve) => {
       const cancel = clock.timer(STOP_MS, () => {
-        logger.warn(
-          { event: "backup" },
-          "the node is stopping before its backup work has finished",
-        );
+        logger.warn({ event: "backup" }, "stopping with unfinished backup work");
         resolve();
       });
       void Promise.all([this.#writer.stop(), this.#drills.stop()]).then(cancel).then(resolve);

@@ -179,7 +179,7 @@ async function compareKeys(state: ReplayedState, expected: ClusterHash): Promise
   const { hash, revision } = await state.hashKv(expected.compactRevision);
   if (hash === expected.hash) return;
   throw new DrillFailedError(
-    `at revision ${revision} the restored keys have the hash ${hex32(hash)}, those of the cluster ${hex32(expected.hash)}`,
+    `hash mismatch at revision ${revision}: the restored keys have ${hex32(hash)}, the cluster has ${hex32(expected.hash)}`,
   );
 }
 
@@ -200,7 +200,7 @@ async function recordedHash(
     const hash = await state.hashState();
     if (hash === stateHash) return;
     throw new DrillFailedError(
-      `at revision ${object.revision} the restored keys, leases and users have the hash ${hex32(hash)}, but the leader recorded ${hex32(stateHash)}`,
+      `hash mismatch at revision ${object.revision}: the restored keys, leases and users have ${hex32(hash)}, but the leader recorded ${hex32(stateHash)}`,
     );
   };
   return { index: object.last, reached };

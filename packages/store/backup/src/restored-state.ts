@@ -84,10 +84,7 @@ export async function withRestoredState<Result>(
         error instanceof SnapshotFileCorruptError || error instanceof BackupObjectMissingError;
       const mayUseAnother = isLoaded ? error instanceof OtherHistoryError : isUnusable;
       if (!mayUseAnother || at === snapshots.length - 1) throw error;
-      host.logger.warn(
-        { why: messageOf(error) },
-        "a snapshot is unusable: the restore uses another one",
-      );
+      host.logger.warn({ why: messageOf(error) }, "snapshot is unusable; falling back to another");
     }
   }
 }

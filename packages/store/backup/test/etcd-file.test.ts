@@ -47,6 +47,6 @@ test("a conversion does not collect more leases than fit into its memory", () =>
     ...importedParts(new BoltReader({ size: file.length, read }), items * ITEM_BYTES),
   ];
 
-  expect(convert(0)).toThrow("the restore has the memory for 0 leases");
+  expect(convert(0)).toThrow("the restore has enough memory for 0 leases");
   expect(convert(100)).not.toThrow();
 });

@@ -45,7 +45,7 @@ export class ClusterMembership {
       : this.#theirConfig(RESTART_CALL).catch(() => config));
     if (theirs.cluster !== config.cluster)
       throw invalidArgument(
-        `join leads to the cluster ${theirs.cluster}, not to ${config.cluster}: correct the address, or cluster in config`,
+        `the join address belongs to cluster ${theirs.cluster}, not ${config.cluster}: correct the address, or config.cluster`,
       );
     const others = theirs.nodes.filter(({ id }) => config.nodes.every((own) => own.id !== id));
     return { ...this.#plan, config: { ...config, nodes: [...config.nodes, ...others] } };

@@ -29,14 +29,14 @@ export interface MemberLogger {
 export interface MemberConfig extends Omit<WrittenConfig, "cluster" | "nodes"> {
   /** @default "embedded" */
   readonly cluster?: string;
-  /** The `data` option may stand in for their directories. */
+  /** The `data` option can replace their directories. */
   readonly nodes?: readonly (Omit<WrittenNode, "data"> & { readonly data?: string })[];
 }
 
 /** Which member `open` runs. */
 export interface MemberOptions {
   /**
-   * The member's directory, which `open` creates. Default: that of the cluster file; without
+   * The member's directory, which `open` creates. Default: the one in the cluster file; without
    * `config`, memory.
    */
   readonly data?: string;
@@ -45,7 +45,7 @@ export interface MemberOptions {
    * `node`.
    */
   readonly listen?: string;
-  /** The settings, or the path of a cluster file. The member opens the ports of its node. */
+  /** The settings, or the path of a cluster file. The member listens on its node's ports. */
   readonly config?: string | MemberConfig;
   /** The id of this member in the cluster file. */
   readonly node?: string;
@@ -67,9 +67,9 @@ export interface MemberOptions {
    */
   readonly waitForDirectory?: boolean;
   /**
-   * Lets a member with less than about 1 GiB start garbage collections and change glibc's
-   * allocator. Both affect the whole process. Without them, large writes can take 30 to 60 MiB
-   * more (decision 44).
+   * Lets a member with less than about 1 GiB trigger garbage collections and tune glibc's
+   * allocator. Both affect the whole process. Without them, large writes can take 30 to 60 MiB more
+   * (decision 44).
    *
    * @default false
    */
@@ -85,8 +85,7 @@ export interface MemberOptions {
 }
 
 /**
- * The fields of {@link AccessOptions} need `config`: the only member of a cluster trusts its
- * application.
+ * The fields of {@link AccessOptions} need `config`: a standalone member trusts its application.
  */
 export type OpenOptions = MemberOptions & Omit<ClientOptions, "timeoutMs"> & AccessOptions;
 

@@ -80,7 +80,7 @@ async function startWhenFree(
   run: Run,
 ): Promise<StandaloneNode | RunningNode> {
   if (restoreFrom !== undefined) {
-    run.waitsFor(`it restores ${restoreFrom}`);
+    run.waitsFor(`it is restoring ${restoreFrom}`);
     const { restoreDirectory } = await import("./restore-directory.ts");
     await restoreDirectory(node, restoreFrom, run.logger, run.signal);
   }

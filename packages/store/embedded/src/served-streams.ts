@@ -1,4 +1,4 @@
-import { type Identity, type WatchAnswer, weightOf } from "@holdfast/api";
+import { type Identity, type WatchOutput, weightOf } from "@holdfast/api";
 import { codeOf, HoldfastError, messageOf } from "@holdfast/base";
 import type { ErrorCode, ReportedChange, WatchRequest } from "@holdfast/client/core";
 import type { KeyspaceServices } from "@holdfast/replica-host";
@@ -144,7 +144,7 @@ function serveWatch(
 ): ServedStream {
   const sink = {
     outboxBytes: 0,
-    send: (response: WatchAnswer) => {
+    send: (response: WatchOutput) => {
       const reply = replyOf(response);
       if (reply.kind === "changed") sink.outboxBytes += reply.bytes;
       client.reply(reply);
@@ -165,7 +165,7 @@ function serveWatch(
   };
 }
 
-function replyOf(response: WatchAnswer): WatchReply {
+function replyOf(response: WatchOutput): WatchReply {
   switch (response.kind) {
     case "created":
     case "progress":

@@ -1,5 +1,11 @@
 import { type Catalogue, isPlacedOn, type Keyspace } from "./catalogue.ts";
-import { candidates, hasRoom, isAvailable, type NodeView, takesReplicas } from "./choose-nodes.ts";
+import {
+  acceptsReplicas,
+  candidates,
+  hasRoom,
+  isAvailable,
+  type NodeView,
+} from "./choose-nodes.ts";
 import type { GroupView } from "./reports.ts";
 
 /** The maximum number of standbys of a keyspace. It leaves room for a learner that gets a vote. */
@@ -85,7 +91,7 @@ export function chooseStandbys({
     (node) =>
       node.isRemote &&
       !isPlacedOn(keyspace, node.name) &&
-      takesReplicas(catalogue, node) &&
+      acceptsReplicas(catalogue, node) &&
       hasRoom(catalogue, node),
   );
   const standbys = [...kept, ...added].slice(0, STANDBYS_MAX).map(({ name }) => name);

@@ -293,7 +293,7 @@ function checkUsers(
     BOUND_USERS_LENGTH_MAX
   ) {
     throw invalid(
-      `the names of all bound users may have ${BOUND_USERS_LENGTH_MAX} characters together: let further clients choose their keyspace by metadata or by port`,
+      `bound user names are limited to ${BOUND_USERS_LENGTH_MAX} characters in total: have other clients select their keyspace by metadata or port`,
     );
   }
   const taken = users.find((user) => bound.has(user));
@@ -336,7 +336,7 @@ function noPlace(
   condition = "",
 ): KeyspaceError {
   const available = nodes.filter((node) => isAvailable(catalogue, node)).map((node) => node.name);
-  const needs = `the keyspace "${name}" needs ${replicas} nodes`;
+  const needs = `keyspace "${name}" needs ${replicas} nodes`;
   const max = Math.min(...nodes.map(replicasMaxOf));
   const remedy = max < NODE_REPLICAS_MAX ? "Give the nodes more memory, add" : "Add";
   return available.length < replicas

@@ -39,11 +39,11 @@ export function replicaCount({ keyspaces }: Catalogue, node: string): number {
 
 /** Whether a node may get voters, apart from their number. */
 export function isAvailable(catalogue: Catalogue, node: NodeView): boolean {
-  return node.isRemote !== true && takesReplicas(catalogue, node);
+  return node.isRemote !== true && acceptsReplicas(catalogue, node);
 }
 
 /** Whether a node may get replicas, apart from their number. */
-export function takesReplicas({ drained }: Catalogue, node: NodeView): boolean {
+export function acceptsReplicas({ drained }: Catalogue, node: NodeView): boolean {
   if (node.missingMs !== undefined || node.isReadReplica || drained.includes(node.name))
     return false;
   return node.report?.takesWork !== false;

@@ -35,7 +35,7 @@ export {
   restoredGeneration,
 } from "./recovery/generation.ts";
 export {
-  mostAdvanced,
+  mostUpToDate,
   nextVoters,
   type RecoveryAction,
   recoveryAction,

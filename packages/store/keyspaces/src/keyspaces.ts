@@ -235,7 +235,7 @@ export class Keyspaces {
     await this.#system.replica.barrier(call);
     while (!this.#catalogue.follow()) {
       if (!(await this.#pause(call)))
-        throw new NoLeaderError("the last catalog change is not committed");
+        throw new NoLeaderError("the last catalogue change is not committed");
     }
   }
 
@@ -286,7 +286,7 @@ export class Keyspaces {
       await files.create(store, async (directory) => {
         await prepare(directory, { clusterId: request.id, membership });
         if (signal?.aborted)
-          throw new RequestTimedOutError("the caller has cancelled the restore", "not-applied");
+          throw new RequestTimedOutError("the restore was cancelled", "not-applied");
       });
       call = { deadline: clock.now() + timeoutMs, ...(signal && { signal }) };
       await this.#change(request, call);
@@ -415,7 +415,7 @@ export class Keyspaces {
       } catch (error) {
         if (!(error instanceof HoldfastError)) throw error;
         if (error.outcome === "unknown") unknown = error;
-        if (!mayRepeat(request, error) || !(await this.#pause(call))) throw unknown ?? error;
+        if (!mayRetryCall(request, error) || !(await this.#pause(call))) throw unknown ?? error;
       }
     }
   }
@@ -424,11 +424,11 @@ export class Keyspaces {
     do {
       const keyspace = this.find(name);
       if (keyspace?.id !== id)
-        throw new KeyspaceError("KEYSPACE_NOT_FOUND", `the keyspace "${name}" was just dropped`);
+        throw new KeyspaceError("KEYSPACE_NOT_FOUND", `keyspace "${name}" was just dropped`);
       if (!keyspace.isRestoring && this.#links.group(id).leader !== undefined) return keyspace;
     } while (await this.#pause(call));
     throw new RequestTimedOutError(
-      `the keyspace "${name}" exists, but is not serving yet: see holdfast keyspace describe ${name}`,
+      `keyspace "${name}" exists, but is not serving yet: see holdfast keyspace describe ${name}`,
       "unknown",
     );
   }
@@ -451,7 +451,7 @@ export class Keyspaces {
 
 type Creation = Extract<CatalogueRequest, { readonly kind: "create" }>;
 
-function mayRepeat({ kind }: CatalogueRequest, { outcome, retryable }: HoldfastError): boolean {
+function mayRetryCall({ kind }: CatalogueRequest, { outcome, retryable }: HoldfastError): boolean {
   // A second update or drain could undo another operator's change.
   return outcome === "unknown" ? kind === "create" || kind === "drop" : retryable;
 }

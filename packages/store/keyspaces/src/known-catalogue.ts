@@ -95,7 +95,7 @@ export class KnownCatalogue {
     } catch (error) {
       this.#host.logger.warn(
         { why: messageOf(error) },
-        "failed to save the keyspace catalog; retrying",
+        "failed to save the keyspace catalogue; retrying",
       );
       return RETRY_MS;
     }

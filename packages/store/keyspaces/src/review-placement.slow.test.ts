@@ -216,7 +216,7 @@ test.each([
   model.step();
 
   expect(model.review()).toEqual({
-    decisions: ["keyspace k1: n2 finishes its writes before it leaves"],
+    decisions: ["keyspace k1: n2 is finishing its writes before it leaves"],
     moves: [],
   });
   model[reason].clear();

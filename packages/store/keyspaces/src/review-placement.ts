@@ -249,7 +249,7 @@ class Review {
         this.#ask(
           keyspace,
           { kind: "add-standby", node: standby },
-          `${standby} joins as a standby`,
+          `${standby} is joining as a standby`,
         );
       return;
     }
@@ -269,13 +269,17 @@ class Review {
       );
     }
     if (leaving !== undefined && this.#awaitsWrites(keyspace, leaving.node, group)) return;
-    this.#ask(keyspace, { kind: "add", node, replaces: leaving?.id }, `${node} joins as a learner`);
+    this.#ask(
+      keyspace,
+      { kind: "add", node, replaces: leaving?.id },
+      `${node} is joining as a learner`,
+    );
   }
 
   /** Whether a replica stays for now. After its removal, its writes would get no results. */
   #awaitsWrites(keyspace: Keyspace, node: string, { replicas }: GroupView): boolean {
     if (!this.#view.justPlaced.has(keyspace.id) || !replicas.get(node)?.isInUse) return false;
-    this.#note(keyspace, `${node} finishes its writes before it leaves`);
+    this.#note(keyspace, `${node} is finishing its writes before it leaves`);
     return true;
   }
 

@@ -16,7 +16,7 @@ import type { LocalReplicas } from "./local-replicas.ts";
 import type { NamedKeyspaces } from "./named-keyspaces.ts";
 import type { NodeDeps } from "./node-parts.ts";
 import type { OpenReplica } from "./open-replica.ts";
-import { askOtherMembers } from "./other-members.ts";
+import { queryOtherMembers } from "./other-members.ts";
 
 /**
  * A leader of version 0.1.0 admits no store while the former member is connected. So the node
@@ -172,7 +172,7 @@ export class DefaultKeyspace extends HostedKeyspace {
 
   /** Replaces the store of a removed node if its cluster waits for it. Returns whether it ends. */
   async #rejoin(): Promise<boolean> {
-    const { isAddedAgain } = await askOtherMembers(this.#system, this.#parts);
+    const { isAddedAgain } = await queryOtherMembers(this.#system, this.#parts);
     if (!isAddedAgain || this.isStopped) return false;
     try {
       await Promise.all([this.close(), this.#named.stop()]);
@@ -182,7 +182,7 @@ export class DefaultKeyspace extends HostedKeyspace {
       await this.#system.generation.save();
       this.#end(
         new AddedAgainError(
-          "the cluster has added this node again: it joins with a new store at its next start",
+          "this node was re-added to the cluster; it will join with a new store at its next start",
         ),
       );
     } catch (error) {
@@ -282,7 +282,7 @@ export class DefaultKeyspace extends HostedKeyspace {
     }
     logger.error(
       { event: "data", code: corruption.code, why },
-      "store corruption detected; the node stops serving clients from its default replica",
+      "store corruption detected; no longer serving clients from the local default replica",
     );
     return `its store is corrupted (${why}), and stays in ${path} until the other members can rebuild it. If they are lost, copy that directory: it may hold the last copy`;
   }
@@ -309,7 +309,7 @@ export class DefaultKeyspace extends HostedKeyspace {
    * if they cannot.
    */
   async #askOthers(): Promise<string | undefined> {
-    const { obstacle, former, catalogues } = await askOtherMembers(this.#system, this.#parts);
+    const { obstacle, former, catalogues } = await queryOtherMembers(this.#system, this.#parts);
     for (const text of catalogues) this.#catalogue.learn(text);
     const now = this.#parts.clock.now();
     const isAdmissible = obstacle === undefined && this.open?.replica.identity().isRebuilt === true;

@@ -41,7 +41,7 @@ export async function finishRebuild(
         committed,
         formerly: rebuild.committed,
       },
-      "the corrupted store of this node knew of more committed entries than the cluster has: the node keeps it. " +
+      "keeping the corrupted store: its commit index is ahead of the cluster's. " +
         "Copy it before you do anything else with this node",
     );
     return true;

@@ -14,7 +14,7 @@ const DEGRADED_READ_MS = 750;
 
 /** A node without a replica judges by the reports of the nodes to which it would forward. */
 export function reportedHealth(state: KeyspaceState | undefined, hasRoute: boolean): HealthChecks {
-  const unreachable = hasRoute ? undefined : "this node reaches no replica of the keyspace";
+  const unreachable = hasRoute ? undefined : "this node cannot reach a replica of the keyspace";
   const leaderless = state?.leader === undefined ? "RAFT NO LEADER" : undefined;
   return {
     checkRunning: () => undefined,

@@ -14,7 +14,7 @@ export {
   type Destination,
   droppedError,
   type Interruption,
-  mayRepeat,
+  mayRetryCall,
   type Router,
 } from "./router.ts";
 export { standbyLagSeconds } from "./standby-lag.ts";

@@ -116,7 +116,7 @@ export class NamedKeyspaces implements Hosting {
         continue;
       this.#host.logger.warn(
         { path: pathOf(store) },
-        "the node keeps a store whose keyspace it does not know: if a restore has replaced that keyspace, the store may have later writes",
+        "keeping the store of an unknown keyspace: if a restore replaced that keyspace, the store may have later writes",
       );
     }
   }
@@ -186,7 +186,7 @@ export class NamedKeyspaces implements Hosting {
 
   #require(id: ClusterId): OpenReplica<GroupNetwork> {
     const open = this.get(id);
-    if (open === undefined) throw new NoLeaderError("this node runs no replica of the keyspace");
+    if (open === undefined) throw new NoLeaderError("this node hosts no replica of the keyspace");
     return open;
   }
 

@@ -1,10 +1,10 @@
 import { hexId } from "@holdfast/base";
 import type { ReplicaState, ReplicaStatus } from "@holdfast/replica";
 
-/** The state of a node, for the program that runs it. */
+/** A node's state, as reported to the embedding application. */
 export interface NodeStatus {
   /**
-   * `starting`, `joining` or `running`; `damaged` while it waits for a rebuild; at its end
+   * `starting`, `joining` or `running`; `damaged` while it waits for a rebuild; after it stops,
    * `stopped`, `failed`, `removed`, or `superseded` if a recovery has continued without it.
    */
   readonly state: ReplicaState | "superseded" | "damaged";

@@ -57,7 +57,7 @@ export async function reachMembers(
 }
 
 /** Sends `Hello` to the other nodes, which also tells them the problem of this one. */
-export async function askOtherMembers(
+export async function queryOtherMembers(
   system: SystemGroup,
   host: KeyspaceHost,
 ): Promise<OtherMembers> {

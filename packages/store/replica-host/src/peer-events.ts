@@ -50,7 +50,7 @@ export function peerEvents({ system, links, named, generations, outliers }: Rece
       if (keyspace === undefined) return system.events.snapshotRequested(request);
       const open = named.get(keyspace.id);
       if (open === undefined)
-        return { kind: "gone", reason: "this node runs no replica of the keyspace" };
+        return { kind: "gone", reason: "this node hosts no replica of the keyspace" };
       return open.replica.events.snapshotRequested({ ...request, from: keyspace.member });
     },
   };

@@ -44,7 +44,7 @@ export class Readiness {
   /** The sequence number that each connected node has received. */
   readonly #announced = new Map<MemberId, number>();
   /** The progress of each unfinished replica, by the name of its keyspace. */
-  #waiting = new Map([[DEFAULT_KEYSPACE, "the replica opens"]]);
+  #waiting = new Map([[DEFAULT_KEYSPACE, "the replica is opening"]]);
   #sequence = 0;
   #loggedAt: Millis;
   #hasReplacedStore = false;
@@ -99,7 +99,7 @@ export class Readiness {
     const before = [...this.#waiting.keys()].join();
     const ofDefault =
       this.#progressOf(system.replica) ??
-      (catalogue.follow() ? undefined : "the catalogue changes");
+      (catalogue.follow() ? undefined : "the catalogue is changing");
     this.#waiting = new Map(ofDefault === undefined ? [] : [[DEFAULT_KEYSPACE, ofDefault]]);
     for (const keyspace of keyspaces.list()) {
       const why = this.#progressOfNamed(keyspace);

@@ -72,12 +72,12 @@ export interface ClientCall {
  * Whether another replica may run a call again. After a lost connection, the first run may
  * continue.
  */
-export function mayRepeat(kind: CallKind, interruption: Interruption): boolean {
+export function mayRetryCall(kind: CallKind, interruption: Interruption): boolean {
   return kind === "read" || (kind === "claim" && interruption === "stopped");
 }
 
 export function droppedError(name: string): KeyspaceError {
-  return new KeyspaceError("KEYSPACE_NOT_FOUND", `the keyspace "${name}" was dropped`);
+  return new KeyspaceError("KEYSPACE_NOT_FOUND", `keyspace "${name}" was dropped`);
 }
 
 interface RouterDeps {
@@ -173,7 +173,7 @@ export class Router {
     for (let repeats = 0; repeats <= REPEATS_MAX; repeats++) {
       const attempt = await this.#runOnce(keyspace, call);
       if (attempt === "ended") return undefined;
-      if (!mayRepeat(call.kind, attempt)) return attempt;
+      if (!mayRetryCall(call.kind, attempt)) return attempt;
     }
     return "stopped";
   }

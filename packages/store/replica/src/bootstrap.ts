@@ -189,7 +189,7 @@ export class Bootstrap {
     const silent = responses.filter(({ identity }) => identity === undefined);
     if (silent.length > 0 && !this.#deps.bootstrap) {
       return this.#keepWaiting(
-        `no cluster is formed until every node in the cluster file responds; no response from ${silent.map(({ node }) => `${node.name} (${node.peerAddress})`).join(", ")}`,
+        `bootstrap needs a response from every node in the cluster file; no response from ${silent.map(({ node }) => `${node.name} (${node.peerAddress})`).join(", ")}`,
       );
     }
     return this.#create(responses, silent.length > 0);
@@ -215,7 +215,7 @@ export class Bootstrap {
         )
         .join(", ");
       return this.#keepWaiting(
-        `the nodes of the cluster file belong to different clusters (${found}): correct the file`,
+        `the nodes in the cluster file belong to different clusters (${found}): correct the file`,
       );
     }
     const [first] = members;

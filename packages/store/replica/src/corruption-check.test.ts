@@ -7,7 +7,7 @@ import { LinkedRequests } from "../test/linked-requests.ts";
 import {
   CHECK_MS,
   CorruptionCheck,
-  findDiffering,
+  findDiverged,
   HASHES,
   ROLLING_EVERY_MS,
   type StateHashes,
@@ -27,7 +27,7 @@ function answers(...hashes: readonly Partial<StateHashes>[]): ReadonlyMap<Member
 }
 const kv = (hash: number, compactRevision = 5) => ({ kv: { hash, compactRevision } });
 
-describe("findDiffering returns", () => {
+describe("findDiverged returns", () => {
   test.each([
     ["no member if all hashes are equal", answers(kv(1), kv(1), kv(1)), []],
     ["the one of three that differs", answers(kv(1), kv(2), kv(1)), [2]],
@@ -42,12 +42,12 @@ describe("findDiffering returns", () => {
     ["no member if the compact revisions differ", answers(kv(1), kv(1), kv(2, 6)), []],
     ["no member if only one hash is known", answers(kv(1), {}, {}), []],
   ])("%s", (_, hashes, found) => {
-    expect(findDiffering(hashes, ids(3))).toEqual(found);
+    expect(findDiverged(hashes, ids(3))).toEqual(found);
   });
 
   test("differing learners, whose hashes do not count for the majority", () => {
-    expect(findDiffering(answers(kv(1), kv(1), kv(2)), ids(2))).toEqual([3]);
-    expect(findDiffering(answers(kv(1), kv(2), kv(2)), ids(2))).toEqual([0]);
+    expect(findDiverged(answers(kv(1), kv(1), kv(2)), ids(2))).toEqual([3]);
+    expect(findDiverged(answers(kv(1), kv(2), kv(2)), ids(2))).toEqual([0]);
   });
 });
 

@@ -217,7 +217,7 @@ export class CorruptionCheck {
     const { self, logger, core, requests } = this.#deps;
     this.#round = undefined;
     const { voters } = core.status().membership;
-    const differing = findDiffering(responses, voters);
+    const differing = findDiverged(responses, voters);
     const text = differing.join(" ");
     const isConfirmed = text !== "" && text === this.#suspectedMembers;
     this.#suspectedMembers = text;
@@ -315,7 +315,7 @@ const UNKNOWN_MEMBER = 0;
  * Returns the members whose hashes differ from those of a majority of `voters`, or
  * {@link UNKNOWN_MEMBER} if hashes differ and no majority agrees.
  */
-export function findDiffering(
+export function findDiverged(
   responses: ReadonlyMap<MemberId, StateHashes>,
   voters: readonly MemberId[],
 ): readonly (MemberId | typeof UNKNOWN_MEMBER)[] {

@@ -131,7 +131,7 @@ export class Replica implements ReplicaApi {
       this.places.announced({ name, zone, region });
       this.#presence.connected(peer, readsLevel, address, isReadReplica);
       this.#member?.peerConnected(peer);
-      this.#noteConnection(name, "a member is connected");
+      this.#noteConnection(name, "member connected");
     },
     disconnected: (peer) => {
       this.#presence.disconnected(peer);

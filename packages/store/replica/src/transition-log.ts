@@ -49,7 +49,7 @@ export class TransitionLog {
         return this.#logMalformed(transition);
       case "peer-regressed": {
         const { peer: member, acknowledged, last } = transition;
-        const message = "a member lacks entries that it has acknowledged: it has to be rebuilt";
+        const message = "a member has lost acknowledged entries, and must be rebuilt";
         return this.#logger.error({ event: "data", member, acknowledged, last }, message);
       }
     }
@@ -69,7 +69,10 @@ export class TransitionLog {
       else if (role === "candidate") {
         const why = this.#lostBecause;
         const formerLeader = this.#formerLeader;
-        this.#logger.info({ event: "election", ...fields, formerLeader, why }, "began an election");
+        this.#logger.info(
+          { event: "election", ...fields, formerLeader, why },
+          "started an election",
+        );
       } else this.#logger.info(fields, "role changed");
     }
     this.#lastRole = text;

@@ -112,7 +112,7 @@ test("if the leader stops responding, the transfer ends after some time and its 
 
 test("a failed transfer is reported after a pause, so that the core can start another one", async () => {
   const fixture = await SnapshotFixture.open();
-  fixture.carry = () => Promise.resolve({ kind: "gone", reason: "the snapshot could not be read" });
+  fixture.carry = () => Promise.resolve({ kind: "gone", reason: "failed to read the snapshot" });
   const wanted = fixture.offer();
   fixture.fetcher.fetch(wanted);
   await fixture.settle();

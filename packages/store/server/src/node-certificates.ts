@@ -8,7 +8,7 @@ import {
   type TlsPorts,
 } from "@holdfast/config";
 import type { PeerTls } from "@holdfast/transport";
-import { endOrTimeout } from "./end-or-timeout.ts";
+import { completesWithin } from "./completes-within.ts";
 
 /** `holdfast status` warns of a certificate that expires in less than this time, in days. */
 const WARNING_DAYS = 30;
@@ -99,7 +99,7 @@ export class NodeCertificates {
 
   /** Looks for changed files now. */
   async refresh(): Promise<void> {
-    await endOrTimeout(
+    await completesWithin(
       Promise.all(this.#ports().map(({ files }) => files.refresh())),
       REFRESH_MS_MAX,
     );

@@ -19,7 +19,7 @@ import { GrpcPeerNetwork, MEMBERSHIP_CODEC } from "@holdfast/transport";
 import { ClientEdge, type ClientEdgeOptions } from "./client-edge.ts";
 import { CLIENT_PORT_DEFAULTS } from "./client-port/client-port.ts";
 import { clusterFile } from "./cluster-file.ts";
-import { endOrTimeout } from "./end-or-timeout.ts";
+import { completesWithin } from "./completes-within.ts";
 import { EventExchange } from "./events/event-exchange.ts";
 import type { EventLog } from "./events/event-log.ts";
 import { DiskFaults } from "./faults/disk-faults.ts";
@@ -176,10 +176,10 @@ export class NodeServer {
       const opened = this.node.start(this.#network, () =>
         this.#network.listen(peerAddress, (socket) => edge.serveForwarded(socket)),
       );
-      const isOpen = await endOrTimeout(opened, OPENING_MS_MAX);
+      const isOpen = await completesWithin(opened, OPENING_MS_MAX);
       // Until then, the node would reject writes, and its state could lack acknowledged ones.
       if (isOpen && waitsForQuorum && this.node.supersededReason === undefined)
-        await endOrTimeout(
+        await completesWithin(
           Promise.race([this.node.untilReady(), this.node.failed]),
           CATCH_UP_MS_MAX,
         );
@@ -246,7 +246,10 @@ async function openMachine(
   );
   const hasCrashed = await events.open(self.data);
   if (hasCrashed)
-    logger.warn({ event: "crash" }, "the previous process of this node crashed or was killed");
+    logger.warn(
+      { event: "crash" },
+      "unclean shutdown detected: the previous process crashed or was killed",
+    );
   logOpenAccess(config, self, start, logger);
   const audit = resources.add(config.audit && new AuditLog(config.audit, self.id, logger));
   await audit?.open();

@@ -22,7 +22,7 @@ export { ITEM_BYTES } from "./limits/revision-memory.ts";
 export { accessOf, alarmFailure, needsNoUser, needsSpace } from "./operation-table.ts";
 export { type HistoryPage, historyPageSteps } from "./read/history-page.ts";
 export { pointReadsSteps } from "./read/point-reads.ts";
-export { createsKey, type EventWithBefore, prevKvSteps } from "./read/prev-kv.ts";
+export { createsKey, type EventWithPrevious, prevKvSteps } from "./read/prev-kv.ts";
 export { rangePageSteps, rangeSteps } from "./read/range-steps.ts";
 export { isReadOnlyTxn, readOnlyTxnSteps } from "./read/read-only-txn.ts";
 export { REPLY_BYTES_MAX, ResponseBudget, ResponseTooLargeError } from "./read/response-budget.ts";

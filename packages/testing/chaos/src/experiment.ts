@@ -163,7 +163,7 @@ export class Experiment<Cluster extends Target = LocalCluster> implements AsyncD
     await using client = await this.cluster.connect({ callTimeoutMs: SETTLED_WITHIN_MS });
     await this.#keys.stopAndReadKeys(client);
     const lost = await this.writes.lost(client);
-    const difference = await differingMember(this.cluster);
+    const difference = await divergedMember(this.cluster);
     const roles = this.#roles.stop();
     const { history } = this.history;
     const verdict = checkKeyValueHistory(history);
@@ -250,7 +250,7 @@ async function appliedBy(node: TargetNode): Promise<number | undefined> {
 /**
  * Compares the data of all members at one revision. Returns a description of the first difference.
  */
-export async function differingMember({ nodes }: Target): Promise<string | undefined> {
+export async function divergedMember({ nodes }: Target): Promise<string | undefined> {
   let first: { readonly id: string; readonly hash: number; readonly revision: number } | undefined;
   for (const node of nodes) {
     using endpoint = new EtcdEndpoint(node.client);

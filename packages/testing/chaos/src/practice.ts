@@ -91,7 +91,7 @@ export function isCorrect({ lost, violation }: Outcome): boolean {
 }
 
 export function gapBudget({ longestGapMs }: Outcome, limitMs: number): Budget {
-  return { what: "longest time without a write", ms: longestGapMs, limitMs };
+  return { what: "longest write outage", ms: longestGapMs, limitMs };
 }
 
 export function describeOutcome(outcome: Outcome): string {

@@ -70,7 +70,7 @@ export const CHAPTERS: readonly {
     practices: [
       {
         id: "zones",
-        name: "Redundancy across data centres",
+        name: "Redundancy across data centers",
         run: inTurn(byScenario("zone-lost"), showRegions),
       },
       { id: "backup", name: "Backup and restore", run: showBackup },

@@ -134,7 +134,7 @@ async function checkSteps(
       problems.push({
         path,
         line: undefined,
-        expected: `no more nodes with a fault than --max-nodes, which is ${nodesMax}`,
+        expected: `no more faulty nodes than --max-nodes, which is ${nodesMax}`,
         found: String(affected),
       });
   }
@@ -168,9 +168,7 @@ function shownBy({ what, budgets }: Scenario, outcome: Outcome): Shown {
       ...(p50Ms === undefined
         ? []
         : [{ what: "the median write", ms: outcome.p50Ms, limitMs: p50Ms }]),
-      ...(p99Ms === undefined
-        ? []
-        : [{ what: "99 % of the writes", ms: outcome.p99Ms, limitMs: p99Ms }]),
+      ...(p99Ms === undefined ? [] : [{ what: "write p99", ms: outcome.p99Ms, limitMs: p99Ms }]),
     ],
     outcomes: [outcome],
   };

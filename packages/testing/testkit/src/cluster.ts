@@ -82,7 +82,7 @@ export interface ClusterOptions {
    * `holdfast/testing`.
    */
   readonly enableFaults?: boolean;
-  /** The roles of nodes by their ids. Default: all vote. */
+  /** Node roles, by node ID. Default: all vote. */
   readonly roles?: Readonly<Record<string, NodeRole>>;
   /** The leader's preferred zone. */
   readonly leaderZone?: string;
@@ -244,9 +244,7 @@ export class Cluster implements AsyncDisposable {
     const remaining = this.nodes.map(({ id }) => id).filter((id) => !given.flat().includes(id));
     const all = [...given, remaining].filter((group) => group.length > 0);
     if (all.length < 2 || all.flat().length > this.nodes.length) {
-      throw new Error(
-        'a partition needs two or more groups without a common node, as in partition("n1")',
-      );
+      throw new Error('a partition needs two or more disjoint groups, as in partition("n1")');
     }
     this.#groups = all;
     await this.#setLinks();

@@ -55,7 +55,7 @@ const REQUEST_MS = 10_000;
 const LOGGED_MS = 40_000;
 const LIBUV_THREADS = "8";
 
-/** The process of one node. Tests kill, pause, stop and restart it. */
+/** One node's process. Tests kill, pause, stop and restart it. */
 export class NodeProcess {
   readonly id: string;
   /** `host:port` for clients. */
@@ -64,7 +64,7 @@ export class NodeProcess {
   readonly data: string;
   readonly zone: string | undefined;
   readonly #options: NodeProcessOptions;
-  /** The `holdfast` command for the next start. Default: that of this build. */
+  /** The `holdfast` command for the next start. Default: this build's. */
   command: string = COMMAND_PATH;
   /** The current or last process. */
   #process: Subprocess | undefined;
@@ -218,7 +218,7 @@ export class NodeProcess {
     return requestMetrics(this.client, REQUEST_MS);
   }
 
-  /** Replaces the faults of the node. Requires `enableFaults`. */
+  /** Replaces the node's injected faults. Requires `enableFaults`. */
   async injectFaults(faults: Faults): Promise<void> {
     await this.#requestFaults({ method: "PUT", body: JSON.stringify(faults) });
   }

@@ -7,7 +7,7 @@ import type {
   SnapshotRequest,
   SnapshotSource,
 } from "@holdfast/replica";
-import { PeerSilentError } from "../peer-errors.ts";
+import { PeerUnresponsiveError } from "../peer-errors.ts";
 import type { PeerLimits } from "../peer-limits.ts";
 import { PeerCallError, PeerClient } from "./peer-client.ts";
 import { decodeSnapshotChunk, encodeSnapshotRequest } from "./snapshot-codec.ts";
@@ -49,7 +49,9 @@ export class GrpcSnapshotSource implements SnapshotSource {
         return { kind: "gone", reason: cause.details };
       }
       const why = messageOf(cause);
-      throw new PeerSilentError(`member ${hexId(request.to)} sent no snapshot: ${why}`, { cause });
+      throw new PeerUnresponsiveError(`member ${hexId(request.to)} sent no snapshot: ${why}`, {
+        cause,
+      });
     }
   }
 

@@ -14,7 +14,7 @@ import type { WireFrame, WireIdentity } from "./peer-wire.ts";
 export type ServerStream = ServerDuplexStream<WireFrame, WireFrame>;
 
 /** Called with the name of the member at the other end of a connection. */
-export type MayArrive = (member: string | undefined) => boolean;
+export type InboundFilter = (member: string | undefined) => boolean;
 
 export interface IncomingStreamDeps {
   readonly identity: () => PeerIdentity;
@@ -27,7 +27,7 @@ export interface IncomingStreamDeps {
   readonly from: string;
   readonly activity: ConnectionActivity;
   /** Returns false if an injected fault blocks the data of this caller. */
-  readonly mayArrive: MayArrive;
+  readonly mayArrive: InboundFilter;
   /** Called once, when the stream has ended. */
   ended(): void;
 }

@@ -17,7 +17,7 @@ import { encodeIdentity } from "./identity-codec.ts";
 import { actionAfterProbe, type DialReport, dialReport } from "./link-policy.ts";
 import { type ConnectionEnd, PeerConnection } from "./peer-connection.ts";
 import { RedialTimer } from "./redial-timer.ts";
-import { type Dial, type ProbeResponse, probe, whySilent } from "./tcp-probe.ts";
+import { type Dial, type ProbeResponse, probe, probeTimeoutReason } from "./tcp-probe.ts";
 
 export interface PeerLinkDeps {
   readonly identity: () => PeerIdentity;
@@ -160,7 +160,7 @@ export class PeerLink {
     if (now < this.#dropLogAt) return;
     this.#dropLogAt = now + DROP_LOG_MS;
     const { messagesDropped } = this.#counters;
-    this.#deps.logger.warn({ dropped, messagesDropped }, "peer queue is full, messages dropped");
+    this.#deps.logger.warn({ dropped, messagesDropped }, "peer queue full; messages dropped");
   }
 
   /**
@@ -221,7 +221,7 @@ export class PeerLink {
 
   #probed(address: string, response: ProbeResponse): void {
     if (response === "refused") {
-      if (this.#connection !== undefined) this.#drop("the address refuses connections");
+      if (this.#connection !== undefined) this.#drop("connection refused");
       if (address === this.#process?.address) this.#reportGone();
     }
     const pending = this.#connection === undefined ? "disconnected" : "handshaking";
@@ -236,7 +236,7 @@ export class PeerLink {
       case "connect":
         return this.#connect();
       case "back-off":
-        this.#failed(response === "refused" ? "connection refused" : whySilent(address));
+        this.#failed(response === "refused" ? "connection refused" : probeTimeoutReason(address));
         return this.#redial.start();
     }
   }

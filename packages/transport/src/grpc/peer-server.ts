@@ -26,9 +26,9 @@ import type { PeerLimits } from "../peer-limits.ts";
 import { ConnectionActivity } from "./connection-activity.ts";
 import { encodeIdentity } from "./identity-codec.ts";
 import {
+  type InboundFilter,
   IncomingStream,
   type IncomingStreamDeps,
-  type MayArrive,
   type ServerStream,
 } from "./incoming-stream.ts";
 import { whyNoPeer } from "./peer-hosts.ts";
@@ -219,7 +219,7 @@ export class PeerServer {
     const { clock, logger, limits } = this.#deps;
     const activity = new ConnectionActivity(socket, clock, limits.idleMs);
     const from = `${socket.remoteAddress}:${socket.remotePort}`;
-    const mayArrive: MayArrive = (member) =>
+    const mayArrive: InboundFilter = (member) =>
       member === undefined || !(socket instanceof HeldSocket) || socket.identified(member);
     const methods = new ServedMethods();
     methods.addService(PEER_SERVICE, this.#handlers({ activity, from, mayArrive }));

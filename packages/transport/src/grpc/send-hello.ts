@@ -1,6 +1,6 @@
 import { type Clock, EarlierBuildError, messageOf } from "@holdfast/base";
 import type { PeerIdentity } from "@holdfast/replica";
-import { PeerSilentError } from "../peer-errors.ts";
+import { PeerUnresponsiveError } from "../peer-errors.ts";
 import type { PeerLimits } from "../peer-limits.ts";
 import { decodeIdentity, encodeIdentity } from "./identity-codec.ts";
 import { PeerClient } from "./peer-client.ts";
@@ -16,7 +16,7 @@ interface HelloDeps {
 /**
  * Calls `Hello` at all addresses of a node, separated by commas. Returns the first response.
  *
- * @throws PeerSilentError, EarlierBuildError
+ * @throws PeerUnresponsiveError, EarlierBuildError
  */
 export function sendHello(
   addresses: string,
@@ -31,7 +31,9 @@ export function sendHello(
       return decodeIdentity(await client.hello(request, timeoutMs));
     } catch (cause) {
       if (cause instanceof Error && cause.cause instanceof EarlierBuildError) throw cause.cause;
-      throw new PeerSilentError(`no response from peer ${address}: ${messageOf(cause)}`, { cause });
+      throw new PeerUnresponsiveError(`no response from peer ${address}: ${messageOf(cause)}`, {
+        cause,
+      });
     } finally {
       client.disconnect();
     }

@@ -24,7 +24,7 @@ export function dialTcp(address: string): Socket {
 }
 
 /** Returns why a probe of an address was silent. */
-export function whySilent(address: string): string {
+export function probeTimeoutReason(address: string): string {
   const endpoint = parseEndpoint(address);
   return (endpoint && "host" in endpoint && nameProblem(endpoint.host)) || "no response";
 }

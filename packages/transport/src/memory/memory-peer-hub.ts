@@ -9,12 +9,12 @@ import {
 import type { PeerIdentity, PeerMessage, SnapshotReply, SnapshotRequest } from "@holdfast/replica";
 import { rejectionOfCaller, rejectionOfResponse, rejectionOfSnapshot } from "../handshake.ts";
 import { decodePeerFrame, encodePeerFrame } from "../peer-codec.ts";
-import { PeerSilentError } from "../peer-errors.ts";
+import { PeerUnresponsiveError } from "../peer-errors.ts";
 import {
   type MemoryLink,
   type MemoryPeerDeps,
   MemoryPeerNetwork,
-  type MemorySnapshotQuestion,
+  type MemorySnapshotRequest,
   type MemoryWire,
 } from "./memory-peer-network.ts";
 
@@ -145,7 +145,8 @@ export class MemoryPeerHub implements MemoryWire {
   /** Implements {@link MemoryPeerNetwork.hello}. */
   hello(from: MemoryPeerNetwork, address: string, timeoutMs: number): Promise<PeerIdentity> {
     return new Promise((resolve, reject) => {
-      const silent = (): void => reject(new PeerSilentError(`no response from peer ${address}`));
+      const silent = (): void =>
+        reject(new PeerUnresponsiveError(`no response from peer ${address}`));
       const cancel = this.#clock.timer(timeoutMs, () => from.run(silent));
       const answer = (told: PeerIdentity | undefined): void => {
         cancel();
@@ -170,12 +171,12 @@ export class MemoryPeerHub implements MemoryWire {
   askSnapshot(
     from: MemoryPeerNetwork,
     address: string,
-    question: MemorySnapshotQuestion,
+    question: MemorySnapshotRequest,
   ): Promise<SnapshotReply> {
     const { request, timeoutMs, closed } = question;
     return new Promise((resolve, reject) => {
       const silent = (): void =>
-        reject(new PeerSilentError(`member ${hexId(request.to)} sent no snapshot`));
+        reject(new PeerUnresponsiveError(`member ${hexId(request.to)} sent no snapshot`));
       if (closed.aborted) return silent();
       const cancel = this.#clock.timer(timeoutMs, () => from.run(silent));
       const answer = (told: SnapshotReply | undefined): void => {

@@ -35,12 +35,12 @@ export interface MemoryWire {
   askSnapshot(
     from: MemoryPeerNetwork,
     address: string,
-    question: MemorySnapshotQuestion,
+    question: MemorySnapshotRequest,
   ): Promise<SnapshotReply>;
 }
 
 /** A request for a snapshot chunk. */
-export interface MemorySnapshotQuestion {
+export interface MemorySnapshotRequest {
   readonly request: SnapshotRequest;
   readonly timeoutMs: number;
   /** Aborted when the requester closes its connection. */

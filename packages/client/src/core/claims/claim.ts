@@ -25,7 +25,7 @@ export interface ClaimClient {
 
 export interface ClaimOptions {
   /**
-   * TTL of the claim after its last renewal, whole seconds.
+   * The claim's lease TTL, in whole seconds.
    *
    * @default 10
    */
@@ -76,9 +76,9 @@ const REVOKE_WAIT_MS = 200;
 /** A holder begins to watch its key after this time, in ms. Shorter locks need no watch. */
 const WATCH_AFTER_MS = 20;
 
-export const CLAIM_LOST = "the claim is lost: its lease expired or its key was deleted";
+export const CLAIM_LOST = "claim lost: its lease expired or its key was deleted";
 export const CLAIM_RECOVERED =
-  "the claim is lost: a recovery may have removed writes that its holder has seen";
+  "claim lost: a recovery may have removed writes that its holder has seen";
 
 /**
  * Joins a lock queue and waits until no earlier claim exists. Rejects if the claim's lease ends,
@@ -148,7 +148,7 @@ export async function confirmClaim(
 async function loseWithKey(client: ClaimClient, ports: BackoffPorts, own: Claim): Promise<void> {
   const { key, lease } = own;
   const signal = lease.lost;
-  const backoff = new Backoff(ports, "the watch of a lock");
+  const backoff = new Backoff(ports, "the lock watch");
   await within(ports.clock, WATCH_AFTER_MS, undefined, signal);
   while (!signal.aborted) {
     try {
@@ -176,7 +176,7 @@ async function waitUntilFirst(
 ): Promise<KnownRevision> {
   const signals = signal === undefined ? [own.lease.lost] : [own.lease.lost, signal];
   const either = AbortSignal.any(signals);
-  const backoff = new Backoff(ports, "the wait for a lock");
+  const backoff = new Backoff(ports, "the lock wait");
   const read = () => previousClaim(client, own, either);
   const check = isTry ? read : () => backoff.outlast(read, either);
   while (true) {

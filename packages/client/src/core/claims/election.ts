@@ -9,7 +9,7 @@ import type { ClaimQueue } from "./claim-queue.ts";
 import { HeldClaim } from "./lock.ts";
 
 /**
- * Leadership of an election, held until resigned or lost. The value of {@link key} is
+ * Leadership in an election, held until resigned or lost. The value of {@link key} is
  * what the leader has published.
  */
 export class Leadership extends HeldClaim {
@@ -40,7 +40,7 @@ export class Leadership extends HeldClaim {
     });
   }
 
-  /** Gives up the leadership, so that the next candidate leads. */
+  /** Resigns, so that the next candidate becomes the leader. */
   resign(): Promise<void> {
     return this[Symbol.asyncDispose]();
   }

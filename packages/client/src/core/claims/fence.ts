@@ -70,7 +70,7 @@ export class Fence {
     const own = this.#compares.find(({ key }) => contains(spanOf(operation), toByteString(key)));
     if (own === undefined) return;
     throw invalidArgument(
-      `the deletion includes ${JSON.stringify(textOf(own.key))}, the key of the lock or leadership under which it runs; give that a name outside the deleted keys, such as one below "locks/"`,
+      `the delete range includes ${JSON.stringify(textOf(own.key))}, the key of the enclosing lock or election; use a name outside the range, such as one under "locks/"`,
     );
   }
 

@@ -2,7 +2,7 @@ import type { Revision } from "@holdfast/protocol/runtime";
 import type { Comparison } from "../keys/operations.ts";
 import { type Claim, guardOf } from "./claim.ts";
 
-/** The first claim of a queue: the common part of {@link Lock} and `Leadership`. */
+/** The claim at the head of a queue: the base class of {@link Lock} and `Leadership`. */
 export abstract class HeldClaim implements AsyncDisposable {
   protected readonly claim: Claim;
 
@@ -16,8 +16,8 @@ export abstract class HeldClaim implements AsyncDisposable {
   }
 
   /**
-   * A fencing token: it increases with each new holder. Reject requests with a
-   * token lower than the highest one seen.
+   * A fencing token: it increases with each new holder. Reject requests with a token lower than the
+   * highest one seen.
    */
   get token(): Revision {
     return this.claim.revision;

@@ -47,7 +47,7 @@ export interface NodeDescription {
   /** The memory that the node may use, in bytes. 0 or absent if not reported. */
   readonly memoryBudgetBytes?: number;
   /**
-   * Limits that a replica on the node has used to 80 % or more, such as `leases`. Once `share`
+   * Limits that are at least 80% used by a replica on the node, such as `leases`. Once `share`
    * reaches 1, the limit rejects requests.
    */
   readonly limits?: readonly {
@@ -57,11 +57,11 @@ export interface NodeDescription {
     /** For `user-leases`: the user with the most leases. Empty unless the caller is root. */
     readonly user?: string;
   }[];
-  /** How far its wall clock is ahead of the majority; negative if it is behind. */
+  /** Its clock skew relative to the majority, in seconds; negative if it is behind. */
   readonly clockOffsetSeconds?: number;
-  /** The degraded nodes of the cluster, as this node sees them. */
+  /** The cluster's degraded nodes, as this node sees them. */
   readonly degradedNodes?: readonly DegradedNodeReport[];
-  /** Whether the cluster has named keyspaces. Only `default` says so. */
+  /** Whether the cluster has named keyspaces. Reported only by `default`. */
   readonly hasKeyspaces?: boolean;
   /** The named keyspace that has responded, perhaps from another node. */
   readonly keyspace?: string | undefined;
@@ -84,7 +84,7 @@ export interface NodeDown {
   readonly reason: string;
 }
 
-/** The calls to single nodes, which need no session. */
+/** Per-node calls, which need no session. */
 export interface StatusSource {
   /** An unreachable node is `down`, not an exception. */
   status(endpoint: string, timeoutMs: number): Promise<EndpointStatus>;

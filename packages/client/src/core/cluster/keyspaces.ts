@@ -96,7 +96,7 @@ export interface Keyspaces {
   drop(name: string, options?: KeyspaceCall): Promise<void>;
   /**
    * Starts moving all named-keyspace replicas off a node, and resolves before
-   * they have moved. With `undo`, the node takes replicas again.
+   * they have moved. With `undo`, the node accepts replicas again.
    *
    * @throws RequestError `MEMBER_NOT_FOUND`; `TOO_FEW_NODES` or `TOO_MANY_REPLICAS` if the others
    * lack room

@@ -72,7 +72,7 @@ test("waiting for an unjoined node explains how a removed node rejoins", () => {
   const members = state.members.map((one) => ({ ...one, isStarted: one.isConnected }));
 
   expect(nextMemberStep(file("AB"), { ...state, members })).toMatchObject({
-    reason: expect.stringMatching(/waits for b to join.*--rejoin/),
+    reason: expect.stringMatching(/waiting for b to join.*--rejoin/),
   });
 });
 

@@ -138,7 +138,7 @@ export function describeStep(step: MemberStep): string {
     case "drain":
       return `move the replicas away from ${step.name}`;
     case "undrain":
-      return `let ${step.name} take replicas again`;
+      return `undrain ${step.name}`;
     case "remove":
       return `remove ${step.name}`;
   }
@@ -178,7 +178,7 @@ function checkKeyspaces(wanted: readonly WantedNode[], { keyspaces, members }: M
     ({ replicas, nodes }) => near.length < replicas && nodes.some(leaves),
   );
   if (short === undefined) return;
-  const message = `the keyspace "${short.name}" needs ${short.replicas} nodes for its voters, but the file leaves ${near.length} (${near.join(", ")}): keep more nodes`;
+  const message = `keyspace "${short.name}" needs ${short.replicas} nodes for its voters, but the file leaves ${near.length} (${near.join(", ")}): keep more nodes`;
   throw new RequestError(refused("TOO_FEW_NODES", message));
 }
 
@@ -204,7 +204,7 @@ function whyAbsent(names: readonly string[], { members }: MemberState): string |
   );
   const unjoined = members.filter(({ name, isStarted }) => absent.includes(name) && !isStarted);
   if (unjoined.length > 0)
-    return `the cluster waits for ${unjoined.map(({ name }) => name).join(", ")} to join: start each node with the file; one that was removed before needs a new directory, or serve --rejoin`;
+    return `waiting for ${unjoined.map(({ name }) => name).join(", ")} to join: start each node with the file; a previously removed node needs a new directory, or serve --rejoin`;
   if (absent.length > 0) return `no connection to ${absent.join(", ")}`;
   const joining = members.find(({ becomesVoter }) => becomesVoter);
   return joining && `${joining.name} has not caught up`;

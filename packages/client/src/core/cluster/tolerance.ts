@@ -52,15 +52,15 @@ type Voters = readonly ToleranceMember[];
 /** Returns what may fail before the cluster loses its quorum. */
 export function faultTolerance(members: readonly ToleranceMember[]): Tolerance {
   const halves = [
-    members.filter(({ role }) => role !== "joining" && votesNow(role)),
-    members.filter(({ role }) => role !== "leaving" && votesNow(role)),
+    members.filter(({ role }) => role !== "joining" && isCurrentVoter(role)),
+    members.filter(({ role }) => role !== "leaving" && isCurrentVoter(role)),
   ];
   const spare = spareVoters(halves, () => true);
   const hasQuorum = spare >= 0;
   const survives = (remains: (member: ToleranceMember) => boolean): boolean =>
     spareVoters(halves, remains) >= 0;
   const working = members.filter(({ isWorking }) => isWorking);
-  const voting = working.filter(({ role }) => votesNow(role));
+  const voting = working.filter(({ role }) => isCurrentVoter(role));
   const zones = [...new Set(voting.map(({ zone }) => zone).filter((zone) => zone !== ""))];
   const standbys = namesOf(working.filter(({ role }) => role === "learner"));
   const later = members.filter(({ role }) => votesLater(role));
@@ -70,7 +70,9 @@ export function faultTolerance(members: readonly ToleranceMember[]): Tolerance {
     zones: zones.filter((lost) => survives(({ zone }) => zone !== lost)).sort(),
     nodesAfterHealing: hasQuorum ? afterHealing(later, standbys.length) : 0,
     standbys,
-    failedNodes: namesOf(members.filter(({ role, isWorking }) => votesNow(role) && !isWorking)),
+    failedNodes: namesOf(
+      members.filter(({ role, isWorking }) => isCurrentVoter(role) && !isWorking),
+    ),
     criticalNodes: hasQuorum
       ? namesOf(voting.filter((lost) => !survives((each) => each !== lost)))
       : [],
@@ -107,7 +109,7 @@ function namesOf(members: readonly ToleranceMember[]): readonly string[] {
   return members.map(({ name }) => name).sort();
 }
 
-export function votesNow(role: QuorumRole): boolean {
+export function isCurrentVoter(role: QuorumRole): boolean {
   return role !== "learner" && role !== "read-replica" && role !== "promoted";
 }
 

@@ -39,7 +39,7 @@ export interface CollectionOptions {
   readonly onInvalid?: (error: InvalidValueError) => void;
 }
 
-/** A value of a collection, and its key without the prefix. */
+/** A collection value, and its key without the prefix. */
 export interface CollectionEntry<Value> {
   readonly key: string;
   readonly value: Value;
@@ -59,7 +59,7 @@ export class RecordFormat<Input, Output> {
     const isSchema = schema === undefined || typeof schema?.["~standard"]?.validate === "function";
     if (typeof prefix !== "string" || !isSchema)
       throw invalidArgument(
-        "a collection needs a prefix as text, and then undefined or a Standard Schema, such as one of zod or valibot",
+        "a collection needs a string prefix and an optional Standard Schema, such as a zod or valibot schema",
       );
     checkFields("the collection options", options, { onInvalid: FUNCTION });
     this.prefix = prefix;

@@ -12,7 +12,7 @@ import { FIRST_PAGE_KEYS, keysAfterPage } from "./snapshot.ts";
 /** Batch growth after a success. A rejection halves the batch. */
 const STEP_GROWTH = 1.25;
 
-export async function deleteAtOnce(
+export async function deleteAtomically(
   keys: PrefixedKeys,
   selector: KeySelector,
   options: DeleteOptions,
@@ -48,7 +48,7 @@ export async function deleteInBatches(
       revision ||= page.revision;
       if (page.kvs.length === 0) break;
       const step = spanOfPage(page.kvs);
-      const response = await deleteAtOnce(keys, selectorOf(rangeOf(step)), options);
+      const response = await deleteAtomically(keys, selectorOf(rangeOf(step)), options);
       deleted += response.deleted;
       revision = response.revision;
       if (!page.more) break;

@@ -27,7 +27,7 @@ type RangeSelector = Exclude<KeySelector, BytesLike>;
 const SELECTOR_FIELDS: Fields<RangeSelector> = { prefix: BYTES, from: BYTES, to: BYTES };
 
 export const SELECTOR: Rule = rule(
-  "a key or a range of keys",
+  "a key or a key range",
   (value) => BYTES.accepts(value) || isRecord(value),
 );
 
@@ -99,7 +99,7 @@ export function toKey(given: BytesLike): Uint8Array {
  */
 export function toKeyRange(selector: KeySelector): KeyRange {
   if (!isRange(selector)) return { key: toKey(selector), rangeEnd: emptyBytes() };
-  checkFields("a range of keys", selector, SELECTOR_FIELDS);
+  checkFields("a key range", selector, SELECTOR_FIELDS);
   const { prefix, from, to } = selector;
   if (prefix !== undefined) {
     if (from === undefined && to === undefined) return prefixRange(toBytes(prefix));
@@ -107,11 +107,11 @@ export function toKeyRange(selector: KeySelector): KeyRange {
       "a range with `prefix` cannot have `from` or `to`; select a part of a prefix with `from` and `to` alone",
     );
   }
-  if (from === undefined) throw invalidArgument("a range of keys needs `prefix` or `from`");
+  if (from === undefined) throw invalidArgument("a key range needs `prefix` or `from`");
   // A missing variable must not extend a deletion to all later keys.
   if (to === undefined && "to" in selector)
     throw invalidArgument(
-      "`to` in a range of keys is undefined; give a key, or omit the field for no upper limit",
+      "`to` in a key range is undefined; pass a key, or omit the field for no upper bound",
     );
   const key = firstKey(toBytes(from));
   if (to === undefined) return { key, rangeEnd: ZERO_BYTE };

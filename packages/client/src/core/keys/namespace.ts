@@ -53,7 +53,7 @@ import {
 import type { Transaction } from "../transactions/transaction.ts";
 import { MIRROR_FIELDS, Mirror, type MirrorOptions } from "../watch/mirror.ts";
 import { WATCH_FIELDS, type Watch, type WatchOptions } from "../watch/watch.ts";
-import { deleteAtOnce, deleteInBatches } from "./delete-keys.ts";
+import { deleteAtomically, deleteInBatches } from "./delete-keys.ts";
 import { Entry } from "./entry.ts";
 import {
   type BytesLike,
@@ -147,7 +147,7 @@ export class Namespace {
 
   /**
    * Reads one page of keys. Its cursor can be sent to a browser: it survives compactions, and
-   * cannot lead outside `keys`. It reveals the page's last key. Each page has the latest data.
+   * cannot reach outside `keys`. It reveals the page's last key. Each page has the latest data.
    *
    * @throws RequestError `INVALID_ARGUMENT` for a cursor from other keys
    */
@@ -156,7 +156,7 @@ export class Namespace {
   }
 
   /**
-   * Returns the whole seconds until the cluster deletes a key; `undefined` if the key is missing,
+   * Returns a key's remaining TTL in whole seconds; `undefined` if the key is missing,
    * or has neither a TTL nor a lease.
    */
   async timeToLive(key: BytesLike, options: CallOptions = {}): Promise<number | undefined> {
@@ -214,7 +214,11 @@ export class Namespace {
    */
   async delete(keys: KeySelector, options: DeleteOptions = {}): Promise<DeleteResponse> {
     checkFields("the delete options", options, DELETE_FIELDS);
-    return (options.atomic === false ? deleteInBatches : deleteAtOnce)(this.#keys, keys, options);
+    return (options.atomic === false ? deleteInBatches : deleteAtomically)(
+      this.#keys,
+      keys,
+      options,
+    );
   }
 
   /** Evaluates comparisons and then runs one of two lists of operations, atomically. */
@@ -250,7 +254,7 @@ export class Namespace {
   }
 
   /**
-   * Watches one key or several. The watch continues on another node if its node fails. Without
+   * Watches a key or a key range. The watch continues on another node if its node fails. Without
    * `from`, it reports every write that this client starts after this call, and no write that
    * completed before it.
    *
@@ -283,7 +287,7 @@ export class Namespace {
   /**
    * Returns the keys below a prefix, which its calls add to all keys and remove from all results.
    * End the prefix with a separator: the namespace `a` contains the namespace `ab`. A namespace
-   * shares the connection of its client, and has no call that could reach another key.
+   * shares its client's connection, and cannot access keys outside its prefix.
    */
   namespace(prefix: BytesLike): Namespace {
     const bytes = toBytes(prefix);

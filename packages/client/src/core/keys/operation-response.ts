@@ -167,7 +167,7 @@ export function resultError(result: OperationResult, expected: string): RequestE
   if (result.kind === "answer-gone") {
     return new RequestError({
       code: "ANSWER_GONE",
-      message: `the operation was applied at revision ${result.revision}, but its result was too large to store or send; do not repeat it, and read what you need`,
+      message: `the operation was applied at revision ${result.revision}, but its result was too large to store or send; do not retry it, and read the keys instead`,
       outcome: "applied",
       retryable: false,
     });
@@ -205,7 +205,7 @@ const REJECTIONS = {
   ),
   malformed: refused(
     "MALFORMED_REQUEST",
-    "the cluster could not decode the request; use the SDK of the cluster's version",
+    "the cluster could not decode the request; use the SDK version that matches the cluster",
   ),
   "lease-full": refused("TOO_MANY_KEYS", "the lease has reached its key limit; use another lease"),
   "lease-exists": refused(

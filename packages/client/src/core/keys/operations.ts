@@ -39,7 +39,7 @@ import {
   toKeyRange,
 } from "./key-selector.ts";
 
-/** Options of a range read. */
+/** Range read options. */
 export interface RangeSelection {
   /** Maximum number of entries; 0 or absent: no limit. */
   readonly limit?: number;
@@ -66,8 +66,8 @@ export type Lifetime = {
   /** Keeps the key's lease or TTL. The key must exist. Incompatible with `lease`. */
   readonly keepLease?: boolean;
   /**
-   * Deletes the key this many whole seconds after this write: never earlier, and normally at most 5
-   * % plus a second later. The next put replaces the TTL. Incompatible with `lease` and
+   * Deletes the key this many whole seconds after this write: never earlier, and normally at most
+   * 5% plus a second later. The next put replaces the TTL. Incompatible with `lease` and
    * `keepLease`.
    */
   readonly ttlSeconds?: number;
@@ -201,9 +201,7 @@ export function toPut(key: BytesLike, value: BytesLike, settings: PutSettings): 
 /** @throws RequestError `INVALID_ARGUMENT` */
 export function toAdd(key: BytesLike, amount: number, settings: AddSettings): PutOperation {
   if (!Number.isSafeInteger(amount))
-    throw invalidArgument(
-      "the amount to add must be an integer within ±(2^53 - 1), of the type number",
-    );
+    throw invalidArgument("the amount to add must be a safe integer, within ±(2^53 - 1)");
   // The format has no -0.
   return { ...toPut(key, "", settings), amount: amount + 0 };
 }

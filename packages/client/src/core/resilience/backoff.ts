@@ -40,7 +40,7 @@ export class Backoff {
     this.#failures++;
     if (this.#failures >= FAILURES_UNTIL_WARNING && !this.#hasWarned && !isOutage(failure)) {
       this.#hasWarned = true;
-      warn?.(`${this.#call} keeps trying after ${failure.code}: ${failure.message}`);
+      warn?.(`${this.#call} is still retrying after ${failure.code}: ${failure.message}`);
     }
     const limits = { backoffMs: { min: PAUSE_MS_MIN, max: PAUSE_MS_MAX } };
     await within(clock, jitteredBackoffMs(limits, random, this.#failures), undefined, signal);

@@ -111,7 +111,7 @@ async function commit(keys: PrefixedKeys, attempt: Attempt, deadline: Deadline):
     if (!hasCode(error, "TOO_MANY_OPERATIONS")) throw error;
     const details = detailsOf(error as RequestError);
     const fence = keys.fence === undefined ? "" : `, and its locks add ${keys.fence.operations}`;
-    const message = `the function has ${compares.length} reads, with two for each range, and ${writes.length} writes${fence}: ${details.message}`;
+    const message = `the function has ${compares.length} reads (a range counts twice) and ${writes.length} writes${fence}: ${details.message}`;
     throw new RequestError({ ...details, message });
   }
 }

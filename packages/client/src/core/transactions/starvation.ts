@@ -37,6 +37,6 @@ export class Starvation {
     if (++this.#conflicts < CONFLICTS_MIN || sinceMs < CONFLICTS_MS_MIN) return undefined;
     const [runMs, gapMs] = [this.#runsMs / this.#conflicts, sinceMs / this.#writes];
     if (runMs < WRITES_PER_RUN_MAX * gapMs) return undefined;
-    return `its function takes ${Math.ceil(runMs)} ms, and others change what it reads every ${Math.ceil(gapMs)} ms`;
+    return `its function takes ${Math.ceil(runMs)} ms, and its read set changes every ${Math.ceil(gapMs)} ms`;
   }
 }

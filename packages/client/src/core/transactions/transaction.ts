@@ -28,9 +28,9 @@ import type { Attempt } from "./attempt.ts";
 const RANGE_FIELDS = { limit: SELECTION_FIELDS.limit, order: SELECTION_FIELDS.order };
 
 /**
- * The reads and writes of a transaction function. Reads see one revision, and the function's
- * earlier writes. Writes are buffered in the client until the function returns, so their entries
- * have 0 as revisions and version.
+ * The handle through which a transaction function reads and writes. Reads see one revision, and the
+ * function's earlier writes. Writes are buffered in the client until the function returns, so their
+ * entries have revisions and version 0.
  */
 export class Transaction {
   readonly #attempt: Attempt;

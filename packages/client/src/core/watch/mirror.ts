@@ -33,8 +33,8 @@ import type { ReportedChange } from "./watch-transport.ts";
 /** The timeout, signal and priority apply to each page of the first read. */
 export interface MirrorOptions extends CallOptions {
   /**
-   * The mirror is stale if it may lack a write that is older than this, in ms. It asks the cluster
-   * four times as often.
+   * The mirror is stale if it may lack a write that is older than this, in ms. It checks with the
+   * cluster four times per interval.
    *
    * @default 4000
    */
@@ -177,7 +177,7 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
     return () => void this.#listeners.delete(listener);
   }
 
-  /** Waits until the mirror has all writes, of any client, that completed before this call. */
+  /** Waits until the mirror has all writes, from any client, that completed before this call. */
   async sync(options: CallOptions = {}): Promise<void> {
     checkFields("the sync options", options, CALL_FIELDS);
     const { timeoutMs = this.#keys.connection.timeoutMs } = options;

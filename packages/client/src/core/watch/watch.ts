@@ -23,7 +23,7 @@ export class Change {
 
   readonly kind: "put" | "delete";
   readonly keyBytes: Uint8Array;
-  /** The revision of the change. All changes of one transaction share it. */
+  /** The revision of the change. All changes in one transaction share it. */
   readonly revision: Revision;
   /** The new entry; `undefined` after a deletion. */
   readonly entry: Entry | undefined;

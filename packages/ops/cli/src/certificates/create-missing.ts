@@ -73,7 +73,7 @@ export async function createMissing(
  * Says which existing certificates of the ports do not fit the cluster file, because
  * {@link createMissing} keeps them.
  */
-export function unfitCertificates({ nodes, tls }: ClusterConfig): readonly string[] {
+export function unusableCertificates({ nodes, tls }: ClusterConfig): readonly string[] {
   return (["client", "peer"] as const).flatMap((port) => {
     const { certFile, trustedCaFile } = tls[port] ?? {};
     if (certFile === undefined || !existsSync(certFile)) return [];

@@ -3,7 +3,7 @@ import { EXIT } from "../exit-codes.ts";
 import { endpointsOf, type GlobalOptions, splitUser, timeoutOf } from "../global-options.ts";
 import { type KeyOptions, selectKeys } from "../key-arguments.ts";
 import { printable as printableBytes } from "../output/printable.ts";
-import { askNewPassword, type Terminal, write } from "../terminal.ts";
+import { promptNewPassword, type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
 
 const PERMISSION_TYPES: readonly string[] = ["read", "write", "readwrite"];
@@ -81,7 +81,7 @@ export async function userAdd(
   const [name, afterColon] = noPassword ? [given, undefined] : splitUser(given);
   const password = noPassword
     ? undefined
-    : (afterColon ?? (await askNewPassword(terminal, `Password of ${name}`)));
+    : (afterColon ?? (await promptNewPassword(terminal, `Password for ${name}`)));
   if (password === "") {
     throw new UsageError(
       "the password is empty: provide one, or use --no-password for a certificate-only user",
@@ -98,7 +98,7 @@ export async function userPasswd(
   name: string,
   options: GlobalOptions,
 ): Promise<number> {
-  const password = await askNewPassword(terminal, `New password of ${name}`);
+  const password = await promptNewPassword(terminal, `New password for ${name}`);
   return withAuth(terminal, options, async (auth, call) => {
     await auth.changePassword(name, password, call);
     return `password updated for user ${printable(name)}`;

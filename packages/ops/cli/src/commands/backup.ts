@@ -113,12 +113,12 @@ function historyText(history: History, keyspace: string | undefined): string {
     return [`${title} has ${history.intact.describe()}`, ...corruption, why].join("\n");
   }
   const lines = ranges.flatMap(({ from, to }, at) => [
-    ...(at === 0 ? [] : ["  a gap: the states in between cannot be restored"]),
+    ...(at === 0 ? [] : ["  gap: the states in between cannot be restored"]),
     `  revision ${from.revision} of ${timeOf(from)} to revision ${to.revision} of ${timeOf(to)}, ${ageOf(to)} ago`,
   ]);
   if (!history.isComplete) {
     lines.push(
-      `  a gap: entries are missing, so the later states up to revision ${history.newest?.revision} cannot be restored`,
+      `  gap: entries are missing, so the later states up to revision ${history.newest?.revision} cannot be restored`,
     );
   }
   const drill = history.all("drills").at(-1);
@@ -147,11 +147,11 @@ export async function backupDrill(
   target: string,
   options: BackupOptions,
 ): Promise<number> {
-  const { askScope } = await import("../snapshot/keyspace-access.ts");
+  const { queryScope } = await import("../snapshot/keyspace-access.ts");
   const { namedHistories } = await import("@holdfast/backup");
   const { readTarget } = await import("../snapshot/backup-target.ts");
   const { store, histories } = await readTarget(target, options);
-  const scope = await askScope(terminal, options);
+  const scope = await queryScope(terminal, options);
   const [latest] = lastWrittenFirst(namedHistories(histories, options.cluster));
   let uncompared: unknown;
   const first = await drill(terminal, target, options, scope).catch((failure: unknown) => {

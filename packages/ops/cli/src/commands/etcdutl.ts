@@ -10,7 +10,7 @@ import { BUMP_MAX } from "../restore/restore-options.ts";
 import { absentText, planRestore } from "../restore/restore-plan.ts";
 import { isTarget } from "../restore/restore-source.ts";
 import { onDisk } from "../snapshot/local-file.ts";
-import { lackedKeyspaces } from "../snapshot/summary-text.ts";
+import { missingKeyspaces } from "../snapshot/summary-text.ts";
 import { type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
 import { checkFile } from "./snapshot.ts";
@@ -89,7 +89,7 @@ async function status(
     fields: `"Hash" : ${hash}\n"Revision" : ${revision}\n"Keys" : ${totalKey}\n"Size" : ${totalSize}\n"Version" : ${version}`,
   };
   await write(terminal.out, `${texts[format]}\n`);
-  const lacked = lackedKeyspaces(checked);
+  const lacked = missingKeyspaces(checked);
   if (lacked !== undefined) await write(terminal.err, `warning: this snapshot lacks ${lacked}\n`);
 }
 

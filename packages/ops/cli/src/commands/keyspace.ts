@@ -6,7 +6,7 @@ import { printable } from "../output/printable.ts";
 import { table } from "../output/table.ts";
 import { absentLines } from "../status/absent-keyspaces.ts";
 import { healthText, keyspaceLosses, keyspaceTable } from "../status/keyspace-status.ts";
-import { askLine, type Terminal, write } from "../terminal.ts";
+import { promptLine, type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
 import { keyspacesAt } from "../with-client.ts";
 
@@ -27,7 +27,7 @@ export async function keyspaceCreate(
   const settings = { ...settingsOf(options), timeoutMs, replicas: Number(options.replicas ?? 3) };
   const created = await (await keyspacesOf(terminal, options)).create(name, settings);
   const nodes = created.nodes.toSorted().join(", ");
-  return show(terminal, options, created, `created the keyspace ${name} on ${nodes}\n`);
+  return show(terminal, options, created, `created keyspace ${name} on ${nodes}\n`);
 }
 
 export async function keyspaceList(terminal: Terminal, options: GlobalOptions): Promise<number> {
@@ -58,7 +58,7 @@ export async function keyspaceUpdate(
       "specify at least one of --quota, --leader-zone, --rate-limit and --users",
     );
   const updated = await (await keyspacesOf(terminal, options)).update(name, settings);
-  return show(terminal, options, updated, `updated the keyspace ${name}\n`);
+  return show(terminal, options, updated, `updated keyspace ${name}\n`);
 }
 
 export async function keyspaceDrop(
@@ -69,13 +69,13 @@ export async function keyspaceDrop(
   const keyspaces = await keyspacesOf(terminal, options);
   if (options.yes !== true) {
     const { stateBytes } = await keyspaces.describe(name);
-    const effect = `this deletes the keyspace ${name} with all its data (${byteCount(stateBytes)})`;
+    const effect = `this deletes keyspace ${name} and all its data (${byteCount(stateBytes)})`;
     if (terminal.input.isTTY !== true) throw new UsageError(`${effect}: confirm it with --yes`);
-    if ((await askLine(terminal, `${effect}\nType its name to confirm`))?.trim() !== name)
+    if ((await promptLine(terminal, `${effect}\nType its name to confirm`))?.trim() !== name)
       throw new UsageError("the name does not match: nothing was changed");
   }
   await keyspaces.drop(name);
-  return show(terminal, options, { dropped: name }, `dropped the keyspace ${name}\n`);
+  return show(terminal, options, { dropped: name }, `dropped keyspace ${name}\n`);
 }
 
 export async function keyspaceForget(
@@ -84,7 +84,7 @@ export async function keyspaceForget(
   options: GlobalOptions,
 ): Promise<number> {
   await (await keyspacesOf(terminal, options)).forget(name);
-  return show(terminal, options, { forgotten: name }, `forgot the keyspace ${name}\n`);
+  return show(terminal, options, { forgotten: name }, `forgot keyspace ${name}\n`);
 }
 
 /** @throws UsageError */

@@ -113,7 +113,7 @@ function runWhile(
     };
     child.once("error", (failure) => {
       settle();
-      reject(new UsageError(`the command cannot be started: ${failure.message}`));
+      reject(new UsageError(`cannot start the command: ${failure.message}`));
     });
     child.once("exit", (code, endedBy) => {
       settle();

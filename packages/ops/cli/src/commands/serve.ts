@@ -6,7 +6,7 @@ import {
   resolveNodeConfig,
 } from "@holdfast/config";
 import { EXIT, exitCodeOf } from "../exit-codes.ts";
-import { type EndingNode, reportFatal } from "../serve/report-fatal.ts";
+import { reportFatal, type StoppingNode } from "../serve/report-fatal.ts";
 import { serveNode } from "../serve/serve-node.ts";
 import { type Terminal, write } from "../terminal.ts";
 
@@ -27,7 +27,7 @@ export interface ServeOptions extends NodeFlags {
 export async function serve(terminal: Terminal, options: ServeOptions): Promise<number> {
   // A check keeps no log, so it reports problems on standard error.
   const { check = false } = options;
-  let ending: EndingNode = { node: options.node, logLevel: check ? "silent" : options.logLevel };
+  let ending: StoppingNode = { node: options.node, logLevel: check ? "silent" : options.logLevel };
   const report = (failure: unknown) => reportFatal(terminal, failure, ending);
   try {
     const readConfig = async () =>

@@ -8,7 +8,7 @@ import { progressBar } from "../snapshot/progress-bar.ts";
 import {
   type CheckedFile,
   fileText,
-  lackedKeyspaces,
+  missingKeyspaces,
   summaryText,
 } from "../snapshot/summary-text.ts";
 import { type Terminal, write } from "../terminal.ts";
@@ -26,10 +26,10 @@ export async function snapshotSave(
   path: string,
   options: ScopeOptions,
 ): Promise<number> {
-  const { askScope } = await import("../snapshot/keyspace-access.ts");
+  const { queryScope } = await import("../snapshot/keyspace-access.ts");
   const { fetchSnapshots, SnapshotFileWriter } = await import("@holdfast/client");
   const unfinished = `${path}${UNFINISHED}`;
-  const scope = await askScope(terminal, options);
+  const scope = await queryScope(terminal, options);
   try {
     const endpoints = endpointsOf(options, terminal);
     const progress = (label: string) => progressBar(terminal, label);
@@ -37,7 +37,7 @@ export async function snapshotSave(
       fetchSnapshots({ file, endpoints, scope, progress }),
     );
     const checked = await checkFile(terminal, unfinished);
-    const isComplete = scope.chosen !== undefined || lackedKeyspaces(checked) === undefined;
+    const isComplete = scope.chosen !== undefined || missingKeyspaces(checked) === undefined;
     const file = isComplete ? path : `${path}${INCOMPLETE}`;
     await onDisk(file, () => renameDurably(unfinished, file));
     await show(terminal, file, checked, options);
@@ -94,7 +94,7 @@ async function show(
   { output }: GlobalOptions,
 ): Promise<void> {
   await write(terminal.out, fileText(terminal, file, checked, output));
-  const lacked = lackedKeyspaces(checked);
+  const lacked = missingKeyspaces(checked);
   if (lacked !== undefined)
     await write(
       terminal.err,

@@ -3,8 +3,8 @@ import { EXIT } from "../exit-codes.ts";
 import { endpointsOf, type GlobalOptions, timeoutOf } from "../global-options.ts";
 import { statusJson } from "../output/etcd-json.ts";
 import { table } from "../output/table.ts";
-import { askCluster } from "../status/ask-cluster.ts";
 import { keyspaceSection } from "../status/keyspace-status.ts";
+import { queryCluster } from "../status/query-cluster.ts";
 import { STATUS_HEAD, statusRow } from "../status/status-row.ts";
 import { type Terminal, write } from "../terminal.ts";
 
@@ -15,7 +15,7 @@ import { type Terminal, write } from "../terminal.ts";
  */
 export async function status(terminal: Terminal, options: GlobalOptions): Promise<number> {
   const timeoutMs = timeoutOf(options);
-  const view = await askCluster(endpointsOf(options, terminal), timeoutMs);
+  const view = await queryCluster(endpointsOf(options, terminal), timeoutMs);
   const { nodes, known } = view;
   const verdict = clusterVerdict(view);
   const rows = nodes.map((node) => statusRow(node, nodes, known));

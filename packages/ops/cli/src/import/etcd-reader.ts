@@ -168,14 +168,14 @@ export class EtcdReader implements Disposable {
         // The endpoint has dropped the rejected token, so the next attempt logs in again.
         if (error.code === "NOT_AUTHENTICATED" && this.#hasAnswered && logins++ < LOG_INS_MAX)
           continue;
-        if (!this.#mayRepeat(error, attempt)) throw this.#toError(error);
+        if (!this.#mayRetryCall(error, attempt)) throw this.#toError(error);
       }
       this.#at += 1;
       if (this.#hasAnswered) await pause(RETRY_MS);
     }
   }
 
-  #mayRepeat({ retryable, code, message }: RequestError, attempt: number): boolean {
+  #mayRetryCall({ retryable, code, message }: RequestError, attempt: number): boolean {
     // The same page would be too large again.
     const isTooLarge = code === "RESOURCE_EXHAUSTED" && !message.endsWith("too many requests");
     if (!retryable || isTooLarge) return false;

@@ -57,13 +57,13 @@ interface Digest {
 }
 
 /** After the copy, the clusters have different keys or values. */
-export class KeysDifferError extends HoldfastError {
+export class KeyMismatchError extends HoldfastError {
   readonly code = "KEYS_DIFFER";
   readonly outcome: Outcome = "applied";
 
   constructor(source: Digest, target: Digest) {
     super(
-      `the clusters differ: the source has ${source.keys} keys with the hash ${source.hash}, this cluster ${target.keys} with ${target.hash}`,
+      `the clusters differ: the source has ${source.keys} keys with hash ${source.hash}, this cluster has ${target.keys} with hash ${target.hash}`,
     );
   }
 }
@@ -81,7 +81,7 @@ export class KeyTooLargeError extends HoldfastError {
 }
 
 /** The user of the target lacks the role `root`. */
-export class RootNeededError extends HoldfastError {
+export class RootRequiredError extends HoldfastError {
   readonly code = "PERMISSION_DENIED";
   readonly outcome = "not-applied";
 

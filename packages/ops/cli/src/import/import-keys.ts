@@ -6,9 +6,9 @@ import { type Terminal, write } from "../terminal.ts";
 import { EtcdReader } from "./etcd-reader.ts";
 import {
   hasCode,
-  KeysDifferError,
+  KeyMismatchError,
   KeysExistError,
-  RootNeededError,
+  RootRequiredError,
   SourceError,
 } from "./import-errors.ts";
 import { KeyCopier } from "./key-copier.ts";
@@ -70,7 +70,7 @@ export async function importKeys(
   const found = await withProgress(terminal, "comparing", (progress) =>
     digestOf(to, prefix, progress),
   );
-  if (!keys.digest.equals(found.digest)) throw new KeysDifferError(keys.digest, found.digest);
+  if (!keys.digest.equals(found.digest)) throw new KeyMismatchError(keys.digest, found.digest);
 
   if (follow) {
     await startHistoryAt(store, keys.revision);
@@ -95,7 +95,7 @@ async function checkTarget(store: Holdfast, prefix: string, timeoutMs: number): 
   const { count } = await store.range({ prefix }, { countOnly: true });
   if (count > 0) throw new KeysExistError(count, prefix);
   await store.raiseRevision(0, { timeoutMs }).catch((failure: unknown) => {
-    throw hasCode(failure, "PERMISSION_DENIED") ? new RootNeededError(failure) : failure;
+    throw hasCode(failure, "PERMISSION_DENIED") ? new RootRequiredError(failure) : failure;
   });
 }
 
@@ -178,7 +178,7 @@ async function untilEqual(
     // A put may change only the lease of a key or its place in a queue, which the digests do not
     // show.
     if (keys.digest.equals(found.digest) && copier.revision >= keys.lastPut) return keys;
-    if (performance.now() > giveUpAt) throw new KeysDifferError(keys.digest, found.digest);
+    if (performance.now() > giveUpAt) throw new KeyMismatchError(keys.digest, found.digest);
     await pause(COMPARE_AGAIN_MS);
   }
 }

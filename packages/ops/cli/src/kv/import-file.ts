@@ -68,7 +68,7 @@ async function writeRecords(
     if (written > 0 && written < total)
       await write(
         terminal.err,
-        `imported ${written} of ${total} keys, up to line ${line}; the import is safe to repeat\n`,
+        `imported ${written} of ${total} keys, up to line ${line}; the import is safe to retry\n`,
       );
   }
 }

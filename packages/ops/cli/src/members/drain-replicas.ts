@@ -46,6 +46,6 @@ export async function drainReplicas(
     await pause(POLL_MS);
   }
   await show(
-    `${name} has no replicas of named keyspaces, and takes none until holdfast member drain ${name} --undo`,
+    `${name} has no replicas of named keyspaces, and accepts none until holdfast member drain ${name} --undo`,
   );
 }

@@ -136,7 +136,7 @@ export class MemberChanges implements Disposable {
     const text = describeStep(next);
     if (!plan.map(describeStep).includes(text)) {
       throw new PlanOutdatedError(
-        `the cluster has changed, and now needs the unplanned step "${text}": repeat the command for a new plan`,
+        `the cluster has changed, and now needs the unplanned step "${text}": rerun the command for a new plan`,
       );
     }
     const keyspaces = this.#keyspacesAt(this.#admin);

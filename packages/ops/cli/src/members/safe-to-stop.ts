@@ -35,10 +35,10 @@ export class NodesNotReadyError extends HoldfastError {
  */
 export async function untilSafeToStop(
   name: string,
-  askCluster: () => Promise<ClusterView>,
+  queryCluster: () => Promise<ClusterView>,
 ): Promise<void> {
   await untilReady(`the other nodes did not catch up, so ${name} is still critical`, async () => {
-    const view = await askCluster();
+    const view = await queryCluster();
     checkRestart(name, view);
     // A node that is only behind catches up by itself.
     const { missing, criticalNodes, failedNodes } = clusterTolerance({
@@ -66,7 +66,7 @@ function checkKeyspaces(name: string, view: ClusterView): void {
     if (safety.withoutQuorum.includes(keyspace.name)) {
       const copy = lastCopyOf.includes(keyspace.name) ? "the last copy" : "a copy";
       throw new CriticalNodeError(
-        `${name} is critical: it has ${copy} of the keyspace ${keyspace.name}, which has no quorum`,
+        `${name} is critical: it has ${copy} of keyspace ${keyspace.name}, which has no quorum`,
       );
     }
     // The replica of a node that responds may still open or catch up.
@@ -76,7 +76,7 @@ function checkKeyspaces(name: string, view: ClusterView): void {
     if (missing.some((node) => nodeNamed(node, view) !== undefined)) continue;
     const reason = missing.length === 0 ? "" : `${missing.join(", ")} is not healthy, and `;
     throw new CriticalNodeError(
-      `${name} is critical: ${reason}the keyspace ${keyspace.name} would stop without it`,
+      `${name} is critical: ${reason}keyspace ${keyspace.name} would stop without it`,
     );
   }
 }

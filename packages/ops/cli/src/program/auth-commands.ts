@@ -80,7 +80,7 @@ function addUserCommands({ program, action }: Context): void {
   add(user, "delete <name>", "delete a user").action(action(remove));
   add(user, "list", "list all users").action(action(list));
   add(user, "get <name>", "list the roles of a user").action(action(get));
-  add(user, "grant-role <user> <role>", "give a user a role").action(action(grant));
+  add(user, "grant-role <user> <role>", "grant a role to a user").action(action(grant));
   add(user, "revoke-role <user> <role>", "revoke a role from a user").action(action(revoke));
 }
 

@@ -24,7 +24,7 @@ function addRecover({ cluster, action }: Context): void {
           "holdfast cluster recover --lost n1,n2",
           "prints the plan, and asks before it changes anything",
         ],
-        ["holdfast cluster recover --lost n1,n2 --yes", "can be repeated after an interruption"],
+        ["holdfast cluster recover --lost n1,n2 --yes", "safe to rerun after an interruption"],
       ),
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)

@@ -25,7 +25,7 @@ function addGet({ program, action }: Context): void {
     .option("--prefix", "all keys that start with KEY")
     .option("--range <end>", "keys from KEY up to END, exclusive")
     .option("--from-key", "KEY and all keys after it")
-    .option("--limit <n>", "at most this many keys; 0: all")
+    .option("--limit <n>", "maximum number of keys; 0: unlimited")
     .option("--rev <n>", "read at this revision")
     .addOption(
       new Option("--raw", "print the exact bytes of the value, without a newline").conflicts([
@@ -36,8 +36,8 @@ function addGet({ program, action }: Context): void {
         "countOnly",
       ]),
     )
-    .option("--keys-only", "without the values")
-    .option("--count-only", "only the number of keys")
+    .option("--keys-only", "omit the values")
+    .option("--count-only", "print only the key count")
     .option("--serializable", "read one node's possibly stale data; works without a leader")
     .addHelpText(
       "after",
@@ -50,7 +50,7 @@ function addGet({ program, action }: Context): void {
           "holdfast get user/ --prefix --limit 10",
           "a table on a terminal, KEY<tab>VALUE in a pipe",
         ],
-        ["holdfast get logo --raw > logo.png", "a value into a file"],
+        ["holdfast get logo --raw > logo.png", "saves a value to a file"],
         ["holdfast get greeting -o json", "with the revisions, and etcd's field names"],
       ),
     )
@@ -78,7 +78,7 @@ function addPut({ program, action }: Context): void {
       examples(
         ["holdfast put greeting hello", "prints OK once the write is durable on a quorum"],
         ["holdfast put session abc --ttl 60", "the key expires after a minute"],
-        ["holdfast put logo < logo.png", "a value from a file, byte for byte"],
+        ["holdfast put logo < logo.png", "reads the value from a file, byte for byte"],
         ["holdfast put color blue --if-value red", "compare-and-set; exit status 3 on a conflict"],
         ["holdfast put offset -- -5", "a value that starts with a dash"],
       ),
@@ -138,7 +138,7 @@ function addWatch({ program, action }: Context): void {
     .option("--from-key", "KEY and all keys after it")
     .option("--rev <n>", "start at this revision (default: the next one)")
     .option("--prev-kv", "also print previous values")
-    .option("--count <n>", "exit after this number of changes")
+    .option("--count <n>", "exit after this many changes")
     .addHelpText(
       "after",
       examples(
@@ -146,7 +146,10 @@ function addWatch({ program, action }: Context): void {
           "holdfast watch user/ --prefix",
           "prints a line REVISION<tab>PUT<tab>KEY<tab>VALUE for each change",
         ],
-        ["holdfast watch greeting --rev 1", "all changes since then; fails if they are compacted"],
+        [
+          "holdfast watch greeting --rev 1",
+          "replays changes from that revision; fails if it was compacted",
+        ],
         [
           "holdfast watch job --count 1 -o json",
           "waits for one change and prints it with etcd's field names",

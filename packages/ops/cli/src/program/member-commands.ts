@@ -54,7 +54,7 @@ function addApply({ member, action }: Context): void {
       "after",
       examples(
         ["holdfast member apply cluster.yaml --dry-run", "shows the steps"],
-        ["holdfast member apply cluster.yaml", "runs them; repeat it after an interruption"],
+        ["holdfast member apply cluster.yaml", "runs them; safe to rerun after an interruption"],
       ),
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
@@ -155,7 +155,7 @@ function addDrain({ member, action }: Context): void {
       "for a restart: do not move its replicas of named keyspaces to other nodes",
     )
     .addOption(
-      new Option("--undo", "let the node take replicas of named keyspaces again").conflicts([
+      new Option("--undo", "let the node accept replicas of named keyspaces again").conflicts([
         "force",
         "keepReplicas",
       ]),
@@ -193,9 +193,7 @@ function addHeal({ cluster, action }: Context): void {
     .description("explain, pause or resume automatic replacement of failed voters");
   heal
     .command("explain")
-    .description(
-      "show which voters the leader replaces and which replicas it moves, and why not the others",
-    )
+    .description("explain the leader's voter replacement and replica placement decisions")
     .addHelpText(
       "after",
       examples([

@@ -33,7 +33,7 @@ function addChaosCommands({ program, action }: Context): void {
     .description("run a scenario, and check what its clients saw")
     .argument("<scenario>", "a name from `holdfast chaos list`, or the path of a YAML file")
     .option("--dry-run", "print the steps without running them")
-    .option("--max-nodes <n>", "with --endpoints: maximum number of nodes with a fault at once")
+    .option("--max-nodes <n>", "with --endpoints: maximum number of faulty nodes at once")
     .option("--page <file>", "write the chart to this file", "holdfast-chaos.html")
     .addHelpText(
       "after",

@@ -30,8 +30,8 @@ export function addRestoreCommands(backup: Command, { action }: Context): void {
       "shows which keys it would create or replace; it never deletes a key",
     ],
   )
-    .description("write some keys back to the running cluster")
-    .addOption(new Option("--only <key>", "exactly this key; or give --prefix").conflicts("prefix"))
+    .description("restore selected keys to the running cluster")
+    .addOption(new Option("--only <key>", "only this key; or use --prefix").conflicts("prefix"))
     .option("--prefix <prefix>", "all keys that start with PREFIX")
     .option("--into <text>", "replace KEY or PREFIX in the written keys");
   const ofKeyspace = add(
@@ -97,7 +97,7 @@ function chosenBy(options: RestoreOptions): Restore {
   if ((config ?? prefix) === undefined && (into ?? options.keyspace) !== undefined) return keyspace;
   if ((config === undefined) === (prefix === undefined)) {
     throw new UsageError(
-      "give --config for a new cluster, or --prefix for the running cluster, or --keyspace for a new keyspace in it",
+      "specify --config for a new cluster, --prefix for the running cluster, or --keyspace for a new keyspace in it",
     );
   }
   refuseOtherOptions(options);
@@ -133,7 +133,7 @@ function addNewStoreOptions(command: Command): Command {
   return command
     .option(
       "--bump-revision <n>",
-      "add this number to the snapshot's revision, and compact all revisions below the sum; safe only if no client has seen a later one (default: start at a revision that grows with the clock; 0 for an etcd snapshot)",
+      "bump the snapshot's revision by this amount, and compact all earlier revisions; safe only if no client has seen a later one (default: derived from the clock; 0 for an etcd snapshot)",
     )
     .addOption(
       new Option(

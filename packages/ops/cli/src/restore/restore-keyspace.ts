@@ -6,7 +6,7 @@ import { endpointsOf, timeoutOf } from "../global-options.ts";
 import { type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
 import { keyspacesAt } from "../with-client.ts";
-import { bumpOf, givenSettings, type RestoreOptions } from "./restore-options.ts";
+import { bumpOf, type RestoreOptions, settingsFromFlags } from "./restore-options.ts";
 import { chooseInFile, findArchivedState, isTarget } from "./restore-source.ts";
 import { StateReader, showDryRun } from "./state-reader.ts";
 
@@ -35,7 +35,7 @@ export async function restoreKeyspace(
   const request = {
     // The cluster applies the settings that it has kept. They are newer than those of the backup.
     ...(kept === undefined ? ofBackup : { replicas: kept.replicas }),
-    ...givenSettings(options),
+    ...settingsFromFlags(options),
     replace: options.replace,
     bumpRevision: await bumpOf(from, options),
     highestRevision: archived?.highestRevision ?? 0,
@@ -73,7 +73,7 @@ function checkIsFree(
 ): void {
   const mayHaveCopy = existing?.members.some(({ role }) => role !== "joining" && role !== "failed");
   if (name === "default" || (existing && (options.replace !== true || mayHaveCopy))) {
-    const message = `the keyspace ${name} exists: choose another name with --into`;
+    const message = `keyspace ${name} already exists: choose another name with --into`;
     throw new RequestError({
       code: "KEYSPACE_EXISTS",
       message,

@@ -14,7 +14,7 @@ import { EXIT } from "../exit-codes.ts";
 import { table } from "../output/table.ts";
 import { type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
-import { bumpOf, givenSettings, type RestoreOptions } from "./restore-options.ts";
+import { bumpOf, type RestoreOptions, settingsFromFlags } from "./restore-options.ts";
 import type { PlannedState } from "./restore-plan.ts";
 import { absentText, planRestore } from "./restore-plan.ts";
 import { StateReader, showDryRun } from "./state-reader.ts";
@@ -46,7 +46,7 @@ export async function restoreNodes(
     ...sourceOf("default", plan),
     keyspaces: plan.keyspaces.map((each) => ({
       ...sourceOf(each.settings.name, each),
-      settings: { ...each.settings, ...givenSettings(options) },
+      settings: { ...each.settings, ...settingsFromFlags(options) },
     })),
     absent: plan.absent?.map(({ id: _, problem: __, ...absent }) => absent),
     random: new SystemRandom(),

@@ -27,7 +27,7 @@ export async function bumpOf(
 }
 
 /** Returns only those settings of a keyspace that the command line has. */
-export function givenSettings(options: RestoreOptions): object {
+export function settingsFromFlags(options: RestoreOptions): object {
   const all = { ...settingsOf(options), replicas: options.replicas && Number(options.replicas) };
   return Object.fromEntries(Object.entries(all).filter(([, value]) => value !== undefined));
 }

@@ -88,8 +88,7 @@ export function absentText(
     return `\nwarning: the snapshot lacks ${unnamed} of the cluster's keyspaces, and does not know their bound users. Their requests would go to the keyspace default, so block these users until you have run this for each keyspace:\n  holdfast backup restore-keyspace FILE --keyspace NAME --users LIST\n`;
   }
   const lines = (plan.absent ?? []).map(({ name, id, reason, problem }) => {
-    if (reason === "dropped")
-      return `the keyspace ${name} had been dropped, and was not restored\n`;
+    if (reason === "dropped") return `keyspace ${name} had been dropped, and was not restored\n`;
     const cluster = id ?? plan.archived?.history.origin?.clusterName ?? "ID";
     const time = at === undefined || problem !== undefined ? "" : ` --at '${at}'`;
     const source = plan.archived ? `'${from}' --cluster ${cluster}${time}` : "FILE";

@@ -2,7 +2,7 @@ import { describeFailure, failureFields } from "../describe-failure.ts";
 import { type Terminal, write } from "../terminal.ts";
 
 /** What is known about the node whose process ends. */
-export interface EndingNode {
+export interface StoppingNode {
   /** The node's name; `undefined` if the command line has none. */
   readonly node: string | undefined;
   readonly logLevel?: string | undefined;
@@ -15,7 +15,7 @@ export interface EndingNode {
 export function reportFatal(
   terminal: Terminal,
   failure: unknown,
-  { node, logLevel }: EndingNode,
+  { node, logLevel }: StoppingNode,
 ): Promise<void> {
   if (terminal.isInteractive || logLevel === "silent") {
     return write(terminal.err, describeFailure(failure));

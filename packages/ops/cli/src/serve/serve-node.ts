@@ -76,7 +76,7 @@ export async function serveNode(
       resolve();
     };
     const force = () =>
-      endNow(new StopUnfinishedError("a second signal terminated the process during shutdown"));
+      endNow(new StopUnfinishedError("received a second signal during shutdown; exiting"));
     watchStopSignals({ stop, force, reload: () => reload() });
     // The supervisor has ended.
     process.once("disconnect", stop);
@@ -85,7 +85,7 @@ export async function serveNode(
 
   try {
     // Loaded here, because client commands start faster without the server.
-    const { keepBytecode, letHeapGrow, optimizeEarlier, runNode } = await import(
+    const { keepBytecode, raiseHeapGrowth, optimizeEarlier, runNode } = await import(
       "@holdfast/server"
     );
     keepBytecode();
@@ -96,7 +96,7 @@ export async function serveNode(
       supervisor: process.connected ? supervisorOf(config) : undefined,
       requestStop,
     });
-    letHeapGrow(running.memory.scale);
+    raiseHeapGrowth(running.memory.scale);
     optimizeEarlier(running);
     reload = () => void running.reload();
     // The signal may have arrived after the node had read its configuration.
@@ -150,10 +150,7 @@ async function notifySystemd(logger: Logger): Promise<void> {
   if (!process.env["NOTIFY_SOCKET"]) return;
   try {
     await promisify(execFile)("systemd-notify", ["--ready"], { timeout: NOTIFY_MS_MAX });
-    logger.info(
-      {},
-      "told systemd that the node is ready; a unit with User= needs NotifyAccess=all",
-    );
+    logger.info({}, "notified systemd of readiness; a unit with User= needs NotifyAccess=all");
   } catch (error) {
     logger.warn(
       { reason: messageOf(error) },

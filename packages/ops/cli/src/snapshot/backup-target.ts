@@ -58,7 +58,7 @@ export function noBackupAt(target: string, keyspace: string | undefined): string
 function opened(target: string): BackupStore {
   if (!target.includes("://") && existsSync(target) && statSync(target).isDirectory()) {
     throw new UsageError(
-      `${target} is a directory: for a continuous backup write ${pathToFileURL(target).href}`,
+      `${target} is a directory: for a continuous backup, use ${pathToFileURL(target).href}`,
     );
   }
   let store: BackupStore;
@@ -88,7 +88,7 @@ function refuseNearMiss(target: string, names: readonly string[]): void {
   }
   if (names.some((name) => objectOf(`0/${name}`) ?? objectOf(`0/log/${name}`))) {
     throw new UsageError(
-      `${target} is a part of a backup: end the path before the cluster ID, and choose the cluster with --cluster`,
+      `${target} is inside a backup: end the path before the cluster ID, and select the cluster with --cluster`,
     );
   }
 }

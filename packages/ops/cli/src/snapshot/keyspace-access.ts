@@ -8,7 +8,7 @@ export interface ScopeOptions extends GlobalOptions {
 }
 
 /** Returns what a command covers in the running cluster. */
-export function askScope(terminal: Terminal, options: ScopeOptions): Promise<Scope> {
+export function queryScope(terminal: Terminal, options: ScopeOptions): Promise<Scope> {
   const keyspace = options.keyspace ?? (options.keyspaceFrom && "default");
   return findScope(endpointsOf(options, terminal), timeoutOf(options), { keyspace });
 }

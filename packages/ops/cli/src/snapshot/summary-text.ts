@@ -52,7 +52,7 @@ export function fileText(
 }
 
 /** Says which keyspaces of its cluster a snapshot of `default` lacks; `undefined` for none. */
-export function lackedKeyspaces({ index, snapshots }: CheckedFile): string | undefined {
+export function missingKeyspaces({ index, snapshots }: CheckedFile): string | undefined {
   const listed = index?.keyspaces.map(({ name }) => name) ?? [];
   const names = listed.filter((name) => snapshots.every(({ keyspace }) => keyspace !== name));
   const count = names.length + Math.max(0, snapshots[0].otherKeyspaces - listed.length);

@@ -1,6 +1,6 @@
 import type { EndpointStatus, NodeUp } from "@holdfast/client";
 import { expect, test } from "vitest";
-import { membersBehind } from "./members-behind.ts";
+import { laggingMembers } from "./lagging-members.ts";
 
 function up(memberId: number, raftAppliedIndex: number): NodeUp {
   return {
@@ -26,7 +26,7 @@ test("nodes with the same applied index are not asked again", async () => {
     throw new Error("no node lags behind");
   };
 
-  expect(await membersBehind([up(1, 20), up(2, 20)], ask)).toEqual(new Set());
+  expect(await laggingMembers([up(1, 20), up(2, 20)], ask)).toEqual(new Set());
 });
 
 test("only a node that does not catch up is behind", async () => {
@@ -40,5 +40,5 @@ test("only a node that does not catch up is behind", async () => {
     return up(Number(endpoint.split(":")[1]), index);
   };
 
-  expect(await membersBehind([up(1, 20), up(2, 10), up(3, 10)], ask)).toEqual(new Set([3]));
+  expect(await laggingMembers([up(1, 20), up(2, 10), up(3, 10)], ask)).toEqual(new Set([3]));
 });

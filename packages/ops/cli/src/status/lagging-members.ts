@@ -8,7 +8,7 @@ const POLL_MS = 100;
  * Returns the ids of the members that do not catch up: within a second they have not applied the
  * entries that another node had applied before. Returns at once if no node lags behind.
  */
-export async function membersBehind(
+export async function laggingMembers(
   nodes: readonly EndpointStatus[],
   ask: (endpoint: string, timeoutMs: number) => Promise<EndpointStatus>,
 ): Promise<ReadonlySet<number>> {

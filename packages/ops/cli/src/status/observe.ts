@@ -7,7 +7,7 @@ import type {
   Observation,
 } from "@holdfast/health";
 import { requestEvents } from "../request-events.ts";
-import { askCluster, reliableEndpoints } from "./ask-cluster.ts";
+import { queryCluster, reliableEndpoints } from "./query-cluster.ts";
 
 /** How long the nodes are observed, in ms. */
 const OBSERVED_MS = 3_000;
@@ -31,7 +31,7 @@ export async function observe(
   endpoints: readonly string[],
   timeoutMs: number,
 ): Promise<Observation> {
-  const view = await askCluster(endpoints, timeoutMs);
+  const view = await queryCluster(endpoints, timeoutMs);
   const up = view.nodes.filter(isUp);
   const addresses = up.map(({ endpoint }) => endpoint);
   const before = await Promise.all(addresses.map((address) => sample(address, timeoutMs)));

@@ -3,7 +3,7 @@ import type { EndpointStatus } from "@holdfast/client";
 import type { ClusterView, KnownMembers } from "@holdfast/health";
 import { degradedNodes, isOfNamedKeyspace } from "@holdfast/health";
 import { keyspacesAt, throwIfKeyspaceRejected } from "../with-client.ts";
-import { membersBehind } from "./members-behind.ts";
+import { laggingMembers } from "./lagging-members.ts";
 
 /** The longest timeout of a request for the confirmed list of the members, in ms. */
 const LIST_MS = 1000;
@@ -13,12 +13,12 @@ const LIST_MS = 1000;
  *
  * @throws RequestError `NOT_AUTHENTICATED` if the nodes that respond reject the user
  */
-export async function askCluster(
+export async function queryCluster(
   endpoints: readonly string[],
   timeoutMs: number,
 ): Promise<ClusterView> {
   const { nodes, known } = await askAll(endpoints, timeoutMs);
-  const behind = await membersBehind(nodes, ask);
+  const behind = await laggingMembers(nodes, ask);
   return { nodes, known, behind, ...(await askPlacement(nodes, timeoutMs)) };
 }
 

@@ -57,7 +57,7 @@ export class NodeLog {
       if (this.#size >= LOG_BYTES_MAX) this.#rotate();
     } catch (error) {
       this.#size = Number.POSITIVE_INFINITY;
-      this.#onLine(`the log can no longer be written to ${this.path}: ${messageOf(error)}`);
+      this.#onLine(`failed to write the log to ${this.path}: ${messageOf(error)}`);
     }
   }
 

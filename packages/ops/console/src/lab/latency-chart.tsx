@@ -58,13 +58,7 @@ export function LatencyChart({ now, acknowledged, waitingMs, marks }: LatencyCha
   const textStart = (mark: Mark): number => x(mark.at) - (isAtEnd(mark) ? MARK_WIDTH : 0);
   return (
     <div ref={frame}>
-      <svg
-        class="latency"
-        width={width}
-        height={HEIGHT}
-        role="img"
-        aria-label="Duration of each write"
-      >
+      <svg class="latency" width={width} height={HEIGHT} role="img" aria-label="Write latency">
         {LINES.map(([ms, label]) => (
           <g key={ms}>
             <line class="rule" x1={LEFT} x2={width} y1={heightOf(ms)} y2={heightOf(ms)} />

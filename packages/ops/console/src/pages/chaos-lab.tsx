@@ -89,7 +89,7 @@ export function ChaosLab() {
           ))}
         </div>
         <p class="muted">
-          Every fault ends by itself after a minute.
+          Every fault expires after a minute.
           {supervised.length === 0 &&
             " This page can kill and pause only nodes that “holdfast up --enable-faults” runs."}
         </p>

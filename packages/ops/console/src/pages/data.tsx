@@ -37,7 +37,7 @@ export function Data() {
       <div class="section-head">
         <h1>Data</h1>
         <KeyspaceChoice keyspace={keyspace} kind={shown} />
-        <nav class="choice" aria-label="Kind of data">
+        <nav class="choice" aria-label="Data type">
           {KINDS.map(({ kind, title }) => (
             <a
               key={kind}
@@ -201,7 +201,7 @@ function Search({
     <search>
       <form onSubmit={submit}>
         <label class="hidden" for="prefix">
-          Beginning of the key
+          Key prefix
         </label>
         <input
           id="prefix"

@@ -16,7 +16,7 @@ export function Keyspaces() {
   const happened = events.value.filter(({ kind }) => kind === "keyspace");
   const report = bestReport(state);
   const keyspaces = keyspacesOf(state);
-  if (report === undefined) return <p class="waiting">Asking the nodes…</p>;
+  if (report === undefined) return <p class="waiting">Querying the nodes…</p>;
   if (keyspaces.length === 0) return <p class="waiting">This cluster has no named keyspaces.</p>;
   const summary = keyspacesSummary(keyspaces);
   const nodes = state.nodes.toSorted((a, b) => zoneOf(a).localeCompare(zoneOf(b)));

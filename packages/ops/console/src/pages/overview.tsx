@@ -26,7 +26,7 @@ const EVENTS_SHOWN = 10;
 export function Overview() {
   const state = cluster.value;
   const latest = events.value;
-  if (state.nodes.length === 0) return <p class="waiting">Asking the nodes…</p>;
+  if (state.nodes.length === 0) return <p class="waiting">Querying the nodes…</p>;
   return (
     <>
       <SummaryLine state={state} />

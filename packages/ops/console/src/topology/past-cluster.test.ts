@@ -8,10 +8,10 @@ import { clusterAt } from "./past-cluster.ts";
 const HAPPENED: readonly ClusterEvent[] = [
   [60, "n3", "member", "n4 was added as a learner"],
   [50, "n1", "start", "node started (version 0.1.0)"],
-  [50, "n1", "crash", "the previous process of this node crashed or was killed"],
-  [33, "n2", "election", "began an election (term 3): no leader contact for an election timeout"],
+  [50, "n1", "crash", "unclean shutdown detected: the previous process crashed or was killed"],
+  [33, "n2", "election", "started an election (term 3): no leader contact for an election timeout"],
   [33, "n3", "leader", "became the leader (term 3): won the election"],
-  [32, "n3", "election", "began an election (term 3): no leader contact for an election timeout"],
+  [32, "n3", "election", "started an election (term 3): no leader contact for an election timeout"],
   [30, "n2", "connection", "peer is not connected (peer n1): 127.0.0.1:2380: connection refused"],
   [5, "n1", "leader", "became the leader (term 2): won the election"],
   [1, "n1", "start", "node started (version 0.1.0)"],

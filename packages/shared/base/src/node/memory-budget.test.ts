@@ -21,7 +21,7 @@ test.each([
 
 test("a budget that is too small says what to raise", () => {
   expect(() => new MemoryBudget(0, false, 128 * MIB).check({})).toThrow(
-    "the node has 128 MiB of memory, but needs 256 MiB under load: raise the memory limit of its container",
+    "the node has 128 MiB of memory, but needs 256 MiB under load: raise its container's memory limit",
   );
   expect(() => new MemoryBudget(MIB, false, 512 * MIB).check({})).toThrow("limits.memoryBytes");
   expect(() =>

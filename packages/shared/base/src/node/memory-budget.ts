@@ -102,7 +102,7 @@ export class MemoryBudget {
       PROGRAM_BYTES + REQUESTS_MIN * (clients?.requestBytesMax ?? 0),
     );
     if (this.bytes >= needed) return;
-    const limit = this.#isConfigured ? "limits.memoryBytes" : "the memory limit of its container";
+    const limit = this.#isConfigured ? "limits.memoryBytes" : "its container's memory limit";
     const otherwise =
       needed > BUDGET_BYTES_MIN ? ", or lower clients.requestBytesMax (--max-request-bytes)" : "";
     throw new TooLittleMemoryError(

@@ -143,7 +143,7 @@ export const ETCD_FLAGS: readonly EtcdFlag[] = [
   ...flags("no effect", "Holdfast always verifies its files, and compares the hashes of the members.", { boolean: "initial-corrupt-check compact-hash-check-enabled", duration: "compact-hash-check-time" }),
   ...flags("no effect", "Holdfast always checkpoints long leases.", { boolean: "enable-lease-checkpoint enable-lease-checkpoint-persist" }),
   ...flags("no effect", "Corruption checks are always on, and the other gates concern etcd's implementation.", { list: "feature-gates" }),
-  ...flags("no effect", "Holdfast slows down a client that sends too many pings, and keeps its connection.", { duration: "grpc-keepalive-min-time" }),
+  ...flags("no effect", "Holdfast throttles a client that sends too many pings, and keeps its connection open.", { duration: "grpc-keepalive-min-time" }),
   ...flags("no effect", "Holdfast detects broken peer connections with pings.", { duration: "raft-read-timeout raft-write-timeout" }),
   ...flags("no effect", "Each member needs its own ports.", { boolean: "socket-reuse-port" }),
   ...flags("no effect", "The gateway opens no connection, so it needs no certificate.", { text: "client-cert-file client-key-file" }),
@@ -159,7 +159,7 @@ export const ETCD_FLAGS: readonly EtcdFlag[] = [
   ...flags("no effect", "It has no effect in etcd either.", { boolean: "force snapshot v vv", text: "config cluster-active-size cluster-remove-delay cluster-sync-interval max-result-buffer max-retry-attempts peer-heartbeat-interval peer-election-timeout retry-interval" }),
 
   ...flags("refused", "Holdfast has no DNS or v2 discovery: use --initial-cluster or --discovery-token.", { text: "discovery discovery-srv" }),
-  { name: "discovery-insecure-skip-tls-verify", type: "boolean", use: "refused", note: "The discovery service chooses the members: name its CA in --discovery-cacert.", default: "false" },
+  { name: "discovery-insecure-skip-tls-verify", type: "boolean", use: "refused", note: "The discovery service chooses the members: pass its CA with --discovery-cacert.", default: "false" },
   { name: "proxy", type: "text", use: "refused", note: "Holdfast has no v2 proxy mode.", default: "off" },
 ];
 

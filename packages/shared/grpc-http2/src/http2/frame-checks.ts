@@ -14,7 +14,7 @@ import { HeaderBlockError } from "./header-blocks.ts";
 export function headerPayload(frame: Frame): Buffer {
   const payload = withoutPadding(frame);
   if ((frame.flags & HAS_PRIORITY) === 0) return payload;
-  if (payload.length < 5) throw new ConnectionError(FRAME_SIZE_ERROR, "HEADERS is cut off");
+  if (payload.length < 5) throw new ConnectionError(FRAME_SIZE_ERROR, "truncated HEADERS frame");
   checkPriority(frame, payload);
   return payload.subarray(5);
 }
@@ -30,7 +30,7 @@ export function checkPriority({ streamId }: Frame, payload: Buffer): void {
 
 export function checkOnConnection({ type, streamId }: Frame): void {
   if (streamId === 0) return;
-  throw new ConnectionError(PROTOCOL_ERROR, `a frame of type ${type} on the stream ${streamId}`);
+  throw new ConnectionError(PROTOCOL_ERROR, `frame of type ${type} on stream ${streamId}`);
 }
 
 export function checkLength({ type, payload }: Frame, bytes: number): void {

@@ -189,7 +189,8 @@ export class HeaderDecoder {
     const length = this.#integer(7);
     const from = this.#at;
     this.#at += length;
-    if (this.#at > this.#block.length) throw new HeaderBlockError("a string exceeds its block");
+    if (this.#at > this.#block.length)
+      throw new HeaderBlockError("string overruns the header block");
     return isHuffman
       ? decodeHuffman(this.#block, from, this.#at)
       : this.#block.toString("latin1", from, this.#at);

@@ -45,7 +45,8 @@ export function encodeClientSettings(streamWindowBytes: number): Buffer {
  * one. @throws ConnectionError
  */
 export function readStreamWindow(settings: Buffer): number | undefined {
-  if (settings.length % 6 !== 0) throw new ConnectionError(FRAME_SIZE_ERROR, "SETTINGS is cut off");
+  if (settings.length % 6 !== 0)
+    throw new ConnectionError(FRAME_SIZE_ERROR, "truncated SETTINGS frame");
   let window: number | undefined;
   for (let at = 0; at < settings.length; at += 6) {
     const identifier = settings.readUInt16BE(at);

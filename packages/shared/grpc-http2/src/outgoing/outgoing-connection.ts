@@ -372,10 +372,10 @@ export class OutgoingConnection {
    * 6.8).
    */
   #takeGoaway(payload: Buffer): void {
-    if (payload.length < 8) throw new ConnectionError(FRAME_SIZE_ERROR, "GOAWAY is cut off");
+    if (payload.length < 8) throw new ConnectionError(FRAME_SIZE_ERROR, "truncated GOAWAY frame");
     const code = payload.readUInt32BE(4);
     if (code !== NO_ERROR) {
-      return this.close(`the server closed the connection with the HTTP/2 error ${code}`);
+      return this.close(`the server closed the connection with HTTP/2 error ${code}`);
     }
     this.#isDraining = true;
     const last = payload.readUInt32BE(0) & WINDOW_BYTES_MAX;
@@ -390,7 +390,7 @@ export class OutgoingConnection {
 
   #rejected(call: OutgoingCall, code: number): void {
     if (code === REFUSED_STREAM) call.relay?.unserved();
-    const details = `the server reset the stream with the HTTP/2 error ${code}`;
+    const details = `the server reset the stream with HTTP/2 error ${code}`;
     this.#end(call, { code: status.UNAVAILABLE, details });
   }
 

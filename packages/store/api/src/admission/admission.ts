@@ -320,7 +320,7 @@ export class Admission {
       const next = this.#queue.takeFirst();
       if (next === undefined) return;
       if (next.signal.aborted) {
-        next.reject(new CallAbortedError("the caller gave up while queued", "not-applied"));
+        next.reject(new CallAbortedError("the call was cancelled while queued", "not-applied"));
         this.#noteMiss(priority);
       } else if (next.deadline - now < this.#concurrency.serviceMs) {
         next.reject(TOO_LITTLE_TIME);

@@ -170,7 +170,7 @@ export class ResponseMemoryLimiter {
         isCancelled: () => {
           if (receiver?.signal.aborted !== true) return false;
           cancelTimer();
-          reject(new CallAbortedError("the caller gave up while queued", "not-applied"));
+          reject(new CallAbortedError("the call was cancelled while queued", "not-applied"));
           return true;
         },
         granted: (grant) => {

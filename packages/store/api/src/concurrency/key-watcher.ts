@@ -1,7 +1,7 @@
 import type { HoldfastError, Revision } from "@holdfast/base";
 import { OverloadedError } from "@holdfast/replica";
 import type { BlockEvent } from "@holdfast/state-machine";
-import { type WatchAnswer, type WatchSink, weightOf } from "../watch/watch-messages.ts";
+import { type WatchOutput, type WatchSink, weightOf } from "../watch/watch-messages.ts";
 import type { WatchOptions, WatchService } from "../watch/watch-service.ts";
 import type { WatchStream } from "../watch/watch-stream.ts";
 
@@ -75,7 +75,7 @@ export class KeyWatcher implements WatchSink {
     return this.#bytes;
   }
 
-  send(response: WatchAnswer): void {
+  send(response: WatchOutput): void {
     if (response.kind === "events") {
       const events = response.events.map(({ event }) => event);
       for (const event of events) this.#bytes += weightOf(event);

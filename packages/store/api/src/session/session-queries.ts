@@ -24,7 +24,7 @@ import { type SessionLimits, SessionRejectedError } from "./session-messages.ts"
  * @throws {SessionRejectedError}
  * @throws {import("@holdfast/protocol/commands").MalformedCommandError}
  */
-export function answerTo(
+export function prepareQueries(
   bytes: Uint8Array,
   layout: RowLayout,
   { queriesMax }: SessionLimits,

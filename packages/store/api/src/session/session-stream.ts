@@ -58,7 +58,7 @@ import {
   type SessionSink,
   type SessionStartRequest,
 } from "./session-messages.ts";
-import { answerTo } from "./session-queries.ts";
+import { prepareQueries } from "./session-queries.ts";
 import { SessionRenewals } from "./session-renewals.ts";
 
 export interface SessionPorts {
@@ -184,7 +184,7 @@ export class SessionStream {
   request(request: SessionRequest): void {
     if (this.#state === "draining" || this.#state === "ended") return;
     if (this.#state !== "open") {
-      this.#reject("the first message of a stream must be its start");
+      this.#reject("a stream must begin with a start message");
       return;
     }
     if (identityProblem(this.#ports.replica.auth, this.#owner.identity) !== undefined) {
@@ -230,7 +230,7 @@ export class SessionStream {
   #violationOf(request: SessionStartRequest): string | undefined {
     if (this.#state !== "waiting") return "the stream has already been started";
     if (request.protocol !== SESSION_PROTOCOL) {
-      return `this server speaks protocol ${SESSION_PROTOCOL}, the client ${request.protocol}: install the SDK of the server's version`;
+      return `this server speaks protocol ${SESSION_PROTOCOL}, the client ${request.protocol}: install the SDK version that matches the server`;
     }
     if (request.sessionId.length !== SESSION_ID_BYTES) {
       return `a session id has ${SESSION_ID_BYTES} bytes`;
@@ -318,7 +318,7 @@ export class SessionStream {
   /** @throws {SessionRejectedError} if the batch may not be proposed on this stream. */
   #check(batch: CommandBatch): void {
     if (batch.firstSequence === 0) {
-      throw new SessionRejectedError("SESSION_PROTOCOL", "the sequences of a session start at 1");
+      throw new SessionRejectedError("SESSION_PROTOCOL", "session sequence numbers start at 1");
     }
     if (!equalBytes(batch.session, this.#session)) {
       throw new SessionRejectedError(
@@ -352,7 +352,7 @@ export class SessionStream {
     const part = { firstSequence: 0, readId: request.readId };
     const { limits, layout, replica, calls } = this.#ports;
     try {
-      const { read, answer } = answerTo(request.queries, layout, limits);
+      const { read, answer } = prepareQueries(request.queries, layout, limits);
       if (!request.serializable) this.#checkQuorum();
       if (!request.serializable && countOf(read) === 0) return this.#probe(request, inFlight);
       const caller = this.#callerOf(request, request.queryTraces);

@@ -1,10 +1,10 @@
-import type { EventWithBefore } from "@holdfast/state-machine";
+import type { EventWithPrevious } from "@holdfast/state-machine";
 import { expect, test } from "vitest";
 import { PendingEvents } from "./pending-events.ts";
 
 const revisions = { createRevision: 2, modRevision: 2, sub: 0, version: 1, lease: 0n };
 /** Weighs 1,513 bytes. */
-const event: EventWithBefore = {
+const event: EventWithPrevious = {
   kind: "put",
   key: new Uint8Array(1),
   value: new Uint8Array(1_000),

@@ -1,4 +1,4 @@
-import type { EventWithBefore } from "@holdfast/state-machine";
+import type { EventWithPrevious } from "@holdfast/state-machine";
 import { type WatchedEvent, weightOf } from "./watch-messages.ts";
 
 /**
@@ -6,7 +6,7 @@ import { type WatchedEvent, weightOf } from "./watch-messages.ts";
  * object.
  */
 export interface PendingEvent extends WatchedEvent {
-  readonly event: EventWithBefore;
+  readonly event: EventWithPrevious;
   /** See {@link weightOf}. */
   readonly weight: number;
   /** The number of watches that hold this object. */
@@ -26,7 +26,7 @@ const SHARED_EVENTS_MAX = 32;
  * that takes one event takes the rest of its revision, however full the stream is. So the first
  * event of a large revision must fill the stream after few watches.
  */
-export function mayShareAt(events: readonly EventWithBefore[], at: number): boolean {
+export function mayShareAt(events: readonly EventWithPrevious[], at: number): boolean {
   const later = at + SHARED_EVENTS_MAX;
   return later >= events.length || events[later]?.modRevision !== events[at]?.modRevision;
 }
@@ -51,7 +51,7 @@ export class PendingEvents {
   }
 
   /** Call this when a watch takes an event. See {@link mayShareAt}. */
-  hold(event: EventWithBefore, mayShare: boolean): PendingEvent {
+  hold(event: EventWithPrevious, mayShare: boolean): PendingEvent {
     if (mayShare && this.#last?.event === event) {
       this.#last.holders++;
       this.#references++;

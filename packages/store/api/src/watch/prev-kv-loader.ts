@@ -3,7 +3,7 @@ import type { KeyValue } from "@holdfast/protocol/commands";
 import type { ReplicaApi } from "@holdfast/replica";
 import {
   createsKey,
-  type EventWithBefore,
+  type EventWithPrevious,
   prevKvSteps,
   type RowLayout,
 } from "@holdfast/state-machine";
@@ -25,7 +25,7 @@ const KNOWN_BYTES_MAX = 4 * 1024 * 1024;
  * The key-value pairs before some events, etcd's `prev_kv`; `undefined` if the event creates its
  * key, or if the revision before it is compacted.
  */
-export type PrevKvs = ReadonlyMap<EventWithBefore, KeyValue | undefined>;
+export type PrevKvs = ReadonlyMap<EventWithPrevious, KeyValue | undefined>;
 
 /**
  * Loads previous pairs for all watches of a node, and each pair only once for watches of the same
@@ -36,10 +36,10 @@ export class PrevKvLoader {
   readonly #clock: Clock;
   readonly #layout: RowLayout;
   /** The recently loaded pairs, oldest first. */
-  readonly #known = new Map<EventWithBefore, KeyValue | undefined>();
+  readonly #known = new Map<EventWithPrevious, KeyValue | undefined>();
   #knownBytes = 0;
   /** The load of each event whose pair is being loaded. */
-  readonly #loads = new WeakMap<EventWithBefore, Promise<PrevKvs>>();
+  readonly #loads = new WeakMap<EventWithPrevious, Promise<PrevKvs>>();
   readonly #semaphore = new Semaphore(READS_MAX);
 
   constructor(replica: ReplicaApi, clock: Clock, layout: RowLayout) {
@@ -56,8 +56,8 @@ export class PrevKvLoader {
    * Resolves with the pairs before these events. Some may be missing, because a load stops at
    * {@link READ_BYTES_MAX}.
    */
-  async load(events: readonly EventWithBefore[]): Promise<PrevKvs> {
-    const loaded = new Map<EventWithBefore, KeyValue | undefined>();
+  async load(events: readonly EventWithPrevious[]): Promise<PrevKvs> {
+    const loaded = new Map<EventWithPrevious, KeyValue | undefined>();
     const add = (pairs: PrevKvs): void => {
       for (const event of events) if (pairs.has(event)) loaded.set(event, pairs.get(event));
     };
@@ -73,7 +73,7 @@ export class PrevKvLoader {
     return loaded;
   }
 
-  #startLoad(events: readonly EventWithBefore[]): Promise<PrevKvs> {
+  #startLoad(events: readonly EventWithPrevious[]): Promise<PrevKvs> {
     const load = this.#semaphore
       .run(() => this.#read(events))
       .finally(() => {
@@ -83,7 +83,7 @@ export class PrevKvLoader {
     return load;
   }
 
-  async #read(events: readonly EventWithBefore[]): Promise<PrevKvs> {
+  async #read(events: readonly EventWithPrevious[]): Promise<PrevKvs> {
     const limits = { layout: this.#layout, bytesMax: READ_BYTES_MAX };
     while (true) {
       try {
@@ -92,7 +92,7 @@ export class PrevKvLoader {
           request: undefined,
           deadline: this.#clock.now() + READ_MS,
         });
-        const loaded = new Map(pairs.map((pair, at) => [events[at] as EventWithBefore, pair]));
+        const loaded = new Map(pairs.map((pair, at) => [events[at] as EventWithPrevious, pair]));
         this.#keep(loaded);
         return loaded;
       } catch (error) {
@@ -193,7 +193,7 @@ export class StreamPrevKvs {
    * none.
    */
   load(watchers: Iterable<Watcher>): Promise<void> | undefined {
-    const events: EventWithBefore[] = [];
+    const events: EventWithPrevious[] = [];
     for (const watcher of watchers) {
       const count = LOAD_EVENTS_MAX - events.length;
       if (count === 0) break;
@@ -203,7 +203,7 @@ export class StreamPrevKvs {
     return events.length === 0 ? undefined : this.#load(events);
   }
 
-  async #load(events: readonly EventWithBefore[]): Promise<void> {
+  async #load(events: readonly EventWithPrevious[]): Promise<void> {
     this.#isLoading = true;
     try {
       this.#loaded = await this.#loader.load(events);

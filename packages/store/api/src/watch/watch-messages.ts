@@ -32,7 +32,7 @@ export interface WatchedEvent {
 }
 
 /** The messages to the client of a watch stream, in order. */
-export type WatchAnswer =
+export type WatchOutput =
   | { readonly kind: "created"; readonly watchId: bigint; readonly revision: Revision }
   /** The request is invalid. There was no watch. */
   | { readonly kind: "refused"; readonly revision: Revision; readonly reason: string }
@@ -83,13 +83,13 @@ export type WatchAnswer =
 
 /** Why the client gets no watch. */
 export type WatchRejection = Extract<
-  WatchAnswer,
+  WatchOutput,
   { readonly kind: "refused" | "full" | "not-permitted" }
 >;
 
 /** Sends the messages of a watch stream to its client. */
 export interface WatchSink {
-  send(response: WatchAnswer): void;
+  send(response: WatchOutput): void;
   /** The number of sent bytes that the client has not read. */
   readonly outboxBytes: number;
   /** Ends the stream with an error. */

@@ -10,7 +10,7 @@ import {
 } from "@holdfast/base";
 import { NotPermittedError, type ReplicaApi, untilUsersKnown } from "@holdfast/replica";
 import {
-  type EventWithBefore,
+  type EventWithPrevious,
   isEmptyRange,
   type KeyRange,
   keyRange,
@@ -239,7 +239,7 @@ export class WatchStream implements WatcherStream {
     this.#deps.sink.fail(failure);
   }
 
-  enqueue(watcher: Watcher, event: EventWithBefore, mayShare: boolean): void {
+  enqueue(watcher: Watcher, event: EventWithPrevious, mayShare: boolean): void {
     if (watcher.pending.push(this.#pending.hold(event, mayShare)) === 1) this.#busy.add(watcher);
     if (this.#cancelPause !== undefined && this.#isHalfFull) this.#endPause();
     this.#flushSoon();

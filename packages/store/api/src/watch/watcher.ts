@@ -1,5 +1,5 @@
 import type { HoldfastError, Revision } from "@holdfast/base";
-import type { EventWithBefore, KeyRange } from "@holdfast/state-machine";
+import type { EventWithPrevious, KeyRange } from "@holdfast/state-machine";
 import type { PendingEvent } from "./pending-events.ts";
 import type { WatcherOptions } from "./watch-messages.ts";
 
@@ -8,7 +8,7 @@ export interface WatcherStream {
   /** Whether the stream takes no more events, because too many already wait for the client. */
   readonly isFull: boolean;
   /** Adds an event to the pending events of a watch. */
-  enqueue(watcher: Watcher, event: EventWithBefore, mayShare: boolean): void;
+  enqueue(watcher: Watcher, event: EventWithPrevious, mayShare: boolean): void;
   /** Called when the watch has become live. */
   caughtUp(): void;
   /** Called when a page of the history has been offered completely. */
@@ -80,7 +80,7 @@ export class Watcher {
    * checked only at the first event of a revision. With `mayShare`, the event counts only once for
    * the watches of a stream.
    */
-  offer(event: EventWithBefore, mayShare = false): boolean {
+  offer(event: EventWithPrevious, mayShare = false): boolean {
     const { modRevision, kind } = event;
     if (modRevision < this.nextRevision) return true;
     if (kind === "put" ? this.request.noPut : this.request.noDelete) return true;

@@ -27,8 +27,9 @@ export async function testTarget(store: BackupStore, history: string): Promise<v
   await store.write(name, content());
   if (!(await has(name))) throw new BackupTargetError(`the target does not list ${name}`);
   for await (const piece of store.read(name)) read = crc32(piece, read);
-  if (read !== written) throw new BackupTargetError(`the target has changed the bytes of ${name}`);
+  if (read !== written)
+    throw new BackupTargetError(`the target returned different bytes for ${name}`);
   await store.remove(name);
-  if (await has(name)) throw new BackupTargetError(`the target does not remove ${name}`);
+  if (await has(name)) throw new BackupTargetError(`the target did not delete ${name}`);
   await writeRecord(store, passed, { partBytes });
 }

@@ -116,14 +116,17 @@ export class BoltReader {
   }
 
   #read(position: number, bytes: number): Buffer {
-    checkIntact(position + bytes <= this.#source.size, "it refers to a page after its end");
+    checkIntact(
+      position + bytes <= this.#source.size,
+      "it references a page past the end of the file",
+    );
     checkIntact(bytes <= PAGE_BYTES_MAX, `a page has more than ${PAGE_BYTES_MAX} bytes`);
     return this.#source.read(position, bytes);
   }
 }
 
 function slice(page: Buffer, from: number, bytes: number): Buffer {
-  checkIntact(from + bytes <= page.length, "an entry ends after its page");
+  checkIntact(from + bytes <= page.length, "an entry overruns its page");
   return page.subarray(from, from + bytes);
 }
 

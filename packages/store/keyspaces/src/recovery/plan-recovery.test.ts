@@ -1,7 +1,7 @@
 import type { MemberId } from "@holdfast/base";
 import { NO_MEMBERSHIP } from "@holdfast/raft";
 import { expect, test } from "vitest";
-import { mostAdvanced, recoveryAction, type Survivor } from "./plan-recovery.ts";
+import { mostUpToDate, recoveryAction, type Survivor } from "./plan-recovery.ts";
 
 /** `log` has the term of each entry. */
 function survivor(
@@ -38,11 +38,11 @@ test("a keyspace stays untouched only if its survivors can elect a leader", () =
 });
 
 test("a later term counts more than a longer log", () => {
-  expect(mostAdvanced([survivor(1, [1, 1, 1]), survivor(2, [1, 2])])?.node).toBe("n2");
+  expect(mostUpToDate([survivor(1, [1, 1, 1]), survivor(2, [1, 2])])?.node).toBe("n2");
 });
 
 test("a committed entry counts more than a later term", () => {
-  expect(mostAdvanced([survivor(1, [1, 3]), survivor(2, [1, 2], { committed: 2 })])?.node).toBe(
+  expect(mostUpToDate([survivor(1, [1, 3]), survivor(2, [1, 2], { committed: 2 })])?.node).toBe(
     "n2",
   );
 });

@@ -36,7 +36,7 @@ export function recoveryAction(
  * each entry that a survivor knows as committed. Without a quorum, the first condition does not
  * imply the second: an entry can be committed in a later term than its own (Raft, figure 8).
  */
-export function mostAdvanced(survivors: readonly Survivor[]): Survivor | undefined {
+export function mostUpToDate(survivors: readonly Survivor[]): Survivor | undefined {
   const hasCommitted = (one: Survivor): boolean =>
     survivors.every((other) => {
       const index = Math.min(other.committed, other.lastIndex);

@@ -123,7 +123,7 @@ function compare(name: string, signal: Signal, cluster: ClusterVitals, allowance
   if (ownMs - allowanceMs < NOISE_MS[signal]) return undefined;
   const peersMs = peerMedian(name, signal, cluster);
   if (peersMs === undefined || ownMs - allowanceMs < OUTLIER_RATIO * peersMs) return undefined;
-  return { ownMs, evidence: `${format(ownMs)}, against ${format(peersMs)} on its peers` };
+  return { ownMs, evidence: `${format(ownMs)}, versus ${format(peersMs)} on its peers` };
 }
 
 /** The upper median, so that a slow majority has no outlier. */
@@ -148,7 +148,7 @@ function slowNetwork(name: string, links: readonly Link[]): Outlier | undefined 
     return undefined;
   if (ownMedian.excessMs < RAW_OUTLIER_RATIO * othersMedian.excessMs) return undefined;
   const detail = Number.isFinite(ownMedian.excessMs)
-    ? `delay or packet loss adds ${format(ownMedian.excessMs)} to its round trips, against ${format(othersMedian.excessMs)} between its peers`
+    ? `delay or packet loss adds ${format(ownMedian.excessMs)} to its round trips, versus ${format(othersMedian.excessMs)} between its peers`
     : "it cannot reach most of its peers";
   return { name, cause: "network", detail, severityMs: ownMedian.networkMs };
 }

@@ -81,7 +81,7 @@ export class LeaderEviction {
     this.#distant ??= now;
     if (now - this.#distant < CONFIRM_MS || !outliers.evictions.tryStart(now)) return;
     this.#distant = "moved";
-    const why = `a quorum is ${Math.round(rttMs)} ms away, against ${Math.round(bestMs)} ms from ${successor.name}`;
+    const why = `a quorum is ${Math.round(rttMs)} ms away, versus ${Math.round(bestMs)} ms from ${successor.name}`;
     this.#transfer(replicas.default, successor, why);
   }
 

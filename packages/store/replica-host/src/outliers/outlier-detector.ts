@@ -1,4 +1,4 @@
-import { endOfPause, type MemberId, type Millis, RepeatedTask } from "@holdfast/base";
+import { type MemberId, type Millis, pauseDeadline, RepeatedTask } from "@holdfast/base";
 import type { KeyspaceHost, NodeLinks, SystemGroup } from "@holdfast/keyspaces";
 import { PROBE, type Probe, type Vitals } from "@holdfast/keyspaces";
 import type { Membership } from "@holdfast/raft";
@@ -180,7 +180,7 @@ export class OutlierDetector {
   }
 
   #schedule(withinMs: Millis): void {
-    this.#dueAt = Math.min(this.#dueAt, endOfPause(this.#host.clock.now(), withinMs));
+    this.#dueAt = Math.min(this.#dueAt, pauseDeadline(this.#host.clock.now(), withinMs));
     this.#task.wakeAt(this.#dueAt);
   }
 

@@ -23,7 +23,7 @@ import { isReserved, otherAddressesOf } from "@holdfast/replica";
 import type { NodeDeps } from "../node-parts.ts";
 import { checkForcedStart } from "./forced-start.ts";
 import {
-  checkAllAnswered,
+  assertAllResponded,
   type Findings,
   type FoundKeyspace,
   notLost,
@@ -227,7 +227,7 @@ export class Recovery {
         }),
       ),
     );
-    checkAllAnswered(findings, lost, [self.name]);
+    assertAllResponded(findings, lost, [self.name]);
     const ofDefault = keyspaces.at(-1);
     if (ofDefault?.action !== "restore") return findings;
     const why = ["no survivor has a replica of default", ...ofDefault.problems].join("; ");
@@ -282,11 +282,12 @@ export class Recovery {
         system.network.hello(peerAddress, REQUEST_MS).catch(() => undefined);
     }
     for (let number = 0; clock.now() < deadline && !this.#isStopped; number++) {
-      if (system.generation.current !== generation) throw incomplete("another recovery has begun");
+      if (system.generation.current !== generation)
+        throw incomplete("another recovery has started");
       try {
         const round = { generation: encodeGeneration(generation), number };
         const findings = await this.#survivors.survey(lost, round);
-        checkAllAnswered(findings, lost, first.nodes);
+        assertAllResponded(findings, lost, first.nodes);
         const open = openWork(findings, lost);
         if (open.length === 0) return planOf(findings, lost);
         obstacle = open.join("; ");

@@ -12,7 +12,7 @@ import {
   FORCE,
   type KeyspaceHost,
   type KnownCatalogue,
-  mostAdvanced,
+  mostUpToDate,
   type NodeLinks,
   type RecoveryAction,
   type Round,
@@ -166,7 +166,7 @@ export class Survivors {
       survivors,
       stores.every(({ delay }) => delay === undefined),
     );
-    return { name, id, replicas, action, survivors, source: mostAdvanced(survivors), problems };
+    return { name, id, replicas, action, survivors, source: mostUpToDate(survivors), problems };
   }
 
   async #describe(round: Round | undefined): Promise<Survey> {
@@ -192,14 +192,14 @@ export class Survivors {
 
   #checkGeneration({ generation }: Round): void {
     if (generation !== this.#deps.system.identity().generation)
-      throw new RecoveryError("PLAN_OUTDATED", "another recovery has begun");
+      throw new RecoveryError("PLAN_OUTDATED", "another recovery has started");
   }
 }
 
 /**
  * @throws RecoveryError unless each of the nodes, and each member that is not lost, has answered
  */
-export function checkAllAnswered(
+export function assertAllResponded(
   { nodes, members }: Findings,
   lost: readonly string[],
   expected: readonly string[],

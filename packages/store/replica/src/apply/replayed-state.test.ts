@@ -43,7 +43,7 @@ test.for([
 
   await expect(replay(state, operations)).rejects.toMatchObject({
     code: "TOO_LITTLE_MEMORY",
-    message: expect.stringContaining(`the restore has the memory for ${what}`),
+    message: expect.stringContaining(`the restore has enough memory for ${what}`),
   });
 });
 
@@ -54,5 +54,7 @@ test("a replay rejects a snapshot with too many leases", async () => {
   // A snapshot makes the state durable.
   await ample.openClientSnapshot();
 
-  await expect(open(engine, ITEMS_MAX)).rejects.toThrow("the restore has the memory for 20 leases");
+  await expect(open(engine, ITEMS_MAX)).rejects.toThrow(
+    "the restore has enough memory for 20 leases",
+  );
 });

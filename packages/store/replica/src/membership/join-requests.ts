@@ -144,7 +144,7 @@ export function reviewJoinRequest(
   );
   if (other !== undefined) {
     const member = other.name === "" ? "a member that has not joined yet" : other.name;
-    const reason = `${name} announces the peer address ${peerAddress}, which belongs to ${member}: correct its cluster file`;
+    const reason = `${name} advertises peer address ${peerAddress}, which belongs to ${member}: correct its cluster file`;
     return { kind: "wait", reason };
   }
   if (isReserved(profile)) {

@@ -173,7 +173,7 @@ function planPromote(current: Membership, id: MemberId, view: ClusterView): Plan
   if (!current.learners.includes(id)) {
     throw new MembershipRejectedError(
       "NOT_A_LEARNER",
-      `member ${nameAndId(profile)} votes already`,
+      `member ${nameAndId(profile)} is already a voter`,
     );
   }
   requireInSync(profile, view);

@@ -86,7 +86,9 @@ export class PeerRequests {
     assert(!this.#handlers.has(name), `only one type of request has the name ${name}`);
     const run = (body: unknown, call: PeerCall) => {
       if (this.#isValid(request, body, name, call.from)) return handler(request.parse(body), call);
-      throw notServed(`the member cannot decode the request "${name}": it may run another version`);
+      throw notServed(
+        `the member cannot decode the "${name}" request: it may be running a different version`,
+      );
     };
     this.#handlers.set(name, { running: new Set(), run });
   }
@@ -115,7 +117,7 @@ export class PeerRequests {
     if (this.#isStopped) throw new ReplicaStoppedError(STOPPING, "not-applied");
     const count = (): number => this.#pendingCounts.get(name) ?? 0;
     if (count() >= pendingMax) {
-      throw new OverloadedError(`${pendingMax} requests "${name}" are already waiting`);
+      throw new OverloadedError(`${pendingMax} "${name}" requests are already waiting`);
     }
     // With the boot id, a late response to an earlier process matches no request of this one.
     const id = `${this.#sender.bootId}-${++this.#sequence}`;
@@ -128,7 +130,7 @@ export class PeerRequests {
     try {
       const received = await responded;
       if (this.#isValid(response, received, name, to)) return response.parse(received);
-      throw unknownOutcome(`the response to the request "${name}" is invalid`);
+      throw unknownOutcome(`invalid response to the "${name}" request`);
     } finally {
       cancel();
       this.#pending.delete(id);
@@ -171,7 +173,7 @@ export class PeerRequests {
 
   disconnected(peer: MemberId): void {
     for (const { to, reject } of this.#pending.values()) {
-      if (to === peer) reject(unknownOutcome("the connection to the other member broke"));
+      if (to === peer) reject(unknownOutcome("lost the connection to the other member"));
     }
   }
 
@@ -189,7 +191,7 @@ export class PeerRequests {
     const deadline = this.#clock.now() + request.timeoutMs;
     let cancel: Cancel;
     const timedOut = (): void => {
-      const message = `the request "${request.name}" to another member got no response in time`;
+      const message = `the "${request.name}" request to another member timed out`;
       this.#pending.get(request.id)?.reject(new RequestTimedOutError(message, "unknown"));
     };
     const send = (): void => {
@@ -218,12 +220,12 @@ export class PeerRequests {
     try {
       if (handler === undefined) {
         throw notServed(
-          "the member does not serve this request: it is starting, or runs an older version",
+          "the member does not serve this request: it is starting, or running an older version",
         );
       }
       if (handler.running.size >= SERVED_REQUESTS_MAX) {
         throw new OverloadedError(
-          `the member is already handling ${SERVED_REQUESTS_MAX} requests "${name}"`,
+          `the member is already handling ${SERVED_REQUESTS_MAX} "${name}" requests`,
         );
       }
       handler.running.add(key);
@@ -243,7 +245,7 @@ export class PeerRequests {
     if (thrown instanceof HoldfastError) return thrown;
     const fields = { member: from, request: name, failure: messageOf(thrown) };
     this.#logger.error(fields, "a peer request failed unexpectedly");
-    return unknownOutcome(`the request "${name}" failed unexpectedly: see the other member's log`);
+    return unknownOutcome(`the "${name}" request failed unexpectedly: see the other member's log`);
   }
 
   /**

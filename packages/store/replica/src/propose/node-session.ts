@@ -154,7 +154,7 @@ export class NodeSession {
     }
     if (bytes > entryBytesMax) {
       return new RequestTooLargeError(
-        `the request has ${bytes} bytes; at most ${entryBytesMax} fit into an entry`,
+        `the request has ${bytes} bytes; an entry holds at most ${entryBytesMax}`,
       );
     }
     if (this.#open.size >= pendingOperationsMax) {

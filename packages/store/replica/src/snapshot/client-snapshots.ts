@@ -226,7 +226,7 @@ function stateClosed(): ReplicaStoppedError {
 
 function idle(): RequestTimedOutError {
   return new RequestTimedOutError(
-    `the snapshot was closed, because nobody read from it for ${CLIENT_IDLE_MS} ms`,
+    `snapshot closed: its reader was idle for ${CLIENT_IDLE_MS} ms`,
     "not-applied",
   );
 }

@@ -283,8 +283,8 @@ class Transfer {
         await staged.take(chunk);
         corrupt = 0;
       } catch (error) {
-        const mayRepeat = error instanceof SnapshotCorruptError && staged.next === sequence;
-        if (!mayRepeat || ++corrupt > CORRUPT_MAX) throw error;
+        const mayRetryCall = error instanceof SnapshotCorruptError && staged.next === sequence;
+        if (!mayRetryCall || ++corrupt > CORRUPT_MAX) throw error;
         open.unshift(this.#requestAhead(sequence));
       }
     }
@@ -325,7 +325,7 @@ class Transfer {
       this.#checkGivenUp();
       if (response?.kind === "chunk") return response.chunk;
       if (response?.kind === "gone")
-        throw new TransferAborted(`the leader rejected: ${response.reason}`);
+        throw new TransferAborted(`the leader rejected the request: ${response.reason}`);
       if (clock.now() >= until)
         throw new TransferAborted(`the leader is not responding: ${failed}`);
       await this.#pause(backoffMs(retries, RETRY_MS, RETRY_MS_MAX));

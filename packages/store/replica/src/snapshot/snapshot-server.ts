@@ -146,7 +146,7 @@ export class SnapshotServer {
       transfer.logger.warn({ failure: messageOf(error) }, "failed to read the snapshot for a peer");
       if (corruptionIn(error) !== undefined) this.#deps.fail(error);
       if (this.#transfers.get(from) === transfer) this.#end(from);
-      return gone("the snapshot could not be read");
+      return gone("failed to read the snapshot");
     }
   }
 

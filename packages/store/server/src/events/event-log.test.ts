@@ -51,14 +51,14 @@ test("frequent events do not displace rare ones", () => {
   log.record(START);
 
   for (let term = 1; term <= 5_000; term++) {
-    log.record({ severity: "info", kind: "election", text: `began an election (term ${term})` });
+    log.record({ severity: "info", kind: "election", text: `started an election (term ${term})` });
   }
 
   const events = log.all();
   expect(events.length).toBeLessThanOrEqual(2_000);
   expect(events.length).toBeGreaterThan(1_000);
   expect(events[0]).toMatchObject(START);
-  expect(events.at(-1)?.text).toBe("began an election (term 5000)");
+  expect(events.at(-1)?.text).toBe("started an election (term 5000)");
 });
 
 test("events of other nodes with impossible times or long texts are ignored", () => {

@@ -14,7 +14,7 @@ test("the failure of a replica is one event, which does not look like that of a 
 
   logger.error({ event: "failure" }, "replica stopped");
   logger.info({ event: "connection", peer: "n2" }, "peer has ended");
-  logger.info({ event: "election", term: 2 }, "began an election");
+  logger.info({ event: "election", term: 2 }, "started an election");
   logger.info({ event: "leader", term: 2 }, "became the leader");
 
   expect(events.all()).toMatchObject([

@@ -51,6 +51,6 @@ export function failureBody(failure: WireStatus): {
   return { code, message: details, details: [] };
 }
 
-export function hasClientLeft(reply: FastifyReply): boolean {
+export function hasClientDisconnected(reply: FastifyReply): boolean {
   return reply.raw.destroyed || reply.request.raw.socket.destroyed;
 }

@@ -101,9 +101,7 @@ export class InvalidHeaderError extends Error {
   readonly statusCode = 400;
 
   constructor(key: string) {
-    super(
-      `the header ${excerpt(key)} contains illegal characters or binary data: use printable ASCII`,
-    );
+    super(`header ${excerpt(key)} contains illegal characters or binary data: use printable ASCII`);
   }
 }
 

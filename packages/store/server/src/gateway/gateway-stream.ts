@@ -11,7 +11,12 @@ import {
 import type { WireStatus } from "@holdfast/protocol";
 import type { FastifyReply, FastifyRequest } from "fastify";
 import { TOO_MANY_REQUESTS } from "../grpc/too-many-requests.ts";
-import { failureBody, hasClientLeft, httpStatusOf, statusOfUnread } from "./gateway-calls.ts";
+import {
+  failureBody,
+  hasClientDisconnected,
+  httpStatusOf,
+  statusOfUnread,
+} from "./gateway-calls.ts";
 import { type MethodCodec, metadataOf, wholeText } from "./gateway-codec.ts";
 import { JSON_TYPE, oneObject } from "./gateway-unary.ts";
 import { JsonSequence, RequestPacer } from "./json-sequence.ts";
@@ -57,7 +62,7 @@ export async function serveStream(
           await oneObject(body && (await wholeBody(body, shared, requestBytesMax))),
         );
     // The client may have left while its request arrived. No later event would report that.
-    if (hasClientLeft(reply)) return;
+    if (hasClientDisconnected(reply)) return;
     const call = new StreamCall(first, writer, { metadata, connection });
     reply.raw.once("close", () => call.cancel());
     serve(call);

@@ -12,7 +12,12 @@ import {
 import { statusOfError, unexpectedStatus, type WireStatus } from "@holdfast/protocol";
 import type { FastifyReply, FastifyRequest } from "fastify";
 import { decodeInSteps } from "../requests/decode-in-steps.ts";
-import { failureBody, hasClientLeft, httpStatusOf, statusOfUnread } from "./gateway-calls.ts";
+import {
+  failureBody,
+  hasClientDisconnected,
+  httpStatusOf,
+  statusOfUnread,
+} from "./gateway-calls.ts";
 import { type MethodCodec, metadataOf } from "./gateway-codec.ts";
 import { JsonSequence, SCANNED_BYTES_MAX } from "./json-sequence.ts";
 
@@ -42,7 +47,7 @@ export async function serveUnary(
     const decoded = await codec.request(await oneObject(request.body as Buffer | undefined));
     request.body = undefined;
     // The client may have left while its request was parsed. No later event would report that.
-    if (hasClientLeft(reply)) return reply.hijack();
+    if (hasClientDisconnected(reply)) return reply.hijack();
     const metadata = metadataOf(request.headers);
     const connection = describeConnection(request.socket);
     call = new UnaryCall(decoded, { metadata, connection });

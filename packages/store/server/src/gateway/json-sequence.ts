@@ -103,7 +103,7 @@ export class JsonSequence {
   /** @throws JsonSequenceError if the last object is incomplete */
   end(): void {
     if (this.#begun.join("").trim() !== "") {
-      throw new JsonSequenceError("the body ends within a request");
+      throw new JsonSequenceError("the body ends with an incomplete request");
     }
   }
 

@@ -1,7 +1,7 @@
 import {
   type Headers,
-  type WatchAnswer,
   type WatchedEvent,
+  type WatchOutput,
   type WatchSink,
   weightOf,
 } from "@holdfast/api";
@@ -18,7 +18,7 @@ import { RECEIVE_BYTES_MAX } from "../client-port/shared-limits.ts";
 import type { CallOutbox } from "./call-outbox.ts";
 import type { EventEncoder } from "./event-encoder.ts";
 
-type EventsResponse = Extract<WatchAnswer, { readonly kind: "events" }>;
+type EventsResponse = Extract<WatchOutput, { readonly kind: "events" }>;
 
 /**
  * A response with events is encoded already, and in parts, so that watches can share its events
@@ -53,7 +53,7 @@ export class WatchResponses implements WatchSink {
   /** The watch whose last response is incomplete. Nothing may come between its parts. */
   #incomplete: bigint | undefined;
   /** Responses that wait behind the one that is being encoded or is incomplete. */
-  #behind: WatchAnswer[] = [];
+  #behind: WatchOutput[] = [];
   #behindBytes = 0;
 
   constructor(
@@ -72,13 +72,13 @@ export class WatchResponses implements WatchSink {
     return this.#outbox.bytes + this.#encodingBytes + this.#behindBytes;
   }
 
-  send(response: WatchAnswer): void {
+  send(response: WatchOutput): void {
     const isNext = this.#incomplete === undefined || belongsTo(this.#incomplete, response);
     if (this.#isEncoding || !isNext) this.#queue(response);
     else this.#send(response);
   }
 
-  #send(response: WatchAnswer): void {
+  #send(response: WatchOutput): void {
     const fail = (failure: unknown): void => this.#outbox.close(unexpectedStatus(failure));
     const wasIncomplete = this.#incomplete !== undefined;
     this.#incomplete = response.kind === "events" && response.isPart ? response.watchId : undefined;
@@ -88,7 +88,7 @@ export class WatchResponses implements WatchSink {
     if (wasIncomplete && this.#incomplete === undefined) this.#sendQueued();
   }
 
-  #queue(response: WatchAnswer): void {
+  #queue(response: WatchOutput): void {
     if (response.kind === "events") this.#behindBytes += weightOfAll(response.events);
     this.#behind.push(response);
     if (this.#behind.length === BEHIND_MAX) this.#outbox.pause();
@@ -107,7 +107,7 @@ export class WatchResponses implements WatchSink {
     this.#outbox.close(statusOfError(failure) ?? unexpectedStatus(failure));
   }
 
-  #write(response: Exclude<WatchAnswer, EventsResponse>): void {
+  #write(response: Exclude<WatchOutput, EventsResponse>): void {
     const revision = response.kind === "compacted" ? 0 : response.revision;
     this.#outbox.write(encodeWatchResponse(this.#headers.at(revision), response), 0);
   }
@@ -173,7 +173,7 @@ export class WatchResponses implements WatchSink {
 }
 
 /** Returns whether a response continues or ends the incomplete response of a watch. */
-function belongsTo(watchId: bigint, response: WatchAnswer): boolean {
+function belongsTo(watchId: bigint, response: WatchOutput): boolean {
   const { kind } = response;
   return (
     (kind === "events" || kind === "canceled" || kind === "compacted") &&

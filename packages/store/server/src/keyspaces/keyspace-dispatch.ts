@@ -11,7 +11,7 @@ import {
   UnaryCall,
 } from "@holdfast/grpc-http2";
 import { DEFAULT_KEYSPACE, KeyspaceError } from "@holdfast/keyspaces";
-import { mayRepeat, type Node } from "@holdfast/replica-host";
+import { mayRetryCall, type Node } from "@holdfast/replica-host";
 import { TOO_MANY_REQUESTS } from "../grpc/too-many-requests.ts";
 import { ClientShedder } from "./client-shedder.ts";
 import type { Forwarder } from "./forwarder.ts";
@@ -154,7 +154,7 @@ export class KeyspaceDispatch implements Overload {
     const open = router.local(choice, method.isOfMember);
     if (open === undefined) return this.#forwarder.forward(choice, method, call, respond);
     const served = this.#served.of(open);
-    if (!mayRepeat(kindOf(method, call), "stopped"))
+    if (!mayRetryCall(kindOf(method, call), "stopped"))
       return served.serve(method.path, call, respond);
     served.serve(method.path, call, (failure, response) => {
       const hasLeft =

@@ -17,7 +17,7 @@ const GROWTH_PERCENT = 200;
  *
  * @param scale Below 1 for a node with little memory, whose heap grows less.
  */
-export function letHeapGrow(scale: number): void {
+export function raiseHeapGrowth(scale: number): void {
   setFlagsFromString(`--heap-growing-percent=${Math.round(GROWTH_PERCENT * Math.max(scale, 0.5))}`);
 }
 

@@ -1,5 +1,5 @@
 import { createHistogram, performance } from "node:perf_hooks";
-import { endOfPause, type Logger, TICK_MS } from "@holdfast/base";
+import { type Logger, pauseDeadline, TICK_MS } from "@holdfast/base";
 
 /** Delays of the event loop, in seconds. */
 export interface DelayWindow {
@@ -37,7 +37,7 @@ class Sampler {
   #wait(): void {
     const now = performance.now();
     // An idle process wakes just after each tick anyway.
-    const delayMs = Math.ceil(endOfPause(now, this.#intervalMs) - now) + 1;
+    const delayMs = Math.ceil(pauseDeadline(now, this.#intervalMs) - now) + 1;
     this.#timer = setTimeout(() => this.#sample(now + delayMs), delayMs).unref();
   }
 

@@ -9,7 +9,7 @@ type Series<Source> = readonly [name: string, help: string, read: (source: Sourc
 
 const OF_THE_GROUP: readonly Series<KeyspaceState>[] = [
   ["has_leader", "Whether this node has a leader.", ({ leader }) => Number(leader !== undefined)],
-  ["missing_replicas", "Voters that the keyspace lacks.", missingReplicas],
+  ["missing_replicas", "Number of missing voters in the keyspace.", missingReplicas],
   [
     "last_copy",
     "Whether only one running node has the data.",
@@ -18,7 +18,7 @@ const OF_THE_GROUP: readonly Series<KeyspaceState>[] = [
 ];
 const OF_THE_REPLICA: readonly Series<ReplicaStatus>[] = [
   ["is_leader", "Whether this replica is the leader.", ({ role }) => Number(role === "leader")],
-  ["revision", "The revision of this replica.", ({ revision }) => revision],
+  ["revision", "This replica's current revision.", ({ revision }) => revision],
   ["size_bytes", "Size of the applied state on disk.", ({ stateBytes }) => stateBytes],
   ["quota_bytes", "Storage quota; negative: unlimited.", ({ quotaBytes }) => quotaBytes],
   ["alarms", "Active alarms.", ({ alarms }) => alarms.length],
@@ -43,7 +43,7 @@ const OF_ITS_CLIENTS: readonly Series<RequestMeter>[] = [
   ],
   [
     "operation_seconds_total",
-    "Duration of all reads and writes.",
+    "Read and write latency.",
     ({ reads, writes }) => reads.seconds + writes.seconds,
   ],
 ];

@@ -81,7 +81,7 @@ export class NodeMetrics {
       sources,
       ({ receivedMessages }) => receivedMessages,
     );
-    this.#histograms(CALL_DURATIONS, "Duration of unary calls.", () =>
+    this.#histograms(CALL_DURATIONS, "Unary call latency.", () =>
       sources.rpcMetrics.methods().flatMap(durationsOfCalls),
     );
     this.#operations(sources.meter);
@@ -112,7 +112,7 @@ export class NodeMetrics {
     );
     this.#gauge(
       "holdfast_memory_budget_bytes",
-      "The memory that the node may use.",
+      "The node's memory budget.",
       () => sources.memory.bytes,
     );
     this.#gauge("holdfast_memory_used_bytes", "Resident memory without mapped files.", () =>
@@ -195,7 +195,7 @@ export class NodeMetrics {
     };
     gauge(
       "holdfast_backup_lag_seconds",
-      "Time since the continuous backup could restore everything that this leader had applied; 0 without a backup.",
+      "Continuous backup lag behind this leader's applied state; 0 without a backup.",
       "lagSeconds",
     );
     gauge(
@@ -210,12 +210,12 @@ export class NodeMetrics {
     );
     gauge(
       "holdfast_backup_snapshot_interval_seconds",
-      "The setting backup.snapshotEvery; 0 without a backup.",
+      "The value of backup.snapshotEvery; 0 without a backup.",
       "snapshotEverySeconds",
     );
     gauge(
       "holdfast_backup_failing",
-      "1 if this leader cannot write a part of the continuous backup, or the drills of this node fail.",
+      "1 if this leader's backup uploads or this node's restore drills are failing.",
       "isFailing",
     );
   }
@@ -298,14 +298,14 @@ export class NodeMetrics {
       "This node's wall clock, in Unix seconds.",
       () => Date.now() / 1000,
     );
-    this.#gauge("holdfast_raft_term", "The term of this member.", () => read().term);
-    this.#gauge("holdfast_store_revision", "The revision of the store.", () => read().revision);
+    this.#gauge("holdfast_raft_term", "This member's current Raft term.", () => read().term);
+    this.#gauge("holdfast_store_revision", "The store's current revision.", () => read().revision);
     this.#gauge("holdfast_sessions", "Open sessions.", () => read().sessions);
   }
 
   #proposals(rpcMetrics: RpcMetrics): void {
     const writes = () => rpcMetrics.methods().filter(({ name }) => WRITES.has(name.method));
-    this.#gauge("etcd_server_proposals_pending", "Writes in progress.", () =>
+    this.#gauge("etcd_server_proposals_pending", "Writes in flight.", () =>
       writes().reduce((sum, { inFlight }) => sum + inFlight, 0),
     );
     this.#counter(

@@ -76,7 +76,7 @@ test("the gateway reads many requests in one body", async () => {
     answer = await ask(`${"{}".repeat(500_000)}x`);
   });
 
-  expect(answer).toContain("the body ends within a request");
+  expect(answer).toContain("the body ends with an incomplete request");
 
   reportFigure("longest iteration for a body of requests, ms", longest, {
     below: ITERATION_MS_MAX,

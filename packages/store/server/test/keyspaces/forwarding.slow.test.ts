@@ -88,7 +88,7 @@ describe.each(["holder", "forwarder"] as const)("through the %s", (role) => {
     expect((await watch.next()).events[0].kv.value).toHaveLength(MIB.length);
 
     await keyspaces.drop(role, patiently());
-    await expect(watch.next()).rejects.toThrow(`NOT_FOUND: the keyspace "${role}" was dropped`);
+    await expect(watch.next()).rejects.toThrow(`NOT_FOUND: keyspace "${role}" was dropped`);
     await create(role);
     expect(await client.get("a")).toBeUndefined();
     await keyspaces.drop(role, patiently());

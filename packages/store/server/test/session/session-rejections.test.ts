@@ -37,7 +37,7 @@ describe("an invalid message is rejected", () => {
     [
       "a request before the start",
       { request: { queries: queries("a") } },
-      "first message of a stream",
+      "must begin with a start message",
     ],
   ])("%s ends the stream", async (_name, request, message) => {
     const stream = new SessionCall(client);

@@ -1,7 +1,7 @@
 import {
-  type WatchAnswer,
   type WatchCreateRequest,
   type WatchLimits,
+  type WatchOutput,
   WatchService,
   type WatchSink,
   type WatchStream,
@@ -23,13 +23,13 @@ export const eventLoop: SystemEventLoop = new SystemEventLoop();
 
 /** A client that reads its responses when the test says so. */
 export class WatchClient implements WatchSink {
-  readonly answers: WatchAnswer[] = [];
+  readonly answers: WatchOutput[] = [];
   failure: HoldfastError | undefined;
   /** Whether an event counts with the size of its previous value, instead of 200 bytes. */
   countsPreviousValues = false;
   #waiting = 0;
 
-  send(response: WatchAnswer): void {
+  send(response: WatchOutput): void {
     this.answers.push(response);
     if (response.kind !== "events") this.#waiting += 1;
     else for (const { previous } of response.events) this.#waiting += this.#weightOf(previous);

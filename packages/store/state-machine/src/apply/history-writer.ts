@@ -17,7 +17,7 @@ export interface KeyChange {
   /** The block of the change's event. */
   readonly block: BlockId;
   /** Whether the same revision may change the key again. */
-  readonly mayRepeat: boolean;
+  readonly mayRetryCall: boolean;
 }
 
 /**
@@ -82,7 +82,7 @@ export class HistoryWriter {
 
   #write(change: KeyChange, event: HistoryEvent | undefined, earlier: Uint8Array): void {
     const { key, revision } = change;
-    if (change.mayRepeat) this.#written.set(key, earlier);
+    if (change.mayRetryCall) this.#written.set(key, earlier);
     const row = encodeHistory(this.#encoder, revision, { event, earlier });
     this.#rows.put(historyKey(this.#layout, key, revision), row);
   }

@@ -239,7 +239,7 @@ export class RevisionWriter implements RowSource {
     this.changes.add(event);
     const block = this.#addToBlock(event);
     const { blockRevision, blockSub, ordinal } = block;
-    const change = { key, revision: modRevision, previous, block, mayRepeat: true };
+    const change = { key, revision: modRevision, previous, block, mayRetryCall: true };
     // The end of a lease deletes keys without reading their rows, so these rows must not list
     // versions.
     const earlier = lease === 0n ? this.#history.addListed(change) : undefined;
@@ -352,12 +352,12 @@ export class RevisionWriter implements RowSource {
     this.changes.add(event);
     const reference = this.#addToBlock(event);
     // Only prefetched keys can be put.
-    const mayRepeat = this.#fetched.has(key);
-    if (mayRepeat) this.#records?.set(key, undefined);
+    const mayRetryCall = this.#fetched.has(key);
+    if (mayRetryCall) this.#records?.set(key, undefined);
     this.#rows.delete(currentKey(this.layout, key));
     this.keyIndex.set(key, undefined, revision, true);
     this.leases.moveKey(key, lease, 0n);
-    const change = { key, revision, previous, block: reference, mayRepeat };
+    const change = { key, revision, previous, block: reference, mayRetryCall };
     this.#history.addWithRow(change, { tombstone: true, ...reference });
   }
 }

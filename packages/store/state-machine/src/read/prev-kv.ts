@@ -9,7 +9,7 @@ import { ResponseBudget } from "./response-budget.ts";
 import { type StatePoint, sourceAt } from "./state-point.ts";
 
 /** A change, maybe with the version before it. */
-export type EventWithBefore = BlockEvent & Partial<Pick<AppliedEvent, "before">>;
+export type EventWithPrevious = BlockEvent & Partial<Pick<AppliedEvent, "before">>;
 
 /** Whether the change created the key. Then there is no previous version. */
 export function createsKey(event: BlockEvent): boolean {
@@ -21,7 +21,7 @@ export function createsKey(event: BlockEvent): boolean {
  * Stops when the values exceed `bytesMax`, but returns at least one result.
  */
 export function* prevKvSteps(
-  events: readonly EventWithBefore[],
+  events: readonly EventWithPrevious[],
   point: StatePoint,
   { layout, bytesMax }: { readonly layout: RowLayout; readonly bytesMax: number },
 ): Steps<readonly (KeyValue | undefined)[]> {
@@ -37,7 +37,7 @@ export function* prevKvSteps(
 }
 
 function* previousPair(
-  event: EventWithBefore,
+  event: EventWithPrevious,
   point: StatePoint,
   layout: RowLayout,
 ): Steps<KeyValue | undefined> {

@@ -108,7 +108,7 @@ export class BlockTable {
     this.#block = block;
     this.#view = new DataView(block.buffer, block.byteOffset, block.byteLength);
     this.#events = HEADER_BYTES + OFFSET_BYTES * this.count;
-    if (this.#events > block.length) throw new CorruptRowError("a block row ends in its offsets");
+    if (this.#events > block.length) throw new CorruptRowError("a block row has truncated offsets");
   }
 
   startOf(ordinal: number): number {
@@ -117,7 +117,7 @@ export class BlockTable {
 
   endOf(ordinal: number): number {
     const end = this.#events + this.#view.getUint32(HEADER_BYTES + OFFSET_BYTES * ordinal);
-    if (end > this.#block.length) throw new CorruptRowError("a block row ends within an event");
+    if (end > this.#block.length) throw new CorruptRowError("a block row has a truncated event");
     return end;
   }
 

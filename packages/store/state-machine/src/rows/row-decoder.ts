@@ -35,7 +35,7 @@ export class RowDecoder {
     const version = this.byte();
     if (version !== known) {
       throw new CorruptRowError(
-        `a ${this.#what} row has version ${version} instead of ${known}: it is corrupted, or newer software wrote it`,
+        `a ${this.#what} row has version ${version} instead of ${known}: it is corrupted, or was written by a newer version`,
       );
     }
     return this;

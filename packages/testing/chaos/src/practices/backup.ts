@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { eventually, type NodeProcess, startCluster, temporaryDirectory } from "@holdfast/testkit";
-import { differingMember } from "../experiment.ts";
+import { divergedMember } from "../experiment.ts";
 import { UniqueWrites } from "../load/unique-writes.ts";
 import { count, type Shown } from "../practice.ts";
 
@@ -54,7 +54,7 @@ export async function showBackup(print: (line: string) => void): Promise<Shown> 
   const lossMs = writes.acknowledged
     .filter(({ key }) => missing.has(key))
     .reduce((most, { acknowledgedAt }) => Math.max(most, lostAt - acknowledgedAt), 0);
-  const difference = await differingMember(cluster);
+  const difference = await divergedMember(cluster);
   const restored = writes.acknowledged.length - missing.size;
   return {
     did: "delete all nodes and their data while clients write, and restore the cluster from its continuous backup",

@@ -60,7 +60,7 @@ export async function showCircuitBreaker(print: (line: string) => void): Promise
     isCorrect: unclear === 0,
     budgets: [
       { what: "slowest rejection", ms: slowestMs, limitMs: REFUSED_MS_MAX },
-      { what: "writes again after the start", ms: recoveryMs, limitMs: RECOVERY_MS_MAX },
+      { what: "write recovery after restart", ms: recoveryMs, limitMs: RECOVERY_MS_MAX },
     ],
     outcomes: [],
   };

@@ -45,11 +45,11 @@ export async function showDegradation(print: (line: string) => void): Promise<Sh
   const outcome = await experiment.finish();
   return {
     did: "kill two of three nodes for three seconds, then start them again",
-    found: `${READS} of ${READS} serializable reads answered; ${describeOutcome(outcome)}`,
+    found: `${READS} of ${READS} serializable reads served; ${describeOutcome(outcome)}`,
     isCorrect: isCorrect(outcome),
     budgets: [
       { what: "slowest read", ms: Math.max(...readTimes), limitMs: READ_MS_MAX },
-      { what: "writes again after the start", ms: backMs, limitMs: BACK_MS_MAX },
+      { what: "write recovery after restart", ms: backMs, limitMs: BACK_MS_MAX },
     ],
     outcomes: [outcome],
   };

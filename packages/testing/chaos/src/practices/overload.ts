@@ -54,7 +54,7 @@ export async function showOverload(print: (line: string) => void): Promise<Shown
   const { answered, refused } = await flooding;
   return {
     did: `flood a slow cluster with background writes from ${count(FLOOD_IN_FLIGHT)} clients`,
-    found: `${count(answered)} writes answered, ${count(refused)} rejected; ${failures} of ${times.length + failures} critical reads failed; a lease of ${TTL_SECONDS} s ${isAlive ? "lived" : "ended"}`,
+    found: `${count(answered)} writes served, ${count(refused)} rejected; ${failures} of ${times.length + failures} critical reads failed; a lease of ${TTL_SECONDS} s ${isAlive ? "lived" : "ended"}`,
     isCorrect: failures === 0 && isAlive && refused > 0,
     budgets: [{ what: "critical read p99", ms: percentile(times, 99), limitMs: P99_MS_MAX }],
     outcomes: [],

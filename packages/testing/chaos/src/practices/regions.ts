@@ -28,7 +28,7 @@ export async function showRegions(print: (line: string) => void): Promise<Shown>
   await createKeyspace(cluster);
   await using writes = new UniqueWrites("orders/", { perSecond: WRITES_PER_SECOND });
   await writes.addSdk(cluster, WRITERS, { keyspace: "shop" });
-  print(`write with the standbys nearby and ${ROUND_TRIP_MS} ms away, in turns`);
+  print(`write with the standbys alternately nearby and ${ROUND_TRIP_MS} ms away`);
   const { nearMs, farMs, perSecond } = await measure(writes, east, west);
 
   print("kill the voting region while clients write");

@@ -54,7 +54,7 @@ export async function showServices(print: (line: string) => void): Promise<Shown
       isCorrect: true,
       budgets: [
         { what: "next leader", ms: ledAfterMs, limitMs: WITHIN_MS },
-        { what: "end of the registration", ms: goneAfterMs, limitMs: WITHIN_MS },
+        { what: "registration expiry", ms: goneAfterMs, limitMs: WITHIN_MS },
       ],
       outcomes: [],
     };

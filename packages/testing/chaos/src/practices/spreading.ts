@@ -46,7 +46,7 @@ export async function showSpreadReplicas(
   const { found, isCorrect } = await tenants.finish();
   return {
     did: `grow from three to six nodes while ${TENANTS} tenants write`,
-    found: `the busiest node stores ${count(100 * share)} % of the tenants; ${found}`,
+    found: `the busiest node stores ${count(100 * share)}% of the tenants; ${found}`,
     isCorrect: isCorrect && isEven(replicas) && share <= 1 / GAIN_MIN,
     budgets: [
       { what: "even spread of the replicas", ms, limitMs: WITHIN_MS },

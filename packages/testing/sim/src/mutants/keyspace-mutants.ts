@@ -174,7 +174,7 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
   {
     name: "keyspaces-forward-a-write-again-after-a-lost-connection",
     file: ROUTER,
-    code: "if (!mayRepeat(call.kind, attempt))",
+    code: "if (!mayRetryCall(call.kind, attempt))",
     instead: "if (false)",
     seenBy: ["I12", "I13", "I14"],
     focus: { ...only({ crash: 1_000, partition: 1_000 }), workload: { thinkMs: 50 } },

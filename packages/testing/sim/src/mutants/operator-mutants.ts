@@ -39,7 +39,7 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
   {
     name: "operator-recovers-from-the-least-advanced-replica",
     file: "store/replica-host/dist/recovery/survivors.js",
-    code: "source: mostAdvanced(survivors)",
+    code: "source: mostUpToDate(survivors)",
     instead: "source: survivors.toSorted((a, b) => a.lastIndex - b.lastIndex)[0]",
     seenBy: ["I54", "stop"],
     focus: { procedures: "recover" },

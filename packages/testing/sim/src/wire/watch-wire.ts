@@ -1,4 +1,4 @@
-import type { WatchAnswer, WatchCreateRequest, WatchSink, WatchStream } from "@holdfast/api";
+import type { WatchCreateRequest, WatchOutput, WatchSink, WatchStream } from "@holdfast/api";
 import type { Millis } from "@holdfast/base";
 import type { OpenWatch, WatchListener, WatchRequest, WatchTransport } from "@holdfast/client/core";
 import type { UserName } from "@holdfast/protocol/commands";
@@ -70,7 +70,7 @@ export class WatchWire
 
 /** A response in flight. */
 interface SentResponse {
-  readonly answer: WatchAnswer;
+  readonly answer: WatchOutput;
   /** Called when the client has received it. */
   taken(): void;
 }
@@ -135,7 +135,7 @@ function createOf({
 }
 
 function pass(
-  answer: WatchAnswer,
+  answer: WatchOutput,
   { listener, checker }: { readonly listener: WatchListener; readonly checker: ResponseChecker },
 ): void {
   switch (answer.kind) {

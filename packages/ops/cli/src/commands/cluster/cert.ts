@@ -1,5 +1,5 @@
 import { loadClusterConfig } from "@holdfast/config";
-import { createMissing, unfitCertificates } from "../../certificates/create-missing.ts";
+import { createMissing, unusableCertificates } from "../../certificates/create-missing.ts";
 import { EXIT } from "../../exit-codes.ts";
 import { type GlobalOptions, wholeNumber } from "../../global-options.ts";
 import { type Terminal, write } from "../../terminal.ts";
@@ -25,7 +25,7 @@ export async function cert(
       `${file} has neither tls.client nor tls.peer, so it names no certificates`,
     );
   }
-  for (const problem of unfitCertificates(config))
+  for (const problem of unusableCertificates(config))
     await write(terminal.err, `warning: ${problem}\n`);
   const created = await createMissing(config, { clients: options.client ?? [], days });
   const lines = created.map((path) => `created ${path}\n`);

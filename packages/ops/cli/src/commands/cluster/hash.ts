@@ -6,7 +6,7 @@ import { type HashReply, type HashVerdict, hashVerdict } from "../../hash/hash-v
 import { replicaAddresses } from "../../hash/replica-addresses.ts";
 import { hashJson } from "../../output/etcd-json.ts";
 import { table } from "../../output/table.ts";
-import { askCluster } from "../../status/ask-cluster.ts";
+import { queryCluster } from "../../status/query-cluster.ts";
 import { type Terminal, write } from "../../terminal.ts";
 import { findTunnels } from "../../tunnels.ts";
 import { foreignAddresses, memberAddresses, throwIfKeyspaceRejected } from "../../with-client.ts";
@@ -38,7 +38,7 @@ export async function hash(terminal: Terminal, options: GlobalOptions): Promise<
     const common = commonRevision(latest);
     return Promise.all(latest.map((response) => atRevision(response, common, call)));
   };
-  const { placement, placementFailure, known, nodes } = await askCluster(given, timeoutMs);
+  const { placement, placementFailure, known, nodes } = await queryCluster(given, timeoutMs);
   if (placementFailure !== undefined) throw placementFailure;
   // A member counts once, also if a given address is another one of it.
   const advertised = endpoints.map((address) => {

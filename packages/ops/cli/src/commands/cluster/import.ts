@@ -4,7 +4,7 @@ import type { AccessOptions } from "@holdfast/client";
 import { EXIT } from "../../exit-codes.ts";
 import { endpointsOf, type GlobalOptions, splitUser, timeoutOf } from "../../global-options.ts";
 import type { KeysAt } from "../../import/key-digest.ts";
-import { askPassword, type Terminal, write } from "../../terminal.ts";
+import { promptPassword, type Terminal, write } from "../../terminal.ts";
 import { UsageError } from "../../usage-error.ts";
 
 export interface ImportOptions extends GlobalOptions {
@@ -66,7 +66,7 @@ async function sourceAccess(terminal: Terminal, options: ImportOptions): Promise
   if (sourceUser === undefined) return { tls, keyspace: false, user: "" };
   const [user, afterColon] = splitUser(sourceUser);
   const given = sourcePassword ?? afterColon;
-  const password = given ?? (await askPassword(terminal, `Source password for ${user}`));
+  const password = given ?? (await promptPassword(terminal, `Source password for ${user}`));
   return { tls, keyspace: false, user, password };
 }
 

@@ -2,7 +2,7 @@ import type { GrpcKeyspaces } from "@holdfast/client";
 import { EXIT } from "../../exit-codes.ts";
 import { endpointsOf, type GlobalOptions, timeoutOf } from "../../global-options.ts";
 import { table } from "../../output/table.ts";
-import { askLine, type Terminal, write } from "../../terminal.ts";
+import { promptLine, type Terminal, write } from "../../terminal.ts";
 import { UsageError } from "../../usage-error.ts";
 import { keyspacesAt } from "../../with-client.ts";
 
@@ -44,7 +44,7 @@ export async function recover(terminal: Terminal, options: RecoverOptions): Prom
 async function confirm(terminal: Terminal): Promise<void> {
   if (terminal.input.isTTY !== true)
     throw new UsageError("nothing was changed: confirm the plan with --yes");
-  if ((await askLine(terminal, 'Type "recover" to execute this plan'))?.trim() !== "recover")
+  if ((await promptLine(terminal, 'Type "recover" to execute this plan'))?.trim() !== "recover")
     throw new UsageError("the plan was not confirmed: nothing was changed");
 }
 

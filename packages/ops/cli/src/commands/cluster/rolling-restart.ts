@@ -5,7 +5,7 @@ import { EXIT } from "../../exit-codes.ts";
 import { endpointsOf, type GlobalOptions, timeoutOf } from "../../global-options.ts";
 import { nameOf } from "../../members/find-member.ts";
 import { NodesNotReadyError, untilReady, untilSafeToStop } from "../../members/safe-to-stop.ts";
-import { ask, askCluster } from "../../status/ask-cluster.ts";
+import { ask, queryCluster } from "../../status/query-cluster.ts";
 import { type Terminal, write } from "../../terminal.ts";
 
 export interface RollingRestartOptions extends GlobalOptions {
@@ -39,7 +39,7 @@ export async function rollingRestart(
   const isJson = options.output === "json";
   const show = (line: string) => (isJson ? undefined : write(terminal.out, `${line}\n`));
   const timeoutMs = timeoutOf(options);
-  const askAll = () => askCluster(endpointsOf(options, terminal), timeoutMs);
+  const askAll = () => queryCluster(endpointsOf(options, terminal), timeoutMs);
   const restarted: Restarted[] = [];
   const done = new Set<number>();
   let view = await askAll();

@@ -9,8 +9,8 @@ import {
 } from "@holdfast/health";
 import { EXIT } from "../../exit-codes.ts";
 import { endpointsOf, type GlobalOptions, timeoutOf } from "../../global-options.ts";
-import { askCluster } from "../../status/ask-cluster.ts";
 import { keyspaceSection, toleranceTable } from "../../status/keyspace-status.ts";
+import { queryCluster } from "../../status/query-cluster.ts";
 import { type Terminal, write } from "../../terminal.ts";
 
 /**
@@ -19,7 +19,7 @@ import { type Terminal, write } from "../../terminal.ts";
  * @returns the exit status: 4 if a keyspace accepts no writes
  */
 export async function tolerance(terminal: Terminal, options: GlobalOptions): Promise<number> {
-  const view = await askCluster(endpointsOf(options, terminal), timeoutOf(options));
+  const view = await queryCluster(endpointsOf(options, terminal), timeoutOf(options));
   const { sentence, acceptsWrites, state } = clusterVerdict(view);
   const found = withKeyspaces(clusterTolerance(view), view.placement);
   const safety = safetyOf(view);

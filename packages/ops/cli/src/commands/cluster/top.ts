@@ -202,7 +202,7 @@ function nodeRows({ load, rates }: Measured): readonly (readonly string[])[] {
     rate(reads.failedPerSecond + writes.failedPerSecond),
     byteCount(Math.round(rates.receivedBytesPerSecond)),
     byteCount(Math.round(rates.sentBytesPerSecond)),
-    `${Math.round(cpu * 100)} %`,
+    `${Math.round(cpu * 100)}%`,
     milliseconds(eventLoopDelaySeconds * 1000),
     String(connections),
     String(watches),

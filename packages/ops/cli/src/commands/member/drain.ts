@@ -4,7 +4,7 @@ import { endpointsOf, type GlobalOptions, timeoutOf } from "../../global-options
 import { drainReplicas } from "../../members/drain-replicas.ts";
 import { findMember, nameOf } from "../../members/find-member.ts";
 import { untilSafeToStop } from "../../members/safe-to-stop.ts";
-import { askCluster } from "../../status/ask-cluster.ts";
+import { queryCluster } from "../../status/query-cluster.ts";
 import { type Terminal, write } from "../../terminal.ts";
 import { keyspacesAt, leaderAt, withAdmin } from "../../with-client.ts";
 
@@ -28,7 +28,7 @@ export async function drain(
   if (options.undo === true) return undoDrain(terminal, given, options);
   const isJson = options.output === "json";
   const show = (line: string) => (isJson ? undefined : write(terminal.out, `${line}\n`));
-  const ask = () => askCluster(endpointsOf(options, terminal), timeoutOf(options));
+  const ask = () => queryCluster(endpointsOf(options, terminal), timeoutOf(options));
   const name = await withAdmin(terminal, options, async (admin, call) => {
     const members = await admin.members(call);
     const member = findMember(members, given);
@@ -78,7 +78,7 @@ async function undoDrain(
   const json = JSON.stringify({ node, drained: false });
   await write(
     terminal.out,
-    options.output === "json" ? `${json}\n` : `${node} takes replicas again\n`,
+    options.output === "json" ? `${json}\n` : `${node} accepts replicas again\n`,
   );
   return EXIT.ok;
 }

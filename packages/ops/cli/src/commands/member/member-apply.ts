@@ -1,6 +1,6 @@
 import { EXIT } from "../../exit-codes.ts";
 import { endpointsOf, type GlobalOptions, timeoutOf } from "../../global-options.ts";
-import { askLine, type Terminal, write } from "../../terminal.ts";
+import { promptLine, type Terminal, write } from "../../terminal.ts";
 import { UsageError } from "../../usage-error.ts";
 
 export interface MemberApplyOptions extends GlobalOptions {
@@ -26,7 +26,7 @@ export async function memberApply(
   const running = await changes.clusterName();
   if (running !== cluster)
     throw new UsageError(
-      `${file} describes the cluster ${cluster}, but the endpoints lead to the cluster ${running}, so nothing was changed: correct the file or --endpoints`,
+      `${file} describes cluster ${cluster}, but the endpoints belong to cluster ${running}, so nothing was changed: correct the file or --endpoints`,
     );
   const steps = await (onlyRemove ? changes.planRemovals() : changes.plan());
   await show(steps.length === 0 ? "plan: no member changes" : "plan:");
@@ -48,6 +48,6 @@ async function confirmRemovals(terminal: Terminal, names: readonly string[]): Pr
   const removal = `the removal of ${names.join(", ")}`;
   if (terminal.input.isTTY !== true)
     throw new UsageError(`nothing was changed: confirm ${removal} with --yes`);
-  if ((await askLine(terminal, `Type "remove" to confirm ${removal}`))?.trim() !== "remove")
+  if ((await promptLine(terminal, `Type "remove" to confirm ${removal}`))?.trim() !== "remove")
     throw new UsageError("the plan was not confirmed: nothing was changed");
 }

@@ -110,7 +110,7 @@ export function memberUpdate(
     },
     describe: (member) => ({
       done: `${nameOf(member)} is updated`,
-      next: "write the address into the cluster file and restart the node, so that it listens there",
+      next: "update the address in the cluster file, and restart the node to listen on it",
     }),
   });
 }
@@ -168,7 +168,7 @@ async function changeMembers(
 function joiningHint({ name, peerAddress, clientAddress }: ClusterMember): string {
   const client = clientAddress === "" ? "HOST:PORT" : clientAddress;
   return [
-    "start its node, with a cluster file that has the other nodes and this one:",
+    "start the node with a cluster file that lists the existing nodes and this one:",
     `  - { id: ${name}, client: "${client}", peer: "${peerAddress}", data: .data/${name} }`,
     `  holdfast serve --config FILE --node ${name}`,
   ].join("\n");

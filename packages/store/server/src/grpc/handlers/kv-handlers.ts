@@ -4,7 +4,7 @@ import {
   status,
   type UntypedServiceImplementation,
 } from "@grpc/grpc-js";
-import { whyUnstreamable } from "@holdfast/api";
+import { rangeStreamRejection } from "@holdfast/api";
 import { assert } from "@holdfast/base";
 import { StreamedResponse } from "@holdfast/grpc-http2";
 import {
@@ -206,7 +206,7 @@ function rangeStreamCall({
     }),
     serve: async function* (request: WireRangeRequest, context) {
       const query = decodeRange(request);
-      const reason = whyUnstreamable(query);
+      const reason = rangeStreamRejection(query);
       if (reason !== undefined) {
         throw new RejectedCallError({ code: status.UNIMPLEMENTED, details: reason });
       }
