@@ -1,4 +1,5 @@
-// What a client takes and returns. The package `holdfast` exports it too, so it must not load gRPC.
+// The client's argument and result types. The package `holdfast` exports it too, so it must not
+// load gRPC.
 
 export type { ConnectOptions } from "./connect.ts";
 export type {

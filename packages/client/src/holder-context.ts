@@ -4,7 +4,7 @@ import type { Fence, HolderContext } from "./core/claims/fence.ts";
 const storage = new AsyncLocalStorage<readonly Fence[]>();
 let running = 0;
 
-/** Follows the functions of `withLock` through their asynchronous calls, for all clients. */
+/** Tracks `withLock` callbacks across asynchronous calls, for all clients. */
 export const HOLDERS: HolderContext = {
   current: () => storage.getStore()?.filter(({ lost }) => !lost.aborted) ?? [],
   async run(fence, run) {
@@ -12,7 +12,7 @@ export const HOLDERS: HolderContext = {
     try {
       return await storage.run([...HOLDERS.current(), fence], run);
     } finally {
-      // Before Node 24, an enabled storage slows all promises of the process.
+      // Before Node 24, an enabled `AsyncLocalStorage` slows all promises in the process.
       if (--running === 0) storage.disable();
     }
   },

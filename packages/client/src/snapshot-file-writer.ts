@@ -3,7 +3,7 @@ import { type FileHandle, open, rm } from "node:fs/promises";
 import { messageOf, renameDurably } from "@holdfast/protocol/runtime";
 import { malformedResponseError, RequestError, refused } from "./core/request-error.ts";
 
-/** Writes snapshots to a new file. All failures of the file have the code `FILE_UNUSABLE`. */
+/** Writes snapshots to a new file. All file errors have the code `FILE_UNUSABLE`. */
 export class SnapshotFileWriter {
   readonly #path: string;
   readonly #file: FileHandle;

@@ -41,7 +41,7 @@ test("calls that continue after the results of one message are sent together aga
   expect(node.messages - before).toBe(3);
 });
 
-test("a rejected read rejects", async () => {
+test("a read that the node rejects fails", async () => {
   await using node = new GrpcNode();
   await node.start();
   await using store = await connect(node.address);

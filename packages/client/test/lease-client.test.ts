@@ -104,7 +104,7 @@ test("a lease of several days is renewed after a third of its TTL", async () => 
   granted.value?.abandon();
 });
 
-test("a lease that is granted while its client closes fails with a certain outcome", async () => {
+test("a lease that is granted while its client closes fails with a definite outcome", async () => {
   const { time, cluster, client, session } = await connectedWithSession();
   const [key, rangeEnd] = [Uint8Array.of(1), new Uint8Array(0)];
   const before = { kind: "delete-range", key, rangeEnd, prevKv: false } as const;

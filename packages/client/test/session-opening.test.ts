@@ -62,7 +62,7 @@ describe("the client opens its session", () => {
     expect(cluster.machine.sessions).toBe(before);
   });
 
-  test("without delaying reads of the same iteration", async () => {
+  test("without delaying reads in the same iteration", async () => {
     const fixture = await connected();
     const { time, cluster, client } = fixture;
     cluster.set({ kind: "without-quorum" });

@@ -80,7 +80,7 @@ test("a closed client refuses to watch", async () => {
   expect(nodes.opened).toEqual([]);
 });
 
-test("a write waits neither for the stream of a watch nor for later watches", async () => {
+test("a write waits neither for a watch stream nor for later watches", async () => {
   const { time, cluster, client } = await watching();
   cluster.delaysMs.set(N1, 10);
   client.watch("k");

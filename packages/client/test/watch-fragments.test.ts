@@ -37,7 +37,7 @@ async function opened() {
   return { node, next };
 }
 
-test("the changes of a revision are reported when all fragments have arrived", async () => {
+test("a revision's changes are reported when all fragments have arrived", async () => {
   const { node, next } = await opened();
   const served = await node.accept();
   expect(served.request).toMatchObject({ fragment: true, start_revision: "2" });

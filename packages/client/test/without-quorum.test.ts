@@ -4,7 +4,7 @@ import { connectedWithSession, N1, N2, N3, track, versionOf } from "./client-fix
 const CUT_OFF = { kind: "refuses-requests", code: "NO_QUORUM", retryable: true } as const;
 
 describe("while no node is both reachable and connected to a quorum", () => {
-  test("each call fails soon with the reason", async () => {
+  test("each call fails fast with the reason", async () => {
     const { time, cluster, client } = await connectedWithSession();
     cluster.kill(N2, N3);
     cluster.set(CUT_OFF);

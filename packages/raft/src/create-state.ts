@@ -27,7 +27,7 @@ export interface RaftDeps {
   readonly random: Random;
   readonly membershipCodec: MembershipCodec;
   readonly restored: Restored;
-  /** The current time of the clock that later calls use. */
+  /** The current time, on the same clock as later calls. */
   readonly now: Millis;
 }
 

@@ -20,7 +20,7 @@ export const FAST_COMMITS_MIN = 64;
 /**
  * Tells a follower what this leader has on disk if the two form a quorum: the follower commits as
  * soon as its own disk has the entries, instead of waiting for two more messages (decision 42). A
- * leader that is still writing sends nothing if it has a near quorum, because its next append
+ * leader that is still writing sends nothing if it has a nearby quorum, because its next append
  * contains the commit index.
  */
 export function announceDurable(state: RaftState, role: LeaderRole, peer: PeerProgress): void {
@@ -47,7 +47,7 @@ export function measureCommits({ now, log }: RaftState, role: LeaderRole): void 
   if (log.commit < measured.index) return;
   role.measuredCommit = undefined;
   if (isSlow) return;
-  // A distant commit counts several times, so that the pause lasts about equally long.
+  // A distant commit counts several times, so that the pause has about the same duration.
   const commits = Math.max(1, Math.floor(role.rounds.roundTripMs / NEAR_MS));
   role.missingFastCommits = Math.max(0, role.missingFastCommits - commits);
 }

@@ -12,7 +12,7 @@ import type { AppendRequest, Message } from "./types/message.ts";
 const TERM_LEAP_MAX = 2 ** 32;
 
 /**
- * Finds messages that no correct member sends and that would do lasting damage. They are
+ * Finds messages that no correct member sends and that would corrupt the state. They are
  * dropped like lost messages and reported (docs/design/raft.md). Messages that only a broken Raft
  * could cause are accepted here: they violate an invariant and stop the member.
  *

@@ -23,7 +23,7 @@ interface Pending extends Write {
   readonly seq: WriteSeq;
 }
 
-/** What finished writes release. */
+/** What completed writes release. */
 export interface Released {
   readonly durable: LogIndex;
   readonly messages: readonly Message[];

@@ -18,7 +18,7 @@ export function majorityValue(
 }
 
 /**
- * Inserts `value` in order. This runs for every response of a peer. With few voters, insertion is
+ * Inserts `value` in order. This runs for every peer response. With few voters, insertion is
  * three times as fast as `sort` with a comparator.
  */
 function insert(descending: number[], value: number): void {

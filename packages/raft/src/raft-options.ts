@@ -1,6 +1,6 @@
 import { HoldfastError, type Millis } from "@holdfast/base";
 
-/** Timings and limits of one member. Times are in milliseconds, on a monotonic clock. */
+/** One member's timeouts and limits. Times are in milliseconds, on a monotonic clock. */
 export interface RaftOptions {
   /**
    * The leader's heartbeat interval.

@@ -55,7 +55,7 @@ export interface LeadershipTransfer {
 }
 
 /**
- * Everything that one member knows. Plain data for the functions of the roles; only `Raft` owns
+ * One member's complete Raft state. Plain data for the role functions; only `Raft` owns
  * one.
  */
 export interface RaftState {
@@ -89,7 +89,7 @@ export interface RaftState {
   /** Fetches are numbered for the life of the core, so that a late reply matches no new fetch. */
   lastFetchId: number;
   /**
-   * The last number of a session with a peer. A peer that is removed and added again gets a new
+   * The last session number issued to a peer. A peer that is removed and added again gets a new
    * one.
    */
   lastEpoch: Epoch;

@@ -95,7 +95,7 @@ export class Raft {
     };
   }
 
-  /** The entries in memory. A change of their limit has no effects. */
+  /** The entries in memory. Changing their limit produces no effects. */
   get logCache(): MemoryUser {
     return this.#state.log;
   }

@@ -40,7 +40,7 @@ function isIdle(outbox: Outbox): boolean {
   );
 }
 
-/** All reads of this batch share one request to the leader. */
+/** All reads in this batch share one request to the leader. */
 function askForReads(state: RaftState): void {
   const leader = knownLeader(state);
   if (leader === undefined || leader === state.id) return;

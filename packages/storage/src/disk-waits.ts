@@ -5,7 +5,7 @@ import { diskReadCount } from "@holdfast/base/node";
 const NOTABLE_MS: Millis = 0.5;
 
 /**
- * Adds up the time that synchronous reads have waited for the disk. A busy machine also delays
+ * Accumulates the time that synchronous reads have waited for the disk. A busy machine also delays
  * cached reads, but the thread pool would not help those (decision 84).
  */
 export class DiskWaits {

@@ -1,10 +1,10 @@
 import type { ByteString, Row, RowScan } from "@holdfast/base";
 
-/** One change of a batch. `value` is `undefined` for a deletion. */
+/** One change in a batch. `value` is `undefined` for a deletion. */
 export interface RowChange {
   /** Not empty. */
   readonly key: ByteString;
-  /** The same key. Set if it costs less to read than `key`. */
+  /** The same key. Set if it is cheaper to read than `key`. */
   readonly keyBytes?: Uint8Array;
   readonly value: Uint8Array | undefined;
 }

@@ -18,7 +18,7 @@ export interface NodeStorage {
   /** Whether other processes are kept out. False while the identity is corrupted. */
   readonly isLocked: boolean;
   /**
-   * Returns the identity of the store of `default`.
+   * Returns the `default` store's identity.
    *
    * @throws CorruptStoreError
    */

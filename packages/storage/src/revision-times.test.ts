@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { MemoryFiles } from "./memory/memory-files.ts";
 import { RevisionTimes } from "./revision-times.ts";
 
-test("corruption loses records, but invents none", async () => {
+test("corruption drops records, but never fabricates one", async () => {
   const records = [1, 2, 3].map((revision) => ({ wallMs: 1e12 + revision, revision }));
   await fc.assert(
     fc.asyncProperty(fc.nat(100), fc.uint8Array({ maxLength: 20 }), async (offset, bytes) => {

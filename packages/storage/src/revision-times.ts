@@ -9,7 +9,7 @@ export interface RevisionTime {
 
 const FILE = "revision-times";
 const FILE_BYTES_MAX: number = 64 * 1024;
-/** Two numbers of 64 bits, then their checksum. */
+/** Two 64-bit numbers, then their checksum. */
 const FIELDS_BYTES = 16;
 const RECORD_BYTES: number = FIELDS_BYTES + 4;
 

@@ -27,6 +27,6 @@ test.each([
   },
 );
 
-test("other failures are not a lack of space", () => {
+test("other errors are not classified as out of space", () => {
   expect(spaceLimitOf(systemError("EIO"))).toBeUndefined();
 });

@@ -197,7 +197,7 @@ test("a waiting append fails when the member stops", async () => {
   await expect(waiting).rejects.toMatchObject({ code: "LOG_FAILED" });
 });
 
-test("if a file size limit prevents a segment, the attempts become rare and write little", async () => {
+test("if a file size limit prevents a segment, retries back off and write little", async () => {
   const clock = new ManualClock();
   const written: number[] = [];
   const files = new WatchedFiles(new MemoryFiles(), (change) => {

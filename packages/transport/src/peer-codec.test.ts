@@ -86,7 +86,7 @@ test("decoding returns the encoded messages", () => {
   expect(plain(read.messages)).toEqual(plain(frame.messages));
 });
 
-test("the size of a message is at least its encoded size", () => {
+test("a message's estimated size is at least its encoded size", () => {
   const huge = Number.MAX_SAFE_INTEGER as MemberId;
   const profiles = Array.from({ length: 7 }, (_, at) => ({
     id: (huge - 7 + at) as MemberId,

@@ -1,6 +1,6 @@
 import { HoldfastError } from "@holdfast/base";
 
-/** Another process listens on the peer port. */
+/** Another process is listening on the peer port. */
 export class PeerPortTakenError extends HoldfastError {
   readonly code = "PEER_PORT_TAKEN";
   readonly outcome = "not-applied";

@@ -1,6 +1,6 @@
 import { HoldfastError } from "@holdfast/base";
 
-/** Limits and timeouts of the peer network. */
+/** Peer network limits and timeouts. */
 export interface PeerLimits {
   /**
    * Maximum bytes of messages in one frame; a larger message gets a frame of its own.
@@ -15,13 +15,13 @@ export interface PeerLimits {
    */
   readonly wireBytesMax: number;
   /**
-   * Maximum bytes that wait for one stream to a peer; further messages are dropped.
+   * Maximum bytes queued per stream to a peer; further messages are dropped.
    *
    * @default 32 MiB
    */
   readonly queueBytesMax: number;
   /**
-   * Maximum number of messages that wait for one stream to a peer.
+   * Maximum number of messages queued per stream to a peer.
    *
    * @default 4096
    */
@@ -40,7 +40,7 @@ export interface PeerLimits {
    */
   readonly streamWindowBytesMax: number;
   /**
-   * Maximum number of frames of one stream that the socket has not accepted yet.
+   * Maximum number of frames per stream that the socket has not accepted yet.
    *
    * @default 8
    */
@@ -106,7 +106,7 @@ export interface PeerLimits {
    */
   readonly idleMs: number;
   /**
-   * Maximum number of incoming connections of the peer port.
+   * Maximum number of incoming connections on the peer port.
    *
    * @default 256
    */

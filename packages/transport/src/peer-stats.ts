@@ -13,7 +13,7 @@ export interface PeerStats {
   readonly messagesDropped: number;
   /** Connections after the first. */
   readonly reconnects: number;
-  /** Bytes that wait for the socket. */
+  /** Bytes queued for the socket. */
   readonly queuedBytes: number;
 }
 

@@ -97,7 +97,7 @@ test("encoded data does not change when other data is encoded", () => {
   expect([unpackPeerData(plain), unpackPeerData(versioned, 1)]).toEqual([[1], [2]]);
 });
 
-test("large byte strings are parts of their own, and the joined parts have the same value", () => {
+test("large byte strings are separate parts, and the joined parts have the same value", () => {
   const [first, second] = [Buffer.alloc(65_536, "a"), Buffer.alloc(70_001, "b")];
   const many = [...Array.from({ length: 300 }, (_, at) => at), second];
   const value = [1, [[2, first, "three"], undefined, null, many], { four: 4 }, Buffer.of(5)];

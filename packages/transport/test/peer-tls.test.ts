@@ -45,7 +45,7 @@ test("peers with certificates from the same CA connect", async () => {
 test.each([
   ["no certificate", async () => undefined],
   ["a certificate of another CA with the same name", () => certificatesOf("n2", { by: strangers })],
-])("the peer port sends nothing to a stranger with %s", async (_who, certificates) => {
+])("the peer port sends nothing to an unknown client with %s", async (_who, certificates) => {
   const { port, lines } = await listening();
   const options = (await certificates())?.files.options;
 

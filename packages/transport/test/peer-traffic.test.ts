@@ -23,7 +23,7 @@ import type { LogLine } from "./support/recording-logger.ts";
 
 const MEBIBYTE = 1024 * 1024;
 
-test("a message of 7 MiB arrives completely", async () => {
+test("a 7 MiB message arrives intact", async () => {
   const { a, b } = await pair();
   const payload = new Uint8Array(7 * MEBIBYTE).map((_, at) => at & 255);
 

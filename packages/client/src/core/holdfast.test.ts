@@ -7,7 +7,7 @@ const LARGE = 1n << 63n;
 /** Larger than any number of the protocol. */
 const TOO_LARGE = 1n << 80n;
 
-describe("an invalid call is rejected by the client, and the other calls of its iteration succeed", () => {
+describe("an invalid call is rejected by the client, and the other calls in its iteration succeed", () => {
   const asked: readonly (readonly [string, (client: Holdfast) => Promise<unknown>])[] = [
     ...[Number.NaN, Number.POSITIVE_INFINITY, 1.5, 0, -1, 9_000_000_001, 2 ** 60].map(
       (ttlSeconds) =>

@@ -76,7 +76,7 @@ export class Holdfast extends Namespace implements AsyncDisposable {
   readonly #connection: Connection;
   readonly #ports: KeyspacePorts | undefined;
   #keyspaces: Keyspaces | undefined;
-  /** The clients of keyspaces. Those without options have their keyspace's name as the key. */
+  /** Keyspace clients. Those without options are keyed by keyspace name. */
   readonly #children = new Map<string | symbol, Holdfast>();
   #leaveParent: (() => void) | undefined;
   readonly #closed = new AbortController();

@@ -165,7 +165,7 @@ export class Lease implements AsyncDisposable {
       const timeoutMs = Math.min(leftMs, TIMEOUT_MS_MAX);
       const result = await write({ kind: "lease-renew", ids: [this.id] }, timeoutMs);
       if (this.#isOver) return;
-      // A rejected renewal does not say that the lease has ended.
+      // A rejected renewal does not mean that the lease has expired.
       if (result.kind === "failed") return this.#renewAfter(RETRY_MS);
       const ttlSeconds = result.kind === "lease-renew" ? (result.ttls[0] ?? 0) : 0;
       if (ttlSeconds <= 0) return this.#end("the lease has expired or was revoked");

@@ -1,6 +1,6 @@
 /**
- * Lets `instanceof` accept objects of another copy of a class. The package `holdfast` contains a
- * copy of the SDK, and an application may use it alongside `@holdfast/client`.
+ * Lets `instanceof` accept instances from another copy of a class. The package `holdfast` contains
+ * a copy of the SDK, and an application may use it alongside `@holdfast/client`.
  */
 export function recognizeCopies(type: { readonly prototype: object }, name: string): void {
   const mark = Symbol.for(`holdfast.${name}`);

@@ -21,7 +21,7 @@ import { keyspaceError } from "./keyspace-metadata.ts";
 import { accessError } from "./login.ts";
 import { NodeAccess } from "./node-access.ts";
 
-/** Options of a call to one node. */
+/** Options for a call to one node. */
 export interface EndpointCall {
   readonly timeoutMs: number;
   /** Only `put` uses it. */
@@ -401,7 +401,7 @@ export function requestErrorOf(address: string, error: ServiceError | undefined)
   const status = error?.code ?? 2;
   const rejection = REJECTIONS.get(status);
   const reason = reasonOf(error, address);
-  // Messages of the node stay unchanged; messages about the connection name the address.
+  // The node's messages stay unchanged; connection errors name the address.
   const isOfNode = reason === error?.details;
   const outcome: Outcome = rejection === undefined ? "unknown" : "not-applied";
   return new RequestError({

@@ -35,7 +35,7 @@ export interface KeyspaceNodes {
   accepts?(address: string, ids: readonly number[]): boolean;
 }
 
-/** The keyspaces of a cluster, and the nodes that take no replicas. */
+/** The keyspaces of a cluster, and the drained nodes. */
 export interface Placement {
   readonly keyspaces: readonly KeyspaceDescription[];
   readonly drainedNodes: readonly string[];
@@ -80,10 +80,10 @@ const UPDATE_FIELDS: Fields<KeyspaceSettings & KeyspaceCall> = {
 
 /** How long the client waits for a confirmed list after one that may be stale, in ms. */
 const CONFIRMATION_MS = 1000;
-/** The shortest default timeout of a creation, once a node has responded, in ms. */
+/** The minimum default timeout for `create`, once a node has responded, in ms. */
 const CREATE_MS = 30_000;
 
-/** The timeout of a recovery, in ms. The node gives up before it, and says why. */
+/** The recovery timeout, in ms. The node gives up before it, and says why. */
 const RECOVERY_MS = 150_000;
 
 const clock = new SystemClock();

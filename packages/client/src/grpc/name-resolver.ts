@@ -11,8 +11,8 @@ const SCHEME = "holdfast";
 const LOOK_UP_EVERY_MS = 500;
 
 /**
- * Returns the target of a channel to `name:port`. With the resolver of grpc-js, two names without
- * a response would delay all other names of the process.
+ * Returns the target of a channel to `name:port`. With grpc-js's resolver, two hanging lookups
+ * would delay all other lookups in the process.
  */
 export function targetByName(address: string): string {
   experimental.registerResolver(SCHEME, NameResolver);
@@ -22,7 +22,7 @@ export function targetByName(address: string): string {
 class NameResolver implements experimental.Resolver {
   readonly #address: string;
   readonly #listener: experimental.ResolverListener;
-  /** Set from the request of a look-up until its end. */
+  /** Set while a lookup is pending. */
   #pending: NodeJS.Timeout | undefined;
   #nextAt = 0;
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { parseMetrics } from "./request-node.ts";
 
-test("metrics are read by name and labels, comments left out", () => {
+test("metrics are parsed by name and labels, and comments are skipped", () => {
   const text = [
     "# HELP a what it is",
     "# TYPE a counter",

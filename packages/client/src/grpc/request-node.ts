@@ -17,7 +17,7 @@ export interface NodeResponse {
 }
 
 /**
- * Sends an HTTP request to a node, with the certificates and the user of the environment variables
+ * Sends an HTTP request to a node, with the certificates and user from the environment variables
  * that the SDK reads.
  */
 export async function requestNode(

@@ -9,11 +9,11 @@ import {
 } from "@holdfast/protocol";
 import { adminErrorOf } from "./admin-endpoint.ts";
 
-/** The outcome of a restore. */
+/** The result of a restore. */
 export interface RestoredKeyspace {
   /** The first revision of the new keyspace. */
   readonly revision: number;
-  /** What the snapshot had. */
+  /** The snapshot's contents. */
   readonly restored: { readonly revision: number; readonly keys: number };
 }
 

@@ -140,7 +140,7 @@ function countVotes(state: RaftState): void {
 
 /**
  * Schedules the next election soon while there is certainly no leader, or while a member that has
- * just started knows none. Pre-votes disturb nobody (decision 31).
+ * just started knows none. Pre-votes are not disruptive (decision 31).
  *
  * The delay doubles with each failed election. Otherwise slow disks or links would never deliver
  * the votes before the next attempt.

@@ -4,7 +4,7 @@ import { compareEntryIds, type EntryId } from "../types/entry.ts";
 import type { PreVoteRequest, VoteRequest } from "../types/message.ts";
 import { becomeFollower } from "./roles.ts";
 
-/** The part of a voter's state that decides its vote. */
+/** The voter state that determines its vote. */
 export interface VoterView {
   readonly term: Term;
   readonly vote: MemberId | undefined;

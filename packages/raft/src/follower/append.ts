@@ -143,7 +143,7 @@ export function onHeartbeatRequest(state: RaftState, request: HeartbeatRequest):
   const { id: from, term } = state;
   const { from: to, epoch, round } = request;
   const { answered } = state;
-  // A further heartbeat of an acknowledged round only carries a new commit index, which needs no
+  // Another heartbeat in an acknowledged round only carries a new commit index, which needs no
   // response.
   if (answered.term === term && answered.epoch === epoch && answered.round === round) return;
   state.answered = { term, epoch, round };

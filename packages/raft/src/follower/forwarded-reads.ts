@@ -8,7 +8,7 @@ interface Question {
 }
 
 /**
- * Reads that a follower forwards to the leader. All reads of one batch of inputs share a request.
+ * Reads that a follower forwards to the leader. All reads in one input batch share a request.
  * Ids are never reused, so a late response confirms no newer read (docs/design/raft.md F04).
  */
 export class ForwardedReads {

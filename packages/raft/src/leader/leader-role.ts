@@ -29,7 +29,7 @@ export interface LeaderRole {
   nextHeartbeatAt: number;
   /** A requested membership change that is not complete. */
   change: PendingChange | undefined;
-  /** This leader has already reacted to the current stall of its disk (docs/design/raft.md F32). */
+  /** This leader has already reacted to its current disk stall (docs/design/raft.md F32). */
   stallHandled: boolean;
 }
 

@@ -45,7 +45,7 @@ export function onSnapshotOpened(
   sendOffer(state, role, peer);
 }
 
-/** Records the largest size, so that a restarted download does not lower the limit of the log. */
+/** Records the largest size, so that a restarted download does not lower the log size limit. */
 export function onSnapshotProgress(
   { now }: RaftState,
   role: LeaderRole,
@@ -59,7 +59,7 @@ export function onSnapshotProgress(
 
 /**
  * Call this when the peer's download has ended. Ignored while the next snapshot is being opened,
- * because the download was of an earlier one.
+ * because the download belonged to an earlier one.
  */
 export function onSnapshotClosed(role: LeaderRole, { peer: id, epoch }: SnapshotClosed): void {
   const peer = peerOf(role, id);

@@ -2,7 +2,7 @@ import type { LogIndex, MemberId, Millis } from "@holdfast/base";
 import type { Token } from "../types/input.ts";
 import type { Round } from "../types/message.ts";
 
-/** Who asked for a read: a caller on this node, or a follower. */
+/** The origin of a read: a caller on this node, or a follower. */
 export type ReadOrigin =
   | { readonly kind: "local"; readonly token: Token }
   | { readonly kind: "peer"; readonly peer: MemberId; readonly id: number };

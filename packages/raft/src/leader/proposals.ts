@@ -9,7 +9,7 @@ import { isNeeded } from "./needed-peers.ts";
 
 /** Urgent proposals may exceed the limit for uncommitted entries by this much. */
 const URGENT_RESERVE_BYTES = 1024 * 1024;
-/** Entries up to this size may overtake those that wait. */
+/** Entries up to this size may overtake waiting proposals. */
 const SMALL_ENTRY_BYTES = 2048;
 /**
  * A proposal waits for this fraction of an election timeout. After a whole one it is sent again.

@@ -25,7 +25,7 @@ export function replicate(state: RaftState, role: LeaderRole): void {
   }
 }
 
-/** Sends heartbeats, and continues whatever waits only for time. */
+/** Sends heartbeats, and advances time-based work. */
 export function heartbeat(state: RaftState, role: LeaderRole): void {
   role.nextHeartbeatAt = state.now + state.options.heartbeatMs;
   role.rounds.start(state.now);

@@ -15,7 +15,7 @@ export interface RestoredLog {
 }
 
 /**
- * The log of one member with its commit and durable indices.
+ * One member's log, with its commit and durable indices.
  *
  * 1. compacted ≤ commit ≤ last; durable ≤ last; compacted ≤ durable.
  * 2. An entry at or below commit is never truncated (docs/design/raft.md G4).

@@ -65,7 +65,7 @@ export function isSnapshotUrgent(
 }
 
 /**
- * The hard limit of the log, in bytes. It grows with a snapshot, because entries up to the size of
+ * The log's hard size limit, in bytes. It grows with a snapshot, because entries up to the size of
  * the snapshot are cheaper to send than another snapshot.
  */
 function retainedBytesMax({ options, role }: RaftState): number {
@@ -98,7 +98,7 @@ function neededFloorOf(state: RaftState): LogIndex {
  * Whether the log still identifies this member after compaction to `upTo`. A joining member starts
  * with the membership that names it and its store, and then receives older memberships. It must
  * keep its log until it reaches the entry that added it. A voter has reached that entry, or is a
- * first member of the cluster.
+ * founding member.
  */
 function identifiesThisMember(state: RaftState, upTo: LogIndex): boolean {
   const { memberships, id } = state;

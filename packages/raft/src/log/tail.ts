@@ -6,7 +6,7 @@ import { type Entry, entryBytes } from "../types/entry.ts";
  */
 const TRIM_AT = 1024;
 /**
- * Entries that are unneeded stay in memory up to this size, in bytes. More of them would live long
+ * Unneeded entries stay in memory up to this size, in bytes. More of them would live long
  * enough to cause full garbage collections (decision 46).
  */
 export const UNNEEDED_BYTES_MAX: number = 1024 * 1024;

@@ -7,7 +7,7 @@ interface Run {
 }
 
 /**
- * The term of each index: one record for each run of entries of the same term. Terms before
+ * Maps indices to terms, with one record per run of entries in the same term. Terms before
  * `compacted` are unknown.
  */
 export class TermRuns {

@@ -38,7 +38,7 @@ export class CatchUpThrottle {
     this.#smallBytes = this.#smallBytesMax;
   }
 
-  /** Whether the clients will soon have to wait. */
+  /** Whether clients will soon be throttled. */
   isTight(now: Millis): boolean {
     return now < this.#stuckAt && this.#allowedBytes < this.#burstBytes / 2;
   }
@@ -67,7 +67,7 @@ export class CatchUpThrottle {
   }
 
   written(bytes: number, now: Millis, { overtakes }: { readonly overtakes: boolean }): void {
-    // A debt from the time in which the peer was stuck would stop the clients when it continues.
+    // Debt accumulated while the peer was stuck would block clients when it resumes.
     const spent = now < this.#stuckAt ? bytes : Math.min(bytes, Math.max(0, this.#allowedBytes));
     this.#allowedBytes -= spent;
     if (overtakes) this.#smallBytes -= spent;

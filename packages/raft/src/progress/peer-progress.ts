@@ -75,8 +75,8 @@ export class PeerProgress {
   /** In snapshot: the offered snapshot; `undefined` while the caller opens one. */
   offered: SnapshotMeta | undefined;
   /**
-   * The bytes that the peer has fetched of its latest snapshot; 0 once it has caught up. The log
-   * may exceed `retainBytesMax` by this size (decision 6).
+   * The number of bytes of its latest snapshot that the peer has fetched; 0 once it has caught up.
+   * The log may exceed `retainBytesMax` by this size (decision 6).
    */
   snapshotBytes = 0;
   /** Set from the offer of a snapshot until the peer keeps up. */

@@ -23,7 +23,7 @@ export const NO_ENTRY: EntryId = { term: 0, index: 0 };
 
 export const ENTRY_OVERHEAD_BYTES = 32;
 
-/** Size of an entry for limits and quotas. */
+/** An entry's size, as counted against limits and quotas. */
 export function entryBytes(entry: Entry): number {
   return entry.payload.length + ENTRY_OVERHEAD_BYTES;
 }

@@ -19,7 +19,7 @@ export interface Proposal {
 /** Sequence number of a write; writes become durable in this order. */
 export type WriteSeq = number;
 
-/** Everything that can happen to a core. */
+/** Every input that a core accepts. */
 export type Input =
   | { readonly kind: "tick" }
   /** From a peer of the same cluster, already decoded. */

@@ -1,16 +1,16 @@
 import { type FeatureLevel, FIRST_LEVEL, type MemberId, type StoreId } from "@holdfast/base";
 
 /**
- * Data of a member that does not affect quorums; replicated in the membership entry (decision 28).
+ * Member metadata that does not affect quorums; replicated in the membership entry (decision 28).
  */
 export interface MemberProfile {
   readonly id: MemberId;
   /** The node's name in the cluster file. */
   readonly name: string;
   readonly storeId: StoreId;
-  /** `host:port` for peers, or several addresses with commas. */
+  /** `host:port` for peers, or several comma-separated addresses. */
   readonly peerAddress: string;
-  /** `host:port` for clients, or several addresses or URLs with commas. */
+  /** `host:port` for clients, or several comma-separated addresses or URLs. */
   readonly clientAddress: string;
 }
 
@@ -53,7 +53,7 @@ export interface Membership {
   /** An operator has paused the replacement of failed voters (decision 37). Absent if not. */
   readonly healingPaused?: true;
   /**
-   * The encoded catalogue of keyspaces (decision 70). The core only passes it on. Absent if there
+   * The encoded keyspace catalogue (decision 70). The core only passes it on. Absent if there
    * is none.
    */
   readonly catalogue?: string;

@@ -14,7 +14,7 @@ interface Envelope {
  * (docs/design/raft.md F13).
  */
 export type Epoch = number;
-/** Numbers the rounds of heartbeats within a term (docs/design/raft.md). */
+/** Numbers the heartbeat rounds within a term (docs/design/raft.md). */
 export type Round = number;
 
 /** Asks for a vote at `term` without changing any state (Raft dissertation, section 9.6). */

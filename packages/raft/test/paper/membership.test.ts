@@ -192,7 +192,7 @@ describe("removal (dissertation, section 4.2.2)", () => {
     expect(leader.raft.status().peers).toHaveLength(1);
   });
 
-  test("a member that is added again is a new peer: acknowledgements of its former session do not count", () => {
+  test("a member that is added again is a new peer: acknowledgements from its former session do not count", () => {
     const cluster = new RaftCluster({ members: 4 });
     const leader = cluster.elect();
     cluster.advance(200);

@@ -181,7 +181,7 @@ describe("installing a snapshot (Raft, figure 13)", () => {
 test.each([
   { isDiskTight: false, isCompacted: false },
   { isDiskTight: true, isCompacted: true },
-])("a restarted member compacts its recovered log only on a tight disk: %o", (row) => {
+])("a restarted member compacts its recovered log only when disk space is low: %o", (row) => {
   const cluster = new RaftCluster();
   const leader = cluster.elect();
   for (let at = 0; at < 30; at++) cluster.propose(leader.id, `v${at}`);

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { newCommandRunner } from "../scenarios/commands.ts";
 
-test("a member that has committed more than its leader gets entries again, which show it the conflict", () => {
+test("a member that has committed more than its leader gets entries again, which reveal the conflict", () => {
   const run = newCommandRunner();
   const runAll = (...commands: string[]): readonly string[] => commands.flatMap(run);
   /** Sends a probe to n3, which is lost. */

@@ -16,7 +16,7 @@ const rows = readRows(readFileSync(join(root, "docs/design/raft.md"), "utf8"));
 const filesOf = ({ tests }: Row) => [...tests.matchAll(/`([^`]+)`/g)].map(([, path = ""]) => path);
 const placeOf = (path: string) => join(/^(packages|test)\//.test(path) ? root : scenarios, path);
 
-test("docs/design/raft.md lists each known mistake of Raft implementations once", () => {
+test("docs/design/raft.md lists each known Raft implementation mistake once", () => {
   expect(rows.length).toBeGreaterThan(100);
   const names = rows.map(({ name }) => name);
   expect(new Set(names).size).toBe(names.length);

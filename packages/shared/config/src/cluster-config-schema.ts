@@ -96,7 +96,7 @@ export const dataSchema: z.ZodType<string> = path(DATA_EXPECTED);
 export const heartbeatSchema: z.ZodType<number> = milliseconds(HEARTBEAT_MS_MAX);
 export const electionTimeoutSchema: z.ZodType<number> = milliseconds(ELECTION_TIMEOUT_MS_MAX);
 
-const QUOTA_EXPECTED = "an integer number of bytes, 0 for the default, or negative for no quota";
+const QUOTA_EXPECTED = "a whole number of bytes, 0 for the default, or negative for no quota";
 
 /** Limit for the applied state, in bytes. */
 export const quotaSchema: z.ZodType<number> = z

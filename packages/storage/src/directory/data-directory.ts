@@ -45,7 +45,7 @@ export const RESTORING = "restoring";
  *
  * ```
  * format-1       an empty file that directories of earlier builds lack
- * member         an empty file, so that etcd declines the directory
+ * member         an empty file, so that etcd rejects the directory
  * holdfast.pid   the process id of the node, used only in messages
  * store/         a small LevelDB: its LOCK file locks the directory (decision 34),
  *                its one row is the identity
@@ -260,7 +260,7 @@ async function checkIsNotRestoring(path: string): Promise<void> {
 async function removeOthersAccess(path: string): Promise<void> {
   const { mode } = await stat(path);
   const wanted = mode & ~0o007;
-  // Fails if another user owns the directory, who then decides about its access.
+  // Fails if another user owns the directory and so controls its permissions.
   if (mode !== wanted) await chmod(path, wanted).catch(() => undefined);
 }
 

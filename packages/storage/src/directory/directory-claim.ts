@@ -51,7 +51,7 @@ async function bindName(path: string, directory: FileHandle): Promise<Release> {
     (error: unknown) => error,
   );
   server.on("error", () => undefined).unref();
-  // Runtimes pad the name to different lengths, and Linux takes these for different names.
+  // Runtimes pad the name to different lengths, and Linux treats these as different names.
   const sockets = await readFile("/proc/net/unix", "latin1").catch(() => "");
   const forms = new Set(sockets.match(new RegExp(`@${name}.*`, "g")));
   // A sandbox may forbid sockets. The directory then has only LevelDB's lock.

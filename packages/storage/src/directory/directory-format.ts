@@ -14,7 +14,7 @@ const FORMAT_FILE = "format-1";
 const ETCD_MEMBER = "member";
 const STORE_PARTS = /^(store|wal|damaged|state\.\d+)$/;
 
-/** The names of files that show LevelDB or a write-ahead log. */
+/** File names that indicate LevelDB or a WAL. */
 const STORE_FILE = /^CURRENT$|\.wal$/;
 
 /**
@@ -33,8 +33,8 @@ class EtcdDirectoryError extends HoldfastError {
 }
 
 /**
- * Rejects a data directory of etcd, of an earlier build or of another program. It only lists names,
- * because LevelDB changes the files that it opens.
+ * Rejects a data directory that belongs to etcd, an earlier build or another program. It only lists
+ * names, because LevelDB changes the files that it opens.
  *
  * @throws EtcdDirectoryError, EarlierBuildError, WrongDirectoryError
  */
@@ -73,7 +73,9 @@ export async function checkDirectoryFormat(path: string): Promise<void> {
     );
 }
 
-/** Marks a directory durably as one of this build. Call this before the directory gets a store. */
+/**
+ * Durably marks a directory with this build's format. Call this before the directory gets a store.
+ */
 export async function markDirectoryFormat(path: string): Promise<void> {
   const names = await namesIn(path);
   const missing = [FORMAT_FILE, ETCD_MEMBER].filter((name) => !names.includes(name));

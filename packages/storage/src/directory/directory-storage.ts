@@ -34,7 +34,7 @@ export interface DirectoryStorageDeps {
   readonly random: Random;
   readonly logger: Logger;
   readonly faults?: InjectedDiskFaults | undefined;
-  /** The factor for the caches and buffers of LevelDB. Default: 1. */
+  /** The scale factor for LevelDB's caches and buffers. Default: 1. */
   readonly memoryScale?: number;
 }
 

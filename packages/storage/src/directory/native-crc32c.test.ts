@@ -3,7 +3,7 @@ import { crc32c, crc32cOfView } from "@holdfast/base";
 import { expect, test } from "vitest";
 import { loadNativeCrc32c } from "./native-crc32c.ts";
 
-test("the native checksum equals ours, even if it continues another one", async () => {
+test("the native CRC matches ours, including incremental updates", async () => {
   expect(await loadNativeCrc32c()).toBe(true);
   const bytes = new Uint8Array(randomBytes(100_000));
   const view = new DataView(bytes.buffer);

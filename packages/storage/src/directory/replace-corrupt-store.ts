@@ -24,7 +24,7 @@ export interface StoreCorruption {
   readonly committed: LogIndex;
   /**
    * Whether the store may have data that the other members lack: it only differs from them, or a
-   * recovery has left it out. The node never removes it for space.
+   * recovery has excluded it. The node never removes it for space.
    */
   readonly isIntact: boolean;
 }

@@ -52,11 +52,11 @@ const STAGING_CACHE_BYTES = 1024 * 1024;
 /** These sizes cannot change while a store is open. */
 export interface StoreSizes extends LevelEngineOptions {
   readonly segmentBytes?: number;
-  /** How many thread pool jobs a state leaves to those of other stores. Default: 0. */
+  /** How many thread pool jobs a state reserves for other stores. Default: 0. */
   readonly jobsLeftFree?: number;
 }
 
-/** What all stores of a node share. */
+/** Resources shared by all stores on a node. */
 export interface SharedDisk {
   readonly reservedSpace: ReservedSpace;
   readonly jobs: LevelJobs;

@@ -47,7 +47,7 @@ const MIB = 1024 * 1024;
  * in-flight writes, and the new tables of a compaction.
  */
 const MARGIN_BYTES_MAX = 96 * MIB;
-/** The used share of a larger volume counts as if it had this size, so warnings begin at 1 GiB. */
+/** Usage of a larger volume is computed as if it had this size, so warnings begin at 1 GiB. */
 const WARNED_BYTES_MAX = 5 * 1024 * MIB;
 
 /**

@@ -51,7 +51,7 @@ export function explainIfUnusable(failure: unknown, path: string, next?: string)
   return new FilesUnusableError(path, why, { cause: failure, ...(next !== undefined && { next }) });
 }
 
-/** Explains a LevelDB failure, which has its own error messages. */
+/** Explains a LevelDB failure, which has only a message and no errno. */
 export function explainLevelFailure(failure: unknown, directory: string): FilesUnusableError {
   let innermost = failure;
   while (innermost instanceof Error && innermost.cause instanceof Error)

@@ -8,7 +8,7 @@ const GROUP_ENTRIES = 16;
  * The index block of a table. It has one entry for each data block, with a key at or above the
  * block's last one. No entry shares bytes with another.
  *
- * The indexes of a large state do not fit into the processor's caches, so each step of a binary
+ * The indexes of a large state do not fit in the CPU caches, so each step of a binary
  * search would wait for memory. This class searches a small copy of the last key of each group of
  * entries, and then reads one group.
  */

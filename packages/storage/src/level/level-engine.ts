@@ -139,7 +139,7 @@ class LevelEngine implements Engine {
   #failure: unknown;
   readonly #snapshots = new Set<LevelSnapshot>();
   /**
-   * A batch and a compaction can both rotate LevelDB's memtable. They take turns: see
+   * A batch and a compaction can both rotate LevelDB's memtable. They are serialized: see
    * {@link #pinSnapshots}.
    */
   readonly #mutex = new Semaphore(1);

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { LevelJobs } from "./level-jobs.ts";
 
-test("engines share the threads, and the queue of one does not delay another", async () => {
+test("engines share the thread pool, and one's queue does not delay another", async () => {
   const jobs = new LevelJobs(2);
   const [busy, quiet] = [jobs.createGate(), jobs.createGate()];
   const started: string[] = [];

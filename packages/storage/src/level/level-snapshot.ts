@@ -62,13 +62,13 @@ const SCAN_STEP_ROWS = 1_000;
  * event loop while it creates two buffers for each.
  */
 const CURSOR_STEP_ROWS_MAX = 256;
-/** The empty key is not that of a row. */
+/** No row has the empty key. */
 const ALL_ROWS = { gt: Buffer.alloc(0) };
 
 /**
  * The rows of a LevelDB directory at one moment. At first it reads from a snapshot of LevelDB.
- * After {@link pin} it reads from iterators, which keep the files of that moment and have no effect
- * on compactions (decision 50).
+ * After {@link pin} it reads from iterators, which pin the files that existed then and have no
+ * effect on compactions (decision 50).
  */
 export class LevelSnapshot implements EngineSnapshot {
   /** The number of batches that the engine had written when it took the snapshot. */
@@ -78,7 +78,7 @@ export class LevelSnapshot implements EngineSnapshot {
   readonly #snapshot: Snapshot;
   /** The iterators by {@link kindOf}; empty before {@link pin}. */
   readonly #pinned = new Map<string, LevelIterator>();
-  /** An iterator has one position, so reads of the pinned ones take turns. */
+  /** An iterator has one position, so reads from the pinned ones are serialized. */
   readonly #mutex = new Semaphore(1);
   #hasCursor = false;
   #isClosed = false;
@@ -150,7 +150,7 @@ export class LevelSnapshot implements EngineSnapshot {
         ...(from === "" ? ALL_ROWS : { gte: toBuffer(from) }),
         lt: toBuffer(to),
         reverse,
-        // Reading values of 16 KiB only to verify their checksums would take ten times as long.
+        // Reading 16 KiB values only to verify their checksums would take ten times as long.
         values: !keysOnly,
       });
       return await this.#readRange(iterator, scan).finally(() => iterator.close());

@@ -6,7 +6,7 @@ const SCRATCH_BYTES = 2 * 1024 * 1024;
  */
 export const KEPT_VIEW_BYTES_MAX = 1024;
 
-/** Memory for bytes that are needed only until the next call. */
+/** Scratch memory, valid only until the next call. */
 export class ScratchBuffer {
   readonly #bytes = Buffer.allocUnsafeSlow(SCRATCH_BYTES);
   /** The first bytes, by their number. */

@@ -13,7 +13,7 @@ const LENGTH_BYTES_MAX = 5;
 /**
  * Measures the memory that long keys take in LevelDB, which has no limit for it (decision 16).
  * LevelDB keeps the first and the last key of each table. It also keeps the index of each open
- * table, which has nearly all of each long key that begins like its neighbour.
+ * table, which holds nearly all of each long key that shares a prefix with its neighbor.
  */
 export class TableKeyMemory {
   bytes = 0;
@@ -39,7 +39,7 @@ export class TableKeyMemory {
       this.#measured.set(table, bytes);
       return bytes;
     } catch {
-      // Usually a compaction has removed the table. The check of the tables reports corruption.
+      // Usually a compaction has removed the table. The table check reports corruption.
       return boundaries;
     }
   }

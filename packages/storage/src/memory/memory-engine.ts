@@ -3,7 +3,7 @@ import type { Engine, EngineCursor, EngineSnapshot, RowChange } from "../engine.
 import { OpenSequences } from "../open-sequences.ts";
 import { VersionedRows } from "./versioned-rows.ts";
 
-/** Above all keys of rows. */
+/** Sorts above all row keys. */
 const LAST_KEY: ByteString = "\xff".repeat(64);
 
 /**

@@ -7,7 +7,7 @@ import { MemoryFiles } from "./memory-files.ts";
 /** The largest entry fits. The default size would make each store of a test slow to open. */
 const SEGMENT_BYTES = 2 * 1024 * 1024;
 
-/** The storage of a node without peers that keeps nothing: each store is empty when it opens. */
+/** Ephemeral storage for a node without peers: each store is empty when it opens. */
 export function memoryStorage(clock: Clock, random: Random): NodeStorage {
   const storeId = newStoreId(random);
   const nothing = async (): Promise<void> => undefined;

@@ -1,7 +1,7 @@
 /** A chunk has 32 KiB, unless one record needs more. */
 export const CHUNK_WORDS: number = 8 * 1024;
 
-/** A part of the memory of a `RowTable`. */
+/** A chunk of a `RowTable`'s memory. */
 export class Chunk {
   readonly buffer: ArrayBuffer;
   readonly words: Int32Array;
@@ -14,7 +14,7 @@ export class Chunk {
   }
 }
 
-/** Maximum memory of the free chunks of a node. The garbage collector frees the others. */
+/** Maximum memory for free chunks per node. The garbage collector frees the others. */
 export const FREE_CHUNKS_BYTES_MAX: number = 32 * 1024 * 1024;
 
 /**

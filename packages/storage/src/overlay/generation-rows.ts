@@ -49,7 +49,7 @@ const ROW_BYTES = 92;
 const SEQUENCE = 0;
 /** The record of the version before; {@link NO_RECORD} if there is none. */
 const PREVIOUS = 1;
-/** The number of the row in the order of first writes. */
+/** The row's number, in first-write order. */
 const ROW = 2;
 
 /**
@@ -208,7 +208,10 @@ export class GenerationRows {
   }
 }
 
-/** A change whose key is in a table. It creates the key's string only when a caller reads `key`. */
+/**
+ * A change whose key is stored in a table. It creates the key string only when a caller reads
+ * `key`.
+ */
 export class StoredChange implements RowChange {
   readonly #table: RowTable;
   readonly #record: RecordId;

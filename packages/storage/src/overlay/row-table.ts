@@ -63,8 +63,7 @@ export class RowTable {
   /** The number of used words in the last chunk. */
   #used = 0;
   /**
-   * Each slot has two words: the hash of a key and its record. A key is in the first free slot from
-   * its own on.
+   * Each slot has two words: the hash of a key and its record. Collisions use linear probing.
    */
   readonly #parts = new Array<Int32Array | undefined>(1 << PART_BITS).fill(undefined);
   readonly #partSizes = new Int32Array(1 << PART_BITS);

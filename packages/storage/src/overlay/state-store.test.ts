@@ -137,7 +137,7 @@ test("a batch never contains an incomplete entry", async () => {
   expect(store.durableIndex).toBe(2);
 });
 
-test("a large amount is flushed without the delay", async () => {
+test("a large overlay is flushed without delay", async () => {
   const { store, engine } = openStore({ flushBytes: 1_000 });
 
   entry(store, 1, { a: "x".repeat(2_000) });
@@ -146,7 +146,7 @@ test("a large amount is flushed without the delay", async () => {
   expect(engine.batches).toHaveLength(1);
 });
 
-test("rows that have a quarter of the flush size after the delay wait once more", async () => {
+test("the flush is postponed once if a quarter of the flush size has accumulated", async () => {
   const { store, engine, clock } = openStore({ flushBytes: 4_000 });
   entry(store, 1, { a: "x".repeat(1_000) });
 

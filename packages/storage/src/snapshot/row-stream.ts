@@ -5,7 +5,7 @@ import { SnapshotCorruptError } from "./snapshot-chunk.ts";
 const HEADER_BYTES = 8;
 
 /**
- * Encodes rows as a stream and cuts it into pieces of equal size. A row may span several pieces.
+ * Encodes rows as a stream and splits it into equal-sized pieces. A row may span several pieces.
  */
 export class RowStreamEncoder {
   readonly #pieceBytes: number;

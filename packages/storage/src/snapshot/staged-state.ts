@@ -65,7 +65,8 @@ export class StagedState {
     if (bytes.length > this.#limits.chunkBytes) {
       throw new SnapshotCorruptError(`chunk ${sequence} has ${bytes.length} bytes`);
     }
-    // No node sends an empty chunk before the last; an endless number of them would use up memory.
+    // No node sends an empty chunk before the last; an unbounded number of them would exhaust
+    // memory.
     if (bytes.length === 0 && end === undefined) {
       throw new SnapshotCorruptError(`non-final chunk ${sequence} is empty`);
     }

@@ -1,6 +1,6 @@
 import { type ByteString, toByteString } from "@holdfast/base";
 
-/** The key of the row with the {@link FileList}. All other keys are lower. */
+/** The key of the {@link FileList} row. All other keys are lower. */
 export const FILE_LIST_KEY: ByteString = `${"\xff".repeat(8)}values`;
 
 export interface FileUse {

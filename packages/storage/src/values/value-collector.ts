@@ -9,7 +9,7 @@ import type { ValueWriter } from "./value-writer.ts";
 
 /** The garbage that may stay in value files and in LevelDB, as a share of the rest. */
 const GARBAGE_SHARE = { values: 1 / 3, rows: 1 / 4 } as const;
-/** A file with this share of live values is not worth its copy. */
+/** A file with this share of live values is not worth copying. */
 const FULL_FILE_SHARE = 31 / 32;
 /** LevelDB is idle if it gets less than this share of `garbageBytes` during the delay. */
 const RESTING_SHARE = 1 / 8;
@@ -199,7 +199,7 @@ export class ValueCollector {
       if (offset >= use.bytes) throw this.#files.damage(file, "has fewer pointers than values");
       const release = this.#files.hold();
       const step = await this.#readStep(file, offset, use.bytes).finally(release);
-      // Looks up the rows in the turn of the write: an earlier batch may have replaced them.
+      // Looks up the rows when this write is dequeued: an earlier batch may have replaced them.
       await this.#writer.write(() => this.#liveRows(file, step.records));
       offset = step.end;
     }

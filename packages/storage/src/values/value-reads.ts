@@ -77,7 +77,7 @@ export class ValueReads implements EngineReads {
   }
 }
 
-/** Keeps the value files of its moment on disk until it is closed and its reads have ended. */
+/** Keeps the value files that it can see on disk until it is closed and its reads have ended. */
 export class ValueSnapshot implements EngineSnapshot {
   readonly #rows: EngineSnapshot;
   readonly #reads: ValueReads;

@@ -122,7 +122,7 @@ export class ValueRecord {
   /** Returns bytes that keep little other memory alive. */
   valueAt({ crc, start, valueBytes }: ValuePointer): Uint8Array {
     const bytes = this.#bytes;
-    // The file of another member has valid records too.
+    // Another member's file has valid records too.
     if (uint32At(bytes, 0) !== crc)
       throw new Error("corruption: found a different record at this offset");
     const stored = bytes.subarray(uint32At(bytes, AT.bodyAt));

@@ -5,9 +5,11 @@ import type { ValueDeps } from "./value-options.ts";
 import { RECORD_KEY_BYTES_MAX } from "./value-record.ts";
 import type { ValueWriter } from "./value-writer.ts";
 
-/** One step holds the event loop for about a millisecond. */
+/** One step blocks the event loop for about a millisecond. */
 const STEP = { rows: 128, bytes: 256 * 1024 } as const;
-/** After this many bytes of values it is the tables' turn again, unless the tables are larger. */
+/**
+ * After this many bytes of values the scrub returns to the tables, unless the tables are larger.
+ */
 const ROUND_BYTES = 256 * 1024 * 1024;
 /** How often a long round looks for deleted files, in ms. */
 const LIST_FILES_MS: Millis = 10_000;

@@ -22,7 +22,7 @@ import {
 const FILES_PER_STATE = 256;
 /** Offsets have 32 bits. */
 const FILE_BYTES_MAX = 1024 ** 3;
-/** In one iteration of the event loop, the writer looks at this many rows, or reads this many. */
+/** In one event-loop iteration, the writer looks at this many rows, or reads this many. */
 const SLICE = { rows: 4_096, reads: 256 } as const;
 /** What LevelDB adds to a row. */
 const ROW_OVERHEAD_BYTES = 12;

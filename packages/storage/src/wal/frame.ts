@@ -1,7 +1,7 @@
 import { crc32c, crc32cOfView } from "@holdfast/base";
 import { markerOf, SECTOR_BYTES, SECTOR_PAYLOAD_BYTES } from "./sectors.ts";
 
-/** The version of the format of frames and payloads. */
+/** The frame and payload format version. */
 export const FRAME_VERSION = 1;
 /** The offset of the payload in a frame's first sector. */
 export const FRAME_HEADER_BYTES = 40;
@@ -26,7 +26,7 @@ const AT = {
 export type FrameKind = "segment" | "writes";
 const KINDS: readonly FrameKind[] = ["segment", "writes"];
 
-/** The header of a frame; see docs/reference/formats/write-ahead-log.md. */
+/** A frame header; see docs/reference/formats/write-ahead-log.md. */
 export interface FrameHeader {
   readonly version: number;
   readonly kind: FrameKind;

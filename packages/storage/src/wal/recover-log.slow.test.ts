@@ -90,7 +90,7 @@ describe("a flipped byte", () => {
   });
 });
 
-describe("if the last two frames are cut off", () => {
+describe("if the last two frames are torn", () => {
   test("at a sector, the complete frames before remain", async () => {
     for (let cut = ends.at(-3) ?? 0; cut <= (ends.at(-1) ?? 0); cut += SECTOR) {
       const complete = ends.filter((end) => end <= cut).length;
@@ -241,7 +241,7 @@ describe("several segments", () => {
   });
 });
 
-describe("a crash before each change of the files", () => {
+describe("a crash before each file operation", () => {
   interface Moment {
     readonly files: MemoryFiles;
     readonly change: FileChange;

@@ -10,7 +10,7 @@ export const SECTOR_PAYLOAD_BYTES: number = SECTOR_BYTES - 1;
 const MARKERS = 255;
 const LOW = 0x1_0000_0000;
 
-/** The marker of a segment. It is never 0, the value of an unused sector. */
+/** A segment's sector marker. It is never 0, the value of an unused sector. */
 export function markerOf(segmentNumber: number): number {
   return 1 + (segmentNumber % MARKERS);
 }

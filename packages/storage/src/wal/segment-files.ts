@@ -51,7 +51,7 @@ const ZEROS = new Uint8Array(1024 * 1024);
  */
 const ZEROS_PART_BYTES = 64 * 1024;
 const SYNC_BYTES = 4 * 1024 * 1024;
-/** After a failure to create a spare this many `prepare` calls do nothing. */
+/** After a failure to create a spare, skip this many `prepare` calls. */
 const PREPARE_PAUSE_CALLS = 256;
 /** The interval between checks while {@link SegmentFiles.take} waits for disk space, in ms. */
 const ROOM_RETRY_MS = 250;

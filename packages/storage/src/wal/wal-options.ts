@@ -49,7 +49,7 @@ export interface WalStats {
    * Whether the next segment exists already. If not, a full disk can stop the WAL (decision 16).
    */
   readonly spareReady: boolean;
-  /** The size of the WAL's index in memory: places of frames, not of single entries. */
+  /** The size of the in-memory WAL index, which holds frame positions, not entry positions. */
   readonly places: number;
   readonly failed: boolean;
 }

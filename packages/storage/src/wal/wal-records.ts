@@ -1,6 +1,6 @@
 import type { ClusterId, GroupId, LogIndex, MemberId, Term } from "@holdfast/base";
 
-/** An entry of a group's log. The payload is opaque to the storage. */
+/** An entry in a group's log. The payload is opaque to the storage. */
 export interface WalEntry {
   readonly index: LogIndex;
   readonly term: Term;

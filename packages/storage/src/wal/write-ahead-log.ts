@@ -31,7 +31,7 @@ import type {
 } from "./wal-records.ts";
 
 const PLACES_PER_READ = 1024;
-/** After a failure to recycle a segment this many calls pass before the next attempt. */
+/** After a failure to recycle a segment, skip this many calls before retrying. */
 const RETIRE_PAUSE_CALLS = 256;
 
 /**

@@ -28,7 +28,7 @@ const IDENTITY: Required<StoreIdentity> = {
   backupDirectory: { target: "file:///backups", isMountPoint: true },
 };
 
-test("the identity of a store never changes", async () => {
+test("the store identity format never changes", async () => {
   const engine = new MemoryEngine();
 
   await writeIdentity(engine, IDENTITY);
@@ -39,7 +39,7 @@ test("the identity of a store never changes", async () => {
   expect(readIdentity(engine)).toMatchObject(IDENTITY);
 });
 
-test("the names in the directory of a node never change", async () => {
+test("the file names in a data directory never change", async () => {
   const path = await mkdtemp(join(tmpdir(), "holdfast-golden-"));
   onTestFinished(() => rm(path, { recursive: true }));
 

@@ -420,7 +420,7 @@ describe("corruption", () => {
     expect(() => engine.getSync(rows[0]?.key ?? "")).toThrow("found a different record");
   });
 
-  test("a state with a missing or a short file does not open", async () => {
+  test("a state with a missing or truncated file does not open", async () => {
     const { files, reopen } = await start();
 
     files.replace(FIRST_FILE, files.bytes(FIRST_FILE).subarray(1));

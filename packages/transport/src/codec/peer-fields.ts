@@ -48,7 +48,7 @@ export function bytesAt(fields: readonly unknown[], at: number, what: string): U
   throw new MalformedPeerDataError(`${what}: field ${at} is not a byte string`);
 }
 
-/** A peer sent invalid data. It is defective, malicious or has another version. */
+/** A peer sent invalid data. It is faulty, malicious or runs another version. */
 export class MalformedPeerDataError extends HoldfastError {
   readonly code = "MALFORMED_PEER_DATA";
   readonly outcome = "not-applied";

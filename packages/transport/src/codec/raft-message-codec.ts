@@ -13,7 +13,7 @@ import {
 
 type Kind = Message["kind"];
 
-/** The number of each kind of message and its number of fields, as in peer format 1. */
+/** Each message kind's tag and field count, as in peer format 1. */
 const FORMS: Readonly<Record<Kind, { readonly number: number; readonly fields: number }>> = {
   "pre-vote-request": { number: 1, fields: 6 },
   "pre-vote-response": { number: 2, fields: 5 },

@@ -8,7 +8,7 @@ export interface HeldSocketDeps {
   readonly clock: Clock;
   readonly random: Random;
   readonly fault: (direction: "send" | "receive") => DirectionFault | undefined;
-  /** Called once, when the system's socket has closed. */
+  /** Called once, when the underlying socket has closed. */
   closed(): void;
 }
 
@@ -21,7 +21,7 @@ const HELD_BYTES_MAX: number = 4 * 1024 * 1024;
 /**
  * A TCP socket whose bytes can be held back.
  *
- * The connection's beginning and end are held back too: while sending is blocked, the peer does not
+ * Connection setup and teardown are held back too: while sending is blocked, the peer does not
  * notice that this side has closed the connection.
  */
 export class HeldSocket extends Duplex {
@@ -103,7 +103,7 @@ export class HeldSocket extends Duplex {
   }
 
   override _destroy(failure: Error | null, done: (failure: Error | null) => void): void {
-    // Discards what still arrives, so that the socket notices its end.
+    // Discards incoming data, so that the socket sees the end of the stream.
     this.#socket.resume();
     this.#sent.add(() => this.#socket.destroy());
     done(failure);

@@ -1,6 +1,6 @@
 import type { Cancel, Clock, Millis, Random } from "@holdfast/base";
 
-/** A fault of one direction of a link. */
+/** A fault in one direction of a link. */
 export interface DirectionFault {
   /** Holds everything back until the fault ends, like a firewall that drops packets. */
   readonly blocked?: boolean | undefined;
@@ -16,8 +16,8 @@ interface Step {
 }
 
 /**
- * One direction of a connection: its steps, such as the delivery of a chunk, run in order and as
- * late as the fault demands.
+ * One direction of a connection: its steps, such as the delivery of a chunk, run in order, delayed
+ * as the fault requires.
  */
 export class HeldSteps {
   readonly #clock: Clock;
@@ -44,7 +44,7 @@ export class HeldSteps {
   }
 
   faultChanged(): void {
-    // A step must not wait for a delay that no longer exists.
+    // Reschedule pending steps, because their delay may have been removed.
     const latest = this.#dueAt();
     for (const step of this.#steps) step.dueAt = Math.min(step.dueAt, latest);
     this.#runDue();

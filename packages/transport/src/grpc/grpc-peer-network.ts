@@ -38,7 +38,7 @@ export interface GrpcPeerNetworkDeps extends PeerEndpoint {
 /**
  * The peer network over gRPC. Each node opens the streams that it sends on.
  *
- * Call `listen` before `setPeers`, which starts the dials. After `stop` nothing more happens.
+ * Call `listen` before `setPeers`, which starts the dials. No events are emitted after `stop`.
  */
 export class GrpcPeerNetwork implements NodeNetwork {
   readonly #deps: GrpcPeerNetworkDeps;
@@ -143,7 +143,7 @@ export class GrpcPeerNetwork implements NodeNetwork {
 
   async #stopAll(): Promise<void> {
     for (const source of [...this.#sources]) source.close();
-    // Closed first, so that the ends of incoming streams cause no new dials.
+    // Closed first, so that closing the incoming streams triggers no redials.
     const links = this.#links.close();
     await Promise.all([this.#server.stop(), links]);
   }

@@ -1,4 +1,4 @@
-// The policy of PeerLink, as pure functions of the link's state (decision 31).
+// PeerLink's policy, as pure functions of the link's state (decision 31).
 import type { ProbeResponse } from "./tcp-probe.ts";
 
 export interface ProbeObservation {

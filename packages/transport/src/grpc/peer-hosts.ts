@@ -9,8 +9,8 @@ import type { CertificateFiles } from "@holdfast/certificates";
 const LOOKED_UP_MAX = 16;
 
 /**
- * Returns why a certificate of a trusted CA is not that of a peer. The same CA may issue the
- * certificates of clients.
+ * Returns why a certificate from a trusted CA does not identify a peer. The same CA may issue
+ * client certificates.
  *
  * As in etcd, a certificate for the source address is valid too. A node must accept a leader that
  * has joined during its absence, and must tell a former member of its removal.

@@ -26,7 +26,7 @@ export interface PeerLinkDeps {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
-  /** Opens the TCP connections of probes, instead of `net.connect`. */
+  /** Opens the TCP connections for probes, instead of `net.connect`. */
   readonly dial?: Dial | undefined;
   /** Opens the TCP connections for HTTP/2, instead of `net.connect`. */
   readonly connect?: Dial | undefined;

@@ -21,7 +21,7 @@ const REJECTIONS_KEPT_MAX = 64;
 export class PeerReceiver {
   readonly #deps: PeerReceiverDeps;
   readonly #links: PeerLinks;
-  /** From the last handshake, because building the identity for each frame would take long. */
+  /** From the last handshake, because building the identity for each frame would be slow. */
   #ownId: MemberId | undefined;
   #misaddressedLogAt = 0;
   #misaddressed = 0;

@@ -51,8 +51,8 @@ const PREFACE = Buffer.from("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n", "latin1");
  */
 export const FORWARDING_PREFACE: Buffer = Buffer.from("HOLDFAST FORWARDING/1.0\n", "latin1");
 /**
- * The limit of such connections, as a multiple of that of the others. They must not keep a member
- * from connecting.
+ * The limit on such connections, as a multiple of the peer connection limit. They must not keep a
+ * member from connecting.
  */
 const FORWARDING_CONNECTIONS_FACTOR = 2;
 
@@ -69,7 +69,7 @@ export interface PeerServerDeps {
 type IncomingConnection = Pick<IncomingStreamDeps, "activity" | "from" | "mayArrive">;
 
 /**
- * The server of the peer port.
+ * The peer port's server.
  */
 export class PeerServer {
   readonly #deps: PeerServerDeps;

@@ -4,7 +4,7 @@ import type { CertificateFiles } from "@holdfast/certificates";
 import { parsePeerAddress } from "../peer-address.ts";
 import type { Dial } from "./tcp-probe.ts";
 
-/** The certificates of the connections between peers. */
+/** The certificates for peer connections. */
 export interface PeerTls {
   readonly files: CertificateFiles;
   /** Whether the node dials peers without verifying their certificates. Default: false. */

@@ -3,7 +3,7 @@ import { PEER_DEFINITION } from "@holdfast/protocol";
 
 const GENERATED = PEER_DEFINITION["holdfast.v1.Peer"] as ServiceDefinition;
 const EXCHANGE = GENERATED["Exchange"] as MethodDefinition<WireFrame, WireFrame>;
-/** The key of the field `messages` in protobuf's encoding: number 2, followed by a length. */
+/** The protobuf tag of the `messages` field: number 2, followed by a length. */
 const MESSAGES_KEY = (2 << 3) | 2;
 
 /** The methods of the `Peer` service. */

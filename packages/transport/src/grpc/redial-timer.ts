@@ -6,7 +6,7 @@ const QUICK_DIALS = 20;
 /** After this many dials the backoff is close to its maximum. */
 const SLOW_DIALS = QUICK_DIALS + 3;
 
-/** The backoff before the next dial of a peer. At most one is pending. */
+/** The redial backoff for one peer. At most one is pending. */
 export class RedialTimer {
   readonly #clock: Clock;
   readonly #random: Random;

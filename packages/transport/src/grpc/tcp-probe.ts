@@ -23,7 +23,7 @@ export function dialTcp(address: string): Socket {
   return connect({ ...parsePeerAddress(address), lookup: lookUpName });
 }
 
-/** Returns why a probe of an address was silent. */
+/** Returns why a probe got no response. */
 export function probeTimeoutReason(address: string): string {
   const endpoint = parseEndpoint(address);
   return (endpoint && "host" in endpoint && nameProblem(endpoint.host)) || "no response";

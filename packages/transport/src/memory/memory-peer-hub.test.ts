@@ -68,7 +68,7 @@ test("a process restarted behind a broken link is reported as gone and connected
   expect(kinds(a)).toEqual(["connected", "connected", "disconnected", "gone", "connected"]);
 });
 
-test("a hello through a broken link is rejected after its timeout", async () => {
+test("a hello over a broken link times out", async () => {
   const { hub, cluster } = createFixture();
   const [a, b] = await three(cluster);
   hub.cut(a.address, b.address);

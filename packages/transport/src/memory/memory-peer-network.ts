@@ -67,7 +67,7 @@ export interface MemoryLink {
 
 /**
  * An in-memory peer network with the same guarantees as the one over gRPC: `send` delivers nothing
- * synchronously, messages keep their order, and the same handshake decides about connections.
+ * synchronously, messages keep their order, and the same handshake admits connections.
  * Created by a `MemoryPeerHub`.
  */
 export class MemoryPeerNetwork implements NodeNetwork {

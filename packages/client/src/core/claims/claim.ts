@@ -57,7 +57,7 @@ export interface Claim {
   readonly known: KnownRevision;
 }
 
-/** A claim that is not the first yet. */
+/** A claim that is still waiting in the queue. */
 type QueuedClaim = Omit<Claim, "known"> & { readonly queue: ClaimQueue };
 
 interface ClaimRequest extends ClaimOptions {
@@ -67,7 +67,7 @@ interface ClaimRequest extends ClaimOptions {
   readonly isTry?: boolean;
   /** Ends the wait when the claim of an enclosing function is lost. */
   readonly outerLost?: AbortSignal | undefined;
-  /** Grants the lease of the claim. */
+  /** Grants the claim's lease. */
   grant(options: LeaseOptions): Promise<Lease>;
 }
 
@@ -144,7 +144,7 @@ export async function confirmClaim(
   return read.revision;
 }
 
-/** Ends a claim as soon as its key is gone, because the next claim then is the first. */
+/** Ends a claim as soon as its key is gone, because the next claim then holds the lock. */
 async function loseWithKey(client: ClaimClient, ports: BackoffPorts, own: Claim): Promise<void> {
   const { key, lease } = own;
   const signal = lease.lost;

@@ -5,11 +5,11 @@ interface RevisionBefore {
   readonly revision: Revision;
   /** Whether writes do not explain the revision of the response. */
   jumpsTo(revision: Revision): boolean;
-  /** Call this if no recovery lies before the revision of the response. */
+  /** Call this if no recovery precedes the response's revision. */
   continuesTo(revision: Revision): void;
 }
 
-/** The latest revision up to which the holder of a claim knows of no recovery (decision 83). */
+/** The latest revision up to which a claim's holder has ruled out a recovery (decision 83). */
 export class KnownRevision {
   readonly #clock: Clock;
   #revision: Revision;

@@ -38,7 +38,7 @@ export abstract class HeldClaim implements AsyncDisposable {
     this.claim.lease.abandon();
   }
 
-  /** Gives up the claim, so that the next one in the queue is first. */
+  /** Releases the claim to the next one in the queue. */
   async [Symbol.asyncDispose](): Promise<void> {
     await this.claim.lease.revoke();
   }

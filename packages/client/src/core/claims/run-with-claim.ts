@@ -8,7 +8,7 @@ import type { Fence } from "./fence.ts";
 export interface ClaimedWork<Result> {
   readonly keys: PrefixedKeys;
   readonly options: LockOptions;
-  /** Waits until a new claim is the first of its queue. */
+  /** Waits until a new claim reaches the head of its queue. */
   claim(options: ClaimOptions): Promise<Claim>;
   /** Asks the cluster whether the claim exists, and ends it if not. */
   confirm(claim: Claim): Promise<unknown>;
@@ -18,7 +18,7 @@ export interface ClaimedWork<Result> {
 /** How deep an error's cause chain is searched for a transient error. */
 const CAUSES_MAX = 8;
 
-/** Runs the work once, and always gives up the claim. */
+/** Runs the work once, and always releases the claim. */
 export async function runWithLock<Result>(work: ClaimedWork<Result>): Promise<Result> {
   const { keys, options } = work;
   const { holders } = keys.connection;

@@ -12,7 +12,7 @@ import {
 import { detailsOf, invalidArgument, RequestError, timeoutError } from "../request-error.ts";
 import { TIMEOUT } from "../session/call.ts";
 
-/** A member of a cluster. Ids are those of `holdfast status`. */
+/** A member of a cluster. IDs are as shown by `holdfast status`. */
 export interface ClusterMember {
   readonly id: number;
   /** Empty until the node joins, unless the name was given when the member was added. */
@@ -301,7 +301,7 @@ function withAddress(address: string, failure: RequestError): RequestError {
  */
 export function combinedError(failures: readonly unknown[]): unknown {
   const known = failures.filter((failure) => failure instanceof RequestError);
-  // The error of a node that replied says more than that of an unreachable one. A timeout means
+  // A responding node's error is more informative than an unreachable node's. A timeout means
   // that the deadline has passed.
   const first =
     known.find(({ code }) => code !== "UNAVAILABLE" && code !== "TIMEOUT") ??

@@ -66,7 +66,7 @@ export function planMembers(wanted: readonly WantedNode[], state: MemberState): 
     for (const name of names) voters.add(name);
   };
   const isFull = (): boolean => present.size - voters.size >= LEARNERS_MAX;
-  // A vote for a node that is down would wait for it, and the file takes that vote away anyway.
+  // Promoting a node that is down would wait for it, and the file demotes it anyway.
   const votesMeanwhile = (node: string): boolean =>
     goal.includes(node) ||
     (voters.has(node) && members.some(({ name, isConnected }) => name === node && isConnected));

@@ -12,7 +12,7 @@ export interface NodeLoad {
   readonly sentBytes: number;
   readonly connections: number;
   readonly watches: number;
-  /** Changes that were sent to watches. */
+  /** Events sent to watches. */
   readonly events: number;
   /** The 99th percentile since the last load request; 0 after the first one. */
   readonly eventLoopDelaySeconds: number;
@@ -25,8 +25,8 @@ export interface NodeLoad {
 export interface OperationCounts {
   readonly failed: number;
   /**
-   * The number of operations that took up to 0.125 ms, up to 0.25 ms, and so on; the last one
-   * counts all longer ones.
+   * A latency histogram, with upper bounds of 0.125 ms, 0.25 ms, and so on. The last bucket is
+   * unbounded.
    */
   readonly durations: readonly number[];
 }

@@ -43,7 +43,7 @@ export interface Tolerance {
   readonly failedNodes: readonly string[];
   /** Writes stop if any one of these nodes fails. */
   readonly criticalNodes: readonly string[];
-  /** Weaknesses of the cluster's layout. They exist even when all nodes are up. */
+  /** Weaknesses in the cluster's layout. They exist even when all nodes are up. */
   readonly warnings: readonly string[];
 }
 

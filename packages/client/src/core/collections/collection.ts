@@ -108,7 +108,7 @@ export class Collection<Input, Output = Input> {
   watch(options: Omit<WatchOptions, "previous"> = {}): CollectionWatch<Output> {
     const { previous: _, ...fields } = WATCH_FIELDS;
     checkFields("the watch options", options, fields);
-    // Only the previous entry shows that a deletion is the end of a lock.
+    // Only the previous entry shows that a deletion is a lock release.
     return new CollectionWatch(
       this.#store.watch(this.#keys, { ...options, previous: true }),
       this.#format,

@@ -19,7 +19,7 @@ type Request = Operation | TxnBranchOperation;
 type Result = OperationResult | TxnResult["responses"][number];
 
 /**
- * Adds the prefix of a namespace to all keys of requests, and removes it from all keys of results.
+ * Adds a namespace's prefix to all request keys, and strips it from all result keys.
  */
 export class KeyPrefix implements Prefix {
   readonly text: ByteString;

@@ -119,7 +119,7 @@ export function compactResponse(result: OperationResult): CompactResponse {
   throw resultError(result, "compact");
 }
 
-/** Returns the entry of a read of one key. */
+/** Returns the entry from a single-key read. */
 export function entryOf({ kvs, stateAgeMs }: ReadResponse): Entry | undefined {
   const [kv] = kvs;
   return kv === undefined ? undefined : new Entry(kv, stateAgeMs);

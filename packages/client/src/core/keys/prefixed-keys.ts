@@ -16,7 +16,7 @@ import { KeyPrefix } from "./key-prefix.ts";
 import type { KeySelector } from "./key-selector.ts";
 
 /**
- * The keys below a prefix, or all keys. Every request of a namespace that names a key passes
+ * The keys below a prefix, or all keys. Every namespace request with a key passes
  * through here.
  */
 export class PrefixedKeys {

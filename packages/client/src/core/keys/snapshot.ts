@@ -20,7 +20,7 @@ const PAGE_KEYS_MAX = 2000;
 /** The target page size, estimated from the previous page. */
 const PAGE_BYTES: number = 1024 * 1024;
 
-/** Reads that all see one revision of one cluster. */
+/** Reads at a single revision in a single cluster. */
 export class Snapshot {
   readonly #keys: PrefixedKeys;
   readonly #options: () => CallOptions;

@@ -10,7 +10,7 @@ const ROUNDS_MIN = 8;
 const TIMEOUTS = 2;
 /** A lost round counts only if it is also much slower than this quantile of the peers. */
 const JITTER_QUANTILE = 0.85;
-/** The number of peers that take turns as the reference. */
+/** The number of peers that rotate as the reference. */
 const REFERENCES_MAX = 2;
 /** The pause between rounds, in ms. A client with little traffic also probes little. */
 export const PROBE_PAUSE_MS = { busy: 50, quiet: 250, max: 1000 } as const;

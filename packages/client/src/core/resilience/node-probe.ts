@@ -15,14 +15,14 @@ import {
   type SessionTransport,
 } from "../session/session-transport.ts";
 
-/** The timeout of a probe, and of connecting before it, in ms. */
+/** The probe and connection timeout, in ms. */
 export const PROBE_TIMEOUT_MS = 1000;
 
 export interface ProbePorts {
   readonly clock: Clock;
   readonly random: Random;
   readonly transport: SessionTransport;
-  /** Probes ignore the nodes of other clusters. */
+  /** Probes ignore nodes from other clusters. */
   readonly cluster: { readonly id: number };
 }
 

@@ -25,7 +25,7 @@ async function readFor(
 }
 
 describe("serializable reads", () => {
-  test("use all nodes, and favor them over one that is 50 % slower", async () => {
+  test("use all nodes, and favor them over one that is 50% slower", async () => {
     const fixture = await connectedWithSession();
     const { cluster, client } = fixture;
     cluster.delaysMs.set(N1, 2).set(N2, 2).set(N3, 3);
@@ -106,7 +106,7 @@ describe("serializable reads", () => {
     }
   });
 
-  test("of a node that does not reply are retried on another one", async () => {
+  test("on an unresponsive node are retried on another one", async () => {
     const fixture = await connectedWithSession();
     const { time, cluster, client } = fixture;
     await readFor(fixture, 1_000);

@@ -2,8 +2,7 @@ import { backoffMs, below, type Clock, type Millis, type Random } from "@holdfas
 import type { ClientLimits } from "../client-limits.ts";
 
 /**
- * In a long outage a client makes one retry in the time in which it normally gets this many
- * replies.
+ * In a long outage a client retries once in the time it normally takes to get this many replies.
  */
 const REPLIES_PER_RETRY = 5;
 

@@ -15,7 +15,7 @@ interface CallSignal extends AbortSignalLike {
   readonly reason?: unknown;
 }
 
-/** The conditions under which a call ends without a result. */
+/** The conditions under which a call fails without a result. */
 export interface CallConstraints {
   readonly timeoutMs: number;
   readonly signal?: CallSignal | undefined;

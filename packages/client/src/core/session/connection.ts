@@ -88,12 +88,12 @@ export class Connection {
   readonly #isLocal: boolean;
   readonly timeoutMs: number;
   readonly #priority: Priority;
-  /** The terms of calls without options. */
+  /** The constraints for calls without options. */
   readonly #defaultTerms: CallConstraints;
   readonly #watching: HoldfastOptions["watching"];
   readonly #startSpan: HoldfastOptions["startSpan"];
   readonly #watches = new Set<Watch>();
-  /** With what {@link close} does to each. */
+  /** Each with the action that {@link close} runs. */
   readonly #leases = new Map<Lease, "abandon" | "revoke">();
   #isClosed = false;
 

@@ -32,7 +32,7 @@ export class ReadGroup {
   openCallCount: number;
   /** The group was sent on the current connection and has no reply yet. */
   awaitsReply = false;
-  /** When the group was sent for the last time. */
+  /** When the group was last sent. */
   sentAt: Millis = 0;
 
   constructor(readId: number, calls: readonly ReadCall[], serializable: boolean) {

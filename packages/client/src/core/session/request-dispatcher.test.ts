@@ -199,7 +199,7 @@ describe("an expired session", () => {
     expect(await versionOf(fixture, "later")).toBe(1);
   });
 
-  test("writes of the old session are not applied again in the new one", async () => {
+  test("writes from the old session are not reapplied in the new one", async () => {
     const fixture = await connectedWithSession();
     const { time, cluster, client } = fixture;
     cluster.set({ kind: "silent" });

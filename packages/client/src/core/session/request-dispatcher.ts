@@ -48,7 +48,7 @@ interface DispatcherDeps {
  */
 const OPENING_MS_MIN = 1000;
 
-/** The codes of rejections that only concern the node that sent them. */
+/** Rejection codes that concern only the node that sent them. */
 const ONLY_THIS_NODE: ReadonlySet<string> = new Set(["NO_LEADER", "STOPPED", "WRONG_CLUSTER"]);
 
 /** The client sends this many reads immediately, not at the end of the event-loop iteration. */

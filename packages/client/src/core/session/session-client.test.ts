@@ -189,7 +189,7 @@ describe("calls without a reply", () => {
     expect(read.error).toMatchObject({ code: "MALFORMED_ANSWER", outcome: "not-applied" });
   });
 
-  test("an aborted call settles, and the other calls of its message succeed", async () => {
+  test("an aborted call settles, and the other calls in its message succeed", async () => {
     const { time, cluster, client } = await connectedWithSession();
     cluster.set({ kind: "silent" });
     const abort = new AbortController();
@@ -252,7 +252,7 @@ describe("calls without a reply", () => {
     expect(await versionOf(fixture, "k")).toBe(1);
   });
 
-  test("close() fails the open calls with the right outcome", async () => {
+  test("close() fails pending calls with the right outcome", async () => {
     const { time, cluster, client } = await connectedWithSession();
     cluster.set({ kind: "paused" });
     const sent = track(client.put("a", "v"));

@@ -386,7 +386,7 @@ export class SessionClient {
     }
   }
 
-  /** Starts to watch a call's signal and deadline; false if the signal has fired already. */
+  /** Starts tracking a call's signal and deadline; false if the signal has fired already. */
   #begin(call: AnyCall): boolean {
     const { signal } = call.terms;
     if (signal !== undefined) {

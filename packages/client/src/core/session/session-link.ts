@@ -279,7 +279,7 @@ export class SessionLink {
     const next = this.#book.all.find((address) => !this.#isUnavailable(address));
     if (next === undefined || this.#secondStream !== undefined) return;
     this.#cancelMove();
-    // The requests in flight may wait in vain on this node.
+    // The requests in flight may never complete on this node.
     this.#openSecond(next, { waitsForReplies: false });
   }
 

@@ -30,7 +30,7 @@ const BULK_BATCHES_MAX = 48;
 const NO_CALLS: readonly WriteCall[] = Object.freeze([]);
 
 /**
- * Operations that were encoded together. Every copy that is sent has the same bytes.
+ * Operations that were encoded together. Every retransmission has the same bytes.
  *
  * The batch that opens the session has no calls: no caller asked for it, but all queued writes need
  * it.

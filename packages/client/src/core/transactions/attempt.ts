@@ -20,7 +20,7 @@ interface SeenRange {
   versions: number;
 }
 
-/** One run of a transaction's function: what it has read, and what it wants to write. */
+/** One run of a transaction function: what it has read, and what it wants to write. */
 export class Attempt {
   readonly snapshot: Snapshot;
   readonly writes: WriteSet = new WriteSet();
@@ -45,7 +45,9 @@ export class Attempt {
     return new Map([...this.#versions, ...ranges]);
   }
 
-  /** Says of each key that was read whether it is written too. Its first key stands for a range. */
+  /**
+   * For each key that was read, whether it is written too. A range is represented by its first key.
+   */
   uses(prefix: ByteString): ReadonlyMap<ByteString, "read" | "write"> {
     const spans = [
       ...Array.from(this.#keys.keys(), (key) => ({ from: key, to: `${key}\0` })),

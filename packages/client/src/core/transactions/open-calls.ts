@@ -1,6 +1,6 @@
 import { invalidArgument } from "../request-error.ts";
 
-/** Knows whether anybody waits for it: `await` calls `then` of a promise of another class. */
+/** Tracks whether it is awaited: `await` calls `then` of a promise of another class. */
 class ObservedPromise<Value> extends Promise<Value> {
   isObserved = false;
 

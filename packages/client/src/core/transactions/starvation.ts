@@ -9,7 +9,7 @@ const CONFLICTS_MS_MIN = 2000;
  */
 const WRITES_PER_RUN_MAX = 1.5;
 
-/** Finds a transaction whose function is too slow for the writers that it competes with. */
+/** Detects a transaction that is starved by faster concurrent writers. */
 export class Starvation {
   #versions: ReadonlyMap<ByteString, number> = new Map();
   #firstAt: Millis | undefined;

@@ -184,7 +184,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
        * responds.
        */
       readonly acceptsCluster?: (address: string, clusterId: number) => boolean;
-      /** Gets the changes in place of the callers of `next`. */
+      /** Receives the changes instead of `next`'s callers. */
       readonly sink?: ChangeSink | undefined;
       /** Default: the watch leaves only a node that fails. */
       readonly monitor?: WatchMonitor;
