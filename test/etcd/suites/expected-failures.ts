@@ -17,7 +17,7 @@ export const EXPECTED_FAILURES: readonly Exception[] = [
     tests: ["common/TestVerifyHashKVAfterCompactAndDefrag"],
   },
   {
-    why: "Holdfast adds a member while voters are down, because a new member counts in no quorum until it has caught up.",
+    why: "Holdfast adds a member while voters are down, because a new member does not count toward the quorum until it has caught up.",
     tests: ["e2e/TestCtlV3MemberAddAsLearnerWithOneMemberDown/*reject_adding_member"],
   },
   {
