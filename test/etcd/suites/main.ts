@@ -5,7 +5,14 @@ import { parseArgs } from "node:util";
 import { Semaphore } from "@holdfast/base";
 import { buildEtcdTools } from "../etcd-tools.ts";
 import { EXPECTED_FAILURES, OUT_OF_SCOPE } from "./expected-failures.ts";
-import { includes, isListed, type Outcome, outcomesIn, surprisesIn } from "./outcomes.ts";
+import {
+  includes,
+  isInconclusive,
+  isListed,
+  type Outcome,
+  outcomesIn,
+  surprisesIn,
+} from "./outcomes.ts";
 import { HOLDFAST_ETCD, hasNamespaces, SuiteRunner } from "./suite-runner.ts";
 
 const SUITES = ["common", "e2e", "robustness"];
@@ -13,6 +20,8 @@ const SUITES = ["common", "e2e", "robustness"];
  * These tests measure latencies or rates under their own load, so no other test runs beside them.
  */
 const TIMED = /^e2e\/(TestWatchDelay|TestCtlV3ConsistentMemberList)/;
+/** Runs of a test that stays inconclusive. After the last one, it counts as failed. */
+const ATTEMPTS_MAX = 6;
 const USAGE = `Runs etcd's own test suites against holdfast-etcd. Needs Go and curl.
 
 npm run test:etcd-suites -- [OPTIONS] [TESTS...]
@@ -137,11 +146,12 @@ async function runTest(name: string, runner: SuiteRunner, settings: Settings): P
     .filter((each) => each[1] !== "FAIL" && isExpected([each]))
     .map(([each]) => each.slice(`${suite}/`.length));
   const start = performance.now();
-  const output = await runner.run(test, settings, done);
-  await appendFile(log, output);
-  // Some tests delete the data directory without waiting for the end of the server.
-  if (output.includes("TempDir RemoveAll cleanup"))
-    await appendFile(log, await runner.run(test, settings, done));
+  for (let attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
+    const output = await runner.run(test, settings, done);
+    await appendFile(log, output);
+    if (!isInconclusive(output)) break;
+    print(`INCONCLUSIVE ${name}, attempt ${attempt} of ${ATTEMPTS_MAX}`);
+  }
   const cases = await read();
   const seconds = Math.round((performance.now() - start) / 1000);
   print(`${outcomeOf(cases)} ${name}, ${seconds} s${isExpected(cases) ? "" : ": UNEXPECTED"}`);

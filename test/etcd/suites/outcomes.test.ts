@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { outcomesIn, surprisesIn } from "./outcomes.ts";
+import { isInconclusive, outcomesIn, surprisesIn } from "./outcomes.ts";
 
 const STARTED = "=== RUN   TestA\n=== RUN   TestA/x\n";
 
@@ -28,4 +28,14 @@ test("an unlisted failure and a listed pass are surprises", () => {
     "unexpected PASS: TestA/y",
     "unexpected FAIL: TestAB",
   ]);
+});
+
+test.each([
+  ["a cleanup race", "TempDir RemoveAll cleanup: not empty", true],
+  ["a failed assertion and a cleanup race", "Error Trace: a\nTempDir RemoveAll cleanup", false],
+  ["no member list response", "Error Trace: a\nChecked the member list 0 times", true],
+  ["a wrong member list", "Error Trace: a\nChecked the member list 10 times", false],
+  ["a failed restart", "Error Trace: a\nError Trace: b\nChecked the member list 0 times", false],
+])("whether a run with %s is inconclusive", (_what, log, expected) => {
+  expect(isInconclusive(log)).toBe(expected);
 });

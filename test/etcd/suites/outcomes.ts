@@ -34,6 +34,15 @@ export function outcomesIn(log: string, test: string): ReadonlyMap<string, Outco
   return new Map([...all].filter(isCase));
 }
 
+/** Whether a run failed without finding anything wrong with the server, so it may be retried. */
+export function isInconclusive(log: string): boolean {
+  // Some tests delete the data directory without waiting for the server to exit.
+  if (log.includes("TempDir RemoveAll cleanup")) return !log.includes("Error Trace:");
+  // TestCtlV3ConsistentMemberList restarts the server in a loop. A node opens its port last
+  // (decision 40), so etcdctl's reconnect backoff can miss every period in which it is open.
+  return log.includes("Checked the member list 0 times") && log.split("Error Trace:").length === 2;
+}
+
 /** Returns a line for each case that failed without being listed, or is listed and did not fail. */
 export function surprisesIn(
   outcomes: ReadonlyMap<string, Outcome>,
