@@ -20,6 +20,8 @@ import { ensure, Violation } from "./violation.ts";
  */
 const TIMEOUTS_MAX = 30;
 const SLACK_MS = 20_000;
+/** A lagging member must apply at least one entry within this time, in ms. */
+const CATCH_UP_ROUND_MS = 20_000;
 /**
  * All calls must end within this time, in ms. A client may make two calls in a row, with timeouts
  * of up to 20 s each.
@@ -82,7 +84,7 @@ export async function runPhases(cluster: SimulatedCluster): Promise<void> {
   const nemesis = startFaults(cluster);
   await cluster.run(cluster.plan.faultsMs);
   nemesis.stop();
-  await requireSettled(cluster, patience(cluster), "after the faults");
+  await requireRecovery(cluster);
   await requireNewestVersion(cluster);
   if (membersOf(cluster.machines).some(({ wiped }) => wiped))
     cluster.marks.hit("wiped node admitted");
@@ -120,7 +122,7 @@ async function runWithKeyspaces(
   await cluster.run(cluster.plan.faultsMs);
   nemesis.stop();
   await phases.replaceDead(nemesis.operator);
-  await requireSettled(cluster, patience(cluster), "after the faults");
+  await requireRecovery(cluster);
   keyspaces.stopClients();
   await requireCallsToEnd(cluster);
   await requireAdministration(cluster, nemesis);
@@ -362,13 +364,39 @@ async function restartAll(cluster: SimulatedCluster): Promise<void> {
   await requireSettled(cluster, patience(cluster), "after the power cut");
 }
 
+/**
+ * After the faults, the cluster must settle under load. The exception is a distant member whose
+ * in-flight window carries less than the clients write: the leader does not throttle writes for it,
+ * so it catches up only once the load stops.
+ */
+async function requireRecovery(cluster: SimulatedCluster): Promise<void> {
+  const withinMs = patience(cluster);
+  if (await cluster.runUntilSettled(withinMs)) return;
+  let isCatchingUp = (cluster.plan.network.distanceMs ?? 0) > 0;
+  // The first round runs under load, so a member that only advances without load is a violation.
+  while (isCatchingUp) {
+    const applied = lowestApplied(cluster);
+    if (await cluster.runUntilSettled(CATCH_UP_ROUND_MS)) return;
+    isCatchingUp = lowestApplied(cluster) > applied;
+    cluster.clients.stop();
+  }
+  throw notSettled(cluster, "after the faults");
+}
+
+function lowestApplied({ machines }: SimulatedCluster): number {
+  return Math.min(...membersOf(machines).map((machine) => statusOf(machine)?.applied ?? 0));
+}
+
 async function requireSettled(
   cluster: SimulatedCluster,
   withinMs: Millis,
   when: string,
 ): Promise<void> {
-  if (await cluster.runUntilSettled(withinMs)) return;
-  throw new Violation(
+  if (!(await cluster.runUntilSettled(withinMs))) throw notSettled(cluster, when);
+}
+
+function notSettled(cluster: SimulatedCluster, when: string): Violation {
+  return new Violation(
     "liveness",
     `the cluster did not settle ${when}: ${describeNodes(cluster.machines)}`,
   );

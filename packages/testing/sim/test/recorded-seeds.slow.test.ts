@@ -78,3 +78,21 @@ test("a forwarded role change completes although the forwarding node is killed",
 
   expect(run.violation, violationReport(run)).toBeUndefined();
 });
+
+test("a distant voter that receives less than the clients write catches up afterwards", async () => {
+  const adjust = (plan: Plan): Plan => ({
+    ...focused(plan, { standbys: 0 }),
+    raft: {
+      ...plan.raft,
+      inflightMessagesMax: 1,
+      snapshotTimeoutMs: 5_000,
+      electionTimeoutMs: 1_000,
+      heartbeatMs: 150,
+      pauseThresholdMs: 250,
+    },
+    network: { ...plan.network, latencyMs: 1, distanceMs: 50 },
+  });
+  const run = await runSeed({ seed: 1799025840173, faultsMs: 1_000, adjust, settle });
+
+  expect(run.violation, violationReport(run)).toBeUndefined();
+});
