@@ -81,7 +81,7 @@ test("hash shows each node and that all have the same data", async () => {
 
   expect(code).toBe(0);
   const [verdict, , , ...rows] = stdout.trimEnd().split("\n");
-  expect(verdict).toBe(`AGREE: 3 nodes have the same data up to revision ${revision}`);
+  expect(verdict).toBe(`AGREE: 3 nodes have identical data up to revision ${revision}`);
   const cells = rows.map((row) => row.split(/ {2,}/));
   expect(cells.map(([endpoint]) => endpoint).sort()).toEqual([...cluster().endpoints].sort());
   expect(new Set(cells.map(([, hash]) => hash)).size).toBe(1);
@@ -97,5 +97,5 @@ test("hash exits with 4 if a node does not respond", async () => {
   await node?.start();
 
   expect(code).toBe(4);
-  expect(stdout).toContain("UNCLEAR: 2 of 3 nodes responded, and they have the same data");
+  expect(stdout).toContain("UNCLEAR: 2 of 3 nodes responded, and their data matches");
 });

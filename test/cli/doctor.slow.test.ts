@@ -78,7 +78,7 @@ test("peer-unreachable", { timeout: TEST_MS }, async () => {
   const links = async () => (await findings()).filter(({ code }) => code === "peer-unreachable");
   await expect.poll(links, { timeout: WITHIN_MS }).toMatchObject([
     {
-      problem: expect.stringMatching(/^n[12] is degraded: bad link to n[12]$/),
+      problem: expect.stringMatching(/^n[12] is degraded: faulty link to n[12]$/),
       cause: expect.stringMatching(
         `(n1 cannot connect to ${second.peer}|n2 cannot connect to ${first.peer}): no `,
       ),
@@ -108,7 +108,7 @@ test("node-down, no-quorum, crash", { timeout: 2 * TEST_MS }, async () => {
 
   second.pause();
   onTestFinished(() => second.resume());
-  await found("no-quorum", "the cluster accepts no writes");
+  await found("no-quorum", "the cluster is not accepting writes");
   second.resume();
   await first.start();
 

@@ -7,7 +7,7 @@ import { writeClusterFile } from "./cluster-file.ts";
 const SOON = { within: 50_000 };
 
 /** True warnings about the machine that runs the test: it is busy, or has a low limit. */
-const OF_THE_MACHINE = /process stall|slow|no response|within \d+ ms|open-files limit/;
+const OF_THE_MACHINE = /process stall|slow|no response|within \d+ ms|open-file limit/;
 
 function warningsIn(log: string): readonly string[] {
   expect(log).toContain('"level":"info"');

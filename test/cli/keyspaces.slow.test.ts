@@ -99,16 +99,16 @@ test("a node that only a keyspace needs is neither stopped nor removed", LONG, a
     "unhealthy cluster",
   );
   await expect(node.stopNode(CALL)).rejects.toThrow("no quorum: shop");
-  expect((await doctor).stdout).toContain("keyspace shop lacks a replica");
+  expect((await doctor).stdout).toContain("keyspace shop is missing a replica");
 });
 
 test("drain empties a node", LONG, async () => {
   await cluster.restart("n1");
-  expect((await run("drain n4 --undo")).stdout).toBe("n4 accepts replicas again\n");
+  expect((await run("drain n4 --undo")).stdout).toBe("n4 is accepting replicas again\n");
 
   const { stdout } = await run("drain n2");
 
-  expect(stdout).toMatch(/n2 has no replicas.*n2 is safe to stop/s);
+  expect(stdout).toMatch(/n2 hosts no named-keyspace replicas.*n2 is safe to stop/s);
   await untilShopIs("healthy");
   const { members } = await store.keyspaces.describe("shop");
   expect(members.map(({ node }) => node)).toEqual(["n1", "n3", "n4"]);

@@ -23,7 +23,7 @@ test.each([
   [1, "status --keyspace shop", /^HEALTHY: can lose any 1 node/],
   [1, "tolerance", /can lose now +any 1 node/],
   [1, "put a b --keyspace shop", /^OK/],
-  [1, "doctor", /n2 is running, but this command cannot reach it.*behind a tunnel/s],
+  [1, "doctor", /n2 is running, but this command cannot reach it.*if you use a tunnel/s],
   [1, "hash", /^UNCLEAR: 1 of 3 nodes responded/],
   [3, "hash", /^AGREE/],
   [1, "top --interval 1", /^n1 +(leader|follower)/m],

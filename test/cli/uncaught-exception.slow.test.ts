@@ -15,7 +15,7 @@ test("an exception that nothing catches ends a node with a line in its log", asy
   });
   // The node logs nothing later by itself. A line that is still being written could come last.
   await node.prints(/"ready to serve client requests"/);
-  await node.prints(/"keyspace limits follow the smallest member"/);
+  await node.prints(/"keyspace limits are determined by the smallest member"/);
 
   node.signal("SIGUSR2");
 

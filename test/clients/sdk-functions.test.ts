@@ -83,8 +83,8 @@ describe("withLock", () => {
     const store = fresh();
     const inner = (on: Namespace) => on.withLock("l", () => "inner");
 
-    await expect(store.withLock("l", () => inner(store))).rejects.toThrow("wait for itself");
-    await expect(store.lead("l", (own) => inner(own.store))).rejects.toThrow("wait for itself");
+    await expect(store.withLock("l", () => inner(store))).rejects.toThrow("would deadlock");
+    await expect(store.lead("l", (own) => inner(own.store))).rejects.toThrow("would deadlock");
     expect(await store.withLock("l", () => inner(store.namespace("n/")))).toBe("inner");
   });
 

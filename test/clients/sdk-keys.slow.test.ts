@@ -99,7 +99,9 @@ describe("a collection", () => {
     await expect(users.put("ann", { age: "31" })).rejects.toThrow(
       /ann": the value is invalid: age: /,
     );
-    await expect(users.get("ben")).rejects.toThrow("the stored value is invalid: it is not JSON");
+    await expect(users.get("ben")).rejects.toThrow(
+      "the stored value is invalid: it is not valid JSON",
+    );
     await expect(users.get("cat")).rejects.toMatchObject({
       code: "INVALID_VALUE",
       key: `${name}/cat`,
@@ -130,6 +132,6 @@ describe("a collection", () => {
     expect(await written(z.string().transform(decodeURI), "%25")).toEqual(["%25", "%"]);
     await expect(written(z.date(), new Date())).rejects.toThrow("the value as JSON is invalid");
     for (const value of [undefined, 1n, new Set([1])])
-      await expect(written(z.any(), value)).rejects.toThrow("it is not JSON");
+      await expect(written(z.any(), value)).rejects.toThrow("it is not valid JSON");
   });
 });

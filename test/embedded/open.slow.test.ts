@@ -116,13 +116,13 @@ test("an open directory is shared under any path, and refused to other processes
   const other = `import { open } from "holdfast";
     await open({ data: process.argv[1] }).then((store) => store.close(), (error) => console.log(error.code, error.message));`;
   expect(await runProgram(other, data)).toContain(
-    `DIRECTORY_IN_USE ${data} is used by process ${process.pid}`,
+    `DIRECTORY_IN_USE ${data} is in use by process ${process.pid}`,
   );
   for (const path of [data, link]) {
     await using second = await open({ data: path });
     expect(second.member).toBe(first.member);
     const other = open({ data: path, config: { limits: { quotaBytes: -1 } } });
-    await expect(other).rejects.toThrow("is already open in this process with other options");
+    await expect(other).rejects.toThrow("is already open in this process with different options");
   }
 
   await first.put("a", "1");
@@ -146,12 +146,12 @@ test.for<[object, string]>([
   [{ logger: {} }, "must be a pino logger"],
   [{ node: "n1" }, "node needs config"],
   [{ user: "app", password: "secret" }, "user needs config"],
-  [{ config: FILE }, "config needs node"],
+  [{ config: FILE }, "config requires node"],
   [{ config: FILE, node: "n1", listen: "127.0.0.1:1" }, "listen cannot be used with config"],
   [{ config: "cluster-configs/three-nodes.yaml", node: "n4" }, "one of the ids n1, n2, n3"],
   [{ config: { limits: { quota: 1 } } }, "limits.quota"],
-  [{ config: { tls: {} } }, "config.tls needs config.nodes"],
-  [{ restoreFrom: FILE }, "need data"],
+  [{ config: { tls: {} } }, "config.tls requires config.nodes"],
+  [{ restoreFrom: FILE }, "require data"],
   [{ data: PROJECT, restoreFrom: FILE }, "is not empty"],
   [{ join: "127.0.0.1:1" }, "join needs config"],
   [{ signal: AbortSignal.abort() }, "cancelled"],
@@ -167,7 +167,7 @@ test("a store without a cluster has only the keyspace default", async () => {
 
   expect(await store.keyspaces.list()).toEqual([]);
   await expect(store.keyspaces.create("shop")).rejects.toMatchObject({ code: "TOO_FEW_NODES" });
-  expect(() => store.keyspace("shop")).toThrow("this store has no cluster");
+  expect(() => store.keyspace("shop")).toThrow("this store is standalone");
   await expect(open({ keyspace: "shop" })).rejects.toThrow("keyspace needs config");
 });
 

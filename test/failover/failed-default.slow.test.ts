@@ -60,7 +60,7 @@ test(
     await damaged.start();
 
     // Each write needs the vote of the corrupted node now.
-    await damaged.untilLogged("that needs 2 other voters, and 1 responded");
+    await damaged.untilLogged("that requires 2 other voters, but 1 responded");
     for (const name of NAMES) await eventually(() => putThrough(damaged, name), PATIENT);
     using shop = new Tenant(store.keyspace("shop"));
     using mail = new Tenant(store.keyspace("mail"));

@@ -73,7 +73,7 @@ test("with two of three nodes killed, a call without a deadline fails soon, and 
   await expect(client.get("kept")).rejects.toMatchObject({
     code: "NO_QUORUM",
     retryable: true,
-    message: expect.stringContaining("2 of 3 members are needed"),
+    message: expect.stringContaining("2 of 3 members are required"),
   });
   expect(performance.now() - since).toBeLessThan(2_000);
 });
@@ -105,7 +105,7 @@ test("with two of three nodes killed, the list of the members fails with the nam
 
   await expect(admin.members({ timeoutMs: 1000 })).rejects.toMatchObject({
     code: "TIMEOUT",
-    message: expect.stringContaining("2 of 3 members are needed"),
+    message: expect.stringContaining("2 of 3 members are required"),
   });
 });
 

@@ -18,7 +18,7 @@ test("a partition holds through a restart, heal ends it and a pause, and stop le
   await expect(cluster.partition("n1", ["n1", "n2"])).rejects.toThrow(
     "two or more disjoint groups",
   );
-  await expect(cluster.kill("n4")).rejects.toThrow("there is no node n4");
+  await expect(cluster.kill("n4")).rejects.toThrow("node n4 not found");
 
   await cluster.partition(first);
   const second = await cluster.leader();

@@ -20,7 +20,7 @@ test("a scenario ends its faults as soon as a budget is exceeded, and deletes it
 
   const { code, stdout } = await chaos(step, 100);
 
-  expect(stdout).toContain("a budget is exceeded: all faults have ended");
+  expect(stdout).toContain("budget exceeded: all faults were cleared");
   expect(stdout).toMatch(/, 0 lost; .* calls are linearizable/);
   expect(code).toBe(1);
   const faults = await Promise.all(

@@ -124,7 +124,7 @@ test("an SDK that reaches only this node gets stale reads and a clear error", as
   const limits = { addressesMax: 1 };
   await using client = await connect(isolated().client, { user: "root", password, limits });
   expect((await client.get("kept", { serializable: true }))?.text()).toBe("old");
-  await expect(client.put("shed", "", { timeoutMs: 1500 })).rejects.toThrow(/members are needed/);
+  await expect(client.put("shed", "", { timeoutMs: 1500 })).rejects.toThrow(/members are required/);
 });
 
 test("concurrent writes of clientv3 with all endpoints succeed", async (context) => {

@@ -80,13 +80,13 @@ test("a member with writes that the others have lost reports that it has the las
   await last.start();
 
   expect(await last.exited()).toMatchObject({ code: 1 });
-  expect(await last.logs()).toContain("it has the last copy");
+  expect(await last.logs()).toContain("it holds the last copy");
   expect(await readdir(last.data)).toEqual(expect.arrayContaining(["store", "wal"]));
   // The others name the cause and the next step, because the stopped member's machine may be out of
   // reach.
   const endpoints = cluster().nodes.map((node) => node.client);
   const { stdout } = await holdfast(["status", "--endpoints", endpoints.join(",")]);
-  expect(stdout).toMatch(/n1: it has the last copy .* Copy its directory now/);
+  expect(stdout).toMatch(/n1: it holds the last copy .* Copy its directory now/);
   for (const node of others) {
     await node.untilLogged("another member is not participating in the cluster");
   }

@@ -29,7 +29,7 @@ test("two of three nodes that were wiped do not create an empty cluster", async 
 
 test("a wiped node reports that the cluster knows another store of this node", async () => {
   for (const node of wiped) {
-    expect(await errorsOf(node)).toContain(`knows ${node.id} with another store`);
+    expect(await errorsOf(node)).toContain(`has ${node.id} registered with a different store`);
     expect(await healthOf(node)).toMatchObject({
       status: 503,
       health: "false",
@@ -40,13 +40,13 @@ test("a wiped node reports that the cluster knows another store of this node", a
 
 test("the survivor reports that it has no majority, and which nodes are missing", async () => {
   const missing = await eventually(
-    async () => /2 of 3 members are needed, .*missing: (.*)/.exec(await errorsOf(survivor))?.[1],
+    async () => /2 of 3 members are required, .*missing: (.*)/.exec(await errorsOf(survivor))?.[1],
     { within: 5000 },
   );
   expect(missing.split(", ").sort()).toEqual(["n1", "n3"]);
   expect(await healthOf(survivor)).toMatchObject({
     status: 503,
-    reason: expect.stringContaining("2 of 3 members are needed"),
+    reason: expect.stringContaining("2 of 3 members are required"),
   });
 });
 

@@ -48,7 +48,7 @@ test("a wiped node has no member id and no term, and reports why", async () => {
 
   expect(status).toMatchObject({ kind: "up", memberId: 0, raftTerm: 0, isLeader: false });
   const errors = status.kind === "up" ? status.errors.join("\n") : "";
-  expect(errors).toContain("knows n2 with another store");
+  expect(errors).toContain("has n2 registered with a different store");
 });
 
 test("writes succeed when the third node returns, and no acknowledged write is lost", async () => {

@@ -64,7 +64,7 @@ test("doctor names the keyspaces that a backup job of etcd leaves out", async ()
   const content = Readable.from(node.snapshot()).map(({ bytes }) => bytes);
   await writeFile(join(cluster().directory, "job.db"), content);
   const restore = await run("snapshot", "restore", "job.db", "--keyspace", "shop", "--replace");
-  expect(restore.stderr).toContain("has only the keyspace default");
+  expect(restore.stderr).toContain("contains only the keyspace default");
   expect((await run("doctor")).stdout).toContain("no recent backup: shop");
 
   await run("snapshot", "save", "all.db");

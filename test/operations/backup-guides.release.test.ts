@@ -125,7 +125,7 @@ test(
   async () => {
     const replace = () => follow("restore.md", "A keyspace that has lost its quorum");
     await untilArchived();
-    await expect(replace()).rejects.toThrow("still runs a replica");
+    await expect(replace()).rejects.toThrow("is still running a replica");
     const id = (await keyspaces().describe("shop")).id.toString(16);
     const stores = () => guided.shell(`ls -d n?/keyspaces/${id}-*`);
     await Promise.all(cluster.nodes.map((node) => node.kill()));
@@ -168,7 +168,7 @@ test("one command restores the keyspaces of a time", SLOW, async () => {
 test("a cluster is not healthy while its restore lacks a keyspace", SLOW, async () => {
   const printed = await restoreCluster(1, { "backup.db": "last.db.incomplete" });
 
-  expect(printed).toContain("lacks the keyspace shop");
+  expect(printed).toContain("is missing the keyspace shop");
   await expectAliceRejected();
   expect((await guided.run("status")).stdout).toMatch(/DEGRADED.*shop is not restored/);
   await guided.operate("snapshot", "restore", "backup.db", "--keyspace", "shop");

@@ -113,18 +113,21 @@ test(
     const restore = (...args: readonly string[]) => ["restore", ...args, "--config", path];
     const mistakes: readonly (readonly [args: readonly string[], says: string])[] = [
       [restore(target, "--at", "2999-01-01T00:00:00Z"), "is in the future"],
-      [restore(target, "--at", "2020-01-01T10:00:00.123"), "has no time zone"],
-      [restore(target, "--at", "2020-02-30T10:00:00Z"), "--at needs a time"],
-      [restore(target, "--at", "5"), "--at needs a time"],
+      [restore(target, "--at", "2020-01-01T10:00:00.123"), "is missing a time zone"],
+      [restore(target, "--at", "2020-02-30T10:00:00Z"), "--at expects a time"],
+      [restore(target, "--at", "5"), "--at expects a time"],
       [
         restore(target, "--at", "2020-01-01 10:00+02:00"),
         "the state at 2020-01-01T08:00:00.000Z; it has revisions 1 to 1",
       ],
-      [restore(target, "--revision", "99"), "does not have revision 99; it has revisions 1 to 1"],
-      [restore(target, "--cluster", "f00"), "has no cluster f00, only:"],
+      [
+        restore(target, "--revision", "99"),
+        "does not contain revision 99; it has revisions 1 to 1",
+      ],
+      [restore(target, "--cluster", "f00"), "does not contain cluster f00, only:"],
       [restore(`${target}s`), "does not exist"],
       [restore(root), `write ${target}`],
-      [restore(dirname(target)), "add /backup to the path"],
+      [restore(dirname(target)), "append /backup to the path"],
       [restore(`${target}/${await readdir(root)}`), "is inside a backup"],
       [restore(`file://${file}`), "without file://"],
       [restore(`${file}s`), "no such file"],

@@ -84,7 +84,7 @@ describe.each(KINDS)("a backup in %s", { timeout: TEST_MS }, (kind) => {
     const [old = "", ...others] = await offeredClusters(node);
     expect(others).toHaveLength(1);
     expect(await node.restoredKeys("--cluster", old)).toEqual(["a", "b"]);
-    await node.untilEvent("warn", /already has another cluster's backup/);
+    await node.untilEvent("warn", /already contains another cluster's backup/);
   });
 
   test("keeps both histories after the data directory went back in time", async (context) => {
@@ -147,7 +147,7 @@ test.concurrent.for(KINDS)(
     await expect
       .poll(() => node.gauge("lag_seconds"), { timeout: 90_000, interval: 1_000 })
       .toBeGreaterThan(60);
-    expect((await node.run("doctor")).stdout).toContain("the continuous backup is behind");
+    expect((await node.run("doctor")).stdout).toContain("the continuous backup is lagging");
     const at = new Date(Date.now() - 30_000).toISOString();
     const last = await node.put("late");
     await setRejecting(false);

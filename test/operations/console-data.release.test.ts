@@ -120,7 +120,7 @@ test("shows who holds a lock, and who waits for it", async (context) => {
   await cell(0).getByText("host-8").waitFor();
   await cell(2).getByText("nobody").waitFor();
   await (await next).resign();
-  await page.getByText("Nobody holds a lock").waitFor();
+  await page.getByText("No locks are held").waitFor();
   await page.close();
 });
 

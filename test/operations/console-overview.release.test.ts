@@ -91,7 +91,9 @@ test("the topology shows who led before", async (context) => {
 
   await page.getByLabel("Moment").fill(`${second}`);
 
-  await page.getByRole("heading", { name: new RegExp(`^${former.id} led at`) }).waitFor();
+  await page
+    .getByRole("heading", { name: new RegExp(`^${former.id} was the leader at`) })
+    .waitFor();
   await page.getByRole("button", { name: "Back to now" }).click();
   await page.getByRole("heading", { name: /leads$/ }).waitFor();
   await page.close();
@@ -126,7 +128,7 @@ test("the last of three nodes explains why writes wait", async (context) => {
 
   const page = await openPage(last);
 
-  await untilStated(page, "No quorum. Writes wait until 1 more node works.");
+  await untilStated(page, "No quorum. Writes are blocked until 1 more node works.");
   await repair(cluster());
   await page.close();
 });

@@ -108,7 +108,7 @@ test(
 
     expect(code).toBe(4);
     expect(stderr).toContain(
-      "the backup is intact and revision 1 can be restored, but no node responded to compare the data",
+      "the backup is intact and revision 1 can be restored, but no node responded for the data comparison",
     );
     expect(stderr).not.toContain("effect");
   },

@@ -37,7 +37,7 @@ test(
     for (const node of [first, five]) {
       await operate(cluster(), "member", "remove", node.id);
       expect(await untilRemoved(node, ELECTION_TIMEOUT_MS)).toContain(
-        "this node was removed from its cluster: stop it, and keep its directory until holdfast status says HEALTHY",
+        "this node was removed from its cluster: stop it, and keep its directory until holdfast status reports HEALTHY",
       );
       await node.untilLogged("this node was removed from its cluster");
     }

@@ -82,7 +82,7 @@ test("status and drill work for a keyspace", async () => {
   expect(await run(`backup status ${target} --keyspace shop`)).toContain("to revision 4 of");
   expect(await run(`backup drill ${target} --keyspace shop`)).toMatch(/^PASSED: revision 4 /);
   expect(await run(`backup status ${target} --keyspace shpo`, 2)).toContain(
-    "no backup of the keyspace shpo",
+    "no backup of keyspace shpo",
   );
   expect((await cluster.nodes[0]?.metrics())?.get('holdfast_backup_failing{keyspace="shop"}')).toBe(
     0,

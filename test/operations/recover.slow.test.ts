@@ -83,7 +83,7 @@ test(
       .toMatch(/^NO QUORUM: 2 of 5/);
     const refusal = async (names: string) =>
       (await guided.run("recover", "--lost", names, "--yes")).stderr;
-    expect(await refusal("n3,n4,n9")).toContain("there is no member n9");
+    expect(await refusal("n3,n4,n9")).toContain("member n9 not found");
     expect(await refusal("n3,n4")).toContain("n5 is not responding");
     expect(await refusal("n2,n3,n4,n5")).toContain("n2 is not lost");
     expect((await guided.run("recover", "--lost", "n3,n4,n5")).stderr).toContain("--yes");
@@ -134,7 +134,7 @@ test("no command gives up the last copy of a keyspace, and old nodes stop after 
     .toMatchObject({
       code: 4,
       stdout: expect.stringMatching(
-        new RegExp(`^KEYSPACE DOWN: .*${last} has the last copy of shop`),
+        new RegExp(`^KEYSPACE DOWN: .*${last} holds the last copy of shop`),
       ),
     });
   expect((await guided.run("drain", last, "--keep-replicas")).stderr).toContain("critical");
@@ -155,7 +155,7 @@ test("no command gives up the last copy of a keyspace, and old nodes stop after 
     others[0]?.id ?? "",
     "--force-new-cluster",
   );
-  expect(forced.stdout).toMatch(/would lose keyspaces that n\d does not have: .*shop/);
+  expect(forced.stdout).toMatch(/would lose keyspaces that n\d does not host: .*shop/);
 
   await Promise.all(restored.map((node) => node.wipe()));
   const nodes = cluster.config.nodes.filter(({ id }) => !old.includes(id));

@@ -45,7 +45,7 @@ test("SIGHUP applies changed settings, and names those that need a restart", asy
   });
   expect(await quota()).toBe(123456789);
 
-  const needRestart = await reload((text) => text, "restart the node to apply them");
+  const needRestart = await reload((text) => text, "require a restart to take effect");
   expect(needRestart).toMatchObject({ level: "warn", settings: ["raft.heartbeatMs"] });
 });
 

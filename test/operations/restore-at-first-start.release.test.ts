@@ -40,7 +40,7 @@ test("a first start restores only when all other nodes respond that they are emp
   await empty("n1");
   expect(await run(`${restore} n1`)).toContain("n2 already has cluster data");
   await empty("n2", "n3");
-  expect(await run(`${restore} n2`)).toContain("only n1 creates a cluster");
+  expect(await run(`${restore} n2`)).toContain("only n1 can bootstrap a cluster");
   await cluster.node("n2").start();
   await using restoring = new RunningCommand(`${restore} n1`.split(" "), options);
   await expect

@@ -31,7 +31,7 @@ test("writes continue while a second voter is added whose node has not started y
   const gapMs = longestGapMs(writes, since, performance.now());
 
   expect(output).toContain(
-    `${second.id} was added: it becomes a voter after its node has joined and caught up`,
+    `${second.id} was added: it will become a voter once its node has joined and caught up`,
   );
   const added = (await members(cluster())).find(({ name }) => name === second.id);
   expect(added).toMatchObject({ isStarted: false, becomesVoter: true });

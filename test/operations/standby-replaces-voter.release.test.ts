@@ -35,7 +35,7 @@ test("a standby replaces a killed voter, which returns as a standby, and a read 
 
   await operate(cluster(), "heal", "pause");
   await killed.kill();
-  const paused = `${killed.id} is not replaced: healing is paused`;
+  const paused = `${killed.id} is not being replaced: healing is paused`;
   await eventually(async () => (await explain()).includes(paused), {
     within: REPLACED_WITHIN_MS,
     what: "the leader explains that healing is paused",

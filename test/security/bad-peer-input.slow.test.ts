@@ -73,7 +73,7 @@ test.each([
     "Exchange",
     message(),
     FAILED_PRECONDITION,
-    "the frame has neither an identity nor messages",
+    "the frame contains neither an identity nor messages",
   ],
   [
     "Exchange that begins with messages",

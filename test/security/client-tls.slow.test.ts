@@ -94,7 +94,7 @@ test("clients without a certificate, and clients without TLS, are told that ther
   ).rejects.toThrow();
 
   await cluster().node("n1").untilLogged('"reason":"no certificate"');
-  await cluster().node("n1").untilLogged('"reason":"the other side does not use TLS"');
+  await cluster().node("n1").untilLogged('"reason":"the remote side is not using TLS"');
 });
 
 test("the CommonName of a certificate is the user, unless the client has a token", async () => {

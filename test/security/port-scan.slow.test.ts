@@ -65,7 +65,7 @@ const SCANS: readonly ((address: string) => Promise<void>)[] = [
 ];
 
 const REASONS = [
-  "the other side does not use TLS",
+  "the remote side is not using TLS",
   "the handshake failed: unexpected message",
   "no certificate",
   "an expired certificate",

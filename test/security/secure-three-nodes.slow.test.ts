@@ -66,7 +66,9 @@ test("secure-three-nodes.yaml starts with new certificates, and rejects everybod
 
   await writeFile(join(cwd, "moved.yaml"), text.replaceAll("127.0.0.1", "127.0.0.5"));
   const moved = await holdfast(["cert", "moved.yaml"], { cwd });
-  expect(moved.stderr).toMatch(/node\.crt lacks the host 127\.0\.0\.5: .*\n.*peer\.crt lacks/);
+  expect(moved.stderr).toMatch(
+    /node\.crt is missing the host 127\.0\.0\.5: .*\n.*peer\.crt is missing/,
+  );
   await writeFile(join(cwd, "no-ca.yaml"), text.replace("/ca.crt", "/lost.crt"));
   const withoutCa = await holdfast(["cert", "no-ca.yaml"], { cwd });
   expect(withoutCa.stderr).toMatch(/node\.crt exists, but its CA \S+lost\.crt does not/);

@@ -197,7 +197,7 @@ class MemoryStream implements SessionStream {
       return;
     }
     if (frame.kind === "start") return this.sendStarted();
-    if (frame.kind === "end") return this.end("this node ended the session stream");
+    if (frame.kind === "end") return this.end("this node closed the session stream");
     const isSilent = behavior.kind === "silent";
     for (const reply of this.#respond(frame, behavior)) if (!isSilent) this.#reply(reply);
   }

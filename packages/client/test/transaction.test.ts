@@ -148,7 +148,7 @@ test("a function that throws writes nothing, and cannot write later", () =>
     });
 
     await expect(failing).rejects.toThrow("own error");
-    expect(() => kept?.put("b", "2")).toThrow("the transaction has ended");
+    expect(() => kept?.put("b", "2")).toThrow("the transaction has already completed");
     expect(await texts(client)).toEqual([]);
   }));
 

@@ -39,7 +39,7 @@ test("a watch continues on another node if one has too many watches", async () =
   const { nodes, watch } = await opened();
   const [full, other] = nodes;
 
-  await full.refuse({ kind: "full", reason: "this node has 100000 watches already" });
+  await full.refuse({ kind: "full", reason: "watch limit of 100000 reached on this node" });
   const created = await other.accept();
   created.sendLast("2 a");
 
@@ -49,7 +49,7 @@ test("a watch continues on another node if one has too many watches", async () =
 
 test("a watch waits while all nodes have too many watches", async () => {
   const { nodes, watch } = await opened();
-  const full = { kind: "full", reason: "this node has 100000 watches already" } as const;
+  const full = { kind: "full", reason: "watch limit of 100000 reached on this node" } as const;
 
   await nodes[0].refuse(full);
   await nodes[1].refuse(full);

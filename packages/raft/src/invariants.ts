@@ -36,9 +36,9 @@ function checkPeer({ log }: RaftState, peer: PeerProgress): void {
 }
 
 /** Expensive invariants: compares derived data with its source. */
-export function checkDeeply(state: RaftState): void {
+export function checkExpensiveInvariants(state: RaftState): void {
   const { log, memberships, role } = state;
-  log.checkDeeply();
+  log.checkExpensiveInvariants();
   let before = -1;
   for (const { index, membership } of memberships.all) {
     assert(index > before, "memberships are in log order");

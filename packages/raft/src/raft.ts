@@ -8,7 +8,7 @@ import {
 } from "@holdfast/base";
 import { createState, type RaftDeps } from "./create-state.ts";
 import { handle } from "./handle.ts";
-import { checkDeeply, checkInvariants } from "./invariants.ts";
+import { checkExpensiveInvariants, checkInvariants } from "./invariants.ts";
 import { replicate } from "./leader/replicate.ts";
 import { releaseApplied } from "./log/retention.ts";
 import type { RaftState } from "./raft-state.ts";
@@ -119,8 +119,8 @@ export class Raft {
    *
    * @throws InvariantViolation if they differ.
    */
-  checkDeeply(): void {
-    this.#guard(() => checkDeeply(this.#state));
+  checkExpensiveInvariants(): void {
+    this.#guard(() => checkExpensiveInvariants(this.#state));
   }
 
   #guard<Result>(work: () => Result): Result {

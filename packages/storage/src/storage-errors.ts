@@ -69,7 +69,7 @@ export class TooManyViewsError extends HoldfastError {
   override readonly retryable = true;
 
   constructor(viewsMax: number) {
-    super(`${viewsMax} reads are already in flight, which is the maximum (viewsMax): retry later`);
+    super(`${viewsMax} reads are already in flight; limit reached (viewsMax): retry later`);
   }
 }
 

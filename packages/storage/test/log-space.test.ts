@@ -62,7 +62,7 @@ test("when half of a segment is used, the WAL reports that the next one does not
 
   await appendAll(log, 3, 4);
 
-  expect(log.diskFullReason).toContain("the next WAL segment needs");
+  expect(log.diskFullReason).toContain("the next WAL segment requires");
 });
 
 test("a segment is not created in advance if less than the reserve would remain", async () => {
@@ -190,7 +190,7 @@ test("a waiting append fails when the member stops", async () => {
   const waiting = log.append([append(entry(1))]);
   waiting.catch(() => undefined);
   await settled();
-  expect(log.diskFullReason).toContain("the next WAL segment needs");
+  expect(log.diskFullReason).toContain("the next WAL segment requires");
 
   await log.close();
 

@@ -115,8 +115,8 @@ test("a missing, duplicate or foreign chunk is detected", async () => {
   if (first === undefined || second === undefined)
     throw new Error("there are fewer than two chunks");
 
-  await expect(stage(chunks.toSpliced(1, 1))).rejects.toThrow("chunk 2 arrived instead of 1");
-  await expect(stage([first, first])).rejects.toThrow("chunk 0 arrived instead of 1");
+  await expect(stage(chunks.toSpliced(1, 1))).rejects.toThrow("received chunk 2, expected 1");
+  await expect(stage([first, first])).rejects.toThrow("received chunk 0, expected 1");
   await expect(stage(chunks.with(1, others[1] ?? first))).rejects.toThrow("checksum");
 });
 
@@ -129,8 +129,10 @@ test("wrong totals are detected, and the state is not complete", async () => {
   const tooMany = chunks.with(-1, { ...last, end: { rows: rows + 1, bytes } });
   const tooLong = chunks.with(-1, { ...last, end: { rows, bytes: bytes + 1 } });
 
-  await expect(stage(tooMany)).rejects.toThrow(`it ends after ${rows} of ${rows + 1} rows`);
-  await expect(stage(tooLong)).rejects.toThrow(`it ends after ${bytes} bytes of ${bytes + 1}`);
+  await expect(stage(tooMany)).rejects.toThrow(`it is truncated after ${rows} of ${rows + 1} rows`);
+  await expect(stage(tooLong)).rejects.toThrow(
+    `it is truncated after ${bytes} of ${bytes + 1} bytes`,
+  );
 });
 
 test("a rejected chunk may be sent again", async () => {
@@ -163,7 +165,7 @@ test("a stream with an enormous row length is rejected before memory is allocate
   const bytes = new Uint8Array(64).fill(255);
   const chunk = { sequence: 0, bytes, crc: crc32c(bytes), end: undefined };
 
-  await expect(stage([chunk])).rejects.toThrow(`above the limit of ${LIMITS.rowBytesMax}`);
+  await expect(stage([chunk])).rejects.toThrow(`exceeds the limit of ${LIMITS.rowBytesMax}`);
 });
 
 test("by default a chunk has at most 256 KiB, and a batch at most two chunks", () => {

@@ -9,8 +9,10 @@ test("a node that reaches itself does not report a copied data directory", () =>
   const own = newIdentity(1, 1);
   const copy = { ...own, bootId: newIdentity(1, 2).bootId };
 
-  expect(rejectionOfCaller(own, own)).toContain("has reached itself");
-  expect(rejectionOfCaller(own, copy)).toContain("two nodes use copies of one data directory");
+  expect(rejectionOfCaller(own, own)).toContain("connected to itself");
+  expect(rejectionOfCaller(own, copy)).toContain(
+    "two nodes are using copies of the same data directory",
+  );
 });
 
 describe("a node that responds with an unexpected store", () => {
@@ -38,7 +40,7 @@ describe("a member whose build cannot read the cluster version", () => {
 
   test("both sides refuse the connection", () => {
     const older = memberIdentity(2, { readsLevel: 1, clusterVersion: 1 });
-    const rejection = `node n2: this build supports cluster versions up to 1, but the cluster uses ${VERSION}`;
+    const rejection = `node n2: this build supports cluster versions up to 1, but the cluster is at ${VERSION}`;
 
     expect(rejectionOfCaller(newer, older)).toContain(rejection);
     expect(rejectionOfCaller(older, newer)).toContain(rejection);

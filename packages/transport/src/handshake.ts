@@ -25,10 +25,10 @@ export function rejectionOfCaller(own: PeerIdentity, caller: PeerIdentity): stri
     return ownStoreReason(own, caller);
   }
   if (own.clusterId === undefined || own.memberId === undefined) {
-    return `node ${own.name} is uninitialized: it accepts no messages before it has joined a cluster`;
+    return `node ${own.name} is uninitialized: it cannot accept messages until it joins a cluster`;
   }
   if (caller.clusterId === undefined || caller.memberId === undefined) {
-    return `node ${caller.name} is uninitialized: it may not send messages before it has joined a cluster`;
+    return `node ${caller.name} is uninitialized: it cannot send messages until it joins a cluster`;
   }
   if (caller.clusterId !== own.clusterId) {
     return `node ${caller.name} belongs to cluster ${hexId(caller.clusterId)}, this one to ${hexId(own.clusterId)}`;
@@ -43,7 +43,7 @@ export function rejectionOfCaller(own: PeerIdentity, caller: PeerIdentity): stri
     return `member ${hexId(caller.memberId)} (${caller.name}) is not in the membership of node ${own.name}`;
   }
   if (profile.storeId !== caller.storeId) {
-    return `node ${caller.name} has a different data directory than when it became a member`;
+    return `the data directory of node ${caller.name} has changed since it became a member`;
   }
   return undefined;
 }
@@ -63,8 +63,8 @@ export function isAboutToJoin(own: PeerIdentity, { membership }: PeerIdentity): 
  */
 function ownStoreReason({ name, storeId, bootId }: PeerIdentity, caller: PeerIdentity): string {
   return caller.bootId === bootId
-    ? `node ${name} has reached itself: another member has its address`
-    : `store ${storeId} belongs to this node: two nodes use copies of one data directory`;
+    ? `node ${name} connected to itself: another member has the same address`
+    : `store ${storeId} belongs to this node: two nodes are using copies of the same data directory`;
 }
 
 /** Why `reader` may not receive data of `writer`'s cluster; `undefined` if it may. */
@@ -122,7 +122,7 @@ export function rejectionOfSnapshot(own: PeerIdentity, caller: SnapshotCaller): 
     return `the caller belongs to cluster ${hexId(caller.clusterId)}, this node to ${hexId(own.clusterId)}`;
   }
   if (caller.to !== own.memberId) {
-    return `member ${hexId(caller.to)} was expected, this node is member ${hexId(own.memberId)}`;
+    return `expected member ${hexId(caller.to)}, but this node is member ${hexId(own.memberId)}`;
   }
   const profile = own.membership?.profiles.find(({ id }) => id === caller.from);
   if (profile?.storeId !== caller.storeId) {

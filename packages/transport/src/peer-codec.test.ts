@@ -164,7 +164,7 @@ describe("an invalid frame is rejected with a reason", () => {
     { what: "a missing field", bytes: body([1, [[2, 5]]]), reason: /fields/ },
     { what: "text instead of bytes", bytes: body([1, [[2, 5, "x"]]]), reason: /byte string/ },
     { what: "an invalid member id", bytes: body([1, [[2, 0, session]]]), reason: /member id/ },
-    { what: "a long id", bytes: body([1, [[4, 5, "i".repeat(65), "n", 1, 1]]]), reason: /longer/ },
+    { what: "a long id", bytes: body([1, [[4, 5, "i".repeat(65), "n", 1, 1]]]), reason: /exceeds/ },
     {
       what: "an unknown outcome",
       bytes: body([1, [[5, 5, "i", 1, ["C", "m", 3, true]]]]),

@@ -207,9 +207,7 @@ function keyspaceMessage(fields: readonly unknown[]): PeerMessage {
 function request(fields: readonly unknown[]): PeerMessage {
   const id = textAt(fields, 2, "request");
   if (id.length > REQUEST_ID_LENGTH_MAX) {
-    throw new MalformedPeerDataError(
-      `request: the id is longer than ${REQUEST_ID_LENGTH_MAX} characters`,
-    );
+    throw new MalformedPeerDataError(`request: the id exceeds ${REQUEST_ID_LENGTH_MAX} characters`);
   }
   return {
     kind: "request",

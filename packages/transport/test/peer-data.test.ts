@@ -78,7 +78,7 @@ const nested = (depth: number): unknown[] => (depth === 1 ? [] : [nested(depth -
 test.each([
   { bytes: Uint8Array.of(0x91, 0xc1), reason: "at byte 1: unsupported type" },
   { bytes: packPeerData([new Date(0)]), reason: "at byte 1: unsupported type" },
-  { bytes: Uint8Array.of(0x90, 1, 2), reason: "at byte 1: 2 bytes too many" },
+  { bytes: Uint8Array.of(0x90, 1, 2), reason: "at byte 1: 2 trailing bytes" },
   { bytes: packPeerData([{ a: nested(15) }]), reason: "at byte 19: nested deeper than 16 arrays" },
   { bytes: packPeerData(nested(17)), reason: "at byte 17: nested deeper than 16 arrays" },
 ])("a node rejects data with the reason: $reason", ({ bytes, reason }) => {

@@ -55,7 +55,7 @@ test.each<{
   {
     who: "a member with another store",
     changeIdentity: (wire) => ({ ...wire, store_id: OTHER_STORE }),
-    reason: /^node n2 has a different data directory than when it became a member$/,
+    reason: /^the data directory of node n2 has changed since it became a member$/,
   },
   {
     who: "an uninitialized node",
@@ -153,7 +153,7 @@ test("a stream without an identity is closed", async () => {
   const end = await statusOf(stream);
 
   expect(end.code).toBe(status.DEADLINE_EXCEEDED);
-  expect(end.details).toMatch(/no identity within 100 ms/);
+  expect(end.details).toMatch(/no identity received within 100 ms/);
 });
 
 test("a connection to a vanished peer is closed, one to an idle peer is not", async () => {

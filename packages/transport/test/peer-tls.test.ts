@@ -60,7 +60,7 @@ test("the peer port sends no protocol data on a connection without TLS", async (
 
   // A TLS alert may follow.
   expect((await answerTo(connectTcp(port, HOST))).length).toBeLessThan(10);
-  expect(lines).toMatchObject([{ fields: { reason: "the other side does not use TLS" } }]);
+  expect(lines).toMatchObject([{ fields: { reason: "the remote side is not using TLS" } }]);
 });
 
 test("allowed names restrict both sides of a connection", async () => {
@@ -73,7 +73,7 @@ test("allowed names restrict both sides of a connection", async () => {
   await expect(dialler(n2).hello(address, 5_000)).resolves.toMatchObject({ name: "n1" });
   await expect(
     dialler(await certificatesOf("n2", { allowedNames: ["n3"] })).hello(address, 1_000),
-  ).rejects.toThrow("the peer has a certificate without an allowed name");
+  ).rejects.toThrow("the peer presented a certificate without an allowed name");
 });
 
 test("a node rejects a peer whose certificate lacks the dialed address", async () => {

@@ -182,13 +182,13 @@ test("members find each other through a discovery service, and a further one is 
   const start = (n: number) =>
     members.start(`--name m${n} ${urlFlags(`http://${at(n, "client")}`, `http://${at(n, "peer")}`)}
       --discovery-token t --discovery-endpoints http://${service}`);
-  await logged(start(0), "first put the number of members");
+  await logged(start(0), "first write the cluster size");
   await members.etcdctl(`--endpoints ${service} put /_etcd/registry/t/_config/size 2`);
 
   await Promise.all([ready(start(0)), ready(start(1))]);
 
   expect(await members.etcdctl(`--endpoints ${at(0, "client")} member list`)).toContain("m1");
-  await logged(start(2), "already has its 2 members");
+  await logged(start(2), "already has all 2 members");
 });
 
 test("a member checks the certificate with which a peer dials", { tags: "release" }, async () => {

@@ -38,7 +38,7 @@ test("a mistake ends the process with one line, and leaves etcd's directory unto
   await expectEnd(members.start("--name a", { ETCD_NAME: "a" }), 1, "are both set");
   await expectEnd(members.start(urlFlags(`http://${taken}`)), 1, "is in use");
   await expectEnd(members.start(urlFlags("unix://c", `http://${taken}`)), 1, "is in use");
-  await expectEnd(members.start(`--name first ${ANY_PORT}`), 1, "first.etcd is used by process");
+  await expectEnd(members.start(`--name first ${ANY_PORT}`), 1, "first.etcd is in use by process");
   await expectEnd(
     members.start(`--data-dir old --auto-tls ${urlFlags("https://127.0.0.1:0")}`),
     1,
@@ -222,12 +222,12 @@ test("with one CA for both ports, the certificate of a client is not that of a p
   for (const host of ["192.0.2.1", "127.0.0.1", "localhost"])
     expect(await isServed(host), host).toBe(true);
   await logged(member, "neither a member's host nor its source address");
-  expect(await findings()).not.toContain("can act as a member");
+  expect(await findings()).not.toContain("can impersonate a member");
 
   await member[Symbol.asyncDispose]();
   await ready(members.start(`${flags} --peer-skip-client-san-verification`));
   expect(await isServed("192.0.2.9")).toBe(true);
-  expect(await findings()).toContain("can act as a member");
+  expect(await findings()).toContain("can impersonate a member");
 });
 
 test("the first responses of a member are right, in a new directory and after a crash", {

@@ -122,7 +122,7 @@ export class Holdfast extends Namespace implements AsyncDisposable {
     const shared = this.#children.get(key);
     if (shared !== undefined) return shared;
     if (this.#children.size >= KEYSPACE_CLIENTS_MAX) {
-      const message = `${KEYSPACE_CLIENTS_MAX} keyspace clients are open: close those that you no longer use`;
+      const message = `${KEYSPACE_CLIENTS_MAX} keyspace clients are open: close any that are no longer in use`;
       throw new RequestError(refused("OVERLOADED", message));
     }
     const child = this.#ports.open(name, options ?? {});
@@ -235,9 +235,9 @@ export class Holdfast extends Namespace implements AsyncDisposable {
   async saveSnapshot(path: string, options: { readonly signal?: AbortSignal } = {}): Promise<void> {
     checkFields("the saveSnapshot options", options, { signal: SIGNAL });
     if (typeof path !== "string" || path === "")
-      throw invalidArgument("saveSnapshot needs a file path");
+      throw invalidArgument("saveSnapshot requires a file path");
     if (this.#statusSource.saveSnapshot === undefined)
-      throw invalidArgument("this client has no transport for snapshots");
+      throw invalidArgument("this client has no snapshot transport");
     const signal = AbortSignal.any([
       this.#closed.signal,
       ...(options.signal ? [options.signal] : []),

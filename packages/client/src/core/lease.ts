@@ -121,7 +121,7 @@ export class Lease implements AsyncDisposable {
    * Stops the renewals, so that the lease expires. `why` becomes the abort message of
    * {@link lost}.
    */
-  abandon(why = "the client no longer renews the lease"): void {
+  abandon(why = "the client has stopped renewing the lease"): void {
     this.#end(why);
   }
 
@@ -207,7 +207,7 @@ const ID_BITS = 64;
 /** @throws RequestError `INVALID_ARGUMENT` */
 export function toLeaseId(id: bigint): bigint {
   if (typeof id === "bigint" && BigInt.asIntN(ID_BITS, id) === id) return id;
-  throw invalidArgument(`a lease ID is a ${ID_BITS}-bit bigint, got ${id}`);
+  throw invalidArgument(`a lease ID must be a ${ID_BITS}-bit bigint, got ${id}`);
 }
 
 /** @throws RequestError `INVALID_ARGUMENT` */

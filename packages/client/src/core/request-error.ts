@@ -43,18 +43,15 @@ export function refused(code: ErrorCode, message: string): RequestErrorDetails {
 }
 
 const REMEDIES: Readonly<Record<string, string>> = {
-  PERMISSION_DENIED: "give the user a role for these keys, or connect as another user",
-  ANSWER_TOO_LARGE: "list and page read large ranges in parts",
+  PERMISSION_DENIED: "grant the user a role with access to these keys, or connect as another user",
+  ANSWER_TOO_LARGE: "use list or page to read large ranges in batches",
 };
 
 /** Rewrites a message that a node has worded for etcd's clients. */
 export function withRemedy(code: string, message: string): string {
   const plain = message
     .replace(/^(etcdserver|holdfast): /, "")
-    .replace(
-      /^grpc: trying to send .* vs\. (\d+)\).*/,
-      "the response would have more than $1 bytes",
-    );
+    .replace(/^grpc: trying to send .* vs\. (\d+)\).*/, "the response would exceed $1 bytes");
   return Object.hasOwn(REMEDIES, code) ? `${plain}; ${REMEDIES[code]}` : plain;
 }
 
@@ -132,7 +129,7 @@ export function overloadedError(what: string): RequestError {
 export function tooLargeError(bytes: number, max: number): RequestError {
   return new RequestError({
     code: "REQUEST_TOO_LARGE",
-    message: `the operation has about ${bytes} bytes, above the limit of ${max}; split the value or the transaction, or raise limits.operationBytesMax of the client and clients.requestBytesMax of the cluster`,
+    message: `the operation is about ${bytes} bytes, which exceeds the limit of ${max}; split the value or the transaction, or raise limits.operationBytesMax on the client and clients.requestBytesMax on the cluster`,
     outcome: "not-applied",
     retryable: false,
   });
@@ -158,7 +155,7 @@ export function readRejectedError(
     code: isCompacted ? "COMPACTED" : "FUTURE_REVISION",
     message: isCompacted
       ? `the requested revision was compacted; the lowest readable revision is ${rejection.compactRevision}; read a later one, or raise compaction.retention`
-      : "the requested revision is higher than the store's; use a revision that this keyspace has returned",
+      : "the requested revision is a future revision; use a revision that this keyspace has returned",
     outcome: "not-applied",
     retryable: false,
   });
@@ -167,7 +164,7 @@ export function readRejectedError(
 export function malformedResponseError(what: string, cause: unknown): RequestError {
   return new RequestError({
     code: "MALFORMED_ANSWER",
-    message: `a node sent ${what}; check that it has the same version as this client`,
+    message: `a node sent ${what}; check that it is running the same version as this client`,
     outcome: "unknown",
     retryable: false,
     cause,

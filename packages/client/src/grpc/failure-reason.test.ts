@@ -23,11 +23,11 @@ test.each([
   ["No connection established. Last error: null. Resolution note: ", "no connection: null"],
   [
     "No connection established. Last error: Failed to connect (2026-01-01T00:00:00.000Z). Resolution note: ",
-    "no connection: the node closed it, perhaps because it needs TLS (HOLDFAST_CACERT) or a client certificate (HOLDFAST_CERT)",
+    "connection closed by the node, which may require TLS (HOLDFAST_CACERT) or a client certificate (HOLDFAST_CERT)",
   ],
   [
     "No connection established. Last error: 00E1:error:0A00010B:SSL routines:ssl3_get_record:wrong version number:ssl_record.c:354:. Resolution note: ",
-    "no connection: the node does not use TLS, but this client does (HOLDFAST_CACERT)",
+    "connection failed: this client uses TLS (HOLDFAST_CACERT), but the node does not",
   ],
   ["Name resolution failed for target dns:nowhere:2379", "the host name cannot be resolved"],
   ["Deadline exceeded after 0.2s,Waiting for LB pick", "no response in time"],

@@ -38,10 +38,10 @@ function reasonOf(error: ServiceError): string {
   if (said.startsWith("Deadline exceeded")) return "no response in time";
   if (said === "Connection dropped") return "connection lost";
   if (/^No connection.*Last error: (Error: )?Failed to connect/.test(said)) {
-    return "no connection: the node closed it, perhaps because it needs TLS (HOLDFAST_CACERT) or a client certificate (HOLDFAST_CERT)";
+    return "connection closed by the node, which may require TLS (HOLDFAST_CACERT) or a client certificate (HOLDFAST_CERT)";
   }
   if (/SSL routines.*(wrong version number|packet length too long)/.test(said)) {
-    return "no connection: the node does not use TLS, but this client does (HOLDFAST_CACERT)";
+    return "connection failed: this client uses TLS (HOLDFAST_CACERT), but the node does not";
   }
   const last =
     /^No connection established\. Last error: (?:Error: )?(.*?)(?: \(\d[^)]*Z\))?\. /.exec(said);

@@ -218,7 +218,7 @@ export class GrpcKeyspaces implements Keyspaces {
   }
 
   async drain(name: string, options: Parameters<Keyspaces["drain"]>[1] = {}): Promise<void> {
-    if (!TEXT.accepts(name)) throw invalidArgument('drain needs a node name, such as "n1"');
+    if (!TEXT.accepts(name)) throw invalidArgument('drain requires a node name, such as "n1"');
     checkFields("the drain options", options, { undo: BOOLEAN, ...CALL_FIELDS });
     const { undo = false } = options;
     await this.#send(options, (node, ...call) => node.DrainNode({ name, undo }, ...call));

@@ -75,7 +75,7 @@ class GrpcSessionStream implements SessionStream {
       }
       this.#end(failureReason(error, address), error);
     });
-    this.#call.on("end", () => this.#end("the node ended the stream"));
+    this.#call.on("end", () => this.#end("the node closed the stream"));
   }
 
   send(frame: SessionFrame): void {

@@ -51,7 +51,7 @@ export class GrpcStatusSource implements StatusSource {
     await saveFile(path, async (file) => {
       const lacking = await fetchSnapshots({ file, endpoints, scope, signal });
       if (lacking.length === 0) return;
-      const message = `${path} is unchanged, because no node has sent ${lacking.join("; ")}; save again later, or save each other keyspace through its own client`;
+      const message = `${path} is unchanged, because no node sent ${lacking.join("; ")}; retry later, or save each of the other keyspaces through its own client`;
       throw new RequestError({ ...refused("UNAVAILABLE", message), retryable: true });
     });
   }

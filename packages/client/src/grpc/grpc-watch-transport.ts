@@ -131,7 +131,7 @@ class GrpcWatch implements OpenWatch {
       this.close();
       listener.notLoggedIn(rejection);
     });
-    this.#call.on("end", () => this.#end("the node ended the stream"));
+    this.#call.on("end", () => this.#end("the node closed the stream"));
     this.#expectConnection(client.getChannel(), CONNECTION_CHECKS_MAX);
     const filters = [
       ...(request.puts ? [] : ["NOPUT"]),

@@ -94,7 +94,7 @@ export class Login {
     if (token !== undefined && (given.user ?? given.password) !== undefined)
       throw invalidArgument("specify either a token, or a user and password");
     if (token === undefined && user && password === undefined) {
-      throw invalidArgument(`the user ${user} needs a password (HOLDFAST_PASSWORD)`);
+      throw invalidArgument(`a password is required for user ${user} (HOLDFAST_PASSWORD)`);
     }
     this.#provider = token;
     this.#user = user || undefined;
@@ -234,7 +234,10 @@ export function accessError(details: string, cause?: unknown): RequestError | un
     return refused("PERMISSION_DENIED", "permission denied for this user");
   }
   if (details.endsWith(NO_USER)) {
-    return refused("NOT_AUTHENTICATED", "authentication is enabled, but the client has no user");
+    return refused(
+      "NOT_AUTHENTICATED",
+      "authentication is enabled, but no credentials were provided",
+    );
   }
   const isRejected =
     needsLogin(details) || WRONG_PASSWORD.test(details) || BOUND_USER.test(details);

@@ -19,34 +19,36 @@ const NEXT_STEPS: Readonly<Record<string, string>> = {
   CONFIG_INVALID:
     "correct the configuration; docs/reference/configuration.md describes every field",
   CERTIFICATE:
-    "the user that runs this command must be able to read the files; holdfast cluster cert creates missing ones: docs/guides/tls.md#certificates",
+    "make the files readable by the user running this command; run holdfast cluster cert to create missing ones: docs/guides/tls.md#certificates",
   PORT_TAKEN: "stop that process, or choose other ports in your own cluster file: holdfast up FILE",
   DIRECTORY_IN_USE: "stop that process, or choose another directory for this node",
   EARLIER_BUILD:
-    "follow docs/guides/upgrade.md#data-of-an-earlier-build, or move the data away if you do not need it",
-  NODE_FAILED: "see the reason in its log above",
-  STOP_UNFINISHED: "start the node again: it has lost no acknowledged write",
-  TIMEOUT: "holdfast status shows which nodes respond; --timeout sets a longer timeout",
-  NO_LEADER: "holdfast status shows which nodes respond; reads with --serializable may still work",
-  NO_QUORUM: "start the missing nodes; reads with --serializable work while one node is running",
+    "follow docs/guides/upgrade.md#data-of-an-earlier-build, or move the data aside if you do not need it",
+  NODE_FAILED: "see its log above for the cause",
+  STOP_UNFINISHED: "restart the node: no acknowledged writes were lost",
+  TIMEOUT: "run holdfast status to see which nodes are up, or increase --timeout",
+  NO_LEADER:
+    "run holdfast status to see which nodes are up; reads with --serializable may still work",
+  NO_QUORUM:
+    "start the missing nodes; reads with --serializable work as long as one node is running",
   UNAVAILABLE:
-    "check that the cluster is running (holdfast up starts one), and set its addresses with --endpoints or HOLDFAST_ENDPOINTS",
+    "check that the cluster is running (start one with holdfast up), and set its addresses with --endpoints or HOLDFAST_ENDPOINTS",
   NOT_AUTHENTICATED:
     "log in with --user NAME, or with HOLDFAST_USER and HOLDFAST_PASSWORD; see docs/guides/users.md#log-in",
   PERMISSION_DENIED:
-    "holdfast user get NAME shows the roles of a user, holdfast role get NAME their permissions",
+    "run holdfast user get NAME to see the roles of a user, and holdfast role get NAME to see their permissions",
   COMPACTED: "use a later revision, or omit --rev to read the latest",
   FUTURE_REVISION: "omit --rev to read the latest revision",
-  TOO_MANY_KEYS: "holdfast del --no-atomic deletes a prefix or a range of any size in batches",
+  TOO_MANY_KEYS: "use holdfast del --no-atomic to delete a prefix or range of any size in batches",
   SNAPSHOT_DAMAGED:
-    "use another snapshot file, or an older state of the backup; holdfast snapshot status checks a file",
+    "use another snapshot file or an earlier backup state; run holdfast snapshot status to verify a file",
   DRILL_FAILED:
     "save a snapshot with holdfast snapshot save, and start a new backup with another backup.target",
   NOT_A_SNAPSHOT:
-    "specify a file written by holdfast snapshot save; a continuous backup, such as file:///PATH, is for holdfast backup",
+    "specify a file written by holdfast snapshot save; for a continuous backup, such as file:///PATH, use holdfast backup",
   MALFORMED_FILE: "fix that line and import again; see docs/reference/formats/key-export.md",
   CLUSTER_NOT_CHOSEN: "rerun the command with one of these options",
-  NOT_RESTORABLE: "holdfast backup status TARGET shows what can be restored",
+  NOT_RESTORABLE: "run holdfast backup status TARGET to see what can be restored",
   BACKUP_TARGET_UNUSABLE:
     "check the target: its directory must be mounted, or its bucket must exist and accept the credentials",
   DIRECTORY_NOT_EMPTY:
@@ -54,33 +56,34 @@ const NEXT_STEPS: Readonly<Record<string, string>> = {
   KEYS_EXIST: `import another --prefix, or into an empty keyspace. If an interrupted import left these keys, ${IMPORT_AGAIN}`,
   KEYS_DIFFER: `stop all clients that write to either cluster, ${IMPORT_AGAIN}`,
   CANNOT_SORT:
-    "set TMPDIR to a directory with room for all keys and values, or import them in batches with --prefix",
+    "set TMPDIR to a directory with enough space for all keys and values, or import them in batches with --prefix",
   SOURCE_COMPACTED: `pause auto-compaction on the source, ${IMPORT_AGAIN}`,
-  SOURCE_REFUSED: "log in with --source-user NAME, and check the options that start with --source-",
+  SOURCE_REFUSED: "log in with --source-user NAME, and check the --source-* options",
   SOURCE_INCOMPLETE:
-    "the source does not serve this range as etcd does: import its keys in parts with --prefix",
+    "the source does not serve this range the way etcd does: import its keys in batches with --prefix",
   SOURCE_UNAVAILABLE:
     "check the address; if the source uses TLS, pass its CA file with --source-cacert",
   OVERLOADED: "try again in a moment",
   NO_SPACE:
-    "holdfast status shows whether the quota, a disk or memory ran out; reads and deletions still work",
+    "run holdfast status to see whether the quota, a disk or memory is exhausted; reads and deletions still work",
   CORRUPT:
     "keep all data directories, and compare the members with holdfast cluster hash: docs/guides/recover.md#alarms",
-  CHANGE_IN_PROGRESS: "holdfast member list shows the change in progress; try again when it ends",
+  CHANGE_IN_PROGRESS:
+    "run holdfast member list to see the change in progress; retry when it completes",
   MEMBER_NAME_TAKEN: "choose another name, or remove that member first",
   PEER_ADDRESS_TAKEN: "choose another address, or remove that member first",
   TOO_MANY_LEARNERS: "wait until holdfast member list shows them as voters, or remove one",
   LEARNER_NOT_READY:
-    "check that its node is running, and try again when holdfast status shows a small lag",
+    "check that its node is running, and retry once holdfast status shows little lag",
   QUORUM_NOT_CONNECTED: "first start the nodes that holdfast status shows as down",
   NODE_CRITICAL:
     "first start the nodes that holdfast status shows as down, or add a node; otherwise writes would stop",
-  NODES_NOT_READY: "see holdfast status; start the node if it is down, then run the command again",
-  RESTART_UNSAFE: "correct the files on its machine, then run the command again",
-  KEYSPACE_NOT_FOUND: "holdfast keyspace list shows the keyspaces",
-  LAST_VOTER: "a cluster needs at least one voter; to shut the cluster down, stop its node",
+  NODES_NOT_READY: "check holdfast status; start the node if it is down, then rerun the command",
+  RESTART_UNSAFE: "fix the files on its machine, then rerun the command",
+  KEYSPACE_NOT_FOUND: "run holdfast keyspace list to see the keyspaces",
+  LAST_VOTER: "a cluster requires at least one voter; to shut the cluster down, stop its node",
   BAD_TRANSFER_TARGET: "choose a voter from holdfast member list",
-  OUTCOME_UNKNOWN: "holdfast member list shows whether the change took effect",
+  OUTCOME_UNKNOWN: "run holdfast member list to see whether the change took effect",
 };
 
 /** The next step after an unexpected failure. */

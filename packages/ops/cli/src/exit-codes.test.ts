@@ -34,7 +34,7 @@ test("a write with an unknown outcome has a line for the effect and one for the 
     [
       "error TIMEOUT: no response",
       "  effect: it may or may not have taken effect",
-      "  next: holdfast status shows which nodes respond; --timeout sets a longer timeout",
+      "  next: run holdfast status to see which nodes are up, or increase --timeout",
       "",
     ].join("\n"),
   );
@@ -54,6 +54,6 @@ test("an unexpected failure has a stack trace", () => {
 
 test("a deletion of too many keys has a next step", () => {
   expect(describeFailure(new Failure("TOO_MANY_KEYS"))).toContain(
-    "  next: holdfast del --no-atomic",
+    "  next: use holdfast del --no-atomic",
   );
 });

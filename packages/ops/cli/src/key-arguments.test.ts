@@ -17,5 +17,5 @@ test("only one option may be given", () => {
 });
 
 test("an empty key is rejected, and the message names the option for all keys", () => {
-  expect(() => selectKeys("", {})).toThrow('--prefix "" means every key');
+  expect(() => selectKeys("", {})).toThrow('--prefix "" to select all keys');
 });

@@ -21,6 +21,7 @@ export function selectKeys(key: string, options: KeyOptions): KeySelector {
   if (prefix) return { prefix: key };
   if (fromKey) return { from: key };
   if (range !== undefined) return { from: key, to: range };
-  if (key === "") throw new UsageError('a key must not be empty; --prefix "" means every key');
+  if (key === "")
+    throw new UsageError('a key must not be empty; use --prefix "" to select all keys');
   return key;
 }

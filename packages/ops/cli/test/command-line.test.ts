@@ -106,7 +106,10 @@ test.each([
   { given: ["del", "", "--from-key"], says: "add --yes to confirm" },
   { given: ["member", "add", "n4"], says: "required option '--peer <address>' not specified" },
   { given: ["member", "add", "n 4", "--peer", "a:1"], says: "NAME must be the node's `id`" },
-  { given: ["member", "add", "n4", "--peer", "0.0.0.0:2380"], says: "--peer expects a host:port" },
+  {
+    given: ["member", "add", "n4", "--peer", "0.0.0.0:2380"],
+    says: "--peer expects a reachable host:port",
+  },
   { given: ["member", "add", "n4", "--peer", "10.0.0.4"], says: "such as 10.0.0.4:2380" },
   {
     given: ["member", "update", "n4"],
@@ -130,7 +133,7 @@ test.each([
 test("a malformed transaction is rejected with the number of its line, before anything is sent", async () => {
   const { exitCode, err } = await holdfast(["txn"], { input: "version(k) = 0\n\nput k\n" });
 
-  expect(err).toContain("error USAGE: line 3: put takes a key and a value");
+  expect(err).toContain("error USAGE: line 3: put requires a key and a value");
   expect(exitCode).toBe(1);
 });
 

@@ -71,7 +71,7 @@ test.each([
   },
   {
     nodes: [up(1), down(2), down(3)],
-    says: "NO QUORUM: 1 of 3 nodes takes part; writes stop until 1 more node is back",
+    says: "NO QUORUM: 1 of 3 nodes takes part; writes are blocked until 1 more node is back",
   },
   {
     nodes: [down(1), down(2), down(3)],
@@ -87,7 +87,7 @@ test.each([
   },
   {
     nodes: [up(2, { leaderId: 0 }), up(3, { leaderId: 0 }), down(1)],
-    says: "NO LEADER: 2 of 3 nodes take part; writes wait for an election",
+    says: "NO LEADER: 2 of 3 nodes take part; writes are blocked pending an election",
   },
   {
     nodes: [up(1), up(2), up(3), up(4, { isLearner: true })],
@@ -95,11 +95,11 @@ test.each([
   },
   {
     nodes: [up(1), up(0), up(0)],
-    says: "NO QUORUM: 1 of 3 nodes takes part; writes stop until 1 more node is back",
+    says: "NO QUORUM: 1 of 3 nodes takes part; writes are blocked until 1 more node is back",
   },
   {
     nodes: [up(0), up(0), down(3)],
-    says: "NO QUORUM: 2 of 3 nodes respond, and none has joined a cluster yet; a new cluster needs all nodes in its cluster file",
+    says: "NO QUORUM: 2 of 3 nodes respond, and none has joined a cluster yet; a new cluster requires all nodes in its cluster file",
   },
   {
     nodes: [down(1)],
@@ -289,7 +289,7 @@ test("a row shows that the node is overloaded", () => {
   };
 
   expect(problems(0)).toBe("slow");
-  expect(problems(1)).toBe("overloaded: rejects background requests; slow");
+  expect(problems(1)).toBe("overloaded: rejecting background requests; slow");
   expect(problems(2)).toBe("overloaded: rejects requests; slow");
   expect(problems(3)).toBe("slow");
 });
@@ -394,7 +394,7 @@ function keyspace(
 
 test.each([
   ["degraded", "leader follower learner", /^DEGRADED: can lose no node \(critical: n1, n2\)/],
-  ["unavailable", "joining joining follower", /^KEYSPACE DOWN: .*; n3 has the last copy of shop/],
+  ["unavailable", "joining joining follower", /^KEYSPACE DOWN: .*; n3 holds the last copy of shop/],
 ])("a keyspace that is %s limits what the cluster can lose", (health, roles, says) => {
   const placement = { keyspaces: [keyspace("shop", health, roles)], drainedNodes: [] };
 
@@ -433,12 +433,12 @@ test.each([
   [
     { limits: [{ keyspace: "shop", limit: "leases", share: 0.85 }] },
     /^HEALTHY/,
-    "uses 85% of its leases",
+    "is using 85% of its leases",
   ],
   [
     { limits: [{ keyspace: "shop", limit: "leases", share: 1 }] },
-    /^DEGRADED: .*; keyspace shop rejects new leases$/,
-    "uses 100% of its leases",
+    /^DEGRADED: .*; keyspace shop is rejecting new leases$/,
+    "is using 100% of its leases",
   ],
   [
     { clockOffsetSeconds: 30 * 86_400 },
@@ -459,5 +459,5 @@ test("a cluster is not healthy while a named keyspace has an alarm", () => {
 
   const { sentence } = clusterVerdict({ nodes: [up(1), up(2), up(3)], placement });
 
-  expect(sentence).toMatch(/^DEGRADED: .*; keyspace shop rejects puts$/);
+  expect(sentence).toMatch(/^DEGRADED: .*; keyspace shop is rejecting puts$/);
 });

@@ -95,7 +95,7 @@ test("a whole cluster says who leads and what happens if that node fails", () =>
     state: "good",
     sentence: "Healthy. Tolerates 1 node failure.",
     detail:
-      "n1 leads. If it fails, n2 or n3 takes over within 2 s, and no acknowledged write is lost.",
+      "n1 is the leader. If it fails, n2 or n3 takes over within 2 s, and no acknowledged write is lost.",
   });
 });
 
@@ -105,7 +105,7 @@ test("with one of three nodes down, no more may fail", () => {
   expect(summaryOf(cluster)).toEqual({
     state: "warning",
     sentence: "Degraded. Cannot tolerate another failure.",
-    detail: "n1 leads. If it fails, writes stop until it is back.",
+    detail: "n1 is the leader. If it fails, writes are blocked until it recovers.",
   });
   expect(problemsOf(cluster).map(({ problem }) => problem)).toEqual(["n3 is down"]);
 });
@@ -115,7 +115,7 @@ test("with two of three nodes down, writes wait", () => {
 
   expect(summaryOf(clusterOf({ down, reports: { n3: { leaderId: 0 } } }))).toEqual({
     state: "bad",
-    sentence: "No quorum. Writes wait until 1 more node works.",
+    sentence: "No quorum. Writes are blocked until 1 more node works.",
     detail: "n1 and n2 failed. Stale reads still work.",
   });
 });
@@ -160,7 +160,7 @@ test("an alarm names its cause and the next step", () => {
 
   expect(summaryOf(cluster)).toMatchObject({
     state: "bad",
-    sentence: "The cluster rejects writes.",
+    sentence: "The cluster is rejecting writes.",
   });
   expect(problemsOf(cluster)).toMatchObject([
     {
@@ -211,7 +211,7 @@ test("a node that responds only to this browser does not count", () => {
     "follower",
     "cut off",
   ]);
-  expect(problemsOf(cluster)).toMatchObject([{ problem: "n3 is cut off" }]);
+  expect(problemsOf(cluster)).toMatchObject([{ problem: "n3 is isolated" }]);
 });
 
 /** The nodes in `slow` have applied nothing for five seconds, while the others have. */
@@ -229,7 +229,7 @@ test("a voter that does not catch up cannot take over", () => {
   expect(summaryOf(withSlowNodes()).state).toBe("good");
   expect(summaryOf(withSlowNodes("n3"))).toMatchObject({
     sentence: "Degraded. Cannot tolerate another failure.",
-    detail: "n1 leads. If it fails, writes stop until it is back.",
+    detail: "n1 is the leader. If it fails, writes are blocked until it recovers.",
   });
   expect(problemsOf(withSlowNodes("n3"))).toMatchObject([
     { problem: "n3 is not catching up with the other nodes" },

@@ -164,7 +164,7 @@ export function clusterTolerance(cluster: ClusterState): Tolerance {
 export function summaryOf(cluster: ClusterState): Summary {
   const report = bestReport(cluster);
   if (report === undefined)
-    return bad("No node responds.", "The cluster state is unknown. This page keeps trying.");
+    return bad("No node responds.", "The cluster state is unknown. Retrying.");
   if (report.members.length === 0)
     return bad("This node has not joined a cluster yet.", report.errors.join("; "));
   const { condition } = clusterVerdict(viewOf(cluster));
@@ -173,16 +173,22 @@ export function summaryOf(cluster: ClusterState): Summary {
   if (condition === "NO QUORUM" || condition === "UNREACHABLE") {
     const missing = countOf(tolerance.missing, "more node");
     return bad(
-      `No quorum. Writes wait until ${missing} ${tolerance.missing === 1 ? "works" : "work"}.`,
+      `No quorum. Writes are blocked until ${missing} ${tolerance.missing === 1 ? "works" : "work"}.`,
       `${alternatives(tolerance.failedNodes).replace(" or ", " and ")} failed. Stale reads still work.`,
     );
   }
   if (condition === "NO LEADER" || leader === undefined)
-    return bad("No leader.", "The nodes are electing one. Requests wait until then.");
+    return bad(
+      "No leader.",
+      "An election is in progress. Requests are blocked until it completes.",
+    );
   if (condition === "NO PUTS")
-    return bad("The cluster rejects writes.", "An alarm is active. Reads still work.");
+    return bad("The cluster is rejecting writes.", "An alarm is active. Reads still work.");
   if (condition === "NO SPACE")
-    return bad("The cluster rejects writes.", "Disks are full. Reads and deletions still work.");
+    return bad(
+      "The cluster is rejecting writes.",
+      "Disks are full. Reads and deletions still work.",
+    );
   return servingSummary(cluster, condition, leader, tolerance);
 }
 
@@ -194,20 +200,21 @@ function servingSummary(
 ): Summary {
   const keyspaces = keyspacesSummary(keyspacesOf(cluster));
   if (condition === "KEYSPACE DOWN" || keyspaces.state === "bad")
-    return bad("Not all keyspaces accept writes.", keyspaces.sentence);
+    return bad("Some keyspaces are not accepting writes.", keyspaces.sentence);
   const isWhole = tolerance.failedNodes.length === 0;
   const [degraded] = degradedNodes(viewOf(cluster).nodes);
   if (isWhole && degraded !== undefined)
     return {
       state: "warning",
       sentence: `Degraded. ${degraded.name}: ${causeOf(degraded)}.`,
-      detail: `${leader.name} leads. If another node fails, writes may have to wait for ${degraded.name}.`,
+      detail: `${leader.name} is the leader. If another node fails, writes may have to wait for ${degraded.name}.`,
     };
   if (isWhole && condition === "DEGRADED")
     return {
       state: "warning",
       sentence: `Degraded. ${reasonOfDegradation(keyspacesOf(cluster))}`,
-      detail: keyspacesOf(cluster).length > 0 ? keyspaces.sentence : `${leader.name} leads.`,
+      detail:
+        keyspacesOf(cluster).length > 0 ? keyspaces.sentence : `${leader.name} is the leader.`,
     };
   const spare = Math.min(tolerance.nodes, keyspaces.spareNodes);
   const none = isWhole ? "Cannot tolerate a node failure." : "Cannot tolerate another failure.";
@@ -215,7 +222,7 @@ function servingSummary(
   return {
     state: isWhole ? "good" : "warning",
     sentence: `${isWhole ? "Healthy" : "Degraded"}. ${spare === 0 ? none : some}`,
-    detail: `${leader.name} leads. ${whenLeaderFails(cluster, leader, tolerance)}`,
+    detail: `${leader.name} is the leader. ${whenLeaderFails(cluster, leader, tolerance)}`,
   };
 }
 
@@ -227,7 +234,7 @@ function reasonOfDegradation(keyspaces: readonly ReportedKeyspace[]): string {
 
 function whenLeaderFails(cluster: ClusterState, leader: SeenNode, tolerance: Tolerance): string {
   if (tolerance.criticalNodes.includes(leader.name))
-    return "If it fails, writes stop until it is back.";
+    return "If it fails, writes are blocked until it recovers.";
   const others = cluster.nodes.filter(
     (node) => node !== leader && isWorking(node) && !isBehind(node) && isVoter(node),
   );
@@ -243,7 +250,7 @@ function isVoter({ member }: SeenNode): boolean {
 
 /** Returns the role of a node for people. */
 export function roleOf(node: SeenNode, leader: SeenNode | undefined): string {
-  if (!node.isUp) return isWorking(node) ? "out of reach" : "down";
+  if (!node.isUp) return isWorking(node) ? "unreachable" : "down";
   if (node === leader) return "leader";
   if (isCutOff(node)) return "cut off";
   const role = node.report?.role ?? "unknown";
@@ -301,8 +308,8 @@ function connectionProblems(node: SeenNode): Finding | readonly Finding[] {
     return {
       code: "peer-unreachable",
       severity: "error",
-      problem: `${name} is cut off`,
-      cause: "it responds here, but the other nodes have lost the connection to it",
+      problem: `${name} is isolated`,
+      cause: "it is reachable from here, but the other nodes have lost the connection to it",
       next: "check the network between the nodes",
     };
   }
@@ -312,7 +319,7 @@ function connectionProblems(node: SeenNode): Finding | readonly Finding[] {
     severity: "warning",
     problem: `this browser cannot reach ${name}`,
     cause: `the other nodes are connected to it, but ${member?.clientAddress} is not responding here`,
-    next: "open that address in a new tab: the network or its certificate may be the reason",
+    next: "open that address in a new tab: the cause may be the network or its certificate",
   };
 }
 

@@ -35,5 +35,5 @@ test("the summary begins with the worst keyspaces", () => {
 test("the summary names a last copy", () => {
   const members = MOVING.members.filter(({ role }) => role === "leader");
 
-  expect(keyspacesSummary([{ ...MOVING, members }]).sentence).toMatch(/n\d has the last copy of/);
+  expect(keyspacesSummary([{ ...MOVING, members }]).sentence).toMatch(/n\d holds the last copy of/);
 });

@@ -35,7 +35,7 @@ function unsaved({ view, nodes }: Observation): readonly Finding[] {
       severity: "warning",
       problem: `these keyspaces have no recent backup: ${names.join(", ")}`,
       cause:
-        "only the default keyspace has been saved, which is all that etcdctl snapshot save covers",
+        "only the default keyspace has been saved; etcdctl snapshot save does not include the others",
       next: "use holdfast snapshot save, or a continuous backup: docs/guides/backup.md",
     },
   ];

@@ -95,13 +95,16 @@ export function clusterVerdict({ nodes, known, behind = NONE, placement }: Clust
   if (!hasQuorum) {
     return bad(
       "NO QUORUM",
-      `${workingOfTotal} ${takePart}; writes stop until ${missingNodes(tolerance)} back${problemsOf(answering, behind, known)}`,
+      `${workingOfTotal} ${takePart}; writes are blocked until ${missingNodes(tolerance)} back${problemsOf(answering, behind, known)}`,
     );
   }
   const leader = leaderOf(answering);
   const leaderAddress = leader?.endpoint ?? addressOfLeader(answering, known);
   if (leaderAddress === undefined)
-    return bad("NO LEADER", `${workingOfTotal} ${takePart}; writes wait for an election`);
+    return bad(
+      "NO LEADER",
+      `${workingOfTotal} ${takePart}; writes are blocked pending an election`,
+    );
   const refusal = rejectionOfPuts(answering, leader, tolerance, known);
   if (refusal !== undefined) return refusal;
   const isWhole = working === total;
@@ -175,7 +178,7 @@ function missingNodes({ missing }: Tolerance): string {
 
 function keyspacesDown(safety: ClusterSafety, missing: string): Verdict {
   const facts = [`no quorum in ${safety.withoutQuorum.join(", ")}`, ...lastCopies(safety)];
-  const sentence = `KEYSPACE DOWN: ${facts.join("; ")}${missing}; the other keyspaces accept writes`;
+  const sentence = `KEYSPACE DOWN: ${facts.join("; ")}${missing}; the other keyspaces are accepting writes`;
   return { condition: "KEYSPACE DOWN", state: "bad", sentence, acceptsWrites: true };
 }
 
@@ -375,7 +378,7 @@ function rejectionsOf(
     .filter(({ alarms }) => alarms.length > 0)
     .map(
       ({ name, alarms }) =>
-        `keyspace ${name} rejects ${alarms.includes("CORRUPT") ? "writes" : "puts"}`,
+        `keyspace ${name} is rejecting ${alarms.includes("CORRUPT") ? "writes" : "puts"}`,
     );
   const limits = answering.flatMap(limitWarnings).flatMap(({ refusal }) => refusal ?? []);
   const clocks = answering.flatMap((node) => {
@@ -422,7 +425,7 @@ function notFormed(responding: number, count: number): Verdict {
   const respond = responding === 1 ? "responds" : "respond";
   return bad(
     "NO QUORUM",
-    `${responding} of ${countOf(count, "node")} ${respond}, and none has joined a cluster yet; a new cluster needs all nodes in its cluster file`,
+    `${responding} of ${countOf(count, "node")} ${respond}, and none has joined a cluster yet; a new cluster requires all nodes in its cluster file`,
   );
 }
 

@@ -35,13 +35,13 @@ export function unexplainedErrors(
 
 const CAUSES: Readonly<Record<string, string>> = {
   disk: "slow disk",
-  cpu: "starved of CPU or paused",
+  cpu: "CPU-starved or paused",
   network: "slow or lossy network",
   apply: "slow to apply the log",
-  isolated: "cut off from its peers",
+  isolated: "isolated from its peers",
 };
 
 /** Formats the root cause, such as `slow disk`. A newer server may report an unknown one. */
 export function causeOf({ cause, peer }: DegradedNodeReport): string {
-  return cause === "link" ? `bad link to ${peer || "a peer"}` : (CAUSES[cause] ?? cause);
+  return cause === "link" ? `faulty link to ${peer || "a peer"}` : (CAUSES[cause] ?? cause);
 }

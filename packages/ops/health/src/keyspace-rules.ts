@@ -20,7 +20,7 @@ export function keyspaceFindings({ placement, placementFailure }: ClusterView): 
       severity: "warning",
       problem: "the named keyspaces were not checked",
       cause: messageOf(placementFailure),
-      next: "run the command again, as a user with the root role",
+      next: "rerun the command as a user with the root role",
     },
   ];
 }
@@ -29,7 +29,7 @@ function replicas({ name, health, members }: KeyspaceDescription): Finding | und
   if (health === "healthy" || health === "moving") return undefined;
   const what = {
     creating: "is not serving yet",
-    degraded: "lacks a replica",
+    degraded: "is missing a replica",
     unavailable: "has no leader",
   };
   const states = members.map(({ node, role, problem }) => `${node}: ${problem ?? role}`);
@@ -38,7 +38,7 @@ function replicas({ name, health, members }: KeyspaceDescription): Finding | und
     severity: health === "unavailable" ? "error" : "warning",
     problem: `keyspace ${name} ${what[health]}`,
     cause: states.join("; "),
-    next: "start the members that are down; holdfast cluster heal explain shows the progress of automatic healing; if they are lost permanently: docs/guides/recover.md#lost-quorum",
+    next: "start the members that are down; run holdfast cluster heal explain to see healing progress; if they are permanently lost: docs/guides/recover.md#lost-quorum",
   };
 }
 
@@ -49,7 +49,7 @@ function lastCopy(keyspace: KeyspaceDescription): Finding | undefined {
     code: "last-copy",
     severity: "error",
     problem,
-    cause: "no other running node has the data of this keyspace",
+    cause: "no other running node has a copy of this keyspace",
     next: `keep that directory, and run holdfast snapshot save FILE --keyspace ${keyspace.name}`,
   };
 }
@@ -59,7 +59,7 @@ function alarms({ name, alarms: active }: KeyspaceDescription): Finding | undefi
   return {
     code: "keyspace-alarm",
     severity: "error",
-    problem: `keyspace ${name} rejects ${active.includes("CORRUPT") ? "writes" : "puts"}`,
+    problem: `keyspace ${name} is rejecting ${active.includes("CORRUPT") ? "writes" : "puts"}`,
     cause: `alarm ${active.join(" and ")} is active`,
     next: `holdfast status --keyspace ${name}, then docs/guides/recover.md#alarms`,
   };
@@ -70,8 +70,8 @@ function quota({ name, stateBytes, quotaBytes }: KeyspaceDescription): Finding |
   return {
     code: "keyspace-quota",
     severity: "warning",
-    problem: `keyspace ${name} uses ${Math.round((100 * stateBytes) / quotaBytes)}% of its quota`,
-    cause: `it has ${byteCount(stateBytes)} of ${byteCount(quotaBytes)}`,
+    problem: `keyspace ${name} is using ${Math.round((100 * stateBytes) / quotaBytes)}% of its quota`,
+    cause: `it is using ${byteCount(stateBytes)} of ${byteCount(quotaBytes)}`,
     next: `delete keys and compact, or run holdfast keyspace update ${name} --quota SIZE`,
   };
 }
@@ -82,7 +82,7 @@ function zones(keyspace: KeyspaceDescription): Finding | undefined {
   return {
     code: "keyspace-layout",
     severity: "warning",
-    problem: `keyspace ${keyspace.name} depends on one zone`,
+    problem: `keyspace ${keyspace.name} depends on a single zone`,
     cause,
     next: "add or start a node in another zone",
   };

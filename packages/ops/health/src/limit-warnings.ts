@@ -5,7 +5,7 @@ export interface LimitWarning {
   readonly limit: string;
   /** Such as `keyspace shop uses 85% of its leases`. */
   readonly text: string;
-  /** What the keyspace rejects because of it, such as `keyspace shop rejects new leases`. */
+  /** What the keyspace rejects because of it, such as `keyspace shop is rejecting new leases`. */
   readonly refusal: string | undefined;
   /** What an operator can do. */
   readonly next: string;
@@ -40,15 +40,17 @@ export function limitWarnings({ description }: NodeUp): readonly LimitWarning[] 
         return {
           limit,
           text: `${name} holds ${percent} of its lease share in ${who}`,
-          refusal: share >= 1 ? `${who} rejects new leases from ${name}` : undefined,
+          refusal: share >= 1 ? `${who} is rejecting new leases from ${name}` : undefined,
           next: `check that user's applications for a lease leak, ${MORE_MEMORY}`,
         };
       }
       return {
         limit,
         text:
-          limit === "disk" ? `the disk is ${percent} full` : `${who} uses ${percent} of ${used}`,
-        refusal: share >= 1 && refused !== undefined ? `${who} rejects ${refused}` : undefined,
+          limit === "disk"
+            ? `the disk is ${percent} full`
+            : `${who} is using ${percent} of ${used}`,
+        refusal: share >= 1 && refused !== undefined ? `${who} is rejecting ${refused}` : undefined,
         next,
       };
     });

@@ -38,8 +38,8 @@ function disk({ name, before, after }: NodeObservation): readonly Finding[] {
       code: "slow-disk",
       severity: "warning",
       problem: `${name} has a slow disk`,
-      cause: `fsync takes ${Math.round(seconds * 1000)} ms; up to 10 ms is normal`,
-      next: "check for other programs that use the disk (iostat -x 1), or use a faster one",
+      cause: `fsync latency is ${Math.round(seconds * 1000)} ms; up to 10 ms is normal`,
+      next: "check for other processes using the disk (iostat -x 1), or use a faster disk",
     },
   ];
 }
@@ -51,7 +51,7 @@ function space({ name, after }: NodeObservation): readonly Finding[] {
   if (!isFull && !(free < reserve + LOW_BYTES)) return [];
   const next =
     "add or free disk space on that machine, outside the data directory: docs/guides/recover.md#alarms";
-  const cause = `${byteCount(free)} are free; below ${byteCount(reserve)} the node has no room for puts`;
+  const cause = `${byteCount(free)} are free; below ${byteCount(reserve)} the node cannot accept puts`;
   return [
     isFull
       ? {
@@ -112,7 +112,7 @@ function restart({ name, status }: NodeObservation): readonly Finding[] {
     severity: "error",
     problem: `${name} would fail after a restart`,
     cause,
-    next: "fix the files; holdfast serve --check on its machine validates them",
+    next: "fix the files; run holdfast serve --check on its machine to validate them",
   }));
 }
 
@@ -134,9 +134,9 @@ function sharedCa({ name, status }: NodeObservation): readonly Finding[] {
     .map((cause) => ({
       code: "shared-ca",
       severity: "warning",
-      problem: `a client of ${name} can act as a member`,
+      problem: `a client of ${name} can impersonate a member`,
       cause,
-      next: "give the peers their own CA, or list their names: docs/guides/tls.md#peers",
+      next: "use a separate peer CA, or list the allowed peer names: docs/guides/tls.md#peers",
     }));
 }
 
@@ -157,7 +157,7 @@ function overloadOf(name: string, level: number): readonly Finding[] {
       code: "overloaded",
       severity: "warning",
       problem: `${name} is overloaded`,
-      cause: `it rejects ${level === 1 ? "background-priority requests" : "requests"}`,
+      cause: `it is rejecting ${level === 1 ? "background-priority requests" : "requests"}`,
       next: "docs/guides/overload.md",
     },
   ];
@@ -182,7 +182,7 @@ function problems({ name, status, after }: NodeObservation): readonly Finding[] 
             severity: "warning",
             problem: error,
             cause:
-              "the cluster needs that member for fault tolerance, and clients write faster than it receives data",
+              "the cluster needs that member for fault tolerance, and clients are writing faster than it can receive data",
             next: "wait, or raise limits.snapshotBytesPerSecond if it is set",
           }
         : {
@@ -190,7 +190,7 @@ function problems({ name, status, after }: NodeObservation): readonly Finding[] 
             severity: "error",
             problem: `${name} reports a problem`,
             cause: error,
-            next: "holdfast status, and the log of that node",
+            next: "check holdfast status and the node log",
           },
     );
 }
@@ -215,7 +215,7 @@ function audit({ name, after }: NodeObservation): readonly Finding[] {
       code: "audit",
       severity: "warning",
       problem: `the audit log of ${name} is incomplete`,
-      cause: `${lost} lines were lost since the node started, because its disk is full or too slow`,
+      cause: `${lost} lines have been dropped since the node started, because its disk is full or too slow`,
       next: "docs/guides/audit.md",
     },
   ];
@@ -238,14 +238,14 @@ function backupOf(
   const gauge = (part: string): number =>
     Math.round(after.get(`holdfast_backup_${part}${label}`) ?? 0);
   const next =
-    "holdfast cluster events --since 1h says why: docs/guides/backup.md#continuous-backup";
+    "run holdfast cluster events --since 1h to see why: docs/guides/backup.md#continuous-backup";
   const found = (problem: string, cause: string): readonly Finding[] => [
     { code: "backup", severity: "error", problem: about + problem, cause, next },
   ];
   const lag = gauge("lag_seconds");
   if (lag >= BACKUP_SECONDS_MAX)
     return found(
-      "the continuous backup is behind",
+      "the continuous backup is lagging",
       `the last ${lag} s of writes cannot be restored`,
     );
   if (gauge("failing") === 1)

@@ -216,7 +216,7 @@ const FAULTS: readonly (readonly [code: string, problem: RegExp, given: Given])[
   ],
   [
     "layout",
-    /is lower than it could be/,
+    /is suboptimal/,
     { members: [member(1, { zone: "a" }), member(2, { zone: "a" }), member(3, { zone: "a" })] },
   ],
   [
@@ -257,7 +257,7 @@ const FAULTS: readonly (readonly [code: string, problem: RegExp, given: Given])[
   ],
   [
     "backup",
-    /^the continuous backup is behind$/,
+    /^the continuous backup is lagging$/,
     { nodes: [node(1, { holdfast_backup_lag_seconds: 300 }), node(2), node(3)] },
   ],
   [
@@ -340,7 +340,9 @@ test("without a quorum, the findings name the missing nodes", () => {
   const findings = findingsOf({ ...given, view });
 
   expect(findings.map(({ code }) => code)).toEqual(["no-quorum", "node-down", "node-down"]);
-  expect(findings[0]?.cause).toMatch(/^1 of 3 nodes takes part; writes stop until 1 more node/);
+  expect(findings[0]?.cause).toMatch(
+    /^1 of 3 nodes takes part; writes are blocked until 1 more node/,
+  );
 });
 
 test("doctor says that a silent node may still have its process", () => {
@@ -391,10 +393,10 @@ function seeing(cause: string | undefined, status: Partial<NodeUp> = {}, degrada
 
 test.each([
   ["disk", "slow-disk", "slow disk"],
-  ["cpu", "slow-cpu", "starved of CPU or paused"],
+  ["cpu", "slow-cpu", "CPU-starved or paused"],
   ["network", "slow-network", "slow or lossy network"],
-  ["link", "peer-unreachable", "bad link to n1"],
-  ["isolated", "peer-unreachable", "cut off from its peers"],
+  ["link", "peer-unreachable", "faulty link to n1"],
+  ["isolated", "peer-unreachable", "isolated from its peers"],
 ])("the root cause %s replaces the findings about its symptoms", (cause, code, text) => {
   const peers = seeing(cause === "isolated" ? undefined : cause);
   const errors = ["etcdserver: no leader", "no leader: an election is in progress"];

@@ -38,7 +38,7 @@ export function findingsOf(observation: Observation): readonly Finding[] {
 
 const VERDICTS: Partial<Record<Condition, readonly [code: string, next: string]>> = {
   "NO QUORUM": ["no-quorum", "start the nodes that are down: docs/guides/recover.md#lost-quorum"],
-  "NO LEADER": ["no-leader", "run the command again; holdfast cluster events shows the elections"],
+  "NO LEADER": ["no-leader", "rerun the command; run holdfast cluster events to see the elections"],
   "NO SPACE": [
     "disks-full",
     "delete keys, or free disk space on these nodes: docs/guides/recover.md#alarms",
@@ -53,7 +53,7 @@ function writesRejected({ view }: Observation): readonly Finding[] {
   // The alarm has a finding of its own.
   if (condition === "NO PUTS") return [];
   const [code, next] = VERDICTS[condition] ?? ["writes-refused", "docs/guides/monitor.md"];
-  return [{ code, severity: "error", problem: "the cluster accepts no writes", cause, next }];
+  return [{ code, severity: "error", problem: "the cluster is not accepting writes", cause, next }];
 }
 
 /** The replicated alarms. Each node reports all of them. */
@@ -72,7 +72,7 @@ function alarms({ nodes, view }: Observation): readonly Finding[] {
       {
         code: `alarm-${alarm.toLowerCase()}`,
         severity: "error",
-        problem: `alarm ${alarm} is active, so the cluster rejects ${isCorrupt ? "writes" : "puts"}`,
+        problem: `alarm ${alarm} is active, so the cluster is rejecting ${isCorrupt ? "writes" : "puts"}`,
         cause: isCorrupt
           ? `the data on ${shown} has diverged from the other members`
           : (reason ?? `${shown} is out of quota or disk space, or a client raised the alarm`),
@@ -83,11 +83,11 @@ function alarms({ nodes, view }: Observation): readonly Finding[] {
 }
 
 const RUNBOOK = "docs/guides/troubleshoot.md#a-degraded-node";
-const CPU_REMEDY = "check its CPU limit, other processes on its machine, and swapping";
+const CPU_REMEDY = "check its CPU limit, competing processes, and swap usage";
 const REMEDIES: Readonly<Record<string, readonly [code: string, next: string]>> = {
-  disk: ["slow-disk", "check its disk for throttling, errors and other users (iostat -x 1)"],
+  disk: ["slow-disk", "check its disk for throttling, errors and contention (iostat -x 1)"],
   cpu: ["slow-cpu", CPU_REMEDY],
-  network: ["slow-network", "check its network for delay and packet loss (mtr)"],
+  network: ["slow-network", "check its network for latency and packet loss (mtr)"],
   link: ["peer-unreachable", "check the route and the firewall between the two nodes"],
   isolated: ["peer-unreachable", "check its network, its firewall and its peer address"],
   apply: ["behind", "check its load with holdfast cluster top, and its disk reads"],
@@ -96,7 +96,7 @@ const REMEDIES: Readonly<Record<string, readonly [code: string, next: string]>> 
 /** One finding for each degraded node. The other rules leave out its symptoms. */
 function degraded(observation: Observation): readonly Finding[] {
   return degradedNodes(observation.view.nodes).map((node): Finding => {
-    const [code, next] = REMEDIES[node.cause] ?? ["node-problem", "read its log"];
+    const [code, next] = REMEDIES[node.cause] ?? ["node-problem", "check its log"];
     const isLink = code === "peer-unreachable";
     // A dial error may reveal a wrong address or a rejected certificate.
     const broken = brokenLinks(observation).filter(
@@ -129,7 +129,7 @@ function starved(observation: Observation): readonly Finding[] {
     .map(({ node, time, text }) => ({
       code: "slow-cpu",
       severity: "error",
-      problem: `${node} is not responding: starved of CPU or paused`,
+      problem: `${node} is not responding: CPU-starved or paused`,
       cause: `${time}: ${text}`,
       next: `${CPU_REMEDY}: ${RUNBOOK}`,
     }));
@@ -159,7 +159,7 @@ function nodesDown(observation: Observation): readonly Finding[] {
     }
     if (member?.isConnected === true) {
       const problem = `${shown} is running, but this command cannot reach it`;
-      const next = `behind a tunnel, give --endpoints one for each node; otherwise check the network; if its address is wrong: holdfast member update ${shown} --client HOST:PORT`;
+      const next = `if you use a tunnel, pass one per node in --endpoints; otherwise check the network; if its address is wrong, run holdfast member update ${shown} --client HOST:PORT`;
       return [{ code: "client-address", severity: "warning", problem, cause, next }];
     }
     const { diskNeededBy } = safetyOf(view).of(shown);
@@ -170,7 +170,7 @@ function nodesDown(observation: Observation): readonly Finding[] {
     const start =
       diskNeededBy.length === 0
         ? "start the node; if its machine is lost: docs/guides/members.md#replace-a-node"
-        : `start the node with its directory, which may have the only copy of writes to ${diskNeededBy.join(", ")}; if it is lost: docs/guides/recover.md#lost-quorum`;
+        : `start the node with its directory, which may hold the only copy of writes to ${diskNeededBy.join(", ")}; if it is lost: docs/guides/recover.md#lost-quorum`;
     const next = ifSilent + start;
     return [{ code: "node-down", severity: "error", problem: `${shown} is down`, cause, next }];
   });
@@ -185,8 +185,8 @@ function behind({ view, nodes }: Observation): readonly Finding[] {
       code: "behind",
       severity: "warning",
       problem: `${name} is not catching up with the other nodes`,
-      cause: "within a second, it did not apply the entries that another node had applied",
-      next: "holdfast status shows its lag: check its disk, CPU and network",
+      cause: "it did not apply within one second the entries that another node had already applied",
+      next: "run holdfast status to see its lag, and check its disk, CPU and network",
     }));
 }
 
@@ -198,8 +198,8 @@ function links(observation: Observation): readonly Finding[] {
       code: "peer-unreachable",
       severity: "error",
       problem: `${name} cannot connect to ${member.name} at ${member.peerAddress}`,
-      cause: reason ?? "the network between them drops packets, or the address is wrong",
-      next: `check the firewall; if the address is wrong: holdfast member update ${member.name} --peer HOST:PORT`,
+      cause: reason ?? "the network between them is dropping packets, or the address is wrong",
+      next: `check the firewall; if the address is wrong, run holdfast member update ${member.name} --peer HOST:PORT`,
     }));
 }
 
@@ -252,7 +252,7 @@ function clocks({ nodes }: Observation): readonly Finding[] {
         problem: `clock skew: ${name} is ${seconds} s ${ms > median ? "ahead of" : "behind"} the others`,
         cause:
           "its clock is not synchronized; certificates and tokens may appear invalid, and log timestamps are misleading",
-        next: "synchronize it, for example with chrony; timedatectl shows the state",
+        next: "synchronize it, for example with chrony; run timedatectl to check its status",
       };
     });
 }
@@ -269,7 +269,7 @@ function versions({ nodes }: Observation): readonly Finding[] {
     {
       code: "versions",
       severity: "warning",
-      problem: "the nodes run different versions",
+      problem: "the nodes are running different versions",
       cause: builds.join(", "),
       next: "finish the upgrade: docs/guides/upgrade.md",
     },
@@ -280,9 +280,9 @@ function layout({ view }: Observation): readonly Finding[] {
   return clusterTolerance(view).warnings.map((warning) => ({
     code: "layout",
     severity: "warning",
-    problem: "fault tolerance is lower than it could be",
+    problem: "fault tolerance is suboptimal",
     cause: warning,
-    next: "holdfast cluster tolerance shows what can fail; docs/guides/members.md#add-a-machine",
+    next: "run holdfast cluster tolerance to see what can fail; docs/guides/members.md#add-a-machine",
   }));
 }
 
@@ -293,7 +293,7 @@ function healingPaused({ healing }: Observation): readonly Finding[] {
       code: "healing-paused",
       severity: "warning",
       problem: "healing is paused",
-      cause: "an operator paused it, so that no standby replaces a dead voter",
+      cause: "an operator paused it, so standbys will not replace failed voters",
       next: "holdfast cluster heal resume",
     },
   ];
@@ -309,7 +309,7 @@ function noAuthentication({ isOpen, view }: Observation): readonly Finding[] {
       code: "no-authentication",
       severity: "warning",
       problem: "anyone who can connect can read and write all keys",
-      cause: `authentication is off, and clients connect at ${open.map(({ clientAddress }) => clientAddress).join(", ")}`,
+      cause: `authentication is disabled, and clients can connect at ${open.map(({ clientAddress }) => clientAddress).join(", ")}`,
       next: "docs/guides/security.md#checklist-for-production",
     },
   ];
@@ -333,7 +333,7 @@ function incidents(observation: Observation): readonly Finding[] {
             severity: "warning",
             problem: `the leader changed ${leaders.length} times in 15 minutes`,
             cause: since(15, "election").at(-1)?.text ?? "operators transferred leadership",
-            next: "holdfast cluster events --since 15m shows the cause of each election",
+            next: "run holdfast cluster events --since 15m to see the cause of each election",
           },
         ];
   const stalls = since(10, "stall").filter(({ node }) => !isExplained(observation, node));
@@ -349,7 +349,7 @@ function incidents(observation: Observation): readonly Finding[] {
       cause: `${time}: ${text}`,
       next:
         kind === "stall"
-          ? "look for other processes on the machine, and for swapping; holdfast cluster events shows the effect"
+          ? "check for competing processes and swapping on the machine; run holdfast cluster events to see the impact"
           : "check its log for the cause, and the system log for the OOM killer",
     }),
   );
@@ -366,7 +366,7 @@ function backupErrors({ events }: Observation): readonly Finding[] {
       severity: "warning",
       problem: `${last.node} reported a continuous backup error`,
       cause: `${last.time}: ${last.text}`,
-      next: "holdfast backup status TARGET shows what can be restored: docs/guides/backup.md#continuous-backup",
+      next: "run holdfast backup status TARGET to see what can be restored: docs/guides/backup.md#continuous-backup",
     },
   ];
 }
@@ -389,7 +389,7 @@ function quota({ nodes }: Observation): readonly Finding[] {
     const max = after.get("etcd_server_quota_backend_bytes") ?? -1;
     const used = after.get("etcd_mvcc_db_total_size_in_bytes") ?? 0;
     return max > 0 && used >= 0.8 * max
-      ? [`${name} uses ${byteCount(used)} of ${byteCount(max)}`]
+      ? [`${name} is using ${byteCount(used)} of ${byteCount(max)}`]
       : [];
   });
   if (shares.length === 0) return [];
@@ -399,7 +399,7 @@ function quota({ nodes }: Observation): readonly Finding[] {
       severity: "warning",
       problem: "the quota is nearly exhausted",
       cause: shares.join(", "),
-      next: "holdfast cluster compact, delete keys, or raise limits.quotaBytes: docs/guides/recover.md#alarms",
+      next: "run holdfast cluster compact, delete keys, or raise limits.quotaBytes: docs/guides/recover.md#alarms",
     },
   ];
 }
@@ -417,7 +417,7 @@ function limits({ nodes }: Observation): readonly Finding[] {
   return [...distinct.values()].map(({ limit, text, refusal, next }) => ({
     code: `limit-${limit}`,
     severity: refusal === undefined ? "warning" : "error",
-    problem: refusal ?? "a limit is nearly reached",
+    problem: refusal ?? "approaching a limit",
     cause: text,
     next,
   }));
@@ -450,7 +450,7 @@ function faults({ nodes }: Observation): readonly Finding[] {
       severity: "warning",
       problem: `clients can inject faults into ${namesOf(open)}`,
       cause: "--enable-faults is only for tests: docs/guides/inject-faults.md",
-      next: "restart without this option; npm start sets it, and holdfast up does not",
+      next: "restart without this option; it is set by npm start, but not by holdfast up",
     },
   ];
 }

@@ -174,7 +174,7 @@ export class RaftLog {
   }
 
   /** Compares the tail with the terms, entry by entry. */
-  checkDeeply(): void {
+  checkExpensiveInvariants(): void {
     const { first } = this.#tail;
     assert(
       first <= this.#durable + 1 || this.#durable === this.last.index,

@@ -25,7 +25,7 @@ function attack(random: Random): void {
       for (const { id, raft } of cluster.nodes) {
         if (raft.status().term > Number.MAX_SAFE_INTEGER)
           throw new Error(`${id} is in a term beyond 2^53`);
-        raft.checkDeeply();
+        raft.checkExpensiveInvariants();
       }
     } catch (error) {
       if (isExpectedStop(error)) return;

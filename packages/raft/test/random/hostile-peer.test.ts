@@ -88,7 +88,7 @@ function stoppedBy(seed: number): string | undefined {
     try {
       cluster.step(to, { kind: "message", message: peer.message(to) });
       cluster.stageSnapshot(to);
-      cluster.node(to).raft.checkDeeply();
+      cluster.node(to).raft.checkExpensiveInvariants();
     } catch (error) {
       return unexpectedStop(error);
     }

@@ -44,7 +44,7 @@ export class RandomFaults {
     for (let step = 0; step < steps; step++) {
       if (step % NETWORK_STEPS === 0) this.#changeNetwork();
       if (step % DEEP_CHECK_STEPS === 0)
-        for (const { core } of this.cluster.nodes) core?.checkDeeply();
+        for (const { core } of this.cluster.nodes) core?.checkExpensiveInvariants();
       this.#act();
       this.#check();
     }

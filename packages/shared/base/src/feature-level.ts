@@ -20,7 +20,7 @@ export const NEWEST_LEVEL: FeatureLevel = 4;
 
 /** Tells an operator that a build is too old for the formats of its cluster. */
 export function newerBuildMessage(reads: FeatureLevel, written: FeatureLevel): string {
-  return `this build supports cluster versions up to ${reads}, but the cluster uses ${written}: start a newer build`;
+  return `this build supports cluster versions up to ${reads}, but the cluster is at ${written}: run a newer build`;
 }
 
 /**
@@ -38,7 +38,7 @@ export class EarlierBuildError extends HoldfastError {
   constructor(what: string, firstStep: string) {
     super(
       `${what} is from an earlier build of Holdfast, whose formats this build cannot read. ` +
-        `To move the data, ${firstStep}, start a new cluster with empty directories and other ports, ` +
+        `To migrate the data, ${firstStep}, start a new cluster with empty directories and different ports, ` +
         "and copy the keys with holdfast cluster import etcd://HOST:PORT",
     );
   }

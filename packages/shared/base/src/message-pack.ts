@@ -45,15 +45,15 @@ export function checkMessagePack(
     if (elements >= 0) {
       arrays += 1;
       allElements += elements;
-      if (arrays > arraysMax) throw malformed(at, `more arrays than ${arraysMax}`);
+      if (arrays > arraysMax) throw malformed(at, `more than ${arraysMax} arrays`);
       if (open.length >= depthMax) throw malformed(at, `nested deeper than ${depthMax} arrays`);
       open.push(left);
       left = elements;
     }
     while (left === 0 && open.length > 0) left = open.pop() ?? 0;
   }
-  if (at < bytes.length) throw malformed(at, `${bytes.length - at} bytes too many`);
-  if (allElements > elementsMax) throw malformed(at, `more elements than ${elementsMax}`);
+  if (at < bytes.length) throw malformed(at, `${bytes.length - at} trailing bytes`);
+  if (allElements > elementsMax) throw malformed(at, `more than ${elementsMax} elements`);
 }
 
 /** The position after the value that starts at `at`; for an array, that of its first element. */

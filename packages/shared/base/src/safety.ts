@@ -81,6 +81,6 @@ function nodeSafety(node: string, keyspaces: readonly KeyspaceCopies[]): NodeSaf
 export function lastCopies(safety: ClusterSafety): readonly string[] {
   return safety.nodes.flatMap((node) => {
     const { lastCopyOf } = safety.of(node);
-    return lastCopyOf.length === 0 ? [] : `${node} has the last copy of ${lastCopyOf.join(", ")}`;
+    return lastCopyOf.length === 0 ? [] : `${node} holds the last copy of ${lastCopyOf.join(", ")}`;
   });
 }

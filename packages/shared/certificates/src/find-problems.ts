@@ -41,9 +41,9 @@ export async function findProblems(
   }
   if (isPeer && revoked.has(serialOf(own.serialNumber))) problems.add("the certificate is revoked");
   if (isPeer && !hasAllowedName(names, allowedNames))
-    problems.add("the certificate has none of the allowedNames");
+    problems.add("the certificate matches none of the allowedNames");
   if (options.crl !== undefined && !trusted.some((one) => one.checkIssued(one))) {
-    problems.add("crlFile works only with a root CA in trustedCaFile");
+    problems.add("crlFile requires a root CA in trustedCaFile");
   }
   const { serverAuth, clientAuth } = isPeer
     ? await shakeHands(options, dialOptions)
@@ -57,7 +57,8 @@ const EXPIRED = "the certificate or a CA has expired";
 
 function describe(code: string, usage: keyof HandshakeErrors): string {
   if (code === "CERT_HAS_EXPIRED") return EXPIRED;
-  if (code === "INVALID_PURPOSE") return `the certificate or its CA lacks the key usage ${usage}`;
+  if (code === "INVALID_PURPOSE")
+    return `the certificate or its CA is missing the key usage ${usage}`;
   return `handshakes fail: ${REASONS[code] ?? code}`;
 }
 

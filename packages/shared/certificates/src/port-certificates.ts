@@ -69,7 +69,8 @@ export function parseCertificates(
   const own = new X509Certificate(cert);
   const sent = certificatesIn(cert);
   const trusted = certificatesIn(ca ?? "");
-  if (ca !== undefined && trusted.length === 0) throw new Error("trustedCaFile has no certificate");
+  if (ca !== undefined && trusted.length === 0)
+    throw new Error("trustedCaFile contains no certificates");
   const chain = chainOf(own, [...sent, ...trusted]);
   // The other side may have any of the trusted CAs. It is certainly rejected when the last one has
   // expired.

@@ -120,7 +120,7 @@ test.each<readonly [string, () => Promise<ConnectionOptions>, string]>([
   [
     "with an old version of TLS",
     async () => ({ minVersion: "TLSv1", maxVersion: "TLSv1.1", ciphers: "DEFAULT@SECLEVEL=0" }),
-    "the other side supports none of the allowed TLS versions",
+    "the remote side supports none of the allowed TLS versions",
   ],
 ])("a client %s is rejected with a log line", async (_client, options, reason) => {
   const { dial, lines, sockets } = await openPort();
@@ -132,9 +132,9 @@ test.each<readonly [string, () => Promise<ConnectionOptions>, string]>([
 });
 
 test.each([
-  ["HTTP", "GET / HTTP/1.1\r\n\r\n", "the other side does not use TLS"],
-  ["HTTP/2", "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n", "the other side does not use TLS"],
-  ["garbage", "\0\x01\x02\x03garbage garbage", "the other side does not use TLS"],
+  ["HTTP", "GET / HTTP/1.1\r\n\r\n", "the remote side is not using TLS"],
+  ["HTTP/2", "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n", "the remote side is not using TLS"],
+  ["garbage", "\0\x01\x02\x03garbage garbage", "the remote side is not using TLS"],
   ["nothing", "", "the handshake timed out"],
 ])(
   "a connection with %s instead of a handshake is rejected with a log line",

@@ -35,7 +35,7 @@ const SNAPSHOT_EVERY_MS = 24 * HOUR_MS;
 const DRILL_EVERY_MS = 24 * HOUR_MS;
 const RETENTION_MS = 7 * 24 * HOUR_MS;
 
-const TARGET_EXPECTED = "file:///PATH for a directory that all nodes share, or s3://BUCKET/PREFIX";
+const TARGET_EXPECTED = "file:///PATH for a directory shared by all nodes, or s3://BUCKET/PREFIX";
 
 export const backupSchema: z.ZodType<WrittenBackup> = z.strictObject(
   {

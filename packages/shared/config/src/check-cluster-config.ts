@@ -124,7 +124,7 @@ function checkKeyspacePorts(
   return Object.entries(keyspacePorts).flatMap(([name, port]) => {
     const path = ["nodes", index, "keyspacePorts", name];
     if (portsOf(listen.client).length === 0)
-      return { path, expected: "a node with a TCP port for clients", found: listen.client };
+      return { path, expected: "a node with a TCP client port", found: listen.client };
     if (taken.includes(port)) return { path, expected: "a unique port", found: String(port) };
     taken.push(port);
     return [];
@@ -150,7 +150,7 @@ function checkClientCertificates({ client }: TlsPorts): readonly BrokenRule[] {
     : [
         {
           path: ["tls", "client", "clientCertAuth"],
-          expected: "true, because trustedCaFile names the client CAs",
+          expected: "true, because trustedCaFile specifies the client CAs",
           found: "false",
         },
       ];
@@ -175,7 +175,7 @@ function checkTls(tls: TlsPorts, port: keyof TlsPorts): readonly BrokenRule[] {
     return [{ path: ["tls", port, "maxVersion"], expected, found: maxVersion }];
   }
   if (trustedCaFile !== undefined || (allowedNames ?? crlFile) === undefined) return [];
-  const expected = "CAs, because allowed names and revocation lists need verified certificates";
+  const expected = "CAs, because allowed names and revocation lists require verified certificates";
   return [{ path: ["tls", port, "trustedCaFile"], expected, found: "nothing" }];
 }
 

@@ -61,10 +61,10 @@ export const WATCH_PROGRESS_MS_MIN = 100;
 // Each `error` says what was expected. The caller adds what was found.
 const NAME_EXPECTED = "a name of at most 253 letters, digits, '-', '_' or '.'";
 const ADDRESS_EXPECTED =
-  "host:port that others can dial, such as 127.0.0.1:2379 or [::1]:2379, the port from 1 to 65535";
+  "a reachable host:port, such as 127.0.0.1:2379 or [::1]:2379, with a port from 1 to 65535";
 const WILDCARD_EXPECTED =
-  "host:port that others can dial; to listen on all interfaces, set listen.client or listen.peer";
-const LISTEN_EXPECTED = "host:port of this machine, such as 0.0.0.0:2379, the port from 0 to 65535";
+  "a reachable host:port; to listen on all interfaces, set listen.client or listen.peer";
+const LISTEN_EXPECTED = "a local host:port, such as 0.0.0.0:2379, with a port from 0 to 65535";
 const DATA_EXPECTED = "a directory path of at most 1024 characters";
 const FILE_EXPECTED = "a file path of at most 1024 characters";
 
@@ -134,7 +134,7 @@ const keyspacePorts = z.record(
 );
 
 const file = path(FILE_EXPECTED);
-const NAMES_EXPECTED = "a list of names in certificates";
+const NAMES_EXPECTED = "a list of certificate names";
 const PATTERNS_EXPECTED = "a list of keys, or of prefixes that end with *";
 const keyPatterns = z
   .array(z.string({ error: PATTERNS_EXPECTED }).min(1, { error: PATTERNS_EXPECTED }), {
@@ -318,7 +318,7 @@ function each(isValid: (endpoint: Endpoint) => boolean): (list: string) => boole
 }
 
 function forPeers(schema: z.ZodType<string>): z.ZodType<string> {
-  const error = "host:port or unix://path, because tls.peer decides whether peers use TLS";
+  const error = "host:port or unix://path, because tls.peer controls whether peers use TLS";
   return schema
     .refine(
       each((one) => ("path" in one ? !one.tls : one.tls === undefined)),

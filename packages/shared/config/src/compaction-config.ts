@@ -13,7 +13,7 @@ export const RETENTION_MS_MIN = 1000;
 
 const MODE_EXPECTED = "one of periodic, revision";
 const RETENTION_EXPECTED =
-  "0 for no compaction, or for periodic a duration such as 30m or 1h30m from 1s to 366 days (a bare number is hours), for revision a number of revisions";
+  "0 to disable compaction; in periodic mode, a duration such as 30m or 1h30m from 1s to 366 days (a bare number is hours); in revision mode, a number of revisions";
 
 export const compactionModeSchema: z.ZodType<"periodic" | "revision"> = z.enum(
   ["periodic", "revision"],
@@ -50,7 +50,10 @@ export function readCompaction(
   if (retention === undefined) {
     return mode === "periodic"
       ? COMPACTION_DEFAULT
-      : { expected: "the number of revisions to keep, as mode is revision", found: "nothing" };
+      : {
+          expected: "the number of revisions to retain, because mode is revision",
+          found: "nothing",
+        };
   }
   const text = String(retention).trim();
   const count = /^\d{1,15}$/.test(text) ? Number(text) : undefined;

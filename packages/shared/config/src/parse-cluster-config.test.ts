@@ -109,8 +109,14 @@ test.each([
 test.each([
   { written: "{ mode: hourly }", says: "compaction.mode: expected one of periodic, revision" },
   { written: "{ mode: revision }", says: "compaction.retention: expected the number of revisions" },
-  { written: "{ mode: revision, retention: 1h }", says: "compaction.retention: expected 0 for no" },
-  { written: "{ retention: 10ms }", says: "compaction.retention: expected 0 for no compaction" },
+  {
+    written: "{ mode: revision, retention: 1h }",
+    says: "compaction.retention: expected 0 to disable",
+  },
+  {
+    written: "{ retention: 10ms }",
+    says: "compaction.retention: expected 0 to disable compaction",
+  },
   { written: "{ retention: soon }", says: 'found "soon"' },
   { written: "{ keep: 1h }", says: "only the fields mode, retention" },
 ])("compaction $written is rejected", ({ written, says }) => {
@@ -154,22 +160,22 @@ test.each([
   {
     wrong: "an invalid port",
     text: file({ nodes: [N1.replace("1001", "65536")] }),
-    says: 'demo.yaml:3: nodes[0].client: expected host:port that others can dial, such as 127.0.0.1:2379 or [::1]:2379, the port from 1 to 65535, found "127.0.0.1:65536"',
+    says: 'demo.yaml:3: nodes[0].client: expected a reachable host:port, such as 127.0.0.1:2379 or [::1]:2379, with a port from 1 to 65535, found "127.0.0.1:65536"',
   },
   {
     wrong: "an address without a port",
     text: file({ nodes: [N1, N2.replace("127.0.0.1:2002", "localhost")] }),
-    says: /^demo\.yaml:4: nodes\[1\]\.peer: expected host:port .*, found "localhost"$/,
+    says: /^demo\.yaml:4: nodes\[1\]\.peer: expected a reachable host:port, .*, found "localhost"$/,
   },
   {
     wrong: "a wildcard address for clients",
     text: file({ nodes: [N1.replace("127.0.0.1:1001", "0.0.0.0:1001")] }),
-    says: 'nodes[0].client: expected host:port that others can dial; to listen on all interfaces, set listen.client or listen.peer, found "0.0.0.0:1001"',
+    says: 'nodes[0].client: expected a reachable host:port; to listen on all interfaces, set listen.client or listen.peer, found "0.0.0.0:1001"',
   },
   {
     wrong: "a listen address without a port",
     text: file({ nodes: [N1.replace("data:", "listen: { peer: eth0 }, data:")] }),
-    says: /^demo\.yaml:3: nodes\[0\]\.listen\.peer: expected host:port of this machine.*found "eth0"$/,
+    says: /^demo\.yaml:3: nodes\[0\]\.listen\.peer: expected a local host:port.*found "eth0"$/,
   },
   {
     wrong: "one port for clients and peers",
@@ -291,7 +297,7 @@ test("a node may have several addresses, with URLs, sockets and free ports", () 
     { client: "http://a:1,unix:///s", peer: "a:2,b:2", listen: { client: "a:0" } },
   ]);
   expect(refusal(node('{ metrics: "https://a:3" }'))).toContain("because a:3 uses TLS");
-  expect(refusal(node('{ peer: "https://a:2" }'))).toContain("tls.peer decides");
+  expect(refusal(node('{ peer: "https://a:2" }'))).toContain("tls.peer controls");
   expect(refusal(node('{ peer: "unix:///s" }'))).toContain("a unique port");
 });
 

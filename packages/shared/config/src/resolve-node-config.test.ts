@@ -64,7 +64,7 @@ test("a compaction mode in a flag does not keep the file's retention", () => {
     retentionMs: 1_800_000,
   });
   expect(() => resolve({ flags: { compactionMode: "revision" } })).toThrow(
-    "--compaction-mode: expected the number of revisions to keep",
+    "--compaction-mode: expected the number of revisions to retain",
   );
 });
 
@@ -97,7 +97,7 @@ test.each([
   {
     wrong: "an invalid address in a flag",
     run: () => resolve({ flags: { peer: "7" } }),
-    says: /^--peer: expected host:port .*, found "7"$/,
+    says: /^--peer: expected a reachable host:port, .*, found "7"$/,
   },
   {
     wrong: "an unknown log level",

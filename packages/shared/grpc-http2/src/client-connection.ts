@@ -255,7 +255,7 @@ export class ClientConnection implements StreamConnection {
         return this.#credit(frame);
       case PRIORITY:
         if (streamId === 0)
-          throw new ConnectionError(PROTOCOL_ERROR, "a PRIORITY frame without a stream");
+          throw new ConnectionError(PROTOCOL_ERROR, "PRIORITY frame without a stream ID");
         checkLength(frame, 5);
         this.#countControl(1);
         return checkPriority(frame, payload);
@@ -390,7 +390,7 @@ export class ClientConnection implements StreamConnection {
     }
     if (stream.hasWholeRequest) return this.#breakStream(streamId, STREAM_CLOSED);
     // gRPC does not use the trailers of requests.
-    if (!ends) throw new ConnectionError(PROTOCOL_ERROR, "trailers do not end their stream");
+    if (!ends) throw new ConnectionError(PROTOCOL_ERROR, "trailers without END_STREAM");
     this.#requestEnded(stream);
   }
 
@@ -494,7 +494,8 @@ export class ClientConnection implements StreamConnection {
 
   #takeSettings({ flags, payload }: Frame): void {
     if ((flags & ACK) !== 0) {
-      if (payload.length > 0) throw new ConnectionError(FRAME_SIZE_ERROR, "an ACK has a payload");
+      if (payload.length > 0)
+        throw new ConnectionError(FRAME_SIZE_ERROR, "ACK frame with a payload");
       return;
     }
     const window = readStreamWindow(payload);
@@ -512,7 +513,7 @@ export class ClientConnection implements StreamConnection {
     this.#mayContinue = true;
     if (this.#responses.credit(stream, credit)) return;
     if (stream !== undefined) return this.#breakStream(streamId, FLOW_CONTROL_ERROR);
-    throw new ConnectionError(FLOW_CONTROL_ERROR, "the connection's window is too large");
+    throw new ConnectionError(FLOW_CONTROL_ERROR, "connection flow-control window overflow");
   }
 
   respond(stream: ClientStream, message: Buffer): boolean {

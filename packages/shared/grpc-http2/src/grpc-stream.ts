@@ -48,7 +48,7 @@ const STREAM_CALL_STEPS = 8;
 const UNREAD: CallStatus = {
   code: status.RESOURCE_EXHAUSTED,
   details:
-    "the client has left too many responses unread; if this was a write, it has taken effect",
+    "too many unread responses on this client connection; if this was a write, it has taken effect",
 };
 const RESPONSE_HEADERS: HeaderList = [":status", "200", "content-type", "application/grpc+proto"];
 const OPENING: Buffer = encodeHeaders(RESPONSE_HEADERS);
@@ -166,7 +166,7 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
       return this.refuse(failure);
     // The client may still send the rest of its window.
     budget.waste(this.window);
-    const details = `the request is longer than ${PUBLIC_MESSAGE_BYTES_MAX} bytes`;
+    const details = `the request exceeds ${PUBLIC_MESSAGE_BYTES_MAX} bytes`;
     this.refuse({ code: status.INVALID_ARGUMENT, details });
   }
 
@@ -185,7 +185,7 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
     if (this.#call instanceof StreamCall) {
       this.#call.push(null);
     } else if (this.#request === undefined || this.#reader.partBytes > 0) {
-      this.#fail({ code: status.INTERNAL, details: "the call has no complete request" });
+      this.#fail({ code: status.INTERNAL, details: "the call is missing a complete request" });
     } else this.#run();
   }
 
@@ -242,7 +242,7 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
       return void this.#call.pushRequest(request, message.length + REQUEST_OVERHEAD_BYTES);
     }
     if (this.#request !== undefined) {
-      throw new MessageError(status.INTERNAL, "the call has more than one request");
+      throw new MessageError(status.INTERNAL, "the call sent more than one request");
     }
     this.#request = request;
     this.#requestBytes = message.length;

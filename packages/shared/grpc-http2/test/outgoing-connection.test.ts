@@ -123,7 +123,7 @@ describe("with Node's HTTP/2 server", () => {
     [{ "grpc-status": "99" }, status.UNKNOWN, ""],
     [{ "grpc-status": "" }, status.UNKNOWN, ""],
     [{ ":status": 502 }, status.UNAVAILABLE, "the server responded with HTTP status 502"],
-    [{}, status.UNAVAILABLE, "the response has no status"],
+    [{}, status.UNAVAILABLE, "the response is missing a status"],
   ])("a response with the headers %j ends the call", async (headers, code, details) => {
     const connection = await connectTo((stream) => stream.respond(headers, { endStream: true }));
 
@@ -255,7 +255,7 @@ describe("with single frames", () => {
       "invalid header table index",
       encodeFrame(HEADERS, { streamId: 1, flags: 4 }, Buffer.of(0xfe)),
     ],
-    ["a frame has", Buffer.from("HTTP/1.1 400 Bad Request\r\n\r\n")],
+    ["invalid frame size", Buffer.from("HTTP/1.1 400 Bad Request\r\n\r\n")],
   ])("the connection closes and ignores later frames: %s", async (reason, frame) => {
     const { connection, receive } = openConnection();
     const call = callOn(connection);

@@ -11,10 +11,10 @@ test.each([
   [SYMBOL, "mvccpb.Event.EventType", "etcd/kv.proto"],
   [SYMBOL, "mvccpb.Event.PUT", "etcd/kv.proto"],
   [EXTENSION_NUMBERS, "mvccpb.Event", "\x2a\x0e\x0a\x0cmvccpb.Event"],
-  [FILE, "other.proto", "no such"],
-  [SYMBOL, "etcdserverpb.KV.Other", "no such"],
-  [EXTENSION, "", "no such"],
-  [EXTENSION_NUMBERS, "Other", "no such"],
+  [FILE, "other.proto", "not found"],
+  [SYMBOL, "etcdserverpb.KV.Other", "not found"],
+  [EXTENSION, "", "not found"],
+  [EXTENSION_NUMBERS, "Other", "not found"],
   [9, "", "unsupported reflection request"],
 ])("field %d with %j gets a response with %j", (field, name, expected) => {
   const request = Buffer.concat([Buffer.of(8 * field + 2, name.length), Buffer.from(name)]);

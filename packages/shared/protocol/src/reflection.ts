@@ -123,7 +123,7 @@ function field(number: number, ...parts: readonly Uint8Array[]): Uint8Array {
 }
 
 function notFound(): Uint8Array {
-  return error(status.NOT_FOUND, "there is no such file, symbol or extension");
+  return error(status.NOT_FOUND, "file, symbol or extension not found");
 }
 
 function error(code: status, text: string): Uint8Array {

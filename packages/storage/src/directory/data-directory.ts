@@ -197,7 +197,7 @@ export async function storedIdentity(path: string): Promise<StoreIdentity | unde
 }
 
 const OWNER_ONLY = 0o700;
-const NEXT = "Set the node's data directory to a path in which this user may create directories";
+const NEXT = "Set the node's data directory to a path where this user can create directories";
 
 /**
  * Durably creates a directory for this user only, with its missing parents. Other nodes may create
@@ -249,7 +249,7 @@ function cannotCreate(path: string, failure: unknown): unknown {
 async function checkIsNotRestoring(path: string): Promise<void> {
   if (!(await isDirectory(join(path, RESTORING)))) return;
   throw new WrongDirectoryError(
-    `a restore to ${path} has not finished: wait for it. If it was interrupted, restore all nodes again into new directories`,
+    `a restore to ${path} has not completed: wait for it. If it was interrupted, restore all nodes again into new directories`,
   );
 }
 
@@ -283,7 +283,7 @@ async function checkHasNoLog(path: string): Promise<void> {
   const names = await readdir(join(path, "wal")).catch(() => []);
   if (names.length === 0) return;
   throw new IdentityLostError(
-    `${join(path, "store")}: the store identity is missing, although the directory has a WAL`,
+    `${join(path, "store")}: the directory contains a WAL, but the store identity is missing`,
   );
 }
 

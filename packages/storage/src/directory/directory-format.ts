@@ -45,12 +45,12 @@ export async function checkDirectoryFormat(path: string): Promise<void> {
   if (hasEtcd && names.includes(FORMAT_FILE)) {
     throw new EtcdDirectoryError(
       `${path} contains both Holdfast and etcd data, and was left untouched. etcd has run here without Holdfast's keys. ` +
-        `To continue with Holdfast's data, stop etcd and move ${join(path, ETCD_MEMBER)} away: it has only what clients wrote to etcd`,
+        `To continue with Holdfast's data, stop etcd and move ${join(path, ETCD_MEMBER)} aside: it contains only what clients wrote to etcd`,
     );
   }
   if (hasEtcd) {
     throw new EtcdDirectoryError(
-      `${path} contains etcd data, and was left untouched. To move the data, run etcdctl snapshot save against etcd, ` +
+      `${path} contains etcd data, and was left untouched. To migrate the data, run etcdctl snapshot save against etcd, ` +
         "then holdfast backup restore-cluster or holdfast-etcdutl snapshot restore into an empty directory",
     );
   }

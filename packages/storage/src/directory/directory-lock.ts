@@ -40,7 +40,7 @@ export async function inUse(path: string, cause: unknown): Promise<DirectoryInUs
   const pid = await readFile(join(path, PID_FILE), "utf8").catch(() => "");
   const holder = pid.trim() === "" ? "another process" : `process ${pid.trim()}`;
   return new DirectoryInUseError(
-    `${path} is used by ${holder}: only one node can use a directory at a time`,
+    `${path} is in use by ${holder}: only one node can use a directory at a time`,
     { cause },
   );
 }

@@ -74,7 +74,7 @@ export async function replaceCorruptStore(
     if (isMoved && !hasSpace) {
       logger.error(
         { event: "rebuild", kept },
-        "the former store may have the last copy of some writes, and the disk has no space for a second store: add space, or move the former store to another disk",
+        "the former store may hold the last copy of some writes, and there is not enough disk space for a second store: add space, or move the former store to another disk",
       );
     }
   } finally {

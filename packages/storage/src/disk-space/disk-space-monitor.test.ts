@@ -74,8 +74,8 @@ test("a full disk is logged once, with the path, the free space, the reserve and
   for (let times = 0; times < 3; times++) await look();
 
   expect(space.diskFullReason).toBe(
-    "data/n1 is nearly full: 0.0 MiB are free, and 0.0 MiB are needed (limits.diskReserveBytes and a margin). " +
-      "Reads and deletions continue: add or free disk space",
+    "data/n1 is nearly full: 0.0 MiB are free, but 0.0 MiB are required (limits.diskReserveBytes plus a margin). " +
+      "Reads and deletions still work: add or free disk space",
   );
   expect({ changes, lines }).toEqual({
     changes: 1,

@@ -167,7 +167,7 @@ export class DiskSpaceMonitor {
 
   #reasonOf(free: number | undefined, needed: number): string | undefined {
     if (free === undefined || free >= needed) return this.#deps.log?.diskFullReason;
-    return `${mebibytes(free)} are free, and ${mebibytes(needed)} are needed (limits.diskReserveBytes and a margin)`;
+    return `${mebibytes(free)} are free, but ${mebibytes(needed)} are required (limits.diskReserveBytes plus a margin)`;
   }
 
   #update(reason: string | undefined): void {
@@ -188,13 +188,13 @@ export class DiskSpaceMonitor {
 
   #explain(reason: string | undefined): string | undefined {
     if (reason === undefined) return undefined;
-    return `${this.#deps.path} is nearly full: ${reason}. Reads and deletions continue: add or free disk space`;
+    return `${this.#deps.path} is nearly full: ${reason}. Reads and deletions still work: add or free disk space`;
   }
 }
 
 /** Log messages are constant; the fields have the details. */
 const NEARLY_FULL =
-  "disk nearly full: a leader transfers leadership to a member with free space; puts stop if no quorum has space";
+  "disk nearly full: leadership will be transferred to a member with free space; puts are rejected if no quorum has space";
 
 function mebibytes(bytes: number): string {
   return `${(bytes / MIB).toFixed(1)} MiB`;

@@ -4,14 +4,14 @@ import { PLATFORM } from "@holdfast/base/node";
 /** Explanations by the system's error code. */
 const EXPLANATIONS: Readonly<Record<string, string>> = {
   EACCES: `permission denied: ${PLATFORM.permissionRemedy}`,
-  EEXIST: "there is a file where a directory is expected",
-  EIO: "the disk reports an error",
-  EISDIR: "there is a directory where a file is expected",
+  EEXIST: "expected a directory, found a file",
+  EIO: "disk I/O error",
+  EISDIR: "expected a file, found a directory",
   ELOOP: "symbolic link loop",
   EMFILE: "this process has run out of file descriptors: raise ulimit -n",
   ENFILE: "this machine has run out of file descriptors: raise fs.file-max",
   ENOMEM: "this process has run out of memory or address space",
-  ENOTDIR: "there is a file where a directory is expected",
+  ENOTDIR: "expected a directory, found a file",
   EPERM: `permission denied: ${PLATFORM.permissionRemedy}`,
   EROFS: "its file system is read-only",
 };
@@ -24,7 +24,7 @@ const LEVEL_TEXTS: readonly (readonly [code: string, text: RegExp])[] = [
 ];
 
 /** None of these errors proves corruption, or that another copy exists. */
-const KEEP_DATA = "Keep the data directory, fix the cause, and start again";
+const KEEP_DATA = "Keep the data directory, fix the cause, and restart";
 
 /** A file or directory of the store is missing, inaccessible or of the wrong kind. */
 export class FilesUnusableError extends HoldfastError {

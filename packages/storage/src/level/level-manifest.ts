@@ -38,11 +38,12 @@ export class LevelManifest {
     const current = await textIfThere(join(directory, "CURRENT"));
     if (current === undefined) return undefined;
     const name = CURRENT.exec(current)?.[1];
-    if (name === undefined) throw new Error(`corruption: ${directory}/CURRENT names no manifest`);
+    if (name === undefined)
+      throw new Error(`corruption: ${directory}/CURRENT does not reference a manifest`);
     const manifest = new LevelManifest(join(directory, name));
     await manifest.update().catch((failure: unknown) => {
       if (codeOf(failure) !== "ENOENT") throw failure;
-      throw new Error(`corruption: ${directory}/CURRENT names ${name}, which does not exist`);
+      throw new Error(`corruption: ${directory}/CURRENT references ${name}, which does not exist`);
     });
     return manifest;
   }

@@ -30,7 +30,7 @@ export function loadSnappy(): Uncompress {
     return loaded;
   } catch (cause) {
     throw new NoWebAssemblyError(
-      `Holdfast needs WebAssembly to read its data, and Node.js reserves 10 GiB of address space for that (${messageOf(cause)}): ` +
+      `Holdfast requires WebAssembly to read its data, and Node.js reserves 10 GiB of address space for it (${messageOf(cause)}): ` +
         "raise ulimit -v (LimitAS in a unit file), or set NODE_OPTIONS=--disable-wasm-trap-handler",
       { cause },
     );

@@ -222,7 +222,7 @@ export class RowTable {
 
   #append(size: number): RecordId {
     if (this.#used + size > (this.#chunks.at(-1) as Chunk).words.length) {
-      assert(this.#chunks.length < CHUNKS_MAX, "a table of rows has at most 8 GiB");
+      assert(this.#chunks.length < CHUNKS_MAX, "a row table must not exceed 8 GiB");
       this.#chunks.push(this.#pool.take(size));
       this.#used = 0;
     }

@@ -109,7 +109,7 @@ export class RowStreamDecoder {
       const rowBytes = HEADER_BYTES + keyLength + valueLength;
       if (rowBytes > this.#rowBytesMax) {
         throw new SnapshotCorruptError(
-          `a row has ${rowBytes} bytes, above the limit of ${this.#rowBytesMax}`,
+          `a row is ${rowBytes} bytes, which exceeds the limit of ${this.#rowBytesMax}`,
         );
       }
       if (bytes.length - at < rowBytes) {

@@ -60,10 +60,12 @@ export class StagedState {
    */
   check({ sequence, bytes, crc, end }: SnapshotChunk): void {
     if (sequence !== this.#next) {
-      throw new SnapshotCorruptError(`chunk ${sequence} arrived instead of ${this.#next}`);
+      throw new SnapshotCorruptError(`received chunk ${sequence}, expected ${this.#next}`);
     }
     if (bytes.length > this.#limits.chunkBytes) {
-      throw new SnapshotCorruptError(`chunk ${sequence} has ${bytes.length} bytes`);
+      throw new SnapshotCorruptError(
+        `chunk ${sequence} has an invalid size of ${bytes.length} bytes`,
+      );
     }
     // No node sends an empty chunk before the last; an unbounded number of them would exhaust
     // memory.
@@ -75,7 +77,7 @@ export class StagedState {
     }
     if (end !== undefined && end.bytes !== this.#bytes + bytes.length) {
       throw new SnapshotCorruptError(
-        `it ends after ${this.#bytes + bytes.length} bytes of ${end.bytes}`,
+        `it is truncated after ${this.#bytes + bytes.length} of ${end.bytes} bytes`,
       );
     }
   }
@@ -87,7 +89,7 @@ export class StagedState {
    * @throws SnapshotCorruptError. The state remains usable only if {@link next} has not changed.
    */
   async take(chunk: SnapshotChunk): Promise<void> {
-    assert(!this.#isComplete, "no chunk follows the last one");
+    assert(!this.#isComplete, "unexpected chunk after the final one");
     this.check(chunk);
     const { bytes, crc, end } = chunk;
     this.#next++;
@@ -100,7 +102,7 @@ export class StagedState {
       return;
     }
     if (!this.#decoder.isBetweenRows || this.#rows !== end.rows) {
-      throw new SnapshotCorruptError(`it ends after ${this.#rows} of ${end.rows} rows`);
+      throw new SnapshotCorruptError(`it is truncated after ${this.#rows} of ${end.rows} rows`);
     }
     await this.#write();
     this.#isComplete = true;

@@ -40,7 +40,7 @@ export function decodeFileList(bytes: Uint8Array): FileList {
   const row = Buffer.from(bytes);
   const filesAt = HEADER_BYTES + (row[1] ?? 0);
   if (row[0] !== VERSION || row.length < filesAt || (row.length - filesAt) % FILE_BYTES !== 0)
-    throw new Error("corruption: the list of value files is malformed");
+    throw new Error("corruption: the value file list is malformed");
   const files = new Map<number, FileUse>();
   for (let at = filesAt; at < row.length; at += FILE_BYTES) {
     const use = { bytes: row.readUInt32BE(at + 4), liveBytes: row.readUInt32BE(at + 8) };

@@ -116,7 +116,7 @@ export class GroupState {
   #applyHardState(hardState: WalWrite["hardState"]): string | undefined {
     if (hardState === undefined) return undefined;
     const { term } = this.#head.hardState;
-    if (hardState.term < term) return `the term decreases from ${term} to ${hardState.term}`;
+    if (hardState.term < term) return `the term regressed from ${term} to ${hardState.term}`;
     const { group, clusterId, compacted, membership, stateDirectory } = this.#head;
     this.#head = { group, clusterId, hardState, compacted, membership, stateDirectory };
     return undefined;
@@ -129,7 +129,7 @@ export class GroupState {
       return `entry ${first.index} is not above the compacted index ${this.#head.compacted.index}`;
     }
     if (first.index > this.#lastIndex + 1) {
-      return `entry ${first.index} follows ${this.#lastIndex} with a gap`;
+      return `gap in the log: entry ${first.index} follows ${this.#lastIndex}`;
     }
     if (first.index <= this.#lastIndex) this.#cutFrom(first.index);
     for (const entry of entries) {
@@ -137,7 +137,7 @@ export class GroupState {
         return `entry ${entry.index} follows ${this.#lastIndex} inside one write`;
       }
       if (entry.term < this.#lastTerm) {
-        return `the term of entry ${entry.index} decreases from ${this.#lastTerm} to ${entry.term}`;
+        return `the term of entry ${entry.index} regressed from ${this.#lastTerm} to ${entry.term}`;
       }
       this.#append(entry);
     }

@@ -134,7 +134,7 @@ class Recovery {
     const { header, bytes, offset } = frame;
     const input = new SectorReader(bytes, FRAME_HEADER_BYTES, header.payloadBytes);
     if ((offset === 0) !== (header.kind === "segment")) {
-      throw this.#corruption(segment, offset, `a frame of kind ${header.kind} is out of place`);
+      throw this.#corruption(segment, offset, `unexpected frame of kind ${header.kind}`);
     }
     try {
       if (header.kind === "segment") this.#takeSegmentRecord(segment, input);
@@ -153,7 +153,7 @@ class Recovery {
   #takeSegmentRecord(segment: Segment, input: SectorReader): void {
     const record = decodeSegmentRecord(input);
     if (record.segmentBytes !== segment.size) {
-      const found = `the file has ${segment.size} bytes, but was created with ${record.segmentBytes}`;
+      const found = `the file is ${segment.size} bytes, but was created with ${record.segmentBytes}`;
       throw this.#corruption(segment, Math.min(segment.size, record.segmentBytes), found);
     }
     const oldest = this.#segments.length === 1;
@@ -165,7 +165,7 @@ class Recovery {
       }
     }
     if (!oldest && record.groups.length !== this.#groups.size) {
-      throw this.#corruption(segment, 0, "its head lacks a group from the preceding segments");
+      throw this.#corruption(segment, 0, "its head is missing a group from the preceding segments");
     }
   }
 

@@ -97,7 +97,7 @@ export class SectorReader {
   u64(): number {
     const low = this.u32();
     const value = this.u32() * LOW + low;
-    if (!Number.isSafeInteger(value)) throw new InvalidPayloadError("a number is above 2^53 - 1");
+    if (!Number.isSafeInteger(value)) throw new InvalidPayloadError("a number exceeds 2^53 - 1");
     return value;
   }
 

@@ -350,7 +350,7 @@ class TooLittleFreeError extends Error {
   }) {
     const { free, segmentBytes, reserveBytes } = of;
     super(
-      `the next WAL segment needs ${mebibytes(segmentBytes)}, and ${mebibytes(reserveBytes)} must remain free; ${mebibytes(free)} are free`,
+      `the next WAL segment requires ${mebibytes(segmentBytes)}, and ${mebibytes(reserveBytes)} must remain free; ${mebibytes(free)} are free`,
     );
   }
 }

@@ -30,7 +30,7 @@ export class LogVersionError extends HoldfastError {
 
   constructor(file: string, version: number) {
     super(
-      `${file} has WAL format ${version}, which this version does not support: start a newer version`,
+      `${file} uses WAL format ${version}, which this version does not support: run a newer version`,
     );
   }
 }
@@ -56,7 +56,7 @@ export class LogWriteTooLargeError extends HoldfastError {
 
   constructor(sizes: { readonly bytes: number; readonly bytesMax: number }) {
     super(
-      `a write needs ${sizes.bytes} bytes in the WAL, but a segment has room for only ${sizes.bytesMax}: split it`,
+      `a write requires ${sizes.bytes} bytes in the WAL, but a segment holds only ${sizes.bytesMax}: split it`,
     );
   }
 }

@@ -9,8 +9,8 @@ import { openLevelEngine } from "../../src/level/level-engine.ts";
 import { toOpeningError } from "../../src/level/level-errors.ts";
 import { StateCorruptError, StateFailedError } from "../../src/storage-errors.ts";
 
-const A_DIRECTORY = "there is a directory where a file is expected";
-const A_FILE = "there is a file where a directory is expected";
+const A_DIRECTORY = "expected a file, found a directory";
+const A_FILE = "expected a directory, found a file";
 const OPENED = { create: true, durableWrites: false };
 
 async function emptyDirectory(): Promise<string> {

@@ -154,12 +154,12 @@ export class ClusterService {
     const needing = keyspaces?.safety().of(name).processNeededBy ?? [];
     if (needing.length > 0) {
       throw new NodeCriticalError(
-        `${name} is critical: without it, these keyspaces have no quorum: ${needing.join(", ")}`,
+        `${name} is critical: without it, these keyspaces would lose quorum: ${needing.join(", ")}`,
       );
     }
     if (!isCritical(memberId, membership, (id) => connected.includes(id))) return;
     throw new NodeCriticalError(
-      `${name} is critical: without it, the connected voters have no quorum`,
+      `${name} is critical: without it, the connected voters would lose quorum`,
     );
   }
 

@@ -46,7 +46,7 @@ export class HealthService {
   }
 
   checkAuthentication(): HealthFinding {
-    return this.#replica.auth?.isEnabled ? undefined : "authentication is off";
+    return this.#replica.auth?.isEnabled ? undefined : "authentication is disabled";
   }
 
   checkVoter(): HealthFinding {

@@ -32,11 +32,11 @@ const DISKS_FULL =
   "no quorum of voters has disk space; delete keys, or free disk space, and restart any voter that is down";
 const LONG_KEYS =
   "very long keys have exhausted their memory budget; delete them, or give the smallest member more memory";
-const RAISED = "a client raised it; `holdfast cluster alarm disarm` clears it";
+const RAISED = "a client raised it; run `holdfast cluster alarm disarm` to clear it";
 /** The tables of members differ, so a follower may measure less than the leader. */
 const LONG_KEYS_FROM = 0.5;
 const CORRUPT =
-  "the members' data has diverged; `holdfast cluster hash` compares them, see docs/guides/recover.md#alarms";
+  "the members' data has diverged; run `holdfast cluster hash` to compare them, see docs/guides/recover.md#alarms";
 /** An arbitrary put: an alarm rejects either all puts or none. */
 const PUT: Operation = {
   kind: "put",
@@ -172,7 +172,7 @@ export class MaintenanceService {
     if (status.notServingReason !== undefined) errors.push(status.notServingReason);
     errors.push(...status.peerProblems);
     if (status.rebuildReason !== undefined) {
-      errors.push(`this member is being rebuilt from the others: ${status.rebuildReason}`);
+      errors.push(`this member is being rebuilt from its peers: ${status.rebuildReason}`);
     }
     const warning = quotaWarning(status.stateBytes, status.quotaBytes);
     if (warning !== undefined) errors.push(warning);

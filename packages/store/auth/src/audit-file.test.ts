@@ -66,6 +66,6 @@ test("the node does not start if it cannot open the file", async () => {
   const file = new AuditFile("/none/audit.log", silentLogger, String);
 
   await expect(file.open()).rejects.toThrow(
-    "cluster file: audit.file: expected a file that the node can write, found ENOENT",
+    "cluster file: audit.file: expected a file writable by the node, found ENOENT",
   );
 });

@@ -47,7 +47,7 @@ export class AuditFile {
       await this.#current();
     } catch (error) {
       if (spaceLimitOf(error) !== undefined) return;
-      const expected = "a file that the node can write";
+      const expected = "a file writable by the node";
       const problem = { path: "audit.file", line: undefined, expected, found: messageOf(error) };
       throw new ConfigError("cluster file", [problem]);
     }

@@ -136,7 +136,7 @@ export class Authenticator {
     const cluster = this.#options.cluster?.();
     // After etcd's usual response, the client would continue without a token, and so in `default`.
     if (keyspace !== undefined && keyspaceOf?.(given.name) === keyspace.name) {
-      const details = `holdfast: this user is bound to the keyspace "${keyspace.name}", which has authentication off: enable it there`;
+      const details = `holdfast: this user is bound to the keyspace "${keyspace.name}", where authentication is disabled: enable it there`;
       return { code: status.FAILED_PRECONDITION, details };
     }
     if (cluster === undefined) return NOT_ENABLED;

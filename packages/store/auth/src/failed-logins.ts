@@ -71,7 +71,7 @@ export class FailedLogins {
     const delayMs = this.#count(key, free);
     if (delayMs === 0) return;
     if (this.#waiting.size >= WAITING_MAX) {
-      throw new OverloadedError(`${WAITING_MAX} logins are throttled after earlier failures`);
+      throw new OverloadedError(`${WAITING_MAX} logins are being throttled after earlier failures`);
     }
     await new Promise<void>((resolve) => {
       const waiting = {

@@ -165,7 +165,7 @@ function keySetOf(text: string): JWTVerifyGetKey {
         ),
       };
   const keys = createLocalJWKSet(set);
-  if (set.keys.length === 0) throw new Error("the file has no public keys");
+  if (set.keys.length === 0) throw new Error("the file contains no public keys");
   if (set.keys.every(({ kid }) => kid !== undefined)) return keys;
   // A token usually has the id of its key, but keys in PEM have no ids. So each key may have signed
   // the token.

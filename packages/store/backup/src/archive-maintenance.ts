@@ -275,7 +275,7 @@ export class ArchiveMaintenance {
     const { store } = this.#host;
     await store.write(name, content);
     if ((await store.list(name)).includes(name)) return this.#uploads.succeeded(name);
-    throw new BackupTargetError(`the target accepted ${name}, but does not have it`);
+    throw new BackupTargetError(`the target accepted ${name}, but did not store it`);
   }
 
   async #remove(objects: readonly ArchiveObject[]): Promise<void> {

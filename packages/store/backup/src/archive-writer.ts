@@ -369,17 +369,17 @@ export class ArchiveWriter {
     } else if (before !== undefined) {
       logger.error(
         { event: "backup", kept: before.id, history: id },
-        "the backup has entries that this cluster lacks, so the cluster was rolled back or a clone is running; keeping the backup and starting a new history",
+        "the backup contains entries missing from this cluster, so the cluster was rolled back or a clone is running; keeping the backup and starting a new history",
       );
     } else if (hasUsedTarget) {
       logger.error(
         { event: "backup", history: id },
-        "this node has used the target before, but it has no backup of this cluster: check that it is mounted and that nothing deletes its files",
+        "this node has used the target before, but it contains no backup of this cluster: check that it is mounted and that nothing is deleting its files",
       );
     } else if (others.length > 0 && restoredFrom === undefined) {
       logger.warn(
         { event: "backup", other: others.at(-1)?.id, history: id },
-        "the target already has another cluster's backup; if this cluster should have that data, restore it with --cluster",
+        "the target already contains another cluster's backup; if this cluster should have that data, restore it with --cluster",
       );
     }
     return new History(id, [], origin);

@@ -71,7 +71,8 @@ async function continuedHash(
 
 function appliedBy(replica: Replica): ArchivePoint {
   const point = replica.archivePoint();
-  if (point === undefined) throw new Error("this node has applied no entry of the current term");
+  if (point === undefined)
+    throw new Error("this node has not applied an entry in the current term");
   return point;
 }
 

@@ -138,7 +138,7 @@ async function hashNewest(
     if (expected !== undefined) return { history, newest, expected };
     if (comparison === COMPARISONS_MAX) {
       throw new NotRestorableError(
-        `the backup lags behind the cluster: it ends at revision ${newest.revision}, and the cluster was at revision ${current}`,
+        `the backup is lagging behind the cluster: it ends at revision ${newest.revision}, but the cluster was at revision ${current}`,
       );
     }
     await new Promise<void>((resume) => clock.timer(COMPARE_AGAIN_MS, resume));

@@ -39,6 +39,6 @@ export function inventoryIn(name: string, record: Readonly<Record<string, unknow
     for (const settings of [...keyspaces, ...absent]) checkSettings(settings);
     return { keyspaces, absent };
   } catch (cause) {
-    throw new SnapshotFileCorruptError(`${name}: its list of keyspaces is corrupted`, { cause });
+    throw new SnapshotFileCorruptError(`${name}: its keyspace list is corrupted`, { cause });
   }
 }

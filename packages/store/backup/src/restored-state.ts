@@ -174,7 +174,7 @@ class Replay {
     if (point.revision === undefined || point.revision === state.point.revision)
       return { state, time: this.#time };
     throw new SkippedRevisionError(
-      `cluster ${history.id} never had revision ${point.revision}: an import made it continue at revision ${state.point.revision}`,
+      `cluster ${history.id} never had revision ${point.revision}: an import advanced it to revision ${state.point.revision}`,
     );
   }
 
@@ -223,7 +223,7 @@ class Replay {
     }
     if (this.#read.index !== object.last) throw damaged(name);
     if (this.#read.hash !== object.hash)
-      throw new OtherHistoryError(`${name} has entries of another history`);
+      throw new OtherHistoryError(`${name} contains entries from another history`);
     const { revision } = this.#state.point;
     const isWhole = this.#state.applied === object.last && !this.#state.isCut;
     if (!isWhole || revision === object.revision) return;
@@ -270,7 +270,7 @@ class Replay {
     const { revision } = this.#state.point;
     if (time - since <= UNKNOWN_MS_MAX || block.revision === revision) return;
     throw this.#rejection(
-      `was interrupted from ${isoTime(since)} to ${isoTime(block.time)}; it has the changes of that time, but not their times: use --revision, from ${revision} to ${block.revision}`,
+      `was interrupted from ${isoTime(since)} to ${isoTime(block.time)}; it contains the changes from that period, but not their timestamps: use --revision, from ${revision} to ${block.revision}`,
     );
   }
 

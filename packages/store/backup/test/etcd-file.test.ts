@@ -27,7 +27,7 @@ test("a snapshot of etcd keeps its revisions", async () => {
 });
 
 test.each([
-  ["without its hash", ETCD_SNAPSHOT.subarray(0, -32), /etcd.db: it does not end with a hash/],
+  ["without its hash", ETCD_SNAPSHOT.subarray(0, -32), /etcd.db: it has no trailing hash/],
   ["without its last page", ETCD_SNAPSHOT.subarray(0, -4096), /hash mismatch/],
   [
     "with one wrong bit",

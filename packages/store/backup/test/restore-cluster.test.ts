@@ -87,7 +87,7 @@ test("no node starts from the files of an interrupted restore, and the next rest
   const open = () =>
     DataDirectory.open({ path: at("n0"), name: "n0", cluster: "restored" }, new SystemRandom());
 
-  await expect(open()).rejects.toThrow("has not finished");
+  await expect(open()).rejects.toThrow("has not completed");
 
   await restore([at("n0")]);
   await (await open()).close();

@@ -116,6 +116,6 @@ export class ClusterMembership {
 }
 
 function stillCopying(keyspace: string, timeoutMs: number): RequestError {
-  const message = `the member stays, because its replica of ${keyspace} has not moved within ${timeoutMs} ms; raise timeoutMs`;
+  const message = `the member was not removed, because its replica of ${keyspace} did not move within ${timeoutMs} ms; raise timeoutMs`;
   return new RequestError({ code: "TIMEOUT", message, outcome: "not-applied", retryable: true });
 }

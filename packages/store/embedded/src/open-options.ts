@@ -101,7 +101,7 @@ const MEMBER_FIELDS = {
     (value) => typeof value === "string" && parseAddress(value) !== undefined,
   ),
   config: rule(
-    "an object or the path of a cluster file",
+    "an object or a cluster file path",
     (value) => NAME.accepts(value) || isRecord(value),
   ),
   join: rule(
@@ -141,7 +141,7 @@ export function checkOpenOptions(options: OpenOptions): void {
   if (typeof config !== "string" && config?.nodes === undefined) return checkLoneOptions(options);
   const where = typeof config === "string" ? config : "config.nodes";
   if (node === undefined)
-    throw invalidArgument(`config needs node: the id of this member in ${where}, such as "n1"`);
+    throw invalidArgument(`config requires node: the id of this member in ${where}, such as "n1"`);
   if (listen !== undefined)
     throw invalidArgument(`listen cannot be used with config: set the addresses in ${where}`);
   if (join !== undefined && restoreFrom !== undefined)
@@ -156,14 +156,14 @@ function checkLoneOptions(options: OpenOptions): void {
   const other = Object.keys(config).find((name) => !LONE_SETTINGS.includes(name));
   if (other !== undefined)
     throw invalidArgument(
-      `config.${other} needs config.nodes; without them, a store takes ${LONE_SETTINGS.join(", ")}`,
+      `config.${other} requires config.nodes; without them, a store accepts ${LONE_SETTINGS.join(", ")}`,
     );
   if (data === undefined && (restoreFrom ?? config.backup) !== undefined)
-    throw invalidArgument("restoreFrom and config.backup need data, the directory of the store");
+    throw invalidArgument("restoreFrom and config.backup require data, the store directory");
   for (const name of ["node", "join", "user", "password", "token", "tls", "keyspace"] as const) {
     if (name === "keyspace" && (keyspace === false || keyspace === "default")) continue;
     if (options[name] !== undefined)
-      throw invalidArgument(`${name} needs config with nodes, or the path of a cluster file`);
+      throw invalidArgument(`${name} requires config with nodes, or a cluster file path`);
   }
   // A missing environment variable must not turn a durable store into one that forgets everything.
   const missing = (["data", "config"] as const).find(
@@ -171,7 +171,7 @@ function checkLoneOptions(options: OpenOptions): void {
   );
   if (data === undefined && missing !== undefined) {
     throw invalidArgument(
-      `${missing} is undefined: give a path, or omit the field for a store in memory`,
+      `${missing} is undefined: specify a path, or omit the field for an in-memory store`,
     );
   }
 }

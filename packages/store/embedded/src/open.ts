@@ -117,8 +117,8 @@ function withMember(client: Holdfast, member: RunningMember, shared: SharedMembe
 }
 
 function timedOut(timeoutMs: number, shared: SharedMember | undefined): RequestError {
-  const reason = shared?.waitsFor ?? "another store in this process uses its directory";
-  const message = `the member is not ready after ${timeoutMs} ms: ${reason}; remove the cause, or raise timeoutMs`;
+  const reason = shared?.waitsFor ?? "another store in this process is using its directory";
+  const message = `the member is not ready after ${timeoutMs} ms: ${reason}; fix the cause, or raise timeoutMs`;
   return new RequestError({ code: "TIMEOUT", message, outcome: "not-applied", retryable: true });
 }
 

@@ -22,7 +22,7 @@ export async function readConfig(
     typeof given !== "string" &&
     (data ?? given.nodes?.find(({ id }) => id === nodeId)?.data) === undefined
   )
-    throw invalidArgument(`the member ${nodeId} needs data, its directory`);
+    throw invalidArgument(`member ${nodeId} requires data, its directory`);
   const flags = { data: resolve(data ?? node.data) };
   // `holdfast/testing` sets this variable for the applications that it runs.
   const enableFaults = process.env["HOLDFAST_ENABLE_FAULTS"] === "true";

@@ -34,7 +34,7 @@ export async function restoreDirectory(
   const config = configOf(node);
   if (config.nodes.length > 1)
     throw invalidArgument(
-      "restoreFrom needs a config with one node: restore that member, and let the others join it",
+      "restoreFrom requires a single-node config: restore that member, and let the others join it",
     );
   const memory = new MemoryBudget(config.limits.memoryBytes, true);
   const source = from.includes("://")
@@ -60,7 +60,7 @@ export async function restoreDirectory(
 
 function keyspacesError(from: string): Error {
   return invalidArgument(
-    `${from} is from a cluster with named keyspaces, which need three nodes: restore it with holdfast backup restore-cluster`,
+    `${from} is from a cluster with named keyspaces, which require three nodes: restore it with holdfast backup restore-cluster`,
   );
 }
 
@@ -93,7 +93,7 @@ async function archiveAt(target: string, logger: Logger, memory: MemoryBudget) {
   const histories = await readHistories(store);
   if (histories.length === 0)
     throw invalidArgument(
-      `${target} has no continuous backup: compare restoreFrom with backup.target, and name a snapshot file without file://`,
+      `${target} contains no continuous backup: check restoreFrom against backup.target, and specify a snapshot file without file://`,
     );
   const history = chooseHistory(histories);
   return {

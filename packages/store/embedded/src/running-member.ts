@@ -101,9 +101,9 @@ export class RunningMember extends EventEmitter<MemberEvents> implements Embedde
 
   async advanceTime(ms: number): Promise<void> {
     if (this.#port instanceof Worker)
-      throw invalidArgument("advanceTime needs a store in memory: open it without data");
+      throw invalidArgument("advanceTime requires an in-memory store: open it without data");
     if (!Number.isSafeInteger(ms) || ms < 0)
-      throw invalidArgument("advanceTime needs a non-negative whole number of milliseconds");
+      throw invalidArgument("advanceTime requires a non-negative whole number of milliseconds");
     await this.transports.call("advanceTime", ms);
   }
 

@@ -121,7 +121,7 @@ function serveSession({ sessions }: KeyspaceServices, { reply, end }: Client): S
         // The stream is in the middle of a reply.
         void Promise.resolve().then(deliver);
       },
-      ended: () => end("the node ended the stream"),
+      ended: () => end("the node closed the stream"),
     },
     OWNER,
   );
@@ -178,7 +178,7 @@ function replyOf(response: WatchOutput): WatchReply {
       return { kind: "overloaded", reason: response.reason };
     case "not-permitted":
     case "canceled":
-      return { kind: "refused", reason: response.refusal?.message ?? "the node ended the watch" };
+      return { kind: "refused", reason: response.refusal?.message ?? "the node closed the watch" };
     case "events": {
       const { events, revision, isPart } = response;
       const bytes = events.reduce((sum, { event, previous }) => sum + weightOf(event, previous), 0);

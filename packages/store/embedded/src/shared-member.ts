@@ -63,7 +63,7 @@ export class SharedMember {
       if (other.isUsable && !options.waitForDirectory)
         throw failed(
           "DIRECTORY_IN_USE",
-          `${path} is already open in this process with other options: use the same options, or close that store first`,
+          `${path} is already open in this process with different options: use the same options, or close that store first`,
         );
       await within(new SystemClock(), Number.POSITIVE_INFINITY, other.ended, signal);
       signal.throwIfAborted();

@@ -16,7 +16,7 @@ export function rememberDropped(catalogue: Catalogue, keyspace: Keyspace): Catal
   if (absent.length >= ABSENT_MAX) {
     throw new KeyspaceError(
       "INVALID_KEYSPACE",
-      `the cluster already keeps user bindings for ${ABSENT_MAX} absent keyspaces: release some with holdfast keyspace forget NAME`,
+      `the cluster already holds user bindings for ${ABSENT_MAX} absent keyspaces: release some with holdfast keyspace forget NAME`,
     );
   }
   return withAbsent(catalogue, [...absent, { ...SETTINGS.parse(keyspace), reason: "dropped" }]);

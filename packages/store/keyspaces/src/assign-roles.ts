@@ -51,7 +51,7 @@ export function addVoter({ keyspace, group, catalogue, nodes }: Situation): Assi
   return (
     next && {
       placed: { ...keyspace, nodes: [...keyspace.nodes, next.name] },
-      what: `${next.name} gets a missing replica`,
+      what: `${next.name} is assigned a missing replica`,
     }
   );
 }

@@ -98,7 +98,7 @@ export function declarationOf(request: CatalogueRequest): PeerRequest<CatalogueR
 export function checkName(name: string): void {
   if (name === DEFAULT_KEYSPACE) {
     throw invalid(
-      'the keyspace "default" always exists, and the cluster file has its settings: choose another name',
+      'the keyspace "default" always exists, and is configured in the cluster file: choose another name',
     );
   }
   const problem = keyspaceNameProblem(name);
@@ -116,7 +116,7 @@ export function checkSettings(settings: Partial<KeyspaceSettings>): void {
     if (!z.validate(COUNT, value))
       throw invalid(`the ${what} must be a non-negative integer, not ${value}`);
   }
-  if (users.includes("")) throw invalid("the name of a bound user must not be empty");
+  if (users.includes("")) throw invalid("a bound user name must not be empty");
   if (users.includes("root"))
     throw invalid("root cannot be bound, because each keyspace has its own: bind another user");
 }
@@ -157,7 +157,7 @@ function drop(
   if (keyspace === undefined) return catalogue;
   if (keyspace.users !== undefined && clusterVersion < SECOND_LEVEL) {
     throw invalid(
-      `the users of "${keyspace.name}" would continue in "default", because the cluster version is ${clusterVersion}: finish the upgrade, or remove their binding first`,
+      `the users of "${keyspace.name}" would fall back to "default", because the cluster version is ${clusterVersion}: finish the upgrade, or unbind them first`,
     );
   }
   return withDropped(rememberDropped(catalogue, keyspace), keyspace.id);
@@ -182,7 +182,9 @@ function withoutLost(
   const lost = keyspaces.find((each) => each.id === id);
   if (lost === undefined) return catalogue;
   if (clusterVersion < SECOND_LEVEL)
-    throw invalid(`a replacement needs cluster version ${SECOND_LEVEL}: finish the upgrade first`);
+    throw invalid(
+      `a replacement requires cluster version ${SECOND_LEVEL}: finish the upgrade first`,
+    );
   const { replicas } = new GroupView(lost.id, nodes);
   const holder = nodes.find(({ name, missingMs, report }) =>
     report === undefined ? missingMs === undefined : replicas.get(name)?.member?.hasJoined,
@@ -192,7 +194,7 @@ function withoutLost(
       "KEYSPACE_EXISTS",
       holder.report === undefined
         ? `${holder.name} has not reported whether it has a replica of "${lost.name}": try again`
-        : `${holder.name} still runs a replica of "${lost.name}": use holdfast cluster recover if it lacks a quorum, or restore under another name`,
+        : `${holder.name} is still running a replica of "${lost.name}": use holdfast cluster recover if it has lost quorum, or restore under another name`,
     );
   }
   // Such a replica might return, and serve beside the restored keyspace.
@@ -237,7 +239,7 @@ function create(
   }
   if (restored !== undefined && !placement.includes(restored.name)) {
     throw invalid(
-      `node ${restored.name} accepts no more replicas: restore through ${placement[0]}`,
+      `node ${restored.name} cannot accept more replicas: restore through ${placement[0]}`,
     );
   }
   const placed = {
@@ -261,7 +263,7 @@ function updated(
   if (update.leaderZone && !zones.has(update.leaderZone)) {
     const next =
       zones.size === 0
-        ? "give the nodes zones in the cluster file"
+        ? "assign zones to the nodes in the cluster file"
         : `choose one of ${[...zones].join(", ")}`;
     throw invalid(`no node is in zone "${update.leaderZone}": ${next}`);
   }
@@ -313,7 +315,7 @@ function drain(
   if (!isDrained)
     return { ...catalogue, drained: catalogue.drained.filter((name) => name !== node) };
   if (!nodes.some(({ name }) => name === node))
-    throw new KeyspaceError("MEMBER_NOT_FOUND", `there is no node ${node}`);
+    throw new KeyspaceError("MEMBER_NOT_FOUND", `node ${node} not found`);
   const changed = { ...catalogue, drained: [...catalogue.drained, node] };
   // A trial of all moves, so that an impossible drain fails now instead of waiting forever.
   let trial: Catalogue = changed;
@@ -336,17 +338,17 @@ function noPlace(
   condition = "",
 ): KeyspaceError {
   const available = nodes.filter((node) => isAvailable(catalogue, node)).map((node) => node.name);
-  const needs = `keyspace "${name}" needs ${replicas} nodes`;
+  const needs = `keyspace "${name}" requires ${replicas} nodes`;
   const max = Math.min(...nodes.map(replicasMaxOf));
   const remedy = max < NODE_REPLICAS_MAX ? "Give the nodes more memory, add" : "Add";
   return available.length < replicas
     ? new KeyspaceError(
         "TOO_FEW_NODES",
-        `${needs}, but ${condition}only ${available.length} can take a replica (${available.join(", ")}): start or add a node`,
+        `${needs}, but ${condition}only ${available.length} can host a replica (${available.join(", ")}): start or add a node`,
       )
     : new KeyspaceError(
         "TOO_MANY_REPLICAS",
-        `${needs}, but ${condition}too few have room: a node runs at most ${max} replicas, including that of "default". ${remedy} a node`,
+        `${needs}, but ${condition}too few have capacity: a node hosts at most ${max} replicas, including that of "default". ${remedy} a node`,
       );
 }
 

@@ -214,7 +214,7 @@ export class Keyspaces {
     const isLost = membership.profiles.some((one) => one.name === node && generation.isLost(one));
     const { diskNeededBy } = this.safety().of(node);
     if (isLost || diskNeededBy.length === 0) return undefined;
-    return `without ${node}, these keyspaces have no quorum: ${diskNeededBy.join(", ")}. Start their other nodes, or drain ${node}. If nodes are lost permanently, run holdfast cluster recover`;
+    return `without ${node}, these keyspaces would lose quorum: ${diskNeededBy.join(", ")}. Start their other nodes, or drain ${node}. If nodes are permanently lost, run holdfast cluster recover`;
   }
 
   /** Calls `listener` when a restore on this node may have left a store on its disk. */
@@ -331,7 +331,7 @@ export class Keyspaces {
     if (this.absent.every((each) => each.name !== name)) {
       throw new KeyspaceError(
         "KEYSPACE_NOT_FOUND",
-        `there is no absent keyspace "${name}": see holdfast keyspace list`,
+        `absent keyspace "${name}" not found: see holdfast keyspace list`,
       );
     }
     await this.#change({ kind: "forget", name }, call);
@@ -353,14 +353,14 @@ export class Keyspaces {
     if (this.absent.some((each) => each.name === name)) {
       throw new KeyspaceError(
         "KEYSPACE_NOT_FOUND",
-        `there is no keyspace "${name}" now: restore it, or release its users with holdfast keyspace forget ${name}`,
+        `keyspace "${name}" is absent: restore it, or release its users with holdfast keyspace forget ${name}`,
       );
     }
     throw new KeyspaceError(
       "KEYSPACE_NOT_FOUND",
       this.#hasNoCluster
-        ? `there is no keyspace "${name}": a node without a cluster has only "default"`
-        : `there is no keyspace "${name}": create it with holdfast keyspace create ${name}`,
+        ? `keyspace "${name}" not found: a standalone node has only "default"`
+        : `keyspace "${name}" not found: create it with holdfast keyspace create ${name}`,
     );
   }
 
@@ -372,7 +372,7 @@ export class Keyspaces {
     if (!this.#hasNoCluster) return;
     throw new KeyspaceError(
       "TOO_FEW_NODES",
-      "named keyspaces need 3 nodes, but this store has no cluster: start it with a cluster file",
+      "named keyspaces require 3 nodes, but this store is standalone: start it with a cluster file",
     );
   }
 

@@ -275,7 +275,7 @@ function busy(): NoLeaderError {
 
 function describe(request: CatalogueRequest, { keyspaces }: Catalogue): string {
   if (request.kind === "drain")
-    return `${request.node} ${request.isDrained ? "is drained" : "accepts replicas again"}`;
+    return `${request.node} ${request.isDrained ? "is drained" : "is accepting replicas again"}`;
   if (request.kind === "forget") return `the absent keyspace ${request.name} was forgotten`;
   if (request.kind === "create")
     return `keyspace ${request.settings.name} was ${request.replaces ? "replaced" : "created"}`;

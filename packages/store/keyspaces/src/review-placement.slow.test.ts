@@ -216,7 +216,7 @@ test.each([
   model.step();
 
   expect(model.review()).toEqual({
-    decisions: ["keyspace k1: n2 is finishing its writes before it leaves"],
+    decisions: ["keyspace k1: n2 is completing its writes before leaving"],
     moves: [],
   });
   model[reason].clear();
@@ -280,7 +280,7 @@ test.each<Partial<NodeView>>([
 });
 
 test("an impossible drain and the 33rd replica are rejected", () => {
-  expect(() => new Model("abc", 31).drain("n1")).toThrow("without n1 only 2 can take a replica");
+  expect(() => new Model("abc", 31).drain("n1")).toThrow("without n1 only 2 can host a replica");
   expect(() => new Model("abc", 32)).toThrow("at most 32 replicas");
 });
 

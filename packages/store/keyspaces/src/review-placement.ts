@@ -96,7 +96,9 @@ class Review {
     }
     if (reason === undefined && this.#moves.length === 0) this.#balance();
     if (this.#decisions.length === 0)
-      this.#decisions.push("all keyspaces have their replicas, and no move improves the balance");
+      this.#decisions.push(
+        "all keyspaces are fully replicated, and no move would improve the balance",
+      );
     return { decisions: this.#decisions, moves: this.#moves };
   }
 
@@ -153,7 +155,7 @@ class Review {
     if (keyspace.founders !== undefined) {
       if (leader === undefined)
         return this.#note(keyspace, "it has no leader, so its replicas cannot move");
-      if (leader.isChanging) return this.#note(keyspace, "its membership is changing");
+      if (leader.isChanging) return this.#note(keyspace, "a membership change is in progress");
     }
     const abandoned = group.members.find(({ node, votes, isStandby }) => {
       if (votes || keyspace.nodes.includes(node)) return false;
@@ -190,7 +192,7 @@ class Review {
     const hasVoter = group.members.some((member) => member.node === name && member.votes);
     // It would never catch up, and would keep the other replicas and keyspaces from moving.
     if (!hasVoter && node.report?.takesWork === false)
-      return `${name} is stopping, or its disk is full`;
+      return `${name} is shutting down, or its disk is full`;
     const forMs = node.missingMs ?? group.replicas.get(name)?.problem?.forMs;
     if (forMs === undefined) return undefined;
     const what =
@@ -221,7 +223,7 @@ class Review {
       const but =
         target === undefined
           ? "no other node is ready for the replica"
-          : `${MOVES_MAX} keyspaces move first`;
+          : `${MOVES_MAX} other keyspaces must move first`;
       this.#note(keyspace, `${why}, but ${but}`);
       return false;
     }
@@ -279,7 +281,7 @@ class Review {
   /** Whether a replica stays for now. After its removal, its writes would get no results. */
   #awaitsWrites(keyspace: Keyspace, node: string, { replicas }: GroupView): boolean {
     if (!this.#view.justPlaced.has(keyspace.id) || !replicas.get(node)?.isInUse) return false;
-    this.#note(keyspace, `${node} is finishing its writes before it leaves`);
+    this.#note(keyspace, `${node} is completing its writes before leaving`);
     return true;
   }
 

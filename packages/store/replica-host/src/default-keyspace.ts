@@ -267,24 +267,24 @@ export class DefaultKeyspace extends HostedKeyspace {
       const what = "the other members have lost committed entries that this node has";
       logger.error(
         { event: "data", path },
-        `${what}: it has the last copy, and stops. ${SAVE_LAST_COPY}`,
+        `${what}: it holds the last copy, and is stopping. ${SAVE_LAST_COPY}`,
       );
-      return `it has the last copy of committed entries that the other members have lost, and has stopped. ${SAVE_LAST_COPY}. Its directory is ${path}`;
+      return `it holds the last copy of committed entries that the other members have lost, and has stopped. ${SAVE_LAST_COPY}. Its directory is ${path}`;
     }
     const corruption = corruptionIn(cause);
     const why = messageOf(corruption ?? cause);
     if (corruption === undefined) {
       logger.error(
         { event: "failure", why },
-        "the default replica has failed; other keyspaces keep serving",
+        "the default replica has failed; other keyspaces are still being served",
       );
-      return `its default replica has failed (${why}). The node keeps trying to reopen it`;
+      return `its default replica has failed (${why}). The node will keep trying to reopen it`;
     }
     logger.error(
       { event: "data", code: corruption.code, why },
       "store corruption detected; no longer serving clients from the local default replica",
     );
-    return `its store is corrupted (${why}), and stays in ${path} until the other members can rebuild it. If they are lost, copy that directory: it may hold the last copy`;
+    return `its store is corrupted (${why}), and is kept in ${path} until the other members can rebuild it. If they are lost, copy that directory: it may hold the last copy`;
   }
 
   #waitFor(obstacle: string | undefined, why: string): void {
@@ -295,7 +295,7 @@ export class DefaultKeyspace extends HostedKeyspace {
     const before = this.waitReason;
     this.waitReason =
       obstacle &&
-      `the store is corrupted (${why}); it stays in ${path} until the other members can rebuild it: ${obstacle}. If they are lost, copy that directory: it may hold the last copy`;
+      `the store is corrupted (${why}); it is kept in ${path} until the other members can rebuild it: ${obstacle}. If they are lost, copy that directory: it may hold the last copy`;
     if (obstacle === undefined || this.waitReason === before) return;
     logger.warn(
       { reason: obstacle, path },

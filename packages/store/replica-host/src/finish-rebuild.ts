@@ -58,7 +58,7 @@ export async function finishRebuild(
       } else {
         logger.warn(
           { event, why, path: `${path}/damaged` },
-          "this node is a voter again, and keeps its former store: it may have the only copy of some writes",
+          "this node is a voter again, and is keeping its former store, which may hold the only copy of some writes",
         );
       }
     },

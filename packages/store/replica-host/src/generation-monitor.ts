@@ -64,7 +64,7 @@ export class GenerationMonitor {
       next === undefined || next.cluster === (this.#cluster ?? next.cluster)
         ? "recovered without it"
         : `restored as cluster ${hexId(next.cluster)}`;
-    return `this node serves no keyspace, because its cluster was ${how}. Keep its directory: it may have writes that the cluster lacks. See docs/guides/recover.md#nodes-that-return`;
+    return `this node is not serving any keyspace, because its cluster was ${how}. Keep its directory: it may hold writes that the cluster is missing. See docs/guides/recover.md#nodes-that-return`;
   }
 
   /**
@@ -82,7 +82,7 @@ export class GenerationMonitor {
         // A member must see another cluster, to report that it may have the wrong directory.
         const { clusterId = other.clusterId } = this.#system.replica.status();
         if (this.#isFormer(other) && (clusterId === other.clusterId || this.#system.isAbsent))
-          throw new NoLeaderError(`${other.name} is from before a recovery or restore`);
+          throw new NoLeaderError(`${other.name} predates a recovery or restore`);
         return other;
       },
     };

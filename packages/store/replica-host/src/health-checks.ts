@@ -19,7 +19,7 @@ export function reportedHealth(state: KeyspaceState | undefined, hasRoute: boole
   return {
     checkRunning: () => undefined,
     checkVoter: () => undefined,
-    checkAuthentication: () => "only a node with a replica knows the users of the keyspace",
+    checkAuthentication: () => "keyspace users are known only to nodes that host a replica",
     checkAlive: async () => undefined,
     checkLeader: () => leaderless,
     checkReads: async ({ linearizable }) => unreachable ?? (linearizable ? leaderless : undefined),

@@ -221,7 +221,7 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
       await forceQuorum(forced, open.replica.status(), { ...this.#host, log: open.log });
       open.services.logger.warn(
         { event: "recovery", revision: forced.revision },
-        "a recovery forced a new quorum on this replica: writes that only the lost nodes had are missing",
+        "a recovery forced a new quorum on this replica: writes that existed only on the lost nodes are missing",
       );
     } finally {
       await this.close();

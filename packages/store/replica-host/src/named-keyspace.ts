@@ -205,7 +205,8 @@ export class NamedKeyspace extends HostedKeyspace<GroupNetwork> {
 
   protected reportFailure(cause: unknown, isNew: boolean): void {
     const fields = { event: corruptionIn(cause) ? "data" : "failure", why: messageOf(cause) };
-    if (isNew) this.#logger.error(fields, "a replica has failed; other keyspaces keep serving");
+    if (isNew)
+      this.#logger.error(fields, "a replica has failed; other keyspaces are still being served");
   }
 
   protected changed(): void {

@@ -116,7 +116,7 @@ export class NamedKeyspaces implements Hosting {
         continue;
       this.#host.logger.warn(
         { path: pathOf(store) },
-        "keeping the store of an unknown keyspace: if a restore replaced that keyspace, the store may have later writes",
+        "keeping the store of an unknown keyspace: if a restore replaced that keyspace, the store may hold later writes",
       );
     }
   }

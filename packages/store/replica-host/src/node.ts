@@ -174,7 +174,7 @@ export class Node {
   /** The degraded nodes, for operators. An isolated node knows only about itself. */
   get degradedNodes(): readonly ReportedNode[] {
     if (!this.router.isIsolated(DEFAULT_KEYSPACE)) return this.outliers.degraded;
-    const detail = "it reaches neither a quorum nor a peer that can serve its clients";
+    const detail = "it cannot reach a quorum, or a peer that can serve its clients";
     return [{ name: this.#deps.self.name, cause: "isolated", detail }];
   }
 

@@ -67,7 +67,7 @@ export async function queryOtherMembers(
   const { clusterId } = configured[0] ?? own;
   if (configured.some((member) => member.clusterId !== clusterId)) {
     return {
-      obstacle: "the nodes of the configuration belong to different clusters",
+      obstacle: "the configured nodes belong to different clusters",
       former: undefined,
       catalogues: [],
       isAddedAgain: false,
@@ -83,7 +83,7 @@ export async function queryOtherMembers(
   const former = (ownCluster ?? clusterId) === clusterId ? formerMember(own, members) : undefined;
   return {
     obstacle:
-      found >= needed ? undefined : `that needs ${needed} other voters, and ${found} responded`,
+      found >= needed ? undefined : `that requires ${needed} other voters, but ${found} responded`,
     former,
     isAddedAgain: members.some((member) => hasNewPlaceFor(own, member)),
     catalogues: members.flatMap(({ membership, membershipCommitted }) =>

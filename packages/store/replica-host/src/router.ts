@@ -28,7 +28,7 @@ const LEAVE_AFTER_MS: Millis = 500;
 const MODE_MESSAGES: Record<ServingMode, string> = {
   local: "serving clients from the local replica again",
   forwarding: "forwarding clients to a peer: the local replica cannot serve promptly",
-  isolated: "shedding clients: this node is cut off from the quorum",
+  isolated: "shedding clients: this node is isolated from the quorum",
 };
 
 /** A keyspace whose name is created again is another destination. */
@@ -292,7 +292,7 @@ export class Router {
     if (name !== DEFAULT_KEYSPACE)
       return keyspaces.require(name, replicas.default.services.calls.call(call.context()));
     const { clusterId: id } = system.identity();
-    if (id === undefined) throw new NoLeaderError("this node belongs to no cluster");
+    if (id === undefined) throw new NoLeaderError("this node does not belong to a cluster");
     return { name, id };
   }
 
@@ -326,7 +326,7 @@ export class Router {
     const own = this.#parts.system.isRecovering
       ? ", and the default replica on this node has failed: see its log"
       : "";
-    return new NoLeaderError(`no node serves the keyspace "${name}"${own}`);
+    return new NoLeaderError(`no node is serving the keyspace "${name}"${own}`);
   }
 
   /** Tries each replica once: the one on this node, the leader, the others. */

@@ -162,7 +162,7 @@ test("standbys alone create no cluster", async () => {
   await nodes.time.advance(500);
 
   expect(nodes.joined.has("n1")).toBe(false);
-  expect(nodes.waiting.get("n1")).toContain("a cluster needs a voter");
+  expect(nodes.waiting.get("n1")).toContain("a cluster requires a voter");
 });
 
 test("a cluster starts at the newest level that all founders read", async () => {
@@ -188,7 +188,7 @@ test("a build that cannot read the formats of the cluster reports that and does 
 
   expect(nodes.joined.has("n3")).toBe(false);
   expect(nodes.waiting.get("n3")).toBe(
-    "this build supports cluster versions up to 6, but the cluster uses 7: start a newer build",
+    "this build supports cluster versions up to 6, but the cluster is at 7: run a newer build",
   );
 });
 
@@ -222,7 +222,7 @@ test("two wiped nodes of three create no new cluster, whether the third answers 
   nodes.start("n3");
   await nodes.time.advance(60_000);
   expect(clusters(nodes)).toEqual([undefined, undefined, cluster]);
-  expect(nodes.waiting.get("n1")).toContain("with another store");
+  expect(nodes.waiting.get("n1")).toContain("with a different store");
 });
 
 test("a founder that does not know of its cluster learns it from another founder", async () => {
@@ -268,7 +268,7 @@ test("an uninitialized node also contacts members that its file does not contain
   nodes.requested.clear();
   await nodes.time.advance(500);
 
-  expect(nodes.waiting.get("n3")).toContain("knows n3 with another store");
+  expect(nodes.waiting.get("n3")).toContain("has n3 registered with a different store");
   expect(nodes.requested).toContain("n4:2380");
 });
 

@@ -189,7 +189,7 @@ export class Bootstrap {
     const silent = responses.filter(({ identity }) => identity === undefined);
     if (silent.length > 0 && !this.#deps.bootstrap) {
       return this.#keepWaiting(
-        `bootstrap needs a response from every node in the cluster file; no response from ${silent.map(({ node }) => `${node.name} (${node.peerAddress})`).join(", ")}`,
+        `bootstrap requires a response from every node in the cluster file; no response from ${silent.map(({ node }) => `${node.name} (${node.peerAddress})`).join(", ")}`,
       );
     }
     return this.#create(responses, silent.length > 0);
@@ -239,7 +239,7 @@ export class Bootstrap {
     return this.#keepWaiting(
       !isNameKnown
         ? `cluster ${hexId(first.clusterId)} has no member ${name}: add it there first`
-        : `cluster ${hexId(first.clusterId)} knows ${name} with another store: the store of this node is empty, so it neither votes nor serves until it is admitted`,
+        : `cluster ${hexId(first.clusterId)} has ${name} registered with a different store: the local store is empty, so this node will not vote or serve until it is admitted`,
     );
   }
 
@@ -263,7 +263,7 @@ export class Bootstrap {
       : responses.find(({ identity }) => identity?.isRebuilt)?.node.name;
     if (former !== undefined) {
       return this.#keepWaiting(
-        `${former} was a member of a cluster, and no other node has its data: no new cluster is formed. ` +
+        `${former} was a member of a cluster, and no other node has its data: refusing to bootstrap a new cluster. ` +
           `The former store of ${former} is in the subdirectory "damaged" of its data directory`,
       );
     }
@@ -282,11 +282,11 @@ export class Bootstrap {
     const founders = [self, ...others].sort((a, b) => (a.name < b.name ? -1 : 1));
     const [first] = founders;
     if (founders.every(({ isStandby }) => isStandby === true)) {
-      return this.#keepWaiting("only standbys are responding, and a cluster needs a voter");
+      return this.#keepWaiting("only standbys are responding, but a cluster requires a voter");
     }
     // If some nodes did not respond, only a node that was started with --bootstrap gets here.
     if (first !== undefined && first.name !== self.name && !isIncomplete) {
-      return this.#keepWaiting(`${first.name} forms the cluster`);
+      return this.#keepWaiting(`${first.name} is bootstrapping the cluster`);
     }
     const clusterId = randomWireId(random) as ClusterId;
     const membership = bootstrapMembership(clusterId, founders);

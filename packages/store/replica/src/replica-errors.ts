@@ -85,11 +85,9 @@ export class ClusterVersionError extends HoldfastError {
   ) {
     const remedy =
       older.length === 0
-        ? "the version is being raised"
+        ? "the cluster version is being raised"
         : `upgrade or start ${older.join(" and ")}`;
-    super(
-      `this needs cluster version ${needed}, and the cluster writes up to ${writable}: ${remedy}`,
-    );
+    super(`this requires cluster version ${needed}, but the cluster is at ${writable}: ${remedy}`);
   }
 }
 

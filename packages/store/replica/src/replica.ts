@@ -201,7 +201,7 @@ export class Replica implements ReplicaApi {
   }
 
   /** Resolves when everything is closed. May be called repeatedly. Clients get the first reason. */
-  stop(reason = "the node is stopping"): Promise<void> {
+  stop(reason = "the node is shutting down"): Promise<void> {
     this.#end("stopped", reason);
     return this.#closing ?? Promise.resolve();
   }

@@ -12,7 +12,7 @@ const MALFORMED_EVERY_MS = 10_000;
 
 /** Causes of elections for which the core's reason says too little. */
 const CAUSES: Readonly<Record<string, string>> = {
-  "election timeout": "no leader contact for an election timeout",
+  "election timeout": "no leader contact within the election timeout",
 };
 
 /** Logs the events of the consensus core that concern operators, without repetitions. */
@@ -98,7 +98,7 @@ export class TransitionLog {
     this.#malformedLoggedAt = now;
     this.#logger.warn(
       { member: from, message, problem, count: this.#malformed },
-      "ignored an invalid message from a peer: does that node run a newer version?",
+      "ignored an invalid message from a peer: is that node running a newer version?",
     );
     this.#malformed = 0;
   }

@@ -26,7 +26,7 @@ export async function awaitBootstrap(
   waiting: (reasons: string) => unknown,
 ): Promise<string | undefined> {
   const [first] = config.nodes.map(({ id }) => id).sort();
-  if (first !== node.id) return `only ${first} creates a cluster`;
+  if (first !== node.id) return `only ${first} can bootstrap a cluster`;
   const others = config.nodes.filter(({ id }) => id !== node.id);
   const tls = config.tls.peer && (await openPeerTls(config.tls.peer, node, silentLogger));
   const parts = {

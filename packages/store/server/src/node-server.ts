@@ -208,7 +208,7 @@ export class NodeServer {
   async #stop(): Promise<void> {
     const since = performance.now();
     // A blocked connection or a stalled write would never end.
-    this.#faults?.end("the node is stopping");
+    this.#faults?.end("the node is shutting down");
     const { electionTimeoutMs } = this.node.replicas.options.raft;
     await this.node.transferBeforeStop(Math.min(electionTimeoutMs, STOP_GRACE_MS));
     const leftMs = STOP_GRACE_MS - (performance.now() - since);
@@ -331,7 +331,7 @@ export function logOpenAccess(
   if (config.tls.peer?.trustedCaFile === undefined) {
     log(
       listen.peer,
-      "peers are not authenticated: any program that can connect to the peer port can act as a member; see tls.peer in the cluster file",
+      "peers are not authenticated: any process that can connect to the peer port can impersonate a member; see tls.peer in the cluster file",
     );
   }
   if (enableFaults) {
@@ -346,7 +346,7 @@ function checkedConnectionLimits(memory: MemoryBudget, logger: Logger): Descript
   if (connections.client < withinMemory) {
     logger.warn(
       { openFilesMax: openFilesLimit(), clientConnectionsMax: connections.client },
-      "the open-files limit is low, so the node accepts fewer client connections: raise ulimit -n",
+      "the open-file limit is low, so the node will accept fewer client connections: raise ulimit -n",
     );
   }
   return { ...connections, client: Math.min(connections.client, withinMemory) };

@@ -71,7 +71,7 @@ export class RunningConfig {
     if (needRestart.length > 0) {
       logger.warn(
         { settings: needRestart },
-        "these changed settings take effect only at startup: restart the node to apply them",
+        "these changed settings require a restart to take effect",
       );
     }
   }

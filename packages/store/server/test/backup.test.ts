@@ -165,7 +165,7 @@ test("a file of a newer version and a missing file are rejected with the reason"
   golden.writeUInt32BE(crc32c(golden, 0, 508), 508);
 
   await expect(readSnapshotFile(await fileOf(golden))).rejects.toThrow(
-    "it has format version 2, and this build reads version 1",
+    "it uses format version 2, but this build reads version 1",
   );
   await expect(readSnapshotFile(join(directory, "none"))).rejects.toThrow("cannot be read");
 });

@@ -136,7 +136,7 @@ test("a node reports which alarm makes the cluster reject puts, and how to end i
   expect(await refused()).toBe("");
   await alarm("ACTIVATE");
   expect(await refused()).toBe(
-    "alarm NOSPACE of n1: a client raised it; `holdfast cluster alarm disarm` clears it",
+    "alarm NOSPACE of n1: a client raised it; run `holdfast cluster alarm disarm` to clear it",
   );
   await alarm("DEACTIVATE");
   expect(await refused()).toBe("");
@@ -147,7 +147,7 @@ test("a node stops on request, but without `force` only if the others have a quo
 
   await expect(admin("StopNode", {})).rejects.toMatchObject({
     code: status.FAILED_PRECONDITION,
-    details: "n1 is critical: without it, the connected voters have no quorum",
+    details: "n1 is critical: without it, the connected voters would lose quorum",
   });
   expect(stopsRequested()).toBe(0);
   await admin("StopNode", { force: true });
@@ -166,7 +166,7 @@ describe("HTTP", () => {
       "[+]data_corruption ok\n[+]serializable_read ok\n[+]linearizable_read ok\n[+]non_learner ok\nok\n",
     );
     expect(await text("/readyz?include=authentication")).toContain(
-      "[-]authentication failed: authentication is off",
+      "[-]authentication failed: authentication is disabled",
     );
     expect(await text("/readyz?verbose&exclude=non_learner&exclude=linearizable_read")).toBe(
       "[+]data_corruption ok\n[+]serializable_read ok\nok\n",

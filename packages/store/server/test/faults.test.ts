@@ -67,7 +67,7 @@ test("PUT replaces all faults, GET returns them, DELETE ends them, and each chan
   expect((await request("GET")).body).toMatchObject({ links });
   expect(await request("DELETE")).toEqual({ status: 200, body: NOTHING });
   expect((await request("GET")).body).toEqual(NOTHING);
-  expect(warnings).toEqual(["faults injected", "faults injected", "injected faults ended"]);
+  expect(warnings).toEqual(["faults injected", "faults injected", "injected faults cleared"]);
 });
 
 test("only web pages of the cluster's own nodes may inject faults", async () => {
@@ -97,7 +97,8 @@ test("only web pages of the cluster's own nodes may inject faults", async () => 
   expect(await statusFor(`http://example.com:${port}`, `example.com:${port}`)).toBe(403);
   const refused = await fetch(`${url}/faults`, { headers: { origin: "http://example.com" } });
   expect(await refused.json()).toEqual({
-    error: "this web page may not inject faults. Use the console, or a client outside the browser",
+    error:
+      "this web page is not allowed to inject faults. Use the console, or a non-browser client",
   });
 });
 
@@ -201,7 +202,7 @@ test("a full disk accepts writes only to the space that a file has; a stalled on
   expect(await files.freeBytes()).toBe(0);
 
   faults.replace('{"disk": {"failing": true}}');
-  await expect(file.sync()).rejects.toThrow("log cannot be used: the disk reports an error");
+  await expect(file.sync()).rejects.toThrow("log cannot be used: disk I/O error");
 
   faults.replace('{"disk": {"stalled": true}}');
   const stalled = file.writeAt(8, new Uint8Array(8));

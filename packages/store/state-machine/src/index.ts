@@ -10,12 +10,12 @@ export { nextRollingHash } from "./hash/rolling-hash.ts";
 export { KEY_INDEX_LIMITS, type KeyIndexLimits } from "./key-index/key-index-limits.ts";
 export {
   attachedKeysSteps,
+  attachWindowMs,
   endBytes,
   FIRST_SHARED_ID,
   LEASES_MAX,
   type Lease,
   type LeaseObserver,
-  openMs,
 } from "./leases/lease-table.ts";
 export { type Excess, MemoryDemand } from "./limits/memory-demand.ts";
 export { ITEM_BYTES } from "./limits/revision-memory.ts";

@@ -83,7 +83,7 @@ export class StateMachine {
     this.#rows = options.writer;
     assert(
       (options.resultBytesMax ?? STORED_RESULT_BYTES_MAX) >= STORED_RESULT_BYTES_MAX,
-      `resultBytesMax must be at least ${STORED_RESULT_BYTES_MAX}, as sessions keep results up to that size`,
+      `resultBytesMax must be at least ${STORED_RESULT_BYTES_MAX}, because sessions retain results up to that size`,
     );
     this.#options = options;
     this.#publication = new Publication(this.#rows, options.published);

@@ -69,7 +69,7 @@ export async function runOnRunningCluster(
     if (step.do === "wait") await wait();
     else await runFault(experiment, step, print, wait);
     if (!hasExceeded) continue;
-    print("a budget is exceeded: all faults have ended, and the rest of the scenario is skipped");
+    print("budget exceeded: all faults were cleared, and the rest of the scenario was skipped");
     break;
   }
   const shown = shownBy(scenario, await experiment.finish());

@@ -244,7 +244,7 @@ export class Cluster implements AsyncDisposable {
     const remaining = this.nodes.map(({ id }) => id).filter((id) => !given.flat().includes(id));
     const all = [...given, remaining].filter((group) => group.length > 0);
     if (all.length < 2 || all.flat().length > this.nodes.length) {
-      throw new Error('a partition needs two or more disjoint groups, as in partition("n1")');
+      throw new Error('a partition requires two or more disjoint groups, as in partition("n1")');
     }
     this.#groups = all;
     await this.#setLinks();
@@ -314,7 +314,7 @@ export class Cluster implements AsyncDisposable {
   node(wanted: NodeOrId): NodeProcess {
     const id = typeof wanted === "string" ? wanted : wanted.id;
     const found = this.nodes.find((node) => node.id === id);
-    if (found === undefined) throw new Error(`there is no node ${id}`);
+    if (found === undefined) throw new Error(`node ${id} not found`);
     return found;
   }
 

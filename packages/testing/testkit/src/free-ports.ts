@@ -21,7 +21,9 @@ export async function freePorts(count: number): Promise<readonly number[]> {
   const ports: number[] = [];
   for (let tried = 0; ports.length < count; tried++) {
     if (tried === PORTS_OF_PROCESS) {
-      throw new Error(`fewer than ${count} of ${PORTS_OF_PROCESS} ports from ${first} on are free`);
+      throw new Error(
+        `fewer than ${count} of ${PORTS_OF_PROCESS} ports starting at ${first} are free`,
+      );
     }
     const port = first + (chosen++ % PORTS_OF_PROCESS);
     if (await isFree(port)) ports.push(port);

@@ -24,7 +24,10 @@ export function readGoModule(module: string, folder: string): ModuleFolder {
     const { Dir } = JSON.parse(execFileSync("go", ["mod", "download", "-json", module], options));
     directory = join(Dir, folder);
   } catch (error) {
-    return { files: [], whyMissing: `needs Go and a download of ${module}: ${messageOf(error)}` };
+    return {
+      files: [],
+      whyMissing: `requires Go and a download of ${module}: ${messageOf(error)}`,
+    };
   }
   const entries = readdirSync(directory, { withFileTypes: true }).filter((one) => one.isFile());
   const names = entries.map(({ name }) => name).sort();

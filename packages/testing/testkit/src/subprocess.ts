@@ -140,7 +140,7 @@ export class Subprocess implements AsyncDisposable {
     await eventually(() => !this.#isRunning || pattern.test(this.stdout), { within, what });
     const match = pattern.exec(this.stdout);
     if (match !== null) return match;
-    throw new Error(`the process ended without ${what}\n${this.stdout}${this.stderr}`);
+    throw new Error(`the process exited without ${what}\n${this.stdout}${this.stderr}`);
   }
 
   /** Sends SIGTERM, so that the process can stop its own children, and SIGKILL after 10 s. */

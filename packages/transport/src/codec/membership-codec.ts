@@ -101,7 +101,7 @@ function profileOf(value: unknown): MemberProfile {
   const fields = exactFields(value, 5, "member profile");
   const storeId = textAt(fields, 2, "member profile");
   if (!/^[0-9a-f]{32}$/.test(storeId)) {
-    throw new MalformedPeerDataError("member profile: a store id is 32 hexadecimal digits");
+    throw new MalformedPeerDataError("member profile: a store id must be 32 hexadecimal digits");
   }
   return {
     id: memberIdAt(fields, 0, "member profile"),
@@ -123,7 +123,7 @@ function memberIds(value: unknown, what: string): readonly MemberId[] {
 function checkAscending(ids: readonly MemberId[], what: string): void {
   for (let at = 1; at < ids.length; at++) {
     if ((ids[at - 1] as number) >= (ids[at] as number)) {
-      throw new MalformedPeerDataError(`${what} are not in ascending order without duplicates`);
+      throw new MalformedPeerDataError(`${what} are not in strictly ascending order`);
     }
   }
 }

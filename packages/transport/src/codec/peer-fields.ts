@@ -10,9 +10,7 @@ export function fieldsOf(value: unknown, what: string): readonly unknown[] {
 export function exactFields(value: unknown, length: number, what: string): readonly unknown[] {
   const fields = fieldsOf(value, what);
   if (fields.length !== length) {
-    throw new MalformedPeerDataError(
-      `${what} has ${fields.length} fields where ${length} are expected`,
-    );
+    throw new MalformedPeerDataError(`${what} has ${fields.length} fields, expected ${length}`);
   }
   return fields;
 }

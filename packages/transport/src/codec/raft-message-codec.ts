@@ -217,7 +217,7 @@ function entriesAfter(prev: EntryId, fields: readonly unknown[]): readonly Entry
     if (kind === undefined) throw new MalformedPeerDataError("an entry has an unknown kind");
     const index = prev.index + entries.length + 1;
     if (!Number.isSafeInteger(index)) {
-      throw new MalformedPeerDataError("an entry has an index above 2^53 - 1");
+      throw new MalformedPeerDataError("an entry index exceeds 2^53 - 1");
     }
     const term = countAt(fields, at, "entry");
     entries.push({ term, index, kind, payload: bytesAt(fields, at + 2, "entry") });

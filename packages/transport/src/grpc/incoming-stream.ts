@@ -54,7 +54,7 @@ export class IncomingStream {
     const { clock, limits } = this.#deps;
     const { handshakeTimeoutMs } = limits;
     this.#cancelHandshakeTimer = clock.timer(handshakeTimeoutMs, () =>
-      this.end(status.DEADLINE_EXCEEDED, `no identity within ${handshakeTimeoutMs} ms`),
+      this.end(status.DEADLINE_EXCEEDED, `no identity received within ${handshakeTimeoutMs} ms`),
     );
     this.#call.on("data", (frame: WireFrame) => this.#guard(() => this.#receive(frame)));
     this.#call.on("end", () => {
@@ -77,12 +77,12 @@ export class IncomingStream {
     const caller = this.#caller;
     if (frame.identity !== undefined && frame.identity !== null) {
       if (caller !== undefined)
-        throw new MalformedPeerDataError("the stream has a second identity");
+        throw new MalformedPeerDataError("duplicate identity on the stream");
       this.#introduced(frame.identity);
       return;
     }
     if (frame.messages === undefined || frame.messages === null) {
-      throw new MalformedPeerDataError("the frame has neither an identity nor messages");
+      throw new MalformedPeerDataError("the frame contains neither an identity nor messages");
     }
     if (caller === undefined)
       throw new MalformedPeerDataError("messages arrived before an identity");

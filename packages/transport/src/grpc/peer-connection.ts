@@ -97,7 +97,7 @@ export class PeerConnection {
   open(): void {
     const { clock, limits, identity } = this.#deps;
     this.#cancelHandshakeTimer = clock.timer(limits.handshakeTimeoutMs, () =>
-      this.#fail(`no identity within ${limits.handshakeTimeoutMs} ms`),
+      this.#fail(`no identity received within ${limits.handshakeTimeoutMs} ms`),
     );
     for (const name of STREAM_NAMES) {
       const stream = this.#client.exchange({

@@ -37,10 +37,10 @@ export async function whyNoPeer(
   const written = certificate.subjectAltName?.match(/(?<=(^|, )DNS:)[\w.-]+/g) ?? [];
   const lookups = written.slice(0, LOOKED_UP_MAX).map(async (name) => {
     if ((await addressesOfName(name)).some(({ address }) => address === source)) return undefined;
-    throw new Error(`${name} is another host`);
+    throw new Error(`${name} is a different host`);
   });
   return Promise.any(lookups).catch(
-    () => "a certificate that names neither a member's host nor its source address",
+    () => "a certificate that matches neither a member's host nor its source address",
   );
 }
 

@@ -145,7 +145,7 @@ export class PeerLink {
       // After a rebuild, this node's former member is still in the membership. Any other member
       // with this address has moved.
       if (this.#profile.name === name) this.#addresses.fail();
-      else this.#failed("this node has that address");
+      else this.#failed("that address belongs to this node");
       this.#redial.start();
     } else this.#probe();
   }

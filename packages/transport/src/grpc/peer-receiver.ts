@@ -79,7 +79,7 @@ export class PeerReceiver {
     if (now < this.#misaddressedLogAt) return;
     this.#misaddressedLogAt = now + MISADDRESSED_LOG_MS;
     const fields = { peer: caller.name, misaddressed: this.#misaddressed };
-    this.#deps.logger.warn(fields, "dropped messages with a wrong sender or receiver");
+    this.#deps.logger.warn(fields, "dropped messages with an incorrect sender or receiver");
   }
 }
 

@@ -126,7 +126,7 @@ export class PeerServer {
       } catch (cause) {
         if (codeOf(cause) === "EADDRINUSE") throw new PeerPortTakenError(address, { cause });
         throw new PeerAddressError(
-          `cannot listen on ${address}: ${messageOf(cause)}; if peers reach this node through an address of another machine, set listen.peer`,
+          `cannot listen on ${address}: ${messageOf(cause)}; if peers reach this node through a non-local address, set listen.peer`,
           { cause },
         );
       }
@@ -153,7 +153,7 @@ export class PeerServer {
         cancel();
         resolve();
       });
-      this.endStreams("the node is stopping");
+      this.endStreams("the node is shutting down");
       for (const [socket, connection] of this.#sockets) {
         if (connection === undefined) socket.destroy();
         else connection.drain();

@@ -35,7 +35,7 @@ export function dialWithTls(
       checkServerIdentity: (name, certificate) => {
         const rejection = files.whyRejected(certificate);
         if (rejection === undefined) return checkServerIdentity(name, certificate);
-        return new Error(`the peer has ${rejection}`);
+        return new Error(`the peer presented ${rejection}`);
       },
     });
   };

@@ -78,7 +78,7 @@ const WATCH_AFTER_MS = 20;
 
 export const CLAIM_LOST = "claim lost: its lease expired or its key was deleted";
 export const CLAIM_RECOVERED =
-  "claim lost: a recovery may have removed writes that its holder has seen";
+  "claim lost: a recovery may have discarded writes that its holder observed";
 
 /**
  * Joins a lock queue and waits until no earlier claim exists. Rejects if the claim's lease ends,
@@ -95,7 +95,7 @@ export async function claim(
   const value = toBytes(asked.value);
   const options = signal === undefined ? {} : { signal };
   const lease = await asked.grant(ttlSeconds === undefined ? options : { ...options, ttlSeconds });
-  const lose = (): void => lease.lose("the enclosing lock or leadership has ended");
+  const lose = (): void => lease.lose("the enclosing lock or leadership is no longer held");
   asked.outerLost?.addEventListener("abort", lose);
   try {
     const key = queue.keyOf(lease.id);

@@ -34,7 +34,7 @@ export class Leadership extends HeldClaim {
     if (succeeded) return;
     throw new RequestError({
       code: "NOT_LEADER",
-      message: "this client no longer leads the election",
+      message: "this client is no longer the election leader",
       outcome: "not-applied",
       retryable: false,
     });

@@ -97,7 +97,7 @@ export class Fence {
       else before.continuesTo(result.revision);
     }
     const cause = this.lost.reason as RequestError;
-    const message = `this store may no longer write, because its lock or leadership has ended (${cause.message}); await all writes inside the function, and choose a ttlSeconds above the longest pause`;
+    const message = `this store can no longer write, because its lock or leadership is no longer held (${cause.message}); await all writes inside the function, and set ttlSeconds higher than the longest pause`;
     throw new RequestError({ ...refused("LEASE_LOST", message), cause });
   }
 }

@@ -30,7 +30,7 @@ export async function runWithLock<Result>(work: ClaimedWork<Result>): Promise<Re
     // Without a response, the holder's own clock has decided.
     if (isHeld() && (await work.confirm(claim).then(isHeld, () => true))) return result;
     const cause = fence.lost.reason as RequestError;
-    const message = `the lock was lost before its function returned (${cause.message}), so another holder may have run concurrently; check the function's effects, and choose a ttlSeconds above the longest pause`;
+    const message = `the lock was lost before its function returned (${cause.message}), so another holder may have run concurrently; check the function's effects, and set ttlSeconds higher than the longest pause`;
     const details = { code: "LEASE_LOST", outcome: "unknown", retryable: false } as const;
     throw new RequestError({ ...details, message, cause });
   };

@@ -173,7 +173,7 @@ export class ClusterAdmin implements Disposable {
     checkKind("a membership change", change, CHANGE_FIELDS);
     checkFields("the change options", call, CALL_FIELDS);
     if (change.kind === "set-voters" && !change.ids?.every(COUNT.accepts))
-      throw invalidArgument("set-voters needs `ids`, an array of member IDs");
+      throw invalidArgument("set-voters requires `ids`, an array of member IDs");
     if (change.kind === "set-healing" && change.paused === undefined)
       throw invalidArgument("set-healing needs `paused`");
     return this.#retry(call, async (leftMs) =>
@@ -231,7 +231,7 @@ export class ClusterAdmin implements Disposable {
     { timeoutMs }: AdminCall,
     attempt: (leftMs: () => number) => Promise<Answer>,
   ): Promise<Answer> {
-    if (timeoutMs === undefined) throw invalidArgument("the call needs timeoutMs");
+    if (timeoutMs === undefined) throw invalidArgument("the call requires timeoutMs");
     return retryTransient(this.#clock, timeoutMs, attempt, () => {
       this.#lastResponding = undefined;
     });

@@ -122,6 +122,6 @@ export const NO_KEYSPACES: Keyspaces = {
 
 export function noClusterError(code: ErrorCode): RequestError {
   const message =
-    "named keyspaces need 3 nodes, but this store has no cluster: open it with a cluster file, or use namespace()";
+    "named keyspaces require 3 nodes, but this store is standalone: open it with a cluster file, or use namespace()";
   return new RequestError(refused(code, message));
 }

@@ -60,7 +60,7 @@ test.each([
 test.each([
   ["ABCde", "ABCDE", { down: "e" }, "no connection to e"],
   ["ABCDE", "ABC", { down: "a" }, "no connection to a"],
-  ["ABCd", "ABC", { shop: "ABD", drained: "d" }, "d still has replicas of shop"],
+  ["ABCd", "ABC", { shop: "ABD", drained: "d" }, "d still hosts replicas of shop"],
   ["abcXYZ", "abcXYZ", { shop: "ABCxyz" }, "the replicas of shop are not in place"],
   ["ABCxyz", "ABCxyz", { shop: "ABCxy" }, "the replicas of shop are not in place"],
 ])("the change from %s to %s with %o waits: %s", (from, to, given, reason) => {
@@ -92,7 +92,7 @@ test.each([
 
 test("a file is rejected if a keyspace would lose a voter", () => {
   expect(() => planMembers(file("ABCxy"), cluster("ABCDE", { shop: "ABCDE" }))).toThrow(
-    '"shop" needs 5 nodes for its voters, but the file leaves 3',
+    '"shop" requires 5 nodes for its voters, but the file leaves 3',
   );
 });
 

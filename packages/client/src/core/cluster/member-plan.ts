@@ -132,11 +132,11 @@ export function takeMemberStep(
 export function describeStep(step: MemberStep): string {
   switch (step.kind) {
     case "add":
-      return `add ${step.name} at ${step.peerAddress}, without a vote`;
+      return `add ${step.name} at ${step.peerAddress} as a non-voter`;
     case "set-voters":
       return `make ${step.names.join(", ")} the voters`;
     case "drain":
-      return `move the replicas away from ${step.name}`;
+      return `move the replicas off ${step.name}`;
     case "undrain":
       return `undrain ${step.name}`;
     case "remove":
@@ -153,7 +153,7 @@ function checkMembers(wanted: readonly WantedNode[], { members }: MemberState): 
       const message = `${name} has ${what} than in the file: correct the file, or first ${next}`;
       return new RequestError(refused("MEMBER_DIFFERS", message));
     };
-    if (node.peer !== peerAddress) throw differs(`another peer address (${peerAddress})`);
+    if (node.peer !== peerAddress) throw differs(`a different peer address (${peerAddress})`);
     if (!isConnected) continue;
     if (node.region !== region) throw differs(`another region (${region ?? "none"})`);
     if (isReadReplica && node.role !== "read-replica") throw differs("another role (read-replica)");
@@ -178,13 +178,13 @@ function checkKeyspaces(wanted: readonly WantedNode[], { keyspaces, members }: M
     ({ replicas, nodes }) => near.length < replicas && nodes.some(leaves),
   );
   if (short === undefined) return;
-  const message = `keyspace "${short.name}" needs ${short.replicas} nodes for its voters, but the file leaves ${near.length} (${near.join(", ")}): keep more nodes`;
+  const message = `keyspace "${short.name}" requires ${short.replicas} nodes for its voters, but the file leaves ${near.length} (${near.join(", ")}): keep more nodes`;
   throw new RequestError(refused("TOO_FEW_NODES", message));
 }
 
 function whyUnsafe(step: MemberStep, state: MemberState): string | undefined {
   if (state.members.some(({ jointHalf }) => jointHalf !== undefined))
-    return "the voters are changing";
+    return "a voter change is in progress";
   if (step.kind === "set-voters") return whyAbsent(step.names, state);
   if (step.kind !== "remove") return undefined;
   // A node without replicas holds no last copy, and no quorum needs it.
@@ -195,7 +195,7 @@ function whyUnsafe(step: MemberStep, state: MemberState): string | undefined {
   // While many nodes are down, no replica moves. So a node that is down leaves first, if it can.
   const isDown = !state.members.some(({ name, isConnected }) => name === step.name && isConnected);
   if (isDown && clusterSafety(left).of(step.name).diskNeededBy.length === 0) return undefined;
-  return `${step.name} still has replicas of ${left.map(({ name }) => name).join(", ")}`;
+  return `${step.name} still hosts replicas of ${left.map(({ name }) => name).join(", ")}`;
 }
 
 function whyAbsent(names: readonly string[], { members }: MemberState): string | undefined {

@@ -103,7 +103,7 @@ export class CollectionMirror<Value> implements Iterable<[string, Value]>, Async
    * See {@link Mirror.onChange}. Rapid changes to a key may be coalesced into the last one.
    */
   onChange(listener: Listener<Value>): () => void {
-    if (typeof listener !== "function") throw invalidArgument("onChange needs a function");
+    if (typeof listener !== "function") throw invalidArgument("onChange requires a function");
     this.#listeners.add(listener);
     return () => void this.#listeners.delete(listener);
   }

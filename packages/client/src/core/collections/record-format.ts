@@ -59,7 +59,7 @@ export class RecordFormat<Input, Output> {
     const isSchema = schema === undefined || typeof schema?.["~standard"]?.validate === "function";
     if (typeof prefix !== "string" || !isSchema)
       throw invalidArgument(
-        "a collection needs a string prefix and an optional Standard Schema, such as a zod or valibot schema",
+        "a collection requires a string prefix and an optional Standard Schema, such as a zod or valibot schema",
       );
     checkFields("the collection options", options, { onInvalid: FUNCTION });
     this.prefix = prefix;
@@ -141,7 +141,7 @@ export class RecordFormat<Input, Output> {
       value = JSON.parse(json);
     } catch {
       // The parser's message would echo the value, which may be a secret.
-      return { issues: [{ message: "it is not JSON" }] };
+      return { issues: [{ message: "it is not valid JSON" }] };
     }
     return this.#validate(value);
   }

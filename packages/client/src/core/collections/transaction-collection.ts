@@ -72,7 +72,7 @@ export class TransactionCollection<Input, Output = Input> {
       checkFields("the update options", options, LIFETIME_FIELDS);
       if (typeof update !== "function")
         throw invalidArgument(
-          "update needs a function that returns the new value; put takes a value",
+          "update requires a function that returns the new value; use put to write a value",
         );
       return this.#calls.updateAlone(this.#format.keyOf(key), async () => {
         const current = await this.get(key);

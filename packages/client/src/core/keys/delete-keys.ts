@@ -83,6 +83,6 @@ function spanOfPage(kvs: readonly KeyValue[]): KeySpan {
 
 function interrupted(failure: unknown, deleted: number): unknown {
   if (deleted === 0 || !(failure instanceof RequestError)) return failure;
-  const message = `the deletion stopped after ${deleted} keys; repeat it to delete the rest: ${failure.message}`;
+  const message = `the deletion stopped after ${deleted} keys; retry it to delete the rest: ${failure.message}`;
   return new RequestError({ ...detailsOf(failure), message, outcome: "unknown", cause: failure });
 }

@@ -104,10 +104,10 @@ export function toKeyRange(selector: KeySelector): KeyRange {
   if (prefix !== undefined) {
     if (from === undefined && to === undefined) return prefixRange(toBytes(prefix));
     throw invalidArgument(
-      "a range with `prefix` cannot have `from` or `to`; select a part of a prefix with `from` and `to` alone",
+      "`prefix` cannot be combined with `from` or `to`; to select part of a prefix, use only `from` and `to`",
     );
   }
-  if (from === undefined) throw invalidArgument("a key range needs `prefix` or `from`");
+  if (from === undefined) throw invalidArgument("a key range requires `prefix` or `from`");
   // A missing variable must not extend a deletion to all later keys.
   if (to === undefined && "to" in selector)
     throw invalidArgument(
@@ -117,7 +117,7 @@ export function toKeyRange(selector: KeySelector): KeyRange {
   if (to === undefined) return { key, rangeEnd: ZERO_BYTE };
   const rangeEnd = toBytes(to);
   if (compareBytes(rangeEnd, key) <= 0)
-    throw invalidArgument("a range's `to` must be above its `from`");
+    throw invalidArgument("a range's `to` must be greater than its `from`");
   return { key, rangeEnd };
 }
 

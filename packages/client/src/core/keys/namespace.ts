@@ -249,7 +249,9 @@ export class Namespace {
   ): Promise<Result> {
     checkFields("the transaction options", options, TRANSACTION_FIELDS);
     if (typeof run !== "function")
-      throw invalidArgument("transaction needs a function; txn takes comparisons and operations");
+      throw invalidArgument(
+        "transaction requires a function; use txn for comparisons and operations",
+      );
     return runTransaction(this.#keys, run, options);
   }
 
@@ -401,7 +403,9 @@ export class Namespace {
     { value = "", ...options }: LeadOptions & LockOptions,
   ): ClaimedWork<Result> {
     if (typeof run !== "function")
-      throw invalidArgument("withLock and lead need a name, then a function, then the options");
+      throw invalidArgument(
+        "withLock and lead expect a name, a function and options, in that order",
+      );
     const [ownName, ownValue] = [toBytes(name), toBytes(value)];
     return {
       keys: this.#keys,
@@ -442,7 +446,7 @@ export class Namespace {
       !held.lost.aborted && held.holds(connection.clusterId, this.#wholeName(name));
     if (options.isTry !== true && enclosing.some(isOwn))
       throw invalidArgument(
-        "this call runs inside a function that holds the same lock, so it would wait for itself; pass the function's store to the inner code, and take the lock only once",
+        "this call would deadlock: it runs inside a function that already holds the same lock; pass the function's store to the inner code, and acquire the lock only once",
       );
     const grant = (asked: LeaseOptions) => connection.grant(asked, "revoke");
     const request = { name, value, grant, outerLost: fence?.lost, ...options };

@@ -167,7 +167,7 @@ export function resultError(result: OperationResult, expected: string): RequestE
   if (result.kind === "answer-gone") {
     return new RequestError({
       code: "ANSWER_GONE",
-      message: `the operation was applied at revision ${result.revision}, but its result was too large to store or send; do not retry it, and read the keys instead`,
+      message: `the operation was applied at revision ${result.revision}, but its result was too large to store or send; read the keys instead of retrying`,
       outcome: "applied",
       retryable: false,
     });
@@ -181,7 +181,7 @@ export function resultError(result: OperationResult, expected: string): RequestE
 const REJECTIONS = {
   "lease-not-found": refused(
     "LEASE_NOT_FOUND",
-    "the lease does not exist; grant a new one, and write its keys again",
+    "lease not found; grant a new lease and rewrite its keys",
   ),
   "key-not-found": refused(
     "KEY_NOT_FOUND",
@@ -189,19 +189,19 @@ const REJECTIONS = {
   ),
   "not-an-integer": refused(
     "NOT_AN_INTEGER",
-    "cannot add: the key's value is not a decimal integer; put one first, or use another key",
+    "cannot add: the key's value is not a decimal integer; write an integer first, or use another key",
   ),
   overflow: refused(
     "OVERFLOW",
-    "cannot add: the value or the sum is beyond ±(2^53 - 1); keep larger numbers as text, in a transaction",
+    "cannot add: the value or the sum exceeds ±(2^53 - 1); store larger numbers as text, and update them in a transaction",
   ),
   "too-many-copies": refused(
     "REQUEST_TOO_LARGE",
-    "the puts would copy too many stored values: use several requests",
+    "the puts would copy too many stored values: split them across several requests",
   ),
   "too-many-deletions": refused(
     "TOO_MANY_KEYS",
-    "the operation would delete more keys than one revision may; delete them in batches, with the delete option { atomic: false }",
+    "the operation exceeds the per-revision deletion limit; delete the keys in batches with the delete option { atomic: false }",
   ),
   malformed: refused(
     "MALFORMED_REQUEST",
@@ -218,11 +218,11 @@ const REJECTIONS = {
   ),
   "no-space": refused(
     "NO_SPACE",
-    "the store is full and accepts only deletions; delete keys, free disk space, or raise limits.quotaBytes (quotaBytes of a keyspace); holdfast status names the limit",
+    "the store is full and accepts only deletions; delete keys, free disk space, or raise limits.quotaBytes (quotaBytes for a keyspace); run holdfast status to see which limit was reached",
   ),
   corrupt: refused(
     "CORRUPT",
-    "the members' data has diverged, so the cluster rejects writes; holdfast doctor names the member",
+    "the members' data has diverged, so the cluster is rejecting writes; run holdfast doctor to identify the member",
   ),
 };
 
@@ -241,7 +241,7 @@ function failureDetails(failure: ApplyFailure): RequestErrorDetails {
     case "sequence-beyond-window":
       return {
         code: "OVERLOADED",
-        message: "the cluster has reached a limit for sessions or alarms; retry later",
+        message: "the cluster has reached its session or alarm limit; retry later",
         outcome: "not-applied",
         retryable: true,
       };

@@ -182,7 +182,7 @@ const TXN_DEPTH_MAX = 8;
 /** @throws RequestError `INVALID_ARGUMENT` */
 export function toPut(key: BytesLike, value: BytesLike, settings: PutSettings): PutOperation {
   if (settings.keepLease === true && settings.lease !== undefined)
-    throw invalidArgument("a put cannot have both `lease` and `keepLease`");
+    throw invalidArgument("`lease` and `keepLease` are mutually exclusive in a put");
   const put: PutOperation = {
     kind: "put",
     key: toKey(key),
@@ -224,7 +224,7 @@ export function toRaiseRevision(revision: number): Operation {
 /** @throws RequestError `INVALID_ARGUMENT` */
 export function toCompact(revision: number): CompactOperation {
   if (Number.isSafeInteger(revision) && revision >= 0) return { kind: "compact", revision };
-  throw invalidArgument(`a revision is an integer of at least 0, got ${revision}`);
+  throw invalidArgument(`a revision must be a non-negative integer, got ${revision}`);
 }
 
 /** @throws RequestError `INVALID_ARGUMENT` */
@@ -278,7 +278,7 @@ export function toTxn(request: TxnRequest): TxnOperation {
 
 function toNestedTxn(request: TxnRequest, depth: number): TxnOperation {
   if (depth > TXN_DEPTH_MAX)
-    throw invalidArgument(`transactions nest at most ${TXN_DEPTH_MAX} deep`);
+    throw invalidArgument(`transactions can be nested at most ${TXN_DEPTH_MAX} levels deep`);
   return {
     kind: "txn",
     compares: (request.compare ?? []).flatMap(toCompares),
@@ -288,7 +288,7 @@ function toNestedTxn(request: TxnRequest, depth: number): TxnOperation {
 }
 
 function toBranchOperation(operation: TxnRequestOperation, depth: number): TxnBranchOperation {
-  checkKind("an operation of a transaction", operation, OPERATION_FIELDS);
+  checkKind("a transaction operation", operation, OPERATION_FIELDS);
   switch (operation.kind) {
     case "put":
       return toPut(operation.key, operation.value, operation);
@@ -334,5 +334,5 @@ function toCompares(comparison: Comparison): readonly Compare[] {
   if (modRevision !== undefined) add("mod", BigInt(modRevision));
   if (lease !== undefined) add("lease", toLeaseId(lease));
   if (compares.length > 0) return compares;
-  throw invalidArgument(`a comparison needs at least one of ${OPERANDS.join(", ")}`);
+  throw invalidArgument(`a comparison requires at least one of ${OPERANDS.join(", ")}`);
 }

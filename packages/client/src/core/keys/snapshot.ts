@@ -109,6 +109,6 @@ export function keysAfterPage(kvs: readonly KeyValue[]): number {
 }
 
 function compactedError(revision: Revision, cause: unknown): RequestError {
-  const message = `the cluster compacted revision ${revision} before all keys were read; start again, or let the cluster keep more history`;
+  const message = `the cluster compacted revision ${revision} before all keys were read; restart the read, or increase the history retention`;
   return new RequestError({ ...refused("COMPACTED", message), cause });
 }

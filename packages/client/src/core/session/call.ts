@@ -6,7 +6,7 @@ import { invalidArgument, type RequestError } from "../request-error.ts";
 export const TIMEOUT_MS_MAX = 86_400_000;
 
 export const TIMEOUT: Rule = rule(
-  `a number above 0 and at most ${TIMEOUT_MS_MAX}`,
+  `a number greater than 0 and at most ${TIMEOUT_MS_MAX}`,
   (value) => typeof value === "number" && value > 0 && value <= TIMEOUT_MS_MAX,
 );
 

@@ -68,7 +68,7 @@ export class ClusterIdentity {
    */
   replace(address: string, clusterId: number): RequestError {
     this.#warn?.(
-      `the client has left cluster ${hexId(this.#id)}, and uses cluster ${hexId(clusterId)} at ${address}`,
+      `the client has left cluster ${hexId(this.#id)} and is now using cluster ${hexId(clusterId)} at ${address}`,
     );
     this.#id = clusterId;
     this.#foreign.clear();
@@ -77,13 +77,13 @@ export class ClusterIdentity {
 }
 
 export function otherClusterReason(found: number, expected: number): string {
-  return `the node belongs to another cluster (${hexId(found)}, not ${hexId(expected)}); check where this address leads from this machine`;
+  return `the node belongs to another cluster (${hexId(found)}, not ${hexId(expected)}); check which node this address reaches from this machine`;
 }
 
 export function clusterChangedError(address: string): RequestError {
   return new RequestError({
     code: "CLUSTER_CHANGED",
-    message: `${address} now belongs to another cluster, as after a restore; read the keys again before you continue`,
+    message: `${address} now belongs to another cluster, possibly after a restore; re-read the keys before continuing`,
     outcome: "not-applied",
     retryable: false,
   });

@@ -131,7 +131,7 @@ export class Connection {
   async leaseSeconds(id: bigint): Promise<number | undefined> {
     const { address, limits } = this.#session;
     if (this.#nodes.leaseSeconds === undefined)
-      throw invalidArgument("this client has no transport for lease TTLs");
+      throw invalidArgument("this client has no lease TTL transport");
     return address === undefined
       ? undefined
       : this.#nodes.leaseSeconds(address, id, limits.stallMs);
@@ -168,8 +168,7 @@ export class Connection {
     prefix: KeyPrefix | undefined,
     sink?: ChangeSink,
   ): Watch {
-    if (this.#watching === undefined)
-      throw invalidArgument("this client has no transport for watches");
+    if (this.#watching === undefined) throw invalidArgument("this client has no watch transport");
     if (this.#isClosed) throw closedError("not-applied");
     this.#session.wake();
     const { ports, limits } = this.#watching;

@@ -332,7 +332,7 @@ export class RequestDispatcher {
     else
       this.#failBatch(
         opening,
-        malformedResponseError("an unexpected result for opening a session", result),
+        malformedResponseError("an unexpected result when opening a session", result),
       );
     this.#resultsReceived();
   }

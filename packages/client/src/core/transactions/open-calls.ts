@@ -59,7 +59,7 @@ export class OpenCalls {
     for (const [{ isObserved }, failure] of this.#failures) if (!isObserved) throw failure;
     if (this.#running === 0) return;
     throw invalidArgument(
-      "the transaction function returned before its calls had settled, so nothing was written; await each read and each collection write",
+      "the transaction function returned before its calls had settled, so nothing was written; await every read and collection write",
     );
   }
 }

@@ -108,7 +108,7 @@ export class Transaction {
   get #running(): Attempt {
     if (!this.#attempt.hasEnded) return this.#attempt;
     throw invalidArgument(
-      "the transaction has ended; its function must await all calls before it returns",
+      "the transaction has already completed; its function must await all calls before returning",
     );
   }
 }

@@ -172,7 +172,7 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
    * @returns a function that removes the listener
    */
   onChange(listener: (changes: readonly Change[]) => void): () => void {
-    if (typeof listener !== "function") throw invalidArgument("onChange needs a function");
+    if (typeof listener !== "function") throw invalidArgument("onChange requires a function");
     this.#listeners.add(listener);
     return () => void this.#listeners.delete(listener);
   }

@@ -65,7 +65,7 @@ export class CompactedError extends RequestError {
   constructor(compactRevision: Revision) {
     super({
       code: "COMPACTED",
-      message: `the next changes were compacted; read the keys again and watch from the revision after that read; the lowest readable revision is ${compactRevision}`,
+      message: `the next changes were compacted; re-read the keys and watch from the revision after that read; the lowest readable revision is ${compactRevision}`,
       outcome: "not-applied",
       retryable: false,
     });
@@ -265,7 +265,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
 
   #end(error: RequestError | undefined): void {
     if (this.#isOver) return;
-    this.#ended.abort("the watch has ended");
+    this.#ended.abort("the watch was closed");
     this.#retry.stop();
     this.#signal?.removeEventListener("abort", this.#abort);
     this.#stream?.close();

@@ -85,7 +85,7 @@ export function unusableCertificates({ nodes, tls }: ClusterConfig): readonly st
     const lacking = nodes
       .flatMap((node) => hostsIn(node[port]))
       .find((host) => checkServerIdentity(host, names) !== undefined);
-    return lacking === undefined ? [] : `${certFile} lacks the host ${lacking}: ${replace}`;
+    return lacking === undefined ? [] : `${certFile} is missing the host ${lacking}: ${replace}`;
   });
 }
 

@@ -68,7 +68,7 @@ export function authEnable(
     );
   return withAuth(terminal, options, async (auth, call) => {
     await auth.enableWithRoot(addRoot ? password : undefined, call);
-    return "authentication is on";
+    return "authentication is enabled";
   });
 }
 
@@ -128,7 +128,7 @@ export function roleGrantPermission(
   const keys = selectKeys(key, { ...options, range: options.range ?? end });
   return withAuth(terminal, options, async (auth, call) => {
     await auth.grantPermission(role, { type: type as PermissionType, keys }, call);
-    return `role ${printable(role)} was granted the permission`;
+    return `permission granted to role ${printable(role)}`;
   });
 }
 
@@ -142,7 +142,7 @@ export function roleRevokePermission(
   const keys = selectKeys(key, { ...options, range: options.range ?? end });
   return withAuth(terminal, options, async (auth, call) => {
     await auth.revokePermission(role, keys, call);
-    return `role ${printable(role)} no longer has the permission`;
+    return `permission revoked from role ${printable(role)}`;
   });
 }
 

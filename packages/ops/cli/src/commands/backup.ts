@@ -57,7 +57,7 @@ export async function backupStatus(
   if (unshown.length > 0)
     await write(
       terminal.err,
-      `add --keyspace for the other backups in the target: ${unshown.join(", ")}\n`,
+      `use --keyspace to select the other backups in the target: ${unshown.join(", ")}\n`,
     );
   if (latest === undefined || latest.intact.ranges().length === 0) return EXIT.notFound;
   const isComplete = latest.isComplete && named.every((each) => each.histories[0]?.isComplete);
@@ -109,7 +109,7 @@ function historyText(history: History, keyspace: string | undefined): string {
     .map((object) => `  corrupted: an object in ${object.kind}, of revision ${object.revision}`);
   if (ranges.length === 0) {
     const why =
-      "no restorable state; if the leader cannot save a snapshot, holdfast cluster events shows why";
+      "no restorable state; if the leader cannot save a snapshot, run holdfast cluster events to see why";
     return [`${title} has ${history.intact.describe()}`, ...corruption, why].join("\n");
   }
   const lines = ranges.flatMap(({ from, to }, at) => [
@@ -210,7 +210,7 @@ async function drill(
       node.kind === "down" ? `${node.endpoint}: ${node.reason}` : [],
     );
     throw new NotComparedError(
-      `the backup is intact and revision ${revision} can be restored, but no node responded to compare the data: ${reasons.join("; ")}`,
+      `the backup is intact and revision ${revision} can be restored, but no node responded for the data comparison: ${reasons.join("; ")}`,
     );
   }
   const named = lastWrittenFirst(backup.namedHistories(histories, options.cluster));
@@ -229,12 +229,12 @@ async function drill(
     scope.chosen === undefined && scope.placement
       ? `keyspace ${options.keyspace ?? "default"}: `
       : "";
-  const text = `PASSED: ${of}revision ${revision} was restored and equals the cluster${earlier}; no corruption in ${countOf(objects, "object")} with ${bytes} B; ${seconds.toFixed(1)} s\n`;
+  const text = `PASSED: ${of}revision ${revision} was restored and matches the cluster${earlier}; no corruption in ${countOf(objects, "object")} with ${bytes} B; ${seconds.toFixed(1)} s\n`;
   if (options.output !== "json") await write(terminal.out, text);
   if (named.length > 1) {
     await write(
       terminal.err,
-      `the drill tested cluster ${history.id}; the target has other backups too: see holdfast backup status\n`,
+      `the drill tested cluster ${history.id}; the target also contains other backups: see holdfast backup status\n`,
     );
   }
   return { history: history.id, ...passed };

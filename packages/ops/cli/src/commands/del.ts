@@ -21,7 +21,7 @@ export async function del(terminal: Terminal, key: string, options: DelOptions):
   const keys = selectKeys(key, options);
   if (key === "" && options.yes !== true) {
     throw new UsageError(
-      "an empty KEY starts at the first key, so this may delete all keys; add --yes to confirm",
+      "an empty KEY starts the range at the first key, so this may delete all keys; add --yes to confirm",
     );
   }
   const { prevKv: previous = false, atomic = true } = options;

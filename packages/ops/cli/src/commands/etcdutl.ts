@@ -31,7 +31,7 @@ interface RestoreFlags {
 /** Creates `holdfast-etcdutl`. As in etcdutl, each flag may stand before its command. */
 export function etcdutlProgram(terminal: Terminal): Command {
   const program = new Command("holdfast-etcdutl")
-    .description("Checks and restores Holdfast or etcd snapshots, with etcdutl's flags.")
+    .description("Verifies and restores Holdfast or etcd snapshots, using etcdutl's flags.")
     .exitOverride()
     .configureHelp({ showGlobalOptions: true })
     .configureOutput({
@@ -41,13 +41,13 @@ export function etcdutlProgram(terminal: Terminal): Command {
     .addOption(
       new Option("-w, --write-out <format>", "output format").choices(FORMATS).default("simple"),
     )
-    .option("--data-dir <path>", "the new data directory (default: NAME.etcd)")
+    .option("--data-dir <path>", "path to the new data directory (default: NAME.etcd)")
     .option("--name <name>", "this member's name", "default")
     .option("--initial-cluster <list>", "NAME=URL of each member (default: only this one)")
-    .option("--initial-cluster-token <text>", "unique token of the new cluster", "etcd-cluster")
+    .option("--initial-cluster-token <text>", "unique token for the new cluster", "etcd-cluster")
     .option("--initial-advertise-peer-urls <list>", "this member's URLs", "http://localhost:2380")
-    .option("--bump-revision <n>", "raise the revision by this number", "0")
-    .option("--mark-compacted", "compact the history; needed with --bump-revision")
+    .option("--bump-revision <n>", "increase the revision by this amount", "0")
+    .option("--mark-compacted", "compact the history; required with --bump-revision")
     .option("--skip-hash-check", "ignored: the file must have a valid hash")
     .option("--wal-dir <path>", "ignored: the WAL is always in the data directory")
     .option("--initial-memory-map-size <bytes>", "no effect")
@@ -58,14 +58,14 @@ export function etcdutlProgram(terminal: Terminal): Command {
     .action(() =>
       write(terminal.out, `etcdutl version: ${ETCD_VERSION}\nAPI version: ${API_VERSION}\n`),
     );
-  const snapshot = program.command("snapshot").description("check or restore a snapshot file");
+  const snapshot = program.command("snapshot").description("verify or restore a snapshot file");
   snapshot
     .command("status <file>")
-    .description("check a snapshot, and print its hash, revision, keys and size")
+    .description("verify a snapshot, and print its hash, revision, key count and size")
     .action((file: string) => status(terminal, file, program.getOptionValue("writeOut")));
   snapshot
     .command("restore <file>")
-    .description("create the data directory of one member; run it on each machine")
+    .description("create the data directory for one member; run on each machine")
     .action((file: string) => restore(terminal, file, program.opts<RestoreFlags>()));
   return program;
 }
@@ -90,7 +90,8 @@ async function status(
   };
   await write(terminal.out, `${texts[format]}\n`);
   const lacked = missingKeyspaces(checked);
-  if (lacked !== undefined) await write(terminal.err, `warning: this snapshot lacks ${lacked}\n`);
+  if (lacked !== undefined)
+    await write(terminal.err, `warning: this snapshot is missing ${lacked}\n`);
 }
 
 async function restore(terminal: Terminal, file: string, flags: RestoreFlags): Promise<void> {
@@ -99,7 +100,7 @@ async function restore(terminal: Terminal, file: string, flags: RestoreFlags): P
     throw new UsageError("--bump-revision and --mark-compacted must be used together: set both");
   if (isTarget(file))
     throw new UsageError(
-      `${file} is not a snapshot file: holdfast backup restore-cluster reads a continuous backup`,
+      `${file} is not a snapshot file: use holdfast backup restore-cluster to restore a continuous backup`,
     );
   const { config, node } = clusterOf(flags);
   const members = config.nodes.map(({ id, peer }) => [id, peer]);

@@ -54,8 +54,7 @@ const USUAL_AGE_MS = 2000;
 
 /** A warning if the data may be older than usual; otherwise empty. */
 export function ageNote(stateAgeMs: number | undefined): string {
-  if (stateAgeMs === undefined)
-    return "note: the data may be stale: the node does not know its age\n";
+  if (stateAgeMs === undefined) return "note: the data may be stale: its age is unknown\n";
   if (stateAgeMs <= USUAL_AGE_MS) return "";
   return `note: the data may be stale by ${Math.round(stateAgeMs / 1000)} s: the node has lost contact with the leader\n`;
 }

@@ -33,7 +33,7 @@ export async function keyspaceCreate(
 export async function keyspaceList(terminal: Terminal, options: GlobalOptions): Promise<number> {
   const placement = await (await keyspacesOf(terminal, options)).placement();
   const { keyspaces, absent } = placement;
-  const none = "only the default keyspace exists; holdfast keyspace create NAME adds one\n";
+  const none = "only the default keyspace exists; run holdfast keyspace create NAME to add one\n";
   const text = keyspaces.length === 0 ? none : keyspaceTable(terminal, keyspaces);
   return show(terminal, options, { keyspaces, absent }, text + absentLines(placement));
 }
@@ -69,7 +69,7 @@ export async function keyspaceDrop(
   const keyspaces = await keyspacesOf(terminal, options);
   if (options.yes !== true) {
     const { stateBytes } = await keyspaces.describe(name);
-    const effect = `this deletes keyspace ${name} and all its data (${byteCount(stateBytes)})`;
+    const effect = `this will delete keyspace ${name} and all its data (${byteCount(stateBytes)})`;
     if (terminal.input.isTTY !== true) throw new UsageError(`${effect}: confirm it with --yes`);
     if ((await promptLine(terminal, `${effect}\nType its name to confirm`))?.trim() !== name)
       throw new UsageError("the name does not match: nothing was changed");

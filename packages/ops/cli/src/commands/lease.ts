@@ -152,7 +152,7 @@ export function leaseHex(id: bigint): string {
 /** @throws UsageError if `hex` is not a lease id */
 export function leaseId(hex: string): bigint {
   if (!/^(0x)?[0-9a-f]{1,16}$/i.test(hex)) {
-    throw new UsageError(`a lease ID has up to 16 hexadecimal digits, found "${hex}"`);
+    throw new UsageError(`a lease ID must be at most 16 hexadecimal digits, found "${hex}"`);
   }
   return BigInt.asIntN(64, BigInt(`0x${hex.replace(/^0x/i, "")}`));
 }

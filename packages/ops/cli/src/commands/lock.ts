@@ -40,7 +40,7 @@ export function lock(
       } finally {
         await held.release().catch((failure: unknown) => {
           terminal.err.write(
-            `failed to release the lock; it is released when its lease expires: ${messageOf(failure)}\n`,
+            `failed to release the lock; it will be released when its lease expires: ${messageOf(failure)}\n`,
           );
         });
       }

@@ -44,13 +44,13 @@ export async function snapshotSave(
     if (options.keyspace !== undefined && checked.index === undefined)
       await write(
         terminal.err,
-        "the file lacks the keyspace settings: only the cluster's root user can save them\n",
+        "the file is missing the keyspace settings: only the cluster's root user can save them\n",
       );
     if (isComplete) return EXIT.ok;
     const reasons = failures.map((line) => `error: could not save ${line}\n`).join("");
     await write(
       terminal.err,
-      `${reasons}${path} is unchanged, and ${file} has the other keyspaces: check holdfast status, and save again\n`,
+      `${reasons}${path} is unchanged, and ${file} contains the other keyspaces: check holdfast status, then retry\n`,
     );
     return EXIT.unavailable;
   } catch (error) {
@@ -98,7 +98,7 @@ async function show(
   if (lacked !== undefined)
     await write(
       terminal.err,
-      `warning: this snapshot lacks ${lacked}: holdfast snapshot save without --keyspace saves all keyspaces\n`,
+      `warning: this snapshot is missing ${lacked}: run holdfast snapshot save without --keyspace to save all keyspaces\n`,
     );
 }
 
@@ -128,7 +128,7 @@ export async function snapshotExport(
     if (summary.hasAuth) {
       await write(
         terminal.err,
-        "warning: the export has no users and roles, so etcd will accept any client: create them and enable authentication before clients can connect\n",
+        "warning: the export contains no users or roles, so etcd will accept any client: create them and enable authentication before clients can connect\n",
       );
     }
     await write(

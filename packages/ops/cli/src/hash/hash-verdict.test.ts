@@ -11,7 +11,7 @@ test.each([
   {
     answers: [up({}), up({}), up({})],
     state: "agree",
-    sentence: "AGREE: 3 nodes have the same data up to revision 9",
+    sentence: "AGREE: 3 nodes have identical data up to revision 9",
   },
   {
     answers: [up({}), up({ hash: 8 }), up({})],
@@ -21,12 +21,12 @@ test.each([
   {
     answers: [up({}), up({ hash: 8, compactRevision: 4 })],
     state: "unclear",
-    sentence: "UNCLEAR: the nodes had different compact revisions; run the command again",
+    sentence: "UNCLEAR: the nodes had different compact revisions; rerun the command",
   },
   {
     answers: [up({}), down, up({})],
     state: "unclear",
-    sentence: "UNCLEAR: 2 of 3 nodes responded, and they have the same data",
+    sentence: "UNCLEAR: 2 of 3 nodes responded, and their data matches",
   },
   {
     answers: [up({}), up({ hash: 8 }), down],

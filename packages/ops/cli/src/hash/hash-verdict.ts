@@ -30,16 +30,16 @@ export function hashVerdict(responses: readonly HashReply[]): HashVerdict {
   }
   const [first] = up;
   if (up.length < responses.length) {
-    const same = up.length > 1 && positions.size === 1 ? ", and they have the same data" : "";
+    const same = up.length > 1 && positions.size === 1 ? ", and their data matches" : "";
     return unclear(`${up.length} of ${responses.length} nodes responded${same}`);
   }
   if (positions.size > 1)
-    return unclear("the nodes had different compact revisions; run the command again");
+    return unclear("the nodes had different compact revisions; rerun the command");
   if (first === undefined || up.length < 2)
     return unclear("there is only one node, so nothing to compare");
   return {
     state: "agree",
-    sentence: `AGREE: ${up.length} nodes have the same data up to revision ${first.revision}`,
+    sentence: `AGREE: ${up.length} nodes have identical data up to revision ${first.revision}`,
   };
 }
 

@@ -14,7 +14,7 @@ export function replicaAddresses(
     const address = members?.find(({ name }) => name === node)?.clientAddress;
     const down = (reason: string) => ({ kind: "down", endpoint: address || node, reason }) as const;
     // Such a node would respond with the hash of another one.
-    if (!isComplete(node)) return down(`its replica is not complete (${role})`);
-    return address || down("no node has sent the address of this member; try again");
+    if (!isComplete(node)) return down(`its replica is incomplete (${role})`);
+    return address || down("no node reported the address of this member; try again");
   });
 }

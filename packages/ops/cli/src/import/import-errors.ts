@@ -21,7 +21,7 @@ export class SourceError extends HoldfastError {
     const isCompacted = cause.code === "COMPACTED" || cause.message.endsWith("has been compacted");
     super(
       isCompacted
-        ? "the source has compacted revisions that were not copied yet"
+        ? "the source has compacted revisions that had not been copied yet"
         : `the source: ${cause.message}`,
       { cause },
     );
@@ -37,7 +37,7 @@ export class KeysExistError extends HoldfastError {
 
   constructor(keys: number, prefix: string) {
     const which = prefix === "" ? "" : ` with the prefix ${printable(Buffer.from(prefix))}`;
-    super(`the cluster already has keys${which} (${keys}); nothing was changed`);
+    super(`the cluster already contains keys${which} (${keys}); nothing was changed`);
   }
 }
 
@@ -74,7 +74,7 @@ export class KeyTooLargeError extends HoldfastError {
   readonly outcome = "not-applied";
 
   constructor(key: Uint8Array, cause: RequestError) {
-    super(`${printable(key)} with its value is too large for this cluster: ${cause.message}`, {
+    super(`${printable(key)} and its value are too large for this cluster: ${cause.message}`, {
       cause,
     });
   }

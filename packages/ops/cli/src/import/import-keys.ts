@@ -157,7 +157,7 @@ async function untilStopped(
 /** Waits for `work`, and fails if the copying of changes ends before. */
 function whileCopying<Result>(copying: Promise<void>, work: Promise<Result>): Promise<Result> {
   const ended = copying.then((): never => {
-    throw new Error("the watch on the source has ended");
+    throw new Error("the source watch was terminated");
   });
   return Promise.race([work, ended]);
 }

@@ -46,7 +46,7 @@ export class KeySorter implements Disposable {
   /** @throws CannotSortError */
   add(keys: readonly SourceKey[]): void {
     if (this.#count + keys.length > KEYS_MAX) {
-      throw new CannotSortError(`the source has more than ${KEYS_MAX} keys; no key was copied`);
+      throw new CannotSortError(`the source has more than ${KEYS_MAX} keys; no keys were copied`);
     }
     const parts: Uint8Array[] = [];
     let end = this.#positions.at(-1) ?? 0;
@@ -102,6 +102,6 @@ function writing<Result>(write: () => Result): Result {
     return write();
   } catch (cause) {
     const what = `the import cannot write a temporary file in ${tmpdir()}`;
-    throw new CannotSortError(`${what}: ${messageOf(cause)}; no key was copied`, { cause });
+    throw new CannotSortError(`${what}: ${messageOf(cause)}; no keys were copied`, { cause });
   }
 }

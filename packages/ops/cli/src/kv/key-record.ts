@@ -62,7 +62,9 @@ function parseBytes(name: string, field: unknown): Uint8Array {
   if (typeof field === "string") {
     // The encoder would silently replace it.
     if (/\p{Surrogate}/u.test(field))
-      throw new MalformedRecordError(`"${name}" has an unpaired surrogate; use {"base64":"…"}`);
+      throw new MalformedRecordError(
+        `"${name}" contains an unpaired surrogate; use {"base64":"…"}`,
+      );
     return Buffer.from(field);
   }
   const base64 = isObject(field) && Object.keys(field).length === 1 ? field["base64"] : undefined;

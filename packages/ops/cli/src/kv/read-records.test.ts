@@ -29,7 +29,7 @@ test.for<readonly [string | Buffer, string]>([
   ['{"key":"a","value":"1","ttl":5}', 'unknown field "ttl"'],
   ['{"key":"a","value":"1","ttlSeconds":0}', '"ttlSeconds" must be an integer'],
   ['{"key":"a","value":{"base64":"a b"}}', '"value" is not padded base64'],
-  ['{"key":"\\ud800","value":""}', '"key" has an unpaired surrogate'],
+  ['{"key":"\\ud800","value":""}', '"key" contains an unpaired surrogate'],
   [Buffer.from("\ufeff{}", "utf16le"), "not UTF-8"],
 ])("rejects %s with its line number", async ([line, reason]) => {
   await expect(read('{"key":"a","value":"1"}\n', line)).rejects.toThrow(`line 2: ${reason}`);

@@ -20,7 +20,7 @@ export async function drainReplicas(
       failure instanceof HoldfastError &&
       ["TOO_FEW_NODES", "TOO_MANY_REPLICAS"].includes(failure.code)
     )
-      failure.message += `\nfor a restart, the replicas can stay: holdfast member drain ${name} --keep-replicas`;
+      failure.message += `\nto keep the replicas in place for a restart, run holdfast member drain ${name} --keep-replicas`;
     throw failure;
   });
   let fewest = Number.POSITIVE_INFINITY;
@@ -29,7 +29,7 @@ export async function drainReplicas(
     const all = await keyspaces.list();
     const left = all.filter(({ members }) => members.some(({ node }) => node === name));
     if (left.length === 0) break;
-    const line = `${name} still has ${countOf(left.length, "replica")}: ${left.map((keyspace) => keyspace.name).join(", ")}`;
+    const line = `${name} still hosts ${countOf(left.length, "replica")}: ${left.map((keyspace) => keyspace.name).join(", ")}`;
     // The copy of a large keyspace may take long.
     const isCopying = all.some(
       ({ leader, members }) =>
@@ -40,12 +40,12 @@ export async function drainReplicas(
     fewest = Math.min(fewest, left.length);
     if (performance.now() - progressAt >= NODES_WAIT_MS) {
       throw new NodesNotReadyError(
-        `${line}\nnone has moved for ${NODES_WAIT_MS / 1000} s, and holdfast cluster heal explain says why; the drain continues until holdfast member drain ${name} --undo`,
+        `${line}\nnone has moved for ${NODES_WAIT_MS / 1000} s; run holdfast cluster heal explain to see why; the drain continues until you run holdfast member drain ${name} --undo`,
       );
     }
     await pause(POLL_MS);
   }
   await show(
-    `${name} has no replicas of named keyspaces, and accepts none until holdfast member drain ${name} --undo`,
+    `${name} hosts no named-keyspace replicas, and will accept none until you run holdfast member drain ${name} --undo`,
   );
 }

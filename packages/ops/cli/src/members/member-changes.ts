@@ -104,7 +104,7 @@ export class MemberChanges implements Disposable {
       }
       if (now - activeAt >= NODES_WAIT_MS || now - changedAt >= COPY_WAIT_MS) {
         throw new NodesNotReadyError(
-          `no progress for ${Math.round((now - changedAt) / 1000)} s (${line})\nstart the missing nodes, or see holdfast cluster heal explain; then repeat the command\nif most nodes of a keyspace have lost their disks permanently, holdfast cluster recover shows a plan and what it would lose`,
+          `no progress for ${Math.round((now - changedAt) / 1000)} s (${line})\nstart the missing nodes, or see holdfast cluster heal explain; then rerun the command\nif most nodes of a keyspace have permanently lost their disks, run holdfast cluster recover to see a plan and what it would lose`,
         );
       }
       await pause(POLL_MS);
@@ -136,7 +136,7 @@ export class MemberChanges implements Disposable {
     const text = describeStep(next);
     if (!plan.map(describeStep).includes(text)) {
       throw new PlanOutdatedError(
-        `the cluster has changed, and now needs the unplanned step "${text}": rerun the command for a new plan`,
+        `the cluster has changed, and now requires the unplanned step "${text}": rerun the command for a new plan`,
       );
     }
     const keyspaces = this.#keyspacesAt(this.#admin);

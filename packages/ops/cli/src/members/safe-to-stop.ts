@@ -66,7 +66,7 @@ function checkKeyspaces(name: string, view: ClusterView): void {
     if (safety.withoutQuorum.includes(keyspace.name)) {
       const copy = lastCopyOf.includes(keyspace.name) ? "the last copy" : "a copy";
       throw new CriticalNodeError(
-        `${name} is critical: it has ${copy} of keyspace ${keyspace.name}, which has no quorum`,
+        `${name} is critical: it holds ${copy} of keyspace ${keyspace.name}, which has no quorum`,
       );
     }
     // The replica of a node that responds may still open or catch up.
@@ -76,7 +76,7 @@ function checkKeyspaces(name: string, view: ClusterView): void {
     if (missing.some((node) => nodeNamed(node, view) !== undefined)) continue;
     const reason = missing.length === 0 ? "" : `${missing.join(", ")} is not healthy, and `;
     throw new CriticalNodeError(
-      `${name} is critical: ${reason}keyspace ${keyspace.name} would stop without it`,
+      `${name} is critical: ${reason}keyspace ${keyspace.name} would be unavailable without it`,
     );
   }
 }

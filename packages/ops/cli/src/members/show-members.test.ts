@@ -25,7 +25,7 @@ test.each<{ readonly member: Partial<ClusterMember>; readonly role: string }>([
     member: { becomesVoter: true, isStarted: false },
     role: "will vote; its node has not joined yet",
   },
-  { member: { becomesVoter: true, replaces: 0xff }, role: "catches up, then replaces ff" },
+  { member: { becomesVoter: true, replaces: 0xff }, role: "catching up to replace ff" },
 ])("$role", ({ member, role }) => {
   expect(roleOf({ ...VOTER, ...member }, [VOTER])).toBe(role);
 });

@@ -35,7 +35,7 @@ export function roleOf(member: ClusterMember, members: readonly ClusterMember[])
   if (isLearner) return `${isReadReplica === true ? "read replica" : "standby"}${waiting}`;
   if (!becomesVoter)
     return isReplaced(member, members) ? "voter, being replaced" : `voter${waiting}`;
-  if (replaces !== undefined) return `catches up, then replaces ${replaces.toString(16)}`;
+  if (replaces !== undefined) return `catching up to replace ${replaces.toString(16)}`;
   return isStarted ? "catches up, then votes" : "will vote; its node has not joined yet";
 }
 

@@ -14,7 +14,7 @@ export function entryTable(terminal: Terminal, { entries, more, count }: RangeRe
     String(entry.createRevision),
     String(entry.version),
   ]);
-  const rest = more ? `${entries.length} of ${count} keys; --limit 0 shows all\n` : "";
+  const rest = more ? `${entries.length} of ${count} keys; use --limit 0 to show all\n` : "";
   return rows.length === 0 ? "no keys\n" : table(terminal, HEAD, rows) + rest;
 }
 

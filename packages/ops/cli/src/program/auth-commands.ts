@@ -30,12 +30,12 @@ function addSwitches({ program, action }: Context): void {
         "first run holdfast user add root; afterwards every request must be authenticated",
       ]),
     );
-  add(auth, "enable", "require an authorized user for every request")
-    .option("--add-root", "if authentication is off, first add root with the given password")
+  add(auth, "enable", "require authentication for all requests")
+    .option("--add-root", "if auth is disabled, first add root with the given password")
     .action(action(authEnable));
   const disable = authCommand(async (node, call) => {
     await node.disable(call);
-    return "authentication is off";
+    return "authentication is disabled";
   });
   add(auth, "disable", "permit all requests, and invalidate all tokens").action(action(disable));
   const status = authCommand(async (node, call) => {
@@ -54,7 +54,7 @@ function addUserCommands({ program, action }: Context): void {
       "after",
       examples(
         ["holdfast user add alice", "prompts for the password, or reads the first line of a pipe"],
-        ["holdfast user grant-role alice orders", "alice gets the permissions of the role"],
+        ["holdfast user grant-role alice orders", "grants the role permissions to alice"],
       ),
     );
   const remove = authCommand(async (node, call, name) => {
@@ -63,7 +63,7 @@ function addUserCommands({ program, action }: Context): void {
   });
   const grant = authCommand(async (node, call, name, role) => {
     await node.grantRole(name, role, call);
-    return `user ${printable(name)} has the role ${printable(role)}`;
+    return `user ${printable(name)} was granted the role ${printable(role)}`;
   });
   const revoke = authCommand(async (node, call, name, role) => {
     await node.revokeRole(name, role, call);
@@ -71,7 +71,7 @@ function addUserCommands({ program, action }: Context): void {
   });
   const list = authCommand((node, call) => node.users(call));
   const get = authCommand((node, call, name) => node.rolesOf(name, call));
-  add(user, "add <name>", "add a user without permissions")
+  add(user, "add <name>", "add a user with no permissions")
     .addOption(noPasswordOption())
     .action(action(userAdd));
   add(user, "passwd <name>", "set a user's password, and invalidate their tokens").action(

@@ -10,7 +10,7 @@ export function addBackupCommands(context: Context): void {
   addRestoreCommands(backup, context);
   backup
     .command("status <target>")
-    .description("show which states can be restored, and how old the newest one is")
+    .description("show the restorable states, and the age of the latest one")
     .option("--cluster <id>", "only backups from the cluster with this ID or name")
     .addHelpText(
       "after",
@@ -39,7 +39,7 @@ export function addBackupCommands(context: Context): void {
         ],
         [
           "TMPDIR=/large holdfast backup drill file:///mnt/backups/holdfast",
-          "needs space for the data",
+          "requires disk space for the data",
         ],
       ),
     )

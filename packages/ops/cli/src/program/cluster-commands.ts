@@ -43,7 +43,7 @@ function addStatus({ program, action }: Context): void {
       examples(
         [
           "holdfast status",
-          "the first line says which nodes and zones the cluster can lose; exit status 4 if the cluster accepts no writes",
+          "the first line shows which nodes and zones the cluster can lose; exit status 4 if the cluster is not accepting writes",
         ],
         ["holdfast status -o json", "the status of each node, with etcd's field names"],
       ),
@@ -62,7 +62,7 @@ function addTolerance({ cluster, action }: Context): void {
         ["holdfast cluster tolerance", "also warns about a suboptimal zone layout"],
         [
           "holdfast cluster tolerance -o json",
-          "for scripts; exit status 4 if the cluster accepts no writes",
+          "for scripts; exit status 4 if the cluster is not accepting writes",
         ],
       ),
     )
@@ -97,7 +97,7 @@ function addHash({ cluster, action }: Context): void {
       examples(
         [
           "holdfast cluster hash",
-          "the first line says whether the nodes have the same data; exit status 3 if not",
+          "the first line shows whether the nodes have identical data; exit status 3 if not",
         ],
         ["holdfast cluster hash -o json", "the hash of each node, with etcd's field names"],
       ),
@@ -110,12 +110,15 @@ function addCompact({ cluster, action }: Context): void {
   cluster
     .command("compact <rev>")
     .description("compact the history before revision REV on all nodes; current values are kept")
-    .option("--physical", "wait until one node has freed the disk space")
+    .option("--physical", "wait until one node has reclaimed the disk space")
     .addHelpText(
       "after",
       examples(
         ["holdfast cluster compact 1000", "later reads of revisions before 1000 fail"],
-        ["holdfast cluster compact 1000 --physical --timeout 1m", "also wait for the disk space"],
+        [
+          "holdfast cluster compact 1000 --physical --timeout 1m",
+          "also wait until the disk space is reclaimed",
+        ],
       ),
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
@@ -132,7 +135,7 @@ function addUp({ program, action }: Context): void {
       "after",
       examples(
         ["holdfast up", "three nodes, from cluster-configs/three-nodes.yaml"],
-        ["holdfast up cluster-configs/five-nodes.yaml", "five nodes, of which two can fail"],
+        ["holdfast up cluster-configs/five-nodes.yaml", "five nodes; tolerates two failures"],
       ),
     )
     .action(
@@ -154,7 +157,7 @@ function addServe({ program, terminal, action }: Context): void {
     command.configureOutput({ outputError }).showHelpAfterError(false);
   }
   command
-    .requiredOption("--config <file>", "cluster file, the same for all nodes")
+    .requiredOption("--config <file>", "path to the cluster file, identical on all nodes")
     .requiredOption("--node <id>", "id of this node in the cluster file")
     .option("--check", "validate the configuration, print the effective settings, and exit")
     .option(
@@ -162,7 +165,7 @@ function addServe({ program, terminal, action }: Context): void {
       "bootstrap the cluster without waiting for all nodes in the cluster file",
     )
     .option("--force-new-cluster", "after quorum loss: drop all other members, and keep the data")
-    .option("--rejoin", "if this node was removed and is added again: replace its store, and exit")
+    .option("--rejoin", "if this node was removed and re-added: replace its store, and exit")
     .option("--client <address>", "advertised client address; overrides the file")
     .option("--peer <address>", "advertised peer address; overrides the file")
     .option("--listen-client <address>", "client listen address, such as 0.0.0.0:2379")
@@ -222,7 +225,7 @@ function addJoin({ member, action }: Context): void {
     .option("--listen-peer <address>", "peer listen address")
     .option("--data <directory>", "data directory (default: .data/NAME)")
     .option("--zone <name>", "failure domain of this node, such as a data center")
-    .option("--region <name>", "its region, if the other nodes have one")
+    .option("--region <name>", "region of this node, if the other nodes set one")
     .option("--learner", "join as a standby, which does not vote until it replaces a failed voter")
     .option("--read-replica", "join as a read replica, which never votes")
     .addOption(logLevelOption())
@@ -251,7 +254,7 @@ function addCert({ cluster, action }: Context): void {
       "after",
       examples([
         "holdfast cluster cert cluster-configs/secure-three-nodes.yaml --client alice",
-        "alice.crt and alice.key are next to the CA; never copy a CA key (ca.key, peer-ca.key) to a node",
+        "writes alice.crt and alice.key next to the CA; never copy a CA key (ca.key, peer-ca.key) to a node",
       ]),
     )
     .action(
@@ -274,7 +277,7 @@ function addAlarmList({ action }: Context, alarm: Command): void {
   alarm
     .command("list")
     .description(
-      "list the alarms: NOSPACE (quota or disk is full), CORRUPT (members have different data)",
+      "list the alarms: NOSPACE (quota or disk is full), CORRUPT (member data has diverged)",
     )
     .addHelpText(
       "after",

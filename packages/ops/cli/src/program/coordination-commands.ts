@@ -59,7 +59,7 @@ function addLock({ program, action }: Context): void {
       examples(
         [
           "holdfast lock deploy -- ./deploy.sh",
-          "exits with the status of the command, which gets a fencing token in HOLDFAST_LOCK_TOKEN",
+          "exits with the status of the command, which receives a fencing token in HOLDFAST_LOCK_TOKEN",
         ],
         ["holdfast lock deploy", "prints the key that exists while the lock is held"],
       ),
@@ -72,8 +72,11 @@ function addElect({ program, action }: Context): void {
   program
     .command("elect <name> [value]")
     .description("campaign for leadership and lead until Ctrl-C, or watch an election")
-    .option("--listen", "print the current leader, and again after each change")
-    .option("--ttl <seconds>", "lease TTL: leadership ends this long after a crash (default: 10)")
+    .option("--listen", "print the current leader and each leader change")
+    .option(
+      "--ttl <seconds>",
+      "lease TTL: leadership expires this long after a crash (default: 10)",
+    )
     .addHelpText(
       "after",
       examples(

@@ -14,15 +14,15 @@ function addRecover({ cluster, action }: Context): void {
   cluster
     .command("recover")
     .description("recover all keyspaces on the surviving nodes after permanent quorum loss")
-    .option("--lost <names>", "comma-separated nodes that will not return (default: none)")
+    .option("--lost <names>", "comma-separated list of permanently lost nodes (default: none)")
     .option("--dry-run", "only print the plan")
-    .option("--yes", "execute the plan without asking")
+    .option("--yes", "execute the plan without prompting")
     .addHelpText(
       "after",
       examples(
         [
           "holdfast cluster recover --lost n1,n2",
-          "prints the plan, and asks before it changes anything",
+          "prints the plan, and prompts before making changes",
         ],
         ["holdfast cluster recover --lost n1,n2 --yes", "safe to rerun after an interruption"],
       ),
@@ -36,7 +36,7 @@ function addDoctor({ program, action }: Context): void {
     .command("doctor")
     .description("diagnose node problems, with causes and remedies; takes a few seconds")
     .option("--json", "print the findings as JSON, as -o json does")
-    .option("--strict", "exit with status 5 for warnings too")
+    .option("--strict", "also exit with status 5 on warnings")
     .addHelpText(
       "after",
       examples(
@@ -51,10 +51,10 @@ function addDoctor({ program, action }: Context): void {
 function addEvents({ cluster, action }: Context): void {
   cluster
     .command("events")
-    .description("show what happened in the cluster: elections, full disks, alarms, restarts")
+    .description("show cluster events: elections, full disks, alarms, restarts")
     .option("--since <time>", "only events from the last 30m, 2h or 7d, or since a date")
-    .option("--node <name>", "only events that this node recorded")
-    .option("--follow", "also print new events, until Ctrl-C")
+    .option("--node <name>", "only events recorded by this node")
+    .option("--follow", "follow new events until Ctrl-C")
     .option("--json", "print each event as a line of JSON, as -o json does")
     .addHelpText(
       "after",

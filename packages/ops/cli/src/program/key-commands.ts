@@ -38,7 +38,7 @@ function addGet({ program, action }: Context): void {
     )
     .option("--keys-only", "omit the values")
     .option("--count-only", "print only the key count")
-    .option("--serializable", "read one node's possibly stale data; works without a leader")
+    .option("--serializable", "read possibly stale data from one node; works without a leader")
     .addHelpText(
       "after",
       examples(
@@ -102,7 +102,10 @@ function addDel({ program, action }: Context): void {
       examples(
         ["holdfast del greeting", "one key"],
         ["holdfast del user/ --prefix --prev-kv", "all keys with this prefix; prints each"],
-        ["holdfast del log/ --prefix --no-atomic", "more keys than one revision may delete"],
+        [
+          "holdfast del log/ --prefix --no-atomic",
+          "for ranges that exceed the per-revision deletion limit",
+        ],
         ['holdfast del "" --prefix --yes', "everything"],
       ),
     )
@@ -163,7 +166,7 @@ function addWatch({ program, action }: Context): void {
 function addKv({ program, action }: Context): void {
   const kv = program.command("kv").description("export keys to an editable file, or import them");
   kv.command("export <file>")
-    .description("write the keys of one revision as JSON Lines; - is standard output")
+    .description("export the keys at one revision as JSON Lines; - is standard output")
     .option("--prefix <prefix>", "only keys that start with PREFIX")
     .option("--skip-leased", "omit keys with a lease or TTL (default: export their remaining TTL)")
     .addHelpText(

@@ -43,7 +43,7 @@ export function useKeyspace(program: Command, command: Command, { env }: Termina
       option === undefined
         ? "unset HOLDFAST_KEYSPACE, or add --keyspace default"
         : "omit --keyspace";
-    throw new UsageError(`holdfast ${path} does not run inside a keyspace: ${next}`);
+    throw new UsageError(`holdfast ${path} cannot run inside a keyspace: ${next}`);
   }
   process.env["HOLDFAST_KEYSPACE"] = name;
   program.setOptionValue("keyspace", name === "default" ? undefined : name);
@@ -66,7 +66,7 @@ export function addKeyspaceCommands({ program, action }: Context): void {
     "then: holdfast put greeting hello --keyspace shop",
   ]).addOption(new Option("--replicas <n>", "number of replicas (default: 3)").choices(["3", "5"]));
   addSettings(create).action(action(keyspaceCreate));
-  add("list", "list the named keyspaces with their health and their nodes", [
+  add("list", "list the named keyspaces with their health and nodes", [
     "holdfast keyspace list -o json",
     "with all settings",
   ]).action(action(keyspaceList));
@@ -81,9 +81,9 @@ export function addKeyspaceCommands({ program, action }: Context): void {
   addSettings(update).action(action(keyspaceUpdate));
   add("drop <name>", "delete a keyspace with all its data", [
     "holdfast keyspace drop shop",
-    "asks you to type the name again",
+    "prompts you to retype the name",
   ])
-    .option("-y, --yes", "do not ask; required without a terminal")
+    .option("-y, --yes", "skip confirmation; required without a terminal")
     .action(action(keyspaceDrop));
   add("forget <name>", "unbind the users of a keyspace that was dropped or not restored", [
     "holdfast keyspace forget shop",
@@ -95,7 +95,7 @@ export function addKeyspaceCommands({ program, action }: Context): void {
 export function addSettings(command: Command): Command {
   return command
     .option("--quota <size>", "storage quota per replica, such as 500MB or 2GiB")
-    .option("--leader-zone <zone>", "preferred zone for its leader")
+    .option("--leader-zone <zone>", "preferred leader zone")
     .option("--rate-limit <n>", "rate limit, in requests per second")
-    .option("--users <list>", "comma-separated users whose requests go to it by default");
+    .option("--users <list>", "comma-separated list of users bound to this keyspace");
 }

@@ -31,7 +31,7 @@ function addList({ member, action }: Context): void {
   member
     .command("list")
     .description("list the members with their addresses and roles")
-    .option("--serializable", "read one node's possibly stale list; works without a leader")
+    .option("--serializable", "read a possibly stale list from one node; works without a leader")
     .addHelpText(
       "after",
       examples(
@@ -47,9 +47,9 @@ function addApply({ member, action }: Context): void {
   member
     .command("apply <file>")
     .description("change the members and their roles to match a cluster file, in safe steps")
-    .option("--dry-run", "print the plan, and change nothing")
+    .option("--dry-run", "print the plan without making changes")
     .option("--only-remove", "add no nodes, and change nothing unless a node must be removed")
-    .option("--yes", "remove nodes without asking")
+    .option("--yes", "remove nodes without prompting")
     .addHelpText(
       "after",
       examples(
@@ -75,7 +75,7 @@ function addAdd({ member, action }: Context): void {
       "after",
       examples(
         ["holdfast member add n4 --peer 10.0.0.4:2380", "then start the node as printed"],
-        ["holdfast member add n4 --peer 10.0.0.4:2380 --learner", "a replica that does not vote"],
+        ["holdfast member add n4 --peer 10.0.0.4:2380 --learner", "adds a non-voting replica"],
       ),
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
@@ -103,7 +103,7 @@ function addPromote({ member, action }: Context): void {
     .description("promote a learner to voter, by name or ID")
     .addHelpText(
       "after",
-      examples(["holdfast member promote n4", "rejected while its log lags behind"]),
+      examples(["holdfast member promote n4", "rejected until the learner has caught up"]),
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(memberPromote));
@@ -136,7 +136,7 @@ function addMoveLeader({ member, action }: Context): void {
       "after",
       examples(
         ["holdfast member move-leader", "before you shut down the leader's machine"],
-        ["holdfast member move-leader n3", "to this member; succeeds if it already leads"],
+        ["holdfast member move-leader n3", "to this member; succeeds if it is already the leader"],
       ),
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
@@ -147,15 +147,12 @@ function addDrain({ member, action }: Context): void {
   member
     .command("drain <member>")
     .description(
-      "prepare a node for shutdown: check that the cluster keeps its quorum without it, then move its leadership",
+      "prepare a node for shutdown: check that the cluster retains quorum without it, then transfer its leadership",
     )
     .option("--force", "also transfer leadership away from a critical node")
-    .option(
-      "--keep-replicas",
-      "for a restart: do not move its replicas of named keyspaces to other nodes",
-    )
+    .option("--keep-replicas", "for a restart: keep its named-keyspace replicas in place")
     .addOption(
-      new Option("--undo", "let the node accept replicas of named keyspaces again").conflicts([
+      new Option("--undo", "allow the node to host named-keyspace replicas again").conflicts([
         "force",
         "keepReplicas",
       ]),
@@ -180,7 +177,7 @@ function addRollingRestart({ cluster, action }: Context): void {
       "after",
       examples([
         "holdfast cluster rolling-restart",
-        "after an upgrade; needs a supervisor that starts each node again, such as systemd or holdfast up",
+        "after an upgrade; requires a supervisor that restarts each node, such as systemd or holdfast up",
       ]),
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
@@ -208,7 +205,7 @@ function addHeal({ cluster, action }: Context): void {
     .description("pause voter replacement, for example during maintenance")
     .addHelpText(
       "after",
-      examples(["holdfast cluster heal pause", "also applies to later leaders"]),
+      examples(["holdfast cluster heal pause", "persists across leader changes"]),
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(healPause));

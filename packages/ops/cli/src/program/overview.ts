@@ -23,7 +23,7 @@ const SECTIONS = {
     serve: "run one node from a cluster file",
     cluster: "events, load, alarms, restarts, recovery, import",
     member: "list, add, drain or remove nodes",
-    snapshot: "save all data to a file, or check a file",
+    snapshot: "save all data to a file, or verify a file",
     backup: "check a backup; restore keys, a keyspace or a cluster",
     "auth, user, role": "enable authentication; manage users and permissions",
     resilience: "test 24 fault-tolerance practices under faults",

@@ -6,7 +6,7 @@ export function addResilienceCommands(context: Context): void {
   const { program, action } = context;
   program
     .command("resilience")
-    .description("break a local cluster in many ways, and check that it keeps working")
+    .description("inject faults into a local cluster, and verify that it keeps working")
     .option("--only <practice>", "run one practice, such as failover")
     .option("--page <file>", "write the charts to this file", "holdfast-resilience.html")
     .addHelpText(
@@ -16,7 +16,7 @@ export function addResilienceCommands(context: Context): void {
           "holdfast resilience",
           "runs all practices in about seven minutes; exits with 1 if one fails",
         ],
-        ["holdfast resilience --only failover", "kills leaders, and measures how long writes stop"],
+        ["holdfast resilience --only failover", "kills leaders, and measures the write outage"],
       ),
     )
     .action(action(resilience));
@@ -30,10 +30,10 @@ function addChaosCommands({ program, action }: Context): void {
   chaos.command("list").description("list the built-in scenarios").action(action(chaosList));
   chaos
     .command("run")
-    .description("run a scenario, and check what its clients saw")
+    .description("run a scenario, and verify what its clients observed")
     .argument("<scenario>", "a name from `holdfast chaos list`, or the path of a YAML file")
     .option("--dry-run", "print the steps without running them")
-    .option("--max-nodes <n>", "with --endpoints: maximum number of faulty nodes at once")
+    .option("--max-nodes <n>", "with --endpoints: maximum number of simultaneously faulty nodes")
     .option("--page <file>", "write the chart to this file", "holdfast-chaos.html")
     .addHelpText(
       "after",

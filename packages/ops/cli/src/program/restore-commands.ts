@@ -67,7 +67,7 @@ export function addRestoreCommands(backup: Command, { action }: Context): void {
     .addOption(
       new Option(
         "--first-start <id>",
-        "before each start of this node: restore only if the cluster is new",
+        "run before each start of this node: restore only if the cluster is new",
       ).conflicts("dryRun"),
     );
   addNewStoreOptions(ofCluster);
@@ -107,10 +107,12 @@ function chosenBy(options: RestoreOptions): Restore {
 function refuseOtherOptions(options: RestoreOptions): void {
   const { config, prefix, into, quota, leaderZone, rateLimit, users, replicas } = options;
   if (options.replace === true)
-    throw new UsageError("--replace is for one keyspace: omit it, or omit --config and --prefix");
+    throw new UsageError(
+      "--replace applies to a single keyspace: omit it, or omit --config and --prefix",
+    );
   if ((quota ?? leaderZone ?? rateLimit ?? users) !== undefined || (replicas && !config))
     throw new UsageError(
-      "only a new keyspace takes settings: omit them, or omit --config and --prefix",
+      "settings apply only to a new keyspace: omit them, or omit --config and --prefix",
     );
   if (prefix !== undefined && options.bumpRevision !== undefined)
     throw new UsageError("--bump-revision needs --config");
@@ -120,7 +122,7 @@ function refuseOtherOptions(options: RestoreOptions): void {
 function addSourceOptions(command: Command): Command {
   return command
     .argument("<from>", "a snapshot file, or a continuous backup target")
-    .option("--dry-run", "read and check the data, and change nothing")
+    .option("--dry-run", "read and verify the data without making changes")
     .option("--revision <n>", "from a continuous backup: the state at this revision")
     .option("--at <time>", "from a continuous backup: the state at this time, with its time zone")
     .option(

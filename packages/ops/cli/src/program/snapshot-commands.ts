@@ -10,7 +10,7 @@ export function addSnapshotCommands(context: Context): void {
   const { program } = context;
   const snapshot = program
     .command("snapshot")
-    .description("save all data to a file, or check a file; holdfast backup restores it");
+    .description("save all data to a file, or verify a file; restore with holdfast backup");
   addSave(snapshot, context);
   addStatus(snapshot, context);
   addDeprecatedRestore(snapshot, context);
@@ -21,7 +21,7 @@ export function addSnapshotCommands(context: Context): void {
 function addSave(snapshot: Command, { action }: Context): void {
   snapshot
     .command("save <file>")
-    .description("save all keyspaces with their settings, and check the file")
+    .description("save all keyspaces with their settings, and verify the file")
     .addHelpText(
       "after",
       examples(
@@ -37,7 +37,7 @@ function addSave(snapshot: Command, { action }: Context): void {
 function addStatus(snapshot: Command, { action }: Context): void {
   snapshot
     .command("status <file>")
-    .description("check a snapshot file and show a summary")
+    .description("verify a snapshot file and show a summary")
     .addHelpText(
       "after",
       examples(["holdfast snapshot status backup.db -o json", "exit status 3 if it is corrupted"]),

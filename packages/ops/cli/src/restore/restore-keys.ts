@@ -50,6 +50,6 @@ function summary(
   }
   const would = isDryRun ? "would be " : "";
   const left = leased === 0 ? "" : `; ${leased} with a lease left out`;
-  const ended = expired === 0 ? "" : `; ${expired} expired and left out`;
+  const ended = expired === 0 ? "" : `; ${expired} expired and skipped`;
   return `keys ${would}created: ${created}, ${would}replaced: ${replaced}, already equal: ${equal}${left}${ended}\n`;
 }

@@ -95,6 +95,6 @@ async function checkIsOf(
   const source = keyspace ?? ((await hasOtherKeyspaces(from)) ? "default" : name);
   if (source === name || (source !== "default" && !isKnown)) return;
   throw new UsageError(
-    `${from} has only the keyspace ${source}: use a backup of ${name}, or copy this data with --into ${name}`,
+    `${from} contains only the keyspace ${source}: use a backup of ${name}, or copy this data with --into ${name}`,
   );
 }

@@ -103,7 +103,7 @@ function restoreSource(
       reader.readRows(rows, directory).catch((failure: unknown) => {
         if (name !== "default")
           terminal.err.write(
-            `failed to restore keyspace ${name}; with --keyspace default you can restore the keyspaces one by one\n`,
+            `failed to restore keyspace ${name}; use --keyspace default to restore the keyspaces one at a time\n`,
           );
         throw failure;
       }),
@@ -130,7 +130,7 @@ function resultText(
     );
     lines.push(readers.get("default")?.describe(`cluster ${hexId(clusterId)}`, revision, snapshot));
     const rows = nodes.map(({ id, data }) => [id, data]);
-    return `${lines.join("\n")}; the directories of its nodes are ready\n\n${table(terminal, ["NODE", "DATA"], rows)}`;
+    return `${lines.join("\n")}; its node directories are ready\n\n${table(terminal, ["NODE", "DATA"], rows)}`;
   }
   const restoredOf = (name: string, read: SnapshotSummary) => ({
     revision: read.revision,

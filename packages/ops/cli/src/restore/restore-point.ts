@@ -25,7 +25,7 @@ export function restorePoint({ revision, at }: PointOptions, now: number): Resto
   const time = timeOf(at);
   if (time <= now) return { time, now };
   throw new UsageError(
-    `--at ${at} is in the future, because it is now ${new Date(now).toISOString()}: check the time zone, or omit --at for the newest state`,
+    `--at ${at} is in the future (the current time is ${new Date(now).toISOString()}): check the time zone, or omit --at for the latest state`,
   );
 }
 
@@ -34,10 +34,10 @@ function timeOf(text: string): number {
   const time = Date.parse(`${day}T${clock}${zone ?? "Z"}`);
   // `Date.parse` moves 30 February to March.
   if (day === undefined || Number.isNaN(time) || !new Date(day).toISOString().startsWith(day)) {
-    throw new UsageError(`--at needs a time such as 2026-12-24T15:00:00Z, not ${text}`);
+    throw new UsageError(`--at expects a time such as 2026-12-24T15:00:00Z, not ${text}`);
   }
   if (zone !== undefined) return time;
   throw new UsageError(
-    `--at ${text} has no time zone: write ${day}T${clock}Z for UTC, as in the logs, or add an offset such as -05:00`,
+    `--at ${text} is missing a time zone: use ${day}T${clock}Z for UTC, as in the logs, or add an offset such as -05:00`,
   );
 }

@@ -70,7 +70,7 @@ export async function findArchivedState(
   if (!isTarget(from)) {
     if ((options.revision ?? options.at ?? options.cluster) === undefined) return undefined;
     throw new UsageError(
-      `--revision, --at and --cluster need a continuous backup, such as file:///var/backups/holdfast, not the path ${from}`,
+      `--revision, --at and --cluster require a continuous backup, such as file:///var/backups/holdfast, not the path ${from}`,
     );
   }
   const { store, histories, earlier, keyspaces } = await readTarget(from, options);
@@ -79,7 +79,7 @@ export async function findArchivedState(
   // The operator may mean the earlier data, and must not get other data instead.
   if (earlier.length > 0 && options.cluster === undefined) {
     throw new ClusterNotChosenError(
-      `the target also has data from an earlier build (${earlier.join(", ")}), which needs that build and holdfast cluster import. This build can restore:\n${listHistories(histories)}`,
+      `the target also contains data from an earlier build (${earlier.join(", ")}), which requires that build and holdfast cluster import. This build can restore:\n${listHistories(histories)}`,
     );
   }
   const history = chooseHistory(histories, options.cluster, point);
@@ -88,14 +88,14 @@ export async function findArchivedState(
     history.snapshotsFor(point);
   } catch (error) {
     if (others === "") throw error;
-    throw new NotRestorableError(`${messageOf(error)}\nthe target also has:\n${others}`);
+    throw new NotRestorableError(`${messageOf(error)}\nthe target also contains:\n${others}`);
   }
   if (
     others !== "" &&
     options.cluster === undefined &&
     endOf(history, histories) === Number.POSITIVE_INFINITY
   )
-    terminal.err.write(`cluster ${history.id} has replaced these backups:\n${others}\n`);
+    terminal.err.write(`cluster ${history.id} has superseded these backups:\n${others}\n`);
   const logger: Logger = {
     ...silentLogger,
     warn: ({ why }, message) => terminal.err.write(`warning: ${message}: ${why}\n`),
@@ -155,7 +155,7 @@ function sourceKeyspace(
 ): string | undefined {
   if (keyspaces.length > 0 && (options.keyspaceFrom ?? options.config) === undefined) {
     throw new UsageError(
-      `${from} has backups of named keyspaces: choose the source with --keyspace (default, ${keyspaces.join(", ")})`,
+      `${from} contains named-keyspace backups: select the source with --keyspace (default, ${keyspaces.join(", ")})`,
     );
   }
   return options.keyspace ?? (keyspaces.length > 0 ? "default" : undefined);

@@ -36,7 +36,7 @@ export async function discoverMembers(
   const size = Number((await read("_config/size"))[0]);
   if (!Number.isInteger(size) || size < 1) {
     throw new FlagError(
-      `--discovery-token: first put the number of members into ${registry}/_config/size`,
+      `--discovery-token: first write the cluster size to ${registry}/_config/size`,
     );
   }
   // A member that starts again finds its own key, and keeps its place.
@@ -51,7 +51,7 @@ export async function discoverMembers(
   const founders = members.slice(0, size);
   if (founders.includes(own)) return founders.flatMap((member) => member.split(","));
   throw new FlagError(
-    `--discovery-token: the cluster already has its ${size} members: use a new token, or holdfast member add`,
+    `--discovery-token: the cluster already has all ${size} members: use a new token, or run holdfast member add`,
   );
 }
 

@@ -150,7 +150,7 @@ async function notifySystemd(logger: Logger): Promise<void> {
   if (!process.env["NOTIFY_SOCKET"]) return;
   try {
     await promisify(execFile)("systemd-notify", ["--ready"], { timeout: NOTIFY_MS_MAX });
-    logger.info({}, "notified systemd of readiness; a unit with User= needs NotifyAccess=all");
+    logger.info({}, "notified systemd of readiness; a unit with User= requires NotifyAccess=all");
   } catch (error) {
     logger.warn(
       { reason: messageOf(error) },

@@ -51,8 +51,8 @@ export async function readTarget(
 
 export function noBackupAt(target: string, keyspace: string | undefined): string {
   if (keyspace !== undefined)
-    return `${target} has no backup of the keyspace ${keyspace}: holdfast backup status without --keyspace lists the keyspaces`;
-  return `${target} has no continuous backup: compare it with backup.target in the cluster file`;
+    return `${target} contains no backup of keyspace ${keyspace}: run holdfast backup status without --keyspace to list the keyspaces`;
+  return `${target} contains no continuous backup: check it against backup.target in the cluster file`;
 }
 
 function opened(target: string): BackupStore {
@@ -70,7 +70,7 @@ function opened(target: string): BackupStore {
   const path = target.startsWith("file:") ? fileURLToPath(target) : "";
   if (existsSync(path) && statSync(path).isFile()) {
     throw new UsageError(
-      `${path} is a file, not the directory of a continuous backup: name a snapshot file without file://`,
+      `${path} is a file, not a continuous backup directory: specify a snapshot file without file://`,
     );
   }
   return store;
@@ -83,7 +83,7 @@ function refuseNearMiss(target: string, names: readonly string[]): void {
     .find((parts) => objectOf(parts.slice(-3).join("/")));
   if (deeper !== undefined) {
     throw new UsageError(
-      `the backup is not in ${target} itself: add /${deeper.slice(0, -3).join("/")} to the path`,
+      `the backup is in a subdirectory of ${target}: append /${deeper.slice(0, -3).join("/")} to the path`,
     );
   }
   if (names.some((name) => objectOf(`0/${name}`) ?? objectOf(`0/log/${name}`))) {

@@ -105,7 +105,7 @@ function standbyLag({ description }: NodeUp): string {
 
 /** The errors of a node describe its higher degradation levels. */
 function overload({ description }: NodeUp): readonly string[] {
-  if (description?.degradationLevel === 1) return ["overloaded: rejects background requests"];
+  if (description?.degradationLevel === 1) return ["overloaded: rejecting background requests"];
   return description?.degradationLevel === 2 ? ["overloaded: rejects requests"] : [];
 }
 

@@ -17,7 +17,7 @@ export function parseTxn(text: string): TxnRequest {
   const surplus = rest.flat()[0];
   if (surplus !== undefined) {
     throw new UsageError(
-      `line ${surplus.number}: a transaction has three sections, and this line starts a fourth`,
+      `line ${surplus.number}: unexpected fourth section; a transaction has three`,
     );
   }
   return {
@@ -119,7 +119,7 @@ function parseRequest(text: string): TxnRequestOperation {
 function parsePut(given: readonly string[]): TxnRequestOperation {
   const [key, value, ...rest] = given;
   if (key === undefined || value === undefined || rest.length > 0) {
-    throw new UsageError("put takes a key and a value; text with spaces needs quotes");
+    throw new UsageError("put requires a key and a value; quote text that contains spaces");
   }
   if (key === "") throw new UsageError("a key must not be empty");
   return { kind: "put", key, value };
@@ -148,11 +148,11 @@ function keyAndOptions(
   const unknown = flags.find((flag) => flag !== "--prefix" && flag !== "--from-key");
   if (unknown !== undefined)
     throw new UsageError(
-      `${verb} in a transaction has no option ${unknown}; use --prefix or --from-key`,
+      `${verb} in a transaction does not support the option ${unknown}; use --prefix or --from-key`,
     );
   const [key, rangeEnd, ...rest] = given.filter((word) => !word.startsWith("--"));
   if (key === undefined || rest.length > 0)
-    throw new UsageError(`${verb} takes a key and optionally the end of a range`);
+    throw new UsageError(`${verb} requires a key, with an optional range end`);
   return {
     key,
     options: {

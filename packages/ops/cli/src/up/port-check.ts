@@ -76,7 +76,7 @@ async function rejectionReason({ use, address }: ListenAddress): Promise<string 
   if (code === undefined) return undefined;
   if (code === "EADDRINUSE")
     return `${address} (${use}) is in use by ${await describeHolder(address)}`;
-  if (code === "EADDRNOTAVAIL") return `${address} (${use}) is not an address of this machine`;
+  if (code === "EADDRNOTAVAIL") return `${address} (${use}) is not a local address`;
   return `${address} (${use}) cannot be used: ${code}`;
 }
 
@@ -97,7 +97,7 @@ async function describeHolder(address: string): Promise<string> {
   const { findPortHolder } = await import("@holdfast/server");
   const holder = await findPortHolder(port);
   return holder === undefined
-    ? `another process; \`lsof -nP -iTCP:${port} -sTCP:LISTEN\` shows which one`
+    ? `another process; run \`lsof -nP -iTCP:${port} -sTCP:LISTEN\` to identify it`
     : `process ${holder.pid}: ${cut(holder.command)}`;
 }
 

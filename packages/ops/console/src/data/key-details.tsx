@@ -97,7 +97,7 @@ function ChangeText({
   const text = lineOf(change.value);
   const previous = before?.value === undefined ? undefined : lineOf(before.value);
   if (previous === undefined) return <pre>{text}</pre>;
-  if (previous === text) return <p class="muted">written again with the same value</p>;
+  if (previous === text) return <p class="muted">rewritten with the same value</p>;
   const { before: start, removed, added, after } = differenceOf(previous, text);
   return (
     <pre>
@@ -141,7 +141,7 @@ function Editor({
       if (await writeKey({ key: id, revision, value })) return close();
       setSeen(latest);
       setFailure(
-        "Not saved: the key has changed since you opened it. Compare, then save again to replace that change.",
+        "Not saved: the key has changed since you opened it. Review the change, then save again to overwrite it.",
       );
     } catch (rejection) {
       setFailure(`Not saved: ${(rejection as Error).message}`);

@@ -102,7 +102,8 @@ async function watch(
   for await (const response of stream<WatchResponse>("/v3/watch", request, signal)) {
     const compactRevision = Number(response.compact_revision ?? 0);
     if (compactRevision > compacted) return compactRevision;
-    if (response.canceled) throw new RequestFailure(response.cancel_reason ?? "the watch ended");
+    if (response.canceled)
+      throw new RequestFailure(response.cancel_reason ?? "the watch was closed");
     const newest = (response.events ?? []).map(changeOf).toReversed();
     changes = [...newest, ...changes].slice(0, CHANGES_MAX);
     const [latest] = changes;

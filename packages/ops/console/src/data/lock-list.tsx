@@ -16,7 +16,7 @@ export function LockList() {
   if (locks.length === 0) {
     return (
       <p class="card empty muted">
-        {isComplete ? "Nobody holds a lock. To try it: " : "Searching the leases for locks…"}
+        {isComplete ? "No locks are held. To try one: " : "Searching the leases for locks…"}
         {isComplete && <code>holdfast lock deploy</code>}
       </p>
     );

@@ -66,7 +66,7 @@ export async function replaceProcessFault(
   ];
   const init =
     fault === undefined ? { method: "DELETE" } : { method: "PUT", body: JSON.stringify(fault) };
-  let last = new RequestFailure("no node is left that could do this");
+  let last = new RequestFailure("no remaining node can do this");
   for (const node of nodes) {
     try {
       await send(`/faults/processes/${name}`, init, { node: node.url, timeoutMs: RESPONSE_MS });

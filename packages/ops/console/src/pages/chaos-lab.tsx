@@ -69,7 +69,7 @@ export function ChaosLab() {
           <p>
             {anyUp
               ? detail
-              : "Only a running node can start the others. All restart automatically within a minute."}
+              : "Only a running node can start the others. All nodes restart automatically within a minute."}
           </p>
         </div>
       </section>
@@ -91,7 +91,7 @@ export function ChaosLab() {
         <p class="muted">
           Every fault expires after a minute.
           {supervised.length === 0 &&
-            " This page can kill and pause only nodes that “holdfast up --enable-faults” runs."}
+            " This page can only kill and pause nodes started by “holdfast up --enable-faults”."}
         </p>
       </section>
     </div>
@@ -116,8 +116,8 @@ function LoadPanel(props: {
     return (
       <section ref={place} class="card lab-start">
         <p>
-          Start a load: this page writes 20 values a second, like an application. Then kill the
-          leader, and see what your application would notice.
+          Start a workload: this page writes 20 values per second, like an application. Then kill
+          the leader to see how your application would be affected.
         </p>
         <button type="button" onClick={start}>
           Start the load
@@ -138,7 +138,7 @@ function LoadPanel(props: {
           <strong>Acknowledged writes lost: {lost}</strong>
           <span>
             {checked === undefined
-              ? "The first check follows in a moment."
+              ? "The first check will run shortly."
               : `${number(checked.writes)} writes read back ${now - checked.at < 1 ? "just now" : `${duration(now - checked.at)} ago`}`}
           </span>
         </p>
@@ -246,9 +246,7 @@ function NodeCard(props: {
               Bring it back
             </button>
           )}
-          <small>
-            {isSupervised ? "It also restarts automatically." : "Start its process again."}
-          </small>
+          <small>{isSupervised ? "It also restarts automatically." : "Restart its process."}</small>
         </div>
       )}
     </article>

@@ -105,7 +105,7 @@ function Content({
         <div class={`data ${key === "" ? "" : "with-details"}`}>
           <KeyList key={prefix} prefix={prefix} selected={key} />
           {key === "" ? (
-            <p class="card empty muted">Choose a key to see its value and its history.</p>
+            <p class="card empty muted">Select a key to see its value and history.</p>
           ) : (
             <KeyDetails key={key} id={key} close={linkToData({ prefix })} />
           )}
@@ -149,7 +149,7 @@ function KeyList({ prefix, selected }: { readonly prefix: string; readonly selec
       {answer !== undefined && (
         <p class="muted count">
           {total === 0 ? "No keys" : `${number(total)} ${total === 1 ? "key" : "keys"}`}
-          {hasLeader ? "" : ", as this node knew them before it lost the leader"}
+          {hasLeader ? "" : ", as last seen by this node before it lost contact with the leader"}
         </p>
       )}
       <ul>
@@ -213,7 +213,7 @@ function Search({
         <button type="submit">Search</button>
         {text !== "" && !text.endsWith("/") && !known.includes(typed) && (
           <a class="open" href={linkToData({ prefix, key: typed })}>
-            Create “{text}”, or see its past
+            Create “{text}”, or view its history
           </a>
         )}
       </form>

@@ -82,7 +82,7 @@ function present(state: ClusterState): Shown {
     const { applied } = node.report;
     const behind = Math.max(0, committed - applied);
     const entries = behind === 1 ? "1 entry" : `${number(behind)} entries`;
-    const data = behind === 0 ? "has all entries" : `${entries} behind`;
+    const data = behind === 0 ? "up to date" : `${entries} behind`;
     return {
       name: node.name,
       role,
@@ -104,7 +104,7 @@ function past(second: number, state: ClusterState, happened: readonly ClusterEve
       ? "no running node has load data for this time"
       : `${number(writesPerSecond)} ${writesPerSecond === 1 ? "write" : "writes"} per second`;
   return {
-    title: leader === undefined ? `No leader at ${time}` : `${leader} led at ${time}`,
+    title: leader === undefined ? `No leader at ${time}` : `${leader} was the leader at ${time}`,
     details: [`Term ${term}`, writes],
     nodes: nodes.map(({ name, role, revision }) => ({
       name,

@@ -54,7 +54,7 @@ export class Simulation {
 
   node(id: number): SimulatedNode {
     const node = this.nodes[id - 1];
-    if (node === undefined) throw new Error(`there is no node ${id}`);
+    if (node === undefined) throw new Error(`node ${id} not found`);
     return node;
   }
 

@@ -29,9 +29,9 @@ export function Timeline({
   return (
     <section>
       <div class="section-head">
-        <h2>Who led since {timeOfDay(oldest)}</h2>
+        <h2>Leadership since {timeOfDay(oldest)}</h2>
         {second === undefined ? (
-          <small>Move the slider to see an earlier moment.</small>
+          <small>Drag the slider to view an earlier point in time.</small>
         ) : (
           <button type="button" class="small" onClick={() => choose(undefined)}>
             Back to now

@@ -21,10 +21,10 @@ test.each([
 
 test("a budget that is too small says what to raise", () => {
   expect(() => new MemoryBudget(0, false, 128 * MIB).check({})).toThrow(
-    "the node has 128 MiB of memory, but needs 256 MiB under load: raise its container's memory limit",
+    "the node has 128 MiB of memory, but requires 256 MiB under load: raise its container's memory limit",
   );
   expect(() => new MemoryBudget(MIB, false, 512 * MIB).check({})).toThrow("limits.memoryBytes");
   expect(() =>
     new MemoryBudget(0, false, 256 * MIB).check({ clients: { requestBytesMax: 10 * MIB } }),
-  ).toThrow(/needs 768 MiB.*lower clients.requestBytesMax/);
+  ).toThrow(/requires 768 MiB.*lower clients.requestBytesMax/);
 });

@@ -106,7 +106,7 @@ export class MemoryBudget {
     const otherwise =
       needed > BUDGET_BYTES_MIN ? ", or lower clients.requestBytesMax (--max-request-bytes)" : "";
     throw new TooLittleMemoryError(
-      `the node has ${Math.floor(this.bytes / MIB)} MiB of memory, but needs ${Math.ceil(needed / MIB)} MiB under load: raise ${limit}${otherwise}`,
+      `the node has ${Math.floor(this.bytes / MIB)} MiB of memory, but requires ${Math.ceil(needed / MIB)} MiB under load: raise ${limit}${otherwise}`,
     );
   }
 }

@@ -33,7 +33,7 @@ test("the reference page has the table of flags; vitest --update writes it", asy
   await expect(`${introduction}## Mapped
 
 ${head("flag", "default", "meaning", "in a cluster file")}${mapped.join("")}
-## Accepted without effect
+## Accepted but ignored
 
 ${byReason("no effect")}
 ## Rejected

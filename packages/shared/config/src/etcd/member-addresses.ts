@@ -57,7 +57,7 @@ export function memberAddresses(flags: ParsedFlags, machine: Machine): MemberAdd
   ];
   if (new Set([...peer, ...(machine.isMember ? [] : initial)].map(({ tls }) => tls)).size > 1) {
     throw new FlagError(
-      `--listen-peer-urls, --${ADVERTISED_PEER} and --initial-cluster have URLs with and without TLS: use one kind for all peers`,
+      `--listen-peer-urls, --${ADVERTISED_PEER} and --initial-cluster mix TLS and non-TLS URLs: use the same scheme for all peers`,
     );
   }
   members.delete(name);
@@ -90,7 +90,7 @@ export function ownMember(flags: ParsedFlags, machine: Machine): string {
 function checkListening(flags: ParsedFlags): void {
   if (flags.has("listen-client-urls") && !flags.has("advertise-client-urls") && !flags.isFromFile) {
     throw new FlagError(
-      "--listen-client-urls needs --advertise-client-urls: the URLs that clients dial",
+      "--listen-client-urls requires --advertise-client-urls: the URLs that clients dial",
     );
   }
   const all = LISTEN_FLAGS.flatMap((name) =>
@@ -103,7 +103,7 @@ function checkListening(flags: ParsedFlags): void {
     const other = all.find((one) => one.name !== name && overlap(one.at, at));
     if (other !== undefined) {
       throw new FlagError(
-        `--${name} and --${other.name} both use ${urlList([at])}: give each its own port`,
+        `--${name} and --${other.name} both use ${urlList([at])}: assign each its own port`,
       );
     }
   }
@@ -124,7 +124,7 @@ function advertisedPeer(flags: ParsedFlags, { host }: Machine): readonly Endpoin
     !flags.has(ADVERTISED_PEER)
   ) {
     throw new FlagError(
-      `--force-new-cluster needs --${ADVERTISED_PEER}: the URLs that new members dial`,
+      `--force-new-cluster requires --${ADVERTISED_PEER}: the URLs that new members dial`,
     );
   }
   const [first] = endpointsOf(flags.text("listen-peer-urls"));
@@ -146,7 +146,9 @@ function initialCluster(items: readonly string[]): Map<string, readonly Endpoint
       );
     }
     if ((owners.get(addressIdentity(endpoint)) ?? name) !== name) {
-      throw new FlagError(`--initial-cluster gives ${url} to two members: each needs its own URL`);
+      throw new FlagError(
+        `--initial-cluster assigns ${url} to two members: each must have a unique URL`,
+      );
     }
     owners.set(addressIdentity(endpoint), name);
     // `etcdctl member add` prints members that have not started without a name.
@@ -166,7 +168,7 @@ function checkIsListed(
   const listed = members.get(name);
   if (listed === undefined) {
     throw new FlagError(
-      `--initial-cluster has no member ${name}: add it there, or set --name to one of ${[...members.keys()].join(", ")}`,
+      `--initial-cluster does not include member ${name}: add it, or set --name to one of ${[...members.keys()].join(", ")}`,
     );
   }
   if (
@@ -175,7 +177,7 @@ function checkIsListed(
   )
     return;
   throw new FlagError(
-    `--initial-cluster has ${name}=${urlList(listed)}, but --${ADVERTISED_PEER} is ${urlList(advertised)}: make them equal`,
+    `--initial-cluster has ${name}=${urlList(listed)}, but --${ADVERTISED_PEER} is ${urlList(advertised)}: they must match`,
   );
 }
 

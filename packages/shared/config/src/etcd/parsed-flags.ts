@@ -74,7 +74,7 @@ export class ParsedFlags {
       const flag = findFlag(name);
       if (flag === undefined) throw unknownFlag(name);
       const text = attached ?? (flag.type === "boolean" ? "true" : rest.shift());
-      if (text === undefined) throw new FlagError(`--${name} needs a value`, 2);
+      if (text === undefined) throw new FlagError(`--${name} requires a value`, 2);
       given.#set(flag, text, `--${name}`, 2);
     }
     return given;
@@ -146,7 +146,7 @@ export class ParsedFlags {
     const flag = findFlag(variable.slice("ETCD_".length).toLowerCase().replaceAll("_", "-"));
     // Images set ETCD_VERSION to the number of their release.
     if (flag === undefined || flag.name === "version") {
-      this.warnings.push(`the variable ${variable} is unknown, and has no effect`);
+      this.warnings.push(`ignoring unknown variable ${variable}`);
     } else if (flags.has(flag.name)) {
       throw new FlagError(`--${flag.name} and ${variable} are both set: remove one of them`);
     } else if (text) this.#set(flag, text, variable, 1);
@@ -169,7 +169,7 @@ export class ParsedFlags {
   #setKey(flag: EtcdFlag | undefined, value: unknown, source: string): void {
     if (value === null || value === "") return;
     if (flag === undefined) {
-      this.warnings.push(`${source} is unknown, and has no effect`);
+      this.warnings.push(`${source} is an unknown setting; ignoring it`);
     } else if ([value].flat().some((item) => typeof item === "object")) {
       throw new FlagError(`${source}: expected ${EXPECTED[flag.type]}, found a group of settings`);
     } else if (flag.type === "duration" && Number.isInteger(value)) {
@@ -195,7 +195,7 @@ function unknownFlag(name: string): FlagError {
     name,
     ETCD_FLAGS.map((flag) => flag.name),
   );
-  const next = meant === undefined ? "--help lists the flags" : `did you mean --${meant}?`;
+  const next = meant === undefined ? "use --help to list the flags" : `did you mean --${meant}?`;
   return new FlagError(`unknown flag --${name}; ${next}`, 2);
 }
 

@@ -69,14 +69,14 @@ test.each([
   ["--auto-compaction-mode revision --auto-compaction-retention 30m", "nothing is compacted"],
   ["--client-cert-auth", "no client URL uses TLS"],
   ["--peer-trusted-ca-file a", "--peer-trusted-ca-file has no effect"],
-  ["--max-request-bytes 33554432", "clients.requestBytesMax is 10485760"],
+  ["--max-request-bytes 33554432", "clients.requestBytesMax is set to 10485760"],
 ])("%s gives one warning", async (line, text) => {
   expect((await translated(line)).warnings).toEqual([expect.stringContaining(text)]);
 });
 
 test.each([
   ["--nonsense", 2, "unknown flag --nonsense"],
-  ["--name", 2, "needs a value"],
+  ["--name", 2, "requires a value"],
   ["--snapshot-count many", 2, "an integer"],
   ["--listen-peer-urls 127.0.0.1:1", 2, "expected URLs"],
   ["--listen-peer-urls http://127.0.0.1:1/", 2, "expected URLs"],
@@ -95,16 +95,16 @@ test.each([
   ["--election-timeout 400", 1, "that is 500"],
   ["--auto-compaction-retention 1d", 1, "--auto-compaction-retention: expected"],
   ["--listen-peer-urls http://example.com:1", 1, "an IP address or localhost"],
-  ["--listen-client-urls http://127.0.0.1:1", 1, "needs --advertise-client-urls"],
+  ["--listen-client-urls http://127.0.0.1:1", 1, "requires --advertise-client-urls"],
   ["--listen-metrics-urls http://0.0.0.0:2379", 1, "its own port"],
-  ["--initial-cluster a=http://a:1", 1, "has no member default"],
-  ["--initial-cluster default=http://a:2380", 1, "make them equal"],
+  ["--initial-cluster a=http://a:1", 1, "does not include member default"],
+  ["--initial-cluster default=http://a:2380", 1, "they must match"],
   ["--initial-cluster a=http://a:1,b=http://a:1", 1, "to two members"],
-  ["--initial-cluster default=https://localhost:2380", 1, "with and without TLS"],
+  ["--initial-cluster default=https://localhost:2380", 1, "mix TLS and non-TLS"],
   ["--initial-cluster-state existing", 1, "no other member to join"],
   [HTTPS, 1, "set --cert-file and --key-file"],
   [`${HTTPS} --cert-file c`, 1, "--key-file: expected"],
-  [`${TLS} --client-cert-auth`, 1, "needs --trusted-ca-file"],
+  [`${TLS} --client-cert-auth`, 1, "requires --trusted-ca-file"],
   [`${TLS} --client-crl-file l`, 1, "--trusted-ca-file: expected CAs"],
   [`${TLS} --cipher-suites TLS_NONE`, 1, "--cipher-suites: expected"],
   [`${TLS} --tls-min-version TLS1.1`, 1, "--tls-min-version: expected"],
@@ -130,7 +130,7 @@ test("variables set flags that the command line lacks, and may not repeat the ot
 
   expect(await translated("", env)).toMatchObject({
     node: { data: "a.etcd" },
-    warnings: ["the variable ETCD_ROOT_PASSWORD is unknown, and has no effect"],
+    warnings: ["ignoring unknown variable ETCD_ROOT_PASSWORD"],
   });
   await expect(translated("--data-dir d", env)).rejects.toThrow("are both set");
 });
@@ -148,7 +148,7 @@ peer-transport-security: { cert-file: c, key-file: k, trusted-ca-file: a, allowe
       clients: { watchProgressMs: 5000 },
       tls: { peer: { trustedCaFile: "a", allowedNames: ["cn:x", "cn:y"] } },
     },
-    warnings: ["f: colour is unknown, and has no effect"],
+    warnings: ["f: colour is an unknown setting; ignoring it"],
   });
   expect(() => ParsedFlags.ofFile("client-transport-security: { trusted-ca: a }", "f")).toThrow(
     "is not supported",

@@ -46,7 +46,7 @@ export function translateFlags(
   const mustJoin = flags.text("initial-cluster-state") === "existing";
   if (mustJoin && others.size === 0 && !machine.isMember) {
     throw new FlagError(
-      "--initial-cluster-state is existing, but the data directory is empty and --initial-cluster names no other member to join",
+      "--initial-cluster-state is existing, but the data directory is empty and --initial-cluster lists no other member to join",
     );
   }
   for (const port of ["client", "peer"] as const) {
@@ -57,7 +57,7 @@ export function translateFlags(
   const node = { ...(config.nodes[0] as NodeConfig), ...addresses };
   if (machine.isUnnamed && node.id !== "default" && !others.has("default")) {
     node.id = "default";
-    file.warnings.push("--name has no effect: the restore has named this member default");
+    file.warnings.push("--name has no effect: this member was restored with the name default");
   }
   // The other members announce their client addresses themselves.
   const peers = [...others].map(([id, peer]) => ({
@@ -122,10 +122,12 @@ function checkContradictions(flags: ParsedFlags): void {
   if (flags.text("tls-min-version") === "TLS1.3") {
     if (flags.has("cipher-suites"))
       throw new FlagError(
-        "--cipher-suites is for TLS1.2, but --tls-min-version is TLS1.3: remove one of them",
+        "--cipher-suites applies only to TLS1.2, but --tls-min-version is TLS1.3: remove one of them",
       );
     if (flags.text("tls-max-version") === "TLS1.2")
-      throw new FlagError("--tls-min-version is above --tls-max-version: change one of them");
+      throw new FlagError(
+        "--tls-min-version is greater than --tls-max-version: change one of them",
+      );
   }
 }
 
@@ -170,7 +172,7 @@ class ClusterFile {
     }
     if (flags.isOn(`${prefix}client-cert-auth`) && !hasCa) {
       throw new FlagError(
-        `--${prefix}client-cert-auth needs --${prefix}trusted-ca-file: the CAs of the ${port}s`,
+        `--${prefix}client-cert-auth requires --${prefix}trusted-ca-file: the trusted CAs for ${port}s`,
       );
     }
     if (isAuto) {
@@ -223,7 +225,7 @@ class ClusterFile {
       value = Math.min(Math.max(Number(value), range[0]), range[1]);
       if (value !== given)
         this.warnings.push(
-          `--${name} is outside the range that Holdfast supports, so ${fields[0]} is ${value}`,
+          `--${name} is outside the supported range, so ${fields[0]} is set to ${value}`,
         );
     }
     for (const field of fields) this.#fields.set(field, value);

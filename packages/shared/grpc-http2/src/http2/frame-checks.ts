@@ -37,7 +37,7 @@ export function checkLength({ type, payload }: Frame, bytes: number): void {
   if (payload.length === bytes) return;
   throw new ConnectionError(
     FRAME_SIZE_ERROR,
-    `a frame of type ${type} has ${payload.length} bytes`,
+    `frame of type ${type} has invalid length ${payload.length}`,
   );
 }
 

@@ -105,7 +105,7 @@ export class FrameReader {
     while (bytes.length - at >= FRAME_HEADER_BYTES && !this.isPaused) {
       const length = bytes.readUIntBE(at, 3);
       if (length > FRAME_BYTES_MAX) {
-        throw new ConnectionError(FRAME_SIZE_ERROR, `a frame has ${length} bytes`);
+        throw new ConnectionError(FRAME_SIZE_ERROR, `invalid frame size: ${length} bytes`);
       }
       const payloadAt = at + FRAME_HEADER_BYTES;
       const end = payloadAt + length;

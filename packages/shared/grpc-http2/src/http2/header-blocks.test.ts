@@ -86,7 +86,7 @@ test("a small block cannot grow into a large list", () => {
   decoder.decode(Buffer.concat([Buffer.from([0x40]), entry.subarray(1)]));
 
   expect(() => decoder.decode(Buffer.alloc(1_000, 0x80 + 62))).toThrow(
-    `more than ${HEADER_LIST_BYTES_MAX} bytes`,
+    `the headers exceed ${HEADER_LIST_BYTES_MAX} bytes`,
   );
 });
 
@@ -94,6 +94,6 @@ test("many empty headers are too large, because each counts 32 bytes", () => {
   const count = 1 + HEADER_LIST_BYTES_MAX / 32;
 
   expect(() => new HeaderDecoder().decode(encodeHeaders(Array(2 * count).fill("")))).toThrow(
-    `more than ${HEADER_LIST_BYTES_MAX} bytes`,
+    `the headers exceed ${HEADER_LIST_BYTES_MAX} bytes`,
   );
 });

@@ -141,7 +141,7 @@ export class HeaderDecoder {
       const field = first >= 0x80 ? this.#entry(this.#integer(7)) : this.#literal(first);
       bytes += field.bytes;
       if (bytes > HEADER_LIST_BYTES_MAX) {
-        throw new HeaderBlockError(`the headers have more than ${HEADER_LIST_BYTES_MAX} bytes`);
+        throw new HeaderBlockError(`the headers exceed ${HEADER_LIST_BYTES_MAX} bytes`);
       }
       list.push(field);
     }
@@ -171,7 +171,7 @@ export class HeaderDecoder {
   }
 
   #resize(bytesMax: number): void {
-    if (bytesMax > TABLE_BYTES_MAX) throw new HeaderBlockError("the table is too large");
+    if (bytesMax > TABLE_BYTES_MAX) throw new HeaderBlockError("the header table is too large");
     this.#bytesMax = bytesMax;
     this.#evict();
   }
@@ -208,7 +208,7 @@ export class HeaderDecoder {
       value += (byte & 0x7f) << shift;
       if (byte < 0x80) return value;
     }
-    throw new HeaderBlockError("an integer is too long");
+    throw new HeaderBlockError("integer overflow");
   }
 
   #byte(): number {

@@ -66,6 +66,6 @@ function checkSetting(identifier: number, value: number): void {
     throw new ConnectionError(PROTOCOL_ERROR, `${value} is not a valid MAX_FRAME_SIZE`);
   }
   if (identifier === INITIAL_WINDOW_SIZE && value > WINDOW_BYTES_MAX) {
-    throw new ConnectionError(FLOW_CONTROL_ERROR, "a window is too large");
+    throw new ConnectionError(FLOW_CONTROL_ERROR, "flow-control window too large");
   }
 }

@@ -34,7 +34,7 @@ export class OutgoingCall {
   /** Bytes of DATA received since the last WINDOW_UPDATE for this stream. */
   uncredited = 0;
   /** The status if the server ends the stream now. */
-  status: CallStatus = { code: status.UNAVAILABLE, details: "the response has no status" };
+  status: CallStatus = { code: status.UNAVAILABLE, details: "the response is missing a status" };
 
   constructor(id: number, events: CallEvents<Buffer>, messageBytesMax: number, relay?: Relay) {
     this.relay = relay;

@@ -262,7 +262,7 @@ export class OutgoingConnection {
       this.#frames.push(chunk);
     } catch (error) {
       if (!(error instanceof ConnectionError || error instanceof HeaderBlockError)) throw error;
-      this.close(`the server violated HTTP/2: ${error.message}`);
+      this.close(`HTTP/2 protocol violation by the server: ${error.message}`);
     }
     // The frames may have enlarged the windows. Short requests go first, so that long ones cannot
     // use the whole window of the connection.

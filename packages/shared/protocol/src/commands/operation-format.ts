@@ -104,5 +104,5 @@ export function addPrefix<Request extends { readonly kind: string }>(
   prefix: Prefix,
 ): Request {
   if (namespace !== undefined) return namespace.addPrefix(operation, prefix);
-  throw new TypeError(`a namespace has no operation ${operation.kind}`);
+  throw new TypeError(`operation ${operation.kind} is not supported in a namespace`);
 }

@@ -75,14 +75,14 @@ const REQUEST_TEXTS: Readonly<Record<RequestRejectionReason, string>> = {
   "request-too-large": "etcdserver: request is too large",
   "session-operation":
     "holdfast: a batch that opens a session must contain nothing else, and only the leader may expire sessions",
-  "batch-size": "holdfast: a batch must have 1 to 1024 operations",
-  "session-id": "holdfast: a session id must have 16 bytes",
+  "batch-size": "holdfast: a batch must contain 1 to 1024 operations",
+  "session-id": "holdfast: a session id must be 16 bytes",
   "sequence-beyond-window": "holdfast: the batch exceeds its session's window",
   "lease-ttl": "etcdserver: too large lease TTL",
   "alarm-operation": "holdfast: use Maintenance.Alarm to change alarms",
   "auth-operation": "holdfast: use etcdserverpb.Auth to change users and roles",
   "limits-operation": "holdfast: only the leader may change the limits",
-  "lease-operation": `holdfast: invalid lease request: the id and the TTL must not be 0, one request renews at most ${LEASE_IDS_MAX} leases, and only the leader may expire a lease`,
+  "lease-operation": `holdfast: invalid lease request: the id and the TTL must not be 0, a request may renew at most ${LEASE_IDS_MAX} leases, and only the leader may expire a lease`,
 };
 
 /** Uses etcd's message if etcd has the same error. */
@@ -110,7 +110,7 @@ const FAILURES: Readonly<Record<ApplyFailure["reason"], readonly [RejectionCode,
   "lease-not-found": ["NOT_FOUND", "etcdserver: requested lease not found"],
   "key-not-found": ["INVALID_ARGUMENT", "etcdserver: key not found"],
   "not-an-integer": ["FAILED_PRECONDITION", "holdfast: the key's value is not a decimal integer"],
-  overflow: ["OUT_OF_RANGE", "holdfast: the value or the sum is beyond ±(2^53 - 1)"],
+  overflow: ["OUT_OF_RANGE", "holdfast: the value or the sum exceeds ±(2^53 - 1)"],
   compacted: ["OUT_OF_RANGE", COMPACTED_TEXT],
   "future-revision": ["OUT_OF_RANGE", FUTURE_TEXT],
   "session-expired": ["FAILED_PRECONDITION", "holdfast: the session does not exist"],
@@ -121,16 +121,16 @@ const FAILURES: Readonly<Record<ApplyFailure["reason"], readonly [RejectionCode,
   "too-many-sessions": ["RESOURCE_EXHAUSTED", "holdfast: too many sessions are open"],
   "sequence-forgotten": [
     "ABORTED",
-    "holdfast: the client acknowledged the result earlier, so it was deleted",
+    "holdfast: the result was already acknowledged by the client and has been discarded",
   ],
   "sequence-beyond-window": ["ABORTED", REQUEST_TEXTS["sequence-beyond-window"]],
   "too-many-deletions": [
     "RESOURCE_EXHAUSTED",
-    "holdfast: the keys to delete do not fit into the memory of the smallest member: delete smaller ranges, or run holdfast del --no-atomic",
+    "holdfast: the keys to delete exceed the memory of the smallest member: delete smaller ranges, or run holdfast del --no-atomic",
   ],
   "too-many-copies": [
     "RESOURCE_EXHAUSTED",
-    "holdfast: the puts with ignore_value would copy too many bytes: use several requests",
+    "holdfast: the puts with ignore_value would copy too many bytes: split them across several requests",
   ],
   "lease-exists": ["FAILED_PRECONDITION", "etcdserver: lease already exists"],
   "too-many-leases": [
@@ -162,7 +162,7 @@ const FAILURES: Readonly<Record<ApplyFailure["reason"], readonly [RejectionCode,
   ],
   "too-many-names": [
     "RESOURCE_EXHAUSTED",
-    `holdfast: at most ${AUTH_NAMES_MAX} users and roles, and ${PERMISSIONS_MAX} permissions of a role`,
+    `holdfast: limit exceeded: at most ${AUTH_NAMES_MAX} users and roles, and ${PERMISSIONS_MAX} permissions per role`,
   ],
 };
 
@@ -178,6 +178,6 @@ export function describeFailure({
   if (user === undefined) return { code, message };
   return {
     code,
-    message: `holdfast: user ${JSON.stringify(toText(user))} holds too many leases, and the rest are kept for other users: revoke some, or give the members more memory`,
+    message: `holdfast: user ${JSON.stringify(toText(user))} holds too many leases, and the rest are reserved for other users: revoke some, or give the members more memory`,
   };
 }

@@ -126,7 +126,7 @@ function decodeStep(step: RequestOp__Output, depth: number): TxnBranchOperation 
   if (step.request_range) return { kind: "range", query: decodeRange(step.request_range) };
   if (step.request_delete_range) return decodeDeleteRange(step.request_delete_range);
   if (step.request_txn) return txnAt(step.request_txn, depth + 1);
-  throw new RejectedRequestError("EMPTY_REQUEST_OP", "an operation of the transaction is empty");
+  throw new RejectedRequestError("EMPTY_REQUEST_OP", "a transaction operation is empty");
 }
 
 /** If the operand is missing or belongs to another target, it counts as 0 or empty. */

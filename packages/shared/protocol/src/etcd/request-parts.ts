@@ -101,14 +101,14 @@ class Walk {
       return;
     }
     const fieldEnd = this.#at + length;
-    if (fieldEnd > end) throw new UnreadableError("a field is longer than its message");
+    if (fieldEnd > end) throw new UnreadableError("a field overruns its message");
     this.#messagesLeft -= 1;
     this.message(kind, fieldEnd, depth + 1);
   }
 
   #skip(length: number, end: number): void {
     this.#at += length;
-    if (this.#at > end) throw new UnreadableError("a field is longer than its message");
+    if (this.#at > end) throw new UnreadableError("a field overruns its message");
   }
 
   /** A 32-bit number has up to five bytes, or ten if it is negative. */
@@ -188,8 +188,7 @@ export class MessageForms {
   #kindOf({ name, label, type, typeName }: FieldDescriptor, scope: string): FieldKind {
     if (type === "TYPE_MESSAGE") return this.fieldsOf(typeName, scope);
     const scalar = SCALARS.get(type);
-    if (scalar === undefined)
-      throw new Error(`field ${name} has the type ${type}, which is not supported here`);
+    if (scalar === undefined) throw new Error(`field ${name} has unsupported type ${type}`);
     return label === "LABEL_REPEATED" && scalar !== "bytes" ? "numbers" : scalar;
   }
 
@@ -198,7 +197,7 @@ export class MessageForms {
     for (let within = scope; ; within = within.slice(0, Math.max(0, within.lastIndexOf(".")))) {
       const path = within === "" ? name : `${within}.${name}`;
       if (path in this.#definition) return path;
-      if (within === "") throw new Error(`there is no message ${name} as seen from ${scope}`);
+      if (within === "") throw new Error(`cannot resolve message ${name} from ${scope}`);
     }
   }
 }

@@ -58,7 +58,7 @@ test("a failed operation has the status of its reason", () => {
   expect(statusOfFailure({ reason: "too-many-deletions" })).toEqual({
     code: status.RESOURCE_EXHAUSTED,
     details:
-      "holdfast: the keys to delete do not fit into the memory of the smallest member: delete smaller ranges, or run holdfast del --no-atomic",
+      "holdfast: the keys to delete exceed the memory of the smallest member: delete smaller ranges, or run holdfast del --no-atomic",
   });
 });
 

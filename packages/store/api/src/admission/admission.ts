@@ -28,7 +28,7 @@ type Asker = Pick<Caller, "client" | "priority" | "admittedAt"> & {
 
 // Created once, because recording a stack trace costs more than the rest of a rejection.
 const TOO_MANY_WAIT = new OverloadedError(
-  "this node is overloaded: too many requests are already waiting",
+  "this node is overloaded: too many requests are already queued",
 );
 const OTHERS_WENT_FIRST = new OverloadedError(
   "this node is overloaded: other clients' requests took priority",
@@ -37,7 +37,7 @@ const TOO_LITTLE_TIME = new OverloadedError(
   "this node is overloaded: the request's deadline is too close",
 );
 const ABOVE_RATE_LIMIT = new OverloadedError(
-  "the keyspace's rate limit is exceeded: send fewer requests, or raise the limit with holdfast keyspace update",
+  "keyspace rate limit exceeded: send fewer requests, or raise the limit with holdfast keyspace update",
 );
 
 /** After a rejection, the node counts as overloaded for this time, in ms. */

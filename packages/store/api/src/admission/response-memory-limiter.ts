@@ -211,7 +211,7 @@ export class ResponseMemoryLimiter {
 
 function overloaded(): OverloadedError {
   return new OverloadedError(
-    "this node has no memory for another large response, because it is sending many: try again, or read in pages with a limit",
+    "response memory limit reached: this node is sending too many large responses; try again, or paginate with a limit",
   );
 }
 

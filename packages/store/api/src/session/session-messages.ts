@@ -217,13 +217,13 @@ export function invalidBatchError(
   if (reason === "too-many-operations") {
     return new SessionRejectedError(
       "TOO_MANY_OPERATIONS",
-      `the transaction has more than ${txnOperationsMax} writes, reads or comparisons; split it, read a range in place of single keys, or raise clients.txnOperationsMax`,
+      `the transaction exceeds ${txnOperationsMax} writes, reads or comparisons; split it, read a range instead of individual keys, or raise clients.txnOperationsMax`,
     );
   }
   if (reason === "request-too-large") {
     return new SessionRejectedError(
       "REQUEST_TOO_LARGE",
-      `the request has more than ${requestBytesMax} bytes; split the value or the transaction, or raise clients.requestBytesMax`,
+      `the request exceeds ${requestBytesMax} bytes; split the value or the transaction, or raise clients.requestBytesMax`,
     );
   }
   const where = operation === undefined ? "" : `operation ${operation}: `;

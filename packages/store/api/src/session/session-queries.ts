@@ -36,7 +36,7 @@ export function prepareQueries(
   if (declared > queriesMax) {
     throw new SessionRejectedError(
       "TOO_MANY_QUERIES",
-      `a request has ${declared} queries; the limit is ${queriesMax}`,
+      `a request contains ${declared} queries; the limit is ${queriesMax}`,
     );
   }
   const queries = decodeQueries(bytes, { queriesMax });

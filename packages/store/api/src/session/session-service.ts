@@ -54,10 +54,11 @@ export class SessionService {
 
   /** @throws {OverloadedError} if this node has too many streams or is stopping. */
   open(sink: SessionSink, identity?: Identity, audit?: RequestAudit): SessionStream {
-    if (this.#isDraining) throw new OverloadedError("this node is stopping; connect to another");
+    if (this.#isDraining)
+      throw new OverloadedError("this node is shutting down; connect to another node");
     if (this.#streams.size >= this.#ports.limits.streamsMax) {
       throw new OverloadedError(
-        `${this.#streams.size} session streams are open here; connect to another node`,
+        `${this.#streams.size} session streams are already open on this node; connect to another node`,
       );
     }
     const stream = new SessionStream(this.#ports, sink, {

@@ -230,10 +230,10 @@ export class SessionStream {
   #violationOf(request: SessionStartRequest): string | undefined {
     if (this.#state !== "waiting") return "the stream has already been started";
     if (request.protocol !== SESSION_PROTOCOL) {
-      return `this server speaks protocol ${SESSION_PROTOCOL}, the client ${request.protocol}: install the SDK version that matches the server`;
+      return `protocol mismatch (server ${SESSION_PROTOCOL}, client ${request.protocol}): install the SDK version that matches the server`;
     }
     if (request.sessionId.length !== SESSION_ID_BYTES) {
-      return `a session id has ${SESSION_ID_BYTES} bytes`;
+      return `a session id must be ${SESSION_ID_BYTES} bytes`;
     }
     if (isNodeSession(request.sessionId))
       return "this session id is reserved for nodes: use random bytes";
@@ -318,7 +318,10 @@ export class SessionStream {
   /** @throws {SessionRejectedError} if the batch may not be proposed on this stream. */
   #check(batch: CommandBatch): void {
     if (batch.firstSequence === 0) {
-      throw new SessionRejectedError("SESSION_PROTOCOL", "session sequence numbers start at 1");
+      throw new SessionRejectedError(
+        "SESSION_PROTOCOL",
+        "session sequence numbers must start at 1",
+      );
     }
     if (!equalBytes(batch.session, this.#session)) {
       throw new SessionRejectedError(
@@ -345,7 +348,7 @@ export class SessionStream {
   /** @throws {NoQuorumError} */
   #checkQuorum(): void {
     const { lacksQuorum, notServingReason } = this.#ports.replica.status();
-    if (lacksQuorum) throw new NoQuorumError(notServingReason ?? "no quorum can be reached");
+    if (lacksQuorum) throw new NoQuorumError(notServingReason ?? "quorum is unreachable");
   }
 
   #read(request: SessionRequest, inFlight: RequestInFlight): void {

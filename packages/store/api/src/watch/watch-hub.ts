@@ -106,11 +106,12 @@ export class WatchHub {
   /** Why this node cannot take another watch of this range; `undefined` if it can. */
   fullReason(range: KeyRange): string | undefined {
     const { watchesMax, keyBytesMax } = this.#limits;
-    if (this.watchers >= watchesMax) return `holdfast: this node has ${watchesMax} watches already`;
-    if (this.#memoryShare >= 1) return "holdfast: this node has no memory for more watches";
+    if (this.watchers >= watchesMax)
+      return `holdfast: watch limit of ${watchesMax} reached on this node`;
+    if (this.#memoryShare >= 1) return "holdfast: watch memory limit reached on this node";
     const isTooMuch = this.#keyBytes + keyBytesOf(range) > keyBytesMax;
     return isTooMuch
-      ? `holdfast: the keys of this node's watches are limited to ${keyBytesMax} bytes`
+      ? `holdfast: watch keys on this node are limited to ${keyBytesMax} bytes`
       : undefined;
   }
 

@@ -82,14 +82,15 @@ export class WatchService {
    * @throws {OverloadedError} if the node is stopping.
    */
   open(sink: WatchSink, { requireLeader, identity }: WatchOptions): WatchStream {
-    if (this.#isDraining) throw new OverloadedError("this node is stopping; connect to another");
+    if (this.#isDraining)
+      throw new OverloadedError("this node is shutting down; connect to another node");
     const { hasJoined, lacksQuorum, notServingReason } = this.#ports.replica.status();
     if (!hasJoined) {
       throw new NoLeaderError(
         `this node is not serving yet: ${notServingReason ?? "it is joining"}`,
       );
     }
-    if (requireLeader && lacksQuorum) throw new NoLeaderError("no quorum can be reached");
+    if (requireLeader && lacksQuorum) throw new NoLeaderError("quorum is unreachable");
     const stream = new WatchStream({
       ...this.#ports,
       hub: this.hub,
@@ -113,7 +114,7 @@ export class WatchService {
     this.#isDraining = true;
     this.#leaderMonitor.stop();
     this.hub.stop();
-    this.endStreams("this node is stopping");
+    this.endStreams("this node is shutting down");
   }
 
   /** Ends the open streams with an error after which clients resume them. */

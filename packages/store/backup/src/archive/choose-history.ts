@@ -20,7 +20,7 @@ export function chooseHistory(
   wanted?: string,
   { time = Number.POSITIVE_INFINITY, now = Number.POSITIVE_INFINITY }: RestorePoint = {},
 ): History {
-  if (histories.length === 0) throw new NotRestorableError("the target has no backup");
+  if (histories.length === 0) throw new NotRestorableError("the target contains no backup");
   const all = namedHistories(histories, wanted);
   // The clock may have been ahead when a history began.
   const hasBegun = ({ beganAt, objects }: History): boolean =>
@@ -30,7 +30,7 @@ export function chooseHistory(
   const chosen = named.find((each) => named.every((other) => descends(each, other, histories)));
   if (chosen !== undefined) return chosen;
   throw new ClusterNotChosenError(
-    `the target has ${named.length} backups with different data:\n${listHistories(named)}`,
+    `the target contains ${named.length} backups with different data:\n${listHistories(named)}`,
   );
 }
 
@@ -50,7 +50,7 @@ export function namedHistories(
   );
   if (named.length > 0) return named;
   throw new ClusterNotChosenError(
-    `the target has no cluster ${wanted}, only:\n${listHistories(histories)}`,
+    `the target does not contain cluster ${wanted}, only:\n${listHistories(histories)}`,
   );
 }
 

@@ -163,7 +163,7 @@ export class History {
     const place = locateTime(this.#chains.flat(), this.marks, { time, now });
     if (typeof place !== "string") return place;
     throw new NotRestorableError(
-      `the backup of cluster ${this.id} cannot determine its state at ${isoTime(time)}: ${place}. Use --revision for each keyspace; with --prefix '' --dry-run it shows the keys that differ. The backup has ${this.describe()}`,
+      `the backup of cluster ${this.id} cannot determine its state at ${isoTime(time)}: ${place}. Use --revision for each keyspace; add --prefix '' --dry-run to see the keys that differ. The backup has ${this.describe()}`,
     );
   }
 
@@ -263,9 +263,9 @@ export class History {
   #lacks({ revision, time }: RestorePoint): string {
     const has = `has ${this.describe()}`;
     if (this.all("snapshots").length === 0) return has;
-    if (revision !== undefined) return `does not have revision ${revision}; it ${has}`;
-    if (time !== undefined) return `does not have the state at ${isoTime(time)}; it ${has}`;
-    return `lacks entries before its newest revision ${this.newest?.revision}; for --revision it ${has}`;
+    if (revision !== undefined) return `does not contain revision ${revision}; it ${has}`;
+    if (time !== undefined) return `does not contain the state at ${isoTime(time)}; it ${has}`;
+    return `is missing entries before its newest revision ${this.newest?.revision}; for --revision it ${has}`;
   }
 }
 

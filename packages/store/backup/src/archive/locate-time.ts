@@ -59,7 +59,7 @@ export function locateTime(
   const place = placeIn(span, time);
   const doubt =
     others.length > 0
-      ? "the clocks of its leaders showed that time more than once"
+      ? "that time occurred more than once on the leader clocks"
       : doubtAbout(span, spans, { time, dated: place.before?.time ?? time }, isFuture);
   if (doubt === undefined) return place;
   const choices = [span, ...others].map((each) => revisionsOf(placeIn(each, time)));
@@ -114,7 +114,7 @@ function placeOutside(
     return isSteady || next?.readings[0]?.isFirst ? place : "a leader's clock has jumped";
   }
   if (isSteady && next.from - former.to < CLOCK_UNCERTAINTY_MS) return place;
-  return `it has no timestamps from ${isoTime(former.to)} to ${isoTime(next.from)}, because no leader ran or a clock jumped. Before that gap it was at revision ${place.before?.revision}`;
+  return `it has no timestamps from ${isoTime(former.to)} to ${isoTime(next.from)}, because there was no leader or a clock jumped. Before that gap it was at revision ${place.before?.revision}`;
 }
 
 /** @param dated the last reading up to `time` */
@@ -125,7 +125,7 @@ function doubtAbout(
   isFuture: (span: Span) => boolean,
 ): string | undefined {
   if (isFuture(span))
-    return `its timestamps reach ${isoTime(span.to)}, so the clock of the leader or of this machine is wrong`;
+    return `its timestamps extend to ${isoTime(span.to)}, so the clock on the leader or on this machine is wrong`;
   const near = spans.find(({ from, jumpMs }) => {
     const size = Math.abs(jumpMs);
     return (
@@ -139,7 +139,7 @@ function doubtAbout(
     .slice(0, spans.indexOf(span))
     .find((each) => each.to > dated + JUMP_MS_MIN && !isFuture(each));
   if (ahead !== undefined && (dated - span.from < CLOCK_UNCERTAINTY_MS || time > span.to))
-    return `a leader's clock went back from ${isoTime(ahead.to)} to ${isoTime(span.from)}`;
+    return `a leader's clock jumped backward from ${isoTime(ahead.to)} to ${isoTime(span.from)}`;
   return undefined;
 }
 

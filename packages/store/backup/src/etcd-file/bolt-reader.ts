@@ -120,7 +120,7 @@ export class BoltReader {
       position + bytes <= this.#source.size,
       "it references a page past the end of the file",
     );
-    checkIntact(bytes <= PAGE_BYTES_MAX, `a page has more than ${PAGE_BYTES_MAX} bytes`);
+    checkIntact(bytes <= PAGE_BYTES_MAX, `a page exceeds ${PAGE_BYTES_MAX} bytes`);
     return this.#source.read(position, bytes);
   }
 }

@@ -185,7 +185,7 @@ function* authChanges(database: BoltReader): Generator<AuthChange> {
     const cost = password.length === 0 ? 0 : BCRYPT_HASH.exec(toByteString(password))?.[1];
     checkSupported(
       cost !== undefined,
-      `an unknown kind of password hash for the user ${JSON.stringify(user)}`,
+      `an unknown password hash type for the user ${JSON.stringify(user)}`,
     );
     checkSupported(
       Number(cost) <= BCRYPT_COST_MAX,
@@ -231,7 +231,7 @@ function byName<Value>(
 ): ReadonlyMap<ByteString, Value> {
   const entries = Array.from(database.entries(bucket), ([name, value]) => {
     checkIntact(name.length > 0, "a name is empty");
-    const problem = `a user or role whose name has more than ${AUTH_NAME_BYTES_MAX} bytes`;
+    const problem = `a user or role name longer than ${AUTH_NAME_BYTES_MAX} bytes`;
     checkSupported(name.length <= AUTH_NAME_BYTES_MAX, problem);
     return [toByteString(name), decoded(decode, value)] as const;
   });
@@ -249,7 +249,7 @@ function decoded<Value>(decode: (bytes: Uint8Array) => Value, bytes: Uint8Array)
 function checkSupported(condition: boolean, found: string): void {
   if (condition) return;
   throw new SnapshotUnsupportedError(
-    `the snapshot has ${found}. Holdfast cannot store that: change it in etcd, and save a new snapshot`,
+    `the snapshot contains ${found}, which Holdfast cannot store: change it in etcd, and save a new snapshot`,
   );
 }
 

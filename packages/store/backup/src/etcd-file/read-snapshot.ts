@@ -127,7 +127,7 @@ async function withConverted<Result>(
 function checkedHash(file: BoltSource): Buffer {
   checkIntact(
     file.size % BLOCK_BYTES === HASH_BYTES,
-    "it does not end with a hash: it is incomplete, or `etcdctl snapshot save` did not write it",
+    "it has no trailing hash: it is incomplete, or was not written by `etcdctl snapshot save`",
   );
   const end = file.size - HASH_BYTES;
   const hash = createHash("sha256");

@@ -108,7 +108,7 @@ export function placeKeyspaces({
     if (!(error instanceof KeyspaceError)) throw error;
     throw new KeyspaceError(
       error.code,
-      `${error.message}. The restore needs fewer nodes with --replicas 3, and leaves the named keyspaces out with --keyspace default`,
+      `${error.message}. Use --replicas 3 to restore with fewer nodes, or --keyspace default to omit the named keyspaces`,
     );
   }
   return catalogue;

@@ -71,7 +71,7 @@ export function partOf(
   const part = parts[at];
   if (part !== undefined) return { ...part, start: endOf(parts.slice(0, at)) };
   throw new NotRestorableError(
-    `the file has no data for keyspace ${wanted}: choose one of ${parts.map(({ keyspace }) => keyspace).join(", ")}`,
+    `the file contains no data for keyspace ${wanted}: choose one of ${parts.map(({ keyspace }) => keyspace).join(", ")}`,
   );
 }
 

@@ -90,7 +90,7 @@ export async function* contentOf(
   path: string,
   { progress, keyspace }: SnapshotListener,
 ): AsyncGenerator<Uint8Array> {
-  if (path.includes("://")) throw new NotASnapshotError(`${path} is a URL, not the path of a file`);
+  if (path.includes("://")) throw new NotASnapshotError(`${path} is a URL, not a file path`);
   const file = await open(path).catch((cause: unknown) => {
     throw new NotASnapshotError(`${path} cannot be read: ${messageOf(cause)}`, { cause });
   });
@@ -179,7 +179,7 @@ class SnapshotFileDecoder {
       this.#rest.length < END_BYTES ||
       fileBytes % BLOCK_BYTES !== HASH_BYTES
     ) {
-      throw this.#corrupted(`it has ${fileBytes} bytes: it is incomplete`);
+      throw this.#corrupted(`it is incomplete: only ${fileBytes} bytes`);
     }
     const end = decodeEnd(this.#rest.subarray(-END_BYTES, -HASH_BYTES));
     if (
@@ -205,7 +205,7 @@ class SnapshotFileDecoder {
     if (head === undefined) throw this.#corrupted("its first block is not a snapshot header");
     if (typeof head !== "number") return head;
     throw this.#corrupted(
-      `it has format version ${head}, and this build reads version ${SNAPSHOT_FILE_VERSION}: use the newer build that wrote it`,
+      `it uses format version ${head}, but this build reads version ${SNAPSHOT_FILE_VERSION}: use the newer build that wrote it`,
     );
   }
 

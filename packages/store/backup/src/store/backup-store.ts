@@ -36,7 +36,7 @@ export class BackupObjectMissingError extends HoldfastError {
   readonly outcome = "not-applied";
 
   constructor(target: string, name: string, options?: ErrorOptions) {
-    super(`${target} has no object ${name}`, options);
+    super(`${target} does not contain the object ${name}`, options);
   }
 }
 

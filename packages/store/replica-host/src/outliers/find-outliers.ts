@@ -93,7 +93,7 @@ function starved(name: string, cluster: ClusterVitals): Outlier | undefined {
   const found = compare(name, "stallMs", cluster);
   if (!found || found.ownMs < OUTLIER_RATIO * (peerMedian(name, "peakLagMs", cluster) ?? 0))
     return undefined;
-  const detail = `its event loop stalls for ${found.evidence}`;
+  const detail = `its event loop is stalling for ${found.evidence}`;
   return { name, cause: "cpu", detail, severityMs: found.ownMs };
 }
 
@@ -101,7 +101,7 @@ function slowDisk(name: string, cluster: ClusterVitals): Outlier | undefined {
   const severityMs = cluster.get(name)?.fsyncMs ?? 0;
   const found = compare(name, "fsyncMs", cluster, lagAllowanceMs([name], cluster));
   if (found)
-    return { name, cause: "disk", detail: `WAL fsync takes ${found.evidence}`, severityMs };
+    return { name, cause: "disk", detail: `WAL fsync is taking ${found.evidence}`, severityMs };
   if (severityMs < STALLED_DISK_MS || peerMedian(name, "fsyncMs", cluster) !== undefined)
     return undefined;
   const detail = `WAL fsync has stalled for ${format(severityMs)}`;
@@ -148,7 +148,7 @@ function slowNetwork(name: string, links: readonly Link[]): Outlier | undefined 
     return undefined;
   if (ownMedian.excessMs < RAW_OUTLIER_RATIO * othersMedian.excessMs) return undefined;
   const detail = Number.isFinite(ownMedian.excessMs)
-    ? `delay or packet loss adds ${format(ownMedian.excessMs)} to its round trips, versus ${format(othersMedian.excessMs)} between its peers`
+    ? `latency or packet loss is adding ${format(ownMedian.excessMs)} to its round trips, versus ${format(othersMedian.excessMs)} between its peers`
     : "it cannot reach most of its peers";
   return { name, cause: "network", detail, severityMs: ownMedian.networkMs };
 }
@@ -181,7 +181,7 @@ function badLink(
   const others = links.filter((other) => other !== link).map(({ excessMs }) => excessMs);
   if (others.length === 0 || link.networkMs < 2 * OUTLIER_RATIO * Math.max(...others))
     return undefined;
-  const detail = `delay or packet loss adds ${format(link.excessMs)} to its round trips to ${peer}`;
+  const detail = `latency or packet loss is adding ${format(link.excessMs)} to its round trips to ${peer}`;
   return { name, cause: "link", peer, detail, severityMs: link.networkMs };
 }
 

@@ -35,7 +35,7 @@ export async function checkForcedStart(
   if (living.length > 0) {
     const names = [...new Set(running.map((one) => one.name))].sort().join(", ");
     throw refusal(
-      `the cluster of ${name} has a quorum, because ${names} responded. The flag would stop them and lose their writes. Start ${name} without it`,
+      `the cluster of ${name} has a quorum, because ${names} responded. The flag would stop them and discard their writes. Start ${name} without it`,
     );
   }
   const { generation } = system;
@@ -47,7 +47,7 @@ export async function checkForcedStart(
   const hasGrown = members.some((one) => one.name !== name && !generation.isLost(one));
   if (hasGrown && (await new KeyspaceFiles(host.storage.files).read("forced"))) {
     throw refusal(
-      `the last start of ${name} had this flag too, and the cluster has new members since. Remove the flag. If they are lost too, start ${name} once without it, then with it`,
+      `${name} was also last started with this flag, and members have been added since. Remove the flag. If they are lost too, start ${name} once without it, then with it`,
     );
   }
 }
@@ -62,5 +62,5 @@ export async function recordForcedStart(system: SystemGroup, host: NodeDeps): Pr
 }
 
 function refusal(why: string): RecoveryError {
-  return new RecoveryError("NOT_RECOVERABLE", `--force-new-cluster has changed nothing: ${why}`);
+  return new RecoveryError("NOT_RECOVERABLE", `--force-new-cluster made no changes: ${why}`);
 }

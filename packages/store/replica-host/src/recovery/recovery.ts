@@ -127,7 +127,7 @@ export class Recovery {
     if (rebuild !== undefined) {
       throw new RecoveryError(
         "NOT_RECOVERABLE",
-        `${storage.path} is being rebuilt and may lack data: force the new cluster on another member`,
+        `${storage.path} is being rebuilt and may be missing data: force the new cluster on another member`,
       );
     }
     const others = profiles.filter(({ name }) => name !== self.name);
@@ -139,7 +139,7 @@ export class Recovery {
       const places = elsewhere.map(({ name, nodes }) => `${name} (on ${nodes.join(", ")})`);
       throw new RecoveryError(
         "NOT_RECOVERABLE",
-        `--force-new-cluster would lose keyspaces that ${self.name} does not have: ${places.join(", ")}. Start all surviving nodes without this flag, and run holdfast cluster recover --lost NAMES`,
+        `--force-new-cluster would lose keyspaces that ${self.name} does not host: ${places.join(", ")}. Start all surviving nodes without this flag, and run holdfast cluster recover --lost NAMES`,
       );
     }
     if (others.length > 0) await checkForcedStart(system, this.#host, membership);
@@ -163,7 +163,7 @@ export class Recovery {
     if (plan.id !== planId && !isBegun) {
       throw new RecoveryError(
         "PLAN_OUTDATED",
-        "the cluster has changed since the plan was made, and nothing was done: run the command again",
+        "the cluster has changed since the plan was made, so nothing was done: rerun the command",
       );
     }
     if (plan.isComplete) return plan;
@@ -177,14 +177,14 @@ export class Recovery {
     if (backups === undefined || cluster === undefined || !["force", "wait"].includes(action))
       return [];
     const unknown = (why: string): string[] => [
-      `the backup may have later writes, but this node cannot read it (${why}): see holdfast backup status`,
+      `the backup may contain later writes, but this node cannot read it (${why}): see holdfast backup status`,
     ];
     const comparing = backups.newest(id === undefined ? undefined : name, cluster).then(
       (newest) => {
         if (newest === undefined || newest.revision <= revisionOf(survivors)) return [];
         const { target, history, revision } = newest;
         return [
-          `the backup has later writes, up to revision ${revision}. After the recovery, this shows the keys that differ, and without --dry-run it writes them: holdfast backup restore-keys '${target}' --keyspace ${name} --cluster ${history} --revision ${revision} --prefix '' --dry-run`,
+          `the backup contains later writes, up to revision ${revision}. After the recovery, run this to list the keys that differ, and omit --dry-run to write them: holdfast backup restore-keys '${target}' --keyspace ${name} --cluster ${history} --revision ${revision} --prefix '' --dry-run`,
         ];
       },
       (failure: unknown) => unknown(messageOf(failure)),
@@ -214,7 +214,7 @@ export class Recovery {
       const names = [...new Set(members.map(({ name }) => name))].sort().join(", ");
       throw new RecoveryError(
         "MEMBER_NOT_FOUND",
-        `there is no member ${unknown}: the members are ${names}`,
+        `member ${unknown} not found: the members are ${names}`,
       );
     }
     await Promise.all(
@@ -223,14 +223,14 @@ export class Recovery {
           const response = await system.network.hello(address, REQUEST_MS).catch(() => undefined);
           // A node that has returned with an empty directory is still lost.
           if (response?.storeId === member.storeId && response.clusterId !== undefined)
-            throw notLost(member.name, `responds at ${address}`);
+            throw notLost(member.name, `is responding at ${address}`);
         }),
       ),
     );
     assertAllResponded(findings, lost, [self.name]);
     const ofDefault = keyspaces.at(-1);
     if (ofDefault?.action !== "restore") return findings;
-    const why = ["no survivor has a replica of default", ...ofDefault.problems].join("; ");
+    const why = ["no surviving node has a replica of default", ...ofDefault.problems].join("; ");
     throw new RecoveryError(
       "NOT_RECOVERABLE",
       `${why}. Keep the directories, and restore a backup: docs/guides/restore.md`,
@@ -242,7 +242,7 @@ export class Recovery {
     const { self, wallClock, logger } = this.#host;
     const { clusterId: cluster } = this.#deps.system.identity();
     if (cluster === undefined)
-      throw new RecoveryError("NOT_RECOVERABLE", `${self.name} belongs to no cluster`);
+      throw new RecoveryError("NOT_RECOVERABLE", `${self.name} does not belong to a cluster`);
     const former = generation.current;
     const next: Generation = {
       cluster,
@@ -275,7 +275,7 @@ export class Recovery {
     const { system } = this.#deps;
     const { clock } = this.#host;
     const deadline = clock.now() + RECOVERY_MS_MAX;
-    let obstacle = "the node is stopping";
+    let obstacle = "the node is shutting down";
     // A `Hello` lets the other survivors enter the generation. They also ask for it by themselves.
     for (const { name, peerAddress } of first.members) {
       if (first.nodes.includes(name) && name !== this.#host.self.name)
@@ -382,6 +382,6 @@ function revisionOf(survivors: FoundKeyspace["survivors"]): Revision {
 function incomplete(why: string): RecoveryError {
   return new RecoveryError(
     "RECOVERY_INCOMPLETE",
-    `the recovery has not finished: ${why}. Run the command again`,
+    `the recovery did not complete: ${why}. Rerun the command`,
   );
 }

@@ -159,7 +159,7 @@ export class Survivors {
     );
     const problems = stores.flatMap(({ node, delay, damage }) => {
       if (damage !== undefined)
-        return `the replica on ${node} is corrupted, and its files stay: ${damage}`;
+        return `the replica on ${node} is corrupted, and its files are kept: ${damage}`;
       return delay === undefined ? [] : `the replica on ${node} is not running: ${delay}`;
     });
     const action = recoveryAction(
@@ -213,14 +213,14 @@ export function assertAllResponded(
 export function notLost(node: string, sign: string): RecoveryError {
   return new RecoveryError(
     "NODE_NOT_LOST",
-    `${node} is not lost: it ${sign}. Leave it out of --lost, or stop it permanently`,
+    `${node} is not lost: it ${sign}. Omit it from --lost, or stop it permanently`,
   );
 }
 
 function unanswered(node: string, failure: unknown): RecoveryError {
   const message =
     codeOf(failure) === "NOT_SERVED"
-      ? `${node} runs a version without this command: upgrade it first`
+      ? `${node} is running a version that does not support this command: upgrade it first`
       : `${node} is not responding (${messageOf(failure)}): start it with its data, or add it to --lost`;
   return new RecoveryError("SURVIVOR_UNREACHABLE", message);
 }

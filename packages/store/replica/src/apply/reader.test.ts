@@ -163,7 +163,7 @@ describe("limits", () => {
 
     expect(refused).toMatchObject({
       code: "OVERLOADED",
-      message: "100 reads are already waiting",
+      message: "100 reads are already queued",
     });
     const settled = await fixture.until(Promise.allSettled(reads));
     const failures = settled.filter(({ status }) => status === "rejected");

@@ -63,7 +63,7 @@ export class Reader {
   async #readLater<Result>(begin: () => Steps<Result>, signal?: Aborted): Promise<Result> {
     const { pendingReadsMax } = this.#options;
     if (this.#slices.waitingCount >= pendingReadsMax) {
-      throw new OverloadedError(`${pendingReadsMax} reads are already waiting`);
+      throw new OverloadedError(`${pendingReadsMax} reads are already queued`);
     }
     await this.#slices.next();
     checkWanted(signal);

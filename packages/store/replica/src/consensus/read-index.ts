@@ -54,7 +54,7 @@ export class ReadIndex {
     const { options } = this.#context;
     const { pendingReadsMax } = options;
     if (Math.max(this.#open.size, this.#waiters.count) >= pendingReadsMax) {
-      return Promise.reject(new OverloadedError(`${pendingReadsMax} reads are already waiting`));
+      return Promise.reject(new OverloadedError(`${pendingReadsMax} reads are already queued`));
     }
     if (call.signal?.aborted === true) {
       return Promise.reject(new CallAbortedError("the call was cancelled", "not-applied"));
@@ -150,7 +150,7 @@ export class ReadIndex {
     const why =
       this.#core.leader === undefined
         ? "there is no leader"
-        : "the leader did not confirm it, or this node did not catch up, in time";
+        : "timed out waiting for the leader to confirm it, or for this node to catch up";
     return new RequestTimedOutError(`the read was not served: ${why}`, "not-applied");
   }
 

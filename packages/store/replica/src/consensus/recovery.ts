@@ -52,7 +52,7 @@ function checkConsistent({ head, lastIndex }: WalRecovered, applied: LogIndex): 
   if (floor > lastIndex) {
     throw new StoreInconsistentError(
       `the state is applied up to entry ${applied} and entry ${head.hardState.commit} is committed, ` +
-        `but the log ends at ${lastIndex}: its end was lost`,
+        `but the log ends at ${lastIndex}: its tail was lost`,
     );
   }
   if (applied < head.compacted.index) {

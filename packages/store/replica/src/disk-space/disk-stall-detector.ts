@@ -42,7 +42,7 @@ export class DiskStallDetector {
     const ms = Math.ceil(this.#clock.now() - this.#since);
     this.#isReported = ms >= this.#stallMs;
     if (this.#isReported)
-      this.#logger.warn({ event: "disk", ms }, "disk stall: a WAL write is not completing");
+      this.#logger.warn({ event: "disk", ms }, "disk stall: a WAL write is blocked");
     return this.#isReported ? undefined : this.#stallMs - ms;
   }
 }

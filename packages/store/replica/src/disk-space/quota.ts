@@ -111,7 +111,7 @@ export class QuotaMonitor {
   flushed(): void {
     if (this.#longKeyShare < SPACE_LEVELS.full) return;
     this.#isOverQuota = true;
-    this.#raise(this.#deps.self, "the memory for long keys is exhausted");
+    this.#raise(this.#deps.self, "the memory budget for long keys is exhausted");
   }
 
   get #bytes(): number {

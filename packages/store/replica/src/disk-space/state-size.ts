@@ -35,7 +35,7 @@ export function quotaWarning(stateBytes: number, quotaBytes: number): string | u
   const share = quotaShare(stateBytes, quotaBytes);
   if (warningLevel(share) === 0) return undefined;
   const percent = Math.floor(100 * share);
-  return `the state takes ${percent}% of its quota of ${quotaBytes} bytes: delete keys, or raise limits.quotaBytes`;
+  return `the state takes ${percent}% of its ${quotaBytes}-byte quota: delete keys, or raise limits.quotaBytes`;
 }
 
 /** The shortest and the longest interval of measurements, in ms. */

@@ -127,7 +127,7 @@ test("a standby waits for an operator if the cluster is configured so", async ()
   await time.advance(2 * DEAD_AFTER_MS);
 
   expect(proposed).toEqual([]);
-  expect(healing.explain()?.[0]).toContain("only an operator promotes");
+  expect(healing.explain()?.[0]).toContain("only an operator can promote");
 });
 
 test("a standby replaces a voter that has been disconnected for the configured time", async () => {
@@ -137,7 +137,7 @@ test("a standby replaces a voter that has been disconnected for the configured t
   await time.advance(DEAD_AFTER_MS - 1_000);
   expect(proposed).toEqual([]);
   expect(healing.explain()).toEqual([
-    "n3 is not replaced: disconnected for 58 s of 60 s",
+    "n3 is not being replaced: disconnected for 58 s of 60 s",
     "standby n4 is ready",
   ]);
   await time.advance(2_000);
@@ -219,7 +219,7 @@ describe("no voter is replaced", () => {
     await time.advance(2 * DEAD_AFTER_MS);
 
     expect(proposed).toEqual([]);
-    expect(healing.explain()?.[0]).toBe(`n${lost[0]} is not replaced: ${reason}`);
+    expect(healing.explain()?.[0]).toBe(`n${lost[0]} is not being replaced: ${reason}`);
   });
 
   test("until a missing member has responded for longer than an election timeout", async () => {
@@ -267,7 +267,7 @@ describe("a standby is chosen", () => {
     lose(3);
     await time.advance(2 * DEAD_AFTER_MS);
     expect(healing.explain()).toEqual([
-      "n3 is not replaced: no standby is ready",
+      "n3 is not being replaced: no standby is ready",
       "standby n4 is not ready: it has not caught up",
     ]);
     behind.clear();

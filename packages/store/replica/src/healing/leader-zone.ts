@@ -53,7 +53,7 @@ export class LeaderZone {
       return { decision: `the leader is not in zone ${zone}: ${reason}`, successor: undefined };
     };
     if (membership.healingPaused === true) return stays("healing is paused");
-    if (view.isChanging) return stays("the membership is changing");
+    if (view.isChanging) return stays("a membership change is in progress");
     if (this.#leftAt !== undefined && now - this.#leftAt < RETURN_MS) {
       const since = seconds(now - this.#leftAt);
       return stays(

@@ -67,14 +67,14 @@ export function reviewHealing(membership: Membership, view: HealingView): Healin
     const reason =
       replacement === undefined
         ? whyNotReplaced(membership, dead, view)
-        : "another voter is replaced first";
+        : "another voter is being replaced first";
     const standby = reason === undefined ? chooseStandby(membership, dead, view) : undefined;
     const name = nameOf(membership, dead);
     if (standby === undefined) {
-      decisions.push(`${name} is not replaced: ${reason ?? "no standby is ready"}`);
+      decisions.push(`${name} is not being replaced: ${reason ?? "no standby is ready"}`);
     } else {
       replacement = { dead, standby };
-      decisions.push(`${name} is replaced by ${nameOf(membership, standby)}`);
+      decisions.push(`${name} is being replaced by ${nameOf(membership, standby)}`);
     }
   }
   return { decisions: [...decisions, ...standbys], replacement };
@@ -122,7 +122,7 @@ function whyNotReplaced(
   const { voters, profiles, promotions, healingPaused } = membership;
   const { deadAfterMs, sinceReplacementMs } = view;
   if (healingPaused === true) return "healing is paused";
-  if (!view.promoteStandbys) return "only an operator promotes a standby in this cluster";
+  if (!view.promoteStandbys) return "only an operator can promote a standby in this cluster";
   if (view.isChanging) return "another membership change is in progress";
   const isMissing = (id: MemberId): boolean =>
     view.observed(id).condition === "disconnected" || view.wasJustMissing(id);
@@ -180,7 +180,7 @@ function whyNotReady(standby: MemberId, view: HealingView): string | undefined {
 function describeStandby(membership: Membership, id: MemberId, view: HealingView): string {
   const reason = whyNotReady(id, view);
   const name = nameOf(membership, id);
-  if (view.isRemote(name)) return `standby ${name} replaces no voter: it is in another region`;
+  if (view.isRemote(name)) return `standby ${name} cannot replace a voter: it is in another region`;
   return reason === undefined
     ? `standby ${name} is ready`
     : `standby ${name} is not ready: ${reason}`;

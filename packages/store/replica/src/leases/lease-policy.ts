@@ -1,6 +1,6 @@
 // The policy of LeaseKeeper, as pure functions of one lease (decisions 13 and 76).
 import type { Millis } from "@holdfast/base";
-import { type Lease, openMs } from "@holdfast/state-machine";
+import { attachWindowMs, type Lease } from "@holdfast/state-machine";
 
 /** The checkpoint interval. Leases with a shorter TTL need no checkpoints. */
 export const CHECKPOINT_MS: Millis = 60_000;
@@ -38,7 +38,7 @@ export function checkpointDueAt(
   { ttlSeconds, isOpen }: Pick<Lease, "ttlSeconds" | "isOpen">,
   { now, closesAt }: { readonly now: Millis; readonly closesAt: Millis | undefined },
 ): Millis | undefined {
-  if (isOpen) return closesAt ?? now + openMs(ttlSeconds);
+  if (isOpen) return closesAt ?? now + attachWindowMs(ttlSeconds);
   return ttlSeconds * 1000 > CHECKPOINT_MS ? now + CHECKPOINT_MS : undefined;
 }
 

@@ -70,7 +70,7 @@ export class LeaseRenewals {
     if (id === 0n) return Promise.resolve(0);
     if (this.#pending >= RENEWALS_PENDING_MAX) {
       return Promise.reject(
-        new OverloadedError(`${RENEWALS_PENDING_MAX} renewals are already waiting`),
+        new OverloadedError(`${RENEWALS_PENDING_MAX} renewals are already queued`),
       );
     }
     this.#pending++;

@@ -65,7 +65,7 @@ export class TtlRequests {
   async remainingMs(id: bigint, call: ReplicaCall): Promise<Millis | undefined> {
     if (this.#waiting >= PENDING_TTL_REQUESTS_MAX) {
       throw new OverloadedError(
-        `${PENDING_TTL_REQUESTS_MAX} lease TTL requests are already waiting`,
+        `${PENDING_TTL_REQUESTS_MAX} lease TTL requests are already queued`,
       );
     }
     this.#waiting++;
@@ -94,7 +94,7 @@ export class TtlRequests {
       if (this.#failure !== undefined) throw this.#failure;
       if (clock.now() + RETRY_MS >= call.deadline) {
         throw new RequestTimedOutError(
-          "no leader returned the lease's remaining TTL in time",
+          "timed out waiting for a leader to return the lease's remaining TTL",
           "not-applied",
         );
       }

@@ -107,7 +107,7 @@ export class LimitsKeeper {
       this.#cancel = clock.timer(RETRY_MS, () => this.check());
       return;
     }
-    logger[level]({ ...limits }, "keyspace limits follow the smallest member");
+    logger[level]({ ...limits }, "keyspace limits are determined by the smallest member");
     reports.askAll();
     this.check();
   }

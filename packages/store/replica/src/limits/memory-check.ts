@@ -60,7 +60,7 @@ export function checkMemory(
 }
 
 function errorOf(excess: keyof typeof REMEDIES): HoldfastError {
-  const message = `holdfast: this node lacks the memory ${REMEDIES[excess]}, or give all nodes more memory`;
+  const message = `holdfast: this node has insufficient memory ${REMEDIES[excess]}, or give all nodes more memory`;
   const hasKeys = excess === "deletions" || excess === "lease-keys" || excess === "expiring-keys";
   return hasKeys ? new TooManyKeysError(message) : new NoMemoryError(message);
 }

@@ -61,7 +61,7 @@ export class TableCheck {
   }
 
   #pace(bytes: number): Promise<void> {
-    if (this.#isStopped) return Promise.reject(new Error("the node is stopping"));
+    if (this.#isStopped) return Promise.reject(new Error("the node is shutting down"));
     void this.#rate.pass(bytes);
     // The bytes are read already, so the check also waits for their time.
     return this.#rate.pass(0);

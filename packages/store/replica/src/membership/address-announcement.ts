@@ -91,7 +91,7 @@ export class AddressAnnouncement {
     const pauseMs = backoffMs(this.#retries++, this.#deps.pauseMs, PAUSE_MS_MAX);
     if (failure !== undefined && !failure.retryable) {
       const fields = { reason: failure.message, againInMs: pauseMs };
-      logger.warn(fields, "this node's addresses are not recorded yet");
+      logger.warn(fields, "this node's addresses have not been recorded yet");
     }
     this.#cancel = clock.timer(pauseMs, () => this.start());
   }

@@ -49,7 +49,7 @@ test("a node that returns without its data is not said to be removed", () => {
 test("a node that replaces another one is added, and the other one is removed", () => {
   expect(textsOf(FIRST, ...replacementBy("n4"))).toEqual([
     "n4 was added as a learner",
-    "n2 no longer votes",
+    "n2 is no longer a voter",
     "n4 votes now",
     "n2 was removed",
   ]);

@@ -34,7 +34,7 @@ function changeOf(id: MemberId, before: Membership, after: Membership): string |
   const votes = after.voters.includes(id);
   if (!isIn(before, id)) return `was added as a ${votes ? "voter" : "learner"}`;
   if (votes === before.voters.includes(id)) return undefined;
-  return votes ? "votes now" : "no longer votes";
+  return votes ? "votes now" : "is no longer a voter";
 }
 
 /**

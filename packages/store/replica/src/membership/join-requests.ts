@@ -83,7 +83,7 @@ export class JoinRequests {
       (outcome) => {
         this.#isBusy = false;
         if (outcome?.kind !== "membership-done") {
-          logger.info({ ...node, outcome: outcome?.kind }, "the node was not admitted yet");
+          logger.info({ ...node, outcome: outcome?.kind }, "the node has not been admitted yet");
         }
       },
       () => {
@@ -181,7 +181,10 @@ function reviewReplacement(
 ): JoinReview {
   const { learners, voters, promotions, profiles } = current;
   if (!view.isLost(old.id)) {
-    return { kind: "wait", reason: `the former store of ${request.name} was connected just now` };
+    return {
+      kind: "wait",
+      reason: `the former store of ${request.name} was connected moments ago`,
+    };
   }
   const others = voters.filter((id) => id !== old.id);
   const connected = others.filter((id) => view.isConnected(id)).length;
@@ -189,7 +192,7 @@ function reviewReplacement(
   if (connected < needed) {
     return {
       kind: "wait",
-      reason: `${needed} of the other voters must be connected before a store is replaced, and ${connected} are`,
+      reason: `${needed} of the other voters must be connected before a store can be replaced, but ${connected} are`,
     };
   }
   const { name, storeId, peerAddress, clientAddress } = request;

@@ -23,7 +23,7 @@ const IN_SYNC_SHARE = 0.9;
 export const BEHIND_ENTRIES = 1_000;
 
 const NOT_LEADER = "the member that received the request is no longer the leader";
-const STOPPING = "the node is stopping";
+const STOPPING = "the node is shutting down";
 
 /**
  * Executes membership changes and leadership transfers on the leader. It computes the new
@@ -109,7 +109,7 @@ export class MembershipChanges {
       if (this.#context.clock.now() + RETRY_MS >= deadline) {
         throw new MembershipRejectedError(
           "CHANGE_IN_PROGRESS",
-          "other membership changes were in progress until the deadline",
+          "timed out waiting for other membership changes to complete",
         );
       }
       await this.#pause();
@@ -165,7 +165,7 @@ export class MembershipChanges {
           retryable: false,
         });
       case "timed-out":
-        throw unknownOutcome("the other member did not take over in time; it may still do so");
+        throw unknownOutcome("the leadership transfer timed out; it may still complete");
       default:
         throw unknownOutcome("another member took over, or another transfer was requested");
     }

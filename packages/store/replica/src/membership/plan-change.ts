@@ -118,12 +118,12 @@ function planAdd(
   const { name, peerAddress, clientAddress, learner, replaces } = request;
   if (current.profiles.some((profile) => profile.peerAddress === NO_PEER_ADDRESS)) {
     const message =
-      "a store without a cluster file has no peer port, so it cannot get more members: open it with a config that lists its node, n1";
+      "a store without a cluster file has no peer port, so members cannot be added: open it with a config that lists its node, n1";
     throw new MembershipRejectedError("TOO_MANY_MEMBERS", message);
   }
   refuseTaken(current, undefined, request);
   if (current.profiles.length >= MEMBERS_MAX) {
-    const message = `a cluster has at most ${MEMBERS_MAX} members`;
+    const message = `a cluster can have at most ${MEMBERS_MAX} members`;
     throw new MembershipRejectedError("TOO_MANY_MEMBERS", message);
   }
   if (current.learners.length >= LEARNERS_MAX) {
@@ -199,7 +199,7 @@ function planVoters(
   const voters = ascending([...new Set(ids)]);
   const [member] = voters;
   if (member === undefined)
-    throw new MembershipRejectedError("LAST_VOTER", "at least one member must vote");
+    throw new MembershipRejectedError("LAST_VOTER", "at least one member must be a voter");
   if (promotions.length > 0)
     throw new MembershipRejectedError("CHANGE_IN_PROGRESS", "a new voter is still catching up");
   for (const id of voters) {
@@ -243,7 +243,7 @@ export function withProfile(current: Membership, profile: MemberProfile): Member
 function profileOf(current: Membership, id: MemberId): MemberProfile {
   const found = current.profiles.find((profile) => profile.id === id);
   if (found !== undefined) return found;
-  throw new MembershipRejectedError("MEMBER_NOT_FOUND", `there is no member ${hexId(id)}`);
+  throw new MembershipRejectedError("MEMBER_NOT_FOUND", `member ${hexId(id)} not found`);
 }
 
 function refuseTaken(
@@ -273,7 +273,7 @@ function requireQuorumWithOneMore(current: Membership, view: ClusterView): void 
   // A single voter needs a second one for the new quorum, which is not connected yet. It may add
   // one anyway: the new member starts as a learner, which blocks no writes.
   if (connected >= needed || current.voters.length === 1) return;
-  const message = `with one more voter, a quorum needs ${needed} voters, but only ${connected} are connected`;
+  const message = `with one more voter, a quorum requires ${needed} voters, but only ${connected} are connected`;
   throw new MembershipRejectedError("QUORUM_NOT_CONNECTED", message);
 }
 
@@ -282,7 +282,7 @@ function requireConnected(staying: readonly MemberId[], view: ClusterView): void
   const connected = staying.filter((id) => view.isConnected(id)).length;
   const needed = majority(staying.length);
   if (connected >= needed) return;
-  const message = `a quorum of the ${staying.length} remaining voters needs ${needed}, but only ${connected} are connected`;
+  const message = `a quorum of the ${staying.length} remaining voters requires ${needed}, but only ${connected} are connected`;
   throw new MembershipRejectedError("QUORUM_NOT_CONNECTED", message);
 }
 

@@ -12,7 +12,7 @@ export interface IndexedMembership {
 
 /** Why a removed member serves no requests. */
 export const REMOVED_REASON =
-  "this node was removed from its cluster: stop it, and keep its directory until holdfast status says HEALTHY";
+  "this node was removed from its cluster: stop it, and keep its directory until holdfast status reports HEALTHY";
 
 /** Returns the memberships in a log, the oldest first; none if the store is uninitialized. */
 export function loggedMemberships(

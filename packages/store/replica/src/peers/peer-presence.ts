@@ -102,6 +102,6 @@ export class PeerPresence {
     const needed = (voters.length >> 1) + 1;
     if (reachable >= needed) return "no leader: an election is in progress";
     const names = missing.map((id) => profiles.find((profile) => profile.id === id)?.name ?? id);
-    return `no leader: ${needed} of ${voters.length} members are needed, ${reachable} can be reached; missing: ${names.join(", ")}`;
+    return `no leader: ${needed} of ${voters.length} members are required, ${reachable} reachable; missing: ${names.join(", ")}`;
   }
 }

@@ -29,7 +29,7 @@ export const REQUEST_MS_MAX = 60_000;
 /** The time between two warnings about invalid bodies, in ms. */
 const WARNING_EVERY_MS = 1_000;
 
-const STOPPING = "the node is stopping";
+const STOPPING = "the node is shutting down";
 
 /** This process as a sender of messages. */
 interface Sender {
@@ -117,7 +117,7 @@ export class PeerRequests {
     if (this.#isStopped) throw new ReplicaStoppedError(STOPPING, "not-applied");
     const count = (): number => this.#pendingCounts.get(name) ?? 0;
     if (count() >= pendingMax) {
-      throw new OverloadedError(`${pendingMax} "${name}" requests are already waiting`);
+      throw new OverloadedError(`${pendingMax} "${name}" requests are already pending`);
     }
     // With the boot id, a late response to an earlier process matches no request of this one.
     const id = `${this.#sender.bootId}-${++this.#sequence}`;

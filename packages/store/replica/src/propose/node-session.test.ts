@@ -76,7 +76,7 @@ describe("the session of a node", () => {
       code: "CLUSTER_VERSION",
       outcome: "not-applied",
       retryable: true,
-      message: "this needs cluster version 2, and the cluster writes up to 1: upgrade or start n2",
+      message: "this requires cluster version 2, but the cluster is at 1: upgrade or start n2",
     });
     expect(log.map(({ bytes }) => keysOf(bytes))).toEqual([["a"]]);
     await apply();

@@ -154,19 +154,17 @@ export class NodeSession {
     }
     if (bytes > entryBytesMax) {
       return new RequestTooLargeError(
-        `the request has ${bytes} bytes; an entry holds at most ${entryBytesMax}`,
+        `the request is ${bytes} bytes; the entry size limit is ${entryBytesMax}`,
       );
     }
     if (this.#open.size >= pendingOperationsMax) {
       return new OverloadedError(`${pendingOperationsMax} operations are already in flight`);
     }
     if (this.openBytes + bytes > pendingBytesMax) {
-      return new OverloadedError(
-        `at most ${pendingBytesMax} bytes of operations can be in progress`,
-      );
+      return new OverloadedError(`at most ${pendingBytesMax} bytes of operations can be in flight`);
     }
     if (this.#proposer.isBehind && !this.#isUrgent)
-      return new OverloadedError("this node is behind in applying entries");
+      return new OverloadedError("this node is lagging in applying entries");
     if (call.requireLeader === true && !this.#proposer.hasLeader) {
       return new NoLeaderError("no leader is known");
     }
@@ -356,7 +354,7 @@ export class NodeSession {
       this.#schedule();
       return;
     }
-    const failure = new RequestTimedOutError("the node's session had ended", "unknown");
+    const failure = new RequestTimedOutError("the node's session was closed", "unknown");
     for (const caller of callers) this.#reject(caller, failure);
   }
 
@@ -412,8 +410,8 @@ function firstInFlight({ nextSequence, inFlight }: Session): number {
 
 function timedOut({ batch }: Caller, hasLeader: boolean): HoldfastError {
   if (batch === undefined) {
-    const why = hasLeader ? "earlier requests took too long" : "there is no leader";
+    const why = hasLeader ? "timed out waiting for earlier requests" : "there is no leader";
     return new RequestTimedOutError(`the request was not sent: ${why}`, "not-applied");
   }
-  return new RequestTimedOutError("the request was not applied in time", "unknown");
+  return new RequestTimedOutError("timed out waiting for the request to be applied", "unknown");
 }

@@ -99,7 +99,8 @@ const TRANSFER_SHARE_MAX = 0.75;
 const TRANSFER_RETRIES_MAX = 4;
 const LEADER_OVERLOADED =
   "the leader has too many uncommitted entries, or is throttling writes while a member catches up";
-const SEQUENCE_IN_USE = "a batch of another user with the same session and sequence is in progress";
+const SEQUENCE_IN_USE =
+  "a batch from another user with the same session and sequence is in progress";
 const ALL_DISKS_FULL =
   "no quorum of voters has disk space for puts: delete keys, or free disk space";
 
@@ -211,7 +212,7 @@ export class Proposer {
       batch.timesSent = older.timesSent;
       batch.timesRejected = older.timesRejected;
       older.fail(
-        new RequestTimedOutError("the same batch was sent again on another stream", "unknown"),
+        new RequestTimedOutError("the same batch was resent on another stream", "unknown"),
       );
     }
     this.#pending.set(key, batch);

@@ -108,7 +108,7 @@ export class SnapshotFetcher {
    */
   async stop(): Promise<void> {
     this.#isStopped = true;
-    this.#transfer?.giveUp("the node is stopping");
+    this.#transfer?.giveUp("the node is shutting down");
     this.#cancelReport();
     await this.#work;
   }
@@ -264,7 +264,7 @@ class Transfer {
       this.#checkGivenUp();
     } finally {
       // If a chunk could not be written, the request for the next one is still open.
-      this.giveUp("the transfer has ended");
+      this.giveUp("the transfer was terminated");
       await engine.close();
     }
     await directories.sync();

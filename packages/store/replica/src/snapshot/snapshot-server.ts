@@ -132,7 +132,7 @@ export class SnapshotServer {
     if (transfer === undefined) return gone("no snapshot is open for this member");
     const { snapshot } = transfer;
     if (snapshot.epoch !== epoch || snapshot.last.index !== last.index) {
-      return gone(`a newer offer has replaced the snapshot of entry ${last.index}`);
+      return gone(`a newer offer has superseded the snapshot at entry ${last.index}`);
     }
     snapshot.usedAt = this.#deps.clock.now();
     this.#noteStart(transfer);

@@ -231,7 +231,10 @@ export class ClientPort {
           break;
         case "tls":
           if (mayBeginTls) return this.#handshakes?.begin(socket);
-          this.#rejections.add(socket.remoteAddress, "the client uses TLS, and this port does not");
+          this.#rejections.add(
+            socket.remoteAddress,
+            "the client is using TLS, but this port is not",
+          );
           // The HTTP server responds with the status 400.
           http.emit("connection", socket);
           break;

@@ -38,7 +38,7 @@ test("an address of another machine is rejected with what to check", async () =>
   const refused = await listenOn("192.0.2.1:0").catch((failure: unknown) => failure);
 
   expect(refused).toBeInstanceOf(ListenError);
-  expect((refused as ListenError).message).toContain("is that an address of this machine?");
+  expect((refused as ListenError).message).toContain("set listen.client");
 });
 
 test("a free port has no holder", async () => {

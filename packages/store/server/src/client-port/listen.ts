@@ -43,8 +43,8 @@ async function explain(endpoint: Endpoint, cause: unknown): Promise<Error> {
   }
   const next =
     "path" in endpoint
-      ? "choose an unused path in a directory that this user may write"
-      : "is that an address of this machine? If clients connect to an address other than the one the node listens on, set listen.client";
+      ? "choose an unused path in a directory writable by this user"
+      : "check that it is a local address. If clients connect to an address other than the one the node listens on, set listen.client";
   return new ListenError(`cannot listen on ${addressOf(endpoint)}: ${messageOf(cause)}; ${next}`, {
     cause,
   });

@@ -96,7 +96,7 @@ export class FaultService {
     if (supervisor === undefined || !supervisor.nodes.includes(node)) {
       const expected =
         supervisor === undefined
-          ? "nodes that `holdfast up --enable-faults` runs; only their processes can be killed and paused"
+          ? "nodes started by `holdfast up --enable-faults`; only their processes can be killed or paused"
           : `one of ${supervisor.nodes.join(", ")}`;
       const problem = { path: "", line: undefined, expected, found: JSON.stringify(node) };
       throw new ConfigError("faults", [problem]);
@@ -115,7 +115,7 @@ export class FaultService {
   end(reason: string): void {
     if (Object.keys(this.#active).length === 0) return;
     this.#apply({});
-    this.#deps.logger.warn({ reason }, "injected faults ended");
+    this.#deps.logger.warn({ reason }, "injected faults cleared");
   }
 
   #apply(faults: Faults): void {

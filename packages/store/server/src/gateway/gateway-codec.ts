@@ -66,7 +66,7 @@ function parse(text: string): Json {
   } catch (error) {
     // Some messages of V8 quote the text, which may contain a password.
     if (!(error as Error).message.includes('"')) throw error;
-    throw new SyntaxError("the request is not valid JSON: it has an unexpected token");
+    throw new SyntaxError("the request is not valid JSON: unexpected token");
   }
 }
 

@@ -282,7 +282,7 @@ class SocketStream {
 
   async pushRequest(request: object): Promise<void> {
     if (this.#call.requestStream) return this.#stream?.pushRequest(request);
-    if (this.#stream !== undefined) throw new Error("this method takes one request");
+    if (this.#stream !== undefined) throw new Error("this method accepts only one request");
     this.#begin(request);
   }
 

@@ -123,7 +123,7 @@ function* scanSteps(body: Buffer): Generator<void, string> {
   for (let at = 0; at < body.length; at += SCANNED_BYTES_MAX) {
     if (at > 0) yield;
     for (const one of sequence.push(decoder.write(body.subarray(at, at + SCANNED_BYTES_MAX)))) {
-      if (request !== undefined) throw new Error("the body holds more than one request");
+      if (request !== undefined) throw new Error("the body contains more than one request");
       request = one;
     }
   }

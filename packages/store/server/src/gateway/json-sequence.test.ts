@@ -35,7 +35,7 @@ test.each([1, 7, 300])(
 
     expect(() => {
       for (const piece of pieces) Array.from(sequence.push(piece));
-    }).toThrow("the request has more than 100 characters");
+    }).toThrow("the request exceeds 100 characters");
   },
 );
 
@@ -52,7 +52,7 @@ test.each([
     for (const object of sequence.push(`{"a":"${",{[".repeat(150_000)}"} ${many}`)) {
       found.push(object);
     }
-  }).toThrow("the request has more than 16384 values");
+  }).toThrow("the request exceeds 16384 values");
   expect(found).toHaveLength(1);
 });
 

@@ -72,7 +72,7 @@ export class JsonSequence {
       }
       if (Math.max(this.#values, this.#longDigits.length) > JSON_VALUES_MAX) {
         throw new JsonSequenceError(
-          `the request has more than ${JSON_VALUES_MAX} values: split it, or use gRPC`,
+          `the request exceeds ${JSON_VALUES_MAX} values: split it, or use gRPC`,
         );
       }
       if (!isEnd) continue;
@@ -109,7 +109,7 @@ export class JsonSequence {
 
   #append(text: string): void {
     if (this.#begunLength + text.length > this.#lengthMax) {
-      throw new JsonSequenceError(`the request has more than ${this.#lengthMax} characters`);
+      throw new JsonSequenceError(`the request exceeds ${this.#lengthMax} characters`);
     }
     this.#begun.push(text);
     this.#begunLength += text.length;

@@ -17,7 +17,7 @@ class BodyTooLargeError extends Error {
   readonly statusCode = 413;
 
   constructor(bytesMax: number) {
-    super(`the request has more than ${bytesMax} bytes`);
+    super(`the request exceeds ${bytesMax} bytes`);
   }
 }
 

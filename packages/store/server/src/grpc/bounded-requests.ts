@@ -23,7 +23,7 @@ const TOO_DEEP = /depth exceeded/;
 const UNCHECKED_BYTES_MAX = 16_384;
 /** The node decodes a transaction within these limits in one step, in about a millisecond. */
 const ONE_STEP = { messagesMax: 256, fieldsMax: 2_048 };
-const TOO_MANY_PARTS = `the request has more than ${MESSAGES_MAX} messages, or ${FIELDS_MAX} fields`;
+const TOO_MANY_PARTS = `the request exceeds ${MESSAGES_MAX} messages or ${FIELDS_MAX} fields`;
 const EMPTY_COMPARISON = Buffer.of(0x0a, 0);
 
 export const TXN_PATH = "/etcdserverpb.KV/Txn";

@@ -56,7 +56,7 @@ export class KeepAliveStreams {
     const renewals = { ...context, timeoutMs: Number.POSITIVE_INFINITY };
     const stream = new KeepAliveStream(call, this, calls, renewals);
     if (requireLeader && this.#replica.status().lacksQuorum) {
-      return stream.fail(new NoLeaderError("no quorum can be reached"));
+      return stream.fail(new NoLeaderError("quorum is unreachable"));
     }
     const fail = (failure: NoLeaderError): void => stream.fail(failure);
     this.#streams.set(stream, requireLeader ? this.#leaderMonitor.watch(fail) : () => undefined);

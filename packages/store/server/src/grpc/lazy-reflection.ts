@@ -44,7 +44,7 @@ function respondInOrder(call: StreamCall, reflection: Reflection): void {
     if (call.isOver) return;
     try {
       if (request.length > REQUEST_BYTES_MAX) {
-        throw new Error(`the request is longer than ${REQUEST_BYTES_MAX} bytes`);
+        throw new Error(`the request exceeds ${REQUEST_BYTES_MAX} bytes`);
       }
       const response = reflection.answer(request);
       // The node copies each byte of the response twice.

@@ -70,7 +70,7 @@ async function sendFile(
   // A node loads the files with the first request for one.
   const { consoleFile } = await import("@holdfast/console");
   const compressed = consoleFile(name);
-  if (compressed === undefined) return reply.code(404).send({ error: "there is no such file" });
+  if (compressed === undefined) return reply.code(404).send({ error: "file not found" });
   reply.type(CONTENT_TYPES[extname(name)] ?? "application/octet-stream");
   reply.headers({ "x-content-type-options": "nosniff", vary: "accept-encoding" });
   if (!/\bgzip\b/.test(String(headers["accept-encoding"] ?? ""))) {

@@ -20,7 +20,7 @@ export async function faultRoutes(
   app.addHook("onRequest", async ({ headers, raw }, reply) => {
     if (headers.origin === undefined || access.isFromConsole(raw)) return undefined;
     const error =
-      "this web page may not inject faults. Use the console, or a client outside the browser";
+      "this web page is not allowed to inject faults. Use the console, or a non-browser client";
     return reply.code(403).send({ error });
   });
   requirePermission(app, "/faults", authorize);

@@ -186,7 +186,7 @@ function refuseUnknownPaths(app: FastifyInstance, { logger, isKeyspacePort }: Ht
       hasWarned = true;
       logger.warn(
         { from: socket.remoteAddress },
-        "a client uses etcd's API v2, which Holdfast does not serve: change the client to API v3",
+        "a client is using etcd's API v2, which Holdfast does not support: migrate the client to API v3",
       );
     }
     void reply.code(404).send("404 page not found\n");

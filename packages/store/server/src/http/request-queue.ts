@@ -20,7 +20,7 @@ const CLOSING_MS = 10_000;
 /** What a request and its response need in memory without their text, in bytes. */
 const EXCHANGE_BYTES = 4_096;
 
-const TOO_MANY = `more than ${WAITING_MAX} requests are pending on this connection: read the responses before you send more\n`;
+const TOO_MANY = `more than ${WAITING_MAX} requests are pending on this connection: read the responses before sending more\n`;
 
 const ARRIVALS = new WeakMap<IncomingMessage, number>();
 

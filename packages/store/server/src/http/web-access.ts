@@ -9,9 +9,9 @@ import type { ReplicaApi } from "@holdfast/replica";
 export type WebSettings = () => Pick<ClusterConfig, "http" | "nodes">;
 
 const FOREIGN_ORIGIN =
-  "the request comes from a web page that is not the console of this cluster. To allow the page, add its origin to http.allowedOrigins in the cluster file";
+  "cross-origin request from a page other than the cluster console. To allow the page, add its origin to http.allowedOrigins in the cluster file";
 const FOREIGN_HOST =
-  "the Host header has an unknown name, and authentication is off. Use an IP address, or add the name to http.allowedHosts in the cluster file";
+  "the Host header contains an unknown name, and authentication is disabled. Use an IP address, or add the name to http.allowedHosts in the cluster file";
 
 /** Hosts that a browser does not look up in DNS. */
 const LITERAL_HOST = /^(localhost|\d+\.\d+\.\d+\.\d+|\[[^\]]+\])$/;

@@ -28,7 +28,7 @@ const HANDSHAKE_DELAY_MS = 400;
 /** The SDK's sessions and the admin API report a lost quorum themselves. */
 const DATA_SERVICES = /^\/(etcdserverpb\.(KV|Watch|Lease)|v3lockpb\.Lock|v3electionpb\.Election)\//;
 
-const NO_LEADER = unservedStatus(new NoLeaderError("this node is cut off from the quorum"));
+const NO_LEADER = unservedStatus(new NoLeaderError("this node is isolated from the quorum"));
 /** `clientv3` takes this text as proof that a write has not started, and retries it. */
 const NO_CONNECTION: CallStatus = {
   code: status.UNAVAILABLE,

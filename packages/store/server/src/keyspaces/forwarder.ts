@@ -24,7 +24,7 @@ import type { ServedKeyspaces } from "./served-keyspaces.ts";
 
 const LARGE_METADATA: CallStatus = {
   code: status.INVALID_ARGUMENT,
-  details: `holdfast: the metadata of a forwarded call may have at most ${FORWARDED_METADATA_BYTES_MAX} bytes`,
+  details: `holdfast: forwarded call metadata must not exceed ${FORWARDED_METADATA_BYTES_MAX} bytes`,
 };
 
 /** Carries gRPC calls to the nodes that the router chooses (decision 70). */

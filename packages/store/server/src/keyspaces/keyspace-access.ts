@@ -29,7 +29,7 @@ const CATCH_UP_ATTEMPTS_MAX = 8;
 export const OF_THE_CLUSTER: CallStatus = {
   code: status.PERMISSION_DENIED,
   details:
-    "holdfast: this request concerns the whole cluster: send it to the client port, without a keyspace",
+    "holdfast: this is a cluster-wide request: send it to the client port, without a keyspace",
 };
 
 type Verdict = ReturnType<Authorization>;
@@ -167,5 +167,5 @@ export function whileRunning(
 }
 
 function usersUnknown(): CallStatus | undefined {
-  return statusOfError(new NoLeaderError("this node does not know the cluster's users yet"));
+  return statusOfError(new NoLeaderError("this node has not loaded the cluster's users yet"));
 }

@@ -12,7 +12,7 @@ const OF_THE_GROUP: readonly Series<KeyspaceState>[] = [
   ["missing_replicas", "Number of missing voters in the keyspace.", missingReplicas],
   [
     "last_copy",
-    "Whether only one running node has the data.",
+    "Whether only one running node has a copy of the data.",
     (state) => lastCopies(clusterSafety([state])).length,
   ],
 ];
@@ -25,20 +25,20 @@ const OF_THE_REPLICA: readonly Series<ReplicaStatus>[] = [
 ];
 const DEGRADATION: Series<OpenReplica> = [
   "degradation_level",
-  "What this replica rejects; see holdfast_degradation_level.",
+  "Degradation level of this replica; see holdfast_degradation_level.",
   ({ services }) => services.maintenance.degradationLevel(),
 ];
 const BACKUP_TIME: Series<OpenReplica> = [
   "backup_timestamp_seconds",
-  "When this replica last sent a snapshot to a client; with a continuous backup, the current time.",
+  "Time at which this replica last sent a snapshot to a client; with a continuous backup, the current time.",
   ({ backup, services }) => (backup ? Date.now() : services.maintenance.savedAt) / 1000,
 ];
 const OF_ITS_CLIENTS: readonly Series<RequestMeter>[] = [
   ["reads_total", "Reads.", ({ reads }) => reads.count],
-  ["writes_total", "Writes and transactions.", ({ writes }) => writes.count],
+  ["writes_total", "Total number of writes and transactions.", ({ writes }) => writes.count],
   [
     "failed_operations_total",
-    "Failed reads and writes.",
+    "Total number of failed reads and writes.",
     ({ reads, writes }) => reads.failed + writes.failed,
   ],
   [

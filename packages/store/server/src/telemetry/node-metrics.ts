@@ -37,7 +37,7 @@ export class NodeMetrics {
     this.#defaultMetrics(sources.scrapedDelay);
     this.#leaderChanges = new Counter({
       name: "etcd_server_leader_changes_seen_total",
-      help: "Leader changes that this member has seen.",
+      help: "Number of leader changes seen by this member.",
       registers: [this.#registry],
     });
     this.#seconds(
@@ -60,8 +60,8 @@ export class NodeMetrics {
       () => replicaMetrics.slowApplies,
     );
     this.#healthChecks = {
-      good: this.#count("etcd_server_health_success", "Successful health checks."),
-      bad: this.#count("etcd_server_health_failures", "Failed health checks."),
+      good: this.#count("etcd_server_health_success", "Total number of successful health checks."),
+      bad: this.#count("etcd_server_health_failures", "Total number of failed health checks."),
     };
     this.#buildInfo();
     this.#identity(sources);
@@ -107,7 +107,7 @@ export class NodeMetrics {
     );
     this.#gauge(
       "holdfast_standby_lag_seconds",
-      "The age of the oldest copy on this standby; 0 on a voter.",
+      "Age of the stalest replica on this standby; 0 on a voter.",
       () => sources.standbyLagSeconds(),
     );
     this.#gauge(
@@ -115,17 +115,17 @@ export class NodeMetrics {
       "The node's memory budget.",
       () => sources.memory.bytes,
     );
-    this.#gauge("holdfast_memory_used_bytes", "Resident memory without mapped files.", () =>
+    this.#gauge("holdfast_memory_used_bytes", "Resident memory, excluding mapped files.", () =>
       sources.memory.usedBytes(),
     );
     this.#gauge(
       "holdfast_default_failed",
-      "1 while the default replica has failed, and the node runs without it.",
+      "1 while the node is running without its failed default replica.",
       () => Number(sources.isAbsent()),
     );
     this.#gauge(
       "holdfast_degradation_level",
-      "What the node rejects: 0 nothing, 1 background requests, 2 requests, 3 writes, 4 all but serializable reads.",
+      "Degradation level, by what is rejected: 0 nothing, 1 background requests, 2 requests, 3 writes, 4 all but serializable reads.",
       () => sources.degradationLevel(),
     );
   }
@@ -310,7 +310,7 @@ export class NodeMetrics {
     );
     this.#counter(
       "etcd_server_proposals_failed_total",
-      "Writes that the cluster could not apply.",
+      "Total number of writes that failed to apply.",
       [],
       (counter) => {
         for (const calls of writes()) {
@@ -408,7 +408,7 @@ export class NodeMetrics {
     this.#gauge("etcd_debugging_mvcc_watcher_total", "Watches.", () => read().watches);
     this.#gauge(
       "etcd_debugging_mvcc_slow_watcher_total",
-      "Lagging watches, whose events the node reads from disk.",
+      "Number of lagging watches being served from disk.",
       () => read().behind,
     );
     this.#total("etcd_debugging_mvcc_events_total", "Events sent to watches.", () => read().events);
@@ -427,12 +427,12 @@ export class NodeMetrics {
     );
     this.#total(
       "etcd_debugging_lease_renewed_total",
-      "Lease renewals that this member has applied, or served as the leader.",
+      "Lease renewals applied by this member, or served by it as the leader.",
       () => read().renewed,
     );
     this.#total(
       "etcd_debugging_server_lease_expired_total",
-      "Expired leases that this member revoked as the leader.",
+      "Expired leases revoked by this member as the leader.",
       () => read().expired,
     );
     this.#gauge("holdfast_leases", "Existing leases.", () => read().leases);
@@ -453,15 +453,15 @@ export class NodeMetrics {
   #disk(space: { readonly status: DiskSpaceStatus }, { status: read }: MetricSources): void {
     this.#gauge(
       "holdfast_disk_free_bytes",
-      "Free space on the disk with the data directory; NaN if the system does not report it.",
+      "Free space on the data directory disk; NaN if the system does not report it.",
       () => space.status.freeBytes ?? Number.NaN,
     );
     this.#gauge(
       "holdfast_disk_reserve_bytes",
-      "Free space below which the node has no room for puts: limits.diskReserveBytes and a margin.",
+      "Free space below which the node cannot accept puts: limits.diskReserveBytes plus a margin.",
       () => space.status.reserveBytes,
     );
-    this.#gauge("holdfast_disk_short", "1 while the node's disk has no room for puts.", () =>
+    this.#gauge("holdfast_disk_short", "1 while the node's disk is too full to accept puts.", () =>
       Number((space.status.diskFullReason ?? read().diskFullReason) !== undefined),
     );
   }

@@ -55,7 +55,7 @@ export class PeerMetrics {
     );
     const active: Gauge<"Local" | "Remote"> = new Gauge({
       name: "etcd_network_active_peers",
-      help: "1 for each peer that this node is connected to.",
+      help: "1 for each connected peer.",
       labelNames: ["Local", "Remote"],
       registers,
       collect: () => {

@@ -43,7 +43,7 @@ export class RequestTraces {
 
   constructor(node: string, logger: Logger) {
     const report = (why: string): void =>
-      logger.warn({ why }, "OpenTelemetry could not export traces");
+      logger.warn({ why }, "failed to export OpenTelemetry traces");
     const ignore = (): void => undefined;
     diag.setLogger(
       { error: report, warn: report, info: ignore, debug: ignore, verbose: ignore },

@@ -96,6 +96,6 @@ test("a body with many requests is rejected at the second request if the method 
     answer = await ask("{}".repeat(1_000_000));
   });
 
-  expect(answer).toContain("the body holds more than one request");
+  expect(answer).toContain("the body contains more than one request");
   reportFigure("longest iteration for a rejected body, ms", longest, { below: ITERATION_MS_MAX });
 });

@@ -88,7 +88,7 @@ const REFUSED = [
   ["two requests", "/v3/kv/range", "{}{}", 400, 3, /more than one/],
   ["a list", "/v3/kv/range", "[]", 400, 3, /body/],
   ["authentication", "/v3/auth/authenticate", {}, 400, 9, /not enabled/],
-  ["no password", "/v3/auth/user/changepw", { name: "a" }, 400, 3, /password is empty/],
+  ["no password", "/v3/auth/user/changepw", { name: "a" }, 400, 3, /must not be empty/],
   ["no such path", "/v3/kv/nope", {}, 404, 5, "Not Found"],
 ] as const;
 

@@ -118,7 +118,7 @@ describe.each(["holder", "forwarder"] as const)("through the %s", (role) => {
       "Admin/StopNode",
       "Admin/GetClusterFile",
     ]) {
-      await expect(client.call(method)).rejects.toThrow("concerns the whole cluster");
+      await expect(client.call(method)).rejects.toThrow("is a cluster-wide request");
     }
   });
 
@@ -183,7 +183,7 @@ test("a user who is not bound learns that default has authentication off", async
 test("a node without keyspaces rejects the choice of one", async () => {
   const { target, url } = await openEdge();
   await expect(clientAt(target, choose("shop")).put("a")).rejects.toThrow(
-    'NOT_FOUND: there is no keyspace "shop"',
+    'NOT_FOUND: keyspace "shop" not found',
   );
   expect((await fetch(`${url}/health`, { headers: choose("shop") })).status).toBe(404);
   expect(await clientAt(target, choose("default")).get("a")).toBeUndefined();
@@ -208,7 +208,7 @@ test("large responses pass while another client does not read, and that client m
 
 test("metadata above the limit fails only its own call", async () => {
   const large = clientAt(forwarder, { ...choose("ported"), token: "x".repeat(30_000) });
-  await expect(large.get("a")).rejects.toThrow("may have at most 24576 bytes");
+  await expect(large.get("a")).rejects.toThrow("must not exceed 24576 bytes");
 });
 
 test("one client cannot fill a link with large headers", async () => {

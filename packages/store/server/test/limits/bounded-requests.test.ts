@@ -81,7 +81,7 @@ test.each([
   "%s/%s with a million fields is not decoded, and the error has the reason",
   (service, method, field) => {
     expect(() => decoded(service, method, repeated(2_000_000, ...field))).toThrow(
-      "the request has more than 16384 messages, or 131072 fields",
+      "the request exceeds 16384 messages or 131072 fields",
     );
   },
 );

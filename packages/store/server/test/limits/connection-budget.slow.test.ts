@@ -110,8 +110,8 @@ test("unread responses use up the budget of a connection without a login", async
 });
 
 test.each([
-  [1_025, "holdfast: a password may have at most 1024 bytes"],
-  [1_000_000, "the request is longer than 16384 bytes"],
+  [1_025, "holdfast: a password must not exceed 1024 bytes"],
+  [1_000_000, "the request exceeds 16384 bytes"],
 ])("a login with a password of %d bytes is rejected before it waits", async (length, details) => {
   const { auth } = (await SecuredNode.open()).edge;
 

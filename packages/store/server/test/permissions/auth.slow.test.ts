@@ -58,13 +58,13 @@ test.each([
   [
     "UserAdd",
     { name: "u".repeat(129), password: "b" },
-    "holdfast: a user name may have at most 128 bytes",
+    "holdfast: a user name must not exceed 128 bytes",
   ],
-  ["RoleAdd", { name: "ä".repeat(65) }, "holdfast: a role name may have at most 128 bytes"],
+  ["RoleAdd", { name: "ä".repeat(65) }, "holdfast: a role name must not exceed 128 bytes"],
   [
     "UserAdd",
     { name: "u", password: "b".repeat(1025) },
-    "holdfast: a password may have at most 1024 bytes",
+    "holdfast: a password must not exceed 1024 bytes",
   ],
   ["RoleGrantPermission", { name: "r" }, "etcdserver: permission not given"],
   ["RoleGrantPermission", { name: "r", perm: {} }, "etcdserver: invalid auth management"],

@@ -46,7 +46,7 @@ const MANY_LEASES = 1 / 4;
 /** Far from the small ids that people choose. */
 export const FIRST_SHARED_ID: bigint = 2n ** 52n;
 
-const OPEN_MS_MIN = 200;
+const ATTACH_WINDOW_MS_MIN = 200;
 const PAGE_ROWS = 1000;
 /**
  * The size of the keys of one lease that stay in memory, with {@link KEY_OVERHEAD_BYTES} for each.
@@ -362,7 +362,7 @@ export class LeaseTable {
   /** After an outage, a put must not renew the keys from before it. */
   #isOutdated({ ttlSeconds, writtenAtMs }: Lease, nowMs: number | undefined): boolean {
     if (writtenAtMs === undefined || nowMs === undefined) return false;
-    return !this.#hasMany && nowMs - writtenAtMs > openMs(ttlSeconds);
+    return !this.#hasMany && nowMs - writtenAtMs > attachWindowMs(ttlSeconds);
   }
 
   get #hasMany(): boolean {
@@ -403,9 +403,12 @@ export function endBytes({ keys, longKeyBytes = 0 }: Lease): number {
   return keys * ITEM_BYTES + longKeyBytes;
 }
 
-/** How long a shared lease takes keys, in ms. It must be the same on every member (decision 60). */
-export function openMs(ttlSeconds: number): number {
-  return Math.max(OPEN_MS_MIN, (ttlSeconds * 1000) / 64);
+/**
+ * How long keys can attach to a shared lease, in ms. It must be the same on every member
+ * (decision 60).
+ */
+export function attachWindowMs(ttlSeconds: number): number {
+  return Math.max(ATTACH_WINDOW_MS_MIN, (ttlSeconds * 1000) / 64);
 }
 
 /** Keeps the six highest bits, so that the times of one class differ by less than 1/32. */

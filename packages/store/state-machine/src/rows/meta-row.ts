@@ -65,7 +65,7 @@ export function decodeMeta(row: Uint8Array): StateMeta {
   if (format < STATE_FORMAT) throw new CorruptRowError("there is no state of format 0");
   if (format > STATE_FORMAT) {
     throw new NewerStateError(
-      `the state has format ${format}, but this build reads only format ${STATE_FORMAT}: start the newer version that wrote it`,
+      `the state uses format ${format}, but this build reads only format ${STATE_FORMAT}: run the newer version that wrote it`,
     );
   }
   return {

@@ -143,7 +143,7 @@ export function partsOfHistory(
 ): { readonly key: ByteString; readonly revision: Revision } {
   const end = rowKey.length - REVISION_BYTES - TERMINATOR.length;
   if (end < layout.historyPrefix.length || !rowKey.startsWith(TERMINATOR, end)) {
-    throw new CorruptRowError("a history row has no key");
+    throw new CorruptRowError("a history row is missing its key");
   }
   return {
     key: unescapeKey(rowKey.slice(layout.historyPrefix.length, end)),

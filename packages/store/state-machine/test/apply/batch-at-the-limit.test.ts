@@ -31,7 +31,9 @@ describe("the largest batch of the smallest operations", () => {
     const over = encoded([...txns(64, () => nothing), nothing]);
 
     expect(decodeBatch(bytes, { arraysMax: BATCH_ARRAYS_MAX }).operations).toHaveLength(64);
-    expect(() => decodeBatch(over, { arraysMax: BATCH_ARRAYS_MAX })).toThrow(/more arrays than/);
+    expect(() => decodeBatch(over, { arraysMax: BATCH_ARRAYS_MAX })).toThrow(
+      /more than \d+ arrays/,
+    );
     expect(decodeBatch(over).operations).toHaveLength(65);
   });
 

@@ -173,7 +173,7 @@ test("the meta row of a store without compactions can be decoded", () => {
   expect(decodeMeta(encodeMeta(new RowEncoder(), FRESH_STATE))).toEqual(FRESH_STATE);
   const newer = Uint8Array.from(encodeMeta(new RowEncoder(), FRESH_STATE));
   newer[1] = 2;
-  expect(() => decodeMeta(newer)).toThrow("start the newer version");
+  expect(() => decodeMeta(newer)).toThrow("run the newer version");
   const meta = { ...FRESH_STATE, sessionsEndedUpTo: 300 };
   expect(decodeMeta(encodeMeta(new RowEncoder(), meta))).toEqual(meta);
 });

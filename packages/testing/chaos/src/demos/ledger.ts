@@ -51,7 +51,7 @@ export async function ledger(print: (line: string) => void): Promise<Shown> {
   );
   return {
     did: `${TELLERS} tellers transfer money while ${killed} leaders are killed`,
-    found: `${count(transfers)} transfers; ${wrongSums} of ${count(audits)} audits found a wrong sum; ${differing.length} of ${ACCOUNTS} balances differ from the confirmed transfers`,
+    found: `${count(transfers)} transfers; ${wrongSums} of ${count(audits)} audits found an incorrect total; ${differing.length} of ${ACCOUNTS} balances differ from the confirmed transfers`,
     isCorrect:
       killed > 0 && transfers > 0 && audits > 0 && wrongSums === 0 && differing.length === 0,
     budgets: [],

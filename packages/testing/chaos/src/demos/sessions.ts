@@ -40,7 +40,7 @@ export async function sessions(print: (line: string) => void): Promise<Shown> {
     const phones = (await reader?.range({ prefix: "phones/" }))?.entries.length ?? 0;
     return {
       did: `${count(SESSIONS)} phones keep their sessions of ${TTL_SECONDS} s alive while ${killed} leaders are killed`,
-      found: `${count(phones)} phones are still registered; ${count(ended)} sessions ended`,
+      found: `${count(phones)} phones are still registered; ${count(ended)} sessions expired`,
       isCorrect: killed > 0 && phones === SESSIONS && ended === 0,
       budgets: [],
       outcomes: [],

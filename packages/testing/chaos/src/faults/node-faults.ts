@@ -63,7 +63,7 @@ async function setFaults(node: TargetNode, faults: object): Promise<void> {
   const request = { method: "PUT", body, timeoutMs: FAULTS_MS } as const;
   const { status, text } = await requestNode(node.client, "/faults", request);
   if (status === 404)
-    throw new Error(`${node.id} has no fault service: start it with --enable-faults`);
+    throw new Error(`fault injection is disabled on ${node.id}: start it with --enable-faults`);
   if (status !== 200) throw new Error(`${node.id} rejected the faults: ${text}`);
 }
 

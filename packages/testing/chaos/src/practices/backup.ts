@@ -58,7 +58,7 @@ export async function showBackup(print: (line: string) => void): Promise<Shown> 
   const restored = writes.acknowledged.length - missing.size;
   return {
     did: "delete all nodes and their data while clients write, and restore the cluster from its continuous backup",
-    found: `${count(restored)} of ${count(writes.acknowledged.length)} writes are back, all but those of the last ${count(lossMs)} ms; ${difference ?? "all nodes have the same data"}`,
+    found: `${count(restored)} of ${count(writes.acknowledged.length)} writes were restored, all but those from the last ${count(lossMs)} ms; ${difference ?? "all nodes have the same data"}`,
     isCorrect: restored > 0 && difference === undefined,
     budgets: [
       { what: "age of the oldest lost write", ms: lossMs, limitMs: LOSS_MS_MAX },

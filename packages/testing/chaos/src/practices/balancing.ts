@@ -60,7 +60,7 @@ export async function showBalancing(print: (line: string) => void): Promise<Show
     );
     return {
       did: "slow a node down, then add another one, while a client reads from all nodes",
-      found: `the slow node got ${count(100 * share)}% as many reads as another one`,
+      found: `the slow node received ${count(100 * share)}% as many reads as another node`,
       isCorrect: share <= SLOW_SHARE_MAX,
       budgets: [
         { what: "connection to the leader", ms: movedMs, limitMs: MOVED_MS_MAX },

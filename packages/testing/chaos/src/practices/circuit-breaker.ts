@@ -55,7 +55,7 @@ export async function showCircuitBreaker(print: (line: string) => void): Promise
   });
   const recoveryMs = performance.now() - startedAt;
   return {
-    did: "kill two of three nodes, write until the client's circuit breaker opens, then start the nodes again",
+    did: "kill two of three nodes, write until the client's circuit breaker opens, then restart the nodes",
     found: `${count(CALLS - unclear)} of ${count(CALLS)} writes failed immediately and did not take effect; writes succeed again`,
     isCorrect: unclear === 0,
     budgets: [

@@ -39,12 +39,12 @@ export async function showDegradation(print: (line: string) => void): Promise<Sh
   const startedAt = performance.now();
   await eventually(() => writes.acknowledged.some((write) => write.startedAt > startedAt), {
     within: WITHIN_MS,
-    what: "a write after the nodes have started again",
+    what: "a write after the nodes have restarted",
   });
   const backMs = performance.now() - startedAt;
   const outcome = await experiment.finish();
   return {
-    did: "kill two of three nodes for three seconds, then start them again",
+    did: "kill two of three nodes for three seconds, then restart them",
     found: `${READS} of ${READS} serializable reads served; ${describeOutcome(outcome)}`,
     isCorrect: isCorrect(outcome),
     budgets: [

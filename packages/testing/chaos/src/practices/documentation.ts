@@ -46,7 +46,7 @@ export async function showDocumentation(page: URL, print: (line: string) => void
   await using client = await cluster.connect();
   const greeting = (await client.get("greeting"))?.text();
   return {
-    did: "start the cluster that docs/guides/deploy.md describes, and run the commands there",
+    did: "start the cluster described in docs/guides/deploy.md, and run its commands",
     found:
       failed.length === 0
         ? `${commands.length} commands work as written`

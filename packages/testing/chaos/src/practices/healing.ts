@@ -27,7 +27,7 @@ export async function showHealing(print: (line: string) => void): Promise<Shown>
     // The old voters still count until the change is complete.
     await eventually(async () => (await toleranceOf(cluster)).nodes === 1, {
       within: LIMIT_MS,
-      what: "the cluster can lose a node again",
+      what: "the cluster can tolerate a node failure again",
     });
     const ms = performance.now() - killedAt;
     print("n4 votes");
@@ -45,7 +45,7 @@ export async function showHealing(print: (line: string) => void): Promise<Shown>
     found: describeOutcome(outcome),
     isCorrect: isCorrect(outcome) && outcome.failed === 0,
     budgets: [
-      { what: "until the cluster can lose a node again", ms: healedMs, limitMs: HEALED_MS_MAX },
+      { what: "until fault tolerance is restored", ms: healedMs, limitMs: HEALED_MS_MAX },
       gapBudget(outcome, GAP_MS_MAX),
     ],
     outcomes: [outcome],

@@ -19,7 +19,7 @@ export async function showRedundancy(print: (line: string) => void): Promise<Sho
   const { cluster } = experiment;
   await eventually(async () => (await toleranceOf(cluster)).nodes === 1, {
     within: LIMIT_MS,
-    what: "the cluster can lose one node",
+    what: "the cluster can tolerate one node failure",
   });
   const leader = await cluster.leader();
   const [victim] = cluster.others(leader);
@@ -46,7 +46,7 @@ export async function showRedundancy(print: (line: string) => void): Promise<Sho
     isCorrect: isCorrect(outcome) && outcome.failed === 0 && critical.length === 2,
     budgets: [
       gapBudget(outcome, GAP_MS_MAX),
-      { what: "until the cluster names its critical nodes", ms: seenMs, limitMs: SEEN_MS_MAX },
+      { what: "until the cluster reports its critical nodes", ms: seenMs, limitMs: SEEN_MS_MAX },
     ],
     outcomes: [outcome],
   };

@@ -35,7 +35,7 @@ export async function showScaling(print: (line: string) => void): Promise<Shown>
   }
   const outcome = await experiment.finish();
   return {
-    did: "grow from three to five nodes and shrink to three again",
+    did: "scale from three to five nodes and back to three",
     found: describeOutcome(outcome),
     isCorrect: isCorrect(outcome) && outcome.failed === 0,
     budgets: [gapBudget(outcome, GAP_MS_MAX)],

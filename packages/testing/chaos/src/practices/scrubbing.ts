@@ -60,9 +60,9 @@ export async function showScrubbing(print: (line: string) => void): Promise<Show
   const { entries } = await client.range({ prefix: "archive/" }, { timeoutMs: LIMIT_MS });
   return {
     did: "flip bytes in a table of a running node that no client reads",
-    found: `the node found the corruption and votes again with a new copy; ${entries.length} of ${KEYS} keys are there`,
+    found: `the node detected the corruption and rejoined as a voter with a new copy; ${entries.length} of ${KEYS} keys are present`,
     isCorrect: entries.length === KEYS,
-    budgets: [{ what: "until the node found the corruption", ms: foundMs, limitMs: FOUND_MS_MAX }],
+    budgets: [{ what: "until the corruption was detected", ms: foundMs, limitMs: FOUND_MS_MAX }],
     outcomes: [],
   };
 }

@@ -45,12 +45,12 @@ export async function showServices(print: (line: string) => void): Promise<Shown
     const ledAfterMs = performance.now() - failedAt;
     await eventually(async () => (await registered(observer)) === INSTANCES.length - 1, {
       within: LIMIT_MS,
-      what: `the registration of ${first} has ended`,
+      what: `the registration of ${first} has lapsed`,
     });
     const goneAfterMs = performance.now() - failedAt;
     return {
       did: `three instances of a service register with leases of ${TTL_SECONDS} s; the leading one fails`,
-      found: `${next} leads, and both other instances stay registered`,
+      found: `${next} is the leader, and both other instances remain registered`,
       isCorrect: true,
       budgets: [
         { what: "next leader", ms: ledAfterMs, limitMs: WITHIN_MS },
@@ -72,7 +72,7 @@ async function leading(client: Client, except: string | undefined): Promise<stri
       const name = (await client.leader("billing-leader"))?.text();
       return name === except ? undefined : name;
     },
-    { within: LIMIT_MS, what: "another instance leads" },
+    { within: LIMIT_MS, what: "another instance is the leader" },
   );
 }
 

@@ -45,7 +45,7 @@ export async function showSpreadReplicas(
   const share = Math.max(...replicas) / TENANTS;
   const { found, isCorrect } = await tenants.finish();
   return {
-    did: `grow from three to six nodes while ${TENANTS} tenants write`,
+    did: `scale from three to six nodes while ${TENANTS} tenants write`,
     found: `the busiest node stores ${count(100 * share)}% of the tenants; ${found}`,
     isCorrect: isCorrect && isEven(replicas) && share <= 1 / GAIN_MIN,
     budgets: [
@@ -66,7 +66,7 @@ export async function showSpreadLeaders(
   await using cluster = await startCluster();
   await using tenants = new Tenants(cluster, separation);
   await tenants.addWriting(TENANTS, PER_SECOND);
-  print("kill n1, and start it again");
+  print("kill and restart n1");
   await cluster.restart("n1");
   const since = performance.now();
   await untilBalanced(cluster);
@@ -75,7 +75,7 @@ export async function showSpreadLeaders(
   const { found, isCorrect } = await tenants.finish();
   return {
     did: `restart a node while ${TENANTS} tenants write`,
-    found: `tenants that each node leads: ${leaders.join(", ")}; ${found}`,
+    found: `tenants led per node: ${leaders.join(", ")}; ${found}`,
     isCorrect: isCorrect && isEven(leaders) && !leaders.includes(0),
     budgets: [
       { what: "even spread of the leaders", ms, limitMs: WITHIN_MS },

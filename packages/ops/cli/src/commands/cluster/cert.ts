@@ -22,7 +22,7 @@ export async function cert(
   const config = await loadClusterConfig(file);
   if (config.tls.client === undefined && config.tls.peer === undefined) {
     throw new UsageError(
-      `${file} has neither tls.client nor tls.peer, so it names no certificates`,
+      `${file} sets neither tls.client nor tls.peer, so it references no certificates`,
     );
   }
   for (const problem of unusableCertificates(config))

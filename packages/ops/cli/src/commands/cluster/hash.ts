@@ -91,7 +91,7 @@ function worstOf(compared: readonly Compared[]): HashVerdict {
   const [worst] = ["differ", "unclear"].flatMap((bad) =>
     verdicts.filter(({ state }) => state === bad),
   );
-  const all = `AGREE: the replicas of each of the ${compared.length} keyspaces have the same data`;
+  const all = `AGREE: the replicas of each of the ${compared.length} keyspaces have identical data`;
   return (
     worst ??
     (compared.length > 1 ? { state: "agree", sentence: all } : (verdicts[0] as HashVerdict))

@@ -40,8 +40,8 @@ async function setHealing(
     admin.change({ kind: "set-healing", paused }, call),
   );
   const text = paused
-    ? "healing is paused: no voter is replaced until holdfast cluster heal resume"
-    : "healing resumed: standbys replace voters that stay disconnected for too long";
+    ? "healing is paused: no voter will be replaced until you run holdfast cluster heal resume"
+    : "healing resumed: standbys will replace voters that remain disconnected for too long";
   await write(terminal.out, `${options.output === "json" ? JSON.stringify({ paused }) : text}\n`);
   return EXIT.ok;
 }

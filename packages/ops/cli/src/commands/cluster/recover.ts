@@ -55,7 +55,7 @@ function planText(
 ): string {
   const rows = keyspaces.map(({ name, action, node, revision }) => {
     const texts: Readonly<Record<string, string>> = {
-      keep: "keeps its quorum, and stays untouched",
+      keep: "retains its quorum and is left untouched",
       force: `forces a new quorum on ${node}, which has data up to revision ${revision}`,
       wait: "waits for a replica, then forces a new quorum if it still has none",
       restore: "has no surviving replica, and must be restored from a backup",
@@ -65,10 +65,12 @@ function planText(
   const mayLose = keyspaces.some(({ action }) => action === "force" || action === "wait");
   const notes = [
     ...keyspaces.flatMap(({ name, problems }) => problems.map((problem) => `${name}: ${problem}`)),
-    ...(mayLose ? ["Forcing a quorum loses the writes that only the lost nodes have."] : []),
+    ...(mayLose ? ["Forcing a quorum discards writes that exist only on the lost nodes."] : []),
     ...(complete || lost.length === 0
       ? []
-      : ["The lost nodes leave the cluster. Make sure that no client can reach them."]),
+      : [
+          "The lost nodes will be removed from the cluster. Make sure that no client can reach them.",
+        ]),
   ].map((note) => `${terminal.colours.yellow(note)}\n`);
   const nodes = `lost: ${lost.join(", ") || "none"}\nsurvivors: ${survivors.join(", ")}\n`;
   return `${nodes}\n${table(terminal, ["KEYSPACE", "PLAN"], rows)}\n${notes.join("")}`;
@@ -79,5 +81,5 @@ function resultText({ survivors, keyspaces }: Plan): string {
     .filter(({ action }) => action === "restore")
     .map(({ name }) => `  holdfast backup restore-keyspace BACKUP --keyspace ${name} --replace\n`);
   const working = keyspaces.filter(({ action }) => action === "keep").map(({ name }) => name);
-  return `recovered on ${survivors.join(", ")}; these keyspaces accept writes: ${working.join(", ")}\nnext, add nodes${restores.length > 0 ? " and restore the other keyspaces" : ""}:\n  holdfast member apply FILE\n${restores.join("")}`;
+  return `recovered on ${survivors.join(", ")}; these keyspaces are accepting writes: ${working.join(", ")}\nnext, add nodes${restores.length > 0 ? " and restore the other keyspaces" : ""}:\n  holdfast member apply FILE\n${restores.join("")}`;
 }

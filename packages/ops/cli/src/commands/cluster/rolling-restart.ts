@@ -73,7 +73,7 @@ export async function rollingRestart(
  */
 function planRestarts(view: ClusterView, done: ReadonlySet<number>): Plan {
   if (view.known === undefined) {
-    throw new NodesNotReadyError(`no node lists the members${reasonsOfSilence(view)}`);
+    throw new NodesNotReadyError(`no node returned the member list${reasonsOfSilence(view)}`);
   }
   const members = view.known.members.map((member) => ({
     member,

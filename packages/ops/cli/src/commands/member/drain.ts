@@ -38,7 +38,7 @@ export async function drain(
       await drainReplicas(keyspaces, draining, show);
     }
     if (options.force !== true) {
-      await show(`checking that the cluster does not need ${draining}`);
+      await show(`checking that the cluster can tolerate the loss of ${draining}`);
       await untilSafeToStop(draining, ask);
     }
     if ((await leaderAt(admin, call)) === member.id) {
@@ -50,7 +50,7 @@ export async function drain(
   });
   await show(
     options.force === true
-      ? `${name} is not the leader; whether it is safe to stop was not checked`
+      ? `${name} is not the leader; the safe-to-stop check was skipped`
       : `${name} is safe to stop`,
   );
   if (isJson) {
@@ -78,7 +78,7 @@ async function undoDrain(
   const json = JSON.stringify({ node, drained: false });
   await write(
     terminal.out,
-    options.output === "json" ? `${json}\n` : `${node} accepts replicas again\n`,
+    options.output === "json" ? `${json}\n` : `${node} is accepting replicas again\n`,
   );
   return EXIT.ok;
 }

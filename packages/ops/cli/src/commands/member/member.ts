@@ -57,8 +57,8 @@ export function memberAdd(
     plan: () => ({ kind: "add", name, peerAddress, clientAddress, learner }),
     describe: (member) => ({
       done: learner
-        ? `${name} was added as a learner: it receives all data and does not vote`
-        : `${name} was added: it becomes a voter after its node has joined and caught up`,
+        ? `${name} was added as a learner: it will receive all data but will not vote`
+        : `${name} was added: it will become a voter once its node has joined and caught up`,
       next: joiningHint(member),
     }),
   });
@@ -74,7 +74,7 @@ export function memberRemove(
     describe: (member) => ({
       done: `${nameOf(member)} is removed`,
       next: member.isStarted
-        ? "stop its node. Once holdfast status says HEALTHY, you can remove its directory and the cluster file that holdfast member join may have written beside it"
+        ? "stop its node. Once holdfast status reports HEALTHY, you can remove its directory and any cluster file that holdfast member join wrote next to it"
         : undefined,
     }),
   });
@@ -127,7 +127,7 @@ function addressOf(option: string, given: string): string {
   const address = parseAddress(given);
   if (address !== undefined && !isWildcardHost(address.host)) return given;
   throw new UsageError(
-    `${option} expects a host:port that others can reach, such as 10.0.0.4:2380, found "${given}"`,
+    `${option} expects a reachable host:port, such as 10.0.0.4:2380, found "${given}"`,
   );
 }
 

@@ -52,7 +52,7 @@ export function decodeBatch(
   const { session, firstSequence } = header;
   const encoded = listOf(fields[3], "operations");
   if (!Number.isSafeInteger(firstSequence + encoded.length)) {
-    throw new MalformedCommandError("first sequence: the batch would reach beyond 2^53");
+    throw new MalformedCommandError("first sequence: the batch would exceed 2^53");
   }
   const operations = readEach(encoded, "operation", readOperation);
   const batch = {

@@ -257,7 +257,7 @@ function invalidName(kind: "user" | "role", name: string): WireStatus | undefine
 
 function invalidPassword(password: string): WireStatus | undefined {
   if (password === "") {
-    const details = "holdfast: the new password is empty: give one";
+    const details = "holdfast: the new password must not be empty";
     return { code: status.INVALID_ARGUMENT, details };
   }
   return tooLong("password", password, PASSWORD_BYTES_MAX);
@@ -265,7 +265,7 @@ function invalidPassword(password: string): WireStatus | undefined {
 
 function tooLong(what: string, text: string, bytesMax: number): WireStatus | undefined {
   if (Buffer.byteLength(text) <= bytesMax) return undefined;
-  const details = `holdfast: a ${what} may have at most ${bytesMax} bytes`;
+  const details = `holdfast: a ${what} must not exceed ${bytesMax} bytes`;
   return { code: status.INVALID_ARGUMENT, details };
 }
 

@@ -87,7 +87,7 @@ function newAddressOf(peerURLs: readonly string[], isKnown: () => boolean): stri
     return peerAddressOf(peerURLs);
   } catch (error) {
     if (isKnown()) throw error;
-    throw new RejectedRequestError("MEMBER_NOT_FOUND", "there is no such member");
+    throw new RejectedRequestError("MEMBER_NOT_FOUND", "member not found");
   }
 }
 
@@ -117,7 +117,7 @@ export function checkedAddress(address: string): string {
 export function memberIdOf(id: string): MemberId {
   const number = Number(id);
   if (isWireId(number) && String(number) === id) return number as MemberId;
-  throw new RejectedRequestError("MEMBER_NOT_FOUND", `there is no member ${hexId(BigInt(id))}`);
+  throw new RejectedRequestError("MEMBER_NOT_FOUND", `member ${hexId(BigInt(id))} not found`);
 }
 
 function invalidUrls(why: string): RejectedRequestError {

@@ -241,7 +241,7 @@ function targetRejection(version: string): WireStatus | undefined {
 function transferTarget(id: string): MemberId {
   const number = Number(id);
   if (isWireId(number)) return number as MemberId;
-  throw new RejectedRequestError("BAD_TRANSFER_TARGET", `there is no member ${hexId(BigInt(id))}`);
+  throw new RejectedRequestError("BAD_TRANSFER_TARGET", `member ${hexId(BigInt(id))} not found`);
 }
 
 function maintenanceMethod(rpcMetrics: RpcMetrics, method: string): MethodCalls {

@@ -50,9 +50,11 @@ async function restore(call: Call, services: ClientServices): Promise<void> {
   const messages = messagesOf(call, services);
   const { start } = (await messages.next()).value ?? {};
   if (!start?.keyspace || !/^[\da-f.]{0,32}$/.test(start.history))
-    throw invalid("the first message of a restore needs a keyspace, and a valid history or none");
+    throw invalid(
+      "the first restore message must include a keyspace, and either a valid history or none",
+    );
   if (restorer === undefined)
-    throw new KeyspaceError("TOO_FEW_NODES", "named keyspaces need a cluster of 3 nodes");
+    throw new KeyspaceError("TOO_FEW_NODES", "named keyspaces require a cluster of 3 nodes");
   // For the audit log.
   Object.assign(call, { request: start.keyspace });
   const context = contextOf(call);
@@ -94,7 +96,7 @@ async function* messagesOf(
       const cancel = clock.timer(SILENCE_MS_MAX, () =>
         reject(
           new RequestTimedOutError(
-            `the client sent nothing for ${SILENCE_MS_MAX} ms`,
+            `no data received from the client for ${SILENCE_MS_MAX} ms`,
             "not-applied",
           ),
         ),

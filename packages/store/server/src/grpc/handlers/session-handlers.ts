@@ -199,7 +199,7 @@ class CallSink implements SessionSink {
     this.#outbox.close(
       byClient || this.#outbox.isHalfClosed
         ? { code: status.OK, details: "" }
-        : { code: status.UNAVAILABLE, details: "holdfast: this node ended the session stream" },
+        : { code: status.UNAVAILABLE, details: "holdfast: this node closed the session stream" },
     );
   }
 }
