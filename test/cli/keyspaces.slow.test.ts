@@ -42,13 +42,13 @@ test("the options of create and update set the settings", async () => {
 });
 
 test.for([
-  ["put stray 1 --keyspace shpo", 2, /KEYSPACE_NOT_FOUND: .*no keyspace "shpo"/],
-  ["status --keyspace shpo", 2, /KEYSPACE_NOT_FOUND: .*no keyspace "shpo"/],
-  ["keyspace drop shpo --yes", 2, /KEYSPACE_NOT_FOUND: .*no keyspace "shpo"/],
+  ["put stray 1 --keyspace shpo", 2, /KEYSPACE_NOT_FOUND: .*keyspace "shpo" not found/],
+  ["status --keyspace shpo", 2, /KEYSPACE_NOT_FOUND: .*keyspace "shpo" not found/],
+  ["keyspace drop shpo --yes", 2, /KEYSPACE_NOT_FOUND: .*keyspace "shpo" not found/],
   ["keyspace create ../blog", 1, /INVALID_KEYSPACE: .*lowercase letters/],
   ["keyspace drop default --yes", 1, /INVALID_KEYSPACE: .*always exists/],
   ["keyspace create shop", 3, /KEYSPACE_EXISTS/],
-  ["keyspace create blog --replicas 5", 3, /TOO_FEW_NODES: .*needs 5 nodes, but only 3/],
+  ["keyspace create blog --replicas 5", 3, /TOO_FEW_NODES: .*requires 5 nodes, but only 3/],
   ["keyspace create blog --quota much", 1, /--quota expects bytes/],
   ["keyspace drop shop", 1, /confirm it with --yes/],
   ["drain n1", 3, /TOO_FEW_NODES: .*--keep-replicas/s],
@@ -92,13 +92,13 @@ test("a node that only a keyspace needs is neither stopped nor removed", LONG, a
   expect((await run("tolerance")).stdout).toMatch(/^shop +no node +n2, n3$/m);
   expect((await run("heal explain")).stdout).toContain("keyspace shop: n1 has been unreachable");
   expect(await run("drain n2 --keep-replicas")).toMatchObject(
-    failure(3, /keyspace shop would stop/),
+    failure(3, /keyspace shop would be unavailable/),
   );
-  expect(await run("member remove n2")).toMatchObject(failure(3, /no quorum: shop/));
+  expect(await run("member remove n2")).toMatchObject(failure(3, /lose quorum: shop/));
   expect((await requestNode(node.address, "/v3/cluster/member/remove", removal)).text).toContain(
     "unhealthy cluster",
   );
-  await expect(node.stopNode(CALL)).rejects.toThrow("no quorum: shop");
+  await expect(node.stopNode(CALL)).rejects.toThrow("lose quorum: shop");
   expect((await doctor).stdout).toContain("keyspace shop is missing a replica");
 });
 

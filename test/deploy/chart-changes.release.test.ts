@@ -18,7 +18,7 @@ test("the cluster scales from 1 node to 3, 5, 3, and 5 with the old volumes", as
   await scale(3);
   await release.write("shop");
   await release.upgrade("nodes=1", "");
-  await expect.poll(() => release.progress()).toContain('keyspace "shop" needs 3 nodes');
+  await expect.poll(() => release.progress()).toContain('keyspace "shop" requires 3 nodes');
   await scale(5);
   // The new nodes get two of its replicas, because they have no other.
   await release.write("blog");

@@ -47,7 +47,7 @@ test("with TLS and a password, pods are upgraded, deleted and installed again", 
   await release.uninstall();
   await release.kubectl("delete configmap holdfast-state");
   await release.install(`${secure},nodes=1`, "");
-  await expect.poll(() => release.progress()).toContain('keyspace "shop" needs 3 nodes');
+  await expect.poll(() => release.progress()).toContain('keyspace "shop" requires 3 nodes');
   await release.upgrade("nodes=3");
 
   await release.untilMoreWrites();

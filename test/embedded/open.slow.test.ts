@@ -144,8 +144,8 @@ test.for<[object, string]>([
   [{ data: PROJECT }, "store contains other files"],
   [{ listen: 2379 }, "must be host:port"],
   [{ logger: {} }, "must be a pino logger"],
-  [{ node: "n1" }, "node needs config"],
-  [{ user: "app", password: "secret" }, "user needs config"],
+  [{ node: "n1" }, "node requires config"],
+  [{ user: "app", password: "secret" }, "user requires config"],
   [{ config: FILE }, "config requires node"],
   [{ config: FILE, node: "n1", listen: "127.0.0.1:1" }, "listen cannot be used with config"],
   [{ config: "cluster-configs/three-nodes.yaml", node: "n4" }, "one of the ids n1, n2, n3"],
@@ -153,7 +153,7 @@ test.for<[object, string]>([
   [{ config: { tls: {} } }, "config.tls requires config.nodes"],
   [{ restoreFrom: FILE }, "require data"],
   [{ data: PROJECT, restoreFrom: FILE }, "is not empty"],
-  [{ join: "127.0.0.1:1" }, "join needs config"],
+  [{ join: "127.0.0.1:1" }, "join requires config"],
   [{ signal: AbortSignal.abort() }, "cancelled"],
 ])("open rejects %j", async ([options, message]) => {
   const refused = open(options as OpenOptions);
@@ -168,7 +168,7 @@ test("a store without a cluster has only the keyspace default", async () => {
   expect(await store.keyspaces.list()).toEqual([]);
   await expect(store.keyspaces.create("shop")).rejects.toMatchObject({ code: "TOO_FEW_NODES" });
   expect(() => store.keyspace("shop")).toThrow("this store is standalone");
-  await expect(open({ keyspace: "shop" })).rejects.toThrow("keyspace needs config");
+  await expect(open({ keyspace: "shop" })).rejects.toThrow("keyspace requires config");
 });
 
 test.for([false, "default"] as const)("keyspace: %s needs no cluster file", async (keyspace) => {

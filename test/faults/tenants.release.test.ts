@@ -8,7 +8,7 @@ const LONG = { timeout: 300_000 };
 test.for([
   { name: "Isolation", run: showFullQuota, found: / [1-9]\d* failed/ },
   { name: "Dynamic scaling", run: showSpreadReplicas, found: /stores 100%/ },
-  { name: "Load balancing", run: showSpreadLeaders, found: /leads: (0, )*6/ },
+  { name: "Load balancing", run: showSpreadLeaders, found: /led per node: (0, )*6/ },
 ])("$name fails for tenants without keyspaces", LONG, async ({ run, found }) => {
   const shown = await run(() => undefined, "prefixes");
 

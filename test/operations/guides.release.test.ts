@@ -118,7 +118,10 @@ describe("three nodes", { timeout: 180_000 }, () => {
 
     const rejection = await guided.run("member", "apply", "one.yaml");
 
-    expect(rejection).toMatchObject({ code: 3, stderr: expect.stringContaining("needs 3 nodes") });
+    expect(rejection).toMatchObject({
+      code: 3,
+      stderr: expect.stringContaining("requires 3 nodes"),
+    });
     expect(await voterNames(guided.cluster)).toHaveLength(3);
   });
 

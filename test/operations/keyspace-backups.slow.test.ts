@@ -91,7 +91,7 @@ test("status and drill work for a keyspace", async () => {
 
 test("only a snapshot of default says that it lacks keyspaces", async () => {
   expect(await run(`snapshot save ${at("default.db")} --keyspace default`)).toContain(
-    "lacks 1 named keyspace",
+    "is missing 1 named keyspace",
   );
   expect(await run(`snapshot save ${at("shop.db")} --keyspace shop`)).not.toContain("warning");
 });
@@ -106,7 +106,7 @@ test("the commands that complete a restore name the history", async () => {
   const restore = `snapshot restore ${target} --config ${at("lone.yaml")}`;
   const { id } = await store.keyspaces.describe("shop");
 
-  expect(await run(restore, 3)).toContain("needs 3 nodes");
+  expect(await run(restore, 3)).toContain("requires 3 nodes");
   expect(await run(`${restore} --keyspace default`)).toContain(
     `--cluster ${id.toString(16)} --keyspace shop`,
   );

@@ -138,7 +138,9 @@ test("no command gives up the last copy of a keyspace, and old nodes stop after 
       ),
     });
   expect((await guided.run("drain", last, "--keep-replicas")).stderr).toContain("critical");
-  expect((await guided.run("member", "remove", old[0] ?? "")).stderr).toContain("no quorum: shop");
+  expect((await guided.run("member", "remove", old[0] ?? "")).stderr).toContain(
+    "lose quorum: shop",
+  );
   await expect.poll(() => guided.operate("events"), POLL).toContain("shop has no quorum");
   expect((await guided.run("hash")).stdout).toMatch(/^UNCLEAR/);
   await cluster.node(last).stop();

@@ -72,7 +72,7 @@ test.for(process.env["TESTS"] === "release" ? UPGRADES : UPGRADES.slice(0, 1))(
     await first.start();
     await eventually(() => !first.isRunning, { within: 60_000, what: "the older build ends" });
     expect(await first.logs()).toContain(
-      `up to ${release.level}, but the cluster is at ${NEWEST_LEVEL}: run a newer build`,
+      `up to ${release.level}, but the cluster uses ${NEWEST_LEVEL}: start a newer build`,
     );
   },
 );

@@ -127,7 +127,7 @@ describe.each(["holder", "forwarder"] as const)("through the %s", (role) => {
     for (const choice of [{}, choose("default")]) {
       const client = connect("guest", { ...ofBlog, ...choice }, address);
       await expect(client.call("Admin/StopNode")).rejects.toThrow(
-        /whole cluster|invalid auth token/,
+        /cluster-wide request|invalid auth token/,
       );
     }
   });
