@@ -23,6 +23,10 @@ const SLACK_MS = 20_000;
 /** A lagging member must apply at least one entry within this time, in ms. */
 const CATCH_UP_ROUND_MS = 20_000;
 /**
+ * Repeated elections also advance the applied index, so progress alone must not extend the wait.
+ */
+const CATCH_UP_ROUNDS_MAX = 100;
+/**
  * All calls must end within this time, in ms. A client may make two calls in a row, with timeouts
  * of up to 20 s each.
  */
@@ -374,7 +378,7 @@ async function requireRecovery(cluster: SimulatedCluster): Promise<void> {
   if (await cluster.runUntilSettled(withinMs)) return;
   let isCatchingUp = (cluster.plan.network.distanceMs ?? 0) > 0;
   // The first round runs under load, so a member that only advances without load is a violation.
-  while (isCatchingUp) {
+  for (let round = 0; isCatchingUp && round < CATCH_UP_ROUNDS_MAX; round++) {
     const applied = lowestApplied(cluster);
     if (await cluster.runUntilSettled(CATCH_UP_ROUND_MS)) return;
     isCatchingUp = lowestApplied(cluster) > applied;
