@@ -34,6 +34,21 @@ function send(node: NodeProcess, path: string, request: object, token = ""): Pro
   return fetch(`http://${node.client}/v3/${path}`, { method: "POST", body, headers });
 }
 
+/**
+ * Retries while the node reports "no leader". It does so at once for membership changes, and for
+ * all requests after it has been isolated long enough to shed clients.
+ */
+async function sendUntilAccepted(...request: Parameters<typeof send>): Promise<Response> {
+  const [node, path] = request;
+  return await eventually(
+    async () => {
+      const response = await send(...request);
+      return !(await response.clone().text()).includes("no leader") && response;
+    },
+    { within: KNOWS_WITHIN_MS, what: `${node.id} responds to ${path}` },
+  );
+}
+
 async function logIn(node: NodeProcess, name: string): Promise<string> {
   const response = await send(node, "auth/authenticate", { name, password: "secret" });
   return ((await response.json()) as { readonly token: string }).token;
@@ -95,31 +110,20 @@ test("a node that has missed that authentication was enabled rejects strangers, 
     expect(result).toMatchObject({ code: 0 });
   }
 
-  const removed = async (): Promise<string> => {
-    let response = "";
-    await eventually(
-      async () => {
-        response = await anonymous(away, "cluster/member/remove", { ID: String(memberId) });
-        // Without a leader, membership changes fail at once.
-        return !response.includes("no leader");
-      },
-      { within: KNOWS_WITHIN_MS, what: `${away.id} answers the removal` },
-    );
-    return response;
-  };
   const token = await logIn(leader, "root");
   const permitted = [
-    send(away, "kv/put", { key: "eA==", value: "eA==" }, token),
-    send(away, "kv/range", { key: "eA==" }, token),
+    sendUntilAccepted(away, "kv/put", { key: "eA==", value: "eA==" }, token),
+    sendUntilAccepted(away, "kv/range", { key: "eA==" }, token),
   ];
   const calls = [
-    removed(),
-    anonymous(away, "kv/compaction", { revision: "2" }),
-    anonymous(away, "auth/user/list"),
+    sendUntilAccepted(away, "cluster/member/remove", { ID: String(memberId) }),
+    sendUntilAccepted(away, "kv/compaction", { revision: "2" }),
+    sendUntilAccepted(away, "auth/user/list", {}),
   ];
   await away.endFaults();
 
-  for (const response of await Promise.all(calls)) expect.soft(response).toMatch(REFUSED);
+  for (const response of await Promise.all(calls))
+    expect.soft(await response.text()).toMatch(REFUSED);
   for (const { status } of await Promise.all(permitted)) expect.soft(status).toBe(200);
 });
 
