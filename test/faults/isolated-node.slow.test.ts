@@ -13,6 +13,8 @@ const password = "secret";
 const NO_LEADER = "14 etcdserver: no leader";
 const SHED = { key: btoa("shed") };
 const STALE = { key: btoa("kept"), serializable: true };
+/** With empty caches, Go first downloads and compiles etcd's client. */
+const COLD_BUILD = { timeout: 400_000 };
 
 const cluster = sharedCluster({ enableFaults: true });
 const isolated = () => cluster().node("n1");
@@ -127,7 +129,7 @@ test("an SDK that reaches only this node gets stale reads and a clear error", as
   await expect(client.put("shed", "", { timeoutMs: 1500 })).rejects.toThrow(/members are required/);
 });
 
-test("concurrent writes of clientv3 with all endpoints succeed", async (context) => {
+test("concurrent writes of clientv3 with all endpoints succeed", COLD_BUILD, async (context) => {
   requireTool("go", context);
   await using program = await goProgram();
   const { endpoints } = cluster();
