@@ -51,7 +51,7 @@ test("a failed upgrade changes no pod, and leaves nothing that acts later", asyn
   await expect.poll(() => release.get("pods,jobs", "{..image}")).not.toContain("missing");
   for (const [values, reason] of [
     ["config.raft.electionTimeoutMs=100", "at least 3 heartbeats"],
-    ["tls.peer.secretName=tls", "put both CAs into ca.crt"],
+    ["tls.peer.secretName=tls", "add both CAs to ca.crt"],
   ]) {
     await release.upgrade(values, "");
     await expect.poll(() => release.progress()).toContain(reason);
@@ -77,7 +77,7 @@ test("a broken image, a rollback and a restart beside a missing pod keep the quo
   await expect.poll(() => release.progress()).toContain("this image is broken");
   await release.helm("rollback holdfast --wait");
   await release.upgrade("image.tag=second", "");
-  await expect.poll(() => release.progress()).toContain("stops");
+  await expect.poll(() => release.progress()).toContain("is terminating");
   await release.helm("rollback holdfast --wait");
   await release.expectState(3, "first");
   await release.kubectl("scale deployment holdfast-controller --replicas 2");

@@ -7,7 +7,7 @@ test.each([
   ["replicas=3", "'replicas' not allowed"],
   ["backup.target=file:///backup", "s3://"],
   ["zones={a,b}", "zones has 2 entries for 3 nodes"],
-  ["restore.cluster=a", "need restore.from"],
+  ["restore.cluster=a", "require restore.from"],
   ["tls.client.secretName=a,tls.client.issuerRef.name=b", "set only one of"],
 ])("Helm rejects %s", async (value, reason) => {
   await expect(run(`helm template holdfast --set ${value}`, CHART)).rejects.toThrow(reason);
@@ -24,5 +24,5 @@ test("a release is installed, tested and upgraded, and no call fails", async () 
   expect(await release.helm("test holdfast --logs")).toMatch(/HEALTHY.*AGREE/s);
   await release.expectNoFailedCall();
   await release.expectAllWrites();
-  expect((await release.events()).match(/replace the pod/g)).toHaveLength(3);
+  expect((await release.events()).match(/replace pod/g)).toHaveLength(3);
 });

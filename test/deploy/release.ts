@@ -137,7 +137,7 @@ export class Release {
 
   async untilState(nodes: number, tag: string): Promise<void> {
     await expect.poll(() => this.expectState(nodes, tag).then(() => true)).toBe(true);
-    await expect.poll(() => this.progress()).toContain("as declared");
+    await expect.poll(() => this.progress()).toContain("match the declared state");
   }
 
   /** Creates the secrets for the clients' TLS and for root. Returns the values that name them. */

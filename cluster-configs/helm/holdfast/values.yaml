@@ -1,11 +1,11 @@
 # docs/guides/helm.md explains these values.
 
-# 1, 3, 5 or 7. The controller undoes `kubectl scale`.
+# 1, 3, 5 or 7. The controller reverts `kubectl scale`.
 nodes: 3
 
 image:
   repository: holdfast
-  tag: "" # default: the version of the chart
+  tag: "" # default: the chart version
   pullPolicy: IfNotPresent
   pullSecrets: []
 
@@ -13,20 +13,20 @@ storage:
   size: 10Gi
   className: "" # default: the default storage class
 
-# Of each node, and of its restore.
+# For each node's container and its restore init container.
 resources:
   requests: { cpu: 500m, memory: 512Mi }
   limits: { memory: 2Gi }
 
-# Each secret needs tls.crt, tls.key and ca.crt.
+# Each secret must contain tls.crt, tls.key and ca.crt.
 tls:
   client: # default: clients connect without TLS
     secretName: ""
-    issuerRef: {} # or an issuer of cert-manager: { name: my-ca, kind: ClusterIssuer }
+    issuerRef: {} # or a cert-manager issuer: { name: my-ca, kind: ClusterIssuer }
   peer:
     secretName: "" # default: the controller creates a CA and a certificate
 
-# Turns authentication on.
+# Enables authentication.
 rootPassword:
   secretName: ""
   key: password
@@ -37,25 +37,25 @@ backup:
 
 # Applies only when all volumes are empty.
 restore:
-  from: "" # the target of a backup
-  at: "" # default: its newest state
-  cluster: "" # the id of the history, if the target has several
+  from: "" # a backup target
+  at: "" # default: the latest state
+  cluster: "" # the cluster ID, if the target holds several
 
-# Needs the Prometheus operator. The labels are those that your Prometheus selects.
+# Requires the Prometheus Operator. Set the labels that your Prometheus selects on.
 monitoring:
   enabled: false
   labels: {}
 
 networkPolicy:
   enabled: true
-  clients: [{ podSelector: {} }] # who may use the client port: all pods of this namespace
+  clients: [{ podSelector: {} }] # who may use the client port; default: all pods in this namespace
 
 # The zone of each node, in order. Default: the pod's label topology.kubernetes.io/zone.
 zones: []
 
-# For the pods of the nodes.
+# For the node pods.
 affinity: {}
-topologySpreadConstraints: [] # default: over zones and machines
+topologySpreadConstraints: [] # default: across zones and hosts
 podAnnotations: {}
 extraEnv: []
 serviceAccountName: ""
@@ -85,7 +85,7 @@ controller:
   podAnnotations: {}
   extraEnv: []
 
-# The pod of `helm test`.
+# The `helm test` pod.
 tests:
   resources:
     requests: { cpu: 20m, memory: 128Mi }
@@ -95,5 +95,5 @@ tests:
 commonLabels: {}
 clusterDomain: cluster.local
 
-# Further fields of the cluster file, such as { limits: { quotaBytes: 4294967296 } }.
+# Additional cluster file settings, such as { limits: { quotaBytes: 4294967296 } }.
 config: {}

@@ -1,14 +1,14 @@
-{{/* The name of the release's objects, and the prefix of its nodes. */}}
+{{/* The name of the release's objects, and the prefix of its node names. */}}
 {{- define "holdfast.name" -}}
 {{ .Release.Name }}{{ if not (contains "holdfast" .Release.Name) }}-holdfast{{ end }}
 {{- end }}
 
-{{/* The DNS domain of the nodes. */}}
+{{/* The nodes' DNS domain. */}}
 {{- define "holdfast.domain" -}}
 {{ include "holdfast.name" . }}-nodes.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
 {{- end }}
 
-{{/* The names of the clients' service, as a JSON list. */}}
+{{/* The client service's DNS names, as a JSON list. */}}
 {{- define "holdfast.serviceNames" -}}
 {{- $name := include "holdfast.name" . }}
 {{- $long := print $name "." .Release.Namespace }}
@@ -51,7 +51,7 @@ app.kubernetes.io/component: node
 {{ .Values.tls.peer.secretName | default (print (include "holdfast.name" .) "-peers") }}
 {{- end }}
 
-{{/* The secret of the client port; empty without TLS. */}}
+{{/* The client TLS secret; empty without TLS. */}}
 {{- define "holdfast.clientSecret" -}}
 {{ if .Values.tls.client.issuerRef }}{{ include "holdfast.name" . }}-client{{ else }}{{ .Values.tls.client.secretName }}{{ end }}
 {{- end }}
@@ -68,7 +68,7 @@ tls:
     certFile: /tls/peer/tls.crt
     keyFile: /tls/peer/tls.key
     trustedCaFile: /tls/peer/ca.crt
-    {{- /* The CA of an own secret may sign other certificates too. */}}
+    {{- /* A user-supplied CA may sign other certificates too. */}}
     allowedNames: ["host:{{ include "holdfast.name" . }}-0.{{ include "holdfast.domain" . }}"]
   {{- if include "holdfast.clientSecret" . }}
   client: { certFile: /tls/client/tls.crt, keyFile: /tls/client/tls.key }
@@ -110,7 +110,7 @@ terminationMessagePolicy: FallbackToLogsOnError
 securityContext: {{ toJson .Values.securityContext }}
 {{- end }}
 
-{{/* The variables with which a program reaches the nodes. */}}
+{{/* The environment variables for connecting to the nodes. */}}
 {{- define "holdfast.access" -}}
 - name: HOLDFAST_DNS_REWRITE
   value: {{ include "holdfast.domain" . }}={{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}.

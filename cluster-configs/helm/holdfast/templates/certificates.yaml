@@ -1,6 +1,6 @@
 {{- $name := include "holdfast.name" . }}
 {{- $nodes := print "*." (include "holdfast.domain" .) }}
-# The controller fills this secret. It stays, because pods mount it until the controller has replaced them.
+# The controller fills this secret. It is retained, because pods mount it until the controller has replaced them.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -21,6 +21,6 @@ spec:
   dnsNames: {{ concat (include "holdfast.serviceNames" $ | fromJsonArray) (list $nodes "localhost") | toJson }}
   privateKey: { algorithm: ECDSA }
   usages: [digital signature, server auth]
-  # Nodes warn 30 days before the end.
+  # Nodes warn 30 days before expiry.
   renewBefore: 960h
 {{- end }}

@@ -48,7 +48,7 @@ kind: Deployment
 metadata: {{ $metadata }}
 spec:
   replicas: 1
-  # The former controller stays until the new one is ready, in case Kubernetes rejects the StatefulSet.
+  # The old controller keeps running until the new one is ready, in case Kubernetes rejects the StatefulSet.
   strategy: { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } }
   # A restore may take hours.
   progressDeadlineSeconds: 86400
@@ -82,7 +82,7 @@ spec:
             {{- range .Values.controller.extraEnv }}
             - {{ toJson . }}
             {{- end }}
-          # The controller is ready while the cluster is as declared, so `helm --wait` waits for that.
+          # The controller is ready while the cluster matches the declared state, so `helm --wait` waits for that.
           readinessProbe: { httpGet: { port: 2382 }, periodSeconds: 1, failureThreshold: 1 }
           {{- $secrets := list }}
           {{- with include "holdfast.clientSecret" . }}

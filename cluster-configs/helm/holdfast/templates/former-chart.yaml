@@ -1,6 +1,6 @@
-{{- /* All that the upgrade from chart 0.2.0 needs. No other file looks at the running release. */ -}}
+{{- /* Supports upgrades from chart 0.2.0. No other template looks up the running release. */ -}}
 
-{{- /* With --reuse-values, Helm takes the defaults of the former chart, which has this value. */ -}}
+{{- /* With --reuse-values, Helm uses the previous chart's defaults, which include this value. */ -}}
 {{- define "holdfast.addNewDefaults" }}
 {{- if hasKey .Values "restartWhileDegraded" }}
 {{- $_ := pick (.Files.Get "files/defaults.yaml" | fromYaml) "podSecurityContext" "securityContext" "controller" "tests" | merge .Values }}
@@ -8,8 +8,8 @@
 {{- end }}
 
 {{- /*
-Holds the pods until the controller has taken them over. If `replicas` leaves the manifest, Helm resets it to 1, unless
-Helm applies on the server's side and the controller owns the field too.
+Holds the pods until the controller has adopted them. If `replicas` leaves the manifest, Helm resets it to 1, unless
+Helm uses server-side apply and the controller owns the field too.
 */ -}}
 {{- define "holdfast.formerFields" }}
 {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (include "holdfast.name" .) }}
@@ -33,7 +33,7 @@ updateStrategy: { type: OnDelete }
 {{- with lookup "v1" $kind $.Release.Namespace $object }}
 {{- if eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" .) $.Release.Name }}
 ---
-# The former pods mount this object.
+# The old pods mount this object.
 {{ pick . "apiVersion" "kind" "type" "data" | toYaml }}
 metadata:
   name: {{ $object }}

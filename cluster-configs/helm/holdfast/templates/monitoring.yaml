@@ -1,7 +1,7 @@
 {{- if .Values.monitoring.enabled }}
 {{- $name := include "holdfast.name" . }}
 {{- $labels := merge (include "holdfast.labels" . | fromYaml) .Values.monitoring.labels }}
-{{- /* The alerts count the nodes of a job, so each release needs its own. */}}
+{{- /* The alerts count nodes per job, so each release needs its own. */}}
 {{- $job := print .Release.Namespace "/" $name }}
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
@@ -13,7 +13,7 @@ spec:
     - port: metrics
       relabelings:
         - { targetLabel: job, replacement: {{ $job }} }
-        # The address of a pod changes with each restart.
+        # A pod's IP address changes with each restart.
         - { targetLabel: instance, sourceLabels: [__meta_kubernetes_pod_name] }
 ---
 apiVersion: monitoring.coreos.com/v1
@@ -29,7 +29,7 @@ spec:
     {{- toYaml $rules.groups | nindent 4 }}
     - name: holdfast-pods
       rules:
-        # A pod without an address is no target, so the other alerts do not see it.
+        # A pod without an address is not a scrape target, so the other alerts do not see it.
         - alert: HoldfastPodMissing
           expr: (count(up{ {{- $own -}} }) or vector(0)) < {{ .Values.nodes }}
           for: 5m

@@ -9,7 +9,7 @@ spec:
   selector: {{- include "holdfast.nodeSelector" . | nindent 4 }}
   ports: [{ name: client, port: 2379 }]
 ---
-# The names of the pods. The nodes must find each other before they are ready.
+# The pods' DNS names. Nodes must discover each other before they are ready.
 apiVersion: v1
 kind: Service
 metadata:
@@ -22,7 +22,7 @@ spec:
   ports: [{ name: client, port: 2379 }, { name: peer, port: 2380 }, { name: metrics, port: 2381 }]
 {{- range include "holdfast.nodeNames" . | fromJsonArray }}
 ---
-# A fixed address for one node. DNS caches keep the former address of its pod for 30 s.
+# A fixed address for one node. DNS caches keep its pod's old address for 30 s.
 apiVersion: v1
 kind: Service
 metadata:

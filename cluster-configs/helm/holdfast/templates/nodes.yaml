@@ -32,7 +32,7 @@ volumeMounts:
 {{- define "holdfast.statefulSet" }}
   {{- include "holdfast.addNewDefaults" . }}
   serviceName: {{ include "holdfast.name" . }}-nodes
-  # No node is ready before a majority runs.
+  # No node is ready until a majority is running.
   podManagementPolicy: Parallel
   persistentVolumeClaimRetentionPolicy: { whenDeleted: Retain, whenScaled: Retain }
   selector:
@@ -86,7 +86,7 @@ volumeMounts:
             - { name: client, containerPort: 2379 }
             - { name: peer, containerPort: 2380 }
             - { name: metrics, containerPort: 2381 }
-          # A node that hangs ends itself, so this probe is only a last resort.
+          # A hung node exits by itself, so this probe is only a last resort.
           livenessProbe:
             httpGet: { path: /livez, port: metrics }
             timeoutSeconds: 5
@@ -136,7 +136,7 @@ metadata:
     holdfast/has-replicas: "true"
     {{- end }}
 spec:
-  # The controller sets the number of pods, and replaces them.
+  # The controller scales and replaces the pods.
   {{- include "holdfast.formerFields" . | default "updateStrategy: { type: OnDelete }" | nindent 2 }}
   {{- include "holdfast.statefulSet" . }}
 ---
@@ -146,7 +146,7 @@ metadata:
   name: {{ $name }}
   labels: {{- include "holdfast.labels" . | nindent 4 }}
 spec:
-  # Also with five nodes, because a keyspace may have only three replicas.
+  # Even with five nodes, because a keyspace may have only three replicas.
   maxUnavailable: 1
   selector:
     matchLabels: {{- include "holdfast.nodeSelector" . | nindent 6 }}

@@ -27,7 +27,7 @@ volumes:
 apiVersion: v1
 kind: Pod
 metadata:
-  # `kubectl apply` creates this pod too, unless Helm got --skip-tests, and cannot change it.
+  # `kubectl apply` creates this pod too, unless rendered with --skip-tests, and cannot update it.
   name: {{ include "holdfast.name" . }}-test-{{ include "holdfast.testPod" . | sha256sum | trunc 8 }}
   labels: {{ include "holdfast.podLabels" (list . "test") }}
   annotations: { helm.sh/hook: test }

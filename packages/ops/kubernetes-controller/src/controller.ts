@@ -9,27 +9,27 @@ import { type Observed, Observer, type Release, updateState } from "./observer.t
 import { fillPeerSecret, whyNoPeer } from "./peer-secret.ts";
 import { type Progress, ProgressReporter } from "./progress.ts";
 
-/** The pause after a round, in ms. */
+/** The delay before the next reconciliation, in ms. */
 const PAUSE_MS = { Step: 100, Waiting: 500, Blocked: 2_000, Complete: 2_000 };
-/** The API server's responses to a step that another one has overtaken. */
+/** The HTTP statuses of a step that lost a race with another change. */
 const CONFLICTS = [409, 429];
 
-/** Brings one StatefulSet to one declaration, a step in each round. */
+/** Reconciles one StatefulSet with one declaration, one step per round. */
 export class Controller {
-  /** Whether the last round has found the declared state. */
+  /** Whether the last round observed the declared state. */
   isComplete = false;
   readonly #name: string;
   readonly #declaration: string;
   readonly #observer = new Observer();
   readonly #reporter = new ProgressReporter();
 
-  /** @param declaration The checksum that the chart gives to the StatefulSet and to this pod. */
+  /** @param declaration The checksum that the chart sets on the StatefulSet and on this pod. */
   constructor(name: string, declaration: string) {
     this.#name = name;
     this.#declaration = declaration;
   }
 
-  /** Resolves with the pause before the next round. Never rejects. */
+  /** Resolves with the delay before the next round. Never rejects. */
   async round(): Promise<Millis> {
     const progress = await this.#round().catch((failure: unknown) => {
       this.#observer.pause();
@@ -53,25 +53,25 @@ export class Controller {
     return progress;
   }
 
-  /** Says why the responsible controller does not run, because that one cannot. */
+  /** Reports why the responsible controller is not running, since it cannot do so itself. */
   async #standBy(set: StatefulSet, pods: readonly Pod[]): Promise<Progress> {
     this.#observer.pause();
     const responsible = pods.find((pod) => declarationOf(pod) === declarationOf(set));
     const problem = responsible === undefined ? "it has no pod" : whyDown(responsible);
     if (problem === undefined)
-      return waiting("the StatefulSet's declaration belongs to another controller");
-    const progress = waiting(`the new declaration's controller is not running: ${problem}`);
+      return waiting("another controller manages this revision of the StatefulSet");
+    const progress = waiting(`the new controller is not running: ${problem}`);
     await this.#reporter.publish(set, progress);
     return progress;
   }
 
   async #reconcile(set: StatefulSet, allPods: readonly Pod[]): Promise<Progress> {
-    // Until then, the status has the revision of the former template.
+    // Until then, the status shows the previous template's revision.
     if (set.status.observedGeneration !== set.metadata.generation)
       return waiting("Kubernetes has not processed the StatefulSet yet");
     if (set.spec.updateStrategy.type !== "OnDelete") return adopt(set);
     const file = set.spec.template.metadata.annotations?.["holdfast/cluster-file"] ?? "";
-    const { nodes } = parseClusterConfig(file, "the cluster file of the values");
+    const { nodes } = parseClusterConfig(file, "the chart's cluster file");
     const pods = allPods.filter(({ metadata }) => nodes.some(({ id }) => id === metadata.name));
     const release = { set, nodes, pods };
     const observed = await this.#observer.observe(release);
@@ -86,7 +86,7 @@ export class Controller {
     )
       return waiting("the StatefulSet has changed");
     if (step.kind === "done")
-      return { reason: "Complete", message: "the members and the pods are as declared" };
+      return { reason: "Complete", message: "members and pods match the declared state" };
     return { reason: "Step", message: await take(step, { ...release, set: now }, observed) };
   }
 
@@ -103,11 +103,11 @@ async function take(
 ): Promise<string> {
   switch (step.kind) {
     case "resize": {
-      // The recorded size covers all pods, whenever this process ends.
+      // The recorded size must cover all pods, even if this process exits between these calls.
       const larger = await updateState(state, { size: String(Math.max(seen.size, step.size)) });
       await scale(set, step.replicas);
       await updateState(larger, { size: String(step.size) });
-      return `set the number of pods to ${step.replicas}`;
+      return `scale to ${step.replicas} replicas`;
     }
     case "delete-pod":
     case "evict-pod": {
@@ -117,7 +117,7 @@ async function take(
       const deleteOptions = { preconditions: { uid, resourceVersion } };
       if (step.kind === "delete-pod") {
         await kubernetes("delete", `pods/${name}`, deleteOptions);
-        return `replace the pod ${name}, which is not ready`;
+        return `replace unready pod ${name}`;
       }
       await kubernetes("create", `pods/${name}/eviction`, {
         apiVersion: "policy/v1",
@@ -125,15 +125,15 @@ async function take(
         metadata: { name },
         deleteOptions: { preconditions: { uid } },
       });
-      return `replace the pod ${name}`;
+      return `replace pod ${name}`;
     }
     case "enable-authentication":
       await client?.auth.enableWithRoot(password, CALL);
-      return "turn authentication on";
+      return "enable authentication";
     default:
       assert(
         client !== undefined && seen.cluster !== undefined,
-        "a membership change needs a quorum",
+        "a membership change requires a quorum",
       );
       await takeMemberStep(step, seen.cluster, client, CALL);
       return describeStep(step);
@@ -152,7 +152,7 @@ async function preparePeerSecret({ set, pods, nodes }: Release): Promise<void> {
     const problem = await whyNoPeer(secret, peer);
     if (problem === undefined) continue;
     throw new Error(
-      `a pod with the secret ${secret} could not connect to ${id} (${problem}): put both CAs into ca.crt of ${secret} and of ${secretOf(pod, "peer")}, or roll back`,
+      `pods using secret ${secret} cannot connect to ${id} (${problem}): add both CAs to ca.crt in ${secret} and ${secretOf(pod, "peer")}, or roll back`,
     );
   }
 }
@@ -167,7 +167,7 @@ function scale({ metadata }: StatefulSet, replicas: number): Promise<unknown> {
   });
 }
 
-/** Takes over a StatefulSet of chart 0.2.0. Kubernetes keeps `replicas` while it has an owner. */
+/** Adopts a StatefulSet from chart 0.2.0. Kubernetes keeps `replicas` while it has an owner. */
 async function adopt(set: StatefulSet): Promise<Progress> {
   await scale(set, set.spec.replicas);
   await kubernetes("merge", `statefulsets/${set.metadata.name}`, {

@@ -4,9 +4,9 @@ import { request } from "node:https";
 import { text } from "node:stream/consumers";
 
 const ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount";
-/** The timeout of a request to the API server, in ms. */
+/** The API server request timeout, in ms. */
 const REQUEST_MS = 10_000;
-/** The source of events, and the owner of fields. */
+/** The event source and field manager. */
 export const CONTROLLER_NAME = "holdfast-controller";
 
 const VERBS = {
@@ -19,7 +19,7 @@ const VERBS = {
 
 /** The API server has rejected a request. */
 export class KubernetesError extends Error {
-  /** The status of HTTP: 404 for a missing object, 409 for one that has changed meanwhile. */
+  /** The HTTP status: 404 for a missing object, 409 for a concurrent modification. */
   readonly status: number;
 
   constructor(status: number, message: string) {
@@ -29,10 +29,10 @@ export class KubernetesError extends Error {
 }
 
 /**
- * Sends a request to the API server as the service account of this pod.
+ * Sends a request to the API server as this pod's service account.
  *
- * @param path Below the pod's namespace, such as `pods/NAME`.
- * @throws KubernetesError, or the error of the connection
+ * @param path Relative to the pod's namespace, such as `pods/NAME`.
+ * @throws KubernetesError, or a connection error
  */
 export async function kubernetes<Reply>(
   verb: keyof typeof VERBS,
@@ -67,7 +67,7 @@ export async function kubernetes<Reply>(
   const received = await text(response);
   if (response.statusCode < 300) return JSON.parse(received);
   const reason = received.startsWith("{") ? JSON.parse(received).message : received;
-  throw new KubernetesError(response.statusCode, `Kubernetes rejects ${verb} ${path}: ${reason}`);
+  throw new KubernetesError(response.statusCode, `Kubernetes rejected ${verb} ${path}: ${reason}`);
 }
 
 /** Returns `undefined` if the object does not exist. */

@@ -1,4 +1,4 @@
-// The fields of Kubernetes' objects that the controller reads.
+// The Kubernetes object fields that the controller reads.
 
 type Texts = Readonly<Record<string, string>>;
 
@@ -65,7 +65,7 @@ export interface DataObject {
   readonly data?: Texts;
 }
 
-/** The name of the secret with the certificates of a port; `undefined` without TLS. */
+/** The name of a port's TLS secret; `undefined` without TLS. */
 export function secretOf({ spec }: PodTemplate, port: "client" | "peer"): string | undefined {
   return spec.volumes?.find(({ name }) => name === port)?.secret?.secretName;
 }
@@ -82,7 +82,7 @@ export function phaseOf({
   return status.initContainerStatuses?.some(runs) ? "initializing" : "down";
 }
 
-/** Why a pod does not run, as the scheduler or the kubelet says. */
+/** Why a pod is not running, according to the scheduler or the kubelet. */
 export function whyDown({ status }: Pod): string | undefined {
   const { conditions = [], initContainerStatuses = [], containerStatuses = [] } = status;
   const waiting = [...initContainerStatuses, ...containerStatuses].find(

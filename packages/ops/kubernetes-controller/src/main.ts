@@ -16,6 +16,6 @@ const controller = new Controller(name, declaration);
 createServer((_request, response) => {
   response.writeHead(controller.isComplete ? 200 : 503).end();
 }).listen(PROBE_PORT);
-// The first process of a container ignores a signal that has no handler.
+// PID 1 ignores signals that have no handler.
 process.on("SIGTERM", () => process.exit(0));
 new RepeatedTask(new SystemClock(), () => controller.round()).wake();

@@ -56,7 +56,7 @@ test.each<[string, readonly Partial<ObservedPod>[], object]>([
     [{ ...OUTDATED, node: "silent" }, {}, {}],
     { kind: "evict-pod", name: "a" },
   ],
-  ["one at a time", [{ phase: "terminating" }, OUTDATED, {}], waits("a stops")],
+  ["one at a time", [{ phase: "terminating" }, OUTDATED, {}], waits("a is terminating")],
   ["an outdated probe", [{ node: "silent" }, OUTDATED, {}], waits("a is not ready")],
   ["a full disk", [{ problem: "NOSPACE" }, OUTDATED, {}], waits("NOSPACE")],
   ["two full disks", [OUTDATED_FULL, OUTDATED_FULL, OUTDATED], { kind: "evict-pod", name: "b" }],
@@ -70,7 +70,7 @@ test.each<[string, readonly Partial<ObservedPod>[], object]>([
   [
     "one full disk at a time",
     [OUTDATED_FULL, { phase: "terminating" }, {}, {}, {}],
-    waits("b stops"),
+    waits("b is terminating"),
   ],
   [
     "a full pod that could not return",
@@ -80,7 +80,7 @@ test.each<[string, readonly Partial<ObservedPod>[], object]>([
   ["a needed pod that is not ready", [DOWN, { ...OUTDATED, phase: "running" }, {}], waits("b is")],
   ["a restore", [{ ...OUTDATED, ...DOWN, phase: "initializing" }, {}, {}], waits("initializing")],
   ["a pod that could not return", [{ ...OUTDATED, restartProblem: "no key" }], waits("no key")],
-])("the replacement of pods: %s", (_name, pods, step) => {
+])("pod replacement: %s", (_name, pods, step) => {
   expect(nextStep(observed(...pods))).toEqual(step);
 });
 
@@ -111,7 +111,7 @@ test.each<[string, Partial<Observation>, object]>([
   [
     "a change ends after the last pod",
     { pods: observed({}, {}, {}, { phase: "terminating" }).pods },
-    waits("d stops"),
+    waits("d is terminating"),
   ],
   ["only a quorum allows fewer pods", { declaredSize: 1, cluster: undefined }, { kind: "wait" }],
   [
@@ -119,18 +119,18 @@ test.each<[string, Partial<Observation>, object]>([
     { declaredSize: 1, replicas: 1, cluster: undefined },
     { replicas: 3 },
   ],
-])("the size: %s", (_name, changes, step) => {
+])("scaling: %s", (_name, changes, step) => {
   expect(nextStep({ ...observed({}, {}, {}), ...changes })).toMatchObject(step);
 });
 
-test("an empty node founds a smaller cluster only if there never was one", () => {
+test("an empty node bootstraps a smaller cluster only if none ever existed", () => {
   const seen = { ...observed(EMPTY, DOWN, DOWN), cluster: undefined, declaredSize: 1 };
 
   expect(nextStep(seen).kind).toBe("wait");
   expect(nextStep({ ...seen, isFounded: false })).toEqual({ kind: "resize", size: 1, replicas: 0 });
 });
 
-test("the votes do not move to a node with a full disk", () => {
+test("a scale-down does not leave only voters with full disks", () => {
   const seen = observed({ problem: "NOSPACE" }, {}, {});
 
   expect(nextStep({ ...seen, declaredSize: 1 })).toEqual(waits("NOSPACE"));

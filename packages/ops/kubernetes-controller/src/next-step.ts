@@ -8,19 +8,19 @@ import {
 } from "@holdfast/client/core";
 import type { phaseOf } from "./kubernetes-objects.ts";
 
-/** After this long without a leader, new settings may be the repair, in ms. */
+/** After this long without a leader, new settings may be the fix, in ms. */
 export const LEADERLESS_MS_MAX: number = 30_000;
 
-/** A pod, and what its node has responded. */
+/** A pod and its node's status. */
 export interface ObservedPod {
   readonly name: string;
   readonly phase: ReturnType<typeof phaseOf>;
-  /** Whether the StatefulSet has another template. */
+  /** Whether the pod predates the StatefulSet's current template. */
   readonly isOutdated: boolean;
-  /** `confirmed`: the node has just made a linearizable read. */
+  /** `confirmed`: the node has just served a linearizable read. */
   readonly node: "silent" | "uninitialized" | "unconfirmed" | "confirmed";
   readonly isLeader: boolean;
-  /** Why the cluster cannot count on it, if known. */
+  /** Why the node is unhealthy, if known. */
   readonly problem?: string | undefined;
   /** Why its node would not work after a restart. */
   readonly restartProblem?: string | undefined;
@@ -28,7 +28,7 @@ export interface ObservedPod {
 
 /** The declared and the actual state. */
 export interface Observation {
-  /** All nodes that the cluster can have, in the order of their pods. */
+  /** All nodes that the cluster can have, in pod ordinal order. */
   readonly nodes: readonly WantedNode[];
   readonly declaredSize: number;
   /** The number of nodes that may have data. */
@@ -40,7 +40,7 @@ export interface Observation {
   /** `undefined` unless a quorum has confirmed it. */
   readonly cluster: MemberState | undefined;
   readonly lacksAuthentication: boolean;
-  /** For how long no pod has been ready or the leader. */
+  /** The time since a pod was last ready or the leader. */
   readonly leaderlessMs: Millis;
 }
 
@@ -61,7 +61,7 @@ export function nextStep(seen: Observation): Step {
   const { cluster, pods } = seen;
   const repair = resize(seen) ?? replaceBrokenPod(seen);
   if (repair !== undefined) return repair;
-  if (cluster === undefined) return wait("no quorum is responding", ...podProblems(seen));
+  if (cluster === undefined) return wait("no quorum", ...podProblems(seen));
   if (seen.lacksAuthentication) return { kind: "enable-authentication" };
   // The leader still counts on a node that is about to stop.
   const stopping = pods.find(
@@ -69,7 +69,7 @@ export function nextStep(seen: Observation): Step {
       phase === "terminating" &&
       cluster.members.some((one) => one.name === name && one.isConnected),
   );
-  if (stopping !== undefined) return wait(`${stopping.name} stops`);
+  if (stopping !== undefined) return wait(`${stopping.name} is terminating`);
 
   const fullPodStep = replaceFullPod(seen, cluster);
   if (fullPodStep?.kind === "evict-pod") return fullPodStep;
@@ -87,13 +87,13 @@ export function nextStep(seen: Observation): Step {
   );
 }
 
-/** The service may send clients to the pod of a removed member until that pod has stopped. */
+/** The service may route clients to a removed member's pod until that pod has terminated. */
 function waitForSurplusPod(
   wanted: readonly WantedNode[],
   pods: readonly ObservedPod[],
 ): Step | undefined {
   const surplus = pods.find(({ name }) => wanted.every(({ id }) => id !== name));
-  return surplus && wait(`${surplus.name} stops`);
+  return surplus && wait(`${surplus.name} is terminating`);
 }
 
 /** The leader checks only that the remaining voters are connected. */
@@ -112,10 +112,11 @@ function areFewerVotersSafe(
 
 function resize(seen: Observation): Step | undefined {
   const { nodes, declaredSize, cluster, pods } = seen;
-  // The running nodes wait for the former number, so all must start again.
+  // The running nodes are waiting for the previous cluster size, so all must restart.
   if (declaredSize < seen.size && cannotBeFounded(seen))
     return { kind: "resize", size: declaredSize, replicas: 0 };
-  if (!seen.isFounded && seen.replicas === 0 && pods.length > 0) return wait("the pods stop");
+  if (!seen.isFounded && seen.replicas === 0 && pods.length > 0)
+    return wait("pods are terminating");
   const needed =
     cluster === undefined
       ? seen.size
@@ -139,7 +140,7 @@ function cannotBeFounded({ isFounded, pods, size }: Observation): boolean {
 /** An initializing pod stays, because it may be restoring a backup. */
 function replaceBrokenPod({ pods, cluster, leaderlessMs, size }: Observation): Step | undefined {
   const updated = pods.filter(({ isOutdated, phase }) => !isOutdated && phase !== "initializing");
-  // The template may be broken, while a pod with the former one may only be restarting.
+  // The template may be broken, while a pod with the previous one may only be restarting.
   if (updated.length > 0 && updated.every(({ node }) => node === "silent")) return undefined;
   const isReplacing = pods.filter(({ phase }) => phase !== "terminating").length < size;
   const outdated = pods.filter(({ isOutdated }) => isOutdated);
@@ -157,8 +158,8 @@ function replaceBrokenPod({ pods, cluster, leaderlessMs, size }: Observation): S
 }
 
 /**
- * New settings may be the fix for NOSPACE. Restarting a full node stops no puts, because it accepts
- * none. For reads and deletes, the other full nodes still count towards the quorum.
+ * New settings may be the fix for NOSPACE. Restarting a full node blocks no puts, because it
+ * accepts none. For reads and deletes, the other full nodes still count towards the quorum.
  */
 function replaceFullPod({ pods, size }: Observation, cluster: MemberState): Step | undefined {
   // One at a time.

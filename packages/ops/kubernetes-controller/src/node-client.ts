@@ -9,7 +9,7 @@ import {
 } from "@holdfast/client";
 import type { ObservedPod } from "./next-step.ts";
 
-/** The timeout of a request to a node, in ms. */
+/** The node request timeout, in ms. */
 const REQUEST_MS = 2_000;
 export const CALL: { readonly timeoutMs: number } = { timeoutMs: REQUEST_MS };
 

@@ -16,7 +16,7 @@ import { CALL, NodeClient } from "./node-client.ts";
 const CLIENT_CA = "/tls/client/ca.crt";
 const ROOT_PASSWORD = "/root-password/password";
 
-/** The objects of a release at one time. */
+/** A point-in-time view of a release's objects. */
 export interface Release {
   readonly set: StatefulSet;
   readonly pods: readonly Pod[];
@@ -86,12 +86,11 @@ export class Observer {
       this.#clients.set(key, client);
       const phase = phaseOf(pod);
       const report = await client.report();
-      // A dial to the address of a former pod would hang for minutes: grpc-js has no timeout for
-      // it.
+      // Dialing a deleted pod's address would hang for minutes: grpc-js has no connect timeout.
       if (report.node !== "silent") kept.add(key);
       const isOutdated = labels?.["controller-revision-hash"] !== set.status.updateRevision;
       const problem = phase === "running" || phase === "ready" ? report.problem : whyDown(pod);
-      // Other secrets may be the repair of invalid certificates.
+      // New secrets may be the fix for invalid certificates.
       const keepsSecrets = (["client", "peer"] as const).every(
         (port) => secretOf(pod, port) === secretOf(set.spec.template, port),
       );
@@ -108,7 +107,7 @@ export class Observer {
   }
 }
 
-/** Also records the clients' CA: the next controller needs it for the pods that it replaces. */
+/** Also records the client CA: the next controller needs it for the pods that it replaces. */
 async function readState({ set, nodes }: Release, declaredSize: number): Promise<DataObject> {
   const state = await kubernetes<DataObject>("get", `configmaps/${set.metadata.name}-state`);
   const { replicas, template } = set.spec;

@@ -8,8 +8,8 @@ import { CALL } from "./node-client.ts";
 const VALID_MS = 3650 * 86_400_000;
 
 /**
- * Gives the empty secret `NAME-peers` a certificate for `hosts`: that of chart 0.2.0, or a new one.
- * The key of the CA is not stored, so nobody can create another certificate of a peer.
+ * Fills the empty secret `NAME-peers` with chart 0.2.0's certificate, or a new one for `hosts`.
+ * The CA key is discarded, so nobody can issue another peer certificate.
  */
 export async function fillPeerSecret(name: string, hosts: readonly string[]): Promise<void> {
   const path = `secrets/${name}-peers`;
@@ -40,7 +40,7 @@ export async function whyNoPeer(secret: string, address: string): Promise<string
     // In TLS 1.3, the handshake ends before the server has checked the client's certificate.
     session.on("remoteSettings", () => resolve(undefined));
     session.on("error", ({ message }) => resolve(message));
-    session.on("close", () => resolve("the node rejects the certificate"));
+    session.on("close", () => resolve("the node rejected the certificate"));
     setTimeout(resolve, CALL.timeoutMs, "no response");
   }).finally(() => session.destroy());
 }

@@ -2,9 +2,9 @@ import { messageOf } from "@holdfast/base";
 import { CONTROLLER_NAME, kubernetes } from "./kubernetes-api.ts";
 import type { StatefulSet } from "./kubernetes-objects.ts";
 
-/** The limit of an event's message in Kubernetes. */
+/** The maximum length of a Kubernetes event message. */
 const MESSAGE_CHARS_MAX = 1024;
-/** The minimum time between two events of one reason, apart from steps, in ms. */
+/** The minimum time between events with the same reason, except steps, in ms. */
 const EVENT_EVERY_MS = 5_000;
 
 export interface Progress {
@@ -12,9 +12,7 @@ export interface Progress {
   readonly message: string;
 }
 
-/**
- * Reports what the controller does: in its log, in events, and as a condition of the StatefulSet.
- */
+/** Reports the controller's progress in its log, as events and as a StatefulSet condition. */
 export class ProgressReporter {
   #logged = "";
   #event = { reason: "", message: "", at: 0 };
