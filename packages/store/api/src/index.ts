@@ -1,4 +1,4 @@
-export { Admission, type Caller } from "./admission/admission.ts";
+export { Admission, type Caller, QUEUE_FULL_ERRORS } from "./admission/admission.ts";
 export { ADMISSION_LIMITS, type AdmissionLimits } from "./admission/admission-limits.ts";
 export { KeyspaceShare } from "./admission/keyspace-share.ts";
 export { RateLimit } from "./admission/rate-limit.ts";

@@ -33,6 +33,8 @@ const TOO_MANY_WAIT = new OverloadedError(
 const OTHERS_WENT_FIRST = new OverloadedError(
   "this node is overloaded: other clients' requests took priority",
 );
+/** The errors for requests that found no place in the queue, or lost theirs. */
+export const QUEUE_FULL_ERRORS: ReadonlySet<unknown> = new Set([TOO_MANY_WAIT, OTHERS_WENT_FIRST]);
 const TOO_LITTLE_TIME = new OverloadedError(
   "this node is overloaded: the request's deadline is too close",
 );

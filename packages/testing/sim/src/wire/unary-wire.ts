@@ -1,7 +1,14 @@
-import type { Admission, Caller, Identity, KvService, LeaseService } from "@holdfast/api";
+import {
+  type Admission,
+  type Caller,
+  type Identity,
+  type KvService,
+  type LeaseService,
+  QUEUE_FULL_ERRORS,
+} from "@holdfast/api";
 import { HoldfastError, type Millis, type Outcome, type Priority } from "@holdfast/base";
 import { DEFAULT_KEYSPACE } from "@holdfast/keyspaces";
-import { OverloadedError, ReplicaStoppedError } from "@holdfast/replica";
+import { ReplicaStoppedError } from "@holdfast/replica";
 import {
   type Attempt,
   type CallKind,
@@ -18,9 +25,6 @@ import { ensure } from "../violation.ts";
 
 /** The highest first. */
 const PRIORITIES: readonly Priority[] = ["critical", "normal", "background"];
-/** The messages of {@link Admission.run} for requests that lost their place. */
-const NO_PLACE =
-  /^this node is overloaded: (too many requests are already waiting|other clients' requests took priority)/;
 
 /** The time until a node notices that the connection of a forwarded call has broken, in ms. */
 const BREAK_MS = 50;
@@ -279,7 +283,7 @@ function keptInstead(
   priority: Priority,
   admission: Admission,
 ): Priority | undefined {
-  if (!(failure instanceof OverloadedError && NO_PLACE.test(failure.message))) return undefined;
+  if (!QUEUE_FULL_ERRORS.has(failure)) return undefined;
   const lower = PRIORITIES.slice(PRIORITIES.indexOf(priority) + 1);
   return lower.find((other) => admission.waiting(other) !== 0);
 }
