@@ -96,3 +96,10 @@ test("a distant voter that receives less than the clients write catches up after
 
   expect(run.violation, violationReport(run)).toBeUndefined();
 });
+
+test("a single voter with a standby is not asked to transfer leadership", async () => {
+  const adjust = (plan: Plan): Plan => focused(plan, { nodes: 1, standbys: 1, spares: 0 });
+  const run = await runSeed({ seed: 58, faultsMs: 1_000, adjust, settle });
+
+  expect(run.violation, violationReport(run)).toBeUndefined();
+});

@@ -107,7 +107,7 @@ export class Operator {
     const retries = new Retries(cluster.timeline, (failure) => cluster.fail(failure));
     const members = membersOf(cluster.machines);
     const leader = leaderOf(cluster.machines)?.process?.replica;
-    if (leader !== undefined && members.length > 1) {
+    if (leader !== undefined && votersOf(cluster.machines).length > 1) {
       retries.add("a leadership transfer", () =>
         this.#request(dice, (replica, deadline) =>
           replica.transferLeadership(undefined, { deadline }),
