@@ -126,7 +126,7 @@ test(
       ],
       [restore(target, "--cluster", "f00"), "does not contain cluster f00, only:"],
       [restore(`${target}s`), "does not exist"],
-      [restore(root), `write ${target}`],
+      [restore(root), `for a continuous backup, use ${target}`],
       [restore(dirname(target)), "append /backup to the path"],
       [restore(`${target}/${await readdir(root)}`), "is inside a backup"],
       [restore(`file://${file}`), "without file://"],

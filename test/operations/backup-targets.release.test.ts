@@ -117,11 +117,14 @@ describe.each(KINDS)("a backup in %s", { timeout: TEST_MS }, (kind) => {
     const withGap = await status();
     node.process.resume();
 
-    expect(withGap).toMatchObject({ code: 3, stdout: expect.stringContaining("a gap") });
+    expect(withGap).toMatchObject({
+      code: 3,
+      stdout: expect.stringContaining("gap: entries are missing"),
+    });
     await node.untilEvent("error", /has missing or corrupted objects/);
     await expect
       .poll(status, POLL)
-      .toMatchObject({ code: 0, stdout: expect.stringContaining("a gap") });
+      .toMatchObject({ code: 0, stdout: expect.stringContaining("gap: entries are missing") });
     expect((await node.run("doctor")).stdout).toContain("has missing or corrupted objects");
     expect(await node.restoredKeys()).toEqual(["a", "b"]);
   });
