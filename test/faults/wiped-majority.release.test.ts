@@ -27,13 +27,13 @@ test("two of three nodes that were wiped do not create an empty cluster", async 
   await stayUninitialized(wiped);
 });
 
-test("a wiped node reports that the cluster knows another store of this node", async () => {
+test("a wiped node reports that it is registered with a different store", async () => {
   for (const node of wiped) {
     expect(await errorsOf(node)).toContain(`has ${node.id} registered with a different store`);
     expect(await healthOf(node)).toMatchObject({
       status: 503,
       health: "false",
-      reason: expect.stringContaining("another store"),
+      reason: expect.stringContaining("registered with a different store"),
     });
   }
 });
