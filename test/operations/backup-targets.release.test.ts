@@ -124,7 +124,7 @@ describe.each(KINDS)("a backup in %s", { timeout: TEST_MS }, (kind) => {
     await node.untilEvent("error", /has missing or corrupted objects/);
     await expect
       .poll(status, POLL)
-      .toMatchObject({ code: 0, stdout: expect.stringContaining("gap: entries are missing") });
+      .toMatchObject({ code: 0, stdout: expect.stringContaining("gap: the states in between") });
     expect((await node.run("doctor")).stdout).toContain("has missing or corrupted objects");
     expect(await node.restoredKeys()).toEqual(["a", "b"]);
   });
