@@ -193,7 +193,7 @@ test("a node whose memory is lowered runs the oldest keyspaces that fit, and rep
   await expect
     .poll(waiting, WITHIN)
     .toEqual([
-      expect.stringMatching(/^tenant-1 on n1: .* for 12 replicas, but needs it for 14: give/),
+      expect.stringMatching(/^tenant-1 on n1: .* for 12 replicas, but needs it for 14: raise/),
       expect.stringMatching(/^tenant-2 on n1: /),
     ]);
   expect(await readiness()).toBe(503);
