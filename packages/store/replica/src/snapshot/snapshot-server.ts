@@ -99,7 +99,7 @@ export class SnapshotServer {
     if (!this.#makeRoom() || engine().isReopening === true) return opened(undefined);
     const snapshot = engine().snapshot();
     const last = readApplied(snapshot);
-    if (last.index === 0 || last.index < oldestOffer(core.status(), peer)) {
+    if (last.index === 0 || last.index < minSnapshotIndexFor(core.status(), peer)) {
       snapshot.close().catch(() => undefined);
       opened(undefined);
       return;
@@ -271,7 +271,7 @@ export type OfferStatus = Pick<RaftStatus, "membership" | "membershipIndex" | "c
  * may be needed to commit it, and each snapshot contains them, because every member joins as a
  * learner first. A learner must wait: an older snapshot may not contain it yet.
  */
-export function oldestOffer(
+export function minSnapshotIndexFor(
   { membership, membershipIndex, commit }: OfferStatus,
   peer: MemberId,
 ): LogIndex {

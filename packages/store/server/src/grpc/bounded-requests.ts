@@ -2,7 +2,7 @@ import type { MethodDefinition, ServiceDefinition } from "@grpc/grpc-js";
 import { messageOf } from "@holdfast/base";
 import { CLIENT_DEFINITION, checkParts, MessageForms, txnRequestSteps } from "@holdfast/protocol";
 import { REQUEST_PARTS_MAX } from "@holdfast/protocol/commands";
-import { LongTransaction } from "./long-transactions.ts";
+import { LargeTransaction } from "./large-transactions.ts";
 
 /** A generated definition. It has the name of the request type, which the type of grpc-js lacks. */
 type Method = MethodDefinition<object, object> & {
@@ -45,10 +45,10 @@ export class BoundedRequests {
   }
 
   /**
-   * Lets `Txn` of a bounded KV service return a {@link LongTransaction} if it cannot decode the
+   * Lets `Txn` of a bounded KV service return a {@link LargeTransaction} if it cannot decode the
    * request in one step.
    */
-  deferLongTransactions(kv: ServiceDefinition): ServiceDefinition {
+  deferLargeTransactions(kv: ServiceDefinition): ServiceDefinition {
     const method = kv["Txn"] as Method;
     const fields = this.#forms.fieldsOf("TxnRequest", "etcdserverpb");
     const decode = method.requestDeserialize as Parameters<typeof txnRequestSteps>[1];
@@ -60,7 +60,7 @@ export class BoundedRequests {
     }
     const requestDeserialize = (bytes: Buffer): object =>
       bytes.length > 2 * ONE_STEP.messagesMax && checkParts(bytes, fields, ONE_STEP) === "too-many"
-        ? new LongTransaction(steps(bytes), bytes.length)
+        ? new LargeTransaction(steps(bytes), bytes.length)
         : decode(bytes);
     return { ...kv, Txn: { ...method, requestDeserialize } } as ServiceDefinition;
   }

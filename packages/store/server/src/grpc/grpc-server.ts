@@ -16,8 +16,8 @@ import { maintenanceHandlers } from "./handlers/maintenance-handlers.ts";
 import { sessionHandlers, withoutLargeCopies } from "./handlers/session-handlers.ts";
 import { watchHandlers } from "./handlers/watch-handlers.ts";
 import { LARGE_KV_RESPONSES } from "./large-kv-responses.ts";
+import { decodingLargeTransactions } from "./large-transactions.ts";
 import { addLazyReflection } from "./lazy-reflection.ts";
-import { decodingLongTransactions } from "./long-transactions.ts";
 
 /**
  * Creates the gRPC services of one keyspace. `restrict` may reject more calls than its permissions
@@ -35,11 +35,11 @@ export function createGrpcServices(
     restrict(authorization(replica, calls, authenticator)),
     (method, handler) => {
       const audited = audit?.wrap(method, handler) ?? handler;
-      return method.path === TXN_PATH ? decodingLongTransactions(audited) : audited;
+      return method.path === TXN_PATH ? decodingLargeTransactions(audited) : audited;
     },
     logins(replica, authenticator),
   );
-  const kv = bounded.deferLongTransactions(service("etcdserverpb.KV"));
+  const kv = bounded.deferLargeTransactions(service("etcdserverpb.KV"));
   methods.addService(acceptEncoded(kv, LARGE_KV_RESPONSES), kvHandlers(services, kv));
   methods.addService(service("etcdserverpb.Cluster"), clusterHandlers(services));
   const lease = service("etcdserverpb.Lease");

@@ -3,7 +3,7 @@ import { type CallConnection, type CallStatus, UNPROCESSED } from "@holdfast/grp
 import { isSerializableTxn } from "@holdfast/protocol";
 import { NoLeaderError } from "@holdfast/replica";
 import type { Node } from "@holdfast/replica-host";
-import { LongTransaction } from "../grpc/long-transactions.ts";
+import { LargeTransaction } from "../grpc/large-transactions.ts";
 import { contextOf } from "../grpc/unary-call.ts";
 import {
   isSerializable,
@@ -76,7 +76,7 @@ function needsQuorum(path: string, call: RoutedCall): boolean {
   switch (path) {
     case "/etcdserverpb.KV/Txn":
       // Decoding a long transaction is too costly for a call that is almost certainly a write.
-      if (call.request instanceof LongTransaction) return true;
+      if (call.request instanceof LargeTransaction) return true;
       return !isSerializableTxn(call.request as Parameters<typeof isSerializableTxn>[0]);
     case "/etcdserverpb.Cluster/MemberList":
       return (call.request as { readonly linearizable: boolean }).linearizable;

@@ -38,14 +38,14 @@ interface Grant {
  * Something that a request needs: the permission for all keys from `key` to `end`, or for the keys
  * of a lease.
  */
-type Need = { readonly type: "read" | "write" } & (
+type RequiredPermission = { readonly type: "read" | "write" } & (
   | { readonly key: string; readonly end: string }
   | { readonly lease: bigint }
 );
 
 /** What Alice asks, and which permissions that needs by the rules of etcd. */
 interface Asked {
-  readonly needs: readonly Need[];
+  readonly needs: readonly RequiredPermission[];
   run(world: World): Promise<unknown>;
 }
 
@@ -214,7 +214,7 @@ async function writeAsRoot(
 
 async function meets(
   world: World,
-  needs: readonly Need[],
+  needs: readonly RequiredPermission[],
   may: (type: "read" | "write", key: string) => boolean,
 ): Promise<boolean> {
   for (const need of needs) {
@@ -309,7 +309,7 @@ class Dice {
           run: ({ lease }) => lease.leases(ALICE),
         };
       default: {
-        const needs: Need[] = [];
+        const needs: RequiredPermission[] = [];
         const txn = this.#txn(needs, 0);
         return { needs, run: async ({ kv }) => kv.txn(txn, ALICE) };
       }
@@ -317,7 +317,7 @@ class Dice {
   }
 
   /** Draws a transaction, and adds what it needs. */
-  #txn(needs: Need[], depth: number): TxnOperation {
+  #txn(needs: RequiredPermission[], depth: number): TxnOperation {
     const compares = this.chance(0.3) ? [this.#compare(needs)] : [];
     const success = [this.#operation(needs, depth)];
     return {
@@ -328,14 +328,14 @@ class Dice {
     };
   }
 
-  #compare(needs: Need[]): TxnOperation["compares"][number] {
+  #compare(needs: RequiredPermission[]): TxnOperation["compares"][number] {
     const { key, end } = this.range();
     needs.push({ type: "read", key, end });
     const range = { key: bytes(key), rangeEnd: bytes(end) };
     return { ...range, target: "version", result: "greater", operand: 0n };
   }
 
-  #operation(needs: Need[], depth: number): TxnBranchOperation {
+  #operation(needs: RequiredPermission[], depth: number): TxnBranchOperation {
     const { key, end } = this.range();
     const prevKv = this.chance(0.3);
     const kind = this.pick(depth < 2 ? ["put", "delete", "range", "txn"] : ["put", "range"]);

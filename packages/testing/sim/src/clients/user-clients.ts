@@ -2,7 +2,7 @@ import { fromByteString, HoldfastError, type Revision } from "@holdfast/base";
 import type { Holdfast, TxnRequestOperation } from "@holdfast/client/core";
 import type { AuthChange, OperationResult } from "@holdfast/protocol/commands";
 import type { Dice } from "../dice.ts";
-import type { Need, PermissionChecker } from "../invariants/permission-checker.ts";
+import type { PermissionChecker, RequiredPermission } from "../invariants/permission-checker.ts";
 import type { Machine } from "../machine/machine.ts";
 import { ProcessTime } from "../machine/process-time.ts";
 import { ROOT } from "../plan/workload-plan.ts";
@@ -98,13 +98,13 @@ export class UserClients {
       const key = this.#dice.pick(KEYS) as string;
       return this.#ask(user, [{ key, type: "read" }], () => client.get(key));
     }
-    const needs: Need[] = [];
+    const needs: RequiredPermission[] = [];
     const then = [this.#step(needs)];
     return this.#ask(user, needs, () => client.txn({ then }));
   }
 
   /** Draws a step of a transaction, and adds what it needs. */
-  #step(needs: Need[]): TxnRequestOperation {
+  #step(needs: RequiredPermission[]): TxnRequestOperation {
     const key = this.#dice.pick(KEYS) as string;
     if (this.#dice.chance(0.3))
       return { kind: "txn", then: [this.#step(needs)], else: [this.#step(needs)] };
@@ -118,7 +118,11 @@ export class UserClients {
     return { kind: "put", key, value: this.#loops.newValue(), previous };
   }
 
-  async #ask(user: string, needs: readonly Need[], request: () => Promise<unknown>): Promise<void> {
+  async #ask(
+    user: string,
+    needs: readonly RequiredPermission[],
+    request: () => Promise<unknown>,
+  ): Promise<void> {
     const respond = this.#checker.begin(user, needs);
     try {
       await request();

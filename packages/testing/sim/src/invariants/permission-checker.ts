@@ -3,7 +3,7 @@ import type { PermissionType } from "@holdfast/protocol/commands";
 import { ensure } from "../violation.ts";
 
 /** A permission that a request needs. */
-export interface Need {
+export interface RequiredPermission {
   readonly key: string;
   readonly type: "read" | "write";
 }
@@ -36,7 +36,7 @@ export class PermissionChecker {
    * @returns checks whether the response was right. If a permission has changed meanwhile, both
    * responses are.
    */
-  begin(user: string, needs: readonly Need[]): (isPermitted: boolean) => void {
+  begin(user: string, needs: readonly RequiredPermission[]): (isPermitted: boolean) => void {
     const rightsNow = (): readonly Right[] => needs.map(({ key }) => this.#rightOf(user, key));
     const rights = rightsNow();
     return (isPermitted) => {
@@ -67,6 +67,6 @@ export class PermissionChecker {
   }
 }
 
-function includes({ type }: Right, needed: Need["type"] | undefined): boolean {
+function includes({ type }: Right, needed: RequiredPermission["type"] | undefined): boolean {
   return type === needed || type === "readwrite";
 }

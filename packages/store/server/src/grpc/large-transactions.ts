@@ -5,7 +5,7 @@ import { decodeInSteps } from "../requests/decode-in-steps.ts";
 import { TOO_MANY_REQUESTS } from "./too-many-requests.ts";
 
 /** The request of a `Txn` that has too many parts to be decoded in one step. */
-export class LongTransaction {
+export class LargeTransaction {
   readonly steps: Iterator<void, object>;
   readonly bytes: number;
 
@@ -17,12 +17,12 @@ export class LongTransaction {
 
 type Handler = (call: UnaryCall, callback: sendUnaryData<object>) => void;
 
-/** Returns a handler that decodes a {@link LongTransaction} before `handler` sees the call. */
-export function decodingLongTransactions(handler: UntypedHandleCall): UntypedHandleCall {
+/** Returns a handler that decodes a {@link LargeTransaction} before `handler` sees the call. */
+export function decodingLargeTransactions(handler: UntypedHandleCall): UntypedHandleCall {
   const serve = handler as unknown as Handler;
   const decoding: Handler = (call, callback) => {
     const { request } = call;
-    if (!(request instanceof LongTransaction)) return serve(call, callback);
+    if (!(request instanceof LargeTransaction)) return serve(call, callback);
     const decodeAndServe = async (): Promise<void> => {
       call.request = await decodeInSteps(request.steps, request.bytes);
       if (!call.cancelled) serve(call, callback);
