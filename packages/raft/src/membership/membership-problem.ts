@@ -18,7 +18,7 @@ export function partsProblem(membership: Membership): string | undefined {
   if (!learnersNext.every((id) => outgoing.includes(id))) {
     return "a member that becomes a learner is not an outgoing voter";
   }
-  if (outgoing.length === 0 && autoLeave) return "only a joint configuration can end automatically";
+  if (outgoing.length === 0 && autoLeave) return "autoLeave requires a joint configuration";
   return undefined;
 }
 

@@ -103,7 +103,7 @@ test("a waiting batch fails when the member stops", async () => {
   expect(await writing).toMatchObject({ code: "DISK_FULL" });
 });
 
-test("reads during a reopening wait and see the old rows", async () => {
+test("reads wait while the engine is reopening, and see the old rows", async () => {
   const disk = new FullDisk();
   const { engine } = await openOn(disk);
   await engine.writeDurably([row("before")]);

@@ -120,7 +120,7 @@ export class ReopeningEngine implements Engine {
   }
 
   getSync(key: ByteString): Uint8Array | undefined {
-    assert(this.#reopening === undefined, "no synchronous read during a reopening");
+    assert(this.#reopening === undefined, "no synchronous read while the engine is reopening");
     return this.#inner.getSync(key);
   }
 

@@ -90,7 +90,7 @@ export interface StatusSource {
   status(endpoint: string, timeoutMs: number): Promise<EndpointStatus>;
   /** A lease's remaining TTL in whole seconds; `undefined` if it does not exist. */
   leaseSeconds?(endpoint: string, id: bigint, timeoutMs: number): Promise<number | undefined>;
-  /** Uses the first of the nodes that responds. */
+  /** Uses the first node that responds. */
   saveSnapshot?(endpoints: readonly string[], path: string, signal: AbortSignal): Promise<void>;
   close?(): void;
 }
