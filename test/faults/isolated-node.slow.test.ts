@@ -86,6 +86,14 @@ test.each([
   expect(seen).toEqual(["GOAWAY", expected]);
 });
 
+test.each([
+  ["grpc-go/1.83.2", "14 there is no connection available"],
+  ["grpc-java-netty/1.82.0", `reset ${constants.NGHTTP2_REFUSED_STREAM}`],
+])("a watch of %s is not rejected with the status that closes it", async (agent, expected) => {
+  const headers = { "user-agent": agent };
+  expect(await call(open(), "Watch/Watch", { create_request: SHED }, headers)).toBe(expected);
+});
+
 test("only calls that need a quorum are shed, even on the same connection", async () => {
   const calls = [
     ["KV/Range", SHED, NO_LEADER],

@@ -91,7 +91,8 @@ function needsQuorum(path: string, call: RoutedCall): boolean {
 /** No single status makes all libraries retry a write. See docs/guides/gray-failures.md. */
 function statusFor(call: RoutedCall): CallStatus {
   const { userAgent = "" } = call.connection;
-  if (contextOf(call).requireLeader || call.request === undefined) return NO_LEADER;
+  // `clientv3` and jetcd close a watch permanently after this status.
+  if (contextOf(call).requireLeader) return NO_LEADER;
   if (userAgent.includes("grpc-go/")) return NO_CONNECTION;
   return userAgent.includes("grpc-java") ? UNPROCESSED : NO_LEADER;
 }
