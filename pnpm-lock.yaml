@@ -520,6 +520,9 @@ importers:
       '@holdfast/state-machine':
         specifier: workspace:*
         version: link:../state-machine
+      zod:
+        specifier: 'catalog:'
+        version: 4.6.7
 
   packages/store/auth:
     dependencies:

@@ -1,16 +1,19 @@
 import { once } from "node:events";
-import { type ClientHttp2Session, connect as connectHttp2, constants } from "node:http2";
+import { type ClientHttp2Session, connect as connectHttp2 } from "node:http2";
 import type { ServiceDefinition } from "@grpc/grpc-js";
 import { connect } from "@holdfast/client";
 import { CLIENT_DEFINITION } from "@holdfast/protocol";
+import { eventually } from "@holdfast/testkit";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { goProgram } from "../performance/load-process.ts";
-import { framed } from "../support/grpc-call.ts";
+import { framed, messagesIn } from "../support/grpc-call.ts";
 import { requireTool } from "../support/require-tool.ts";
 import { sharedCluster, untilAllCaughtUp } from "../support/shared-cluster.ts";
 
 const password = "secret";
 const NO_LEADER = "14 etcdserver: no leader";
+const NO_CONNECTION = "14 there is no connection available";
+const CLIENTV3 = { "client-api-version": "3.7" };
 const SHED = { key: btoa("shed") };
 const STALE = { key: btoa("kept"), serializable: true };
 /** With empty caches, Go first downloads and compiles etcd's client. */
@@ -19,6 +22,7 @@ const COLD_BUILD = { timeout: 400_000 };
 const cluster = sharedCluster({ enableFaults: true });
 const isolated = () => cluster().node("n1");
 let token = "";
+let watches: Record<"clientv3" | "other", readonly string[]>;
 
 function post(path: string, request: object): Promise<Response> {
   const headers = token === "" ? {} : { authorization: token };
@@ -37,7 +41,8 @@ function call(
   session: ClientHttp2Session,
   name: string,
   request: object,
-  headers = {},
+  headers: object = CLIENTV3,
+  received: (response: { readonly created?: boolean }) => void = () => undefined,
 ): Promise<string> {
   const method = Object.values(CLIENT_DEFINITION)
     .flatMap((service) => Object.values(service as ServiceDefinition))
@@ -49,13 +54,26 @@ function call(
     token,
     ...headers,
   });
-  stream.resume().end(framed(method.requestSerialize(request)));
+  stream.on("data", (part: Buffer) => {
+    for (const message of messagesIn(part)) received(method.responseDeserialize(message));
+  });
+  stream.end(framed(method.requestSerialize(request)));
   return new Promise((resolve) => {
     const note = ({ "grpc-status": code, "grpc-message": text }: Record<string, unknown>) =>
       code !== undefined && resolve(code === "0" ? "OK" : `${code} ${decodeURI(String(text))}`);
     stream.on("response", note).on("trailers", note);
     stream.on("error", () => resolve(`reset ${stream.rstCode}`));
   });
+}
+
+/** Returns an array to which the responses and the end of a quiet watch are added. */
+function watch(session: ClientHttp2Session, headers: object): readonly string[] {
+  const seen: string[] = [];
+  session.on("goaway", () => seen.push("GOAWAY"));
+  void call(session, "Watch/Watch", { create_request: SHED }, headers, ({ created }) =>
+    seen.push(created ? "created" : "progress"),
+  ).then((end) => seen.push(end));
+  return seen;
 }
 
 beforeAll(async () => {
@@ -67,18 +85,25 @@ beforeAll(async () => {
   const login = await post("auth/authenticate", { name: "root", password });
   ({ token } = (await login.json()) as { token: string });
   vi.stubEnv("HOLDFAST_USER", "root").stubEnv("HOLDFAST_PASSWORD", password);
+  const [first, second] = [
+    connectHttp2(`http://${isolated().client}`),
+    connectHttp2(`http://${isolated().client}`),
+  ];
+  const seen = { clientv3: watch(first, CLIENTV3), other: watch(second, {}) };
+  await eventually(() => seen.clientv3.length + seen.other.length === 2);
   await cluster().partition(isolated());
-  await isolated().untilLogged("shedding clients");
+  await isolated().untilLogged("isolated from the quorum");
   await cluster().leader();
+  await eventually(() => seen.clientv3.length === 4);
+  watches = structuredClone(seen);
+  for (const session of [first, second]) session.destroy();
 });
 
 afterAll(() => void vi.unstubAllEnvs());
 
 test.each([
-  [{ "user-agent": "app grpc-go/1.83.2" }, "14 there is no connection available"],
-  [{ "user-agent": "grpc-go/1.83.2", hasleader: "true" }, NO_LEADER],
-  [{ "user-agent": "grpc-java-netty/1.82.0" }, `reset ${constants.NGHTTP2_REFUSED_STREAM}`],
-  [{ "user-agent": "grpc-python/1.86.1" }, NO_LEADER],
+  [CLIENTV3, NO_CONNECTION],
+  [{ ...CLIENTV3, hasleader: "true" }, NO_LEADER],
 ])("a write with %j gets GOAWAY, and then %s", async (headers, expected) => {
   const seen: string[] = [];
   const session = open().on("goaway", () => seen.push("GOAWAY"));
@@ -86,24 +111,26 @@ test.each([
   expect(seen).toEqual(["GOAWAY", expected]);
 });
 
-test.each([
-  ["grpc-go/1.83.2", "14 there is no connection available"],
-  ["grpc-java-netty/1.82.0", `reset ${constants.NGHTTP2_REFUSED_STREAM}`],
-])("a watch of %s is not rejected with the status that closes it", async (agent, expected) => {
-  const headers = { "user-agent": agent };
-  expect(await call(open(), "Watch/Watch", { create_request: SHED }, headers)).toBe(expected);
+test("only the watch of clientv3 was ended, after its progress", () => {
+  expect(watches).toEqual({
+    clientv3: ["created", "GOAWAY", "progress", "14 etcdserver: server stopped"],
+    other: ["created"],
+  });
+});
+
+test("a new watch is accepted, because its client may have no other endpoint", async () => {
+  const seen = watch(open(), CLIENTV3);
+  await expect.poll(() => seen).toEqual(["created"]);
 });
 
 test("only calls that need a quorum are shed, even on the same connection", async () => {
   const calls = [
-    ["KV/Range", SHED, NO_LEADER],
-    ["KV/Txn", { success: [{ request_range: STALE }, { request_put: SHED }] }, NO_LEADER],
-    ["KV/Txn", { success: Array(300).fill({ request_put: SHED }) }, NO_LEADER],
-    ["Watch/Watch", { create_request: SHED }, NO_LEADER],
-    ["Lease/LeaseKeepAlive", { ID: 1 }, NO_LEADER],
-    ["Lock/Lock", { name: SHED.key }, NO_LEADER],
-    ["Cluster/MemberList", { linearizable: true }, NO_LEADER],
-    ["Auth/Authenticate", { name: "app", password }, NO_LEADER],
+    ["KV/Range", SHED, NO_CONNECTION],
+    ["KV/Txn", { success: [{ request_range: STALE }, { request_put: SHED }] }, NO_CONNECTION],
+    ["KV/Txn", { success: Array(300).fill({ request_put: SHED }) }, NO_CONNECTION],
+    ["Lock/Lock", { name: SHED.key }, NO_CONNECTION],
+    ["Cluster/MemberList", { linearizable: true }, NO_CONNECTION],
+    ["Auth/Authenticate", { name: "app", password }, NO_CONNECTION],
     ["Auth/Authenticate", { name: "root", password }, "OK"],
     ["Cluster/MemberList", {}, "OK"],
     ["Maintenance/Status", {}, "OK"],
@@ -115,18 +142,14 @@ test("only calls that need a quorum are shed, even on the same connection", asyn
   expect(await Promise.all(results)).toEqual(calls.map(([name, , expected]) => [name, expected]));
 });
 
-test("the handshake takes longer than the 250 ms after which pick_first moves on", async () => {
+test("a shed client cannot reconnect at once", async () => {
+  await call(open(), "KV/Put", SHED);
   const start = performance.now();
   await once(open(), "remoteSettings");
   expect(performance.now() - start).toBeGreaterThan(250);
 });
 
-test("the gateway rejects writes and serves serializable reads", async () => {
-  const write = await post("kv/txn", { success: [{ request_put: SHED }] });
-  expect([write.status, await write.json()]).toMatchObject([
-    503,
-    { message: "etcdserver: no leader" },
-  ]);
+test("the gateway serves serializable reads", async () => {
   expect(await (await post("kv/range", STALE)).json()).toMatchObject({ count: "1" });
 });
 

@@ -55,7 +55,7 @@ export function framed(message: Uint8Array): Buffer {
   return Buffer.concat([prefix, message]);
 }
 
-function messagesIn(bytes: Buffer): readonly Buffer[] {
+export function messagesIn(bytes: Buffer): readonly Buffer[] {
   const messages: Buffer[] = [];
   for (let at = 0; at + PREFIX_BYTES <= bytes.length; ) {
     const end = at + PREFIX_BYTES + bytes.readUInt32BE(at + 1);

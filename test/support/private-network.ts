@@ -12,6 +12,8 @@ export interface LinkFault {
    * @default 1
    */
   readonly loss?: number;
+  /** Whether only new TCP connections fail, as behind a full connection table. */
+  readonly isSynOnly?: boolean;
 }
 
 /** The id of a node, or {@link CLIENTS}. */
@@ -115,9 +117,9 @@ export class PrivateNetwork implements AsyncDisposable {
 
   /** Replaces all current faults atomically. */
   async setFaults(faults: readonly LinkFault[]): Promise<void> {
-    const rules = faults.map(({ from, to, loss = 1 }) => {
+    const rules = faults.map(({ from, to, loss = 1, isSynOnly }) => {
       const share = loss < 1 ? ` -m statistic --mode random --probability ${loss}` : "";
-      return `-A FORWARD -s ${this.address(from)} -d ${this.address(to)}${share} -j DROP`;
+      return `-A FORWARD -s ${this.address(from)} -d ${this.address(to)}${isSynOnly ? " -p tcp --syn" : ""}${share} -j DROP`;
     });
     const table = ["*filter", ":FORWARD ACCEPT [0:0]", ...rules, "COMMIT", ""].join("\n");
     await this.#router.run(["iptables-restore", "-w", TABLE_LOCK_WAIT_S], table);

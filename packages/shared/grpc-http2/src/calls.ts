@@ -15,15 +15,6 @@ export interface CallStatus {
   readonly metadata?: Metadata;
 }
 
-/**
- * Ends a call with HTTP/2's REFUSED_STREAM, which gRPC libraries retry once, even for a write. Use
- * it only for a call that has had no effect.
- */
-export const UNPROCESSED: CallStatus = Object.freeze({
-  code: status.UNAVAILABLE,
-  details: "the server has not processed the call",
-});
-
 export interface CallConnection {
   /** The client's address and port. */
   readonly peer: string;
@@ -35,8 +26,6 @@ export interface CallConnection {
   readonly budget: ConnectionBudget;
   /** The TCP port to which the client has connected. */
   readonly localPort?: number | undefined;
-  /** The latest `user-agent` header on a gRPC connection. */
-  readonly userAgent?: string | undefined;
   /** Sends GOAWAY on a gRPC connection. Its open calls continue. */
   drain?(): void;
 }
@@ -141,6 +130,8 @@ export class StreamCall extends Duplex {
   /** See {@link UnaryCall.identity}. */
   identity: unknown;
   cancelled = false;
+  /** Returns the status that the client gets in place of a failure. Optional. */
+  replaceFailure: ((failure: CallStatus) => CallStatus) | undefined;
   /** The sum of the `bytes` of those requests that the handler has not read. */
   unreadBytes = 0;
   #unread: Map<object, number> | undefined;
@@ -274,7 +265,7 @@ export class StreamCall extends Duplex {
     if (this.#isOver) return;
     this.#isOver = true;
     this.#onRead();
-    this.#writer.end(failure);
+    this.#writer.end(failure && (this.replaceFailure?.(failure) ?? failure));
   }
 }
 

@@ -159,10 +159,6 @@ export class ClientConnection implements StreamConnection {
     socket.once("close", () => this.#closed());
   }
 
-  get userAgent(): string {
-    return this.#requests.userAgent;
-  }
-
   /** Rejects new calls, and closes the connection when the open calls have ended. */
   drain(): void {
     if (this.#isDraining || this.#isEnded) return;

@@ -6,7 +6,6 @@ import {
   type ResponseWriter,
   StreamCall,
   StreamedResponse,
-  UNPROCESSED,
   UnaryCall,
   unexpectedStatus,
 } from "./calls.ts";
@@ -18,11 +17,8 @@ import {
   END_HEADERS,
   END_STREAM,
   encodeHeaderFrames,
-  encodeNumberFrame,
   FRAME_HEADER_BYTES,
   HEADERS,
-  REFUSED_STREAM,
-  RST_STREAM,
   writeFrameHeader,
 } from "./http2/frames.ts";
 import { encodeHeaders, type HeaderList } from "./http2/header-blocks.ts";
@@ -346,8 +342,6 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
     // The status may have to wait behind responses that the client does not read.
     this.#reader.clear();
     if (this.#call instanceof StreamCall) this.#call.discardRequests();
-    if (failure === UNPROCESSED && !this.#hasOpened)
-      return this.#connection.end(this, encodeNumberFrame(RST_STREAM, this.id, REFUSED_STREAM));
     const rejection = this.#hasOpened ? undefined : this.#connection.refusal(failure);
     const block = rejection ?? encodeStatus(failure, this.#hasOpened);
     const frame = { streamId: this.id, flags: END_STREAM };

@@ -6,7 +6,6 @@ export {
   type ResponseWriter,
   StreamCall,
   StreamedResponse,
-  UNPROCESSED,
   UnaryCall,
 } from "./calls.ts";
 export { ClientConnection } from "./client-connection.ts";

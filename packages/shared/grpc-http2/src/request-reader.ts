@@ -59,7 +59,6 @@ const LENGTH = 21;
 const INVALID = 22;
 /** HTTP/2 allows the header, but gRPC does not. */
 const DROPPED = 23;
-const USER_AGENT = 24;
 
 /** Only `:authority` is optional. */
 const REQUIRED: number = METHOD | SCHEME | PATH;
@@ -72,7 +71,7 @@ const ROLES: ReadonlyMap<string, number> = new Map([
   ["grpc-timeout", TIMEOUT],
   ["content-type", TYPE],
   ["content-length", LENGTH],
-  ["user-agent", USER_AGENT],
+  ["user-agent", IGNORED],
   ["grpc-accept-encoding", IGNORED],
   ["accept-encoding", IGNORED],
 ]);
@@ -85,8 +84,6 @@ const FORBIDDEN_NAME =
 
 /** Reads the headers of the requests of one connection. */
 export class RequestReader {
-  /** From the latest request. */
-  userAgent = "";
   readonly #budget: ConnectionBudget;
   /** The custom headers of the last call, because most calls of a connection have the same. */
   #custom = customHeadersOf([]);
@@ -103,7 +100,6 @@ export class RequestReader {
       encoding: "identity",
       timeout: "",
       length: "",
-      agent: "",
     };
     const custom: HeaderField[] = [];
     let found = 0;
@@ -119,7 +115,6 @@ export class RequestReader {
     }
     if ((found & REQUIRED) !== REQUIRED) return undefined;
     const { path, type, encoding, timeout, length } = request;
-    this.userAgent = request.agent;
     const contentLength = length === "" ? Number.NaN : Number(length);
     const deadline = timeout === "" ? Number.POSITIVE_INFINITY : deadlineOf(timeout);
     return { path, type, encoding, contentLength, deadline, custom: this.#shared(custom) };
@@ -137,14 +132,13 @@ export class RequestReader {
 
 function take(
   { role, value }: HeaderField,
-  request: Record<"path" | "type" | "encoding" | "timeout" | "length" | "agent", string>,
+  request: Record<"path" | "type" | "encoding" | "timeout" | "length", string>,
 ): void {
   if (role === PATH) request.path = value;
   else if (role === TYPE) request.type = value;
   else if (role === TIMEOUT) request.timeout = value;
   else if (role === ENCODING) request.encoding = value;
   else if (role === LENGTH) request.length = value;
-  else if (role === USER_AGENT) request.agent = value;
 }
 
 function roleOf({ name, value }: HeaderField): number {

@@ -1,6 +1,12 @@
-import type { Clock, Millis } from "@holdfast/base";
+import type { Clock, Millis, Steps } from "@holdfast/base";
 import { type Operation, type OperationResult, operationBytes } from "@holdfast/protocol/commands";
-import { isUrgent, type ReadCall, type ReplicaApi, type ReplicaCall } from "@holdfast/replica";
+import {
+  isUrgent,
+  type ReadCall,
+  type ReadPoint,
+  type ReplicaApi,
+  type ReplicaCall,
+} from "@holdfast/replica";
 import { Admission, type Caller } from "./admission/admission.ts";
 import type { AdmissionLimits } from "./admission/admission-limits.ts";
 import type { KeyspaceShare } from "./admission/keyspace-share.ts";
@@ -8,6 +14,8 @@ import {
   ResponseMemoryLimiter,
   type ResponseReceiver,
 } from "./admission/response-memory-limiter.ts";
+import { RequestForwarder } from "./forwarding/request-forwarder.ts";
+import { RevisionFloor } from "./forwarding/revision-floor.ts";
 import type { Identity } from "./identity.ts";
 
 /** What the caller of a service specifies for a call. */
@@ -46,7 +54,9 @@ export class ReplicaCalls {
   readonly answers: ResponseMemoryLimiter;
   /** Streamed responses may take minutes, so they must not use the reservations of the others. */
   readonly streamedResponses: ResponseMemoryLimiter;
-  readonly #clock: Clock;
+  readonly floor: RevisionFloor;
+  readonly forwarder: RequestForwarder = new RequestForwarder();
+  readonly clock: Clock;
   readonly #replica: ReplicaApi;
   readonly #limitMs: number;
 
@@ -62,7 +72,8 @@ export class ReplicaCalls {
     readonly streamedResponses?: ResponseMemoryLimiter;
   }) {
     const { clock, replica, limits } = ports;
-    this.#clock = clock;
+    this.clock = clock;
+    this.floor = new RevisionFloor(replica, clock);
     this.#replica = replica;
     this.#limitMs = requestLimitMs(replica.status().electionTimeoutMs);
     this.admission = new Admission({ clock, status: () => replica.status() }, limits, ports.share);
@@ -115,13 +126,19 @@ export class ReplicaCalls {
     };
   }
 
+  /** Reads keys for a client. Even a serializable read sees all that this node has shown. */
+  readKeys<Result>(compute: (point: ReadPoint) => Steps<Result>, call: ReadCall): Promise<Result> {
+    if (call.linearizable || this.floor.isApplied) return this.#replica.read(compute, call);
+    return this.floor.untilApplied(call.deadline).then(() => this.#replica.read(compute, call));
+  }
+
   /** A call without the server's limit: only the caller's timeout ends it. */
   withoutLimit(context: CallContext): ReplicaCall {
-    const deadline = this.#clock.now() + context.timeoutMs;
+    const deadline = this.clock.now() + context.timeoutMs;
     return { deadline, requireLeader: context.requireLeader };
   }
 
   deadline(timeoutMs: number): Millis {
-    return this.#clock.now() + Math.min(timeoutMs, this.#limitMs);
+    return this.clock.now() + Math.min(timeoutMs, this.#limitMs);
   }
 }

@@ -75,7 +75,10 @@ export class HealthService {
       };
       if (options.linearizable) await this.#replica.barrier(this.#calls.call(context));
       else await this.#replica.read(noSteps, this.#calls.read(context, false, undefined));
-      return undefined;
+      // A quorum of the other voters confirms reads without this member's disk.
+      const { walPendingMs, electionTimeoutMs } = this.#replica.status();
+      if (!options.linearizable || walPendingMs < 2 * electionTimeoutMs) return undefined;
+      return `DISK STALL: a WAL write has been blocked for ${Math.round(walPendingMs)} ms`;
     } catch (error) {
       if (error instanceof HoldfastError) return `RANGE ERROR: ${error.message}`;
       throw error;

@@ -14,6 +14,8 @@ export { type ElectedLeader, ElectionService } from "./concurrency/election-serv
 export { LockQueue, RecipeRejectedError } from "./concurrency/lock-queue.ts";
 export { LockService } from "./concurrency/lock-service.ts";
 export { type DegradationLevel, degradationLevel } from "./degradation-level.ts";
+export type { RevisionFloor } from "./forwarding/revision-floor.ts";
+export { serveForwarded } from "./forwarding/serve-forwarded.ts";
 export { type HealthFinding, HealthService } from "./health-service.ts";
 export { confirmRoot, type Identity, identityProblem, rootProblem } from "./identity.ts";
 export type { FrequentKey } from "./key-samples.ts";

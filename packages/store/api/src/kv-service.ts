@@ -140,7 +140,7 @@ export class KvService {
         budget.reset();
         return compute(point, budget);
       };
-      return calls.admit(context, call, () => this.#replica.read(steps, call));
+      return calls.admit(context, call, () => calls.readKeys(steps, call));
     });
   }
 

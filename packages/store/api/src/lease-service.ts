@@ -16,6 +16,7 @@ import {
   type RowLayout,
 } from "@holdfast/state-machine";
 import type { CallContext, ReplicaCalls } from "./call-context.ts";
+import { FORWARD_RENEWAL, originOf } from "./forwarding/forwarded-requests.ts";
 
 export interface LeasePorts {
   readonly replica: ReplicaApi;
@@ -95,7 +96,16 @@ export class LeaseService {
   }
 
   /** Resolves with the new TTL in seconds; 0 if the lease does not exist. */
-  async renew(id: bigint, context: CallContext): Promise<number> {
+  renew(id: bigint, context: CallContext): Promise<number> {
+    return this.#calls.forwarder.idempotent({
+      type: FORWARD_RENEWAL,
+      body: () => ({ id, ...originOf(context) }),
+      resultOf: (ttlSeconds) => ttlSeconds,
+      runHere: () => this.#renew(id, context),
+    });
+  }
+
+  async #renew(id: bigint, context: CallContext): Promise<number> {
     // Renewals of many users share an operation, which has no user.
     await this.#checkPermission({ kind: "lease-renew", ids: [id] }, context);
     return this.#replica.leases.renew(id, this.#calls.call(context));

@@ -1,4 +1,4 @@
-import { ETCD_VERSION, hexId, type MemberId, type Revision } from "@holdfast/base";
+import { ETCD_VERSION, hexId, type MemberId, type Millis, type Revision } from "@holdfast/base";
 import type {
   Alarm,
   AlarmKind,
@@ -14,6 +14,7 @@ import {
   type ReplicaApi,
   type ReplicaStatus,
   ReplicaStoppedError,
+  RequestTimedOutError,
 } from "@holdfast/replica";
 import { alarmFailure, hashKvSteps, hashStateSteps, type RowLayout } from "@holdfast/state-machine";
 import type { CallContext, ReplicaCalls } from "./call-context.ts";
@@ -47,6 +48,9 @@ const PUT: Operation = {
   ignoreValue: false,
   ignoreLease: false,
 };
+
+const NO_CHANGE: Operation = { kind: "txn", compares: [], success: [], failure: [] };
+const WAL_POLL_MS: Millis = 5;
 
 export interface MemberStatus {
   readonly version: string;
@@ -219,11 +223,31 @@ export class AlarmService {
     this.#calls = calls;
   }
 
-  /** Resolves with the alarms of one kind, or of all kinds. */
+  /**
+   * Resolves with the alarms of one kind, or of all kinds. `etcdctl endpoint health` relies on this
+   * call to fail on a member that cannot count toward the quorum, even in an idle cluster. So it
+   * goes through the log, as in etcd.
+   */
   async list(kind: AlarmKind | undefined, context: CallContext): Promise<readonly Alarm[]> {
-    await this.#replica.barrier(this.#calls.call(context));
+    const call = this.#calls.call(context);
+    // An alarm fails that check anyway, and must be listed even if the log takes no entries.
+    if (alarmsKnownTo(this.#replica.status()).length === 0) {
+      await this.#replica.propose(NO_CHANGE, call);
+      await this.#untilWalSynced(call.deadline);
+    } else await this.#replica.barrier(call);
     const alarms = alarmsKnownTo(this.#replica.status());
     return kind === undefined ? alarms : alarms.filter((alarm) => alarm.kind === kind);
+  }
+
+  /** The other voters can commit an entry before this member has written it. */
+  async #untilWalSynced(deadline: Millis): Promise<void> {
+    const { clock } = this.#calls;
+    const since = clock.now();
+    while (this.#replica.status().walPendingMs > clock.now() - since) {
+      if (clock.now() >= deadline)
+        throw new RequestTimedOutError("a WAL write of this member is blocked", "not-applied");
+      await new Promise<void>((resume) => clock.timer(WAL_POLL_MS, resume));
+    }
   }
 
   /**

@@ -166,13 +166,13 @@ class Pages {
   async #read<Found extends { readonly revision: Revision }>(
     steps: (query: RangeQuery, point: ReadPoint) => Steps<Found | ReadRejection>,
   ): Promise<Found | ReadRejection> {
-    const { replica, calls } = this.#ports;
+    const { calls } = this.#ports;
     const isFirst = this.#storeRevision === undefined;
     const pinned = this.#query.revision > 0 ? this.#query.revision : (this.#storeRevision ?? 0);
     const call = isFirst
       ? calls.read(this.#context, !this.#context.serializable, this.#query)
       : calls.read({ ...this.#context, ...WITHOUT_DEADLINE }, false, this.#query);
-    const found = await replica.read(
+    const found = await calls.readKeys(
       (point) => steps({ ...this.#query, revision: pinned }, point),
       call,
     );

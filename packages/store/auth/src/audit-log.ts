@@ -79,6 +79,8 @@ const EVERYTHING: KeyRange = { from: "", to: undefined };
 
 type Call = AuthorizedCall & {
   readonly request?: object | undefined;
+  /** Whether a node has made the call, and not a client. */
+  readonly isInternal?: boolean | undefined;
   on(event: "error", listener: (failure: Partial<CallStatus>) => void): unknown;
   on(event: "finish" | "cancelled", listener: () => void): unknown;
   write(...message: unknown[]): boolean;
@@ -138,7 +140,7 @@ export class AuditLog {
     const isQuiet = (requestStream && path !== RESTORE) || QUIET.has(path);
     const ended = (call: Call, failed: Partial<CallStatus> | null): void => {
       const failure = failed === null ? undefined : fullStatus(failed);
-      if (isQuiet && !isRejection(failure)) return;
+      if (call.isInternal || (isQuiet && !isRejection(failure))) return;
       const access = requestedKeys(path, call.request);
       const request = access === undefined ? call.request : undefined;
       this.#write(call, { method: path.slice(1), access, request, failure });

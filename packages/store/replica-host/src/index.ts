@@ -10,9 +10,11 @@ export type { RecoveryPlan } from "./recovery/recovery.ts";
 export {
   type Attempt,
   type CallKind,
+  type CallScope,
   type ClientCall,
   type Destination,
   droppedError,
+  type Hop,
   type Interruption,
   mayRetryCall,
   type Router,

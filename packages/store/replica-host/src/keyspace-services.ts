@@ -132,6 +132,7 @@ export class NodeServices {
     const calls = this.#calls(replica, keyspace !== undefined, rate);
     const watches = new WatchService({
       replica,
+      calls,
       clock,
       eventLoop,
       random,
@@ -142,7 +143,7 @@ export class NodeServices {
     });
     const kv = new KvService({ replica, calls, limits, layout, replyBytesMax });
     const lease = new LeaseService({ replica, calls, random, limits, layout });
-    const queue = new LockQueue(kv, watches, lease);
+    const queue = new LockQueue({ kv, watches, lease, calls });
     const cluster = new ClusterService(replica, calls, zones, addressesOf);
     cluster.hasStarted = (node) => this.#keyspaces.hasStarted(node);
     return {
@@ -156,7 +157,7 @@ export class NodeServices {
       watches,
       lease,
       locks: new LockService(kv, queue),
-      elections: new ElectionService(kv, queue, watches),
+      elections: new ElectionService(queue, watches),
       sessions: new SessionService({
         replica,
         calls,

@@ -1,4 +1,4 @@
-import { RateLimit } from "@holdfast/api";
+import { RateLimit, serveForwarded } from "@holdfast/api";
 import { assert, type BootId, type Millis, randomBytes, toHex } from "@holdfast/base";
 import { DEFAULT_KEYSPACE, type Keyspace, type Keyspaces } from "@holdfast/keyspaces";
 import {
@@ -124,6 +124,7 @@ export class LocalReplicas {
       backup: backups?.create(replica, logger, keyspace, () => this.#keyspaces.recoveredAt),
       keyspaces: this.#keyspaces,
     });
+    serveForwarded(replica.requests, clock, open.services);
     if (keyspace === undefined) this.#default = open;
     this.#open.add(open);
     open.onClose(() => this.#open.delete(open));

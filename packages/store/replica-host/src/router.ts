@@ -1,5 +1,5 @@
 import type { CallContext } from "@holdfast/api";
-import { backoffMs, type ClusterId, type Millis } from "@holdfast/base";
+import { backoffMs, type ClusterId, type Millis, type Revision } from "@holdfast/base";
 import {
   DEFAULT_KEYSPACE,
   isPlacedOn,
@@ -14,7 +14,7 @@ import type { LocalReplicas } from "./local-replicas.ts";
 import type { NamedKeyspaces } from "./named-keyspaces.ts";
 import type { OpenReplica } from "./open-replica.ts";
 import { namesOf, type OutlierDetector, stalenessOf } from "./outliers/outlier-detector.ts";
-import { type ServingMode, servingMode } from "./outliers/serving-mode.ts";
+import { isStale, type ServingMode, servingMode } from "./outliers/serving-mode.ts";
 
 /**
  * When no node has taken a call, the pause before the next round doubles from the first value to
@@ -23,12 +23,12 @@ import { type ServingMode, servingMode } from "./outliers/serving-mode.ts";
 const PAUSE_MS = { first: 10, max: 250 };
 /** How often a call that is safe to repeat may lose its replica. */
 const REPEATS_MAX = 8;
-/** Leaving the mode `local` ends streams, so the reason must outlast delayed peer reports. */
+/** The reason to leave the mode `local` must outlast delayed peer reports. */
 const LEAVE_AFTER_MS: Millis = 500;
 const MODE_MESSAGES: Record<ServingMode, string> = {
   local: "serving clients from the local replica again",
   forwarding: "forwarding clients to a peer: the local replica cannot serve promptly",
-  isolated: "shedding clients: this node is isolated from the quorum",
+  isolated: "this node is isolated from the quorum",
 };
 
 /** A keyspace whose name is created again is another destination. */
@@ -44,6 +44,28 @@ export interface Destination {
 export type CallKind = "read" | "claim" | "write";
 
 /**
+ * What a call needs from the replica that runs it.
+ *
+ * - `member`: the call describes one member, which answers even while it joins, leaves or is slow.
+ * - `stream`: a watch, a keep-alive or a waiting claim. It stays on a slow replica, which forwards
+ *   its steps, so that it outlives a change of the serving mode.
+ * - `serializable`: a recent state that includes all that this node has shown.
+ * - `quorum`: a prompt connection to the leader.
+ */
+export type CallScope = "member" | "stream" | "serializable" | "quorum";
+
+/** One attempt to run a call on another node. */
+export interface Hop extends Destination {
+  readonly node: string;
+  /** Whether the local replica can run the call, so that a slow dial is not worth the wait. */
+  readonly hasFallback: boolean;
+  /** The other node must not serve a serializable read from an older state. */
+  readonly minRevision: Revision;
+  /** Call this with a response's revision before the client gets it. Set if there is a replica. */
+  readonly shown: ((revision: Revision) => void) | undefined;
+}
+
+/**
  * Why a call that may have started has no result: its replica `stopped`, or the connection was
  * `lost`.
  */
@@ -57,15 +79,14 @@ export type Attempt = "ended" | "unserved" | Interruption;
 /** A call of a client, over gRPC or in the simulator. */
 export interface ClientCall {
   readonly kind: CallKind;
-  /** Whether it describes one member. Then even a replica that joins or leaves answers it. */
-  readonly isOfMember: boolean;
+  readonly scope: CallScope;
   isCancelled(): boolean;
   /** Returns the time that the client still waits. */
   context(): CallContext;
   /** Gives the call to a replica on this node. Returns false if that is no longer possible. */
   runHere(open: OpenReplica): boolean;
   /** Sends the call to another node, which asks its {@link Router.accept}. */
-  runOn(node: string, keyspace: Destination): Promise<Attempt>;
+  runOn(hop: Hop): Promise<Attempt>;
 }
 
 /**
@@ -102,6 +123,9 @@ export class Router {
   readonly #modes = new WeakMap<OpenReplica, ServingMode>();
   readonly #leavingSince = new WeakMap<OpenReplica, Millis>();
   readonly #moveListeners: ((open: OpenReplica) => void)[] = [];
+  readonly #isolationListeners: ((open: OpenReplica) => void)[] = [];
+  /** The number of each replica's members that have gone silent. */
+  readonly #silent = new WeakMap<OpenReplica, number>();
   readonly #routes = new Map<string, readonly string[]>();
   #isDraining = false;
   #drainReason: string | undefined;
@@ -117,7 +141,10 @@ export class Router {
     parts.replicas.onOpen((open) => open.replica.onChange(() => this.#review(open)));
     parts.outliers.onChange(() => this.#routes.clear());
     parts.outliers.onReview((statuses) => {
-      for (const [open, status] of statuses) this.#reviewMode(open, status);
+      for (const [open, status] of statuses) {
+        this.#reviewMode(open, status);
+        this.#directServices(open, status);
+      }
     });
   }
 
@@ -125,12 +152,11 @@ export class Router {
    * Returns the replica that should run a call on this node; `undefined` if the node should
    * {@link forward} it.
    */
-  local(name: string, isOfMember: boolean): OpenReplica | undefined {
+  local(name: string, scope: CallScope): OpenReplica | undefined {
     const { system, keyspaces, replicas } = this.#parts;
     const open = name === DEFAULT_KEYSPACE ? replicas.default : this.#serving(name);
-    if (open === undefined || isOfMember) return open;
-    if (this.#moving.has(open)) return undefined;
-    if (this.#modes.get(open) === "forwarding" && open.replica.isServing) return undefined;
+    if (open === undefined || scope === "member") return open;
+    if (this.#moving.has(open) || this.#prefersPeer(open, scope)) return undefined;
     if (!system.isRecovering) return open;
     // A node that knows no former member cannot connect. Its replica gives the client the reason.
     if (open === replicas.default) return system.memberId === undefined ? open : undefined;
@@ -149,16 +175,15 @@ export class Router {
    * Returns the replica for a call that another node has forwarded; `undefined` if it stays
    * unserved.
    *
-   * @param allowsStale Whether an isolated replica may serve the call.
+   * @param minRevision See {@link Hop.minRevision}.
    */
-  accept(
-    { name, id }: Destination,
-    isOfMember: boolean,
-    allowsStale = false,
-  ): OpenReplica | undefined {
-    if (!isOfMember && !allowsStale && this.isIsolated(name)) return undefined;
-    const open = this.#isDraining ? undefined : this.local(name, isOfMember);
-    return open?.replica.isServing && open.replica.responder().clusterId === id ? open : undefined;
+  accept(keyspace: Destination, scope: CallScope, minRevision = 0): OpenReplica | undefined {
+    const needsQuorum = scope === "quorum" || scope === "stream";
+    if (needsQuorum && this.isIsolated(keyspace.name)) return undefined;
+    const open = this.#replicaOf(keyspace, scope);
+    const isTooOld =
+      scope === "serializable" && (open?.services.calls.floor.applied ?? 0) < minRevision;
+    return isTooOld ? undefined : open;
   }
 
   /**
@@ -178,6 +203,11 @@ export class Router {
     return "stopped";
   }
 
+  /** Calls `listener` when a replica becomes isolated. */
+  onIsolated(listener: (open: OpenReplica) => void): void {
+    this.#isolationListeners.push(listener);
+  }
+
   /** Calls `listener` when the streams of a replica should continue on another node. */
   onMove(listener: (open: OpenReplica) => void): void {
     this.#moveListeners.push(listener);
@@ -190,6 +220,20 @@ export class Router {
   drain(reason?: string): void {
     this.#drainReason ??= reason;
     this.#isDraining = true;
+  }
+
+  #replicaOf({ name, id }: Destination, scope: CallScope): OpenReplica | undefined {
+    const open = this.#isDraining ? undefined : this.local(name, scope);
+    return open?.replica.isServing && open.replica.responder().clusterId === id ? open : undefined;
+  }
+
+  #prefersPeer(open: OpenReplica, scope: CallScope): boolean {
+    const { replica, services } = open;
+    const isForwarding = this.#modes.get(open) === "forwarding";
+    if (scope !== "serializable") return scope === "quorum" && isForwarding && replica.isServing;
+    // A replica that is only moments behind applies the missing revisions sooner.
+    if (!isForwarding && services.calls.floor.isApplied) return false;
+    return replica.isServing && isStale(stalenessOf(replica.status()));
   }
 
   #serving(name: string): OpenReplica | undefined {
@@ -218,7 +262,7 @@ export class Router {
   }
 
   #modeOf(name: string): ServingMode | undefined {
-    const open = this.local(name, true);
+    const open = this.local(name, "member");
     return open?.replica.isServing ? this.#modes.get(open) : undefined;
   }
 
@@ -234,9 +278,31 @@ export class Router {
     open.services.logger.info({ mode: next }, MODE_MESSAGES[next]);
     if (next === "local") return void this.#modes.delete(open);
     this.#modes.set(open, next);
-    for (const listener of this.#moveListeners) listener(open);
-    // Lock waiters watch too. One that missed its turn would block the whole queue.
-    open.services.watches.endStreams("this replica is stale");
+    if (next === "isolated") for (const listener of this.#isolationListeners) listener(open);
+  }
+
+  /** Tells the services of a replica where its long-running calls get their results. */
+  #directServices(open: OpenReplica, status: ReplicaStatus): void {
+    const { replica, services } = open;
+    const { membership, leader, walPendingMs, electionTimeoutMs } = status;
+    const mode = this.#modes.get(open);
+    const staleness = stalenessOf(status);
+    const peers = (mode === "forwarding" ? this.#targets(open.name) : []).flatMap((node) =>
+      membership.profiles.filter(({ id, name }) => name === node && replica.isConnected(id)),
+    );
+    services.calls.forwarder.route(
+      replica.requests,
+      peers.map(({ id }) => id),
+    );
+    services.watches.feed.follow(peers.length > 0 && isStale(staleness));
+    services.calls.admission.setStalled(
+      staleness > 1 && (leader === undefined || walPendingMs > electionTimeoutMs),
+    );
+    const { outliers } = this.#parts;
+    const silent = membership.profiles.filter(({ name }) => outliers.hasGoneSilent(name)).length;
+    if (silent !== (this.#silent.get(open) ?? 0) || mode === "isolated")
+      services.watches.hub.expectResumes();
+    this.#silent.set(open, silent);
   }
 
   #nextMode(current: ServingMode, name: string, status: ReplicaStatus): ServingMode {
@@ -314,10 +380,11 @@ export class Router {
       if (attempt !== "ended") this.#routes.delete(name);
       if (attempt !== "unserved") return attempt;
       // The client gets the reason before its own deadline.
-      if (this.#isDraining || clock.now() + pauseMs >= deadline) throw this.#unserved(name);
+      if (this.#isDraining || clock.now() + pauseMs >= deadline) break;
       await new Promise<void>((resume) => clock.timer(pauseMs, resume));
     }
-    return "ended";
+    if (call.isCancelled() || this.#fallBack(keyspace, call)) return "ended";
+    throw this.#unserved(name);
   }
 
   #unserved(name: string): NoLeaderError {
@@ -329,16 +396,33 @@ export class Router {
     return new NoLeaderError(`no node is serving the keyspace "${name}"${own}`);
   }
 
-  /** Tries each replica once: the one on this node, the leader, the others. */
+  /**
+   * Tries each replica once: the one on this node, the leader, the others. If no peer takes the
+   * call, a local replica that is merely slow does.
+   */
   async #offer(keyspace: Destination, call: ClientCall): Promise<Attempt> {
-    const open = this.accept(keyspace, call.isOfMember);
+    const open = this.#replicaOf(keyspace, call.scope);
     if (open !== undefined && call.runHere(open)) return "ended";
-    const { name } = keyspace;
-    const isForwarding = this.#modeOf(name) === "forwarding";
-    for (const node of isForwarding ? this.#targets(name) : this.#route(name)) {
-      const attempt = await call.runOn(node, keyspace);
+    const { name, id } = keyspace;
+    const floor = this.#replicaOf(keyspace, "member")?.services.calls.floor;
+    const slow = this.#replicaOf(keyspace, "stream");
+    const hop = {
+      ...{ name, id, minRevision: floor?.revision ?? 0 },
+      hasFallback: slow !== undefined && stalenessOf(slow.replica.status()) <= 1,
+      shown: floor && ((revision: Revision) => floor.raise(revision)),
+    };
+    const needsAnyPeer = call.scope === "serializable" && floor?.isApplied === false;
+    const isSelective = this.#modeOf(name) === "forwarding" && !needsAnyPeer;
+    for (const node of isSelective ? this.#targets(name) : this.#route(name)) {
+      const attempt = await call.runOn({ ...hop, node });
       if (attempt !== "unserved") return attempt;
     }
-    return "unserved";
+    return hop.hasFallback && this.#fallBack(keyspace, call) ? "ended" : "unserved";
+  }
+
+  /** Lets a call wait on the local replica, as it would have without forwarding. */
+  #fallBack(keyspace: Destination, call: ClientCall): boolean {
+    const open = this.#replicaOf(keyspace, "stream");
+    return open !== undefined && call.runHere(open);
   }
 }

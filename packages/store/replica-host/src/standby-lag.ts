@@ -12,7 +12,7 @@ export function standbyLagSeconds({ keyspaces, router, replicas }: Node): number
   const isCopy = isRemote && !replicas.default.replica.identity().isReadReplica;
   const named = isCopy ? keyspaces.list().filter(({ health }) => health !== "creating") : [];
   const ages = [DEFAULT_KEYSPACE, ...named.map(({ name }) => name)].map(
-    (name) => router.local(name, true)?.replica.status().stateAgeMs ?? Number.POSITIVE_INFINITY,
+    (name) => router.local(name, "member")?.replica.status().stateAgeMs ?? Number.POSITIVE_INFINITY,
   );
   return Math.max(...ages) / 1000;
 }

@@ -140,7 +140,7 @@ export class ClientEdge {
       {
         methods,
         overload: dispatch,
-        handshakeDelayMs: () => dispatch.shedder.handshakeDelayMs,
+        handshakeDelayMs: (peer) => dispatch.shedder.handshakeDelayMs(peer),
         http,
         shared,
         calls,

@@ -35,14 +35,13 @@ export class NodeLocks {
     const calls = new ReplicaCalls({ clock, replica });
     const random = new SeededRandom(1);
     const limits = DEFAULT_OPERATION_LIMITS;
-    const watching = { replica, clock, eventLoop, random, layout, logger: silentLogger };
+    const watching = { replica, calls, clock, eventLoop, random, layout, logger: silentLogger };
     this.watches = new WatchService({ ...watching, limits: watchLimits });
     this.#kv = new KvService({ replica, calls, limits, layout });
     this.#lease = new LeaseService({ replica, calls, random, limits, layout });
-    const parts = { kv: this.#kv, lease: this.#lease, watches: this.watches };
-    const queue = new LockQueue(parts.kv, parts.watches, parts.lease);
+    const queue = new LockQueue({ kv: this.#kv, lease: this.#lease, watches: this.watches, calls });
     this.#locks = new LockService(this.#kv, queue);
-    this.elections = new ElectionService(parts.kv, queue, parts.watches);
+    this.elections = new ElectionService(queue, this.watches);
   }
 
   async grantLease(id: bigint): Promise<bigint> {

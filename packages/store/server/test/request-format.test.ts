@@ -20,7 +20,7 @@ test("the names and fields of the events between nodes never change", async () =
 });
 
 test("the header and the trailer of a forwarded call never change", () => {
-  const origin: Required<Origin> = {
+  const origin: Origin = {
     keyspace: "shop",
     id: 5,
     peer: "h:1",
@@ -32,5 +32,14 @@ test("the header and the trailer of a forwarded call never change", () => {
     "eyJrZXlzcGFjZSI6InNob3AiLCJpZCI6NSwicGVlciI6Img6MSIsImNlcnRpZmljYXRlTmFtZSI6ImFubiIsImtleXNwYWNlUG9ydCI6InNob3AiLCJ0YWtlc1BhcnRzIjp0cnVlfQ";
 
   expect(originOf(Metadata.fromHttp2Headers({ "holdfast-origin": header }))).toEqual(origin);
+  const later: Required<Origin> = {
+    ...origin,
+    certificateName: "ann",
+    keyspacePort: "shop",
+    minRevision: 9,
+    isInternal: true,
+  };
+  const laterHeader = Buffer.from(JSON.stringify(later)).toString("base64url");
+  expect(originOf(Metadata.fromHttp2Headers({ "holdfast-origin": laterHeader }))).toEqual(later);
   expect(NOT_HERE.metadata?.getMap()).toEqual({ "holdfast-not-here": "true" });
 });

@@ -137,6 +137,7 @@ export const BYSTANDER_SITUATIONS = [
 export const GRAY_SITUATIONS = [
   "routed around a gray failure",
   "gray failure began gradually",
+  "watch fed by a peer",
   "healthy node died beside a degraded one",
 ] as const;
 

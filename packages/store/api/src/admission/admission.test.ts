@@ -195,3 +195,18 @@ test("the queue is short after requests have missed their deadlines, until the o
   busy.nowMs += 10_000;
   expect(await placesInBurst()).toBe(200);
 });
+
+test("a stall rejects no request, neither during it nor after it", async () => {
+  const busy = new Busy({ underWayMax: 16_384, burst: 16_384 });
+  for (let at = 0; at < 150; at++) {
+    if (at === 30) busy.admission.setStalled(true);
+    busy.ask("writer", { timeoutMs: 7_000 });
+    busy.nowMs += 40;
+  }
+  busy.admission.setStalled(false);
+  await busy.respondToAll();
+  for (let at = 0; at < 100; at++) busy.ask("writer", { timeoutMs: 1_000 });
+  await busy.respondToAll();
+
+  expect([busy.served.length, busy.refused]).toEqual([250, []]);
+});

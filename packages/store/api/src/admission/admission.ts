@@ -82,6 +82,7 @@ export class Admission {
   readonly #queue: FairQueue;
   readonly #share: KeyspaceShare | undefined;
   #urgent: Admission | undefined;
+  #isStalled = false;
   #inFlight = 0;
   #inflightBytes = 0;
   #criticalUnderWay = 0;
@@ -110,6 +111,21 @@ export class Admission {
   get urgent(): Admission {
     this.#urgent ??= new Admission(this.#ports, this.#limits, this.#share?.withoutRate());
     return this.#urgent;
+  }
+
+  /**
+   * Call this repeatedly while the replica waits for a leader or for its disk, and once afterwards.
+   * A stall is no overload: requests wait in the replica, where they delay no serializable read,
+   * and their duration says nothing about the node's capacity (decision 86).
+   */
+  setStalled(isStalled: boolean): void {
+    if (!isStalled && !this.#isStalled) return;
+    this.#isStalled = isStalled;
+    this.#concurrency.restart();
+    this.#retry();
+    this.urgent.#isStalled = isStalled;
+    this.urgent.#concurrency.restart();
+    this.urgent.#retry();
   }
 
   /** See {@link KeyspaceShare.inFlightMax}. */
@@ -179,6 +195,7 @@ export class Admission {
   #canServe(priority: Priority | undefined): boolean {
     if (this.#inFlight < this.#concurrency.value && this.#hasMemory) return true;
     const { underWayMin, underWayMax } = this.#limits;
+    if (this.#isStalled && this.#inFlight < underWayMax && this.#hasMemory) return true;
     return priority === "critical" && this.#criticalUnderWay < Math.min(underWayMin, underWayMax);
   }
 
@@ -214,7 +231,7 @@ export class Admission {
       this.#criticalUnderWay -= critical;
       this.#inflightBytes -= terms.bytes;
       const now = this.#ports.clock.now();
-      this.#concurrency.ended(since, now);
+      if (!this.#isStalled) this.#concurrency.ended(since, now);
       this.#burstUnderWay = (place * BURST_SERVICE_MS) / (now - since);
       this.#startNext(now);
     };

@@ -52,7 +52,7 @@ export class ConcurrencyLimit {
   #totalMs = 0;
   #wasReached = false;
   #term: Term;
-  /** Requests that began earlier are not measured, because the leader changed while they ran. */
+  /** Requests that began earlier are not measured, because they waited for a leader or a disk. */
   #measuredSince: Millis = 0;
 
   constructor(ports: ConcurrencyLimitPorts, limits: AdmissionLimits) {
@@ -81,6 +81,11 @@ export class ConcurrencyLimit {
   /** Call this when a request had to wait. */
   reached(): void {
     this.#wasReached = true;
+  }
+
+  /** Ignores the duration of the requests that are running now. */
+  restart(): void {
+    this.#measuredSince = this.#ports.clock.now();
   }
 
   /** Call this when a request that began at `since` has ended. */

@@ -1,8 +1,7 @@
 import type { Revision } from "@holdfast/base";
-import { isReadRejection, type KeyValue, type RangeResult } from "@holdfast/protocol/commands";
+import type { KeyValue } from "@holdfast/protocol/commands";
 import { CallAbortedError } from "@holdfast/replica";
 import type { CallContext } from "../call-context.ts";
-import type { KvService } from "../kv-service.ts";
 import type { WatchService } from "../watch/watch-service.ts";
 import { KeyWatcher } from "./key-watcher.ts";
 import {
@@ -28,12 +27,10 @@ const NO_LEADER = "election: no leader";
  * its lease ends.
  */
 export class ElectionService {
-  readonly #kv: KvService;
   readonly #queue: LockQueue;
   readonly #watches: WatchService;
 
-  constructor(kv: KvService, queue: LockQueue, watches: WatchService) {
-    this.#kv = kv;
+  constructor(queue: LockQueue, watches: WatchService) {
     this.#queue = queue;
     this.#watches = watches;
   }
@@ -69,7 +66,7 @@ export class ElectionService {
 
   /** @throws {RecipeRejectedError} if there is no leader. */
   async leader(name: Uint8Array, context: CallContext): Promise<ElectedLeader> {
-    const { kvs, revision } = await this.#first(name, context);
+    const { kvs, revision } = await this.#queue.first(name, context);
     const [kv] = kvs;
     if (kv === undefined) throw new RecipeRejectedError(NO_LEADER);
     return { kv, revision };
@@ -81,11 +78,14 @@ export class ElectionService {
    */
   async *observe(name: Uint8Array, context: NoDeadlineContext): AsyncGenerator<ElectedLeader> {
     const { signal } = context;
-    while (!signal.aborted) {
-      const { kvs, revision } = await this.#first(name, context);
+    const read = () => this.#queue.first(name, context);
+    // Before its first response, the client loses nothing by trying another node.
+    for (let first = await read(); !signal.aborted; ) {
+      const { kvs, revision } = first;
       const [kv] = kvs;
       if (kv !== undefined) yield { kv, revision };
       yield* this.#follow(name, kv, revision, context);
+      first = await this.#queue.untilRead(context, read);
     }
   }
 
@@ -118,14 +118,5 @@ export class ElectionService {
       signal.removeEventListener("abort", abort);
       watcher.close();
     }
-  }
-
-  async #first(name: Uint8Array, { requireLeader, identity }: CallContext): Promise<RangeResult> {
-    const timeoutMs = Number.POSITIVE_INFINITY;
-    const context = { timeoutMs, requireLeader, identity, serializable: false };
-    const found = await this.#kv.range(rangeOfFirst(name).query, context);
-    if ("kind" in found) throw new RecipeRejectedError(found.message, found.code);
-    if (isReadRejection(found)) throw new RecipeRejectedError(NO_LEADER);
-    return found;
   }
 }

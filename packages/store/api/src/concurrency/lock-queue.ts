@@ -1,6 +1,8 @@
 import { type AbortSignalLike, assert, HoldfastError, type Revision } from "@holdfast/base";
 import {
+  decodeResults,
   describeFailure,
+  encodeBatch,
   type KeyValue,
   type OperationResult,
   type PutOperation,
@@ -10,15 +12,19 @@ import {
   type ReadRejection,
   type RejectionCode,
   type RequestRejection,
+  SESSION_ID_BYTES,
   type TxnBranchOperation,
   type TxnOperation,
   type TxnResult,
 } from "@holdfast/protocol/commands";
 import { CallAbortedError } from "@holdfast/replica";
-import type { CallContext } from "../call-context.ts";
+import { isReadOnlyTxn } from "@holdfast/state-machine";
+import type { CallContext, ReplicaCalls } from "../call-context.ts";
+import { FORWARD_TXN, originOf } from "../forwarding/forwarded-requests.ts";
 import type { Identity } from "../identity.ts";
 import type { KvService } from "../kv-service.ts";
 import type { LeaseService } from "../lease-service.ts";
+import { isTemporary, pauseBeforeRetry } from "../watch/prev-kv-loader.ts";
 import type { WatchService } from "../watch/watch-service.ts";
 import { KeyWatcher } from "./key-watcher.ts";
 
@@ -79,6 +85,16 @@ const EMPTY: Uint8Array = new Uint8Array(0);
 /** The caller's timeout for each step of a call: none, so that only the server's limit applies. */
 const STEP_MS = Number.POSITIVE_INFINITY;
 
+/** A forwarded transaction runs in the session of the peer. */
+const NO_SESSION = { session: new Uint8Array(SESSION_ID_BYTES), firstSequence: 0, ackedBelow: 0 };
+
+interface LockQueueDeps {
+  readonly kv: KvService;
+  readonly watches: WatchService;
+  readonly lease: LeaseService;
+  readonly calls: ReplicaCalls;
+}
+
 /**
  * Lock queues, one per name, in the format of etcd's clients: each claim is a key
  * `<name>/<lease in hex>`, and the claims are ordered by create revision.
@@ -87,8 +103,10 @@ export class LockQueue {
   readonly #kv: KvService;
   readonly #watches: WatchService;
   readonly #lease: LeaseService;
+  readonly #calls: ReplicaCalls;
 
-  constructor(kv: KvService, watches: WatchService, lease: LeaseService) {
+  constructor({ kv, watches, lease, calls }: LockQueueDeps) {
+    this.#calls = calls;
     this.#kv = kv;
     this.#watches = watches;
     this.#lease = lease;
@@ -157,7 +175,9 @@ export class LockQueue {
       watcher = new KeyWatcher(this.#watches, { requireLeader, identity });
       let isOwnWatched = false;
       while (!signal.aborted) {
-        const { last, revision } = await this.#lastBefore(claim, expired, step);
+        const { last, revision } = await this.untilRead(context, () =>
+          this.#lastBefore(claim, expired, step),
+        );
         // Do not take the lock for a cancelled call, because nobody would release it.
         if (signal.aborted) break;
         if (last === undefined) return revision;
@@ -179,6 +199,33 @@ export class LockQueue {
       signal.removeEventListener("abort", abort);
       watcher?.close();
     }
+  }
+
+  /** Reads the first claim of a name. */
+  async first(name: Uint8Array, { requireLeader, identity }: CallContext): Promise<RangeResult> {
+    const txn = { compares: [], success: [rangeOfFirst(name)], failure: [] };
+    const result = await this.#txn(txn, { timeoutMs: STEP_MS, requireLeader, identity });
+    return { ...rangeAt(result, 0), revision: result.revision };
+  }
+
+  /**
+   * Repeats a read of a waiting call while the node is busy or has no quorum, so that an outage
+   * does not cost the call its place.
+   */
+  async untilRead<Result>(
+    { signal, requireLeader }: NoDeadlineContext,
+    read: () => Promise<Result>,
+  ): Promise<Result> {
+    while (!signal.aborted) {
+      try {
+        return await read();
+      } catch (error) {
+        const lacksLeader = error instanceof HoldfastError && error.code === "NO_LEADER";
+        if (!isTemporary(error) || (requireLeader && lacksLeader)) throw error;
+        await pauseBeforeRetry(this.#calls.clock);
+      }
+    }
+    throw abortedError();
   }
 
   /** Removes a claim if it still exists. Resolves with the store's revision. */
@@ -246,7 +293,24 @@ export class LockQueue {
 
   #txn(txn: Omit<TxnOperation, "kind">, context: CallContext): Promise<TxnResult> {
     const operation: TxnOperation = { kind: "txn", ...txn };
-    return txnResult(this.#kv.txn(operation, { ...context, serializable: false }));
+    const { forwarder, floor, clock } = this.#calls;
+    const step = {
+      type: FORWARD_TXN,
+      body: () => ({
+        batch: encodeBatch({ ...NO_SESSION, operations: [operation] }),
+        ...originOf(context),
+      }),
+      resultOf: (bytes: Uint8Array): OperationResult => {
+        const [result] = decodeResults(bytes);
+        assert(result !== undefined, "a transaction has a result");
+        floor.raise(result.revision);
+        return result;
+      },
+      runHere: async () => this.#kv.txn(operation, { ...context, serializable: false }),
+    };
+    if (isReadOnlyTxn(operation)) return txnResult(forwarder.idempotent(step));
+    const timeoutMs = this.#calls.deadline(context.timeoutMs) - clock.now();
+    return txnResult(forwarder.atMostOnce(step, timeoutMs));
   }
 }
 
@@ -305,7 +369,7 @@ function ascii(text: string): Uint8Array {
 
 /** @throws {RecipeRejectedError} if the transaction was rejected. */
 export async function txnResult(
-  response: RequestRejection | Promise<OperationResult | ReadRejection>,
+  response: RequestRejection | Promise<RequestRejection | OperationResult | ReadRejection>,
 ): Promise<TxnResult> {
   const result = await response;
   if (result.kind === "txn") return result;

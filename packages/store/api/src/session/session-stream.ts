@@ -381,7 +381,7 @@ export class SessionStream {
           operations: Math.max(1, countOf(read)),
         };
         return calls.admission.run(caller, size, () =>
-          replica.read((point) => {
+          calls.readKeys((point) => {
             if (request.serializable) ageMs = knownAge(replica.status().stateAgeMs);
             // The replica may begin a read again.
             budget.reset();

@@ -9,10 +9,11 @@ import {
 } from "@holdfast/base";
 import type { ReadRejection } from "@holdfast/protocol/commands";
 import type { ReplicaApi } from "@holdfast/replica";
-import { type HistoryPage, historyPageSteps, type RowLayout } from "@holdfast/state-machine";
+import type { HistoryPage } from "@holdfast/state-machine";
 import { mayShareAt } from "./pending-events.ts";
 import { isTemporary, pauseBeforeRetry } from "./prev-kv-loader.ts";
 import { RangeIndex } from "./range-index.ts";
+import type { WatchHistory } from "./watch-history.ts";
 import type { WatchLimits } from "./watch-messages.ts";
 import type { PageDelivery, Watcher } from "./watcher.ts";
 
@@ -21,7 +22,7 @@ export interface CatchUpDeps {
   readonly clock: Clock;
   readonly eventLoop: EventLoop;
   readonly logger: Logger;
-  readonly layout: RowLayout;
+  readonly history: WatchHistory;
   readonly limits: WatchLimits;
   /**
    * Makes a watch live if the events that it lacks are in memory. Returns whether it is live now.
@@ -31,7 +32,6 @@ export interface CatchUpDeps {
   compacted(watcher: Watcher, compactRevision: Revision): void;
 }
 
-const READ_MS = 10_000;
 /** Watches that get the events that they lack from memory in one event-loop iteration. */
 const WATCHES_PER_ITERATION = 16;
 
@@ -100,15 +100,10 @@ export class CatchUp {
   }
 
   async #readFor(watcher: Watcher): Promise<void> {
-    const { layout, limits } = this.#deps;
     const from = watcher.nextRevision;
-    const pageLimits = { events: limits.pageEvents, bytes: limits.pageBytes };
     let page: HistoryPage | ReadRejection;
     try {
-      page = await this.#deps.replica.read(
-        (point) => historyPageSteps(from, point, { layout, limits: pageLimits }),
-        { linearizable: false, request: undefined, deadline: this.#deps.clock.now() + READ_MS },
-      );
+      page = await this.#deps.history.page(from);
     } catch (error) {
       await this.#readFailed(error);
       return;

@@ -1,21 +1,13 @@
 import { type Clock, HoldfastError, Semaphore } from "@holdfast/base";
 import type { KeyValue } from "@holdfast/protocol/commands";
-import type { ReplicaApi } from "@holdfast/replica";
-import {
-  createsKey,
-  type EventWithPrevious,
-  prevKvSteps,
-  type RowLayout,
-} from "@holdfast/state-machine";
+import { createsKey, type EventWithPrevious } from "@holdfast/state-machine";
 import type { PendingEvent } from "./pending-events.ts";
+import type { WatchHistory } from "./watch-history.ts";
 import { type WatchedEvent, weightOf } from "./watch-messages.ts";
 import type { Watcher } from "./watcher.ts";
 
-const READ_MS = 10_000;
 /** The maximum number of loads of a node at a time. */
 const READS_MAX = 16;
-/** A load stops when its values exceed this size, in bytes. The next load continues. */
-const READ_BYTES_MAX = 1024 * 1024;
 /**
  * The maximum size of the loaded pairs that are kept for other watches of the same keys, in bytes.
  */
@@ -32,9 +24,8 @@ export type PrevKvs = ReadonlyMap<EventWithPrevious, KeyValue | undefined>;
  * key.
  */
 export class PrevKvLoader {
-  readonly #replica: ReplicaApi;
+  readonly #history: WatchHistory;
   readonly #clock: Clock;
-  readonly #layout: RowLayout;
   /** The recently loaded pairs, oldest first. */
   readonly #known = new Map<EventWithPrevious, KeyValue | undefined>();
   #knownBytes = 0;
@@ -42,10 +33,9 @@ export class PrevKvLoader {
   readonly #loads = new WeakMap<EventWithPrevious, Promise<PrevKvs>>();
   readonly #semaphore = new Semaphore(READS_MAX);
 
-  constructor(replica: ReplicaApi, clock: Clock, layout: RowLayout) {
-    this.#replica = replica;
+  constructor(history: WatchHistory, clock: Clock) {
+    this.#history = history;
     this.#clock = clock;
-    this.#layout = layout;
   }
 
   get known(): PrevKvs {
@@ -53,8 +43,8 @@ export class PrevKvLoader {
   }
 
   /**
-   * Resolves with the pairs before these events. Some may be missing, because a load stops at
-   * {@link READ_BYTES_MAX}.
+   * Resolves with the pairs before these events. Some may be missing, because the size of a load is
+   * limited.
    */
   async load(events: readonly EventWithPrevious[]): Promise<PrevKvs> {
     const loaded = new Map<EventWithPrevious, KeyValue | undefined>();
@@ -84,14 +74,9 @@ export class PrevKvLoader {
   }
 
   async #read(events: readonly EventWithPrevious[]): Promise<PrevKvs> {
-    const limits = { layout: this.#layout, bytesMax: READ_BYTES_MAX };
     while (true) {
       try {
-        const pairs = await this.#replica.read((point) => prevKvSteps(events, point, limits), {
-          linearizable: false,
-          request: undefined,
-          deadline: this.#clock.now() + READ_MS,
-        });
+        const pairs = await this.#history.prevKvs(events);
         const loaded = new Map(pairs.map((pair, at) => [events[at] as EventWithPrevious, pair]));
         this.#keep(loaded);
         return loaded;

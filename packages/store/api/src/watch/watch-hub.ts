@@ -3,20 +3,19 @@ import {
   type EventLoop,
   keyspaceShare,
   type Logger,
+  type Millis,
   type Revision,
   toByteString,
 } from "@holdfast/base";
 import type { ReplicaApi } from "@holdfast/replica";
-import type {
-  AppliedEvent,
-  KeyRange,
-  PublishedRevisions,
-  RowLayout,
-} from "@holdfast/state-machine";
+import type { HistoryPage, KeyRange, PublishedRevisions } from "@holdfast/state-machine";
+import type { ReplicaCalls } from "../call-context.ts";
 import { CatchUp } from "./catch-up.ts";
 import { mayShareAt } from "./pending-events.ts";
 import { RangeIndex } from "./range-index.ts";
-import { type WatchLimits, weightOf } from "./watch-messages.ts";
+import { RecentRevisions } from "./recent-revisions.ts";
+import type { WatchHistory } from "./watch-history.ts";
+import type { WatchLimits } from "./watch-messages.ts";
 import type { Watcher } from "./watcher.ts";
 
 /** The memory of a watch without its keys. */
@@ -26,6 +25,8 @@ const WATCH_BYTES = 640;
  * no history scan. More would slow the garbage collector down.
  */
 const UNWATCHED_EVENTS_MAX = 32;
+/** See {@link WatchHub.expectResumes}. In ms. */
+const RESUME_MS: Millis = 10_000;
 
 /** What the watches of all keyspaces of a node hold. */
 interface WatchMemory {
@@ -40,14 +41,16 @@ export interface WatchHubDeps {
   readonly clock: Clock;
   readonly eventLoop: EventLoop;
   readonly logger: Logger;
-  readonly layout: RowLayout;
+  readonly calls: Pick<ReplicaCalls, "floor">;
+  readonly history: WatchHistory;
   readonly limits: WatchLimits;
 }
 
 /**
  * Offers each revision of this node to the watches of its keys, in the event-loop iteration in
  * which it becomes visible to reads. Nothing waits for a slow watch: if it does not take a
- * revision, it falls behind, and gets its events from disk later.
+ * revision, it falls behind, and gets its events from disk later. While the replica is stale, a
+ * peer's feed supplies the revisions first.
  */
 export class WatchHub {
   readonly #live = new RangeIndex<Watcher>();
@@ -56,12 +59,19 @@ export class WatchHub {
   readonly #recent: RecentRevisions;
   readonly #limits: WatchLimits;
   readonly #memory: WatchMemory;
+  readonly #clock: Clock;
+  readonly #floor: ReplicaCalls["floor"];
   #revision: Revision;
+  /** The latest compaction, and the last one that was followed by {@link RESUME_MS} without any. */
+  #compacted = { revision: 0, at: Number.NEGATIVE_INFINITY, settled: 0 };
+  #resumesUntil: Millis = Number.NEGATIVE_INFINITY;
   #keyBytes = 0;
 
   constructor(deps: WatchHubDeps) {
     const { replica, limits } = deps;
     this.#limits = limits;
+    this.#clock = deps.clock;
+    this.#floor = deps.calls.floor;
     this.#memory = deps.memory ?? { bytes: 0, replicaCount: () => 1 };
     this.#revision = replica.status().revision;
     this.#recent = new RecentRevisions(this.#revision, limits);
@@ -73,12 +83,18 @@ export class WatchHub {
         watcher.stream.compacted(watcher, compactRevision);
       },
     });
-    replica.onRevisions((revisions) => this.#published(revisions));
+    replica.onRevisions((revisions) => this.#applied(revisions));
   }
 
   /** The newest revision. Live watches have taken all events up to it. */
   get revision(): Revision {
     return this.#revision;
+  }
+
+  /** Returns the revision after which a new watch starts: the highest that this node has shown. */
+  currentRevision(): Revision {
+    this.#floor.raise(this.#revision);
+    return this.#floor.revision;
   }
 
   get watchers(): number {
@@ -138,24 +154,75 @@ export class WatchHub {
     this.#catchUp.stop();
   }
 
-  #published(published: PublishedRevisions): void {
-    const eventsMax = this.watchers > 0 ? Number.POSITIVE_INFINITY : UNWATCHED_EVENTS_MAX;
-    const isKept = (published.events?.length ?? 0) <= eventsMax;
-    const revisions = isKept ? withOwnPreviousValues(published) : published;
-    this.#deliver(revisions);
-    this.#revision = revisions.revision;
-    if (isKept) this.#recent.add(revisions, eventsMax);
-    else this.#recent.restartAfter(revisions.revision);
+  /**
+   * Call this when a partition begins or ends. Watches that it has interrupted would have survived
+   * a compaction by waiting, so for a short time they may resume from the events in memory
+   * (decision 86).
+   */
+  expectResumes(): void {
+    this.#resumesUntil = this.#clock.now() + RESUME_MS;
   }
 
-  #deliver(revisions: PublishedRevisions): void {
-    const { revision, compactRevision, events } = revisions;
+  /** Returns the events from a revision on for another member, even if they are compacted. */
+  recentPage(from: Revision): HistoryPage | undefined {
+    this.expectResumes();
+    if (!this.#recent.contains(from)) return undefined;
+    return { kind: "history", events: [...this.#recent.from(from)], next: this.#revision + 1 };
+  }
+
+  /** Takes a page from a peer. It must not begin after the next revision. */
+  received({ events, next }: HistoryPage): void {
+    if (this.watchers > 0) this.#floor.raise(next - 1);
+    this.#advance(
+      next - 1,
+      events.map((event) => ({ ...event, before: undefined })),
+    );
+  }
+
+  /** Takes the latest revision of a peer without its events, unless a watch needs them. */
+  skipTo(revision: Revision): void {
+    if (this.watchers === 0) this.#advance(revision, undefined);
+  }
+
+  #applied(published: PublishedRevisions): void {
+    const { revision, compactRevision, events } = published;
+    this.#noteCompaction(compactRevision);
     // A recovery skips revisions and compacts them at once. Clients may have seen them on lost
     // nodes.
     const isRecovered =
       compactRevision > this.#revision &&
       !events?.some(({ modRevision }) => modRevision === compactRevision);
-    if (events === undefined || isRecovered) {
+    const isKept = !isRecovered && (events?.length ?? 0) <= this.#eventsMax;
+    this.#advance(revision, isKept ? withOwnPreviousValues(published).events : undefined);
+  }
+
+  #noteCompaction(revision: Revision): void {
+    const last = this.#compacted;
+    if (revision <= last.revision) return;
+    const at = this.#clock.now();
+    const settled = at - last.at < RESUME_MS ? last.settled : last.revision;
+    this.#compacted = { revision, at, settled };
+  }
+
+  get #eventsMax(): number {
+    const isNeeded = this.watchers > 0 || this.#expectsResumes;
+    return isNeeded ? Number.POSITIVE_INFINITY : UNWATCHED_EVENTS_MAX;
+  }
+
+  /** @param all The events up to `revision`. The other source may have supplied some of them. */
+  #advance(revision: Revision, all: PublishedRevisions["events"]): void {
+    if (revision <= this.#revision) return;
+    const isNew = ({ modRevision }: { readonly modRevision: Revision }): boolean =>
+      modRevision > this.#revision;
+    const events = all?.[0] === undefined || isNew(all[0]) ? all : all.filter(isNew);
+    this.#deliver(revision, events);
+    this.#revision = revision;
+    if (events === undefined) this.#recent.restartAfter(revision);
+    else this.#recent.add(events, this.#eventsMax);
+  }
+
+  #deliver(revision: Revision, events: PublishedRevisions["events"]): void {
+    if (events === undefined) {
       const firstMissing = this.#revision + 1;
       for (const watcher of [...this.#liveWatchers]) {
         // A watch that starts at a later revision lacks nothing.
@@ -183,7 +250,7 @@ export class WatchHub {
    */
   #tryMakeLive(watcher: Watcher): boolean {
     if (watcher.nextRevision <= this.#revision) {
-      if (!this.#recent.contains(watcher.nextRevision) || !this.#offerRecent(watcher)) return false;
+      if (!this.#hasInMemory(watcher.nextRevision) || !this.#offerRecent(watcher)) return false;
     }
     if (watcher.state === "behind") this.#catchUp.remove(watcher);
     watcher.state = "live";
@@ -191,6 +258,16 @@ export class WatchHub {
     this.#liveWatchers.add(watcher);
     watcher.stream.caughtUp();
     return true;
+  }
+
+  #hasInMemory(from: Revision): boolean {
+    const { revision, at, settled } = this.#compacted;
+    const ignoresLatest = this.#expectsResumes && this.#clock.now() - at < RESUME_MS;
+    return this.#recent.contains(from) && from >= (ignoresLatest ? settled : revision);
+  }
+
+  get #expectsResumes(): boolean {
+    return this.#clock.now() < this.#resumesUntil;
   }
 
   /** Returns whether the watch has taken all events. */
@@ -214,76 +291,6 @@ export class WatchHub {
 
 function keyBytesOf({ from, to = "" }: KeyRange): number {
   return from.length + to.length;
-}
-
-type RecentLimits = Pick<WatchLimits, "recentBytesMax" | "recentEventsMax">;
-
-/**
- * Keeps the events of the newest revisions in memory, so that watches that are only a little behind
- * need no disk read, and catch up even while clients write.
- */
-class RecentRevisions {
-  readonly #limits: RecentLimits;
-  #events: AppliedEvent[] = [];
-  /** The position of the first event that was not dropped. */
-  #begin = 0;
-  #bytes = 0;
-  /** The first revision whose events are complete and not compacted. */
-  #first: Revision;
-
-  constructor(revision: Revision, limits: RecentLimits) {
-    this.#limits = limits;
-    this.#first = revision + 1;
-  }
-
-  add({ revision, compactRevision, events }: PublishedRevisions, eventsMax: number): void {
-    this.#first = Math.max(this.#first, compactRevision);
-    if (events === undefined) return this.restartAfter(revision);
-    for (const event of events) {
-      this.#events.push(event);
-      this.#bytes += weightOf(event);
-    }
-    this.#dropOld(Math.min(eventsMax, this.#limits.recentEventsMax));
-  }
-
-  /** Drops all events. The next ones follow `revision`. */
-  restartAfter(revision: Revision): void {
-    this.#events = [];
-    this.#begin = 0;
-    this.#bytes = 0;
-    this.#first = revision + 1;
-  }
-
-  /** Whether all events from a revision on are in memory. */
-  contains(from: Revision): boolean {
-    return from >= this.#first;
-  }
-
-  /** Returns the events from a revision on, in order. {@link contains} must be true for it. */
-  *from(revision: Revision): Generator<AppliedEvent> {
-    let low = this.#begin;
-    let high = this.#events.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if ((this.#events[middle] as AppliedEvent).modRevision < revision) low = middle + 1;
-      else high = middle;
-    }
-    for (let at = low; at < this.#events.length; at++) yield this.#events[at] as AppliedEvent;
-  }
-
-  #dropOld(eventsMax: number): void {
-    const { recentBytesMax } = this.#limits;
-    while (this.#bytes > recentBytesMax || this.#events.length - this.#begin > eventsMax) {
-      const dropped = this.#events[this.#begin] as AppliedEvent;
-      this.#begin += 1;
-      this.#bytes -= weightOf(dropped);
-      this.#first = Math.max(this.#first, dropped.modRevision + 1);
-    }
-    // Moves the remaining events only when half of the array is unused.
-    if (this.#begin < this.#events.length / 2) return;
-    this.#events = this.#events.slice(this.#begin);
-    this.#begin = 0;
-  }
 }
 
 /**

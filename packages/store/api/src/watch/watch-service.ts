@@ -7,15 +7,19 @@ import {
   ReplicaStoppedError,
 } from "@holdfast/replica";
 import type { RowLayout } from "@holdfast/state-machine";
+import type { ReplicaCalls } from "../call-context.ts";
 import type { Identity } from "../identity.ts";
 import { FlushQueue } from "./flush-queue.ts";
+import { PeerFeed } from "./peer-feed.ts";
 import { PrevKvLoader } from "./prev-kv-loader.ts";
+import { WatchHistory } from "./watch-history.ts";
 import { WatchHub, type WatchHubDeps } from "./watch-hub.ts";
 import { WATCH_LIMITS, type WatchLimits, type WatchSink } from "./watch-messages.ts";
 import { WatchStream } from "./watch-stream.ts";
 
 export interface WatchPorts extends Pick<WatchHubDeps, "memory"> {
   readonly replica: ReplicaApi;
+  readonly calls: Pick<ReplicaCalls, "floor" | "forwarder">;
   readonly clock: Clock;
   readonly eventLoop: EventLoop;
   readonly random: Random;
@@ -34,6 +38,8 @@ export interface WatchOptions {
 /** The watch streams of a node. */
 export class WatchService {
   readonly hub: WatchHub;
+  readonly history: WatchHistory;
+  readonly feed: PeerFeed;
   readonly #ports: WatchPorts;
   readonly #flushes: FlushQueue;
   readonly #limits: WatchLimits;
@@ -52,13 +58,16 @@ export class WatchService {
     ports.replica.onRevisions(({ isAuthChanged }) => {
       if (isAuthChanged) for (const stream of [...this.#streams.keys()]) stream.checkPermissions();
     });
-    this.hub = new WatchHub({ ...ports, limits: this.#limits });
-    this.#prevKvs = new PrevKvLoader(ports.replica, ports.clock, ports.layout);
-    const { clock, replica } = ports;
+    const { clock, replica, calls } = ports;
+    const history = new WatchHistory({ ...ports, limits: this.#limits });
+    this.history = history;
+    this.hub = new WatchHub({ ...ports, history, limits: this.#limits });
+    this.feed = new PeerFeed({ ...ports, history, hub: this.hub });
+    this.#prevKvs = new PrevKvLoader(history, clock);
     this.#leaderMonitor = new LeaderMonitor(
       clock,
       () => replica.status().electionTimeoutMs,
-      () => replica.status().leader !== undefined,
+      () => calls.forwarder.isActive || replica.status().leader !== undefined,
     );
   }
 
@@ -90,7 +99,8 @@ export class WatchService {
         `this node is not serving yet: ${notServingReason ?? "it is joining"}`,
       );
     }
-    if (requireLeader && lacksQuorum) throw new NoLeaderError("quorum is unreachable");
+    if (requireLeader && lacksQuorum && !this.#ports.calls.forwarder.isActive)
+      throw new NoLeaderError("quorum is unreachable");
     const stream = new WatchStream({
       ...this.#ports,
       hub: this.hub,
@@ -114,12 +124,8 @@ export class WatchService {
     this.#isDraining = true;
     this.#leaderMonitor.stop();
     this.hub.stop();
-    this.endStreams("this node is shutting down");
-  }
-
-  /** Ends the open streams with an error after which clients resume them. */
-  endStreams(reason: string): void {
-    const stopping = new ReplicaStoppedError(reason, "not-applied");
+    this.feed.stop();
+    const stopping = new ReplicaStoppedError("this node is shutting down", "not-applied");
     for (const stream of [...this.#streams.keys()]) stream.failed(stopping);
   }
 

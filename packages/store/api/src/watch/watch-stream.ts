@@ -141,7 +141,7 @@ export class WatchStream implements WatcherStream {
 
   #create(request: WatchCreateRequest, range: KeyRange): WatchCreated {
     const { hub, sink } = this.#deps;
-    const { revision } = hub;
+    const revision = hub.currentRevision();
     const refusal = this.#validateCreate(request, range);
     if (refusal !== undefined) {
       sink.send(refusal);
@@ -233,10 +233,24 @@ export class WatchStream implements WatcherStream {
     this.#deps.closed(this);
   }
 
+  /**
+   * Ends the stream with an error. Quiet watches first get their progress, or else they would
+   * resume at an old revision, which may be compacted.
+   */
   failed(failure: HoldfastError): void {
     if (this.#isClosed) return;
+    const { hub, sink } = this.#deps;
+    // etcd's clients do not resume a watch after this error, and expect nothing before it.
+    const isResumed = failure.code !== "NO_LEADER";
+    for (const watcher of this.#split === undefined ? this.#watchers.values() : []) {
+      const isSynced = !this.#busy.has(watcher) && this.#hasTakenAll(watcher);
+      // `clientv3` before 3.5.8 would get the event of that revision twice.
+      if (!isSynced || watcher.lastRevision === hub.revision) continue;
+      if (isResumed || watcher.request.progressNotify)
+        sink.send({ kind: "progress", watchId: watcher.id, revision: hub.revision });
+    }
     this.close();
-    this.#deps.sink.fail(failure);
+    sink.fail(failure);
   }
 
   enqueue(watcher: Watcher, event: EventWithPrevious, mayShare: boolean): void {
@@ -428,7 +442,7 @@ export class WatchStream implements WatcherStream {
     if (this.#prevKvs.isLoading || this.#isOutboxFull) return;
     const watchers = this.#split === undefined ? this.#busy : [this.#split];
     const mayLoad = (watcher: Watcher): boolean =>
-      watcher.request.prevKv && (this.#progressAt === undefined || this.#readyEvents(watcher) > 0);
+      watcher.request.prevKv && this.#readyEvents(watcher) > 0;
     const load = this.#prevKvs.load([...watchers].filter(mayLoad));
     load?.then(
       () => this.#flushSoon(),

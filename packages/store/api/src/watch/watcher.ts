@@ -62,6 +62,11 @@ export class Watcher {
     this.nextRevision = parts.nextRevision;
   }
 
+  /** The revision of its last event, or else the one before its start. */
+  get lastRevision(): Revision {
+    return this.#taking || this.request.startRevision - 1;
+  }
+
   /**
    * The number of {@link pending} events that may be sent. Revisions are sent as a whole, because a
    * client that reconnects continues after the last revision that it has seen.

@@ -1,6 +1,6 @@
 /**
  * What a node does with the calls for one of its replicas: it serves them, forwards them to a
- * peer, or sheds them because no peer is reachable.
+ * peer, or lets them wait because no peer is reachable. An isolated node sheds some clients.
  */
 export type ServingMode = "local" | "forwarding" | "isolated";
 
@@ -16,6 +16,11 @@ export interface ServingConditions {
   readonly hasTarget: boolean;
   /** Whether the voters that this node cannot reach may have a quorum of their own. */
   readonly mayBeInMinority: boolean;
+}
+
+/** Whether a replica is so far behind that its clients would notice. */
+export function isStale(staleness: number): boolean {
+  return staleness > STALENESS.recovered;
 }
 
 /** Chooses the mode of a replica (decision 86). If no replica can serve, calls wait locally. */

@@ -62,7 +62,7 @@ export interface ClientPortDeps {
   readonly methods: ServedMethods;
   readonly overload: Overload;
   /** How long a new gRPC connection waits for the server's preface, in ms. Default: 0. */
-  readonly handshakeDelayMs?: () => number;
+  readonly handshakeDelayMs?: (peer: string) => number;
   /** The servers for HTTP/1.1, which do not listen themselves. */
   readonly http: HttpServers;
   readonly calls: Pick<RpcMetrics, "idle">;
@@ -245,7 +245,8 @@ export class ClientPort {
   }
 
   #acceptGrpc(socket: Socket): void {
-    const delayMs = this.#deps.handshakeDelayMs?.() ?? 0;
+    const delayMs =
+      this.#deps.handshakeDelayMs?.(`${socket.remoteAddress}:${socket.remotePort}`) ?? 0;
     if (delayMs === 0) return this.#serveGrpc(socket);
     const timer = setTimeout(() => this.#serveGrpc(socket), delayMs);
     socket.once("close", () => clearTimeout(timer));

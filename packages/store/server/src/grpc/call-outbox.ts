@@ -5,6 +5,8 @@ import type { MethodCalls } from "../requests/rpc-metrics.ts";
 
 /** Memory that a response needs in addition to its bytes, until it is sent. */
 export const RESPONSE_OVERHEAD_BYTES = 1024;
+/** How long a failed stream waits for the client to take its last responses, in ms. */
+const FLUSH_MS_MAX = 250;
 
 /**
  * Writes the responses of one stream and ends the call once. It counts the bytes that wait because
@@ -17,6 +19,7 @@ export class CallOutbox<Request, Response> {
   readonly #bytesMax: number;
   readonly #responseRead: () => void;
   #bytes = 0;
+  #emptied: (() => void) | undefined;
   /** The number of calls of {@link pause} without a {@link resume}. */
   #pauses = 0;
   #isHalfClosed = false;
@@ -72,6 +75,7 @@ export class CallOutbox<Request, Response> {
       this.#bytes -= weight;
       this.#updateFlow();
       this.#responseRead();
+      if (this.#bytes === 0) this.#emptied?.();
     });
     this.#updateFlow();
   }
@@ -92,6 +96,16 @@ export class CallOutbox<Request, Response> {
     if (final.code === status.OK) this.#call.end();
     else this.#call.emit("error", final);
     this.#calls.ended(final.code);
+  }
+
+  /** Like {@link close}, but the queued responses go first, unless the client does not read. */
+  closeAfterWrites(final: Pick<StatusObject, "code" | "details">): void {
+    if (this.#bytes === 0) return this.close(final);
+    const timer = setTimeout(() => this.close(final), FLUSH_MS_MAX).unref();
+    this.#emptied = () => {
+      clearTimeout(timer);
+      this.close(final);
+    };
   }
 
   /** Ends the call after the client has cancelled it. */

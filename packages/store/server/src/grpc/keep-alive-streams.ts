@@ -1,6 +1,11 @@
 import { type ServerDuplexStream, type StatusObject, status } from "@grpc/grpc-js";
-import { type CallContext, type Headers, identityProblem, type LeaseService } from "@holdfast/api";
-import type { Clock } from "@holdfast/base";
+import {
+  type CallContext,
+  type Headers,
+  identityProblem,
+  type LeaseService,
+  type ReplicaCalls,
+} from "@holdfast/api";
 import type { StreamCall } from "@holdfast/grpc-http2";
 import {
   decodeLeaseId,
@@ -29,18 +34,20 @@ export class KeepAliveStreams {
   readonly lease: LeaseService;
   readonly headers: Headers;
   readonly #replica: ReplicaApi;
+  readonly #calls: ReplicaCalls;
   readonly #leaderMonitor: LeaderMonitor;
   /** Each stream with the function that ends its registration at `#leaderMonitor`. */
   readonly #streams = new Map<KeepAliveStream, () => void>();
 
-  constructor(replica: ReplicaApi, lease: LeaseService, headers: Headers, clock: Clock) {
+  constructor(replica: ReplicaApi, lease: LeaseService, headers: Headers, calls: ReplicaCalls) {
+    this.#calls = calls;
     this.lease = lease;
     this.headers = headers;
     this.#replica = replica;
     this.#leaderMonitor = new LeaderMonitor(
-      clock,
+      calls.clock,
       () => replica.status().electionTimeoutMs,
-      () => replica.status().leader !== undefined,
+      () => calls.forwarder.isActive || replica.status().leader !== undefined,
     );
   }
 
@@ -55,7 +62,7 @@ export class KeepAliveStreams {
     // to each renewal.
     const renewals = { ...context, timeoutMs: Number.POSITIVE_INFINITY };
     const stream = new KeepAliveStream(call, this, calls, renewals);
-    if (requireLeader && this.#replica.status().lacksQuorum) {
+    if (requireLeader && this.#replica.status().lacksQuorum && !this.#calls.forwarder.isActive) {
       return stream.fail(new NoLeaderError("quorum is unreachable"));
     }
     const fail = (failure: NoLeaderError): void => stream.fail(failure);

@@ -104,7 +104,7 @@ export class WatchResponses implements WatchSink {
   }
 
   fail(failure: HoldfastError): void {
-    this.#outbox.close(statusOfError(failure) ?? unexpectedStatus(failure));
+    this.#outbox.closeAfterWrites(statusOfError(failure) ?? unexpectedStatus(failure));
   }
 
   #write(response: Exclude<WatchOutput, EventsResponse>): void {

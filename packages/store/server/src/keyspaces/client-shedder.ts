@@ -1,17 +1,9 @@
 import { status } from "@grpc/grpc-js";
-import { type CallConnection, type CallStatus, UNPROCESSED } from "@holdfast/grpc-http2";
-import { isSerializableTxn } from "@holdfast/protocol";
-import { NoLeaderError } from "@holdfast/replica";
+import { type CallConnection, type CallStatus, StreamCall } from "@holdfast/grpc-http2";
 import type { Node } from "@holdfast/replica-host";
-import { LargeTransaction } from "../grpc/large-transactions.ts";
 import { contextOf } from "../grpc/unary-call.ts";
-import {
-  isSerializable,
-  type Respond,
-  type RoutedCall,
-  refuse,
-  unservedStatus,
-} from "./routed-call.ts";
+import { isSerializable, NO_LEADER, type Respond, type RoutedCall } from "./routed-call.ts";
+import type { ServedKeyspaces } from "./served-keyspaces.ts";
 
 /**
  * How long a connection stays open after its first shed call, in ms. A client sends all its queued
@@ -19,80 +11,110 @@ import {
  */
 const GOAWAY_DELAY_MS = 20;
 /**
- * How long an isolated node delays the HTTP/2 handshake, in ms. Clients use their other endpoints
- * meanwhile, and cannot reconnect in a tight loop. `pick_first` tries its next address after 250
- * ms.
+ * How long the HTTP/2 handshake of a shed client's next connection takes, in ms. The client uses
+ * its other endpoints meanwhile, and cannot reconnect in a tight loop.
  */
 const HANDSHAKE_DELAY_MS = 400;
+/** A connection that arrives later than this after a GOAWAY is not taken for its reconnect. */
+const RECONNECT_MS_MAX = 1_000;
 
 /** The SDK's sessions and the admin API report a lost quorum themselves. */
-const DATA_SERVICES = /^\/(etcdserverpb\.(KV|Watch|Lease)|v3lockpb\.Lock|v3electionpb\.Election)\//;
+const DATA_SERVICES = /^\/(etcdserverpb\.(KV|Lease)|v3lockpb\.Lock|v3electionpb\.Election)\//;
+/** The streams that `clientv3` reopens. */
+const RESUMED_STREAMS = /\/(Watch|LeaseKeepAlive)$/;
 
-const NO_LEADER = unservedStatus(new NoLeaderError("this node is isolated from the quorum"));
 /** `clientv3` takes this text as proof that a write has not started, and retries it. */
 const NO_CONNECTION: CallStatus = {
   code: status.UNAVAILABLE,
   details: "there is no connection available",
 };
 
-/** Sends the clients of an isolated replica to their other endpoints (decision 86). */
+/**
+ * Sends the `clientv3` clients of an isolated replica to their other endpoints (decision 86). No
+ * other library recovers from that with a single endpoint, so their calls wait, as on etcd.
+ */
 export class ClientShedder {
   readonly #node: Node;
   readonly #goaways = new WeakMap<CallConnection, Promise<void>>();
+  /** For each host, the timers of the reconnects that are expected from it. */
+  readonly #reconnects = new Map<string, Set<NodeJS.Timeout>>();
 
-  constructor(node: Node) {
+  constructor(node: Node, served: ServedKeyspaces) {
     this.#node = node;
+    // Only once: a client that returns has no better endpoint.
+    node.router.onIsolated((open) =>
+      served.of(open).handOverStreams((call, path) => {
+        if (!isClientv3(call) || !RESUMED_STREAMS.test(path)) return false;
+        this.#sendGoaway(call.connection);
+        return true;
+      }),
+    );
   }
 
-  /** A connection has not chosen a keyspace yet, so any isolated replica counts. */
-  get handshakeDelayMs(): number {
-    const { replicas, router } = this.#node;
-    return replicas.all.some(({ name }) => router.isIsolated(name)) ? HANDSHAKE_DELAY_MS : 0;
+  /** Call this once for each new gRPC connection. */
+  handshakeDelayMs(peer: string): number {
+    const host = hostOf(peer);
+    const [expected] = this.#reconnects.get(host) ?? [];
+    if (expected === undefined) return 0;
+    this.#forget(host, expected);
+    return HANDSHAKE_DELAY_MS;
   }
 
   /**
-   * Rejects a call that needs a quorum if the replica is isolated, and returns whether it does.
-   * Clients retry a shed write, so the call must not have started anywhere.
+   * Rejects a unary call that needs a quorum if the replica is isolated, and returns whether it
+   * does. Clients retry a shed write, so the call must not have started anywhere.
    */
   shed(keyspace: string, path: string, call: RoutedCall, respond: Respond): boolean {
-    if (!this.#node.router.isIsolated(keyspace) || !needsQuorum(path, call)) return false;
-    // GOAWAY goes first. Otherwise round robin could pick this connection for the only retry.
-    void this.#goAway(call.connection).then(() => refuse(call, respond, statusFor(call)));
+    if (!this.#node.router.isIsolated(keyspace) || call instanceof StreamCall) return false;
+    if (!isClientv3(call) || !needsQuorum(path, call)) return false;
+    const { connection } = call;
+    const sent =
+      this.#goaways.get(connection) ??
+      new Promise((resolve) => setTimeout(resolve, GOAWAY_DELAY_MS)).then(() => {
+        this.#goaways.delete(connection);
+        this.#sendGoaway(connection);
+      });
+    this.#goaways.set(connection, sent);
+    // GOAWAY goes first. Otherwise round robin could pick this connection for the retry.
+    void sent.then(() => respond?.(contextOf(call).requireLeader ? NO_LEADER : NO_CONNECTION));
     return true;
   }
 
-  #goAway(connection: CallConnection): Promise<void> {
-    const sent =
-      this.#goaways.get(connection) ??
-      new Promise((resolve) => setTimeout(resolve, GOAWAY_DELAY_MS)).then(() =>
-        connection.drain?.(),
-      );
-    this.#goaways.set(connection, sent);
-    return sent;
+  #sendGoaway(connection: CallConnection): void {
+    if (connection.drain === undefined || this.#goaways.has(connection)) return;
+    this.#goaways.set(connection, Promise.resolve());
+    connection.drain();
+    const host = hostOf(connection.peer);
+    const timer = setTimeout(() => this.#forget(host, timer), RECONNECT_MS_MAX).unref();
+    this.#reconnects.set(host, (this.#reconnects.get(host) ?? new Set()).add(timer));
   }
+
+  #forget(host: string, timer: NodeJS.Timeout): void {
+    clearTimeout(timer);
+    const timers = this.#reconnects.get(host);
+    if (timers?.delete(timer) && timers.size === 0) this.#reconnects.delete(host);
+  }
+}
+
+/** Its retry interceptor adds this header. A plain `grpc-go` client has the same user agent. */
+function isClientv3({ metadata }: RoutedCall): boolean {
+  return metadata.get("client-api-version").length > 0;
+}
+
+function hostOf(peer: string): string {
+  return peer.slice(0, peer.lastIndexOf(":"));
 }
 
 function needsQuorum(path: string, call: RoutedCall): boolean {
   switch (path) {
-    case "/etcdserverpb.KV/Txn":
-      // Decoding a long transaction is too costly for a call that is almost certainly a write.
-      if (call.request instanceof LargeTransaction) return true;
-      return !isSerializableTxn(call.request as Parameters<typeof isSerializableTxn>[0]);
     case "/etcdserverpb.Cluster/MemberList":
       return (call.request as { readonly linearizable: boolean }).linearizable;
     case "/etcdserverpb.Auth/Authenticate":
       // Only root can log in without a quorum.
       return (call.request as { readonly name: string }).name !== "root";
+    case "/etcdserverpb.Lease/LeaseLeases":
+      return false;
     default:
-      return DATA_SERVICES.test(path) && !isSerializable(call);
+      return DATA_SERVICES.test(path) && !isSerializable(path, call);
   }
-}
-
-/** No single status makes all libraries retry a write. See docs/guides/gray-failures.md. */
-function statusFor(call: RoutedCall): CallStatus {
-  const { userAgent = "" } = call.connection;
-  // `clientv3` and jetcd close a watch permanently after this status.
-  if (contextOf(call).requireLeader) return NO_LEADER;
-  if (userAgent.includes("grpc-go/")) return NO_CONNECTION;
-  return userAgent.includes("grpc-java") ? UNPROCESSED : NO_LEADER;
 }

@@ -9,11 +9,13 @@ import {
   StreamedResponse,
   type UnaryCall,
 } from "@holdfast/grpc-http2";
-import type { Attempt } from "@holdfast/replica-host";
+import { responseRevision } from "@holdfast/protocol";
+import type { Attempt, Hop } from "@holdfast/replica-host";
 import { TOO_MANY_REQUESTS } from "../grpc/too-many-requests.ts";
 import { CONNECTION_LOST, ForwardingAttempt } from "./forwarding-attempt.ts";
 import { FORWARDING_WINDOW_BYTES } from "./forwarding-link.ts";
 import { bytesOf, type Respond, type RoutedCall, refuse, STOPPED } from "./routed-call.ts";
+import { sessionRevision } from "./session-revision.ts";
 
 /**
  * Until its first response, the node keeps this much of the requests of a stream for another
@@ -24,6 +26,17 @@ const KEPT_BYTES_MAX = 2 * 1024 * 1024;
 const REQUEST_OVERHEAD_BYTES = 256;
 /** `grpc-timeout` has at most 8 digits. */
 const TIMEOUT_MS_MAX = 99_999_999;
+
+const RANGE = "/etcdserverpb.KV/Range";
+const WATCH = "/etcdserverpb.Watch/Watch";
+/**
+ * A `WatchRequest` with an empty `progress_request`, and the time allowed for its response, in ms.
+ */
+const PROGRESS_REQUEST = Buffer.of(0x1a, 0);
+const PROGRESS_MS = 100;
+const SESSION = "/holdfast.v1.Session/Open";
+/** Their responses do not begin with etcd's header. */
+const OWN_SERVICES = "/holdfast.";
 
 /**
  * Passes the requests of a client's call to another node, and the responses back. Each side waits
@@ -39,6 +52,7 @@ export class ForwardedCall {
    */
   #kept: object[] | undefined = [];
   #attempt: ForwardingAttempt | undefined;
+  #shown: Hop["shown"];
 
   constructor(path: string, call: RoutedCall, respond: Respond) {
     this.path = path;
@@ -53,8 +67,13 @@ export class ForwardedCall {
   }
 
   /** Runs the call over a connection. Unless it has `ended`, the client has got nothing. */
-  async run(connection: OutgoingConnection, headers: readonly string[]): Promise<Attempt> {
+  async run(
+    connection: OutgoingConnection,
+    headers: readonly string[],
+    shown: Hop["shown"],
+  ): Promise<Attempt> {
     const { call } = this;
+    this.#shown = shown;
     if (call.cancelled) return "ended";
     const leftMs = Math.ceil(call.getDeadline() - Date.now());
     const timeout = leftMs > 0 && leftMs <= TIMEOUT_MS_MAX ? ["grpc-timeout", `${leftMs}m`] : [];
@@ -76,6 +95,17 @@ export class ForwardedCall {
     }
   }
 
+  /**
+   * Ends a stream. Its watches first get their progress, so that they resume at a recent revision.
+   */
+  handOver(): void {
+    const { call } = this;
+    if (!(call instanceof StreamCall)) return;
+    if (this.path !== WATCH || call.readableEnded) return call.fail(STOPPED);
+    this.#attempt?.requests.write(PROGRESS_REQUEST);
+    setTimeout(() => call.fail(STOPPED), PROGRESS_MS);
+  }
+
   fail(failure: CallStatus): void {
     // The server recognizes this object, and then reads less often from the client.
     refuse(
@@ -92,11 +122,14 @@ export class ForwardedCall {
   ): Promise<Attempt> {
     const parts: Buffer[] = [];
     let bytes = 0;
+    // The revision of a write may be at the end of its response.
+    const mayStream =
+      call.takesStreamedResponse && (this.#shown === undefined || this.path === RANGE);
     for (let part = await attempt.next(); part !== undefined; part = await attempt.next()) {
       parts.push(part);
       bytes += part.length;
       hold(bytes);
-      if (bytes <= FORWARDING_WINDOW_BYTES || !call.takesStreamedResponse) continue;
+      if (bytes <= FORWARDING_WINDOW_BYTES || !mayStream) continue;
       const begun = Buffer.concat(parts.splice(0));
       this.respond?.(null, new StreamedResponse(begun.readUInt32BE(1), partsOf(begun, attempt)));
       await call.delivery?.ended;
@@ -107,8 +140,11 @@ export class ForwardedCall {
     if (isUnserved) return "unserved";
     if (end === CONNECTION_LOST) return "lost";
     if (end.details === STOPPED.details) return "stopped";
-    if (end.code === status.OK) this.respond?.(null, Buffer.concat(parts).subarray(PREFIX_BYTES));
-    else this.fail(end);
+    if (end.code === status.OK) {
+      const response = Buffer.concat(parts).subarray(PREFIX_BYTES);
+      if (!this.path.startsWith(OWN_SERVICES)) this.#shown?.(responseRevision(response));
+      this.respond?.(null, response);
+    } else this.fail(end);
     return "ended";
   }
 
@@ -124,7 +160,10 @@ export class ForwardedCall {
       const messages: Buffer[] = [];
       reader.push(part, (message) => messages.push(message));
       hold(reader.partBytes);
-      for (const message of messages) await new Promise((sent) => call.write(message, sent));
+      for (const message of messages) {
+        if (this.path === SESSION) this.#shown?.(sessionRevision(message));
+        await new Promise((sent) => call.write(message, sent));
+      }
     }
     stop?.();
     const { end = CONNECTION_LOST, isUnserved } = attempt;

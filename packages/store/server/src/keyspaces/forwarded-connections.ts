@@ -11,12 +11,12 @@ import type { Router } from "@holdfast/replica-host";
 import { NOT_HERE, originOf } from "./forwarded-headers.ts";
 import { FORWARDING_WINDOW_BYTES } from "./forwarding-link.ts";
 import {
-  isSerializable,
   type Respond,
   type RoutedCall,
   type RoutedMethod,
   refuse,
   routedMethod,
+  scopeOf,
   withHandler,
 } from "./routed-call.ts";
 import type { ServedKeyspaces } from "./served-keyspaces.ts";
@@ -90,19 +90,21 @@ export class ForwardedConnections {
     return Promise.all(this.#connections.values());
   }
 
-  #serve({ path, isOfMember }: RoutedMethod, call: RoutedCall, respond: Respond): void {
+  #serve(method: RoutedMethod, call: RoutedCall, respond: Respond): void {
     const origin = originOf(call.metadata);
     const open =
       origin &&
       this.#router.accept(
         { name: origin.keyspace, id: origin.id as ClusterId },
-        isOfMember,
-        isSerializable(call),
+        scopeOf(method, call),
+        origin.minRevision,
       );
     if (origin === undefined || open === undefined) return refuse(call, respond, NOT_HERE);
-    const { peer, certificateName, keyspacePort, takesParts } = origin;
+    const { peer, certificateName, keyspacePort, takesParts, isInternal } = origin;
     const connection = { peer, certificateName, budget: call.connection.budget };
     if (call instanceof UnaryCall) call.takesStreamedResponse = takesParts;
-    this.#served.of(open).serve(path, Object.assign(call, { connection, keyspacePort }), respond);
+    this.#served
+      .of(open)
+      .serve(method.path, Object.assign(call, { connection, keyspacePort, isInternal }), respond);
   }
 }

@@ -1,6 +1,6 @@
 import { Metadata, status } from "@grpc/grpc-js";
 import { type CallStatus, UnaryCall } from "@holdfast/grpc-http2";
-import type { Destination } from "@holdfast/replica-host";
+import type { Hop } from "@holdfast/replica-host";
 import { z } from "zod";
 import type { RoutedCall } from "./routed-call.ts";
 
@@ -10,7 +10,8 @@ import type { RoutedCall } from "./routed-call.ts";
  */
 const ORIGIN_HEADER = "holdfast-origin";
 /** The metadata that handlers read. The JSON gateway also accepts names that HTTP/2 reserves. */
-const FORWARDED_NAME = /^(token|authorization|origin|hasleader|traceparent|holdfast-.*)$/;
+const FORWARDED_NAME =
+  /^(token|authorization|origin|hasleader|client-api-version|traceparent|holdfast-.*)$/;
 /**
  * The trailer of a call that the receiver has not started, because it does not serve the keyspace.
  */
@@ -36,6 +37,8 @@ const ORIGIN: z.ZodType<Origin> = z.object({
   certificateName: z.string().optional(),
   keyspacePort: z.string().optional(),
   takesParts: z.boolean(),
+  minRevision: z.number().optional(),
+  isInternal: z.boolean().optional(),
 });
 
 export interface Origin {
@@ -45,6 +48,9 @@ export interface Origin {
   readonly certificateName?: string | undefined;
   readonly keyspacePort?: string | undefined;
   readonly takesParts: boolean;
+  /** See {@link Hop.minRevision}. */
+  readonly minRevision?: number | undefined;
+  readonly isInternal?: boolean | undefined;
 }
 
 /**
@@ -53,12 +59,15 @@ export interface Origin {
  */
 export function forwardedHeaders(
   call: RoutedCall,
-  { name, id }: Destination,
+  { name, id, minRevision }: Hop,
 ): string[] | undefined {
   const { peer, certificateName } = call.connection;
   const takesParts = call instanceof UnaryCall && call.takesStreamedResponse;
-  const { keyspacePort } = call;
-  const origin: Origin = { keyspace: name, id, peer, certificateName, keyspacePort, takesParts };
+  const { keyspacePort, isInternal } = call;
+  const origin: Origin = {
+    ...{ keyspace: name, id, peer, certificateName, keyspacePort, takesParts },
+    ...{ minRevision, isInternal },
+  };
   const headers = [ORIGIN_HEADER, Buffer.from(JSON.stringify(origin)).toString("base64url")];
   for (const [key, value] of Object.entries(call.metadata.getMap())) {
     if (FORWARDED_NAME.test(key) && key !== ORIGIN_HEADER && typeof value === "string")

@@ -1,6 +1,6 @@
 import { status } from "@grpc/grpc-js";
 import { type CallStatus, StreamCall } from "@holdfast/grpc-http2";
-import type { Attempt, Destination, Node } from "@holdfast/replica-host";
+import type { Attempt, Destination, Hop, Node } from "@holdfast/replica-host";
 import type { ClientEdgeDeps } from "../client-services.ts";
 import { TOO_MANY_REQUESTS } from "../grpc/too-many-requests.ts";
 import { contextOf } from "../grpc/unary-call.ts";
@@ -18,6 +18,7 @@ import {
   type RoutedCall,
   type RoutedMethod,
   STOPPED,
+  scopeOf,
   unservedStatus,
 } from "./routed-call.ts";
 import type { ServedKeyspaces } from "./served-keyspaces.ts";
@@ -62,14 +63,14 @@ export class Forwarder {
     const ended = this.#node.router
       .forward(keyspace, {
         kind: kindOf(method, call),
-        isOfMember: method.isOfMember,
+        scope: scopeOf(method, call),
         isCancelled: () => call.cancelled,
         context: () => contextOf(call),
         runHere: (open) => {
           if (forwarded.isUnread) this.#served.of(open).serve(method.path, call, respond);
           return forwarded.isUnread;
         },
-        runOn: (node, destination) => this.#runOn(node, destination, forwarded),
+        runOn: (hop) => this.#runOn(hop, forwarded),
       })
       .then(
         (interruption) =>
@@ -83,9 +84,7 @@ export class Forwarder {
   /** Ends the streams, so that their clients continue on another node. */
   endStreams(): void {
     this.#isDraining = true;
-    for (const { call } of this.#calls.keys()) {
-      if (call instanceof StreamCall) call.fail(STOPPED);
-    }
+    for (const call of this.#calls.keys()) call.handOver();
   }
 
   /** Resolves when the present calls have ended. */
@@ -98,17 +97,17 @@ export class Forwarder {
     for (const { connection } of this.#open) connection.close();
   }
 
-  async #runOn(node: string, keyspace: Destination, call: ForwardedCall): Promise<Attempt> {
-    const headers = forwardedHeaders(call.call, keyspace);
+  async #runOn(hop: Hop, call: ForwardedCall): Promise<Attempt> {
+    const headers = forwardedHeaders(call.call, hop);
     if (headers === undefined) {
       call.fail(LARGE_METADATA);
       return "ended";
     }
-    const link = this.#link(keyspace.name, node);
-    if (link === undefined) return "unserved";
+    const link = this.#link(hop.name, hop.node);
+    if (link === undefined || (hop.hasFallback && !(await link.opensPromptly))) return "unserved";
     const release = link.largeHeaders.reserve(call.call.connection.budget, headerBytes(headers));
     if (release !== undefined)
-      return link.use((connection) => call.run(connection, headers)).finally(release);
+      return link.use((connection) => call.run(connection, headers, hop.shown)).finally(release);
     call.fail(TOO_MANY_REQUESTS);
     return "ended";
   }

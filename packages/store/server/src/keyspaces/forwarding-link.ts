@@ -6,6 +6,8 @@ import { LargeHeaders } from "./large-headers.ts";
 export const FORWARDING_WINDOW_BYTES: number = 1024 * 1024;
 /** The time in which the other node must accept a new connection, in ms. */
 const CONNECT_MS_MAX = 2_000;
+/** A call that the local replica can run waits only this long after the dial, in ms. */
+const PROMPT_MS = 100;
 /**
  * The interval of pings, in ms. The node closes a connection that has had no call or no response
  * for a whole interval.
@@ -19,6 +21,8 @@ export class ForwardingLink {
   readonly node: string;
   readonly connection: OutgoingConnection;
   readonly largeHeaders: LargeHeaders = new LargeHeaders();
+  /** Whether the connection is open, or opens within moments of the dial. */
+  opensPromptly: Promise<boolean>;
   readonly #socket: Duplex;
   /** Resolves when the other node has responded, or the connection has failed. */
   readonly #settled: Promise<void>;
@@ -46,6 +50,13 @@ export class ForwardingLink {
       this.connection.ping(resolve);
       socket.once("close", () => resolve());
     }).then(() => clearTimeout(connecting));
+    this.opensPromptly = new Promise((resolve) => {
+      setTimeout(resolve, PROMPT_MS, false).unref();
+      void this.#settled.then(() => {
+        this.opensPromptly = Promise.resolve(!this.connection.isClosed);
+        resolve(this.opensPromptly);
+      });
+    });
   }
 
   /**

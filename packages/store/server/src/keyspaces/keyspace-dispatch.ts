@@ -8,11 +8,13 @@ import {
   type Overload,
   type ServedMethod,
   type ServedMethods,
+  type StreamCall,
   UnaryCall,
 } from "@holdfast/grpc-http2";
 import { DEFAULT_KEYSPACE, KeyspaceError } from "@holdfast/keyspaces";
 import { mayRetryCall, type Node } from "@holdfast/replica-host";
 import { TOO_MANY_REQUESTS } from "../grpc/too-many-requests.ts";
+import { contextOf } from "../grpc/unary-call.ts";
 import { ClientShedder } from "./client-shedder.ts";
 import type { Forwarder } from "./forwarder.ts";
 import { OF_THE_CLUSTER } from "./keyspace-access.ts";
@@ -23,17 +25,20 @@ import {
   handlerOf,
   KEYSPACE_HEADER,
   kindOf,
+  NO_LEADER,
   type Respond,
   type RoutedCall,
   type RoutedMethod,
   refuse,
   routedMethod,
   STOPPED,
+  scopeOf,
   unservedStatus,
   withHandler,
 } from "./routed-call.ts";
 import type { ServedKeyspaces } from "./served-keyspaces.ts";
 
+const WATCH = "/etcdserverpb.Watch/Watch";
 const LOG_IN = "/etcdserverpb.Auth/Authenticate";
 /** Every valid user may call this method, and it needs no quorum. */
 const CHECK_USER = "/etcdserverpb.Cluster/MemberList";
@@ -75,7 +80,7 @@ export class KeyspaceDispatch implements Overload {
     forwarder: Forwarder,
     self?: Pick<NodeConfig, "client" | "keyspacePorts">,
   ) {
-    this.shedder = new ClientShedder(node);
+    this.shedder = new ClientShedder(node, served);
     this.#node = node;
     this.#served = served;
     this.#forwarder = forwarder;
@@ -89,7 +94,7 @@ export class KeyspaceDispatch implements Overload {
         isRequired: () => served.default.methods.logins.isRequired(),
         isPublic: (path) => served.default.methods.logins.isPublic(path),
         recognize: (call) =>
-          this.#choose(call) === DEFAULT_KEYSPACE && node.router.local(DEFAULT_KEYSPACE, false)
+          this.#choose(call) === DEFAULT_KEYSPACE && node.router.local(DEFAULT_KEYSPACE, "quorum")
             ? served.default.methods.logins.recognize(call)
             : this.#recognize(call),
       },
@@ -120,9 +125,9 @@ export class KeyspaceDispatch implements Overload {
 
   refuses(path: string, peer: string, metadata: Metadata, connection: CallConnection): boolean {
     const choice = this.#choose({ metadata, connection });
-    // Calls that hang in an isolated replica fill its queue, and clients do not retry an overload.
+    // Calls that wait in an isolated replica may fill its queue, but shedding comes first.
     if (typeof choice !== "string" || this.#node.router.isIsolated(choice)) return false;
-    const open = this.#node.router.local(choice, false);
+    const open = this.#node.router.local(choice, "quorum");
     return open !== undefined && this.#served.of(open).overload.refuses(path, peer, metadata);
   }
 
@@ -137,6 +142,15 @@ export class KeyspaceDispatch implements Overload {
     if (path.startsWith("/grpc."))
       return (call, respond) => this.#served.default.serve(path, call, respond);
     if (path === LOG_IN) return (call, respond) => void this.#logIn(method, call, respond);
+    if (path === WATCH) {
+      return (call, respond) => {
+        // `clientv3` and jetcd close a watch permanently after "no leader", whatever its cause.
+        if (!contextOf(call).requireLeader)
+          (call as StreamCall).replaceFailure = (one) =>
+            one.details === NO_LEADER.details ? STOPPED : one;
+        this.#serve(this.#choose(call), method, call, respond);
+      };
+    }
     if (!path.startsWith("/holdfast.v1.Keyspaces/"))
       return (call, respond) => this.#serve(this.#choose(call), method, call, respond);
     return (call, respond) =>
@@ -151,14 +165,14 @@ export class KeyspaceDispatch implements Overload {
     const { router } = this.#node;
     const port = this.#ports.get(call.connection.localPort);
     if (port !== undefined) call.keyspacePort = port.endpoints;
-    const open = router.local(choice, method.isOfMember);
+    const scope = scopeOf(method, call);
+    const open = router.local(choice, scope);
     if (open === undefined) return this.#forwarder.forward(choice, method, call, respond);
     const served = this.#served.of(open);
     if (!mayRetryCall(kindOf(method, call), "stopped"))
       return served.serve(method.path, call, respond);
     served.serve(method.path, call, (failure, response) => {
-      const hasLeft =
-        failure?.details === STOPPED.details && router.local(choice, method.isOfMember) !== open;
+      const hasLeft = failure?.details === STOPPED.details && router.local(choice, scope) !== open;
       if (hasLeft)
         this.#forwarder.forward(open.services.keyspace?.() ?? choice, method, call, respond);
       else respond?.(failure, response);
@@ -226,11 +240,12 @@ export class KeyspaceDispatch implements Overload {
     if (tokenOf(metadata) === undefined && connection.certificateName === undefined)
       return undefined;
     const method = this.methods.get(CHECK_USER) as ServedMethod;
-    const call = new UnaryCall(method.definition.requestDeserialize(Buffer.alloc(0)), {
+    const call: RoutedCall = new UnaryCall(method.definition.requestDeserialize(Buffer.alloc(0)), {
       metadata,
       connection,
       deadline: Date.now() + LOOK_UP_MS,
     });
+    call.isInternal = true;
     return new Promise((resolve) =>
       handlerOf(method)(call, (failure) => {
         if (failure === null) connection.budget.logIn();

@@ -6,8 +6,10 @@ import {
   StreamCall,
   type UnaryCall,
 } from "@holdfast/grpc-http2";
-import { statusOfError, unexpectedStatus } from "@holdfast/protocol";
-import type { CallKind } from "@holdfast/replica-host";
+import { isSerializableTxn, statusOfError, unexpectedStatus } from "@holdfast/protocol";
+import { NoLeaderError } from "@holdfast/replica";
+import type { CallKind, CallScope } from "@holdfast/replica-host";
+import { LargeTransaction } from "../grpc/large-transactions.ts";
 
 /** The gRPC metadata or HTTP header with which a client chooses a keyspace. */
 export const KEYSPACE_HEADER = "holdfast-keyspace";
@@ -17,6 +19,8 @@ export type RoutedCall = (UnaryCall | StreamCall) & {
   keyspace?: string;
   /** The endpoints of the port that the client has used, if that port serves only this keyspace. */
   keyspacePort?: string | undefined;
+  /** Whether a node has made the call, so that the audit log omits it. */
+  isInternal?: boolean | undefined;
 };
 
 /** Ends a unary call. Streams have no such function. */
@@ -52,22 +56,27 @@ export function unservedStatus(failure: unknown): CallStatus {
   return { ...(statusOfError(failure) ?? unexpectedStatus(failure)), metadata };
 }
 
+export const NO_LEADER: CallStatus = unservedStatus(new NoLeaderError("no leader is reachable"));
+
 const READS =
   /\/(Range|LeaseTimeToLive|LeaseLeases|MemberList|ListMembers|Status|Leader|Authenticate|AuthStatus|(User|Role)(Get|List))$/;
 const CLAIMS = /\/(Lock|Campaign)$/;
 const OF_THIS_MEMBER =
-  /\/(Status|Hash|HashKV|Snapshot|Defragment|MoveLeader|Describe(Node|Load)|ExplainHealing|StopNode)$/;
+  /\/(Status|Alarm|Hash|HashKV|Snapshot|Defragment|MoveLeader|Describe(Node|Load)|ExplainHealing|StopNode)$/;
+const STREAMS = /\/(Watch|LeaseKeepAlive|Observe)$/;
+const TXN = "/etcdserverpb.KV/Txn";
 
 /** What the router must know about a gRPC method. See `ClientCall`. */
 export interface RoutedMethod {
   readonly path: string;
   readonly kind: CallKind;
-  readonly isOfMember: boolean;
+  readonly scope: CallScope;
 }
 
 export function routedMethod(path: string): RoutedMethod {
   const kind = READS.test(path) ? "read" : CLAIMS.test(path) ? "claim" : "write";
-  return { path, kind, isOfMember: OF_THIS_MEMBER.test(path) };
+  const scope = OF_THIS_MEMBER.test(path) ? "member" : STREAMS.test(path) ? "stream" : "quorum";
+  return { path, kind, scope };
 }
 
 /** A second claim takes the first one over only if both name the same lease. */
@@ -75,7 +84,15 @@ export function kindOf({ kind }: RoutedMethod, { request }: RoutedCall): CallKin
   return kind === "claim" && Number((request as { lease: string }).lease) === 0 ? "write" : kind;
 }
 
-export function isSerializable({ request }: RoutedCall): boolean {
+export function scopeOf(method: RoutedMethod, call: RoutedCall): CallScope {
+  if (kindOf(method, call) === "claim") return "stream";
+  return isSerializable(method.path, call) ? "serializable" : method.scope;
+}
+
+export function isSerializable(path: string, { request }: RoutedCall): boolean {
+  // Decoding a long transaction is too costly for a call that is almost certainly a write.
+  if (path === TXN && !(request instanceof LargeTransaction))
+    return isSerializableTxn(request as Parameters<typeof isSerializableTxn>[0]);
   return (request as { serializable?: boolean } | undefined)?.serializable === true;
 }
 

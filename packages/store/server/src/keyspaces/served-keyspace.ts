@@ -2,6 +2,7 @@ import { type CallStatus, type ServedMethods, StreamCall } from "@holdfast/grpc-
 import { endStreams } from "@holdfast/replica-host";
 import type { ClientServices } from "../client-services.ts";
 import { createGrpcServices } from "../grpc/grpc-server.ts";
+import { HAND_OVER } from "../grpc/handlers/watch-handlers.ts";
 import { OverloadedMethods } from "../grpc/overloaded-methods.ts";
 import { type KeyspaceAccess, whileRunning } from "./keyspace-access.ts";
 import { showKeyspacePorts } from "./keyspace-ports.ts";
@@ -13,7 +14,8 @@ export class ServedKeyspace {
   readonly methods: ServedMethods;
   readonly overload: OverloadedMethods;
   readonly #access: KeyspaceAccess | undefined;
-  readonly #streams = new Set<StreamCall>();
+  /** The open streams, with the paths of their methods. */
+  readonly #streams = new Map<StreamCall, string>();
 
   /** @param access What a named keyspace rejects in addition to its own permissions. */
   constructor(services: ClientServices, access: KeyspaceAccess | undefined) {
@@ -31,7 +33,7 @@ export class ServedKeyspace {
     const { keyspace, edge } = this.services;
     if (keyspace !== undefined) call.keyspace = keyspace().name;
     if (call instanceof StreamCall) {
-      this.#streams.add(call);
+      this.#streams.set(call, path);
       for (const end of ["error", "finish", "cancelled"])
         call.once(end, () => this.#streams.delete(call));
     }
@@ -44,14 +46,17 @@ export class ServedKeyspace {
    * Ends the streams that a client can resume on another node. It cannot resume a snapshot or a
    * streamed range.
    */
-  handOverStreams(): void {
-    for (const call of this.#streams) if (call.request === undefined) call.fail(STOPPED);
+  handOverStreams(isChosen: (call: StreamCall, path: string) => boolean = () => true): void {
+    for (const [call, path] of this.#streams) {
+      if (call.request !== undefined || !isChosen(call, path)) continue;
+      if (!call.emit(HAND_OVER)) call.fail(STOPPED);
+    }
   }
 
   /** Ends the streams that have lost their access with a change of authentication. */
   checkStreams(): void {
     if (this.#access === undefined) return;
-    for (const call of this.#streams) {
+    for (const call of this.#streams.keys()) {
       const rejection = this.#access.checkSetUp(call);
       if (rejection !== undefined) call.fail(rejection);
     }
@@ -62,7 +67,7 @@ export class ServedKeyspace {
    * node.
    */
   close(failure?: CallStatus): void {
-    if (failure !== undefined) for (const call of this.#streams) call.fail(failure);
+    if (failure !== undefined) for (const call of this.#streams.keys()) call.fail(failure);
     endStreams(this.services);
     this.services.keepAlives.drain();
     this.services.load.stop();

@@ -102,7 +102,7 @@ export class ServedKeyspaces {
         keyspaceOf: (user) => node.keyspaces.ofUser(user)?.name,
         cluster: keyspace && (() => this.default.services.authenticator),
       }),
-      keepAlives: new KeepAliveStreams(replica, lease, headers, clock),
+      keepAlives: new KeepAliveStreams(replica, lease, headers, calls),
       grpcHealth: this.health,
       rpcMetrics: keyspace ? new RpcMetrics(logger, meter) : this.rpcMetrics,
       load: new NodeLoad({

@@ -72,7 +72,7 @@ export async function keyspaceMetrics({ keyspaces, router, replicas }: Node): Pr
       for (const [keyspace, source] of sources) metric.inc({ keyspace }, read(source));
     }
   };
-  const local = all.flatMap(({ name }) => router.local(name, true) ?? []);
+  const local = all.flatMap(({ name }) => router.local(name, "member") ?? []);
   add(
     OF_THE_GROUP,
     all.map((state) => [state.name, state]),

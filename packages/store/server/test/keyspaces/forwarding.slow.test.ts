@@ -331,7 +331,7 @@ test("no request fails and no write repeats while a replica moves and the leader
   );
   await keyspaces.drain("n4", false, patiently());
   await keyspaces.drain("n1", true, patiently());
-  await eventually(() => cluster.nodes[0]?.node.router.local("ported", true) === undefined);
+  await eventually(() => cluster.nodes[0]?.node.router.local("ported", "member") === undefined);
   await expect(async () => {
     while (await watch.next());
   }).rejects.toThrow("UNAVAILABLE");

@@ -1,10 +1,14 @@
-import { status } from "@grpc/grpc-js";
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
 import { eventually } from "@holdfast/testkit";
 import { expect, onTestFinished, test } from "vitest";
 import { bytes } from "../open-edge.ts";
 import { choose, clientAt, startFourNodes } from "./four-nodes.ts";
 
-const cluster = await startFourNodes(async () => ({ raft: { electionTimeoutMs: 1_000 } }));
+const cluster = await startFourNodes(async (directory) => ({
+  raft: { electionTimeoutMs: 1_000 },
+  audit: { file: join(directory, "audit.log") },
+}));
 await cluster.create("shop");
 
 async function logIn(address: string, keyspace: string, name: string) {
@@ -14,12 +18,12 @@ async function logIn(address: string, keyspace: string, name: string) {
 }
 
 test.each(["shop", "default"])(
-  "a node with a hung disk forwards the calls and streams of %s, with authentication",
+  "a node with a hung disk forwards the calls, and keeps the streams, of %s, with authentication",
   async (keyspace) => {
     const [sick = "", healthy = ""] = cluster.config.nodes.map(({ client }) => client);
     const router = cluster.nodes[0]?.node.router;
     const admin = clientAt(healthy, choose(keyspace));
-    await eventually(() => router?.local(keyspace, false), { within: 60_000 });
+    await eventually(() => router?.local(keyspace, "quorum"), { within: 60_000 });
     for (const name of ["root", "guest"])
       await admin.call("Auth/UserAdd", { name, password: "secret" });
     await admin.call("Auth/UserGrantRole", { user: "root", role: "root" });
@@ -29,8 +33,13 @@ test.each(["shop", "default"])(
       await logIn(healthy, keyspace, "root"),
     ];
     const { header } = await client.put("key", "before");
-    const watch = await client.watch("key");
+    const watch = client.open("Watch/Watch", {
+      create_request: { key: bytes("key"), prev_kv: true },
+    });
+    await watch.next();
     const { ID } = await client.call("Lease/LeaseGrant", { TTL: 600 });
+    const keepAlive = client.open("Lease/LeaseKeepAlive", { ID });
+    await keepAlive.next();
     const held = await other.call("Lock/Lock", { name: bytes("lock") });
     const waiting = client.call("Lock/Lock", { name: bytes("lock"), lease: ID });
     const claims = { key: bytes("lock/"), range_end: bytes("lock0") };
@@ -48,16 +57,25 @@ test.each(["shop", "default"])(
       });
     expect((await inject({ disk: { stalled: true } })).status).toBe(200);
     onTestFinished(async () => void (await inject({})));
+    await eventually(
+      async () => {
+        await other.put("other");
+        return router?.local(keyspace, "quorum") === undefined;
+      },
+      { within: 30_000 },
+    );
     await other.put("key", "during");
 
-    expect((await watch.ended).code).toBe(status.UNAVAILABLE);
+    const [{ kv, prev_kv }] = (await watch.next()).events;
+    expect([String(prev_kv.value), String(kv.value)]).toEqual(["before", "during"]);
     const resumed = await client.watch("key", Number(header.revision) + 1);
     expect(String((await resumed.next()).events[0].kv.value)).toBe("during");
     await client.put("key", "forwarded");
     const read = async (serializable: boolean) =>
       (await client.call("KV/Range", { key: bytes("key"), serializable })).kvs[0].version;
     expect([await read(false), await read(true)]).toEqual(["3", "3"]);
-    expect((await client.open("Lease/LeaseKeepAlive", { ID }).next()).TTL).toBe("600");
+    keepAlive.stream.write({ ID });
+    expect((await keepAlive.next()).TTL).toBe("600");
     await other.call("Lock/Unlock", { key: held.key });
     expect(String((await waiting).key)).toBe(`lock/${BigInt(ID).toString(16)}`);
     await expect(clientAt(sick, choose(keyspace)).get("key")).rejects.toThrow("user name is empty");
@@ -69,8 +87,13 @@ test.each(["shop", "default"])(
       "1",
     );
     expect((await fresh.call("Maintenance/Status")).version).toBeDefined();
+    const intruder = clientAt(sick, { ...choose(keyspace), token: "invalid" });
+    await expect(intruder.get("audited")).rejects.toThrow("invalid auth token");
+    const audit = () => readFile(join(cluster.directory, "audit.log"), "utf8");
+    await expect.poll(audit).toMatch(new RegExp(`(audited[^]*){${keyspace === "shop" ? 1 : 2}}`));
+    expect(await audit()).not.toContain("MemberList");
     // A verdict that arrived during the next case would forward its watch from the start.
     await eventually(() => cluster.nodes[0]?.node.outliers.own?.cause === "disk");
-    await eventually(() => router?.local("default", false) === undefined);
+    await eventually(() => router?.local("default", "quorum") === undefined);
   },
 );

@@ -68,6 +68,7 @@ class World {
     this.lease = new LeaseService({ replica, calls, random, limits, layout });
     this.watches = new WatchService({
       replica,
+      calls,
       clock,
       eventLoop,
       random,

@@ -1,4 +1,5 @@
 import {
+  ReplicaCalls,
   type WatchCreateRequest,
   type WatchLimits,
   type WatchOutput,
@@ -111,6 +112,7 @@ export class WatchFixture {
     const logger = silentLogger;
     this.watches = new WatchService({
       replica,
+      calls: new ReplicaCalls({ clock, replica }),
       clock,
       eventLoop,
       random,

@@ -1,5 +1,6 @@
-import { fromByteString, type Millis, messageOf } from "@holdfast/base";
+import { fromByteString, type Millis, messageOf, type Revision } from "@holdfast/base";
 import type { Keyspace } from "@holdfast/keyspaces";
+import { pointQuery } from "@holdfast/protocol/commands";
 import type { DegradedNode } from "@holdfast/replica-host";
 import { leaderOf, statusOf } from "../cluster-status.ts";
 import type { Dice } from "../dice.ts";
@@ -7,6 +8,7 @@ import type { Machine } from "../machine/machine.ts";
 import type { SimulatedCluster } from "../simulated-cluster.ts";
 import { ensure, Violation } from "../violation.ts";
 import { GRAY_FAULTS, type GrayFault, type GrayFaultName } from "./gray-faults.ts";
+import { WaitingCalls } from "./waiting-calls.ts";
 
 const WARM_UP_MS: Millis = 6_000;
 /** The time in which the cluster must have routed around a severe fault. */
@@ -18,9 +20,10 @@ const RECOVERY_MS: Millis = 60_000;
 const PUT = { everyMs: 25, timeoutMs: 3_000, promptMs: 50 };
 /** The time in which unanswered pings close a connection. */
 const PING_MS: Millis = 2_500;
+const KEY = fromByteString("gray");
 const RAMP_STEPS = 8;
 
-/** Injects a plan's gray failure to a random degree, and checks I65 and I66. */
+/** Injects a plan's gray failure to a random degree, and checks I65 to I68. */
 export class GrayPhases {
   readonly #cluster: SimulatedCluster;
   readonly #dice: Dice;
@@ -49,6 +52,9 @@ export class GrayPhases {
     const hitsLeader = fault.cause !== "link" && dice.chance(0.6);
     const victim = dice.pick(machines.filter((one) => (one === leader) === hitsLeader)) as Machine;
     const healthy = machines.filter((one) => one !== victim);
+    const waiting = new WaitingCalls(cluster, victim);
+    await waiting.start();
+    for (const peer of healthy) waiting.watchOn(peer);
     if (fault.cause !== "link" && dice.chance(0.3)) await this.#rampUp(victim, degree);
     cluster.trace.note(cluster.timeline.now, `has a gray failure of degree ${degree}`, victim.slot);
     fault.inject(cluster, victim, degree, REACTION_MS + MEASURED_MS + OUTAGE_MS);
@@ -57,6 +63,9 @@ export class GrayPhases {
     await cluster.run(MEASURED_MS);
     this.#promptOn = [];
     if (degree >= 1) this.#requireVerdict(victim, healthy);
+    const peer = dice.pick(healthy) as Machine;
+    await waiting.handOver(peer);
+    if (degree >= 1 && fault.isMasked) await waiting.requireCurrent(peer, "promptly");
     const dead = dice.chance(0.5) ? dice.pick(healthy) : undefined;
     if (dead !== undefined) {
       cluster.turnOff(dead, dice.chance(0.5));
@@ -65,6 +74,10 @@ export class GrayPhases {
     await cluster.run(OUTAGE_MS);
     if (dead !== undefined) cluster.start(dead);
     await cluster.run(WARM_UP_MS);
+    await waiting.requireCurrent(peer, "eventually");
+    await waiting.handOver(peer);
+    await waiting.requireCurrent(peer, "eventually");
+    await waiting.stop();
     this.#isActive = false;
     await cluster.run(RECOVERY_MS, () => machines.flatMap(verdictsOf).length === 0);
     this.#requireNoVerdict("after the fault");
@@ -98,7 +111,7 @@ export class GrayPhases {
       () => `${victim.name} sheds: ${isIsolated}`,
     );
     const id = statusOf(victim)?.clusterId;
-    const accepted = id && victim.process?.node?.router.accept({ name: "default", id }, false);
+    const accepted = id && victim.process?.node?.router.accept({ name: "default", id }, "quorum");
     ensure(!(isIsolated && accepted), "I66", () => `${victim.name} accepts forwarded calls`);
     this.#cluster.marks.hit("routed around a gray failure");
   }
@@ -122,7 +135,10 @@ export class GrayPhases {
     const keyspace = this.#dice.pick([undefined, ...named]);
     let outcome = "is still pending";
     this.#put(machine, keyspace).then(
-      () => (outcome = "succeeded"),
+      ({ revision }) => {
+        outcome = "succeeded";
+        if (keyspace === undefined && revision !== undefined) this.#checkRead(machine, revision);
+      },
       (error: unknown) => (outcome = `failed: ${messageOf(error)}`),
     );
     if (!this.#promptOn.includes(machine)) return;
@@ -133,16 +149,38 @@ export class GrayPhases {
     });
   }
 
-  #put(machine: Machine, keyspace: Keyspace | undefined): Promise<unknown> {
+  #checkRead(machine: Machine, acknowledged: Revision): void {
     const { timeoutMs } = PUT;
-    const key = fromByteString("gray");
+    const { process } = machine;
+    const context = { timeoutMs, requireLeader: false, serializable: true };
+    this.#cluster.unary
+      .call(machine, timeoutMs, async (kv) => kv.range(pointQuery(KEY), context), {
+        kind: "read",
+        scope: "serializable",
+      })
+      .then(
+        (found) => {
+          if (machine.process !== process || "kind" in found || found.revision >= acknowledged)
+            return;
+          const shown = `${machine.name} acknowledged revision ${acknowledged}`;
+          this.#cluster.fail(new Violation("I68", `${shown}, then served ${found.revision}`));
+        },
+        () => undefined,
+      );
+  }
+
+  #put(
+    machine: Machine,
+    keyspace: Keyspace | undefined,
+  ): Promise<{ kind: string; revision?: Revision }> {
+    const { timeoutMs } = PUT;
     const flags = { lease: 0n, prevKv: false, ignoreValue: false, ignoreLease: false };
     return this.#cluster.unary.call(
       machine,
       timeoutMs,
       async (kv, _, caller) =>
         kv.put(
-          { kind: "put", key, value: key, ...flags },
+          { kind: "put", key: KEY, value: KEY, ...flags },
           { timeoutMs, requireLeader: false, caller },
         ),
       { keyspace, kind: "write" },

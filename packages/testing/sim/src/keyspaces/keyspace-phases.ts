@@ -269,7 +269,8 @@ export class KeyspacePhases {
     if (backups === undefined) return;
     await cluster.run(BACKUP_QUIET_MS);
     for (const { keyspace, group } of this.#keyspaces.present) {
-      const leader = () => group.leader?.machine.process?.node?.router.local(keyspace.name, true);
+      const leader = () =>
+        group.leader?.machine.process?.node?.router.local(keyspace.name, "member");
       await this.#require(
         "liveness",
         () =>

@@ -25,6 +25,30 @@ const BUGS: readonly Omit<Mutant, "seeds" | "from">[] = [
     focus: { grayFault: "cut-link" },
     seenBy: ["I66"],
   },
+  {
+    name: "gray-forwarding-ends-the-watches",
+    file: "store/replica-host/dist/router.js",
+    code: "this.#modes.set(open, next);",
+    instead: "this.#modes.set(open, next); open.services.watches.drain();",
+    focus: { grayFault: "slow-disk" },
+    seenBy: ["I67"],
+  },
+  {
+    name: "gray-a-forwarded-write-is-forgotten",
+    file: "store/replica-host/dist/router.js",
+    code: "floor.raise(revision)",
+    instead: "revision",
+    focus: { grayFault: "slow-disk" },
+    seenBy: ["I68"],
+  },
+  {
+    name: "gray-a-stale-replica-feeds-its-watches",
+    file: "store/replica-host/dist/router.js",
+    code: "peers.length > 0 && isStale(staleness)",
+    instead: "false",
+    focus: { grayFault: "frozen-disk" },
+    seenBy: ["I65"],
+  },
 ];
 
 export const GRAY_MUTANTS: readonly Mutant[] = BUGS.map((bug) => ({

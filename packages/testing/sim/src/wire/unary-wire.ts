@@ -6,14 +6,22 @@ import {
   type LeaseService,
   QUEUE_FULL_ERRORS,
 } from "@holdfast/api";
-import { HoldfastError, type Millis, type Outcome, type Priority } from "@holdfast/base";
+import {
+  HoldfastError,
+  type Millis,
+  type Outcome,
+  type Priority,
+  type Revision,
+} from "@holdfast/base";
 import { DEFAULT_KEYSPACE } from "@holdfast/keyspaces";
 import { ReplicaStoppedError } from "@holdfast/replica";
 import {
   type Attempt,
   type CallKind,
+  type CallScope,
   type Destination,
   droppedError,
+  type Hop,
   type Node,
   type OpenReplica,
 } from "@holdfast/replica-host";
@@ -53,18 +61,24 @@ interface Routing {
   /** Default: `default`. */
   readonly keyspace?: Destination | undefined;
   readonly kind: CallKind;
+  /** Default: `quorum`. */
+  readonly scope?: CallScope;
 }
 
 /** Gives the client its response. */
 type Response = () => void;
 
+interface Served {
+  readonly response: Response;
+  /** The revision in the header of the response. */
+  readonly revision?: Revision | undefined;
+  readonly failure?: unknown;
+}
+
 interface OpenCall extends Routing {
   readonly timeoutMs: Millis;
   readonly signal: AbortSignal;
-  run(
-    open: OpenReplica,
-    server: Machine,
-  ): Promise<{ readonly response: Response; readonly failure?: unknown }>;
+  run(open: OpenReplica, server: Machine): Promise<Served>;
   refusal(failure: unknown): Response;
 }
 
@@ -144,7 +158,10 @@ export class UnaryWire {
         });
       const run: OpenCall["run"] = ({ services: { kv, lease, calls } }, server) =>
         act(kv, lease, caller, server).then(
-          (answer) => ({ response: () => resolve(answer) }),
+          (answer) => ({
+            response: () => resolve(answer),
+            revision: (answer as Pick<Served, "revision"> | undefined)?.revision,
+          }),
           (failure: unknown) => {
             const kept = keptInstead(failure, priority, calls.admission);
             const response = (): void => {
@@ -189,7 +206,7 @@ export class UnaryWire {
     call: OpenCall,
     respond: (response: Response) => void,
   ): void {
-    const { keyspace, kind, timeoutMs, signal } = call;
+    const { keyspace, kind, scope = "quorum", timeoutMs, signal } = call;
     const name = keyspace?.name ?? DEFAULT_KEYSPACE;
     let isHere = false;
     const runHere = (open: OpenReplica): boolean => {
@@ -199,20 +216,21 @@ export class UnaryWire {
       isHere = true;
       return true;
     };
-    const local = router.local(name, false);
+    const local = router.local(name, scope);
     if (local !== undefined) return void runHere(local);
     router
       .forward(keyspace ?? name, {
         kind,
-        isOfMember: false,
+        scope,
         isCancelled: () => signal.aborted,
         context: () => ({ timeoutMs, requireLeader: false }),
         runHere,
-        runOn: async (node, destination) => {
-          const result = await this.#forward(machine, node, destination, call);
+        runOn: async (hop) => {
+          const result = await this.#forward(machine, hop, call);
           if (typeof result === "string") return result;
           this.#marks.hit(keyspace ? "call forwarded" : "call to default forwarded");
-          respond(result);
+          hop.shown?.(result.revision ?? 0);
+          respond(result.response);
           return "ended";
         },
       })
@@ -224,17 +242,12 @@ export class UnaryWire {
   }
 
   /** Carries a call to another node and its response back. A lost message breaks the connection. */
-  #forward(
-    from: Machine,
-    node: string,
-    keyspace: Destination,
-    call: OpenCall,
-  ): Promise<Response | Attempt> {
+  #forward(from: Machine, hop: Hop, call: OpenCall): Promise<Served | Attempt> {
     const sender = from.process?.time;
-    const to = this.#machines.find(({ name }) => name === node) as Machine;
+    const to = this.#machines.find(({ name }) => name === hop.node) as Machine;
     return new Promise((resolve) => {
       const fails = (): void => void sender?.timer(BREAK_MS, () => resolve("lost"));
-      const reply = (result: Response | Attempt): void =>
+      const reply = (result: Served | Attempt): void =>
         this.#network.carry(to.slot, from.slot, {
           arrive: () => sender?.run(() => resolve(result)),
           fails,
@@ -244,10 +257,12 @@ export class UnaryWire {
         if (process === undefined) return reply("unserved");
         const calls = this.#callsOf(process).add(fails);
         const serve = async (): Promise<void> => {
-          const open = process.node?.router.accept(keyspace, false);
-          const { response, failure } = (open && (await call.run(open, to))) ?? {};
+          const open = process.node?.router.accept(hop, call.scope ?? "quorum", hop.minRevision);
+          const served = open && (await call.run(open, to));
           calls.delete(fails);
-          reply(failure instanceof ReplicaStoppedError ? "stopped" : (response ?? "unserved"));
+          reply(
+            served?.failure instanceof ReplicaStoppedError ? "stopped" : (served ?? "unserved"),
+          );
         };
         process.time.run(() => void serve());
       };

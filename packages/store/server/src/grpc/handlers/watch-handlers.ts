@@ -9,6 +9,7 @@ import {
   type WatchHandlers,
   type WireWatchRequest,
 } from "@holdfast/protocol";
+import { ReplicaStoppedError } from "@holdfast/replica";
 import type { ClientServices } from "../../client-services.ts";
 import { CallOutbox } from "../call-outbox.ts";
 import { EventEncoder } from "../event-encoder.ts";
@@ -28,6 +29,9 @@ const OUTBOX_BYTES_MAX = 8 * 1024 * 1024;
  * a stream at a time.
  */
 const REQUESTS_PER_ITERATION = 128;
+
+/** The event of a call that makes its watches continue on another node. */
+export const HAND_OVER = "hand-over";
 
 /** etcdserverpb.Watch */
 export function watchHandlers({
@@ -52,6 +56,9 @@ export function watchHandlers({
       } catch (error) {
         outbox.close(statusOfError(error) ?? calls.unexpected(error));
       }
+      call.on(HAND_OVER, () =>
+        stream?.failed(new ReplicaStoppedError("continue on another node", "not-applied")),
+      );
       call.on("cancelled", () => {
         stream?.close();
         outbox.cancelled();
