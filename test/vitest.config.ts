@@ -85,6 +85,7 @@ const GROUPS: readonly Group[] = [
     name: "alone",
     include: [
       "packages/store/server/test/limits/large-responses.*test.ts",
+      "test/clients/matrix/*.slow.test.ts",
       "test/failover/{all-killed,one-node-killed}.*test.ts",
       "test/faults/{chaos-*,flipped-bytes,full-disk,partitions,slow-requests}.*test.ts",
       "test/operations/recover.*test.ts",

@@ -39,9 +39,9 @@ jobs:
         with: { go-version-file: test/etcd/module/go.mod, cache: false }
       - uses: mamba-org/setup-micromamba@v2
         with: { init-shell: none }
-      - if: matrix.part == 'clients'
+      - if: startsWith(matrix.part, 'client')
         uses: dtolnay/rust-toolchain@stable
-      - if: matrix.part == 'clients'
+      - if: startsWith(matrix.part, 'client')
         run: apt-get update -qq && apt-get install -y -qq default-jdk-headless maven python3-pip
       - run: npx --yes "$(node -p 'require("./package.json").packageManager')" install --frozen-lockfile
       - run: npm run test:release -- ${{ matrix.part }}

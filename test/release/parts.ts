@@ -154,6 +154,12 @@ export const PARTS: readonly Part[] = [
     ...SUITES,
   },
   {
+    name: "client-matrix",
+    files: /^test\/clients\/matrix\//,
+    tools: ["pinned-etcd", "netns", "iptables", "loop", "protoc"],
+    setupSeconds: 400,
+  },
+  {
     name: "clients",
     files: /^test\/clients\//,
     tools: [...ETCD, "grpcurl", "curl"],

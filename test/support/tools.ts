@@ -57,6 +57,11 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
     needs: ROOT,
   },
   go: { probe: ["go", "version"] },
+  protoc: {
+    // Debian has the standard imports in another package.
+    probe: ["protoc", "--descriptor_set_out=/dev/null", "google/protobuf/struct.proto"],
+    debian: ["protobuf-compiler", "libprotobuf-dev"],
+  },
   curl: debian("curl"),
   prlimit: debian("prlimit", "util-linux"),
   "systemd-notify": debian("systemd-notify", "systemd"),

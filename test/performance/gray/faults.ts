@@ -1,11 +1,13 @@
 import { setTimeout } from "node:timers/promises";
 import type { NodeProcess } from "@holdfast/testkit";
 import { CLIENTS, cut } from "../../support/private-network.ts";
+import type { GoProgram } from "../load-process.ts";
 import { show } from "../report.ts";
 import type { Testbed } from "./testbed.ts";
 
 interface Scene {
   readonly bed: Testbed;
+  readonly program: GoProgram;
   readonly sick: NodeProcess;
   readonly leader: NodeProcess;
   readonly seconds: number;
@@ -122,8 +124,8 @@ export const FALSE_POSITIVES: readonly Fault[] = [
     name: "saturated",
     about: "512 more requests in flight",
     allows: NO_REACTION,
-    async inject({ bed, seconds }) {
-      const { answered, failed } = await bed.program.load(bed.cluster, "mixed:512", { seconds });
+    async inject({ bed, program, seconds }) {
+      const { answered, failed } = await program.load(bed.cluster, "mixed:512", { seconds });
       show(`  saturating load: ${Math.round(answered)} requests/s, ${failed} failed`);
     },
   },
@@ -143,7 +145,7 @@ export const FALSE_POSITIVES: readonly Fault[] = [
       const apart = (a: string, b: string, rttMs: number) =>
         cut(a, b).map((path) => ({ ...path, delayMs: rttMs / 2 }));
       const { id } = scene.leader;
-      return scene.bed.impair([
+      return scene.bed.impair(scene.program, [
         ...apart(near, far, 2),
         ...apart(id, near, 30),
         ...apart(id, far, 150),
@@ -178,5 +180,5 @@ function peersOf({ bed, sick }: Scene): readonly string[] {
 /** Affects the node's peers and clients alike, as a bad network card does. */
 function impairNode(scene: Scene, effect: { readonly delayMs?: number; readonly loss?: number }) {
   const paths = cut(scene.sick.id, CLIENTS, ...peersOf(scene));
-  return scene.bed.impair(paths.map((path) => ({ ...path, ...effect })));
+  return scene.bed.impair(scene.program, paths.map((path) => ({ ...path, ...effect })));
 }

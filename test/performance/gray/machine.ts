@@ -71,16 +71,21 @@ export class Machine implements AsyncDisposable {
     await writeFile(join(this.#cpu, file), String(Math.round(share * CPU_PERIOD_US)));
   }
 
-  async limitWrites(iops: number): Promise<void> {
+  /** @param iops `undefined` removes the limit. */
+  async limitWrites(iops: number | undefined): Promise<void> {
     const device = (await run("mountpoint", ["--fs-devno", this.#data])).stdout.trim();
-    if (IS_V2) await writeFile(join(this.#io, "io.max"), `${device} wiops=${iops}`);
-    else await writeFile(join(this.#io, "blkio.throttle.write_iops_device"), `${device} ${iops}`);
+    if (IS_V2) await writeFile(join(this.#io, "io.max"), `${device} wiops=${iops ?? "max"}`);
+    else await writeFile(join(this.#io, "blkio.throttle.write_iops_device"), `${device} ${iops ?? 0}`);
   }
 
   async freezeDisk(): Promise<void> {
     // Without the mount, fsfreeze would freeze the host's file system.
     await run("mountpoint", [this.#data]);
     await run("fsfreeze", ["--freeze", this.#data]);
+  }
+
+  async thawDisk(): Promise<void> {
+    await run("fsfreeze", ["--unfreeze", this.#data]);
   }
 
   /** Kills the machine's processes, and deletes its disk. */

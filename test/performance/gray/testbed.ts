@@ -33,19 +33,30 @@ export function checkoutOf(store: string): string {
   return cached(toolNameOf(release));
 }
 
+export interface TestbedOptions {
+  /** A built checkout of Holdfast. Default: that of the store. */
+  readonly checkout?: string | undefined;
+  /**
+   * Without machines, only the network can fail, and the host needs no cgroups or loop devices.
+   *
+   * @default true
+   */
+  readonly hasMachines?: boolean;
+}
+
 /** Three nodes, each with its own network namespace, disk and cgroups. */
 export class Testbed implements AsyncDisposable {
   cluster!: Cluster;
   network!: PrivateNetwork;
-  readonly program: GoProgram;
   readonly #store: string;
+  readonly #options: TestbedOptions;
   readonly #machines: Machine[] = [];
   readonly #routers: Subprocess[] = [];
 
   /** @param store `holdfast`, `etcd`, or the version of a release. */
-  constructor(store: string, program: GoProgram) {
+  constructor(store: string, options: TestbedOptions = {}) {
     this.#store = store;
-    this.program = program;
+    this.#options = options;
   }
 
   /** @param directory Keeps the logs. */
@@ -53,6 +64,10 @@ export class Testbed implements AsyncDisposable {
     this.network = await PrivateNetwork.open(NODES);
     const hosts = [];
     for (const [at, { ip, enter }] of this.network.hosts.entries()) {
+      if (this.#options.hasMachines === false) {
+        hosts.push({ ip, enter });
+        continue;
+      }
       const machine = new Machine(join(directory, `n${at + 1}`));
       this.#machines.push(machine);
       hosts.push({ ip, enter: [...(await machine.create()), ...enter] });
@@ -76,6 +91,7 @@ export class Testbed implements AsyncDisposable {
    * kernel. Resolves with a function that turns the fault off and on.
    */
   async impair(
+    program: GoProgram,
     paths: readonly (LinkFault & { readonly delayMs?: number })[],
   ): Promise<(isOn: boolean) => Promise<void>> {
     const { network } = this;
@@ -86,7 +102,7 @@ export class Testbed implements AsyncDisposable {
       to: network.address(path.to),
     }));
     const flag = `-tun=${JSON.stringify({ device, paths: addressed })}`;
-    const router = new Subprocess({ command: [...network.enterRouter, this.program.path, flag] });
+    const router = new Subprocess({ command: [...network.enterRouter, program.path, flag] });
     this.#routers.push(router);
     await router.prints(/ready/);
     await network.divert(device, paths);
@@ -123,7 +139,8 @@ export class Testbed implements AsyncDisposable {
   }
 
   #holdfast(...args: readonly string[]) {
-    const program = join(checkoutOf(this.#store), "node_modules/holdfast/bin/holdfast.mjs");
+    const { checkout = checkoutOf(this.#store) } = this.#options;
+    const program = join(checkout, "node_modules/holdfast/bin/holdfast.mjs");
     return { command: [process.execPath, program, ...args] };
   }
 }

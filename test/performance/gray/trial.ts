@@ -37,7 +37,7 @@ export async function runTrial(
   program: GoProgram,
   { store, seconds: measured, directory }: { store: string; seconds: number; directory: string },
 ): Promise<Trial> {
-  await using bed = new Testbed(store, program);
+  await using bed = new Testbed(store);
   await bed.start(directory);
   const { cluster } = bed;
   const leader = await cluster.leader();
@@ -54,7 +54,7 @@ export async function runTrial(
       await setTimeout(1000 * WARM_UP_SECONDS);
       onset = Date.now();
       const elapsed = setTimeout(1000 * seconds);
-      injecting = fault.inject({ bed, sick, leader, seconds, signal: ended.signal });
+      injecting = fault.inject({ bed, program, sick, leader, seconds, signal: ended.signal });
       await Promise.race([elapsed, injecting.then(() => elapsed)]);
     });
     const trial = {
