@@ -6,9 +6,9 @@ import { afterAll, expect, test } from "vitest";
 import { requireTool } from "../../support/require-tool.ts";
 import { CELLS, cellsNamed } from "./cells.ts";
 import { buildPrograms, LIBRARIES, librariesNamed } from "./libraries.ts";
-import { type CellResult, runCell } from "./run-cell.ts";
+import { type CellResult, judgeCell } from "./judge-cell.ts";
 import { formatTables } from "./tables.ts";
-import { pairsOf, regressionsOf } from "./verdict.ts";
+import { regressionsOf } from "./verdict.ts";
 
 const { MATRIX_CELLS, MATRIX_CLIENTS, MATRIX_CHECKOUT, MATRIX_RESULTS } = process.env;
 const cells = MATRIX_CELLS ? cellsNamed(MATRIX_CELLS.split(",")) : CELLS;
@@ -29,11 +29,11 @@ for (const cell of cells) {
     building ??= buildPrograms(libraries);
     await building;
 
-    const result = await runCell(cell, { libraries, directory, checkout });
+    const result = await judgeCell(cell, { libraries, directory, checkout });
     results.push(result);
     await writeFile(join(directory, "results.json"), JSON.stringify(results, undefined, 2));
 
-    const regressions = pairsOf(result).flatMap((pair) => regressionsOf(pair));
+    const regressions = result.pairs.flatMap(regressionsOf);
     expect(regressions.length, `worse than etcd:\n${regressions.join("\n")}\n`).toBe(0);
   });
 }

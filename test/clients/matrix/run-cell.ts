@@ -11,14 +11,13 @@ import { StoreSide } from "./store-side.ts";
 
 export interface CellOptions {
   readonly libraries: readonly Library[];
-  /** Keeps the output of the nodes and the programs. */
+  /** Keeps the output of the nodes and the programs. Its previous content is deleted. */
   readonly directory: string;
   /** The built checkout with the server and the SDK. Default: this one. */
   readonly checkout?: string | undefined;
 }
 
-export interface CellResult {
-  readonly cell: string;
+export interface RunResult {
   readonly outcomes: readonly Outcome[];
   readonly stores: readonly {
     readonly store: Store;
@@ -49,11 +48,10 @@ const ttlSecondsFor = ({ seconds }: Cell): number => Math.max(30, 2.5 * seconds)
  *
  * @throws Error if the clients do not start, or if a program exits.
  */
-export async function runCell(cell: Cell, options: CellOptions): Promise<CellResult> {
+export async function runCell(cell: Cell, options: CellOptions): Promise<RunResult> {
   for (let attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
-    const directory = join(options.directory, cell.name.replaceAll("/", "-"));
-    await rm(directory, { recursive: true, force: true });
-    const run = new CellRun(cell, { ...options, directory });
+    await rm(options.directory, { recursive: true, force: true });
+    const run = new CellRun(cell, options);
     try {
       if (await run.prepare()) return await run.measure();
     } finally {
@@ -96,7 +94,7 @@ class CellRun {
     return (await this.#onBoth((side) => side.hasSameLeader())).every(Boolean);
   }
 
-  async measure(): Promise<CellResult> {
+  async measure(): Promise<RunResult> {
     const onset = Date.now();
     await this.#onBoth((side) => side.inject());
     await setTimeout(1000 * this.#cell.seconds);
@@ -115,7 +113,6 @@ class CellRun {
       return { side, goal };
     });
     return {
-      cell: this.#cell.name,
       outcomes: goals.flatMap(({ side, goal }) => side.clients.map((log) => log.outcome(goal))),
       stores: await this.#onBoth(async (side) => ({
         store: side.store,

@@ -1,8 +1,8 @@
 import { CELLS, SECONDS } from "./cells.ts";
 import type { Endpoints, Outcome } from "./client-log.ts";
 import { LIBRARIES, type Library, STREAMS } from "./libraries.ts";
-import type { CellResult } from "./run-cell.ts";
-import { type Pair, pairsOf, regressionsOf } from "./verdict.ts";
+import type { CellResult } from "./judge-cell.ts";
+import { type Pair, regressionsOf } from "./verdict.ts";
 
 const LETTERS = { busy: "B", quiet: "Q", lease: "K", lock: "L", observer: "O" } as const;
 const LEGEND = `Each entry is Holdfast / etcd: the number of failed puts, and a letter for each stream that ended or stalled.
@@ -11,10 +11,12 @@ Bold entries are worse than on etcd. The SDK is compared with \`clientv3\` on et
 
 /** Returns Markdown: the totals of all clients, and a table for each. */
 export function formatTables(results: readonly CellResult[]): string {
-  const pairs = results.flatMap(pairsOf);
+  const pairs = results.flatMap((result) => result.pairs);
   const libraries = LIBRARIES.filter(({ name }) => pairs.some((one) => isOf(one, name)));
   const tables = libraries.map((one) => `### ${one.title}\n\n${cellTable(one, results)}`);
-  return `${[totalsTable(libraries, pairs), LEGEND, ...tables].join("\n\n")}\n`;
+  const repeated = results.filter(({ runs }) => runs.length > 1).map(({ cell }) => cell);
+  const note = `Cells that were repeated because of failed puts: ${repeated.join(", ") || "none"}.`;
+  return `${[totalsTable(libraries, pairs), LEGEND, note, ...tables].join("\n\n")}\n`;
 }
 
 function totalsTable(libraries: readonly Library[], pairs: readonly Pair[]): string {
@@ -46,7 +48,7 @@ function cellTable(library: Library, results: readonly CellResult[]): string {
   const ran = CELLS.flatMap((cell) => {
     const result = results.find((one) => one.cell === cell.name);
     const row = cell.fault.name + (cell.fault.roles.length > 1 ? `, ${cell.role}` : "");
-    return result === undefined ? [] : [{ row, seconds: cell.seconds, pairs: pairsOf(result) }];
+    return result === undefined ? [] : [{ row, seconds: cell.seconds, pairs: result.pairs }];
   });
   const rows = [...new Set(ran.map(({ row }) => row))].map((row) => [
     row.replaceAll("-", " "),

@@ -1,6 +1,5 @@
 import type { Outcome } from "./client-log.ts";
 import { LIBRARIES, STREAMS } from "./libraries.ts";
-import type { CellResult } from "./run-cell.ts";
 
 /** How many more puts than on etcd may fail by chance. */
 const NOISE_PUTS = 2;
@@ -12,7 +11,7 @@ export interface Pair {
 }
 
 /** Pairs each client of Holdfast with the client of etcd that it must match. */
-export function pairsOf({ outcomes }: CellResult): readonly Pair[] {
+export function pairsOf(outcomes: readonly Outcome[]): readonly Pair[] {
   return outcomes
     .filter(({ store }) => store === "holdfast")
     .map((holdfast) => {
@@ -27,18 +26,25 @@ export function pairsOf({ outcomes }: CellResult): readonly Pair[] {
 }
 
 /** Describes each way in which a client fared worse on Holdfast than on etcd. */
-export function regressionsOf({ holdfast, etcd }: Pair, noisePuts = NOISE_PUTS): readonly string[] {
-  const allowed = etcd.failedPuts.length + noisePuts + balancerNoise(etcd);
+export function regressionsOf(pair: Pair): readonly string[] {
+  const { holdfast } = pair;
   const client = `${holdfast.library}, ${holdfast.endpoints === "one" ? "one endpoint" : "all endpoints"}`;
+  return [...putRegressions(pair), ...streamRegressions(pair)].map((text) => `${client}, ${text}`);
+}
+
+export function putRegressions({ holdfast, etcd }: Pair): readonly string[] {
+  const allowed = etcd.failedPuts.length + NOISE_PUTS + balancerNoise(etcd);
+  if (holdfast.failedPuts.length <= allowed) return [];
+  return [`puts: Holdfast: ${describePuts(holdfast)}; etcd: ${describePuts(etcd)}`];
+}
+
+export function streamRegressions({ holdfast, etcd }: Pair): readonly string[] {
   return [
-    ...(holdfast.failedPuts.length > allowed
-      ? [`puts: Holdfast: ${describePuts(holdfast)}; etcd: ${describePuts(etcd)}`]
-      : []),
     ...STREAMS.filter((stream) => stream in holdfast.lost && !(stream in etcd.lost)).map(
       (stream) => `${stream}: Holdfast: ${holdfast.lost[stream]}; etcd: survived`,
     ),
     ...holdfast.disorder,
-  ].map((text) => `${client}, ${text}`);
+  ];
 }
 
 /**
