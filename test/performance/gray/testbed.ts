@@ -115,7 +115,9 @@ export class Testbed implements AsyncDisposable {
   async logged(pattern: RegExp): Promise<readonly LogLine[]> {
     const found: LogLine[] = [];
     for (const node of this.cluster.nodes) {
-      for (const text of (await node.logs()).split("\n").filter((line) => pattern.test(line))) {
+      // etcd 3.4 logs plain text.
+      const lines = (await node.logs()).split("\n").filter((line) => line.startsWith("{"));
+      for (const text of lines.filter((line) => pattern.test(line))) {
         const { time, ts } = JSON.parse(text);
         found.push({ node: node.id, at: new Date(time ?? ts).getTime(), text });
       }
