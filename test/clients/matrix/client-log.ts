@@ -60,7 +60,10 @@ export class ClientLog {
   }
 
   add(work: string, line: Line): void {
-    this.#lines.set(work, this.#lines.get(work) ?? []).get(work)?.push(line);
+    this.#lines
+      .set(work, this.#lines.get(work) ?? [])
+      .get(work)
+      ?.push(line);
   }
 
   /** The last version that a stream has delivered, or 0. */

@@ -1,12 +1,13 @@
-// Under each fault, no client fares worse on Holdfast than on etcd. test/README.md has the settings.
+// Under each fault, no client fares worse on Holdfast than on etcd. test/README.md has the
+// settings.
 import { mkdtemp, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { requireTool } from "../../support/require-tool.ts";
 import { CELLS, cellsNamed } from "./cells.ts";
-import { buildPrograms, LIBRARIES, librariesNamed } from "./libraries.ts";
 import { type CellResult, judgeCell } from "./judge-cell.ts";
+import { buildPrograms, LIBRARIES, librariesNamed } from "./libraries.ts";
 import { formatTables } from "./tables.ts";
 import { regressionsOf } from "./verdict.ts";
 

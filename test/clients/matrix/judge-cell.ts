@@ -26,7 +26,9 @@ export async function judgeCell(cell: Cell, options: CellOptions): Promise<CellR
     runs.push(run);
     pairs = pairsOf(run.outcomes).map((pair, at) => {
       const earlier = pairs[at];
-      return earlier === undefined || hasWorsePuts(earlier) || hasWorseStreams(pair) ? pair : earlier;
+      return earlier === undefined || hasWorsePuts(earlier) || hasWorseStreams(pair)
+        ? pair
+        : earlier;
     });
   } while (runs.length < RUNS_MAX && pairs.some(hasWorsePuts) && !pairs.some(hasWorseStreams));
   return { cell: cell.name, pairs, runs };

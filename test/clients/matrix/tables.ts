@@ -1,7 +1,7 @@
 import { CELLS, SECONDS } from "./cells.ts";
 import type { Endpoints, Outcome } from "./client-log.ts";
-import { LIBRARIES, type Library, STREAMS } from "./libraries.ts";
 import type { CellResult } from "./judge-cell.ts";
+import { LIBRARIES, type Library, STREAMS } from "./libraries.ts";
 import { type Pair, regressionsOf } from "./verdict.ts";
 
 const LETTERS = { busy: "B", quiet: "Q", lease: "K", lock: "L", observer: "O" } as const;
@@ -80,5 +80,7 @@ function isOf({ holdfast }: Pair, library: string, endpoints = holdfast.endpoint
 }
 
 function table(titles: readonly string[], rows: readonly (readonly string[])[]): string {
-  return [titles, titles.map(() => "---"), ...rows].map((row) => `| ${row.join(" | ")} |`).join("\n");
+  return [titles, titles.map(() => "---"), ...rows]
+    .map((row) => `| ${row.join(" | ")} |`)
+    .join("\n");
 }

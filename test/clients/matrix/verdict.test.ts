@@ -3,7 +3,12 @@ import { ClientLog, type Endpoints, type Store } from "./client-log.ts";
 import { type Library, librariesNamed } from "./libraries.ts";
 import { regressionsOf } from "./verdict.ts";
 
-const GOAL = { start: 10, end: 30, healed: 20, versions: { busy: 3, quiet: 2, lock: 1, observer: 2 } };
+const GOAL = {
+  start: 10,
+  end: 30,
+  healed: 20,
+  versions: { busy: 3, quiet: 2, lock: 1, observer: 2 },
+};
 /** The lines of each work, as `TIME KIND DETAIL`. */
 type Lines = Readonly<Record<string, readonly string[]>>;
 const UNHARMED: Lines = {

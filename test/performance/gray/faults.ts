@@ -180,5 +180,8 @@ function peersOf({ bed, sick }: Scene): readonly string[] {
 /** Affects the node's peers and clients alike, as a bad network card does. */
 function impairNode(scene: Scene, effect: { readonly delayMs?: number; readonly loss?: number }) {
   const paths = cut(scene.sick.id, CLIENTS, ...peersOf(scene));
-  return scene.bed.impair(scene.program, paths.map((path) => ({ ...path, ...effect })));
+  return scene.bed.impair(
+    scene.program,
+    paths.map((path) => ({ ...path, ...effect })),
+  );
 }

@@ -75,7 +75,8 @@ export class Machine implements AsyncDisposable {
   async limitWrites(iops: number | undefined): Promise<void> {
     const device = (await run("mountpoint", ["--fs-devno", this.#data])).stdout.trim();
     if (IS_V2) await writeFile(join(this.#io, "io.max"), `${device} wiops=${iops ?? "max"}`);
-    else await writeFile(join(this.#io, "blkio.throttle.write_iops_device"), `${device} ${iops ?? 0}`);
+    else
+      await writeFile(join(this.#io, "blkio.throttle.write_iops_device"), `${device} ${iops ?? 0}`);
   }
 
   async freezeDisk(): Promise<void> {

@@ -30,7 +30,11 @@ await runClients(process.argv.slice(2), async (id, [endpoint], ttl) => {
 
   return {
     put: () =>
-      call("kv/put", { key: btoa(`puts/${id}`), value: btoa("value") }, AbortSignal.timeout(PUT_TIMEOUT_MS)),
+      call(
+        "kv/put",
+        { key: btoa(`puts/${id}`), value: btoa("value") },
+        AbortSignal.timeout(PUT_TIMEOUT_MS),
+      ),
     busy: watch("busy"),
     quiet: watch("quiet"),
     // Each renewal is a request of its own.
@@ -42,7 +46,10 @@ await runClients(process.argv.slice(2), async (id, [endpoint], ttl) => {
         else if (response.result.TTL > 0) report("ok", ID);
         else report("ended", "the lease expired");
       };
-      setInterval(() => renew().catch((error) => report("error", describe(error))), (1000 * ttl) / 3);
+      setInterval(
+        () => renew().catch((error) => report("error", describe(error))),
+        (1000 * ttl) / 3,
+      );
       await renew();
     },
     async lock(report) {

@@ -6,7 +6,9 @@ import { LOCK_TTL_SECONDS, PUT_TIMEOUT_MS, runClients } from "./work.mjs";
 const LEASE_POLL_MS = 1000;
 /** Only one node is reachable at first, and the SDK may try the others before it. */
 const CONNECT_TIMEOUT_MS = 60_000;
-const { connect } = await import(join(process.env.MATRIX_CHECKOUT, "packages/client/dist/index.js"));
+const { connect } = await import(
+  join(process.env.MATRIX_CHECKOUT, "packages/client/dist/index.js")
+);
 
 await runClients(process.argv.slice(2), async (id, endpoints, ttlSeconds) => {
   const client = await connect(endpoints, { timeoutMs: CONNECT_TIMEOUT_MS });

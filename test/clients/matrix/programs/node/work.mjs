@@ -14,7 +14,9 @@ export function describe(error) {
 export async function runClients([ttl, ...clients], open) {
   const run = async (id, endpoints) => {
     const reporter = (work) => (kind, detail) =>
-      process.stdout.write(`${[Date.now(), id, work, kind, detail].join(" ").replaceAll("\n", " ")}\n`);
+      process.stdout.write(
+        `${[Date.now(), id, work, kind, detail].join(" ").replaceAll("\n", " ")}\n`,
+      );
     const { put, ...others } = await open(id, endpoints.split(","), Number(ttl));
     for (const [work, start] of Object.entries(others))
       start(reporter(work)).catch((error) => reporter(work)("ended", describe(error)));
