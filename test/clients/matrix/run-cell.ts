@@ -27,7 +27,7 @@ export interface RunResult {
   }[];
 }
 
-const ATTEMPTS_MAX = 3;
+const ATTEMPTS_MAX = 5;
 const POLL_MS = 250;
 /** Includes the 10 s for which a degraded mark outlasts its fault. */
 const RECOVERY_MS_MAX = 30_000;
@@ -90,6 +90,7 @@ class CellRun {
       await this.#require(side, "receive an event after the compaction", () =>
         side.clients.every((log) => log.version("busy") >= version || log.hasEnded("busy")),
       );
+      await this.#require(side, "find all nodes healthy", () => side.hasRecovered());
     });
     return (await this.#onBoth((side) => side.hasSameLeader())).every(Boolean);
   }

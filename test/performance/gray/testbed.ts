@@ -65,7 +65,8 @@ export class Testbed implements AsyncDisposable {
     const hosts = [];
     for (const [at, { ip, enter }] of this.network.hosts.entries()) {
       if (this.#options.hasMachines === false) {
-        hosts.push({ ip, enter });
+        // Like a cgroup, this keeps the start of a client from stalling the node.
+        hosts.push({ ip, enter: ["nice", "-n", "-10", ...enter] });
         continue;
       }
       const machine = new Machine(join(directory, `n${at + 1}`));
