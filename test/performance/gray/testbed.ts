@@ -66,7 +66,7 @@ export class Testbed implements AsyncDisposable {
     for (const [at, { ip, enter }] of this.network.hosts.entries()) {
       if (this.#options.hasMachines === false) {
         // Like a cgroup, this keeps the start of a client from stalling the node.
-        hosts.push({ ip, enter: ["nice", "-n", "-10", ...enter] });
+        hosts.push({ ip, enter: ["nice", "-n", "-5", ...enter] });
         continue;
       }
       const machine = new Machine(join(directory, `n${at + 1}`));
