@@ -29,6 +29,8 @@ export interface RunResult {
 
 const ATTEMPTS_MAX = 5;
 const POLL_MS = 250;
+/** Seven programs start at once, and a node that they stall stays degraded for 10 s or more. */
+const START_MS_MAX = 2 * STARTS_WITHIN_MS;
 /** Includes the 10 s for which a degraded mark outlasts its fault. */
 const RECOVERY_MS_MAX = 30_000;
 /** A stream that delivers nothing for this long after the recovery has stalled. */
@@ -161,7 +163,7 @@ class CellRun {
   }
 
   async #require(side: StoreSide, what: string, condition: () => boolean | Promise<boolean>) {
-    if (!(await this.#holds(condition, STARTS_WITHIN_MS)))
+    if (!(await this.#holds(condition, START_MS_MAX)))
       throw new Error(`the clients of ${side.store} did not ${what}; see ${this.#directory}`);
   }
 }
