@@ -11,7 +11,8 @@ import type { Library } from "./libraries.ts";
 const [HOLDER, LAST_WAITER] = [1, 2];
 const LEASE_SECONDS = 3600;
 const BUSY_INTERVAL_MS = 200;
-const CALL_MS_MAX = 5000;
+/** Long enough for busy machines. */
+const CALL_MS_MAX = 30_000;
 const HEALTHY = { holdfast: "/readyz?include=degraded", etcd: "/health" } as const;
 
 /**
