@@ -12,7 +12,9 @@ const CELLS = ["cut-link/follower/7s", "isolation/follower/7s", "all-links-cut/f
 const libraries = librariesNamed(["clientv3", "gateway", "sdk"]);
 
 for (const cell of cellsNamed(CELLS)) {
-  test(`streams and leases survive as on etcd: ${cell.name}`, { timeout: 600_000 }, async (context) => {
+  test(`streams and leases survive as on etcd: ${cell.name}`, {
+    timeout: 600_000,
+  }, async (context) => {
     for (const tool of ["etcd", "netns", "iptables", "go"]) requireTool(tool, context);
     await buildPrograms(libraries);
     await using directory = await temporaryDirectory();
