@@ -85,7 +85,12 @@ class CellRun {
   async prepare(): Promise<boolean> {
     await this.#onBoth((side) => side.start(join(this.#directory, side.store)));
     for (const library of this.#libraries) this.#startProgram(library);
-    await this.#onBoth((side) => this.#require(side, "start", () => side.haveClientsStarted()));
+    const hasNewLeader = async () =>
+      (await this.#onBoth((side) => side.hasNewLeader())).includes(true);
+    await this.#onBoth((side) =>
+      this.#require(side, "start", async () => (await hasNewLeader()) || side.haveClientsStarted()),
+    );
+    if (await hasNewLeader()) return false;
     await this.#onBoth(async (side) => {
       const version = await side.prepare();
       await this.#require(side, "connect to all nodes", () => side.areClientsConnected());
@@ -94,7 +99,7 @@ class CellRun {
       );
       await this.#require(side, "find all nodes healthy", () => side.hasRecovered());
     });
-    return (await this.#onBoth((side) => side.hasSameLeader())).every(Boolean);
+    return !(await hasNewLeader());
   }
 
   async measure(): Promise<RunResult> {

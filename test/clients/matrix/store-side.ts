@@ -24,7 +24,7 @@ export class StoreSide implements AsyncDisposable {
   readonly clients: readonly ClientLog[];
   readonly #cell: Cell;
   readonly #bed: Testbed;
-  #leader!: NodeProcess;
+  #started = 0;
   #faulty!: NodeProcess;
   /** The leader is first, unless it is the faulty node. */
   #peers!: readonly [NodeProcess, NodeProcess];
@@ -51,7 +51,7 @@ export class StoreSide implements AsyncDisposable {
     const { cluster, network } = this.#bed;
     const leader = await cluster.leader();
     const [first, second] = cluster.others(leader) as [NodeProcess, NodeProcess];
-    this.#leader = leader;
+    this.#started = Date.now();
     this.#faulty = this.#cell.role === "leader" ? leader : first;
     this.#peers = [this.#cell.role === "leader" ? first : leader, second];
     for (const ID of [HOLDER, LAST_WAITER])
@@ -106,8 +106,8 @@ export class StoreSide implements AsyncDisposable {
   }
 
   /** On a busy machine, the leader can change without a fault. */
-  async hasSameLeader(): Promise<boolean> {
-    return (await this.#bed.cluster.leader()) === this.#leader;
+  async hasNewLeader(): Promise<boolean> {
+    return (await this.#bed.logged(BECAME_LEADER)).some(({ at }) => at > this.#started);
   }
 
   inject(): Promise<void> {
