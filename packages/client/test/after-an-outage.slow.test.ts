@@ -38,16 +38,24 @@ class Crowd {
     await this.time.pass(15_000);
   }
 
+  /** Delays all replies, as nodes do that have just started or are overloaded. */
+  slowDown(): void {
+    const random = new SeededRandom(1);
+    for (const node of [N1, N2, N3])
+      this.cluster.delaysMs.set(node, () => 30 + (random.uint32() % 60));
+  }
+
   /**
-   * Returns the number of messages that the nodes received in each second, one second for each 100
-   * ms.
+   * Returns the number of messages, including probes, that the nodes received in each second, one
+   * second for each 100 ms.
    */
   async messagesFor(ms: number): Promise<readonly number[]> {
     const counts: number[] = [];
     for (let passed = 0; passed < ms; passed += STEP_MS) {
       this.cluster.seen.length = 0;
+      this.cluster.probed.length = 0;
       await this.time.pass(STEP_MS);
-      counts.push(this.cluster.seen.length);
+      counts.push(this.cluster.seen.length + this.cluster.probed.length);
     }
     return counts
       .slice(STEPS_PER_SECOND - 1)
@@ -73,14 +81,13 @@ const OUTAGES = [
   { fault: "without a quorum", clients: 500, pauseMs: 1000 },
 ];
 
-test.each(process.env["TESTS"] === "release" ? OUTAGES : OUTAGES.slice(0, 1))(
+test.each(process.env["TESTS"] === "release" ? OUTAGES : OUTAGES.slice(0, 2))(
   "after all nodes were $fault for 30 s, $clients clients cause at most 1.5 times the normal load",
   async ({ fault, ...load }) => {
     const crowd = new Crowd();
     const { cluster, time } = crowd;
     await crowd.start(load);
-    const normal = await crowd.messagesFor(5_000);
-    const mean = sum(normal) / normal.length;
+    const normal = mean(await crowd.messagesFor(5_000));
     if (fault === "killed") cluster.kill(N1, N2, N3);
     else if (fault === "paused") cluster.set({ kind: "paused" });
     else cluster.set({ kind: "refuses-requests", code: "NO_QUORUM", retryable: true });
@@ -88,14 +95,29 @@ test.each(process.env["TESTS"] === "release" ? OUTAGES : OUTAGES.slice(0, 1))(
 
     cluster.start(N1, N2, N3);
     cluster.set({ kind: "healthy" });
+    crowd.slowDown();
     const after = await crowd.messagesFor(10_000);
     const { failed } = crowd;
     await time.pass(1_000);
 
     expect(crowd.failed).toBe(failed);
-    expect(Math.max(...after)).toBeLessThanOrEqual(1.5 * mean);
+    expect(Math.max(...after)).toBeLessThanOrEqual(1.5 * normal);
   },
 );
+
+test("when all nodes slow down, the probes of 100 quiet clients do not double the load", async () => {
+  const crowd = new Crowd();
+  await crowd.start({ clients: 100, pauseMs: 1000 });
+  const normal = mean(await crowd.messagesFor(5_000));
+
+  crowd.slowDown();
+
+  expect(mean(await crowd.messagesFor(15_000))).toBeLessThan(2 * normal);
+});
+
+function mean(counts: readonly number[]): number {
+  return sum(counts) / counts.length;
+}
 
 function sum(counts: readonly number[]): number {
   return counts.reduce((total, count) => total + count, 0);

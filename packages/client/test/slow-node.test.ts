@@ -92,6 +92,20 @@ describe("calls", () => {
     expect(fixture.cluster.probed).toEqual([]);
   });
 
+  test("cause no probes right after an outage, and avoid a slow node later", async () => {
+    const fixture = await onLeader();
+    const { cluster } = fixture;
+    cluster.kill(N1, N2, N3);
+    await load(fixture, 2);
+    cluster.start(N1, N2, N3);
+    cluster.delaysMs.set(N1, 100);
+    await load(fixture, 14);
+    expect(cluster.probed).toEqual([]);
+
+    await load(fixture, 20);
+    expect((await load(fixture, 1)).puts).not.toContain(N1);
+  });
+
   test("use a slow node if the others are down", async () => {
     const fixture = await onLeader();
     fixture.cluster.delaysMs.set(N1, 100);

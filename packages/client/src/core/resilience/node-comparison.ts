@@ -3,6 +3,8 @@ import { NodeProbe, PROBE_TIMEOUT_MS, type ProbePorts } from "./node-probe.ts";
 
 /** Enough rounds to notice 10% packet loss. */
 const ROUNDS = 40;
+/** A client with little traffic settles for the rounds that fit into this time, in ms. */
+const COMPARISON_MS_MAX = 60_000;
 /** The lost rounds that make a node slow, once enough rounds have shown its peers' jitter. */
 const LOSSES = 3;
 const ROUNDS_MIN = 8;
@@ -12,10 +14,17 @@ const TIMEOUTS = 2;
 const JITTER_QUANTILE = 0.85;
 /** The number of peers that rotate as the reference. */
 const REFERENCES_MAX = 2;
-/** The pause between rounds, in ms. A client with little traffic also probes little. */
-export const PROBE_PAUSE_MS = { busy: 50, quiet: 250, max: 1000 } as const;
-/** The pause is at least this many round trips, so that probes back off on a loaded cluster. */
-const PAUSE_ROUND_TRIPS = 10;
+/** The pause between rounds, in ms. It is at most `quiet` in the rounds that follow a loss. */
+export const PROBE_PAUSE_MS = { busy: 50, quiet: 250, max: 5000 } as const;
+/**
+ * Other rounds are this many responses apart. When the whole cluster is slow, all clients compare
+ * at once, so their probes must stay a share of their normal load.
+ */
+const RESPONSES_PER_ROUND = 3;
+/**
+ * Probes back off on a loaded cluster: the pause is at least this many round trips, up to `maxMs`.
+ */
+const LOADED_PAUSE = { roundTrips: 10, maxMs: 1000 } as const;
 /** Smaller differences are scheduling noise, in ms. */
 const NOISE_MS = 25;
 
@@ -32,8 +41,8 @@ interface ComparisonOptions {
   readonly peers: readonly string[];
   /** A node that was slow stays so if it loses a single round. */
   readonly wasSlow: boolean;
-  /** When the client last received a response or a watch event. */
-  activeAt(): Millis;
+  /** The recent mean time between the client's responses and watch events. */
+  responseIntervalMs(): Millis;
   /** `referenceMs` is the lower latency of the last round. */
   done(result: ComparisonResult, referenceMs: Millis): void;
 }
@@ -52,9 +61,12 @@ export class NodeComparison {
   readonly #ports: ProbePorts;
   readonly #options: ComparisonOptions;
   readonly #probe: NodeProbe;
+  readonly #endsAt: Millis;
   #references: readonly Reference[];
   readonly #peerLatenciesMs: Millis[] = [];
   #rounds = 0;
+  /** The rounds up to this one follow promptly, because they check a loss or replace a peer. */
+  #promptUntil = 0;
   #referenceMs: Millis = 0;
   #cancelPause: Cancel;
   #isStopped = false;
@@ -63,6 +75,7 @@ export class NodeComparison {
     this.#ports = ports;
     this.#options = options;
     this.#probe = new NodeProbe(ports, options.address);
+    this.#endsAt = ports.clock.now() + COMPARISON_MS_MAX;
     this.#references = options.peers.map((peer) => ({
       probe: new NodeProbe(ports, peer),
       lossesMs: [],
@@ -86,39 +99,56 @@ export class NodeComparison {
     if (ms === undefined) return this.#finish("unknown");
     this.#score(reference, ms, referenceMs);
     if (this.#isSlow()) return this.#finish("slow");
-    if (this.#rounds === ROUNDS) return this.#finish("normal");
-    this.#cancelPause = this.#ports.clock.timer(this.#pauseMs(), () => void this.#round());
+    const { clock } = this.#ports;
+    const isPrompt = this.#rounds < this.#promptUntil;
+    const isOverdue = !isPrompt && clock.now() >= this.#endsAt;
+    if (this.#rounds === ROUNDS || isOverdue) return this.#finish("normal");
+    this.#cancelPause = clock.timer(this.#pauseMs(isPrompt), () => void this.#round());
   }
 
   #score(reference: Reference, ms: Millis, referenceMs: Millis | undefined): void {
     if (referenceMs === undefined || referenceMs >= PROBE_TIMEOUT_MS) {
       reference.probe.close();
       this.#references = this.#references.filter((other) => other !== reference);
+      this.#promptUntil = Math.max(this.#promptUntil, this.#rounds + 1);
       return;
     }
     this.#peerLatenciesMs.push(referenceMs);
     this.#referenceMs = Math.min(ms, referenceMs);
-    if (isMuchSlower(ms, referenceMs)) reference.lossesMs.push(ms);
-    // A peer that is just as erratic is no better place to go.
-    else if (isMuchSlower(referenceMs, ms)) reference.lossesMs = [];
+    if (isMuchSlower(ms, referenceMs)) {
+      reference.lossesMs.push(ms);
+      if (isMuchSlower(ms, this.#jitterMs())) this.#promptUntil = this.#rounds + ROUNDS_MIN;
+    } else if (isMuchSlower(referenceMs, ms)) {
+      // A peer that is just as erratic is no better place to go.
+      reference.lossesMs = [];
+      this.#promptUntil = 0;
+    }
   }
 
   #isSlow(): boolean {
     const losses = this.#references.flatMap(({ lossesMs }) => lossesMs);
     if (this.#options.wasSlow) return losses.length > 0;
     if (losses.filter((ms) => ms >= PROBE_TIMEOUT_MS).length >= TIMEOUTS) return true;
-    const sorted = this.#peerLatenciesMs.toSorted((a, b) => a - b);
-    const jitterMs = sorted[Math.floor(JITTER_QUANTILE * sorted.length)] ?? 0;
+    const jitterMs = this.#jitterMs();
     return (
       this.#rounds >= ROUNDS_MIN &&
       losses.filter((ms) => isMuchSlower(ms, jitterMs)).length >= LOSSES
     );
   }
 
-  #pauseMs(): Millis {
+  #jitterMs(): Millis {
+    const sorted = this.#peerLatenciesMs.toSorted((a, b) => a - b);
+    return sorted[Math.floor(JITTER_QUANTILE * sorted.length)] ?? 0;
+  }
+
+  #pauseMs(isPrompt: boolean): Millis {
     const { busy, quiet, max } = PROBE_PAUSE_MS;
-    const isBusy = this.#ports.clock.now() - this.#options.activeAt() < quiet;
-    return Math.min(max, Math.max(isBusy ? busy : quiet, PAUSE_ROUND_TRIPS * this.#referenceMs));
+    const intervalMs = this.#options.responseIntervalMs();
+    const pacedMs = isPrompt
+      ? Math.min(quiet, intervalMs)
+      : Math.min(max, RESPONSES_PER_ROUND * intervalMs);
+    const loadedMs = Math.min(LOADED_PAUSE.maxMs, LOADED_PAUSE.roundTrips * this.#referenceMs);
+    return Math.max(busy, loadedMs, pacedMs);
   }
 
   #finish(result: ComparisonResult): void {

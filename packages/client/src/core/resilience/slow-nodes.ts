@@ -12,6 +12,14 @@ const RECHECK_MS = { min: 5000, max: 60_000 } as const;
 const MEMORY_MS = 120_000;
 /** The weight of the latest response in the moving average. */
 const LATENCY_WEIGHT = 0.1;
+/** The number of responses over which the client measures its traffic. */
+const RESPONSES_MAX = 16;
+/**
+ * How long no comparison starts after an outage, in ms. Nodes that have just started and take all
+ * clients back are slow for that reason alone. The time is random, so that not all clients resume
+ * at once.
+ */
+const RECOVERY_MS = { min: 15_000, max: 30_000 } as const;
 
 class NodeRecord {
   averageMs: Millis | undefined;
@@ -39,7 +47,9 @@ export class SlowNodes {
   readonly #records = new Map<string, NodeRecord>();
   #degraded: readonly string[] = [];
   #leader = "";
-  #activeAt: Millis = Number.NEGATIVE_INFINITY;
+  /** The times of the latest responses and watch events, oldest first. */
+  readonly #responsesAt: Millis[] = [];
+  #recoveredAt: Millis = Number.NEGATIVE_INFINITY;
 
   /** `changed` is called when probes have marked or cleared a node. */
   constructor(ports: ProbePorts, changed: () => void) {
@@ -89,21 +99,34 @@ export class SlowNodes {
 
   /** Records the response time of a user call. */
   noteCall(address: string, ms: Millis, isSerializable: boolean): void {
-    this.#activeAt = this.#ports.clock.now();
+    this.noteResponse();
     const record = this.#records.get(address);
-    if (record !== undefined && !isSerializable) record.servedAt = this.#activeAt;
+    if (record !== undefined && !isSerializable) record.servedAt = this.#ports.clock.now();
     this.observe(address, ms);
   }
 
-  noteWatchEvent(): void {
-    this.#activeAt = this.#ports.clock.now();
+  /** Counts a response or a watch event toward the traffic that paces the probes. */
+  noteResponse(): void {
+    this.#responsesAt.push(this.#ports.clock.now());
+    if (this.#responsesAt.length > RESPONSES_MAX) this.#responsesAt.shift();
+  }
+
+  /** Call this whenever the client finds that no node can serve it. */
+  noteOutage(): void {
+    const { clock, random } = this.#ports;
+    const { min, max } = RECOVERY_MS;
+    this.#recoveredAt = clock.now() + min + below(random, max - min);
+    for (const record of this.#records.values()) {
+      record.comparison?.stop();
+      record.comparison = undefined;
+    }
   }
 
   /** Records a response time. Returns true if one more slow response would start a comparison. */
   observe(address: string, ms: Millis): boolean {
     const record = this.#records.get(address);
-    if (record === undefined) return false;
     const now = this.#ports.clock.now();
+    if (record === undefined || now < this.#recoveredAt) return false;
     // Without a timer, so that an idle client sends nothing.
     for (const [other, { isSlow }] of this.#records) if (isSlow) this.suspect(other);
     const { averageMs = ms, slowResponseAt } = record;
@@ -122,14 +145,14 @@ export class SlowNodes {
   suspect(address: string): void {
     const record = this.#records.get(address);
     if (record === undefined || record.comparison !== undefined || !this.hasChoice) return;
-    if (this.#ports.clock.now() < record.nextComparisonAt) return;
+    if (this.#ports.clock.now() < Math.max(record.nextComparisonAt, this.#recoveredAt)) return;
     const peers = this.preferred.filter((peer) => peer !== address);
     const first = below(this.#ports.random, Math.max(1, peers.length));
     record.comparison = new NodeComparison(this.#ports, {
       address,
       peers: [...peers.slice(first), ...peers.slice(0, first)],
       wasSlow: record.isSlow,
-      activeAt: () => this.#activeAt,
+      responseIntervalMs: () => this.#responseIntervalMs(),
       done: (result, referenceMs) => this.#compared(record, result, referenceMs),
     });
   }
@@ -156,6 +179,11 @@ export class SlowNodes {
       : backoffMs(Math.max(0, record.failures - 1), cooldownMs, COOLDOWN.max);
     record.nextComparisonAt = now + pauseMs;
     if (record.isSlow !== wasSlow) this.#changed();
+  }
+
+  #responseIntervalMs(): Millis {
+    const [oldest = Number.NEGATIVE_INFINITY] = this.#responsesAt;
+    return (this.#ports.clock.now() - oldest) / Math.max(1, this.#responsesAt.length - 1);
   }
 
   #penalty(address: string): number {

@@ -100,7 +100,7 @@ class WatchedNode {
   }
 
   received(): void {
-    this.#slowNodes.noteWatchEvent();
+    this.#slowNodes.noteResponse();
     const sinceMs = this.#ports.clock.now() - this.#checkedAt;
     const isDue =
       this.#followUps > 0

@@ -283,15 +283,17 @@ export class SessionLink {
     this.#openSecond(next, { waitsForReplies: false });
   }
 
-  /** Also reports the loss of the quorum, if no known node is available. */
+  /** Also reports an outage and the loss of the quorum, if no known node is available. */
   #noteUnavailable(address: string, refusal?: RequestError): void {
     const at = this.#ports.clock.now();
     this.#unavailable.set(address, refusal === undefined ? { at } : { at, refusal });
     const why = [...this.#unavailable.values()].findLast(
       (one) => one.refusal !== undefined,
     )?.refusal;
-    if (why !== undefined && this.#book.all.every((one) => this.#isUnavailable(one)))
-      this.#events.noQuorum(why);
+    const isNoneAvailable = this.#book.all.every((one) => this.#isUnavailable(one));
+    // A round over many silent nodes takes longer than each counts as unavailable.
+    if (isNoneAvailable || this.#isLast(address)) this.#slowNodes.noteOutage();
+    if (isNoneAvailable && why !== undefined) this.#events.noQuorum(why);
   }
 
   #isUnavailable(address: string): boolean {
