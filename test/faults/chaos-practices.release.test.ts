@@ -14,12 +14,15 @@ const OTHER_SCENARIOS = readdirSync(new URL("../../cluster-configs/chaos", impor
   .filter((name) => !OF_PRACTICES.includes(`byScenario("${name}")`));
 const tested = [...PRACTICES, ...OTHER_SCENARIOS.map((name) => ({ name, run: byScenario(name) }))];
 
-// The budgets depend on the speed of the machine, so `holdfast resilience` checks them, and not
-// this test.
+// Time budgets depend on the speed of the machine, so only `holdfast resilience` checks them. Rate
+// budgets follow from a configured limit or from the run's own load, and hold on any machine.
 test.for(tested)("$name: the cluster keeps its promises", { timeout: 300_000 }, async ({ run }) => {
   const shown = await run(() => undefined);
 
   expect(shown, shown.found).toMatchObject({ isCorrect: true });
+  for (const budget of shown.budgets)
+    if ("perSecond" in budget)
+      expect(budget.perSecond, budget.what).toBeLessThanOrEqual(budget.limitPerSecond);
 });
 
 test("continuous monitoring finds the corruption on a node that starts slowly", {

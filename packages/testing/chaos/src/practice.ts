@@ -19,7 +19,7 @@ export interface Shown {
    * succeeded.
    */
   readonly isCorrect: boolean;
-  /** Limits that depend on the speed of the machine. */
+  /** Limits on times, which depend on the speed of the machine, and on rates, which must not. */
   readonly budgets: readonly Budget[];
   /** The runs under load, for the charts of the page. */
   readonly outcomes: readonly Outcome[];

@@ -14,7 +14,7 @@ export function addResilienceCommands(context: Context): void {
       examples(
         [
           "holdfast resilience",
-          "runs all practices in about seven minutes; exits with 1 if one fails",
+          "runs all practices in about eight minutes; exits with 1 if one fails",
         ],
         ["holdfast resilience --only failover", "kills leaders, and measures the write outage"],
       ),

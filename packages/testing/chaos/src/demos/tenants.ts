@@ -10,6 +10,11 @@ const TENANTS = 10;
 const PER_SECOND = 10;
 const WARM_UP_MS = 3000;
 const MEASURED_SECONDS = 6;
+/**
+ * Calm and flood take turns, so that a change in the machine's speed affects both. In a single
+ * turn, one pause of 60 ms would decide the p99.
+ */
+const TURNS = 3;
 const RATE_LIMIT = 1000;
 const FLOOD_IN_FLIGHT = 2000;
 const SLOWDOWN_MAX = 3;
@@ -26,17 +31,23 @@ export async function tenants(print: (line: string) => void): Promise<Shown> {
   print(`create a keyspace for each of ${TENANTS + 1} tenants`);
   const noisy = await quiet.add("noisy", { requestsPerSecond: RATE_LIMIT });
   await quiet.addWriting(TENANTS, PER_SECOND);
-  const recentP99 = (): number =>
-    percentile(quiet.durations(performance.now() - 1000 * MEASURED_SECONDS), 99);
-  await pause(WARM_UP_MS + 1000 * MEASURED_SECONDS);
-  const aloneMs = recentP99();
+  const recent = (): number[] => quiet.durations(performance.now() - 1000 * MEASURED_SECONDS);
+  await pause(WARM_UP_MS);
   print(`one tenant floods its keyspace, whose limit is ${count(RATE_LIMIT)} requests per second`);
-  const perSecond = await flood(cluster, noisy);
-  const floodedMs = recentP99();
+  const alone: number[] = [];
+  const flooded: number[] = [];
+  let perSecond = 0;
+  for (let turn = 0; turn < TURNS; turn++) {
+    await pause(1000 * MEASURED_SECONDS);
+    alone.push(...recent());
+    perSecond = Math.max(perSecond, await flood(cluster, noisy));
+    flooded.push(...recent());
+  }
+  const [aloneMs, floodedMs] = [percentile(alone, 99), percentile(flooded, 99)];
   const { found, isCorrect } = await quiet.finish();
   return {
     did: `one tenant floods its keyspace while ${TENANTS} others write ${PER_SECOND} times per second each`,
-    found: `the others had ${found}; their p99 was ${count(aloneMs)} ms before the flood`,
+    found: `the others had ${found}; their p99 was ${count(aloneMs)} ms without the flood`,
     isCorrect,
     budgets: [
       {

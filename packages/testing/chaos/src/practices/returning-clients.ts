@@ -35,7 +35,8 @@ export async function showReturningClients(
   print(`${count(clients)} clients write`);
   await writers.add(clients, cluster.endpoints);
   await pause(SETTLED_MS);
-  const normal = mean(await perSecond(cluster, NORMAL_MS));
+  // Each write is one message. Counting at the nodes would let leftover probes raise the limit.
+  const normal = await writers.perSecond(NORMAL_MS);
 
   print(`kill all nodes for ${count(outageMs / 1000)} s`);
   await withFaults([nodeFault("kill", ...cluster.nodes)], () => pause(outageMs));
@@ -78,6 +79,13 @@ class Writers implements AsyncDisposable {
       this.#clients.push(client);
       this.#loops.push(this.#write(client, `written/${added}/`));
     }
+  }
+
+  /** Measures the acknowledged writes per second. */
+  async perSecond(forMs: number): Promise<number> {
+    const [since, before] = [performance.now(), this.written.size];
+    await pause(forMs);
+    return (1000 * (this.written.size - before)) / (performance.now() - since);
   }
 
   async stop(): Promise<void> {
@@ -146,8 +154,4 @@ function receivedMessages(metrics: ReadonlyMap<string, number>): number {
 
 function sum(values: readonly number[]): number {
   return values.reduce((total, value) => total + value, 0);
-}
-
-function mean(values: readonly number[]): number {
-  return sum(values) / values.length;
 }
