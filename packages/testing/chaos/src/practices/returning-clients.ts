@@ -16,7 +16,8 @@ const CROWD: Crowd = { clients: 500, pauseMs: 1000, outageMs: 10_000 };
 /** Within this time all clients have moved to the leader. */
 const SETTLED_MS = 12_000;
 const NORMAL_MS = 5000;
-const RETURN_MS = 10_000;
+/** The count lasts until all clients have written again, within these bounds in ms. */
+const RETURN_MS = { min: 10_000, max: 90_000 } as const;
 const WINDOW_MS = 1000;
 const SAMPLE_MS = 100;
 const LOAD_FACTOR_MAX = 1.5;
@@ -40,15 +41,21 @@ export async function showReturningClients(
 
   print(`kill all nodes for ${count(outageMs / 1000)} s`);
   await withFaults([nodeFault("kill", ...cluster.nodes)], () => pause(outageMs));
-  const peak = Math.max(...(await perSecond(cluster, RETURN_MS)));
+  const restartedAt = performance.now();
+  const returned = (): number => writers.activeSince(restartedAt);
+  const rates = await perSecond(cluster, () => {
+    const { min, max } = RETURN_MS;
+    return performance.now() - restartedAt >= (returned() === clients ? min : max);
+  });
+  const peak = Math.max(0, ...rates);
 
   await writers.stop();
   await using client = await cluster.connect({ callTimeoutMs: READ_MS });
   const lost = await writers.lost(client);
   return {
     did: `kill all nodes for ${count(outageMs / 1000)} s while ${count(clients)} clients write`,
-    found: `the nodes received up to ${(peak / normal).toFixed(2)} times as many messages when the clients returned; ${count(lost)} of ${count(writers.written.size)} writes lost`,
-    isCorrect: lost === 0,
+    found: `the nodes received up to ${(peak / normal).toFixed(2)} times as many messages when ${count(returned())} clients returned; ${count(lost)} of ${count(writers.written.size)} writes lost`,
+    isCorrect: lost === 0 && returned() === clients && peak > 0,
     budgets: [
       {
         what: "messages to the nodes",
@@ -67,6 +74,8 @@ class Writers implements AsyncDisposable {
   readonly #pauseMs: number;
   readonly #clients: Holdfast[] = [];
   readonly #loops: Promise<void>[] = [];
+  /** The time of each client's latest acknowledged write. */
+  readonly #writtenAt = new Map<Holdfast, number>();
   #isOver = false;
 
   constructor(pauseMs: number) {
@@ -86,6 +95,11 @@ class Writers implements AsyncDisposable {
     const [since, before] = [performance.now(), this.written.size];
     await pause(forMs);
     return (1000 * (this.written.size - before)) / (performance.now() - since);
+  }
+
+  /** The number of clients with a write acknowledged after a time of `performance.now()`. */
+  activeSince(from: number): number {
+    return [...this.#writtenAt.values()].filter((at) => at > from).length;
   }
 
   async stop(): Promise<void> {
@@ -112,6 +126,7 @@ class Writers implements AsyncDisposable {
       try {
         await client.put(key, "x");
         this.written.add(key);
+        this.#writtenAt.set(client, performance.now());
       } catch (error) {
         if (!(error instanceof RequestError)) throw error;
       }
@@ -121,13 +136,12 @@ class Writers implements AsyncDisposable {
 
 /**
  * Returns how many messages the nodes received from clients per second, for each second that began
- * in this time.
+ * before the count was over.
  */
-async function perSecond(cluster: Cluster, forMs: number): Promise<readonly number[]> {
-  const endsAt = performance.now() + forMs;
+async function perSecond(cluster: Cluster, isOver: () => boolean): Promise<readonly number[]> {
   const samples: { readonly at: number; readonly received: number }[] = [];
   const received = new Map<string, number>();
-  while (performance.now() < endsAt) {
+  while (!isOver()) {
     await Promise.all(
       cluster.nodes.map(async (node) => {
         const metrics = await node.metrics().catch(() => undefined);
