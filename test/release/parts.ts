@@ -70,7 +70,7 @@ export const PARTS: readonly Part[] = [
   {
     name: "upgrades",
     files: /operations\/(releases\/|former-procedures)/,
-    tools: ["holdfast-0.3.0", "holdfast-0.2.0", "holdfast-0.1.0"],
+    tools: ["holdfast-0.4.0", "holdfast-0.3.0", "holdfast-0.2.0", "holdfast-0.1.0"],
     setupSeconds: 40,
     watches: /golden\/|feature-level/,
   },

@@ -14,6 +14,7 @@ export interface Release {
 
 /** The newest release is the first. Each has a fixture, which `write-fixture.ts` creates. */
 export const RELEASES: readonly [Release, ...Release[]] = [
+  { version: "0.4.0", commit: "81e4ab6374e30c0b52782627b27c07e7c8fcc0ba", level: 4 },
   { version: "0.3.0", commit: "7cbe55ca2e0bc5143133602951f943a9d56e14e6", level: 3 },
   { version: "0.2.0", commit: "9ebd6d6efc9e9137ce82987fde310ce316abd65a", level: 2 },
   { version: "0.1.0", commit: "366476d9b3ea77dd1f9eaf4a28efc96a5aae650b", level: 1 },
