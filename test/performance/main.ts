@@ -13,6 +13,7 @@ import { measureRequests } from "./pauses/request-pauses.ts";
 import { publish } from "./publish.ts";
 import { type Row, report, show } from "./report.ts";
 import { baselineOf, measureStore, WARM_UP_SECONDS } from "./store.ts";
+import { CATCH_UP_BASELINE, measureCatchUp } from "./watch-catch-up.ts";
 
 interface Benchmark {
   readonly about: string;
@@ -56,6 +57,12 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
     options: ["vs", "only", "rounds", "seconds", "without-etcd"],
     baseline: baselineOf,
     run: measureLargeData,
+  },
+  "catch-up": {
+    about: "the CPU time for 1,000 watches that resume in a long history, versus 0.4.0 or etcd",
+    options: ["vs", "rounds"],
+    baseline: ({ vs = CATCH_UP_BASELINE }) => vs,
+    run: measureCatchUp,
   },
   growth: {
     about: "how the cost grows with values, keys, watchers and nodes",

@@ -1,7 +1,7 @@
 // Command clients loads a cluster through etcd's Go client and reports each run as one line of JSON.
 //
 // A run has a fixed number of requests in flight, where each is followed by the next one, or a fixed rate, where requests are
-// sent at random times, whether or not earlier ones were answered. These kinds of run differ: watch, follow, failover, fill,
+// sent at random times, whether or not earlier ones were answered. These kinds of run differ: watch, resume, follow, failover, fill,
 // objects, list, keylist and expire.
 package main
 
@@ -78,7 +78,7 @@ func main() {
 	endpoints := flag.String("endpoints", "127.0.0.1:2379", "client addresses, separated by commas")
 	runs := flag.String("runs", "put:32,put:1000/s",
 		"separated by commas: put, get, serializable, mixed (puts and gets), renew (leases) or a pattern of patterns.go, and the number in flight or the rate per second; "+
-			"watch and the number of watchers; follow and the rate of puts whose changes are watched; failover and the process id of the leader; mutex and the number of sessions; fill or objects and the number of keys. "+
+			"watch or resume and the number of watchers; follow and the rate of puts whose changes are watched; failover and the process id of the leader; mutex and the number of sessions; fill or objects and the number of keys. "+
 			"list or keylist (whole lists of the objects) or grouplist (a fifth) and 1; beside and the rate of puts beside a client that lists; everyday and the rate of puts; expire or keepalive and the number of leases; a kind of holdings.go and their number. "+
 			"With -, each line of standard input has one run and its length in seconds")
 	keys := flag.Int("keys", 10000, "number of keys that requests choose from")
@@ -243,6 +243,9 @@ func (run *load) on(connected []*clientv3.Client, amount string, duration time.D
 	switch run.kind {
 	case "watch":
 		return run.watch(connected, int(number), duration)
+	case "resume":
+		err := run.resume(connected, int(number), duration)
+		return time.Since(start).Seconds(), err
 	case "follow":
 		err := run.follow(connected, number)
 		return time.Since(start).Seconds(), err

@@ -10,9 +10,11 @@ import {
 import type { ReadRejection } from "@holdfast/protocol/commands";
 import type { ReplicaApi } from "@holdfast/replica";
 import type { HistoryPage } from "@holdfast/state-machine";
+import { HistorySweep } from "./history-sweep.ts";
 import { mayShareAt } from "./pending-events.ts";
 import { isTemporary, pauseBeforeRetry } from "./prev-kv-loader.ts";
 import { RangeIndex } from "./range-index.ts";
+import { WatchBurst } from "./watch-burst.ts";
 import type { WatchHistory } from "./watch-history.ts";
 import type { WatchLimits } from "./watch-messages.ts";
 import type { PageDelivery, Watcher } from "./watcher.ts";
@@ -34,23 +36,38 @@ export interface CatchUpDeps {
 
 /** Watches that get the events that they lack from memory in one event-loop iteration. */
 const WATCHES_PER_ITERATION = 16;
+/** A watch that lacks at most this many pages does not wait for the end of a burst. */
+const NEAR_PAGES = 2;
+/**
+ * Each tier of watches is this many times closer to the newest revision than the one before. So all
+ * further tiers add only a seventh to the reads of the first.
+ */
+const TIER_RATIO = 8;
 
 /**
  * Reads the history from disk for watches that are behind, page by page, until they are live. All
- * watches whose next events are in a page share it. The watches take turns, so that none waits for
- * another with a long history. A watch whose client does not read its messages causes no disk
- * reads.
+ * watches whose next events are in a page share it. The watches form tiers by how far they are
+ * behind. Each tier has its own sweep, and the sweeps take turns, so that no watch waits for a much
+ * longer history than its own. A watch whose client
+ * does not read its messages causes no disk reads.
  */
 export class CatchUp {
   readonly #deps: CatchUpDeps;
   readonly #ranges = new RangeIndex<Watcher>();
-  /** The watches that are behind. The next page is for the first one whose stream is not full. */
+  /** The watches that are behind. */
   readonly #watchers = new Set<Watcher>();
+  readonly #burst: WatchBurst;
+  /** By tier. The first has the oldest watch. */
+  readonly #sweeps: HistorySweep[] = [];
+  /** The number of revisions in the last full page. */
+  #pageRevisions: number;
   #isRunning = false;
   #isStopped = false;
 
   constructor(deps: CatchUpDeps) {
     this.#deps = deps;
+    this.#burst = new WatchBurst(deps.clock, () => this.resume());
+    this.#pageRevisions = deps.limits.pageEvents;
   }
 
   get count(): number {
@@ -58,6 +75,8 @@ export class CatchUp {
   }
 
   add(watcher: Watcher): void {
+    if (watcher.state === "new" && !this.#isStopped)
+      this.#burst.add(watcher, this.#pagesBehind(watcher, this.#newest));
     watcher.state = "behind";
     this.#watchers.add(watcher);
     this.#ranges.add(watcher.range, watcher);
@@ -66,6 +85,7 @@ export class CatchUp {
 
   remove(watcher: Watcher): void {
     this.#watchers.delete(watcher);
+    this.#burst.remove(watcher);
     this.#ranges.remove(watcher.range, watcher);
   }
 
@@ -78,25 +98,67 @@ export class CatchUp {
 
   stop(): void {
     this.#isStopped = true;
+    this.#burst.stop();
+  }
+
+  get #newest(): Revision {
+    return this.#deps.replica.status().revision;
+  }
+
+  /** At least 1. An estimate, because revisions differ in size. */
+  #pagesBehind({ nextRevision }: Watcher, newest: Revision): number {
+    return Math.max(1, (newest + 1 - nextRevision) / this.#pageRevisions);
   }
 
   async #run(): Promise<void> {
     try {
-      let watcher = this.#next();
-      for (let served = 1; watcher !== undefined && !this.#isStopped; served++) {
-        const lacksEvents = !this.#deps.tryMakeLive(watcher) && !watcher.stream.isFull;
-        if (lacksEvents) await this.#readFor(watcher);
-        if (lacksEvents || served % WATCHES_PER_ITERATION === 0) await this.#deps.eventLoop.next();
-        watcher = this.#next();
+      while (this.#watchers.size > 0 && !this.#isStopped) {
+        await this.#serveFromMemory();
+        const watchers = this.#next();
+        if (watchers.length === 0) break;
+        for (const watcher of watchers) {
+          if (this.#canTake(watcher) && !this.#deps.tryMakeLive(watcher) && !watcher.stream.isFull)
+            await this.#readFor(watcher);
+          await this.#deps.eventLoop.next();
+        }
       }
+      // The next watches begin a new pass, instead of continuing one that is over.
+      this.#sweeps.length = 0;
     } finally {
       this.#isRunning = false;
     }
   }
 
-  #next(): Watcher | undefined {
-    for (const watcher of this.#watchers) if (!watcher.stream.isFull) return watcher;
-    return undefined;
+  #canTake(watcher: Watcher): boolean {
+    return watcher.state === "behind" && !watcher.stream.isFull && !this.#isStopped;
+  }
+
+  async #serveFromMemory(): Promise<void> {
+    let served = 0;
+    for (const watcher of [...this.#watchers]) {
+      if (!this.#canTake(watcher) || !this.#deps.tryMakeLive(watcher)) continue;
+      if (++served % WATCHES_PER_ITERATION === 0) await this.#deps.eventLoop.next();
+    }
+  }
+
+  /** Returns the watches for which the next pages are read: one of each tier. */
+  #next(): readonly Watcher[] {
+    const newest = this.#newest;
+    const pagesOf = (watcher: Watcher): number => this.#pagesBehind(watcher, newest);
+    const ready = [...this.#watchers].filter(
+      (one) => this.#canTake(one) && (pagesOf(one) <= NEAR_PAGES || !this.#burst.holds(one)),
+    );
+    const pagesMax = ready.reduce((max, one) => Math.max(max, pagesOf(one)), 0);
+    const tiers: Watcher[][] = [];
+    for (const watcher of ready) {
+      const tier = Math.floor(Math.log(pagesMax / pagesOf(watcher)) / Math.log(TIER_RATIO));
+      tiers[tier] ??= [];
+      tiers[tier].push(watcher);
+    }
+    return tiers.flatMap((watchers, tier) => {
+      this.#sweeps[tier] ??= new HistorySweep();
+      return this.#sweeps[tier].next(watchers, newest) ?? [];
+    });
   }
 
   async #readFor(watcher: Watcher): Promise<void> {
@@ -115,6 +177,9 @@ export class CatchUp {
   /** Offers a page to all watches whose next events it contains. */
   async #deliver(from: Revision, { events, next }: HistoryPage): Promise<void> {
     const { sliceEvents } = this.#deps.limits;
+    // A page that ends with the history is not full, so it gives only a lower bound.
+    const revisionsMin = next > this.#newest ? this.#pageRevisions : 1;
+    this.#pageRevisions = Math.max(revisionsMin, next - from);
     const page: PageDelivery = { splitRevision: undefined };
     const receivers = new Set<Watcher>();
     for (const watcher of this.#watchers) {
@@ -141,9 +206,6 @@ export class CatchUp {
       watcher.stream.pageEnded();
       if (watcher.state !== "behind") continue;
       watcher.nextRevision = next;
-      // Moves the watch to the end of the queue.
-      this.#watchers.delete(watcher);
-      this.#watchers.add(watcher);
       this.#deps.tryMakeLive(watcher);
     }
   }

@@ -1,0 +1,65 @@
+import type { Clock, Millis } from "@holdfast/base";
+import type { Watcher } from "./watcher.ts";
+
+/** Fewer new watches than this never wait. */
+const BURST_WATCHES = 8;
+/** A burst ends with the first such interval in which no watch arrives. */
+const INTERVAL_MS: Millis = 100;
+/** A burst lasts about ten times as long as reading its history takes, up to the maximum. */
+const BURST_MS_PER_PAGE: Millis = 50;
+const BURST_MS_MAX: Millis = 5_000;
+
+/**
+ * Collects the new watches that arrive in quick succession, as they do after a restart. If they
+ * started reading at once, the history would be read again and again for the later ones.
+ */
+export class WatchBurst {
+  readonly #clock: Clock;
+  readonly #ended: () => void;
+  readonly #watchers = new Set<Watcher>();
+  #arrivals = 0;
+  #pagesMax = 0;
+  #hasGrown = false;
+  #cancelTimer: (() => void) | undefined;
+
+  /** @param ended Called when the watches of a burst no longer wait. */
+  constructor(clock: Clock, ended: () => void) {
+    this.#clock = clock;
+    this.#ended = ended;
+  }
+
+  /** @param pages The estimated length of the history that the watch needs. */
+  add(watcher: Watcher, pages: number): void {
+    this.#watchers.add(watcher);
+    this.#arrivals += 1;
+    this.#pagesMax = Math.max(this.#pagesMax, pages);
+    this.#hasGrown = true;
+    if (this.#cancelTimer === undefined) this.#continue(0);
+  }
+
+  remove(watcher: Watcher): void {
+    this.#watchers.delete(watcher);
+  }
+
+  /** Whether a watch has to wait for the end of the burst before it may cause reads. */
+  holds(watcher: Watcher): boolean {
+    return this.#arrivals >= BURST_WATCHES && this.#watchers.has(watcher);
+  }
+
+  stop(): void {
+    this.#cancelTimer?.();
+  }
+
+  #continue(ageMs: Millis): void {
+    if (this.#hasGrown && ageMs < Math.min(this.#pagesMax * BURST_MS_PER_PAGE, BURST_MS_MAX)) {
+      this.#hasGrown = false;
+      this.#cancelTimer = this.#clock.timer(INTERVAL_MS, () => this.#continue(ageMs + INTERVAL_MS));
+      return;
+    }
+    this.#cancelTimer = undefined;
+    this.#arrivals = 0;
+    this.#pagesMax = 0;
+    this.#watchers.clear();
+    this.#ended();
+  }
+}
