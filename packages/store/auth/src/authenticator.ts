@@ -1,19 +1,24 @@
 import { createHmac, randomBytes, timingSafeEqual } from "node:crypto";
 import { type Metadata, status } from "@grpc/grpc-js";
 import type { CallContext, Identity, ReplicaCalls } from "@holdfast/api";
-import { type Clock, toByteString } from "@holdfast/base";
+import { type Clock, type Logger, silentLogger, toByteString } from "@holdfast/base";
 import type { AuthorizedCall } from "@holdfast/grpc-http2";
 import { invalid, precondition, type WireStatus } from "@holdfast/protocol";
 import { AUTH_NAME_BYTES_MAX, type UserName } from "@holdfast/protocol/commands";
 import type { ReplicaApi } from "@holdfast/replica";
 import type { User } from "@holdfast/state-machine";
-import { FailedLogins } from "./failed-logins.ts";
 import type { JwtTokens } from "./jwt-tokens.ts";
-import { compareDummyHash, type LoginCaller, matchesHash } from "./passwords.ts";
+import { LoginThrottle } from "./login-throttle.ts";
+import { compareDummyHash, matchesHash } from "./passwords.ts";
 import { keyspaceOfToken, Tokens } from "./tokens.ts";
 
 const NOT_ENABLED = precondition("authentication is not enabled");
 const FAILED = invalid("authentication failed, invalid user ID or password");
+/** After any other code, clientv3 would close the watches for which it logs in. */
+const THROTTLED: WireStatus = {
+  code: status.UNAVAILABLE,
+  details: "holdfast: login throttled after too many wrong passwords from this address",
+};
 /** etcd sends UNKNOWN here. */
 const NO_PASSWORD: WireStatus = {
   code: status.UNKNOWN,
@@ -29,6 +34,8 @@ const NO_USER: Identity = { name: "" };
 const REMEMBERED_MAX = 10_000;
 
 export interface AuthenticatorOptions {
+  /** Reports throttled logins. Default: none. */
+  readonly logger?: Logger | undefined;
   /** Default: only the tokens of the cluster are valid. */
   readonly jwt?: JwtTokens | undefined;
   /** How long a new token is valid, in ms. Default: an hour. */
@@ -58,7 +65,7 @@ export class Authenticator {
   readonly #tokens: Tokens;
   readonly #jwt: JwtTokens | undefined;
   readonly #options: AuthenticatorOptions;
-  readonly #failedLogins: FailedLogins;
+  readonly #throttle: LoginThrottle;
   /**
    * An HMAC of the last correct password of each user. clientv3 logs in for every stream that it
    * opens, and a comparison with the hash would take 50 ms each time.
@@ -77,7 +84,7 @@ export class Authenticator {
     this.#tokens = new Tokens(() => Date.now(), options.keyspace);
     this.#jwt = options.jwt;
     this.#options = options;
-    this.#failedLogins = new FailedLogins(clock);
+    this.#throttle = new LoginThrottle(clock, options.logger ?? silentLogger);
   }
 
   /** Returns a token, or why there is none. */
@@ -89,17 +96,19 @@ export class Authenticator {
     // The node would remember the name with its failures.
     if (userName.length > AUTH_NAME_BYTES_MAX) return FAILED;
     const address = context.caller?.client.replace(/:\d+$/, "") ?? "";
-    const caller = { address, signal: context.caller?.signal };
-    await this.#failedLogins.begin(name, caller);
     const { auth } = this.#replica;
-    const user = auth?.user(userName);
-    if (auth === undefined || user === undefined) {
-      await compareDummyHash(password, caller);
-      return FAILED;
-    }
-    if (user.password.length === 0) return NO_PASSWORD;
-    if (!(await this.#matches({ name: userName, user }, password, caller))) return FAILED;
-    this.#failedLogins.succeeded(name, address);
+    const user = auth.user(userName);
+    const mac = createHmac("sha256", this.#key).update(password).digest();
+    const outcome = await this.#throttle.check({
+      user: name,
+      address,
+      fingerprint: Buffer.concat([mac, user?.password ?? Buffer.alloc(0)]).toString("base64"),
+      signal: context.caller?.signal,
+      isRight: () => this.#matches({ name: userName, user }, { password, mac }, address),
+    });
+    if (outcome === "throttled") return THROTTLED;
+    if (user?.password.length === 0) return NO_PASSWORD;
+    if (user === undefined || outcome === "wrong") return FAILED;
     return this.#tokens.sign(
       { name: userName, since: user.since },
       auth.secret,
@@ -204,14 +213,14 @@ export class Authenticator {
   }
 
   async #matches(
-    { name, user }: { readonly name: UserName; readonly user: User },
-    password: string,
-    caller: LoginCaller,
+    { name, user }: { readonly name: UserName; readonly user: User | undefined },
+    { password, mac }: { readonly password: string; readonly mac: Buffer },
+    address: string,
   ): Promise<boolean> {
-    const mac = createHmac("sha256", this.#key).update(password).digest();
+    if (user === undefined || user.password.length === 0) return compareDummyHash(password, address);
     const known = this.#known.get(name);
     if (known?.user.password === user.password && timingSafeEqual(known.mac, mac)) return true;
-    if (!(await matchesHash(password, user.password, caller))) return false;
+    if (!(await matchesHash(password, user.password, address))) return false;
     const [oldest] = this.#known.keys();
     if (this.#known.size >= REMEMBERED_MAX && oldest !== undefined) this.#known.delete(oldest);
     this.#known.set(name, { user, mac });

@@ -10,7 +10,7 @@ test.each([
 ])("etcd's hash of %j with the password %j matches: %s", async (stored, given, matches) => {
   const hash = Buffer.from(hashSync(stored, 4));
 
-  expect(await matchesHash(given, hash, { address: "", signal: undefined })).toBe(matches);
+  expect(await matchesHash(given, hash, "")).toBe(matches);
 });
 
 test("a hash just above the highest cost matches no password", async () => {
@@ -18,5 +18,5 @@ test("a hash just above the highest cost matches no password", async () => {
   const key = scryptSync("secret", salt, 32, { N: 2 ** 10, r: 8, p: 65 });
   const hash = Buffer.concat([Uint8Array.of(1, 10, 8, 65), salt, key]);
 
-  expect(await matchesHash("secret", hash, { address: "", signal: undefined })).toBe(false);
+  expect(await matchesHash("secret", hash, "")).toBe(false);
 });

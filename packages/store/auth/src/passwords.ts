@@ -1,7 +1,7 @@
 import { randomBytes, type ScryptOptions, timingSafeEqual } from "node:crypto";
-import { type AbortSignalLike, Semaphore } from "@holdfast/base";
+import { Semaphore } from "@holdfast/base";
 import { BCRYPT_COST_MAX } from "@holdfast/protocol/commands";
-import { CallAbortedError, OverloadedError } from "@holdfast/replica";
+import { OverloadedError } from "@holdfast/replica";
 import { bcryptInThread, scryptInThread } from "./hash-thread.ts";
 
 /**
@@ -26,13 +26,6 @@ const logins = new Semaphore(1);
  */
 const loginsByAddress = new Map<string, Semaphore>();
 
-/** Who logs in. */
-export interface LoginCaller {
-  readonly address: string;
-  /** Aborted when the caller no longer waits. */
-  readonly signal: AbortSignalLike | undefined;
-}
-
 /**
  * Hashes a password, in another thread. Each keyspace has its own `queue`, so that none can fill
  * that of another.
@@ -51,20 +44,20 @@ export async function hashPassword(password: string, queue: Semaphore): Promise<
 export async function matchesHash(
   password: string,
   hash: Uint8Array,
-  caller: LoginCaller,
+  address: string,
 ): Promise<boolean> {
-  if (!hasAllowedCost(hash)) return compareDummyHash(password, caller);
+  if (!hasAllowedCost(hash)) return compareDummyHash(password, address);
   if (hash[0] !== VERSION) {
     // Users of certificates often have an empty password in etcd. bcrypt treats zero bytes like an
     // empty text.
-    if (password === "" || password.startsWith("\0")) return compareDummyHash(password, caller);
+    if (password === "" || password.startsWith("\0")) return compareDummyHash(password, address);
     const text = Buffer.from(hash).toString();
-    return timingSafeEqual(await inTurn(caller, () => bcryptInThread(password, text)), hash);
+    return timingSafeEqual(await inTurn(address, () => bcryptInThread(password, text)), hash);
   }
   const [, log2N = 0, r = 0, p = 0] = hash;
   const salt = hash.subarray(HEAD_BYTES, HEAD_BYTES + SALT_BYTES);
   const expected = hash.subarray(HEAD_BYTES + SALT_BYTES);
-  const key = await inTurn(caller, () => derive(password, salt, { log2N, r, p }));
+  const key = await inTurn(address, () => derive(password, salt, { log2N, r, p }));
   return timingSafeEqual(key, expected);
 }
 
@@ -81,22 +74,19 @@ function hasAllowedCost(hash: Uint8Array): boolean {
  * Takes as long as the comparison with a real hash, so that the time does not tell whether a user
  * exists.
  */
-export async function compareDummyHash(password: string, caller: LoginCaller): Promise<false> {
-  await inTurn(caller, () => derive(password, new Uint8Array(SALT_BYTES), COST));
+export async function compareDummyHash(password: string, address: string): Promise<false> {
+  await inTurn(address, () => derive(password, new Uint8Array(SALT_BYTES), COST));
   return false;
 }
 
 async function inTurn(
-  { address, signal }: LoginCaller,
+  address: string,
   job: () => Promise<Buffer>,
 ): Promise<Buffer> {
   const ofAddress = loginsByAddress.get(address) ?? new Semaphore(1);
   loginsByAddress.set(address, ofAddress);
   try {
-    return await enqueue(ofAddress, async () => {
-      if (signal?.aborted) throw new CallAbortedError("the call was cancelled", "not-applied");
-      return enqueue(logins, job);
-    });
+    return await enqueue(ofAddress, () => enqueue(logins, job));
   } finally {
     if (ofAddress.isIdle) loginsByAddress.delete(address);
   }

@@ -15,9 +15,6 @@ test("a stored hash of version 1 matches its password", async () => {
   const hex = readFileSync(new URL("./golden/password-1.hex", import.meta.url), "utf8");
 
   expect(
-    await matchesHash("example", Buffer.from(hex.trim(), "hex"), {
-      address: "",
-      signal: undefined,
-    }),
+    await matchesHash("example", Buffer.from(hex.trim(), "hex"), ""),
   ).toBe(true);
 });

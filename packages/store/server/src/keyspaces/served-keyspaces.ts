@@ -95,6 +95,7 @@ export class ServedKeyspaces {
       edge,
       rangeBytesMax,
       authenticator: new Authenticator(replica, calls, clock, {
+        logger,
         jwt,
         tokenMs,
         certificateUsers,

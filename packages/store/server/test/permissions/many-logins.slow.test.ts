@@ -1,3 +1,4 @@
+import { status } from "@grpc/grpc-js";
 import { ReplicaCalls } from "@holdfast/api";
 import { Authenticator, hashPassword } from "@holdfast/auth";
 import { Semaphore } from "@holdfast/base";
@@ -15,13 +16,13 @@ async function openNode() {
   const authenticator = new Authenticator(replica, new ReplicaCalls({ clock, replica }), clock);
   const callers = new AbortController();
   onTestFinished(() => callers.abort());
-  const logIn = (name: string, address: string) =>
+  const logIn = (name: string, address: string, password = name, signal = callers.signal) =>
     authenticator.logIn(
-      { name, password: name },
+      { name, password },
       {
         timeoutMs: Number.POSITIVE_INFINITY,
         requireLeader: false,
-        caller: { client: `${address}:1`, priority: "normal", signal: callers.signal },
+        caller: { client: `${address}:1`, priority: "normal", signal },
       },
     );
   return { logIn, callers };
@@ -70,4 +71,37 @@ test("a new password does not wait for the logins", async () => {
   await expect(Promise.race(others)).rejects.toMatchObject({ code: "OVERLOADED" });
 
   expect(await hashPassword("new", new Semaphore(1))).toBeInstanceOf(Uint8Array);
+});
+
+test("cancelled logins and a client with an outdated password do not delay the right password", async () => {
+  const { logIn } = await openNode();
+  for (let attempt = 0; attempt < 30; attempt++) {
+    await expect(logIn("READ", "10.0.0.1", "READ", AbortSignal.abort())).rejects.toThrow();
+  }
+  const outdated = Array.from({ length: 30 }, () => logIn("READ", "10.0.0.1", "old"));
+  const right = logIn("READ", "10.0.0.1");
+
+  expect(await Promise.race([right, Promise.all(outdated)])).toEqual(expect.any(String));
+  for (const response of await Promise.all(outdated))
+    expect(response).toMatchObject({ code: status.INVALID_ARGUMENT });
+});
+
+test("a throttled login is told so, even if the node remembers its password as the right one", async () => {
+  const { logIn } = await openNode();
+  await logIn("READ", "10.0.0.1");
+
+  const guesses = Array.from({ length: MANY }, (_, at) => logIn("READ", "10.0.0.1", `${at}`));
+  const last = await logIn("READ", "10.0.0.1");
+  await Promise.all(guesses);
+
+  expect(last).toEqual({ code: status.UNAVAILABLE, details: expect.stringContaining("throttled") });
+  expect(await logIn("READ", "10.0.0.1")).toEqual(expect.any(String));
+});
+
+test("a thousand concurrent logins with the right password succeed", async () => {
+  const { logIn } = await openNode();
+
+  const tokens = await Promise.all(Array.from({ length: 1_000 }, () => logIn("READ", "10.0.0.1")));
+
+  expect(tokens.filter((token) => typeof token !== "string")).toEqual([]);
 });

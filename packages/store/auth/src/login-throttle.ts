@@ -1,0 +1,157 @@
+import {
+  type AbortSignalLike,
+  type Clock,
+  type Logger,
+  type Millis,
+  Semaphore,
+} from "@holdfast/base";
+import { CallAbortedError, OverloadedError } from "@holdfast/replica";
+
+/** Wrong passwords for one user from one address: this many at once, then one per interval. */
+const USER_GUESSES_MAX = 10;
+const USER_INTERVAL_MS: Millis = 1_000;
+/** The same for all users from one address. */
+const ADDRESS_GUESSES_MAX = 100;
+const ADDRESS_INTERVAL_MS: Millis = 200;
+/** A throttled login waits this long. If nobody guesses meanwhile, it is then checked. */
+const THROTTLED_MS: Millis = Math.max(USER_INTERVAL_MS, ADDRESS_INTERVAL_MS);
+/** A repeated wrong password needs no hash. This pause keeps its client from spinning. */
+const REPEATED_MS: Millis = 100;
+/** Users, addresses and wrong passwords that are remembered. The oldest are forgotten first. */
+const REMEMBERED_MAX = 10_000;
+/** Logins in progress. Beyond this, each address may still have {@link ADDRESS_LOGINS_MAX}. */
+const LOGINS_MAX = 2_000;
+const ADDRESS_LOGINS_MAX = 64;
+const WARN_INTERVAL_MS: Millis = 60_000;
+
+export interface Login {
+  readonly user: string;
+  readonly address: string;
+  /** Equal only for logins that compare the same password with the same stored hash. */
+  readonly fingerprint: string;
+  /** Aborted when the caller no longer waits. */
+  readonly signal: AbortSignalLike | undefined;
+  isRight(): Promise<boolean>;
+}
+
+/** The password of a throttled login was not checked. */
+export type LoginOutcome = "right" | "wrong" | "throttled";
+
+interface AddressQueue {
+  readonly turns: Semaphore;
+  /** Includes those that pause outside of `turns`. */
+  logins: number;
+}
+
+/**
+ * Limits the rate of password guesses, by user and address. The logins of an address are checked
+ * one at a time, so concurrent guesses gain nothing. A client that repeats an outdated password
+ * makes only one guess, so it does not throttle the others behind its address.
+ */
+export class LoginThrottle {
+  readonly #clock: Clock;
+  readonly #logger: Logger;
+  readonly #ofUsers = new GuessBudgets(USER_GUESSES_MAX, USER_INTERVAL_MS);
+  readonly #ofAddresses = new GuessBudgets(ADDRESS_GUESSES_MAX, ADDRESS_INTERVAL_MS);
+  readonly #wrong = new Set<string>();
+  readonly #queues = new Map<string, AddressQueue>();
+  #logins = 0;
+  #warnedAt: Millis = Number.NEGATIVE_INFINITY;
+
+  constructor(clock: Clock, logger: Logger) {
+    this.#clock = clock;
+    this.#logger = logger;
+  }
+
+  /**
+   * @throws {CallAbortedError} if the caller leaves before its password is checked.
+   * @throws {OverloadedError} if too many logins are in progress.
+   */
+  async check(login: Login): Promise<LoginOutcome> {
+    const queue = this.#queues.get(login.address) ?? { turns: new Semaphore(1), logins: 0 };
+    if (this.#logins >= LOGINS_MAX && queue.logins >= ADDRESS_LOGINS_MAX)
+      throw new OverloadedError(`${LOGINS_MAX} logins are already in progress`);
+    this.#queues.set(login.address, queue);
+    this.#logins += 1;
+    queue.logins += 1;
+    try {
+      const attempt = () => queue.turns.run(() => this.#attempt(login));
+      let outcome = await attempt();
+      if (outcome === "throttled") {
+        this.#warn(login);
+        await this.#pause(THROTTLED_MS);
+        outcome = await attempt();
+      }
+      if (outcome !== "repeated") return outcome;
+      await this.#pause(REPEATED_MS);
+      return "wrong";
+    } finally {
+      this.#logins -= 1;
+      if (--queue.logins === 0) this.#queues.delete(login.address);
+    }
+  }
+
+  /** Nothing may depend on the password before the budget is checked, or guesses would be free. */
+  async #attempt(login: Login): Promise<LoginOutcome | "repeated"> {
+    const { address, signal } = login;
+    if (signal?.aborted) throw new CallAbortedError("the call was cancelled", "not-applied");
+    const user = `${address} ${login.user}`;
+    const now = this.#clock.now();
+    if (this.#ofUsers.isSpent(user, now) || this.#ofAddresses.isSpent(address, now))
+      return "throttled";
+    const guess = `${login.fingerprint} ${user}`;
+    if (this.#wrong.has(guess)) return "repeated";
+    let isRight = false;
+    try {
+      isRight = await login.isRight();
+      if (!isRight) forgetOldest(this.#wrong.add(guess));
+      return isRight ? "right" : "wrong";
+    } finally {
+      // A full hash queue counts too: it tells the caller that this is not the remembered password.
+      if (!isRight) {
+        this.#ofUsers.spend(user, now);
+        this.#ofAddresses.spend(address, now);
+      }
+    }
+  }
+
+  #warn({ user, address }: Login): void {
+    const now = this.#clock.now();
+    if (now - this.#warnedAt < WARN_INTERVAL_MS) return;
+    this.#warnedAt = now;
+    this.#logger.warn({ user, address }, "throttling logins after too many wrong passwords");
+  }
+
+  #pause(ms: Millis): Promise<void> {
+    return new Promise((resolve) => this.#clock.timer(ms, resolve));
+  }
+}
+
+/** A token bucket for each key. */
+class GuessBudgets {
+  readonly #guessesMax: number;
+  readonly #intervalMs: Millis;
+  /** When each bucket is full again. */
+  readonly #fullAt = new Map<string, Millis>();
+
+  constructor(guessesMax: number, intervalMs: Millis) {
+    this.#guessesMax = guessesMax;
+    this.#intervalMs = intervalMs;
+  }
+
+  isSpent(key: string, now: Millis): boolean {
+    return (this.#fullAt.get(key) ?? now) - now > (this.#guessesMax - 1) * this.#intervalMs;
+  }
+
+  spend(key: string, now: Millis): void {
+    const fullAt = Math.max(this.#fullAt.get(key) ?? now, now) + this.#intervalMs;
+    // The map keeps the order of insertion, so the oldest key is first.
+    this.#fullAt.delete(key);
+    forgetOldest(this.#fullAt.set(key, fullAt));
+  }
+}
+
+function forgetOldest(remembered: Set<string> | Map<string, unknown>): void {
+  const [oldest] = remembered.keys();
+  if (remembered.size > REMEMBERED_MAX && oldest !== undefined) remembered.delete(oldest);
+}
