@@ -9,11 +9,14 @@ import { CallAbortedError, OverloadedError } from "@holdfast/replica";
 
 /** Wrong passwords for one user from one address: this many at once, then one per interval. */
 const USER_GUESSES_MAX = 10;
-const USER_INTERVAL_MS: Millis = 1_000;
+const USER_INTERVAL_MS: Millis = 500;
 /** The same for all users from one address. */
 const ADDRESS_GUESSES_MAX = 100;
 const ADDRESS_INTERVAL_MS: Millis = 200;
-/** A throttled login waits this long. If nobody guesses meanwhile, it is then checked. */
+/**
+ * A throttled login waits this long. If nobody guesses meanwhile, it is then checked. The SDK gives
+ * a node 1.5 s to open a session, and would not show a later rejection.
+ */
 const THROTTLED_MS: Millis = Math.max(USER_INTERVAL_MS, ADDRESS_INTERVAL_MS);
 /** A repeated wrong password needs no hash. This pause keeps its client from spinning. */
 const REPEATED_MS: Millis = 100;
