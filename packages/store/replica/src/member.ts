@@ -343,6 +343,11 @@ export class Member {
     this.admin.failAll();
   }
 
+  /** See {@link LogWriter.probeDisk}. */
+  probeDisk(): void {
+    this.#logWriter.probeDisk();
+  }
+
   /**
    * Resolves when everything is closed. With `flush`, it first makes the applied entries durable.
    */

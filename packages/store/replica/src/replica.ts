@@ -274,6 +274,11 @@ export class Replica implements ReplicaApi {
     return decisions;
   }
 
+  /** Causes a WAL write that changes nothing, so that an idle node can measure its disk. */
+  probeDisk(): void {
+    this.#serving()?.probeDisk();
+  }
+
   /** What the leader has observed of the members; `undefined` on all others. */
   healingView(): HealingView | undefined {
     return this.#serving()?.admin.healing.view();

@@ -62,8 +62,11 @@ export function findOutliers(
   for (const name of new Set(links.flatMap(({ ends }) => ends))) add(slowNetwork(name, links));
   const unexplained = links.filter(({ ends }) => !ends.some((end) => found.has(end)));
   const leader = [...cluster.values()].find((vitals) => vitals.leader !== undefined)?.leader;
-  for (const link of unexplained) add(badLink(link, unexplained, degraded, leader));
+  const bad = unexplained.flatMap((link) => badLink(link, unexplained, degraded, leader) ?? []);
+  for (const outlier of bad) if (outlier.peer === leader) add(outlier);
   for (const name of cluster.keys()) add(slowApply(name, cluster));
+  // A link between followers comes last, so that it hides no other fault of its node.
+  for (const outlier of bad) add(outlier);
   return [...found.values()];
 }
 
@@ -127,7 +130,7 @@ function compare(name: string, signal: Signal, cluster: ClusterVitals, allowance
 }
 
 /** The upper median, so that a slow majority has no outlier. */
-function peerMedian(
+export function peerMedian(
   name: string,
   signal: Signal | "peakLagMs",
   cluster: ClusterVitals,
@@ -178,7 +181,9 @@ function badLink(
       severityMs: link.networkMs,
     };
   // A single link is weaker evidence than most links of a node, so it needs twice the ratio.
-  const others = links.filter((other) => other !== link).map(({ excessMs }) => excessMs);
+  const others = links
+    .filter((other) => other !== link && Number.isFinite(other.excessMs))
+    .map(({ excessMs }) => excessMs);
   if (others.length === 0 || link.networkMs < 2 * OUTLIER_RATIO * Math.max(...others))
     return undefined;
   const detail = `latency or packet loss is adding ${format(link.excessMs)} to its round trips to ${peer}`;

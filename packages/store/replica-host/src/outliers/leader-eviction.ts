@@ -85,25 +85,35 @@ export class LeaderEviction {
     this.#transfer(replicas.default, successor, why);
   }
 
-  /** Prefers the leader zone, then the voters nearest to a quorum, and rotates between equals. */
+  /**
+   * A successor must reach all voters that this node reaches. Prefers those that reach the other
+   * members too, then the leader zone, then the voters nearest to a quorum, and rotates between
+   * equals.
+   */
   #successor(open: OpenReplica, { role, membership }: ReplicaStatus): MemberProfile | undefined {
     if (role !== "leader") return undefined;
     const { outliers, links, replicas } = this.#deps;
     const view = open.replica.healingView();
     const voters = namesOf(membership.voters, membership);
+    const all = membership.profiles.map(({ name }) => name);
+    const reaches = (name: string, peers: readonly string[]): boolean =>
+      !outliers.cluster
+        .get(name)
+        ?.unreachable.some((peer) => peers.includes(peer) && links.named(peer) !== undefined);
     const eligible = membership.profiles.filter(
       ({ id, name }) =>
         name !== this.#host.self.name &&
         membership.voters.includes(id) &&
         view?.observed(id).condition === "healthy" &&
         outliers.isHealthy(name) &&
-        outliers.cluster.get(name)?.isDiskLow === false,
+        outliers.cluster.get(name)?.isDiskLow === false &&
+        reaches(name, voters),
     );
     const { leaderZone } = open.services.keyspace?.() ?? replicas.options.healing;
-    const inZone = eligible.filter(
-      ({ name }) => leaderZone && links.named(name)?.zone === leaderZone,
+    const candidates = prefer(
+      prefer(eligible, ({ name }) => reaches(name, all)),
+      ({ name }) => Boolean(leaderZone) && links.named(name)?.zone === leaderZone,
     );
-    const candidates = inZone.length > 0 ? inZone : eligible;
     const rttOf = ({ name }: MemberProfile): Millis => quorumRttMs(name, voters, outliers.cluster);
     const bestMs = Math.min(...candidates.map(rttOf));
     const nearest = candidates.filter((one) => rttOf(one) <= bestMs + DISTANCE_MS / 2);
@@ -123,4 +133,10 @@ export class LeaderEviction {
         logger.warn({ reason: messageOf(error) }, "leadership transfer failed"),
       );
   }
+}
+
+/** Returns the preferred items, or all if there are none. */
+function prefer<Item>(items: readonly Item[], isPreferred: (item: Item) => boolean): readonly Item[] {
+  const preferred = items.filter(isPreferred);
+  return preferred.length > 0 ? preferred : items;
 }

@@ -1,8 +1,8 @@
 import type { LogIndex, Millis } from "@holdfast/base";
 import type { Vitals } from "@holdfast/keyspaces";
 import type { Replica, ReplicaStatus } from "@holdfast/replica";
-import { STALLED_DISK_MS } from "./find-outliers.ts";
-import { SampleWindow } from "./sample-window.ts";
+import { NOISE_MS, OUTLIER_RATIO, STALLED_DISK_MS } from "./find-outliers.ts";
+import { BUCKET_MS, SampleWindow } from "./sample-window.ts";
 
 /** A WAL write is allowed the time that its size takes at 20 MB/s. */
 const DISK_BYTES_PER_MS = 20_000;
@@ -26,6 +26,10 @@ export class NodeMeter {
   readonly #applies = new SampleWindow();
   /** For each replica, a commit index and the time at which it was seen. */
   readonly #commits = new WeakMap<Replica, { readonly index: LogIndex; readonly at: Millis }>();
+  /** When the last completed WAL write began. */
+  #writeBeganAt: Millis = Number.NEGATIVE_INFINITY;
+  /** The last known fsync latency of the peers. */
+  #peerFsyncMs: Millis = 0;
   #written = { bytes: 0, since: 0 };
   #busyUntil: Millis = 0;
   #cpuMs: Millis = 0;
@@ -47,9 +51,25 @@ export class NodeMeter {
 
   walWritten(tookMs: Millis, bytes: number, now: Millis): void {
     this.#fsyncs.add(Math.max(0, tookMs - bytes / DISK_BYTES_PER_MS), now);
+    this.#writeBeganAt = now - tookMs;
     if (now - this.#written.since > BULK_WINDOW_MS) this.#written = { bytes: 0, since: now };
     this.#written.bytes += bytes;
     if (this.#written.bytes > BULK_BYTES) this.#busyUntil = now + BUSY_MS;
+  }
+
+  /** @param fsyncMs The peers' median; `undefined` if they are idle. */
+  peersMeasured(fsyncMs: Millis | undefined): void {
+    this.#peerFsyncMs = fsyncMs ?? this.#peerFsyncMs;
+  }
+
+  /**
+   * Whether the node should cause a WAL write, because its clients cause too few for a verdict.
+   *
+   * @param hasSlowDisk Whether any node's disk is an outlier. That verdict lasts only while all
+   * nodes have samples to compare.
+   */
+  needsDiskProbe(hasSlowDisk: boolean, now: Millis): boolean {
+    return now - this.#writeBeganAt >= BUCKET_MS && (hasSlowDisk || this.#isLastFsyncSlow(now));
   }
 
   sampleReplica(replica: Replica, status: ReplicaStatus, now: Millis): void {
@@ -80,8 +100,19 @@ export class NodeMeter {
       lagMs: this.#lag.sustained("mean", now) ?? 0,
       peakLagMs: this.#lag.sustained("max", now) ?? 0,
       stallMs: isStarved ? this.#lastStallMs : this.#stalls.sustained("max", now),
-      fsyncMs: isWriteStalled ? pendingMs : this.#fsyncs.sustained("mean", now),
+      fsyncMs: isWriteStalled ? pendingMs : this.#fsyncMs(now),
       applyMs: this.#applies.sustained("max", now),
     };
+  }
+
+  /** One fsync can show that a disk is healthy, but not that it is slow. */
+  #fsyncMs(now: Millis): Millis | undefined {
+    const sustained = this.#fsyncs.sustained("mean", now);
+    return sustained ?? (this.#isLastFsyncSlow(now) ? undefined : this.#fsyncs.latest(now));
+  }
+
+  #isLastFsyncSlow(now: Millis): boolean {
+    const slowMs = Math.max(NOISE_MS.fsyncMs, OUTLIER_RATIO * this.#peerFsyncMs);
+    return (this.#fsyncs.latest(now) ?? 0) >= slowMs;
   }
 }

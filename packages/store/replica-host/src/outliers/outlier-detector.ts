@@ -12,6 +12,7 @@ import {
   findOutliers,
   NOISE_MS,
   type Outlier,
+  peerMedian,
 } from "./find-outliers.ts";
 import { LinkMeter } from "./link-meter.ts";
 import { NodeMeter } from "./node-meter.ts";
@@ -198,12 +199,20 @@ export class OutlierDetector {
       this.#meter.sampleReplica(open.replica, status, now);
       hasStale ||= stalenessOf(status) > 1;
     }
+    this.#probeDiskIfIdle(now);
     const isFast = now < this.#fastUntil;
     const isDue = this.#frames >= this.#framesPerRound || now - this.#probedAt >= PROBE_MS.idle;
     const isUnsettled = hasStale || this.degraded.length > 0 || this.#ownStale > 0;
     if (isFast || isDue || isUnsettled) this.#review(statuses, now);
     if (isFast) this.#probeFastUntil(now);
     else if (isUnsettled || this.#parts.links.addresses.length > 1) this.#schedule(SAMPLE_MS);
+  }
+
+  #probeDiskIfIdle(now: Millis): void {
+    const hasSlowDisk = this.#outliers.some(({ cause }) => cause === "disk");
+    if (this.#peers.size === 0 || !this.#meter.needsDiskProbe(hasSlowDisk, now)) return;
+    this.#parts.replicas.default.replica.probeDisk();
+    this.#suspect();
   }
 
   get #ownStale(): number {
@@ -225,6 +234,7 @@ export class OutlierDetector {
         cluster.set(name, { ...probe.vitals, ageMs });
     }
     this.cluster = cluster;
+    this.#meter.peersMeasured(peerMedian(this.#host.self.name, "fsyncMs", cluster));
     this.#outliers = findOutliers(
       cluster,
       this.degraded.map(({ name }) => name),
@@ -232,7 +242,10 @@ export class OutlierDetector {
     const hasSlowLink = vitals.links.some(({ excessMs = 0 }) => excessMs > NOISE_MS.excessMs);
     if (hasSlowLink || this.#outliers.length > 0) this.#suspect();
     const voters = namesOf(membership.voters, membership);
-    this.#setDegraded(this.#verdicts.update(this.#outliers, { all, voters }, now));
+    const leaders = [...statuses.values()].flatMap(({ leader, membership }) =>
+      leader === undefined ? [] : namesOf([leader], membership),
+    );
+    this.#setDegraded(this.#verdicts.update(this.#outliers, { all, voters, leaders }, now));
     for (const listener of this.#reviewListeners) listener(statuses);
     this.#sendProbes(vitals, now);
   }

@@ -1,6 +1,6 @@
 import type { Millis } from "@holdfast/base";
 
-const BUCKET_MS: Millis = 1_000;
+export const BUCKET_MS: Millis = 1_000;
 const BUCKETS = 5;
 const SUSTAINED_BUCKETS = 3;
 
@@ -31,6 +31,12 @@ export class SampleWindow {
     bucket.mean += (value - bucket.mean) / ++bucket.count;
     bucket.min = Math.min(bucket.min, value);
     bucket.max = Math.max(bucket.max, value);
+  }
+
+  /** The mean of the last bucket; `undefined` if it has expired. */
+  latest(now: Millis): number | undefined {
+    const bucket = this.#buckets.at(-1);
+    return bucket && now - bucket.startedAt < this.#expiryMs ? bucket.mean : undefined;
   }
 
   /**

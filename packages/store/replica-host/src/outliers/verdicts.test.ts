@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import type { Outlier } from "./find-outliers.ts";
 import { CONFIRM_MS, RECOVERY_MS, Verdicts } from "./verdicts.ts";
 
 /** Returns a function that reports outliers for some time, and returns the degraded nodes. */
@@ -10,7 +11,7 @@ function observer(all = "abc", voters = all) {
       (name) =>
         ({ name, cause: "disk", detail: "", severityMs: name === worst ? 900 : 30 }) as const,
     );
-    const nodes = { all: [...all], voters: [...voters] };
+    const nodes = { all: [...all], voters: [...voters], leaders: [] };
     verdicts.update(outliers, nodes, now);
     now += forMs;
     return verdicts
@@ -60,3 +61,27 @@ test("a lasting mild fault does not hide a severe one on another node", () => {
   expect(observe("ab", CONFIRM_MS)).toBe("b");
   expect(observe("bc", CONFIRM_MS, "c")).toBe("c");
 });
+
+const CUT = { cause: "link", detail: "", severityMs: Number.POSITIVE_INFINITY } as const;
+const SLOW = { cause: "disk", detail: "", severityMs: 30 } as const;
+/** From the least to the most harmful. Node `a` leads. */
+const FAULTS: readonly Outlier[] = [
+  { ...CUT, name: "d", peer: "c" },
+  { ...SLOW, name: "b" },
+  { ...CUT, name: "c", peer: "a" },
+  { ...SLOW, name: "a" },
+];
+
+test.for(FAULTS.flatMap((worse, at) => FAULTS.slice(0, at).map((milder) => ({ worse, milder }))))(
+  "the $worse.cause of $worse.name displaces the $milder.cause of $milder.name",
+  ({ worse, milder }) => {
+    const verdicts = new Verdicts();
+    const nodes = { all: [..."abcd"], voters: [..."abc"], leaders: ["a"] };
+    const degradedAt = (now: number, ...outliers: Outlier[]) =>
+      verdicts.update(outliers, nodes, now).map(({ name }) => name);
+    degradedAt(0, milder);
+    expect(degradedAt(5_000, milder, worse)).toEqual([milder.name]);
+
+    expect(degradedAt(10_000, milder, worse)).toEqual([worse.name]);
+  },
+);

@@ -10,6 +10,8 @@ export const RECOVERY_MS = { first: 10_000, max: 160_000 } as const;
 /** Degrading again within this time after a recovery is a relapse. */
 const RELAPSE_MS: Millis = 60_000;
 const DISPLACE_FACTOR = 2;
+/** Whose calls a fault delays. */
+const HARM = { nobody: 0, ownClients: 1, allClients: 2 } as const;
 
 interface Verdict {
   node: DegradedNode;
@@ -23,9 +25,14 @@ interface Verdict {
 export interface ClusterNodes {
   readonly all: readonly string[];
   readonly voters: readonly string[];
+  /** The nodes that lead a keyspace. */
+  readonly leaders: readonly string[];
 }
 
-/** Turns momentary outliers into stable verdicts, for at most a minority of nodes and of voters. */
+/**
+ * Turns momentary outliers into stable verdicts, for at most a minority of nodes and of voters. If
+ * there are more, those that harm clients most are degraded.
+ */
 export class Verdicts {
   #degraded: readonly DegradedNode[] = [];
   #outlierSince = new Map<string, Millis>();
@@ -41,13 +48,16 @@ export class Verdicts {
         this.#verdicts.delete(name);
     }
     const degraded: DegradedNode[] = [];
-    // A current outlier displaces a recovering node, or one whose fault is much milder.
+    const harmOf = ({ node }: Verdict): number => harmTo(node, nodes.leaders);
+    const isHarmful = (verdict: Verdict): number => Number(harmOf(verdict) > HARM.nobody);
+    // Among harmful faults, a current outlier displaces a recovering node, one that harms fewer
+    // clients, or one whose fault is much milder.
     const weightOf = ({ node, severityMs }: Verdict): number =>
       severityMs * (this.#degraded.some(({ name }) => name === node.name) ? DISPLACE_FACTOR : 1);
     const ranked = [...this.#verdicts.values()]
       .filter(({ seenAt, recoveryMs }) => now - seenAt < recoveryMs)
       .sort(
-        (a, b) => b.seenAt - a.seenAt || weightOf(b) - weightOf(a) || compareNodes(a.node, b.node),
+        (a, b) => isHarmful(b) - isHarmful(a) || b.seenAt - a.seenAt || harmOf(b) - harmOf(a) || weightOf(b) - weightOf(a) || compareNodes(a.node, b.node),
       );
     for (const { node } of ranked) {
       const marked = [...degraded, node];
@@ -80,6 +90,12 @@ export class Verdicts {
       : RECOVERY_MS.first;
     this.#verdicts.set(node.name, { node, severityMs, seenAt: now, causeSeenAt: now, recoveryMs });
   }
+}
+
+/** Only a link to a leader carries writes. A slow leader delays them on all nodes. */
+function harmTo({ name, peer }: DegradedNode, leaders: readonly string[]): number {
+  if (peer === undefined) return leaders.includes(name) ? HARM.allClients : HARM.ownClients;
+  return leaders.includes(name) || leaders.includes(peer) ? HARM.ownClients : HARM.nobody;
 }
 
 /** Orders by cause and then by name, so that all nodes choose the same minority. */

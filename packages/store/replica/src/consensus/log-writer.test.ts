@@ -12,11 +12,11 @@ const SEGMENT = { directory: "wal", segmentBytes: 64 * KIB, logger: silentLogger
 /** Writes one batch. Resolves when it is durable, and rejects if the write fails. */
 async function written(files: Files, batch: PersistBatch, writeBytesMax = 16 * KIB) {
   const { log } = await WriteAheadLog.open({ files, ...SEGMENT });
-  return new Promise<{ log: WriteAheadLog; persisted: number }>((resolve, reject) => {
-    const writer = new LogWriter({
+  return new Promise<{ log: WriteAheadLog; persisted: number; writer: LogWriter }>((resolve, reject) => {
+    const writer: LogWriter = new LogWriter({
       core: {
         enqueue: (input) => {
-          if (input.kind === "persisted") resolve({ log, persisted: input.seq });
+          if (input.kind === "persisted") resolve({ log, persisted: input.seq, writer });
         },
       },
       log,
@@ -90,4 +90,18 @@ test("after a crash between two writes of a batch, the commit index is not beyon
   // Entry 5 is the last one of the first segment. Within a segment a frame is written whole or not
   // at all.
   expect(seen).toContain(5);
+});
+
+test("a disk probe writes a frame that changes nothing", async () => {
+  const files = new MemoryFiles();
+  const { log, writer } = await written(files, batchOf(entries(3, KIB)));
+  const [outline, { frames }] = [log.outline(FIRST_GROUP), log.stats()];
+
+  writer.probeDisk();
+  await writer.stop();
+
+  expect(log.stats().frames).toBe(frames + 1);
+  await log.close();
+  const reopened = await WriteAheadLog.open({ files, ...SEGMENT });
+  expect(reopened.log.outline(FIRST_GROUP)).toEqual(outline);
 });

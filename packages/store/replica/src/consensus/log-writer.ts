@@ -62,6 +62,18 @@ export class LogWriter {
     this.#writing ??= this.#writeQueue();
   }
 
+  /**
+   * Writes the durable hard state again, which changes nothing but measures the disk. Does nothing
+   * during another write, or if the disk is full.
+   */
+  probeDisk(): void {
+    if (this.#writing !== undefined || this.#isStopped) return;
+    const { log } = this.#deps;
+    if (log.diskFullReason !== undefined) return;
+    const { hardState } = log.head(FIRST_GROUP);
+    this.#writing = this.#writeQueue({ group: FIRST_GROUP, hardState });
+  }
+
   /** Resolves when the current write has ended. Discards the queue. */
   async stop(): Promise<void> {
     this.#isStopped = true;
@@ -70,17 +82,14 @@ export class LogWriter {
     await this.#writing;
   }
 
-  async #writeQueue(): Promise<void> {
-    const { core, log, installed, fail, clock, observe, stalls } = this.#deps;
+  async #writeQueue(probe?: WalWrite): Promise<void> {
+    const { core, installed, fail } = this.#deps;
     try {
+      if (probe !== undefined) await this.#append([probe], 0);
       while (this.#queue.length > 0 && !this.#isStopped) {
         const batches = this.#queue;
         this.#queue = [];
-        const start = clock.now();
-        stalls?.begun(start);
-        await log.append(this.#allWalWrites(batches));
-        stalls?.ended();
-        observe.logWritten((clock.now() - start) / 1000, payloadBytes(batches));
+        await this.#append(this.#allWalWrites(batches), payloadBytes(batches));
         for (const { install } of batches) if (install !== undefined) installed(install);
         const last = batches.at(-1);
         if (last !== undefined) core.enqueue({ kind: "persisted", seq: last.seq });
@@ -91,6 +100,15 @@ export class LogWriter {
     } finally {
       this.#writing = undefined;
     }
+  }
+
+  async #append(writes: readonly WalWrite[], bytes: number): Promise<void> {
+    const { log, clock, observe, stalls } = this.#deps;
+    const start = clock.now();
+    stalls?.begun(start);
+    await log.append(writes);
+    stalls?.ended();
+    observe.logWritten((clock.now() - start) / 1000, bytes);
   }
 
   /** Like `flatMap`, which V8 does not optimize. */
