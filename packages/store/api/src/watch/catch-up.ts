@@ -66,7 +66,8 @@ export class CatchUp {
 
   constructor(deps: CatchUpDeps) {
     this.#deps = deps;
-    this.#burst = new WatchBurst(deps.clock, () => this.resume());
+    this.#burst = new WatchBurst({
+clock: deps.clock, pagesFrom: (revision) => this.#pagesFrom(revision, this.#newest), ended: () => this.resume() });
     this.#pageRevisions = deps.limits.pageEvents;
   }
 
@@ -76,7 +77,7 @@ export class CatchUp {
 
   add(watcher: Watcher): void {
     if (watcher.state === "new" && !this.#isStopped)
-      this.#burst.add(watcher, this.#pagesBehind(watcher, this.#newest));
+      this.#burst.add(watcher);
     watcher.state = "behind";
     this.#watchers.add(watcher);
     this.#ranges.add(watcher.range, watcher);
@@ -106,8 +107,8 @@ export class CatchUp {
   }
 
   /** At least 1. An estimate, because revisions differ in size. */
-  #pagesBehind({ nextRevision }: Watcher, newest: Revision): number {
-    return Math.max(1, (newest + 1 - nextRevision) / this.#pageRevisions);
+  #pagesFrom(revision: Revision, newest: Revision): number {
+    return Math.max(1, (newest + 1 - revision) / this.#pageRevisions);
   }
 
   async #run(): Promise<void> {
@@ -144,7 +145,7 @@ export class CatchUp {
   /** Returns the watches for which the next pages are read: one of each tier. */
   #next(): readonly Watcher[] {
     const newest = this.#newest;
-    const pagesOf = (watcher: Watcher): number => this.#pagesBehind(watcher, newest);
+    const pagesOf = (watcher: Watcher): number => this.#pagesFrom(watcher.nextRevision, newest);
     const ready = [...this.#watchers].filter(
       (one) => this.#canTake(one) && (pagesOf(one) <= NEAR_PAGES || !this.#burst.holds(one)),
     );

@@ -1,4 +1,4 @@
-import type { Clock, Millis } from "@holdfast/base";
+import type { Clock, Millis, Revision } from "@holdfast/base";
 import type { Watcher } from "./watcher.ts";
 
 /** Fewer new watches than this never wait. */
@@ -9,30 +9,34 @@ const INTERVAL_MS: Millis = 100;
 const BURST_MS_PER_PAGE: Millis = 50;
 const BURST_MS_MAX: Millis = 5_000;
 
+interface WatchBurstDeps {
+  readonly clock: Clock;
+  /** Estimates the length of the history from a revision on. */
+  pagesFrom(revision: Revision): number;
+  /** Called when the watches of a burst no longer wait. */
+  ended(): void;
+}
+
 /**
  * Collects the new watches that arrive in quick succession, as they do after a restart. If they
  * started reading at once, the history would be read again and again for the later ones.
  */
 export class WatchBurst {
-  readonly #clock: Clock;
-  readonly #ended: () => void;
+  readonly #deps: WatchBurstDeps;
   readonly #watchers = new Set<Watcher>();
   #arrivals = 0;
-  #pagesMax = 0;
+  #oldest: Revision = Number.POSITIVE_INFINITY;
   #hasGrown = false;
   #cancelTimer: (() => void) | undefined;
 
-  /** @param ended Called when the watches of a burst no longer wait. */
-  constructor(clock: Clock, ended: () => void) {
-    this.#clock = clock;
-    this.#ended = ended;
+  constructor(deps: WatchBurstDeps) {
+    this.#deps = deps;
   }
 
-  /** @param pages The estimated length of the history that the watch needs. */
-  add(watcher: Watcher, pages: number): void {
+  add(watcher: Watcher): void {
     this.#watchers.add(watcher);
     this.#arrivals += 1;
-    this.#pagesMax = Math.max(this.#pagesMax, pages);
+    this.#oldest = Math.min(this.#oldest, watcher.nextRevision);
     this.#hasGrown = true;
     if (this.#cancelTimer === undefined) this.#continue(0);
   }
@@ -51,15 +55,16 @@ export class WatchBurst {
   }
 
   #continue(ageMs: Millis): void {
-    if (this.#hasGrown && ageMs < Math.min(this.#pagesMax * BURST_MS_PER_PAGE, BURST_MS_MAX)) {
+    const pages = this.#deps.pagesFrom(this.#oldest);
+    if (this.#hasGrown && ageMs < Math.min(pages * BURST_MS_PER_PAGE, BURST_MS_MAX)) {
       this.#hasGrown = false;
-      this.#cancelTimer = this.#clock.timer(INTERVAL_MS, () => this.#continue(ageMs + INTERVAL_MS));
+      this.#cancelTimer = this.#deps.clock.timer(INTERVAL_MS, () => this.#continue(ageMs + INTERVAL_MS));
       return;
     }
     this.#cancelTimer = undefined;
     this.#arrivals = 0;
-    this.#pagesMax = 0;
+    this.#oldest = Number.POSITIVE_INFINITY;
     this.#watchers.clear();
-    this.#ended();
+    this.#deps.ended();
   }
 }
