@@ -217,7 +217,8 @@ export class Authenticator {
     { password, mac }: { readonly password: string; readonly mac: Buffer },
     address: string,
   ): Promise<boolean> {
-    if (user === undefined || user.password.length === 0) return compareDummyHash(password, address);
+    if (user === undefined || user.password.length === 0)
+      return compareDummyHash(password, address);
     const known = this.#known.get(name);
     if (known?.user.password === user.password && timingSafeEqual(known.mac, mac)) return true;
     if (!(await matchesHash(password, user.password, address))) return false;

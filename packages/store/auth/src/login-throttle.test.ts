@@ -55,7 +55,9 @@ test("concurrent guesses for a user are limited to two per second, even between 
 
   await repeat(70, (at) => [logIn("right"), logIn(`${at}`)]);
 
-  expect(checked.filter((password) => password !== "right").length).toBeLessThanOrEqual(10 + 2 * 70);
+  expect(checked.filter((password) => password !== "right").length).toBeLessThanOrEqual(
+    10 + 2 * 70,
+  );
   expect(warnings).toEqual(Array(2).fill({ user: "alice", address: "10.0.0.1" }));
 });
 

@@ -79,10 +79,7 @@ export async function compareDummyHash(password: string, address: string): Promi
   return false;
 }
 
-async function inTurn(
-  address: string,
-  job: () => Promise<Buffer>,
-): Promise<Buffer> {
+async function inTurn(address: string, job: () => Promise<Buffer>): Promise<Buffer> {
   const ofAddress = loginsByAddress.get(address) ?? new Semaphore(1);
   loginsByAddress.set(address, ofAddress);
   try {

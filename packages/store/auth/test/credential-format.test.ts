@@ -14,7 +14,5 @@ test("tokens never change, because nodes of two versions must accept each other'
 test("a stored hash of version 1 matches its password", async () => {
   const hex = readFileSync(new URL("./golden/password-1.hex", import.meta.url), "utf8");
 
-  expect(
-    await matchesHash("example", Buffer.from(hex.trim(), "hex"), ""),
-  ).toBe(true);
+  expect(await matchesHash("example", Buffer.from(hex.trim(), "hex"), "")).toBe(true);
 });

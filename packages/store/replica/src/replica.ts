@@ -288,9 +288,8 @@ export class Replica implements ReplicaApi {
    * See {@link import("./membership/membership-changes.ts").MembershipChanges.replaceCatalogue}.
    */
   replaceCatalogue(basedOn: LogIndex, catalogue: string): Promise<boolean> {
-    return (
-      this.#serving()?.admin.changes.replaceCatalogue(basedOn, catalogue) ?? this.#notServing()
-    );
+    const { admin } = this.#serving() ?? {};
+    return admin?.changes.replaceCatalogue(basedOn, catalogue) ?? this.#notServing();
   }
 
   transferLeadership(to: MemberId | undefined, call: ReplicaCall): Promise<MemberId> {

@@ -67,7 +67,10 @@ export class CatchUp {
   constructor(deps: CatchUpDeps) {
     this.#deps = deps;
     this.#burst = new WatchBurst({
-clock: deps.clock, pagesFrom: (revision) => this.#pagesFrom(revision, this.#newest), ended: () => this.resume() });
+      clock: deps.clock,
+      pagesFrom: (revision) => this.#pagesFrom(revision, this.#newest),
+      ended: () => this.resume(),
+    });
     this.#pageRevisions = deps.limits.pageEvents;
   }
 
@@ -76,8 +79,7 @@ clock: deps.clock, pagesFrom: (revision) => this.#pagesFrom(revision, this.#newe
   }
 
   add(watcher: Watcher): void {
-    if (watcher.state === "new" && !this.#isStopped)
-      this.#burst.add(watcher);
+    if (watcher.state === "new" && !this.#isStopped) this.#burst.add(watcher);
     watcher.state = "behind";
     this.#watchers.add(watcher);
     this.#ranges.add(watcher.range, watcher);

@@ -7,7 +7,7 @@ const BURST_WATCHES = 8;
 const INTERVAL_MS: Millis = 100;
 /** A burst lasts about ten times as long as reading its history takes, up to the maximum. */
 const BURST_MS_PER_PAGE: Millis = 50;
-const BURST_MS_MAX: Millis = 5_000;
+const BURST_MS_MAX = 5_000;
 
 interface WatchBurstDeps {
   readonly clock: Clock;
@@ -58,7 +58,9 @@ export class WatchBurst {
     const pages = this.#deps.pagesFrom(this.#oldest);
     if (this.#hasGrown && ageMs < Math.min(pages * BURST_MS_PER_PAGE, BURST_MS_MAX)) {
       this.#hasGrown = false;
-      this.#cancelTimer = this.#deps.clock.timer(INTERVAL_MS, () => this.#continue(ageMs + INTERVAL_MS));
+      this.#cancelTimer = this.#deps.clock.timer(INTERVAL_MS, () =>
+        this.#continue(ageMs + INTERVAL_MS),
+      );
       return;
     }
     this.#cancelTimer = undefined;

@@ -66,7 +66,12 @@ test.each<[string, string, Changes, Record<string, number>]>([
   ],
   ["one slow link", "a link", {}, { ab: 100 }],
   ["one cut link", "c link", {}, { bc: CUT }],
-  ["slow apply beside a cut link between followers", "c apply", { c: { applyMs: 5_000 } }, { ac: CUT }],
+  [
+    "slow apply beside a cut link between followers",
+    "c apply",
+    { c: { applyMs: 5_000 } },
+    { ac: CUT },
+  ],
   ["a dead node", "", { c: { ageMs: 3_000 } }, { ac: CUT, bc: CUT }],
   ["slow apply", "c apply", { c: { applyMs: 5_000 } }, {}],
 ])("%s gives the outliers %j", (_, expected, changes, links) => {

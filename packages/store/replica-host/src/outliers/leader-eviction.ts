@@ -136,7 +136,10 @@ export class LeaderEviction {
 }
 
 /** Returns the preferred items, or all if there are none. */
-function prefer<Item>(items: readonly Item[], isPreferred: (item: Item) => boolean): readonly Item[] {
+function prefer<Item>(
+  items: readonly Item[],
+  isPreferred: (item: Item) => boolean,
+): readonly Item[] {
   const preferred = items.filter(isPreferred);
   return preferred.length > 0 ? preferred : items;
 }

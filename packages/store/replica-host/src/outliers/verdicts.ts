@@ -57,7 +57,12 @@ export class Verdicts {
     const ranked = [...this.#verdicts.values()]
       .filter(({ seenAt, recoveryMs }) => now - seenAt < recoveryMs)
       .sort(
-        (a, b) => isHarmful(b) - isHarmful(a) || b.seenAt - a.seenAt || harmOf(b) - harmOf(a) || weightOf(b) - weightOf(a) || compareNodes(a.node, b.node),
+        (a, b) =>
+          isHarmful(b) - isHarmful(a) ||
+          b.seenAt - a.seenAt ||
+          harmOf(b) - harmOf(a) ||
+          weightOf(b) - weightOf(a) ||
+          compareNodes(a.node, b.node),
       );
     for (const { node } of ranked) {
       const marked = [...degraded, node];

@@ -26,7 +26,11 @@ export const PROBE_TARGETS: readonly FuzzTarget[] = [
         const { data } = PROBE.request.safeParse({ ...probe, vitals: editValue(random, vitals) });
         cluster.set(pick(random, NAMES), { ...(data ?? probe).vitals, ageMs: ms() });
 
-        const degraded = verdicts.update(findOutliers(cluster), { all: NAMES, voters: NAMES, leaders: ["n1"] }, now);
+        const degraded = verdicts.update(
+          findOutliers(cluster),
+          { all: NAMES, voters: NAMES, leaders: ["n1"] },
+          now,
+        );
 
         assert.ok(degraded.length <= 2, "a majority is degraded");
         for (const { name, detail } of degraded) {

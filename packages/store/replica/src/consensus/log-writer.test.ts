@@ -12,24 +12,26 @@ const SEGMENT = { directory: "wal", segmentBytes: 64 * KIB, logger: silentLogger
 /** Writes one batch. Resolves when it is durable, and rejects if the write fails. */
 async function written(files: Files, batch: PersistBatch, writeBytesMax = 16 * KIB) {
   const { log } = await WriteAheadLog.open({ files, ...SEGMENT });
-  return new Promise<{ log: WriteAheadLog; persisted: number; writer: LogWriter }>((resolve, reject) => {
-    const writer: LogWriter = new LogWriter({
-      core: {
-        enqueue: (input) => {
-          if (input.kind === "persisted") resolve({ log, persisted: input.seq, writer });
+  return new Promise<{ log: WriteAheadLog; persisted: number; writer: LogWriter }>(
+    (resolve, reject) => {
+      const writer: LogWriter = new LogWriter({
+        core: {
+          enqueue: (input) => {
+            if (input.kind === "persisted") resolve({ log, persisted: input.seq, writer });
+          },
         },
-      },
-      log,
-      membershipCodec: { encode: () => new Uint8Array(), decode: () => never() },
-      clock: new ManualTime(),
-      writeBytesMax,
-      directoryOf: never,
-      installed: never,
-      observe: { logWritten: () => undefined },
-      fail: reject,
-    });
-    writer.write(batch);
-  });
+        log,
+        membershipCodec: { encode: () => new Uint8Array(), decode: () => never() },
+        clock: new ManualTime(),
+        writeBytesMax,
+        directoryOf: never,
+        installed: never,
+        observe: { logWritten: () => undefined },
+        fail: reject,
+      });
+      writer.write(batch);
+    },
+  );
 }
 
 function never(): never {

@@ -1,18 +1,18 @@
 import { status } from "@grpc/grpc-js";
 import { ReplicaCalls } from "@holdfast/api";
 import { Authenticator, hashPassword } from "@holdfast/auth";
-import { Semaphore } from "@holdfast/base";
+import { type Clock, Semaphore } from "@holdfast/base";
 import { SystemClock } from "@holdfast/base/node";
 import { expect, onTestFinished, test } from "vitest";
+import { ManualClock } from "../manual-clock.ts";
 import { SecuredNode } from "./auth-fixture.ts";
 
 /** More than the hashes that may wait. */
 const MANY = 80;
 
 /** Returns a function that logs in from an address. The end of the test cancels the logins. */
-async function openNode() {
+async function openNode(clock: Clock = new SystemClock()) {
   const { replica } = (await SecuredNode.open()).edge;
-  const clock = new SystemClock();
   const authenticator = new Authenticator(replica, new ReplicaCalls({ clock, replica }), clock);
   const callers = new AbortController();
   onTestFinished(() => callers.abort());
@@ -74,20 +74,22 @@ test("a new password does not wait for the logins", async () => {
 });
 
 test("cancelled logins and a client with an outdated password do not delay the right password", async () => {
-  const { logIn } = await openNode();
+  // No time passes, so a delayed login would never end.
+  const { logIn } = await openNode(new ManualClock());
   for (let attempt = 0; attempt < 30; attempt++) {
     await expect(logIn("READ", "10.0.0.1", "READ", AbortSignal.abort())).rejects.toThrow();
   }
   const outdated = Array.from({ length: 30 }, () => logIn("READ", "10.0.0.1", "old"));
-  const right = logIn("READ", "10.0.0.1");
 
-  expect(await Promise.race([right, Promise.all(outdated)])).toEqual(expect.any(String));
-  for (const response of await Promise.all(outdated))
-    expect(response).toMatchObject({ code: status.INVALID_ARGUMENT });
+  expect(await logIn("READ", "10.0.0.1")).toEqual(expect.any(String));
+  expect(await Promise.race(outdated)).toMatchObject({ code: status.INVALID_ARGUMENT });
 });
 
 test("a throttled login is told so, even if the node remembers its password as the right one", async () => {
-  const { logIn } = await openNode();
+  // Pauses end, but the limit of guesses recovers only when the test says so.
+  let now = 0;
+  const system = new SystemClock();
+  const { logIn } = await openNode({ now: () => now, timer: (ms, fire) => system.timer(ms, fire) });
   await logIn("READ", "10.0.0.1");
 
   const guesses = Array.from({ length: MANY }, (_, at) => logIn("READ", "10.0.0.1", `${at}`));
@@ -95,6 +97,7 @@ test("a throttled login is told so, even if the node remembers its password as t
   await Promise.all(guesses);
 
   expect(last).toEqual({ code: status.UNAVAILABLE, details: expect.stringContaining("throttled") });
+  now += 500;
   expect(await logIn("READ", "10.0.0.1")).toEqual(expect.any(String));
 });
 
