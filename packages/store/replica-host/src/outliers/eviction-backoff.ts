@@ -38,6 +38,7 @@ export class EvictionBackoff {
   toSend(now: Millis): Eviction | undefined {
     const own = this.#own;
     if (own === undefined || now - own.at > own.backoffMs) return undefined;
-    return { agoMs: now - own.at, backoffMs: own.backoffMs };
+    // An eviction may start after the caller has read the clock. Peers reject a negative age.
+    return { agoMs: Math.max(0, now - own.at), backoffMs: own.backoffMs };
   }
 }
