@@ -8,7 +8,6 @@ import {
   toByteString,
 } from "@holdfast/base";
 import type { ReadRejection } from "@holdfast/protocol/commands";
-import type { ReplicaApi } from "@holdfast/replica";
 import type { HistoryPage } from "@holdfast/state-machine";
 import { HistorySweep } from "./history-sweep.ts";
 import { mayShareAt } from "./pending-events.ts";
@@ -20,12 +19,13 @@ import type { WatchLimits } from "./watch-messages.ts";
 import type { PageDelivery, Watcher } from "./watcher.ts";
 
 export interface CatchUpDeps {
-  readonly replica: ReplicaApi;
   readonly clock: Clock;
   readonly eventLoop: EventLoop;
   readonly logger: Logger;
   readonly history: WatchHistory;
   readonly limits: WatchLimits;
+  /** The revision of the live watches. A peer's feed may put it ahead of the local replica. */
+  newestRevision(): Revision;
   /**
    * Makes a watch live if the events that it lacks are in memory. Returns whether it is live now.
    */
@@ -105,7 +105,7 @@ export class CatchUp {
   }
 
   get #newest(): Revision {
-    return this.#deps.replica.status().revision;
+    return this.#deps.newestRevision();
   }
 
   /** At least 1. An estimate, because revisions differ in size. */

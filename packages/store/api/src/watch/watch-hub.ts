@@ -77,6 +77,7 @@ export class WatchHub {
     this.#recent = new RecentRevisions(this.#revision, limits);
     this.#catchUp = new CatchUp({
       ...deps,
+      newestRevision: () => this.#revision,
       tryMakeLive: (watcher) => this.#tryMakeLive(watcher),
       compacted: (watcher, compactRevision) => {
         this.remove(watcher);
