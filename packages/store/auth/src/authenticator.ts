@@ -104,6 +104,7 @@ export class Authenticator {
       address,
       fingerprint: Buffer.concat([mac, user?.password ?? Buffer.alloc(0)]).toString("base64"),
       signal: context.caller?.signal,
+      isRemembered: () => this.#isRemembered(userName, user, mac),
       isRight: () => this.#matches({ name: userName, user }, { password, mac }, address),
     });
     if (outcome === "throttled") return THROTTLED;
@@ -212,6 +213,12 @@ export class Authenticator {
     return bound !== undefined && bound !== this.#options.keyspace?.name;
   }
 
+  #isRemembered(name: UserName, user: User | undefined, mac: Buffer): boolean | undefined {
+    const known = this.#known.get(name);
+    if (known === undefined || known.user.password !== user?.password) return undefined;
+    return timingSafeEqual(known.mac, mac);
+  }
+
   async #matches(
     { name, user }: { readonly name: UserName; readonly user: User | undefined },
     { password, mac }: { readonly password: string; readonly mac: Buffer },
@@ -219,8 +226,7 @@ export class Authenticator {
   ): Promise<boolean> {
     if (user === undefined || user.password.length === 0)
       return compareDummyHash(password, address);
-    const known = this.#known.get(name);
-    if (known?.user.password === user.password && timingSafeEqual(known.mac, mac)) return true;
+    if (this.#isRemembered(name, user, mac)) return true;
     if (!(await matchesHash(password, user.password, address))) return false;
     const [oldest] = this.#known.keys();
     if (this.#known.size >= REMEMBERED_MAX && oldest !== undefined) this.#known.delete(oldest);

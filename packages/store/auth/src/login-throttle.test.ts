@@ -26,6 +26,7 @@ function openThrottle() {
         address: "10.0.0.1",
         fingerprint: password,
         signal: undefined,
+        isRemembered: () => undefined,
         isRight: async () => {
           checked.push(password);
           if (password === "right") return true;
@@ -115,4 +116,24 @@ test("a flood of logins from one address leaves room for other addresses", async
 
   expect((await settled(flood)).filter((outcome) => outcome === "failed")).toHaveLength(100);
   expect(await other).toBe("right");
+});
+
+test("a remembered password does not wait for the hashes of its address", async () => {
+  const { logIn } = openThrottle();
+  for (let at = 0; at < 90; at++) void logIn("wrong", { user: `user ${at}` });
+
+  expect(await logIn("right", { isRemembered: () => true })).toBe("right");
+});
+
+test("guesses against a remembered password count at once, even if their callers leave", async () => {
+  const { logIn } = openThrottle();
+  const hash = { isRemembered: () => false, isRight: () => new Promise<boolean>(() => undefined) };
+  for (let at = 0; at < 10; at++) void logIn(`${at}`, hash);
+  let outcome: string | undefined;
+  void logIn("right", { isRemembered: () => true }).then((one) => (outcome = one));
+
+  await vi.advanceTimersByTimeAsync(400);
+  expect(outcome).toBeUndefined();
+  await vi.advanceTimersByTimeAsync(100);
+  expect(outcome).toBe("right");
 });

@@ -34,6 +34,8 @@ export interface Login {
   readonly fingerprint: string;
   /** Aborted when the caller no longer waits. */
   readonly signal: AbortSignalLike | undefined;
+  /** Compares it with the remembered password; `undefined` if the user has none. */
+  isRemembered(): boolean | undefined;
   isRight(): Promise<boolean>;
 }
 
@@ -48,7 +50,8 @@ interface AddressQueue {
 
 /**
  * Limits the rate of password guesses, by user and address. The logins of an address are checked
- * one at a time, so concurrent guesses gain nothing. A client that repeats an outdated password
+ * one at a time, so concurrent guesses gain nothing. A remembered password needs no hash, and so no
+ * turn. A client that repeats an outdated password
  * makes only one guess, so it does not throttle the others behind its address.
  */
 export class LoginThrottle {
@@ -78,7 +81,13 @@ export class LoginThrottle {
     this.#logins += 1;
     queue.logins += 1;
     try {
-      const attempt = () => queue.turns.run(() => this.#attempt(login));
+      const attempt = () => {
+        const isRemembered = login.isRemembered();
+        if (isRemembered === undefined)
+          return queue.turns.run(() => this.#attempt(login, login.isRight));
+        if (isRemembered) return this.#attempt(login, async () => true);
+        return this.#attempt(login, () => queue.turns.run(login.isRight), true);
+      };
       let outcome = await attempt();
       if (outcome === "throttled") {
         this.#warn(login);
@@ -95,7 +104,11 @@ export class LoginThrottle {
   }
 
   /** Nothing may depend on the password before the budget is checked, or guesses would be free. */
-  async #attempt(login: Login): Promise<LoginOutcome | "repeated"> {
+  async #attempt(
+    login: Login,
+    check: () => Promise<boolean>,
+    isKnownGuess = false,
+  ): Promise<LoginOutcome | "repeated"> {
     const { address, signal } = login;
     if (signal?.aborted) throw new CallAbortedError("the call was cancelled", "not-applied");
     const user = `${address} ${login.user}`;
@@ -104,17 +117,24 @@ export class LoginThrottle {
       return "throttled";
     const guess = `${login.fingerprint} ${user}`;
     if (this.#wrong.has(guess)) return "repeated";
+    const spend = (): void => {
+      this.#ofUsers.spend(user, now);
+      this.#ofAddresses.spend(address, now);
+    };
+    // The lack of a prompt response already tells the caller that this is not the remembered
+    // password.
+    if (isKnownGuess) {
+      spend();
+      forgetOldest(this.#wrong.add(guess));
+    }
     let isRight = false;
     try {
-      isRight = await login.isRight();
-      if (!isRight) forgetOldest(this.#wrong.add(guess));
+      isRight = await check();
+      if (isRight) this.#wrong.delete(guess);
+      else forgetOldest(this.#wrong.add(guess));
       return isRight ? "right" : "wrong";
     } finally {
-      // A full hash queue counts too: it tells the caller that this is not the remembered password.
-      if (!isRight) {
-        this.#ofUsers.spend(user, now);
-        this.#ofAddresses.spend(address, now);
-      }
+      if (!isRight && !isKnownGuess) spend();
     }
   }
 
