@@ -94,7 +94,8 @@ beforeAll(async () => {
   await cluster().partition(isolated());
   await isolated().untilLogged("isolated from the quorum");
   await cluster().leader();
-  await eventually(() => seen.clientv3.length === 4);
+  expect(seen.clientv3, "in a short partition").toEqual(["created"]);
+  await eventually(() => seen.clientv3.length === 4, { within: 30_000 });
   watches = structuredClone(seen);
   for (const session of [first, second]) session.destroy();
 });
@@ -119,8 +120,11 @@ test("only the watch of clientv3 was ended, after its progress", () => {
 });
 
 test("a new watch is accepted, because its client may have no other endpoint", async () => {
-  const seen = watch(open(), CLIENTV3);
-  await expect.poll(() => seen).toEqual(["created"]);
+  // Except in the moment in which the ended watches are reopened.
+  await eventually(async () => {
+    const seen = watch(open(), CLIENTV3);
+    return (await eventually(() => seen[0])) === "created";
+  });
 });
 
 test("only calls that need a quorum are shed, even on the same connection", async () => {

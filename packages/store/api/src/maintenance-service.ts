@@ -232,7 +232,7 @@ export class AlarmService {
     const call = this.#calls.call(context);
     // An alarm fails that check anyway, and must be listed even if the log takes no entries.
     if (alarmsKnownTo(this.#replica.status()).length === 0) {
-      await this.#replica.propose(NO_CHANGE, call);
+      await this.#calls.propose(NO_CHANGE, context);
       await this.#untilWalSynced(call.deadline);
     } else await this.#replica.barrier(call);
     const alarms = alarmsKnownTo(this.#replica.status());

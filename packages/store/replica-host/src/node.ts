@@ -233,7 +233,7 @@ export class Node {
     }
     const state = keyspaces.list().find((one) => one.name === name);
     return (
-      router.local(name, "stream")?.services.health ??
+      router.usable(name)?.services.health ??
       reportedHealth(state, keyspaces.route(name).length > 0)
     );
   }

@@ -153,15 +153,27 @@ export class Router {
    * {@link forward} it.
    */
   local(name: string, scope: CallScope): OpenReplica | undefined {
-    const { system, keyspaces, replicas } = this.#parts;
+    const { replicas } = this.#parts;
     const open = name === DEFAULT_KEYSPACE ? replicas.default : this.#serving(name);
     if (open === undefined || scope === "member") return open;
-    if (this.#moving.has(open) || this.#prefersPeer(open, scope)) return undefined;
+    return this.#prefersPeer(open, scope) ? undefined : this.#ifUsable(open);
+  }
+
+  /** Returns a replica unless it cannot serve clients at all, however slowly. */
+  #ifUsable(open: OpenReplica): OpenReplica | undefined {
+    const { system, keyspaces, replicas } = this.#parts;
+    if (this.#moving.has(open)) return undefined;
     if (!system.isRecovering) return open;
     // A node that knows no former member cannot connect. Its replica gives the client the reason.
     if (open === replicas.default) return system.memberId === undefined ? open : undefined;
     // A keyspace without users of its own needs those of `default`.
     return open.replica.auth?.isEnabled || keyspaces.remembersAuthOff ? open : undefined;
+  }
+
+  /** Like {@link local}, but whatever the serving mode. */
+  usable(name: string): OpenReplica | undefined {
+    const open = this.local(name, "member");
+    return open && this.#ifUsable(open);
   }
 
   /**
@@ -230,7 +242,9 @@ export class Router {
   #prefersPeer(open: OpenReplica, scope: CallScope): boolean {
     const { replica, services } = open;
     const isForwarding = this.#modes.get(open) === "forwarding";
-    if (scope !== "serializable") return scope === "quorum" && isForwarding && replica.isServing;
+    // The local replica would keep a new stream waiting, or would not know its user.
+    if (scope === "stream") return isForwarding && services.watches.feed.isBlocked;
+    if (scope === "quorum") return isForwarding && replica.isServing;
     // A replica that is only moments behind applies the missing revisions sooner.
     if (!isForwarding && services.calls.floor.isApplied) return false;
     return replica.isServing && isStale(stalenessOf(replica.status()));
@@ -405,7 +419,7 @@ export class Router {
     if (open !== undefined && call.runHere(open)) return "ended";
     const { name, id } = keyspace;
     const floor = this.#replicaOf(keyspace, "member")?.services.calls.floor;
-    const slow = this.#replicaOf(keyspace, "stream");
+    const slow = this.#fallbackOf(keyspace);
     const hop = {
       ...{ name, id, minRevision: floor?.revision ?? 0 },
       hasFallback: slow !== undefined && stalenessOf(slow.replica.status()) <= 1,
@@ -422,7 +436,12 @@ export class Router {
 
   /** Lets a call wait on the local replica, as it would have without forwarding. */
   #fallBack(keyspace: Destination, call: ClientCall): boolean {
-    const open = this.#replicaOf(keyspace, "stream");
+    const open = this.#fallbackOf(keyspace);
     return open !== undefined && call.runHere(open);
+  }
+
+  #fallbackOf(keyspace: Destination): OpenReplica | undefined {
+    const open = this.#replicaOf(keyspace, "member");
+    return open && this.#ifUsable(open);
   }
 }

@@ -178,24 +178,22 @@ describe("a waiting call that fails does not leave a claim behind", () => {
     await n2.unlock(held.key);
     expect(await isHeld(behind)).toBe(true);
   });
+});
 
-  test("when it requires a leader and there is none; the claim is removed when there is one again", async () => {
-    const { nodes, replica } = await createFixture();
-    const [n1, n2] = nodes;
-    const held = await n2.lock(1n);
-    const wanting = n1.lock(2n, { requireLeader: true }).catch((failure: unknown) => failure);
-    await n2.untilClaimed(2n);
-    const behind = n2.lock(3n);
-    await n2.untilClaimed(3n);
-    await settled();
+test("a waiting call keeps its place while there is no leader, even if it requires one", async () => {
+  const { nodes, replica } = await createFixture();
+  const [n1, n2] = nodes;
+  const held = await n2.lock(1n);
+  const wanting = n1.lock(2n, { requireLeader: true });
+  await n2.untilClaimed(2n);
+  await settled();
 
-    await n2.unlock(held.key);
-    replica.loseLeader();
-    expect(await wanting).toMatchObject({ code: "NO_LEADER" });
+  await n2.unlock(held.key);
+  replica.loseLeader();
+  await settled();
+  replica.regainLeader();
 
-    replica.regainLeader();
-    expect(await isHeld(behind)).toBe(true);
-  });
+  await expect(wanting).resolves.toHaveProperty("key");
 });
 
 test("a waiting call reports that its lease has ended, even if its node has missed the changes", async () => {

@@ -33,6 +33,7 @@ function watch(
   { process }: Machine,
   request: Partial<WatchCreateRequest> = {},
   identity?: Identity,
+  requireLeader = false,
 ): readonly string[] {
   const seen: string[] = [];
   const send = (output: WatchOutput): void => {
@@ -47,7 +48,7 @@ function watch(
   };
   const fail = ({ code }: HoldfastError): void => void seen.push(code);
   void process?.services?.watches
-    .open({ send, fail, outboxBytes: 0 }, { requireLeader: false, identity })
+    .open({ send, fail, outboxBytes: 0 }, { requireLeader, identity })
     .create({
       ...{ watchId: 0n, key: KEY, rangeEnd: EMPTY, startRevision: 0, prevKv: true },
       ...{ progressNotify: false, noPut: false, noDelete: false, fragment: false, ...request },
@@ -123,6 +124,51 @@ test("a peer feeds no event to a node that has missed a change of permissions", 
   await cluster.run(FAULT_MS + 10_000);
 
   expect(seen).toEqual([">frozen", "frozen>permitted", "canceled"]);
+});
+
+test("while no peer can feed a node, its lock waiter still gets its turn, and new streams are forwarded", async () => {
+  const cluster = await Scenario.start();
+  const [sick] = cluster.followers;
+  const context = {
+    timeoutMs: TIMEOUT_MS,
+    requireLeader: false,
+    signal: new AbortController().signal,
+  };
+  const lock = ({ process }: Machine) =>
+    process?.services?.locks.lock({ name: KEY, lease: 0n }, context);
+  const held = await cluster.call(Promise.resolve(lock(cluster.leader)));
+  let isLocked = false;
+  void lock(sick)?.then(() => (isLocked = true));
+  await cluster.run(100);
+  const seen = watch(sick, {}, undefined, true);
+  GRAY_FAULTS["cut-link"].inject(cluster, sick, 1, FAULT_MS);
+  // More events than a node without watches keeps in memory.
+  let revision = 0;
+  for (let count = 0; count < 50; count++)
+    revision = await cluster.call(put(cluster, cluster.leader, ""));
+  await compact(cluster, revision);
+  await cluster.run(6_000);
+
+  await cluster.call(
+    Promise.resolve(cluster.leader.process?.services?.locks.unlock(held?.key ?? KEY, context)),
+  );
+  await cluster.run(2_000);
+
+  expect([isLocked, seen]).toEqual([true, ["NO_LEADER"]]);
+  expect(sick.process?.node?.router.local("default", "stream")).toBeUndefined();
+});
+
+test("a feed whose events reach no watch keeps serializable reads available", async () => {
+  const cluster = await Scenario.start();
+  const [sick] = cluster.followers;
+  watch(sick, { key: Uint8Array.of(1) });
+  await freeze(cluster, sick);
+  await cluster.call(put(cluster, cluster.leader, "unseen"));
+  await cluster.run(1_000);
+
+  const { watches, calls } = sick.process?.services ?? {};
+  expect(watches?.hub.revision).toBeGreaterThan(calls?.floor.applied ?? 0);
+  expect(calls?.floor.isApplied).toBe(true);
 });
 
 test("a watch that a partition has interrupted resumes across a compaction", async () => {

@@ -79,12 +79,17 @@ export class ElectionService {
   async *observe(name: Uint8Array, context: NoDeadlineContext): AsyncGenerator<ElectedLeader> {
     const { signal } = context;
     const read = () => this.#queue.first(name, context);
+    let reported: Revision | undefined;
     // Before its first response, the client loses nothing by trying another node.
     for (let first = await read(); !signal.aborted; ) {
       const { kvs, revision } = first;
       const [kv] = kvs;
-      if (kv !== undefined) yield { kv, revision };
-      yield* this.#follow(name, kv, revision, context);
+      if (kv !== undefined && kv.modRevision !== reported) yield { kv, revision };
+      reported = kv?.modRevision;
+      for await (const leader of this.#follow(name, kv, revision, context)) {
+        reported = leader.kv.modRevision;
+        yield leader;
+      }
       first = await this.#queue.untilRead(context, read);
     }
   }

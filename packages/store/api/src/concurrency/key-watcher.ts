@@ -5,7 +5,7 @@ import { type WatchOutput, type WatchSink, weightOf } from "../watch/watch-messa
 import type { WatchOptions, WatchService } from "../watch/watch-service.ts";
 import type { WatchStream } from "../watch/watch-stream.ts";
 
-/** Events of the watched keys, in order, or `lost` if some were compacted. */
+/** Events of the watched keys, in order, or `lost` if some were compacted or are delayed. */
 export type WatchStep = { readonly events: readonly BlockEvent[] } | "lost";
 
 export interface WatchedKeys {
@@ -64,6 +64,12 @@ export class KeyWatcher implements WatchSink {
   /** Makes {@link next} reject with this error, after the steps that have arrived. */
   fail(failure: HoldfastError): void {
     this.#failure ??= failure;
+    this.#wake();
+  }
+
+  /** A waiter that missed its turn would block the whole queue, so it must read instead. */
+  delayed(): void {
+    if (this.#steps.length === 0) this.#steps.push("lost");
     this.#wake();
   }
 

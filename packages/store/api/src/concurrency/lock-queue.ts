@@ -165,7 +165,9 @@ export class LockQueue {
    * later call has taken the claim over.
    */
   async untilFirst(claim: Claim, expired: string, context: NoDeadlineContext): Promise<Revision> {
-    const { signal, requireLeader, identity } = context;
+    const { signal, identity } = context;
+    // As in etcd, only the start of a unary call requires a leader. jetcd always asks for one.
+    const requireLeader = false;
     const step = { timeoutMs: STEP_MS, requireLeader, identity };
     const aborted = abortedError();
     let watcher: KeyWatcher | undefined;
@@ -175,7 +177,7 @@ export class LockQueue {
       watcher = new KeyWatcher(this.#watches, { requireLeader, identity });
       let isOwnWatched = false;
       while (!signal.aborted) {
-        const { last, revision } = await this.untilRead(context, () =>
+        const { last, revision } = await this.untilRead({ ...context, requireLeader }, () =>
           this.#lastBefore(claim, expired, step),
         );
         // Do not take the lock for a cancelled call, because nobody would release it.

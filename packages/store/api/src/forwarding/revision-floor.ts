@@ -3,6 +3,7 @@ import { type ReplicaApi, RequestTimedOutError } from "@holdfast/replica";
 
 interface Waiter {
   readonly revision: Revision;
+  readonly endsWithAuthChange: boolean;
   resume(): void;
 }
 
@@ -20,9 +21,11 @@ export class RevisionFloor {
   constructor(replica: ReplicaApi, clock: Clock) {
     this.#clock = clock;
     this.#applied = replica.status().revision;
-    replica.onRevisions(({ revision }) => {
+    replica.onRevisions(({ revision, isAuthChanged }) => {
       this.#applied = revision;
-      for (const waiter of this.#waiters) if (waiter.revision <= revision) waiter.resume();
+      for (const waiter of this.#waiters)
+        if (waiter.revision <= revision || (isAuthChanged && waiter.endsWithAuthChange))
+          waiter.resume();
     });
   }
 
@@ -47,22 +50,26 @@ export class RevisionFloor {
   /** @throws RequestTimedOutError if the replica has not applied the floor by `deadline` */
   async untilApplied(deadline: Millis): Promise<void> {
     const { revision } = this;
-    await this.untilRevision(revision, deadline);
+    await this.#until({ revision, endsWithAuthChange: false }, deadline);
     if (this.#applied >= revision) return;
     const message = `this node has shown revision ${revision} to a client, but has applied only ${this.#applied}`;
     throw new RequestTimedOutError(message, "not-applied");
   }
 
-  /** Resolves when the replica has applied a revision, or else at `deadline`. */
-  untilRevision(revision: Revision, deadline: Millis): Promise<void> {
-    if (this.#applied >= revision) return Promise.resolve();
+  /** Resolves when the replica applies a revision or a change of users, or else at `deadline`. */
+  untilChange(revision: Revision, deadline: Millis): Promise<void> {
+    return this.#until({ revision, endsWithAuthChange: true }, deadline);
+  }
+
+  #until(wanted: Omit<Waiter, "resume">, deadline: Millis): Promise<void> {
+    if (this.#applied >= wanted.revision) return Promise.resolve();
     return new Promise((resolve) => {
       const resume = (): void => {
         cancel();
         this.#waiters.delete(waiter);
         resolve();
       };
-      const waiter = { revision, resume };
+      const waiter = { ...wanted, resume };
       const cancel = this.#clock.timer(Math.max(0, deadline - this.#clock.now()), resume);
       this.#waiters.add(waiter);
     });

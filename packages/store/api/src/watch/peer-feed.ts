@@ -19,12 +19,14 @@ interface PeerFeedDeps {
   readonly clock: Clock;
   readonly hub: WatchHub;
   readonly history: WatchHistory;
+  /** Called after each failed request. */
+  blocked(): void;
 }
 
 /** The pause between two requests, in ms. Without watches, only the latest revision matters. */
 const PAUSE_MS = { watched: 5, unwatched: 100 };
 /** The pause after a failed request doubles from the first value to the second, in ms. */
-const RETRY_MS = { first: 100, max: 5_000 };
+const RETRY_MS = { first: 100, max: 1_000 };
 /** How long a peer waits for the next revision before it sends an empty page, in ms. */
 const POLL_MS: Millis = STEP_MS_MAX / 2;
 /** A page is never split inside a revision. Watches wait for the local replica at a larger one. */
@@ -40,10 +42,20 @@ export class PeerFeed {
   readonly #task: RepeatedTask;
   #isWanted = false;
   #failures = 0;
+  /** The start of the last page that was too large to serve, so that it is not read again. */
+  #tooLargeFrom = 0;
 
   constructor(deps: PeerFeedDeps) {
     this.#deps = deps;
     this.#task = new RepeatedTask(deps.clock, () => this.#poll());
+  }
+
+  /**
+   * Whether no peer supplies the next revision: it is compacted or too large, the users have
+   * changed, or the peers run an older version.
+   */
+  get isBlocked(): boolean {
+    return this.#isWanted && this.#failures > 0;
   }
 
   follow(isWanted: boolean): void {
@@ -60,18 +72,21 @@ export class PeerFeed {
   /** Serves a request of another member from the local replica. */
   async serve({ from, purpose, authVersion }: HistoryRequest): Promise<HistoryResponse> {
     const { replica, calls, clock } = this.#deps;
-    await calls.floor.untilRevision(from, clock.now() + POLL_MS);
+    await calls.floor.untilChange(from, clock.now() + POLL_MS);
     const { applied } = calls.floor;
-    if (purpose === "revision" || from > applied)
-      return { kind: "history", events: [], next: Math.max(from, applied + 1) };
-    const page = await this.#page(from, purpose);
-    if (page.kind === "compacted") return page;
+    const isEmpty = purpose === "revision" || from > applied;
+    if (!isEmpty && from === this.#tooLargeFrom) throw tooLarge();
+    const page: HistoryResponse = isEmpty
+      ? { kind: "history", events: [], next: Math.max(from, applied + 1) }
+      : await this.#page(from, purpose);
     // Checked after the read, because the sender may show these events to any of its watches.
     if (authVersion !== authVersionOf(replica.auth))
       throw new NoLeaderError("the members have different users or roles");
-    if (page.events.reduce((sum, event) => sum + weightOf(event), 0) > FEED_PAGE_BYTES_MAX)
-      throw new NoLeaderError(`a revision exceeds ${FEED_PAGE_BYTES_MAX} bytes`);
-    return { ...page, events: page.events.map((event) => wireEvent(event)) };
+    if (page.kind === "compacted") return page;
+    if (page.events.reduce((sum, event) => sum + weightOf(event), 0) <= FEED_PAGE_BYTES_MAX)
+      return { ...page, events: page.events.map((event) => wireEvent(event)) };
+    this.#tooLargeFrom = from;
+    throw tooLarge();
   }
 
   async #page(from: number, purpose: HistoryRequest["purpose"]): Promise<HistoryResponse> {
@@ -91,7 +106,11 @@ export class PeerFeed {
     const { hub } = this.#deps;
     const isWatched = hub.watchers > 0;
     const page = await this.#nextPage(isWatched);
-    if (page === undefined) return backoffMs(this.#failures++, RETRY_MS.first, RETRY_MS.max);
+    if (page === undefined) {
+      const pauseMs = backoffMs(this.#failures++, RETRY_MS.first, RETRY_MS.max);
+      this.#deps.blocked();
+      return pauseMs;
+    }
     this.#failures = 0;
     if (isWatched) hub.received(page);
     else hub.skipTo(page.next - 1);
@@ -109,4 +128,8 @@ export class PeerFeed {
       throw error;
     }
   }
+}
+
+function tooLarge(): NoLeaderError {
+  return new NoLeaderError(`a revision exceeds ${FEED_PAGE_BYTES_MAX} bytes`);
 }

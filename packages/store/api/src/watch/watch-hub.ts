@@ -26,7 +26,7 @@ const WATCH_BYTES = 640;
  */
 const UNWATCHED_EVENTS_MAX = 32;
 /** See {@link WatchHub.expectResumes}. In ms. */
-const RESUME_MS: Millis = 10_000;
+const RESUME_MS: Millis = 15_000;
 
 /** What the watches of all keyspaces of a node hold. */
 interface WatchMemory {
@@ -92,10 +92,9 @@ export class WatchHub {
     return this.#revision;
   }
 
-  /** Returns the revision after which a new watch starts: the highest that this node has shown. */
+  /** Returns the revision after which a new watch starts: the highest that this node knows. */
   currentRevision(): Revision {
-    this.#floor.raise(this.#revision);
-    return this.#floor.revision;
+    return Math.max(this.#revision, this.#floor.revision);
   }
 
   get watchers(): number {
@@ -173,7 +172,6 @@ export class WatchHub {
 
   /** Takes a page from a peer. It must not begin after the next revision. */
   received({ events, next }: HistoryPage): void {
-    if (this.watchers > 0) this.#floor.raise(next - 1);
     this.#advance(
       next - 1,
       events.map((event) => ({ ...event, before: undefined })),

@@ -92,6 +92,8 @@ export interface WatchSink {
   send(response: WatchOutput): void;
   /** The number of sent bytes that the client has not read. */
   readonly outboxBytes: number;
+  /** Called about once a second while this node is known to lack newer events. Optional. */
+  delayed?(): void;
   /** Ends the stream with an error. */
   fail(failure: HoldfastError): void;
 }

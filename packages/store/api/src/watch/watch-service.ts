@@ -58,16 +58,21 @@ export class WatchService {
     ports.replica.onRevisions(({ isAuthChanged }) => {
       if (isAuthChanged) for (const stream of [...this.#streams.keys()]) stream.checkPermissions();
     });
-    const { clock, replica, calls } = ports;
+    const { clock, replica } = ports;
     const history = new WatchHistory({ ...ports, limits: this.#limits });
     this.history = history;
     this.hub = new WatchHub({ ...ports, history, limits: this.#limits });
-    this.feed = new PeerFeed({ ...ports, history, hub: this.hub });
+    this.feed = new PeerFeed({
+      ...{ ...ports, history, hub: this.hub },
+      blocked: () => {
+        for (const stream of [...this.#streams.keys()]) stream.delayed();
+      },
+    });
     this.#prevKvs = new PrevKvLoader(history, clock);
     this.#leaderMonitor = new LeaderMonitor(
       clock,
       () => replica.status().electionTimeoutMs,
-      () => calls.forwarder.isActive || replica.status().leader !== undefined,
+      () => this.#isFed || replica.status().leader !== undefined,
     );
   }
 
@@ -99,7 +104,7 @@ export class WatchService {
         `this node is not serving yet: ${notServingReason ?? "it is joining"}`,
       );
     }
-    if (requireLeader && lacksQuorum && !this.#ports.calls.forwarder.isActive)
+    if (requireLeader && lacksQuorum && !this.#isFed)
       throw new NoLeaderError("quorum is unreachable");
     const stream = new WatchStream({
       ...this.#ports,
@@ -127,6 +132,11 @@ export class WatchService {
     this.feed.stop();
     const stopping = new ReplicaStoppedError("this node is shutting down", "not-applied");
     for (const stream of [...this.#streams.keys()]) stream.failed(stopping);
+  }
+
+  /** Whether a peer makes up for the lack of a leader. */
+  get #isFed(): boolean {
+    return this.#ports.calls.forwarder.isActive && !this.feed.isBlocked;
   }
 
   #remove(stream: WatchStream): void {

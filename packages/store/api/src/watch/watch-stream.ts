@@ -15,7 +15,7 @@ import {
   type KeyRange,
   keyRange,
 } from "@holdfast/state-machine";
-import { requestLimitMs } from "../call-context.ts";
+import { type ReplicaCalls, requestLimitMs } from "../call-context.ts";
 import { type Identity, identityProblem } from "../identity.ts";
 import type { Flush, FlushQueue } from "./flush-queue.ts";
 import { type PendingEvent, PendingEvents } from "./pending-events.ts";
@@ -25,6 +25,7 @@ import type {
   WatchCreateRequest,
   WatchedEvent,
   WatchLimits,
+  WatchOutput,
   WatchRejection,
   WatchSink,
 } from "./watch-messages.ts";
@@ -32,6 +33,7 @@ import { firstOf, Watcher, type WatcherStream } from "./watcher.ts";
 
 export interface WatchStreamDeps {
   readonly hub: WatchHub;
+  readonly calls: Pick<ReplicaCalls, "floor">;
   readonly prevKvs: PrevKvLoader;
   readonly clock: Clock;
   readonly flushes: FlushQueue;
@@ -140,11 +142,11 @@ export class WatchStream implements WatcherStream {
   }
 
   #create(request: WatchCreateRequest, range: KeyRange): WatchCreated {
-    const { hub, sink } = this.#deps;
+    const { hub } = this.#deps;
     const revision = hub.currentRevision();
     const refusal = this.#validateCreate(request, range);
     if (refusal !== undefined) {
-      sink.send(refusal);
+      this.#emit(refusal);
       return refusal;
     }
     const { watchId, key: _, rangeEnd: __, ...terms } = request;
@@ -152,7 +154,7 @@ export class WatchStream implements WatcherStream {
     const nextRevision = terms.startRevision === 0 ? revision + 1 : terms.startRevision;
     const watcher = new Watcher({ id, range, stream: this, request: terms, nextRevision });
     this.#watchers.set(id, watcher);
-    sink.send({ kind: "created", watchId: id, revision });
+    this.#emit({ kind: "created", watchId: id, revision });
     // The revision of a waiting progress notification is not valid for the new watch.
     this.#isProgressWanted ||= this.#progressAt !== undefined;
     this.#progressAt = undefined;
@@ -176,9 +178,9 @@ export class WatchStream implements WatcherStream {
     const watcher = this.#watchers.get(watchId);
     if (watcher === undefined || this.#isClosed) return;
     this.#remove(watcher);
-    const { hub, sink } = this.#deps;
+    const { hub } = this.#deps;
     hub.remove(watcher);
-    sink.send({ kind: "canceled", watchId, revision: hub.revision });
+    this.#emit({ kind: "canceled", watchId, revision: hub.revision });
     this.#flushSoon();
   }
 
@@ -187,14 +189,14 @@ export class WatchStream implements WatcherStream {
    * has a new password.
    */
   checkPermissions(): void {
-    const { hub, sink, identity } = this.#deps;
+    const { hub, identity } = this.#deps;
     const user = identity && { name: identity.name };
     for (const watcher of [...this.#watchers.values()]) {
       const refusal = this.#rejectionOf(watcher.range, user);
       if (refusal === undefined) continue;
       this.#remove(watcher);
       hub.remove(watcher);
-      sink.send({ kind: "canceled", watchId: watcher.id, revision: hub.revision, refusal });
+      this.#emit({ kind: "canceled", watchId: watcher.id, revision: hub.revision, refusal });
     }
   }
 
@@ -239,7 +241,7 @@ export class WatchStream implements WatcherStream {
    */
   failed(failure: HoldfastError): void {
     if (this.#isClosed) return;
-    const { hub, sink } = this.#deps;
+    const { hub } = this.#deps;
     // etcd's clients do not resume a watch after this error, and expect nothing before it.
     const isResumed = failure.code !== "NO_LEADER";
     for (const watcher of this.#split === undefined ? this.#watchers.values() : []) {
@@ -247,10 +249,10 @@ export class WatchStream implements WatcherStream {
       // `clientv3` before 3.5.8 would get the event of that revision twice.
       if (!isSynced || watcher.lastRevision === hub.revision) continue;
       if (isResumed || watcher.request.progressNotify)
-        sink.send({ kind: "progress", watchId: watcher.id, revision: hub.revision });
+        this.#emit({ kind: "progress", watchId: watcher.id, revision: hub.revision });
     }
     this.close();
-    sink.fail(failure);
+    this.#deps.sink.fail(failure);
   }
 
   enqueue(watcher: Watcher, event: EventWithPrevious, mayShare: boolean): void {
@@ -270,7 +272,17 @@ export class WatchStream implements WatcherStream {
   compacted(watcher: Watcher, compactRevision: Revision): void {
     if (this.#isClosed) return;
     this.#remove(watcher);
-    this.#deps.sink.send({ kind: "compacted", watchId: watcher.id, compactRevision });
+    this.#emit({ kind: "compacted", watchId: watcher.id, compactRevision });
+  }
+
+  /** Call this when the node cannot get the events that its peers have. */
+  delayed(): void {
+    this.#deps.sink.delayed?.();
+  }
+
+  #emit(response: WatchOutput): void {
+    if (response.kind !== "compacted") this.#deps.calls.floor.raise(response.revision);
+    this.#deps.sink.send(response);
   }
 
   #invalidReason(
@@ -381,7 +393,7 @@ export class WatchStream implements WatcherStream {
     for (const { pending } of this.#busy) if (firstOf(pending, revision + 1) > 0) return;
     this.#progressAt = undefined;
     if (this.#watchers.size === 0) return;
-    this.#deps.sink.send({ kind: "progress", watchId: undefined, revision });
+    this.#emit({ kind: "progress", watchId: undefined, revision });
     if (this.#busy.size > 0 || this.#isProgressWanted) this.#flushSoon();
   }
 
@@ -405,7 +417,7 @@ export class WatchStream implements WatcherStream {
    */
   #send(watcher: Watcher): void {
     const { pending, request, id: watchId } = watcher;
-    const { limits, sink } = this.#deps;
+    const { limits } = this.#deps;
     const ready = this.#readyEvents(watcher);
     const complete = request.prevKv ? this.#prevKvs.completeEvents(watcher, ready) : undefined;
     const known = Math.min(complete?.length ?? ready, ready);
@@ -426,7 +438,7 @@ export class WatchStream implements WatcherStream {
     this.#active.add(watcher);
     this.#messages++;
     this.#deps.sent(count);
-    sink.send({ kind: "events", watchId, revision, events, fragment: request.fragment, isPart });
+    this.#emit({ kind: "events", watchId, revision, events, fragment: request.fragment, isPart });
   }
 
   /**
@@ -471,11 +483,11 @@ export class WatchStream implements WatcherStream {
   #notifyQuietWatches(): void {
     // The waiting notification for the stream would go back to an earlier revision.
     if (this.#progressAt !== undefined) return;
-    const { hub, sink } = this.#deps;
+    const { hub } = this.#deps;
     for (const watcher of this.#watchers.values()) {
       const isDue = watcher.request.progressNotify && !this.#active.has(watcher);
       if (!isDue || this.#busy.has(watcher) || !this.#hasTakenAll(watcher) || this.isFull) continue;
-      sink.send({ kind: "progress", watchId: watcher.id, revision: hub.revision });
+      this.#emit({ kind: "progress", watchId: watcher.id, revision: hub.revision });
     }
     this.#active.clear();
   }

@@ -1,8 +1,8 @@
 import { status } from "@grpc/grpc-js";
 import { type CallConnection, type CallStatus, StreamCall } from "@holdfast/grpc-http2";
-import type { Node } from "@holdfast/replica-host";
+import type { Node, OpenReplica } from "@holdfast/replica-host";
 import { contextOf } from "../grpc/unary-call.ts";
-import { isSerializable, NO_LEADER, type Respond, type RoutedCall } from "./routed-call.ts";
+import { isSerializable, NO_LEADER, type Respond, type RoutedCall, refuse } from "./routed-call.ts";
 import type { ServedKeyspaces } from "./served-keyspaces.ts";
 
 /**
@@ -18,10 +18,16 @@ const HANDSHAKE_DELAY_MS = 400;
 /** A connection that arrives later than this after a GOAWAY is not taken for its reconnect. */
 const RECONNECT_MS_MAX = 1_000;
 
+/**
+ * How long a watch that requires no leader stays on an isolated node, in ms. Waiting is safe from
+ * compactions, and most partitions are shorter.
+ */
+const WATCH_PATIENCE_MS = 7_000;
+
 /** The SDK's sessions and the admin API report a lost quorum themselves. */
 const DATA_SERVICES = /^\/(etcdserverpb\.(KV|Lease)|v3lockpb\.Lock|v3electionpb\.Election)\//;
-/** The streams that `clientv3` reopens. */
-const RESUMED_STREAMS = /\/(Watch|LeaseKeepAlive)$/;
+const WATCH = "/etcdserverpb.Watch/Watch";
+const KEEP_ALIVE = "/etcdserverpb.Lease/LeaseKeepAlive";
 
 /** `clientv3` takes this text as proof that a write has not started, and retries it. */
 const NO_CONNECTION: CallStatus = {
@@ -35,20 +41,18 @@ const NO_CONNECTION: CallStatus = {
  */
 export class ClientShedder {
   readonly #node: Node;
+  readonly #served: ServedKeyspaces;
+  readonly #watchTimers = new WeakMap<OpenReplica, NodeJS.Timeout>();
+  /** The keyspaces whose watches have just been ended, and are being reopened. */
+  readonly #movingWatches = new Set<string>();
   readonly #goaways = new WeakMap<CallConnection, Promise<void>>();
   /** For each host, the timers of the reconnects that are expected from it. */
   readonly #reconnects = new Map<string, Set<NodeJS.Timeout>>();
 
   constructor(node: Node, served: ServedKeyspaces) {
     this.#node = node;
-    // Only once: a client that returns has no better endpoint.
-    node.router.onIsolated((open) =>
-      served.of(open).handOverStreams((call, path) => {
-        if (!isClientv3(call) || !RESUMED_STREAMS.test(path)) return false;
-        this.#sendGoaway(call.connection);
-        return true;
-      }),
-    );
+    this.#served = served;
+    node.router.onIsolated((open) => this.#isolated(open));
   }
 
   /** Call this once for each new gRPC connection. */
@@ -61,12 +65,14 @@ export class ClientShedder {
   }
 
   /**
-   * Rejects a unary call that needs a quorum if the replica is isolated, and returns whether it
+   * Rejects a call that needs a quorum if the replica is isolated, and returns whether it
    * does. Clients retry a shed write, so the call must not have started anywhere.
    */
   shed(keyspace: string, path: string, call: RoutedCall, respond: Respond): boolean {
-    if (!this.#node.router.isIsolated(keyspace) || call instanceof StreamCall) return false;
-    if (!isClientv3(call) || !needsQuorum(path, call)) return false;
+    if (!this.#node.router.isIsolated(keyspace) || !isClientv3(call)) return false;
+    // A watch may have been on a connection that is already draining, and return on a newer one.
+    const isMoving = path === WATCH && this.#movingWatches.has(keyspace);
+    if (call instanceof StreamCall ? !isMoving : !needsQuorum(path, call)) return false;
     const { connection } = call;
     const sent =
       this.#goaways.get(connection) ??
@@ -76,8 +82,34 @@ export class ClientShedder {
       });
     this.#goaways.set(connection, sent);
     // GOAWAY goes first. Otherwise round robin could pick this connection for the retry.
-    void sent.then(() => respond?.(contextOf(call).requireLeader ? NO_LEADER : NO_CONNECTION));
+    void sent.then(() =>
+      refuse(call, respond, contextOf(call).requireLeader ? NO_LEADER : NO_CONNECTION),
+    );
     return true;
+  }
+
+  /** Ends each stream only once: a client that returns has no better endpoint. */
+  #isolated(open: OpenReplica): void {
+    this.#endStreams(
+      open,
+      (call, path) => path === KEEP_ALIVE || (path === WATCH && contextOf(call).requireLeader),
+    );
+    const moveWatches = (): void => {
+      if (!this.#node.router.isIsolated(open.name)) return;
+      this.#movingWatches.add(open.name);
+      setTimeout(() => this.#movingWatches.delete(open.name), HANDSHAKE_DELAY_MS).unref();
+      this.#endStreams(open, (_, path) => path === WATCH);
+    };
+    clearTimeout(this.#watchTimers.get(open));
+    this.#watchTimers.set(open, setTimeout(moveWatches, WATCH_PATIENCE_MS).unref());
+  }
+
+  #endStreams(open: OpenReplica, isChosen: (call: StreamCall, path: string) => boolean): void {
+    this.#served.of(open).handOverStreams((call, path) => {
+      if (!isClientv3(call) || !isChosen(call, path)) return false;
+      this.#sendGoaway(call.connection);
+      return true;
+    });
   }
 
   #sendGoaway(connection: CallConnection): void {

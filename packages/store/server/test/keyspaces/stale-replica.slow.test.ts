@@ -87,6 +87,10 @@ test.each(["shop", "default"])(
       "1",
     );
     expect((await fresh.call("Maintenance/Status")).version).toBeDefined();
+    await other.call("Auth/UserChangePassword", { name: "guest", password: "secret" });
+    await eventually(() => router?.local(keyspace, "stream") === undefined);
+    const renewed = (await logIn(sick, keyspace, "guest")).open("Lease/LeaseKeepAlive", { ID });
+    expect((await renewed.next()).TTL).toBe("600");
     const intruder = clientAt(sick, { ...choose(keyspace), token: "invalid" });
     await expect(intruder.get("audited")).rejects.toThrow("invalid auth token");
     const audit = () => readFile(join(cluster.directory, "audit.log"), "utf8");
