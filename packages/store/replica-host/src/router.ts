@@ -23,8 +23,8 @@ import { isStale, type ServingMode, servingMode } from "./outliers/serving-mode.
 const PAUSE_MS = { first: 10, max: 250 };
 /** How often a call that is safe to repeat may lose its replica. */
 const REPEATS_MAX = 8;
-/** The reason to leave the mode `local` must outlast delayed peer reports. */
-const LEAVE_AFTER_MS: Millis = 500;
+/** Isolation sheds clients, so its reason must outlast delayed peer reports and reconnects. */
+const ISOLATE_AFTER_MS: Millis = 500;
 const MODE_MESSAGES: Record<ServingMode, string> = {
   local: "serving clients from the local replica again",
   forwarding: "forwarding clients to a peer: the local replica cannot serve promptly",
@@ -121,7 +121,7 @@ export class Router {
   readonly #moving = new WeakSet<OpenReplica>();
   /** Only for the replicas whose mode is not `local`. */
   readonly #modes = new WeakMap<OpenReplica, ServingMode>();
-  readonly #leavingSince = new WeakMap<OpenReplica, Millis>();
+  readonly #isolatedSince = new WeakMap<OpenReplica, Millis>();
   readonly #moveListeners: ((open: OpenReplica) => void)[] = [];
   readonly #isolationListeners: ((open: OpenReplica) => void)[] = [];
   /** The number of each replica's members that have gone silent. */
@@ -283,12 +283,12 @@ export class Router {
   #reviewMode(open: OpenReplica, status: ReplicaStatus): void {
     const current = this.#modes.get(open) ?? "local";
     const next = open.replica.isServing ? this.#nextMode(current, open.name, status) : "local";
-    if (next === current) return void this.#leavingSince.delete(open);
+    if (next === current) return void this.#isolatedSince.delete(open);
     const now = this.#host.clock.now();
-    const since = this.#leavingSince.get(open) ?? now;
-    this.#leavingSince.set(open, since);
-    if (current === "local" && now - since < LEAVE_AFTER_MS) return;
-    this.#leavingSince.delete(open);
+    const since = this.#isolatedSince.get(open) ?? now;
+    this.#isolatedSince.set(open, since);
+    if (next === "isolated" && now - since < ISOLATE_AFTER_MS) return;
+    this.#isolatedSince.delete(open);
     open.services.logger.info({ mode: next }, MODE_MESSAGES[next]);
     if (next === "local") return void this.#modes.delete(open);
     this.#modes.set(open, next);
