@@ -10,7 +10,8 @@ import { settle } from "./settle.ts";
 
 test("runs with small budgets, small disks and a wrong clock reach all limits, and return from them", async () => {
   const figures = emptyRunStats();
-  for (let seed = 1; seed <= 6; seed++) {
+  // Any change of the nodes changes which seeds reach a limit.
+  for (let seed = 1; seed <= 6 || (seed <= 16 && missedSituations(figures).length > 0); seed++) {
     const run = await runSeed({ seed, hasLimits: true, faultsMs: 20_000, settle });
     expect(run.violation, violationReport(run)).toBeUndefined();
     countRun(figures, run);

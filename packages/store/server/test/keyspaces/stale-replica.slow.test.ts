@@ -89,7 +89,11 @@ test.each(["shop", "default"])(
     expect((await fresh.call("Maintenance/Status")).version).toBeDefined();
     await other.call("Auth/UserChangePassword", { name: "guest", password: "secret" });
     await eventually(() => router?.local(keyspace, "stream") === undefined);
-    const renewed = (await logIn(sick, keyspace, "guest")).open("Lease/LeaseKeepAlive", { ID });
+    const guest = await logIn(sick, keyspace, "guest");
+    const renewed = guest.open(
+      "Lease/LeaseKeepAlive",
+      await guest.call("Lease/LeaseGrant", { TTL: 600 }),
+    );
     expect((await renewed.next()).TTL).toBe("600");
     const intruder = clientAt(sick, { ...choose(keyspace), token: "invalid" });
     await expect(intruder.get("audited")).rejects.toThrow("invalid auth token");

@@ -314,7 +314,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
     name: "a-watch-becomes-live-too-early",
     from: "etcd#9775",
     file: "store/api/dist/watch/watch-hub.js",
-    code: "if (!this.#recent.contains(watcher.nextRevision) || !this.#offerRecent(watcher))",
+    code: "if (!this.#hasInMemory(watcher.nextRevision) || !this.#offerRecent(watcher))",
     instead: "if (watcher.nextRevision < this.#revision - 1)",
     seenBy: ["I23"],
     seeds: 60,
