@@ -1,5 +1,9 @@
 import { once } from "node:events";
-import { type ClientHttp2Session, connect as connectHttp2 } from "node:http2";
+import {
+  type ClientHttp2Session,
+  connect as connectHttp2,
+  type SecureClientSessionOptions,
+} from "node:http2";
 import type { ServiceDefinition } from "@grpc/grpc-js";
 import { connect } from "@holdfast/client";
 import { CLIENT_DEFINITION } from "@holdfast/protocol";
@@ -151,6 +155,19 @@ test("a shed client cannot reconnect at once", async () => {
   const start = performance.now();
   await once(open(), "remoteSettings");
   expect(performance.now() - start).toBeGreaterThan(250);
+});
+
+test("the connections of other hosts are not delayed", async () => {
+  await call(open(), "KV/Put", SHED);
+  const shed = once(open(), "remoteSettings").then(() => "shed");
+  const options = { localAddress: "127.0.0.2" } as SecureClientSessionOptions;
+  const other = connectHttp2(`http://${isolated().client}`, options);
+  onTestFinished(() => other.destroy());
+
+  expect(await Promise.race([shed, once(other, "remoteSettings").then(() => "other")])).toBe(
+    "other",
+  );
+  await shed;
 });
 
 test("the gateway serves serializable reads", async () => {

@@ -1,3 +1,4 @@
+import { connect } from "@holdfast/client";
 import { eventually, type NodeProcess, startCluster } from "@holdfast/testkit";
 import { expect, onTestFinished, test } from "vitest";
 import { GatewayClient, valuesOf } from "./gateway-client.ts";
@@ -74,7 +75,9 @@ test("a hung disk fails the member's health checks, and hides no write", async (
   await expect(listAlarms(), "while forwarding").rejects.toThrow();
   expect((await fetch(`http://${follower.client}/health`)).status).toBe(503);
 
-  const revision = await sick.put("key");
+  await sick.put("key");
+  await using sdk = await connect(follower.client, { limits: { addressesMax: 1 } });
+  const { revision } = await sdk.put("key", "");
   cluster.pause(leader);
   await follower.untilLogged(LOCAL);
   expect((await sick.staleHeader()).revision).toBeGreaterThanOrEqual(revision);

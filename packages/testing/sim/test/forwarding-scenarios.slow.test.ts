@@ -204,22 +204,22 @@ test("a node that stops sends the progress of its quiet watches first", async ()
   ]);
 });
 
-test.each(["frozen-disk", "isolation"] as const)(
-  "a short %s makes a node reject no put as an overload",
-  async (fault) => {
-    const cluster = await Scenario.start({ underWayMax: 16_384 });
-    const [sick] = cluster.followers;
-    const failures: string[] = [];
-    for (let round = 0; round < 2; round++) {
-      GRAY_FAULTS[fault].inject(cluster, sick, 1, 5_000);
-      for (let step = 0; step < 1_000; step++) {
-        put(cluster, sick, "").catch(({ code }: HoldfastError) => failures.push(code));
-        if (step % 250 === 0) cluster.hub.timeOutBrokenLinks();
-        await cluster.run(10);
-      }
-    }
-    await cluster.run(TIMEOUT_MS);
+test.each([
+  ["frozen-disk", 5_000, []],
+  ["isolation", 5_000, []],
+  // The puts of the first two seconds wait for the local disk until their deadline.
+  ["frozen-disk", 9_000, ["REQUEST_TIMED_OUT"]],
+] as const)("%s for %i ms makes a node reject no put as an overload", async (fault, ms, codes) => {
+  const cluster = await Scenario.start({ underWayMax: 16_384 });
+  const [sick] = cluster.followers;
+  const failures = new Set<string>();
+  GRAY_FAULTS[fault].inject(cluster, sick, 1, ms);
+  for (let step = 0; step < 1_200; step++) {
+    put(cluster, sick, "").catch(({ code }: HoldfastError) => failures.add(code));
+    if (step % 250 === 0) cluster.hub.timeOutBrokenLinks();
+    await cluster.run(10);
+  }
+  await cluster.run(TIMEOUT_MS);
 
-    expect(failures).toEqual([]);
-  },
-);
+  expect([...failures]).toEqual(codes);
+});

@@ -105,3 +105,13 @@ test.each(["shop", "default"])(
     await eventually(() => router?.local("default", "quorum") === undefined);
   },
 );
+
+test("a node that stops sends the progress of the watches that it forwards", async () => {
+  const client = await logIn(cluster.forwarder, "shop", "root");
+  const watch = await client.watch("quiet");
+  const { header } = await client.put("other");
+
+  void cluster.nodes[3]?.stop();
+
+  expect(await watch.next()).toMatchObject({ header: { revision: header.revision }, events: [] });
+});
