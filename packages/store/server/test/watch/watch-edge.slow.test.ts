@@ -402,6 +402,19 @@ test("a stopping node ends its streams, so that the clients use other nodes", as
   });
 });
 
+test("a grpc-js client gets the progress of all its quiet watches before a node stops", async () => {
+  const { open, put, edge } = await openWatch();
+  const stream = open();
+  for (let count = 0; count < 10; count++) stream.create({ key: bytes("quiet") });
+  await stream.first(10);
+  await put("other", "1");
+
+  await edge.drain(1000);
+  await stream.ended;
+
+  expect(stream.answers.slice(10).map(({ header }) => header.revision)).toEqual(Array(10).fill("2"));
+});
+
 test("a watch with a deadline in 30 days lasts longer than one with a deadline in 20 ms", async () => {
   const { open, put } = await openWatch();
   const stream = open(new Metadata(), { deadline: Date.now() + 30 * 86_400_000 });
