@@ -23,6 +23,7 @@ export class RetryBudget {
   /** The times of the latest replies, oldest first. */
   readonly #repliesAt: Millis[] = [];
   #failingSince: Millis | undefined;
+  #wasLong = false;
 
   constructor(clock: Clock, random: Random, limits: Pick<ClientLimits, "backoffMs" | "outageMs">) {
     this.#clock = clock;
@@ -33,6 +34,7 @@ export class RetryBudget {
   /** Call this when a node has served a request. */
   succeeded(): void {
     this.#failingSince = undefined;
+    this.#wasLong = false;
     this.#repliesAt.push(this.#clock.now());
     if (this.#repliesAt.length > REPLIES_PER_RETRY + 1) this.#repliesAt.shift();
   }
@@ -45,7 +47,13 @@ export class RetryBudget {
     const [first, last] = [this.#repliesAt[0], this.#repliesAt[REPLIES_PER_RETRY]];
     const isLong = now - this.#failingSince >= this.#limits.outageMs;
     if (!isLong || first === undefined || last === undefined) return pauseMs;
-    return Math.max(pauseMs, jittered(Math.min(PAUSE_MS_MAX, last - first), this.#random));
+    const fullMs = Math.min(PAUSE_MS_MAX, last - first);
+    // All clients reach this point together. Half the jitter would let them return in waves.
+    const longMs = this.#wasLong
+      ? jittered(fullMs, this.#random)
+      : below(this.#random, Math.max(1, Math.ceil(fullMs)));
+    this.#wasLong = true;
+    return Math.max(pauseMs, longMs);
   }
 }
 
