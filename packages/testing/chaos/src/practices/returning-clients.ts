@@ -139,23 +139,41 @@ class Writers implements AsyncDisposable {
  * before the count was over.
  */
 async function perSecond(cluster: Cluster, isOver: () => boolean): Promise<readonly number[]> {
-  const samples: { readonly at: number; readonly received: number }[] = [];
-  const received = new Map<string, number>();
-  while (!isOver()) {
-    await Promise.all(
-      cluster.nodes.map(async (node) => {
+  const start = performance.now();
+  // Each node has its own times, because a node that has just started responds late.
+  const series = await Promise.all(
+    cluster.nodes.map(async (node) => {
+      const samples: Sample[] = [{ at: start, received: 0 }];
+      while (!isOver()) {
         const metrics = await node.metrics().catch(() => undefined);
-        if (metrics !== undefined) received.set(node.id, receivedMessages(metrics));
-      }),
-    );
-    samples.push({ at: performance.now(), received: sum([...received.values()]) });
-    await pause(SAMPLE_MS);
-  }
-  return samples.flatMap((from) => {
-    const to = samples.find(({ at }) => at >= from.at + WINDOW_MS);
-    if (to === undefined) return [];
-    return [((to.received - from.received) * 1000) / (to.at - from.at)];
-  });
+        samples.push({
+          at: performance.now(),
+          received: metrics ? receivedMessages(metrics) : (samples.at(-1)?.received ?? 0),
+        });
+        await pause(SAMPLE_MS);
+      }
+      return samples;
+    }),
+  );
+  const receivedBy = (at: number): number => sum(series.map((samples) => countAt(samples, at)));
+  const rates: number[] = [];
+  for (let at = start; at + WINDOW_MS <= performance.now(); at += SAMPLE_MS)
+    rates.push(((receivedBy(at + WINDOW_MS) - receivedBy(at)) * 1000) / WINDOW_MS);
+  return rates;
+}
+
+interface Sample {
+  readonly at: number;
+  readonly received: number;
+}
+
+/** Interpolates between the samples. */
+function countAt(samples: readonly Sample[], at: number): number {
+  const index = samples.findLastIndex((sample) => sample.at <= at);
+  const [before, after] = [samples[index] as Sample, samples[index + 1]];
+  if (after === undefined) return before.received;
+  const share = (at - before.at) / (after.at - before.at);
+  return before.received + share * (after.received - before.received);
 }
 
 function receivedMessages(metrics: ReadonlyMap<string, number>): number {
