@@ -412,7 +412,9 @@ test("a grpc-js client gets the progress of all its quiet watches before a node 
   await edge.drain(1000);
   await stream.ended;
 
-  expect(stream.answers.slice(10).map(({ header }) => header.revision)).toEqual(Array(10).fill("2"));
+  expect(stream.answers.slice(10).map(({ header }) => header.revision)).toEqual(
+    Array(10).fill("2"),
+  );
 });
 
 test("a watch with a deadline in 30 days lasts longer than one with a deadline in 20 ms", async () => {
