@@ -85,7 +85,7 @@ test("cancelled logins and a client with an outdated password do not delay the r
   expect(await Promise.race(outdated)).toMatchObject({ code: status.INVALID_ARGUMENT });
 });
 
-test("a throttled login is told so, even if the node remembers its password as the right one", async () => {
+test("a throttled login gets a throttling error, even with a cached correct password", async () => {
   // Pauses end, but the limit of guesses recovers only when the test says so.
   let now = 0;
   const system = new SystemClock();
