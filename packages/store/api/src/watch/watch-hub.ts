@@ -44,6 +44,8 @@ export interface WatchHubDeps {
   readonly calls: Pick<ReplicaCalls, "floor">;
   readonly history: WatchHistory;
   readonly limits: WatchLimits;
+  /** Called for each compaction. */
+  readonly compacted?: (revision: Revision) => void;
 }
 
 /**
@@ -61,6 +63,7 @@ export class WatchHub {
   readonly #memory: WatchMemory;
   readonly #clock: Clock;
   readonly #floor: ReplicaCalls["floor"];
+  readonly #onCompaction: WatchHubDeps["compacted"];
   #revision: Revision;
   /** The latest compaction, and the last one that was followed by {@link RESUME_MS} without any. */
   #compacted = { revision: 0, at: Number.NEGATIVE_INFINITY, settled: 0 };
@@ -72,6 +75,7 @@ export class WatchHub {
     this.#limits = limits;
     this.#clock = deps.clock;
     this.#floor = deps.calls.floor;
+    this.#onCompaction = deps.compacted;
     this.#memory = deps.memory ?? { bytes: 0, replicaCount: () => 1 };
     this.#revision = replica.status().revision;
     this.#recent = new RecentRevisions(this.#revision, limits);
@@ -201,6 +205,7 @@ export class WatchHub {
     const at = this.#clock.now();
     const settled = at - last.at < RESUME_MS ? last.settled : last.revision;
     this.#compacted = { revision, at, settled };
+    this.#onCompaction?.(revision);
   }
 
   get #eventsMax(): number {

@@ -61,7 +61,12 @@ export class WatchService {
     const { clock, replica } = ports;
     const history = new WatchHistory({ ...ports, limits: this.#limits });
     this.history = history;
-    this.hub = new WatchHub({ ...ports, history, limits: this.#limits });
+    this.hub = new WatchHub({
+      ...{ ...ports, history, limits: this.#limits },
+      compacted: (revision) => {
+        for (const stream of this.#streams.keys()) stream.historyCompacted(revision);
+      },
+    });
     this.feed = new PeerFeed({
       ...{ ...ports, history, hub: this.hub },
       blocked: () => {

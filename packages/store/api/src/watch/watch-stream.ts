@@ -112,6 +112,9 @@ export class WatchStream implements WatcherStream {
    * the notification.
    */
   #progressAt: Revision | undefined;
+  /** A compaction that the next flush compares with the positions of the watches; else 0. */
+  #newCompaction: Revision = 0;
+  /** Set once a watch has asked for progress notifications. */
   #cancelTimer: Cancel | undefined;
   #isClosed = false;
 
@@ -217,6 +220,16 @@ export class WatchStream implements WatcherStream {
     this.#flushSoon();
   }
 
+  /**
+   * Sends a progress notification to each watch that asked for them and could no longer resume
+   * where it is. Its stream may break without warning.
+   */
+  historyCompacted(revision: Revision): void {
+    if (this.#cancelTimer === undefined) return;
+    this.#newCompaction = revision;
+    this.#flushSoon();
+  }
+
   /** Call this when messages have been sent, within the client's flow-control windows. */
   responsesRead(): void {
     if (this.#busy.size > 0 && !this.#isOutboxFull) this.#flushSoon();
@@ -248,8 +261,7 @@ export class WatchStream implements WatcherStream {
       const isSynced = !this.#busy.has(watcher) && this.#hasTakenAll(watcher);
       // `clientv3` before 3.5.8 would get the event of that revision twice.
       if (!isSynced || watcher.lastRevision === hub.revision) continue;
-      if (isResumed || watcher.request.progressNotify)
-        this.#emit({ kind: "progress", watchId: watcher.id, revision: hub.revision });
+      if (isResumed || watcher.request.progressNotify) this.#notify(watcher);
     }
     this.close();
     this.#deps.sink.fail(failure);
@@ -373,6 +385,7 @@ export class WatchStream implements WatcherStream {
     this.#prevKvs.discardLoaded();
     this.#loadPrevKvs();
     if (this.#progressAt !== undefined) this.#finishProgress(this.#progressAt);
+    if (this.#newCompaction > 0 && this.#split === undefined) this.#notifyCompactedWatches();
     this.#resume();
     return sent;
   };
@@ -474,22 +487,35 @@ export class WatchStream implements WatcherStream {
       limits.progressMs + below(random, Math.ceil(limits.progressMs / 10)),
       () => {
         this.#cancelTimer = undefined;
-        this.#notifyQuietWatches();
+        this.#notifySyncedWatches((watcher) => !this.#active.has(watcher));
+        this.#active.clear();
         if (!this.#isClosed) this.#setTimer();
       },
     );
   }
 
-  #notifyQuietWatches(): void {
+  #notifyCompactedWatches(): void {
+    const compacted = this.#newCompaction;
+    this.#newCompaction = 0;
+    this.#notifySyncedWatches(
+      ({ lastRevision, progressRevision }) =>
+        Math.max(lastRevision, progressRevision) + 1 < compacted,
+    );
+  }
+
+  #notifySyncedWatches(isDue: (watcher: Watcher) => boolean): void {
     // The waiting notification for the stream would go back to an earlier revision.
     if (this.#progressAt !== undefined) return;
-    const { hub } = this.#deps;
     for (const watcher of this.#watchers.values()) {
-      const isDue = watcher.request.progressNotify && !this.#active.has(watcher);
-      if (!isDue || this.#busy.has(watcher) || !this.#hasTakenAll(watcher) || this.isFull) continue;
-      this.#emit({ kind: "progress", watchId: watcher.id, revision: hub.revision });
+      if (!watcher.request.progressNotify || !isDue(watcher) || this.isFull) continue;
+      if (!this.#busy.has(watcher) && this.#hasTakenAll(watcher)) this.#notify(watcher);
     }
-    this.#active.clear();
+  }
+
+  #notify(watcher: Watcher): void {
+    const { revision } = this.#deps.hub;
+    watcher.progressRevision = revision;
+    this.#emit({ kind: "progress", watchId: watcher.id, revision });
   }
 }
 

@@ -45,6 +45,8 @@ export class Watcher {
   pending: PendingEvent[] = [];
   /** The page that is being offered while the watch is behind. */
   page: PageDelivery | undefined;
+  /** The revision of its last progress notification, or else the one before its start. */
+  progressRevision: Revision;
   /** The revision whose events the watch is taking. */
   #taking: Revision = 0;
 
@@ -60,6 +62,7 @@ export class Watcher {
     this.stream = parts.stream;
     this.request = parts.request;
     this.nextRevision = parts.nextRevision;
+    this.progressRevision = parts.nextRevision - 1;
   }
 
   /** The revision of its last event, or else the one before its start. */
