@@ -63,6 +63,18 @@ test("a slow disk ends no call, and its replica still serves serializable reads"
   expect(await follower.logs()).not.toContain(LOCAL);
 });
 
+test("Observe reports each of two candidates that one transaction has written", async () => {
+  const { healthy } = await start();
+  const put = (name: string) => ({ request_put: { key: btoa(`e/${name}`), value: btoa(name) } });
+  await healthy.call("kv/txn", { success: [put("a"), put("b")] });
+  const observed = await healthy.stream("election/observe", { name: btoa("e") });
+  await expect.poll(() => valuesOf(observed)).toEqual(["a"]);
+
+  await healthy.call("kv/deleterange", { key: btoa("e/a") });
+
+  await expect.poll(() => valuesOf(observed)).toEqual(["a", "b"]);
+});
+
 test("a hung disk fails the member's health checks, and hides no write", async () => {
   const { cluster, leader, follower, sick, healthy } = await start();
   // `etcdctl endpoint health` reads a key, which is forwarded, and lists the alarms.

@@ -152,15 +152,16 @@ test("a client that only holds a lease leaves a slow node", async () => {
   expect([N2, N3]).toContain(session.address);
 });
 
-test.for(FAULTS)("a client that only watches leaves a node with %s", async ([name, delay]) => {
-  const fixture = await onLeader();
-  const { time, cluster, session } = fixture;
-  const opened: { address: string; from: number; listener: WatchListener }[] = [];
+/** A client with one watch from revision 1, whose streams report what the test says. */
+function watchingClient({ session }: Awaited<ReturnType<typeof onLeader>>) {
+  const opened: { address: string; from: number; listener: WatchListener; isOpen: boolean }[] = [];
   const ignore = () => undefined;
   const transport: WatchTransport = {
     open: (address, { startRevision }, listener) => {
-      opened.push({ address, from: startRevision, listener });
-      return { pause: ignore, resume: ignore, requestProgress: ignore, close: ignore };
+      const stream = { address, from: startRevision, listener, isOpen: true };
+      opened.push(stream);
+      const close = () => void (stream.isOpen = false);
+      return { pause: ignore, resume: ignore, requestProgress: ignore, close };
     },
     close: ignore,
   };
@@ -170,7 +171,41 @@ test.for(FAULTS)("a client that only watches leaves a node with %s", async ([nam
     { status: () => Promise.reject(new Error()) },
     { timeoutMs: 5000, watching },
   );
-  client.watch("a", { from: 1 });
+  return { client, opened, watch: client.watch("a", { from: 1 }) };
+}
+
+test("a watch stays on a slow node until another has caught up, and repeats no change", async () => {
+  const fixture = await onLeader();
+  const { client, opened, watch } = watchingClient(fixture);
+  const stream = (at: number) => opened[at] as (typeof opened)[number];
+  const untilOpened = async (count: number) => {
+    for (let ms = 0; ms < 30_000 && opened.length < count; ms += 100) await fixture.time.pass(100);
+  };
+  const put = (modRevision: number) => {
+    const kv = { key: Uint8Array.of(97), value: new Uint8Array(0), createRevision: 1, lease: 0n };
+    return { kind: "put", kv: { ...kv, modRevision, version: 1 }, previous: undefined } as const;
+  };
+  fixture.cluster.delaysMs.set(stream(0).address, 300);
+
+  await untilOpened(2);
+  stream(1).listener.compacted(5);
+  await untilOpened(3);
+  stream(0).listener.changed([put(1)], 1);
+  stream(2).listener.changed([put(1), put(2)], 2);
+  stream(0).listener.changed([put(2)], 2);
+  expect(opened.map(({ isOpen }) => isOpen)).toEqual([true, false, true]);
+  stream(2).listener.changed([], 2);
+  stream(2).listener.changed([put(3)], 3);
+
+  expect(opened.map(({ isOpen }) => isOpen)).toEqual([false, false, true]);
+  for (const revision of [1, 2, 3]) expect((await watch.next()).value?.revision).toBe(revision);
+  void client.close();
+});
+
+test.for(FAULTS)("a client that only watches leaves a node with %s", async ([name, delay]) => {
+  const fixture = await onLeader();
+  const { time, cluster } = fixture;
+  const { client, opened } = watchingClient(fixture);
   const { address = "", listener } = opened[0] ?? {};
   cluster.delaysMs.set(address, delay(fixture));
 

@@ -12,8 +12,15 @@ import type { MonitoredWatch, WatchMonitor } from "../resilience/watch-monitor.t
 import type { AddressBook } from "../session/address-book.ts";
 import { clusterChangedError } from "../session/cluster-identity.ts";
 import { DeliveryQueue } from "./delivery-queue.ts";
+import { openSuccessor } from "./successor-stream.ts";
 import { actionAfterRejection, candidateAddresses } from "./watch-policy.ts";
-import type { OpenWatch, ReportedChange, WatchRequest, WatchTransport } from "./watch-transport.ts";
+import type {
+  OpenWatch,
+  ReportedChange,
+  WatchListener,
+  WatchRequest,
+  WatchTransport,
+} from "./watch-transport.ts";
 
 /** A put or a deletion of one key. */
 export class Change {
@@ -148,6 +155,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   #stream: OpenWatch | undefined;
   readonly #monitor: WatchMonitor | undefined;
   #monitored: MonitoredWatch | undefined;
+  /** Set while the watch is leaving a slow node. */
   #cancelMove: Cancel | undefined;
   /** Nodes that rejected the watch for lack of capacity or of a login, in this round. */
   #rejections = 0;
@@ -296,10 +304,18 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
 
   #open(): void {
     this.#isPaused = false;
-    const request = { ...this.#request, startRevision: this.#nextRevision };
     const address = this.#nextAddress();
     this.#monitored = this.#monitor?.add(address, { move: () => this.#move() });
-    this.#stream = this.#ports.transport.open(address, request, {
+    this.#stream = this.#openOn(address, this.#listenerFor(address));
+  }
+
+  #openOn(address: string, listener: WatchListener): OpenWatch {
+    const request = { ...this.#request, startRevision: this.#nextRevision };
+    return this.#ports.transport.open(address, request, listener);
+  }
+
+  #listenerFor(address: string): WatchListener {
+    return {
       acceptsCluster: (clusterId) => this.#acceptsCluster(address, clusterId),
       created: (revision) => {
         if (this.#nextRevision === 0) this.#nextRevision = revision + 1;
@@ -319,7 +335,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
       // The node may belong to another cluster, with other users.
       notLoggedIn: (rejection) => this.#refusedByNode(rejection),
       overloaded: (reason) => this.#refusedByNode(overloadedError(reason)),
-    });
+    };
   }
 
   #nextAddress(): string {
@@ -347,17 +363,44 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
       this.#cancelMove = undefined;
       // The consumer is the bottleneck, and the stream may buffer changes that are compacted.
       if (this.#isPaused) return;
-      this.#stream?.close();
-      this.#stopMonitoring();
       this.#addresses.adopt(this.#knownAddresses());
       this.#tried.clear();
+      if (this.#nextRevision > 0) return this.#openSuccessor();
+      this.#stream?.close();
+      this.#stopMonitoring();
       this.#open();
     });
+  }
+
+  /** Keeps the slow stream until another has caught up. The monitor repeats a failed move. */
+  #openSuccessor(): void {
+    const address = this.#nextAddress();
+    const monitored = this.#monitor?.add(address, { move: () => this.#stopMove() });
+    const open = (listener: WatchListener) => this.#openOn(address, listener);
+    const successor = openSuccessor(open, this.#listenerFor(address), {
+      caughtUp: (stream) => {
+        this.#cancelMove = undefined;
+        this.#stream?.close();
+        this.#stopMonitoring();
+        monitored?.close();
+        this.#stream = stream;
+        this.#monitored = this.#monitor?.add(address, { move: () => this.#move() });
+      },
+      failed: () => this.#stopMove(),
+    });
+    this.#cancelMove = () => {
+      successor.close();
+      monitored?.close();
+    };
   }
 
   #stopMonitoring(): void {
     this.#monitored?.close();
     this.#monitored = undefined;
+    this.#stopMove();
+  }
+
+  #stopMove(): void {
     this.#cancelMove?.();
     this.#cancelMove = undefined;
   }
@@ -387,11 +430,13 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     this.#retry.schedule();
   }
 
-  #changed(changes: readonly ReportedChange[], revision: Revision): void {
+  #changed(reported: readonly ReportedChange[], revision: Revision): void {
     if (this.#isOver) return;
+    // During a move, two nodes report the same revisions.
+    const changes = reported.filter(({ kv }) => kv.modRevision >= this.#nextRevision);
     this.#monitored?.received();
     if (this.#sink === undefined) for (const change of changes) this.#queue.add(new Change(change));
-    const last = changes.at(-1)?.kv.modRevision ?? revision;
+    const last = reported.at(-1)?.kv.modRevision ?? revision;
     this.#nextRevision = Math.max(this.#nextRevision, last + 1);
     this.#sink?.(changes, this.#nextRevision - 1);
     this.#updateFlow();
@@ -406,8 +451,9 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     const isFull = this.#queue.size >= QUEUED_CHANGES_MAX;
     if (isFull === this.#isPaused || this.#isOver) return;
     this.#isPaused = isFull;
-    if (isFull) this.#stream?.pause();
-    else this.#stream?.resume();
+    if (!isFull) return this.#stream?.resume();
+    this.#stopMove();
+    this.#stream?.pause();
   }
 }
 

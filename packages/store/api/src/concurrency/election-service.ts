@@ -1,4 +1,4 @@
-import type { Revision } from "@holdfast/base";
+import { equalBytes, type Revision } from "@holdfast/base";
 import type { KeyValue } from "@holdfast/protocol/commands";
 import { CallAbortedError } from "@holdfast/replica";
 import type { CallContext } from "../call-context.ts";
@@ -79,15 +79,15 @@ export class ElectionService {
   async *observe(name: Uint8Array, context: NoDeadlineContext): AsyncGenerator<ElectedLeader> {
     const { signal } = context;
     const read = () => this.#queue.first(name, context);
-    let reported: Revision | undefined;
+    let reported: KeyValue | undefined;
     // Before its first response, the client loses nothing by trying another node.
     for (let first = await read(); !signal.aborted; ) {
       const { kvs, revision } = first;
       const [kv] = kvs;
-      if (kv !== undefined && kv.modRevision !== reported) yield { kv, revision };
-      reported = kv?.modRevision;
+      if (kv !== undefined && !isSameVersion(kv, reported)) yield { kv, revision };
+      reported = kv;
       for await (const leader of this.#follow(name, kv, revision, context)) {
-        reported = leader.kv.modRevision;
+        reported = leader.kv;
         yield leader;
       }
       first = await this.#queue.untilRead(context, read);
@@ -124,4 +124,9 @@ export class ElectionService {
       watcher.close();
     }
   }
+}
+
+/** One transaction may write several candidates. */
+function isSameVersion(kv: KeyValue, other: KeyValue | undefined): boolean {
+  return kv.modRevision === other?.modRevision && equalBytes(kv.key, other.key);
 }
