@@ -23,7 +23,8 @@ import { SmallDisk } from "../faults/small-disk.ts";
 import { type GoProgram, THIS_CHECKOUT } from "./load-process.ts";
 import { MemoryGroup } from "./memory-group.ts";
 
-const READY_WITHIN_MS = 600_000;
+const READY_WITHIN_MS = 1_800_000;
+const JOIN_FLAG = "--initial-cluster-state=existing";
 const REQUEST_MS = 1000;
 const SAMPLE_MS = 50;
 const MIB = 1024 * 1024;
@@ -42,6 +43,8 @@ export interface Conditions {
   readonly memoryMiB?: number | undefined;
   /** The size of each member's own volume. Default: they share a temporary directory. */
   readonly volumeMiB?: number;
+  /** Default: 8192. */
+  readonly quotaMiB?: number;
 }
 
 /** A cluster of etcd or of `holdfast-etcd`. Both start with the same flags. */
@@ -51,6 +54,9 @@ export class Deployment implements AsyncDisposable {
   #cluster: Cluster | undefined;
   #directory = "";
   #peakMiB = 0;
+  #store = "";
+  /** Each start of a member reads them. */
+  readonly #flags: string[] = [];
   readonly #cleanUps: (() => unknown)[] = [];
 
   /** @param store `etcd`, or the path of a built checkout. */
@@ -92,6 +98,12 @@ export class Deployment implements AsyncDisposable {
     throw new Error(`a member exited during ${during}\n${await this.#cluster?.lastLogLines()}`);
   }
 
+  /** The revision in the response to a command of `etcdctl`. */
+  async revisionAfter(...command: readonly string[]): Promise<number> {
+    const { stdout } = await this.etcdctl(...command, "-w", "json");
+    return JSON.parse(String(stdout)).header.revision;
+  }
+
   /** Connects the SDK, with the certificates. */
   connect(options: ConnectOptions = {}): Promise<Holdfast> {
     const at = this.certificates;
@@ -122,33 +134,96 @@ export class Deployment implements AsyncDisposable {
     this.password = password;
   }
 
+  /** The file that {@link saveSnapshot} writes. */
+  get snapshotPath(): string {
+    return join(this.#directory, "snapshot");
+  }
+
   /** Resolves with the time that it took, in ms. */
   async saveSnapshot(): Promise<number> {
     const since = performance.now();
-    await this.etcdctl("snapshot", "save", join(this.#directory, "snapshot"));
+    await this.etcdctl("snapshot", "save", this.snapshotPath);
     return performance.now() - since;
+  }
+
+  /**
+   * Replaces the data of a one-member cluster. Resolves with the time from the start of `etcdutl`
+   * until the member is ready, in ms.
+   */
+  async restore(snapshotPath: string): Promise<number> {
+    const [node] = this.nodes as [NodeProcess];
+    await node.kill();
+    await node.wipe();
+    const [program = "", ...args] = programOf(this.#store, "etcdutl");
+    const since = performance.now();
+    await promisify(execFile)(program, [
+      ...args,
+      ...["snapshot", "restore", snapshotPath, `--data-dir=${node.data}`, `--name=${node.id}`],
+      `--initial-cluster=${node.id}=${this.#peerUrlOf(node)}`,
+      `--initial-advertise-peer-urls=${this.#peerUrlOf(node)}`,
+    ]);
+    await this.startUntilReady(node);
+    return performance.now() - since;
+  }
+
+  /** The last follower. With three members, it is never the one that {@link etcdctl} calls. */
+  async follower(): Promise<NodeProcess> {
+    const metrics = await Promise.all(
+      this.nodes.map((node) => eventually(() => this.#get(node, "/metrics"))),
+    );
+    return this.nodes[
+      metrics.findLastIndex((page) => /^etcd_server_is_leader 0/m.test(page))
+    ] as NodeProcess;
   }
 
   /**
    * Kills a follower. Resolves with the time from its next start until it answers at `path`, in ms.
    */
   async restart({ emptied = false, path = "/readyz" } = {}): Promise<number> {
-    const metrics = await Promise.all(
-      this.nodes.map((node) => eventually(() => this.#get(node, "/metrics"))),
-    );
-    const node = this.nodes[
-      metrics.findLastIndex((page) => /^etcd_server_is_leader 0/m.test(page))
-    ] as NodeProcess;
+    const node = await this.follower();
+    await (emptied ? this.wipe(node) : node.kill());
+    return this.startUntilReady(node, { path, pauseMsMax: emptied ? 200 : 50 });
+  }
+
+  /** Kills a member and deletes its data. etcd also needs it removed and added again. */
+  async wipe(node: NodeProcess): Promise<void> {
     await node.kill();
-    if (emptied) await node.wipe();
+    await node.wipe();
+    if (this.#store !== "etcd") return;
+    const { stdout } = await this.etcdctl("member", "list");
+    const members = String(stdout)
+      .split("\n")
+      .map((line) => line.split(", "));
+    const id = members.find(([, , name]) => name === node.id)?.[0] ?? "";
+    // etcd rejects changes until its members have been connected for five seconds.
+    await eventually(() => this.etcdctl("member", "remove", id));
+    await eventually(() =>
+      this.etcdctl("member", "add", node.id, `--peer-urls=${this.#peerUrlOf(node)}`),
+    );
+    if (!this.#flags.includes(JOIN_FLAG)) this.#flags.push(JOIN_FLAG);
+  }
+
+  /** Resolves with the time until the member answers at `path` or exits, in ms. */
+  async startUntilReady(
+    node: NodeProcess,
+    { path = "/readyz", pauseMsMax = 50 } = {},
+  ): Promise<number> {
     const since = performance.now();
     await node.start();
     await eventually(async () => !node.isRunning || (await this.#get(node, path)), {
       within: READY_WITHIN_MS,
-      pauseMsMax: emptied ? 200 : 50,
+      pauseMsMax,
       what: `${path} of the restarted member`,
     });
     return performance.now() - since;
+  }
+
+  /** The size of the average member's directory, with its log and its reserved space. */
+  async diskMiB(): Promise<number> {
+    const directories = this.nodes.map(({ data }) => data);
+    // `du` fails if a member deletes a file meanwhile.
+    const { stdout } = await eventually(() => promisify(execFile)("du", ["-smc", ...directories]));
+    return Number(/(\d+)\s+total/.exec(stdout)?.[1]) / directories.length;
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -157,14 +232,15 @@ export class Deployment implements AsyncDisposable {
 
   async #start(
     store: string,
-    { nodes, tls, links, memoryMiB, volumeMiB, flags = [] }: Conditions,
+    { nodes, tls, links, memoryMiB, volumeMiB, quotaMiB = 8192, flags = [] }: Conditions,
     program: GoProgram,
   ): Promise<void> {
     const directory = await temporaryDirectory();
     this.#cleanUps.push(() => directory.remove());
     this.#directory = directory.path;
     if (tls) this.certificates = await writeCertificates(directory.path);
-    const command = store === "etcd" ? [etcdTool("etcd")] : commandOf(store, "holdfast-etcd");
+    this.#store = store;
+    this.#flags.push(`--quota-backend-bytes=${quotaMiB * MIB}`, ...flags);
     const hosts = Array.from({ length: nodes }, () => ({
       ip: "127.0.0.1",
       enter: memoryMiB === undefined ? [] : this.#use(new MemoryGroup(memoryMiB * MIB)).prefix,
@@ -172,9 +248,9 @@ export class Deployment implements AsyncDisposable {
     const cluster = await startEtcd({
       nodes,
       hosts,
-      command,
+      command: programOf(store, "etcd"),
       certificates: this.certificates,
-      flags: [`--quota-backend-bytes=${8192 * MIB}`, ...flags],
+      flags: this.#flags,
       start: [],
     });
     this.#cluster = cluster;
@@ -226,6 +302,10 @@ export class Deployment implements AsyncDisposable {
     return response.statusCode === 200 ? body : undefined;
   }
 
+  #peerUrlOf({ peer }: NodeProcess): string {
+    return `${this.certificates === undefined ? "http" : "https"}://${peer}`;
+  }
+
   async #moveLeaderToFirst(): Promise<void> {
     const { stdout } = await this.etcdctl("endpoint", "status");
     await this.etcdctl(
@@ -256,6 +336,10 @@ export class Deployment implements AsyncDisposable {
       },
     );
   }
+}
+
+function programOf(store: string, name: "etcd" | "etcdutl"): readonly string[] {
+  return store === "etcd" ? [etcdTool(name)] : commandOf(store, `holdfast-${name}`);
 }
 
 function commandOf(checkout: string, name: string): readonly string[] {

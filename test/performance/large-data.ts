@@ -1,9 +1,7 @@
 // The case `data` of the benchmark: stores that are larger than their caches (decision 84).
-import { execFile } from "node:child_process";
 import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { setTimeout } from "node:timers/promises";
-import { promisify } from "node:util";
 import { buildEtcdTools } from "../etcd/etcd-tools.ts";
 import type { Figures } from "./cases.ts";
 import { type Conditions, Deployment } from "./deployment.ts";
@@ -222,21 +220,13 @@ async function writesOf({ cluster, nodes }: Store) {
   let bytes = 0;
   for (const { pid } of nodes)
     bytes += Number(/^write_bytes: (\d+)/m.exec(await readFile(`/proc/${pid}/io`, "utf8"))?.[1]);
-  return { bytes: bytes / nodes.length, revision: await revisionAfter(cluster, "get", "none") };
+  return { bytes: bytes / nodes.length, revision: await cluster.revisionAfter("get", "none") };
 }
 
-async function revisionAfter(cluster: Deployment, ...command: readonly string[]): Promise<number> {
-  const { stdout } = await cluster.etcdctl(...command, "-w", "json");
-  return JSON.parse(String(stdout)).header.revision;
-}
-
-/** The average of the members, with their logs and their reserved space. */
 async function mibAfterDeletion({ cluster }: Store): Promise<number> {
   await cluster.etcdctl("del", "", "--from-key");
   // The last deletions stay in the history until a later revision is compacted.
-  await cluster.etcdctl("compact", String(await revisionAfter(cluster, "put", "last", "")));
+  await cluster.etcdctl("compact", String(await cluster.revisionAfter("put", "last", "")));
   await setTimeout(REST_MS);
-  const directories = cluster.nodes.map(({ data }) => data);
-  const { stdout } = await promisify(execFile)("du", ["-smc", ...directories]);
-  return Number(/(\d+)\s+total/.exec(stdout)?.[1]) / directories.length;
+  return cluster.diskMiB();
 }

@@ -13,6 +13,7 @@ export const THIS_CHECKOUT: string = fileURLToPath(new URL("../..", import.meta.
 /** The number of keys that requests choose from, by default. */
 const KEYS_DEFAULT = 10_000;
 const VALUE_BYTES_DEFAULT = 256;
+const DEADLINE_SECONDS_DEFAULT = 10;
 
 /**
  * A program that stays connected to a store. It reads one load from each line of its input, and
@@ -69,6 +70,10 @@ export interface Data {
   readonly objectBytes?: number;
   /** Whether small puts write random bytes. Objects and large values always have them. */
   readonly isRandom?: boolean;
+  /** Like `isRandom`, but the second half of each value can be compressed. */
+  readonly isHalfRandom?: boolean;
+  /** How long a client waits for a response. Default: 10. */
+  readonly deadlineSeconds?: number;
 }
 
 export interface GoProgram extends AsyncDisposable {
@@ -99,6 +104,8 @@ export async function goProgram(): Promise<GoProgram> {
       `-tls=${certificates}`,
       `-password=${password}`,
       `-random=${data.isRandom ?? false}`,
+      `-half-random=${data.isHalfRandom ?? false}`,
+      `-deadline=${data.deadlineSeconds ?? DEADLINE_SECONDS_DEFAULT}s`,
       "-runs=-",
     ]);
   return {

@@ -4,6 +4,8 @@ import { measureEveryday } from "./everyday.ts";
 import { measureGray } from "./gray/measure-gray.ts";
 import { measureGrowth } from "./growth.ts";
 import { measureIdleKeyspaces, measureIsolation, measureScaling } from "./keyspaces.ts";
+import { LARGE_BASELINE, measureLargeStores } from "./large/measure-large.ts";
+import { measureSizing } from "./large/measure-sizing.ts";
 import { measureLargeData } from "./large-data.ts";
 import { measureCore, measureHostileClients, measureLimits } from "./limits.ts";
 import { type BenchFlags, checkNumbers, OPTIONS, parse, UsageError } from "./options.ts";
@@ -57,6 +59,17 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
     options: ["vs", "only", "rounds", "seconds", "without-etcd"],
     baseline: baselineOf,
     run: measureLargeData,
+  },
+  large: {
+    about: "replace, restart, save, restore and load a store of 2 GB, versus 0.4.0 and etcd",
+    options: ["only", "store", "keys", "rounds", "seconds", "tls"],
+    baseline: () => LARGE_BASELINE,
+    run: measureLargeStores,
+  },
+  sizing: {
+    about: "checks that a store of 10 GB works in cgroups of 1 GiB; needs root and 47 GB of disk",
+    options: ["megabytes", "keys", "memory", "seconds"],
+    run: measureSizing,
   },
   "catch-up": {
     about: "the CPU time for 1,000 watches that resume in a long history, versus 0.4.0 or etcd",

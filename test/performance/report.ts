@@ -26,10 +26,18 @@ export function report(rows: readonly Row[], baseline: string): Report {
   const head = ["case", baseline, "Holdfast", "ratio", "target", ""];
   const body = rows.map(cellsOf);
   const hasBaseline = rows.some(({ against }) => against !== undefined);
-  const lines = [head, head.map(() => "---"), ...body]
-    .map((cells) => cells.filter((_, column) => hasBaseline || (column !== 1 && column !== 3)))
-    .map((cells) => `| ${cells.join(" | ")} |`);
-  return { table: lines.join("\n"), misses: body.filter((cells) => cells[5] === "MISS").length };
+  const shown = (cells: readonly string[]) =>
+    cells.filter((_, column) => hasBaseline || (column !== 1 && column !== 3));
+  return {
+    table: tableOf(shown(head), body.map(shown)),
+    misses: body.filter((cells) => cells[5] === "MISS").length,
+  };
+}
+
+/** Formats a Markdown table. */
+export function tableOf(head: readonly string[], body: readonly (readonly string[])[]): string {
+  const lines = [head, head.map(() => "---"), ...body];
+  return lines.map((cells) => `| ${cells.join(" | ")} |`).join("\n");
 }
 
 /** The ratio to the baseline in each round. */
@@ -51,7 +59,7 @@ function cellsOf(row: Row): readonly string[] {
 }
 
 /** The median, the lowest and the highest value, and the number of failed requests. */
-function summary(values: readonly number[] | undefined, failed = 0): string {
+export function summary(values: readonly number[] | undefined, failed = 0): string {
   if (values === undefined) return "";
   const [middle, low, high] = [median(values), Math.min(...values), Math.max(...values)];
   const digits = high >= 100 ? 0 : middle >= 0.1 ? 2 : 3;

@@ -8,6 +8,8 @@ export interface LoadReport {
   readonly outcomes: Readonly<Record<string, number>>;
   readonly p50Ms: number;
   readonly p99Ms: number;
+  /** The latency of each answered put, after `steady:0`. */
+  readonly latenciesMs?: readonly number[];
   /** The part of its processor time that the load program used. */
   readonly cpuShare: number;
 }

@@ -2,7 +2,7 @@
 //
 // A run has a fixed number of requests in flight, where each is followed by the next one, or a fixed rate, where requests are
 // sent at random times, whether or not earlier ones were answered. These kinds of run differ: watch, resume, follow, failover, fill,
-// objects, list, keylist and expire.
+// objects, list, keylist, expire, steady and readback.
 package main
 
 import (
@@ -53,6 +53,8 @@ type Report struct {
 	P99       float64        `json:"p99Ms"`
 	// CPUShare is the used part of the processor time that the clients could get during the run.
 	CPUShare float64 `json:"cpuShare"`
+	// Latencies has all those of steady puts, so that a percentile can span several runs.
+	Latencies []float64 `json:"latenciesMs,omitempty"`
 }
 
 // load is one run.
@@ -80,6 +82,7 @@ func main() {
 		"separated by commas: put, get, serializable, mixed (puts and gets), renew (leases) or a pattern of patterns.go, and the number in flight or the rate per second; "+
 			"watch or resume and the number of watchers; follow and the rate of puts whose changes are watched; failover and the process id of the leader; mutex and the number of sessions; fill or objects and the number of keys. "+
 			"list or keylist (whole lists of the objects) or grouplist (a fifth) and 1; beside and the rate of puts beside a client that lists; everyday and the rate of puts; expire or keepalive and the number of leases; a kind of holdings.go and their number. "+
+			"steady and the rate of puts that continue until steady:0; readback and the number of gets in flight that check those puts. "+
 			"With -, each line of standard input has one run and its length in seconds")
 	keys := flag.Int("keys", 10000, "number of keys that requests choose from")
 	valueBytes := flag.Int("value", 256, "size of each value, in bytes")
@@ -92,6 +95,7 @@ func main() {
 	certificates := flag.String("tls", "", "a directory with ca.pem, cert.pem and key.pem, for mutual TLS")
 	password := flag.String("password", "", "log in as root with this password")
 	isRandom := flag.Bool("random", false, "put random bytes, which no store can compress")
+	isHalfRandom := flag.Bool("half-random", false, "put values of which only the first half is random")
 	links := flag.String("relay", "", "instead of a load, delay the traffic between members: a network of relay.go, as JSON")
 	tun := flag.String("tun", "", "instead of a load, delay and drop packets: a router of tun.go, as JSON")
 	gray := flag.String("gray", "", "instead of the runs, record the clients of gray.go: a plan, as JSON")
@@ -115,6 +119,9 @@ func main() {
 	value = strings.Repeat("v", *valueBytes)
 	if *isRandom {
 		nextValue = func() string { return randomBytes(*valueBytes) }
+	}
+	if *isHalfRandom {
+		nextValue = func() string { return randomBytes(*valueBytes/2) + value[*valueBytes/2:] }
 	}
 	// Less garbage collection, so that the clients can send more.
 	debug.SetGCPercent(400)
@@ -251,6 +258,12 @@ func (run *load) on(connected []*clientv3.Client, amount string, duration time.D
 		return time.Since(start).Seconds(), err
 	case "everyday":
 		return duration.Seconds(), run.everyday(connected, number)
+	case "steady":
+		err := run.steady(connected, number)
+		return time.Since(steadyPuts.since).Seconds(), err
+	case "readback":
+		run.readBack(connected[0], int(number))
+		return time.Since(start).Seconds(), nil
 	case "failover":
 		err := run.failover(connected[0], int(number))
 		return time.Since(start).Seconds(), err
@@ -407,10 +420,16 @@ func (run *load) report(seconds float64) Report {
 	if run.kind == "watch" || run.events > 0 {
 		answered = float64(run.events)
 	}
+	var latencies []float64
+	if run.kind == "steady" {
+		for _, latency := range run.latencies {
+			latencies = append(latencies, float64(latency.Microseconds())/1000)
+		}
+	}
 	return Report{
 		Seconds: seconds, Offered: float64(run.sent) / seconds, Answered: answered / seconds, Failed: run.sent - succeeded,
 		Sustained: float64(run.beforeEnd) / seconds, Outcomes: run.outcomes, P50: run.percentile(0.5), P99: run.percentile(0.99),
-		CPUShare: run.cpuShare,
+		CPUShare: run.cpuShare, Latencies: latencies,
 	}
 }
 

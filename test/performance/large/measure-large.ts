@@ -1,0 +1,246 @@
+// The case `large` of the benchmark: the operations whose duration grows with the store.
+import { setTimeout } from "node:timers/promises";
+import type { NodeProcess } from "@holdfast/testkit";
+import { buildEtcdTools } from "../../etcd/etcd-tools.ts";
+import { Deployment } from "../deployment.ts";
+import { checkoutOf } from "../gray/testbed.ts";
+import { type GoProgram, goProgram } from "../load-process.ts";
+import { residentMiB } from "../measure.ts";
+import { type BenchFlags, UsageError } from "../options.ts";
+import { median, type Row, show, summary, tableOf } from "../report.ts";
+import {
+  BASELINE_SECONDS,
+  besidePuts,
+  connectWithout,
+  describePuts,
+  PUTS_PER_SECOND,
+  type Puts,
+  p99Of,
+  runBulk,
+  settle,
+  syncDisks,
+  warmUp,
+} from "./steps.ts";
+
+export const LARGE_BASELINE = "0.4.0";
+const STORES = ["holdfast", LARGE_BASELINE, "etcd"];
+const CASES = ["replace", "replace-idle", "restore", "save", "load", "restart", "rss"];
+const KEYS_DEFAULT = 1_000_000;
+const VALUES = { valueBytes: 2048, isHalfRandom: true };
+const SMALL_VALUES = { valueBytes: 100, isHalfRandom: true };
+/** The data set with small values has this many times the keys. */
+const SMALL_KEYS_FACTOR = 3;
+/** A longer replacement is not repeated: it varies little, and it would dominate the run. */
+const REPEATED_SECONDS_MAX = 60;
+/** Each probe costs the new member some CPU time. */
+const REPLACEMENT_PROBES = { pauseMsMax: 100 };
+const P99_FACTOR_MAX = 2;
+
+interface Line {
+  readonly title: string;
+  /** The least factor by which the figure must be lower than that of the baseline. */
+  readonly required?: number;
+  /** Such factors for each store. They do not affect the exit status. */
+  readonly goals?: Readonly<Record<string, number>>;
+}
+
+const LINES = {
+  replace: {
+    title: `replace a member beside ${PUTS_PER_SECOND} puts/s, s`,
+    required: 10,
+    goals: { [LARGE_BASELINE]: 25, etcd: 3 },
+  },
+  p99Before: { title: "put p99 before the replacement, ms" },
+  p99During: { title: "put p99 during the replacement, ms" },
+  p99Factor: { title: "put p99 during the replacement, as a multiple of that before" },
+  replaceIdle: {
+    title: "replace a member while idle, small values, s",
+    required: 4,
+    goals: { [LARGE_BASELINE]: 8 },
+  },
+  restore: { title: "restore until serving, s", required: 2, goals: { etcd: 1 } },
+  save: { title: "`etcdctl snapshot save`, s", required: 1.3, goals: { etcd: 1 } },
+  load: { title: "load in transactions of 100 puts, s", required: 1.3, goals: { etcd: 1 } },
+  loadSmall: { title: "load in transactions of 100 puts, small values, s" },
+  restart: { title: "restart after `kill -9`, s", required: 1 },
+  rss: { title: "RSS after the load, MiB", required: 1 },
+} as const satisfies Record<string, Line>;
+
+type LineName = keyof typeof LINES;
+
+/** The figures of one store: for each line, one per round. */
+class Results {
+  readonly #figures = new Map<LineName, number[]>();
+  failedPuts = 0;
+
+  add(name: LineName, figure: number): void {
+    show(`  ${LINES[name].title}: ${summary([figure])}`);
+    this.#figures.set(name, [...(this.of(name) ?? []), figure]);
+  }
+
+  of(name: LineName): readonly number[] | undefined {
+    return this.#figures.get(name);
+  }
+}
+
+interface Run {
+  /** `etcd`, or the path of a built checkout. */
+  readonly store: string;
+  readonly program: GoProgram;
+  readonly only: readonly string[];
+  readonly keys: number;
+  readonly rounds: number;
+  readonly baselineSeconds: number;
+  readonly tls: boolean;
+  readonly results: Results;
+}
+
+/** Prints all stores side by side, and returns the rows that have a required figure. */
+export async function measureLargeStores(given: BenchFlags): Promise<readonly Row[]> {
+  const { only = CASES, store: stores = STORES, tls = false } = given;
+  if (only.some((name) => !CASES.includes(name)))
+    throw new UsageError(`--only takes ${CASES.join(", ")}`);
+  if (stores.some((name) => !STORES.includes(name)))
+    throw new UsageError(`--store takes ${STORES.join(", ")}`);
+  const [keys, rounds] = [Number(given.keys ?? KEYS_DEFAULT), Number(given.rounds ?? 3)];
+  const baselineSeconds = Number(given.seconds ?? BASELINE_SECONDS);
+  await buildEtcdTools();
+  await using program = await goProgram();
+  show(`Node.js ${process.version}, three members, ${tls ? "mutual" : "no"} TLS
+${keys} values of 2 KiB, or ${SMALL_KEYS_FACTOR * keys} small values of 100 bytes; half of each is random
+restarts and replacements: median (lowest–highest) of up to ${rounds} rounds`);
+  const all = new Map<string, Results>();
+  for (const name of stores) {
+    show(name);
+    const [store, results] = [name === "etcd" ? name : checkoutOf(name), new Results()];
+    const run = { store, program, only, keys, rounds, baselineSeconds, tls, results };
+    if (only.some((one) => one !== "replace-idle")) await measureValues(run);
+    if (only.includes("replace-idle")) await measureSmallValues(run);
+    all.set(name, results);
+  }
+  show(`\n${sideBySide(all)}`);
+  return requiredRows(all);
+}
+
+async function measureValues(run: Run): Promise<void> {
+  const { store, program, only, keys, tls, results } = run;
+  await using cluster = await Deployment.start(store, { nodes: 3, tls }, program);
+  results.add("load", await runBulk(cluster, program, `fill:${keys}`, VALUES));
+  await settle(cluster);
+  if (only.includes("rss")) results.add("rss", await residentMiB(cluster));
+  for (let round = 0; only.includes("restart") && round < run.rounds; round++) {
+    const ms = await cluster.restart();
+    await settle(cluster);
+    results.add("restart", ms / 1000);
+  }
+  if (only.includes("replace")) await replaceBesidePuts(cluster, run);
+  if (!only.includes("save") && !only.includes("restore")) return;
+  await settle(cluster);
+  results.add("save", (await cluster.saveSnapshot()) / 1000);
+  if (only.includes("restore")) await restore(cluster, run);
+}
+
+async function measureSmallValues(run: Run): Promise<void> {
+  const { store, program, keys, tls, results } = run;
+  await using cluster = await Deployment.start(store, { nodes: 3, tls }, program);
+  const load = `fill:${SMALL_KEYS_FACTOR * keys}`;
+  results.add("loadSmall", await runBulk(cluster, program, load, SMALL_VALUES));
+  for (let round = 0; round < run.rounds; round++) {
+    await settle(cluster);
+    const follower = await cluster.follower();
+    await cluster.wipe(follower);
+    await syncDisks();
+    const seconds = await secondsUntilVoting(cluster, follower);
+    results.add("replaceIdle", seconds);
+    if (seconds > REPEATED_SECONDS_MAX) break;
+  }
+}
+
+async function replaceBesidePuts(cluster: Deployment, run: Run): Promise<void> {
+  const { program, baselineSeconds, results } = run;
+  const [before, during] = [[] as Puts[], [] as Puts[]];
+  for (let round = 0; round < run.rounds; round++) {
+    const follower = await cluster.follower();
+    using clients = connectWithout(follower, cluster, program, VALUES);
+    await warmUp(clients, baselineSeconds);
+    await settle(cluster);
+    const baseline = await besidePuts(clients, () => setTimeout(1000 * baselineSeconds));
+    await cluster.wipe(follower);
+    await syncDisks();
+    const replacement = await besidePuts(clients, () => secondsUntilVoting(cluster, follower));
+    results.add("replace", replacement.result);
+    show(`    before: ${describePuts(baseline)}; during: ${describePuts(replacement)}`);
+    results.failedPuts += baseline.failed + replacement.failed;
+    before.push(baseline);
+    during.push(replacement);
+    if (replacement.result > REPEATED_SECONDS_MAX) break;
+  }
+  results.add("p99Before", p99Of(before));
+  results.add("p99During", p99Of(during));
+  results.add("p99Factor", p99Of(during) / p99Of(before));
+}
+
+async function secondsUntilVoting(cluster: Deployment, wiped: NodeProcess): Promise<number> {
+  const ms = await cluster.startUntilReady(wiped, REPLACEMENT_PROBES);
+  await cluster.checkRunning("a replacement");
+  return ms / 1000;
+}
+
+/** Restores one member. In a real cluster, each member does the same work on its own machine. */
+async function restore(source: Deployment, run: Run): Promise<void> {
+  const { store, program, keys, tls, results } = run;
+  await using restored = await Deployment.start(store, { nodes: 1, tls }, program);
+  await settle(source);
+  const ms = await restored.restore(source.snapshotPath);
+  await restored.checkRunning("a restore");
+  const count = ["get", "load/", "--prefix", "--limit=1", "--command-timeout=60s", "-w", "json"];
+  const found = JSON.parse(String((await restored.etcdctl(...count)).stdout)).count;
+  if (!(found >= keys)) throw new Error(`the restored member has ${found} of ${keys} keys`);
+  results.add("restore", ms / 1000);
+}
+
+function sideBySide(all: ReadonlyMap<string, Results>): string {
+  const others = [LARGE_BASELINE, "etcd"];
+  const body = linesOf(all).map(([name, { title, required, goals = {} }]) => {
+    const factorTo = (store: string): number | undefined => {
+      const [ours, theirs] = [all.get("holdfast")?.of(name), all.get(store)?.of(name)];
+      return ours && theirs && median(theirs) / median(ours);
+    };
+    const judge = ([store, least]: readonly [string, number]): string => {
+      const factor = factorTo(store);
+      const verdict = factor === undefined ? "" : factor >= least ? ": met" : ": missed";
+      return `${least}× vs ${store}${verdict}`;
+    };
+    return [
+      title,
+      ...STORES.map((store) => summary(all.get(store)?.of(name))),
+      ...others.map((store) => factorTo(store)?.toFixed(2).concat("×") ?? ""),
+      required === undefined ? "" : judge([LARGE_BASELINE, required]),
+      Object.entries(goals).map(judge).join("; "),
+    ];
+  });
+  const factors = others.map((store) => `${store} / holdfast`);
+  return tableOf(["case", ...STORES, ...factors, "required", "goal"], body);
+}
+
+function requiredRows(all: ReadonlyMap<string, Results>): readonly Row[] {
+  const ours = all.get("holdfast");
+  return linesOf(all).flatMap(([name, { title, required }]): Row[] => {
+    const [measured, against] = [ours?.of(name), all.get(LARGE_BASELINE)?.of(name)];
+    if (ours === undefined || measured === undefined) return [];
+    if (name === "p99Factor") {
+      const failed = { measured: ours.failedPuts };
+      return [{ title, measured, failed, target: { atMost: P99_FACTOR_MAX } }];
+    }
+    if (required === undefined || against === undefined) return [];
+    // The stores run one after the other, so their rounds do not form pairs.
+    const medians = { measured: [median(measured)], against: [median(against)] };
+    return [{ title, ...medians, target: { atMost: Number((1 / required).toFixed(3)) } }];
+  });
+}
+
+/** The lines that have a figure of any store. */
+function linesOf(all: ReadonlyMap<string, Results>): readonly (readonly [LineName, Line])[] {
+  const lines = Object.entries(LINES) as [LineName, Line][];
+  return lines.filter(([name]) => [...all.values()].some((results) => results.of(name)));
+}
