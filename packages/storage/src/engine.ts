@@ -31,6 +31,13 @@ export interface Engine extends EngineReads {
   separateValues?(prefix: ByteString): void;
   /** Takes a snapshot of all rows synchronously. It keeps deleted rows on disk: close it soon. */
   snapshot(): EngineSnapshot;
+  /**
+   * Takes a checkpoint between two batches, which waits for a few milliseconds. Absent, or resolves
+   * with `undefined`, if the engine has no files.
+   *
+   * @throws {StateCorruptError} if a file is missing.
+   */
+  checkpoint?(): Promise<Checkpoint | undefined>;
   /** The approximate size on disk, without {@link pinnedBytes}. */
   approximateBytes(): Promise<number>;
   /**
@@ -72,6 +79,28 @@ export interface Engine extends EngineReads {
   stopWaiting?(): void;
   /** Closes open snapshots and scans, and releases the lock. Idempotent. */
   close(): Promise<void>;
+}
+
+/** The files of an engine at one moment. In a new directory, they open as the same rows. */
+export interface Checkpoint {
+  /** The directory, for messages. */
+  readonly path: string;
+  /** The value files, and then those of LevelDB. */
+  readonly files: readonly CheckpointFile[];
+  /** The same rows. It keeps the files on disk until it is closed. Read it only asynchronously. */
+  readonly snapshot: EngineSnapshot;
+}
+
+/** An immutable file, or the first bytes of an append-only one. */
+export interface CheckpointFile {
+  readonly name: string;
+  readonly bytes: number;
+  /**
+   * Reads exactly `length` bytes. Calls for one checkpoint do not overlap.
+   *
+   * @throws {StateCorruptError} if the file is missing or too short.
+   */
+  read(offset: number, length: number): Promise<Uint8Array>;
 }
 
 export interface CompactionResult {

@@ -1,3 +1,7 @@
+export { isCheckpointStream } from "./checkpoint/checkpoint-format.ts";
+export { CheckpointReader } from "./checkpoint/checkpoint-reader.ts";
+export { CheckpointVerifier } from "./checkpoint/checkpoint-verifier.ts";
+export type { StagedCheckpoint } from "./checkpoint/staged-checkpoint.ts";
 export {
   DataDirectory,
   makeDirectory,
@@ -21,6 +25,7 @@ export {
   ReservedSpace,
 } from "./disk-space/reserved-space.ts";
 export type {
+  Checkpoint,
   CompactionResult,
   Engine,
   EngineReads,
@@ -47,6 +52,7 @@ export type { RowReads } from "./overlay/state-store-options.ts";
 export { STATE_LIMITS, type StateLimits } from "./overlay/state-store-options.ts";
 export type { View } from "./overlay/views.ts";
 export { type RevisionTime, RevisionTimes } from "./revision-times.ts";
+export { ChunkSequence } from "./snapshot/chunk-sequence.ts";
 export { RowStreamDecoder } from "./snapshot/row-stream.ts";
 export type { SnapshotChunk } from "./snapshot/snapshot-chunk.ts";
 export {

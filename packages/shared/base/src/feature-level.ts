@@ -15,8 +15,10 @@ export const SECOND_LEVEL: FeatureLevel = 2;
 export const THIRD_LEVEL: FeatureLevel = 3;
 /** The level of all formats that are new in version 0.4.0. */
 export const FOURTH_LEVEL: FeatureLevel = 4;
+/** The level of all formats that are new in version 0.5.0. */
+export const FIFTH_LEVEL: FeatureLevel = 5;
 /** The highest level that this build reads. */
-export const NEWEST_LEVEL: FeatureLevel = 4;
+export const NEWEST_LEVEL: FeatureLevel = 5;
 
 /** Tells an operator that a build is too old for the formats of its cluster. */
 export function newerBuildMessage(reads: FeatureLevel, written: FeatureLevel): string {

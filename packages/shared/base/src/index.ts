@@ -39,6 +39,7 @@ export {
 export {
   EarlierBuildError,
   type FeatureLevel,
+  FIFTH_LEVEL,
   FIRST_LEVEL,
   FOURTH_LEVEL,
   NEWEST_LEVEL,

@@ -95,7 +95,7 @@ export class StoreDisk implements ReplicaDisk {
     this.#shared = shared;
     this.log = log;
     this.recovered = recovered;
-    this.directories = new StateDirectories(files);
+    this.directories = new StateDirectories(files, shared.stagingJobs.createGate());
     this.space = new DiskSpaceMonitor({ ...deps, files, log, reservedSpace });
   }
 

@@ -8,6 +8,7 @@ import {
   type RowScan,
 } from "@holdfast/base";
 import type {
+  Checkpoint,
   CompactionResult,
   Engine,
   EngineCursor,
@@ -138,6 +139,11 @@ export class ReopeningEngine implements Engine {
 
   verify(pace: (bytes: number) => Promise<void>): Promise<void> {
     return this.#whenOpen(async () => this.#inner.verify?.(pace));
+  }
+
+  /** Reads of the checkpoint fail once the engine is reopened. */
+  checkpoint(): Promise<Checkpoint | undefined> {
+    return this.#whenOpen(async () => this.#inner.checkpoint?.());
   }
 
   approximateBytes(): Promise<number> {

@@ -1,5 +1,10 @@
 /** LevelDB appends a sequence number and a type to each key. */
 export const KEY_TRAILER_BYTES = 8;
+/** The type of a row with a value. The other type is a deletion. */
+export const PUT = 1;
+
+/** Takes a key, and its value with the checksum. Both are valid only during the call. */
+export type RowVisitor = (key: Uint8Array, stored: Uint8Array) => void;
 
 /**
  * Reads the numbers and strings of LevelDB's file formats. Every method throws at the end of the

@@ -4,7 +4,8 @@ import { setTimeout } from "node:timers/promises";
 import { type ByteString, corruptionIn, type Row, type RowScan, Semaphore } from "@holdfast/base";
 import { syncParentDirectory } from "@holdfast/base/node";
 import { Level } from "level";
-import type { CompactionResult, Engine, EngineSnapshot, RowChange } from "../engine.ts";
+import type { Checkpoint, CompactionResult, Engine, EngineSnapshot, RowChange } from "../engine.ts";
+import { LevelCheckpoint } from "./level-checkpoint.ts";
 import { toOpeningError, toStorageError } from "./level-errors.ts";
 import {
   checkLevelFiles,
@@ -199,11 +200,19 @@ class LevelEngine implements Engine {
     return this.#read((snapshot) => snapshot.scan(scan));
   }
 
-  snapshot(): EngineSnapshot {
+  snapshot(): LevelSnapshot {
     const snapshot = new LevelSnapshot(this.#deps, this.#batches);
     this.#snapshots.add(snapshot);
     void snapshot.closed.then(() => this.#snapshots.delete(snapshot));
     return snapshot;
+  }
+
+  checkpoint(): Promise<Checkpoint> {
+    return this.#mutex.run(async () => {
+      // The log may end in an incomplete record.
+      if (this.#failure !== undefined) throw this.#failure;
+      return LevelCheckpoint.take(this.#deps, () => this.snapshot());
+    });
   }
 
   get longKeyBytes(): number {

@@ -1,6 +1,8 @@
 import { open, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { crc32c } from "@holdfast/base";
+import type { CheckpointFile } from "../engine.ts";
+import { LevelBytes, PUT, type RowVisitor } from "./level-bytes.ts";
 
 // LevelDB's log format consists of blocks of records. No record crosses the end of a block.
 export const BLOCK_BYTES: number = 32 * 1024;
@@ -11,6 +13,10 @@ const MASK_DELTA = 0xa282ead8;
  * part and the last part.
  */
 const BEGINS_BATCH: ReadonlySet<number> = new Set([1, 2]);
+/** The record types of a complete batch or edit, and of its last part. */
+export const ENDS_RECORD: ReadonlySet<number> = new Set([1, 4]);
+/** A batch begins with its sequence number and the number of its rows. */
+export const BATCH_HEADER_BYTES = 12;
 const STEP_BYTES = 32 * BLOCK_BYTES;
 
 /**
@@ -46,6 +52,44 @@ async function checkLog(path: string): Promise<void> {
     }
   } finally {
     await file.close();
+  }
+}
+
+/**
+ * Reads the batches of a log, or the edits of a manifest. Unlike after a crash, even the last one
+ * must be complete.
+ *
+ * @throws {Error} with a message that begins with "corruption".
+ */
+export async function* intactRecords(
+  file: CheckpointFile,
+  pace: (bytes: number) => Promise<void>,
+): AsyncGenerator<Uint8Array> {
+  const corruption = (offset: number): Error =>
+    new Error(`corruption: ${file.name} is corrupted at offset ${offset}`);
+  let parts: Uint8Array[] = [];
+  let last = 0;
+  for (let offset = 0; offset < file.bytes; offset += STEP_BYTES) {
+    const step = await file.read(offset, Math.min(STEP_BYTES, file.bytes - offset));
+    for (const { at, end, type, isGood } of recordsOf(step)) {
+      if (!isGood || BEGINS_BATCH.has(type) !== (parts.length === 0)) throw corruption(offset + at);
+      parts.push(step.subarray(at + HEADER_BYTES, end));
+      if (!ENDS_RECORD.has(type)) continue;
+      yield parts.length === 1 ? (parts[0] as Uint8Array) : Buffer.concat(parts);
+      parts = [];
+      last = offset + end;
+    }
+    await pace(step.length);
+  }
+  if (last !== file.bytes) throw corruption(last);
+}
+
+/** Passes the rows that a batch writes to `visit`, without its deletions. */
+export function forEachBatchRow(batch: Uint8Array, visit: RowVisitor): void {
+  for (const rows = new LevelBytes(batch, BATCH_HEADER_BYTES); !rows.isAtEnd; ) {
+    const type = rows.byte();
+    const key = rows.string();
+    if (type === PUT) visit(key, rows.string());
   }
 }
 

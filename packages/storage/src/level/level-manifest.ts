@@ -1,13 +1,11 @@
 import { open, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { codeOf } from "@holdfast/base";
-import { BLOCK_BYTES, HEADER_BYTES, recordsOf } from "./level-logs.ts";
+import { BLOCK_BYTES, ENDS_RECORD, HEADER_BYTES, recordsOf } from "./level-logs.ts";
 import { type ManifestTable, VersionEdit } from "./version-edit.ts";
 
 /** The size of one read. A manifest grows with each compaction until LevelDB opens again. */
 const STEP_BYTES = 4 * BLOCK_BYTES;
-/** The record types of a complete edit and of an edit's last part. */
-const ENDS_EDIT: ReadonlySet<number> = new Set([1, 4]);
 const CURRENT = /^(MANIFEST-\d+)\n$/;
 
 /**
@@ -23,10 +21,12 @@ export class LevelManifest {
   log = 0;
   /** The end of the last complete edit. */
   end = 0;
+  readonly name: string;
   readonly #path: string;
 
-  private constructor(path: string) {
-    this.#path = path;
+  private constructor(directory: string, name: string) {
+    this.name = name;
+    this.#path = join(directory, name);
   }
 
   /**
@@ -40,7 +40,7 @@ export class LevelManifest {
     const name = CURRENT.exec(current)?.[1];
     if (name === undefined)
       throw new Error(`corruption: ${directory}/CURRENT does not reference a manifest`);
-    const manifest = new LevelManifest(join(directory, name));
+    const manifest = new LevelManifest(directory, name);
     await manifest.update().catch((failure: unknown) => {
       if (codeOf(failure) !== "ENOENT") throw failure;
       throw new Error(`corruption: ${directory}/CURRENT references ${name}, which does not exist`);
@@ -55,8 +55,8 @@ export class LevelManifest {
   async update(): Promise<void> {
     let edit = new VersionEdit();
     for await (const { bytes, type, end } of recordsFrom(this.#path, this.end)) {
-      edit.push(bytes, ENDS_EDIT.has(type));
-      if (!ENDS_EDIT.has(type)) continue;
+      edit.push(bytes, ENDS_RECORD.has(type));
+      if (!ENDS_RECORD.has(type)) continue;
       for (const number of edit.deleted) this.tables.delete(number);
       for (const table of edit.added) this.tables.set(table.number, table);
       this.log = edit.log ?? this.log;

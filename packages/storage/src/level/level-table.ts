@@ -1,5 +1,6 @@
-import { type FileHandle, open } from "node:fs/promises";
-import { LevelBytes } from "./level-bytes.ts";
+import { open } from "node:fs/promises";
+import type { CheckpointFile } from "../engine.ts";
+import { KEY_TRAILER_BYTES, LevelBytes, PUT, type RowVisitor } from "./level-bytes.ts";
 import { levelChecksum } from "./level-logs.ts";
 import { snappyUncompress } from "./snappy.ts";
 
@@ -13,6 +14,8 @@ export const SNAPPY = 1;
 export const RESTART_BYTES = 4;
 /** This much is read and verified in one event-loop iteration. */
 const STEP_BYTES = 512 * 1024;
+/** Holds the current key of a block of the usual size. */
+const KEY = new Uint8Array(8 * 1024);
 
 export interface BlockHandle {
   readonly offset: number;
@@ -32,27 +35,45 @@ export type TableThrottle = (bytes: number) => Promise<void>;
 export async function checkLevelTable(path: string, pace: TableThrottle): Promise<void> {
   const file = await open(path, "r");
   try {
-    await new TableCheck(path, file, pace).run();
+    const read = async (offset: number, length: number): Promise<Uint8Array> => {
+      const bytes = Buffer.allocUnsafe(length);
+      for (let filled = 0; filled < length; ) {
+        const { bytesRead } = await file.read(bytes, filled, length - filled, offset + filled);
+        if (bytesRead === 0) throw damage(path, offset, "the table has a truncated block");
+        filled += bytesRead;
+      }
+      return bytes;
+    };
+    await checkTableFile({ name: path, bytes: (await file.stat()).size, read }, pace);
   } finally {
     await file.close();
   }
 }
 
+/** Like {@link checkLevelTable}. Passes each version of each row to `visit`, except deletions. */
+export function checkTableFile(
+  file: CheckpointFile,
+  pace: TableThrottle,
+  visit?: RowVisitor,
+): Promise<void> {
+  return new TableCheck(file, pace, visit).run();
+}
+
 class TableCheck {
   readonly #path: string;
-  readonly #file: FileHandle;
+  readonly #file: CheckpointFile;
   readonly #pace: TableThrottle;
-  #size = 0;
+  readonly #visit: RowVisitor | undefined;
 
-  constructor(path: string, file: FileHandle, pace: TableThrottle) {
-    this.#path = path;
+  constructor(file: CheckpointFile, pace: TableThrottle, visit: RowVisitor | undefined) {
+    this.#path = file.name;
     this.#file = file;
     this.#pace = pace;
+    this.#visit = visit;
   }
 
   async run(): Promise<void> {
-    this.#size = (await this.#file.stat()).size;
-    const footerAt = this.#size - FOOTER_BYTES;
+    const footerAt = this.#file.bytes - FOOTER_BYTES;
     if (footerAt < 0) throw this.#corruption(0, "the table is too short");
     const footer = await this.#read(footerAt, FOOTER_BYTES);
     const { metaIndex, index } = readFooter(this.#path, footer, footerAt);
@@ -67,18 +88,22 @@ class TableCheck {
     if (filterBytes !== 0) {
       blocks.push({ offset: dataEnd, size: filterBytes - TRAILER_BYTES });
     }
-    await this.#checkAll([...blocks, metaIndex]);
+    await this.#checkAll([...blocks, metaIndex], dataEnd);
   }
 
   /** Reads adjacent blocks together, up to the step size. */
-  async #checkAll(blocks: readonly BlockHandle[]): Promise<void> {
+  async #checkAll(blocks: readonly BlockHandle[], dataEnd: number): Promise<void> {
     for (let first = 0; first < blocks.length; ) {
       const from = blocks[first]?.offset ?? 0;
       let last = first;
       while (last + 1 < blocks.length && endOf(blocks[last + 1]) - from <= STEP_BYTES) last++;
       const step = blocks.slice(first, last + 1);
       const bytes = await this.#read(from, endOf(step.at(-1)) - from);
-      for (const block of step) checkBlock(this.#path, bytes, block, from);
+      for (const block of step) {
+        checkBlock(this.#path, bytes, block, from);
+        if (this.#visit !== undefined && block.offset < dataEnd)
+          forEachBlockRow(contentOf(bytes, block, from), this.#visit);
+      }
       await this.#pace(bytes.length);
       first = last + 1;
     }
@@ -87,21 +112,14 @@ class TableCheck {
   async #block(place: BlockHandle): Promise<Uint8Array> {
     const bytes = await this.#read(place.offset, place.size + TRAILER_BYTES);
     checkBlock(this.#path, bytes, place, place.offset);
-    const content = bytes.subarray(0, place.size);
-    return bytes[place.size] === SNAPPY ? snappyUncompress(content) : content;
+    return contentOf(bytes, place, place.offset);
   }
 
   async #read(offset: number, length: number): Promise<Uint8Array> {
     if (length < 0) throw this.#corruption(offset, "a block has a negative length");
-    if (offset + length > this.#size)
+    if (offset + length > this.#file.bytes)
       throw this.#corruption(offset, "a block extends past the end of the table");
-    const bytes = Buffer.allocUnsafe(length);
-    for (let filled = 0; filled < length; ) {
-      const { bytesRead } = await this.#file.read(bytes, filled, length - filled, offset + filled);
-      if (bytesRead === 0) throw this.#corruption(offset, "the table has a truncated block");
-      filled += bytesRead;
-    }
-    return bytes;
+    return this.#file.read(offset, length);
   }
 
   #corruption(offset: number, found: string): Error {
@@ -141,6 +159,30 @@ export function checkBlock(
   const stored = new LevelBytes(bytes, typeAt + 1).fixed(TRAILER_BYTES - 1);
   if (stored !== levelChecksum(bytes, offset - from, typeAt + 1)) {
     throw damage(path, offset, "block checksum mismatch");
+  }
+}
+
+function contentOf(bytes: Uint8Array, { offset, size }: BlockHandle, from: number): Uint8Array {
+  const content = bytes.subarray(offset - from, offset - from + size);
+  return bytes[offset - from + size] === SNAPPY ? snappyUncompress(content) : content;
+}
+
+/** Each key is stored as the length that it shares with the previous one, and its other bytes. */
+function forEachBlockRow(block: Uint8Array, visit: RowVisitor): void {
+  const entries = new LevelBytes(block.subarray(0, entriesEnd(block)));
+  // No key is longer than its block.
+  const key = block.length <= KEY.length ? KEY : new Uint8Array(block.length);
+  for (let length = 0; !entries.isAtEnd; ) {
+    const shared = entries.varint();
+    const ownBytes = entries.varint();
+    const valueBytes = entries.varint();
+    if (shared > length || shared + ownBytes < KEY_TRAILER_BYTES)
+      throw new Error("corruption: a table has an invalid key");
+    length = shared;
+    for (let at = entries.skip(ownBytes); at < entries.at; ) key[length++] = block[at++] as number;
+    const stored = entries.take(valueBytes);
+    const keyBytes = length - KEY_TRAILER_BYTES;
+    if (key[keyBytes] === PUT) visit(key.subarray(0, keyBytes), stored);
   }
 }
 

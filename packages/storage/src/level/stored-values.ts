@@ -1,7 +1,8 @@
 import { crc32 } from "node:zlib";
+import { uint32At } from "../values/value-pointer.ts";
 import { KEPT_VIEW_BYTES_MAX, type ScratchBuffer } from "./scratch-buffer.ts";
 
-const CHECKSUM_BYTES = 4;
+export const CHECKSUM_BYTES = 4;
 
 /**
  * Appends the CRC-32 of value and key, because LevelDB does not verify its own checksums when it
@@ -31,6 +32,13 @@ export function fromStored(key: Buffer, stored: Buffer): Buffer {
     throw new Error("corruption: row checksum mismatch");
   }
   return value;
+}
+
+/** Like {@link fromStored}, for bytes that LevelDB has not read. */
+export function checkStored(key: Uint8Array, stored: Uint8Array): void {
+  const end = stored.length - CHECKSUM_BYTES;
+  if (end < 0 || checksumOf(key, stored.subarray(0, end)) !== uint32At(stored, end))
+    throw new Error("corruption: row checksum mismatch");
 }
 
 /** The non-empty key comes last: `crc32` ignores its second argument for some empty buffers. */

@@ -24,8 +24,9 @@ export const INDEX_BYTES_MAX: number = 128 * 1024 * 1024;
 export class TableReader {
   readonly files: TableFiles = new TableFiles();
   readonly keyMemory: TableKeyMemory;
+  /** As of the last {@link update}. */
+  readonly manifest: LevelManifest;
   readonly #directory: string;
-  readonly #manifest: LevelManifest;
   readonly #indexBytesMax: number;
   readonly #updates = new Semaphore(1);
   /**
@@ -45,7 +46,7 @@ export class TableReader {
   private constructor(directory: string, manifest: LevelManifest, indexBytesMax: number) {
     this.#directory = directory;
     this.keyMemory = new TableKeyMemory(directory, this.files);
-    this.#manifest = manifest;
+    this.manifest = manifest;
     this.#indexBytesMax = indexBytesMax;
     this.#useManifest();
   }
@@ -75,7 +76,7 @@ export class TableReader {
   async written(): Promise<void> {
     try {
       await this.update();
-      if (this.#manifest.log <= this.#olderLog) return;
+      if (this.manifest.log <= this.#olderLog) return;
       this.#olderLog = await currentLog(this.#directory);
     } catch (error) {
       if (codeOf(error) === "") throw error;
@@ -128,16 +129,16 @@ export class TableReader {
   update(): Promise<void> {
     return this.#updates.run(async () => {
       try {
-        await this.#manifest.update();
+        await this.manifest.update();
       } finally {
         // A read that fails may follow edits that were applied.
-        if (this.#usedEnd < this.#manifest.end) this.#useManifest();
+        if (this.#usedEnd < this.manifest.end) this.#useManifest();
       }
     });
   }
 
   #useManifest(): void {
-    const { tables, end } = this.#manifest;
+    const { tables, end } = this.manifest;
     this.#usedEnd = end;
     this.keyMemory.update(tables.values());
     const levels: ManifestTable[][] = [];

@@ -1,6 +1,6 @@
 import { HoldfastError } from "@holdfast/base";
 
-/** One chunk of a snapshot, which is a stream of rows. */
+/** One chunk of a snapshot, which is a stream of files or of rows. */
 export interface SnapshotChunk {
   /** Starts at 0. */
   readonly sequence: number;
@@ -10,13 +10,13 @@ export interface SnapshotChunk {
    * duplicate chunks.
    */
   readonly crc: number;
-  /** The totals of the stream; only in the last chunk. */
+  /** The totals of the stream; only in the last chunk. A stream of files has 0 rows. */
   readonly end: { readonly rows: number; readonly bytes: number } | undefined;
 }
 
 /** Sizes for sending and receiving a snapshot. */
 export interface SnapshotLimits {
-  /** The size of each chunk except the last. */
+  /** The maximum size of a chunk. */
   readonly chunkBytes: number;
   /** The approximate size of what is read or decoded in one event-loop iteration. */
   readonly readBytes: number;

@@ -1,5 +1,6 @@
-import { assert, crc32c, type EventLoop } from "@holdfast/base";
+import { assert, type EventLoop } from "@holdfast/base";
 import type { Engine, RowChange } from "../engine.ts";
+import { ChunkSequence } from "./chunk-sequence.ts";
 import { RowStreamDecoder } from "./row-stream.ts";
 import type { SnapshotChunk } from "./snapshot-chunk.ts";
 import { SNAPSHOT_LIMITS, SnapshotCorruptError, type SnapshotLimits } from "./snapshot-chunk.ts";
@@ -12,32 +13,31 @@ export interface StagedStateOptions {
 }
 
 /**
- * Receives a snapshot: checks the chunks and writes their rows in durable batches. The state is
+ * Receives a row stream: checks the chunks and writes their rows in durable batches. The state is
  * durable once {@link isComplete}.
  */
 export class StagedState {
   readonly #engine: Engine;
   readonly #eventLoop: EventLoop;
   readonly #limits: SnapshotLimits;
+  readonly #chunks: ChunkSequence;
   readonly #decoder: RowStreamDecoder;
   #batch: RowChange[] = [];
   #batchBytes = 0;
-  #next = 0;
-  #crc = 0;
   #rows = 0;
-  #bytes = 0;
   #isComplete = false;
 
   constructor({ engine, eventLoop, limits = SNAPSHOT_LIMITS }: StagedStateOptions) {
     this.#engine = engine;
     this.#eventLoop = eventLoop;
     this.#limits = limits;
+    this.#chunks = new ChunkSequence(limits.chunkBytes);
     this.#decoder = new RowStreamDecoder(limits.rowBytesMax);
   }
 
   /** The sequence of the next chunk. */
   get next(): number {
-    return this.#next;
+    return this.#chunks.next;
   }
 
   get rows(): number {
@@ -45,41 +45,12 @@ export class StagedState {
   }
 
   get bytes(): number {
-    return this.#bytes;
+    return this.#chunks.bytes;
   }
 
   /** Everything has arrived and is durable. */
   get isComplete(): boolean {
     return this.#isComplete;
-  }
-
-  /**
-   * Checks that a chunk is the next one and intact. If not, the chunk may be requested again.
-   *
-   * @throws SnapshotCorruptError
-   */
-  check({ sequence, bytes, crc, end }: SnapshotChunk): void {
-    if (sequence !== this.#next) {
-      throw new SnapshotCorruptError(`received chunk ${sequence}, expected ${this.#next}`);
-    }
-    if (bytes.length > this.#limits.chunkBytes) {
-      throw new SnapshotCorruptError(
-        `chunk ${sequence} has an invalid size of ${bytes.length} bytes`,
-      );
-    }
-    // No node sends an empty chunk before the last; an unbounded number of them would exhaust
-    // memory.
-    if (bytes.length === 0 && end === undefined) {
-      throw new SnapshotCorruptError(`non-final chunk ${sequence} is empty`);
-    }
-    if (crc32c(bytes, 0, bytes.length, this.#crc) !== crc) {
-      throw new SnapshotCorruptError(`checksum mismatch in chunk ${sequence}`);
-    }
-    if (end !== undefined && end.bytes !== this.#bytes + bytes.length) {
-      throw new SnapshotCorruptError(
-        `it is truncated after ${this.#bytes + bytes.length} of ${end.bytes} bytes`,
-      );
-    }
   }
 
   /**
@@ -90,12 +61,9 @@ export class StagedState {
    */
   async take(chunk: SnapshotChunk): Promise<void> {
     assert(!this.#isComplete, "unexpected chunk after the final one");
-    this.check(chunk);
-    const { bytes, crc, end } = chunk;
-    this.#next++;
+    this.#chunks.accept(chunk);
+    const { bytes, end } = chunk;
     await this.#decode(bytes);
-    this.#crc = crc;
-    this.#bytes += bytes.length;
     this.#batchBytes += bytes.length;
     if (end === undefined) {
       if (this.#batchBytes >= this.#limits.batchBytes) await this.#write();

@@ -1,4 +1,5 @@
-import { assert } from "@holdfast/base";
+import { assert, type EventLoop, Semaphore } from "@holdfast/base";
+import { StagedCheckpoint } from "../checkpoint/staged-checkpoint.ts";
 import type { Files } from "../files.ts";
 import { RevisionTimes } from "../revision-times.ts";
 
@@ -12,10 +13,13 @@ export class StateDirectories {
   /** All states of a replica have the same history. */
   readonly revisionTimes: RevisionTimes;
   readonly #files: Files;
+  readonly #gate: Pick<Semaphore, "run">;
   #last = 0;
 
-  constructor(files: Files) {
+  /** @param gate Limits the thread pool jobs of the snapshots that a node receives. */
+  constructor(files: Files, gate: Pick<Semaphore, "run"> = new Semaphore(1)) {
     this.#files = files;
+    this.#gate = gate;
     this.revisionTimes = new RevisionTimes(files);
   }
 
@@ -41,6 +45,11 @@ export class StateDirectories {
   next(): string {
     this.#last++;
     return `state.${this.#last}`;
+  }
+
+  /** Returns the receiver of a checkpoint, for a name from {@link next}. */
+  stage(directory: string, eventLoop: Pick<EventLoop, "next">): StagedCheckpoint {
+    return new StagedCheckpoint({ files: this.#files, directory, gate: this.#gate, eventLoop });
   }
 
   /** Makes the name of a new state durable. */

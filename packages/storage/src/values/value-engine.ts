@@ -1,5 +1,5 @@
 import { assert, type ByteString, corruptionIn, type Row, type RowScan } from "@holdfast/base";
-import type { CompactionResult, Engine, EngineSnapshot, RowChange } from "../engine.ts";
+import type { Checkpoint, CompactionResult, Engine, EngineSnapshot, RowChange } from "../engine.ts";
 import { toStorageError } from "../level/level-errors.ts";
 import { decodeFileList, FILE_LIST_KEY, type FileList, totalOf } from "./file-list.ts";
 import { ValueCollector } from "./value-collector.ts";
@@ -93,6 +93,17 @@ export class ValueEngine implements Engine {
 
   snapshot(): EngineSnapshot {
     return new ValueSnapshot(this.#rows.snapshot(), this.#files, this.#writer);
+  }
+
+  checkpoint(): Promise<Checkpoint | undefined> {
+    return this.#writer.inTurn(async () => {
+      const rows = await this.#rows.checkpoint?.();
+      if (rows === undefined) return undefined;
+      const listed = [...(this.#writer.list?.files ?? [])];
+      const values = listed.map(([number, { bytes }]) => this.#files.forCheckpoint(number, bytes));
+      const snapshot = new ValueSnapshot(rows.snapshot, this.#files, this.#writer);
+      return { ...rows, files: [...values, ...rows.files], snapshot };
+    });
   }
 
   async approximateBytes(): Promise<number> {

@@ -1,4 +1,5 @@
 import { messageOf } from "@holdfast/base";
+import type { CheckpointFile } from "../engine.ts";
 import type { StoreFile } from "../files.ts";
 import { StateCorruptError } from "../storage-errors.ts";
 import type { FileList } from "./file-list.ts";
@@ -167,6 +168,16 @@ export class ValueFiles {
 
   read(number: number, offset: number, length: number): Promise<Uint8Array> {
     return this.#call(() => this.#file(number).readAt(offset, length));
+  }
+
+  /** The first `bytes` of a file, which the caller must {@link hold}. */
+  forCheckpoint(number: number, bytes: number): CheckpointFile {
+    const read = async (offset: number, length: number): Promise<Uint8Array> => {
+      const found = await this.read(number, offset, length);
+      if (found.length < length) throw this.damage(number, `has less than its ${bytes} bytes`);
+      return found;
+    };
+    return { name: nameOf(number), bytes, read };
   }
 
   /** Runs `decode`, and reports its errors about the format as corruption at this place. */

@@ -96,12 +96,15 @@ export class ValueRecord {
   readonly #bytes: Uint8Array;
   #body: Uint8Array | undefined;
 
-  /** @throws {Error} with a message that begins with "corruption", like all methods. */
-  constructor(bytes: Uint8Array) {
+  static isIntact(bytes: Uint8Array): boolean {
     const isComplete =
       bytes.length >= RECORD_HEADER_BYTES && recordBytesAt(bytes, 0) === bytes.length;
-    if (!isComplete || uint32At(bytes, 0) !== crc32c(bytes, AT.recordBytes, bytes.length))
-      throw new Error("corruption: record checksum mismatch");
+    return isComplete && uint32At(bytes, 0) === crc32c(bytes, AT.recordBytes, bytes.length);
+  }
+
+  /** @throws {Error} with a message that begins with "corruption", like all methods. */
+  constructor(bytes: Uint8Array) {
+    if (!ValueRecord.isIntact(bytes)) throw new Error("corruption: record checksum mismatch");
     this.#bytes = bytes;
   }
 

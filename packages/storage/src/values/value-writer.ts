@@ -60,7 +60,7 @@ export class ValueWriter {
 
   /** Calls `changes` when the earlier batches are durable. No other batch comes in between. */
   write(changes: () => Iterable<RowChange>): Promise<void> {
-    return this.#inTurn(() =>
+    return this.inTurn(() =>
       this.list ? this.#separate(changes(), this.list) : this.#commit(changes()),
     );
   }
@@ -77,7 +77,7 @@ export class ValueWriter {
 
   /** Records that LevelDB has compacted this many of the deleted bytes. */
   forgetDeleted(bytes: number): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.inTurn(async () => {
       if (this.list === undefined) return;
       const list = { ...this.list, deletedBytes: Math.max(0, this.list.deletedBytes - bytes) };
       await this.#commit([{ key: FILE_LIST_KEY, value: encodeFileList(list) }]);
@@ -85,10 +85,11 @@ export class ValueWriter {
     });
   }
 
-  #inTurn(write: () => Promise<void>): Promise<void> {
+  /** Runs `job` between two batches. */
+  inTurn<Result>(job: () => Promise<Result>): Promise<Result> {
     return this.#mutex.run(async () => {
       if (this.failure !== undefined) throw this.failure;
-      await write();
+      return job();
     });
   }
 

@@ -21,7 +21,7 @@ export {
   type PeerNotification,
   type PeerRequest,
 } from "./peers/request-declaration.ts";
-export type { SnapshotObserver, SnapshotTransfer } from "./ports/observers.ts";
+export type { SnapshotObserver, SnapshotProgress, SnapshotTransfer } from "./ports/observers.ts";
 export type {
   ForwardRejection,
   KeyspaceMessage,

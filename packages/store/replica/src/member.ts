@@ -1,4 +1,11 @@
-import type { ClusterId, HoldfastError, LogIndex, MemberId, Revision } from "@holdfast/base";
+import type {
+  ClusterId,
+  HoldfastError,
+  LogIndex,
+  MemberId,
+  Millis,
+  Revision,
+} from "@holdfast/base";
 import { decodeBatchHeader } from "@holdfast/protocol/commands";
 import type { Effects, Entry, Membership, Message, SnapshotMeta, Transition } from "@holdfast/raft";
 import type { Engine, StateDirectories, WriteAheadLog } from "@holdfast/storage";
@@ -29,7 +36,7 @@ import type { PeerPresence } from "./peers/peer-presence.ts";
 import type { PeerRequests } from "./peers/peer-requests.ts";
 import { PeerSet } from "./peers/peer-set.ts";
 import { type DiskSpace, isDiskTight } from "./ports/disk-space.ts";
-import type { DiskObserver, SnapshotObserver } from "./ports/observers.ts";
+import type { DiskObserver, SnapshotObserver, SnapshotProgress } from "./ports/observers.ts";
 import type { PeerMessage, SnapshotReply, SnapshotRequest } from "./ports/peer-messages.ts";
 import type { ConfiguredNode, PeerNetwork } from "./ports/peer-network.ts";
 import { ProposalLanes } from "./propose/proposal-lanes.ts";
@@ -123,6 +130,8 @@ export class Member {
   readonly #phases: PhaseTimes;
   #settled: SettledEntry | undefined;
   #lastForwarder: MemberId | undefined;
+  /** The entry of this leader whose commit latency is being measured, and when it was appended. */
+  #timed: { readonly index: LogIndex; readonly at: Millis } | undefined;
 
   static async open(deps: MemberDeps): Promise<Member> {
     return new Member(deps, await recoverMember(deps));
@@ -188,7 +197,9 @@ export class Member {
     });
     const working = { ...connected, state: this.state, proposer: this.proposer };
     this.session = new ProposalLanes(context, this.proposer, this.state, levels);
-    this.readIndex = new ReadIndex(context, this.core, this.state);
+    this.readIndex = new ReadIndex(context, this.core, this.state, (ms, now) => {
+      if (this.core.isLeader) deps.budgets.snapshotRate.measured("read", ms, now);
+    });
     this.#reports = new MemberReports({
       ...working,
       ownLimits: () => this.#limits.offer(),
@@ -310,6 +321,10 @@ export class Member {
     return this.state.abortClientSnapshots() + this.#snapshots.abort(scope);
   }
 
+  snapshotProgress(): readonly SnapshotProgress[] {
+    return this.#snapshots.progress();
+  }
+
   snapshotRequested(request: SnapshotRequest): Promise<SnapshotReply> {
     return this.#snapshots.chunk(request);
   }
@@ -336,11 +351,24 @@ export class Member {
 
   /** Fails all requests that have no result yet. */
   failAll(failure: HoldfastError): void {
+    this.#failClients(failure);
+    this.admin.failAll();
+  }
+
+  /** Stops using the applied state for good. The member still votes and appends entries. */
+  abandonState(failure: HoldfastError): void {
+    this.state.hold();
+    this.#limits.stop();
+    this.#corruptionCheck.stop();
+    this.abortSnapshots("all");
+    this.#failClients(failure);
+  }
+
+  #failClients(failure: HoldfastError): void {
     this.session.failAll(failure);
     this.proposer.failAll(failure);
     this.readIndex.failAll(failure);
     this.leases.failAll(failure);
-    this.admin.failAll();
   }
 
   /** See {@link LogWriter.probeDisk}. */
@@ -379,7 +407,21 @@ export class Member {
     for (const fetch of effects.fetches) this.#logReader.fetch(fetch);
     this.#snapshots.executeEffects(effects);
     this.#phases.committed(effects.applyTo, this.state.applied);
+    this.#timeCommits(effects);
     this.state.applyTo(effects.applyTo);
+  }
+
+  /** Checkpoints are paced by the latency of commits (decision 11). */
+  #timeCommits({ applyTo, persist }: Effects): void {
+    const { clock, budgets } = this.#deps;
+    if (!this.core.isLeader) return void (this.#timed = undefined);
+    if (this.#timed !== undefined && applyTo >= this.#timed.index) {
+      const now = clock.now();
+      budgets.snapshotRate.measured("commit", now - this.#timed.at, now);
+      this.#timed = undefined;
+    }
+    const appended = persist?.entries.at(-1);
+    if (appended !== undefined) this.#timed ??= { index: appended.index, at: clock.now() };
   }
 
   /** Prefers the peer that has forwarded the latest batch, because its client waits. */

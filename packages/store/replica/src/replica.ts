@@ -1,4 +1,5 @@
 import {
+  corruptionIn,
   FIRST_GROUP,
   type LogIndex,
   type MemberId,
@@ -10,10 +11,11 @@ import {
 import type { Operation, OperationResult } from "@holdfast/protocol/commands";
 import type { Entry, Transition } from "@holdfast/raft";
 import type { Auth, PublishedRevisions } from "@holdfast/state-machine";
-import type { Engine, WalRecovered } from "@holdfast/storage";
+import { type Engine, StateCorruptError, type WalRecovered } from "@holdfast/storage";
 import { permittedSteps, untilUsersKnown } from "./apply/permitted-steps.ts";
 import { Bootstrap, type JoinedCluster } from "./bootstrap.ts";
 import { StateSize } from "./disk-space/state-size.ts";
+import { DeferredRebuild } from "./healing/deferred-rebuild.ts";
 import type { HealingView } from "./healing/review-healing.ts";
 import { Lifecycle, type ReplicaEnd } from "./lifecycle.ts";
 import { type LimitUsage, usageOf } from "./limits/limit-usage.ts";
@@ -33,6 +35,7 @@ import { NodeBudgets } from "./node-budgets.ts";
 import { NodeLocalities } from "./peers/node-localities.ts";
 import { PeerPresence } from "./peers/peer-presence.ts";
 import { PeerRequests } from "./peers/peer-requests.ts";
+import type { SnapshotProgress } from "./ports/observers.ts";
 import type { PeerEvents, PeerIdentity, PeerNetwork } from "./ports/peer-network.ts";
 import {
   type ArchivePoint,
@@ -98,6 +101,8 @@ export class Replica implements ReplicaApi {
   #startWaiters: (() => void)[] = [];
   #opening: Promise<void> = Promise.resolve();
   #closing: Promise<void> | undefined;
+  /** Set while the member only votes, because its state is corrupted. */
+  #corruptReason: string | undefined;
 
   /** @param budgets Those of its node. */
   constructor(deps: ReplicaDeps, budgets: NodeBudgets = new NodeBudgets(deps.clock, deps.options)) {
@@ -330,6 +335,11 @@ export class Replica implements ReplicaApi {
     await this.#maintenance?.quota.reclaimer.reclaimAll();
   }
 
+  /** The snapshots that this replica is sending or receiving. */
+  snapshotProgress(): readonly SnapshotProgress[] {
+    return this.#member?.snapshotProgress() ?? [];
+  }
+
   usage(): LimitUsage {
     return usageOf(this.#deps, this.#stateSize, this.#serving()?.state.machine);
   }
@@ -431,6 +441,7 @@ export class Replica implements ReplicaApi {
   #notServingCause(leader: MemberId | undefined): string | undefined {
     if (this.#life.hasEnded || this.#member === undefined) return this.#life.reason;
     if (this.#foreignReason !== undefined) return this.#foreignReason;
+    if (this.#corruptReason !== undefined) return this.#corruptReason;
     if (leader !== undefined) return undefined;
     return this.#presence.explainNoLeader(this.#member.id, this.#member.core.status().membership);
   }
@@ -574,6 +585,30 @@ export class Replica implements ReplicaApi {
 
   #fail(failure: unknown): void {
     if (this.#life.hasEnded) return;
+    const isOnlyState = corruptionIn(failure) instanceof StateCorruptError;
+    if (!isOnlyState || !this.#deferRebuild(failure)) this.#stopByFailure(failure);
+  }
+
+  /** Returns whether the member keeps voting. */
+  #deferRebuild(failure: unknown): boolean {
+    const member = this.#member;
+    if (member === undefined || this.#corruptReason !== undefined) return member !== undefined;
+    const isConnected = (id: MemberId): boolean => this.isConnected(id);
+    const rebuild = new DeferredRebuild(member, isConnected, () => this.#stopByFailure(failure));
+    if (!rebuild.isNeeded) return false;
+    const fields = { event: "failure", failure: messageOf(failure) };
+    this.#deps.logger.error(fields, "the state is corrupted; voting until the quorum can spare it");
+    this.#corruptReason = `it only votes until it can be rebuilt: ${messageOf(failure)}`;
+    for (const task of this.#tasks) task.stop();
+    this.#tasks = [rebuild];
+    member.abandonState(new ReplicaStoppedError(this.#corruptReason, "unknown"));
+    rebuild.start();
+    this.#notifyChange();
+    return true;
+  }
+
+  #stopByFailure(failure: unknown): void {
+    if (this.#life.hasEnded) return;
     const fields = { event: "failure", failure: messageOf(failure) };
     this.#deps.logger.error(fields, "replica stopped");
     this.#end("failed", `stopped by a failure: ${messageOf(failure)}`);
@@ -615,13 +650,15 @@ export class Replica implements ReplicaApi {
   }
 
   #serving(): Member | undefined {
-    const isOutOfService = this.#life.hasEnded || this.#foreignReason !== undefined;
+    const isOutOfService =
+      this.#life.hasEnded || this.#foreignReason !== undefined || this.#corruptReason !== undefined;
     return isOutOfService ? undefined : this.#member;
   }
 
   #notServing(): Promise<never> {
     const reason = this.#notServingCause(undefined) ?? "it is starting";
-    if (this.#life.hasEnded) return Promise.reject(new ReplicaStoppedError(reason, "not-applied"));
+    if (this.#life.hasEnded || this.#corruptReason !== undefined)
+      return Promise.reject(new ReplicaStoppedError(reason, "not-applied"));
     if (this.#foreignReason !== undefined) return Promise.reject(new WrongClusterError(reason));
     return Promise.reject(new NoLeaderError(`this node is not serving yet: ${reason}`));
   }

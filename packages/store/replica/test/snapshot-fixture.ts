@@ -67,12 +67,13 @@ export class SnapshotFixture {
       },
       snapshotEnded: (transfer: SnapshotTransfer) => this.transfers.push(transfer),
     };
+    const pace = new RateLimiter(time, 64 * 1024 * 1024);
     const shared = { clock: time, eventLoop: time, logger: silentLogger, observe, nameOf: String };
     this.server = new SnapshotServer({
       ...shared,
       chunksMax: 4,
       options: this.options,
-      pace: new RateLimiter(time, 64 * 1024 * 1024),
+      pace: { checkpoints: pace, rows: pace },
       engine: () => leader.engine,
       core: {
         status: () => ({

@@ -84,6 +84,7 @@ export interface WireSnapshotRequest {
   readonly sequence: string;
   readonly keyspace_id?: string;
   readonly keyspace_member?: string;
+  readonly corrupt?: boolean;
 }
 
 export interface WireSnapshotChunk {

@@ -10,7 +10,7 @@ export function encodeSnapshotRequest(
   request: SnapshotRequest,
   identity: PeerIdentity,
 ): WireSnapshotRequest {
-  const { from, to, term, epoch, last, sequence, keyspace } = request;
+  const { from, to, term, epoch, last, sequence, keyspace, isCorrupt } = request;
   return {
     cluster_id: String(identity.clusterId ?? 0),
     group_id: FIRST_GROUP,
@@ -22,6 +22,7 @@ export function encodeSnapshotRequest(
     last_term: String(last.term),
     last_index: String(last.index),
     sequence: String(sequence),
+    ...(isCorrupt && { corrupt: true }),
     ...(keyspace && { keyspace_id: String(keyspace.id), keyspace_member: String(keyspace.member) }),
   };
 }
@@ -50,6 +51,7 @@ export function decodeSnapshotRequest(wire: WireSnapshotRequest): {
         index: count(wire.last_index, "last index"),
       },
       sequence: count(wire.sequence, "sequence"),
+      ...(wire.corrupt && { isCorrupt: true }),
       ...(id !== 0 && {
         keyspace: { id, member: memberId(wire.keyspace_member ?? "0", "keyspace member") },
       }),

@@ -1,4 +1,10 @@
-import { type HoldfastError, type LogIndex, RenewedSet, RepeatedTask } from "@holdfast/base";
+import {
+  type HoldfastError,
+  type LogIndex,
+  type Millis,
+  RenewedSet,
+  RepeatedTask,
+} from "@holdfast/base";
 import type { Outcome } from "@holdfast/raft";
 import type { ActiveState } from "../apply/applied-state.ts";
 import { firstSweepMs, type MemberContext, SWEEP_MS } from "../member-context.ts";
@@ -27,6 +33,7 @@ export class ReadIndex {
   readonly #context: MemberContext;
   readonly #core: Pick<CoreLoop, "leader" | "request">;
   readonly #state: Pick<ActiveState, "applied">;
+  readonly #confirmed: ((ms: Millis, now: Millis) => void) | undefined;
   readonly #waiters = new IndexWaiters();
   /** All readers without a result. */
   readonly #open = new RenewedSet<Reader>();
@@ -35,11 +42,14 @@ export class ReadIndex {
   #isScheduled = false;
   readonly #sweeps: RepeatedTask;
 
+  /** @param confirmed Called with the time that a read index has taken. */
   constructor(
     context: MemberContext,
     core: Pick<CoreLoop, "leader" | "request">,
     state: Pick<ActiveState, "applied">,
+    confirmed?: (ms: Millis, now: Millis) => void,
   ) {
+    this.#confirmed = confirmed;
     this.#context = context;
     this.#sweeps = new RepeatedTask(context.clock, () => {
       this.#sweep();
@@ -105,13 +115,14 @@ export class ReadIndex {
     const readers = this.#stillOpen(this.#unsent);
     this.#unsent = [];
     if (readers.length === 0) return;
+    const startedAt = this.#context.clock.now();
     this.#core.request(
       (token) => ({ kind: "read-index", token }),
-      (outcome) => this.#received(outcome, this.#stillOpen(readers)),
+      (outcome) => this.#received(outcome, this.#stillOpen(readers), startedAt),
     );
   }
 
-  #received(outcome: Outcome, readers: readonly Reader[]): void {
+  #received(outcome: Outcome, readers: readonly Reader[], startedAt: Millis): void {
     if (outcome.kind !== "read-ready") {
       this.#unsent.push(...readers);
       if (readers.length > 0) this.#sweeps.wake(SWEEP_MS);
@@ -120,6 +131,7 @@ export class ReadIndex {
     const { index } = outcome;
     const { clock } = this.#context;
     const committedAt = clock.now();
+    this.#confirmed?.(committedAt - startedAt, committedAt);
     const resume = (): void => {
       if (this.#state.applied < index) return void this.#unsent.push(...readers);
       const phases = { committedAt, appliedAt: clock.now(), diskMs: 0 };

@@ -22,6 +22,15 @@ export interface SnapshotTransfer {
   readonly seconds: number;
 }
 
+/** A snapshot transfer in progress. */
+export interface SnapshotProgress
+  extends Pick<SnapshotTransfer, "direction" | "bytes" | "seconds"> {
+  /** The name of the other node. */
+  readonly peer: string;
+  /** `undefined` until the first chunk, and for the row stream of a cluster below version 0.5.0. */
+  readonly totalBytes: number | undefined;
+}
+
 /** Receives measurements of snapshot transfers. */
 export interface SnapshotObserver {
   /** Called when the number of current transfers has changed. */

@@ -96,6 +96,8 @@ export interface SnapshotRequest {
   readonly epoch: Epoch;
   readonly last: EntryId;
   readonly sequence: number;
+  /** Requests no chunk, but reports that a file of the checkpoint has failed its verification. */
+  readonly isCorrupt?: boolean;
   /**
    * For a snapshot of a keyspace: its id, and its member that asks. `from` and `to` then name the
    * two nodes.

@@ -2,6 +2,7 @@ import {
   backoffMs,
   type Cancel,
   type Clock,
+  corruptionIn,
   type EventLoop,
   HoldfastError,
   type Logger,
@@ -11,17 +12,20 @@ import {
 } from "@holdfast/base";
 import { compareEntryIds, type SnapshotFetch, type SnapshotMeta } from "@holdfast/raft";
 import {
+  ChunkSequence,
   type Engine,
+  isCheckpointStream,
   SNAPSHOT_LIMITS,
   type SnapshotChunk,
   SnapshotCorruptError,
+  type StagedCheckpoint,
   StagedState,
   type StateDirectories,
 } from "@holdfast/storage";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import { separateValues } from "../levels/value-separation.ts";
-import type { SnapshotObserver } from "../ports/observers.ts";
-import type { SnapshotReply } from "../ports/peer-messages.ts";
+import type { SnapshotObserver, SnapshotProgress } from "../ports/observers.ts";
+import type { SnapshotReply, SnapshotRequest } from "../ports/peer-messages.ts";
 import type { PeerNetwork, SnapshotSource } from "../ports/peer-network.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
 import { readApplied } from "./state-meta.ts";
@@ -81,6 +85,15 @@ export class SnapshotFetcher {
     this.#work = this.#work.then(() => this.#run(transfer));
   }
 
+  progress(): SnapshotProgress[] {
+    const transfer = this.#transfer;
+    if (transfer === undefined) return [];
+    const { clock, nameOf } = this.#deps;
+    const { bytes, totalBytes, startedAt, wanted } = transfer;
+    const seconds = (clock.now() - startedAt) / 1000;
+    return [{ direction: "received", peer: nameOf(wanted.from), bytes, totalBytes, seconds }];
+  }
+
   /** The directory of a complete snapshot; `undefined` if there is none. */
   directoryOf(meta: SnapshotMeta): string | undefined {
     return this.#staged.get(keyOf(meta));
@@ -121,11 +134,11 @@ export class SnapshotFetcher {
     const directory = directories.next();
     let isComplete = false;
     try {
-      const { rows } = await transfer.run(directory);
+      await transfer.run(directory);
       isComplete = true;
       this.#staged.set(keyOf(meta), directory);
       const { bytes } = transfer;
-      logger.info({ rows, bytes, seconds: (clock.now() - startedAt) / 1000 }, "snapshot received");
+      logger.info({ bytes, seconds: (clock.now() - startedAt) / 1000 }, "snapshot received");
     } catch (error) {
       const why = messageOf(error);
       if (error instanceof TransferAborted) logger.info({ why }, "snapshot fetch abandoned");
@@ -201,9 +214,10 @@ const QUEUE_MS = 50;
  */
 class Transfer {
   readonly wanted: SnapshotFetch;
+  readonly startedAt: Millis;
   readonly #deps: SnapshotFetcherDeps;
   #source: SnapshotSource | undefined;
-  #staged: StagedState | undefined;
+  #staged: StagedCheckpoint | StagedState | undefined;
   /** Why the transfer was given up. */
   #giveUpReason: string | undefined;
   /** Callbacks that end the current pauses. */
@@ -214,12 +228,17 @@ class Transfer {
 
   constructor(wanted: SnapshotFetch, deps: SnapshotFetcherDeps) {
     this.wanted = wanted;
+    this.startedAt = deps.clock.now();
     this.#deps = deps;
   }
 
   /** The number of bytes received so far. */
   get bytes(): number {
     return this.#staged?.bytes ?? 0;
+  }
+
+  get totalBytes(): number | undefined {
+    return this.#staged instanceof StagedState ? undefined : this.#staged?.totalBytes || undefined;
   }
 
   isFor({ from, term, epoch, meta }: SnapshotFetch): boolean {
@@ -241,39 +260,83 @@ class Transfer {
    * @throws {TransferAborted}
    * @throws {SnapshotCorruptError}
    */
-  async run(directory: string): Promise<{ readonly rows: number }> {
+  async run(directory: string): Promise<void> {
     this.#checkGivenUp();
-    const { openEngine, network, directories, eventLoop } = this.#deps;
-    const engine = await openEngine(directory);
+    const { network, directories } = this.#deps;
+    this.#source = network.snapshotSource(this.wanted.from);
     try {
-      separateValues(engine, this.wanted.meta.membership);
-      this.#source = network.snapshotSource(this.wanted.from);
-      // Each batch costs a sync, so it is as large as the memory allows.
-      const batchBytes = Math.max(
-        SNAPSHOT_LIMITS.batchBytes,
-        (this.#deps.chunksMax / 4) * SNAPSHOT_LIMITS.chunkBytes,
-      );
-      const staged = new StagedState({
-        engine,
-        eventLoop,
-        limits: { ...SNAPSHOT_LIMITS, batchBytes },
-      });
-      this.#staged = staged;
-      await this.#receive(staged);
-      this.#checkApplied(engine);
+      const first = await this.#firstChunk();
+      if (isCheckpointStream(first.bytes)) await this.#receiveFiles(directory, first);
+      else await this.#receiveRows(directory, first);
       this.#checkGivenUp();
     } finally {
       // If a chunk could not be written, the request for the next one is still open.
       this.giveUp("the transfer was terminated");
-      await engine.close();
     }
     await directories.sync();
-    return { rows: this.#staged.rows };
   }
 
-  async #receive(staged: StagedState): Promise<void> {
+  /** Its content tells the format of the stream, so it must be intact. */
+  async #firstChunk(): Promise<SnapshotChunk> {
+    for (let corrupt = 1; ; corrupt++) {
+      const chunk = await this.#requestAhead(0);
+      try {
+        new ChunkSequence().accept(chunk);
+        return chunk;
+      } catch (error) {
+        if (corrupt > CORRUPT_MAX) throw error;
+      }
+    }
+  }
+
+  async #receiveFiles(directory: string, first: SnapshotChunk): Promise<void> {
+    const { openEngine, directories, eventLoop } = this.#deps;
+    const staged = directories.stage(directory, eventLoop);
+    try {
+      await this.#receive(staged, first).finally(() => staged.close());
+      this.#checkGivenUp();
+      const engine = await openEngine(directory);
+      try {
+        this.#checkApplied(engine);
+        const snapshot = engine.snapshot();
+        await staged.verifyPointers(snapshot).finally(() => snapshot.close());
+      } finally {
+        await engine.close();
+      }
+    } catch (error) {
+      if (corruptionIn(error) !== undefined) await this.#reportCorruption();
+      throw error;
+    }
+  }
+
+  /** If the report is lost, the next attempt fails in the same way and repeats it. */
+  async #reportCorruption(): Promise<void> {
+    const report = { ...this.#requestFor(0), isCorrupt: true };
+    await this.#source?.request(report, CHUNK_WITHIN_MS).catch(() => undefined);
+  }
+
+  async #receiveRows(directory: string, first: SnapshotChunk): Promise<void> {
+    const { openEngine, eventLoop, chunksMax } = this.#deps;
+    const engine = await openEngine(directory);
+    try {
+      separateValues(engine, this.wanted.meta.membership);
+      // Each batch costs a sync, so it is as large as the memory allows.
+      const batchBytes = Math.max(
+        SNAPSHOT_LIMITS.batchBytes,
+        (chunksMax / 4) * SNAPSHOT_LIMITS.chunkBytes,
+      );
+      const limits = { ...SNAPSHOT_LIMITS, batchBytes };
+      await this.#receive(new StagedState({ engine, eventLoop, limits }), first);
+      this.#checkApplied(engine);
+    } finally {
+      await engine.close();
+    }
+  }
+
+  async #receive(staged: StagedCheckpoint | StagedState, first: SnapshotChunk): Promise<void> {
+    this.#staged = staged;
     let corrupt = 0;
-    const open = [this.#requestAhead(staged.next)];
+    const open = [Promise.resolve(first)];
     while (!staged.isComplete) {
       const sequence = staged.next;
       const chunk = await (open.shift() as Promise<SnapshotChunk>);
@@ -309,9 +372,8 @@ class Transfer {
 
   /** Repeats the request until there is a response, or for {@link FETCH_IDLE_TIMEOUT_MS}. */
   async #request(sequence: number): Promise<SnapshotChunk> {
-    const { self, clock } = this.#deps;
-    const { from, term, epoch, meta } = this.wanted;
-    const request = { from: self, to: from, term, epoch, last: meta.last, sequence };
+    const { clock } = this.#deps;
+    const request = this.#requestFor(sequence);
     const until = clock.now() + FETCH_IDLE_TIMEOUT_MS;
     for (let retries = 0; ; retries++) {
       this.#checkGivenUp();
@@ -330,6 +392,11 @@ class Transfer {
         throw new TransferAborted(`the leader is not responding: ${failed}`);
       await this.#pause(backoffMs(retries, RETRY_MS, RETRY_MS_MAX));
     }
+  }
+
+  #requestFor(sequence: number): SnapshotRequest {
+    const { from, term, epoch, meta } = this.wanted;
+    return { from: this.#deps.self, to: from, term, epoch, last: meta.last, sequence };
   }
 
   #pause(forMs: Millis): Promise<void> {

@@ -11,10 +11,10 @@ test("snapshots yield only while clients are active, and a configured rate alway
   for (const requests of [1000, 1, 50, 0]) {
     rate.requests += requests;
     await time.advance(300);
-    rates.push(rate.bytesPerSecond());
+    rates.push(rate.rowBytesPerSecond());
   }
   options.snapshotBytesPerSecond = 7;
 
   expect(rates).toEqual([Infinity, Infinity, YIELDING_BYTES_PER_SECOND, Infinity]);
-  expect(rate.bytesPerSecond()).toBe(7);
+  expect(rate.rowBytesPerSecond()).toBe(7);
 });

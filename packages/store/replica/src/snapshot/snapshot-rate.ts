@@ -1,29 +1,61 @@
 import type { Clock, Millis } from "@holdfast/base";
 import type { ReplicaOptions } from "../replica-options.ts";
 
-/** The rate of snapshots while clients are active, in bytes per second (decision 11). */
-export const YIELDING_BYTES_PER_SECOND: number = 12 * 1024 * 1024;
 /**
- * Clients are active if the node has this many reads and entries in a period. Probes have fewer.
+ * The rate of row streams while clients are active, and the lowest rate of checkpoints, in bytes
+ * per second (decision 11).
  */
+export const YIELDING_BYTES_PER_SECOND: number = 12 * 1024 * 1024;
+/** Clients are active if the node has this many reads and entries in a period. Probes have fewer. */
 const ACTIVE_REQUESTS_MIN = 5;
 const PERIOD_MS = 250;
+/** How often the rate of checkpoints is doubled from the lowest one: at first, and at most. */
+const DOUBLINGS = { first: 4, max: 6 };
+/** A slow request halves the rate, and this many others double it, so one in 100 may be slow. */
+const REQUESTS_PER_DOUBLING = 99;
+/** A request is slow if it takes this many times the usual p99. */
+const SLOWDOWN_MAX = 1.5;
+/** A transfer counts as running for this long after a chunk, in ms. */
+const RUNNING_MS = 2_000;
 
-/** Lets the snapshots of a node use all of its link and disk, unless clients need them. */
+/**
+ * Lets the snapshots of a node use all of its link and disk, unless clients need them. Checkpoints
+ * then go as fast as the latency of clients allows (decision 11).
+ */
 export class SnapshotRate {
   /** The replicas count their reads and entries here. */
   requests = 0;
   readonly #clock: Clock;
   readonly #options: Pick<ReplicaOptions, "snapshotBytesPerSecond">;
+  readonly #usual = { commit: new UsualLatency(), read: new UsualLatency() };
   #since: Millis = Number.NEGATIVE_INFINITY;
   #wasActive = false;
+  #doublings: number = DOUBLINGS.first;
+  #runningUntil: Millis = Number.NEGATIVE_INFINITY;
 
   constructor(clock: Clock, options: Pick<ReplicaOptions, "snapshotBytesPerSecond">) {
     this.#clock = clock;
     this.#options = options;
   }
 
-  bytesPerSecond(): number {
+  /** Call this when a leader has committed an entry or confirmed a read, `ms` after its start. */
+  measured(kind: "commit" | "read", ms: Millis, now: Millis): void {
+    const usual = this.#usual[kind];
+    if (now >= this.#runningUntil) return usual.add(ms, now);
+    const step = ms > SLOWDOWN_MAX * usual.p99 ? -1 : 1 / REQUESTS_PER_DOUBLING;
+    this.#doublings = Math.min(DOUBLINGS.max, Math.max(0, this.#doublings + step));
+  }
+
+  /** Call this for each chunk of a checkpoint. */
+  checkpointBytesPerSecond(): number {
+    const now = this.#clock.now();
+    if (now >= this.#runningUntil) this.#doublings = DOUBLINGS.first;
+    this.#runningUntil = now + RUNNING_MS;
+    return this.#options.snapshotBytesPerSecond || this.rowBytesPerSecond() * 2 ** this.#doublings;
+  }
+
+  /** Rows are decoded on the event loop, which no latency of a leader shows on other nodes. */
+  rowBytesPerSecond(): number {
     const { snapshotBytesPerSecond } = this.#options;
     if (snapshotBytesPerSecond > 0) return snapshotBytesPerSecond;
     const now = this.#clock.now();
@@ -35,5 +67,31 @@ export class SnapshotRate {
     }
     const isActive = this.#wasActive || this.requests >= ACTIVE_REQUESTS_MIN;
     return isActive ? YIELDING_BYTES_PER_SECOND : Number.POSITIVE_INFINITY;
+  }
+}
+
+/** The samples are at least 10 ms apart, so they cover 10 s or more. */
+const SAMPLES = { count: 1_000, gapMs: 10 };
+/** The p99 of a node without samples, and the lowest that its timers can tell, in ms. */
+const P99_MS = { unknown: 10, min: 2 };
+
+/** The latency of requests while no checkpoint is being sent. */
+class UsualLatency {
+  readonly #samples: Millis[] = [];
+  #added = 0;
+  #addedAt: Millis = Number.NEGATIVE_INFINITY;
+  #p99: Millis | undefined;
+
+  add(ms: Millis, now: Millis): void {
+    if (now - this.#addedAt < SAMPLES.gapMs) return;
+    this.#addedAt = now;
+    this.#samples[this.#added++ % SAMPLES.count] = ms;
+    this.#p99 = undefined;
+  }
+
+  get p99(): Millis {
+    const at = Math.floor(0.99 * this.#samples.length);
+    this.#p99 ??= this.#samples.toSorted((a, b) => a - b)[at] ?? P99_MS.unknown;
+    return Math.max(P99_MS.min, this.#p99);
   }
 }

@@ -37,7 +37,7 @@ test("no snapshot is opened while the engine is being reopened", async () => {
     logger: silentLogger,
     chunksMax: 4,
     options: { snapshotBytesPerSecond: 0 },
-    pace: new RateLimiter(time, 1_000_000),
+    pace: { checkpoints: new RateLimiter(time, 1), rows: new RateLimiter(time, 1) },
     observe: { snapshotsUnderWay: () => undefined, snapshotEnded: () => undefined },
     engine: () => engine,
     nameOf: String,

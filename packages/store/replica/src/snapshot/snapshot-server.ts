@@ -3,33 +3,22 @@ import {
   type Clock,
   corruptionIn,
   type EventLoop,
+  FIFTH_LEVEL,
   type Logger,
   type LogIndex,
   type MemberId,
-  type Millis,
   messageOf,
   type RateLimiter,
 } from "@holdfast/base";
-import {
-  type EntryId,
-  type Epoch,
-  isVoter,
-  type RaftStatus,
-  type SnapshotWanted,
-} from "@holdfast/raft";
-import {
-  type Engine,
-  type EngineSnapshot,
-  SNAPSHOT_LIMITS,
-  type SnapshotChunk,
-  SnapshotReader,
-} from "@holdfast/storage";
+import { type EntryId, isVoter, type RaftStatus, type SnapshotWanted } from "@holdfast/raft";
+import type { Checkpoint, Engine, EngineSnapshot } from "@holdfast/storage";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { AbortScope } from "../disk-space/space-remedies.ts";
-import type { SnapshotObserver } from "../ports/observers.ts";
+import type { SnapshotObserver, SnapshotProgress } from "../ports/observers.ts";
 import type { SnapshotReply, SnapshotRequest } from "../ports/peer-messages.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
-import { readApplied } from "./state-meta.ts";
+import { ServedSnapshot, type ServedSnapshotDeps } from "./served-snapshot.ts";
+import { loadApplied, readApplied } from "./state-meta.ts";
 
 export interface SnapshotServerDeps {
   readonly clock: Clock;
@@ -37,7 +26,7 @@ export interface SnapshotServerDeps {
   readonly logger: Logger;
   readonly options: Pick<ReplicaOptions, "snapshotBytesPerSecond">;
   /** The maximum speed of all transfers together. */
-  readonly pace: RateLimiter;
+  readonly pace: { readonly checkpoints: RateLimiter; readonly rows: RateLimiter };
   /** The number of chunks that stay in memory, in case the peer did not get a response. */
   readonly chunksMax: number;
   readonly observe: SnapshotObserver;
@@ -79,6 +68,8 @@ interface Transfer {
 export class SnapshotServer {
   readonly #deps: SnapshotServerDeps;
   readonly #transfers = new Map<MemberId, Transfer>();
+  /** The latest request of the core for each peer whose checkpoint is being taken. */
+  readonly #opening = new Map<MemberId, SnapshotWanted>();
   #closing: Promise<unknown> = Promise.resolve();
   #cancelCheck: Cancel | undefined;
 
@@ -90,44 +81,88 @@ export class SnapshotServer {
    * Opens a snapshot for a peer and reports it to the core. Applied entries that are not durable
    * yet are missing, but the log still has them: it is compacted only up to the durable state.
    */
-  wanted({ peer, epoch }: SnapshotWanted): void {
-    const { core, engine, clock, eventLoop, logger, nameOf } = this.#deps;
-    const opened = (index: LogIndex | undefined): void =>
-      core.enqueue({ kind: "snapshot-opened", peer, epoch, index });
-    this.#end(peer);
+  wanted(wanted: SnapshotWanted): void {
+    const { core, engine } = this.#deps;
+    this.#end(wanted.peer);
+    this.#opening.delete(wanted.peer);
     // The core asks again later.
-    if (!this.#makeRoom() || engine().isReopening === true) return opened(undefined);
-    const snapshot = engine().snapshot();
-    const last = readApplied(snapshot);
-    if (last.index === 0 || last.index < minSnapshotIndexFor(core.status(), peer)) {
-      snapshot.close().catch(() => undefined);
-      opened(undefined);
-      return;
+    if (!this.#makeRoom() || engine().isReopening === true) return this.#opened(wanted, undefined);
+    const sendsFiles = core.status().membership.clusterVersion >= FIFTH_LEVEL;
+    const taking = sendsFiles ? engine().checkpoint?.() : undefined;
+    if (taking === undefined) return this.#offerRows(wanted);
+    this.#opening.set(wanted.peer, wanted);
+    const offering = this.#offerFiles(wanted, taking).catch(this.#deps.fail);
+    this.#closing = Promise.all([this.#closing, offering]);
+  }
+
+  #offerRows(wanted: SnapshotWanted): void {
+    const engine = this.#deps.engine();
+    if (engine.isReopening === true) return this.#opened(wanted, undefined);
+    const snapshot = engine.snapshot();
+    this.#offer(wanted, { snapshot, checkpoint: undefined, last: readApplied(snapshot) });
+  }
+
+  async #offerFiles(
+    wanted: SnapshotWanted,
+    taking: Promise<Checkpoint | undefined>,
+  ): Promise<void> {
+    const { logger, fail } = this.#deps;
+    let checkpoint: Checkpoint | undefined;
+    let last: EntryId | undefined;
+    try {
+      checkpoint = await taking;
+      last = checkpoint && (await loadApplied(checkpoint.snapshot));
+    } catch (error) {
+      logger.warn({ failure: messageOf(error) }, "failed to take a checkpoint");
+      if (corruptionIn(error) !== undefined) {
+        this.#opening.clear();
+        fail(error);
+      }
     }
-    const { chunksMax } = this.#deps;
+    const isWanted = this.#opening.get(wanted.peer) === wanted;
+    if (isWanted) this.#opening.delete(wanted.peer);
+    if (isWanted && checkpoint !== undefined && last !== undefined)
+      return this.#offer(wanted, { snapshot: checkpoint.snapshot, checkpoint, last });
+    // The rows may still be readable, for example after a write has failed on a full disk.
+    if (isWanted) this.#offerRows(wanted);
+    await checkpoint?.snapshot.close();
+  }
+
+  #offer(
+    wanted: SnapshotWanted,
+    state: { snapshot: EngineSnapshot; checkpoint: Checkpoint | undefined; last: EntryId },
+  ): void {
+    const { core, clock, eventLoop, logger, nameOf, chunksMax, pace } = this.#deps;
+    const { peer, epoch } = wanted;
+    const { index } = state.last;
+    if (index === 0 || index < minSnapshotIndexFor(core.status(), peer)) {
+      state.snapshot.close().catch(() => undefined);
+      return this.#opened(wanted, undefined);
+    }
     const served: ServedSnapshotDeps = {
-      epoch,
-      last,
-      snapshot,
-      eventLoop,
-      chunksMax,
-      beforeRead: () => this.#pass(peer),
+      ...{ ...state, epoch, eventLoop, chunksMax },
+      pace: (bytes) => this.#pass(peer, state.checkpoint ? pace.checkpoints : pace.rows, bytes),
       afterRead: (bytes) => core.enqueue({ kind: "snapshot-progress", peer, epoch, bytes }),
     };
     this.#transfers.set(peer, {
       peer,
       snapshot: new ServedSnapshot(served, clock.now()),
-      logger: logger.child({ peer: nameOf(peer), index: last.index }),
+      logger: logger.child({ peer: nameOf(peer), index }),
       startedAt: undefined,
       isSent: false,
     });
     this.#observeCount();
     this.#checkLater();
-    opened(last.index);
+    this.#opened(wanted, index);
+  }
+
+  #opened({ peer, epoch }: SnapshotWanted, index: LogIndex | undefined): void {
+    this.#deps.core.enqueue({ kind: "snapshot-opened", peer, epoch, index });
   }
 
   /** Returns the chunk that a peer requests. */
-  async chunk({ from, epoch, last, sequence }: SnapshotRequest): Promise<SnapshotReply> {
+  async chunk(request: SnapshotRequest): Promise<SnapshotReply> {
+    const { from, epoch, last, sequence } = request;
     const transfer = this.#transfers.get(from);
     if (transfer === undefined) return gone("no snapshot is open for this member");
     const { snapshot } = transfer;
@@ -135,19 +170,29 @@ export class SnapshotServer {
       return gone(`a newer offer has superseded the snapshot at entry ${last.index}`);
     }
     snapshot.usedAt = this.#deps.clock.now();
+    if (request.isCorrupt === true) return this.#verify(transfer);
     this.#noteStart(transfer);
     try {
       const chunk = await snapshot.chunk(sequence);
       if (chunk === undefined) return gone(`chunk ${sequence} is not in memory`);
       snapshot.usedAt = this.#deps.clock.now();
-      if (chunk.end !== undefined) this.#noteSent(transfer, chunk.end);
+      if (chunk.end !== undefined) this.#noteSent(transfer, chunk.end.bytes);
       return { kind: "chunk", chunk };
     } catch (error) {
-      transfer.logger.warn({ failure: messageOf(error) }, "failed to read the snapshot for a peer");
-      if (corruptionIn(error) !== undefined) this.#deps.fail(error);
-      if (this.#transfers.get(from) === transfer) this.#end(from);
+      this.#failed(transfer, error);
       return gone("failed to read the snapshot");
     }
+  }
+
+  /** The transfers that have begun and are not complete. */
+  progress(): SnapshotProgress[] {
+    const { clock, nameOf } = this.#deps;
+    return [...this.#transfers.values()].flatMap(({ peer, snapshot, startedAt, isSent }) => {
+      if (startedAt === undefined || isSent) return [];
+      const { bytes, totalBytes } = snapshot;
+      const seconds = (clock.now() - startedAt) / 1000;
+      return [{ direction: "sent", peer: nameOf(peer), bytes, totalBytes, seconds }];
+    });
   }
 
   isSendingTo(peer: MemberId): boolean {
@@ -167,6 +212,7 @@ export class SnapshotServer {
 
   /** Ends all transfers, because this member no longer leads. */
   endAll(): void {
+    this.#opening.clear();
     for (const peer of [...this.#transfers.keys()]) this.#end(peer);
   }
 
@@ -178,14 +224,33 @@ export class SnapshotServer {
   }
 
   /**
-   * Waits until a chunk for the peer may be read. An urgent snapshot does not yield to clients,
+   * Waits until a chunk for the peer may be sent. An urgent snapshot does not yield to clients,
    * because they would otherwise have to wait for it (decision 11).
    */
-  async #pass(peer: MemberId): Promise<void> {
-    const { core, options, pace } = this.#deps;
+  async #pass(peer: MemberId, pace: RateLimiter, bytes: number): Promise<void> {
+    const { core, options } = this.#deps;
     const isUrgent = core.status().peers.some((one) => one.id === peer && one.isSnapshotUrgent);
     const hasFixedRate = options.snapshotBytesPerSecond > 0;
-    if (hasFixedRate || !isUrgent) await pace.pass(SNAPSHOT_LIMITS.chunkBytes);
+    if (hasFixedRate || !isUrgent) await pace.pass(bytes);
+  }
+
+  /**
+   * The peer's own disk or memory may be at fault, so only this member's check decides whether it
+   * is rebuilt. The peer's next attempt waits for the check.
+   */
+  #verify(transfer: Transfer): SnapshotReply {
+    transfer.logger.warn({}, "a peer has received corrupted files; verifying the local ones");
+    transfer.snapshot.verify().catch((failure: unknown) => {
+      const isOpen = this.#transfers.get(transfer.peer) === transfer;
+      if (isOpen || corruptionIn(failure) !== undefined) this.#failed(transfer, failure);
+    });
+    return gone("its files are being verified");
+  }
+
+  #failed(transfer: Transfer, failure: unknown): void {
+    transfer.logger.warn({ failure: messageOf(failure) }, "failed to read the snapshot for a peer");
+    if (corruptionIn(failure) !== undefined) this.#deps.fail(failure);
+    if (this.#transfers.get(transfer.peer) === transfer) this.#end(transfer.peer);
   }
 
   #end(peer: MemberId): void {
@@ -213,7 +278,7 @@ export class SnapshotServer {
    * peers could displace each other, none would get a whole snapshot.
    */
   #makeRoom(): boolean {
-    if (this.#transfers.size < SERVED_MAX) return true;
+    if (this.#transfers.size + this.#opening.size < SERVED_MAX) return true;
     const since = this.#deps.clock.now() - SERVED_YIELDS_MS;
     const idle = [...this.#transfers.values()].filter(
       ({ isSent, snapshot }) => isSent || snapshot.usedAt <= since,
@@ -226,17 +291,14 @@ export class SnapshotServer {
   #noteStart(transfer: Transfer): void {
     if (transfer.startedAt !== undefined) return;
     transfer.startedAt = this.#deps.clock.now();
-    transfer.logger.info({}, "sending a snapshot to a peer");
+    transfer.logger.info({ bytes: transfer.snapshot.totalBytes }, "sending a snapshot to a peer");
   }
 
-  #noteSent(
-    transfer: Transfer,
-    { rows, bytes }: { readonly rows: number; readonly bytes: number },
-  ): void {
+  #noteSent(transfer: Transfer, bytes: number): void {
     if (transfer.isSent) return;
     transfer.isSent = true;
     const seconds = (this.#deps.clock.now() - (transfer.startedAt ?? 0)) / 1000;
-    transfer.logger.info({ rows, bytes, seconds }, "sent a snapshot to a peer");
+    transfer.logger.info({ bytes, seconds }, "sent a snapshot to a peer");
     this.#deps.observe.snapshotEnded({ direction: "sent", isComplete: true, bytes, seconds });
   }
 
@@ -276,104 +338,4 @@ export function minSnapshotIndexFor(
   peer: MemberId,
 ): LogIndex {
   return membershipIndex <= commit || !isVoter(membership, peer) ? membershipIndex : 0;
-}
-
-interface ServedSnapshotDeps {
-  readonly epoch: Epoch;
-  readonly last: EntryId;
-  readonly snapshot: EngineSnapshot;
-  readonly eventLoop: EventLoop;
-  readonly chunksMax: number;
-  /** Resolves when the next chunk may be read. */
-  beforeRead(): Promise<void>;
-  /** Receives the size of all chunks so far. */
-  afterRead(bytes: number): void;
-}
-
-/**
- * Reads a snapshot for one peer, chunk by chunk on request. The peer may repeat the last chunks, or
- * start again.
- */
-class ServedSnapshot {
-  readonly epoch: Epoch;
-  readonly last: EntryId;
-  /** When the snapshot was opened, or a chunk was last requested or returned. */
-  usedAt: Millis;
-  readonly #deps: ServedSnapshotDeps;
-  #reader: SnapshotReader;
-  #kept: SnapshotChunk[] = [];
-  #reading: Promise<void> = Promise.resolve();
-  #failure: unknown;
-  #isClosed = false;
-
-  constructor(deps: ServedSnapshotDeps, openedAt: Millis) {
-    this.#deps = deps;
-    this.epoch = deps.epoch;
-    this.last = deps.last;
-    this.usedAt = openedAt;
-    this.#reader = new SnapshotReader(deps);
-  }
-
-  /** The size of all chunks so far. */
-  get bytes(): number {
-    return this.#reader.bytes;
-  }
-
-  /**
-   * Returns `undefined` if the chunk is no longer in memory or too far ahead, or if the snapshot is
-   * closed.
-   */
-  async chunk(sequence: number): Promise<SnapshotChunk | undefined> {
-    const read = this.#reading.then(() => this.#readTo(sequence));
-    this.#reading = read.catch(() => undefined);
-    await read;
-    return this.#kept.find((chunk) => chunk.sequence === sequence);
-  }
-
-  /** May be repeated. */
-  async close(): Promise<void> {
-    if (this.#isClosed) return;
-    this.#isClosed = true;
-    await this.#reading;
-    await this.#reader.close();
-    await this.#deps.snapshot.close();
-    this.#kept = [];
-  }
-
-  get #nextSequence(): number {
-    return (this.#kept.at(-1)?.sequence ?? -1) + 1;
-  }
-
-  get #isAtEnd(): boolean {
-    return this.#kept.at(-1)?.end !== undefined;
-  }
-
-  async #readTo(sequence: number): Promise<void> {
-    const { eventLoop, snapshot, beforeRead } = this.#deps;
-    if (this.#failure !== undefined) throw this.#failure;
-    const isDiscarded = sequence < (this.#kept[0]?.sequence ?? 0);
-    if (isDiscarded && sequence === 0 && !this.#isClosed) {
-      await this.#reader.close();
-      this.#reader = new SnapshotReader({ snapshot, eventLoop });
-      this.#kept = [];
-    }
-    if (sequence >= this.#nextSequence + this.#deps.chunksMax) return;
-    while (this.#nextSequence <= sequence && !this.#isAtEnd && !this.#isClosed) {
-      await beforeRead();
-      if (this.#isClosed) return;
-      await this.#readNext();
-    }
-  }
-
-  async #readNext(): Promise<void> {
-    try {
-      this.#kept.push(await this.#reader.next());
-      if (this.#kept.length > this.#deps.chunksMax) this.#kept.shift();
-    } catch (error) {
-      // A reader that has failed within a chunk cannot continue.
-      this.#failure = error;
-      throw error;
-    }
-    if (!this.#isClosed) this.#deps.afterRead(this.bytes);
-  }
 }

@@ -1,22 +1,15 @@
-import {
-  assert,
-  type Clock,
-  type EventLoop,
-  type Logger,
-  type MemberId,
-  type RateLimiter,
-} from "@holdfast/base";
+import { assert, type Clock, type EventLoop, type Logger, type MemberId } from "@holdfast/base";
 import type { Effects, SnapshotMeta } from "@holdfast/raft";
 import type { Engine, StateDirectories } from "@holdfast/storage";
 import type { ActiveState } from "../apply/applied-state.ts";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { AbortScope } from "../disk-space/space-remedies.ts";
-import type { SnapshotObserver } from "../ports/observers.ts";
+import type { SnapshotObserver, SnapshotProgress } from "../ports/observers.ts";
 import type { SnapshotReply, SnapshotRequest } from "../ports/peer-messages.ts";
 import type { PeerNetwork } from "../ports/peer-network.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
 import { SnapshotFetcher } from "./snapshot-fetcher.ts";
-import { SnapshotServer } from "./snapshot-server.ts";
+import { SnapshotServer, type SnapshotServerDeps } from "./snapshot-server.ts";
 
 export interface SnapshotsDeps {
   readonly self: MemberId;
@@ -28,7 +21,7 @@ export interface SnapshotsDeps {
   readonly network: PeerNetwork;
   readonly directories: StateDirectories;
   readonly options: ReplicaOptions;
-  readonly pace: RateLimiter;
+  readonly pace: SnapshotServerDeps["pace"];
   readonly chunksMax: number;
   readonly observe: SnapshotObserver;
   openEngine(directory: string): Promise<Engine>;
@@ -64,6 +57,10 @@ export class Snapshots {
     const { role, term } = this.#core.status();
     if (role === "leader" && term === request.term) return this.#server.chunk(request);
     return { kind: "gone", reason: `it is not the leader in term ${request.term}` };
+  }
+
+  progress(): readonly SnapshotProgress[] {
+    return this.#server.progress().concat(this.#fetcher.progress());
   }
 
   isSendingTo(peer: MemberId): boolean {

@@ -13,6 +13,15 @@ export function readMeta(rows: EngineReads): StateMeta | undefined {
 }
 
 export function readApplied(rows: EngineReads): EntryId {
-  const meta = readMeta(rows);
+  return appliedOf(readMeta(rows));
+}
+
+/** Like {@link readApplied}, in the thread pool. */
+export async function loadApplied(rows: EngineReads): Promise<EntryId> {
+  const [row] = await rows.getMany([rowLayout(FIRST_GROUP).metaKey]);
+  return appliedOf(row && decodeMeta(row));
+}
+
+function appliedOf(meta: StateMeta | undefined): EntryId {
   return meta === undefined ? NO_ENTRY : { index: meta.appliedIndex, term: meta.appliedTerm };
 }

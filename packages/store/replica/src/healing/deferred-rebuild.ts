@@ -1,0 +1,58 @@
+import { type MemberId, type Millis, RepeatedTask } from "@holdfast/base";
+import type { Member } from "../member.ts";
+import { isCritical } from "../membership/critical-node.ts";
+
+/** How long a member with a corrupted state keeps voting, in ms. Its log grows meanwhile. */
+export const DEFERRED_REBUILD_MS_MAX: Millis = 3_600_000;
+/** How often it tries to hand its leadership to another voter. */
+export const DEFERRED_TRANSFERS_MAX = 10;
+const CHECK_MS = 250;
+
+/**
+ * Keeps a member whose applied state is corrupted in the quorum, until the others have one without
+ * it (decision 21). Its log is intact, so it may vote and acknowledge entries. Otherwise one
+ * corrupted file would stop a cluster that is replacing another member.
+ */
+export class DeferredRebuild {
+  readonly #member: Member;
+  readonly #isConnected: (member: MemberId) => boolean;
+  readonly #rebuild: () => void;
+  readonly #task: RepeatedTask;
+  readonly #until: Millis;
+  #transfers = 0;
+
+  /** @param rebuild Stops the member. */
+  constructor(member: Member, isConnected: (member: MemberId) => boolean, rebuild: () => void) {
+    const { clock } = member.context;
+    this.#member = member;
+    this.#isConnected = isConnected;
+    this.#rebuild = rebuild;
+    this.#until = clock.now() + DEFERRED_REBUILD_MS_MAX;
+    this.#task = new RepeatedTask(clock, () => this.#check());
+  }
+
+  /** Whether another voter could lead, but only with this member's vote. */
+  get isNeeded(): boolean {
+    const { id, membership, membershipIndex, commit } = this.#member.core.status();
+    const hasPeer = membership.voters.some((voter) => voter !== id && this.#isConnected(voter));
+    return hasPeer && (membershipIndex > commit || isCritical(id, membership, this.#isConnected));
+  }
+
+  start(): void {
+    this.#task.wake(0);
+  }
+
+  stop(): void {
+    void this.#task.stop();
+  }
+
+  async #check(): Promise<Millis | undefined> {
+    const { core, admin, context } = this.#member;
+    const isExhausted =
+      context.clock.now() >= this.#until ||
+      (core.isLeader && ++this.#transfers > DEFERRED_TRANSFERS_MAX);
+    if (isExhausted || !this.isNeeded) return void this.#rebuild();
+    await admin.transferBeforeStop(2 * context.electionTimeoutMs);
+    return CHECK_MS;
+  }
+}
