@@ -11,6 +11,40 @@ export function byteCount(bytes: number): string {
   return `${unit === 0 ? amount : amount.toFixed(1)} ${UNITS[unit]}`;
 }
 
+/** How far a transfer has come. */
+export interface TransferProgress {
+  readonly bytes: number;
+  /** May be an estimate. Absent if unknown. */
+  readonly totalBytes?: number | undefined;
+  /** Absent until it has been measured. */
+  readonly bytesPerSecond?: number | undefined;
+}
+
+/**
+ * Formats the progress of a transfer, such as `412.0 MiB of 1.1 GiB, 160.0 MiB/s, 5 s left`. Omits
+ * what is unknown, and a total that the transfer has exceeded.
+ */
+export function transferText({ bytes, totalBytes = 0, bytesPerSecond }: TransferProgress): string {
+  const hasTotal = totalBytes > 0 && totalBytes >= bytes;
+  const parts = [hasTotal ? `${byteCount(bytes)} of ${byteCount(totalBytes)}` : byteCount(bytes)];
+  if (bytesPerSecond !== undefined) {
+    const rate = Math.round(bytesPerSecond);
+    parts.push(`${byteCount(rate)}/s`);
+    if (rate > 0 && totalBytes > bytes)
+      parts.push(`${roundedUpTime((totalBytes - bytes) / rate)} left`);
+  }
+  return parts.join(", ");
+}
+
+/** Formats seconds as `5 s`, `2 min 5 s` or `1 h 2 min`. */
+function roundedUpTime(exactSeconds: number): string {
+  const seconds = Math.ceil(exactSeconds);
+  if (seconds < 60) return `${seconds} s`;
+  if (seconds < 3_600) return `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
+  const minutes = Math.ceil(seconds / 60);
+  return `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
+}
+
 /** Formats a number with its noun, such as `1 node` or `3 nodes`. */
 export function countOf(count: number, what: string): string {
   return `${count} ${what}${count === 1 ? "" : "s"}`;

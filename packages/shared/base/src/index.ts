@@ -47,7 +47,7 @@ export {
   SECOND_LEVEL,
   THIRD_LEVEL,
 } from "./feature-level.ts";
-export { alternatives, byteCount, countOf } from "./format.ts";
+export { alternatives, byteCount, countOf, type TransferProgress, transferText } from "./format.ts";
 export {
   type BootId,
   type ClusterId,
