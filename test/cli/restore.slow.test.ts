@@ -1,9 +1,12 @@
+import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
-import { readFile, writeFile } from "node:fs/promises";
+import { readdir, readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { connect } from "@holdfast/client";
 import { startCluster, temporaryDirectory } from "@holdfast/testkit";
 import { expect, test } from "vitest";
-import { holdfast } from "../support/run-command.ts";
+import { holdfast, RunningCommand } from "../support/run-command.ts";
+import { writeClusterFile } from "./cluster-file.ts";
 
 test("each restore changes nothing with --dry-run, and restores without it", async () => {
   await using cluster = await startCluster({ nodes: 3 });
@@ -46,4 +49,40 @@ test("each restore changes nothing with --dry-run, and restores without it", asy
   await writeFile(file, (await readFile(file)).subarray(0, -1));
   expect(await run(`${keyspace}2 --dry-run`, 3)).toContain("SNAPSHOT_DAMAGED");
   await expect.poll(() => run("get brief", 2)).toBeDefined();
+});
+
+test("restored clusters and keyspaces have their large values in value files", async () => {
+  await using cluster = await startCluster({ nodes: 3 });
+  await using directory = await temporaryDirectory();
+  const values = Array.from({ length: 50 }, () => randomBytes(50_000).toString("hex"));
+  const randomBytesOfAll = 50 * 50_000;
+  await using source = await connect(cluster.endpoints);
+  for (const [at, value] of values.entries()) await source.put(`k${at}`, value);
+  const file = join(directory.path, "saved.db");
+  const { path, config } = await writeClusterFile(directory.path, { nodes: 3 });
+  for (const line of [
+    `snapshot save ${file}`,
+    `backup restore-keyspace ${file} --into copy`,
+    `snapshot save ${file}`,
+    `backup restore-cluster ${file} --config ${path}`,
+  ]) {
+    const result = await holdfast([...line.split(" "), "--endpoints", cluster.endpoints.join()]);
+    expect(result).toMatchObject({ code: 0 });
+  }
+
+  for (const { data } of [...config.nodes, ...cluster.config.nodes]) {
+    const bytes = { default: 0, copy: 0 };
+    for (const name of await readdir(data, { recursive: true })) {
+      if (!name.endsWith(".values")) continue;
+      const { size } = await stat(join(data, name));
+      bytes[name.startsWith("keyspaces") ? "copy" : "default"] += size;
+    }
+    expect(Math.min(bytes.default, bytes.copy), data).toBeGreaterThan(randomBytesOfAll);
+  }
+  await using _nodes = new RunningCommand(["up", path]);
+  const endpoints = config.nodes.map(({ client }) => client).join();
+  for (const keyspace of ["default", "copy"]) {
+    const get = () => holdfast(["get", "k49", "--keyspace", keyspace, "--endpoints", endpoints]);
+    await expect.poll(get, { timeout: 30_000 }).toMatchObject({ stdout: `${values[49]}\n` });
+  }
 });

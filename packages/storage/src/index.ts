@@ -11,6 +11,7 @@ export {
 export { WrongDirectoryError } from "./directory/directory-format.ts";
 export { DirectoryInUseError, lockDirectory } from "./directory/directory-lock.ts";
 export { DirectoryStorage } from "./directory/directory-storage.ts";
+export { loadNativeCrc32c } from "./directory/native-crc32c.ts";
 export { replaceCorruptStore } from "./directory/replace-corrupt-store.ts";
 export { StoreDisk } from "./directory/store-disk.ts";
 export { type NodePlace, newStoreId, type Rebuild } from "./directory/store-identity.ts";

@@ -87,14 +87,21 @@ export class RowStreamDecoder {
    * @throws SnapshotCorruptError if a row is too large, or not in key order
    */
   push(piece: Uint8Array): readonly Row[] {
-    this.#open.push(piece);
-    this.#openBytes += piece.length;
-    if (this.#openBytes < this.#neededBytes) return [];
-    const bytes = joined(this.#open, this.#openBytes);
     const rows: Row[] = [];
-    const at = this.#decode(bytes, rows);
-    this.#open = at === bytes.length ? [] : [bytes.subarray(at)];
-    this.#openBytes = bytes.length - at;
+    for (let rest = piece; rest.length > 0; ) {
+      // Only a row that spans pieces is copied.
+      const part = this.isBetweenRows
+        ? rest
+        : rest.subarray(0, this.#neededBytes - this.#openBytes);
+      rest = rest.subarray(part.length);
+      this.#open.push(part);
+      this.#openBytes += part.length;
+      if (this.#openBytes < this.#neededBytes) break;
+      const bytes = joined(this.#open, this.#openBytes);
+      const at = this.#decode(bytes, rows);
+      this.#open = at === bytes.length ? [] : [bytes.subarray(at)];
+      this.#openBytes = bytes.length - at;
+    }
     return rows;
   }
 

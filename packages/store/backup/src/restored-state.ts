@@ -117,7 +117,7 @@ async function loadSnapshot(
       signal?.throwIfAborted();
       return batches.write(rows);
     },
-  );
+  ).finally(() => batches.idle());
   if (revision !== snapshot.revision || appliedIndex !== snapshot.last) throw damaged(name);
   await batches.flush();
   return ReplayedState.open(engine, host);

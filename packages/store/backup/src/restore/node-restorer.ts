@@ -1,10 +1,10 @@
-import type { Logger, Random } from "@holdfast/base";
+import { type Logger, NEWEST_LEVEL, type Random } from "@holdfast/base";
 import { encodeGeneration, KeyspaceFiles, restoredGeneration } from "@holdfast/keyspaces";
 import { DataDirectory, type NodePlace, nodeFiles } from "@holdfast/storage";
 import type { SnapshotFileHeader } from "../snapshot-file/snapshot-format.ts";
 import { ReplicaRestorer, type RestoredGroup } from "./replica-restorer.ts";
 
-/** Creates the directory of a node from a snapshot. */
+/** Creates the directory of a node from a snapshot, for a cluster of the newest version. */
 export class NodeRestorer {
   readonly replica: ReplicaRestorer;
   readonly #directory: DataDirectory;
@@ -18,7 +18,10 @@ export class NodeRestorer {
   static async open(place: NodePlace, random: Random, logger: Logger): Promise<NodeRestorer> {
     const directory = await DataDirectory.open(place, random);
     try {
-      return new NodeRestorer(directory, await ReplicaRestorer.open(place.path, logger));
+      return new NodeRestorer(
+        directory,
+        await ReplicaRestorer.open(place.path, NEWEST_LEVEL, logger),
+      );
     } catch (error) {
       await directory.close();
       throw error;

@@ -1,10 +1,21 @@
-import { type ClusterId, FIRST_GROUP, type Logger, type Revision, type Row } from "@holdfast/base";
+import {
+  type ClusterId,
+  type FeatureLevel,
+  FIRST_GROUP,
+  type Logger,
+  type Revision,
+  type Row,
+} from "@holdfast/base";
 import { SystemClock } from "@holdfast/base/node";
+import { separateValues } from "@holdfast/replica";
 import { restoredRow, rowLayout } from "@holdfast/state-machine";
 import { type Engine, StoreDisk } from "@holdfast/storage";
 import { RowBatches } from "../row-batches.ts";
 import type { RowListener, SnapshotSummary } from "../snapshot-file/read-snapshot-file.ts";
 import type { SnapshotFileHeader } from "../snapshot-file/snapshot-format.ts";
+
+/** Each batch costs two syncs: of a value file, and of LevelDB. */
+const BATCH_BYTES = 4 * 1024 * 1024;
 
 /** The Raft group that a restore founds. */
 export interface RestoredGroup {
@@ -32,15 +43,25 @@ export class ReplicaRestorer {
     this.#disk = disk;
     this.#stateDirectory = stateDirectory;
     this.#engine = engine;
-    this.#batches = new RowBatches(engine);
+    this.#batches = new RowBatches(engine, BATCH_BYTES);
   }
 
-  static async open(path: string, logger: Logger): Promise<ReplicaRestorer> {
+  /**
+   * @param clusterVersion that of the membership for {@link initialize}. It determines the format
+   * of the state, and keeps builds that cannot read this format from opening it.
+   */
+  static async open(
+    path: string,
+    clusterVersion: FeatureLevel,
+    logger: Logger,
+  ): Promise<ReplicaRestorer> {
     const disk = await StoreDisk.open({ path, reserveBytes: 0, clock: new SystemClock(), logger });
     try {
       const state = disk.log.head(FIRST_GROUP).stateDirectory;
       await disk.directories.keepOnly(state);
-      return new ReplicaRestorer(disk, state, await disk.openStagingEngine(state));
+      const engine = await disk.openStagingEngine(state);
+      separateValues(engine, { clusterVersion });
+      return new ReplicaRestorer(disk, state, engine);
     } catch (error) {
       await disk.close();
       throw error;
@@ -72,8 +93,9 @@ export class ReplicaRestorer {
     ]);
   }
 
-  close(): Promise<void> {
-    return this.#engine.close().finally(() => this.#disk.close());
+  async close(): Promise<void> {
+    await this.#batches.idle();
+    await this.#engine.close().finally(() => this.#disk.close());
   }
 }
 

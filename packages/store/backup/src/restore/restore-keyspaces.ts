@@ -146,7 +146,9 @@ export async function restoreKeyspaces(
         if (directory === undefined) continue;
         const store = { keyspace: keyspace.id, storeId };
         await new KeyspaceFiles(nodeFiles(directory)).create(store, async () => undefined);
-        replicas.push(await ReplicaRestorer.open(join(directory, pathOf(store)), logger));
+        replicas.push(
+          await ReplicaRestorer.open(join(directory, pathOf(store)), keyspace.level, logger),
+        );
       }
       const secret = randomBytes(random, SECRET_BYTES);
       const restored = await restoreRows(

@@ -9,7 +9,12 @@ import {
   type Row,
 } from "@holdfast/base";
 import { decodeMeta, rowLayout } from "@holdfast/state-machine";
-import { RowStreamDecoder, SNAPSHOT_LIMITS, SnapshotCorruptError } from "@holdfast/storage";
+import {
+  loadNativeCrc32c,
+  RowStreamDecoder,
+  SNAPSHOT_LIMITS,
+  SnapshotCorruptError,
+} from "@holdfast/storage";
 import { partOf, readIndex } from "./cluster-snapshot.ts";
 import {
   BLOCK_BYTES,
@@ -50,10 +55,12 @@ export interface SnapshotListener {
 }
 
 /** Bytes that are read and decoded in one event-loop iteration. */
-const READ_BYTES = 64 * 1024;
+const READ_BYTES = 256 * 1024;
 
 /** The last block and the hash. */
 const END_BYTES: number = BLOCK_BYTES + HASH_BYTES;
+/** Only the last block tells where the rows end and their padding begins. */
+const TAIL_BYTES_MAX: number = BLOCK_BYTES + END_BYTES;
 
 /**
  * Reads and checks a snapshot file. `listener` receives rows before the check is complete, so they
@@ -61,15 +68,17 @@ const END_BYTES: number = BLOCK_BYTES + HASH_BYTES;
  *
  * @throws SnapshotFileCorruptError, NotASnapshotError, EarlierBuildError
  */
-export function readSnapshotFile(
+export async function readSnapshotFile(
   path: string,
   listener: SnapshotListener = {},
 ): Promise<SnapshotSummary> {
+  await loadNativeCrc32c();
   return decodeSnapshotFile(path, contentOf(path, listener), listener.rows);
 }
 
 /**
- * Like {@link readSnapshotFile}, for the content of a file in pieces of any size.
+ * Like {@link readSnapshotFile}, for the content of a file in pieces of any size. The rows may be
+ * views of the pieces.
  *
  * @throws SnapshotFileCorruptError with `name`
  */
@@ -140,7 +149,10 @@ export async function isSnapshotFile(path: string): Promise<boolean> {
 }
 
 async function readAt(file: FileHandle, position: number): Promise<Buffer> {
-  const { buffer, bytesRead } = await file.read({ buffer: Buffer.alloc(READ_BYTES), position });
+  const { buffer, bytesRead } = await file.read({
+    buffer: Buffer.allocUnsafe(READ_BYTES),
+    position,
+  });
   return buffer.subarray(0, bytesRead);
 }
 
@@ -168,11 +180,14 @@ class SnapshotFileDecoder {
     let fileBytes = 0;
     for await (const piece of content) {
       fileBytes += piece.length;
-      this.#rest = Buffer.concat([this.#rest, piece]);
+      if (head !== undefined && piece.length >= TAIL_BYTES_MAX) {
+        // The piece need not be copied, because all bytes before it are rows.
+        await this.#takeRows(this.#rest.length, head);
+        this.#rest = Buffer.from(piece.buffer, piece.byteOffset, piece.length);
+      } else this.#rest = Buffer.concat([this.#rest, piece]);
       if (fileBytes < BLOCK_BYTES) continue;
       head ??= this.#headOf(this.#take(BLOCK_BYTES));
-      // Only the last block tells where the rows end and their padding begins.
-      await this.#takeRows(this.#rest.length - END_BYTES - BLOCK_BYTES, head);
+      await this.#takeRows(this.#rest.length - TAIL_BYTES_MAX, head);
     }
     if (
       head === undefined ||

@@ -9,7 +9,10 @@ import type { Engine } from "@holdfast/storage";
  *
  * @param committed A committed membership that is durable in the log before the state is used.
  */
-export function separateValues(engine: Engine, committed: Membership): boolean {
+export function separateValues(
+  engine: Engine,
+  committed: Pick<Membership, "clusterVersion">,
+): boolean {
   if (committed.clusterVersion < THIRD_LEVEL) return false;
   engine.separateValues?.(rowLayout(FIRST_GROUP).blockPrefix);
   return true;
