@@ -13,6 +13,7 @@ import type { WriteResponses } from "./grpc/write-responses.ts";
 import type { WebSettings } from "./http/web-access.ts";
 import type { NodeCertificates } from "./node-certificates.ts";
 import type { RpcMetrics } from "./requests/rpc-metrics.ts";
+import type { StreamGarbage } from "./runtime/stream-garbage.ts";
 import type { NodeLoad } from "./telemetry/node-load.ts";
 import type { ReplicaMetrics } from "./telemetry/replica-metrics.ts";
 
@@ -39,6 +40,8 @@ export interface ClientEdgeDeps {
   readonly jwt?: JwtTokens | undefined;
   /** Optional: without it, the node restores no keyspaces. */
   readonly restorer?: KeyspaceRestorer;
+  /** Default: V8 alone decides when to free the buffers of a snapshot. */
+  readonly streamGarbage?: StreamGarbage | undefined;
   /** Default: the node allows only the origins and host names of the members. */
   readonly settings?: WebSettings;
   /** Begins to stop the process of this node, for an operator. */

@@ -31,6 +31,7 @@ import { replicaOptions, serviceOptions } from "./node-options.ts";
 import { Resources } from "./resources.ts";
 import { GarbageLimit } from "./runtime/garbage-limit.ts";
 import { MemoryTrimmer } from "./runtime/memory-trimmer.ts";
+import { StreamGarbage } from "./runtime/stream-garbage.ts";
 import { ReplicaMetrics } from "./telemetry/replica-metrics.ts";
 import type { RequestTraces } from "./telemetry/request-traces.ts";
 
@@ -125,8 +126,8 @@ export class NodeServer {
     });
     resources.add({ close: () => network.stop() });
     resources.add({ close: () => node.stop() });
-    if (!deps.start.isEmbedded && PLATFORM.isNode)
-      resources.add(new MemoryTrimmer(clock, node.replicas.budgets.chunks));
+    const ownsHeap = !deps.start.isEmbedded && PLATFORM.isNode;
+    if (ownsHeap) resources.add(new MemoryTrimmer(clock, node.replicas.budgets.chunks));
     const edge = new ClientEdge(
       {
         node,
@@ -135,6 +136,7 @@ export class NodeServer {
         logger,
         certificates,
         faults,
+        streamGarbage: ownsHeap ? new StreamGarbage() : undefined,
         events,
         settings,
         writeResponses: machine.writeResponses,

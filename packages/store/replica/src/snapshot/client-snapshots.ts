@@ -34,6 +34,8 @@ export const CLIENT_SNAPSHOTS_MAX = 2;
 export const CLIENT_IDLE_MS = 60_000;
 /** The interval at which a new snapshot checks whether everything applied is durable, in ms. */
 const CHECK_EVERY_MS = 20;
+/** Each read waits for the thread pool, so one read fills a whole chunk. */
+const READ_LIMITS = { ...SNAPSHOT_LIMITS, readBytes: SNAPSHOT_LIMITS.chunkBytes };
 
 /** A snapshot of the applied state that a client saves outside of the cluster. */
 export interface ClientSnapshot {
@@ -175,7 +177,7 @@ class OpenSnapshot implements ClientSnapshot {
     this.approximateBytes = deps.approximateBytes;
     this.#deps = deps;
     this.#closed = closed;
-    this.#reader = new SnapshotReader(deps);
+    this.#reader = new SnapshotReader({ ...deps, limits: READ_LIMITS });
     this.#startIdleTimer();
   }
 
