@@ -41,6 +41,11 @@ export interface Engine extends EngineReads {
   /** The approximate size on disk, without {@link pinnedBytes}. */
   approximateBytes(): Promise<number>;
   /**
+   * Like {@link approximateBytes}, but counts the live values of value files at their size before
+   * compression, which it estimates from a sample. Absent if the engine has no value files.
+   */
+  uncompressedBytes?(): Promise<number>;
+  /**
    * The size of the obsolete files that open snapshots keep on disk, no older than the last
    * {@link approximateBytes}. Absent if the engine has no files.
    */

@@ -13,8 +13,10 @@ interface Fetch {
   readonly endpoints: readonly string[];
   readonly scope: Scope;
   readonly signal?: AbortSignal;
-  /** Called when a node begins to send a snapshot. */
-  progress?(label: string): { update(bytes: number, total: number): void; stop(): void };
+  /**
+   * Called when a node begins to send a snapshot. `total` is the node's estimate, if it has one.
+   */
+  progress?(label: string): { update(bytes: number, total?: number): void; stop(): void };
 }
 
 /**
@@ -94,7 +96,8 @@ async function* partsFrom(
     for await (const part of node.snapshot(signal)) {
       yield part.bytes;
       bytes += part.bytes.length;
-      bar?.update(bytes, bytes + part.remainingBytes);
+      // A node that has sent more than it estimated reports one remaining byte.
+      bar?.update(bytes, part.remainingBytes === 1 ? undefined : bytes + part.remainingBytes);
     }
   } finally {
     bar?.stop();

@@ -150,6 +150,12 @@ export class ReopeningEngine implements Engine {
     return this.#whenOpen(() => this.#inner.approximateBytes());
   }
 
+  uncompressedBytes(): Promise<number> {
+    return this.#whenOpen(
+      () => this.#inner.uncompressedBytes?.() ?? this.#inner.approximateBytes(),
+    );
+  }
+
   /** During a reopening, the snapshot is taken afterwards: nothing is written until then. */
   snapshot(): EngineSnapshot {
     const snapshot: ReopeningSnapshot = new ReopeningSnapshot(this.#reopening?.over, () =>

@@ -5,10 +5,13 @@ import { decodeFileList, FILE_LIST_KEY, type FileList, totalOf } from "./file-li
 import { ValueCollector } from "./value-collector.ts";
 import { ValueFiles } from "./value-files.ts";
 import type { ValueDeps } from "./value-options.ts";
-import { POINTER_BYTES } from "./value-pointer.ts";
+import { decodePointer, isPointer, POINTER_BYTES } from "./value-pointer.ts";
 import { ValueReads, ValueSnapshot } from "./value-reads.ts";
 import { ValueScrub } from "./value-scrub.ts";
 import { ValueWriter } from "./value-writer.ts";
+
+/** The first and the last rows that show how well the values compress. */
+const SAMPLE = { limit: 500, bytesMax: 64 * 1024 } as const;
 
 /**
  * Keeps large values in append-only files, and their pointers in another engine, so that its
@@ -110,6 +113,24 @@ export class ValueEngine implements Engine {
     const rowsBytes = await this.#rows.approximateBytes();
     const listed = this.#writer.list?.files ?? new Map();
     return rowsBytes + totalOf(listed, "bytes");
+  }
+
+  async uncompressedBytes(): Promise<number> {
+    const rowsBytes = await this.#rows.approximateBytes();
+    const { list } = this.#writer;
+    if (list === undefined) return rowsBytes;
+    const range = { from: list.prefix, to: `${list.prefix}\xff`, ...SAMPLE };
+    let [valueBytes, liveBytes] = [0, 0];
+    for (const reverse of [false, true]) {
+      for (const { value } of await this.#rows.scan({ ...range, reverse })) {
+        if (!isPointer(value)) continue;
+        const pointer = decodePointer(value);
+        valueBytes += pointer.valueBytes;
+        liveBytes += pointer.liveBytes;
+      }
+    }
+    const ratio = liveBytes === 0 ? 1 : valueBytes / liveBytes;
+    return rowsBytes + Math.round(ratio * totalOf(list.files, "liveBytes"));
   }
 
   compact(onStart?: () => void): Promise<CompactionResult> {

@@ -457,3 +457,15 @@ test("point reads of the engine and of an older snapshot each see their own vers
   expect(valuesIn(snapshot)).toEqual(before.map(({ value }) => value));
   expect(valuesIn(engine)).toEqual([after[0]?.value, undefined]);
 });
+
+test("the estimate of the uncompressed size counts live values before their compression", async () => {
+  const rows = new MemoryEngine();
+  const { engine } = await openValues(rows, new MemoryFiles());
+  const written = rowsOf(100, 2_000).map(({ key, value }) => ({ key, value: value.fill(0, 500) }));
+  await engine.writeDurably(written);
+  await engine.writeDurably(deletionsOf(written.filter((_, at) => at % 4 === 0)));
+
+  const valueBytes = (await engine.uncompressedBytes()) - (await rows.approximateBytes());
+
+  expect(valueBytes / (75 * 2_000)).toBeCloseTo(1, 1);
+});

@@ -35,6 +35,7 @@ export { isEmptyDirectory } from "./restore/staged-directory.ts";
 export {
   type RestoredState,
   SkippedRevisionError,
+  type StateRequest,
   snapshotFileOf,
   TIME_ERROR_MS_MAX,
   withRestoredState,

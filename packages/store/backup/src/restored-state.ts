@@ -11,17 +11,21 @@ import { RowBatches } from "./row-batches.ts";
 import { decodeSnapshotFile } from "./snapshot-file/read-snapshot-file.ts";
 import { snapshotFileBytes } from "./snapshot-file/snapshot-bytes.ts";
 import { SnapshotFileCorruptError } from "./snapshot-file/snapshot-format.ts";
-import { BackupObjectMissingError } from "./store/backup-store.ts";
+import { BackupObjectMissingError, type BackupStore } from "./store/backup-store.ts";
 
 export interface StateRequest {
   readonly history: History;
   readonly point: RestorePoint;
   readonly signal?: AbortSignal | undefined;
+  /** Reports the bytes that were read from the backup, and how many of them are the snapshot. */
+  readonly progress?: ((bytes: number, snapshotBytes: number) => void) | undefined;
   /** Calls `reached` if the restore passes the end of this entry. */
   readonly checkpoint?:
     | { readonly index: LogIndex; reached(state: ReplayedState): Promise<void> }
     | undefined;
 }
+
+type ReadObject = BackupStore["read"];
 
 /** A state that the cluster had. */
 export interface RestoredState {
@@ -70,11 +74,21 @@ export async function withRestoredState<Result>(
   for (let at = 0; ; at++) {
     const snapshot = snapshots[at] as ArchiveObject;
     let isLoaded = false;
+    let bytes = 0;
+    let snapshotBytes = 0;
+    const read: ReadObject = async function* (name) {
+      for await (const piece of host.store.read(name)) {
+        bytes += piece.length;
+        if (!isLoaded) snapshotBytes = bytes;
+        request.progress?.(bytes, snapshotBytes);
+        yield piece;
+      }
+    };
     try {
       return await host.withEngine(async (engine) => {
-        const state = await loadSnapshot(host, snapshot, engine, request.signal);
+        const state = await loadSnapshot(host, read, snapshot, engine, request.signal);
         isLoaded = true;
-        return new Replay(host, request, state)
+        return new Replay(host, read, request, state)
           .from(snapshot)
           .then(use)
           .finally(() => state.close());
@@ -104,20 +118,17 @@ export async function* snapshotFileOf(
 
 async function loadSnapshot(
   host: BackupHost,
+  read: ReadObject,
   snapshot: ArchiveObject,
   engine: Engine,
   signal: AbortSignal | undefined,
 ): Promise<ReplayedState> {
   const name = nameOf(snapshot);
   const batches = new RowBatches(engine);
-  const { revision, appliedIndex } = await decodeSnapshotFile(
-    name,
-    host.store.read(name),
-    (rows) => {
-      signal?.throwIfAborted();
-      return batches.write(rows);
-    },
-  ).finally(() => batches.idle());
+  const { revision, appliedIndex } = await decodeSnapshotFile(name, read(name), (rows) => {
+    signal?.throwIfAborted();
+    return batches.write(rows);
+  }).finally(() => batches.idle());
   if (revision !== snapshot.revision || appliedIndex !== snapshot.last) throw damaged(name);
   await batches.flush();
   return ReplayedState.open(engine, host);
@@ -129,6 +140,7 @@ async function loadSnapshot(
  */
 class Replay {
   readonly #host: BackupHost;
+  readonly #readObject: ReadObject;
   readonly #request: StateRequest;
   readonly #state: ReplayedState;
   readonly #revision: Revision;
@@ -145,8 +157,9 @@ class Replay {
   /** In a restore to a time, the state has this entry whatever its date is. */
   #certain: LogIndex = 0;
 
-  constructor(host: BackupHost, request: StateRequest, state: ReplayedState) {
+  constructor(host: BackupHost, read: ReadObject, request: StateRequest, state: ReplayedState) {
     this.#host = host;
+    this.#readObject = read;
     this.#request = request;
     this.#state = state;
     this.#revision = request.point.revision ?? Number.POSITIVE_INFINITY;
@@ -204,7 +217,7 @@ class Replay {
 
   async #applyObject(object: ArchiveObject): Promise<void> {
     const name = nameOf(object);
-    for await (const block of decodeBlocks(name, this.#host.store.read(name))) {
+    for await (const block of decodeBlocks(name, this.#readObject(name))) {
       this.#request.signal?.throwIfAborted();
       const entries = block.entries.filter(({ index }) => index > this.#read.index);
       if (entries.length === 0) continue;

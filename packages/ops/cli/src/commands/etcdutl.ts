@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
-import { derivedRandom, type RowListener, readSnapshot, restoreCluster } from "@holdfast/backup";
+import { derivedRandom, type RowListener, restoreCluster } from "@holdfast/backup";
 import { ETCD_VERSION, hexId, NEWEST_LEVEL, silentLogger } from "@holdfast/base";
 import { ParsedFlags, translateFlags } from "@holdfast/config/etcd";
 import CliTable from "cli-table3";
@@ -9,6 +9,7 @@ import { wholeNumber } from "../global-options.ts";
 import { BUMP_MAX } from "../restore/restore-options.ts";
 import { absentText, planRestore } from "../restore/restore-plan.ts";
 import { isTarget } from "../restore/restore-source.ts";
+import { StateReader } from "../restore/state-reader.ts";
 import { onDisk } from "../snapshot/local-file.ts";
 import { missingKeyspaces } from "../snapshot/summary-text.ts";
 import { type Terminal, write } from "../terminal.ts";
@@ -109,7 +110,7 @@ async function restore(terminal: Terminal, file: string, flags: RestoreFlags): P
   const plan = await planRestore(terminal, file, { config: "flags" });
   const sourceOf = (keyspace: string | undefined) => ({
     read: (rows: RowListener, directory: string) =>
-      readSnapshot(file, { rows, keyspace }, { parent: directory }),
+      new StateReader(terminal, file, { archived: undefined, keyspace }).readRows(rows, directory),
     startAfter: (restored: number) => restored + bump,
   });
   const { clusterId, revision, snapshot } = await restoreCluster({

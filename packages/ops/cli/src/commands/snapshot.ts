@@ -4,7 +4,7 @@ import { EXIT } from "../exit-codes.ts";
 import { endpointsOf, type GlobalOptions } from "../global-options.ts";
 import type { ScopeOptions } from "../snapshot/keyspace-access.ts";
 import { onDisk } from "../snapshot/local-file.ts";
-import { progressBar } from "../snapshot/progress-bar.ts";
+import { transferProgress } from "../snapshot/progress-bar.ts";
 import {
   type CheckedFile,
   fileText,
@@ -32,7 +32,7 @@ export async function snapshotSave(
   const scope = await queryScope(terminal, options);
   try {
     const endpoints = endpointsOf(options, terminal);
-    const progress = (label: string) => progressBar(terminal, label);
+    const progress = (label: string) => transferProgress(terminal, label);
     const failures = await SnapshotFileWriter.write(unfinished, (file) =>
       fetchSnapshots({ file, endpoints, scope, progress }),
     );
@@ -72,7 +72,7 @@ export async function snapshotStatus(
 export async function checkFile(terminal: Terminal, file: string): Promise<CheckedFile> {
   const { readIndex, readSnapshot } = await import("@holdfast/backup");
   const index = await readIndex(file);
-  const bar = progressBar(terminal, "checking");
+  const bar = transferProgress(terminal, "checking");
   const check = async (keyspace: string | undefined) => ({
     keyspace,
     ...(await readSnapshot(file, { keyspace, progress: (...at) => bar.update(...at) })),
@@ -119,7 +119,7 @@ export async function snapshotExport(
   }
   const { chooseInFile } = await import("../restore/restore-source.ts");
   const { keyspace } = await chooseInFile(file, options);
-  const bar = progressBar(terminal, "converting");
+  const bar = transferProgress(terminal, "converting");
   try {
     const convert = () =>
       exportForEtcd(file, etcdFile, { keyspace, progress: (...at) => bar.update(...at) });

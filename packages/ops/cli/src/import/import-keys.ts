@@ -1,6 +1,6 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { type AccessOptions, connect, type Holdfast, type RangeResponse } from "@holdfast/client";
-import { progressBar } from "../snapshot/progress-bar.ts";
+import { keyProgress } from "../snapshot/progress-bar.ts";
 import { listenForStopSignal } from "../stop-signals.ts";
 import { type Terminal, write } from "../terminal.ts";
 import { EtcdReader } from "./etcd-reader.ts";
@@ -127,7 +127,7 @@ async function withProgress<Result>(
   title: string,
   work: (progress: (keys: number, ofKeys: number) => void) => Promise<Result>,
 ): Promise<Result> {
-  const bar = progressBar(terminal, title, "keys");
+  const bar = keyProgress(terminal, title);
   try {
     return await work((...at) => bar.update(...at));
   } finally {

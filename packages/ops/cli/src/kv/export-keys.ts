@@ -5,7 +5,7 @@ import { type Entry, EtcdEndpoint, type Holdfast } from "@holdfast/client";
 import { EXIT } from "../exit-codes.ts";
 import { type GlobalOptions, timeoutOf } from "../global-options.ts";
 import { onDisk } from "../snapshot/local-file.ts";
-import { progressBar } from "../snapshot/progress-bar.ts";
+import { keyProgress } from "../snapshot/progress-bar.ts";
 import { type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
 import { withStore } from "../with-client.ts";
@@ -55,7 +55,7 @@ async function streamKeys(
   const { revision, count } = await store.range(keys, { countOnly: true });
   const summary = { revision, keys: 0, withTtl: 0, skipped: 0 };
   using leases = new LeaseTtls(store, timeoutOf(options));
-  const bar = progressBar(screen, "exporting", "keys");
+  const bar = keyProgress(screen, "exporting");
   try {
     for await (const entries of batchesOf(
       store.list(keys, { revision }),

@@ -8,7 +8,7 @@ import { EXIT } from "../exit-codes.ts";
 import type { GlobalOptions } from "../global-options.ts";
 import { transactionsOf, writeTransaction } from "../import/write-changes.ts";
 import { onDisk } from "../snapshot/local-file.ts";
-import { progressBar } from "../snapshot/progress-bar.ts";
+import { keyProgress } from "../snapshot/progress-bar.ts";
 import { type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
 import { withStore } from "../with-client.ts";
@@ -50,7 +50,7 @@ async function writeRecords(
   records: AsyncIterable<NumberedRecord>,
   total: number,
 ): Promise<void> {
-  const bar = progressBar(terminal, "importing", "keys");
+  const bar = keyProgress(terminal, "importing");
   let [written, line] = [0, 0];
   try {
     for await (const batch of batchesOf(records, ({ key }) => key)) {

@@ -11,6 +11,7 @@ import {
   readInventory,
   readSettings,
   type SnapshotFileIndex,
+  type StateRequest,
   snapshotFileOf,
   systemHost,
   withRestoredState,
@@ -53,6 +54,7 @@ export interface ArchivedState {
   read<Result>(
     directory: string,
     use: (content: AsyncIterable<Uint8Array>, time: number) => Promise<Result>,
+    progress?: StateRequest["progress"],
   ): Promise<Result>;
 }
 
@@ -107,10 +109,10 @@ export async function findArchivedState(
       options.keyspace === undefined ? undefined : await readSettings(store, history.cluster),
     inventory: () => readInventory(store, history, point.time ?? endOf(history, histories)),
     highestRevision: Math.max(...histories.map(({ newest }) => newest?.revision ?? 0)),
-    read: (directory, use) =>
+    read: (directory, use, progress) =>
       withRestoredState(
         systemHost(store, logger, { parent: directory }),
-        { history, point },
+        { history, point, progress },
         ({ state, time }) => use(snapshotFileOf(state, history), time),
       ),
   };

@@ -10,7 +10,7 @@ import {
   withSnapshotContent,
 } from "@holdfast/backup";
 import { countOf } from "@holdfast/base";
-import { progressBar } from "../snapshot/progress-bar.ts";
+import { type ProgressBar, transferProgress } from "../snapshot/progress-bar.ts";
 import { type Terminal, write } from "../terminal.ts";
 import type { RestoreOptions } from "./restore-options.ts";
 import type { PlannedState } from "./restore-plan.ts";
@@ -93,18 +93,43 @@ export class StateReader {
     use: (content: AsyncIterable<Uint8Array>) => Promise<Result>,
   ): Promise<Result> | undefined {
     const { archived } = this.state;
-    return archived?.read(parent, (content, time) => {
+    if (archived === undefined) return undefined;
+    // A list of the backup's objects has no sizes, so the total is unknown.
+    let bar = transferProgress(this.#terminal, "reading the backup");
+    let snapshotBytes = 0;
+    const progress = (bytes: number, ofSnapshot: number): void => {
+      snapshotBytes = ofSnapshot;
+      bar.update(bytes);
+    };
+    const restore = (content: AsyncIterable<Uint8Array>, time: number): Promise<Result> => {
       const { history, keyspace } = archived;
       const name = history.origin?.clusterName;
       this.source = { history: history.id, keyspace, name, time: new Date(time).toISOString() };
-      return use(content);
-    });
+      bar.stop();
+      bar = transferProgress(this.#terminal, "restoring");
+      // The state has about the size of the snapshot that it began with.
+      return use(counted(content, bar, snapshotBytes));
+    };
+    return archived.read(parent, restore, progress).finally(() => bar.stop());
   }
 
   #withProgress<Result>(read: (listener: FileListener) => Promise<Result>): Promise<Result> {
-    const bar = progressBar(this.#terminal, "reading");
+    const bar = transferProgress(this.#terminal, "reading");
     const { keyspace } = this.state;
     return read({ keyspace, progress: (...at) => bar.update(...at) }).finally(() => bar.stop());
+  }
+}
+
+async function* counted(
+  content: AsyncIterable<Uint8Array>,
+  bar: ProgressBar,
+  totalBytes: number,
+): AsyncGenerator<Uint8Array> {
+  let bytes = 0;
+  for await (const piece of content) {
+    bytes += piece.length;
+    bar.update(bytes, totalBytes);
+    yield piece;
   }
 }
 

@@ -46,7 +46,7 @@ export interface ClientSnapshot {
   readonly compactRevision: Revision;
   /** The hash of the entries up to `appliedIndex` (decision 17). */
   readonly rollingHash: number;
-  /** The approximate size on this disk. */
+  /** An estimate of the size of all chunks. It is too low if the rows in LevelDB compress well. */
   readonly approximateBytes: number;
   /**
    * Returns the next chunk. Calls must not overlap, and none may follow the last chunk.
@@ -112,7 +112,11 @@ export class ClientSnapshots {
 
   async #openOne(deadline: Millis): Promise<ClientSnapshot> {
     const { snapshot, meta } = await this.#takeSnapshot(deadline);
-    const approximateBytes = await this.#deps.engine.approximateBytes();
+    const { engine } = this.#deps;
+    // The reads of the snapshot report a failure of the engine.
+    const approximateBytes = await (
+      engine.uncompressedBytes?.() ?? engine.approximateBytes()
+    ).catch(() => 0);
     const deps = { ...this.#deps, snapshot, meta, approximateBytes };
     const open = new OpenSnapshot(deps, () => this.#open.delete(open));
     this.#open.add(open);
