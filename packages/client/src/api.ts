@@ -23,6 +23,7 @@ export type {
   NodeDescription,
   NodeDown,
   NodeUp,
+  SnapshotTransferReport,
   StatusSource,
 } from "./core/cluster/cluster-status.ts";
 export type {

@@ -127,6 +127,14 @@ export class AdminEndpoint implements AdminNode {
       limits: wire.limits,
       clockOffsetSeconds: wire.clock_offset_seconds,
       degradedNodes: wire.degraded_nodes,
+      snapshotTransfers: wire.snapshot_transfers.map((transfer) => ({
+        keyspace: transfer.keyspace,
+        sender: transfer.sender,
+        receiver: transfer.receiver,
+        bytes: Number(transfer.bytes),
+        totalBytes: Number(transfer.total_bytes) || undefined,
+        bytesPerSecond: Number(transfer.bytes_per_second) || undefined,
+      })),
       hasKeyspaces: wire.has_keyspaces,
       keyspace: wire.keyspace || undefined,
     };
@@ -231,6 +239,14 @@ interface WireNodeDescription {
   readonly limits: NonNullable<NodeDescription["limits"]>;
   readonly clock_offset_seconds: number;
   readonly degraded_nodes: NonNullable<NodeDescription["degradedNodes"]>;
+  readonly snapshot_transfers: readonly {
+    readonly keyspace: string;
+    readonly sender: string;
+    readonly receiver: string;
+    readonly bytes: string;
+    readonly total_bytes: string;
+    readonly bytes_per_second: string;
+  }[];
   readonly has_keyspaces: boolean;
   readonly keyspace: string;
 }

@@ -1,5 +1,5 @@
 import { alternatives, countOf } from "@holdfast/base";
-import type { EndpointStatus } from "@holdfast/client";
+import type { EndpointStatus, SnapshotTransferReport } from "@holdfast/client";
 import { isCurrentVoter, type Tolerance, toleranceMembers } from "@holdfast/client/tolerance";
 import {
   type ClusterView,
@@ -9,7 +9,10 @@ import {
   degradedNodes,
   type Finding,
   findingsOf,
+  snapshotTransfers,
   clusterTolerance as toleranceOf,
+  transferFinding,
+  transferTo,
 } from "@holdfast/health";
 import { duration } from "./format.ts";
 import { keyspacesSummary } from "./keyspace-state.ts";
@@ -160,6 +163,25 @@ export function clusterTolerance(cluster: ClusterState): Tolerance {
   return toleranceOf(viewOf(cluster));
 }
 
+/** Returns the snapshots of all keyspaces that a node is receiving. */
+export function transfersTo(
+  node: SeenNode,
+  { nodes }: ClusterState,
+): readonly SnapshotTransferReport[] {
+  // The sender keeps a transfer for a while after the receiver has failed.
+  if (!isWorking(node)) return [];
+  return snapshotTransfers(nodes.map(statusOf)).filter(({ receiver }) => receiver === node.name);
+}
+
+/** Lists each node once. A wiped node is two members until the new one has replaced the old. */
+export function distinctNodes({ nodes }: ClusterState): readonly SeenNode[] {
+  return nodes.filter(
+    ({ name, member }) =>
+      member === undefined ||
+      !nodes.some((other) => other.name === name && other.member?.replaces === member.id),
+  );
+}
+
 /** Words the verdict of `holdfast status` for the overview. */
 export function summaryOf(cluster: ClusterState): Summary {
   const report = bestReport(cluster);
@@ -277,8 +299,14 @@ export function problemsOf(cluster: ClusterState): readonly Finding[] {
       allowsFaults: false,
     }));
   const cutOff = cluster.nodes.filter(isCutOff).map(({ name }) => name);
+  // A node without data does not respond to this page until its snapshot has arrived.
+  const transfers = cluster.nodes
+    .filter((node) => !node.isUp && isWorking(node))
+    .flatMap(({ name }) => transferTo(name, view.nodes) ?? []);
+  const receiving = transfers.map(({ receiver }) => receiver);
+  const omitted = [...cutOff, ...receiving];
   const found = findingsOf({
-    view: { ...view, nodes: view.nodes.filter(({ endpoint }) => !cutOff.includes(endpoint)) },
+    view: { ...view, nodes: view.nodes.filter(({ endpoint }) => !omitted.includes(endpoint)) },
     nodes,
     events: [],
     healing: [],
@@ -286,10 +314,14 @@ export function problemsOf(cluster: ClusterState): readonly Finding[] {
     now: Date.now(),
   }).filter(({ code }) => !SHOWN_ELSEWHERE.includes(code));
   const degraded = degradedNodes(view.nodes).map(({ name }) => name);
-  const unexplained = cluster.nodes.filter(({ name }) => !degraded.includes(name));
-  return [...unexplained.flatMap(connectionProblems), ...mergeKeyspaces(found)].toSorted((a, b) =>
-    a.severity.localeCompare(b.severity),
+  const unexplained = cluster.nodes.filter(
+    ({ name }) => ![...degraded, ...receiving].includes(name),
   );
+  return [
+    ...unexplained.flatMap(connectionProblems),
+    ...transfers.map(transferFinding),
+    ...mergeKeyspaces(found),
+  ].toSorted((a, b) => a.severity.localeCompare(b.severity));
 }
 
 /** Keeps one finding of each kind, because a failed node affects many keyspaces. */

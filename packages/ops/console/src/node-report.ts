@@ -3,7 +3,10 @@ import type { ClusterMember, KeyspaceDescription } from "@holdfast/client/core";
 
 /** What a node tells the console about itself, as JSON. */
 export interface NodeReport
-  extends Pick<NodeDescription, "limits" | "clockOffsetSeconds" | "degradedNodes"> {
+  extends Pick<
+    NodeDescription,
+    "limits" | "clockOffsetSeconds" | "degradedNodes" | "snapshotTransfers"
+  > {
   readonly name: string;
   readonly version: string;
   /** 0 until the node has joined a cluster. */

@@ -15,6 +15,7 @@ import {
 } from "@holdfast/client/tolerance";
 import { causeOf, degradedNodes, isDegraded } from "./degraded-nodes.ts";
 import { clockProblem, isThrottleWarning, limitWarnings } from "./limit-warnings.ts";
+import { transferTo } from "./snapshot-transfers.ts";
 
 export type Condition =
   | "HEALTHY"
@@ -360,6 +361,7 @@ function problemsOf(
     .map((node) => {
       const name = nameAt(node.endpoint, node.memberId, known);
       if (isFull(node)) return `; ${name} has a full disk`;
+      if (transferTo(name, answering) !== undefined) return `; ${name} is receiving a snapshot`;
       return behind.has(node.memberId) && !isDegraded(answering, name)
         ? `; ${name} is not catching up`
         : "";

@@ -21,4 +21,5 @@ export type {
   NodeObservation,
   Observation,
 } from "./observation.ts";
-export { findingsOf } from "./rules.ts";
+export { findingsOf, transferFinding } from "./rules.ts";
+export { snapshotTransfers, transferKey, transferTo } from "./snapshot-transfers.ts";

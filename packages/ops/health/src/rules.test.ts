@@ -384,6 +384,34 @@ test("doctor shows the quota warning of a node that has neither metrics nor limi
   );
 });
 
+test.each([
+  [
+    "default",
+    "n2 is receiving a snapshot from n1",
+    /received 1.0 GiB of 4.0 GiB, 1.0 GiB\/s, 3 s left$/,
+  ],
+  ["shop", "n2 is not catching up with the other nodes", /did not apply/],
+])(
+  "a node that is behind in default, and receives a snapshot of %s",
+  (keyspace, problem, cause) => {
+    const reporting = (bytes: number) => {
+      const transfer = { keyspace, sender: "n1", receiver: "n2", bytes };
+      const snapshotTransfers = [{ ...transfer, totalBytes: 4 * GIB, bytesPerSecond: GIB }];
+      return {
+        status: { description: { ...build("0.5.0").status.description, snapshotTransfers } },
+      };
+    };
+    const nodes = [node(2, {}, reporting(GIB)), node(1, {}, reporting(2 * GIB)), node(3)];
+    const { view, ...others } = observation({ nodes });
+
+    const findings = findingsOf({ ...others, view: { ...view, behind: new Set([2]) } });
+
+    expect(findings.filter(({ code }) => code === "behind")).toMatchObject([
+      { problem, cause: expect.stringMatching(cause) },
+    ]);
+  },
+);
+
 function seeing(cause: string | undefined, status: Partial<NodeUp> = {}, degradationLevel = 0) {
   const degradedNodes =
     cause === undefined ? [] : [{ name: "n2", cause, detail: "the measurement", peer: "n1" }];

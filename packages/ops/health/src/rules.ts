@@ -1,5 +1,5 @@
-import { buildName, byteCount } from "@holdfast/base";
-import type { ClusterMember } from "@holdfast/client";
+import { buildName, byteCount, transferText } from "@holdfast/base";
+import type { ClusterMember, SnapshotTransferReport } from "@holdfast/client";
 import { backupFindings } from "./backup-rules.ts";
 import {
   type Condition,
@@ -13,6 +13,7 @@ import { keyspaceFindings } from "./keyspace-rules.ts";
 import { limitWarnings } from "./limit-warnings.ts";
 import { nodeFindings } from "./node-rules.ts";
 import type { ClusterEvent, Finding, NodeObservation, Observation } from "./observation.ts";
+import { transferTo } from "./snapshot-transfers.ts";
 
 type Rule = (observation: Observation) => readonly Finding[];
 
@@ -181,13 +182,29 @@ function behind({ view, nodes }: Observation): readonly Finding[] {
     .filter(
       ({ name, status }) => view.behind?.has(status.memberId) && !isDegraded(view.nodes, name),
     )
-    .map(({ name }) => ({
-      code: "behind",
-      severity: "warning",
-      problem: `${name} is not catching up with the other nodes`,
-      cause: "it did not apply within one second the entries that another node had already applied",
-      next: "run holdfast status to see its lag, and check its disk, CPU and network",
-    }));
+    .map(({ name }): Finding => {
+      const transfer = transferTo(name, view.nodes);
+      if (transfer !== undefined) return transferFinding(transfer);
+      return {
+        code: "behind",
+        severity: "warning",
+        problem: `${name} is not catching up with the other nodes`,
+        cause:
+          "it did not apply within one second the entries that another node had already applied",
+        next: "run holdfast status to see its lag, and check its disk, CPU and network",
+      };
+    });
+}
+
+/** Explains why the receiver of a snapshot is behind. */
+export function transferFinding(transfer: SnapshotTransferReport): Finding {
+  return {
+    code: "behind",
+    severity: "warning",
+    problem: `${transfer.receiver} is receiving a snapshot from ${transfer.sender}`,
+    cause: `it is new or too far behind for the log, and has received ${transferText(transfer)}`,
+    next: "wait; if the transfer is slow, check limits.snapshotBytesPerSecond and the network",
+  };
 }
 
 function links(observation: Observation): readonly Finding[] {

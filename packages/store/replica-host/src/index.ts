@@ -19,4 +19,5 @@ export {
   mayRetryCall,
   type Router,
 } from "./router.ts";
+export { snapshotTransfers } from "./snapshot-transfers.ts";
 export { standbyLagSeconds } from "./standby-lag.ts";

@@ -17,6 +17,7 @@ import type { ClusterClock } from "./cluster-clock.ts";
 import type { ReplicaState } from "./lifecycle.ts";
 import type { LimitUsage } from "./limits/limit-usage.ts";
 import type { MembershipRequest } from "./membership/leader-request.ts";
+import type { SnapshotProgress } from "./ports/observers.ts";
 import type { RequestPhases } from "./propose/request-phases.ts";
 import type { ClientSnapshot } from "./snapshot/client-snapshots.ts";
 
@@ -178,6 +179,8 @@ export interface ReplicaApi {
   defragment(call: ReplicaCall): Promise<void>;
   /** Returns the use of the limits. It visits all leases. */
   usage(): LimitUsage;
+  /** Returns the snapshots that this replica is sending to peers or receiving from them. */
+  snapshotProgress(): readonly SnapshotProgress[];
   /** `undefined` while the replica does not serve. */
   readonly clusterClock: Pick<ClusterClock, "latest" | "offsetMs"> | undefined;
   /**

@@ -157,6 +157,10 @@ export class SingleReplica implements ReplicaApi {
   /** Runs the garbage collection at once. */
   readonly clusterClock = undefined;
 
+  snapshotProgress(): ReturnType<ReplicaApi["snapshotProgress"]> {
+    return [];
+  }
+
   usage(): ReturnType<ReplicaApi["usage"]> {
     return {};
   }

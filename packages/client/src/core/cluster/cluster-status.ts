@@ -61,6 +61,8 @@ export interface NodeDescription {
   readonly clockOffsetSeconds?: number;
   /** The cluster's degraded nodes, as this node sees them. */
   readonly degradedNodes?: readonly DegradedNodeReport[];
+  /** The snapshots that the node is sending to peers or receiving. Empty before version 0.5.0. */
+  readonly snapshotTransfers?: readonly SnapshotTransferReport[];
   /** Whether the cluster has named keyspaces. Reported only by `default`. */
   readonly hasKeyspaces?: boolean;
   /** The named keyspace that has responded, perhaps from another node. */
@@ -76,6 +78,21 @@ export interface DegradedNodeReport {
   readonly detail: string;
   /** For `link`: the node at the other end. */
   readonly peer?: string | undefined;
+}
+
+/** A snapshot that one node is sending to another, whose replica is new or far behind. */
+export interface SnapshotTransferReport {
+  readonly keyspace: string;
+  /** The name of the sending node. */
+  readonly sender: string;
+  /** The name of the receiving node. */
+  readonly receiver: string;
+  /** Transferred so far. */
+  readonly bytes: number;
+  /** Absent at the very beginning, and while the cluster has a node before version 0.5.0. */
+  readonly totalBytes?: number | undefined;
+  /** The average since the transfer began. Absent in the first second. */
+  readonly bytesPerSecond?: number | undefined;
 }
 
 export interface NodeDown {

@@ -1,4 +1,6 @@
-import { clusterVerdict, type Verdict } from "@holdfast/health";
+import { transferText } from "@holdfast/base";
+import type { EndpointStatus } from "@holdfast/client";
+import { clusterVerdict, snapshotTransfers, type Verdict } from "@holdfast/health";
 import { EXIT } from "../exit-codes.ts";
 import { endpointsOf, type GlobalOptions, timeoutOf } from "../global-options.ts";
 import { statusJson } from "../output/etcd-json.ts";
@@ -9,7 +11,8 @@ import { STATUS_HEAD, statusRow } from "../status/status-row.ts";
 import { type Terminal, write } from "../terminal.ts";
 
 /**
- * Prints what the cluster can lose, then the status of each node and each named keyspace.
+ * Prints what the cluster can lose, then the status of each node, snapshot transfer and named
+ * keyspace.
  *
  * @returns the exit status: 4 if a keyspace accepts no writes
  */
@@ -24,7 +27,9 @@ export async function status(terminal: Terminal, options: GlobalOptions): Promis
     terminal.out,
     options.output === "json"
       ? `${JSON.stringify(nodes.map(statusJson))}\n`
-      : formatted(terminal, verdict, rows) + keyspaceSection(terminal, view),
+      : formatted(terminal, verdict, rows) +
+          transferSection(terminal, nodes) +
+          keyspaceSection(terminal, view),
   );
   return verdict.state === "bad" ? EXIT.unavailable : EXIT.ok;
 }
@@ -37,6 +42,18 @@ function formatted(
   const { colours } = terminal;
   const colour = { good: colours.green, degraded: colours.yellow, bad: colours.red }[verdict.state];
   return `${colour(verdict.sentence)}\n\n${statusTable(terminal, rows)}`;
+}
+
+/** Formats the snapshot transfers after an empty line. Returns no text if there are none. */
+function transferSection(terminal: Terminal, nodes: readonly EndpointStatus[]): string {
+  const rows = snapshotTransfers(nodes).map((transfer) => [
+    transfer.receiver,
+    transfer.sender,
+    transfer.keyspace,
+    transferText(transfer),
+  ]);
+  if (rows.length === 0) return "";
+  return `\n${table(terminal, ["SNAPSHOT TO", "FROM", "KEYSPACE", "PROGRESS"], rows)}`;
 }
 
 /** Shows the column for zones only if the cluster file has zones. */

@@ -2,6 +2,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { countOf, HoldfastError } from "@holdfast/base";
 import type { Keyspaces } from "@holdfast/client";
 import { NODES_WAIT_MS, NodesNotReadyError } from "./safe-to-stop.ts";
+import type { TransferMonitor } from "./transfer-monitor.ts";
 
 const POLL_MS = 250;
 
@@ -14,6 +15,7 @@ export async function drainReplicas(
   keyspaces: Keyspaces,
   name: string,
   show: (line: string) => unknown,
+  transfers: TransferMonitor,
 ): Promise<void> {
   await keyspaces.drain(name).catch((failure: unknown) => {
     if (
@@ -35,7 +37,8 @@ export async function drainReplicas(
       ({ leader, members }) =>
         leader !== undefined && members.some(({ role }) => role === "learner"),
     );
-    if (isCopying || left.length < fewest) progressAt = performance.now();
+    const hasMoved = await transfers.poll();
+    if (hasMoved || isCopying || left.length < fewest) progressAt = performance.now();
     if (left.length < fewest) await show(line);
     fewest = Math.min(fewest, left.length);
     if (performance.now() - progressAt >= NODES_WAIT_MS) {

@@ -20,11 +20,10 @@ import {
 import { UsageError } from "../usage-error.ts";
 import { foreignAddresses } from "../with-client.ts";
 import { nameOf } from "./find-member.ts";
-import { NODES_WAIT_MS, NodesNotReadyError } from "./safe-to-stop.ts";
+import { COPY_WAIT_MS, NODES_WAIT_MS, NodesNotReadyError } from "./safe-to-stop.ts";
+import { TransferMonitor } from "./transfer-monitor.ts";
 
 const POLL_MS = 250;
-/** How long `member apply` waits for one step while a node receives data, in ms. */
-const COPY_WAIT_MS = 3_600_000;
 
 /** The cluster needs a step that the operator has not seen. */
 class PlanOutdatedError extends HoldfastError {
@@ -88,6 +87,7 @@ export class MemberChanges implements Disposable {
     plan: readonly MemberStep[],
     show: (line: string) => unknown,
   ): Promise<void> {
+    const transfers = new TransferMonitor(() => this.#endpoints, this.#timeoutMs, show);
     const shown = new Set<string>();
     let changedAt = performance.now();
     let activeAt = changedAt;
@@ -95,8 +95,9 @@ export class MemberChanges implements Disposable {
       const progress = await this.#attempt(plan).catch(waitIfTemporary);
       if (progress === undefined) return;
       const { line, isCopying } = progress;
+      const hasMoved = await transfers.poll();
       const now = performance.now();
-      if (isCopying || !shown.has(line)) activeAt = now;
+      if (hasMoved || isCopying || !shown.has(line)) activeAt = now;
       if (!shown.has(line)) {
         changedAt = now;
         shown.add(line);

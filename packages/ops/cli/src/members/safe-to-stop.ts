@@ -3,9 +3,12 @@ import { HoldfastError, type Outcome } from "@holdfast/base";
 import type { NodeUp } from "@holdfast/client";
 import { type ClusterView, clusterTolerance, safetyOf } from "@holdfast/health";
 import { nameOf } from "./find-member.ts";
+import type { TransferMonitor } from "./transfer-monitor.ts";
 
-/** How long a command waits for nodes that start or catch up, in ms. */
+/** How long a command waits without progress for nodes that start or catch up, in ms. */
 export const NODES_WAIT_MS = 60_000;
+/** How long a command waits for one step while a node receives data, in ms. */
+export const COPY_WAIT_MS = 3_600_000;
 const POLL_MS = 50;
 
 /** The cluster would lose its quorum without the node. */
@@ -36,8 +39,9 @@ export class NodesNotReadyError extends HoldfastError {
 export async function untilSafeToStop(
   name: string,
   queryCluster: () => Promise<ClusterView>,
+  transfers: TransferMonitor,
 ): Promise<void> {
-  await untilReady(`the other nodes did not catch up, so ${name} is still critical`, async () => {
+  const isSafe = async (): Promise<boolean> => {
     const view = await queryCluster();
     checkRestart(name, view);
     // A node that is only behind catches up by itself.
@@ -53,7 +57,12 @@ export async function untilSafeToStop(
     }
     checkKeyspaces(name, view);
     return safetyOf(view).of(name).processNeededBy.length === 0;
-  });
+  };
+  await untilReady(
+    `the other nodes did not catch up, so ${name} is still critical`,
+    isSafe,
+    transfers,
+  );
 }
 
 /** @throws CriticalNodeError if a keyspace needs the node because others are down */
@@ -95,13 +104,23 @@ function checkRestart(name: string, view: ClusterView): void {
 /**
  * Repeats `isReady` until it returns true.
  *
- * @throws NodesNotReadyError with `problem` after {@link NODES_WAIT_MS}
+ * @throws NodesNotReadyError with `problem` after {@link NODES_WAIT_MS} in which none of the
+ * `transfers` has moved, or after {@link COPY_WAIT_MS}
  */
-export async function untilReady(problem: string, isReady: () => Promise<boolean>): Promise<void> {
-  const deadline = performance.now() + NODES_WAIT_MS;
+export async function untilReady(
+  problem: string,
+  isReady: () => Promise<boolean>,
+  transfers?: TransferMonitor,
+): Promise<void> {
+  const startedAt = performance.now();
+  let deadline = startedAt + NODES_WAIT_MS;
   while (!(await isReady())) {
+    if (await transfers?.poll())
+      deadline = Math.min(performance.now() + NODES_WAIT_MS, startedAt + COPY_WAIT_MS);
     if (performance.now() >= deadline) {
-      throw new NodesNotReadyError(`${problem} within ${NODES_WAIT_MS / 1000} s`);
+      throw new NodesNotReadyError(
+        `${problem} within ${Math.round((deadline - startedAt) / 1000)} s`,
+      );
     }
     await pause(POLL_MS);
   }

@@ -17,7 +17,7 @@ export async function queryCluster(
   endpoints: readonly string[],
   timeoutMs: number,
 ): Promise<ClusterView> {
-  const { nodes, known } = await askAll(endpoints, timeoutMs);
+  const { nodes, known } = await queryNodes(endpoints, timeoutMs);
   const behind = await laggingMembers(nodes, ask);
   return { nodes, known, behind, ...(await askPlacement(nodes, timeoutMs)) };
 }
@@ -43,7 +43,7 @@ async function askPlacement(
 }
 
 /** Requests the status of the given nodes, then of the other members that they know. */
-async function askAll(
+export async function queryNodes(
   endpoints: readonly string[],
   timeoutMs: number,
 ): Promise<Pick<ClusterView, "nodes" | "known">> {

@@ -1,21 +1,25 @@
 import { byteCount } from "@holdfast/base";
+import type { SnapshotTransferReport } from "@holdfast/client";
 import type { Finding } from "@holdfast/health";
 import { useMemo, useState } from "preact/hooks";
 import { type ClusterEvent, cluster, events } from "../cluster-poller.ts";
 import {
   bestReport,
   type ClusterState,
+  distinctNodes,
   leaderOf,
   problemsOf,
   roleOf,
   type SeenNode,
   summaryOf,
+  transfersTo,
 } from "../cluster-state.ts";
 import { EventRows } from "../event-rows.tsx";
 import { duration, number } from "../format.ts";
 import { LoadChart } from "../load-chart.tsx";
 import { loadSeries } from "../load-series.ts";
 import { StateIcon } from "../state-icon.tsx";
+import { TransferBar } from "../transfer-bar.tsx";
 
 const RANGES = [
   { label: "5 minutes", seconds: 300 },
@@ -137,12 +141,13 @@ function NodeTable({ state }: { readonly state: ClusterState }) {
             </tr>
           </thead>
           <tbody>
-            {state.nodes.map((node) => (
+            {distinctNodes(state).map((node) => (
               <NodeRow
                 key={node.name}
                 node={node}
                 role={roleOf(node, leader)}
                 committed={committed}
+                transfers={transfersTo(node, state)}
               />
             ))}
           </tbody>
@@ -156,10 +161,12 @@ function NodeRow({
   node,
   role,
   committed,
+  transfers,
 }: {
   readonly node: SeenNode;
   readonly role: string;
   readonly committed: number;
+  readonly transfers: readonly SnapshotTransferReport[];
 }) {
   const { name, member, isUp } = node;
   const report = isUp ? node.report : undefined;
@@ -168,6 +175,9 @@ function NodeRow({
     <tr>
       <th scope="row">
         {name} <small>{member?.clientAddress}</small>
+        {transfers.map((transfer) => (
+          <TransferBar key={transfer.keyspace} transfer={transfer} />
+        ))}
       </th>
       <td data-label="Role">
         <span class={`role ${role.replace(" ", "-")}`}>{role}</span>

@@ -1,17 +1,21 @@
 import { alternatives } from "@holdfast/base";
+import type { SnapshotTransferReport } from "@holdfast/client";
 import { useState } from "preact/hooks";
 import { type ClusterEvent, cluster, events } from "../cluster-poller.ts";
 import {
   bestReport,
   type ClusterState,
   clusterTolerance,
+  distinctNodes,
   leaderOf,
   roleOf,
+  transfersTo,
 } from "../cluster-state.ts";
 import { EventRows } from "../event-rows.tsx";
 import { duration, number, timeOfDay } from "../format.ts";
 import { clusterAt } from "../topology/past-cluster.ts";
 import { Timeline } from "../topology/timeline.tsx";
+import { TransferBar } from "../transfer-bar.tsx";
 
 /** The kinds of events that change who takes part. */
 const SHOWN_KINDS =
@@ -31,6 +35,8 @@ interface ShownNode {
   /** How much of the data the node has, from 0 to 1; `undefined` if that is unknown. */
   readonly progress: number | undefined;
   readonly note: string;
+  /** The snapshots that it is receiving. The past has none. */
+  readonly transfers?: readonly SnapshotTransferReport[];
 }
 
 export function Topology() {
@@ -74,10 +80,11 @@ function present(state: ClusterState): Shown {
   const leader = leaderOf(state);
   const { term = 0, committed = 0 } = bestReport(state) ?? {};
   const { zones } = clusterTolerance(state);
-  const nodes = state.nodes.map((node): ShownNode => {
+  const nodes = distinctNodes(state).map((node): ShownNode => {
+    const transfers = transfersTo(node, state);
     const role = roleOf(node, leader);
     if (!node.isUp || node.report === undefined) {
-      return { name: node.name, role, progress: undefined, note: "no response" };
+      return { name: node.name, role, progress: undefined, note: "no response", transfers };
     }
     const { applied } = node.report;
     const behind = Math.max(0, committed - applied);
@@ -88,6 +95,7 @@ function present(state: ClusterState): Shown {
       role,
       progress: applied / Math.max(1, committed),
       note: `${data} · responds in ${duration(node.responseMs)}`,
+      transfers,
     };
   });
   const details = [`Term ${term}`, `${number(committed)} committed entries`];
@@ -116,7 +124,7 @@ function past(second: number, state: ClusterState, happened: readonly ClusterEve
 }
 
 function NodeCard({ node }: { readonly node: ShownNode & { readonly address: string } }) {
-  const { name, role, address, progress, note } = node;
+  const { name, role, address, progress, note, transfers = [] } = node;
   const style = role.replaceAll(" ", "-");
   return (
     <article class={`card node ${style}`}>
@@ -127,6 +135,9 @@ function NodeCard({ node }: { readonly node: ShownNode & { readonly address: str
       <small>{address}</small>
       <progress value={progress ?? 0} aria-label="Replication" />
       <p class="muted">{note}</p>
+      {transfers.map((transfer) => (
+        <TransferBar key={transfer.keyspace} transfer={transfer} />
+      ))}
     </article>
   );
 }

@@ -2,7 +2,7 @@ import { BUILD } from "@holdfast/base";
 import { nameProblems } from "@holdfast/base/node";
 import type { NodeReport } from "@holdfast/console";
 import type { Keyspaces } from "@holdfast/keyspaces";
-import { limitsInUse, WARNING_SHARE } from "@holdfast/replica-host";
+import { limitsInUse, snapshotTransfers, WARNING_SHARE } from "@holdfast/replica-host";
 import type { ClientServices } from "../client-services.ts";
 import type { LoadHistory } from "./load-history.ts";
 
@@ -43,6 +43,7 @@ export function nodeReport(
       .filter(({ share }) => share >= WARNING_SHARE),
     clockOffsetSeconds: (replica.clusterClock?.offsetMs() ?? 0) / 1000,
     degradedNodes: node.degradedNodes,
+    snapshotTransfers: node.replicas.all.flatMap((open) => snapshotTransfers(open.services)),
     absentKeyspaces: node.keyspaces.absent.map(({ name, reason, replicas }) => ({
       name,
       reason,

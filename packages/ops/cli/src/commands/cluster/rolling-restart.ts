@@ -5,6 +5,7 @@ import { EXIT } from "../../exit-codes.ts";
 import { endpointsOf, type GlobalOptions, timeoutOf } from "../../global-options.ts";
 import { nameOf } from "../../members/find-member.ts";
 import { NodesNotReadyError, untilReady, untilSafeToStop } from "../../members/safe-to-stop.ts";
+import { TransferMonitor } from "../../members/transfer-monitor.ts";
 import { ask, queryCluster } from "../../status/query-cluster.ts";
 import { type Terminal, write } from "../../terminal.ts";
 
@@ -40,19 +41,24 @@ export async function rollingRestart(
   const show = (line: string) => (isJson ? undefined : write(terminal.out, `${line}\n`));
   const timeoutMs = timeoutOf(options);
   const askAll = () => queryCluster(endpointsOf(options, terminal), timeoutMs);
+  const transfers = new TransferMonitor(() => endpointsOf(options, terminal), timeoutMs, show);
   const restarted: Restarted[] = [];
   const done = new Set<number>();
   let view = await askAll();
   let plan = planRestarts(view, done);
   while (plan.waiting[0] !== undefined) {
     const { name, node } = plan.waiting[0];
-    if (!force) await untilSafeToStop(name, askAll);
+    if (!force) await untilSafeToStop(name, askAll, transfers);
     const startedAt = performance.now();
     await restart(node, name, { timeoutMs, force });
-    await untilReady(`${name} has restarted, but it or a voter did not catch up`, async () => {
-      view = await askAll();
-      return haveCaughtUp(view, node) && !opensReplicas(view, name);
-    });
+    await untilReady(
+      `${name} has restarted, but it or a voter did not catch up`,
+      async () => {
+        view = await askAll();
+        return haveCaughtUp(view, node) && !opensReplicas(view, name);
+      },
+      transfers,
+    );
     const ms = Math.round(performance.now() - startedAt);
     const progress = `${done.size + 1} of ${done.size + plan.waiting.length}`;
     done.add(node.memberId);

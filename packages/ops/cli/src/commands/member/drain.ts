@@ -4,6 +4,7 @@ import { endpointsOf, type GlobalOptions, timeoutOf } from "../../global-options
 import { drainReplicas } from "../../members/drain-replicas.ts";
 import { findMember, nameOf } from "../../members/find-member.ts";
 import { untilSafeToStop } from "../../members/safe-to-stop.ts";
+import { TransferMonitor } from "../../members/transfer-monitor.ts";
 import { queryCluster } from "../../status/query-cluster.ts";
 import { type Terminal, write } from "../../terminal.ts";
 import { keyspacesAt, leaderAt, withAdmin } from "../../with-client.ts";
@@ -29,17 +30,22 @@ export async function drain(
   const isJson = options.output === "json";
   const show = (line: string) => (isJson ? undefined : write(terminal.out, `${line}\n`));
   const ask = () => queryCluster(endpointsOf(options, terminal), timeoutOf(options));
+  const transfers = new TransferMonitor(
+    () => endpointsOf(options, terminal),
+    timeoutOf(options),
+    show,
+  );
   const name = await withAdmin(terminal, options, async (admin, call) => {
     const members = await admin.members(call);
     const member = findMember(members, given);
     const draining = nameOf(member);
     if (options.keepReplicas !== true && (await hasKeyspaces(admin, call))) {
       const keyspaces = await keyspacesAt(endpointsOf(options, terminal), call.timeoutMs);
-      await drainReplicas(keyspaces, draining, show);
+      await drainReplicas(keyspaces, draining, show, transfers);
     }
     if (options.force !== true) {
       await show(`checking that the cluster can tolerate the loss of ${draining}`);
-      await untilSafeToStop(draining, ask);
+      await untilSafeToStop(draining, ask, transfers);
     }
     if ((await leaderAt(admin, call)) === member.id) {
       const leader = await admin.moveLeader(undefined, call);

@@ -10,7 +10,12 @@ import {
   type WireStatus,
 } from "@holdfast/protocol";
 import type { MembershipRequest } from "@holdfast/replica";
-import { limitsInUse, standbyLagSeconds, WARNING_SHARE } from "@holdfast/replica-host";
+import {
+  limitsInUse,
+  snapshotTransfers,
+  standbyLagSeconds,
+  WARNING_SHARE,
+} from "@holdfast/replica-host";
 import type { ClientServices } from "../../client-services.ts";
 import type { MethodCalls } from "../../requests/rpc-metrics.ts";
 import { unaryCall } from "../unary-call.ts";
@@ -109,6 +114,7 @@ function describeNode(services: ClientServices, isRoot: boolean) {
   const { headers, maintenance, keyspace, replica } = services;
   const { node, certificates, memory } = services.edge;
   const keyspaces = visibleKeyspaces(services);
+  const replicas = keyspace === undefined ? node.replicas.all : [{ services }];
   return {
     ...BUILD,
     puts_refused: maintenance.putsRefusedReason() ?? "",
@@ -117,12 +123,19 @@ function describeNode(services: ClientServices, isRoot: boolean) {
     warnings: [...certificates.warnings(), ...nameProblems()],
     restart_problems: [...certificates.refusals()],
     keyspace: keyspace?.().name ?? "",
-    limits: (keyspace === undefined ? node.replicas.all : [{ services }])
+    limits: replicas
       .flatMap((open) => limitsInUse(open.services, { namesUsers: isRoot }))
       .filter(({ share }) => share >= WARNING_SHARE),
     degraded_nodes: node.degradedNodes
       .filter(({ name }) => keyspace?.().nodes.includes(name) ?? true)
       .map((one) => ({ ...one, peer: one.peer ?? "" })),
+    snapshot_transfers: replicas
+      .flatMap((open) => snapshotTransfers(open.services))
+      .map(({ totalBytes = 0, bytesPerSecond = 0, ...transfer }) => ({
+        ...transfer,
+        total_bytes: totalBytes,
+        bytes_per_second: bytesPerSecond,
+      })),
     clock_offset_seconds: (replica.clusterClock?.offsetMs() ?? 0) / 1000,
     ...(keyspace === undefined && {
       standby_lag_seconds: standbyLagSeconds(node),
