@@ -103,9 +103,10 @@ export interface CheckpointFile {
   /**
    * Reads exactly `length` bytes. Calls for one checkpoint do not overlap.
    *
+   * @param scratch at least `length` bytes. The result may be a view of it.
    * @throws {StateCorruptError} if the file is missing or too short.
    */
-  read(offset: number, length: number): Promise<Uint8Array>;
+  read(offset: number, length: number, scratch?: Uint8Array): Promise<Uint8Array>;
 }
 
 export interface CompactionResult {

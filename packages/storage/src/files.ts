@@ -39,13 +39,13 @@ export interface StoreFile {
   /** The full path, for messages. */
   readonly name: string;
   size(): Promise<number>;
-  /** Reads up to `length` bytes; fewer only at the end of the file. */
-  readAt(offset: number, length: number): Promise<Uint8Array>;
   /**
-   * Like {@link readAt}, but blocks the event loop: some microseconds for cached bytes.
+   * Reads up to `length` bytes; fewer only at the end of the file.
    *
    * @param scratch at least `length` bytes. The result may be a view of it, to save an allocation.
    */
+  readAt(offset: number, length: number, scratch?: Uint8Array): Promise<Uint8Array>;
+  /** Like {@link readAt}, but blocks the event loop: some microseconds for cached bytes. */
   readAtSync(offset: number, length: number, scratch?: Uint8Array): Uint8Array;
   /** Writes all bytes. With `durableWrites` they are durable when this resolves. */
   writeAt(offset: number, bytes: Uint8Array): Promise<void>;

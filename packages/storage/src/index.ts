@@ -54,6 +54,7 @@ export { STATE_LIMITS, type StateLimits } from "./overlay/state-store-options.ts
 export type { View } from "./overlay/views.ts";
 export { type RevisionTime, RevisionTimes } from "./revision-times.ts";
 export { ChunkSequence } from "./snapshot/chunk-sequence.ts";
+export { RepeatingRowReader } from "./snapshot/repeating-row-reader.ts";
 export { RowStreamDecoder } from "./snapshot/row-stream.ts";
 export type { SnapshotChunk } from "./snapshot/snapshot-chunk.ts";
 export {

@@ -44,8 +44,8 @@ export class MessageReader {
    * The size of the incomplete message with its prefix; `undefined` while the prefix is incomplete.
    */
   #messageBytes: number | undefined;
-  /** The size of the largest message that arrived in parts. */
-  #largestBytes = 0;
+  /** The size of the largest message that arrived in parts, or that the caller expects. */
+  largestBytes = 0;
 
   /**
    * @param encoding the call's `grpc-encoding`
@@ -115,7 +115,7 @@ export class MessageReader {
     rest = this.#append(rest, this.#messageBytes);
     if (this.#partBytes < this.#messageBytes) return rest;
     const part = this.#part;
-    this.#largestBytes = Math.max(this.#largestBytes, part.length);
+    this.largestBytes = Math.max(this.largestBytes, part.length);
     this.clear();
     const message = part.subarray(PREFIX_BYTES);
     take(part[0] === 0 ? message : this.#decompressed(message), part[0] !== 0);
@@ -130,7 +130,7 @@ export class MessageReader {
     if (end > this.#part.length) {
       // The prefix alone must not reserve much memory. But the messages of a stream are often
       // alike, and each step copies the part.
-      const proven = Math.max(this.#part.length, this.#largestBytes);
+      const proven = Math.max(this.#part.length, this.largestBytes);
       const larger = Buffer.allocUnsafe(Math.min(partBytes, Math.max(end, 2 * proven)));
       this.#part.copy(larger, 0, 0, this.#partBytes);
       this.#part = larger;

@@ -3,45 +3,57 @@ import type { CheckpointFile } from "../engine.ts";
 import { SNAPSHOT_LIMITS, type SnapshotChunk } from "../snapshot/snapshot-chunk.ts";
 import { encodeHeader } from "./checkpoint-format.ts";
 
+/** Where a chunk is, in its file and in the stream. */
+interface ChunkPlace {
+  readonly file: Pick<CheckpointFile, "read">;
+  readonly offset: number;
+  readonly length: number;
+  readonly end: number;
+}
+
 /**
  * Reads a checkpoint as a sequence of chunks: the list of its files, and then their bytes. No chunk
- * spans two files, so none is copied.
+ * spans two files, so none is copied. It keeps no chunk, but reads a repeated one again.
  */
 export class CheckpointReader {
   /** The size of the whole stream. */
   readonly totalBytes: number;
-  readonly #parts: readonly Omit<CheckpointFile, "name">[];
-  readonly #chunkBytes: number;
-  #part = 0;
-  #offset = 0;
-  #sequence = 0;
-  #bytes = 0;
-  #crc = 0;
+  /** The end of the chunk that was read last. */
+  bytes = 0;
+  readonly #places: ChunkPlace[] = [];
+  /** The checksum of the stream after each chunk that was read. */
+  readonly #crcs: number[] = [];
 
   constructor(files: readonly CheckpointFile[], chunkBytes: number = SNAPSHOT_LIMITS.chunkBytes) {
     const header = encodeHeader(files);
     const read = async (offset: number, length: number) => header.subarray(offset, offset + length);
-    this.#parts = [{ bytes: header.length, read }, ...files];
-    this.#chunkBytes = chunkBytes;
-    this.totalBytes = this.#parts.reduce((sum, { bytes }) => sum + bytes, 0);
+    let end = 0;
+    for (const file of [{ bytes: header.length, read }, ...files]) {
+      for (let offset = 0; offset < file.bytes; offset += chunkBytes) {
+        const length = Math.min(chunkBytes, file.bytes - offset);
+        end += length;
+        this.#places.push({ file, offset, length, end });
+      }
+    }
+    this.totalBytes = end;
   }
 
-  /** The size of all chunks so far. */
-  get bytes(): number {
-    return this.#bytes;
+  /** The sequence of the first chunk that was never read. */
+  get next(): number {
+    return this.#crcs.length;
   }
 
-  /** Returns the next chunk. Calls do not overlap, and none follows the last chunk. */
-  async next(): Promise<SnapshotChunk> {
-    for (; this.#offset === this.#parts[this.#part]?.bytes; this.#part++) this.#offset = 0;
-    const part = this.#parts[this.#part] as CheckpointFile;
-    const length = Math.min(this.#chunkBytes, part.bytes - this.#offset);
-    const bytes = await part.read(this.#offset, length);
-    this.#offset += length;
-    this.#bytes += length;
-    this.#crc = crc32c(bytes, 0, length, this.#crc);
-    const isLast = this.#bytes === this.totalBytes;
-    const end = isLast ? { rows: 0, bytes: this.#bytes } : undefined;
-    return { sequence: this.#sequence++, bytes, crc: this.#crc, end };
+  /** Returns `undefined` after the last chunk. Calls do not overlap. */
+  async read(sequence: number): Promise<SnapshotChunk | undefined> {
+    const place = this.#places[sequence];
+    if (place === undefined) return undefined;
+    // Each checksum continues the previous one.
+    while (this.next < sequence) await this.read(this.next);
+    const bytes = await place.file.read(place.offset, place.length);
+    const crc = crc32c(bytes, 0, bytes.length, this.#crcs[sequence - 1]);
+    this.#crcs[sequence] = crc;
+    this.bytes = place.end;
+    const end = place.end === this.totalBytes ? { rows: 0, bytes: place.end } : undefined;
+    return { sequence, bytes, crc, end };
   }
 }

@@ -2,6 +2,7 @@ import type { CheckpointFile, EngineSnapshot } from "../engine.ts";
 import { toStorageError } from "../level/level-errors.ts";
 import { forEachBatchRow, intactRecords } from "../level/level-logs.ts";
 import { checkTableFile, type TableThrottle } from "../level/level-table.ts";
+import { ScratchBuffer } from "../level/scratch-buffer.ts";
 import { CHECKSUM_BYTES, checkStored } from "../level/stored-values.ts";
 import { SNAPSHOT_LIMITS } from "../snapshot/snapshot-chunk.ts";
 import { decodePointer, isPointer, POINTER_BYTES, uint32At } from "../values/value-pointer.ts";
@@ -20,6 +21,7 @@ export class CheckpointVerifier {
   readonly #pace: TableThrottle;
   /** For each value file, the sorted fingerprints of its records. */
   readonly #records = new Map<number, Uint32Array>();
+  readonly #scratch = new ScratchBuffer();
   #hasUnmatchedPointer = false;
 
   /**
@@ -66,7 +68,8 @@ export class CheckpointVerifier {
   async #verifyValues(file: CheckpointFile): Promise<void> {
     const fingerprints: number[] = [];
     for (let offset = 0, stepBytes = STEP_BYTES; offset < file.bytes; ) {
-      const step = await file.read(offset, Math.min(stepBytes, file.bytes - offset));
+      const length = Math.min(stepBytes, file.bytes - offset);
+      const step = await file.read(offset, length, this.#scratch.ofLength(length));
       let at = 0;
       do {
         const recordBytes = recordBytesAt(step, at);
@@ -95,7 +98,7 @@ export class CheckpointVerifier {
   /** A LevelDB compaction copies a corrupted row into a block with a valid checksum. */
   readonly #verifyRow = (key: Uint8Array, stored: Uint8Array): void => {
     // The placeholder row has no checksum.
-    if (key.length > 0) checkStored(key, stored);
+    if (key.length > 0) checkStored(key, stored, this.#scratch);
     this.#matchPointer(stored);
   };
 

@@ -7,8 +7,8 @@ import { DiskFullError } from "../storage-errors.ts";
 import { decodeHeader, type ListedFile } from "./checkpoint-format.ts";
 import { CheckpointVerifier } from "./checkpoint-verifier.ts";
 
-/** A file is synced in steps of this size, so that no sync delays the WAL for long. */
-export const SYNC_BYTES: number = 2 * 1024 * 1024;
+/** The most unsynced bytes of a file. A long sync delays the writes of WALs on the same disk. */
+export const UNSYNCED_BYTES_MAX: number = 2 * 1024 * 1024;
 
 export interface StagedCheckpointDeps {
   readonly files: Files;
@@ -63,17 +63,19 @@ export class StagedCheckpoint {
   /**
    * Accepts the next chunk; resolves when the caller may pass another. Calls do not overlap.
    *
+   * @param hasMore Whether further chunks are waiting. If not, there is time to sync this one.
    * @throws {SnapshotCorruptError} if the stream is invalid. The chunk may be passed again if
    * {@link next} has not changed.
    * @throws {StateCorruptError} if a file is corrupted, here or on the sender's disk.
    * @throws {DiskFullError}
    */
-  async take(chunk: SnapshotChunk): Promise<void> {
+  async take(chunk: SnapshotChunk, hasMore = false): Promise<void> {
     assert(!this.#isComplete, "unexpected chunk after the final one");
     const { files, directory, gate } = this.#deps;
     this.#chunks.accept(chunk);
     await gate.run(async () => {
-      await this.#write(this.#waiting ? chunk.bytes : await this.#readHeader(chunk.bytes));
+      const bytes = this.#waiting ? chunk.bytes : await this.#readHeader(chunk.bytes);
+      await this.#write(bytes, hasMore ? UNSYNCED_BYTES_MAX : 1);
       if (chunk.end === undefined) return;
       if (this.#waiting === undefined || this.#open !== undefined)
         throw new SnapshotCorruptError(`it is truncated after ${this.bytes} bytes`);
@@ -82,7 +84,7 @@ export class StagedCheckpoint {
     });
   }
 
-  /** Call this with a snapshot of the opened state. See {@link CheckpointVerifier.verifyPointers}. */
+  /** Takes a snapshot of the opened state. See {@link CheckpointVerifier.verifyPointers}. */
   verifyPointers(snapshot: EngineSnapshot): Promise<void> {
     return this.#verifier.verifyPointers(snapshot);
   }
@@ -112,7 +114,7 @@ export class StagedCheckpoint {
     return start.subarray(header.end);
   }
 
-  async #write(bytes: Uint8Array): Promise<void> {
+  async #write(bytes: Uint8Array, unsyncedMax: number): Promise<void> {
     let rest = bytes;
     for (let open = this.#open; open !== undefined; open = this.#open) {
       const part = rest.subarray(0, open.listed.bytes - open.written);
@@ -120,13 +122,13 @@ export class StagedCheckpoint {
       if (part.length > 0) await open.file.writeAt(open.written, part);
       open.written += part.length;
       const isLast = open.written === open.listed.bytes;
-      if (isLast || open.written - open.synced >= SYNC_BYTES) {
+      if (isLast || open.written - open.synced >= unsyncedMax) {
         await open.file.sync();
         open.synced = open.written;
       }
       if (!isLast) return;
       const { listed, file } = open;
-      await this.#verifier.verifyFile({ ...listed, read: (at, length) => file.readAt(at, length) });
+      await this.#verifier.verifyFile({ ...listed, read: file.readAt.bind(file) });
       await file.close();
       await this.#openNext();
     }

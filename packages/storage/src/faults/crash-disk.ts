@@ -143,6 +143,12 @@ export class CrashDisk {
     return found instanceof CrashDirectory ? found.names() : [];
   }
 
+  /** The content of a file, without a process; empty if there is none. */
+  read(path: string): Uint8Array {
+    const found = this.#root.at(path);
+    return found instanceof TornContent ? found.read(0, found.size) : new Uint8Array(0);
+  }
+
   /** Removes a file or a directory durably. Only after a power cut. */
   remove(path: string): void {
     const at = path.lastIndexOf("/") + 1;

@@ -128,8 +128,8 @@ class NodeFile implements StoreFile {
     });
   }
 
-  async readAt(offset: number, length: number): Promise<Uint8Array> {
-    const bytes = unfilledBytes(length);
+  async readAt(offset: number, length: number, scratch?: Uint8Array): Promise<Uint8Array> {
+    const bytes = scratch?.subarray(0, length) ?? unfilledBytes(length);
     let filled = 0;
     while (filled < length) {
       const read = await this.#readOnce(bytes, filled, offset + filled);

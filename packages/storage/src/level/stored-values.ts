@@ -34,10 +34,13 @@ export function fromStored(key: Buffer, stored: Buffer): Buffer {
   return value;
 }
 
-/** Like {@link fromStored}, for bytes that LevelDB has not read. */
-export function checkStored(key: Uint8Array, stored: Uint8Array): void {
+/** Like {@link fromStored}, for bytes that LevelDB has not read. Faster for short rows. */
+export function checkStored(key: Uint8Array, stored: Uint8Array, scratch: ScratchBuffer): void {
   const end = stored.length - CHECKSUM_BYTES;
-  if (end < 0 || checksumOf(key, stored.subarray(0, end)) !== uint32At(stored, end))
+  if (
+    end < 0 ||
+    uint32At(toStored(key, stored.subarray(0, end), scratch), end) !== uint32At(stored, end)
+  )
     throw new Error("corruption: row checksum mismatch");
 }
 

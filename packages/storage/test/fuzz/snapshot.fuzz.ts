@@ -31,7 +31,7 @@ function piecesOf(rows: readonly Row[]): readonly Uint8Array[] {
 }
 
 /** Makes chunks with valid checksums from pieces of a stream. */
-function chunksOf(pieces: readonly Uint8Array[]): readonly SnapshotChunk[] {
+export function chunksOf(pieces: readonly Uint8Array[]): readonly SnapshotChunk[] {
   let crc = 0;
   let total = 0;
   return pieces.map((bytes, sequence) => {

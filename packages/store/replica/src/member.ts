@@ -184,6 +184,7 @@ export class Member {
       ...connected,
       state: this.state,
       pace: deps.budgets.snapshots,
+      transferred: (bytes) => deps.budgets.transferred(bytes),
       chunksMax: options.snapshotChunksMax,
       openEngine: (directory) => deps.openStagingEngine(directory),
     });

@@ -50,6 +50,8 @@ export class NodeBudgets {
   readonly largeWrites: Semaphore = new Semaphore(1);
   /** Returns the number of replicas that the node should run, also those that are not open yet. */
   plannedReplicas: () => number = () => 0;
+  /** Called with the size of each snapshot chunk that is sent to a peer, or received from one. */
+  transferred: (bytes: number) => void = () => undefined;
   readonly #options: ReplicaOptions;
   readonly #replicas = new Set<CountedReplica>();
   readonly #task: RepeatedTask;

@@ -75,6 +75,7 @@ export class SnapshotFixture {
       options: this.options,
       pace: { checkpoints: pace, rows: pace },
       engine: () => leader.engine,
+      flush: () => undefined,
       core: {
         status: () => ({
           membership: NO_MEMBERSHIP,

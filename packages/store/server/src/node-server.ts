@@ -31,7 +31,7 @@ import { replicaOptions, serviceOptions } from "./node-options.ts";
 import { Resources } from "./resources.ts";
 import { GarbageLimit } from "./runtime/garbage-limit.ts";
 import { MemoryTrimmer } from "./runtime/memory-trimmer.ts";
-import { StreamGarbage } from "./runtime/stream-garbage.ts";
+import { COLLECT_EVERY_BYTES, StreamGarbage } from "./runtime/stream-garbage.ts";
 import { ReplicaMetrics } from "./telemetry/replica-metrics.ts";
 import type { RequestTraces } from "./telemetry/request-traces.ts";
 
@@ -127,7 +127,12 @@ export class NodeServer {
     resources.add({ close: () => network.stop() });
     resources.add({ close: () => node.stop() });
     const ownsHeap = !deps.start.isEmbedded && PLATFORM.isNode;
-    if (ownsHeap) resources.add(new MemoryTrimmer(clock, node.replicas.budgets.chunks));
+    if (ownsHeap) {
+      const { budgets } = node.replicas;
+      const garbage = new StreamGarbage(COLLECT_EVERY_BYTES.peer);
+      budgets.transferred = (bytes) => garbage.count(bytes);
+      resources.add(new MemoryTrimmer(clock, budgets.chunks));
+    }
     const edge = new ClientEdge(
       {
         node,
@@ -136,7 +141,7 @@ export class NodeServer {
         logger,
         certificates,
         faults,
-        streamGarbage: ownsHeap ? new StreamGarbage() : undefined,
+        streamGarbage: ownsHeap ? new StreamGarbage(COLLECT_EVERY_BYTES.client) : undefined,
         events,
         settings,
         writeResponses: machine.writeResponses,

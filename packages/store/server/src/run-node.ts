@@ -41,6 +41,8 @@ export interface RunningNode {
 }
 
 export interface RunOptions extends ResolvedNodeConfig, StartOptions {
+  /** Called before the node starts, which may take as long as a snapshot transfer. */
+  readonly onMemoryBudget?: (memory: MemoryBudget) => void;
   /** Reads the configuration again. */
   readonly readConfig: () => Promise<ResolvedNodeConfig>;
   /** Injects faults into processes, if clients may. */
@@ -87,6 +89,7 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
     supervisor: options.supervisor,
     requestStop: options.requestStop,
   });
+  options.onMemoryBudget?.(server.memory);
   const { node } = server;
   node.onStatus(() => {
     for (const { id, name } of node.services.replica.status().membership.profiles)

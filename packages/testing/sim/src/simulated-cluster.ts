@@ -21,6 +21,7 @@ import { AgreementChecker } from "./invariants/agreement-checker.ts";
 import { isReport } from "./invariants/controller-checker.ts";
 import { HealingChecker } from "./invariants/healing-checker.ts";
 import { LevelChecker } from "./invariants/level-checker.ts";
+import { checkReceivedFiles } from "./invariants/received-files.ts";
 import { SimulatedKeyspaces } from "./keyspaces/simulated-keyspaces.ts";
 import {
   drawDownTime,
@@ -260,10 +261,11 @@ export class SimulatedCluster {
       },
       sends: (messages) => this.#sends(machine, messages),
       backupsOf: (time) => this.backups?.create(this.backups.first, machine, time),
-      snapshotReceived: (keyspace) =>
-        this.marks.hit(
-          keyspace === DEFAULT_KEYSPACE ? "snapshot received" : "snapshot of a keyspace",
-        ),
+      snapshotReceived: (keyspace) => {
+        if (keyspace !== DEFAULT_KEYSPACE) return this.marks.hit("snapshot of a keyspace");
+        this.marks.hit("snapshot received");
+        this.#catchViolation(() => checkReceivedFiles(machine));
+      },
       failed: (failure) => this.#stopped(machine, failure),
     });
     machine.process = process;

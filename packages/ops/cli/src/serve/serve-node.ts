@@ -95,8 +95,8 @@ export async function serveNode(
       ...options,
       supervisor: process.connected ? supervisorOf(config) : undefined,
       requestStop,
+      onMemoryBudget: ({ scale }) => raiseHeapGrowth(scale),
     });
-    raiseHeapGrowth(running.memory.scale);
     optimizeEarlier(running);
     reload = () => void running.reload();
     // The signal may have arrived after the node had read its configuration.

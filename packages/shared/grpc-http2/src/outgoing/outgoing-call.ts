@@ -20,6 +20,12 @@ export interface Relay {
   unserved(): void;
 }
 
+/**
+ * A response of this size, such as a snapshot chunk, gets its buffer at once. Only this side opens
+ * calls, so a server cannot reserve much memory that way.
+ */
+const EXPECTED_BYTES = 256 * 1024;
+
 /** The state of one call of an {@link import("./outgoing-connection.ts").OutgoingConnection}. */
 export class OutgoingCall {
   readonly id: number;
@@ -41,6 +47,7 @@ export class OutgoingCall {
     this.id = id;
     this.events = events;
     this.reader = new MessageReader("identity", messageBytesMax);
+    this.reader.largestBytes = EXPECTED_BYTES;
   }
 
   /** The size of the next request to send; 0 if there is none. */

@@ -5,8 +5,8 @@ import {
   CheckpointReader,
   CheckpointVerifier,
   type EngineSnapshot,
+  RepeatingRowReader,
   type SnapshotChunk,
-  SnapshotReader,
 } from "@holdfast/storage";
 
 export interface ServedSnapshotDeps {
@@ -24,8 +24,8 @@ export interface ServedSnapshotDeps {
 }
 
 /**
- * Reads a snapshot for one peer, chunk by chunk on request. The peer may repeat the last chunks, or
- * start again.
+ * Reads a snapshot for one peer, chunk by chunk on request. The peer may repeat chunks, or start
+ * again.
  */
 export class ServedSnapshot {
   readonly epoch: Epoch;
@@ -33,11 +33,9 @@ export class ServedSnapshot {
   /** When the snapshot was opened, or a chunk was last requested or returned. */
   usedAt: Millis;
   readonly #deps: ServedSnapshotDeps;
-  #reader: CheckpointReader | SnapshotReader;
-  #kept: SnapshotChunk[] = [];
-  #reading: Promise<void> = Promise.resolve();
+  readonly #reader: CheckpointReader | RepeatingRowReader;
+  #reading: Promise<unknown> = Promise.resolve();
   #verifying: Promise<void> | undefined;
-  #failure: unknown;
   #isClosed = false;
 
   constructor(deps: ServedSnapshotDeps, openedAt: Millis) {
@@ -45,7 +43,10 @@ export class ServedSnapshot {
     this.epoch = deps.epoch;
     this.last = deps.last;
     this.usedAt = openedAt;
-    this.#reader = this.#newReader();
+    const { checkpoint } = deps;
+    this.#reader = checkpoint
+      ? new CheckpointReader(checkpoint.files)
+      : new RepeatingRowReader(deps);
   }
 
   /** The size of all chunks so far. */
@@ -62,9 +63,16 @@ export class ServedSnapshot {
    * Returns `undefined` if the chunk is no longer in memory or too far ahead, or if the snapshot is
    * closed.
    */
-  async chunk(sequence: number): Promise<SnapshotChunk | undefined> {
-    await this.#inTurn(() => this.#readTo(sequence));
-    return this.#kept.find((chunk) => chunk.sequence === sequence);
+  chunk(sequence: number): Promise<SnapshotChunk | undefined> {
+    const { chunksMax, pace, afterRead } = this.#deps;
+    return this.#inTurn(async () => {
+      if (this.#isClosed || sequence >= this.#reader.next + chunksMax) return undefined;
+      const chunk = await this.#reader.read(sequence);
+      if (chunk !== undefined) await pace(chunk.bytes.length);
+      if (this.#isClosed) return undefined;
+      afterRead(this.bytes);
+      return chunk;
+    });
   }
 
   /**
@@ -92,57 +100,13 @@ export class ServedSnapshot {
     if (this.#isClosed) return;
     this.#isClosed = true;
     await this.#reading;
-    await this.#closeReader();
+    if (this.#reader instanceof RepeatingRowReader) await this.#reader.close();
     await this.#deps.snapshot.close();
-    this.#kept = [];
   }
 
-  get #nextSequence(): number {
-    return (this.#kept.at(-1)?.sequence ?? -1) + 1;
-  }
-
-  get #isAtEnd(): boolean {
-    return this.#kept.at(-1)?.end !== undefined;
-  }
-
-  #inTurn(read: () => Promise<void>): Promise<void> {
+  #inTurn<Result>(read: () => Promise<Result>): Promise<Result> {
     const done = this.#reading.then(read);
     this.#reading = done.catch(() => undefined);
     return done;
-  }
-
-  #newReader(): CheckpointReader | SnapshotReader {
-    const { checkpoint } = this.#deps;
-    return checkpoint ? new CheckpointReader(checkpoint.files) : new SnapshotReader(this.#deps);
-  }
-
-  async #closeReader(): Promise<void> {
-    if (this.#reader instanceof SnapshotReader) await this.#reader.close();
-  }
-
-  async #readTo(sequence: number): Promise<void> {
-    if (this.#failure !== undefined) throw this.#failure;
-    const isDiscarded = sequence < (this.#kept[0]?.sequence ?? 0);
-    if (isDiscarded && sequence === 0 && !this.#isClosed) {
-      await this.#closeReader();
-      this.#reader = this.#newReader();
-      this.#kept = [];
-    }
-    if (sequence >= this.#nextSequence + this.#deps.chunksMax) return;
-    while (this.#nextSequence <= sequence && !this.#isAtEnd && !this.#isClosed)
-      await this.#readNext();
-  }
-
-  async #readNext(): Promise<void> {
-    const { pace, chunksMax, afterRead } = this.#deps;
-    const chunk = await this.#reader.next().catch((failure: unknown) => {
-      // A reader that has failed within a chunk cannot continue.
-      this.#failure = failure;
-      throw failure;
-    });
-    await pace(chunk.bytes.length);
-    if (this.#isClosed) return;
-    if (this.#kept.push(chunk) > chunksMax) this.#kept.shift();
-    afterRead(this.bytes);
   }
 }

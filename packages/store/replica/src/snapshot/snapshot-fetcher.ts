@@ -44,6 +44,8 @@ export interface SnapshotFetcherDeps {
   readonly chunksMax: number;
   openEngine(directory: string): Promise<Engine>;
   nameOf(peer: MemberId): string;
+  /** Called with the size of each chunk. */
+  transferred?(bytes: number): void;
 }
 
 /** The pause after a failed fetch before the core may request another one, in ms. */
@@ -207,6 +209,11 @@ const CORRUPT_MAX = 3;
  * ms.
  */
 const QUEUE_MS = 50;
+/**
+ * It also requests fewer if more than this many wait for the disk. They would outlive minor garbage
+ * collections, and cause full ones.
+ */
+const UNWRITTEN_CHUNKS_MAX = 4;
 
 /**
  * One attempt to fetch one snapshot. It requests as many chunks ahead as keep the link busy. If the
@@ -224,6 +231,8 @@ class Transfer {
   readonly #pauses = new Set<() => void>();
   /** The number of requests to keep open. */
   #ahead = 1;
+  /** The sequence of the last chunk that has arrived. */
+  #arrived = 0;
   #fastestMs = Number.POSITIVE_INFINITY;
 
   constructor(wanted: SnapshotFetch, deps: SnapshotFetcherDeps) {
@@ -340,10 +349,13 @@ class Transfer {
     while (!staged.isComplete) {
       const sequence = staged.next;
       const chunk = await (open.shift() as Promise<SnapshotChunk>);
+      const isWriterSlower = this.#arrived - sequence > UNWRITTEN_CHUNKS_MAX;
+      if (isWriterSlower) this.#ahead = Math.max(1, Math.min(this.#ahead, open.length) - 1);
       while (chunk.end === undefined && open.length < this.#ahead)
         open.push(this.#requestAhead(sequence + 1 + open.length));
       try {
-        await staged.take(chunk);
+        await staged.take(chunk, this.#arrived > sequence);
+        this.#deps.transferred?.(chunk.bytes.length);
         corrupt = 0;
       } catch (error) {
         const mayRetryCall = error instanceof SnapshotCorruptError && staged.next === sequence;
@@ -360,6 +372,7 @@ class Transfer {
     const request = this.#request(sequence);
     request.then(
       () => {
+        this.#arrived = sequence;
         const ms = clock.now() - since;
         this.#fastestMs = Math.min(this.#fastestMs, ms);
         const step = ms > 2 * this.#fastestMs + QUEUE_MS ? -1 : 1;

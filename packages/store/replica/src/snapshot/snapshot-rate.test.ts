@@ -18,3 +18,25 @@ test("snapshots yield only while clients are active, and a configured rate alway
   expect(rates).toEqual([Infinity, Infinity, YIELDING_BYTES_PER_SECOND, Infinity]);
   expect(rate.rowBytesPerSecond()).toBe(7);
 });
+
+test("checkpoints go as fast as the usual p99 of commits allows", async () => {
+  const time = new ManualTime();
+  const rate = new SnapshotRate(time, { snapshotBytesPerSecond: 0 });
+  /** Commits at 50 per second. Returns the mean rate, as a multiple of the lowest one. */
+  const run = async (latencyAt: (factor: number) => number, isSending = true) => {
+    let sum = 0;
+    for (let commits = 0; commits < 1_000; commits++) {
+      rate.requests += 5;
+      const factor = isSending ? rate.checkpointBytesPerSecond() / YIELDING_BYTES_PER_SECOND : 0;
+      rate.measured("commit", latencyAt(factor), time.now());
+      sum += factor;
+      await time.advance(20);
+    }
+    return sum / 1_000;
+  };
+  await run(() => 40, false);
+
+  expect(await run(() => 50)).toBeGreaterThan(50);
+  expect(await run((factor) => (factor > 8 ? 90 : 50))).toBeCloseTo(6, 0);
+  expect(await run(() => 90)).toBeCloseTo(1, 1);
+});

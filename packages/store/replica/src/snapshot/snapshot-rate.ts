@@ -14,7 +14,7 @@ const DOUBLINGS = { first: 4, max: 6 };
 /** A slow request halves the rate, and this many others double it, so one in 100 may be slow. */
 const REQUESTS_PER_DOUBLING = 99;
 /** A request is slow if it takes this many times the usual p99. */
-const SLOWDOWN_MAX = 1.5;
+const SLOWDOWN_MAX = 2;
 /** A transfer counts as running for this long after a chunk, in ms. */
 const RUNNING_MS = 2_000;
 

@@ -40,6 +40,7 @@ test("no snapshot is opened while the engine is being reopened", async () => {
     pace: { checkpoints: new RateLimiter(time, 1), rows: new RateLimiter(time, 1) },
     observe: { snapshotsUnderWay: () => undefined, snapshotEnded: () => undefined },
     engine: () => engine,
+    flush: () => undefined,
     nameOf: String,
     core: {
       status: () => ({ membership: NO_MEMBERSHIP, membershipIndex: 0, commit: 0, peers: [] }),

@@ -27,13 +27,17 @@ export interface SnapshotServerDeps {
   readonly options: Pick<ReplicaOptions, "snapshotBytesPerSecond">;
   /** The maximum speed of all transfers together. */
   readonly pace: { readonly checkpoints: RateLimiter; readonly rows: RateLimiter };
-  /** The number of chunks that stay in memory, in case the peer did not get a response. */
+  /** The number of chunks that a peer may request ahead. */
   readonly chunksMax: number;
   readonly observe: SnapshotObserver;
   readonly core: { status(): OfferStatus & Pick<RaftStatus, "peers"> } & Pick<CoreLoop, "enqueue">;
   /** Returns the engine of the active state. */
   engine(): Engine;
+  /** Makes the applied entries durable now, so that the next snapshot has them. */
+  flush(): void;
   nameOf(peer: MemberId): string;
+  /** Called with the size of each chunk. */
+  transferred?(bytes: number): void;
   /** Called when the state is corrupted. */
   fail(failure: unknown): void;
 }
@@ -137,6 +141,7 @@ export class SnapshotServer {
     const { index } = state.last;
     if (index === 0 || index < minSnapshotIndexFor(core.status(), peer)) {
       state.snapshot.close().catch(() => undefined);
+      this.#deps.flush();
       return this.#opened(wanted, undefined);
     }
     const served: ServedSnapshotDeps = {
@@ -176,6 +181,7 @@ export class SnapshotServer {
       const chunk = await snapshot.chunk(sequence);
       if (chunk === undefined) return gone(`chunk ${sequence} is not in memory`);
       snapshot.usedAt = this.#deps.clock.now();
+      this.#deps.transferred?.(chunk.bytes.length);
       if (chunk.end !== undefined) this.#noteSent(transfer, chunk.end.bytes);
       return { kind: "chunk", chunk };
     } catch (error) {

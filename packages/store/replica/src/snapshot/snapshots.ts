@@ -24,6 +24,7 @@ export interface SnapshotsDeps {
   readonly pace: SnapshotServerDeps["pace"];
   readonly chunksMax: number;
   readonly observe: SnapshotObserver;
+  transferred(bytes: number): void;
   openEngine(directory: string): Promise<Engine>;
   /** Called when the state is corrupted. */
   fail(failure: unknown): void;
@@ -42,6 +43,8 @@ export class Snapshots {
       ...deps,
       nameOf,
       engine: () => deps.state.files.engine,
+      // The store reports its failures itself.
+      flush: () => void deps.state.files.store.flush().catch(() => undefined),
     });
     this.#fetcher = new SnapshotFetcher({ ...deps, nameOf });
   }

@@ -2,6 +2,7 @@ import { type Millis, NEWEST_LEVEL } from "@holdfast/base";
 import type { SimulatedBackups } from "../backup/simulated-backups.ts";
 import { isSettled, leaderOf, membersOf, statusOf, votersOf } from "../cluster-status.ts";
 import type { Dice } from "../dice.ts";
+import { valueFilesOn } from "../invariants/received-files.ts";
 import { storesOn } from "../keyspaces/found-store.ts";
 import type { SimulatedKeyspaces } from "../keyspaces/simulated-keyspaces.ts";
 import { type Machine, peerAddressOf } from "../machine/machine.ts";
@@ -44,6 +45,7 @@ export class Nemesis {
     this.#every("move", (dice) => this.#move(dice));
     this.#every("build", (dice) => this.#changeBuild(dice));
     this.#every("damage", (dice) => this.#corruption(dice));
+    this.#every("corruptSender", (dice) => this.#corruptSender(dice));
     this.#every("goBack", (dice) => this.#goBack(dice));
     this.#every("absence", (dice) => this.#turnOff(dice));
     this.#every("pauseHealing", (dice) => this.operator.pauseHealing(dice));
@@ -326,6 +328,27 @@ export class Nemesis {
     cluster.marks.hit("log corrupted");
     cluster.recordFault("damage", `a byte of the log of node ${machine.slot} changes`);
     cluster.damage(machine, "its log is corrupted", (disk) => disk.flipByte("wal"));
+  }
+
+  #corruptSender(dice: Dice): void {
+    const cluster = this.#cluster;
+    const leader = leaderOf(cluster.machines);
+    const path = leader && dice.pick(valueFilesOn(leader).slice(0, -1));
+    const isSoleDamage = !cluster.machines.some(({ isDamaged }) => isDamaged);
+    if (leader === undefined || path === undefined || !this.#canLoseStore() || !isSoleDamage)
+      return;
+    const follower = dice.pick(
+      votersOf(cluster.machines).filter((one) => one !== leader),
+    ) as Machine;
+    cluster.recordFault(
+      "corruptSender",
+      `the disk of node ${follower.slot} is wiped, and ${path} on node ${leader.slot} is corrupted`,
+    );
+    follower.wiped = true;
+    cluster.wipe(follower);
+    leader.isDamaged = true;
+    // A leader that has not noticed the loss yet would stop at once, and leave no quorum.
+    cluster.timeline.after(cluster.plan.raft.electionTimeoutMs, () => leader.disk.flipByte(path));
   }
 
   /**

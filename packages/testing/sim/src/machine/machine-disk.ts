@@ -85,6 +85,10 @@ export class MachineDisk {
     return this.#disk.list(directory);
   }
 
+  read(path: string): Uint8Array {
+    return this.#disk.read(path);
+  }
+
   remove(path: string): void {
     this.#disk.remove(path);
   }

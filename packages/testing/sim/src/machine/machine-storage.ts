@@ -26,7 +26,7 @@ export interface MachineStore {
 
 /** Returns the storage for a new process of a machine. */
 export function bootStorage(
-  store: MachineStore,
+  store: MachineStore & { readonly slot?: number },
   clock: Clock & EventLoop,
   dice: Dice,
   { segmentBytes, values: limits }: Pick<Plan, "segmentBytes" | "values">,
@@ -34,7 +34,10 @@ export function bootStorage(
   const boot = store.disk.boot();
   const openEngine = async (directory: string, logger: Logger): Promise<Engine> => {
     const rows = withSlowScans(await boot.openEngine(directory), clock, dice);
-    if (limits === undefined) return rows;
+    // Some leaders send the row stream, as those of version 0.4.0 do.
+    const sendsRows = (store.slot ?? 0) % 2 === 1;
+    if (limits === undefined)
+      return sendsRows ? { ...rows, checkpoint: async () => undefined } : rows;
     const place = { files: boot.files, directory, path: directory };
     const gate = new Semaphore(2);
     return ValueEngine.open(rows, { ...place, clock, eventLoop: clock, logger, gate, limits });

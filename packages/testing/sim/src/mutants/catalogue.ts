@@ -7,6 +7,7 @@ import { LEASE_MUTANTS } from "./lease-mutants.ts";
 import { LIMIT_MUTANTS } from "./limit-mutants.ts";
 import type { Mutant } from "./mutant.ts";
 import { OPERATOR_MUTANTS } from "./operator-mutants.ts";
+import { TRANSFER_MUTANTS } from "./transfer-mutants.ts";
 import { VALUE_MUTANTS } from "./value-mutants.ts";
 
 /** Clusters whose nodes often change their addresses. */
@@ -582,4 +583,5 @@ export const MUTANTS: readonly Mutant[] = [
   ...GRAY_MUTANTS,
   ...LEASE_MUTANTS,
   ...VALUE_MUTANTS,
+  ...TRANSFER_MUTANTS,
 ];

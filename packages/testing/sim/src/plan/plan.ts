@@ -49,6 +49,8 @@ export const FAULT_KINDS = [
   "lostReports",
   /** A machine never starts again. */
   "death",
+  /** A follower is wiped, and a byte of a value file changes on the leader. No plan draws it. */
+  "corruptSender",
 ] as const;
 
 export type FaultKind = (typeof FAULT_KINDS)[number];
@@ -227,6 +229,7 @@ const NO_KEYSPACE_FAULTS = {
   keyspaceDamage: undefined,
   lostReports: undefined,
   death: undefined,
+  corruptSender: undefined,
 };
 
 /** Kinds of faults that are drawn last. */

@@ -34,6 +34,7 @@ const FAULT_NAMES: Record<FaultKind, string> = {
   keyspaceDamage: "corrupted keyspaces",
   lostReports: "lost reports",
   death: "dead machines",
+  corruptSender: "corrupted snapshot senders",
 };
 
 const THINK_MS_MAX = 20_000;

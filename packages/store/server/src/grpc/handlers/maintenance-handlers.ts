@@ -204,7 +204,7 @@ function snapshotCall({
         })) {
           const { blob, remainingBytes } = part;
           yield { blob, remaining_bytes: remainingBytes, version: ETCD_CLUSTER_VERSION };
-          edge.streamGarbage?.sent(blob.length);
+          edge.streamGarbage?.count(blob.length);
         }
         maintenance.savedAt = Date.now();
       } finally {

@@ -1,0 +1,72 @@
+import { FAULT_KINDS, type FaultPlan, type PlanFocus } from "../plan/plan.ts";
+import type { Mutant } from "./mutant.ts";
+
+const NO_FAULTS = Object.fromEntries(FAULT_KINDS.map((kind) => [kind, undefined]));
+
+function only(faults: Partial<FaultPlan>): PlanFocus {
+  const builds = { addsFormats: false, everyMs: 1e9 };
+  return { nodes: 3, standbys: 0, spares: 0, builds, faults: { ...NO_FAULTS, ...faults } };
+}
+
+/** Two of three stores are bad at once, so any further fault could stop the cluster. */
+export const CORRUPT_SENDER: PlanFocus = only({ corruptSender: 2_000 });
+const POWER_CUTS = only({ wipe: 2_000, crash: 2_000, powerShare: 1 });
+const STAGED = "storage/dist/checkpoint/staged-checkpoint.js";
+
+const BUGS: readonly Omit<Mutant, "seeds">[] = [
+  {
+    name: "transfer-received-files-are-not-verified",
+    file: "storage/dist/checkpoint/checkpoint-verifier.js",
+    code: "await this.#verifyValues(file);",
+    instead: ";",
+    focus: CORRUPT_SENDER,
+    seenBy: ["I69"],
+  },
+  {
+    name: "transfer-the-receiver-does-not-report-corruption",
+    file: "store/replica/dist/snapshot/snapshot-fetcher.js",
+    code: "await this.#reportCorruption();",
+    instead: ";",
+    focus: CORRUPT_SENDER,
+    seenBy: ["liveness"],
+  },
+  {
+    name: "transfer-the-sender-does-not-verify-its-files",
+    file: "store/replica/dist/snapshot/served-snapshot.js",
+    code: "await verifier.verifyFile(file);",
+    instead: ";",
+    focus: CORRUPT_SENDER,
+    seenBy: ["liveness"],
+  },
+  {
+    name: "transfer-a-corrupted-sender-stops-before-the-quorum-can-spare-it",
+    file: "store/replica/dist/replica.js",
+    code: "if (!rebuild.isNeeded)",
+    instead: "if (true)",
+    focus: CORRUPT_SENDER,
+    seenBy: ["liveness"],
+  },
+  {
+    name: "transfer-received-files-are-not-synced",
+    file: STAGED,
+    code: "await open.file.sync();",
+    instead: "",
+    focus: POWER_CUTS,
+    seenBy: ["stop"],
+  },
+  {
+    name: "transfer-the-names-of-received-files-are-not-synced",
+    file: STAGED,
+    code: "await files.syncDirectory(directory);",
+    instead: "",
+    focus: POWER_CUTS,
+    seenBy: ["stop"],
+  },
+];
+
+export const TRANSFER_MUTANTS: readonly Mutant[] = BUGS.map((bug) => ({
+  ...bug,
+  from: "decision 7",
+  hasValueFiles: true,
+  seeds: 40,
+}));
