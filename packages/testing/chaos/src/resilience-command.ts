@@ -1,3 +1,5 @@
+import { setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
 import { messageOf } from "@holdfast/base";
 import { writeFileDurably } from "@holdfast/base/node";
 import { ConfigError } from "@holdfast/config";
@@ -71,6 +73,9 @@ function choose(only: string | undefined): readonly Practice[] {
 
 /** A run that fails does not keep the later practices from running. */
 function tryPractice(practice: Practice, print: (line: string) => void): Promise<PracticeLine> {
+  // This process measures latencies, which the garbage of earlier practices would add to.
+  setFlagsFromString("--expose-gc");
+  runInNewContext("gc")();
   const startedAt = performance.now();
   print("starting a cluster");
   return runPractice(practice, print).catch((failure: unknown) => ({

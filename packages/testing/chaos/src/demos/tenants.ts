@@ -1,4 +1,5 @@
 import { execFile } from "node:child_process";
+import { constants, setPriority } from "node:os";
 import { setTimeout as pause } from "node:timers/promises";
 import { promisify } from "node:util";
 import { type Cluster, startCluster } from "@holdfast/testkit";
@@ -73,7 +74,7 @@ export async function tenants(print: (line: string) => void): Promise<Shown> {
 async function flood({ endpoints, nodes }: Cluster, keyspace: string): Promise<number> {
   const load = [`--seconds=${MEASURED_SECONDS}`, `--in-flight=${FLOOD_IN_FLIGHT}`];
   const target = [`--endpoints=${endpoints.join(",")}`, `--keyspace=${keyspace}`];
-  const { stdout } = await promisify(execFile)(process.execPath, [
+  const flooding = promisify(execFile)(process.execPath, [
     nodes[0]?.command ?? "",
     "cluster",
     "bench",
@@ -81,5 +82,9 @@ async function flood({ endpoints, nodes }: Cluster, keyspace: string): Promise<n
     ...load,
     ...target,
   ]);
+  // A real tenant has its own machine, so only the load that it causes on the nodes should count.
+  if (flooding.child.pid !== undefined)
+    setPriority(flooding.child.pid, constants.priority.PRIORITY_LOW);
+  const { stdout } = await flooding;
   return Number.parseInt(stdout.replaceAll(",", ""), 10);
 }
