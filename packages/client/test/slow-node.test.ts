@@ -160,7 +160,7 @@ function watchingClient({ session }: Awaited<ReturnType<typeof onLeader>>) {
     open: (address, { startRevision }, listener) => {
       const stream = { address, from: startRevision, listener, isOpen: true };
       opened.push(stream);
-      const close = () => void (stream.isOpen = false);
+      const close = () => Object.assign(stream, { isOpen: false });
       return { pause: ignore, resume: ignore, requestProgress: ignore, close };
     },
     close: ignore,

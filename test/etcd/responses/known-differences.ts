@@ -181,6 +181,12 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     why: "Everything up to the current revision was delivered. Not compared.",
   },
   {
+    where: "A compaction passes the last revision of a watch with `progress_notify`",
+    etcd: "no message until the next interval",
+    holdfast: "a progress notification",
+    why: "Otherwise a broken stream could not resume. Not compared.",
+  },
+  {
     where: "HashKV at the compact revision",
     etcd: "3.4: rejected as compacted",
     holdfast: "answered",

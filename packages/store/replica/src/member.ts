@@ -198,9 +198,7 @@ export class Member {
     });
     const working = { ...connected, state: this.state, proposer: this.proposer };
     this.session = new ProposalLanes(context, this.proposer, this.state, levels);
-    this.readIndex = new ReadIndex(context, this.core, this.state, (ms, now) => {
-      if (this.core.isLeader) deps.budgets.snapshotRate.measured("read", ms, now);
-    });
+    this.readIndex = new ReadIndex(context, this.core, this.state, this.#readConfirmed);
     this.#reports = new MemberReports({
       ...working,
       ownLimits: () => this.#limits.offer(),
@@ -412,16 +410,20 @@ export class Member {
     this.state.applyTo(effects.applyTo);
   }
 
-  /** Checkpoints are paced by the latency of commits (decision 11). */
+  /** Checkpoints are paced by the latency of reads and commits (decision 11). */
+  readonly #readConfirmed = (ms: Millis, now: Millis): void => {
+    if (this.core.isLeader) this.#deps.budgets.snapshotRate.measured("read", ms, now);
+  };
+
   #timeCommits({ applyTo, persist }: Effects): void {
     const { clock, budgets } = this.#deps;
-    if (!this.core.isLeader) return void (this.#timed = undefined);
+    if (!this.core.isLeader) this.#timed = undefined;
     if (this.#timed !== undefined && applyTo >= this.#timed.index) {
       const now = clock.now();
       budgets.snapshotRate.measured("commit", now - this.#timed.at, now);
       this.#timed = undefined;
     }
-    const appended = persist?.entries.at(-1);
+    const appended = this.core.isLeader ? persist?.entries.at(-1) : undefined;
     if (appended !== undefined) this.#timed ??= { index: appended.index, at: clock.now() };
   }
 

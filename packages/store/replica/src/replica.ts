@@ -25,14 +25,10 @@ import { Member } from "./member.ts";
 import { AddressAnnouncement } from "./membership/address-announcement.ts";
 import type { MembershipRequest } from "./membership/leader-request.ts";
 import { MembershipMonitor } from "./membership/membership-monitor.ts";
-import {
-  confirmMembership,
-  findMemberId,
-  loggedMemberships,
-  REMOVED_REASON,
-} from "./membership/removal.ts";
+import { findMemberId, loggedMemberships, REMOVED_REASON } from "./membership/removal.ts";
 import { NodeBudgets } from "./node-budgets.ts";
 import { NodeLocalities } from "./peers/node-localities.ts";
+import { peerEventsOf } from "./peers/peer-events.ts";
 import { PeerPresence } from "./peers/peer-presence.ts";
 import { PeerRequests } from "./peers/peer-requests.ts";
 import type { SnapshotProgress } from "./ports/observers.ts";
@@ -121,43 +117,18 @@ export class Replica implements ReplicaApi {
       deps.logger,
     );
     this.places = new NodeLocalities([...deps.nodes, deps.self]);
+    this.events = peerEventsOf({
+      ...{ ...deps, replica: this, presence: this.#presence },
+      member: () => this.#member,
+      serving: () => this.#serving(),
+    });
     deps.diskSpace.onChange(() => this.#notifyChange());
   }
 
   readonly places: NodeLocalities;
 
   /** Callbacks for the network. */
-  readonly events: PeerEvents = {
-    received: (messages) => {
-      this.#member?.received(messages);
-      for (const message of messages) this.requests.received(message);
-    },
-    connected: (peer, { name, readsLevel, zone, region, isReadReplica }, address) => {
-      this.places.announced({ name, zone, region });
-      this.#presence.connected(peer, readsLevel, address, isReadReplica);
-      this.#member?.peerConnected(peer);
-      this.#noteConnection(name, "member connected");
-    },
-    disconnected: (peer) => {
-      this.#presence.disconnected(peer);
-      this.requests.disconnected(peer);
-      this.#member?.peerDisconnected(peer);
-      const { profiles = [] } = this.#member?.core.status().membership ?? {};
-      const name = profiles.find(({ id }) => id === peer)?.name;
-      if (name !== undefined) this.#noteConnection(name, "lost the connection to a member");
-    },
-    gone: (peer) => this.#member?.peerGone(peer),
-    identityRequested: (caller) => {
-      if (caller.clusterId === undefined) this.#member?.admin.joinRequests.received(caller);
-      if (caller.problem !== undefined) this.#noteProblem(caller.name, caller.problem);
-      // The caller gives up after an election timeout.
-      const deadline = this.#deps.clock.now() + this.#deps.options.raft.electionTimeoutMs / 2;
-      return confirmMembership(caller, this.identity(), () => this.barrier({ deadline }));
-    },
-    snapshotRequested: (request) =>
-      this.#serving()?.snapshotRequested(request) ??
-      Promise.resolve({ kind: "gone", reason: "this member is not running" }),
-  };
+  readonly events: PeerEvents;
 
   /**
    * Changes options while the replica runs. All its parts share one object with the options, and
@@ -415,27 +386,6 @@ export class Replica implements ReplicaApi {
   get hasPendingWrites(): boolean {
     const member = this.#member;
     return member !== undefined && member.session.openBytes + member.proposer.pendingBytes > 0;
-  }
-
-  /** The leader needs its connections to all members. Other nodes log theirs without an event. */
-  #noteConnection(peer: string, message: string): void {
-    if (this.#member?.core.isLeader) {
-      this.#deps.logger.info({ event: "connection", peer }, message);
-    }
-  }
-
-  /**
-   * Logs why another member takes no part in the cluster, because operators may not see that node's
-   * logs.
-   */
-  #noteProblem(name: string, problem: string): void {
-    const { profiles = [] } = this.#member?.core.status().membership ?? {};
-    const member = profiles.find((profile) => profile.name === name);
-    if (member === undefined || !this.#presence.reportedProblem(member.id, problem)) return;
-    this.#deps.logger.error(
-      { event: "member", peer: name, problem },
-      "another member is not participating in the cluster",
-    );
   }
 
   #notServingCause(leader: MemberId | undefined): string | undefined {

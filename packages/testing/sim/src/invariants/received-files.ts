@@ -13,11 +13,12 @@ export function valueFilesOn({ disk }: Machine): readonly string[] {
 /** Checks that a snapshot that a node has accepted has only intact value records (I69). */
 export function checkReceivedFiles(machine: Machine): void {
   for (const path of valueFilesOn(machine)) {
-    const file = Buffer.from(machine.disk.read(path));
+    const file = machine.disk.read(path);
+    const fields = new DataView(file.buffer, file.byteOffset, file.length);
     for (let at = 0; at < file.length; ) {
-      const end = at + 8 < file.length ? at + file.readUInt32BE(at + 4) : at;
+      const end = at + 8 < file.length ? at + fields.getUint32(at + 4) : at;
       const isIntact =
-        end > at && end <= file.length && file.readUInt32BE(at) === crc32c(file, at + 4, end);
+        end > at && end <= file.length && fields.getUint32(at) === crc32c(file, at + 4, end);
       ensure(isIntact, "I69", () => `${machine.name} accepted ${path}, corrupted at ${at}`);
       at = end;
     }
