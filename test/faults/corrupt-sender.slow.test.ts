@@ -1,16 +1,19 @@
-import { open, readdir } from "node:fs/promises";
+import { randomBytes } from "node:crypto";
+import { open, readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { connect } from "@holdfast/client";
 import { eventually, startCluster } from "@holdfast/testkit";
 import { expect, test } from "vitest";
+import { operate } from "../operations/operator.ts";
 import { untilAllCaughtUp } from "../support/shared-cluster.ts";
-import { fillForSnapshot } from "../support/slow-snapshot.ts";
+import { fillForSnapshot, SLOW_SNAPSHOTS } from "../support/slow-snapshot.ts";
+import { GatewayClient } from "./gateway-client.ts";
 import { roles } from "./networked-cluster.ts";
 
 test("a wiped node gets its data from the other voter if the leader's files are corrupted", async () => {
-  await using cluster = await startCluster();
+  await using cluster = await startCluster({ limits: SLOW_SNAPSHOTS });
   await using store = await cluster.connect({ callTimeoutMs: 60_000 });
-  await fillForSnapshot(store, 3);
+  await fillForSnapshot(store, 5);
   const before = await store.range({ prefix: "large/" });
   const { leader, follower } = await roles(cluster);
   await follower.kill();
@@ -23,10 +26,16 @@ test("a wiped node gets its data from the other voter if the leader's files are 
   const file = await open(join(state, name), "r+");
   await file.write("corrupted", 1_000).finally(() => file.close());
 
+  await using local = await connect(leader.client, { limits: { addressesMax: 1 } });
+  await using watch = local.watch("meanwhile");
+  await watch.startRevision;
+
   await follower.start();
 
   await leader.untilLogged("voting until the quorum can spare it");
-  await store.put("meanwhile", "");
+  await local.put("meanwhile", "", { timeoutMs: 20_000 });
+  expect((await watch.next()).value?.key).toBe("meanwhile");
+  expect(await leader.logs()).not.toContain("replica stopped");
   await leader.untilLogged("replica stopped");
   await untilAllCaughtUp(cluster);
   for (const node of [follower, leader]) {
@@ -36,4 +45,30 @@ test("a wiped node gets its data from the other voter if the leader's files are 
       expect(Buffer.from(entry.value).equals(found?.value ?? Buffer.alloc(0))).toBe(true);
     }
   }
+});
+
+test("the only voter sends its rows if a deleted value is corrupted", async () => {
+  await using cluster = await startCluster({ nodes: 1 });
+  await using store = await cluster.connect({ callTimeoutMs: 60_000 });
+  const deleted = randomBytes(64 * 1024);
+  await store.put("deleted", deleted);
+  await fillForSnapshot(store, 3);
+  await store.delete("deleted");
+  const leader = cluster.node("n1");
+  const { revision } = await store.put("last", "");
+  await new GatewayClient(leader).call("kv/compaction", { revision, physical: true });
+  await leader.stop();
+  const path = join(leader.data, "state.1", "000001.values");
+  const at = (await readFile(path)).indexOf(deleted.subarray(5_000, 5_016));
+  const file = await open(path, "r+");
+  await file.write("corrupted", at).finally(() => file.close());
+  await leader.start();
+
+  const node = await cluster.addNode();
+  await operate(cluster, "member", "add", node.id, "--peer", node.peer);
+  await node.start();
+
+  await node.untilLogged("state installed");
+  expect(await leader.logs()).toContain("a file is corrupted; sending rows");
+  await store.put("afterwards", "");
 });

@@ -65,6 +65,20 @@ export class CheckpointVerifier {
     }
   }
 
+  /**
+   * Verifies only the blocks of the tables, as the scrub does.
+   *
+   * @throws {StateCorruptError}
+   */
+  async verifyTableBlocks(files: readonly CheckpointFile[]): Promise<void> {
+    try {
+      for (const file of files)
+        if (file.name.endsWith(".ldb")) await checkTableFile(file, this.#pace);
+    } catch (error) {
+      throw toStorageError(error, this.#path);
+    }
+  }
+
   async #verifyValues(file: CheckpointFile): Promise<void> {
     const fingerprints: number[] = [];
     for (let offset = 0, stepBytes = STEP_BYTES; offset < file.bytes; ) {

@@ -83,7 +83,7 @@ export class SystemGroup {
 
   /** Whether the replica has failed, and no later one has caught up yet. */
   get isRecovering(): boolean {
-    if (this.isAbsent) return true;
+    if (this.isAbsent || this.replica.isVotingOnly) return true;
     if (!this.#wasAbsent || this.replica.isServing) return false;
     // A removed member does not recover.
     return this.replica.status().role !== "stopped";

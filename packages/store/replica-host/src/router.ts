@@ -117,7 +117,7 @@ interface RouterDeps {
 export class Router {
   readonly #parts: RouterDeps;
   readonly #host: KeyspaceHost;
-  /** The replicas that join or leave their group, while other nodes serve their clients. */
+  /** The replicas that join, leave or only vote, while other nodes serve their clients. */
   readonly #moving = new WeakSet<OpenReplica>();
   /** Only for the replicas whose mode is not `local`. */
   readonly #modes = new WeakMap<OpenReplica, ServingMode>();
@@ -263,6 +263,7 @@ export class Router {
    * when its move begins.
    */
   #review(open: OpenReplica): void {
+    if (open.replica.isVotingOnly) return this.#moving.has(open) ? undefined : this.#move(open);
     const nodes = this.#parts.keyspaces.find(open.name)?.nodes;
     if (nodes === undefined) return;
     const { name: self, memberId, role, membership } = open.replica.status();
@@ -270,7 +271,10 @@ export class Router {
       !nodes.includes(self) || membership.promotions.some(({ replaces }) => replaces === memberId);
     this.#moving.delete(open);
     if (!isLeaving && role !== "learner") return;
-    if (!this.#route(open.name).some((node) => nodes.includes(node))) return;
+    if (this.#route(open.name).some((node) => nodes.includes(node))) this.#move(open);
+  }
+
+  #move(open: OpenReplica): void {
     this.#moving.add(open);
     for (const listener of this.#moveListeners) listener(open);
   }

@@ -174,9 +174,7 @@ export class Member {
     });
     this.#logReader = new LogReader(context, this.core, raft, deps.log);
     this.state = new ActiveState(files, {
-      ...shared,
-      log: this.#logReader,
-      proposer: this.proposer,
+      ...{ ...shared, log: this.#logReader, proposer: this.proposer },
       advanced: (index) => this.#advanced(index),
       replaced: () => this.#stateReplaced(),
     });

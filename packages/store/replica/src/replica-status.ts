@@ -27,6 +27,7 @@ interface KnownStatus
   readonly life: Lifecycle;
   /** Whether the node has the data of another cluster than the other nodes. */
   readonly isForeign: boolean;
+  readonly isVotingOnly: boolean;
 }
 
 /**
@@ -77,7 +78,7 @@ export function replicaStatus(
     isDiskLow: member?.diskSpace.isLow === true,
     stateAgeMs: member?.stateAge.ageMs(member.state.applied) ?? Number.POSITIVE_INFINITY,
     walPendingMs: applied.walPendingMs,
-    hasJoined: member?.hasJoined === true && !isForeign,
+    hasJoined: member?.hasJoined === true && !isForeign && !known.isVotingOnly,
     electionTimeoutMs: options.raft.electionTimeoutMs,
   };
 }

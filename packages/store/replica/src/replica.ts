@@ -353,6 +353,7 @@ export class Replica implements ReplicaApi {
       notServingReason: this.#notServingCause(isMember ? raft.leader : undefined),
       peerProblems: raft === undefined ? [] : this.#presence.problemsOf(raft.membership),
       isForeign: this.#foreignReason !== undefined,
+      isVotingOnly: this.isVotingOnly,
       lacksQuorum:
         raft !== undefined &&
         raft.leader === undefined &&
@@ -380,6 +381,11 @@ export class Replica implements ReplicaApi {
   /** Whether the replica runs, and has the data from before it became a member. */
   get isServing(): boolean {
     return this.#serving()?.hasJoined === true;
+  }
+
+  /** Whether the state is corrupted, and the member stays only because the quorum needs it. */
+  get isVotingOnly(): boolean {
+    return this.#corruptReason !== undefined && !this.#life.hasEnded;
   }
 
   /** Whether an operation that this replica has accepted has no result yet. */

@@ -71,6 +71,7 @@ export class SnapshotFixture {
     const shared = { clock: time, eventLoop: time, logger: silentLogger, observe, nameOf: String };
     this.server = new SnapshotServer({
       ...shared,
+      self: LEADER,
       chunksMax: 4,
       options: this.options,
       pace: { checkpoints: pace, rows: pace },

@@ -121,6 +121,12 @@ test("a corrupted leader lets the other voter send, and is rebuilt afterwards", 
   await cluster.until(() => progressOf(receiver)?.peer === other.name);
 
   expect([leader.storeId, leader.process?.replica?.isServing]).toEqual([storeId, false]);
+  // A restart would lose its vote, and so would giving up during a short absence of the other.
+  const alive = leader.process?.services?.health.checkAlive();
+  expect(await cluster.call(Promise.resolve(alive))).toBeUndefined();
+  cluster.turnOff(other, false);
+  await cluster.run(5_000);
+  cluster.start(other);
   await cluster.until(() => leader.storeId !== storeId);
   await expectHealed();
 });

@@ -4,9 +4,7 @@ import { isCritical } from "../membership/critical-node.ts";
 
 /** How long a member with a corrupted state keeps voting, in ms. Its log grows meanwhile. */
 export const DEFERRED_REBUILD_MS_MAX: Millis = 3_600_000;
-/** How often it tries to hand its leadership to another voter. */
-export const DEFERRED_TRANSFERS_MAX = 10;
-const CHECK_MS = 250;
+const CHECK_MS = 500;
 
 /**
  * Keeps a member whose applied state is corrupted in the quorum, until the others have one without
@@ -19,7 +17,6 @@ export class DeferredRebuild {
   readonly #rebuild: () => void;
   readonly #task: RepeatedTask;
   readonly #until: Millis;
-  #transfers = 0;
 
   /** @param rebuild Stops the member. */
   constructor(member: Member, isConnected: (member: MemberId) => boolean, rebuild: () => void) {
@@ -31,10 +28,10 @@ export class DeferredRebuild {
     this.#task = new RepeatedTask(clock, () => this.#check());
   }
 
-  /** Whether another voter could lead, but only with this member's vote. */
+  /** Whether another voter could lead, now or when it returns, but only with this member's vote. */
   get isNeeded(): boolean {
     const { id, membership, membershipIndex, commit } = this.#member.core.status();
-    const hasPeer = membership.voters.some((voter) => voter !== id && this.#isConnected(voter));
+    const hasPeer = membership.voters.some((voter) => voter !== id);
     return hasPeer && (membershipIndex > commit || isCritical(id, membership, this.#isConnected));
   }
 
@@ -47,11 +44,8 @@ export class DeferredRebuild {
   }
 
   async #check(): Promise<Millis | undefined> {
-    const { core, admin, context } = this.#member;
-    const isExhausted =
-      context.clock.now() >= this.#until ||
-      (core.isLeader && ++this.#transfers > DEFERRED_TRANSFERS_MAX);
-    if (isExhausted || !this.isNeeded) return void this.#rebuild();
+    const { admin, context } = this.#member;
+    if (context.clock.now() >= this.#until || !this.isNeeded) return void this.#rebuild();
     await admin.transferBeforeStop(2 * context.electionTimeoutMs);
     return CHECK_MS;
   }

@@ -1,12 +1,18 @@
 import type { Member } from "../member.ts";
 import { confirmMembership } from "../membership/removal.ts";
-import type { PeerEvents } from "../ports/peer-network.ts";
-import type { Replica } from "../replica.ts";
+import type { PeerEvents, PeerIdentity } from "../ports/peer-network.ts";
+import type { ReplicaApi } from "../replica-api.ts";
 import type { ReplicaDeps } from "../replica-options.ts";
+import type { NodeLocalities } from "./node-localities.ts";
 import type { PeerPresence } from "./peer-presence.ts";
+import type { PeerRequests } from "./peer-requests.ts";
 
 interface PeerEventsDeps extends Pick<ReplicaDeps, "clock" | "logger" | "options"> {
-  readonly replica: Pick<Replica, "requests" | "places" | "identity" | "barrier">;
+  readonly replica: Pick<ReplicaApi, "barrier"> & {
+    readonly requests: PeerRequests;
+    readonly places: NodeLocalities;
+    identity(): PeerIdentity;
+  };
   readonly presence: PeerPresence;
   /** `undefined` until the replica has opened its state. */
   member(): Member | undefined;

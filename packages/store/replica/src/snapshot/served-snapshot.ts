@@ -1,4 +1,4 @@
-import type { EventLoop, Millis } from "@holdfast/base";
+import { type CorruptStoreError, corruptionIn, type EventLoop, type Millis } from "@holdfast/base";
 import type { EntryId, Epoch } from "@holdfast/raft";
 import {
   type Checkpoint,
@@ -35,7 +35,7 @@ export class ServedSnapshot {
   readonly #deps: ServedSnapshotDeps;
   readonly #reader: CheckpointReader | RepeatingRowReader;
   #reading: Promise<unknown> = Promise.resolve();
-  #verifying: Promise<void> | undefined;
+  #verifying: Promise<CorruptStoreError | undefined> | undefined;
   #isClosed = false;
 
   constructor(deps: ServedSnapshotDeps, openedAt: Millis) {
@@ -76,21 +76,30 @@ export class ServedSnapshot {
   }
 
   /**
-   * Verifies the files once, and reads no chunk meanwhile. Rows are verified as they are read.
+   * Verifies the files once, and reads no chunk meanwhile. Resolves with any corruption that the
+   * row stream would either skip or detect, for example in a deleted value.
    *
-   * @throws {import("@holdfast/storage").StateCorruptError}
+   * @throws {import("@holdfast/storage").StateCorruptError} for a table block, which can hide rows.
    */
-  verify(): Promise<void> {
+  verify(): Promise<CorruptStoreError | undefined> {
     this.#verifying ??= this.#inTurn(async () => {
       const { checkpoint, pace, eventLoop } = this.#deps;
-      if (checkpoint === undefined || this.#isClosed) return;
+      if (checkpoint === undefined || this.#isClosed) return undefined;
       const verifier = new CheckpointVerifier(checkpoint.path, async (bytes) => {
         await pace(bytes);
         await eventLoop.next();
         if (this.#isClosed) throw new Error("the snapshot was closed");
       });
-      for (const file of checkpoint.files) await verifier.verifyFile(file);
-      await verifier.verifyPointers(checkpoint.snapshot);
+      try {
+        for (const file of checkpoint.files) await verifier.verifyFile(file);
+        await verifier.verifyPointers(checkpoint.snapshot);
+        return undefined;
+      } catch (error) {
+        const corruption = corruptionIn(error);
+        if (corruption === undefined) throw error;
+        await verifier.verifyTableBlocks(checkpoint.files);
+        return corruption;
+      }
     });
     return this.#verifying;
   }

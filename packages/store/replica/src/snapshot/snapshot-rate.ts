@@ -6,7 +6,9 @@ import type { ReplicaOptions } from "../replica-options.ts";
  * per second (decision 11).
  */
 export const YIELDING_BYTES_PER_SECOND: number = 12 * 1024 * 1024;
-/** Clients are active if the node has this many reads and entries in a period. Probes have fewer. */
+/**
+ * Clients are active if the node has this many reads and entries in a period. Probes have fewer.
+ */
 const ACTIVE_REQUESTS_MIN = 5;
 const PERIOD_MS = 250;
 /** How often the rate of checkpoints is doubled from the lowest one: at first, and at most. */

@@ -32,6 +32,7 @@ test("no snapshot is opened while the engine is being reopened", async () => {
   const engine = await reopeningEngine(time);
   const opened: unknown[] = [];
   const server = new SnapshotServer({
+    self: 1 as MemberId,
     clock: time,
     eventLoop: time,
     logger: silentLogger,

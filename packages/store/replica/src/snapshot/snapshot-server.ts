@@ -1,6 +1,7 @@
 import {
   type Cancel,
   type Clock,
+  type CorruptStoreError,
   corruptionIn,
   type EventLoop,
   FIFTH_LEVEL,
@@ -14,6 +15,7 @@ import { type EntryId, isVoter, type RaftStatus, type SnapshotWanted } from "@ho
 import type { Checkpoint, Engine, EngineSnapshot } from "@holdfast/storage";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { AbortScope } from "../disk-space/space-remedies.ts";
+import { isCritical } from "../membership/critical-node.ts";
 import type { SnapshotObserver, SnapshotProgress } from "../ports/observers.ts";
 import type { SnapshotReply, SnapshotRequest } from "../ports/peer-messages.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
@@ -21,6 +23,7 @@ import { ServedSnapshot, type ServedSnapshotDeps } from "./served-snapshot.ts";
 import { loadApplied, readApplied } from "./state-meta.ts";
 
 export interface SnapshotServerDeps {
+  readonly self: MemberId;
   readonly clock: Clock;
   readonly eventLoop: EventLoop;
   readonly logger: Logger;
@@ -74,6 +77,8 @@ export class SnapshotServer {
   readonly #transfers = new Map<MemberId, Transfer>();
   /** The latest request of the core for each peer whose checkpoint is being taken. */
   readonly #opening = new Map<MemberId, SnapshotWanted>();
+  /** An engine whose files have failed their verification. */
+  #corruptEngine: Engine | undefined;
   #closing: Promise<unknown> = Promise.resolve();
   #cancelCheck: Cancel | undefined;
 
@@ -91,7 +96,8 @@ export class SnapshotServer {
     this.#opening.delete(wanted.peer);
     // The core asks again later.
     if (!this.#makeRoom() || engine().isReopening === true) return this.#opened(wanted, undefined);
-    const sendsFiles = core.status().membership.clusterVersion >= FIFTH_LEVEL;
+    const sendsFiles =
+      core.status().membership.clusterVersion >= FIFTH_LEVEL && engine() !== this.#corruptEngine;
     const taking = sendsFiles ? engine().checkpoint?.() : undefined;
     if (taking === undefined) return this.#offerRows(wanted);
     this.#opening.set(wanted.peer, wanted);
@@ -246,11 +252,25 @@ export class SnapshotServer {
    */
   #verify(transfer: Transfer): SnapshotReply {
     transfer.logger.warn({}, "a peer has received corrupted files; verifying the local ones");
-    transfer.snapshot.verify().catch((failure: unknown) => {
-      const isOpen = this.#transfers.get(transfer.peer) === transfer;
-      if (isOpen || corruptionIn(failure) !== undefined) this.#failed(transfer, failure);
-    });
+    transfer.snapshot.verify().then(
+      (corruption) => corruption && this.#foundCorruption(transfer, corruption),
+      (failure: unknown) => {
+        const isOpen = this.#transfers.get(transfer.peer) === transfer;
+        if (isOpen || corruptionIn(failure) !== undefined) this.#failed(transfer, failure);
+      },
+    );
     return gone("its files are being verified");
+  }
+
+  /** The live rows may be intact, and a cluster that needs this member may have no other copy. */
+  #foundCorruption(transfer: Transfer, corruption: CorruptStoreError): void {
+    const { self, core, engine } = this.#deps;
+    const { membership, peers } = core.status();
+    const isLive = (member: MemberId) => peers.some((peer) => peer.id === member && peer.isLive);
+    if (!isCritical(self, membership, isLive)) return this.#failed(transfer, corruption);
+    transfer.logger.error({ failure: corruption.message }, "a file is corrupted; sending rows");
+    this.#corruptEngine = engine();
+    if (this.#transfers.get(transfer.peer) === transfer) this.#end(transfer.peer);
   }
 
   #failed(transfer: Transfer, failure: unknown): void {
