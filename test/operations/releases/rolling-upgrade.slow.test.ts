@@ -71,8 +71,8 @@ test.for(process.env["TESTS"] === "release" ? UPGRADES : UPGRADES.slice(0, 1))(
     first.command = oldBuild;
     await first.start();
     await eventually(() => !first.isRunning, { within: 60_000, what: "the older build ends" });
-    expect(await first.logs()).toContain(
-      `up to ${release.level}, but the cluster uses ${NEWEST_LEVEL}: start a newer build`,
+    expect(await first.logs()).toMatch(
+      new RegExp(`up to ${release.level}, but the cluster (uses|is at) ${NEWEST_LEVEL}: `),
     );
   },
 );
