@@ -156,6 +156,7 @@ async function runWithLimits(cluster: SimulatedCluster): Promise<void> {
   cluster.keyspaces?.stopClients();
   await requireCallsToEnd(cluster);
   await phases.requireWayBack();
+  phases.enlargeDisks();
   await phases.requireLastingKeys();
   await requireEqualStates(cluster);
   for (const { clients } of [cluster, ...(cluster.keyspaces?.tenants.values() ?? [])])

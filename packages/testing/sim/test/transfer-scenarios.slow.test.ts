@@ -108,6 +108,20 @@ test("a receiver writes no file until its disk has room for all", async () => {
   await expectHealed();
 });
 
+test("a receiver that lacks disk space is offered newer snapshots, which may be smaller", async () => {
+  const { cluster, leader, receiver } = await start({ diskBytes: 20_000_000 });
+  cluster.wipe(receiver);
+  await cluster.until(() => progressOf(receiver) !== undefined);
+  receiver.disk.foreignBytes += receiver.disk.freeBytes - 5_000;
+  await cluster.run(2_000);
+  const { totalBytes = 0 } = progressOf(leader) ?? {};
+
+  await cluster.call(cluster.connect().put("later", ""));
+
+  expect(totalBytes).toBeGreaterThan(0);
+  await cluster.until(() => (progressOf(leader)?.totalBytes ?? totalBytes) !== totalBytes);
+});
+
 test("a corrupted leader lets the other voter send, and is rebuilt afterwards", async () => {
   const { cluster, leader, receiver, other, expectHealed } = await start();
   const { storeId } = leader;

@@ -3,7 +3,7 @@ import type { Member } from "../member.ts";
 import { isCritical } from "../membership/critical-node.ts";
 
 /** How long a member with a corrupted state keeps voting, in ms. Its log grows meanwhile. */
-export const DEFERRED_REBUILD_MS_MAX: Millis = 3_600_000;
+const DEFERRED_REBUILD_MS_MAX = 3_600_000;
 const CHECK_MS = 500;
 
 /**

@@ -32,6 +32,7 @@ export class ServedSnapshot {
   readonly last: EntryId;
   /** When the snapshot was opened, or a chunk was last requested or returned. */
   usedAt: Millis;
+  isVerifying = false;
   readonly #deps: ServedSnapshotDeps;
   readonly #reader: CheckpointReader | RepeatingRowReader;
   #reading: Promise<unknown> = Promise.resolve();
@@ -82,6 +83,7 @@ export class ServedSnapshot {
    * @throws {import("@holdfast/storage").StateCorruptError} for a table block, which can hide rows.
    */
   verify(): Promise<CorruptStoreError | undefined> {
+    this.isVerifying ||= this.#verifying === undefined;
     this.#verifying ??= this.#inTurn(async () => {
       const { checkpoint, pace, eventLoop } = this.#deps;
       if (checkpoint === undefined || this.#isClosed) return undefined;
@@ -100,6 +102,8 @@ export class ServedSnapshot {
         await verifier.verifyTableBlocks(checkpoint.files);
         return corruption;
       }
+    }).finally(() => {
+      this.isVerifying = false;
     });
     return this.#verifying;
   }

@@ -57,6 +57,8 @@ export const SERVED_IDLE_MS = 60_000;
  * fetches one sends a request at least every 5 s.
  */
 export const SERVED_YIELDS_MS = 15_000;
+/** A peer that starts again after this time gets a new snapshot, in ms. */
+const REOFFER_MS = 10_000;
 const CHECK_EVERY_MS = 5_000;
 
 interface Transfer {
@@ -182,6 +184,10 @@ export class SnapshotServer {
     }
     snapshot.usedAt = this.#deps.clock.now();
     if (request.isCorrupt === true) return this.#verify(transfer);
+    if (sequence === 0 && this.#isOutdated(transfer)) {
+      this.#end(from);
+      return gone("a newer snapshot will be offered");
+    }
     this.#noteStart(transfer);
     try {
       const chunk = await snapshot.chunk(sequence);
@@ -312,6 +318,13 @@ export class SnapshotServer {
     const [oldest] = idle.sort((a, b) => a.snapshot.usedAt - b.snapshot.usedAt);
     if (oldest !== undefined) this.#end(oldest.peer);
     return oldest !== undefined;
+  }
+
+  /** A peer that starts again may have lacked disk space, and a newer snapshot may be smaller. */
+  #isOutdated({ snapshot, startedAt = Number.POSITIVE_INFINITY }: Transfer): boolean {
+    const { clock, core } = this.#deps;
+    if (snapshot.isVerifying || clock.now() - startedAt < REOFFER_MS) return false;
+    return core.status().commit > snapshot.last.index;
   }
 
   #noteStart(transfer: Transfer): void {

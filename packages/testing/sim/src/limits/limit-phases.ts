@@ -109,6 +109,11 @@ export class LimitPhases {
     );
   }
 
+  /** A member that needs a snapshot waits until its disk has room for it beside the old state. */
+  enlargeDisks(): void {
+    for (const { disk } of this.#cluster.machines) disk.foreignBytes = -disk.volumeBytes;
+  }
+
   /** One wrong clock ends no key early (I63). */
   async requireLastingKeys(): Promise<void> {
     const client = this.#connect();
