@@ -1,5 +1,4 @@
 import { execFile } from "node:child_process";
-import { constants, setPriority } from "node:os";
 import { setTimeout as pause } from "node:timers/promises";
 import { promisify } from "node:util";
 import { type Cluster, startCluster } from "@holdfast/testkit";
@@ -9,7 +8,6 @@ import { count, type Shown } from "../practice.ts";
 
 const TENANTS = 10;
 const PER_SECOND = 10;
-const WARM_UP_MS = 3000;
 const MEASURED_SECONDS = 6;
 /**
  * Calm and flood take turns, so that a change in the machine's speed affects both. In a single
@@ -33,8 +31,10 @@ export async function tenants(print: (line: string) => void): Promise<Shown> {
   const noisy = await quiet.add("noisy", { requestsPerSecond: RATE_LIMIT });
   await quiet.addWriting(TENANTS, PER_SECOND);
   const recent = (): number[] => quiet.durations(performance.now() - 1000 * MEASURED_SECONDS);
-  await pause(WARM_UP_MS);
   print(`one tenant floods its keyspace, whose limit is ${count(RATE_LIMIT)} requests per second`);
+  // Not measured: V8 compiles the code of all nodes meanwhile, which doubles their CPU time, and
+  // the leaders of the new keyspaces are still being rebalanced.
+  await flood(cluster, noisy);
   const alone: number[] = [];
   const flooded: number[] = [];
   let perSecond = 0;
@@ -74,7 +74,7 @@ export async function tenants(print: (line: string) => void): Promise<Shown> {
 async function flood({ endpoints, nodes }: Cluster, keyspace: string): Promise<number> {
   const load = [`--seconds=${MEASURED_SECONDS}`, `--in-flight=${FLOOD_IN_FLIGHT}`];
   const target = [`--endpoints=${endpoints.join(",")}`, `--keyspace=${keyspace}`];
-  const flooding = promisify(execFile)(process.execPath, [
+  const { stdout } = await promisify(execFile)(process.execPath, [
     nodes[0]?.command ?? "",
     "cluster",
     "bench",
@@ -82,9 +82,5 @@ async function flood({ endpoints, nodes }: Cluster, keyspace: string): Promise<n
     ...load,
     ...target,
   ]);
-  // A real tenant has its own machine, so only the load that it causes on the nodes should count.
-  if (flooding.child.pid !== undefined)
-    setPriority(flooding.child.pid, constants.priority.PRIORITY_LOW);
-  const { stdout } = await flooding;
   return Number.parseInt(stdout.replaceAll(",", ""), 10);
 }
