@@ -2,7 +2,6 @@
 // names.
 import { type LoadHook, register } from "node:module";
 import { isMainThread } from "node:worker_threads";
-import { MUTANTS } from "../mutants/catalogue.ts";
 import { type Mutant, mutated } from "../mutants/mutant.ts";
 
 const PACKAGES = new URL("../../../../", import.meta.url);
@@ -12,6 +11,8 @@ let mutant: Mutant | undefined;
 // Hooks run in a thread of their own, which loads this file again.
 if (isMainThread) register(import.meta.url);
 else {
+  // The main thread must not load the catalogue yet: its imports would escape the hook.
+  const { MUTANTS } = await import("../mutants/catalogue.ts");
   const { HOLDFAST_SIM_MUTANT: name } = process.env;
   mutant = MUTANTS.find((one) => one.name === name);
   if (mutant === undefined) throw new Error(`there is no mutant "${name}"`);

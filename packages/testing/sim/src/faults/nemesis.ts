@@ -11,11 +11,15 @@ import { type FaultKind, NEXT_LEVEL } from "../plan/plan.ts";
 import type { Retries } from "../retries.ts";
 import type { SimulatedCluster } from "../simulated-cluster.ts";
 import { formatMs } from "../trace.ts";
+import { Violation } from "../violation.ts";
 import { KeyspaceOperator } from "./keyspace-operator.ts";
 import { Operator } from "./operator.ts";
 
 /** The pause between two restores during the faults, in ms. */
 const RESTORE_EVERY_MS = 4_000;
+/** A node that is sent corrupted files discards at most this many snapshots in this time, in ms. */
+const DISCARDED_MAX = 4;
+const CORRUPT_SENDER_MS = 10_000;
 
 /** Causes random faults. Named after Jepsen's fault injector. */
 export class Nemesis {
@@ -333,7 +337,7 @@ export class Nemesis {
   #corruptSender(dice: Dice): void {
     const cluster = this.#cluster;
     const leader = leaderOf(cluster.machines);
-    const path = leader && dice.pick(valueFilesOn(leader).slice(0, -1));
+    const path = leader && dice.pick(valueFilesOn(leader));
     const isSoleDamage = !cluster.machines.some(({ isDamaged }) => isDamaged);
     if (leader === undefined || path === undefined || !this.#canLoseStore() || !isSoleDamage)
       return;
@@ -346,9 +350,25 @@ export class Nemesis {
     );
     follower.wiped = true;
     cluster.wipe(follower);
+    // Cancels its restart.
+    follower.lives++;
     leader.isDamaged = true;
     // A leader that has not noticed the loss yet would stop at once, and leave no quorum.
-    cluster.timeline.after(cluster.plan.raft.electionTimeoutMs, () => leader.disk.flipByte(path));
+    cluster.timeline.after(cluster.plan.raft.electionTimeoutMs, () => {
+      leader.disk.flipByte(path);
+      cluster.start(follower);
+      this.#expectIntactSnapshot(follower);
+    });
+  }
+
+  /** Without other faults, a sender finds its corruption after the first report (I69). */
+  #expectIntactSnapshot(receiver: Machine): void {
+    const { process, name } = receiver;
+    this.#cluster.timeline.after(CORRUPT_SENDER_MS, () => {
+      const discarded = process?.discardedSnapshots ?? 0;
+      if (discarded > DISCARDED_MAX)
+        this.#cluster.fail(new Violation("I69", `${name} has discarded ${discarded} snapshots`));
+    });
   }
 
   /**

@@ -181,6 +181,8 @@ export class Process {
   readonly host: NodeDeps;
   /** `undefined` while the log is being opened. Then the ports are closed. */
   node: Node | undefined;
+  /** The number of snapshots that it has received only in part, or rejected. */
+  discardedSnapshots = 0;
   readonly #deps: ProcessDeps;
   #isStopping = false;
 
@@ -217,8 +219,9 @@ export class Process {
       },
       backups: deps.backupsOf(time),
       observerOf: (keyspace) => ({
-        snapshotEnded: ({ direction, isComplete }) => {
+        snapshotEnded: ({ direction, isComplete, bytes }) => {
           if (direction === "received" && isComplete) deps.snapshotReceived?.(keyspace);
+          else if (direction === "received" && bytes > 0) this.discardedSnapshots++;
         },
       }),
     };

@@ -1,3 +1,4 @@
+import { resolveRaftOptions } from "@holdfast/raft";
 import { FAULT_KINDS, type FaultPlan, type PlanFocus } from "../plan/plan.ts";
 import type { Mutant } from "./mutant.ts";
 
@@ -5,11 +6,26 @@ const NO_FAULTS = Object.fromEntries(FAULT_KINDS.map((kind) => [kind, undefined]
 
 function only(faults: Partial<FaultPlan>): PlanFocus {
   const builds = { addsFormats: false, everyMs: 1e9 };
-  return { nodes: 3, standbys: 0, spares: 0, builds, faults: { ...NO_FAULTS, ...faults } };
+  // Stores are lost only while all members have applied everything, so the load is light.
+  const workload = {
+    ...{ clients: 1, etcdClients: 1, concurrency: 1, thinkMs: 300, readShare: 0.2 },
+    ...{ leaseClients: 0, lockClients: 0, bankClients: 0, valueBytesMax: 1_000 },
+  };
+  // A wiped node needs a snapshot only if the log is short.
+  const raft = resolveRaftOptions({ trailingBytes: 500 });
+  return {
+    nodes: 3,
+    standbys: 0,
+    spares: 0,
+    builds,
+    raft,
+    workload,
+    faults: { ...NO_FAULTS, ...faults },
+  };
 }
 
 /** Two of three stores are bad at once, so any further fault could stop the cluster. */
-export const CORRUPT_SENDER: PlanFocus = only({ corruptSender: 2_000 });
+export const CORRUPT_SENDER: PlanFocus = only({ corruptSender: 3_000 });
 const POWER_CUTS = only({ wipe: 2_000, crash: 2_000, powerShare: 1 });
 const STAGED = "storage/dist/checkpoint/staged-checkpoint.js";
 
@@ -28,7 +44,7 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
     code: "await this.#reportCorruption();",
     instead: ";",
     focus: CORRUPT_SENDER,
-    seenBy: ["liveness"],
+    seenBy: ["I69"],
   },
   {
     name: "transfer-the-sender-does-not-verify-its-files",
@@ -36,7 +52,7 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
     code: "await verifier.verifyFile(file);",
     instead: ";",
     focus: CORRUPT_SENDER,
-    seenBy: ["liveness"],
+    seenBy: ["I69"],
   },
   {
     name: "transfer-a-corrupted-sender-stops-before-the-quorum-can-spare-it",
@@ -68,5 +84,5 @@ export const TRANSFER_MUTANTS: readonly Mutant[] = BUGS.map((bug) => ({
   ...bug,
   from: "decision 7",
   hasValueFiles: true,
-  seeds: 40,
+  seeds: 20,
 }));

@@ -333,6 +333,7 @@ export interface PlanFocus {
   readonly hasLeaderZone?: boolean;
   readonly underWayMax?: number;
   readonly sessionIdleMs?: Millis;
+  readonly raft?: Partial<RaftOptions>;
   readonly faults?: Partial<FaultPlan>;
   readonly workload?: Partial<WorkloadPlan>;
   readonly backup?: Partial<BackupPlan>;
@@ -351,6 +352,7 @@ export function focused(plan: Plan, focus: PlanFocus): Plan {
     procedures: focus.procedures ?? plan.procedures,
     pressures: focus.pressures ?? plan.pressures,
     grayFault: focus.grayFault ?? plan.grayFault,
+    raft: { ...plan.raft, ...focus.raft },
     faults: { ...plan.faults, ...faults },
     workload: { ...plan.workload, ...workload },
     backup: { ...plan.backup, ...focus.backup },
