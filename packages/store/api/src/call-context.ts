@@ -113,6 +113,10 @@ export class ReplicaCalls {
     };
   }
 
+  get electionTimeoutMs(): number {
+    return this.#replica.status().electionTimeoutMs;
+  }
+
   /** Returns the options of a read, for the replica. See {@link ReadCall.request}. */
   read(context: CallContext, linearizable: boolean, request: ReadCall["request"]): ReadCall {
     return {

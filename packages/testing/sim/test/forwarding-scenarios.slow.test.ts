@@ -158,6 +158,35 @@ test("while no peer can feed a node, its lock waiter still gets its turn, and ne
   expect(sick.process?.node?.router.local("default", "stream")).toBeUndefined();
 });
 
+test.for([
+  { cutMs: 2_600, ended: [] },
+  { cutMs: 10_000, ended: ["NO_LEADER"] },
+])(
+  "an observer that requires a leader ends with $ended after an isolation of $cutMs ms",
+  async ({ cutMs, ended }) => {
+    const cluster = await Scenario.start();
+    const [sick] = cluster.followers;
+    const { elections, watches } = sick.process?.services ?? {};
+    const context = { timeoutMs: TIMEOUT_MS, requireLeader: true };
+    const observing = elections?.observe(KEY, { ...context, signal: new AbortController().signal });
+    const codes: string[] = [];
+    observing?.next().catch(({ code }: HoldfastError) => codes.push(code));
+    await cluster.run(500);
+    const { network, timeline } = cluster;
+    for (const { slot } of cluster.machines.filter((one) => one !== sick)) {
+      network.cut(slot, sick.slot, timeline.now + cutMs);
+      network.cut(sick.slot, slot, timeline.now + cutMs);
+    }
+
+    // The node tries a peer if their last reports look recent.
+    await cluster.until(() => sick.process?.replica?.status().leader === undefined);
+    sick.process?.time.run(() => watches?.feed.follow(true));
+    await cluster.run(cutMs + 5_000);
+
+    expect(codes).toEqual(ended);
+  },
+);
+
 test("a feed whose events reach no watch keeps serializable reads available", async () => {
   const cluster = await Scenario.start();
   const [sick] = cluster.followers;

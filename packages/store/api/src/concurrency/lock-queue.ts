@@ -28,6 +28,9 @@ import { isTemporary, pauseBeforeRetry } from "../watch/prev-kv-loader.ts";
 import type { WatchService } from "../watch/watch-service.ts";
 import { KeyWatcher } from "./key-watcher.ts";
 
+/** etcd ends a stream that requires a leader after this many election timeouts without one. */
+const LEADERLESS_TIMEOUTS = 3;
+
 type Compare = TxnOperation["compares"][number];
 
 /**
@@ -212,19 +215,22 @@ export class LockQueue {
 
   /**
    * Repeats a read of a waiting call while the node is busy or has no quorum, so that an outage
-   * does not cost the call its place.
+   * does not cost the call its place. If it requires a leader, it waits for one as long as a watch.
    */
   async untilRead<Result>(
     { signal, requireLeader }: NoDeadlineContext,
     read: () => Promise<Result>,
   ): Promise<Result> {
+    const { clock, electionTimeoutMs } = this.#calls;
+    const leaderDeadline = clock.now() + LEADERLESS_TIMEOUTS * electionTimeoutMs;
     while (!signal.aborted) {
       try {
         return await read();
       } catch (error) {
         const lacksLeader = error instanceof HoldfastError && error.code === "NO_LEADER";
-        if (!isTemporary(error) || (requireLeader && lacksLeader)) throw error;
-        await pauseBeforeRetry(this.#calls.clock);
+        const isTooLate = requireLeader && lacksLeader && clock.now() >= leaderDeadline;
+        if (!isTemporary(error) || isTooLate) throw error;
+        await pauseBeforeRetry(clock);
       }
     }
     throw abortedError();
