@@ -14,7 +14,7 @@ export const SNAPPY = 1;
 export const RESTART_BYTES = 4;
 /** This much is read and verified in one event-loop iteration. */
 const STEP_BYTES = 512 * 1024;
-/** Holds the current key of a block of the usual size. */
+/** Scratch buffer for prefix-compressed keys. Larger blocks get their own. */
 const KEY = new Uint8Array(8 * 1024);
 
 export interface BlockHandle {
