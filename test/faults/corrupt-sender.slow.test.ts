@@ -2,13 +2,23 @@ import { randomBytes } from "node:crypto";
 import { open, readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { connect } from "@holdfast/client";
-import { eventually, startCluster } from "@holdfast/testkit";
+import { eventually, type NodeProcess, startCluster } from "@holdfast/testkit";
 import { expect, test } from "vitest";
 import { operate } from "../operations/operator.ts";
 import { untilAllCaughtUp } from "../support/shared-cluster.ts";
 import { fillForSnapshot, SLOW_SNAPSHOTS } from "../support/slow-snapshot.ts";
 import { GatewayClient } from "./gateway-client.ts";
 import { roles } from "./networked-cluster.ts";
+
+async function corruptValue({ data }: NodeProcess, value: Buffer): Promise<void> {
+  const path = join(data, "state.1", "000001.values");
+  const at = await eventually(async () => {
+    const found = (await readFile(path)).indexOf(value.subarray(5_000, 5_016));
+    return found >= 0 && found;
+  });
+  const file = await open(path, "r+");
+  await file.write("corrupted", at).finally(() => file.close());
+}
 
 test("a wiped node gets its data from the other voter if the leader's files are corrupted", async () => {
   await using cluster = await startCluster({ limits: SLOW_SNAPSHOTS });
@@ -58,10 +68,7 @@ test("the only voter sends its rows if a deleted value is corrupted", async () =
   const { revision } = await store.put("last", "");
   await new GatewayClient(leader).call("kv/compaction", { revision, physical: true });
   await leader.stop();
-  const path = join(leader.data, "state.1", "000001.values");
-  const at = (await readFile(path)).indexOf(deleted.subarray(5_000, 5_016));
-  const file = await open(path, "r+");
-  await file.write("corrupted", at).finally(() => file.close());
+  await corruptValue(leader, deleted);
   await leader.start();
 
   const node = await cluster.addNode();
@@ -71,4 +78,55 @@ test("the only voter sends its rows if a deleted value is corrupted", async () =
   await node.untilLogged("state installed");
   expect(await leader.logs()).toContain("a file is corrupted; sending rows");
   await store.put("afterwards", "");
+});
+
+test("a leader that had to send rows is rebuilt when the quorum can spare it", async () => {
+  // The transfer must outlast the time for which the wiped member counts as live.
+  await using cluster = await startCluster({ limits: SLOW_SNAPSHOTS });
+  await using store = await cluster.connect({ callTimeoutMs: 60_000 });
+  const deleted = randomBytes(64 * 1024);
+  await store.put("deleted", deleted);
+  await fillForSnapshot(store, 3);
+  await store.delete("deleted");
+  const { leader, follower } = await roles(cluster);
+  const { revision } = await store.put("last", "");
+  await new GatewayClient(leader).call("kv/compaction", { revision, physical: true });
+  await follower.kill();
+  await follower.wipe();
+  await corruptValue(leader, deleted);
+
+  await follower.start();
+
+  await leader.untilLogged("a file is corrupted; sending rows");
+  await leader.untilLogged("replica stopped");
+  await untilAllCaughtUp(cluster);
+});
+
+test("members that only vote in default keep serving the other keyspaces", async () => {
+  await using cluster = await startCluster();
+  await using store = await cluster.connect({ callTimeoutMs: 20_000 });
+  await store.keyspaces.create("shop");
+  await store.keyspace("shop").put("before", "");
+  const value = randomBytes(64 * 1024);
+  await store.put("large", value);
+  await untilAllCaughtUp(cluster);
+  const corrupted = [cluster.node("n1"), cluster.node("n2")];
+  for (const node of corrupted) {
+    await node.stop();
+    await corruptValue(node, value);
+    await node.start();
+  }
+  await untilAllCaughtUp(cluster);
+  await cluster.node("n3").kill();
+  for (const node of corrupted) {
+    await eventually(async () => /"peer":"n3".*"peer disconnected"/.test(await node.logs()));
+    const read = { key: btoa("large"), serializable: true };
+    await new GatewayClient(node).call("kv/range", read).catch(() => undefined);
+    await node.untilLogged("voting until the quorum can spare it");
+  }
+
+  await using shop = await connect(cluster.node("n1").client, { keyspace: "shop" });
+
+  await shop.put("meanwhile", "served", { timeoutMs: 10_000 });
+  expect((await shop.get("meanwhile"))?.text()).toBe("served");
 });

@@ -42,7 +42,7 @@ export class SystemGroup {
   /** Identifies the process. It stays when the replica changes. */
   readonly bootId: BootId;
   readonly generation: KnownGeneration;
-  /** Whether authentication was off in the last failed replica that had caught up. */
+  /** Whether authentication was off in the last replica that had caught up. */
   hadAuthOff = false;
   readonly #host: KeyspaceHost;
   readonly #listeners: (() => void)[] = [];
@@ -143,7 +143,11 @@ export class SystemGroup {
     // A new replica learns of its peers only from new connections.
     let mustReconnect = this.#replica !== undefined;
     this.#replica = replica;
-    replica.onChange(() => this.#changed());
+    replica.onChange(() => {
+      // A replica that only votes has failed too, although it has not left yet.
+      this.#rememberAuth();
+      this.#changed();
+    });
     return {
       // Only a running member sets its peers.
       setPeers: (peers) => {
@@ -164,7 +168,7 @@ export class SystemGroup {
   /** Makes the node absent. `problem` tells operators on other nodes why, and what to do. */
   leave(problem: string): void {
     const { clusterId, memberId, storeId, membership } = this.identity();
-    if (this.replica.status().hasJoined) this.hadAuthOff = this.replica.auth?.isEnabled === false;
+    this.#rememberAuth();
     this.#wasAbsent = true;
     this.#setIdentity(problem, memberId && { clusterId, memberId, storeId, membership });
   }
@@ -203,6 +207,10 @@ export class SystemGroup {
     // Another corrupted node must not count on the entries of this one.
     if (this.#hasFailed) throw new ReplicaStoppedError("the replica has failed", "not-applied");
     return isConfirmed;
+  }
+
+  #rememberAuth(): void {
+    if (this.replica.status().hasJoined) this.hadAuthOff = this.replica.auth?.isEnabled === false;
   }
 
   get #hasFailed(): boolean {

@@ -171,6 +171,11 @@ export class Node {
     return this.#system.isAbsent;
   }
 
+  /** Whether the replica of `default` no longer applies changes of users and roles. */
+  get hasStaleUsers(): boolean {
+    return this.isAbsent || this.#system.replica.isVotingOnly;
+  }
+
   /** The degraded nodes, for operators. An isolated node knows only about itself. */
   get degradedNodes(): readonly ReportedNode[] {
     if (!this.router.isIsolated(DEFAULT_KEYSPACE)) return this.outliers.degraded;

@@ -1,4 +1,4 @@
-import type { CallContext } from "@holdfast/api";
+import type { CallContext, RevisionFloor } from "@holdfast/api";
 import { backoffMs, type ClusterId, type Millis, type Revision } from "@holdfast/base";
 import {
   DEFAULT_KEYSPACE,
@@ -422,7 +422,7 @@ export class Router {
     const open = this.#replicaOf(keyspace, call.scope);
     if (open !== undefined && call.runHere(open)) return "ended";
     const { name, id } = keyspace;
-    const floor = this.#replicaOf(keyspace, "member")?.services.calls.floor;
+    const floor = this.#floorOf(keyspace);
     const slow = this.#fallbackOf(keyspace);
     const hop = {
       ...{ name, id, minRevision: floor?.revision ?? 0 },
@@ -436,6 +436,14 @@ export class Router {
       if (attempt !== "unserved") return attempt;
     }
     return hop.hasFallback && this.#fallBack(keyspace, call) ? "ended" : "unserved";
+  }
+
+  /** A replica that only votes serves nothing, but has shown revisions to this node's clients. */
+  #floorOf(keyspace: Destination): RevisionFloor | undefined {
+    const { replicas, named } = this.#parts;
+    const own = keyspace.name === DEFAULT_KEYSPACE ? replicas.default : named.get(keyspace.id);
+    const open = own?.replica.isVotingOnly ? own : this.#replicaOf(keyspace, "member");
+    return open?.services.calls.floor;
   }
 
   /** Lets a call wait on the local replica, as it would have without forwarding. */

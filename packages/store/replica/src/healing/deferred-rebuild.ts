@@ -1,10 +1,12 @@
-import { type MemberId, type Millis, RepeatedTask } from "@holdfast/base";
+import { backoffMs, type MemberId, type Millis, RepeatedTask } from "@holdfast/base";
 import type { Member } from "../member.ts";
 import { isCritical } from "../membership/critical-node.ts";
 
 /** How long a member with a corrupted state keeps voting, in ms. Its log grows meanwhile. */
 const DEFERRED_REBUILD_MS_MAX = 3_600_000;
 const CHECK_MS = 500;
+/** The longest pause between two leadership transfers, in ms. */
+const TRANSFER_PAUSE_MS_MAX = 30_000;
 
 /**
  * Keeps a member whose applied state is corrupted in the quorum, until the others have one without
@@ -17,6 +19,8 @@ export class DeferredRebuild {
   readonly #rebuild: () => void;
   readonly #task: RepeatedTask;
   readonly #until: Millis;
+  #transfers = 0;
+  #nextTransferAt: Millis = 0;
 
   /** @param rebuild Stops the member. */
   constructor(member: Member, isConnected: (member: MemberId) => boolean, rebuild: () => void) {
@@ -44,9 +48,20 @@ export class DeferredRebuild {
   }
 
   async #check(): Promise<Millis | undefined> {
-    const { admin, context } = this.#member;
+    const { core, context } = this.#member;
     if (context.clock.now() >= this.#until || !this.isNeeded) return void this.#rebuild();
-    await admin.transferBeforeStop(2 * context.electionTimeoutMs);
+    if (core.isLeader && context.clock.now() >= this.#nextTransferAt) await this.#transfer();
     return CHECK_MS;
+  }
+
+  /** The successor may be corrupted too and return the leadership, so later transfers take turns. */
+  async #transfer(): Promise<void> {
+    const { admin, core, context } = this.#member;
+    const { id, membership } = core.status();
+    const peers = membership.voters.filter((voter) => voter !== id && this.#isConnected(voter));
+    const round = this.#transfers++;
+    const to = round === 0 ? undefined : peers[round % peers.length];
+    await admin.transferBeforeStop(2 * context.electionTimeoutMs, to);
+    this.#nextTransferAt = context.clock.now() + backoffMs(round, CHECK_MS, TRANSFER_PAUSE_MS_MAX);
   }
 }

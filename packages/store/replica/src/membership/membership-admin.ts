@@ -78,12 +78,12 @@ export class MembershipAdmin {
    * detect its absence first (decision 31). Resolves within `withinMs`, even if the transfer fails,
    * and immediately if this member is not the leader or is the only voter.
    */
-  async transferBeforeStop(withinMs: Millis): Promise<void> {
+  async transferBeforeStop(withinMs: Millis, to?: MemberId): Promise<void> {
     const { self, core, clock, logger } = this.#deps;
     const { role, membership } = core.status();
     if (role !== "leader" || membership.voters.every((id) => id === self)) return;
     const since = clock.now();
-    const request = { kind: "transfer-leadership", to: undefined } as const;
+    const request = { kind: "transfer-leadership", to } as const;
     const transferred = this.request(request, { deadline: since + withinMs }).then(
       (leader) => {
         const ms = Math.round(clock.now() - since);

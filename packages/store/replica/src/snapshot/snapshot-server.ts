@@ -33,7 +33,7 @@ export interface SnapshotServerDeps {
   /** The number of chunks that a peer may request ahead. */
   readonly chunksMax: number;
   readonly observe: SnapshotObserver;
-  readonly core: { status(): OfferStatus & Pick<RaftStatus, "peers"> } & Pick<CoreLoop, "enqueue">;
+  readonly core: { status(): OfferStatus & Pick<RaftStatus, "peers" | "leader"> } & Pick<CoreLoop, "enqueue">;
   /** Returns the engine of the active state. */
   engine(): Engine;
   /** Makes the applied entries durable now, so that the next snapshot has them. */
@@ -79,8 +79,8 @@ export class SnapshotServer {
   readonly #transfers = new Map<MemberId, Transfer>();
   /** The latest request of the core for each peer whose checkpoint is being taken. */
   readonly #opening = new Map<MemberId, SnapshotWanted>();
-  /** An engine whose files have failed their verification. */
-  #corruptEngine: Engine | undefined;
+  /** An engine whose files have failed their verification, and which is not being rebuilt yet. */
+  #corrupt: { readonly engine: Engine; readonly error: CorruptStoreError } | undefined;
   #closing: Promise<unknown> = Promise.resolve();
   #cancelCheck: Cancel | undefined;
 
@@ -99,7 +99,7 @@ export class SnapshotServer {
     // The core asks again later.
     if (!this.#makeRoom() || engine().isReopening === true) return this.#opened(wanted, undefined);
     const sendsFiles =
-      core.status().membership.clusterVersion >= FIFTH_LEVEL && engine() !== this.#corruptEngine;
+      core.status().membership.clusterVersion >= FIFTH_LEVEL && engine() !== this.#corrupt?.engine;
     const taking = sendsFiles ? engine().checkpoint?.() : undefined;
     if (taking === undefined) return this.#offerRows(wanted);
     this.#opening.set(wanted.peer, wanted);
@@ -270,13 +270,27 @@ export class SnapshotServer {
 
   /** The live rows may be intact, and a cluster that needs this member may have no other copy. */
   #foundCorruption(transfer: Transfer, corruption: CorruptStoreError): void {
-    const { self, core, engine } = this.#deps;
-    const { membership, peers } = core.status();
-    const isLive = (member: MemberId) => peers.some((peer) => peer.id === member && peer.isLive);
-    if (!isCritical(self, membership, isLive)) return this.#failed(transfer, corruption);
+    if (!this.#isNeeded) return this.#failed(transfer, corruption);
     transfer.logger.error({ failure: corruption.message }, "a file is corrupted; sending rows");
-    this.#corruptEngine = engine();
+    this.#corrupt = { engine: this.#deps.engine(), error: corruption };
     if (this.#transfers.get(transfer.peer) === transfer) this.#end(transfer.peer);
+  }
+
+  /** Whether the cluster may have no other member that can send a snapshot. */
+  get #isNeeded(): boolean {
+    const { self, core } = this.#deps;
+    const { membership, peers, leader } = core.status();
+    if (leader !== undefined && leader !== self) return false;
+    const isLive = (member: MemberId) => peers.some((peer) => peer.id === member && peer.isLive);
+    return isCritical(self, membership, isLive);
+  }
+
+  #reportCorruptionIfSpared(): void {
+    const { engine, error } = this.#corrupt ?? {};
+    const isSending = [...this.#transfers.values()].some(({ isSent }) => !isSent);
+    if (engine === undefined || isSending || this.#isNeeded) return;
+    this.#corrupt = undefined;
+    if (engine === this.#deps.engine()) this.#deps.fail(error);
   }
 
   #failed(transfer: Transfer, failure: unknown): void {
@@ -352,7 +366,8 @@ export class SnapshotServer {
       for (const { peer, snapshot } of [...this.#transfers.values()]) {
         if (now - snapshot.usedAt >= SERVED_IDLE_MS) this.#end(peer);
       }
-      if (this.#transfers.size > 0) this.#checkLater();
+      if (this.#transfers.size > 0 || this.#corrupt !== undefined) this.#checkLater();
+      this.#reportCorruptionIfSpared();
     });
   }
 }

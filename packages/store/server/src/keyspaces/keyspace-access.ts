@@ -72,7 +72,7 @@ export class KeyspaceAccess {
     const { replica, authenticator, edge } = this.#ofDefault();
     await authenticator.verifyJwt(call);
     const identity = authenticator.identify(call);
-    if (identity === undefined || edge.node.isAbsent || !this.#trustsCopy) return false;
+    if (identity === undefined || edge.node.hasStaleUsers || !this.#trustsCopy) return false;
     if (rootProblem(replica.auth, identity) !== undefined) return false;
     call.identity = { name: identity.name, isClusterRoot: true };
     call.connection.budget.logIn();
@@ -159,7 +159,7 @@ export function whileRunning(
   own: Authorization,
 ): Authorization {
   return (path, call) => {
-    if (!node.isAbsent || RULES[path] === "anyone") return own(path, call);
+    if (!node.hasStaleUsers || RULES[path] === "anyone") return own(path, call);
     // A test must be able to end the fault that has stopped the replica.
     const needsRoot = RULES[path] === "root" && path !== "/faults";
     return needsRoot || node.keyspaces.hasMissedAuth ? usersUnknown() : own(path, call);
