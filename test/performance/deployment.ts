@@ -206,12 +206,12 @@ export class Deployment implements AsyncDisposable {
   /** Resolves with the time until the member answers at `path` or exits, in ms. */
   async startUntilReady(
     node: NodeProcess,
-    { path = "/readyz", pauseMsMax = 50 } = {},
+    { path = "/readyz", pauseMsMax = 50, within = READY_WITHIN_MS } = {},
   ): Promise<number> {
     const since = performance.now();
     await node.start();
     await eventually(async () => !node.isRunning || (await this.#get(node, path)), {
-      within: READY_WITHIN_MS,
+      within,
       pauseMsMax,
       what: `${path} of the restarted member`,
     });

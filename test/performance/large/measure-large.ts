@@ -66,6 +66,8 @@ const LINES = {
   rss: { title: "RSS after the load, MiB", required: 1 },
 } as const satisfies Record<string, Line>;
 
+const IDLE_REPLACEMENT_MS_MAX = 180_000;
+
 type LineName = keyof typeof LINES;
 
 /** The figures of one store: for each line, one per round. */
@@ -150,7 +152,14 @@ async function measureSmallValues(run: Run): Promise<void> {
     const follower = await cluster.follower();
     await cluster.wipe(follower);
     await syncDisks();
-    const seconds = await secondsUntilVoting(cluster, follower);
+    const seconds = await secondsUntilVoting(cluster, follower, IDLE_REPLACEMENT_MS_MAX).catch(
+      (error: unknown) => {
+        // A new member of etcd 3.7.4 has been seen to stay unready. The other figures still count.
+        if (store !== "etcd") throw error;
+        show(`  the new member was not ready within ${IDLE_REPLACEMENT_MS_MAX / 1000} s`);
+      },
+    );
+    if (seconds === undefined) break;
     results.add("replaceIdle", seconds);
     if (seconds > REPEATED_SECONDS_MAX) break;
   }
@@ -180,8 +189,15 @@ async function replaceBesidePuts(cluster: Deployment, run: Run): Promise<void> {
   results.add("p99Factor", p99Of(during) / p99Of(before));
 }
 
-async function secondsUntilVoting(cluster: Deployment, wiped: NodeProcess): Promise<number> {
-  const ms = await cluster.startUntilReady(wiped, REPLACEMENT_PROBES);
+async function secondsUntilVoting(
+  cluster: Deployment,
+  wiped: NodeProcess,
+  within?: number,
+): Promise<number> {
+  const ms = await cluster.startUntilReady(wiped, {
+    ...REPLACEMENT_PROBES,
+    ...(within && { within }),
+  });
   await cluster.checkRunning("a replacement");
   return ms / 1000;
 }
