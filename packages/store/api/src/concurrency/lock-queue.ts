@@ -215,7 +215,8 @@ export class LockQueue {
 
   /**
    * Repeats a read of a waiting call while the node is busy or has no quorum, so that an outage
-   * does not cost the call its place. If it requires a leader, it fails with the first read that finds none after several election timeouts.
+   * does not cost the call its place. If it requires a leader, it fails with the first read that
+   * finds none after several election timeouts.
    */
   async untilRead<Result>(
     { signal, requireLeader }: NoDeadlineContext,

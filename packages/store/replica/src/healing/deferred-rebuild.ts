@@ -54,7 +54,9 @@ export class DeferredRebuild {
     return CHECK_MS;
   }
 
-  /** The successor may be corrupted too and return the leadership, so later transfers take turns. */
+  /**
+   * The successor may be corrupted too and return the leadership, so later transfers take turns.
+   */
   async #transfer(): Promise<void> {
     const { admin, core, context } = this.#member;
     const { id, membership } = core.status();

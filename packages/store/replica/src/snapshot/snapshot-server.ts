@@ -33,7 +33,9 @@ export interface SnapshotServerDeps {
   /** The number of chunks that a peer may request ahead. */
   readonly chunksMax: number;
   readonly observe: SnapshotObserver;
-  readonly core: { status(): OfferStatus & Pick<RaftStatus, "peers" | "leader"> } & Pick<CoreLoop, "enqueue">;
+  readonly core: {
+    status(): OfferStatus & Pick<RaftStatus, "peers"> & Partial<Pick<RaftStatus, "leader">>;
+  } & Pick<CoreLoop, "enqueue">;
   /** Returns the engine of the active state. */
   engine(): Engine;
   /** Makes the applied entries durable now, so that the next snapshot has them. */
