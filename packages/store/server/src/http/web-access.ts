@@ -11,7 +11,9 @@ export type WebSettings = () => Pick<ClusterConfig, "http" | "nodes">;
 const FOREIGN_ORIGIN =
   "cross-origin request from a page other than the cluster console. To allow the page, add its origin to http.allowedOrigins in the cluster file";
 const FOREIGN_HOST =
-  "the Host header contains an unknown name, and authentication is disabled. Use an IP address, or add the name to http.allowedHosts in the cluster file";
+  "is an unknown name, and authentication is disabled. Use an IP address, or add the name to http.allowedHosts in the cluster file";
+/** The longest DNS name. */
+const HOST_NAME_CHARS_MAX = 253;
 
 /** Hosts that a browser does not look up in DNS. */
 const LITERAL_HOST = /^(localhost|\d+\.\d+\.\d+\.\d+|\[[^\]]+\])$/;
@@ -67,7 +69,11 @@ export class WebAccess {
       allows(this.#settings().http?.allowedHosts, name) ||
       this.#nodeAddresses().some((address) => hostNameOf(address) === name) ||
       (socket instanceof TLSSocket && isInCertificate(socket, name));
-    return isAllowed ? undefined : this.#reject(request, FOREIGN_HOST);
+    if (isAllowed) return undefined;
+    // The log keeps a counter for each reason, so only the response has the name.
+    this.#reject(request, `the Host header ${FOREIGN_HOST}`);
+    const shown = name.slice(0, HOST_NAME_CHARS_MAX).replace(/[^\w.-]/g, "?");
+    return `the Host header (${shown}) ${FOREIGN_HOST}`;
   }
 
   /**
