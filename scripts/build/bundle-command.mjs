@@ -64,6 +64,25 @@ const filesOfPackages = {
   },
 };
 
+const OTEL_API = "@opentelemetry/api";
+/**
+ * Gives the SDK the application's copy of the OpenTelemetry API. The bundled one ignores a provider
+ * that an older version has registered, so it is only the fallback.
+ */
+const applicationsTraces = {
+  name: "applications-traces",
+  transform(code, id) {
+    if (!withSlashes(id).endsWith("/client/dist/call-spans.js")) return undefined;
+    const load = `(() => { try { return ${HIDDEN_REQUIRE}("${OTEL_API}"); } catch { return bundled; } })()`;
+    const changed = code.replace(
+      new RegExp(`^import (\\{[^}]*\\}) from "${OTEL_API}";`, "m"),
+      (_, names) => `import * as bundled from "${OTEL_API}"; const ${names} = ${load};`,
+    );
+    if (changed === code) throw new Error(`${id} no longer imports ${OTEL_API}`);
+    return changed;
+  },
+};
+
 function withDirectory(code, expression) {
   return code.replace(/\b__dirname\b/g, () => expression);
 }
@@ -125,7 +144,7 @@ const bundle = await rolldown({
   external: NATIVE_PACKAGES,
   // packages/shared/base/src/build.ts reads it.
   transform: { define: { HOLDFAST_BUILD: JSON.stringify(build) } },
-  plugins: [filesOfPackages],
+  plugins: [filesOfPackages, applicationsTraces],
 });
 const { output } = await bundle.write({
   dir: DIRECTORY,

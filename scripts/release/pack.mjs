@@ -26,8 +26,12 @@ const CLIENT_DEPENDENCIES = {
   msgpackr: "shared/protocol",
 };
 
+/** The SDK must share the application's copy, so it accepts every version that it can use. */
+const OTEL_API = "@opentelemetry/api";
+const OTEL_API_RANGE = "^1.0.0";
+
 /** Entry points of the SDK that only packages of this repository use. */
-const INTERNAL_ENTRIES = ["./api", "./core", "./tolerance"];
+const INTERNAL_ENTRIES = ["./api", "./connection-string", "./core", "./tolerance"];
 
 const COMMAND_FILES = [
   "packages/holdfast/bin",
@@ -63,6 +67,8 @@ async function writeCommand(directory) {
     ...entries,
     files: COMMAND_FILES,
     optionalDependencies,
+    peerDependencies: { [OTEL_API]: OTEL_API_RANGE },
+    peerDependenciesMeta: { [OTEL_API]: { optional: true } },
   };
 }
 
@@ -79,7 +85,7 @@ async function writeClient(directory) {
   cpSync(join(from, "npm-readme.md"), join(directory, "README.md"));
   const installed = Object.entries(CLIENT_DEPENDENCIES).map(([dependency, user]) => {
     const { version } = read(join(dependencyDirectory(dependency, user), "package.json"));
-    return [dependency, `^${version}`];
+    return [dependency, dependency === OTEL_API ? OTEL_API_RANGE : `^${version}`];
   });
   return {
     name,

@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { json } from "node:stream/consumers";
-import { eventually } from "@holdfast/testkit";
+import { eventually, Subprocess } from "@holdfast/testkit";
 import { context, trace } from "@opentelemetry/api";
 import {
   InMemorySpanExporter,
@@ -121,7 +121,7 @@ test("a call of the SDK is a child of the application's span, and the parent of 
     });
 
   const calls = exporter.getFinishedSpans().filter(({ name }) => name !== "order");
-  expect(calls.map(({ name }) => name).sort()).toEqual(["holdfast put", "holdfast range"]);
+  expect(calls.map(({ name }) => name).sort()).toEqual(["get", "put"]);
   expect(calls.map(({ parentSpanContext }) => parentSpanContext?.spanId)).toEqual([spanId, spanId]);
   const parents = await eventually(() => {
     const found = spansOf(traceId).filter(({ name }) => name.startsWith("holdfast.v1.Session/"));
@@ -129,13 +129,61 @@ test("a call of the SDK is a child of the application's span, and the parent of 
       ? new Map(found.map(({ name, parentSpanId }) => [name, parentSpanId]))
       : undefined;
   }, WITHIN);
-  for (const kind of ["put", "range"]) {
-    const call = calls.find(({ name }) => name === `holdfast ${kind}`);
+  for (const [operation, kind] of [
+    ["put", "put"],
+    ["get", "range"],
+  ]) {
+    const call = calls.find(({ name }) => name === operation);
     expect(parents.get(`holdfast.v1.Session/${kind}`)).toBe(call?.spanContext().spanId);
   }
   await provider.shutdown();
   trace.disable();
   context.disable();
+});
+
+test("the bundled SDK uses a provider that is registered after its import, and nests its spans", async () => {
+  const program = `
+    import { connect } from "holdfast";
+    const store = await connect("${cluster().endpoints[0]}");
+    const { trace } = await import("@opentelemetry/api");
+    const sdk = await import("@opentelemetry/sdk-trace-node");
+    const exporter = new sdk.InMemorySpanExporter();
+    new sdk.NodeTracerProvider({ spanProcessors: [new sdk.SimpleSpanProcessor(exporter)] }).register();
+    await trace.getTracer("test").startActiveSpan("order", async (order) => {
+      await store.withLock("lock", ({ store }) => store.add("sum", 1));
+      await store.transaction(async (tx) => tx.put("text", String(await tx.get("sum"))));
+      await store.add("text", 1).catch(() => undefined);
+      order.end();
+    });
+    await store.close();
+    const spans = exporter.getFinishedSpans();
+    const parentOf = (span) => spans.find((one) => one.spanContext().spanId === span.parentSpanContext?.spanId);
+    console.log(JSON.stringify(spans.map((span) => [parentOf(span)?.name + " > " + span.name, span.attributes])));`;
+  await using application = new Subprocess({
+    command: [process.execPath, "--input-type=module", "--eval", program],
+  });
+  await application.exited;
+
+  const spans = Object.fromEntries(JSON.parse(application.stdout));
+
+  expect(Object.keys(spans)).toEqual(
+    expect.arrayContaining([
+      "order > withLock",
+      "withLock > lock",
+      "withLock > add",
+      "order > transaction",
+      "transaction > get",
+      "transaction > txn",
+    ]),
+  );
+  expect(spans["order > add"]).toEqual({
+    "db.system.name": "holdfast",
+    "db.operation.name": "add",
+    "db.response.status_code": "NOT_AN_INTEGER",
+    "error.type": "NOT_AN_INTEGER",
+    "server.address": "127.0.0.1",
+    "server.port": Number(cluster().endpoints[0]?.split(":")[1]),
+  });
 });
 
 test("a failed request has its error, and requests outside of sampled traces have no spans", async () => {

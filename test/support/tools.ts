@@ -63,6 +63,8 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
     debian: ["protobuf-compiler", "libprotobuf-dev"],
   },
   curl: debian("curl"),
+  nginx: { probe: ["nginx", "-v"], debian: ["nginx-light"] },
+  haproxy: { probe: ["haproxy", "-v"], debian: ["haproxy"] },
   prlimit: debian("prlimit", "util-linux"),
   "systemd-notify": debian("systemd-notify", "systemd"),
   zsh: debian("zsh"),

@@ -1,6 +1,7 @@
 // The client's argument and result types. The package `holdfast` exports it too, so it must not
 // load gRPC.
 
+export type { Outcome, Priority, Revision } from "@holdfast/protocol/runtime";
 export type { ConnectOptions } from "./connect.ts";
 export type {
   AddOptions,
@@ -9,6 +10,7 @@ export type {
   GetOptions,
   ListOptions,
   ListSettings,
+  PutIfAbsentOptions,
   PutOptions,
   RangeOptions,
   ReadOptions,
@@ -38,9 +40,11 @@ export { type CollectionChange, CollectionWatch } from "./core/collections/colle
 export {
   type CollectionEntry,
   type CollectionOptions,
+  type CollectionRange,
   InvalidValueError,
+  type Update,
 } from "./core/collections/record-format.ts";
-export { TransactionCollection, type Update } from "./core/collections/transaction-collection.ts";
+export { TransactionCollection } from "./core/collections/transaction-collection.ts";
 export type { ErrorCode } from "./core/error-codes.ts";
 export { Holdfast, type KeyspaceOptions } from "./core/holdfast.ts";
 export { Entry } from "./core/keys/entry.ts";
@@ -50,6 +54,7 @@ export type {
   AddResponse,
   CompactResponse,
   DeleteResponse,
+  PutIfAbsentResponse,
   PutResponse,
   RangeResponse,
   TxnBranchResponse,
@@ -65,13 +70,15 @@ export type {
   TxnRequestOperation,
 } from "./core/keys/operations.ts";
 export type { Page, PageOptions } from "./core/keys/page.ts";
+export type { TypedTxnRequest, TypedTxnResponse } from "./core/keys/typed-txn.ts";
 export { Lease, type LeaseOptions } from "./core/lease.ts";
 export { RequestError } from "./core/request-error.ts";
 export type { BreakerState, NodeResilience, Resilience } from "./core/resilience/resilience.ts";
 export type { TransactionOptions } from "./core/transactions/run-transaction.ts";
 export { Transaction } from "./core/transactions/transaction.ts";
+export { Change, type ChangeFields } from "./core/watch/change.ts";
 export { Mirror, type MirrorOptions } from "./core/watch/mirror.ts";
-export { Change, CompactedError, Watch, type WatchOptions } from "./core/watch/watch.ts";
+export { CompactedError, Watch, type WatchOptions } from "./core/watch/watch.ts";
 export type * from "./deprecated-aliases.ts";
 export type { LogInOptions, LoginOptions } from "./grpc/login.ts";
 export type { AccessOptions, ClientTls } from "./grpc/node-access.ts";

@@ -1,34 +1,69 @@
-import { SpanKind, SpanStatusCode, TraceFlags, trace } from "@opentelemetry/api";
-import type { CallSpan } from "./core/session/connection.ts";
+import {
+  type Attributes,
+  context,
+  type Span,
+  SpanKind,
+  SpanStatusCode,
+  TraceFlags,
+  trace,
+} from "@opentelemetry/api";
+import { RequestError } from "./core/request-error.ts";
+import type { CallTracer } from "./core/session/connection.ts";
 
-const tracer = trace.getTracer("@holdfast/client");
+/** Where a client's calls go. */
+export interface SpanTarget {
+  readonly keyspace: string | undefined;
+  /** `host:port` of the node; `undefined` for an embedded store. */
+  address(): string | undefined;
+}
 
 /**
- * Starts a call's span if the caller has an active span in a sampled trace. Without an
- * OpenTelemetry SDK in the application, no span is ever active.
+ * Traces the calls of callers that have an active span in a sampled trace, by OpenTelemetry's
+ * semantic conventions for database clients. Spans contain no keys or values.
  */
-export function startCallSpan(operation: string): CallSpan | undefined {
-  const parent = trace.getActiveSpan();
-  if (parent === undefined || !isSampled(parent.spanContext())) return undefined;
-  const attributes = { "db.system.name": "holdfast", "db.operation.name": operation };
-  const span = tracer.startSpan(`holdfast ${operation}`, { kind: SpanKind.CLIENT, attributes });
-  const context = span.spanContext();
-  if (!isSampled(context)) return undefined;
+export function callTracer({ keyspace, address }: SpanTarget): CallTracer {
   return {
-    traceParent: `00-${context.traceId}-${context.spanId}-01`,
-    endWith: (call) => {
-      call.then(
-        () => span.end(),
-        (failure: unknown) => {
-          span.setStatus({ code: SpanStatusCode.ERROR, message: String(failure) });
-          span.end();
-        },
-      );
-      return call;
+    trace: (operation, call) => {
+      const parent = trace.getActiveSpan();
+      if (parent === undefined || !isSampled(parent)) return undefined;
+      const attributes = {
+        "db.system.name": "holdfast",
+        "db.operation.name": operation,
+        ...(keyspace !== undefined && { "db.namespace": keyspace }),
+        ...serverAttributes(address()),
+      };
+      const name = keyspace === undefined ? operation : `${operation} ${keyspace}`;
+      // The application may register its provider after it has imported this module.
+      const tracer = trace.getTracer("@holdfast/client");
+      const span = tracer.startSpan(name, { kind: SpanKind.CLIENT, attributes });
+      const { traceId, spanId } = span.spanContext();
+      const traceParent = isSampled(span) ? `00-${traceId}-${spanId}-01` : undefined;
+      return context.with(trace.setSpan(context.active(), span), async () => {
+        try {
+          return await call(traceParent);
+        } catch (failure) {
+          noteFailure(span, failure);
+          throw failure;
+        } finally {
+          span.setAttributes(serverAttributes(address())).end();
+        }
+      });
     },
   };
 }
 
-function isSampled({ traceFlags }: { readonly traceFlags: number }): boolean {
-  return (traceFlags & TraceFlags.SAMPLED) !== 0;
+function serverAttributes(address: string | undefined): Attributes {
+  const [, host, port] = /^\[?(.*?)\]?:(\d+)$/.exec(address ?? "") ?? [];
+  return host === undefined ? {} : { "server.address": host, "server.port": Number(port) };
+}
+
+function noteFailure(span: Span, failure: unknown): void {
+  span.setStatus({ code: SpanStatusCode.ERROR });
+  if (failure instanceof RequestError)
+    span.setAttributes({ "error.type": failure.code, "db.response.status_code": failure.code });
+  else span.setAttribute("error.type", failure instanceof Error ? failure.name : "_OTHER");
+}
+
+function isSampled(span: Span): boolean {
+  return (span.spanContext().traceFlags & TraceFlags.SAMPLED) !== 0;
 }

@@ -1,11 +1,14 @@
 import { SystemClock } from "@holdfast/protocol/runtime";
-import { CLIENT_LIMITS } from "./core/client-limits.ts";
 import { ClusterAdmin } from "./core/cluster/cluster-admin.ts";
 import { checkFields } from "./core/fields.ts";
-import { parseAddresses } from "./core/session/address-book.ts";
 import { AdminEndpoint } from "./grpc/admin-endpoint.ts";
 import { GrpcKeyspaces } from "./grpc/grpc-keyspaces.ts";
-import { ACCESS_FIELDS, type AccessOptions, NodeAccess } from "./grpc/node-access.ts";
+import {
+  ACCESS_FIELDS,
+  type AccessOptions,
+  NodeAccess,
+  readConnectionString,
+} from "./grpc/node-access.ts";
 
 /**
  * Returns a cluster admin client. `addresses` are client addresses of any of
@@ -18,9 +21,9 @@ export function connectAdmin(
   options: AccessOptions = {},
 ): ClusterAdmin {
   checkFields("the connectAdmin options", options, ACCESS_FIELDS);
-  const access = new NodeAccess(options);
-  const parsed = parseAddresses(addresses, CLIENT_LIMITS.addressesMax);
-  const nodes = parsed.map((address) => new AdminEndpoint(address, access));
+  const given = readConnectionString(addresses, options);
+  const access = new NodeAccess(given.access);
+  const nodes = given.addresses.map((address) => new AdminEndpoint(address, access));
   return new ClusterAdmin(nodes, { clock: new SystemClock() });
 }
 
@@ -34,10 +37,10 @@ export function connectKeyspaces(
   addresses: string | readonly string[],
   timeoutMs: number,
 ): GrpcKeyspaces {
-  const parsed = parseAddresses(addresses, CLIENT_LIMITS.addressesMax);
+  const given = readConnectionString(addresses, { keyspace: false });
   return new GrpcKeyspaces(
-    { addresses: () => parsed },
+    { addresses: () => given.addresses },
     timeoutMs,
-    new NodeAccess({ keyspace: false }),
+    new NodeAccess(given.access),
   );
 }

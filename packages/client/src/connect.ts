@@ -1,17 +1,22 @@
 import { SystemClock, SystemRandom } from "@holdfast/protocol/runtime";
 import { CLIENT_LIMITS, toLimits } from "./core/client-limits.ts";
-import { checkFields } from "./core/fields.ts";
+import { BOOLEAN, checkFields } from "./core/fields.ts";
 import type { Holdfast, KeyspaceOptions } from "./core/holdfast.ts";
 import type { KeySelector } from "./core/keys/key-selector.ts";
 import { closedError, invalidArgument } from "./core/request-error.ts";
-import { AddressBook, parseAddresses } from "./core/session/address-book.ts";
+import { AddressBook } from "./core/session/address-book.ts";
 import type { SessionClient } from "./core/session/session-client.ts";
 import { WATCH_FIELDS, Watch, type WatchOptions } from "./core/watch/watch.ts";
 import { GrpcKeyspaces, type KeyspaceNodes } from "./grpc/grpc-keyspaces.ts";
 import { GrpcSessionTransport } from "./grpc/grpc-session-transport.ts";
 import { GrpcStatusSource } from "./grpc/grpc-status-source.ts";
 import { GrpcWatchTransport } from "./grpc/grpc-watch-transport.ts";
-import { ACCESS_FIELDS, type AccessOptions, NodeAccess } from "./grpc/node-access.ts";
+import {
+  ACCESS_FIELDS,
+  type AccessOptions,
+  NodeAccess,
+  readConnectionString,
+} from "./grpc/node-access.ts";
 import {
   CALL_TIMEOUT_MS,
   CLIENT_FIELDS,
@@ -21,24 +26,45 @@ import {
   type Transports,
 } from "./start-client.ts";
 
-export type ConnectOptions = AccessOptions & ClientOptions;
+export type ConnectOptions = AccessOptions &
+  ClientOptions & {
+    /**
+     * Also connects to the addresses that the nodes advertise. With `false`, all traffic goes to
+     * the given addresses, such as that of a proxy.
+     *
+     * @default true
+     */
+    readonly discover?: boolean | undefined;
+  };
 
 /**
  * Connects to a cluster through any of its nodes. The client learns the other addresses
  * from that node. It rejects nodes of other clusters, and emits a process warning `HoldfastWarning`
  * for each.
  *
+ * @param endpoints `HOST:PORT,…`, a URL such as
+ * `https://USER:PASSWORD@HOST:PORT,HOST:PORT/KEYSPACE`, or an array of them. The options override
+ * the URL, which overrides the environment. Default: the environment variable HOLDFAST_ENDPOINTS.
  * @throws RequestError `INVALID_ARGUMENT` for an invalid address, option or certificate; `TIMEOUT`
  * with each address's error if no node was reached in time; `ABORTED`; a node's code if each
  * rejects the client; `INVALID_KEYSPACE` and `KEYSPACE_NOT_FOUND` for the `keyspace` option.
  */
 export async function connect(
-  addresses: string | readonly string[],
+  endpoints: string | readonly string[] | undefined = process.env["HOLDFAST_ENDPOINTS"],
   options: ConnectOptions = {},
 ): Promise<Holdfast> {
-  checkFields("the connect options", options, { ...CLIENT_FIELDS, ...ACCESS_FIELDS });
-  const given = parseAddresses(addresses, toLimits(options.limits).addressesMax);
-  return startClient(given, grpcTransports(given, { ...options }), options);
+  checkFields("the connect options", options, {
+    ...CLIENT_FIELDS,
+    ...ACCESS_FIELDS,
+    discover: BOOLEAN,
+  });
+  if (endpoints === undefined)
+    throw invalidArgument("no address given; pass one to connect, or set HOLDFAST_ENDPOINTS");
+  const limits = toLimits(options.limits);
+  const { addresses, access } = readConnectionString(endpoints, options, limits.addressesMax);
+  const addressesMax = options.discover === false ? addresses.length : limits.addressesMax;
+  const all = { ...options, ...access, limits: { ...limits, addressesMax } } as ConnectOptions;
+  return startClient(addresses, grpcTransports(addresses, all), all);
 }
 
 function grpcTransports(
@@ -51,6 +77,7 @@ function grpcTransports(
     sessions: new GrpcSessionTransport(access),
     watches: new GrpcWatchTransport(access),
     status: new GrpcStatusSource(access, options),
+    keyspace: access.keyspace,
     route: access.keyspace === undefined ? undefined : { entry: () => parent?.address },
     keyspaces: (session) => ({
       admin: () => keyspacesOf(session, options),
@@ -105,8 +132,8 @@ export function watchNodes(
 ): Watch {
   checkFields("the watchNodes options", options, { ...WATCH_FIELDS, ...ACCESS_FIELDS });
   const limits = CLIENT_LIMITS;
-  const parsed = parseAddresses(addresses, limits.addressesMax);
-  const transport = new GrpcWatchTransport(new NodeAccess(options));
+  const { addresses: parsed, access } = readConnectionString(addresses, options);
+  const transport = new GrpcWatchTransport(new NodeAccess(access));
   return new Watch({ clock: new SystemClock(), random: new SystemRandom(), transport }, keys, {
     options,
     addresses: new AddressBook(parsed, { max: limits.addressesMax, start: 0 }),

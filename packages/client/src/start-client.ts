@@ -4,7 +4,7 @@ import {
   SystemEventLoop,
   SystemRandom,
 } from "@holdfast/protocol/runtime";
-import { startCallSpan } from "./call-spans.ts";
+import { callTracer } from "./call-spans.ts";
 import { CALL_FIELDS } from "./core/call-options.ts";
 import { type ClientLimits, toLimits } from "./core/client-limits.ts";
 import type { StatusSource } from "./core/cluster/cluster-status.ts";
@@ -19,32 +19,32 @@ import { HOLDERS } from "./holder-context.ts";
 /** Client settings that apply to both remote and embedded stores. */
 export interface ClientOptions {
   /** Cancels the attempt to connect. It has no effect once the client is connected. */
-  readonly signal?: AbortSignal;
+  readonly signal?: AbortSignal | undefined;
   /**
    * Timeout for reaching a node, in ms.
    *
    * @default 5000
    */
-  readonly timeoutMs?: number;
+  readonly timeoutMs?: number | undefined;
   /**
    * The default call timeout, in ms.
    *
    * @default 5000
    */
-  readonly callTimeoutMs?: number;
+  readonly callTimeoutMs?: number | undefined;
   /**
    * The default call priority. See {@link CallOptions.priority}.
    *
    * @default "normal"
    */
-  readonly priority?: Priority;
+  readonly priority?: Priority | undefined;
   /**
    * This client's zone. Serializable reads use the nodes in this zone of the cluster file, if
    * there are any.
    */
-  readonly zone?: string;
+  readonly zone?: string | undefined;
   /** Overrides some of {@link CLIENT_LIMITS}. */
-  readonly limits?: Partial<ClientLimits>;
+  readonly limits?: Partial<ClientLimits> | undefined;
 }
 
 export const CALL_TIMEOUT_MS = 5000;
@@ -62,7 +62,8 @@ export interface Transports {
   readonly watches: WatchTransport;
   readonly status: StatusSource;
   /** Whether this process runs the only member of the store. */
-  readonly isLocal?: boolean;
+  readonly isLocal?: boolean | undefined;
+  readonly keyspace?: string | undefined;
   /** Present if the transports choose a keyspace. */
   readonly route?: KeyspaceRoute | undefined;
   /** Absent in a store without a cluster. */
@@ -112,7 +113,10 @@ export function createClient(
     zone,
     watching,
     isLocal: transports.isLocal,
-    startSpan: startCallSpan,
+    tracer: callTracer({
+      keyspace: transports.keyspace,
+      address: () => (transports.isLocal ? undefined : (session.address ?? addresses[0])),
+    }),
     holders: HOLDERS,
   };
   const keyspaces = transports.keyspaces?.(session);

@@ -8,21 +8,23 @@ import { connected, N1, track } from "./client-fixture.ts";
 /** A transport that records the addresses of watches and lets the test end them. */
 class WatchedNodes implements WatchTransport {
   readonly opened: string[] = [];
-  #listener: WatchListener | undefined;
+  readonly listeners = new Set<WatchListener>();
+  progressRequests = 0;
 
   open(address: string, _request: unknown, listener: WatchListener) {
     this.opened.push(address);
-    this.#listener = listener;
+    this.listeners.add(listener);
     return {
       pause: () => undefined,
       resume: () => undefined,
-      requestProgress: () => undefined,
-      close: () => undefined,
+      requestProgress: () => void this.progressRequests++,
+      close: () => void this.listeners.delete(listener),
     };
   }
 
   break(): void {
-    this.#listener?.ended("connection lost");
+    const [oldest] = this.listeners;
+    if (oldest !== undefined && this.listeners.delete(oldest)) oldest.ended("connection lost");
   }
 
   close(): void {
@@ -57,6 +59,18 @@ test("a watch fails over to nodes that the client learnt about later, and forget
   }
 
   expect(new Set(nodes.opened)).toEqual(new Set([N1, "n4:2379"]));
+});
+
+test("a watch asks for its progress on each new stream, which a proxy may end before the node sends any", async () => {
+  const { time, client, nodes } = await watching();
+  await using _watch = client.watch("k", { from: 1 });
+  for (const listener of nodes.listeners) listener.created(1);
+
+  nodes.break();
+  await time.pass(100);
+  for (const listener of nodes.listeners) listener.created(9);
+
+  expect(nodes.progressRequests).toBe(1);
 });
 
 test.each([Number.NaN, 1.5, -1, 2 ** 53, 5n, "5"])(

@@ -13,7 +13,7 @@ import { TIMEOUT } from "./session/call.ts";
 /** Options that every call accepts. */
 export interface CallOptions {
   /** Cancels the call. A write may still take effect: see the error's `outcome`. */
-  readonly signal?: AbortSignal;
+  readonly signal?: AbortSignal | undefined;
   /**
    * The overall timeout, including retries on other nodes, in ms. A call with an explicit
    * timeout retries until then. A call without one, unless it is a serializable read, fails with
@@ -21,7 +21,7 @@ export interface CallOptions {
    *
    * @default `callTimeoutMs` of the client
    */
-  readonly timeoutMs?: number;
+  readonly timeoutMs?: number | undefined;
   /**
    * The call's priority. An overloaded node serves `critical` calls first, and rejects
    * `background` ones first. The calls in one event-loop iteration may share a message, which has
@@ -29,7 +29,7 @@ export interface CallOptions {
    *
    * @default `priority` of the client
    */
-  readonly priority?: Priority;
+  readonly priority?: Priority | undefined;
 }
 
 export interface ReadOptions extends CallOptions {
@@ -38,20 +38,30 @@ export interface ReadOptions extends CallOptions {
    *
    * @default false: linearizable
    */
-  readonly serializable?: boolean;
+  readonly serializable?: boolean | undefined;
 }
 
 export interface GetOptions extends ReadOptions {
   /** Reads the key as it was at this revision. Default: the latest. */
-  readonly revision?: number;
+  readonly revision?: number | undefined;
 }
 
 export interface RangeOptions extends ReadOptions, RangeSelection {}
-export type PutOptions = CallOptions & PutSettings;
+export type PutOptions = CallOptions &
+  PutSettings & {
+    /**
+     * Writes only if the key is missing. With `previous`, the response has the existing entry.
+     * Requires read permission on the key; incompatible with `keepLease`.
+     *
+     * @default false
+     */
+    readonly ifAbsent?: boolean | undefined;
+  };
+export type PutIfAbsentOptions = PutOptions & { readonly ifAbsent: true };
 export interface AddOptions extends CallOptions, AddSettings {}
 export interface DeleteOptions extends CallOptions {
   /** Returns the deleted entries. */
-  readonly previous?: boolean;
+  readonly previous?: boolean | undefined;
   /**
    * With `false`, deletes any number of keys in batches, each with its own revision and timeout.
    * Other clients see a partial deletion, and keys they create meanwhile may survive. After a
@@ -59,7 +69,7 @@ export interface DeleteOptions extends CallOptions {
    *
    * @default true
    */
-  readonly atomic?: boolean;
+  readonly atomic?: boolean | undefined;
 }
 
 export interface ListSettings {
@@ -68,9 +78,9 @@ export interface ListSettings {
    *
    * @default false
    */
-  readonly reverse?: boolean;
+  readonly reverse?: boolean | undefined;
   /** Maximum number of entries; 0 or absent: no limit. */
-  readonly limit?: number;
+  readonly limit?: number | undefined;
 }
 
 /** The timeout applies to each page. */
@@ -87,7 +97,11 @@ export const CALL_FIELDS: Fields<CallOptions> = {
 const READ_FIELDS: Fields<ReadOptions> = { serializable: BOOLEAN, ...CALL_FIELDS };
 export const GET_FIELDS: Fields<GetOptions> = { revision: COUNT, ...READ_FIELDS };
 export const RANGE_FIELDS: Fields<RangeOptions> = { ...SELECTION_FIELDS, ...READ_FIELDS };
-export const PUT_FIELDS: Fields<PutOptions> = { ...PUT_SETTINGS_FIELDS, ...CALL_FIELDS };
+export const PUT_FIELDS: Fields<PutOptions> = {
+  ...PUT_SETTINGS_FIELDS,
+  ifAbsent: BOOLEAN,
+  ...CALL_FIELDS,
+};
 export const DELETE_FIELDS: Fields<DeleteOptions> = {
   previous: BOOLEAN,
   atomic: BOOLEAN,

@@ -16,9 +16,15 @@ export interface ClientLimits {
   readonly queueBytesMax: number;
   /** Maximum number of operations in one frame. */
   readonly batchOperationsMax: number;
-  /** Maximum size of one frame, unless a single operation is larger. */
+  /**
+   * Maximum size of one frame, unless a single operation is larger. The default fits into the 1 MiB
+   * that nginx allows for a stream.
+   */
   readonly batchBytesMax: number;
-  /** Maximum size of one operation; a larger one fails with `REQUEST_TOO_LARGE`. */
+  /**
+   * Maximum size of one operation; a larger one fails with `REQUEST_TOO_LARGE`. The client also
+   * learns the node's limit, which is usually lower.
+   */
   readonly operationBytesMax: number;
   /** Maximum number of known addresses. */
   readonly addressesMax: number;
@@ -51,8 +57,8 @@ export const CLIENT_LIMITS: ClientLimits = Object.freeze({
   queueOperationsMax: 65_536,
   queueBytesMax: 64 * 1024 * 1024,
   batchOperationsMax: 1024,
-  batchBytesMax: 1024 * 1024,
-  operationBytesMax: 1536 * 1024,
+  batchBytesMax: 512 * 1024,
+  operationBytesMax: 63 * 1024 * 1024,
   addressesMax: 64,
   openMs: 1500,
   stallMs: 1500,

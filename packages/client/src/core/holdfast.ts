@@ -40,9 +40,9 @@ import type { SessionClient } from "./session/session-client.ts";
 export type KeyspaceOptions = LoginOptions &
   Pick<AccessOptions, "tls"> & {
     /** The default call timeout, in ms. */
-    readonly callTimeoutMs?: number;
+    readonly callTimeoutMs?: number | undefined;
     /** The default call priority. */
-    readonly priority?: Priority;
+    readonly priority?: Priority | undefined;
   };
 
 /** How a client reaches the other keyspaces of its cluster. */
@@ -199,7 +199,7 @@ export class Holdfast extends Namespace implements AsyncDisposable {
     const renewal = { kind: "lease-renew", ids: [toLeaseId(id)] } as const;
     const renewed = await this.#connection.write(
       renewal,
-      { priority: "critical", ...options },
+      { ...options, priority: options.priority ?? "critical" },
       same,
     );
     if (renewed.kind !== "lease-renew") throw resultError(renewed, "lease-renew");
@@ -212,7 +212,9 @@ export class Holdfast extends Namespace implements AsyncDisposable {
    * Returns the status of each known node. A node that does not reply, or belongs to another
    * cluster, is `down`.
    */
-  async status(options: { readonly timeoutMs?: number } = {}): Promise<readonly EndpointStatus[]> {
+  async status(
+    options: { readonly timeoutMs?: number | undefined } = {},
+  ): Promise<readonly EndpointStatus[]> {
     checkFields("the status options", options, { timeoutMs: TIMEOUT });
     const timeoutMs = options.timeoutMs ?? this.#connection.timeoutMs;
     return Promise.all(
@@ -232,7 +234,10 @@ export class Holdfast extends Namespace implements AsyncDisposable {
    *
    * @throws RequestError `FILE_UNUSABLE`; `UNAVAILABLE` if no node can send one of the keyspaces
    */
-  async saveSnapshot(path: string, options: { readonly signal?: AbortSignal } = {}): Promise<void> {
+  async saveSnapshot(
+    path: string,
+    options: { readonly signal?: AbortSignal | undefined } = {},
+  ): Promise<void> {
     checkFields("the saveSnapshot options", options, { signal: SIGNAL });
     if (typeof path !== "string" || path === "")
       throw invalidArgument("saveSnapshot requires a file path");

@@ -42,8 +42,8 @@ export type {
 } from "./session/session-transport.ts";
 export type { Transaction } from "./transactions/transaction.ts";
 export { within } from "./waiting.ts";
+export type { Change } from "./watch/change.ts";
 export type { Mirror } from "./watch/mirror.ts";
-export type { Change } from "./watch/watch.ts";
 export { CompactedError, Watch } from "./watch/watch.ts";
 export type {
   OpenWatch,

@@ -15,15 +15,15 @@ export interface LeaseOptions {
    *
    * @default 10
    */
-  readonly ttlSeconds?: number;
+  readonly ttlSeconds?: number | undefined;
   /**
    * The lease id. The call fails with `LEASE_EXISTS` if it is taken.
    *
    * @default a random number
    */
-  readonly id?: bigint;
+  readonly id?: bigint | undefined;
   /** Cancels the request. If the cluster granted the lease anyway, it expires. */
-  readonly signal?: AbortSignal;
+  readonly signal?: AbortSignal | undefined;
 }
 
 export const LEASE_FIELDS: Fields<LeaseOptions> = {
@@ -89,7 +89,7 @@ export class Lease implements AsyncDisposable {
    * has the lease. Sends nothing after `abandon`, or if {@link lost} fired before the first call.
    * After a failure `revoke` may be called again.
    */
-  async revoke(options: { readonly timeoutMs?: number } = {}): Promise<void> {
+  async revoke(options: { readonly timeoutMs?: number | undefined } = {}): Promise<void> {
     checkFields("the revoke options", options, { timeoutMs: TIMEOUT });
     const { timeoutMs = 5000 } = options;
     if (!this.#isOver) {

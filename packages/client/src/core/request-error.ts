@@ -126,11 +126,17 @@ export function overloadedError(what: string): RequestError {
   });
 }
 
-export function tooLargeError(bytes: number, max: number): RequestError {
+export function tooLargeError(found: {
+  readonly bytes: number;
+  readonly max: number;
+  readonly setting: string;
+  readonly outcome: Outcome;
+}): RequestError {
+  const { bytes, max, setting, outcome } = found;
   return new RequestError({
     code: "REQUEST_TOO_LARGE",
-    message: `the operation is about ${bytes} bytes, which exceeds the limit of ${max}; split the value or the transaction, or raise limits.operationBytesMax on the client and clients.requestBytesMax on the cluster`,
-    outcome: "not-applied",
+    message: `the operation is about ${bytes} bytes, which exceeds the limit of ${max}; split the value or the transaction, or raise ${setting}`,
+    outcome,
     retryable: false,
   });
 }

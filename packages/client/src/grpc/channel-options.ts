@@ -19,8 +19,10 @@ interface KnownChannelOptions {
   readonly "grpc.enable_http_proxy": 0 | 1;
 }
 
-/** Maximum size of one message. A range result arrives in one message. */
+/** Maximum size of one request. */
 const MESSAGE_BYTES_MAX: number = 64 * 1024 * 1024;
+/** Maximum size of one response. The results of one batch of writes can have 256 MiB. */
+const RESPONSE_BYTES_MAX: number = 272 * 1024 * 1024;
 
 /**
  * How much a node may send before the client has read it. With HTTP/2's initial window of 64 KiB,
@@ -37,7 +39,7 @@ const KNOWN_OPTIONS: Omit<KnownChannelOptions, "grpc.enable_http_proxy"> = {
   "grpc.initial_reconnect_backoff_ms": 50,
   "grpc.max_reconnect_backoff_ms": 500,
   "grpc.max_send_message_length": MESSAGE_BYTES_MAX,
-  "grpc.max_receive_message_length": MESSAGE_BYTES_MAX,
+  "grpc.max_receive_message_length": RESPONSE_BYTES_MAX,
   "grpc-node.flow_control_window": WINDOW_BYTES,
   "grpc.keepalive_time_ms": 10_000,
   "grpc.keepalive_timeout_ms": 5000,

@@ -8,12 +8,14 @@ import {
 import { type ChannelCredentials, type ClientOptions, credentials } from "@grpc/grpc-js";
 import { messageOf } from "@holdfast/protocol/runtime";
 import { checkKeyspaceName } from "../core/cluster/keyspaces.ts";
+import { parseConnectionString } from "../core/connection-string.ts";
 import { BYTES, checkFields, type Fields, isRecord, rule, TEXT } from "../core/fields.ts";
 import { invalidArgument } from "../core/request-error.ts";
 import { ipAddressOf } from "./channel-options.ts";
 import { clientArguments } from "./client-arguments.ts";
 import { choosing, KEYSPACE_HEADER } from "./keyspace-metadata.ts";
 import { Login, type LoginOptions } from "./login.ts";
+import { systemCas } from "./system-cas.ts";
 
 /** Certificates and keys as PEM. */
 export interface ClientTls {
@@ -33,12 +35,13 @@ export interface ClientTls {
 export type AccessOptions = LoginOptions & {
   /**
    * Connects with TLS. If this is a function, the client calls it for each new connection, so it
-   * can return renewed certificates. `false`: without TLS, overriding the environment.
+   * can return renewed certificates. `true`: with the files of the environment, or else the
+   * system's CAs. `false`: without TLS, overriding the environment.
    *
    * @default the files that the environment variables HOLDFAST_CACERT, HOLDFAST_CERT and
-   * HOLDFAST_KEY name; without them no TLS
+   * HOLDFAST_KEY name; `true` for an `https://` URL or with HOLDFAST_TLS=true; otherwise no TLS
    */
-  readonly tls?: ClientTls | (() => ClientTls) | false | undefined;
+  readonly tls?: ClientTls | (() => ClientTls) | boolean | undefined;
   /**
    * The keyspace that the client uses. `false` selects none, overriding the environment.
    *
@@ -56,12 +59,38 @@ export const ACCESS_FIELDS: Fields<AccessOptions> = {
     (value) => typeof value === "string" || typeof value === "function",
   ),
   tls: rule(
-    "an object, a function or false",
-    (value) => isRecord(value) || typeof value === "function" || value === false,
+    "an object, a function, true or false",
+    (value) => isRecord(value) || typeof value === "function" || typeof value === "boolean",
   ),
   keyspace: rule("text or false", (value) => typeof value === "string" || value === false),
 };
 const TLS_FIELDS: Fields<ClientTls> = { ca: BYTES, cert: BYTES, key: BYTES };
+
+type TlsSource = Exclude<AccessOptions["tls"], true>;
+
+/**
+ * Completes the options with the settings in a connection string.
+ *
+ * @throws RequestError `INVALID_ARGUMENT`
+ */
+export function readConnectionString(
+  endpoints: string | readonly string[],
+  options: AccessOptions,
+  addressesMax?: number,
+): { readonly addresses: readonly string[]; readonly access: AccessOptions } {
+  const url = parseConnectionString(endpoints, addressesMax);
+  if (url.usesTls && options.tls === false)
+    throw invalidArgument(
+      "`tls: false` contradicts the https:// URL; use http://, or omit the option",
+    );
+  const { tls = url.usesTls || undefined, keyspace = url.keyspace, user, token } = options;
+  // The URL's password belongs to the URL's user.
+  const hasOtherLogin = token !== undefined || (user ?? url.user) !== url.user;
+  const login = hasOtherLogin
+    ? { user, password: options.password, token }
+    : { user: url.user, password: options.password ?? url.password };
+  return { addresses: url.addresses, access: { ...login, tls, keyspace } as AccessOptions };
+}
 
 export interface HttpAccess {
   /** `undefined`: no TLS. */
@@ -73,7 +102,7 @@ export interface HttpAccess {
 export class NodeAccess {
   readonly logIn: Login;
   readonly keyspace: string | undefined;
-  readonly #tls: AccessOptions["tls"];
+  readonly #tls: TlsSource;
   #context: SecureContext | undefined;
 
   /**
@@ -81,12 +110,13 @@ export class NodeAccess {
    * INVALID_KEYSPACE
    */
   constructor({
-    tls = filesIn(process.env),
+    tls: given = process.env["HOLDFAST_TLS"] === "true" || filesIn(process.env, false),
     keyspace = process.env["HOLDFAST_KEYSPACE"] || false,
     ...user
   }: AccessOptions = {}) {
     if (keyspace !== false) checkKeyspaceName(keyspace);
     this.keyspace = keyspace || undefined;
+    const tls = given === true ? (filesIn(process.env, true) ?? { ca: systemCas() }) : given;
     this.#tls = tls;
     this.logIn = new Login(user, this.keyspace);
     try {
@@ -136,7 +166,7 @@ export class NodeAccess {
   }
 }
 
-function create(tls: AccessOptions["tls"]): SecureContext | undefined {
+function create(tls: TlsSource): SecureContext | undefined {
   if (!tls) return undefined;
   const given = typeof tls === "function" ? tls() : tls;
   checkFields("tls", given, TLS_FIELDS);
@@ -153,9 +183,13 @@ function tlsOptions(tls: ClientTls): SecureContextOptions {
   return { ca, cert, key, allowPartialTrustChain: ca !== undefined };
 }
 
-function filesIn(env: NodeJS.ProcessEnv): (() => ClientTls) | undefined {
+function filesIn(env: NodeJS.ProcessEnv, trustsSystem: boolean): (() => ClientTls) | undefined {
   const { HOLDFAST_CACERT: ca, HOLDFAST_CERT: cert, HOLDFAST_KEY: key } = env;
   if (!ca && !cert && !key) return undefined;
   const read = (path: string | undefined) => (path ? readFileSync(path) : undefined);
-  return () => ({ ca: read(ca), cert: read(cert), key: read(key) });
+  return () => ({
+    ca: read(ca) ?? (trustsSystem ? systemCas() : undefined),
+    cert: read(cert),
+    key: read(key),
+  });
 }

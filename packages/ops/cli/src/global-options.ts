@@ -1,3 +1,4 @@
+import { type ConnectionString, parseConnectionString } from "@holdfast/client/connection-string";
 import { durationMs } from "@holdfast/config/duration";
 import { promptPassword, type Terminal } from "./terminal.ts";
 import { UsageError } from "./usage-error.ts";
@@ -33,17 +34,17 @@ export interface GlobalOptions {
  * Sets the environment variables from which the clients in this process read certificates, user and
  * password.
  */
-export async function useAccessOptions(
-  { cacert, cert, key, user, password }: GlobalOptions,
-  terminal: Terminal,
-): Promise<void> {
-  if (user !== undefined) {
-    const [name, afterColon] = splitUser(user);
+export async function useAccessOptions(options: GlobalOptions, terminal: Terminal): Promise<void> {
+  const { cacert, cert, key, user, password } = options;
+  const url = urlOf(options, terminal);
+  const [name, afterColon] = user === undefined ? [url?.user, url?.password] : splitUser(user);
+  if (name !== undefined) {
     process.env["HOLDFAST_USER"] = name;
     const given = password ?? afterColon ?? terminal.env["HOLDFAST_PASSWORD"];
     process.env["HOLDFAST_PASSWORD"] =
       given ?? (await promptPassword(terminal, `Password for ${name}`));
   }
+  if (url?.usesTls) process.env["HOLDFAST_TLS"] = "true";
   if (cacert !== undefined) process.env["HOLDFAST_CACERT"] = cacert;
   if (cert !== undefined) process.env["HOLDFAST_CERT"] = cert;
   if (key !== undefined) process.env["HOLDFAST_KEY"] = key;
@@ -59,12 +60,36 @@ export function splitUser(text: string): readonly [name: string, password: strin
 
 /** Returns the addresses from the option, the environment, or {@link DEFAULT_ENDPOINTS}. */
 export function endpointsOf(
-  { endpoints }: GlobalOptions,
-  { env }: Pick<Terminal, "env">,
+  options: GlobalOptions,
+  terminal: Pick<Terminal, "env">,
 ): readonly string[] {
-  const written = endpoints ?? env["HOLDFAST_ENDPOINTS"];
-  if (written === undefined || written.trim() === "") return DEFAULT_ENDPOINTS;
-  return written.split(",").map((address) => address.trim());
+  const written = writtenEndpoints(options, terminal);
+  if (written.trim() === "") return DEFAULT_ENDPOINTS;
+  return urlOf(options, terminal)?.addresses ?? written.split(",").map((address) => address.trim());
+}
+
+/**
+ * Returns `undefined` if the endpoints are plain addresses.
+ *
+ * @throws RequestError `INVALID_ARGUMENT`
+ */
+export function urlOf(
+  options: GlobalOptions,
+  terminal: Pick<Terminal, "env">,
+): ConnectionString | undefined {
+  const written = writtenEndpoints(options, terminal);
+  return /[/@?]/.test(written) && !written.startsWith("unix")
+    ? parseConnectionString(written)
+    : undefined;
+}
+
+function writtenEndpoints({ endpoints }: GlobalOptions, { env }: Pick<Terminal, "env">): string {
+  return endpoints ?? env["HOLDFAST_ENDPOINTS"] ?? "";
+}
+
+/** Hides the credentials of URLs in a text that quotes the command line. */
+export function withoutCredentials(text: string): string {
+  return text.replace(/(?<=:\/\/).*@/g, "***@");
 }
 
 /**

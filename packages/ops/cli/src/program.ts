@@ -3,7 +3,7 @@ import { Argument, Command, Option } from "commander";
 import { benchFailover, benchPut } from "./commands/cluster/bench.ts";
 import type { Shell } from "./commands/completion.ts";
 import { EXIT } from "./exit-codes.ts";
-import { OUTPUT_FORMATS, useAccessOptions } from "./global-options.ts";
+import { OUTPUT_FORMATS, useAccessOptions, withoutCredentials } from "./global-options.ts";
 import { addAuthCommands } from "./program/auth-commands.ts";
 import { addBackupCommands } from "./program/backup-commands.ts";
 import { addClusterCommands } from "./program/cluster-commands.ts";
@@ -35,10 +35,11 @@ export function makeProgram(terminal: Terminal, finish: (exitCode: number) => vo
     .configureOutput({
       writeOut: (text) => terminal.out.write(text),
       writeErr: (text) => terminal.err.write(text),
-      outputError: (text, write) => write(text.replace(/^error: /, "error USAGE: ")),
+      outputError: (text, write) =>
+        write(withoutCredentials(text).replace(/^error: /, "error USAGE: ")),
     })
     .showHelpAfterError("  next: run holdfast --help, or holdfast COMMAND --help")
-    .option("--endpoints <list>", "HOST:PORT,… (HOLDFAST_ENDPOINTS; default: localhost)")
+    .option("--endpoints <list>", "HOST:PORT,… or a URL (HOLDFAST_ENDPOINTS)")
     .option("--keyspace <name>", "keyspace to use instead of default (HOLDFAST_KEYSPACE)")
     .addOption(new Option("-o, --output <format>", "simple, table or json").choices(OUTPUT_FORMATS))
     .option("--timeout <time>", "request timeout, such as 500ms or 2s (default: 5s)")

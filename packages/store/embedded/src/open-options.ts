@@ -14,7 +14,7 @@ import { parseAddress } from "@holdfast/config/address";
 /** A pino logger, or any object with these methods. */
 export interface MemberLogger {
   /** With `debug` or `trace` at the time of `open`, the member also logs individual messages. */
-  readonly level?: string;
+  readonly level?: string | undefined;
   error(fields: object, message: string): void;
   warn(fields: object, message: string): void;
   info(fields: object, message: string): void;
@@ -28,7 +28,7 @@ export interface MemberLogger {
  */
 export interface MemberConfig extends Omit<WrittenConfig, "cluster" | "nodes"> {
   /** @default "embedded" */
-  readonly cluster?: string;
+  readonly cluster?: string | undefined;
   /** The `data` option can replace their directories. */
   readonly nodes?: readonly (Omit<WrittenNode, "data"> & { readonly data?: string })[];
 }
@@ -39,33 +39,33 @@ export interface MemberOptions {
    * The member's directory, which `open` creates. Default: the one in the cluster file; without
    * `config`, memory.
    */
-  readonly data?: string;
+  readonly data?: string | undefined;
   /**
    * Opens a client port without TLS at `host:port`, for etcd's clients and the console. Not with
    * `node`.
    */
-  readonly listen?: string;
+  readonly listen?: string | undefined;
   /** The settings, or the path of a cluster file. The member listens on its node's ports. */
-  readonly config?: string | MemberConfig;
+  readonly config?: string | MemberConfig | undefined;
   /** The id of this member in the cluster file. */
-  readonly node?: string;
+  readonly node?: string | undefined;
   /**
    * Client addresses of a running cluster's members. A member without data adds itself to that
    * cluster, and never creates one. With authentication, this needs the `root` role.
    */
-  readonly join?: string | readonly string[];
+  readonly join?: string | readonly string[] | undefined;
   /**
    * A snapshot file, or a continuous backup target, whose latest state the store starts
    * from. The directory must be empty, and the store must have one member. Others can then `join`
    * it.
    */
-  readonly restoreFrom?: string;
+  readonly restoreFrom?: string | undefined;
   /**
    * Waits until the timeout for a directory that another process or store still holds.
    *
    * @default false: fails with `DIRECTORY_IN_USE`
    */
-  readonly waitForDirectory?: boolean;
+  readonly waitForDirectory?: boolean | undefined;
   /**
    * Lets a member with less than about 1 GiB trigger garbage collections and tune glibc's
    * allocator. Both affect the whole process. Without them, large writes can take 30 to 60 MiB more
@@ -73,15 +73,15 @@ export interface MemberOptions {
    *
    * @default false
    */
-  readonly tuneMemory?: boolean;
+  readonly tuneMemory?: boolean | undefined;
   /** Receives the member's log. Default: no log. */
-  readonly logger?: MemberLogger;
+  readonly logger?: MemberLogger | undefined;
   /**
    * The timeout across all phases of `open`, in ms, or `Infinity`.
    *
    * @default 60000
    */
-  readonly timeoutMs?: number;
+  readonly timeoutMs?: number | undefined;
 }
 
 /**

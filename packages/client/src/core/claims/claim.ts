@@ -29,9 +29,9 @@ export interface ClaimOptions {
    *
    * @default 10
    */
-  readonly ttlSeconds?: number;
+  readonly ttlSeconds?: number | undefined;
   /** Stops waiting. */
-  readonly signal?: AbortSignal;
+  readonly signal?: AbortSignal | undefined;
 }
 
 export const CLAIM_FIELDS: Fields<ClaimOptions> = { ttlSeconds: INTEGER, signal: SIGNAL };
@@ -43,7 +43,7 @@ export interface LockOptions extends ClaimOptions {
    *
    * @default no limit
    */
-  readonly waitMs?: number;
+  readonly waitMs?: number | undefined;
 }
 
 export const LOCK_FIELDS: Fields<LockOptions> = { waitMs: TIMEOUT, ...CLAIM_FIELDS };
@@ -64,7 +64,7 @@ interface ClaimRequest extends ClaimOptions {
   readonly name: BytesLike;
   readonly value: BytesLike;
   /** Fails with `LOCK_HELD` if there is an earlier claim. */
-  readonly isTry?: boolean;
+  readonly isTry?: boolean | undefined;
   /** Ends the wait when the claim of an enclosing function is lost. */
   readonly outerLost?: AbortSignal | undefined;
   /** Grants the claim's lease. */

@@ -33,7 +33,7 @@ export interface KeyspaceDescription extends KeyspaceSettings {
   /** The names of the nodes that should have a voter. */
   readonly nodes: readonly string[];
   /** The nodes in another region that should have a non-voting replica. */
-  readonly standbys?: readonly string[];
+  readonly standbys?: readonly string[] | undefined;
   /** The nodes that have or should have a replica. */
   readonly members: readonly {
     readonly node: string;
@@ -49,7 +49,7 @@ export interface KeyspaceDescription extends KeyspaceSettings {
     /** Why the replica is not running. */
     readonly problem: string | undefined;
     /** Whether the replica has not caught up since its node started. */
-    readonly isBehind?: boolean;
+    readonly isBehind?: boolean | undefined;
   }[];
 }
 

@@ -1,8 +1,8 @@
 import type { Revision } from "@holdfast/protocol/runtime";
 import type { CallOptions } from "../call-options.ts";
 import { invalidArgument } from "../request-error.ts";
+import type { Change } from "../watch/change.ts";
 import type { Mirror } from "../watch/mirror.ts";
-import type { Change } from "../watch/watch.ts";
 import type { CollectionChange } from "./collection-watch.ts";
 import type { RecordFormat } from "./record-format.ts";
 
@@ -22,6 +22,8 @@ export class CollectionMirror<Value> implements Iterable<[string, Value]>, Async
   #unchecked = new Map<string, Unchecked>();
   #checking: Promise<void>;
   #revision: Revision = 0;
+  /** After the latest change. */
+  #cursor = "";
 
   private constructor(mirror: Mirror, format: RecordFormat<unknown, Value>) {
     this.#mirror = mirror;
@@ -32,6 +34,7 @@ export class CollectionMirror<Value> implements Iterable<[string, Value]>, Async
     mirror.onChange((changes) => {
       if (this.#unchecked.size === 0) this.#checking = this.#checking.then(() => this.#check());
       for (const change of changes) this.#unchecked.set(change.key, change);
+      this.#cursor = changes.at(-1)?.cursor ?? this.#cursor;
     });
   }
 
@@ -100,7 +103,8 @@ export class CollectionMirror<Value> implements Iterable<[string, Value]>, Async
   }
 
   /**
-   * See {@link Mirror.onChange}. Rapid changes to a key may be coalesced into the last one.
+   * See {@link Mirror.onChange}. Rapid changes to a key may be coalesced into the last one, so all
+   * changes of one call share the cursor of the latest.
    */
   onChange(listener: Listener<Value>): () => void {
     if (typeof listener !== "function") throw invalidArgument("onChange requires a function");
@@ -128,6 +132,7 @@ export class CollectionMirror<Value> implements Iterable<[string, Value]>, Async
     const [unchecked, upTo] = [this.#unchecked, this.#mirror.revision];
     this.#unchecked = new Map();
     const checked = [];
+    const cursor = this.#cursor;
     for (const [whole, { entry, revision }] of unchecked) {
       const found =
         entry && (await this.#format.record(entry).catch((failure: unknown) => ({ failure })));
@@ -137,10 +142,10 @@ export class CollectionMirror<Value> implements Iterable<[string, Value]>, Async
     const changes = checked.flatMap(({ key, found, revision }): CollectionChange<Value>[] => {
       if (found === undefined)
         return this.#values.delete(key)
-          ? [{ kind: "delete", key, value: undefined, revision }]
+          ? [{ kind: "delete", key, value: undefined, revision, cursor }]
           : [];
       this.#values.set(key, found);
-      return "value" in found ? [{ kind: "put", key, value: found.value, revision }] : [];
+      return "value" in found ? [{ kind: "put", key, value: found.value, revision, cursor }] : [];
     });
     if (changes.length > 0)
       for (const listener of [...this.#listeners]) void (async () => listener(changes))();

@@ -1,9 +1,15 @@
 import type { Revision } from "@holdfast/protocol/runtime";
+import type { Change } from "../watch/change.ts";
 import type { Watch } from "../watch/watch.ts";
 import type { RecordFormat } from "./record-format.ts";
 
 /** A put or a deletion in a collection. The key has no prefix. */
-export type CollectionChange<Value> = { readonly key: string; readonly revision: Revision } & (
+export type CollectionChange<Value> = {
+  readonly key: string;
+  readonly revision: Revision;
+  /** See {@link ChangeFields.cursor}. */
+  readonly cursor: string;
+} & (
   | { readonly kind: "put"; readonly value: Value }
   | { readonly kind: "delete"; readonly value: undefined }
 );
@@ -18,12 +24,19 @@ export class CollectionWatch<Value>
   readonly startRevision: Promise<Revision>;
   readonly #watch: Watch;
   readonly #changes: AsyncGenerator<CollectionChange<Value>, undefined>;
+  /** Set while the schema checks a change, and after it has rejected one. */
+  #undelivered: { readonly after: string | undefined } | undefined;
 
   /** @internal */
   constructor(watch: Watch, format: RecordFormat<unknown, Value>) {
     this.startRevision = watch.startRevision;
     this.#watch = watch;
-    this.#changes = changesOf(watch, format);
+    this.#changes = this.#decode(format);
+  }
+
+  /** See {@link Watch.cursor}. */
+  get cursor(): string | undefined {
+    return this.#undelivered === undefined ? this.#watch.cursor : this.#undelivered.after;
   }
 
   next(): Next<Value> {
@@ -47,18 +60,31 @@ export class CollectionWatch<Value>
   async [Symbol.asyncDispose](): Promise<void> {
     this.close();
   }
-}
 
-async function* changesOf<Value>(
-  watch: Watch,
-  format: RecordFormat<unknown, Value>,
-): AsyncGenerator<CollectionChange<Value>, undefined> {
-  for await (const { key, revision, entry, previous } of watch) {
-    if (entry !== undefined) {
-      const record = await format.record(entry);
-      if (record !== undefined) yield { kind: "put", ...record, revision };
-    } else if (previous === undefined || !(await format.isForeign(previous))) {
-      yield { kind: "delete", key: key.slice(format.prefix.length), value: undefined, revision };
+  async *#decode(
+    format: RecordFormat<unknown, Value>,
+  ): AsyncGenerator<CollectionChange<Value>, undefined> {
+    await this.startRevision.catch(() => undefined);
+    let after = this.#watch.cursor;
+    for await (const change of this.#watch) {
+      this.#undelivered = { after };
+      const decoded = await decodeChange(change, format);
+      this.#undelivered = undefined;
+      after = change.cursor;
+      if (decoded !== undefined) yield decoded;
     }
   }
+}
+
+async function decodeChange<Value>(
+  { key, revision, cursor, entry, previous }: Change,
+  format: RecordFormat<unknown, Value>,
+): Promise<CollectionChange<Value> | undefined> {
+  if (entry !== undefined) {
+    const record = await format.record(entry);
+    return record && { kind: "put", ...record, revision, cursor };
+  }
+  if (previous !== undefined && (await format.isForeign(previous))) return undefined;
+  const own = key.slice(format.prefix.length);
+  return { kind: "delete", key: own, value: undefined, revision, cursor };
 }

@@ -3,26 +3,32 @@ import {
   LIST_FIELDS,
   type ListOptions,
   type ListSettings,
+  type PutIfAbsentOptions,
 } from "../call-options.ts";
 import { checkFields } from "../fields.ts";
 import type { Entry } from "../keys/entry.ts";
 import type { KeySelector } from "../keys/key-selector.ts";
 import { LIFETIME_FIELDS, type Lifetime } from "../keys/operations.ts";
-import { type Page, type PageOptions, readPage } from "../keys/page.ts";
+import { PAGE_FIELDS, type Page, type PageOptions, readPage } from "../keys/page.ts";
 import { TRANSACTION_FIELDS, type TransactionOptions } from "../transactions/run-transaction.ts";
 import type { Transaction } from "../transactions/transaction.ts";
 import type { Mirror, MirrorOptions } from "../watch/mirror.ts";
 import { WATCH_FIELDS, type Watch, type WatchOptions } from "../watch/watch.ts";
 import { CollectionMirror } from "./collection-mirror.ts";
 import { CollectionWatch } from "./collection-watch.ts";
-import type { CollectionEntry, RecordFormat } from "./record-format.ts";
-import type { Update } from "./transaction-collection.ts";
+import {
+  COLLECTION_RANGE_FIELDS,
+  type CollectionEntry,
+  type CollectionRange,
+  type RecordFormat,
+  type Update,
+} from "./record-format.ts";
 
 /** The part of `Namespace` that a collection uses. */
 interface CollectionStore {
   get(key: string, options?: CallOptions): Promise<Entry | undefined>;
   list(keys: KeySelector, options: ListOptions): AsyncIterable<Entry>;
-  put(key: string, value: string, options?: Lifetime): unknown;
+  put(key: string, value: string, options?: Lifetime): Promise<object>;
   delete(key: string, options?: CallOptions): unknown;
   transaction<Result>(
     run: (tx: Transaction) => Promise<Result>,
@@ -55,34 +61,60 @@ export class Collection<Input, Output = Input> {
     return entry && this.#format.decode(entry);
   }
 
-  /** Reads all values at one revision, in key order. */
+  /**
+   * Reads all values, or those of a range, at one revision and in key order.
+   *
+   * ```ts
+   * for await (const { key, value } of orders.list({ prefix: "ann/" })) console.log(key, value);
+   * ```
+   */
   async *list(
-    options: ListSettings & CallOptions = {},
+    options: ListSettings & CallOptions & CollectionRange = {},
   ): AsyncGenerator<CollectionEntry<Output>, void> {
-    checkFields("the list options", options, LIST_FIELDS);
-    const { limit, ...others } = options;
-    yield* this.#format.records(this.#store.list(this.#keys, others), limit);
+    checkFields("the list options", options, { ...COLLECTION_RANGE_FIELDS, ...LIST_FIELDS });
+    const {
+      keys,
+      others: { limit, ...others },
+    } = this.#format.select<ListOptions>(options);
+    yield* this.#format.records(this.#store.list(keys, others), limit);
   }
 
   /** Reads one page of values, as {@link Namespace.page} does. */
-  page(options: PageOptions = {}): Promise<Page<CollectionEntry<Output>>> {
-    return readPage(this.#store, this.#keys, options, (entry) => this.#format.record(entry));
+  async page(options: PageOptions & CollectionRange = {}): Promise<Page<CollectionEntry<Output>>> {
+    checkFields("the page options", options, { ...COLLECTION_RANGE_FIELDS, ...PAGE_FIELDS });
+    const { keys, others } = this.#format.select<PageOptions>(options);
+    return readPage(this.#store, keys, others, (entry) => this.#format.record(entry));
   }
 
   /**
-   * Writes one value, with the schema's defaults and without the fields that it removes. If
+   * Writes one value if the key is missing, and returns whether it was.
+   *
+   * @throws InvalidValueError
+   */
+  put(key: string, value: Input, options: PutIfAbsentOptions): Promise<boolean>;
+  /**
+   * Replaces one value, with the schema's defaults and without the fields that it removes. If
    * the schema transforms a field, this writes the field as it was given.
    *
    * @throws InvalidValueError including when {@link get} could not return the same value, as with a
    * `Date` that JSON turns into a string.
    */
-  async put(key: string, value: Input, options?: Lifetime & CallOptions): Promise<void> {
-    await this.#store.put(this.#format.keyOf(key), await this.#format.encode(key, value), options);
+  put(key: string, value: Input, options?: Lifetime & CallOptions): Promise<void>;
+  async put(key: string, value: Input, options?: Lifetime & CallOptions): Promise<unknown> {
+    const json = await this.#format.encode(key, value);
+    const response = await this.#store.put(this.#format.keyOf(key), json, options);
+    return "succeeded" in response ? response.succeeded : undefined;
   }
 
   /**
    * Changes or creates one value in a transaction, and returns the new value. The function may run
    * several times. The key keeps its TTL, unless the options override it.
+   *
+   * Stored fields that the schema does not know are kept, in each object that the update keeps. To
+   * remove one, use {@link put}.
+   *
+   * @throws InvalidValueError if such a field cannot be kept, as when the function rebuilds an
+   * array element without spreading it
    */
   async update(
     key: string,

@@ -1,10 +1,19 @@
 import type { StandardSchemaV1 } from "@standard-schema/spec";
 import { isClaimKey } from "../claims/claim-key.ts";
-import { checkFields, FUNCTION } from "../fields.ts";
+import { checkFields, type Fields, FUNCTION, TEXT } from "../fields.ts";
 import type { Entry } from "../keys/entry.ts";
+import { type KeySelector, toKeyRange } from "../keys/key-selector.ts";
 import { recognizeCopies } from "../recognize-copies.ts";
 import { invalidArgument, RequestError, refused } from "../request-error.ts";
-import { jsonOf, storedJson } from "./stored-json.ts";
+import { fingerprint, jsonOf, storedJson, TRIED_FIELDS_MAX } from "./stored-json.ts";
+import {
+  AmbiguousArray,
+  findUnknownFields,
+  hasUnknownFields,
+  type UnknownField,
+  withOrigins,
+  withoutOrigins,
+} from "./unknown-fields.ts";
 
 /**
  * A value is not JSON, or does not match the schema of its collection. The code is `INVALID_VALUE`.
@@ -36,7 +45,7 @@ export interface CollectionOptions {
    * Makes `list`, `page`, `watch` and `mirror` skip invalid values, and is called for each. `get`
    * and `update` still fail, so that such a key is not mistaken for a free one.
    */
-  readonly onInvalid?: (error: InvalidValueError) => void;
+  readonly onInvalid?: ((error: InvalidValueError) => void) | undefined;
 }
 
 /** A collection value, and its key without the prefix. */
@@ -44,6 +53,29 @@ export interface CollectionEntry<Value> {
   readonly key: string;
   readonly value: Value;
 }
+
+/** Returns the new value of a key. `current` is `undefined` if the key is missing. */
+export type Update<Input, Output> = (current: Output | undefined) => Input | Promise<Input>;
+
+/**
+ * A part of a collection: the keys with a prefix, or those from `from` up to but not including
+ * `to`. All are relative to the collection's prefix. Default: all keys.
+ */
+export type CollectionRange =
+  | { readonly prefix?: string | undefined; readonly from?: never; readonly to?: never }
+  | {
+      readonly from?: string | undefined;
+      readonly to?: string | undefined;
+      readonly prefix?: never;
+    };
+
+export const COLLECTION_RANGE_FIELDS: Fields<CollectionRange> = {
+  prefix: TEXT,
+  from: TEXT,
+  to: TEXT,
+};
+
+const USE_PUT = "use put to replace the whole value";
 
 /** Translates between the keys and values of a collection and those of the store. */
 export class RecordFormat<Input, Output> {
@@ -67,27 +99,102 @@ export class RecordFormat<Input, Output> {
     this.#onInvalid = options.onInvalid;
   }
 
+  /**
+   * Separates the range from the other options of a call.
+   *
+   * @throws RequestError `INVALID_ARGUMENT`
+   */
+  select<Options extends object>(
+    options: Options & CollectionRange,
+  ): { readonly keys: KeySelector; readonly others: Options } {
+    const { prefix, from, to, ...rest } = options;
+    const others = rest as Options;
+    if (from === undefined && to === undefined)
+      return { keys: { prefix: this.prefix + (prefix ?? "") }, others };
+    if (prefix !== undefined)
+      throw invalidArgument("`prefix` cannot be combined with `from` or `to`");
+    const start = this.prefix + (from ?? "");
+    if (to !== undefined) return { keys: { from: start, to: this.prefix + to }, others };
+    // Without a prefix, the collection has no upper limit.
+    const { rangeEnd } = toKeyRange({ prefix: this.prefix });
+    return { keys: this.prefix === "" ? { from: start } : { from: start, to: rangeEnd }, others };
+  }
+
   keyOf(key: string): string {
     if (typeof key === "string" && key !== "") return this.prefix + key;
     throw invalidArgument("a collection key must be a non-empty string");
   }
 
   /** @throws InvalidValueError including when a read would fail, or return a different value */
-  async encode(key: string, value: Input): Promise<string> {
+  async encode(key: string, value: Input, form?: "input"): Promise<string> {
     const whole = this.keyOf(key);
     const output = valid(whole, "the value", await this.#validate(value));
-    const stored = await storedJson(value, output, (json) =>
-      // A transformation may throw when it gets its own output.
-      this.#parse(json).then(
-        (read) => (read.issues === undefined ? read : undefined),
-        () => undefined,
-      ),
-    );
+    const stored = await storedJson(value, output, (json) => this.#tryParse(json), form);
     if (stored !== undefined) return stored;
     valid(whole, "the value as JSON", await this.#parse(jsonOf(value) ?? ""));
     const message =
       "each read would return a different value; store dates and bytes as strings, and provide the fields that the schema fills with random values or the time";
     throw new InvalidValueError(whole, "the value", [{ message }]);
+  }
+
+  /**
+   * Like {@link encode} for the result of `update`, but keeps the stored fields that the schema
+   * does not know. A newer version of the application may have written them.
+   *
+   * @throws InvalidValueError if one of them cannot be kept
+   */
+  async encodeUpdate(
+    key: string,
+    entry: Entry | undefined,
+    update: Update<Input, Output>,
+  ): Promise<string> {
+    if (entry === undefined) return this.encode(key, await update(undefined));
+    const origin = {
+      output: await this.decode(entry),
+      stored: JSON.parse(entry.text()) as unknown,
+    };
+    if (!hasUnknownFields(origin)) return this.encode(key, await update(origin.output));
+    const updated = await update(withOrigins(origin) as Output);
+    const target: unknown = JSON.parse(
+      await this.encode(key, withoutOrigins(updated) as Input, "input"),
+    );
+    try {
+      await this.#restore(entry, findUnknownFields(updated, target, origin), origin.stored, target);
+    } catch (error) {
+      if (!(error instanceof AmbiguousArray)) throw error;
+      const message = `it replaces an element that has fields unknown to the schema; copy the element with { ...element }, or ${USE_PUT}`;
+      throw new InvalidValueError(entry.key, "the update", [{ path: error.path, message }]);
+    }
+    return JSON.stringify(target);
+  }
+
+  /** Adds the fields to `target`, except those that the schema reads under another name. */
+  async #restore(
+    entry: Entry,
+    fields: readonly UnknownField[],
+    stored: unknown,
+    target: unknown,
+  ): Promise<void> {
+    const read = async (json: unknown) => fingerprint(await this.#tryParse(JSON.stringify(json)));
+    const [before, wanted] = [await read(stored), await read(target)];
+    const tryAdding = async (some: readonly UnknownField[]): Promise<boolean> => {
+      for (const field of some) setField(field.target, field.name, field.source[field.name]);
+      if ((await read(target)) === wanted) return true;
+      for (const field of some) setField(field.target, field.name, undefined);
+      return false;
+    };
+    if (await tryAdding(fields)) return;
+    for (const [at, field] of fields.entries()) {
+      const { source, name } = field;
+      if (at < TRIED_FIELDS_MAX && (await tryAdding([field]))) continue;
+      const value = source[name];
+      setField(source, name, undefined);
+      const isKnown = at < TRIED_FIELDS_MAX && (await read(stored)) !== before;
+      setField(source, name, value);
+      if (isKnown) continue;
+      const message = `the schema does not allow the stored field ${JSON.stringify(name)} in the new value; ${USE_PUT}`;
+      throw new InvalidValueError(entry.key, "the update", [{ message }]);
+    }
   }
 
   /** @throws InvalidValueError */
@@ -135,6 +242,14 @@ export class RecordFormat<Input, Output> {
     return this.schema?.["~standard"].validate(value) ?? { value: value as Output };
   }
 
+  /** A transformation may throw when it gets its own output. */
+  #tryParse(json: string): Promise<{ readonly value: Output } | undefined> {
+    return this.#parse(json).then(
+      (read) => (read.issues === undefined ? { value: read.value } : undefined),
+      () => undefined,
+    );
+  }
+
   async #parse(json: string): Promise<StandardSchemaV1.Result<Output>> {
     let value: unknown;
     try {
@@ -145,6 +260,16 @@ export class RecordFormat<Input, Output> {
     }
     return this.#validate(value);
   }
+}
+
+/** An assignment would take the name `__proto__` for the prototype. */
+function setField(object: object, name: string, value: unknown): void {
+  Object.defineProperty(object, name, {
+    value,
+    enumerable: true,
+    writable: true,
+    configurable: true,
+  });
 }
 
 function valid<Output>(key: string, what: string, result: StandardSchemaV1.Result<Output>): Output {

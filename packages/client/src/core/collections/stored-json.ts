@@ -1,7 +1,7 @@
 import { isRecord } from "../fields.ts";
 
 /** If a schema needs some of the fields that it removes, this many are tried one by one. */
-const TRIED_FIELDS_MAX = 64;
+export const TRIED_FIELDS_MAX = 64;
 
 /** Returns the result of reading a JSON string; `undefined` if the schema rejects it. */
 type Read = (json: string) => Promise<{ readonly value: unknown } | undefined>;
@@ -11,11 +11,14 @@ type Fields = Record<string, unknown>;
  * Finds the JSON that a read turns into `output` again; `undefined` if there is none. That is the
  * output itself, unless the schema transforms it. Then it is the input, with the schema's defaults
  * and without the fields that the schema removes.
+ *
+ * @param form `input` always keeps the structure of the input.
  */
 export async function storedJson(
   input: unknown,
   output: unknown,
   read: Read,
+  form: "output" | "input" = "output",
 ): Promise<string | undefined> {
   const wanted = fingerprint(output);
   const isStable = async (value: unknown): Promise<boolean> => {
@@ -23,7 +26,7 @@ export async function storedJson(
     const again = json === undefined ? undefined : await read(json);
     return again !== undefined && fingerprint(again.value) === wanted;
   };
-  if (await isStable(output)) return jsonOf(output);
+  if (form === "output" && (await isStable(output))) return jsonOf(output);
   const given = jsonOf(input);
   if (given === undefined) return undefined;
   for (const value of [withDefaults(JSON.parse(given), output), JSON.parse(given)]) {
@@ -71,7 +74,7 @@ function pairsOf(stored: unknown, read: unknown): (readonly [Fields, Fields])[] 
 }
 
 /** Like JSON, but it tells apart what JSON cannot hold. */
-function fingerprint(value: unknown): string | undefined {
+export function fingerprint(value: unknown): string | undefined {
   try {
     return JSON.stringify(value, function (this: Fields, name, inner: unknown) {
       // `inner` is the result of `toJSON`.

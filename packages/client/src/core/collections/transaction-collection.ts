@@ -10,7 +10,13 @@ import type { KeySelector } from "../keys/key-selector.ts";
 import { LIFETIME_FIELDS, type Lifetime } from "../keys/operations.ts";
 import { invalidArgument } from "../request-error.ts";
 import type { OpenCalls } from "../transactions/open-calls.ts";
-import type { CollectionEntry, RecordFormat } from "./record-format.ts";
+import {
+  COLLECTION_RANGE_FIELDS,
+  type CollectionEntry,
+  type CollectionRange,
+  type RecordFormat,
+  type Update,
+} from "./record-format.ts";
 
 /** The part of `Transaction` that a collection uses. */
 interface TransactionKeys {
@@ -19,9 +25,6 @@ interface TransactionKeys {
   put(key: string, value: string, options?: Lifetime): void;
   delete(key: string): void;
 }
-
-/** Returns the new value of a key. `current` is `undefined` if the key is missing. */
-export type Update<Input, Output> = (current: Output | undefined) => Input | Promise<Input>;
 
 /**
  * A {@link Collection} in a transaction. Its calls have the timeout, signal and priority of the
@@ -49,13 +52,21 @@ export class TransactionCollection<Input, Output = Input> {
   }
 
   /** Reads values in key order. */
-  async *list(options: ListSettings = {}): AsyncGenerator<CollectionEntry<Output>, void> {
-    checkFields("the list options in a transaction", options, LIST_SETTINGS_FIELDS);
-    const { limit, ...others } = options;
-    yield* this.#format.records(this.#tx.list({ prefix: this.#format.prefix }, others), limit);
+  async *list(
+    options: ListSettings & CollectionRange = {},
+  ): AsyncGenerator<CollectionEntry<Output>, void> {
+    checkFields("the list options in a transaction", options, {
+      ...COLLECTION_RANGE_FIELDS,
+      ...LIST_SETTINGS_FIELDS,
+    });
+    const {
+      keys,
+      others: { limit, ...others },
+    } = this.#format.select<ListSettings>(options);
+    yield* this.#format.records(this.#tx.list(keys, others), limit);
   }
 
-  /** Writes one value. */
+  /** Replaces one value, as {@link Collection.put} does. */
   put(key: string, value: Input, options?: Lifetime): Promise<void> {
     return this.#run(async () =>
       this.#tx.put(this.#format.keyOf(key), await this.#format.encode(key, value), options),
@@ -75,10 +86,11 @@ export class TransactionCollection<Input, Output = Input> {
           "update requires a function that returns the new value; use put to write a value",
         );
       return this.#calls.updateAlone(this.#format.keyOf(key), async () => {
-        const current = await this.get(key);
+        const current = await this.#tx.get(this.#format.keyOf(key));
         const keepLease = options.keepLease ?? (options.ttlSeconds ?? options.lease) === undefined;
         const lifetime = { ...options, keepLease: keepLease && current !== undefined } as Lifetime;
-        await this.put(key, await update(current), lifetime);
+        const json = await this.#format.encodeUpdate(key, current, update);
+        this.#tx.put(this.#format.keyOf(key), json, lifetime);
         return (await this.get(key)) as Output;
       });
     });

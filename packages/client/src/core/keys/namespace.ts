@@ -13,6 +13,7 @@ import {
   LIST_FIELDS,
   type ListOptions,
   PUT_FIELDS,
+  type PutIfAbsentOptions,
   type PutOptions,
   RANGE_FIELDS,
   type RangeOptions,
@@ -68,7 +69,9 @@ import {
   addResponse,
   type DeleteResponse,
   entryOf,
+  type PutIfAbsentResponse,
   type PutResponse,
+  putIfAbsentResponse,
   putResponse,
   putResponseWithPrevious,
   type RangeResponse,
@@ -76,11 +79,20 @@ import {
   type TxnResponse,
   txnResponse,
 } from "./operation-response.ts";
-import { type TxnRequest, toAdd, toPointQuery, toPut, toQuery, toTxn } from "./operations.ts";
+import {
+  type TxnRequest,
+  toAdd,
+  toPointQuery,
+  toPut,
+  toPutIfAbsent,
+  toQuery,
+  toTxn,
+} from "./operations.ts";
 import { type Page, type PageOptions, readPage } from "./page.ts";
 import type { PrefixedKeys } from "./prefixed-keys.ts";
 import { Snapshot } from "./snapshot.ts";
 import { readTtl } from "./ttl.ts";
+import type { Branch, TypedTxnRequest, TypedTxnResponse } from "./typed-txn.ts";
 
 /** What the callback of {@link Namespace.withLock} or {@link Namespace.lead} receives. */
 export interface Holder {
@@ -97,7 +109,7 @@ export interface Holder {
 
 export interface LeadOptions extends ClaimOptions {
   /** What {@link Namespace.leader} returns while this caller leads. Default: empty. */
-  readonly value?: BytesLike;
+  readonly value?: BytesLike | undefined;
 }
 
 /**
@@ -180,11 +192,22 @@ export class Namespace {
     );
   }
 
+  /**
+   * Writes one key if it is missing. Check `succeeded` in the response.
+   *
+   * ```ts
+   * const { succeeded } = await client.put("names/ann", "taken", { ifAbsent: true });
+   * ```
+   */
+  put(key: BytesLike, value: BytesLike, options: PutIfAbsentOptions): Promise<PutIfAbsentResponse>;
   /** Writes one key. */
+  put(key: BytesLike, value: BytesLike, options?: PutOptions): Promise<PutResponse>;
   put(key: BytesLike, value: BytesLike, options: PutOptions = NO_OPTIONS): Promise<PutResponse> {
     return startCall(() => {
       if (options !== NO_OPTIONS) checkFields("the put options", options, PUT_FIELDS);
       const operation = toPut(key, value, options);
+      if (options.ifAbsent === true)
+        return this.#keys.write(toPutIfAbsent(operation), options, putIfAbsentResponse, "put");
       const toResponse = operation.prevKv ? putResponseWithPrevious : putResponse;
       return this.#keys.write(operation, options, toResponse);
     });
@@ -221,7 +244,14 @@ export class Namespace {
     );
   }
 
-  /** Evaluates comparisons and then runs one of two lists of operations, atomically. */
+  /**
+   * Evaluates comparisons and then runs one of two lists of operations, atomically. Each of the
+   * `answers` has the type that belongs to the operation at its position.
+   */
+  txn<const Then extends Branch = readonly never[], const Else extends Branch = readonly never[]>(
+    request: TypedTxnRequest<Then, Else>,
+    options?: CallOptions,
+  ): Promise<TypedTxnResponse<Then, Else>>;
   async txn(request: TxnRequest, options: CallOptions = {}): Promise<TxnResponse> {
     checkFields("the txn options", options, CALL_FIELDS);
     const operation = toTxn(request);
@@ -252,17 +282,20 @@ export class Namespace {
       throw invalidArgument(
         "transaction requires a function; use txn for comparisons and operations",
       );
-    return runTransaction(this.#keys, run, options);
+    return this.#keys.connection.traced("transaction", () =>
+      runTransaction(this.#keys, run, options),
+    );
   }
 
   /**
    * Watches a key or a key range. The watch continues on another node if its node fails. Without
-   * `from`, it reports every write that this client starts after this call, and no write that
-   * completed before it.
+   * `after` or `from`, it reports every write that this client starts after this call, and no write
+   * that completed before it.
    *
    * ```ts
-   * for await (const change of client.watch({ prefix: "carts/" }, { from: revision + 1 })) {
+   * for await (const change of client.watch({ prefix: "carts/" }, { after: cursor })) {
    *   console.log(change.kind, change.key, change.entry?.text());
+   *   cursor = change.cursor;
    * }
    * ```
    */
@@ -367,7 +400,8 @@ export class Namespace {
     options: LockOptions = {},
   ): Promise<Result> {
     checkFields("the withLock options", options, LOCK_FIELDS);
-    return runWithLock(this.#work(name, run, options));
+    const work = this.#work(name, run, options);
+    return this.#keys.connection.traced("withLock", () => runWithLock(work));
   }
 
   /**
@@ -450,7 +484,7 @@ export class Namespace {
       );
     const grant = (asked: LeaseOptions) => connection.grant(asked, "revoke");
     const request = { name, value, grant, outerLost: fence?.lost, ...options };
-    return claim(this, connection.ports, request);
+    return connection.traced("lock", () => claim(this, connection.ports, request));
   }
 
   /** Returns the election leader's entry; `undefined` if nobody leads. */
@@ -465,7 +499,7 @@ export class Namespace {
    */
   observe(
     name: BytesLike,
-    options: { readonly signal?: AbortSignal } = {},
+    options: { readonly signal?: AbortSignal | undefined } = {},
   ): AsyncGenerator<Entry | undefined> {
     checkFields("the observe options", options, { signal: SIGNAL });
     const backoff = new Backoff(this.#keys.connection.ports, "observe");

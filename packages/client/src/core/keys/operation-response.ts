@@ -29,6 +29,14 @@ export interface PutResponse {
   readonly previous: Entry | undefined;
 }
 
+export interface PutIfAbsentResponse extends PutResponse {
+  /**
+   * Whether the key was missing, and so was written. If not, `previous` is the existing entry, if
+   * it was requested.
+   */
+  readonly succeeded: boolean;
+}
+
 export interface AddResponse {
   readonly kind: "add";
   readonly revision: Revision;
@@ -93,6 +101,17 @@ export function putResponse(result: OperationResult): PutResponse {
 export function putResponseWithPrevious(result: OperationResult): PutResponse {
   if (result.kind === "put") return fromPut(result);
   throw resultError(result, "put");
+}
+
+/** @throws RequestError if the cluster rejected the put, or does not have its result. */
+export function putIfAbsentResponse(result: OperationResult): PutIfAbsentResponse {
+  const {
+    revision,
+    succeeded,
+    answers: [answer],
+  } = txnResponse(result);
+  const previous = answer?.kind === "range" ? answer.entries[0] : undefined;
+  return { kind: "put", revision, succeeded, previous };
 }
 
 /** @throws RequestError if the cluster rejected the addition. */

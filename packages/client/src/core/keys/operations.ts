@@ -42,44 +42,44 @@ import {
 /** Range read options. */
 export interface RangeSelection {
   /** Maximum number of entries; 0 or absent: no limit. */
-  readonly limit?: number;
+  readonly limit?: number | undefined;
   /** Reads at this revision. Default: the latest. */
-  readonly revision?: number;
+  readonly revision?: number | undefined;
   /** @default "ascend" by key */
-  readonly order?: "ascend" | "descend";
+  readonly order?: "ascend" | "descend" | undefined;
   /** @default "key" */
-  readonly sortBy?: "key" | "version" | "create" | "mod" | "value";
+  readonly sortBy?: "key" | "version" | "create" | "mod" | "value" | undefined;
   /** Returns keys without values. */
-  readonly keysOnly?: boolean;
+  readonly keysOnly?: boolean | undefined;
   /** Returns only the count. */
-  readonly countOnly?: boolean;
-  readonly minModRevision?: number;
-  readonly maxModRevision?: number;
-  readonly minCreateRevision?: number;
-  readonly maxCreateRevision?: number;
+  readonly countOnly?: boolean | undefined;
+  readonly minModRevision?: number | undefined;
+  readonly maxModRevision?: number | undefined;
+  readonly minCreateRevision?: number | undefined;
+  readonly maxCreateRevision?: number | undefined;
 }
 
 /** How long a key lives. Without any field it lives until it is deleted. */
 export type Lifetime = {
   /** Attaches the key to this lease, which must exist. */
-  readonly lease?: bigint;
+  readonly lease?: bigint | undefined;
   /** Keeps the key's lease or TTL. The key must exist. Incompatible with `lease`. */
-  readonly keepLease?: boolean;
+  readonly keepLease?: boolean | undefined;
   /**
    * Deletes the key this many whole seconds after this write: never earlier, and normally at most
    * 5% plus a second later. The next put replaces the TTL. Incompatible with `lease` and
    * `keepLease`.
    */
-  readonly ttlSeconds?: number;
+  readonly ttlSeconds?: number | undefined;
 } & (
-  | { readonly lease?: never; readonly keepLease?: false }
-  | { readonly lease?: never; readonly ttlSeconds?: never }
-  | { readonly keepLease?: false; readonly ttlSeconds?: never }
+  | { readonly lease?: undefined; readonly keepLease?: false | undefined }
+  | { readonly lease?: undefined; readonly ttlSeconds?: undefined }
+  | { readonly keepLease?: false | undefined; readonly ttlSeconds?: undefined }
 );
 
 export type PutSettings = Lifetime & {
   /** Returns the replaced entry. */
-  readonly previous?: boolean;
+  readonly previous?: boolean | undefined;
 };
 
 export interface AddSettings {
@@ -87,7 +87,7 @@ export interface AddSettings {
    * The TTL, in whole seconds, if the addition creates the key. An existing key keeps
    * its TTL.
    */
-  readonly ttlSeconds?: number;
+  readonly ttlSeconds?: number | undefined;
 }
 
 /** What a comparison can check. */
@@ -109,7 +109,7 @@ export type Comparison = {
   /** If this selects a range, every key in it must match. */
   readonly key: KeySelector;
   /** @default "equal" */
-  readonly is?: CompareResult;
+  readonly is?: CompareResult | undefined;
 } & Partial<Operands> &
   { [Name in keyof Operands]: Pick<Operands, Name> }[keyof Operands];
 
@@ -123,9 +123,9 @@ export type TxnRequestOperation =
 
 /** Runs `then` if all comparisons match, otherwise `else`; atomically and at one revision. */
 export interface TxnRequest {
-  readonly compare?: readonly Comparison[];
-  readonly then?: readonly TxnRequestOperation[];
-  readonly else?: readonly TxnRequestOperation[];
+  readonly compare?: readonly Comparison[] | undefined;
+  readonly then?: readonly TxnRequestOperation[] | undefined;
+  readonly else?: readonly TxnRequestOperation[] | undefined;
 }
 
 export const SELECTION_FIELDS: Fields<RangeSelection> = {
@@ -196,6 +196,18 @@ export function toPut(key: BytesLike, value: BytesLike, settings: PutSettings): 
   if (put.ignoreLease || settings.lease !== undefined)
     throw invalidArgument("a put with `ttlSeconds` cannot have `lease` or `keepLease`");
   return { ...put, ttlSeconds: toTtlSeconds(settings.ttlSeconds) };
+}
+
+/** @throws RequestError `INVALID_ARGUMENT` */
+export function toPutIfAbsent(put: PutOperation): TxnOperation {
+  if (put.ignoreLease)
+    throw invalidArgument("`ifAbsent` and `keepLease` are mutually exclusive in a put");
+  return {
+    kind: "txn",
+    compares: toCompares({ key: put.key, version: 0 }),
+    success: [{ ...put, prevKv: false }],
+    failure: put.prevKv ? [{ kind: "range", query: pointQuery(put.key) }] : [],
+  };
 }
 
 /** @throws RequestError `INVALID_ARGUMENT` */

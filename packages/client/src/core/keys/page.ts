@@ -20,7 +20,7 @@ export interface PageOptions extends CallOptions {
    *
    * @default 100
    */
-  readonly limit?: number;
+  readonly limit?: number | undefined;
   /** The previous page's cursor. With `undefined`, `null` or `""`: the first page. */
   readonly cursor?: string | null | undefined;
   /**
@@ -28,7 +28,7 @@ export interface PageOptions extends CallOptions {
    *
    * @default false
    */
-  readonly reverse?: boolean;
+  readonly reverse?: boolean | undefined;
 }
 
 export interface Page<Item> {
@@ -40,7 +40,7 @@ export interface Page<Item> {
 const PAGE_ENTRIES = 100;
 const PAGE_ENTRIES_MAX = 10_000;
 
-const PAGE_FIELDS: Fields<PageOptions> = {
+export const PAGE_FIELDS: Fields<PageOptions> = {
   limit: rule(
     `an integer from 1 to ${PAGE_ENTRIES_MAX}`,
     (value) => POSITIVE.accepts(value) && (value as number) <= PAGE_ENTRIES_MAX,
@@ -84,7 +84,7 @@ export async function readPage<Item>(
 }
 
 /** A cursor is a key in base64url. It names no revision, so it survives compactions. */
-function cursorOf(key: ByteString): string {
+export function cursorOf(key: ByteString): string {
   return btoa(key).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
 

@@ -9,7 +9,7 @@ import type { CallOptions, ReadOptions } from "../call-options.ts";
 import type { Claim } from "../claims/claim.ts";
 import { Fence } from "../claims/fence.ts";
 import { same } from "../session/call.ts";
-import type { Connection } from "../session/connection.ts";
+import { type Connection, callNameOf } from "../session/connection.ts";
 import type { ReadResponse } from "../session/read-queue.ts";
 import type { ChangeSink, Watch, WatchOptions } from "../watch/watch.ts";
 import { KeyPrefix } from "./key-prefix.ts";
@@ -47,14 +47,17 @@ export class PrefixedKeys {
     operation: Operation,
     options: CallOptions,
     toResult: (result: OperationResult) => Result,
+    name: string = callNameOf(operation),
   ): Promise<Result> {
     const { connection, prefix, fence } = this;
     if (prefix === undefined && fence === undefined)
-      return connection.write(operation, options, toResult);
+      return connection.write(operation, options, toResult, name);
     const whole = prefix?.operation(operation) ?? operation;
     const toOwn = (result: OperationResult): Result => toResult(prefix?.result(result) ?? result);
-    if (fence === undefined) return connection.write(whole, options, toOwn);
-    return fence.write(whole, (guarded) => connection.write(guarded, options, same)).then(toOwn);
+    if (fence === undefined) return connection.write(whole, options, toOwn, name);
+    return fence
+      .write(whole, (guarded) => connection.write(guarded, options, same, name))
+      .then(toOwn);
   }
 
   read<Result>(

@@ -10,6 +10,17 @@ const RESPONSES_PER_PROBE = 8;
 /** After a slow probe, up to this many responses each trigger another one. */
 const FOLLOW_UPS = 20;
 
+/** Watches that have had no node for this long cause a warning, in ms. */
+const DISCONNECTED_MS = 5000;
+
+interface MonitoredSession {
+  /** The connected node. */
+  address(): string | undefined;
+  /** Why the session has no node. */
+  lastFailure(): string | undefined;
+  warn(message: string): void;
+}
+
 interface MovableWatch {
   /** Continues on another node. */
   move(): void;
@@ -29,13 +40,18 @@ export interface MonitoredWatch {
 export class WatchMonitor {
   readonly #ports: ProbePorts;
   readonly #slowNodes: SlowNodes;
-  readonly #sessionAddress: () => string | undefined;
+  readonly #session: MonitoredSession;
   readonly #nodes = new Map<string, WatchedNode>();
+  /** The watches that no node has accepted since their last stream ended. */
+  readonly #connecting = new Set<object>();
+  /** Why they could not connect, by address. */
+  readonly #failures = new Map<string, string>();
+  #cancelWarning: Cancel | undefined;
 
-  constructor(ports: ProbePorts, slowNodes: SlowNodes, sessionAddress: () => string | undefined) {
+  constructor(ports: ProbePorts, slowNodes: SlowNodes, session: MonitoredSession) {
     this.#ports = ports;
     this.#slowNodes = slowNodes;
-    this.#sessionAddress = sessionAddress;
+    this.#session = session;
   }
 
   isAvoided(address: string): boolean {
@@ -43,8 +59,30 @@ export class WatchMonitor {
   }
 
   /** Call this when a node has not accepted a watch. If it is silent, later watches avoid it. */
-  failedToOpen(address: string): void {
+  failedToOpen(address: string, reason: string): void {
+    this.#failures.set(address, `${address}: ${reason}`);
     this.#slowNodes.suspect(address);
+  }
+
+  /** Warns once if watches stay without a node: their consumers cannot tell that from silence. */
+  connecting(watch: object): void {
+    this.#connecting.add(watch);
+    this.#cancelWarning ??= this.#ports.clock.timer(DISCONNECTED_MS, () => {
+      const why = [...this.#failures.values()].join("; ") || this.#session.lastFailure();
+      if (why === undefined) this.#cancelWarning = undefined;
+      else
+        this.#session.warn(
+          `a watch has reached no node for ${DISCONNECTED_MS} ms, and is still retrying: ${why}`,
+        );
+    });
+  }
+
+  /** Call this when a node has responded to the watch, or when the watch has ended. */
+  connected(watch: object): void {
+    if (!this.#connecting.delete(watch) || this.#connecting.size > 0) return;
+    this.#cancelWarning?.();
+    this.#cancelWarning = undefined;
+    this.#failures.clear();
   }
 
   add(address: string, watch: MovableWatch): MonitoredWatch {
@@ -65,7 +103,7 @@ export class WatchMonitor {
 
   /** Moves the watches off avoided nodes, once the session proves a better node reachable. */
   review(): void {
-    const connected = this.#sessionAddress();
+    const connected = this.#session.address();
     if (connected === undefined || this.isAvoided(connected)) return;
     for (const [address, { watches }] of this.#nodes)
       if (this.isAvoided(address)) for (const watch of watches) watch.move();

@@ -1,6 +1,8 @@
 import { expect, test } from "vitest";
-import { AddressBook, parseAddresses } from "./address-book.ts";
+import { AddressBook } from "./address-book.ts";
+import type { AddressFacts } from "./address-policy.ts";
 
+const ALIKE: AddressFacts = { isAvoided: () => false, reachabilityOf: () => "proven" };
 const book = (...given: readonly string[]): AddressBook =>
   new AddressBook(given, { max: 4, start: 0 });
 
@@ -9,7 +11,7 @@ test("advance() cycles through the addresses", () => {
 
   const seen = [addresses.current];
   for (let round = 0; round < 3; round++) {
-    addresses.advance();
+    addresses.advance(ALIKE);
     seen.push(addresses.current);
   }
 
@@ -18,7 +20,7 @@ test("advance() cycles through the addresses", () => {
 
 test("learn() adds reported addresses and keeps the given ones and the current one", () => {
   const addresses = book("a:1", "b:1");
-  addresses.advance();
+  addresses.advance(ALIKE);
 
   addresses.learn(["c:1", "a:1", "no address", "d:99999"]);
 
@@ -29,13 +31,13 @@ test("learn() adds reported addresses and keeps the given ones and the current o
 test("if learn() removes the current address, advance() goes to the first; an empty list is ignored", () => {
   const addresses = book("a:1");
   addresses.learn(["b:1", "c:1"]);
-  addresses.advance();
+  addresses.advance(ALIKE);
   expect(addresses.current).toBe("b:1");
 
   addresses.learn([]);
   expect(addresses.all).toEqual(["a:1", "b:1", "c:1"]);
   addresses.learn(["d:1"]);
-  addresses.advance();
+  addresses.advance(ALIKE);
 
   expect(addresses.current).toBe("a:1");
 });
@@ -48,20 +50,19 @@ test("the address book keeps at most `max` addresses", () => {
   expect(addresses.size).toBe(4);
 });
 
-test.each([
-  ["127.0.0.1:2379", ["127.0.0.1:2379"]],
-  ["a:1, b:2,a:1", ["a:1", "b:2"]],
-  ["http://a:1/", ["a:1"]],
-  ["[::1]:2379", ["[::1]:2379"]],
-])("%s is parsed as %j", (text, expected) => {
-  expect(parseAddresses(text, 8)).toEqual(expected);
-});
+test("a proven address is preferred, but each address gets its turn in a round", () => {
+  const addresses = book("a:1");
+  addresses.learn(["b:1", "c:1"]);
+  const facts = {
+    ...ALIKE,
+    reachabilityOf: (one: string) => (one === "a:1" ? "proven" : "unknown"),
+  } as const;
 
-test.each(["", "localhost", "a:0", "a:65536", "https://a:1", "a b:1"])(
-  "%j is rejected as an address",
-  (text) => {
-    expect(() => parseAddresses(text, 8)).toThrow(
-      expect.objectContaining({ code: "INVALID_ARGUMENT" }),
-    );
-  },
-);
+  const seen = Array.from({ length: 4 }, () => {
+    addresses.advance(facts);
+    addresses.noteTried();
+    return addresses.current;
+  });
+
+  expect(seen).toEqual(["a:1", "b:1", "c:1", "a:1"]);
+});

@@ -1,4 +1,4 @@
-import { invalidArgument } from "../request-error.ts";
+import { type AddressFacts, chooseAddress } from "./address-policy.ts";
 
 /**
  * The known addresses and the current one. Keeps the user's addresses and adds those that nodes
@@ -9,6 +9,8 @@ export class AddressBook {
   readonly #max: number;
   #addresses: readonly string[];
   #at: number;
+  /** The addresses that have failed in this round. */
+  readonly #tried = new Set<string>();
 
   /** `start` chooses the first address to try: any non-negative integer. */
   constructor(
@@ -44,13 +46,27 @@ export class AddressBook {
     if (at >= 0) this.#at = at;
   }
 
-  /** Makes the next address the current one: the next that is not avoided, if there is any. */
-  advance(isAvoided: (address: string) => boolean = () => false): void {
-    const { length } = this.#addresses;
-    const next = (this.#at + 1) % length;
-    const following = [...this.#addresses.slice(next), ...this.#addresses.slice(0, next)];
-    const preferred = following.findIndex((address) => !isAvoided(address));
-    this.#at = (next + Math.max(0, preferred)) % length;
+  /** Call this when a node has served the client: every address deserves another attempt. */
+  startRound(): void {
+    if (this.#tried.size > 0) this.#tried.clear();
+  }
+
+  /** Puts the current address behind all that this round has not tried. */
+  noteTried(): void {
+    this.#tried.add(this.current);
+    if (this.#addresses.every((address) => this.#tried.has(address))) this.startRound();
+  }
+
+  /** Makes the best address the current one. Among equals, the current one comes last. */
+  advance(facts: AddressFacts): void {
+    this.#at = (this.#at + 1) % this.size;
+    this.chooseBest(facts);
+  }
+
+  /** Like {@link advance}, but among equals the current address comes first. */
+  chooseBest(facts: AddressFacts): void {
+    const rotation = [...this.#addresses.slice(this.#at), ...this.#addresses.slice(0, this.#at)];
+    this.choose(chooseAddress(rotation, this.#tried, facts) ?? this.current);
   }
 
   /**
@@ -80,40 +96,8 @@ export class AddressBook {
   }
 }
 
-/**
- * Parses one address, a comma-separated list, or an array.
- *
- * @throws RequestError `INVALID_ARGUMENT` if an address is invalid, or if there are none or more
- * than `max`.
- */
-export function parseAddresses(given: string | readonly string[], max: number): readonly string[] {
-  const texts = [given].flat();
-  if (texts.some((text) => typeof text !== "string"))
-    throw invalidArgument('an address must be a string, such as "127.0.0.1:2379"');
-  const parts = texts.flatMap((text) => text.split(","));
-  const addresses = parts.map((part) =>
-    part
-      .trim()
-      .replace(/^http:\/\//, "")
-      .replace(/\/$/, ""),
-  );
-  const distinct = [...new Set(addresses.filter((address) => address !== ""))];
-  if (distinct.length === 0)
-    throw invalidArgument("no address given; expected host:port, such as 127.0.0.1:2379");
-  if (distinct.length > max) {
-    throw invalidArgument(`${distinct.length} addresses given; the limit is ${max}`);
-  }
-  for (const address of distinct) {
-    if (!isAddress(address)) {
-      throw invalidArgument(
-        `address ${JSON.stringify(address)} must be host:port, such as 127.0.0.1:2379`,
-      );
-    }
-  }
-  return distinct;
-}
-
-function isAddress(text: string): boolean {
+/** Whether a text is `host:port`. */
+export function isAddress(text: string): boolean {
   const match = /^(?:\[[0-9a-fA-F:.%]+\]|[^\s:/[\]]+):(\d{1,5})$/.exec(text);
   const port = Number(match?.[1] ?? 0);
   return port > 0 && port < 65_536;

@@ -1,24 +1,55 @@
-import type { Cancel, Millis } from "@holdfast/protocol/runtime";
+import type { Cancel, Clock, Millis } from "@holdfast/protocol/runtime";
 import { RequestError } from "../request-error.ts";
-import type { SessionStream } from "./session-transport.ts";
+import type {
+  SessionFrame,
+  SessionReply,
+  SessionStream,
+  SessionTransport,
+} from "./session-transport.ts";
 
-/** One attempt to connect, and its stream. A reply of an earlier attempt is ignored. */
-export interface Attempt {
-  readonly address: string;
-  stream: SessionStream | undefined;
-  startedAt: Millis | undefined;
-  degradationLevel: number | undefined;
-  cancelOpening: Cancel;
+export interface AttemptEvents {
+  received(attempt: Attempt, reply: SessionReply): void;
+  /** Called when the stream has broken, or the node has not accepted it in time. */
+  failed(attempt: Attempt, why: RequestError): void;
 }
 
-export function newAttempt(address: string): Attempt {
-  return {
-    address,
-    stream: undefined,
-    startedAt: undefined,
-    degradationLevel: undefined,
-    cancelOpening: () => undefined,
-  };
+/** One attempt to connect, and its stream. */
+export class Attempt {
+  readonly address: string;
+  /** When the stream came into use. */
+  startedAt: Millis | undefined;
+  degradationLevel: number | undefined;
+  readonly #stream: SessionStream;
+  readonly #cancelTimeout: Cancel;
+
+  constructor(
+    { clock, transport }: { readonly clock: Clock; readonly transport: SessionTransport },
+    { address, openMs }: { readonly address: string; readonly openMs: Millis },
+    events: AttemptEvents,
+  ) {
+    this.address = address;
+    const failed = (reason: string, cause?: unknown): void =>
+      events.failed(this, unavailable(address, reason, cause));
+    this.#cancelTimeout = clock.timer(openMs, () =>
+      failed(`the node did not respond within ${openMs} ms`),
+    );
+    this.#stream = transport.open(address, {
+      received: (reply) => {
+        if (reply.kind === "started") this.#cancelTimeout();
+        events.received(this, reply);
+      },
+      ended: failed,
+    });
+  }
+
+  send(frame: SessionFrame): void {
+    this.#stream.send(frame);
+  }
+
+  close(): void {
+    this.#cancelTimeout();
+    this.#stream.close();
+  }
 }
 
 /** The error of a failed attempt. */

@@ -31,7 +31,7 @@ export interface CallConstraints {
    * The span of a call that belongs to a sampled trace, in W3C `traceparent`
    * format.
    */
-  readonly traceParent?: string;
+  readonly traceParent?: string | undefined;
   /**
    * Only for reads: served from the applied state of any node.
    *

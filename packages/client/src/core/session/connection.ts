@@ -34,12 +34,16 @@ import { type CallConstraints, same } from "./call.ts";
 import type { ReadResponse } from "./read-queue.ts";
 import type { SessionClient } from "./session-client.ts";
 
-/** The span of one call. */
-export interface CallSpan {
-  /** See {@link CallConstraints.traceParent}. */
-  readonly traceParent: string;
-  /** Ends the span when the call has ended. Returns the same promise. */
-  endWith<Result>(call: Promise<Result>): Promise<Result>;
+/** Creates the spans of a client's calls. */
+export interface CallTracer {
+  /**
+   * Returns `undefined` if the caller belongs to no sampled trace. Otherwise runs `call` in a new
+   * span, and passes it {@link CallConstraints.traceParent}.
+   */
+  trace<Result>(
+    operation: string,
+    call: (traceParent: string | undefined) => Promise<Result>,
+  ): Promise<Result> | undefined;
 }
 
 export interface HoldfastOptions {
@@ -57,14 +61,18 @@ export interface HoldfastOptions {
   readonly zone?: string | undefined;
   /** Without it the client can neither watch nor wait for a lock or an election. */
   readonly watching?: { readonly ports: WatchPorts; readonly limits: ClientLimits } | undefined;
-  /**
-   * Starts a call's span; returns `undefined` if the caller belongs to no sampled trace.
-   *
-   * @default no call has a span
-   */
-  readonly startSpan?: ((operation: string) => CallSpan | undefined) | undefined;
+  /** Default: no call has a span. */
+  readonly tracer?: CallTracer | undefined;
   /** Without it, a lock inside itself is detected only on the `store` of the function. */
   readonly holders?: HolderContext | undefined;
+}
+
+/** The name of the method that sends an operation. */
+export function callNameOf(operation: Operation): string {
+  if (operation.kind === "delete-range") return "delete";
+  if (operation.kind !== "put") return operation.kind;
+  if (operation.amount !== undefined) return "add";
+  return operation.ignoreValue ? "expire" : "put";
 }
 
 export const NO_OPTIONS: Readonly<Record<never, never>> = Object.freeze({});
@@ -91,7 +99,7 @@ export class Connection {
   /** The constraints for calls without options. */
   readonly #defaultTerms: CallConstraints;
   readonly #watching: HoldfastOptions["watching"];
-  readonly #startSpan: HoldfastOptions["startSpan"];
+  readonly #tracer: CallTracer | undefined;
   readonly #watches = new Set<Watch>();
   /** Each with the action that {@link close} runs. */
   readonly #leases = new Map<Lease, "abandon" | "revoke">();
@@ -107,7 +115,7 @@ export class Connection {
     this.#priority = options.priority ?? "normal";
     this.#defaultTerms = this.#terms({});
     this.#watching = options.watching;
-    this.#startSpan = options.startSpan;
+    this.#tracer = options.tracer;
     this.ports = session.ports;
     this.reads = new ReadBalancer(session, options.zone ?? "");
     session.onClusterChanged = (error) => {
@@ -141,12 +149,19 @@ export class Connection {
     operation: Operation,
     options: CallOptions,
     toResult: (result: OperationResult) => Result,
+    name: string = callNameOf(operation),
   ): Promise<Result> {
     const terms = this.#terms(options);
-    const span = this.#startSpan?.(operation.kind);
-    if (span === undefined) return this.#session.write(operation, terms, toResult);
-    const { traceParent } = span;
-    return span.endWith(this.#session.write(operation, { ...terms, traceParent }, toResult));
+    return (
+      this.#tracer?.trace(name, (traceParent) =>
+        this.#session.write(operation, { ...terms, traceParent }, toResult),
+      ) ?? this.#session.write(operation, terms, toResult)
+    );
+  }
+
+  /** Runs a call that consists of other calls in a span of its own. */
+  traced<Result>(name: string, call: () => Promise<Result>): Promise<Result> {
+    return this.#tracer?.trace(name, call) ?? call();
   }
 
   read<Result>(
@@ -156,10 +171,12 @@ export class Connection {
   ): Promise<Result> {
     const reads = options.serializable === true ? this.reads : this.#session;
     const terms = this.#terms(options);
-    const span = this.#startSpan?.("range");
-    if (span === undefined) return reads.read(query, terms, toResult);
-    const { traceParent } = span;
-    return span.endWith(reads.read(query, { ...terms, traceParent }, toResult));
+    const name = typeof query === "string" || query.rangeEnd.length === 0 ? "get" : "range";
+    return (
+      this.#tracer?.trace(name, (traceParent) =>
+        reads.read(query, { ...terms, traceParent }, toResult),
+      ) ?? reads.read(query, terms, toResult)
+    );
   }
 
   watch(
@@ -182,6 +199,8 @@ export class Connection {
       addresses,
       limits,
       sink,
+      paths: this.#session.paths,
+      clusterId: () => this.clusterId,
       monitor: this.#session.watchMonitor,
       knownAddresses: () => this.#session.addresses,
       preferredAddresses: () => this.#session.replicaAddresses,

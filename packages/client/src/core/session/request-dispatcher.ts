@@ -55,6 +55,13 @@ const ONLY_THIS_NODE: ReadonlySet<string> = new Set(["NO_LEADER", "STOPPED", "WR
 const READS_AT_ONCE = 512;
 
 /**
+ * After a lost stream, the next one starts with this many bytes in flight, and adds half of what
+ * the node has answered. A proxy may reset a stream at 1 MiB, so sending the whole window again
+ * would never get a reply.
+ */
+const RESTART_BYTES = 256 * 1024;
+
+/**
  * The spans that one batch or group of queries names for the node. Further calls have only the span
  * of the client.
  */
@@ -83,6 +90,10 @@ export class RequestDispatcher {
   #latestRevision: Revision = 0;
   /** When the cluster last applied a batch of this session. */
   #sessionUsedAt = 0;
+  /** See {@link RESTART_BYTES}. */
+  #allowedBytes = Number.POSITIVE_INFINITY;
+  /** Whether requests wait for room to be sent again. */
+  #hasBacklog = false;
   #isSendScheduled = false;
   #isStopped = false;
 
@@ -132,7 +143,7 @@ export class RequestDispatcher {
    */
   scheduleSend(): void {
     if (!this.#link.isReady) return;
-    if (this.#reads.waitingCount >= READS_AT_ONCE) {
+    if (this.#reads.waitingCount >= READS_AT_ONCE && this.#hasRoom(0)) {
       const group = this.#reads.take("linearizable");
       if (group !== undefined) this.#sendFrame(undefined, group);
     }
@@ -155,6 +166,7 @@ export class RequestDispatcher {
   disconnected(): void {
     this.#stall.stop();
     this.#retry.stop();
+    this.#allowedBytes = RESTART_BYTES;
     for (const batch of this.#writes.batches()) {
       batch.isUncertain ||= batch.awaitsReply;
       batch.awaitsReply = false;
@@ -212,37 +224,54 @@ export class RequestDispatcher {
   }
 
   #sendQueued(): void {
+    if (this.#hasBacklog) this.#resend();
     for (;;) {
-      const batch = this.#writes.take();
-      const group = this.#reads.take("linearizable");
+      const hasRoom = !this.#hasBacklog && this.#hasRoom(0);
+      const batch = this.#writes.take(hasRoom ? "any" : "urgent");
+      const group = hasRoom ? this.#reads.take("linearizable") : undefined;
       if (batch === undefined && group === undefined) break;
-      if (batch === undefined || group === undefined || this.#fitInOneFrame(batch, group)) {
-        this.#sendFrame(batch, group);
-        continue;
-      }
-      this.#sendFrame(batch, undefined);
-      this.#sendFrame(undefined, group);
+      this.#sendTogether(batch, group);
     }
-    for (;;) {
+    while (this.#hasRoom(0)) {
       const group = this.#reads.take("serializable");
       if (group === undefined) break;
       this.#sendFrame(undefined, group);
     }
   }
 
-  #fitInOneFrame({ bytes: commands }: WriteBatch, { bytes: queries }: ReadGroup): boolean {
-    return commands.length + queries.length <= this.#limits.batchBytesMax;
+  /** Uses one frame if both fit into it. */
+  #sendTogether(batch: WriteBatch | undefined, group: ReadGroup | undefined): void {
+    if (!batch || !group || batch.bytes.length + group.bytes.length <= this.#limits.batchBytesMax)
+      return this.#sendFrame(batch, group);
+    this.#sendFrame(batch, undefined);
+    this.#sendFrame(undefined, group);
   }
 
   /** Retries the requests in flight that no node is working on. */
   #resend(): void {
     if (!this.#link.isReady) return;
+    this.#hasBacklog = false;
     for (const batch of this.#writes.batches()) {
-      if (!batch.awaitsReply) this.#sendFrame(batch, undefined);
+      if (this.#mayResend(batch)) this.#sendFrame(batch, undefined);
     }
     for (const group of this.#reads.groups()) {
-      if (!group.awaitsReply) this.#sendFrame(undefined, group);
+      if (this.#mayResend(group)) this.#sendFrame(undefined, group);
     }
+  }
+
+  #mayResend({ awaitsReply, bytes }: WriteBatch | ReadGroup): boolean {
+    if (awaitsReply) return false;
+    const hasRoom = this.#hasRoom(bytes.length);
+    this.#hasBacklog ||= !hasRoom;
+    return hasRoom;
+  }
+
+  #hasRoom(bytes: number): boolean {
+    if (this.#allowedBytes >= this.#limits.inFlightBytesMax) return true;
+    let sent = 0;
+    for (const batch of this.#writes.batches()) if (batch.awaitsReply) sent += batch.bytes.length;
+    for (const group of this.#reads.groups()) if (group.awaitsReply) sent += group.bytes.length;
+    return sent === 0 || sent + bytes <= this.#allowedBytes;
   }
 
   #sendFrame(batch: WriteBatch | undefined, group: ReadGroup | undefined): void {
@@ -291,6 +320,7 @@ export class RequestDispatcher {
       return;
     }
     this.#sessionUsedAt = this.#ports.clock.now();
+    this.#allowedBytes += batch.bytes.length / 2;
     this.#link.responded(batch.sentAt, false);
     this.#quorumResponded();
     if (batch.isOpening) {
@@ -347,6 +377,7 @@ export class RequestDispatcher {
       return;
     }
     this.#reads.remove(group);
+    this.#allowedBytes += group.bytes.length / 2;
     this.#link.responded(group.sentAt, group.serializable);
     if (!group.serializable) this.#quorumResponded();
     // The node may have read its state at any time since the request was sent.
@@ -378,7 +409,8 @@ export class RequestDispatcher {
 
   /** A settled request may have made room in the windows. */
   #sendMore(): void {
-    if (this.#writes.hasWaiting || this.#reads.waitingCount > 0) this.scheduleSend();
+    if (this.#hasBacklog || this.#writes.hasWaiting || this.#reads.waitingCount > 0)
+      this.scheduleSend();
   }
 
   #rejected(reply: FailureReply): void {

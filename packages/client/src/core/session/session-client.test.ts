@@ -51,7 +51,7 @@ describe("calls in one event-loop iteration", () => {
     const { time, cluster, client } = await connectedWithSession();
     const write = track(client.put("large", "v".repeat(1_400_000)));
     const reads = Array.from({ length: 500 }, (_, at) =>
-      track(client.get(`${at}`.padEnd(1200, "k"))),
+      track(client.get(`${at}`.padEnd(800, "k"))),
     );
     await time.settle();
 

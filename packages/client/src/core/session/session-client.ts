@@ -25,6 +25,7 @@ import { SlowNodes } from "../resilience/slow-nodes.ts";
 import { WatchMonitor } from "../resilience/watch-monitor.ts";
 import { Call, type CallConstraints, DeadlineTimer, same, TIMEOUT_MS_MAX } from "./call.ts";
 import { ClusterIdentity } from "./cluster-identity.ts";
+import type { NetworkPaths } from "./network-paths.ts";
 import { ReadCall, ReadQueue, type ReadResponse } from "./read-queue.ts";
 import { RequestDispatcher } from "./request-dispatcher.ts";
 import {
@@ -100,6 +101,8 @@ export class SessionClient {
   readonly #health: NodeHealth;
   readonly #connecting = new Set<ConnectCall>();
   readonly #hasKeyspace: boolean;
+  /** The size limit of the latest node. */
+  #nodeBytesMax = Number.POSITIVE_INFINITY;
   #closing: Promise<void> | undefined;
 
   constructor(ports: SessionPorts, options: SessionClientOptions) {
@@ -121,7 +124,11 @@ export class SessionClient {
       this.#link.reviewNode();
       this.watchMonitor.review();
     });
-    this.watchMonitor = new WatchMonitor(probePorts, this.slowNodes, () => this.address);
+    this.watchMonitor = new WatchMonitor(probePorts, this.slowNodes, {
+      address: () => this.address,
+      lastFailure: () => this.#link.lastFailure?.message,
+      warn: (message) => options.warn?.(message),
+    });
     this.#link = new SessionLink(ports, addresses, limits, {
       health: this.#health,
       slowNodes: this.slowNodes,
@@ -170,6 +177,10 @@ export class SessionClient {
    */
   get addresses(): readonly string[] {
     return this.#link.addresses;
+  }
+
+  get paths(): NetworkPaths {
+    return this.#link.paths;
   }
 
   /** The address of the connected node. */
@@ -370,12 +381,32 @@ export class SessionClient {
   }
 
   #admit(call: WriteCall | ReadCall): boolean {
-    const { operationBytesMax } = this.limits;
     if (this.#closing !== undefined) call.fail(closedError("not-applied"));
-    else if (call.bytes > operationBytesMax)
-      call.fail(tooLargeError(call.bytes, operationBytesMax));
+    else if (call.bytes > this.#operationBytesMax) call.fail(this.#tooLarge(call, "not-applied"));
     else if (needsQuorum(call) && this.#breaker.error !== undefined) call.fail(this.#breaker.error);
     return !call.settled;
+  }
+
+  get #operationBytesMax(): number {
+    return Math.min(this.limits.operationBytesMax, this.#nodeBytesMax);
+  }
+
+  #tooLarge({ bytes }: AnyCall, outcome: Outcome): RequestError {
+    const max = this.#operationBytesMax;
+    const setting =
+      max === this.#nodeBytesMax
+        ? "clients.requestBytesMax"
+        : "the client's limits.operationBytesMax";
+    return tooLargeError({ bytes, max, setting, outcome });
+  }
+
+  /** A node would end the whole stream at a request that is far too large. */
+  #adoptSizeLimit({ requestBytesMax }: StartedReply): void {
+    const max = requestBytesMax || Number.POSITIVE_INFINITY;
+    if (max === this.#nodeBytesMax) return;
+    this.#nodeBytesMax = max;
+    for (const call of [...this.#calls()].filter(({ bytes }) => bytes > max))
+      this.#end(call, (outcome) => this.#tooLarge(call, outcome));
   }
 
   #enqueue(call: WriteCall | ReadCall, rejection: RequestError | undefined): void {
@@ -408,6 +439,7 @@ export class SessionClient {
   #started(reply: StartedReply): void {
     for (const call of this.#connecting) call.answer(undefined);
     this.#connecting.clear();
+    this.#adoptSizeLimit(reply);
     this.#dispatcher.started(reply);
     this.watchMonitor.review();
   }

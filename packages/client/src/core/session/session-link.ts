@@ -1,4 +1,5 @@
 import {
+  backoffMs,
   below,
   type Cancel,
   type Clock,
@@ -7,14 +8,18 @@ import {
   type Random,
 } from "@holdfast/protocol/runtime";
 import type { ClientLimits } from "../client-limits.ts";
-import { detailsOf, RequestError, withKnownCode } from "../request-error.ts";
+import { RequestError, withKnownCode } from "../request-error.ts";
 import type { NodeHealth } from "../resilience/node-health.ts";
 import type { RetryBudget } from "../resilience/retry-budget.ts";
 import type { SlowNodes } from "../resilience/slow-nodes.ts";
 import { AddressBook } from "./address-book.ts";
-import { type Attempt, newAttempt, unavailable } from "./attempt.ts";
+import { AddressFailures } from "./address-failures.ts";
+import { HEDGE_MS } from "./address-policy.ts";
+import { Attempt, unavailable } from "./attempt.ts";
 import type { ClusterIdentity } from "./cluster-identity.ts";
 import type { LinkEvents } from "./link-events.ts";
+import { NetworkPaths } from "./network-paths.ts";
+import { SecondStream } from "./second-stream.ts";
 import {
   AT_ONCE_MS,
   betterNode,
@@ -60,6 +65,7 @@ export interface KeyspaceRoute {
 /**
  * Keeps one stream to one node, and connects to another node when it breaks.
  *
+ * - `chooseAddress` picks each node. An attempt on an unproven address is hedged with a proven one.
  * - The first round over all addresses has no backoff. Each later round backs off longer.
  * - A reply, or a stream that lasted {@link STEADY_MS}, resets the backoff.
  * - The home node is the leader, because every other node forwards writes to it. Until a node names
@@ -70,6 +76,7 @@ export interface KeyspaceRoute {
  *   calls fail, because a retry would fail too.
  */
 export class SessionLink {
+  readonly paths: NetworkPaths;
   readonly #ports: SessionPorts;
   readonly #limits: ClientLimits;
   readonly #events: LinkEvents;
@@ -79,32 +86,21 @@ export class SessionLink {
   readonly #budget: RetryBudget;
   readonly #cluster: ClusterIdentity;
   readonly #route: KeyspaceRoute | undefined;
-  /** Addresses at which no stream could be started, since the last accepted stream. */
-  readonly #notStarted = new Set<string>();
+  readonly #failures: AddressFailures;
   /** What the node reported last. */
   #members: readonly SessionMember[] = [];
   #attempt: Attempt | undefined;
   #cancelPause: Cancel | undefined;
   #failedAttempts = 0;
-  /** Addresses that rejected with an error that is not retryable, since the last reply. */
-  readonly #refusedBy = new Set<string>();
-  readonly #failureByAddress = new Map<string, RequestError>();
-  /** Nodes that were unreachable or said that there is no quorum, and when. */
-  readonly #unavailable = new Map<
-    string,
-    { readonly at: Millis; readonly refusal?: RequestError }
-  >();
+  /** The streams that the link has left because of their node, since the last reply. */
+  #abandoned = 0;
   /**
    * The leader. If unknown, the first node of this client, or its successor after it left the
    * cluster.
    */
   #home: string;
-  /**
-   * A stream to the home node, or to a node that may have a quorum, while the current one stays in
-   * use. `reply` is set once the node has accepted it.
-   */
-  #secondStream: { readonly attempt: Attempt; reply: StartedReply | undefined } | undefined;
-  #cancelMoveTimer: Cancel = noop;
+  /** To the home node, to a node that may have a quorum, or to a proven address. */
+  readonly #second: SecondStream;
   /** What {@link planMove} returned when the next move was scheduled. */
   #plan: Move = "stay";
   #isClosed = false;
@@ -141,6 +137,13 @@ export class SessionLink {
     this.#events = events;
     const start = below(ports.random, addresses.length);
     this.#book = new AddressBook(addresses, { max: limits.addressesMax, start });
+    this.#failures = new AddressFailures(ports.clock, this.#book);
+    this.paths = new NetworkPaths(addresses);
+    this.#second = new SecondStream(ports.clock, {
+      connect: (address) => this.#connect(address),
+      isIdle: () => events.isIdle(),
+      switchTo: (attempt, reply) => this.#switchTo(attempt, reply),
+    });
     this.#route = route;
     this.#chooseEntry();
     this.#home = this.#book.current;
@@ -172,28 +175,20 @@ export class SessionLink {
    * Why no node could be reached: the last failure of each address since the last accepted stream.
    */
   get lastFailure(): RequestError | undefined {
-    const last = [...this.#failureByAddress.values()].at(-1);
-    if (last === undefined || this.#failureByAddress.size === 1) return last;
-    const dropped = [...this.#failureByAddress.keys()].filter(
-      (one) => !this.#book.all.includes(one),
-    );
-    const failures = [...this.#book.all, ...dropped].map(
-      (address) => this.#failureByAddress.get(address)?.message,
-    );
-    const message = failures.filter((failure) => failure !== undefined).join("; ");
-    return new RequestError({ ...detailsOf(last), message });
+    return this.#failures.summary;
   }
 
   /** Connects, and reconnects until {@link close}. */
   open(): void {
-    const attempt = newAttempt(this.#book.current);
-    this.#attempt = attempt;
-    this.#connect(attempt, {
-      received: (reply) => {
-        if (this.#attempt === attempt) this.#received(attempt, reply);
-      },
-      failed: (why) => this.#lose(attempt, why),
-    });
+    this.#attempt = this.#connect(this.#book.current);
+    if (this.paths.of(this.#book.current) !== "proven") this.#hedge();
+  }
+
+  /** The delay grows, so that a useless node that accepts streams cannot always beat a far one. */
+  #hedge(): void {
+    const delayMs = backoffMs(Math.max(0, this.#abandoned - 1), HEDGE_MS, this.#limits.openMs);
+    const choose = () => this.paths.anyProven(this.#ports.random);
+    this.#second.openAfter(Math.max(delayMs, this.#pauseMs()), choose, { waitsForReplies: false });
   }
 
   /** Call this for each new call: its keyspace may have been created meanwhile. */
@@ -208,6 +203,7 @@ export class SessionLink {
     const entry = this.#route?.entry();
     if (entry === undefined) return;
     this.updateAddresses();
+    this.paths.worked(entry);
     this.#book.choose(entry);
   }
 
@@ -216,33 +212,34 @@ export class SessionLink {
     return this.#book.isGiven(address) || address === this.#route?.entry();
   }
 
-  #connect(
-    attempt: Attempt,
-    events: { received(reply: SessionReply): void; failed(why: RequestError): void },
-  ): void {
-    const { address } = attempt;
-    const { openMs } = this.#limits;
-    const failed = (reason: string, cause?: unknown): void => {
-      this.#health.failed(address);
-      events.failed(unavailable(address, reason, cause));
-    };
-    attempt.cancelOpening = this.#ports.clock.timer(openMs, () =>
-      failed(`the node did not respond within ${openMs} ms`),
+  #connect(address: string): Attempt {
+    const attempt = new Attempt(
+      this.#ports,
+      { address, openMs: this.#limits.openMs },
+      {
+        received: (from, reply) => {
+          if (from === this.#attempt) this.#received(from, reply);
+          else if (from === this.#second.attempt) this.#secondReceived(address, reply);
+        },
+        failed: (from, why) => {
+          this.#health.failed(address);
+          if (from === this.#second.attempt) this.#secondFailed(address);
+          else this.#lose(from, why, "broken");
+        },
+      },
     );
-    attempt.stream = this.#ports.transport.open(address, {
-      received: (reply) => events.received(reply),
-      ended: failed,
-    });
-    attempt.stream.send(this.#events.startFrame());
+    attempt.send(this.#events.startFrame());
+    return attempt;
   }
 
   send(frame: RequestFrame): void {
-    this.#attempt?.stream?.send(frame);
+    this.#attempt?.send(frame);
   }
 
   /** Closes the stream and connects to the next node. */
   move(why: string): void {
     const attempt = this.#attempt;
+    this.#abandoned += 1;
     if (attempt !== undefined) this.#lose(attempt, unavailable(attempt.address, why));
   }
 
@@ -276,29 +273,20 @@ export class SessionLink {
     const attempt = this.#attempt;
     if (attempt === undefined) return;
     this.#noteUnavailable(attempt.address, refusal);
-    const next = this.#book.all.find((address) => !this.#isUnavailable(address));
-    if (next === undefined || this.#secondStream !== undefined) return;
-    this.#cancelMove();
+    const next = this.#book.all.find((address) => !this.#failures.isUnavailable(address));
+    if (next === undefined || this.#second.attempt !== undefined) return;
     // The requests in flight may never complete on this node.
-    this.#openSecond(next, { waitsForReplies: false });
+    this.#second.open(next, { waitsForReplies: false });
   }
 
   /** Also reports an outage and the loss of the quorum, if no known node is available. */
   #noteUnavailable(address: string, refusal?: RequestError): void {
-    const at = this.#ports.clock.now();
-    this.#unavailable.set(address, refusal === undefined ? { at } : { at, refusal });
-    const why = [...this.#unavailable.values()].findLast(
-      (one) => one.refusal !== undefined,
-    )?.refusal;
-    const isNoneAvailable = this.#book.all.every((one) => this.#isUnavailable(one));
+    this.#failures.unavailable(address, refusal);
+    const why = this.#failures.noQuorum;
+    const isNoneAvailable = this.#book.all.every((one) => this.#failures.isUnavailable(one));
     // A round over many silent nodes takes longer than each counts as unavailable.
-    if (isNoneAvailable || this.#isLast(address)) this.#slowNodes.noteOutage();
+    if (isNoneAvailable || this.#failures.isLast(address)) this.#slowNodes.noteOutage();
     if (isNoneAvailable && why !== undefined) this.#events.noQuorum(why);
-  }
-
-  #isUnavailable(address: string): boolean {
-    const { at } = this.#unavailable.get(address) ?? {};
-    return at !== undefined && at > this.#ports.clock.now() - UNAVAILABLE_MS;
   }
 
   /**
@@ -315,23 +303,24 @@ export class SessionLink {
   }
 
   /** The node closes the stream when it has ended the session. */
-  #endAndForget({ stream }: Attempt): void {
-    this.#cancelMove();
-    stream?.send({ kind: "end" });
-    this.#ports.clock.timer(END_SESSION_MS, () => stream?.close());
+  #endAndForget(attempt: Attempt): void {
+    this.#second.cancel();
+    attempt.send({ kind: "end" });
+    this.#ports.clock.timer(END_SESSION_MS, () => attempt.close());
     this.#attempt = undefined;
   }
 
   /** Call this when the node has replied to a request. */
   confirm(): void {
     this.#failedAttempts = 0;
-    this.#refusedBy.clear();
-    this.#switchIfIdle();
+    this.#abandoned = 0;
+    this.#failures.forgetRejections();
+    this.#second.switchIfIdle();
   }
 
   close(): void {
     this.#isClosed = true;
-    this.#cancelMove();
+    this.#second.cancel();
     this.#cancelPause?.();
     if (this.#attempt !== undefined) this.#drop(this.#attempt);
     this.#sessionEnded();
@@ -342,14 +331,13 @@ export class SessionLink {
    * node has done so, or after `waitMs`.
    */
   endSession(waitMs: Millis): Promise<void> {
-    const stream = this.isReady ? this.#attempt?.stream : undefined;
-    if (stream === undefined) {
+    if (!this.isReady) {
       this.close();
       return Promise.resolve();
     }
     this.#isClosed = true;
-    this.#cancelMove();
-    stream.send({ kind: "end" });
+    this.#second.cancel();
+    this.#attempt?.send({ kind: "end" });
     return new Promise((resolve) => {
       const cancel = this.#ports.clock.timer(waitMs, () => this.close());
       this.#sessionEnded = () => {
@@ -383,6 +371,8 @@ export class SessionLink {
     const toLeaderMs = isDetour ? AT_ONCE_MS : followMs;
     const hasNewLeader = this.#learn(reply) || isDetour;
     this.#health.keepOnly(this.#book.all);
+    this.paths.worked(attempt.address);
+    this.paths.keepOnly(this.#book.all);
     attempt.degradationLevel = reply.degradationLevel;
     // Nodes send `started` again when the members, the leader, the degradation level or the rate
     // limit have changed.
@@ -393,12 +383,9 @@ export class SessionLink {
       else this.reviewNode();
       return;
     }
-    attempt.cancelOpening();
     attempt.startedAt = this.#ports.clock.now();
     this.#health.succeeded(attempt.address);
-    this.#failureByAddress.clear();
-    this.#notStarted.clear();
-    this.#unavailable.delete(attempt.address);
+    this.#failures.started(attempt.address);
     this.#scheduleMove(hasNewLeader ? toLeaderMs : RETURN_HOME_MS);
     this.#events.started(reply);
   }
@@ -411,18 +398,13 @@ export class SessionLink {
     const { address } = attempt;
     const { clusterChanged } = this.#events;
     const mayIntroduce = clusterId !== 0 && !this.isReady && this.isTrusted(address);
-    if (clusterChanged !== undefined && mayIntroduce && this.#isLast(address)) {
-      this.#notStarted.clear();
-      this.#unavailable.clear();
+    if (clusterChanged !== undefined && mayIntroduce && this.#failures.isLast(address)) {
+      this.#failures.clear();
       clusterChanged(address, clusterId);
     } else {
       this.#health.failed(address);
       this.#lose(attempt, unavailable(address, refusal));
     }
-  }
-
-  #isLast(address: string): boolean {
-    return this.#book.all.every((other) => other === address || this.#notStarted.has(other));
   }
 
   /**
@@ -465,11 +447,10 @@ export class SessionLink {
         attempt,
         new RequestError({ ...withKnownCode(reply), outcome: "not-applied" }),
       );
-    if (reply.retryable) this.#refusedBy.delete(attempt.address);
-    else this.#refusedBy.add(attempt.address);
+    this.#failures.rejected(attempt.address, !reply.retryable);
     this.#lose(attempt, error);
-    if (this.#book.all.every((address) => this.#refusedBy.has(address))) {
-      this.#refusedBy.clear();
+    if (this.#failures.isRejectedByAll) {
+      this.#failures.forgetRejections();
       this.#events.refusedByAll(error);
     }
   }
@@ -480,7 +461,8 @@ export class SessionLink {
    */
   #knowsKeyspaces(address: string): boolean {
     return (
-      this.isReady || (this.isTrusted(address) && (this.#cluster.id === 0 || this.#isLast(address)))
+      this.isReady ||
+      (this.isTrusted(address) && (this.#cluster.id === 0 || this.#failures.isLast(address)))
     );
   }
 
@@ -489,33 +471,33 @@ export class SessionLink {
     this.#isSuspended = true;
     this.#members = [];
     this.#failedAttempts = 0;
-    this.#notStarted.clear();
-    this.#refusedBy.clear();
-    this.#unavailable.clear();
-    this.#failureByAddress.clear();
+    this.#failures.clear();
     this.#book.forget();
     this.#events.disconnected();
     this.#events.keyspaceMissing(why);
   }
 
-  #lose(attempt: Attempt, why: RequestError): void {
+  #lose(attempt: Attempt, why: RequestError, how?: "broken"): void {
     if (this.#attempt !== attempt) return;
     if (this.#isClosed) return this.close();
-    this.#failureByAddress.delete(attempt.address);
-    this.#failureByAddress.set(attempt.address, why);
     const { startedAt } = attempt;
+    this.#failures.lost(attempt.address, why, startedAt !== undefined);
     if (startedAt !== undefined && this.#ports.clock.now() - startedAt >= STEADY_MS)
       this.#failedAttempts = 0;
     this.#drop(attempt);
-    if (startedAt === undefined) this.#notStarted.add(attempt.address);
+    // A proxy may end a stream that has worked, and accept the next one.
+    const mayRetry = how === "broken" && startedAt !== undefined && this.#failedAttempts === 0;
+    if (this.#failedAttempts === 0) this.#book.startRound();
+    if (!mayRetry) this.#book.noteTried();
     this.updateAddresses();
     // After a full round of failures, a slow node is better than none.
     const mayChoose = this.#failedAttempts < this.#book.size;
-    this.#book.advance(
-      (address) =>
-        this.#health.breaker(address) === "open" ||
+    this.#book.advance({
+      isAvoided: (address) =>
+        (this.#health.breaker(address) === "open" && !(mayRetry && address === attempt.address)) ||
         (mayChoose && this.#slowNodes.isAvoided(address)),
-    );
+      reachabilityOf: (address) => this.paths.of(address),
+    });
     this.#failedAttempts += 1;
     this.#events.disconnected();
     this.#cancelPause = this.#ports.clock.timer(this.#pauseMs(), () => {
@@ -527,69 +509,38 @@ export class SessionLink {
 
   /** The delay is random, so that the clients of a failed node do not all return at once. */
   #scheduleMove(returnMs: DelayRange, leaveMs: DelayRange = LEAVE_MS): void {
-    this.#cancelMove();
+    this.#second.cancel();
     const { current, all } = this.#book;
     if (!all.includes(this.#home)) this.#home = current;
     this.#plan = planMove(this.#book.current, this.#home, this.#slowNodes);
     if (this.#plan === "stay") return;
     const { min, max } = this.#plan === "leave" ? leaveMs : returnMs;
     const delayMs = min + below(this.#ports.random, max - min);
-    this.#cancelMoveTimer = this.#ports.clock.timer(delayMs, () => {
-      const address = betterNode(
-        this.#slowNodes,
-        this.#home,
-        (one) => this.#isUnavailable(one),
-        this.#ports.random,
-      );
-      this.#openSecond(this.#plan === "leave" ? address : this.#home, { waitsForReplies: true });
-    });
+    const isUnavailable = (address: string) => this.#failures.isUnavailable(address);
+    const choose = (): string =>
+      this.#plan === "leave"
+        ? betterNode(this.#slowNodes, this.#home, isUnavailable, this.#ports.random)
+        : this.#home;
+    this.#second.openAfter(delayMs, choose, { waitsForReplies: true });
   }
 
-  #openSecond(address: string, { waitsForReplies }: { readonly waitsForReplies: boolean }): void {
-    const attempt = newAttempt(address);
-    const secondStream = { attempt, reply: undefined as StartedReply | undefined };
-    this.#secondStream = secondStream;
-    const accepted = (reply: StartedReply): void => {
-      attempt.cancelOpening();
-      this.#cancelMoveTimer();
-      this.#cancelMoveTimer = this.#ports.clock.timer(IDLE_WAIT_MS, () => this.#switchToSecond());
-      secondStream.reply = reply;
-      if (!waitsForReplies || this.#events.isIdle()) this.#switchToSecond();
-    };
-    this.#connect(attempt, {
-      received: (reply) => {
-        if (this.#attempt === attempt) this.#received(attempt, reply);
-        else if (this.#secondStream !== secondStream) return;
-        else if (reply.kind !== "started") this.#secondFailed(address);
-        else if (this.#cluster.check(address, reply.clusterId) !== undefined)
-          this.#secondFailed(address);
-        // Nodes with different views must not send the client back and forth.
-        else if (waitsForReplies && reply.degradedEndpoints?.includes(address))
-          this.#scheduleMove(RETURN_HOME_MS, LEAVE_RETRY_MS);
-        else accepted(reply);
-      },
-      failed: (why) => {
-        if (this.#secondStream === secondStream) this.#secondFailed(address);
-        else this.#lose(attempt, why);
-      },
-    });
+  #secondReceived(address: string, reply: SessionReply): void {
+    if (reply.kind !== "started" || this.#cluster.check(address, reply.clusterId) !== undefined)
+      this.#secondFailed(address);
+    // Nodes with different views must not send the client back and forth.
+    else if (this.#second.waitsForReplies && reply.degradedEndpoints?.includes(address))
+      this.#scheduleMove(RETURN_HOME_MS, LEAVE_RETRY_MS);
+    else this.#second.accepted(reply);
   }
 
   #secondFailed(address: string): void {
-    this.#scheduleMove(RETURN_HOME_MS, LEAVE_RETRY_MS);
+    if (this.isReady) this.#scheduleMove(RETURN_HOME_MS, LEAVE_RETRY_MS);
+    else this.#hedge();
     this.#noteUnavailable(address);
   }
 
-  /** Switches when no reply is outstanding, so that no request is sent twice. */
-  #switchIfIdle(): void {
-    if (this.#secondStream?.reply !== undefined && this.#events.isIdle()) this.#switchToSecond();
-  }
-
-  /** Switches to the second stream. The requests in flight are sent again there. */
-  #switchToSecond(): void {
-    const { attempt, reply } = this.#secondStream ?? {};
-    if (attempt === undefined || reply === undefined) return;
-    this.#secondStream = undefined;
+  #switchTo(attempt: Attempt, reply: StartedReply): void {
+    this.paths.wasOutrun(this.#book.current);
     if (this.#attempt !== undefined) this.#drop(this.#attempt);
     this.#events.disconnected();
     this.#book.choose(attempt.address);
@@ -597,17 +548,9 @@ export class SessionLink {
     this.#received(attempt, reply);
   }
 
-  #cancelMove(): void {
-    this.#cancelMoveTimer();
-    this.#secondStream?.attempt.cancelOpening();
-    this.#secondStream?.attempt.stream?.close();
-    this.#secondStream = undefined;
-  }
-
   #drop(attempt: Attempt): void {
-    this.#cancelMove();
-    attempt.cancelOpening();
-    attempt.stream?.close();
+    this.#second.cancel();
+    attempt.close();
     this.#attempt = undefined;
   }
 
@@ -622,12 +565,6 @@ export const END_SESSION_MS = 1000;
 
 /** A stream that lasted this long counts as a success. */
 const STEADY_MS = 5000;
-
-/** How long a node counts as unavailable after it was unreachable or had no quorum, in ms. */
-const UNAVAILABLE_MS = 5000;
-
-/** After this time, in ms, a returning client switches even if replies are outstanding. */
-const IDLE_WAIT_MS = 1000;
 
 function isStreamFailure(reply: SessionReply): reply is FailureReply {
   return reply.kind === "failure" && reply.firstSequence === 0 && reply.readId === 0;

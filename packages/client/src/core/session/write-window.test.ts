@@ -58,8 +58,8 @@ describe("limits", () => {
   );
 
   test("a value above the size limit is rejected by the client", async () => {
-    const { time, cluster, client } = await connectedWithSession();
-    const write = track(client.put("k", new Uint8Array(1536 * 1024)));
+    const { time, cluster, client } = await connectedWithSession({ operationBytesMax: 1024 });
+    const write = track(client.put("k", new Uint8Array(1024)));
 
     await time.settle();
 

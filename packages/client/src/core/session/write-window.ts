@@ -207,10 +207,10 @@ export class WriteWindow {
   }
 
   /** Encodes the next batch if the window has room for it. The batch is in flight from then on. */
-  take(): WriteBatch | undefined {
+  take(which: "any" | "urgent" = "any"): WriteBatch | undefined {
     if (!this.#isOpen) return this.#takeOpening();
     for (;;) {
-      const calls = this.#takeNextCalls();
+      const calls = this.#takeNextCalls(which);
       if (calls.length === 0) return undefined;
       const batch = this.#encode(calls);
       if (batch !== undefined) return batch;
@@ -363,10 +363,10 @@ export class WriteWindow {
     if (isUrgent(call)) this.#urgent.add(call);
   }
 
-  #takeNextCalls(): readonly WriteCall[] {
+  #takeNextCalls(which: "any" | "urgent"): readonly WriteCall[] {
     const window = this.#window;
     const urgent = this.#urgent.size > 0 ? this.#takeCalls(this.#urgent, window) : NO_CALLS;
-    if (urgent.length > 0) return urgent;
+    if (urgent.length > 0 || which === "urgent") return urgent;
     if (this.#batches.size >= BULK_BATCHES_MAX && this.#inFlightBytes > this.#batchBytesMax)
       return NO_CALLS;
     return this.#takeCalls(

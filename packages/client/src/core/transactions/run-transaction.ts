@@ -19,14 +19,14 @@ export interface TransactionOptions extends CallOptions {
    *
    * @default none, but each request has the `callTimeoutMs` of the client
    */
-  readonly timeoutMs?: number;
+  readonly timeoutMs?: number | undefined;
   /**
    * How many times the function may run. Without this option and `timeoutMs`, the call also gives
    * up after about two seconds if others write much faster than the function runs.
    *
    * @default 100
    */
-  readonly attemptsMax?: number;
+  readonly attemptsMax?: number | undefined;
 }
 
 export const TRANSACTION_FIELDS: Fields<TransactionOptions> = {

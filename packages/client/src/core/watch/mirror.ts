@@ -27,7 +27,8 @@ import { Backoff } from "../resilience/backoff.ts";
 import { jitteredBackoffMs } from "../resilience/retry-budget.ts";
 import { same, TIMEOUT } from "../session/call.ts";
 import { Deadline, within } from "../waiting.ts";
-import { Change, type Watch } from "./watch.ts";
+import { type Change, toChanges, toDifferences } from "./change.ts";
+import type { Watch } from "./watch.ts";
 import type { ReportedChange } from "./watch-transport.ts";
 
 /** The timeout, signal and priority apply to each page of the first read. */
@@ -38,13 +39,13 @@ export interface MirrorOptions extends CallOptions {
    *
    * @default 4000
    */
-  readonly staleAfterMs?: number;
+  readonly staleAfterMs?: number | undefined;
   /**
    * Limit for the keys and values, in bytes. Above it the mirror fails with `MIRROR_TOO_LARGE`.
    *
    * @default 268435456 (256 MiB)
    */
-  readonly bytesMax?: number;
+  readonly bytesMax?: number | undefined;
 }
 
 export const MIRROR_FIELDS: Fields<MirrorOptions> = {
@@ -259,7 +260,10 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
     const deletions = differences(this.#pairs, new Map(), this.#revision);
     this.#pairs = new Map();
     this.#bytes = 0;
-    this.#publish(deletions, this.#revision);
+    this.#publish(
+      toDifferences(deletions, this.#keys.connection.clusterId, this.#revision),
+      this.#revision,
+    );
   }
 
   /** Replaces all keys atomically, and watches from their revision on. */
@@ -288,7 +292,7 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
     this.#bytes = bytes;
     this.#currentAt = askedAt;
     this.#error = undefined;
-    this.#publish(missed, revision);
+    this.#publish(toDifferences(missed, this.#keys.connection.clusterId, revision), revision);
     return watch;
   }
 
@@ -312,14 +316,13 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
       return { kind, kv, previous };
     });
     if (this.#bytes > this.#bytesMax) this.#end(tooLargeError(this.#bytesMax));
-    this.#publish(applied, revision);
+    this.#publish(toChanges(applied, this.#keys.connection.clusterId), revision);
   }
 
-  #publish(reported: readonly ReportedChange[], revision: Revision): void {
+  #publish(changes: readonly Change[], revision: Revision): void {
     this.#revision = revision;
     for (const wake of this.#waiting) wake();
-    if (reported.length === 0) return;
-    const changes = reported.map((change) => new Change(change));
+    if (changes.length === 0) return;
     // The async function keeps an exception from the transport and from the other listeners.
     for (const listener of [...this.#listeners]) void (async () => listener(changes))();
   }

@@ -1,19 +1,33 @@
-import type { Cancel, Revision } from "@holdfast/protocol/runtime";
+import { below, type Cancel, type Revision } from "@holdfast/protocol/runtime";
 import type { ClientLimits } from "../client-limits.ts";
-import { BOOLEAN, COUNT, type Fields, oneOf, SIGNAL } from "../fields.ts";
-import { Entry, logAsJson, readable, textOf } from "../keys/entry.ts";
+import { BOOLEAN, COUNT, type Fields, oneOf, SIGNAL, TEXT } from "../fields.ts";
 import { type KeySelector, toKeyRange } from "../keys/key-selector.ts";
 import { recognizeCopies } from "../recognize-copies.ts";
-import { abortedError, closedError, isTemporary, RequestError } from "../request-error.ts";
+import {
+  abortedError,
+  closedError,
+  invalidArgument,
+  isTemporary,
+  RequestError,
+} from "../request-error.ts";
 import { Backoff, type BackoffPorts } from "../resilience/backoff.ts";
 import { RetryBudget } from "../resilience/retry-budget.ts";
 import { RetryTimer } from "../resilience/retry-timer.ts";
 import type { MonitoredWatch, WatchMonitor } from "../resilience/watch-monitor.ts";
 import type { AddressBook } from "../session/address-book.ts";
+import { type AddressFacts, HEDGE_MS } from "../session/address-policy.ts";
 import { clusterChangedError } from "../session/cluster-identity.ts";
+import type { NetworkPaths } from "../session/network-paths.ts";
+import { type Change, toChanges } from "./change.ts";
 import { DeliveryQueue } from "./delivery-queue.ts";
 import { openSuccessor } from "./successor-stream.ts";
-import { actionAfterRejection, candidateAddresses } from "./watch-policy.ts";
+import {
+  cursorAt,
+  foreignCursorError,
+  keyInCursor,
+  parseCursor,
+  type WatchPosition,
+} from "./watch-cursor.ts";
 import type {
   OpenWatch,
   ReportedChange,
@@ -21,41 +35,6 @@ import type {
   WatchRequest,
   WatchTransport,
 } from "./watch-transport.ts";
-
-/** A put or a deletion of one key. */
-export class Change {
-  static {
-    logAsJson(Change);
-  }
-
-  readonly kind: "put" | "delete";
-  readonly keyBytes: Uint8Array;
-  /** The revision of the change. All changes in one transaction share it. */
-  readonly revision: Revision;
-  /** The new entry; `undefined` after a deletion. */
-  readonly entry: Entry | undefined;
-  /** The entry before the change, if it was requested, existed and is not compacted. */
-  readonly previous: Entry | undefined;
-
-  constructor({ kind, kv, previous }: ReportedChange) {
-    this.kind = kind;
-    this.keyBytes = kv.key;
-    this.revision = kv.modRevision;
-    this.entry = kind === "put" ? new Entry(kv) : undefined;
-    this.previous = previous === undefined ? undefined : new Entry(previous);
-  }
-
-  /** The key as a UTF-8 string. */
-  get key(): string {
-    return textOf(this.keyBytes);
-  }
-
-  /** The change for logs and `JSON.stringify`. */
-  toJSON(): Record<string, unknown> {
-    const { kind, revision, entry, previous } = this;
-    return { kind, key: readable(this.keyBytes), revision, entry, previous };
-  }
-}
 
 /**
  * The next changes were compacted. Read the keys again, and watch from the revision after that
@@ -82,28 +61,38 @@ export class CompactedError extends RequestError {
 
 export interface WatchOptions {
   /**
-   * The first revision to report. It must not have been compacted.
+   * The cursor of the last processed change. The watch continues with the next one. Use the same
+   * keys and `only` as before; otherwise changes of that transaction may repeat. Incompatible with
+   * `from`.
    *
    * @default only future changes
    */
-  readonly from?: Revision;
+  readonly after?: string | undefined;
+  /**
+   * The first revision to report, such as the one after a read. It must not have been compacted. To
+   * resume a watch, use `after`: several changes can share a revision.
+   *
+   * @default only future changes
+   */
+  readonly from?: Revision | undefined;
   /** Fails the watch with `ABORTED`. */
-  readonly signal?: AbortSignal;
+  readonly signal?: AbortSignal | undefined;
   /**
    * Reports the entry before each change.
    *
    * @default false
    */
-  readonly previous?: boolean;
+  readonly previous?: boolean | undefined;
   /**
    * Reports only changes of this kind.
    *
    * @default both
    */
-  readonly only?: "puts" | "deletions";
+  readonly only?: "puts" | "deletions" | undefined;
 }
 
 export const WATCH_FIELDS: Fields<WatchOptions> = {
+  after: TEXT,
   from: COUNT,
   signal: SIGNAL,
   previous: BOOLEAN,
@@ -128,10 +117,10 @@ const PROGRESS_WAIT_MS = 500;
  * Changes to the selected keys, exactly once and in order. Ends with `break` or `close`.
  *
  * If a node fails or is slow, the watch continues on the next one after the last received change.
- * If no node has capacity for it, it waits. It fails only if the next changes were compacted
- * (`COMPACTED`), if a node rejects it (`WATCH_REFUSED`, or `PERMISSION_DENIED` and
- * `NOT_AUTHENTICATED` because of its user), if another cluster has replaced its own
- * (`CLUSTER_CHANGED`), if its keyspace is gone (`KEYSPACE_NOT_FOUND`), or by its signal
+ * If no node is reachable or has capacity for it, it waits, and emits a `HoldfastWarning`. It fails
+ * only if the next changes were compacted (`COMPACTED`), if a node rejects it (`WATCH_REFUSED`, or
+ * `PERMISSION_DENIED` and `NOT_AUTHENTICATED` because of its user), if another cluster has replaced
+ * its own (`CLUSTER_CHANGED`), if its keyspace is gone (`KEYSPACE_NOT_FOUND`), or by its signal
  * (`ABORTED`).
  */
 export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
@@ -139,8 +128,13 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   readonly #addresses: AddressBook;
   readonly #knownAddresses: () => readonly string[];
   readonly #preferredAddresses: (() => readonly string[]) | undefined;
-  /** The addresses that the watch has tried since a node last accepted it. */
-  readonly #tried = new Set<string>();
+  readonly #paths: NetworkPaths | undefined;
+  readonly #clusterId: () => number;
+  /** The position of the `after` option, until the watch has passed it. */
+  #after: WatchPosition | undefined;
+  /** The cursor before the first change. */
+  #startCursor: string | undefined;
+  #isCreated = false;
   readonly #signal: AbortSignal | undefined;
   readonly #request: Omit<WatchRequest, "startRevision">;
   readonly #retry: RetryTimer;
@@ -155,7 +149,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   #stream: OpenWatch | undefined;
   readonly #monitor: WatchMonitor | undefined;
   #monitored: MonitoredWatch | undefined;
-  /** Set while the watch is leaving a slow node. */
+  /** Set while the watch is leaving a slow node, or hedging an unproven address. */
   #cancelMove: Cancel | undefined;
   /** Nodes that rejected the watch for lack of capacity or of a login, in this round. */
   #rejections = 0;
@@ -192,6 +186,10 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
        * responds.
        */
       readonly acceptsCluster?: (address: string, clusterId: number) => boolean;
+      /** The cluster that `acceptsCluster` accepts. */
+      readonly clusterId?: () => number;
+      /** Default: all addresses are reachable. */
+      readonly paths?: NetworkPaths;
       /** Receives the changes instead of `next`'s callers. */
       readonly sink?: ChangeSink | undefined;
       /** Default: the watch leaves only a node that fails. */
@@ -211,7 +209,12 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     this.#closed = (watch) => parts.closed(watch);
     this.#acceptsCluster =
       parts.acceptsCluster ?? ((address, id) => this.#keepsCluster(address, id));
-    this.#nextRevision = options.from ?? 0;
+    this.#paths = parts.paths;
+    this.#clusterId = parts.clusterId ?? (() => this.#firstClusterId ?? 0);
+    this.#startCursor = options.after;
+    this.#after = positionOf(options);
+    const { revision = -1, key } = this.#after ?? {};
+    this.#nextRevision = options.from ?? (key === undefined ? revision + 1 : revision);
     this.#request = {
       ...toKeyRange(keys),
       previous: options.previous ?? false,
@@ -230,6 +233,8 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     });
     // A caller that does not use `startRevision` gets the failure from `next`.
     this.#startRevision.catch(() => undefined);
+    this.#chooseFirstAddress();
+    this.#monitor?.connecting(this);
     options.signal?.addEventListener("abort", this.#abort);
     if (options.signal?.aborted === true) this.#abort();
     else if (this.#nextRevision > 0 || parts.revisionNow === undefined) this.#open();
@@ -243,6 +248,17 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
    */
   get startRevision(): Promise<Revision> {
     return this.#startRevision;
+  }
+
+  /**
+   * The cursor after the last change that the iterator has returned. It also advances while the
+   * watched keys do not change, so it outlasts compactions. `undefined` before
+   * {@link startRevision} has resolved, unless the watch has the `after` option.
+   */
+  get cursor(): string | undefined {
+    const isCurrent = this.#isCreated && this.#after === undefined && !this.#queue.hasUndelivered;
+    if (isCurrent) return cursorAt(this.#clusterId(), this.#nextRevision - 1);
+    return this.#queue.delivered?.cursor ?? this.#startCursor;
   }
 
   /** May be called again before it has resolved. Changes go to the callers in order. */
@@ -278,6 +294,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     this.#signal?.removeEventListener("abort", this.#abort);
     this.#stream?.close();
     this.#stopMonitoring();
+    this.#monitor?.connected(this);
     this.#closed(this);
     this.#notStarted(error ?? closedError("not-applied"));
     this.#queue.end(error);
@@ -304,9 +321,24 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
 
   #open(): void {
     this.#isPaused = false;
-    const address = this.#nextAddress();
+    const address = this.#addresses.current;
+    this.#addresses.noteTried();
     this.#monitored = this.#monitor?.add(address, { move: () => this.#move() });
     this.#stream = this.#openOn(address, this.#listenerFor(address));
+    this.#hedge(address);
+  }
+
+  #hedge(address: string): void {
+    const paths = this.#paths;
+    if (paths === undefined || paths.of(address) === "proven") return;
+    this.#cancelMove = this.#ports.clock.timer(HEDGE_MS, () => {
+      this.#cancelMove = undefined;
+      if (paths.of(address) === "proven") return;
+      this.#openSuccessor(paths.anyProven(this.#ports.random), {
+        caughtUp: () => paths.wasOutrun(address),
+        failed: () => this.#hedge(address),
+      });
+    });
   }
 
   #openOn(address: string, listener: WatchListener): OpenWatch {
@@ -315,21 +347,21 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   }
 
   #listenerFor(address: string): WatchListener {
+    let isAccepted = false;
     return {
       acceptsCluster: (clusterId) => this.#acceptsCluster(address, clusterId),
       created: (revision) => {
-        if (this.#nextRevision === 0) this.#nextRevision = revision + 1;
-        this.#rejections = 0;
-        this.#tried.clear();
-        this.#retry.succeeded();
-        this.#started(this.#createdAt ?? revision);
+        isAccepted = true;
+        this.#paths?.worked(address);
+        this.#created(revision);
       },
       changed: (changes, revision) => this.#changed(changes, revision),
       compacted: (revision) => this.fail(new CompactedError(revision)),
       refused: (rejection) =>
         this.fail(typeof rejection === "string" ? refusedError(rejection) : rejection),
-      ended: () => {
-        if (this.#tried.has(address)) this.#monitor?.failedToOpen(address);
+      ended: (reason) => {
+        if (!isAccepted) this.#monitor?.failedToOpen(address, reason);
+        this.#monitor?.connecting(this);
         this.#retryOnNextNode();
       },
       // The node may belong to another cluster, with other users.
@@ -338,21 +370,46 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     };
   }
 
-  #nextAddress(): string {
-    const { current, all } = this.#addresses;
-    const untried = candidateAddresses({
-      current,
-      all,
-      preferred: this.#preferredAddresses?.() ?? [],
-      tried: this.#tried,
+  #created(revision: Revision): void {
+    if (this.#after !== undefined && this.#after.clusterId !== this.#clusterId())
+      return this.fail(foreignCursorError());
+    if (this.#nextRevision === 0) this.#nextRevision = revision + 1;
+    this.#startCursor ??= cursorAt(this.#clusterId(), this.#nextRevision - 1);
+    // A proxy may end each quiet stream before its first progress notification. Only a session's
+    // watch asks: etcd before 3.5.13 may report progress ahead of the events.
+    if (this.#isCreated && this.#monitor !== undefined) this.requestProgress();
+    this.#isCreated = true;
+    this.#rejections = 0;
+    this.#addresses.startRound();
+    this.#addresses.noteTried();
+    this.#retry.succeeded();
+    this.#monitor?.connected(this);
+    this.#started(this.#createdAt ?? revision);
+  }
+
+  get #facts(): AddressFacts {
+    return {
       isAvoided: (address) => this.#monitor?.isAvoided(address) === true,
+      reachabilityOf: (address) => this.#paths?.of(address) ?? "proven",
+      replicas: this.#preferredAddresses?.() ?? [],
+    };
+  }
+
+  /** New watches spread over all nodes that may be reachable. */
+  #chooseFirstAddress(): void {
+    const facts = this.#facts;
+    const { replicas = [] } = facts;
+    if (replicas.length > 0)
+      this.#addresses.choose(replicas[below(this.#ports.random, replicas.length)] as string);
+    this.#addresses.chooseBest({
+      ...facts,
+      reachabilityOf: (one) => (facts.reachabilityOf(one) === "silent" ? "silent" : "proven"),
     });
-    const address =
-      untried.length === 0
-        ? current
-        : (untried[this.#ports.random.uint32() % untried.length] as string);
-    this.#tried.add(address);
-    return address;
+  }
+
+  #chooseNextAddress(): void {
+    this.#addresses.adopt(this.#knownAddresses());
+    this.#addresses.advance(this.#facts);
   }
 
   #move(): void {
@@ -363,9 +420,8 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
       this.#cancelMove = undefined;
       // The consumer is the bottleneck, and the stream may buffer changes that are compacted.
       if (this.#isPaused) return;
-      this.#addresses.adopt(this.#knownAddresses());
-      this.#tried.clear();
-      if (this.#nextRevision > 0) return this.#openSuccessor();
+      this.#chooseNextAddress();
+      if (this.#nextRevision > 0) return this.#openSuccessor(this.#addresses.current);
       this.#stream?.close();
       this.#stopMonitoring();
       this.#open();
@@ -373,8 +429,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   }
 
   /** Keeps the slow stream until another has caught up. The monitor repeats a failed move. */
-  #openSuccessor(): void {
-    const address = this.#nextAddress();
+  #openSuccessor(address: string, then?: { caughtUp(): void; failed(): void }): void {
     const monitored = this.#monitor?.add(address, { move: () => this.#stopMove() });
     const open = (listener: WatchListener) => this.#openOn(address, listener);
     const successor = openSuccessor(open, this.#listenerFor(address), {
@@ -384,9 +439,14 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
         this.#stopMonitoring();
         monitored?.close();
         this.#stream = stream;
+        this.#addresses.choose(address);
         this.#monitored = this.#monitor?.add(address, { move: () => this.#move() });
+        then?.caughtUp();
       },
-      failed: () => this.#stopMove(),
+      failed: () => {
+        this.#stopMove();
+        then?.failed();
+      },
     });
     this.#cancelMove = () => {
       successor.close();
@@ -413,11 +473,11 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
 
   #refusedByNode(rejection: RequestError): void {
     this.#stopMonitoring();
-    const [rejections, nodes] = [this.#rejections + 1, this.#addresses.size];
-    this.#rejections = rejections % nodes;
-    const action = actionAfterRejection({ rejections, nodes, isTemporary: isTemporary(rejection) });
-    if (action === "next-node") this.#retryOnNextNode();
-    else if (action === "fail") this.fail(rejection);
+    this.#monitor?.connected(this);
+    // One node may be full or have stale users, so a rejection counts only after a whole round.
+    this.#rejections = (this.#rejections + 1) % this.#addresses.size;
+    if (this.#rejections > 0) this.#retryOnNextNode();
+    else if (!isTemporary(rejection)) this.fail(rejection);
     else
       void this.#backoff.after(rejection, this.#ended.signal).then(() => this.#retryOnNextNode());
   }
@@ -425,8 +485,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   #retryOnNextNode(): void {
     this.#stopMonitoring();
     if (this.#isOver) return;
-    this.#addresses.adopt(this.#knownAddresses());
-    this.#addresses.advance();
+    this.#chooseNextAddress();
     this.#retry.schedule();
   }
 
@@ -435,11 +494,27 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     // During a move, two nodes report the same revisions.
     const changes = reported.filter(({ kv }) => kv.modRevision >= this.#nextRevision);
     this.#monitored?.received();
-    if (this.#sink === undefined) for (const change of changes) this.#queue.add(new Change(change));
+    // A proxy may end a stream that has worked, and accept the next one.
+    this.#addresses.startRound();
+    if (this.#sink === undefined)
+      for (const change of toChanges(this.#skipReported(changes), this.#clusterId()))
+        this.#queue.add(change);
     const last = reported.at(-1)?.kv.modRevision ?? revision;
     this.#nextRevision = Math.max(this.#nextRevision, last + 1);
+    if (this.#after !== undefined && this.#nextRevision > this.#after.revision)
+      this.#after = undefined;
     this.#sink?.(changes, this.#nextRevision - 1);
     this.#updateFlow();
+  }
+
+  /** Drops the part of a revision that precedes the `after` option. */
+  #skipReported(changes: readonly ReportedChange[]): readonly ReportedChange[] {
+    const { revision, key } = this.#after ?? {};
+    if (key === undefined) return changes;
+    const at = changes.findIndex(
+      ({ kv }) => kv.modRevision === revision && keyInCursor(kv.key) === key,
+    );
+    return changes.slice(at + 1);
   }
 
   /** Ends the watch. Callers get the queued changes first, and then the failure. */
@@ -455,6 +530,12 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     this.#stopMove();
     this.#stream?.pause();
   }
+}
+
+function positionOf({ after, from }: WatchOptions): WatchPosition | undefined {
+  if (after === undefined) return undefined;
+  if (from !== undefined) throw invalidArgument("a watch takes either `after` or `from`");
+  return parseCursor(after);
 }
 
 function refusedError(reason: string): RequestError {

@@ -7,6 +7,7 @@ import {
   keyspaceList,
   keyspaceUpdate,
 } from "../commands/keyspace.ts";
+import { urlOf } from "../global-options.ts";
 import type { Terminal } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
 import { type Context, examples, GLOBAL_OPTIONS_HELP } from "./context.ts";
@@ -34,14 +35,16 @@ export function useKeyspace(program: Command, command: Command, { env }: Termina
   const path = pathOf(command);
   const isUnder = (parent: string): boolean => `${path} `.startsWith(`${parent} `);
   const option: string | undefined = program.getOptionValue("keyspace");
-  // The argument of these commands overrides the variable.
-  const name = option ?? (isUnder("keyspace") ? undefined : env["HOLDFAST_KEYSPACE"] || undefined);
+  // The argument of these commands overrides the URL and the variable.
+  const inUrl = urlOf(program.opts(), { env })?.keyspace;
+  const name =
+    option ?? (isUnder("keyspace") ? undefined : inUrl || env["HOLDFAST_KEYSPACE"] || undefined);
   if (name === undefined) return;
   if (name === "") throw new UsageError("--keyspace is empty: specify a keyspace name, or default");
   if (name !== "default" && !ON_A_KEYSPACE.some(isUnder)) {
     const next =
       option === undefined
-        ? "unset HOLDFAST_KEYSPACE, or add --keyspace default"
+        ? `${inUrl ? "remove it from the URL" : "unset HOLDFAST_KEYSPACE"}, or add --keyspace default`
         : "omit --keyspace";
     throw new UsageError(`holdfast ${path} cannot run inside a keyspace: ${next}`);
   }

@@ -2,7 +2,13 @@ import { readFileSync } from "node:fs";
 import { messageOf } from "@holdfast/base";
 import type { AccessOptions } from "@holdfast/client";
 import { EXIT } from "../../exit-codes.ts";
-import { endpointsOf, type GlobalOptions, splitUser, timeoutOf } from "../../global-options.ts";
+import {
+  endpointsOf,
+  type GlobalOptions,
+  splitUser,
+  timeoutOf,
+  withoutCredentials,
+} from "../../global-options.ts";
 import type { KeysAt } from "../../import/key-digest.ts";
 import { promptPassword, type Terminal, write } from "../../terminal.ts";
 import { UsageError } from "../../usage-error.ts";
@@ -50,7 +56,7 @@ function sourceAddresses(source: string): readonly string[] {
   const [, list] = /^etcd:\/\/([^/]+)\/?$/.exec(source) ?? [];
   if (list !== undefined) return list.split(",");
   throw new UsageError(
-    `the source must be etcd://HOST:PORT[,HOST:PORT...], found "${source}"; for a file, use holdfast kv import`,
+    `the source must be etcd://HOST:PORT[,HOST:PORT...], found "${withoutCredentials(source)}"; for a file, use holdfast kv import`,
   );
 }
 
