@@ -226,6 +226,19 @@ test("if a file size limit prevents a segment, retries back off and write little
   await log.close();
 });
 
+test("a write that exceeds a small segment needs no disk space for the largest one", async () => {
+  const files = new MemoryFiles({ capacityBytes: 6 * SEGMENT });
+  const options = { files, directory: "wal", segmentBytes: 8 * SEGMENT, logger: silentLogger };
+  const { log } = await WriteAheadLog.open({ ...options, usualSegmentBytes: SEGMENT });
+  await appendAll(log, 1, 3);
+
+  await log.append([append(entry(4, 1, 2 * SEGMENT))]);
+  await appendAll(log, 5, 6);
+  await log.close();
+
+  expect(await readAll((await WriteAheadLog.open(options)).log)).toHaveLength(6);
+});
+
 test("a WAL with small segments creates a large one only for a write that needs it", async () => {
   const files = new MemoryFiles();
   const options = { files, directory: "wal", segmentBytes: 8 * SEGMENT, logger: silentLogger };

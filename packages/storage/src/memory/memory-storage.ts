@@ -4,8 +4,8 @@ import { type NodeStorage, openUnlimitedStore } from "../node-storage.ts";
 import { MemoryEngine } from "./memory-engine.ts";
 import { MemoryFiles } from "./memory-files.ts";
 
-/** The largest entry fits. The default size would make each store of a test slow to open. */
-const SEGMENT_BYTES = 2 * 1024 * 1024;
+/** The default size would make each store of a test slow to open. A larger write still fits. */
+const USUAL_SEGMENT_BYTES = 2 * 1024 * 1024;
 
 /** Ephemeral storage for a node without peers: each store is empty when it opens. */
 export function memoryStorage(clock: Clock, random: Random): NodeStorage {
@@ -24,7 +24,7 @@ export function memoryStorage(clock: Clock, random: Random): NodeStorage {
     }),
     openStore: (_directory, logger) =>
       openUnlimitedStore(
-        { files: new MemoryFiles(), segmentBytes: SEGMENT_BYTES, logger, clock },
+        { files: new MemoryFiles(), usualSegmentBytes: USUAL_SEGMENT_BYTES, logger, clock },
         async () => new MemoryEngine(),
       ),
     replaceDefault: () => Promise.reject(new Error("a store in memory cannot be rebuilt")),

@@ -173,7 +173,9 @@ export class SegmentFiles {
   async take(number: number, bytesMin = 0, freeSpace?: () => Promise<void>): Promise<Segment> {
     const { files, directory, segmentBytes } = this.#options;
     const usual = Math.min(number === 1 ? FIRST_SEGMENT_BYTES : Infinity, this.usualBytes);
-    await this.#waitForSpare(bytesMin <= usual ? usual : segmentBytes, freeSpace);
+    // On a small disk, there may never be room for a segment of the largest size.
+    const enlarged = Math.min(segmentBytes, bytesMin + this.usualBytes);
+    await this.#waitForSpare(bytesMin <= usual ? usual : enlarged, freeSpace);
     const fitting = this.#spares.findIndex(
       (one) => one.size >= bytesMin && !hasSameMarker(one, number),
     );

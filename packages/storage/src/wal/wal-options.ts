@@ -15,7 +15,8 @@ export interface WriteAheadLogOptions {
    */
   readonly segmentBytes?: number;
   /**
-   * A smaller size for segments on a small disk. Only a write that needs more gets `segmentBytes`.
+   * A smaller size for segments on a small disk. A write that needs more gets a segment that is
+   * larger by its own size, up to `segmentBytes`.
    *
    * @default segmentBytes
    */
