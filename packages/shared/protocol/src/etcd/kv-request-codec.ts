@@ -9,6 +9,7 @@ import type {
   TxnBranchOperation,
   TxnOperation,
 } from "../commands/index.ts";
+import { TXN_DEPTH_MAX } from "../commands/validate/operation-limits.ts";
 import type { CompactionRequest__Output } from "../generated/etcdserverpb/CompactionRequest.ts";
 import type { Compare__Output } from "../generated/etcdserverpb/Compare.ts";
 import type { DeleteRangeRequest__Output } from "../generated/etcdserverpb/DeleteRangeRequest.ts";
@@ -19,11 +20,6 @@ import type { TxnRequest__Output } from "../generated/etcdserverpb/TxnRequest.ts
 import { firstRejection, RejectedRequestError, sortOptionsOf } from "./rejected-request.ts";
 import { bigintOf, lowerBoundOf, revisionOf, upperBoundOf, wholeNumberOf } from "./safe-integer.ts";
 
-/**
- * Maximum depth of nested transactions. etcd allows 128 operations per transaction, and each nested
- * transaction is one of them.
- */
-const TXN_DEPTH_MAX = 128;
 const NO_BYTES = new Uint8Array(0);
 
 const COMPARE_RESULTS: Readonly<Record<string, CompareResult>> = {

@@ -77,8 +77,8 @@ export function wholeBigint(value: bigint): number | bigint {
 }
 
 /**
- * Limit for nested arrays. The deepest valid message is a batch with a transaction of 129 levels:
- * all levels share 128 operations, and only the last may have none. Each level has two arrays.
+ * Limit for nested arrays. The deepest valid message is a batch with a transaction of 129 levels
+ * (`TXN_DEPTH_MAX`). Each level has two arrays.
  */
 export const NESTING_MAX = 272;
 

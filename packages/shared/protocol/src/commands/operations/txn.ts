@@ -20,7 +20,11 @@ import {
 } from "../operation-format.ts";
 import type { RequestRejectionReason } from "../rejection.ts";
 import { hasDuplicateKeys } from "../validate/duplicate-keys.ts";
-import { OPERATION_OVERHEAD_BYTES, type OperationLimits } from "../validate/operation-limits.ts";
+import {
+  OPERATION_OVERHEAD_BYTES,
+  type OperationLimits,
+  TXN_DEPTH_MAX,
+} from "../validate/operation-limits.ts";
 import { DELETE_RANGE, type DeleteRangeOperation, type DeleteRangeResult } from "./delete-range.ts";
 import { PUT, type PutOperation, type PutResult } from "./put.ts";
 import { RANGE, type RangeOperation, type RangeOperationResult } from "./range.ts";
@@ -201,19 +205,20 @@ function txnRejection(
   txn: TxnOperation,
   limits: OperationLimits,
   operationsMax: number,
+  depth = 0,
 ): RequestRejectionReason | undefined {
   // Only the SDK can send such a read. It returns nothing, and checks a revision (decision 83).
   const last = txn.success.at(-1);
   const checks = last?.kind === "range" && last.query.countOnly && last.query.skipsCount ? 1 : 0;
   const operations = Math.max(txn.compares.length, txn.success.length - checks, txn.failure.length);
-  if (operations > operationsMax) return "too-many-operations";
+  if (operations > operationsMax || depth > TXN_DEPTH_MAX) return "too-many-operations";
   if (txn.compares.some(({ key }) => key.length === 0)) return "key-not-provided";
   const left = operationsMax - operations;
   for (const branch of [txn.success, txn.failure]) {
     for (const operation of branch) {
       const rejection =
         operation.kind === "txn"
-          ? txnRejection(operation, limits, left)
+          ? txnRejection(operation, limits, left, depth + 1)
           : formatOf(operation).validate(operation, limits);
       if (rejection !== undefined) return rejection;
     }

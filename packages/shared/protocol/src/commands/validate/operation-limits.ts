@@ -44,6 +44,12 @@ export const REQUEST_PARTS_MAX: number = Math.floor(
 );
 
 /**
+ * Maximum depth of the transactions inside a transaction, whatever `txnOperationsMax` allows. It is
+ * the depth that etcd's default allows, and members decode no entry that is much deeper.
+ */
+export const TXN_DEPTH_MAX = 128;
+
+/**
  * Maximum number of arrays in an encoded batch with {@link DEFAULT_OPERATION_LIMITS}. The smallest
  * transaction has four nested arrays, any other operation one or two, and the batch itself five.
  */

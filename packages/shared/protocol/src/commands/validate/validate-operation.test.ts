@@ -1,5 +1,7 @@
 import {
   type CommandBatch,
+  decodeBatch,
+  encodeBatch,
   DEFAULT_OPERATION_LIMITS as LIMITS,
   type Operation,
   type RangeQuery,
@@ -143,6 +145,17 @@ describe("a client's operation", () => {
     const rejection = validateOperation({ kind: "session-expire", sessions: [] }, LIMITS);
 
     expect(rejection?.reason).toBe("session-operation");
+  });
+
+  test("is nested no deeper than a member decodes it, whatever the limit of operations", () => {
+    const limits = { ...LIMITS, txnOperationsMax: 8192 };
+    const deepest = nested(128, txn([], [put("a")]));
+    const operations = [{ ...deepest, user: "ann" }];
+    const batch = { session: new Uint8Array(16), firstSequence: 2, ackedBelow: 1, operations };
+
+    expect(validateOperation(deepest, limits)).toBeUndefined();
+    expect(decodeBatch(encodeBatch(batch)).operations).toHaveLength(1);
+    expect(validateOperation(nested(1, deepest), limits)?.message).toBe(TOO_MANY);
   });
 
   test("with 79,000 nested operations is checked quickly", () => {
