@@ -3,7 +3,7 @@ import type { ClientSocket, ServedMethods, SharedLimits } from "@holdfast/grpc-h
 import { DEFAULT_OPERATION_LIMITS } from "@holdfast/protocol/commands";
 import { standbyLagSeconds } from "@holdfast/replica-host";
 import { ClientPort, type ClientPortOptions } from "./client-port/client-port.ts";
-import { createSharedLimits, receiveBytesMax } from "./client-port/shared-limits.ts";
+import { createSharedLimits, jsonBytesMax, receiveBytesMax } from "./client-port/shared-limits.ts";
 import type { ClientEdgeDeps } from "./client-services.ts";
 import { createHttpServers } from "./http/http-server.ts";
 import { MetricsPort } from "./http/metrics-port.ts";
@@ -48,7 +48,11 @@ export class ClientEdge {
   readonly #scrapedDelay = new EventLoopDelay();
   readonly #deps: ClientEdgeDeps;
   readonly #options: ClientEdgeOptions;
-  readonly #limits: { readonly shared: SharedLimits; readonly messageBytesMax: number };
+  readonly #limits: {
+    readonly shared: SharedLimits;
+    readonly messageBytesMax: number;
+    readonly jsonBytesMax: number;
+  };
   readonly #history: LoadHistory;
   readonly #served: ServedKeyspaces;
   readonly #forwarder: Forwarder;
@@ -70,7 +74,11 @@ export class ClientEdge {
     const grpcBytes = () => this.#port?.grpcBytes ?? { received: 0, sent: 0 };
     this.#deps = deps;
     this.#options = options;
-    this.#limits = { shared, messageBytesMax: receiveBytesMax(requestBytesMax) };
+    this.#limits = {
+      shared,
+      messageBytesMax: receiveBytesMax(requestBytesMax),
+      jsonBytesMax: jsonBytesMax(requestBytesMax),
+    };
     this.#served = new ServedKeyspaces(deps, { connections, grpcBytes }, options);
     this.#forwarder = new Forwarder(node, this.#served, peers);
     this.#forwarded = new ForwardedConnections(node.router, this.#served, logger);
@@ -127,7 +135,7 @@ export class ClientEdge {
       metrics: this.metrics,
       methods,
       shared,
-      messageBytesMax,
+      jsonBytesMax: this.#limits.jsonBytesMax,
       hasGateway: this.#options.gateway !== false,
       access: new WebAccess(() => node.services.replica, logger, settings),
       logger,

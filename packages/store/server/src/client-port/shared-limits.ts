@@ -13,6 +13,11 @@ export function receiveBytesMax(requestBytesMax: number): number {
   return requestBytesMax + 512 * 1024;
 }
 
+/** The same for a request to the JSON gateway, whose keys and values are in base64. */
+export function jsonBytesMax(requestBytesMax: number): number {
+  return Math.max(receiveBytesMax(requestBytesMax), Math.ceil((requestBytesMax * 4) / 3));
+}
+
 /** Maximum size of the incomplete requests of all clients, in bytes. */
 const INCOMPLETE_BYTES_MAX = 256 * 1024 * 1024;
 /**

@@ -66,7 +66,7 @@ export function currentPath(url: string): string {
 export class GatewayMethods {
   readonly codecOf: GatewayCodec;
   readonly shared: SharedLimits;
-  /** The size limit of a request, the same as for a gRPC message. */
+  /** The size limit of the JSON text of a request, in bytes. */
   readonly requestBytesMax: number;
   readonly #methods: ServedMethods;
 

@@ -53,7 +53,7 @@ export interface HttpDeps extends NodeReportSource {
   readonly methods: ServedMethods;
   readonly shared: SharedLimits;
   /** The size limit of a request to the gateway, in bytes. */
-  readonly messageBytesMax: number;
+  readonly jsonBytesMax: number;
   readonly hasGateway: boolean;
   readonly access: WebAccess;
   readonly logger: Logger;
@@ -80,12 +80,7 @@ export interface HttpServers {
  */
 export async function createHttpServers(deps: HttpDeps): Promise<HttpServers> {
   const served = deps.hasGateway ? deps.methods : new ServedMethods();
-  const methods = new GatewayMethods(
-    served,
-    await gatewayCodec(),
-    deps.shared,
-    deps.messageBytesMax,
-  );
+  const methods = new GatewayMethods(served, await gatewayCodec(), deps.shared, deps.jsonBytesMax);
   const app = fastify({
     bodyLimit: BODY_BYTES_MAX,
     requestTimeout: REQUEST_MS_MAX,
