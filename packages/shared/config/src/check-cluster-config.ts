@@ -20,11 +20,12 @@ const NON_VOTERS_MAX = LEARNERS_MAX - 1;
 
 /**
  * Checks the rules that involve several fields: unique names, addresses and directories, and
- * consistent timings.
+ * consistent timings and limits.
  */
 export function checkClusterConfig(config: ClusterConfig): readonly BrokenRule[] {
   return [
     ...checkTimings(config.raft),
+    ...checkSizes(config),
     ...checkRoles(config.nodes),
     ...checkLeaderZone(config),
     ...checkRegions(config.nodes),
@@ -49,6 +50,18 @@ function checkTimings({ heartbeatMs, electionTimeoutMs }: RaftTimings): readonly
       path: ["raft", "electionTimeoutMs"],
       expected: `at least ${HEARTBEATS_PER_ELECTION} heartbeats, that is ${min}`,
       found: String(electionTimeoutMs),
+    },
+  ];
+}
+
+function checkSizes({ limits, clients }: ClusterConfig): readonly BrokenRule[] {
+  const min = clients?.requestBytesMax ?? 0;
+  if (limits.rangeBytesMax >= min) return [];
+  return [
+    {
+      path: ["limits", "rangeBytesMax"],
+      expected: `at least clients.requestBytesMax, that is ${min}, so that clients can read every value that they can write`,
+      found: String(limits.rangeBytesMax),
     },
   ];
 }

@@ -40,7 +40,10 @@ export const DISK_RESERVE_BYTES_MAX: number = 1024 * 1024 * 1024 * 1024;
 /** Each check reads all data, so checks must not run too often. */
 export const HASH_CHECK_MS_MIN = 1_000;
 export const HASH_CHECK_MS_MAX: number = 30 * 24 * 3_600_000;
-/** The largest pair must fit, and gRPC has 32 bits for the size of a message. */
+/**
+ * The largest pair of the default request limit must fit, and gRPC has 32 bits for the size of a
+ * message.
+ */
 const RANGE_BYTES = { min: 2 ** 21, max: 2 ** 32 - 1 };
 export const STALL_LIMIT_MS_MIN = 1_000;
 export const STALL_LIMIT_MS_MAX: number = 24 * 3_600_000;
@@ -49,6 +52,8 @@ export const SLOW_REQUEST_MS_MAX = 3_600_000;
 const KEY_INDEX_BYTES_MAX = 4 * 1024 ** 3;
 export const SNAPSHOT_BYTES_PER_SECOND_MIN: number = 1024 * 1024;
 export const SNAPSHOT_BYTES_PER_SECOND_MAX: number = 1024 * 1024 * 1024 * 1024;
+/** Each operation counts as 192 bytes, so with much less no SDK client could open its session. */
+export const REQUEST_BYTES_MIN = 256;
 /** A request must fit into one message between peers, and into one block of a backup. */
 export const REQUEST_BYTES_MAX: number = 10 * 1024 * 1024;
 /** A node decodes no request with more operations. */
@@ -233,7 +238,7 @@ export const clusterConfigSchema: z.ZodType<WrittenConfig> = z.strictObject(
     }),
     clients: group({
       txnOperationsMax: count(TXN_OPERATIONS_MAX).exactOptional(),
-      requestBytesMax: bytes(1, REQUEST_BYTES_MAX).exactOptional(),
+      requestBytesMax: bytes(REQUEST_BYTES_MIN, REQUEST_BYTES_MAX).exactOptional(),
       streamsMax: count(STREAMS_MAX).exactOptional(),
       watchProgressMs: milliseconds(INTERVAL_MS_MAX, WATCH_PROGRESS_MS_MIN).exactOptional(),
       pingMs: milliseconds(INTERVAL_MS_MAX).exactOptional(),

@@ -110,8 +110,7 @@ async function startNode(
 ): Promise<Node> {
   const [clock, eventLoop, random] = [new SystemClock(), new SystemEventLoop(), new SystemRandom()];
   const memory = new MemoryBudget(settings.limits.memoryBytes, true);
-  // No budget can limit a store that keeps all its data in memory.
-  if (data !== undefined) memory.check(settings);
+  memory.check(settings, data === undefined);
   if (tuneMemory) resources.add(await GarbageLimit.start(memory));
   const { storage, backups } = await openStorage(
     data,

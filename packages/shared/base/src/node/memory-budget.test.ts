@@ -19,6 +19,14 @@ test.each([
   },
 );
 
+test("an in-memory store needs a budget only for large requests", () => {
+  const budget = new MemoryBudget(0, true, 128 * MIB);
+  const check = (requestBytesMax: number) => budget.check({ clients: { requestBytesMax } }, true);
+
+  expect(() => check(2 * MIB)).not.toThrow();
+  expect(() => check(2 * MIB + 1)).toThrow("lower clients.requestBytesMax");
+});
+
 test("a budget that is too small says what to raise", () => {
   expect(() => new MemoryBudget(0, false, 128 * MIB).check({})).toThrow(
     "the node has 128 MiB of memory, but requires 256 MiB under load: raise its container's memory limit",

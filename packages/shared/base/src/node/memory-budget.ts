@@ -91,17 +91,20 @@ export class MemoryBudget {
     }
   }
 
-  /** @throws TooLittleMemoryError */
-  check({
-    clients,
-  }: {
-    readonly clients?: { readonly requestBytesMax?: number } | undefined;
-  }): void {
+  /**
+   * @param isInMemory Whether the store keeps all its data in memory. No budget can limit such a
+   * store, so it needs no minimum. But its queues, which follow the budget, must hold a request.
+   * @throws TooLittleMemoryError
+   */
+  check(
+    { clients }: { readonly clients?: { readonly requestBytesMax?: number } | undefined },
+    isInMemory = false,
+  ): void {
     const needed = Math.max(
       BUDGET_BYTES_MIN,
       PROGRAM_BYTES + REQUESTS_MIN * (clients?.requestBytesMax ?? 0),
     );
-    if (this.bytes >= needed) return;
+    if (this.bytes >= needed || (isInMemory && needed === BUDGET_BYTES_MIN)) return;
     const limit = this.#isConfigured ? "limits.memoryBytes" : "its container's memory limit";
     const otherwise =
       needed > BUDGET_BYTES_MIN ? ", or lower clients.requestBytesMax (--max-request-bytes)" : "";

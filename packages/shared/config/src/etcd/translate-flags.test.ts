@@ -70,6 +70,7 @@ test.each([
   ["--client-cert-auth", "no client URL uses TLS"],
   ["--peer-trusted-ca-file a", "--peer-trusted-ca-file has no effect"],
   ["--max-request-bytes 33554432", "clients.requestBytesMax is set to 10485760"],
+  ["--max-request-bytes 1", "clients.requestBytesMax is set to 256"],
 ])("%s gives one warning", async (line, text) => {
   expect((await translated(line)).warnings).toEqual([expect.stringContaining(text)]);
 });
