@@ -8,6 +8,7 @@ import {
   type AuditConfig,
   type BackupConfig,
   CLUSTER_LIMITS,
+  type ClientsConfig,
   type ClusterConfig,
   type ClusterLimits,
   COMPACTION_DEFAULT,
@@ -49,6 +50,8 @@ export interface ClusterOptions {
   /** @default 1000 */
   readonly electionTimeoutMs?: number;
   readonly limits?: Partial<ClusterLimits>;
+  /** The `clients` settings of the cluster file, such as `requestBytesMax`. */
+  readonly clients?: ClientsConfig;
   /** @default COMPACTION_DEFAULT */
   readonly compaction?: CompactionConfig;
   /** The directory for all files, which is kept. Default: a temporary one. */
@@ -425,6 +428,7 @@ async function clusterConfig(directory: string, options: ClusterOptions): Promis
     cluster: "test",
     raft: { heartbeatMs, electionTimeoutMs, leaderZone: options.leaderZone },
     limits: { ...CLUSTER_LIMITS, ...options.limits },
+    clients: options.clients,
     compaction: options.compaction ?? COMPACTION_DEFAULT,
     healing: options.healing ?? HEALING_DEFAULT,
     tls: options.tls ?? {},
