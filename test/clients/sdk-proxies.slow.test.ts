@@ -11,8 +11,8 @@ const GUIDE = await readFile(new URL("../../docs/guides/proxies.md", import.meta
 const [TCP = "", HAPROXY = "", NGINX = ""] = [
   ...GUIDE.matchAll(/^```(?:haproxy|nginx)\n(.*?)^```/gms),
 ].map(([, text]) => text);
-/** Below the SDK's timeout for a connection, so a call fails if it waits for a silent address. */
-const PROMPTLY = { timeoutMs: 1400 };
+/** CI runs other files on the same cores, and `behind-a-proxy.test.ts` checks this in fake time. */
+const STALL_MS_MAX = process.env["TESTS"] === "release" ? 1000 : Number.POSITIVE_INFINITY;
 
 let cluster: Cluster;
 let nodes: readonly string[];
@@ -41,6 +41,13 @@ afterAll(async () => {
   for (const socket of silentSockets) socket.destroy();
   for (const server of silent) server.close();
 });
+
+async function promptly<Result>(work: Promise<Result>): Promise<Result> {
+  const since = performance.now();
+  const result = await work;
+  expect(performance.now() - since).toBeLessThan(STALL_MS_MAX);
+  return result;
+}
 
 /** Runs a configuration of the guide in one process, on a free port. */
 async function startProxy(program: string, config: string) {
@@ -87,7 +94,7 @@ describe.for([
     const store = (await (await startProxy(program, config)).connect()).namespace(`${name}/burst/`);
     const value = "x".repeat(10_000);
 
-    await Promise.all(Array.from({ length: 300 }, (_, at) => store.put(`${at}`, value)));
+    await promptly(Promise.all(Array.from({ length: 300 }, (_, at) => store.put(`${at}`, value))));
 
     const { entries } = await store.range({ prefix: "" }, { keysOnly: true });
     expect(entries.map(({ version }) => version)).toEqual(Array(300).fill(1));
@@ -104,12 +111,14 @@ describe.for([
     const { revision } = await store.put("other", "2");
     await proxy.restart();
     await eventually(() => watch.cursor !== before);
-    await store.compact(revision, PROMPTLY);
+    await store.compact(revision);
 
     await proxy.restart();
-    await store.put(`${name}/quiet`, "news", PROMPTLY);
+    const [change] = await promptly(
+      Promise.all([watch.next(), store.put(`${name}/quiet`, "news")]),
+    );
 
-    expect((await watch.next()).value?.entry?.text()).toBe("news");
+    expect(change.value?.entry?.text()).toBe("news");
   });
 
   test("a leader keeps leading while its connections are dropped", async (context) => {
@@ -125,9 +134,10 @@ describe.for([
         await using watch = store.watch(`${name}/sum`);
         const seen = [];
         for (let round = 0; round < 5; round++) {
-          await Promise.all([proxy.restart(), store.add(`${name}/sum`, 1, PROMPTLY)]);
-          await store.add(`${name}/sum`, 1, PROMPTLY);
-          seen.push((await watch.next()).value, (await watch.next()).value);
+          const add = () => Promise.all([watch.next(), store.add(`${name}/sum`, 1)]);
+          const [[during]] = await promptly(Promise.all([add(), proxy.restart()]));
+          const [afterwards] = await promptly(add());
+          seen.push(during.value, afterwards.value);
         }
         return seen.map((change) => change?.entry?.json());
       },

@@ -162,7 +162,7 @@ export const PARTS: readonly Part[] = [
   {
     name: "clients",
     files: /^test\/clients\//,
-    tools: [...ETCD, "grpcurl", "curl"],
+    tools: [...ETCD, "grpcurl", "curl", "nginx", "haproxy"],
     setupSeconds: 10,
     watches: /^proto\/|^packages\/(client|shared\/grpc-http2|store\/server)\//,
   },
