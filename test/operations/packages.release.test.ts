@@ -6,13 +6,11 @@ import { promisify } from "node:util";
 import { type TemporaryDirectory, temporaryDirectory } from "@holdfast/testkit";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { writeClusterFile } from "../cli/cluster-file.ts";
+import { compile, install, installNode, NODE_VERSIONS, pack } from "../support/packed.ts";
 import { holdfast, RunningCommand } from "../support/run-command.ts";
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 const MINUTES = 60_000;
-/** The package with the newest release of Node. */
-const NEWEST_NODE = `node-${process.platform}-${process.arch}`;
-const NEWEST_VERSION = "26.15.1";
 const IS_RELEASE = process.env["TESTS"] === "release";
 const VITEST = ["node_modules/vitest/vitest.mjs", "run", "--no-file-parallelism"];
 const CONSOLE_LIBRARIES = ["preact", "uplot"];
@@ -36,19 +34,6 @@ const error: unknown = await embedded.put("", "").catch((failure: unknown) => fa
 console.log(embedded instanceof Holdfast, error instanceof RequestError, error instanceof CompactedError);
 `;
 
-const TSCONFIG = {
-  compilerOptions: {
-    module: "nodenext",
-    target: "es2023",
-    lib: ["es2023", "esnext.disposable"],
-    types: ["node"],
-    strict: true,
-    exactOptionalPropertyTypes: true,
-    skipLibCheck: false,
-  },
-  include: ["*.mts"],
-};
-
 /**
  * The programs of these pages must compile with the packed types.
  * `test/cli/tutorial.slow.test.ts` runs the first two.
@@ -70,8 +55,9 @@ let packages: readonly string[];
 
 beforeAll(async () => {
   packed = await temporaryDirectory();
-  archives = await pack(packed.path);
-  packages = archives.filter((path) => !/chart|controller/.test(basename(path)));
+  const tarballs = await pack(packed.path);
+  archives = tarballs.all;
+  packages = [tarballs.holdfast, tarballs.client];
   project = join(packed.path, "project");
   await install(project, packages);
 }, 5 * MINUTES);
@@ -81,7 +67,7 @@ afterAll(() => packed[Symbol.asyncDispose]());
 test("packing twice gives the same bytes", { timeout: 3 * MINUTES }, async () => {
   await using again = await temporaryDirectory();
 
-  const second = await pack(again.path);
+  const second = (await pack(again.path)).all;
 
   expect(archives).toHaveLength(4);
   for (const [at, path] of archives.entries()) {
@@ -128,8 +114,7 @@ test("the packages and the examples in the READMEs work in an empty directory", 
   const { path, config } = await writeClusterFile(cwd, { nodes: 1 });
   const address = config.nodes[0]?.client ?? "";
   await writeExamples(cwd, address);
-  await writeFile(join(cwd, "tsconfig.json"), JSON.stringify(TSCONFIG));
-  await run("tsc", ["--project", cwd]);
+  expect(await compile(cwd, ["*.mts"])).toEqual([]);
 
   const program = join(cwd, "node_modules/holdfast/packages/holdfast/bin/holdfast.mjs");
   const args = ["serve", "--config", path, "--node", "n1"];
@@ -168,8 +153,7 @@ test.for(RUNS)(
     let node = process.execPath;
     if (version === "newest") {
       skip(process.platform !== "linux", "needs Linux");
-      await install(cwd, [`${NEWEST_NODE}@${NEWEST_VERSION}`]);
-      node = join(cwd, "node_modules", NEWEST_NODE, "bin/node");
+      node = await installNode(cwd, NODE_VERSIONS[26]);
     }
     await symlink(join(ROOT, "node_modules/vitest"), join(cwd, "node_modules/vitest"));
     await cp(join(project, "node_modules/holdfast/examples"), join(cwd, "examples"), {
@@ -207,11 +191,6 @@ if (IS_RELEASE) {
 
     expect(tests.stdout).toContain("Tests  2 passed (2)");
   });
-}
-
-async function install(directory: string, wanted: readonly string[]): Promise<void> {
-  const options = ["--prefer-offline", "--no-audit", "--no-fund", "--prefix", directory];
-  await promisify(execFile)("npm", ["install", ...options, ...wanted]);
 }
 
 /** Makes the programs in a directory load `holdfast` with `require`. */
@@ -258,10 +237,4 @@ async function writeExamples(directory: string, address: string): Promise<void> 
 /** Runs a command of the repository's development dependencies. */
 async function run(command: string, args: readonly string[]): Promise<void> {
   await promisify(execFile)(join(ROOT, "node_modules/.bin", command), args);
-}
-
-/** Returns the paths of the packages. */
-async function pack(directory: string): Promise<readonly string[]> {
-  await promisify(execFile)(process.execPath, [join(ROOT, "scripts/release/pack.mjs"), directory]);
-  return (await readdir(directory)).sort().map((name) => join(directory, name));
 }
