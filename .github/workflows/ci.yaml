@@ -28,4 +28,4 @@ jobs:
         with: { node-version: "${{ matrix.node }}", package-manager-cache: false }
       - run: npm test
       - if: runner.os == 'Linux'
-        run: npx vitest run --config test/vitest.config.ts test/operations/packages.release.test.ts
+        run: npx vitest run --config test/vitest.config.ts test/operations/packages.release.test.ts redis-guide

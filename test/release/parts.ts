@@ -57,8 +57,8 @@ export const PARTS: readonly Part[] = [
   },
   {
     name: "npm",
-    files: /operations\/(packages|install-instructions)|^test\/embedded\//,
-    watches: /^(examples|scripts)\/|^packages\/(holdfast|store\/embedded)\/|^README/,
+    files: /operations\/(packages|install-instructions)|redis-guide|^test\/embedded\//,
+    watches: /^(examples|scripts)\/|^packages\/(holdfast|store\/embedded)\/|^README|guides\/redis/,
   },
   {
     name: "platforms",
