@@ -143,6 +143,17 @@ describe("an update by an older schema", () => {
         ],
       },
     ],
+    [
+      "caps a list",
+      (cart) => ({ ...cart, items: [...cart.items.slice(1), { id: 3, count: 1 }] }),
+      { items: [two, { id: 3, count: 1 }] },
+    ],
+    [
+      "merges two objects",
+      (cart) => ({ ...cart, owner: { ...cart.items[0], ...cart.owner, name: "Ben" } }),
+      { owner: { name: "Ben", email: "e", gift: true } },
+    ],
+    ["parses its argument again", (cart) => ({ ...cart, owner: Cart.parse(cart).owner }), {}],
     ["removes an element", (cart) => ({ ...cart, items: cart.items.slice(1) }), { items: [two] }],
     [
       "inserts an element in place",
@@ -162,14 +173,14 @@ describe("an update by an older schema", () => {
 
     await expect(updated(Cart, STORED, rebuild)).rejects.toMatchObject({
       code: "INVALID_VALUE",
-      issues: [{ path: ["items"] }],
+      issues: [{ path: ["items", 0] }, { path: ["items", 1] }],
     });
   });
 
   test("keeps them with their element if the schema sorts the array", async () => {
     const Sorted = z.array(Item).transform((items) => items.toSorted((a, b) => a.id - b.id));
 
-    const stored = await updated(Sorted, [one, two], (items) => items.toReversed());
+    const stored = await updated(Sorted, [two, one], (items) => items.toReversed());
 
     expect(stored).toEqual(expect.arrayContaining([one, two]));
   });

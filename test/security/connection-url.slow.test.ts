@@ -53,6 +53,9 @@ test.for([
   [url("hunter2"), "status", "--timeout=1s"],
   [`${url("hunter2")}:x`, "get", "k"],
   [address, "get", "k", `--endpoint=${url("hunter2")}`],
+  [address, "get", "k", "--endpoint=ann:hunter2@127.0.0.1:1"],
+  [url(), "cluster", "import", "etcd://ann:hunter2@127.0.0.1:1"],
+  ["unix:hunter2@127.0.0.1:1", "status", "--timeout=1s"],
 ])("the failure of %s %s does not show the password", async ([endpoints = "", ...args]) => {
   const { code, stdout, stderr } = await run(endpoints, ...args);
 

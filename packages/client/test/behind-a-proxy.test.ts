@@ -45,6 +45,22 @@ test("a distant node wins against a close one that accepts streams but has no le
   expect(put.value).toBeDefined();
 });
 
+test("writes are sent again in their order", async () => {
+  const { time, cluster, client } = await behindProxy();
+  cluster.set({ kind: "paused" }, [N1]);
+  const puts = [];
+  for (const bytes of [200_000, 200_000, 1]) {
+    puts.push(track(client.put("k", new Uint8Array(bytes))));
+    await time.settle();
+  }
+  cluster.set({ kind: "healthy" }, [N1]);
+
+  cluster.breakStreams();
+  await time.pass(100);
+
+  expect(puts.map(({ value }) => value?.revision)).toEqual([2, 3, 4]);
+});
+
 test("a new stream does not get the whole window before its first reply", async () => {
   const { time, cluster, client } = await behindProxy();
   cluster.set({ kind: "paused" }, [N1]);

@@ -73,6 +73,35 @@ test("a watch asks for its progress on each new stream, which a proxy may end be
   expect(nodes.progressRequests).toBe(1);
 });
 
+test("a watch leaves a silent address as soon as a proven one accepts it", async () => {
+  const { time, client, nodes } = await watching();
+  await using _watches = client.watch("k", { from: 1 });
+  while (nodes.opened.at(-1) === N1) {
+    nodes.break();
+    await time.pass(100);
+  }
+  await time.pass(200);
+  const [, hedge] = nodes.listeners;
+
+  hedge?.created(1);
+
+  expect([nodes.opened.at(-1), ...nodes.listeners]).toEqual([N1, hedge]);
+});
+
+test("a watch's cursor stays with its cluster when the client moves to another", async () => {
+  const { time, cluster, client, nodes } = await watching();
+  const watch = client.watch("k", { from: 1 });
+  for (const listener of nodes.listeners) listener.created(1);
+  const { cursor } = watch;
+  const next = track(watch.next());
+
+  for (const address of cluster.addresses) cluster.clusterIds.set(address, 2);
+  cluster.breakStreams();
+  await time.pass(5000);
+
+  expect([next.error?.code, watch.cursor]).toEqual(["CLUSTER_CHANGED", cursor]);
+});
+
 test.each([Number.NaN, 1.5, -1, 2 ** 53, 5n, "5"])(
   "a watch from revision %s is rejected",
   async (from) => {

@@ -78,7 +78,7 @@ export function urlOf(
   terminal: Pick<Terminal, "env">,
 ): ConnectionString | undefined {
   const written = writtenEndpoints(options, terminal);
-  return /[/@?]/.test(written) && !written.startsWith("unix")
+  return /[/@?]/.test(written) && !/^unixs?:[^@]*$/.test(written)
     ? parseConnectionString(written)
     : undefined;
 }
@@ -89,7 +89,7 @@ function writtenEndpoints({ endpoints }: GlobalOptions, { env }: Pick<Terminal, 
 
 /** Hides the credentials of URLs in a text that quotes the command line. */
 export function withoutCredentials(text: string): string {
-  return text.replace(/(?<=:\/\/).*@/g, "***@");
+  return text.replace(/(?<=:\/\/|=(?!\w+:\/\/)).*@/g, "***@");
 }
 
 /**

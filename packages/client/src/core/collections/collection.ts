@@ -110,8 +110,8 @@ export class Collection<Input, Output = Input> {
    * Changes or creates one value in a transaction, and returns the new value. The function may run
    * several times. The key keeps its TTL, unless the options override it.
    *
-   * Stored fields that the schema does not know are kept, in each object that the update keeps. To
-   * remove one, use {@link put}.
+   * Stored fields that the schema does not know are kept, and the function's argument has them too.
+   * To remove one, use {@link put}.
    *
    * @throws InvalidValueError if such a field cannot be kept, as when the function rebuilds an
    * array element without spreading it

@@ -5,15 +5,8 @@ import type { Entry } from "../keys/entry.ts";
 import { type KeySelector, toKeyRange } from "../keys/key-selector.ts";
 import { recognizeCopies } from "../recognize-copies.ts";
 import { invalidArgument, RequestError, refused } from "../request-error.ts";
-import { fingerprint, jsonOf, storedJson, TRIED_FIELDS_MAX } from "./stored-json.ts";
-import {
-  AmbiguousArray,
-  findUnknownFields,
-  hasUnknownFields,
-  type UnknownField,
-  withOrigins,
-  withoutOrigins,
-} from "./unknown-fields.ts";
+import { fingerprint, jsonOf, storedJson } from "./stored-json.ts";
+import { UnknownFields } from "./unknown-fields.ts";
 
 /**
  * A value is not JSON, or does not match the schema of its collection. The code is `INVALID_VALUE`.
@@ -75,7 +68,10 @@ export const COLLECTION_RANGE_FIELDS: Fields<CollectionRange> = {
   to: TEXT,
 };
 
-const USE_PUT = "use put to replace the whole value";
+const REBUILT_ELEMENT =
+  "it resembles a stored element that has fields unknown to the schema, but lacks them; change an element with { ...element }, or remove it in a separate update";
+const REJECTED_FIELDS =
+  "the schema does not allow the stored value's unknown fields in the new value; use put to replace the whole value";
 
 /** Translates between the keys and values of a collection and those of the store. */
 export class RecordFormat<Input, Output> {
@@ -149,52 +145,19 @@ export class RecordFormat<Input, Output> {
     update: Update<Input, Output>,
   ): Promise<string> {
     if (entry === undefined) return this.encode(key, await update(undefined));
-    const origin = {
-      output: await this.decode(entry),
-      stored: JSON.parse(entry.text()) as unknown,
-    };
-    if (!hasUnknownFields(origin)) return this.encode(key, await update(origin.output));
-    const updated = await update(withOrigins(origin) as Output);
-    const target: unknown = JSON.parse(
-      await this.encode(key, withoutOrigins(updated) as Input, "input"),
-    );
-    try {
-      await this.#restore(entry, findUnknownFields(updated, target, origin), origin.stored, target);
-    } catch (error) {
-      if (!(error instanceof AmbiguousArray)) throw error;
-      const message = `it replaces an element that has fields unknown to the schema; copy the element with { ...element }, or ${USE_PUT}`;
-      throw new InvalidValueError(entry.key, "the update", [{ path: error.path, message }]);
-    }
-    return JSON.stringify(target);
-  }
-
-  /** Adds the fields to `target`, except those that the schema reads under another name. */
-  async #restore(
-    entry: Entry,
-    fields: readonly UnknownField[],
-    stored: unknown,
-    target: unknown,
-  ): Promise<void> {
+    const output = await this.decode(entry);
     const read = async (json: unknown) => fingerprint(await this.#tryParse(JSON.stringify(json)));
-    const [before, wanted] = [await read(stored), await read(target)];
-    const tryAdding = async (some: readonly UnknownField[]): Promise<boolean> => {
-      for (const field of some) setField(field.target, field.name, field.source[field.name]);
-      if ((await read(target)) === wanted) return true;
-      for (const field of some) setField(field.target, field.name, undefined);
-      return false;
-    };
-    if (await tryAdding(fields)) return;
-    for (const [at, field] of fields.entries()) {
-      const { source, name } = field;
-      if (at < TRIED_FIELDS_MAX && (await tryAdding([field]))) continue;
-      const value = source[name];
-      setField(source, name, undefined);
-      const isKnown = at < TRIED_FIELDS_MAX && (await read(stored)) !== before;
-      setField(source, name, value);
-      if (isKnown) continue;
-      const message = `the schema does not allow the stored field ${JSON.stringify(name)} in the new value; ${USE_PUT}`;
-      throw new InvalidValueError(entry.key, "the update", [{ message }]);
-    }
+    const unknown = this.schema && (await UnknownFields.of(JSON.parse(entry.text()), output, read));
+    if (unknown === undefined) return this.encode(key, await update(output));
+    const updated = await update(unknown.current as Output);
+    const json: unknown = JSON.parse(await this.encode(key, updated, "input"));
+    const wanted = await read(json);
+    const issues = unknown
+      .restore(updated, json)
+      .map((path) => ({ path, message: REBUILT_ELEMENT }));
+    if ((await read(json)) !== wanted) issues.push({ path: [], message: REJECTED_FIELDS });
+    if (issues.length > 0) throw new InvalidValueError(entry.key, "the update", issues);
+    return JSON.stringify(json);
   }
 
   /** @throws InvalidValueError */
@@ -260,16 +223,6 @@ export class RecordFormat<Input, Output> {
     }
     return this.#validate(value);
   }
-}
-
-/** An assignment would take the name `__proto__` for the prototype. */
-function setField(object: object, name: string, value: unknown): void {
-  Object.defineProperty(object, name, {
-    value,
-    enumerable: true,
-    writable: true,
-    configurable: true,
-  });
 }
 
 function valid<Output>(key: string, what: string, result: StandardSchemaV1.Result<Output>): Output {

@@ -261,9 +261,9 @@ export class RequestDispatcher {
 
   #mayResend({ awaitsReply, bytes }: WriteBatch | ReadGroup): boolean {
     if (awaitsReply) return false;
-    const hasRoom = this.#hasRoom(bytes.length);
-    this.#hasBacklog ||= !hasRoom;
-    return hasRoom;
+    // A small write must not overtake an earlier large one.
+    this.#hasBacklog ||= !this.#hasRoom(bytes.length);
+    return !this.#hasBacklog;
   }
 
   #hasRoom(bytes: number): boolean {

@@ -1,6 +1,8 @@
 import type { OpenWatch, WatchListener } from "./watch-transport.ts";
 
 export interface SuccessorEvents {
+  /** Whether the stream counts as caught up as soon as its node accepts it. */
+  readonly isReadyAtOnce: boolean;
   /** The stream has all changes up to its node's revision. It now reports to its listener alone. */
   caughtUp(stream: OpenWatch): void;
   /** The stream has ended before that, for example because its start was compacted. */
@@ -24,9 +26,11 @@ export function openSuccessor(
   const stream: OpenWatch = open({
     acceptsCluster: listener.acceptsCluster,
     created: (revision) => {
+      isCaughtUp = events.isReadyAtOnce;
+      if (isCaughtUp) events.caughtUp(stream);
       listener.created(revision);
       // A node accepts a watch before it looks for its history.
-      stream.requestProgress();
+      if (!isCaughtUp) stream.requestProgress();
     },
     changed: (changes, revision) => {
       if (!isCaughtUp && changes.length === 0) {

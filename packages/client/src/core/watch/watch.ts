@@ -129,12 +129,13 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   readonly #knownAddresses: () => readonly string[];
   readonly #preferredAddresses: (() => readonly string[]) | undefined;
   readonly #paths: NetworkPaths | undefined;
-  readonly #clusterId: () => number;
+  readonly #currentClusterId: () => number;
+  /** The cluster that has first accepted the watch. The client may move to another one. */
+  #clusterId: number | undefined;
   /** The position of the `after` option, until the watch has passed it. */
   #after: WatchPosition | undefined;
   /** The cursor before the first change. */
   #startCursor: string | undefined;
-  #isCreated = false;
   readonly #signal: AbortSignal | undefined;
   readonly #request: Omit<WatchRequest, "startRevision">;
   readonly #retry: RetryTimer;
@@ -210,7 +211,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     this.#acceptsCluster =
       parts.acceptsCluster ?? ((address, id) => this.#keepsCluster(address, id));
     this.#paths = parts.paths;
-    this.#clusterId = parts.clusterId ?? (() => this.#firstClusterId ?? 0);
+    this.#currentClusterId = parts.clusterId ?? (() => this.#firstClusterId ?? 0);
     this.#startCursor = options.after;
     this.#after = positionOf(options);
     const { revision = -1, key } = this.#after ?? {};
@@ -256,8 +257,8 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
    * {@link startRevision} has resolved, unless the watch has the `after` option.
    */
   get cursor(): string | undefined {
-    const isCurrent = this.#isCreated && this.#after === undefined && !this.#queue.hasUndelivered;
-    if (isCurrent) return cursorAt(this.#clusterId(), this.#nextRevision - 1);
+    if (this.#clusterId !== undefined && this.#after === undefined && !this.#queue.hasUndelivered)
+      return cursorAt(this.#clusterId, this.#nextRevision - 1);
     return this.#queue.delivered?.cursor ?? this.#startCursor;
   }
 
@@ -371,14 +372,15 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   }
 
   #created(revision: Revision): void {
-    if (this.#after !== undefined && this.#after.clusterId !== this.#clusterId())
+    const clusterId = this.#clusterId ?? this.#currentClusterId();
+    if (this.#after !== undefined && this.#after.clusterId !== clusterId)
       return this.fail(foreignCursorError());
     if (this.#nextRevision === 0) this.#nextRevision = revision + 1;
-    this.#startCursor ??= cursorAt(this.#clusterId(), this.#nextRevision - 1);
+    this.#startCursor ??= cursorAt(clusterId, this.#nextRevision - 1);
     // A proxy may end each quiet stream before its first progress notification. Only a session's
     // watch asks: etcd before 3.5.13 may report progress ahead of the events.
-    if (this.#isCreated && this.#monitor !== undefined) this.requestProgress();
-    this.#isCreated = true;
+    if (this.#clusterId !== undefined && this.#monitor !== undefined) this.requestProgress();
+    this.#clusterId = clusterId;
     this.#rejections = 0;
     this.#addresses.startRound();
     this.#addresses.noteTried();
@@ -433,6 +435,8 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     const monitored = this.#monitor?.add(address, { move: () => this.#stopMove() });
     const open = (listener: WatchListener) => this.#openOn(address, listener);
     const successor = openSuccessor(open, this.#listenerFor(address), {
+      // A hedged stream has not started, so there is nothing to catch up with.
+      isReadyAtOnce: then !== undefined,
       caughtUp: (stream) => {
         this.#cancelMove = undefined;
         this.#stream?.close();
@@ -497,7 +501,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     // A proxy may end a stream that has worked, and accept the next one.
     this.#addresses.startRound();
     if (this.#sink === undefined)
-      for (const change of toChanges(this.#skipReported(changes), this.#clusterId()))
+      for (const change of toChanges(this.#skipReported(changes), this.#clusterId ?? 0))
         this.#queue.add(change);
     const last = reported.at(-1)?.kv.modRevision ?? revision;
     this.#nextRevision = Math.max(this.#nextRevision, last + 1);

@@ -53,10 +53,10 @@ function copiedText({ digest, revision }: KeysAt, { output }: GlobalOptions): st
 
 /** @throws UsageError if `source` is not etcd://HOST:PORT[,HOST:PORT...] */
 function sourceAddresses(source: string): readonly string[] {
-  const [, list] = /^etcd:\/\/([^/]+)\/?$/.exec(source) ?? [];
+  const [, list] = /^etcd:\/\/([^/@]+)\/?$/.exec(source) ?? [];
   if (list !== undefined) return list.split(",");
   throw new UsageError(
-    `the source must be etcd://HOST:PORT[,HOST:PORT...], found "${withoutCredentials(source)}"; for a file, use holdfast kv import`,
+    `the source must be etcd://HOST:PORT[,HOST:PORT...], found "${withoutCredentials(source)}"; for credentials, use --source-user; for a file, use holdfast kv import`,
   );
 }
 
