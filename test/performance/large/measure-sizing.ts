@@ -10,10 +10,10 @@ import { type BenchFlags, UsageError } from "../options.ts";
 import { type Row, show, summary } from "../report.ts";
 import {
   BASELINE_SECONDS,
+  BULK_DEADLINE_SECONDS,
   besidePuts,
   connectWithout,
   p99Of,
-  runBulk,
   settle,
   warmUp,
 } from "./steps.ts";
@@ -54,7 +54,14 @@ export async function measureSizing(given: BenchFlags): Promise<readonly Row[]> 
 ${keys} random values of ${objects.objectBytes} bytes`);
   const conditions = { nodes: 3, tls: true, memoryMiB, quotaMiB: 2 * megabytes + DISK_EXTRA_MB };
   await using cluster = await Deployment.start(THIS_CHECKOUT, conditions, program);
-  const bulk = (load: string) => runBulk(cluster, program, load, objects);
+  // A request that times out is reported, but must not waste the rest of a long run.
+  const bulk = async (load: string): Promise<void> => {
+    const { failed } = await program.load(cluster, load, {
+      ...objects,
+      deadlineSeconds: BULK_DEADLINE_SECONDS,
+    });
+    add(`${load}: failed requests`, failed, failed);
+  };
 
   const rows: Row[] = [];
   // Each figure is printed at once, because a later step may fail.

@@ -13,7 +13,7 @@ export const PUTS_PER_SECOND = 50;
 /** 1,000 puts, of which ten are above the p99. */
 export const BASELINE_SECONDS = 20;
 const WARM_UP = "put:500/s";
-const BULK_DEADLINE_SECONDS = 120;
+export const BULK_DEADLINE_SECONDS = 120;
 /** A cluster is idle if its members together use less CPU time than this, in ms per second. */
 const IDLE_CPU_MS = 100;
 const IDLE_SECONDS = 2;
