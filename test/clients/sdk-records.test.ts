@@ -154,6 +154,12 @@ describe("an update by an older schema", () => {
       { owner: { name: "Ben", email: "e", gift: true } },
     ],
     ["parses its argument again", (cart) => ({ ...cart, owner: Cart.parse(cart).owner }), {}],
+    [
+      "removes an element and changes another",
+      (cart) => ({ ...cart, items: cart.items.slice(1).map((item) => ({ ...item, count: 2 })) }),
+      { items: [{ ...two, count: 2 }] },
+    ],
+    ["deletes one of them", (cart) => Object.assign(cart, { coupon: undefined }), {}],
     ["removes an element", (cart) => ({ ...cart, items: cart.items.slice(1) }), { items: [two] }],
     [
       "inserts an element in place",
@@ -174,6 +180,48 @@ describe("an update by an older schema", () => {
     await expect(updated(Cart, STORED, rebuild)).rejects.toMatchObject({
       code: "INVALID_VALUE",
       issues: [{ path: ["items", 0] }, { path: ["items", 1] }],
+    });
+  });
+
+  test("fails if a rebuilt element has become more like another one", async () => {
+    const Tasks = z.array(z.object({ id: z.string(), status: z.string(), owner: z.string() }));
+    const stored = [
+      { id: "a", status: "todo", owner: "ann", due: 1 },
+      { id: "b", status: "done", owner: "ben", due: 2 },
+    ];
+
+    const update = updated(Tasks, stored, (tasks) =>
+      tasks.with(0, { id: "a", status: "done", owner: "ben" }),
+    );
+
+    await expect(update).rejects.toMatchObject({ issues: [{ path: [0] }] });
+  });
+
+  test("fails if a rebuilt element has become equal to another one", async () => {
+    const stored = [
+      { count: 1, due: 1 },
+      { count: 2, due: 2 },
+    ];
+
+    const update = updated(z.array(z.object({ count: z.number() })), stored, (all) =>
+      all.with(0, { count: 2 }),
+    );
+
+    await expect(update).rejects.toMatchObject({ issues: [{ path: [0] }] });
+  });
+
+  test("fails if it changes one of them", async () => {
+    const update = updated(Cart, STORED, (cart) => ({ ...cart, coupon: "other" }));
+
+    await expect(update).rejects.toMatchObject({ issues: [{ path: ["coupon"] }] });
+  });
+
+  test("keeps them if the schema has a random default", async () => {
+    const Random = z.object({ id: z.string().default(() => crypto.randomUUID()) });
+
+    expect(await updated(Random, { plan: "pro" }, (value) => value)).toEqual({
+      id: expect.any(String),
+      plan: "pro",
     });
   });
 

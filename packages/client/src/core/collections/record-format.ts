@@ -68,8 +68,6 @@ export const COLLECTION_RANGE_FIELDS: Fields<CollectionRange> = {
   to: TEXT,
 };
 
-const REBUILT_ELEMENT =
-  "it resembles a stored element that has fields unknown to the schema, but lacks them; change an element with { ...element }, or remove it in a separate update";
 const REJECTED_FIELDS =
   "the schema does not allow the stored value's unknown fields in the new value; use put to replace the whole value";
 
@@ -147,14 +145,16 @@ export class RecordFormat<Input, Output> {
     if (entry === undefined) return this.encode(key, await update(undefined));
     const output = await this.decode(entry);
     const read = async (json: unknown) => fingerprint(await this.#tryParse(JSON.stringify(json)));
-    const unknown = this.schema && (await UnknownFields.of(JSON.parse(entry.text()), output, read));
+    const stored = entry.text();
+    const isComplete = this.schema === undefined || jsonOf(output) === stored;
+    const unknown = isComplete
+      ? undefined
+      : await UnknownFields.of(JSON.parse(stored), output, read);
     if (unknown === undefined) return this.encode(key, await update(output));
     const updated = await update(unknown.current as Output);
     const json: unknown = JSON.parse(await this.encode(key, updated, "input"));
     const wanted = await read(json);
-    const issues = unknown
-      .restore(updated, json)
-      .map((path) => ({ path, message: REBUILT_ELEMENT }));
+    const issues = [...unknown.restore(updated, json)];
     if ((await read(json)) !== wanted) issues.push({ path: [], message: REJECTED_FIELDS });
     if (issues.length > 0) throw new InvalidValueError(entry.key, "the update", issues);
     return JSON.stringify(json);
