@@ -169,7 +169,7 @@ export const PARTS: readonly Part[] = [
   {
     name: "command",
     files: /^test\/cli\//,
-    tools: [...ETCD, "systemd-notify"],
+    tools: [...ETCD, "systemd-notify", "consul"],
     watches: /^packages\/ops\/cli\//,
   },
   {

@@ -85,6 +85,7 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
   actionlint: conda("actionlint"),
   grpcurl: conda("grpcurl"),
   weed: conda("weed", "seaweedfs", "version"),
+  consul: conda("consul", "consul", "version"),
   garage: conda("garage"),
   rclone: conda("rclone"),
   "kube-apiserver": conda("kube-apiserver", "kubernetes-server"),

@@ -28,14 +28,22 @@ export async function del(terminal: Terminal, key: string, options: DelOptions):
   if (previous && !atomic)
     throw new UsageError("--no-atomic cannot be used with --prev-kv: run holdfast get first");
 
-  const response = await withStore(terminal, options, (store) =>
-    store.delete(keys, { previous, atomic }),
-  );
+  const { response, before } = await withStore(terminal, options, async (store) => {
+    // Each batch has its own revision.
+    const start = atomic ? undefined : await store.range(keys, { limit: 1, keysOnly: true });
+    const response = await store.delete(keys, { previous, atomic });
+    return { response, before: start?.revision ?? response.revision - 1 };
+  });
 
   const text =
     options.output === "json"
       ? `${JSON.stringify(deleteJson(response))}\n`
       : `deleted ${response.deleted}, revision ${response.revision}\n${entryLines(response.previous, { keysOnly: false })}`;
   await write(terminal.out, text);
+  if (response.deleted > 0 && options.output !== "json")
+    await write(
+      terminal.err,
+      `to undo this, go back to revision ${before}: see holdfast kv export --help\n`,
+    );
   return EXIT.ok;
 }

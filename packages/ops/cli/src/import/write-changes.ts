@@ -27,10 +27,28 @@ export async function writeChanges(
   await Promise.all(Array.from(transactionsOf(changes), (part) => writeTransaction(target, part)));
 }
 
+/** Writes each key that is missing, and returns which were. The keys must differ. */
+export function writeIfAbsent(
+  target: Holdfast,
+  puts: readonly (CopiedChange & { readonly value: Uint8Array })[],
+): Promise<boolean[]> {
+  return Promise.all(
+    puts.map(({ key, value, ttlSeconds }) =>
+      target.put(key, value, { ifAbsent: true, ttlSeconds }).then(
+        ({ succeeded }) => succeeded,
+        (error: RequestError) =>
+          Promise.reject(
+            error.code === "REQUEST_TOO_LARGE" ? new KeyTooLargeError(key, error) : error,
+          ),
+      ),
+    ),
+  );
+}
+
 /** Divides changes into transactions, in order. */
-export function* transactionsOf(
-  changes: readonly CopiedChange[],
-): Generator<readonly CopiedChange[]> {
+export function* transactionsOf<Change extends CopiedChange>(
+  changes: readonly Change[],
+): Generator<readonly Change[]> {
   for (let at = 0; at < changes.length; ) {
     const length = transactionLength(changes.slice(at, at + OPERATIONS_MAX + 1));
     yield changes.slice(at, at + length);

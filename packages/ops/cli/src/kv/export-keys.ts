@@ -3,7 +3,7 @@ import { countOf, Semaphore } from "@holdfast/base";
 import { renameDurably } from "@holdfast/base/node";
 import { type Entry, EtcdEndpoint, type Holdfast } from "@holdfast/client";
 import { EXIT } from "../exit-codes.ts";
-import { type GlobalOptions, timeoutOf } from "../global-options.ts";
+import { type GlobalOptions, timeoutOf, wholeNumber } from "../global-options.ts";
 import { onDisk } from "../snapshot/local-file.ts";
 import { keyProgress } from "../snapshot/progress-bar.ts";
 import { type Terminal, write } from "../terminal.ts";
@@ -14,6 +14,7 @@ import { formatRecord } from "./key-record.ts";
 
 export interface ExportOptions extends GlobalOptions {
   readonly prefix?: string | undefined;
+  readonly rev?: string | undefined;
   readonly skipLeased?: boolean | undefined;
 }
 
@@ -52,7 +53,13 @@ async function streamKeys(
   options: ExportOptions,
 ): Promise<Summary> {
   const keys = { prefix: options.prefix ?? "" };
-  const { revision, count } = await store.range(keys, { countOnly: true });
+  const wanted =
+    options.rev === undefined ? 0 : wholeNumber("--rev", options.rev, 1, Number.MAX_SAFE_INTEGER);
+  const { revision: latest, count } = await store.range(keys, {
+    countOnly: true,
+    revision: wanted,
+  });
+  const revision = wanted || latest;
   const summary = { revision, keys: 0, withTtl: 0, skipped: 0 };
   using leases = new LeaseTtls(store, timeoutOf(options));
   const bar = keyProgress(screen, "exporting");

@@ -2,11 +2,11 @@ import { createReadStream } from "node:fs";
 import { type FileHandle, mkdtemp, open, rm, stat, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { countOf } from "@holdfast/base";
+import { countOf, equalBytes } from "@holdfast/base";
 import type { Holdfast } from "@holdfast/client";
 import { EXIT } from "../exit-codes.ts";
 import type { GlobalOptions } from "../global-options.ts";
-import { transactionsOf, writeTransaction } from "../import/write-changes.ts";
+import { transactionsOf, writeIfAbsent, writeTransaction } from "../import/write-changes.ts";
 import { onDisk } from "../snapshot/local-file.ts";
 import { keyProgress } from "../snapshot/progress-bar.ts";
 import { type Terminal, write } from "../terminal.ts";
@@ -17,6 +17,17 @@ import { type NumberedRecord, readRecords } from "./read-records.ts";
 
 export interface ImportFileOptions extends GlobalOptions {
   readonly dryRun?: boolean | undefined;
+  readonly ifAbsent?: boolean | undefined;
+  readonly prefix?: string | undefined;
+  readonly into?: string | undefined;
+}
+
+/** JSON output omits all counts of 0 but the first. */
+interface Counts {
+  keys: number;
+  existing?: number;
+  leased?: number;
+  withFlags?: number;
 }
 
 const CHUNK_BYTES = 64 * 1024;
@@ -29,40 +40,84 @@ export async function importFile(
 ): Promise<number> {
   if (path === "-" && terminal.input.isTTY === true)
     throw new UsageError("- reads standard input: pipe an export into this command");
-  const keys = await withSeekable(terminal, path, async (file) => {
-    const records = () => readRecords(chunksOf(file, path));
-    let total = 0;
-    for await (const _record of records()) total++;
-    if (options.dryRun !== true)
-      await withStore(terminal, options, (store) =>
-        writeRecords(terminal, store, records(), total),
-      );
-    return total;
+  const counts: Counts = { keys: 0 };
+  await withSeekable(terminal, path, async (file) => {
+    const records = () => selected(readRecords(chunksOf(file, path)), options);
+    for await (const { isLeased, hadFlags } of records()) {
+      add(counts, isLeased ? "leased" : "keys", 1);
+      add(counts, "withFlags", hadFlags ? 1 : 0);
+    }
+    if (options.dryRun === true) return;
+    const existing = await withStore(terminal, options, (store) =>
+      writeRecords(terminal, store, records(), { ...options, total: counts.keys }),
+    );
+    add(counts, "existing", existing);
+    counts.keys -= existing;
   });
-  const text = `${options.dryRun === true ? "would import" : "imported"} ${countOf(keys, "key")}`;
-  await write(terminal.out, `${options.output === "json" ? JSON.stringify({ keys }) : text}\n`);
+  const text = options.output === "json" ? JSON.stringify(counts) : describe(counts, options);
+  await write(terminal.out, `${text}\n`);
   return EXIT.ok;
 }
 
+function add(counts: Counts, name: keyof Counts, amount: number): void {
+  if (amount > 0) counts[name] = (counts[name] ?? 0) + amount;
+}
+
+function describe(
+  { keys, existing, leased, withFlags }: Counts,
+  { dryRun }: ImportFileOptions,
+): string {
+  return [
+    `${dryRun === true ? "would import" : "imported"} ${countOf(keys, "key")}`,
+    existing && `kept ${countOf(existing, "existing key")}`,
+    leased && `skipped ${countOf(leased, "leased key")} with an unknown TTL`,
+    withFlags && `dropped the Consul flags of ${countOf(withFlags, "key")}`,
+  ]
+    .filter(Boolean)
+    .join("; ");
+}
+
+/** Yields the records with the prefix, which it replaces. */
+async function* selected(
+  records: AsyncIterable<NumberedRecord>,
+  { prefix = "", into = prefix }: ImportFileOptions,
+): AsyncGenerator<NumberedRecord> {
+  const [from, to] = [Buffer.from(prefix), Buffer.from(into)];
+  for await (const record of records) {
+    if (!equalBytes(record.key.subarray(0, from.length), from)) continue;
+    const key = Buffer.concat([to, record.key.subarray(from.length)]);
+    if (key.length === 0)
+      throw new UsageError("the file has a key that equals --prefix, so --into must not be empty");
+    yield { ...record, key };
+  }
+}
+
+/** Returns the number of keys that `ifAbsent` has left alone. */
 async function writeRecords(
   terminal: Terminal,
   store: Holdfast,
   records: AsyncIterable<NumberedRecord>,
-  total: number,
-): Promise<void> {
+  { total, ifAbsent }: ImportFileOptions & { readonly total: number },
+): Promise<number> {
   const bar = keyProgress(terminal, "importing");
-  let [written, line] = [0, 0];
+  let [written, line, existing] = [0, 0, 0];
   try {
     for await (const batch of batchesOf(records, ({ key }) => key)) {
-      const puts = batch.map((record) => ({ ...record, revision: record.line, lease: 0n }));
+      // Without its lease, a lock or a service registration would never end.
+      const puts = batch
+        .filter(({ isLeased }) => !isLeased)
+        .map((record) => ({ ...record, revision: record.line, lease: 0n }));
       // One transaction at a time, so that the last line of a duplicate key wins.
       for (const transaction of transactionsOf(puts)) {
-        await writeTransaction(store, transaction);
+        if (ifAbsent === true)
+          existing += (await writeIfAbsent(store, transaction)).filter((isNew) => !isNew).length;
+        else await writeTransaction(store, transaction);
         written += transaction.length;
         line = transaction.at(-1)?.revision ?? line;
         bar.update(written, total);
       }
     }
+    return existing;
   } finally {
     bar.stop();
     if (written > 0 && written < total)

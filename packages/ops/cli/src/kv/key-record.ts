@@ -6,6 +6,10 @@ export interface KeyRecord {
   readonly key: Uint8Array;
   readonly value: Uint8Array;
   readonly ttlSeconds?: number | undefined;
+  /** Only from other tools: the key had a lease, whose TTL they do not report. */
+  readonly isLeased?: boolean;
+  /** Only from Consul: the key had flags, which have no equivalent. */
+  readonly hadFlags?: boolean;
 }
 
 export class MalformedRecordError extends Error {}
@@ -29,15 +33,9 @@ export function parseRecord(line: Uint8Array): KeyRecord | undefined {
   if (text === undefined) throw new MalformedRecordError("not UTF-8");
   if (text === "") return undefined;
   const fields = parseObject(text);
-  const unknown = Object.keys(fields).find((name) => !FIELDS.includes(name));
-  if (unknown !== undefined)
-    throw new MalformedRecordError(
-      `unknown field ${JSON.stringify(unknown.slice(0, 40))}; expected ${FIELDS.join(", ")}`,
-    );
-  const key = parseBytes("key", fields["key"]);
-  if (key.length === 0) throw new MalformedRecordError('"key" must not be empty');
+  rejectUnknown(fields, FIELDS);
   return {
-    key,
+    key: parseBytes("key", fields["key"]),
     value: parseBytes("value", fields["value"]),
     ttlSeconds: parseTtl(fields["ttlSeconds"]),
   };
@@ -47,18 +45,29 @@ function formatBytes(bytes: Uint8Array): string | { readonly base64: string } {
   return asText(bytes) ?? { base64: Buffer.from(bytes).toString("base64") };
 }
 
-function parseObject(text: string): Readonly<Record<string, unknown>> {
-  let parsed: unknown;
+export function rejectUnknown(fields: object, known: readonly string[]): void {
+  const unknown = Object.keys(fields).find((name) => !known.includes(name));
+  if (unknown === undefined) return;
+  throw new MalformedRecordError(
+    `unknown field ${JSON.stringify(unknown.slice(0, 40))}; expected ${known.join(", ")}`,
+  );
+}
+
+export function parseJson(text: string): unknown {
   try {
-    parsed = JSON.parse(text);
+    return JSON.parse(text);
   } catch (error) {
     throw new MalformedRecordError(`invalid JSON: ${messageOf(error)}`);
   }
+}
+
+function parseObject(text: string): Readonly<Record<string, unknown>> {
+  const parsed = parseJson(text);
   if (isObject(parsed)) return parsed;
   throw new MalformedRecordError('expected an object such as {"key":"a","value":"1"}');
 }
 
-function parseBytes(name: string, field: unknown): Uint8Array {
+export function parseBytes(name: string, field: unknown): Uint8Array {
   if (typeof field === "string") {
     // The encoder would silently replace it.
     if (/\p{Surrogate}/u.test(field))
@@ -70,7 +79,11 @@ function parseBytes(name: string, field: unknown): Uint8Array {
   const base64 = isObject(field) && Object.keys(field).length === 1 ? field["base64"] : undefined;
   if (typeof base64 !== "string")
     throw new MalformedRecordError(`"${name}" must be a string or {"base64":"…"}`);
-  const bytes = Buffer.from(base64, "base64");
+  return parseBase64(name, base64);
+}
+
+export function parseBase64(name: string, base64: unknown): Uint8Array {
+  const bytes = Buffer.from(typeof base64 === "string" ? base64 : "", "base64");
   // The decoder skips invalid characters.
   if (bytes.toString("base64") === base64) return bytes;
   throw new MalformedRecordError(`"${name}" is not padded base64`);
@@ -88,6 +101,6 @@ function parseTtl(field: unknown): number | undefined {
   throw new MalformedRecordError(`"ttlSeconds" must be an integer from 1 to ${TTL_SECONDS_MAX}`);
 }
 
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
+export function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }

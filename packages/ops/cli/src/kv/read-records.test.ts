@@ -35,6 +35,18 @@ test.for<readonly [string | Buffer, string]>([
   await expect(read('{"key":"a","value":"1"}\n', line)).rejects.toThrow(`line 2: ${reason}`);
 });
 
+test.for([
+  [
+    '[{"key":"a","flags":0,"value":"MQ=="},{"key":"b","value":"x"}]',
+    'entry 2: "value" is not padded base64',
+  ],
+  ['[{"key":"a","value":"","namespace":"n"}]', 'entry 1: unknown field "namespace"'],
+  ['{"header":{"cluster_id":1},"kvs":[{"key":""}]}', 'entry 1: "key" must not be empty'],
+  ['{"header":{},"kvs":[', "the file: invalid JSON"],
+])("rejects the document %s", async ([text = "", reason]) => {
+  await expect(read(...text)).rejects.toThrow(reason);
+});
+
 test("rejects an endless line", async () => {
   const spaces = Buffer.alloc(1024 * 1024, " ");
   function* endless() {

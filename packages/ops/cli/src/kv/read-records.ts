@@ -1,13 +1,20 @@
 import { HoldfastError } from "@holdfast/base";
-import { printable } from "../output/printable.ts";
+import { asText, printable } from "../output/printable.ts";
+import { isForeignExport, parseForeignExport } from "./foreign-export.ts";
 import { type KeyRecord, MalformedRecordError, parseRecord } from "./key-record.ts";
 
 /** Fits the largest configurable request of 10 MiB, even if JSON escapes every byte. */
 export const LINE_BYTES_MAX: number = 64 * 1024 * 1024;
+/** The output of another tool is one JSON document, which must fit into a string. */
+export const DOCUMENT_BYTES_MAX: number = 256 * 1024 * 1024;
+/** The start of a file that shows its format. */
+const START_BYTES = 256;
 const NEWLINE = 0x0a;
 
+type Chunks = AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
+
 export interface NumberedRecord extends KeyRecord {
-  /** Starts at 1. */
+  /** Starts at 1. In a JSON document, this counts the entries. */
   readonly line: number;
 }
 
@@ -15,25 +22,58 @@ class MalformedFileError extends HoldfastError {
   readonly code = "MALFORMED_FILE";
   readonly outcome = "not-applied";
 
-  constructor(line: number, reason: string) {
-    super(`line ${line}: ${printable(Buffer.from(reason))}`);
+  constructor(place: string, reason: string) {
+    super(`${place}: ${printable(Buffer.from(reason))}`);
   }
 }
 
 /**
- * Streams the records of a key export. It holds one line in memory at a time.
+ * Streams the records of a key export, or of the output of another tool.
  *
- * @throws HoldfastError `MALFORMED_FILE`, with the line number
+ * @throws HoldfastError `MALFORMED_FILE`, with the number of the line or the entry
  */
-export async function* readRecords(
-  chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
-): AsyncGenerator<NumberedRecord> {
+export async function* readRecords(chunks: Chunks): AsyncGenerator<NumberedRecord> {
+  const rest = concat(chunks);
+  let start: Uint8Array = Buffer.alloc(0);
+  while (start.length < START_BYTES) {
+    const { value } = await rest.next();
+    if (value === undefined) break;
+    start = Buffer.concat([start, value]);
+  }
+  const isForeign = isForeignExport(Buffer.from(start.subarray(0, START_BYTES)).toString());
+  yield* (isForeign ? readDocument : readLines)(concat([start], rest));
+}
+
+async function* concat(...parts: readonly Chunks[]): AsyncGenerator<Uint8Array, undefined> {
+  for (const part of parts) yield* part;
+}
+
+async function* readDocument(chunks: Chunks): AsyncGenerator<NumberedRecord> {
+  const pieces: Uint8Array[] = [];
+  let bytes = 0;
+  for await (const chunk of chunks) {
+    bytes += chunk.length;
+    if (bytes > DOCUMENT_BYTES_MAX)
+      throw new MalformedFileError(
+        "the file",
+        `longer than ${DOCUMENT_BYTES_MAX} bytes; export one prefix at a time`,
+      );
+    pieces.push(chunk);
+  }
+  const text = asText(Buffer.concat(pieces))?.trim();
+  if (text === undefined) throw new MalformedFileError("the file", "not UTF-8");
+  for (const [index, parse] of at("the file", () => parseForeignExport(text)).entries())
+    yield* numbered("entry", index + 1, parse);
+}
+
+/** Holds one line in memory at a time. */
+async function* readLines(chunks: Chunks): AsyncGenerator<NumberedRecord> {
   const pieces: Uint8Array[] = [];
   let [line, lineBytes] = [1, 0];
   const append = (piece: Uint8Array): void => {
     lineBytes += piece.length;
     if (lineBytes > LINE_BYTES_MAX)
-      throw new MalformedFileError(line, `longer than ${LINE_BYTES_MAX} bytes`);
+      throw new MalformedFileError(`line ${line}`, `longer than ${LINE_BYTES_MAX} bytes`);
     pieces.push(piece);
   };
   for await (const chunk of chunks) {
@@ -49,12 +89,26 @@ export async function* readRecords(
 }
 
 function parseLine(bytes: Uint8Array, line: number): readonly NumberedRecord[] {
+  return numbered("line", line, () => parseRecord(bytes));
+}
+
+function numbered(
+  unit: string,
+  line: number,
+  parse: () => KeyRecord | undefined,
+): readonly NumberedRecord[] {
+  const place = `${unit} ${line}`;
+  const record = at(place, parse);
+  if (record?.key.length === 0) throw new MalformedFileError(place, '"key" must not be empty');
+  return record === undefined ? [] : [{ ...record, line }];
+}
+
+function at<Result>(place: string, parse: () => Result): Result {
   try {
-    const record = parseRecord(bytes);
-    return record === undefined ? [] : [{ ...record, line }];
+    return parse();
   } catch (error) {
     throw error instanceof MalformedRecordError
-      ? new MalformedFileError(line, error.message)
+      ? new MalformedFileError(place, error.message)
       : error;
   }
 }

@@ -168,6 +168,7 @@ function addKv({ program, action }: Context): void {
   kv.command("export <file>")
     .description("export the keys at one revision as JSON Lines; - is standard output")
     .option("--prefix <prefix>", "only keys that start with PREFIX")
+    .option("--rev <n>", "an earlier revision that is not compacted yet (default: the latest)")
     .option("--skip-leased", "omit keys with a lease or TTL (default: export their remaining TTL)")
     .addHelpText(
       "after",
@@ -177,6 +178,10 @@ function addKv({ program, action }: Context): void {
           'one line per key: {"key":"config/a","value":"1"}',
         ],
         ["holdfast kv export - | gzip > keys.jsonl.gz", "all keys, but no history, users or roles"],
+        [
+          "holdfast kv export - --prefix cart/ --rev 41 | holdfast kv import - --if-absent",
+          "undoes a deletion at revision 42, and keeps the keys that were written since",
+        ],
       ),
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
@@ -187,13 +192,22 @@ function addKv({ program, action }: Context): void {
     );
   kv.command("import <file>")
     .description("validate a file from kv export, then put its keys; - is standard input")
+    .option("--if-absent", "keep existing keys (default: overwrite them)")
+    .option("--prefix <prefix>", "only keys that start with PREFIX")
+    .option("--into <text>", "replace PREFIX in the written keys, or put TEXT before them")
     .option("--dry-run", "only validate the file")
     .addHelpText(
       "after",
-      examples([
-        "holdfast kv import config.jsonl",
-        "overwrites the listed keys and deletes none; each TTL restarts",
-      ]),
+      examples(
+        [
+          "holdfast kv import config.jsonl",
+          "overwrites the listed keys and deletes none; each TTL restarts",
+        ],
+        [
+          "consul kv export | holdfast kv import - --into consul/",
+          "also reads etcdctl get -w json and holdfast get -o json",
+        ],
+      ),
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(

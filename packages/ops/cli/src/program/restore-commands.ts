@@ -33,6 +33,7 @@ export function addRestoreCommands(backup: Command, { action }: Context): void {
     .description("restore selected keys to the running cluster")
     .addOption(new Option("--only <key>", "only this key; or use --prefix").conflicts("prefix"))
     .option("--prefix <prefix>", "all keys that start with PREFIX")
+    .option("--if-absent", "keep existing keys (default: overwrite them)")
     .option("--into <text>", "replace KEY or PREFIX in the written keys");
   const ofKeyspace = add(
     "restore-keyspace",

@@ -19,7 +19,7 @@ export async function restoreKeys(
   if (prefix === undefined)
     throw new UsageError("select the keys: specify --only KEY or --prefix PREFIX");
   const isOneKey = options.only !== undefined;
-  const { into = prefix, dryRun: isDryRun = false, output } = options;
+  const { into = prefix, dryRun: isDryRun = false, ifAbsent = false, output } = options;
   const { keyspace } = await chooseInFile(from, options);
   const archived = await findArchivedState(terminal, from, options);
   const reader = new StateReader(terminal, from, { archived, keyspace });
@@ -28,7 +28,17 @@ export async function restoreKeys(
   };
   const keys = await reader.withFile((file, listener) =>
     withStore(terminal, options, (store) =>
-      restorePrefix({ ...listener, store, file, prefix, isOneKey, into, isDryRun, restored }),
+      restorePrefix({
+        ...listener,
+        store,
+        file,
+        prefix,
+        isOneKey,
+        into,
+        ifAbsent,
+        isDryRun,
+        restored,
+      }),
     ),
   );
   const text =
@@ -41,15 +51,15 @@ export async function restoreKeys(
 }
 
 function summary(
-  { created, replaced, equal, leased, expired }: RestoredKeys,
+  { created, replaced, equal, kept, leased, expired }: RestoredKeys,
   selection: string,
   isDryRun: boolean,
 ): string {
-  if (created + replaced + equal + leased + expired === 0) {
+  if (created + replaced + equal + kept + leased + expired === 0) {
     return `no key ${selection} in this snapshot; nothing to restore\n`;
   }
   const would = isDryRun ? "would be " : "";
   const left = leased === 0 ? "" : `; ${leased} with a lease left out`;
   const ended = expired === 0 ? "" : `; ${expired} expired and skipped`;
-  return `keys ${would}created: ${created}, ${would}replaced: ${replaced}, already equal: ${equal}${left}${ended}\n`;
+  return `keys ${would}created: ${created}, ${would}replaced: ${replaced}, already equal: ${equal}${kept === 0 ? "" : `, changed since and kept: ${kept}`}${left}${ended}\n`;
 }

@@ -1,7 +1,7 @@
 import { readKeys } from "@holdfast/backup";
 import { equalBytes } from "@holdfast/base";
 import type { Holdfast } from "@holdfast/client";
-import { writeChanges } from "../import/write-changes.ts";
+import { type CopiedChange, writeChanges, writeIfAbsent } from "../import/write-changes.ts";
 
 /** What a restore does with a key. */
 export type RestoredAs = "created" | "replaced";
@@ -17,6 +17,8 @@ export interface PrefixRestore {
   readonly isOneKey: boolean;
   /** Replaces the prefix in the restored keys. */
   readonly into: string;
+  /** Replaces no key. */
+  readonly ifAbsent: boolean;
   /** Writes nothing. */
   readonly isDryRun: boolean;
   progress(bytes: number, ofBytes: number): void;
@@ -29,6 +31,8 @@ export interface RestoredKeys {
   readonly replaced: number;
   /** Keys that already have the value of the snapshot. */
   readonly equal: number;
+  /** Keys with another value, which `ifAbsent` has left alone. */
+  readonly kept: number;
   /**
    * Keys that had a lease of a client. They are left out, because their owners have lost them.
    */
@@ -42,10 +46,10 @@ export interface RestoredKeys {
  * values. Deletes no keys. A key with a TTL gets the rest of that time.
  */
 export async function restorePrefix(request: PrefixRestore): Promise<RestoredKeys> {
-  const { store, file, prefix, into, isDryRun, progress, restored } = request;
+  const { store, file, prefix, into, progress, restored } = request;
   const oldPrefix = Buffer.from(prefix);
   const newPrefix = Buffer.from(into);
-  const counts = { created: 0, replaced: 0, equal: 0, leased: 0, expired: 0 };
+  const counts = { created: 0, replaced: 0, equal: 0, kept: 0, leased: 0, expired: 0 };
   await readKeys(file, oldPrefix, {
     keyspace: request.keyspace,
     progress,
@@ -70,12 +74,26 @@ export async function restorePrefix(request: PrefixRestore): Promise<RestoredKey
         return [{ ...change, as }];
       });
       counts.equal += wanted.length - changes.length;
-      if (!isDryRun) await writeChanges(store, changes);
-      for (const { key, as } of changes) {
+      const written = await writeAll(request, changes);
+      counts.kept += changes.length - written.length;
+      for (const { key, as } of written) {
         counts[as] += 1;
         await restored(key, as);
       }
     },
   });
   return counts;
+}
+
+/** Returns the changes that were written, or would be. */
+async function writeAll<Change extends CopiedChange & { value: Uint8Array; as: RestoredAs }>(
+  { store, ifAbsent, isDryRun }: PrefixRestore,
+  changes: readonly Change[],
+): Promise<readonly Change[]> {
+  const wanted = changes.filter(({ as }) => !ifAbsent || as === "created");
+  if (isDryRun) return wanted;
+  if (!ifAbsent) return writeChanges(store, wanted).then(() => wanted);
+  // A client may have created a key since it was read.
+  const areNew = await writeIfAbsent(store, wanted);
+  return wanted.filter((_, at) => areNew[at]);
 }

@@ -1,0 +1,111 @@
+import { execFile } from "node:child_process";
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import type { Namespace } from "@holdfast/client";
+import { eventually, freePorts, Subprocess } from "@holdfast/testkit";
+import { expect, test } from "vitest";
+import { etcdctl } from "../etcd/etcd-tools.ts";
+import { requireTool } from "../support/require-tool.ts";
+import { holdfast } from "../support/run-command.ts";
+import { workerCluster } from "../support/shared-cluster.ts";
+
+const cluster = workerCluster({ nodes: 1 });
+const run = (args: readonly string[], input = "") =>
+  holdfast([...args, "--endpoints", cluster().endpoints.join(",")], { input });
+/** `dGV4dA==` is also valid base64, and must not be decoded. */
+const VALUES = { binary: Buffer.of(0xff, 0), empty: Buffer.of(), text: Buffer.from("dGV4dA==") };
+
+async function contents(store: Namespace, prefix: string): Promise<Record<string, Buffer>> {
+  const { entries } = await store.namespace(prefix).range({ prefix: "" });
+  return Object.fromEntries(entries.map(({ key, value }) => [key, Buffer.from(value)]));
+}
+
+test.for([[[]], [["--no-atomic"]]])(
+  "the guide's commands undo del %j, and keep a rewritten key",
+  async ([flags = []]) => {
+    await using store = await cluster().connect();
+    for (const [key, value] of Object.entries(VALUES)) await store.put(`cart/${key}`, value);
+    const { stderr } = await run(["del", "cart/", "--prefix", ...flags]);
+    await store.put("cart/text", "newer");
+    const guide = await readFile(new URL("../../docs/guides/restore.md", import.meta.url), "utf8");
+    const commands = guide.match(/(?<=^holdfast )kv .*/gm) ?? [];
+
+    for (const command of commands) {
+      const own = command
+        .replace("41", /revision (\d+)/.exec(stderr)?.[1] ?? "")
+        .replace("cart.jsonl", join(cluster().directory, "cart.jsonl"));
+      expect(await run(own.split(" "))).toMatchObject({ code: 0 });
+    }
+
+    expect(await contents(store, "cart/")).toEqual({ ...VALUES, text: Buffer.from("newer") });
+  },
+);
+
+test("restore-keys --if-absent keeps a rewritten key", async () => {
+  await using store = await cluster().connect();
+  for (const [key, value] of Object.entries(VALUES)) await store.put(`saved/${key}`, value);
+  const file = join(cluster().directory, "undo.db");
+  await store.saveSnapshot(file);
+  await store.delete({ prefix: "saved/" });
+  await store.put("saved/text", "newer");
+
+  const { stdout } = await run([
+    "backup",
+    "restore-keys",
+    file,
+    "--prefix=saved/",
+    "--if-absent",
+    "-o",
+    "json",
+  ]);
+
+  expect(JSON.parse(stdout)).toMatchObject({ created: 2, replaced: 0, kept: 1 });
+  expect(await contents(store, "saved/")).toEqual({ ...VALUES, text: Buffer.from("newer") });
+});
+
+test.for(["holdfast", "etcdctl"])(
+  "the JSON of %s get is imported under another prefix, without leased keys",
+  async (tool, context) => {
+    if (tool === "etcdctl") requireTool(tool, context);
+    await using store = await cluster().connect();
+    for (const [key, value] of Object.entries(VALUES)) await store.put(`source/${key}`, value);
+    await store.put("source/leased", "", { ttlSeconds: 600 });
+    const get = ["get", "source/", "--prefix"];
+    const { stdout } = await (tool === "etcdctl"
+      ? etcdctl(cluster(), [...get, "-w", "json"])
+      : run([...get, "-o", "json"]));
+
+    const imported = await run(
+      ["kv", "import", "-", "--prefix=source/", `--into=${tool}/`, "-o", "json"],
+      stdout,
+    );
+
+    expect(JSON.parse(imported.stdout)).toEqual({ keys: 3, leased: 1 });
+    expect(await contents(store, `${tool}/`)).toEqual(VALUES);
+  },
+);
+
+test("the output of consul kv export is imported", { tags: "release" }, async (context) => {
+  requireTool("consul", context);
+  const [http, server, lan] = await freePorts(3);
+  const ports = `ports { http = ${http}, server = ${server}, serf_lan = ${lan}, serf_wan = -1, dns = -1, grpc = -1 }`;
+  await using _agent = new Subprocess({
+    command: ["consul", "agent", "-dev", "-bind=127.0.0.1", `-hcl=${ports}`],
+  });
+  for (const [key, body] of Object.entries(VALUES)) {
+    const url = `http://127.0.0.1:${http}/v1/kv/${key}?flags=${body.length}`;
+    await eventually(async () => (await fetch(url, { method: "PUT", body })).ok);
+  }
+  const { stdout } = await promisify(execFile)("consul", [
+    "kv",
+    "export",
+    `-http-addr=127.0.0.1:${http}`,
+  ]);
+  await using store = await cluster().connect();
+
+  const imported = await run(["kv", "import", "-", "--into=consul/", "-o", "json"], stdout);
+
+  expect(JSON.parse(imported.stdout)).toEqual({ keys: 3, withFlags: 2 });
+  expect(await contents(store, "consul/")).toEqual(VALUES);
+});
