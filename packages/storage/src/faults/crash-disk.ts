@@ -160,15 +160,15 @@ export class CrashDisk {
 
   /**
    * Inverts a byte of a file, or of any file in a directory, as a bad disk does. Only after a power
-   * cut.
+   * cut. Returns its position; passing that again repairs the file.
    */
-  flipByte(path: string): void {
+  flipByte(path: string, position?: number): number | undefined {
     const found = this.#root.at(path);
-    if (found instanceof TornContent) found.flipByte(this.#random);
-    if (!(found instanceof CrashDirectory)) return;
+    if (found instanceof TornContent) return found.flipByte(this.#random, position);
+    if (!(found instanceof CrashDirectory)) return undefined;
     const files = found.names().map((name) => found.get(name));
     const file = files[below(this.#random, files.length)];
-    if (file instanceof TornContent) file.flipByte(this.#random);
+    return file instanceof TornContent ? file.flipByte(this.#random) : undefined;
   }
 
   #check(boot: number): void {

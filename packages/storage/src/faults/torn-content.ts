@@ -79,12 +79,16 @@ export class TornContent {
     return copy;
   }
 
-  /** Durably inverts a byte before the trailing zeros. All changes must be durable already. */
-  flipByte(random: Random): void {
+  /**
+   * Durably inverts a byte before the trailing zeros. All changes must be durable already. Returns
+   * its position.
+   */
+  flipByte(random: Random, position?: number): number | undefined {
     const written = this.#seen.findLastIndex((byte) => byte !== 0) + 1;
-    if (written === 0) return;
-    const at = below(random, written);
+    if (written === 0) return undefined;
+    const at = position ?? below(random, written);
     for (const bytes of [this.#seen, this.#durable]) bytes[at] = ~(bytes[at] ?? 0);
+    return at;
   }
 
   /** Returns the content after a power cut, all of it durable. */

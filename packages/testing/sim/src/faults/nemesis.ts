@@ -28,6 +28,8 @@ export class Nemesis {
   #active = false;
   /** The number of moves so far, which makes new addresses unique. */
   #moves = 0;
+  /** Repairs a corrupted sender. If no transfer has read the file, the final checks would. */
+  #repairSender: (() => void) | undefined;
 
   constructor(cluster: SimulatedCluster) {
     this.#cluster = cluster;
@@ -81,6 +83,7 @@ export class Nemesis {
       machine.process?.time.resume();
       cluster.start(machine);
     }
+    this.#repairSender?.();
     this.#upgradeAll();
   }
 
@@ -355,7 +358,11 @@ export class Nemesis {
     leader.isDamaged = true;
     // A leader that has not noticed the loss yet would stop at once, and leave no quorum.
     cluster.timeline.after(cluster.plan.raft.electionTimeoutMs, () => {
-      leader.disk.flipByte(path);
+      const { disk } = leader;
+      const position = this.#active ? disk.flipByte(path) : undefined;
+      this.#repairSender = () => {
+        if (position !== undefined && leader.isDamaged) disk.flipByte(path, position);
+      };
       cluster.start(follower);
       this.#expectIntactSnapshot(follower);
     });

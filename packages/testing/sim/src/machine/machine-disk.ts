@@ -93,8 +93,8 @@ export class MachineDisk {
     this.#disk.remove(path);
   }
 
-  flipByte(path: string): void {
-    this.#disk.flipByte(path);
+  flipByte(path: string, position?: number): number | undefined {
+    return this.#disk.flipByte(path, position);
   }
 
   slowDown(byMs: Millis, forMs: Millis): void {
