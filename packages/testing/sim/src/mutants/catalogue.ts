@@ -349,7 +349,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "a-watch-reconnects-only-to-the-same-node",
     file: "client/dist/core/watch/watch.js",
-    code: "this.#addresses.advance();",
+    code: "this.#addresses.advance(this.#facts);",
     instead: "",
     seenBy: ["liveness", "I23"],
     seeds: 60,
