@@ -48,6 +48,7 @@ test("the keys with a prefix are restored as new writes, and other keys stay", a
     created: 1,
     replaced: 1,
     equal: 1,
+    kept: 0,
     leased: 1,
     expired: 0,
   });

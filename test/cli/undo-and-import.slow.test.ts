@@ -26,6 +26,8 @@ test.for([[[]], [["--no-atomic"]]])(
   async ([flags = []]) => {
     await using store = await cluster().connect();
     for (const [key, value] of Object.entries(VALUES)) await store.put(`cart/${key}`, value);
+    await using lease = await store.lease();
+    await store.put("cart/lock", "", { lease: lease.id });
     const { stderr } = await run(["del", "cart/", "--prefix", ...flags]);
     await store.put("cart/text", "newer");
     const guide = await readFile(new URL("../../docs/guides/restore.md", import.meta.url), "utf8");

@@ -46,7 +46,7 @@ export {
   readIndex,
   type SnapshotFileIndex,
 } from "./snapshot-file/cluster-snapshot.ts";
-export { readKeys } from "./snapshot-file/read-keys.ts";
+export { hasSharedLease, readKeys } from "./snapshot-file/read-keys.ts";
 export {
   decodeSnapshotFile,
   hasOtherKeyspaces,

@@ -1,4 +1,5 @@
 import { lstat, open, rm } from "node:fs/promises";
+import { hasSharedLease } from "@holdfast/backup";
 import { countOf, Semaphore } from "@holdfast/base";
 import { renameDurably } from "@holdfast/base/node";
 import { type Entry, EtcdEndpoint, type Holdfast } from "@holdfast/client";
@@ -69,7 +70,10 @@ async function streamKeys(
       (entry) => entry.keyBytes,
     )) {
       const ttls = options.skipLeased ? new Map<bigint, number>() : await leases.of(entries);
-      const kept = entries.filter(({ lease }) => lease === 0n || ttls.has(lease));
+      // A lock or a registration from the past must not return without its owner.
+      const isLive = (entry: Entry) =>
+        ttls.has(entry.lease) && (wanted === 0 || hasSharedLease(entry));
+      const kept = entries.filter((entry) => entry.lease === 0n || isLive(entry));
       const lines = kept.map(({ keyBytes: key, value, lease }) =>
         formatRecord({ key, value, ttlSeconds: ttls.get(lease) }),
       );

@@ -24,9 +24,21 @@ export function isForeignExport(start: string): boolean {
 export function parseForeignExport(text: string): readonly (() => KeyRecord)[] {
   const document = parseJson(text);
   if (Array.isArray(document)) return document.map((entry) => () => fromConsul(fieldsOf(entry)));
-  const { header, kvs = [] } = fieldsOf(document);
+  rejectUnknown(fieldsOf(document), ["header", "kvs", "more", "count"]);
+  const { header, kvs = [], more, count = 0 } = fieldsOf(document);
   if (!isObject(header) || !Array.isArray(kvs))
     throw new MalformedRecordError('expected the fields "header" and "kvs" of a get');
+  if (more === true || Number(count) > kvs.length)
+    throw new MalformedRecordError(
+      "the get has omitted keys; repeat it without --limit or --count-only",
+    );
+  if (
+    kvs.length > 0 &&
+    kvs.every((entry) => isObject(entry) && !entry["value"] && !entry["value_base64"])
+  )
+    throw new MalformedRecordError(
+      "all values are empty; repeat the get without --keys-only, or use holdfast kv export",
+    );
   // Only etcd's form has a cluster ID, and only it encodes all keys and values.
   const parse = "cluster_id" in header ? fromEtcd : fromGet;
   return kvs.map((entry) => () => parse(fieldsOf(entry)));

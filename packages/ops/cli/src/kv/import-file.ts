@@ -65,10 +65,10 @@ function add(counts: Counts, name: keyof Counts, amount: number): void {
 
 function describe(
   { keys, existing, leased, withFlags }: Counts,
-  { dryRun }: ImportFileOptions,
+  { dryRun, ifAbsent }: ImportFileOptions,
 ): string {
   return [
-    `${dryRun === true ? "would import" : "imported"} ${countOf(keys, "key")}`,
+    `${dryRun === true ? `would import${ifAbsent === true ? " up to" : ""}` : "imported"} ${countOf(keys, "key")}`,
     existing && `kept ${countOf(existing, "existing key")}`,
     leased && `skipped ${countOf(leased, "leased key")} with an unknown TTL`,
     withFlags && `dropped the Consul flags of ${countOf(withFlags, "key")}`,

@@ -41,7 +41,13 @@ test.for([
     'entry 2: "value" is not padded base64',
   ],
   ['[{"key":"a","value":"","namespace":"n"}]', 'entry 1: unknown field "namespace"'],
-  ['{"header":{"cluster_id":1},"kvs":[{"key":""}]}', 'entry 1: "key" must not be empty'],
+  [
+    '{"header":{"cluster_id":1},"kvs":[{"key":"","value":"MQ=="}]}',
+    'entry 1: "key" must not be empty',
+  ],
+  ['{"header":{},"kvs":[{"key":"a","value":"1"}],"more":true}', "has omitted keys"],
+  ['{"header":{},"kvs":[{"key":"a","value":""}]}', "all values are empty"],
+  ['{"header":{},"deleted":"1","prev_kvs":[]}', 'unknown field "deleted"'],
   ['{"header":{},"kvs":[', "the file: invalid JSON"],
 ])("rejects the document %s", async ([text = "", reason]) => {
   await expect(read(...text)).rejects.toThrow(reason);

@@ -179,8 +179,8 @@ function addKv({ program, action }: Context): void {
         ],
         ["holdfast kv export - | gzip > keys.jsonl.gz", "all keys, but no history, users or roles"],
         [
-          "holdfast kv export - --prefix cart/ --rev 41 | holdfast kv import - --if-absent",
-          "undoes a deletion at revision 42, and keeps the keys that were written since",
+          "holdfast kv export cart.jsonl --prefix cart/ --rev 41",
+          "to undo a deletion at revision 42, then run holdfast kv import cart.jsonl --if-absent",
         ],
       ),
     )

@@ -40,10 +40,7 @@ export async function readKeys(
   const leases = new Map<bigint, NonNullable<FoundKey["lifetime"]>>();
   const withLifetime = (event: BlockEvent): FoundKey => {
     const lifetime = leases.get(event.lease);
-    // The id of a shared lease follows from the revision of its first key (decision 60).
-    const first = event.lease - FIRST_SHARED_ID;
-    const isShared =
-      lifetime?.writtenAtMs !== undefined || (first >= 0 && first <= event.modRevision);
+    const isShared = lifetime?.writtenAtMs !== undefined || hasSharedLease(event);
     return lifetime && isShared ? { ...event, lifetime } : event;
   };
   const reportHalf = (half: number) => (bytes: number, ofBytes: number) =>
@@ -71,4 +68,13 @@ export async function readKeys(
   await readSnapshot(file, { keyspace, rows: collect, progress: reportHalf(0) });
   if (revisions.size > 0)
     await readSnapshot(file, { keyspace, rows: select, progress: reportHalf(1) });
+}
+
+/**
+ * Whether a key was written with a TTL, and not with the lease of a client. The id of a shared
+ * lease follows from the revision of its first key (decision 60).
+ */
+export function hasSharedLease(key: Pick<BlockEvent, "lease" | "modRevision">): boolean {
+  const first = key.lease - FIRST_SHARED_ID;
+  return first >= 0 && first <= key.modRevision;
 }
