@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { open, readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { connect } from "@holdfast/client";
+import { connect, type Holdfast } from "@holdfast/client";
 import { eventually, type NodeProcess, startCluster } from "@holdfast/testkit";
 import { expect, test } from "vitest";
 import { operate } from "../operations/operator.ts";
@@ -10,14 +10,33 @@ import { fillForSnapshot, SLOW_SNAPSHOTS } from "../support/slow-snapshot.ts";
 import { GatewayClient } from "./gateway-client.ts";
 import { roles } from "./networked-cluster.ts";
 
-async function corruptValue({ data }: NodeProcess, value: Buffer): Promise<void> {
-  const path = join(data, "state.1", "000001.values");
-  const at = await eventually(async () => {
-    const found = (await readFile(path)).indexOf(value.subarray(5_000, 5_016));
+const valueFileOf = ({ data }: NodeProcess): string => join(data, "state.1", "000001.values");
+
+/** Waits until the node has flushed the value, and returns an offset inside it. */
+function untilFlushed(node: NodeProcess, value: Buffer): Promise<number> {
+  return eventually(async () => {
+    const found = (await readFile(valueFileOf(node))).indexOf(value.subarray(5_000, 5_016));
     return found >= 0 && found;
   });
-  const file = await open(path, "r+");
+}
+
+async function corruptValue(node: NodeProcess, value: Buffer): Promise<void> {
+  const at = await untilFlushed(node, value);
+  const file = await open(valueFileOf(node), "r+");
   await file.write("corrupted", at).finally(() => file.close());
+}
+
+/** Fills the store, and returns a value that is in the leader's files but in no revision. */
+async function fillWithDeletedValue(store: Holdfast, leader: NodeProcess): Promise<Buffer> {
+  await fillForSnapshot(store, 3);
+  const deleted = randomBytes(64 * 1024);
+  await store.put("deleted", deleted);
+  // Only a flush compacts the log. If the leader restarts before one, no peer needs a snapshot.
+  await untilFlushed(leader, deleted);
+  await store.delete("deleted");
+  const { revision } = await store.put("last", "");
+  await new GatewayClient(leader).call("kv/compaction", { revision, physical: true });
+  return deleted;
 }
 
 test("a wiped node gets its data from the other voter if the leader's files are corrupted", async () => {
@@ -60,13 +79,8 @@ test("a wiped node gets its data from the other voter if the leader's files are 
 test("the only voter sends its rows if a deleted value is corrupted", async () => {
   await using cluster = await startCluster({ nodes: 1 });
   await using store = await cluster.connect({ callTimeoutMs: 60_000 });
-  const deleted = randomBytes(64 * 1024);
-  await store.put("deleted", deleted);
-  await fillForSnapshot(store, 3);
-  await store.delete("deleted");
   const leader = cluster.node("n1");
-  const { revision } = await store.put("last", "");
-  await new GatewayClient(leader).call("kv/compaction", { revision, physical: true });
+  const deleted = await fillWithDeletedValue(store, leader);
   await leader.stop();
   await corruptValue(leader, deleted);
   await leader.start();
@@ -84,13 +98,8 @@ test("a leader that had to send rows is rebuilt when the quorum can spare it", a
   // The transfer must outlast the time for which the wiped member counts as live.
   await using cluster = await startCluster({ limits: SLOW_SNAPSHOTS });
   await using store = await cluster.connect({ callTimeoutMs: 60_000 });
-  const deleted = randomBytes(64 * 1024);
-  await store.put("deleted", deleted);
-  await fillForSnapshot(store, 3);
-  await store.delete("deleted");
   const { leader, follower } = await roles(cluster);
-  const { revision } = await store.put("last", "");
-  await new GatewayClient(leader).call("kv/compaction", { revision, physical: true });
+  const deleted = await fillWithDeletedValue(store, leader);
   await follower.kill();
   await follower.wipe();
   await corruptValue(leader, deleted);
