@@ -52,6 +52,8 @@ import { Snapshots } from "./snapshot/snapshots.ts";
  * ms.
  */
 const BEHIND_MS = 2_000;
+/** A leader measures the commit latency of this many appends at once, and skips further ones. */
+const TIMED_APPENDS_MAX = 16;
 
 /**
  * The last entry after which none was being applied, with the store's revision and the rolling hash
@@ -130,8 +132,8 @@ export class Member {
   readonly #phases: PhaseTimes;
   #settled: SettledEntry | undefined;
   #lastForwarder: MemberId | undefined;
-  /** The entry of this leader whose commit latency is being measured, and when it was appended. */
-  #timed: { readonly index: LogIndex; readonly at: Millis } | undefined;
+  /** The appends of this leader that await their commit, oldest first. */
+  readonly #uncommitted: { readonly index: LogIndex; readonly at: Millis }[] = [];
 
   static async open(deps: MemberDeps): Promise<Member> {
     return new Member(deps, await recoverMember(deps));
@@ -415,14 +417,19 @@ export class Member {
 
   #timeCommits({ applyTo, persist }: Effects): void {
     const { clock, budgets } = this.#deps;
-    if (!this.core.isLeader) this.#timed = undefined;
-    if (this.#timed !== undefined && applyTo >= this.#timed.index) {
-      const now = clock.now();
-      budgets.snapshotRate.measured("commit", now - this.#timed.at, now);
-      this.#timed = undefined;
+    const timed = this.#uncommitted;
+    if (!this.core.isLeader) {
+      timed.length = 0;
+      return;
     }
-    const appended = this.core.isLeader ? persist?.entries.at(-1) : undefined;
-    if (appended !== undefined) this.#timed ??= { index: appended.index, at: clock.now() };
+    while (timed[0] !== undefined && timed[0].index <= applyTo) {
+      const now = clock.now();
+      budgets.snapshotRate.measured("commit", now - timed[0].at, now);
+      timed.shift();
+    }
+    const appended = persist?.entries.at(-1);
+    if (appended !== undefined && timed.length < TIMED_APPENDS_MAX)
+      timed.push({ index: appended.index, at: clock.now() });
   }
 
   /** Prefers the peer that has forwarded the latest batch, because its client waits. */

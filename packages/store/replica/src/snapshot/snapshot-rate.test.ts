@@ -36,7 +36,40 @@ test("checkpoints go as fast as the usual p99 of commits allows", async () => {
   };
   await run(() => 40, false);
 
-  expect(await run(() => 50)).toBeGreaterThan(50);
+  expect(await run(() => 50)).toBeGreaterThan(30);
   expect(await run((factor) => (factor > 8 ? 90 : 50))).toBeCloseTo(6, 0);
   expect(await run(() => 90)).toBeCloseTo(1, 1);
+});
+
+test("at most one commit in 100 is slow, from the start of a transfer", async () => {
+  const time = new ManualTime();
+  const rate = new SnapshotRate(time, { snapshotBytesPerSecond: 0 });
+  let slow = 0;
+  for (let commits = 1; commits <= 1_000; commits++) {
+    rate.requests += 5;
+    const isSlow = rate.checkpointBytesPerSecond() >= 2 * YIELDING_BYTES_PER_SECOND;
+    rate.measured("commit", isSlow ? 90 : 5, time.now());
+    await time.advance(20);
+    slow += Number(isSlow);
+    expect(slow).toBeLessThanOrEqual(commits / 100);
+  }
+  expect(slow).toBeGreaterThan(5);
+});
+
+test("a stall that delays several commits keeps the rate low until they are one in 100", async () => {
+  const time = new ManualTime();
+  const rate = new SnapshotRate(time, { snapshotBytesPerSecond: 0 });
+  const commit = async (count: number, ms: number): Promise<number> => {
+    for (let left = count; left > 0; left--) {
+      rate.requests += 5;
+      rate.checkpointBytesPerSecond();
+      rate.measured("commit", ms, time.now());
+      await time.advance(20);
+    }
+    return rate.checkpointBytesPerSecond() / YIELDING_BYTES_PER_SECOND;
+  };
+  await commit(3, 90);
+
+  expect(await commit(290, 5)).toBe(1);
+  expect(await commit(110, 5)).toBeGreaterThan(2);
 });

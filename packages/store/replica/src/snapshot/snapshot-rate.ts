@@ -11,8 +11,11 @@ export const YIELDING_BYTES_PER_SECOND: number = 12 * 1024 * 1024;
  */
 const ACTIVE_REQUESTS_MIN = 5;
 const PERIOD_MS = 250;
-/** How often the rate of checkpoints is doubled from the lowest one: at first, and at most. */
-const DOUBLINGS = { first: 4, max: 6 };
+/**
+ * How often the rate of checkpoints is doubled from the lowest one. Below 0, the rate stays at the
+ * lowest one until enough fast requests have made up for the slow ones.
+ */
+const DOUBLINGS = { min: -10, max: 6 };
 /** A slow request halves the rate, and this many others double it, so one in 100 may be slow. */
 const REQUESTS_PER_DOUBLING = 99;
 /** A request is slow if it takes this many times the usual p99. */
@@ -32,7 +35,7 @@ export class SnapshotRate {
   readonly #usual = { commit: new UsualLatency(), read: new UsualLatency() };
   #since: Millis = Number.NEGATIVE_INFINITY;
   #wasActive = false;
-  #doublings: number = DOUBLINGS.first;
+  #doublings = 0;
   #runningUntil: Millis = Number.NEGATIVE_INFINITY;
 
   constructor(clock: Clock, options: Pick<ReplicaOptions, "snapshotBytesPerSecond">) {
@@ -45,15 +48,16 @@ export class SnapshotRate {
     const usual = this.#usual[kind];
     if (now >= this.#runningUntil) return usual.add(ms, now);
     const step = ms > SLOWDOWN_MAX * usual.p99 ? -1 : 1 / REQUESTS_PER_DOUBLING;
-    this.#doublings = Math.min(DOUBLINGS.max, Math.max(0, this.#doublings + step));
+    this.#doublings = Math.min(DOUBLINGS.max, Math.max(DOUBLINGS.min, this.#doublings + step));
   }
 
   /** Call this for each chunk of a checkpoint. */
   checkpointBytesPerSecond(): number {
     const now = this.#clock.now();
-    if (now >= this.#runningUntil) this.#doublings = DOUBLINGS.first;
+    if (now >= this.#runningUntil) this.#doublings = 0;
     this.#runningUntil = now + RUNNING_MS;
-    return this.#options.snapshotBytesPerSecond || this.rowBytesPerSecond() * 2 ** this.#doublings;
+    const factor = 2 ** Math.max(0, this.#doublings);
+    return this.#options.snapshotBytesPerSecond || this.rowBytesPerSecond() * factor;
   }
 
   /** Rows are decoded on the event loop, which no latency of a leader shows on other nodes. */
