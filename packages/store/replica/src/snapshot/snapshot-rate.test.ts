@@ -44,6 +44,7 @@ test("checkpoints go as fast as the usual p99 of commits allows", async () => {
 test("at most one commit in 100 is slow, from the start of a transfer", async () => {
   const time = new ManualTime();
   const rate = new SnapshotRate(time, { snapshotBytesPerSecond: 0 });
+  rate.rowBytesPerSecond();
   let slow = 0;
   for (let commits = 1; commits <= 1_000; commits++) {
     rate.requests += 5;
