@@ -1,5 +1,6 @@
 import { readFile, rm } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
+import { inspect } from "node:util";
 import { PLATFORM, repositoryUrl, UnsupportedPlatformError } from "@holdfast/base/node";
 import {
   type EndpointStatus,
@@ -54,6 +55,9 @@ const COMMAND_PATH = fileURLToPath(repositoryUrl("packages/holdfast/bin/holdfast
 const REQUEST_MS = 10_000;
 const LOGGED_MS = 40_000;
 const LIBUV_THREADS = "8";
+
+/** The fields of a line in the log of a node. */
+export type LogLine = Readonly<Record<string, unknown>>;
 
 /** One node's process. Tests kill, pause, stop and restart it. */
 export class NodeProcess {
@@ -185,17 +189,28 @@ export class NodeProcess {
   }
 
   /**
-   * Waits for a complete log line that contains the text or matches the pattern, and returns
-   * the first such line.
+   * The complete JSON lines of the log that have all these fields, such as
+   * `{ code: "state-installed" }`. See {@link logs} for when they appear.
+   */
+  async logged(fields: LogLine = {}): Promise<LogLine[]> {
+    const lines = (await this.logs()).split("\n").slice(0, -1);
+    return lines.flatMap((line) => (hasFields(line, fields) ? [JSON.parse(line)] : []));
+  }
+
+  /**
+   * Waits for a complete log line that has these fields, contains the text or matches the pattern,
+   * and returns the first such line. Prefer fields: a release may reword any message.
    *
    * @throws Error if the log has no such line after 40 seconds.
    */
-  async untilLogged(expected: string | RegExp): Promise<string> {
-    const matches = (line: string): boolean =>
-      typeof expected === "string" ? line.includes(expected) : expected.test(line);
+  async untilLogged(expected: LogLine | string | RegExp): Promise<string> {
+    const matches = (line: string): boolean => {
+      if (expected instanceof RegExp) return expected.test(line);
+      return typeof expected === "string" ? line.includes(expected) : hasFields(line, expected);
+    };
     return eventually(async () => (await this.logs()).split("\n").slice(0, -1).find(matches), {
       within: LOGGED_MS,
-      what: `"${expected}" in the log of ${this.id}`,
+      what: `${inspect(expected)} in the log of ${this.id}`,
     });
   }
 
@@ -237,5 +252,15 @@ export class NodeProcess {
   signal(signal: NodeJS.Signals): void {
     this.#process?.signal(signal);
     if (signal === "SIGSTOP" || signal === "SIGCONT") this.#isPaused = signal === "SIGSTOP";
+  }
+}
+
+function hasFields(line: string, fields: LogLine): boolean {
+  try {
+    const parsed: LogLine = JSON.parse(line);
+    return Object.entries(fields).every(([name, value]) => parsed[name] === value);
+  } catch {
+    // Node.js and native code write their own warnings as plain text.
+    return false;
   }
 }

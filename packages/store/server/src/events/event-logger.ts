@@ -3,6 +3,7 @@ import type { ClusterEvent, EventLog } from "./event-log.ts";
 
 /** Fields that the text of an event does not need: its node is shown beside it. */
 const OMITTED: ReadonlySet<string> = new Set([
+  "code",
   "event",
   "node",
   "keyspace",
