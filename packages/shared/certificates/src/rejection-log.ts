@@ -20,7 +20,10 @@ export class RejectionLog {
     this.#reasons.set(reason, refused);
     refused.count += 1;
     if (now - refused.loggedAt < LOG_MS) return;
-    this.#logger.warn({ from, reason, count: refused.count }, "connections rejected");
+    this.#logger.warn(
+      { code: "connections-rejected", from, reason, count: refused.count },
+      "connections rejected",
+    );
     refused.loggedAt = now;
     refused.count = 0;
   }

@@ -115,7 +115,10 @@ export class StoreDisk implements ReplicaDisk {
       clock,
     };
     const { log, recovered } = await WriteAheadLog.open(wal);
-    logger.info({ durability: files.durability, directory: path }, "WAL opened");
+    logger.info(
+      { code: "wal-opened", durability: files.durability, directory: path },
+      "WAL opened",
+    );
     return new StoreDisk(deps, files, shared, { log, recovered });
   }
 

@@ -171,7 +171,11 @@ export class ReopeningEngine implements Engine {
     for (let attempt = 1; ; attempt++) {
       const diskFullReason = await this.#attempt(changes);
       if (diskFullReason === undefined) {
-        if (attempt > 1) this.#deps.logger.info({ attempt }, "the applied state is writable again");
+        if (attempt > 1)
+          this.#deps.logger.info(
+            { code: "applied-state-writable-again", attempt },
+            "the applied state is writable again",
+          );
         return;
       }
       if (attempt >= this.#limits.attemptsMax || this.#isStopping)

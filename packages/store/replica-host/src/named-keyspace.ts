@@ -277,7 +277,10 @@ export class NamedKeyspace extends HostedKeyspace<GroupNetwork> {
       if (store.state === undefined && (await this.#stores()).some(({ state }) => !state))
         throw error;
       if (store.storeId !== this.#undeleted)
-        this.#logger.warn({ path, why: messageOf(error) }, "failed to delete a former replica");
+        this.#logger.warn(
+          { code: "failed-to-delete-former", path, why: messageOf(error) },
+          "failed to delete a former replica",
+        );
       this.#undeleted = store.storeId;
     }
   }

@@ -67,6 +67,7 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
   );
   logger.info(
     {
+      code: "starting-node",
       ...BUILD,
       etcdVersion: ETCD_VERSION,
       nodeVersion: process.version,
@@ -139,7 +140,10 @@ class NodeRun implements RunningNode {
       void node.untilReady().then((isReady) => {
         if (!isReady) return;
         // Programs that start etcd wait for these words.
-        logger.info({ addresses: server.clientAddresses }, "ready to serve client requests");
+        logger.info(
+          { code: "ready-to-serve-client", addresses: server.clientAddresses },
+          "ready to serve client requests",
+        );
         resolve();
       });
     });
@@ -172,7 +176,7 @@ class NodeRun implements RunningNode {
     this.logger.info({ event: "stop" }, "stopping node");
     await this.#server.stop();
     await this.#events.close();
-    this.logger.info({}, "node stopped");
+    this.logger.info({ code: "node-stopped" }, "node stopped");
     this.#resolveStopped({ reason: "stopped" });
   }
 

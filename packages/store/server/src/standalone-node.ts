@@ -68,7 +68,8 @@ export async function runStandaloneNode(
   const events = new EventLog(NAME, output);
   const logger = new EventLogger(output.child({ node: NAME }), events, () => NAME);
   const resources = new Resources();
-  const stop = (): Promise<void> => resources.close().then(() => logger.info({}, "node stopped"));
+  const stop = (): Promise<void> =>
+    resources.close().then(() => logger.info({ code: "node-stopped" }, "node stopped"));
   let end: (end: NodeEnd) => void = () => undefined;
   const stopped = new Promise<NodeEnd>((resolve) => {
     end = resolve;

@@ -337,7 +337,7 @@ export class PeerLink {
 
   #reportDisconnected(reason: string): void {
     this.#handshake = undefined;
-    this.#deps.logger.info({ reason }, "peer disconnected");
+    this.#deps.logger.info({ code: "peer-disconnected", reason }, "peer disconnected");
     this.#deps.events.disconnected(this.#profile.id);
   }
 

@@ -369,7 +369,7 @@ export class ActiveState {
     this.#current = this.#appliedState(files);
     const { index } = last;
     const from = before.files.machine.applied.index;
-    logger.info({ index, from, directory }, "state installed");
+    logger.info({ code: "state-installed", index, from, directory }, "state installed");
     this.#installing--;
     // If another snapshot is being installed, the log may have lost the entries after this one.
     if (this.#installing > 0) void this.#current.applier.stop();

@@ -161,7 +161,8 @@ export class MembershipMonitor {
     if (reason === this.#foreignReason) return;
     this.#foreignReason = reason;
     const { logger } = this.#parts;
-    if (reason !== undefined) logger.warn({ reason }, "this node is not serving requests");
+    if (reason !== undefined)
+      logger.warn({ code: "this-node-not-serving", reason }, "this node is not serving requests");
     else logger.info({}, "this node has reached a member of its cluster, and is serving requests");
     this.#parts.changed();
   }

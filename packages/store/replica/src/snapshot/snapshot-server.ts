@@ -273,7 +273,8 @@ export class SnapshotServer {
   /** The live rows may be intact, and a cluster that needs this member may have no other copy. */
   #foundCorruption(transfer: Transfer, corruption: CorruptStoreError): void {
     if (!this.#isNeeded) return this.#failed(transfer, corruption);
-    transfer.logger.error({ failure: corruption.message }, "a file is corrupted; sending rows");
+    const fields = { code: "file-corrupted-sending-rows", failure: corruption.message };
+    transfer.logger.error(fields, "a file is corrupted; sending rows");
     this.#corrupt = { engine: this.#deps.engine(), error: corruption };
     if (this.#transfers.get(transfer.peer) === transfer) this.#end(transfer.peer);
   }
@@ -353,7 +354,10 @@ export class SnapshotServer {
     if (transfer.isSent) return;
     transfer.isSent = true;
     const seconds = (this.#deps.clock.now() - (transfer.startedAt ?? 0)) / 1000;
-    transfer.logger.info({ bytes, seconds }, "sent a snapshot to a peer");
+    transfer.logger.info(
+      { code: "sent-snapshot-to-peer", bytes, seconds },
+      "sent a snapshot to a peer",
+    );
     this.#deps.observe.snapshotEnded({ direction: "sent", isComplete: true, bytes, seconds });
   }
 

@@ -77,7 +77,10 @@ export class FaultService {
     if (Object.keys(lasting).length > 0) {
       this.#cancel = this.#deps.clock.timer(forMs, () => this.end("their duration has elapsed"));
     }
-    this.#deps.logger.warn({ faults: { ...faults, forMs } }, "faults injected");
+    this.#deps.logger.warn(
+      { code: "faults-injected", faults: { ...faults, forMs } },
+      "faults injected",
+    );
     return stallMs;
   }
 
@@ -115,7 +118,7 @@ export class FaultService {
   end(reason: string): void {
     if (Object.keys(this.#active).length === 0) return;
     this.#apply({});
-    this.#deps.logger.warn({ reason }, "injected faults cleared");
+    this.#deps.logger.warn({ code: "injected-faults-cleared", reason }, "injected faults cleared");
   }
 
   #apply(faults: Faults): void {
