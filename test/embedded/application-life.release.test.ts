@@ -80,11 +80,15 @@ test("code that a bundler has moved names the remedy", async () => {
   await using directory = await temporaryDirectory();
   const moved = join(directory.path, "out");
   await cp(new URL("../../packages/holdfast/bundle", import.meta.url), moved, { recursive: true });
-  const code = "await (await import(process.argv[1])).open({ data: process.argv[2] });";
+  const code = `await (await import(process.argv[1])).open({ data: process.argv[2] })
+    .catch(({ code, message }) => console.log(code, message));`;
 
-  await expect(runProgram(code, join(moved, "index.js"), join(moved, "state"))).rejects.toThrow(
-    "mark holdfast as external",
-  );
+  const output = await runProgram(code, join(moved, "index.js"), join(moved, "state"));
+
+  expect(output.replace(/'\/.*'/, "PATH")).toMatchInlineSnapshot(`
+    "NODE_FAILED the member has stopped: Cannot find module PATH; if you bundle your application, mark holdfast as external
+    "
+  `);
 });
 
 test("a bundle of the package needs no binary to connect", async () => {
@@ -112,7 +116,11 @@ test("a store acknowledges no write after a writer without a claim has opened it
     join(data, "store"),
   );
 
-  await expect(store.put("a", "1")).rejects.toThrow("another process has opened");
+  const { code, message } = await store.put("a", "1").catch((error) => error);
+  expect(code).toBe("NODE_FAILED");
+  expect(message.replace(data, "DATA")).toMatchInlineSnapshot(
+    `"embedded: the member has stopped: a WAL write failed, so this member has stopped: another process has opened or replaced DATA, so this store has stopped writing: stop one of the two, and restart the other"`,
+  );
 });
 
 test("a snapshot and a continuous backup restore a store", async () => {
@@ -192,7 +200,10 @@ test("a store grows to a cluster, replaces each disk as soon as open resolves, a
   const file = join(directory.path, "all.snap");
   await store.saveSnapshot(file);
   expect((await holdfast(["snapshot", "status", file])).stdout).toMatch(/default.*\nshop/);
-  await expect(open({ data: join(directory.path, "alone"), restoreFrom: file })).rejects.toThrow(
-    "named keyspaces",
-  );
+  await expect(
+    open({ data: join(directory.path, "alone"), restoreFrom: file }),
+  ).rejects.toMatchObject({
+    code: "INVALID_ARGUMENT",
+    message: expect.stringContaining("restore-cluster"),
+  });
 });

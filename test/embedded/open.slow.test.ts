@@ -89,7 +89,7 @@ describe.for([
 
   test("logs through the given logger", () => {
     expect(lines).toContainEqual(
-      expect.objectContaining({ level: 30, app: "shop", node: "n1", msg: "node started" }),
+      expect.objectContaining({ level: 30, app: "shop", node: "n1", event: "start" }),
     );
   });
 });
@@ -115,14 +115,13 @@ test("an open directory is shared under any path, and refused to other processes
   await cp(join(data, "store"), join(directory.path, "copy"), { recursive: true });
   const other = `import { open } from "holdfast";
     await open({ data: process.argv[1] }).then((store) => store.close(), (error) => console.log(error.code, error.message));`;
-  expect(await runProgram(other, data)).toContain(
-    `DIRECTORY_IN_USE ${data} is in use by process ${process.pid}`,
-  );
+  const output = await runProgram(other, data);
+  for (const part of ["DIRECTORY_IN_USE", data, process.pid]) expect(output).toContain(part);
   for (const path of [data, link]) {
     await using second = await open({ data: path });
     expect(second.member).toBe(first.member);
     const other = open({ data: path, config: { limits: { quotaBytes: -1 } } });
-    await expect(other).rejects.toThrow("is already open in this process with different options");
+    await expect(other).rejects.toMatchObject({ code: "DIRECTORY_IN_USE" });
   }
 
   await first.put("a", "1");
@@ -136,30 +135,32 @@ await writeFile(FILE, "");
 const PROJECT = join(directory.path, "project");
 await mkdir(join(PROJECT, "store/modules"), { recursive: true });
 
-test.for<[object, string]>([
-  [{ path: "x" }, 'unknown field "path"'],
-  [{ data: "" }, "must be a non-empty string"],
-  [{ data: undefined }, "data is undefined"],
-  [{ data: FILE }, FILE],
-  [{ data: PROJECT }, "store contains other files"],
-  [{ listen: 2379 }, "must be host:port"],
-  [{ logger: {} }, "must be a pino logger"],
-  [{ node: "n1" }, "node requires config"],
-  [{ user: "app", password: "secret" }, "user requires config"],
-  [{ config: FILE }, "config requires node"],
-  [{ config: FILE, node: "n1", listen: "127.0.0.1:1" }, "listen cannot be used with config"],
-  [{ config: "cluster-configs/three-nodes.yaml", node: "n4" }, "one of the ids n1, n2, n3"],
-  [{ config: { limits: { quota: 1 } } }, "limits.quota"],
-  [{ config: { tls: {} } }, "config.tls requires config.nodes"],
-  [{ restoreFrom: FILE }, "require data"],
-  [{ data: PROJECT, restoreFrom: FILE }, "is not empty"],
-  [{ join: "127.0.0.1:1" }, "join requires config"],
-  [{ signal: AbortSignal.abort() }, "cancelled"],
-])("open rejects %j", async ([options, message]) => {
-  const refused = open(options as OpenOptions);
+test.for<object>([
+  { path: "x" },
+  { data: "" },
+  { data: undefined },
+  { data: FILE },
+  { data: PROJECT },
+  { listen: 2379 },
+  { logger: {} },
+  { node: "n1" },
+  { user: "app", password: "secret" },
+  { config: FILE },
+  { config: FILE, node: "n1", listen: "127.0.0.1:1" },
+  { config: "cluster-configs/three-nodes.yaml", node: "n4" },
+  { config: { limits: { quota: 1 } } },
+  { config: { tls: {} } },
+  { restoreFrom: FILE },
+  { data: PROJECT, restoreFrom: FILE },
+  { join: "127.0.0.1:1" },
+  { signal: AbortSignal.abort() },
+  { keyspace: "shop" },
+])("open rejects the invalid options %#", async (options) => {
+  const failure = await open(options as OpenOptions).catch((error) => error);
 
-  await expect(refused).rejects.toThrow(RequestError);
-  await expect(refused).rejects.toThrow(message);
+  expect(failure).toBeInstanceOf(RequestError);
+  const text = `${Object.keys(options)}: ${failure.code}: ${failure.message}`;
+  expect(text.replaceAll(directory.path, "DIR").replaceAll(process.cwd(), ".")).toMatchSnapshot();
 });
 
 test("a store without a cluster has only the keyspace default", async () => {
@@ -167,8 +168,9 @@ test("a store without a cluster has only the keyspace default", async () => {
 
   expect(await store.keyspaces.list()).toEqual([]);
   await expect(store.keyspaces.create("shop")).rejects.toMatchObject({ code: "TOO_FEW_NODES" });
-  expect(() => store.keyspace("shop")).toThrow("this store is standalone");
-  await expect(open({ keyspace: "shop" })).rejects.toThrow("keyspace requires config");
+  expect(() => store.keyspace("shop")).toThrowErrorMatchingInlineSnapshot(
+    `[RequestError: named keyspaces require 3 nodes, but this store is standalone: open it with a cluster file, or use namespace()]`,
+  );
 });
 
 test.for([false, "default"] as const)("keyspace: %s needs no cluster file", async (keyspace) => {

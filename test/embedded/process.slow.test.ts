@@ -99,7 +99,7 @@ test("with a port, etcdctl and the console work, and only other clients must log
   for (const path of ["/console", "/console/node", "/events", "/metrics", "/health"]) {
     expect((await fetch(`http://${listen}${path}`)).status, path).toBe(200);
   }
-  await expect(open({ listen })).rejects.toThrow("is in use");
+  await expect(open({ listen })).rejects.toMatchObject({ code: "PORT_TAKEN" });
 
   await using watch = store.watch("a");
   await run("user add root:secret");
@@ -119,9 +119,9 @@ test("a store without a cluster file rejects a new member, and its snapshot rest
   using admin = new AdminEndpoint(listen);
 
   const member = { name: "n2", peerAddress: "127.0.0.1:1", clientAddress: "", learner: false };
-  await expect(admin.change({ kind: "add", ...member }, { timeoutMs: 10_000 })).rejects.toThrow(
-    "a store without a cluster file",
-  );
+  await expect(
+    admin.change({ kind: "add", ...member }, { timeoutMs: 10_000 }),
+  ).rejects.toMatchObject({ code: "TOO_MANY_MEMBERS" });
 
   await writeFile(
     join(directory.path, "restore.yaml"),
@@ -144,7 +144,10 @@ test("the single-job example ends when an operator stops its member, so that its
   await admin.stopNode({ force: true, timeoutMs: 10_000 });
 
   expect(await app.exited).toBe(1);
-  expect(app.stderr).toContain("an operator stopped it");
+  expect(app.stderr).toMatchInlineSnapshot(`
+    "the member has stopped: an operator stopped it
+    "
+  `);
 });
 
 test("a failure of the disk arrives as an event and as errors", async () => {

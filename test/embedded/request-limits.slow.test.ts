@@ -44,18 +44,10 @@ const WORKING: readonly Settings[] = [
 ];
 
 /** Settings with which a request within the limit could never be written, or never be read. */
-const UNWORKABLE: readonly (Settings & { readonly says: RegExp })[] = [
-  { requestBytesMax: 100, limits: {}, says: /clients\.requestBytesMax: expected .* from 256/ },
-  {
-    requestBytesMax: 3 * MIB,
-    limits: { rangeBytesMax: 2 * MIB },
-    says: /limits\.rangeBytesMax: expected at least clients\.requestBytesMax, that is 3145728/,
-  },
-  {
-    requestBytesMax: 10 * MIB,
-    limits: { memoryBytes: 256 * MIB },
-    says: /requires 768 MiB.*raise limits\.memoryBytes, or lower clients\.requestBytesMax/,
-  },
+const UNWORKABLE: readonly Settings[] = [
+  { requestBytesMax: 100, limits: {} },
+  { requestBytesMax: 3 * MIB, limits: { rangeBytesMax: 2 * MIB } },
+  { requestBytesMax: 10 * MIB, limits: { memoryBytes: 256 * MIB } },
 ];
 
 interface Place {
@@ -123,9 +115,11 @@ describe.for(Object.entries(KINDS))("a member %s", ([, optionsOf]) => {
   const openWith = ({ requestBytesMax, limits }: Settings, place: Place) =>
     open({ ...CLIENT, ...optionsOf({ clients: { requestBytesMax }, limits }, place) });
 
-  test.for(UNWORKABLE)("rejects $requestBytesMax bytes with $limits", ({ says, ...settings }) =>
+  test.for(UNWORKABLE)("rejects $requestBytesMax bytes with $limits", (settings) =>
     withPlace(async (place) => {
-      await expect(openWith(settings, place).then((store) => store.close())).rejects.toThrow(says);
+      await expect(
+        openWith(settings, place).then((store) => store.close()),
+      ).rejects.toThrowErrorMatchingSnapshot();
     }),
   );
 

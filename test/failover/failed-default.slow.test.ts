@@ -60,7 +60,8 @@ test(
     await damaged.start();
 
     // Each write needs the vote of the corrupted node now.
-    await damaged.untilLogged("that requires 2 other voters, but 1 responded");
+    // The reason contains the number of voters that have responded.
+    await damaged.untilLogged(/"waiting-for-other-members","reason":"[^"]*\b1\b/);
     for (const name of NAMES) await eventually(() => putThrough(damaged, name), PATIENT);
     using shop = new Tenant(store.keyspace("shop"));
     using mail = new Tenant(store.keyspace("mail"));
@@ -79,8 +80,12 @@ test(
     await damaged.untilLogged(REBUILT);
 
     await Promise.all([shop.check(), mail.check(), ofDefault.check()]);
-    const lines = (await damaged.logs()).split("starting node").at(-1)?.split("\n") ?? [];
-    expect(lines.filter((line) => /keyspace.*WAL opened/.test(line))).toHaveLength(NAMES.length);
+    const lines = await damaged.logged();
+    const start = lines.findLastIndex(({ code }) => code === "starting-node");
+    const opened = lines
+      .slice(start)
+      .filter(({ code, keyspace }) => code === "wal-opened" && keyspace);
+    expect(opened).toHaveLength(NAMES.length);
   },
   TEST_MS,
 );

@@ -53,9 +53,7 @@ test("a directory that the node cannot delete does not keep the replica from ret
   await store.keyspaces.drain("n4", { undo: true });
   await store.keyspaces.drain("n3");
   await until("healthy n1 n2 n4");
-  await expect
-    .poll(() => cluster.node("n3").logs(), LONG)
-    .toContain("failed to delete a former replica");
+  await cluster.node("n3").untilLogged({ code: "failed-to-delete-former" });
   // The controller avoids a node on which the replica has failed.
   expect.soft(await cluster.node("n3").logs()).not.toContain("a replica has failed");
 
@@ -72,9 +70,7 @@ test("a node deletes a dropped keyspace as soon as it can, and the name is free 
   await store.keyspaces.create("shop");
   await until("healthy n1 n2 n3");
   expect(await store.keyspace("shop").get("kept")).toBeUndefined();
-  await expect
-    .poll(() => cluster.node("n3").logs(), LONG)
-    .toContain("failed to delete a former replica");
+  await cluster.node("n3").untilLogged({ code: "failed-to-delete-former" });
 
   await allowDeletion();
 

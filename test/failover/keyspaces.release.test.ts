@@ -36,7 +36,7 @@ test(
       for (let at = 0; at < 10_000; at++)
         await victim.put(`big/${at}`, crypto.getRandomValues(new Uint8Array(65_536)));
     };
-    await expect(fill()).rejects.toThrow("the store is full");
+    await expect(fill()).rejects.toMatchObject({ code: "NO_SPACE" });
     await Promise.all([first.untilMore(), second.untilMore()]);
 
     // A log that the node cannot open is not corrupted, so the node does not rebuild it.

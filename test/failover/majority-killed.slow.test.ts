@@ -8,6 +8,9 @@ import { repair, sharedCluster } from "../support/shared-cluster.ts";
 
 /** etcd ends requests after 7 s. The client waits a little longer. */
 const ETCD_CALL = { timeoutMs: 7000 + 2000 };
+/** The names of the two missing nodes. */
+const MISSING = /n\d, n\d/;
+
 const cluster = sharedCluster();
 
 const history = recordHistory();
@@ -73,7 +76,7 @@ test("with two of three nodes killed, a call without a deadline fails soon, and 
   await expect(client.get("kept")).rejects.toMatchObject({
     code: "NO_QUORUM",
     retryable: true,
-    message: expect.stringContaining("2 of 3 members are required"),
+    message: expect.stringMatching(MISSING),
   });
   expect(performance.now() - since).toBeLessThan(2_000);
 });
@@ -105,7 +108,7 @@ test("with two of three nodes killed, the list of the members fails with the nam
 
   await expect(admin.members({ timeoutMs: 1000 })).rejects.toMatchObject({
     code: "TIMEOUT",
-    message: expect.stringContaining("2 of 3 members are required"),
+    message: expect.stringMatching(MISSING),
   });
 });
 

@@ -14,11 +14,15 @@ test("a partition holds through a restart, heal ends it and a pause, and stop le
   await using cluster = await startCluster({ nodes: 3 });
   await using store = await cluster.connect({ callTimeoutMs: 30_000 });
   const first = await cluster.leader();
-  await expect(cluster.partition()).rejects.toThrow("two or more disjoint groups");
-  await expect(cluster.partition("n1", ["n1", "n2"])).rejects.toThrow(
-    "two or more disjoint groups",
+  await expect(cluster.partition()).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[Error: a partition requires two or more disjoint groups, as in partition("n1")]`,
   );
-  await expect(cluster.kill("n4")).rejects.toThrow("node n4 not found");
+  await expect(cluster.partition("n1", ["n1", "n2"])).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[Error: a partition requires two or more disjoint groups, as in partition("n1")]`,
+  );
+  await expect(cluster.kill("n4")).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[Error: node n4 not found]`,
+  );
 
   await cluster.partition(first);
   const second = await cluster.leader();

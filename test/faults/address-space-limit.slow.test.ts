@@ -14,7 +14,7 @@ test("a node with too little address space rejects its first start, and says wha
 
   await node.start();
 
-  expect(await node.untilLogged("ulimit -v")).toContain(FLAG);
+  expect(await node.untilLogged({ code: "NO_WEBASSEMBLY" })).toContain(FLAG);
   expect(await node.exited()).toMatchObject({ code: 1 });
 });
 

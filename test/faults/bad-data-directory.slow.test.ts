@@ -8,7 +8,6 @@ import { sharedCluster } from "../support/shared-cluster.ts";
 
 const cluster = sharedCluster({ nodes: 1, expectsErrors: true });
 const WRITES = 20;
-const WHAT_TO_DO = /Keep the data directory|back up its directory/;
 const isRoot = process.getuid?.() === 0;
 
 let node: NodeProcess;
@@ -81,13 +80,14 @@ test.each(isAll ? REFUSED : REFUSED.slice(0, 3))(
   async (_, place, damage, code) => {
     await damage(join(node.data, place));
 
-    const text = await startRejected();
+    const rejection = await startRejected();
 
-    expect(text).toContain(`error ${code}`);
-    expect(text).toContain(node.data);
-    expect(text).toMatch(WHAT_TO_DO);
+    expect(rejection.code).toMatch(code);
+    expect(rejection.msg).toContain(node.data);
+    // The message of that error includes the next step.
+    if (code !== "FILES_UNUSABLE") expect(rejection.next).toBeDefined();
     // There is no stack trace.
-    expect(text).not.toMatch(/\n {4}at /);
+    expect(rejection.msg).not.toMatch(/\n {4}at /);
   },
 );
 
@@ -97,9 +97,8 @@ test("a lost identity is rejected at every start, not only at the first", async 
   const first = await startRejected();
   const second = await startRejected();
 
-  expect(first).toContain("error IDENTITY_LOST");
-  expect(first).toMatch(WHAT_TO_DO);
-  expect(second).toBe(first);
+  expect(first).toMatchObject({ code: "IDENTITY_LOST", next: expect.any(String) });
+  expect(second).toEqual(first);
 });
 
 test("a log that this user may not read is rejected, and the error says so", async () => {
@@ -107,7 +106,12 @@ test("a log that this user may not read is rejected, and the error says so", asy
   // Without these capabilities, the modes of files apply to root too.
   const enter = isRoot ? ["setpriv", "--bounding-set=-dac_override,-dac_read_search"] : [];
 
-  expect(await startRejected(enter)).toContain("this user needs read and write access");
+  const { code, msg } = await startRejected(enter);
+
+  expect(code).toBe("FILES_UNUSABLE");
+  expect(msg.replaceAll(node.data, "DATA")).toMatchInlineSnapshot(
+    `"DATA/wal/0000000000000001.wal cannot be used: permission denied: this user needs read and write access (chown -R). Keep the data directory, fix the cause, and restart"`,
+  );
 });
 
 test.each(isAll ? SERVED : SERVED.slice(0, 1))(
@@ -125,14 +129,16 @@ test.each(isAll ? SERVED : SERVED.slice(0, 1))(
   },
 );
 
-/** Starts the node, which must fail, and returns the last line of its log as text. */
-async function startRejected(enter: readonly string[] = []): Promise<string> {
+/** Starts the node, which must fail, and returns the last line of its log. */
+async function startRejected(
+  enter: readonly string[] = [],
+): Promise<Record<"code" | "msg" | "next", string>> {
   const started = ["serve", "--config", cluster().configPath, "--node", node.id];
   const result = await holdfast(started, { enter });
   expect(result.code).toBe(1);
   const last = JSON.parse(result.stdout.trimEnd().split("\n").at(-1) ?? "");
   expect(last).toMatchObject({ level: "error", node: node.id });
-  return `error ${last.code}: ${last.msg}\n  next: ${last.next}`;
+  return { code: last.code, msg: last.msg, next: last.next };
 }
 
 /** Starts the node and checks that it has all acknowledged writes. */

@@ -19,6 +19,7 @@ import { SmallDisk } from "./small-disk.ts";
 
 const MIB = 1024 * 1024;
 const MEGABYTE = randomBytes(1_000_000);
+const RESOURCE_EXHAUSTED = 8;
 const LONG = { timeout: 300_000 };
 const NO_RETENTION_LIMIT = { mode: "off" } as const;
 
@@ -73,7 +74,8 @@ test(
       if (at % 10 === 0) await store.compact(revision);
     });
 
-    expect((await download.text()).slice(-500)).toContain("snapshot aborted");
+    const last = (await download.text()).trimEnd().split("\n").at(-1) ?? "";
+    expect(JSON.parse(last).error).toMatchObject({ code: RESOURCE_EXHAUSTED });
   },
 );
 

@@ -20,8 +20,14 @@ test("a scenario ends its faults as soon as a budget is exceeded, and deletes it
 
   const { code, stdout } = await chaos(step, 100);
 
-  expect(stdout).toContain("budget exceeded: all faults were cleared");
-  expect(stdout).toMatch(/, 0 lost; .* calls are linearizable/);
+  // The numbers of writes and calls vary, but none may be lost.
+  const [stopped, checked] = stdout.split("\n").slice(2);
+  expect([stopped, checked?.replace(/^.*, /, "").replace(/[1-9]\d*/, "N")]).toMatchInlineSnapshot(`
+    [
+      "budget exceeded: all faults were cleared, and the rest of the scenario was skipped",
+      "0 lost; N calls are linearizable",
+    ]
+  `);
   expect(code).toBe(1);
   const faults = await Promise.all(
     cluster().nodes.map(async ({ client }) => (await fetch(`http://${client}/faults`)).json()),
@@ -35,16 +41,14 @@ test.each([
   {
     problem: "faults on more nodes than the cluster can lose",
     step: "{ do: faults, on: all, forMs: 1000, faults: { disk: { delayMs: 1 } } }",
-    message: "expected no more faulty nodes than --max-nodes, which is 1, found 3",
   },
   {
     problem: "a fault of a process",
     step: "{ do: kill, on: leader }",
-    message: "expected faults or wait on a running cluster, found kill",
   },
-])("$problem: the scenario is rejected", async ({ step, message }) => {
+])("$problem: the scenario is rejected", async ({ step }) => {
   const { code, stderr } = await chaos(step, 10_000);
 
-  expect(stderr).toContain(message);
+  expect(stderr.split("\n")[0]).toMatchSnapshot();
   expect(code).toBe(1);
 });

@@ -52,7 +52,7 @@ test("an incomplete last write is removed, and all writes before it remain", asy
   await node.start();
   await cluster().leader();
 
-  await node.untilLogged("truncated a torn write at the WAL tail");
+  await node.untilLogged({ code: "truncated-torn-write-at" });
   await using client = await cluster().connect();
   const { entries } = await client.range({ prefix: "key/" });
   expect(entries.map((entry) => entry.text())).toEqual(
@@ -84,7 +84,7 @@ test("a write whose first sector never reached the disk is removed as incomplete
   await node.start();
   await cluster().leader();
 
-  await node.untilLogged("truncated a torn write at the WAL tail");
+  await node.untilLogged({ code: "truncated-torn-write-at" });
   await using client = await cluster().connect();
   expect((await client.get("last"))?.text()).toBe(LONG_VALUE);
 });
@@ -107,11 +107,10 @@ test.each([
     await node.start();
     const { code } = await node.exited();
 
-    const logs = await node.logs();
-    expect.soft(logs).toContain("LOG_DAMAGED");
-    expect.soft(logs).toContain(log.path);
-    expect.soft(logs).toContain(`at offset ${frame.offset}`);
-    expect.soft(logs).toContain("no other member can rebuild this node");
+    const last = (await node.logged()).at(-1);
+    expect.soft(last).toMatchObject({ code: "LOG_DAMAGED", next: expect.any(String) });
+    expect.soft(last?.["msg"]).toContain(log.path);
+    expect.soft(last?.["msg"]).toMatch(new RegExp(`\\b${frame.offset}\\b`));
     expect.soft(code).toBe(1);
   },
 );

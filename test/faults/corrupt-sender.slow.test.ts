@@ -89,8 +89,8 @@ test("the only voter sends its rows if a deleted value is corrupted", async () =
   await operate(cluster, "member", "add", node.id, "--peer", node.peer);
   await node.start();
 
-  await node.untilLogged("state installed");
-  expect(await leader.logs()).toContain("a file is corrupted; sending rows");
+  await node.untilLogged({ code: "state-installed" });
+  await leader.untilLogged({ code: "file-corrupted-sending-rows" });
   await store.put("afterwards", "");
 });
 
@@ -106,7 +106,7 @@ test("a leader that had to send rows is rebuilt when the quorum can spare it", a
 
   await follower.start();
 
-  await leader.untilLogged("a file is corrupted; sending rows");
+  await leader.untilLogged({ code: "file-corrupted-sending-rows" });
   await leader.untilLogged("replica stopped");
   await untilAllCaughtUp(cluster);
 });
@@ -128,7 +128,7 @@ test("members that only vote in default keep serving the other keyspaces", async
   await untilAllCaughtUp(cluster);
   await cluster.node("n3").kill();
   for (const node of corrupted) {
-    await eventually(async () => /"peer":"n3".*"peer disconnected"/.test(await node.logs()));
+    await node.untilLogged({ code: "peer-disconnected", peer: "n3" });
     const read = { key: btoa("large"), serializable: true };
     await new GatewayClient(node).call("kv/range", read).catch(() => undefined);
     await node.untilLogged("voting until the quorum can spare it");

@@ -47,7 +47,7 @@ test("a leader with a full disk transfers leadership, stores its state in the re
 
   // With no free byte, the node can write its state only after it has deleted the reserved space.
   await disk.fillUntilBallastIsDeleted(WITHIN);
-  await full.untilLogged("the applied state is writable again");
+  await full.untilLogged({ code: "applied-state-writable-again" });
   // Now the reserved space is full as well.
   await disk.fill({ leaving: 0 });
   await writes.untilMore(500);

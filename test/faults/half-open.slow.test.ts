@@ -20,12 +20,7 @@ const setup = networkedCluster();
 
 /** How often the node has logged that it lost the connection to the peer. */
 async function disconnections(node: NodeProcess, peer: NodeProcess): Promise<number> {
-  const lines = (await node.logs()).split("\n").filter((line) => line.startsWith("{"));
-  const entries: readonly Readonly<Record<string, unknown>>[] = lines.map((line) =>
-    JSON.parse(line),
-  );
-  return entries.filter(({ msg, peer: name }) => msg === "peer disconnected" && name === peer.id)
-    .length;
+  return (await node.logged({ code: "peer-disconnected", peer: peer.id })).length;
 }
 
 test("members close a connection whose packets are lost silently", async () => {

@@ -96,7 +96,7 @@ beforeAll(async () => {
   const seen = { clientv3: watch(first, CLIENTV3), other: watch(second, {}) };
   await eventually(() => seen.clientv3.length + seen.other.length === 2);
   await cluster().partition(isolated());
-  await isolated().untilLogged("isolated from the quorum");
+  await isolated().untilLogged({ mode: "isolated" });
   await cluster().leader();
   expect(seen.clientv3, "in a short partition").toEqual(["created"]);
   await eventually(() => seen.clientv3.length === 4, { within: 30_000 });
@@ -178,7 +178,7 @@ test("an SDK that reaches only this node gets stale reads and a clear error", as
   const limits = { addressesMax: 1 };
   await using client = await connect(isolated().client, { user: "root", password, limits });
   expect((await client.get("kept", { serializable: true }))?.text()).toBe("old");
-  await expect(client.put("shed", "", { timeoutMs: 1500 })).rejects.toThrow(/members are required/);
+  await expect(client.put("shed", "", { timeoutMs: 1500 })).rejects.toThrow(/n[23], n[23]/);
 });
 
 test("concurrent writes of clientv3 with all endpoints succeed", COLD_BUILD, async (context) => {
@@ -192,7 +192,7 @@ test("concurrent writes of clientv3 with all endpoints succeed", COLD_BUILD, asy
 test("after the partition, no shed write has run, and calls wait through an election", async () => {
   await cluster().heal();
   await untilAllCaughtUp(cluster());
-  await isolated().untilLogged("serving clients from the local replica again");
+  await isolated().untilLogged({ mode: "local" });
   const read = await post("kv/range", SHED);
   expect(Object.keys((await read.json()) as object)).toEqual(["header"]);
 

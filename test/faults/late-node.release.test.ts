@@ -48,24 +48,18 @@ test("a wiped node receives a snapshot, at the rate that the cluster file sets",
   await untilVoter(cluster(), n3);
   await untilAllCaughtUp(cluster());
 
-  const message = '"sent a snapshot to a peer"';
-  const logs = await eventually(
+  const sent = await eventually(
     async () => {
-      const texts = await Promise.all(cluster().nodes.map((node) => node.logs()));
-      return texts.some((text) => text.includes(message)) && texts;
+      const logs = cluster().nodes.map((node) => node.logged({ code: "sent-snapshot-to-peer" }));
+      const lines = (await Promise.all(logs)).flat();
+      return lines.length > 0 && lines;
     },
-    { within: 15_000, what: `${message} in a log` },
-  );
-  const sent = logs.flatMap((text) =>
-    text
-      .split("\n")
-      .filter((line) => line.includes(message))
-      .map((line) => JSON.parse(line) as { readonly bytes: number; readonly seconds: number }),
+    { within: 15_000, what: "a sent snapshot in a log" },
   );
   expect(sent).toHaveLength(1);
   for (const { bytes, seconds } of sent) {
     expect(bytes).toBeGreaterThan(KEYS * MIB);
     // The rate limit does not apply to the first chunk.
-    expect(seconds).toBeGreaterThan((0.9 * (bytes - CHUNK_BYTES)) / STATE_BYTES_PER_SECOND);
+    expect(seconds).toBeGreaterThan((0.9 * (Number(bytes) - CHUNK_BYTES)) / STATE_BYTES_PER_SECOND);
   }
 });

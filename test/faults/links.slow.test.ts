@@ -36,7 +36,8 @@ test("a fault ends by itself after its time", async () => {
 
   await leader.injectFaults({ links: { "*": { send: BLOCKED, receive: BLOCKED } }, forMs: 1_000 });
 
-  await leader.untilLogged("their duration has elapsed");
+  const active = async () => (await fetch(`http://${leader.client}/faults`)).json();
+  await expect.poll(active, { timeout: 15_000 }).toEqual({});
   await using client = await connect([leader.client]);
   await client.put("after", "1");
 });

@@ -31,7 +31,8 @@ test("a node that has lost its log does not take part, and keeps its store while
   const n2 = cluster().node("n2");
   await n2.start();
 
-  await n2.untilLogged("that requires 2 other voters, but 1 responded");
+  // The reason contains the number of voters that have responded.
+  await n2.untilLogged(/"waiting-for-other-members","reason":"[^"]*\b1\b/);
   await n2.untilLogged("LOG_LOST");
   expect(await readdir(n2.data)).not.toContain("damaged");
 });

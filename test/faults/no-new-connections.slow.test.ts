@@ -22,7 +22,7 @@ test("a slow replica serves the calls that it cannot forward", async () => {
   await eventually(
     async () => {
       await new GatewayClient(leader).put("key");
-      return (await follower.logs()).includes("forwarding clients to a peer");
+      return (await follower.logged({ mode: "forwarding" })).length > 0;
     },
     { within: 30_000 },
   );

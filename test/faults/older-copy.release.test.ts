@@ -47,7 +47,7 @@ test("a follower with an older copy of its directory is rebuilt, and the cluster
 
   await restored.start();
 
-  await restored.untilLogged("an older copy of its directory was restored");
+  await restored.untilLogged("LOG_REGRESSED");
   await untilVoter(cluster(), restored);
   await other.kill();
   await writes.untilMore(100);

@@ -35,6 +35,10 @@ const FIRST_FILES = [
   "state.1/000002.dbtmp",
 ];
 
+/** A log line about a corrupted store, whether the node stops, waits or is rebuilt. */
+const CORRUPTION =
+  /"event":"(data|failure|rebuild)"|"level":"error".*"code":"[A-Z_]+"|"file-corrupted-sending-rows"/;
+
 let disk: PowerCutDisk;
 
 describe.each(["ext4", "xfs"])("power cuts on %s", (fileSystem) => {
@@ -60,7 +64,7 @@ describe.each(["ext4", "xfs"])("power cuts on %s", (fileSystem) => {
         expect(await lostKeys(cluster, acknowledged)).toEqual([]);
       }
       // A rebuild from the other members would hide a loss.
-      for (const node of cluster.nodes) expect(await node.logs()).not.toContain("corrupted");
+      for (const node of cluster.nodes) expect(await node.logs()).not.toMatch(CORRUPTION);
     },
   );
 
@@ -147,7 +151,7 @@ describe.each(["ext4", "xfs"])("power cuts on %s", (fileSystem) => {
       enter: killAt(data),
     });
     await untilKilled(joining);
-    expect(joining.stderr).toContain("n2 has joined");
+    expect(joining.stderr).toContain(`${data}.yaml`);
 
     await disk.cut();
 

@@ -4,8 +4,8 @@ import { expect, onTestFinished, test } from "vitest";
 import { GatewayClient, valuesOf } from "./gateway-client.ts";
 import { roles } from "./networked-cluster.ts";
 
-const FORWARDING = "forwarding clients to a peer";
-const LOCAL = "serving clients from the local replica again";
+const FORWARDING = { mode: "forwarding" };
+const LOCAL = { mode: "local" };
 const SOON = { within: 30_000 };
 
 /** A verdict outlasts its fault, so each test needs a cluster of its own. */
@@ -22,7 +22,7 @@ async function writeUntilForwarding(client: GatewayClient, node: NodeProcess): P
   let revision = 0;
   await eventually(async () => {
     revision = await client.put("other");
-    return (await node.logs()).includes(FORWARDING);
+    return (await node.logged(FORWARDING)).length > 0;
   }, SOON);
   return revision;
 }
@@ -60,7 +60,7 @@ test("a slow disk ends no call, and its replica still serves serializable reads"
   await expect.poll(() => valuesOf(observed)).toEqual(["first", "second"]);
   await second;
   await expect.poll(async () => (await sick.staleHeader()).member).toBe(member);
-  expect(await follower.logs()).not.toContain(LOCAL);
+  expect(await follower.logged(LOCAL)).toEqual([]);
 });
 
 test("Observe reports each of two candidates that one transaction has written", async () => {
@@ -103,7 +103,7 @@ test("an isolated node lets the calls of other libraries than clientv3 wait", as
   const { cluster, follower, sick, healthy } = await start();
   const before = await sick.watch("key");
   await cluster.partition(follower);
-  await follower.untilLogged("isolated from the quorum");
+  await follower.untilLogged({ mode: "isolated" });
 
   // More than a new node runs at a time.
   const puts = Promise.all(Array.from({ length: 100 }, () => sick.put("other")));

@@ -5,10 +5,18 @@ import { expect, test } from "vitest";
 
 const LONG = { timeout: 300_000 };
 
+test("Isolation fails for tenants without keyspaces", LONG, async () => {
+  const { isCorrect, found } = await showFullQuota(() => undefined, "prefixes");
+
+  expect(isCorrect).toBe(false);
+  expect(found.replace(/[1-9](,?\d)*/g, "N")).toMatchInlineSnapshot(
+    `"its writes were rejected; the others had N writes, N failed (the store is full and accepts only deletions; delete keys, free disk space, or raise limits.quotaBytes (quotaBytes for a keyspace); run holdfast status to see which limit was reached), 0 lost"`,
+  );
+});
+
 test.for([
-  { name: "Isolation", run: showFullQuota, found: / [1-9]\d* failed/ },
-  { name: "Dynamic scaling", run: showSpreadReplicas, found: /stores 100%/ },
-  { name: "Load balancing", run: showSpreadLeaders, found: /led per node: (0, )*6/ },
+  { name: "Dynamic scaling", run: showSpreadReplicas, found: /\b100%/ },
+  { name: "Load balancing", run: showSpreadLeaders, found: /\b(6, 0, 0|0, 6, 0|0, 0, 6)\b/ },
 ])("$name fails for tenants without keyspaces", LONG, async ({ run, found }) => {
   const shown = await run(() => undefined, "prefixes");
 

@@ -42,7 +42,7 @@ test("a user who leaks leases blocks nobody else, and is named", LONG, async () 
 
   await leak(root, 500);
   await root.withLock("cleanup", () => root.put("k", "", { ttlSeconds: 60 }));
-  expect(String(error)).toContain('user "app" holds too many leases');
+  expect(error).toMatchObject({ code: "OVERLOADED", message: expect.stringContaining('"app"') });
   const { stdout } = await run("doctor --user=root:secret");
   expect(stdout).toContain('is rejecting new leases from user "app"');
   expect((await run("status --user=app:secret")).stdout).toContain("leases from one user");

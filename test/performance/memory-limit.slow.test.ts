@@ -43,9 +43,7 @@ test("a member with TLS and a backup serves more large requests than fit into it
   }
 
   await cluster.etcdctl("get", "--prefix", "/registry/", "--command-timeout=120s");
-  await expect(cluster.etcdctl("del", "--prefix", "/registry/")).rejects.toThrow(
-    "delete smaller ranges",
-  );
+  await expect(cluster.etcdctl("del", "--prefix", "/registry/")).rejects.toThrow("--no-atomic");
   await cluster.etcdctl("del", "/registry/pods-0", "/registry/pods-4", "--command-timeout=120s");
   await cluster.checkRunning("the deletion");
 });
@@ -193,12 +191,15 @@ test("a node whose memory is lowered runs the oldest keyspaces that fit, and rep
   await expect
     .poll(waiting, WITHIN)
     .toEqual([
-      expect.stringMatching(/^tenant-1 on n1: .* for 12 replicas, but needs it for 14: raise/),
+      expect.stringMatching(/^tenant-1 on n1: (?=.*\b12\b).*\b14\b/),
       expect.stringMatching(/^tenant-2 on n1: /),
     ]);
   expect(await readiness()).toBe(503);
   // The leader of `default` has more memory.
-  await expect(store.keyspaces.create("another")).rejects.toThrow(/at most 12 replicas/);
+  await expect(store.keyspaces.create("another")).rejects.toMatchObject({
+    code: "TOO_MANY_REPLICAS",
+    message: expect.stringMatching(/\b12\b/),
+  });
 
   for (const name of names.slice(0, 2)) await store.keyspaces.drop(name);
   await expect.poll(waiting, WITHIN).toEqual([]);
@@ -297,7 +298,7 @@ test("members with 256 MiB, TLS, passwords and S3 run as many keyspaces as they 
   const create = (name: string) => cluster.holdfast("keyspace", "create", name, "--timeout=60000");
   const names = Array.from({ length: 11 }, (_, at) => `tenant-${at + 1}`);
   for (const name of names) await create(name);
-  await expect(create("another")).rejects.toThrow(/at most 12 replicas.*more memory/);
+  await expect(create("another")).rejects.toThrow(/TOO_MANY_REPLICAS.*\b12\b/);
   await cluster.requirePassword();
 
   for (const keyspace of names) {

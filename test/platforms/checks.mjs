@@ -28,13 +28,16 @@ const CHECKS = {
       const store = await open({ data: "state" });
       assert.equal((await store.get("key/99")).value.length, 5_000);
       assert.equal((await store.add("reopened", 1)).value, round);
-      await assert.rejects(runToEnd(script, "crash"), /only one node can use a directory/);
+      await assert.rejects(runToEnd(script, "crash"), /DIRECTORY_IN_USE/);
       await store.close();
     }
   },
 
   async crash() {
-    const store = await open({ data: "state" });
+    // Not every runtime prints the code of an uncaught error.
+    const store = await open({ data: "state" }).catch(({ code, stack }) =>
+      assert.fail(`${code} ${stack}`),
+    );
     for (let at = 0; at < 100; at++) await store.put(`key/${at}`, "x".repeat(5_000));
     writeFileSync(1, "written");
     process.kill(process.pid, "SIGKILL");
@@ -44,7 +47,7 @@ const CHECKS = {
     const cluster = await startCluster();
     const store = await cluster.connect(PATIENT);
     const leader = await cluster.leader();
-    if (IS_WINDOWS) assert.throws(() => cluster.pause(leader), /Windows cannot pause a process/);
+    if (IS_WINDOWS) assert.throws(() => cluster.pause(leader), { code: "UNSUPPORTED_PLATFORM" });
     else cluster.pause(leader);
     await cluster.partition(leader);
     await store.add("count", 1);
@@ -78,15 +81,15 @@ const CHECKS = {
     process.kill(Number(readFileSync(`${data}/holdfast.pid`, "utf8")), "SIGKILL");
     await Promise.all(Array.from({ length: 50 }, () => store.add("count", 1)));
     assert.equal((await store.get("count")).text(), "51");
+    const isRestarted = async () => (await store.status()).every(({ kind }) => kind === "up");
+    await eventually(isRestarted, { within: 60_000 });
     await store.close();
-    await eventually(() => up.output.includes("has restarted"), { within: 60_000 });
 
     // No Windows process can send Ctrl-C to a single other one.
     if (IS_WINDOWS) up.send("holdfast:stop");
     else process.kill(up.pid, "SIGINT");
     const [code] = await once(up, "close");
-    assert.match(up.output, /all nodes have stopped/);
-    assert.equal(code, 0);
+    assert.equal(code, 0, up.output);
     for (const node of nodes)
       assert.match(readFileSync(`${node.data}.log`, "utf8"), /"event":"stop"/);
   },

@@ -93,7 +93,7 @@ test("Bun 1.3 is rejected with a clear message", async () => {
   for (const check of ["memory", "testing", "up"]) {
     const bun = join(cwd, "node_modules/@oven/bun-linux-x64/bin/bun");
     const args = check === "up" ? ["node_modules/.bin/holdfast", "up"] : ["checks.mjs", check];
-    expect((await runIn(cwd, [bun, ...args])).output).toContain("upgrade to Bun 1.4");
+    expect((await runIn(cwd, [bun, ...args])).output).toMatch(/\b1\.4\b/);
   }
 });
 

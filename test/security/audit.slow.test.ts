@@ -12,8 +12,8 @@ const file = join(directory.path, "audit.log");
 const cluster = sharedCluster({ nodes: 1, audit: { file, exclude: ["noise"] } });
 
 test("a node writes its audit log, and continues in a new file after a rotation", async () => {
-  const { stdout } = await holdfast(["user", "add", "root:hidden", ...endpoints()]);
-  expect(stdout).toContain("added");
+  const { code } = await holdfast(["user", "add", "root:hidden", ...endpoints()]);
+  expect(code).toBe(0);
   await using client = await cluster().connect();
   await client.put("noise", "hidden");
   await client.put("a", "hidden");

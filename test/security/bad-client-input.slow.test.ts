@@ -104,65 +104,31 @@ test.each([
     "etcdserver: key not found",
   ],
   [
-    "Put with an invalid message",
-    "/Put",
-    Buffer.from("0affffffff7f", "hex"),
-    INTERNAL,
-    "Error deserializing request",
-  ],
-  [
-    "Range with an invalid message",
-    "/Range",
-    Buffer.from("12ff", "hex"),
-    INTERNAL,
-    "Error deserializing request",
-  ],
-  [
-    "DeleteRange with an invalid message",
-    "/DeleteRange",
-    Buffer.from("0a0512", "hex"),
-    INTERNAL,
-    "Error deserializing request",
-  ],
-  [
-    "Txn with an invalid message",
-    "/Txn",
-    Buffer.from("0b0c", "hex"),
-    INTERNAL,
-    "Error deserializing request",
-  ],
-  [
-    "Compact with an invalid message",
-    "/Compact",
-    Buffer.from("0aff", "hex"),
-    INTERNAL,
-    "Error deserializing request",
-  ],
-  [
     "Put above etcd's limit",
     "/Put",
     message([1, "key"], [2, Buffer.alloc(1.6 * MEBIBYTE)]),
     INVALID_ARGUMENT,
     "etcdserver: request is too large",
   ],
-  [
-    "Put above the limit for gRPC messages",
-    "/Put",
-    message([1, "key"], [2, Buffer.alloc(3 * MEBIBYTE)]),
-    8,
-    "Received message larger than max (3145738 vs 2097152)",
-  ],
   ["Txn with 129 comparisons", "/Txn", comparisons(129), INVALID_ARGUMENT, TOO_MANY],
   ["Txn with 500,000 comparisons", "/Txn", comparisons(500_000), INVALID_ARGUMENT, TOO_MANY],
-  [
-    "an unknown method",
-    "/Nothing",
-    message(),
-    12,
-    "The server does not implement the method /etcdserverpb.KV/Nothing",
-  ],
-])("%s is rejected with a message", async (_, method, bytes, code, details) => {
+])("%s is rejected with etcd's message", async (_, method, bytes, code, details) => {
   expect(await grpcRejection(node.client, { path: KV + method, bytes })).toEqual({ code, details });
+});
+
+test.each([
+  ["Put with an invalid message", "/Put", Buffer.from("0affffffff7f", "hex"), INTERNAL],
+  ["Range with an invalid message", "/Range", Buffer.from("12ff", "hex"), INTERNAL],
+  ["DeleteRange with an invalid message", "/DeleteRange", Buffer.from("0a0512", "hex"), INTERNAL],
+  ["Txn with an invalid message", "/Txn", Buffer.from("0b0c", "hex"), INTERNAL],
+  ["Compact with an invalid message", "/Compact", Buffer.from("0aff", "hex"), INTERNAL],
+  ["Put above gRPC's limit", "/Put", message([1, "key"], [2, Buffer.alloc(3 * MEBIBYTE)]), 8],
+  ["an unknown method", "/Nothing", message(), 12],
+])("%s is rejected with a message", async (_, method, bytes, code) => {
+  const rejection = await grpcRejection(node.client, { path: KV + method, bytes });
+
+  expect(rejection.code).toBe(code);
+  expect(rejection.details).toMatchSnapshot();
 });
 
 test("a message with a length of 4 GB, an incomplete one, and one that claims to be compressed are rejected", async () => {

@@ -61,47 +61,27 @@ const INTERNAL = 13;
 const FAILED_PRECONDITION = 9;
 
 test.each([
-  [
-    "Hello with an invalid message",
-    "Hello",
-    Buffer.from("0aff", "hex"),
-    INTERNAL,
-    "Error deserializing request",
-  ],
-  [
-    "Exchange that begins with an empty frame",
-    "Exchange",
-    message(),
-    FAILED_PRECONDITION,
-    "the frame contains neither an identity nor messages",
-  ],
+  ["Hello with an invalid message", "Hello", Buffer.from("0aff", "hex"), INTERNAL],
+  ["Exchange that begins with an empty frame", "Exchange", message(), FAILED_PRECONDITION],
   [
     "Exchange that begins with messages",
     "Exchange",
     message([2, Buffer.of(1, 0x92, 1, 0x90)]),
     FAILED_PRECONDITION,
-    "messages arrived before an identity",
   ],
   [
     "Exchange with another protocol version",
     "Exchange",
     message([1, message([19, 2], [2, "n9"])]),
     FAILED_PRECONDITION,
-    'node "n9" uses peer protocol 2, this build uses 1',
   ],
-  [
-    "Exchange above the size limit",
-    "Exchange",
-    Buffer.alloc(13_000_000),
-    8,
-    "Received message larger than max (13000000 vs 12582912)",
-  ],
-  ["FetchSnapshot with an empty request", "FetchSnapshot", message(), 3, "unknown group 0"],
-])("%s is rejected with a message", async (_, method, bytes, code, details) => {
-  expect(await grpcRejection(leader.peer, { path: `${PEER}/${method}`, bytes })).toEqual({
-    code,
-    details,
-  });
+  ["Exchange above the size limit", "Exchange", Buffer.alloc(13_000_000), 8],
+  ["FetchSnapshot with an empty request", "FetchSnapshot", message(), 3],
+])("%s is rejected with a message", async (_, method, bytes, code) => {
+  const rejection = await grpcRejection(leader.peer, { path: `${PEER}/${method}`, bytes });
+
+  expect(rejection.code).toBe(code);
+  expect(rejection.details).toMatchSnapshot();
 });
 
 test("a member of another cluster is rejected with the ids of both clusters", async () => {
@@ -114,10 +94,12 @@ test("a member of another cluster is rejected with the ids of both clusters", as
   const identity = message([19, 1], ...names, [5, 99], [6, 77]);
   const exchange = { path: `${PEER}/Exchange`, bytes: message([1, identity]) };
 
-  expect(await grpcRejection(leader.peer, exchange)).toEqual({
-    code: FAILED_PRECONDITION,
-    details: `node stranger belongs to cluster 63, this one to ${clusterId.toString(16)}`,
-  });
+  const { code, details } = await grpcRejection(leader.peer, exchange);
+
+  expect(code).toBe(FAILED_PRECONDITION);
+  expect(details.replace(clusterId.toString(16), "OWN")).toMatchInlineSnapshot(
+    `"node stranger belongs to cluster 63, this one to OWN"`,
+  );
 });
 
 test("a node with the directory of another cluster answers no reads and says why, and the cluster continues", async () => {
@@ -140,16 +122,19 @@ test("a node with the directory of another cluster answers no reads and says why
     within: STARTS_WITHIN_MS,
     what: "an open client port",
   });
-  const reason =
-    /this node belongs to cluster \w+ and has reached only members of other clusters \(n\d: \w+, n\d: \w+\): .* move the directory aside/;
   const read = await fetch(`http://${follower.client}/v3/kv/range`, {
     method: "POST",
     body: JSON.stringify({ key: Buffer.from("whose").toString("base64"), serializable: true }),
   });
-  expect(await read.json()).toMatchObject({ message: expect.stringMatching(reason) });
-  await follower.untilLogged(reason);
+  const { message: reason } = (await read.json()) as { readonly message: string };
+  expect(
+    reason.replace(/\b[0-9a-f]{8,}\b/g, "ID").replace(/\bn\d\b/g, "NODE"),
+  ).toMatchInlineSnapshot(
+    `"etcdserver: this node belongs to cluster ID and has reached only members of other clusters (NODE: ID, NODE: ID): a node has the data directory of another cluster. Stop that node, move the directory aside, and give the node its own or a new one"`,
+  );
+  const logged = JSON.parse(await follower.untilLogged({ code: "this-node-not-serving" }));
   const { stdout } = await holdfast(["--endpoints", cluster().endpoints.join(","), "status"]);
-  expect(stdout).toMatch(new RegExp(`${follower.client} .* other cluster .*${reason.source}`));
+  expect(stdout.split("\n").find((row) => row.includes(follower.client))).toContain(logged.reason);
   expect((await client.get("whose"))?.text()).toBe("this cluster's");
   await client.put("beside", "a stranger");
   expect(await leadership()).toEqual(undisturbed);

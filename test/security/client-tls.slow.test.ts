@@ -4,6 +4,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { connect, RequestError } from "@holdfast/client";
+import { eventually } from "@holdfast/testkit";
 import { expect, test } from "vitest";
 import { etcdctl } from "../etcd/etcd-tools.ts";
 import { requireTool } from "../support/require-tool.ts";
@@ -86,6 +87,8 @@ test("the SDK and the command connect with the files that the environment names"
 
 test("clients without a certificate, and clients without TLS, are told that there is no connection", async () => {
   const [endpoint = ""] = cluster().endpoints;
+  const rejections = () => cluster().node("n1").logged({ code: "connections-rejected" });
+  const before = (await rejections()).length;
 
   await expect(connect(endpoint, { tls: {}, timeoutMs: 1000 })).rejects.toThrow(RequestError);
   await expect(run("curl", ["-sS", `http://${endpoint}/health`])).rejects.toThrow();
@@ -93,8 +96,16 @@ test("clients without a certificate, and clients without TLS, are told that ther
     run("curl", ["-sS", "--cacert", caFile, `https://${endpoint}/health`]),
   ).rejects.toThrow();
 
-  await cluster().node("n1").untilLogged('"reason":"no certificate"');
-  await cluster().node("n1").untilLogged('"reason":"the remote side is not using TLS"');
+  const reasons = await eventually(async () => {
+    const found = new Set((await rejections()).slice(before).map(({ reason }) => reason));
+    return found.size >= 2 && [...found].sort();
+  });
+  expect(reasons).toMatchInlineSnapshot(`
+    [
+      "no certificate",
+      "the remote side is not using TLS",
+    ]
+  `);
 });
 
 test("the CommonName of a certificate is the user, unless the client has a token", async () => {

@@ -33,9 +33,15 @@ test("peers, the SDK and the command trust an intermediate CA", async () => {
 });
 
 test("the check and the metric count the days until the CA ends", async () => {
-  const warning = 'the CA "CN=test CA" of the peer port expires in 2 days';
+  const { code, stdout } = await check();
 
-  expect(await check()).toMatchObject({ code: 0, stdout: expect.stringContaining(warning) });
+  expect(code).toBe(0);
+  expect(stdout.match(/.*CN=test CA.*/g)).toMatchInlineSnapshot(`
+    [
+      "warning: the CA "CN=test CA" of the client port expires in 2 days",
+      "warning: the CA "CN=test CA" of the peer port expires in 2 days",
+    ]
+  `);
   const metrics = await cluster().nodes[0]?.metrics();
   expect(metrics?.get('holdfast_certificate_expiry_days{port="client"}')).toBeCloseTo(2.5, 1);
 });
@@ -47,7 +53,12 @@ test("join adds no member whose host the certificates lack", async () => {
 
   const { code, stderr } = await holdfast(["join", cluster().endpoints[0] ?? "", ...node]);
 
-  expect(stderr).toContain("does not contain the advertised host 127.0.0.5");
+  expect(stderr.replaceAll(certificates.directory, "DIR")).toMatchInlineSnapshot(`
+    "error CERTIFICATE: tls.client: the certificate does not contain the advertised host 127.0.0.5
+      tls.peer: the certificate does not contain the advertised host 127.0.0.5
+      next: make the files readable by the user running this command; run holdfast cluster cert to create missing ones: docs/guides/tls.md#certificates
+    "
+  `);
   expect(code).not.toBe(0);
   expect((await run("member", "list")).stdout).not.toContain("n4");
 });
@@ -62,5 +73,5 @@ test("the commands report a renewed certificate with which a node could not retu
   expect((await run("doctor")).stdout).toContain("clientAuth");
 
   await certificates.issue("peer");
-  expect((await run("drain", "n1")).stdout).toContain("n1 is safe to stop");
+  expect(await run("drain", "n1")).toMatchObject({ code: 0 });
 });

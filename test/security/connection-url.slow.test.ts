@@ -22,7 +22,7 @@ const run = (endpoints: string, ...args: string[]) =>
 
 beforeAll(async () => {
   await Promise.all(cluster.nodes.map((one) => one.start()));
-  for (const one of cluster.nodes) await one.untilLogged("ready to serve client requests");
+  for (const one of cluster.nodes) await one.untilLogged({ code: "ready-to-serve-client" });
   for (const args of [
     ["keyspace", "create", "shop", "--timeout=30s"],
     ["user", "add", `root:${PASSWORD}`],
@@ -82,5 +82,5 @@ test("a watch warns if its client's CA is outdated", async () => {
     await one.start();
   }
 
-  expect((await warned).message).toMatch(/a watch .*certificate/);
+  expect((await warned).message).toMatch(/^(?=.*watch).*certificate/);
 });

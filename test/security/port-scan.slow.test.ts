@@ -53,24 +53,23 @@ async function handshake(address: string, certificate?: CertificateFile): Promis
   await untilClosed(socket);
 }
 
-const SCANS: readonly ((address: string) => Promise<void>)[] = [
-  (address) => sendPlain(address, ""),
+type Scan = (address: string) => Promise<void>;
+
+/** The node has another reason to reject each of them. */
+const STRANGERS: readonly Scan[] = [
   (address) => sendPlain(address, "GET / HTTP/1.1\r\n\r\n"),
-  (address) => sendPlain(address, randomBytes(100)),
   // The header of a TLS record, followed by garbage.
-  (address) => sendPlain(address, Buffer.concat([Buffer.of(22, 3, 1, 0, 95), randomBytes(95)])),
+  (address) => sendPlain(address, Buffer.of(22, 3, 1, 0, 95, 255, ...randomBytes(94))),
   (address) => handshake(address),
   (address) => handshake(address, expired),
   (address) => handshake(address, foreign),
 ];
 
-const REASONS = [
-  "the remote side is not using TLS",
-  "the handshake failed: unexpected message",
-  "no certificate",
-  "an expired certificate",
-  "a certificate from an untrusted CA",
-].map((reason) => `"from":"127.0.0.1","reason":"${reason}"`);
+const SCANS: readonly Scan[] = [
+  ...STRANGERS,
+  (address) => sendPlain(address, ""),
+  (address) => sendPlain(address, randomBytes(100)),
+];
 
 async function scan(address: string, count: number, scans = SCANS): Promise<void> {
   for (let at = 0; at < count; at += AT_ONCE) {
@@ -92,7 +91,34 @@ function openSockets({ pid }: NodeProcess): number {
   return targets.filter((target) => target.startsWith("socket:")).length;
 }
 
-test(`${2 * CONNECTIONS} connections of strangers are rejected with their reasons, and leave nothing behind`, async () => {
+test("each port logs why it has rejected a stranger", async () => {
+  const running = cluster().node("n1");
+
+  for (const address of [running.client, running.peer])
+    for (const stranger of STRANGERS) await stranger(address);
+  await handshake(running.peer, unknown);
+
+  const rejections = () => running.logged({ code: "connections-rejected", from: "127.0.0.1" });
+  await expect.poll(rejections).toHaveLength(2 * STRANGERS.length + 1);
+  const reasons = (await rejections()).map(({ port, reason }) => `${port}: ${reason}`);
+  expect(reasons).toMatchInlineSnapshot(`
+    [
+      "client: the remote side is not using TLS",
+      "client: the handshake failed: unexpected message",
+      "client: no certificate",
+      "client: an expired certificate",
+      "client: a certificate from an untrusted CA",
+      "peer: the remote side is not using TLS",
+      "peer: the handshake failed: unexpected message",
+      "peer: no certificate",
+      "peer: an expired certificate",
+      "peer: a certificate from an untrusted CA",
+      "peer: a certificate without an allowed name",
+    ]
+  `);
+});
+
+test(`${2 * CONNECTIONS} connections of strangers are rejected, and leave nothing behind`, async () => {
   const [config] = cluster().config.nodes;
   const [running] = cluster().nodes;
   if (config === undefined || running === undefined) throw new Error("there is no node");
@@ -113,8 +139,4 @@ test(`${2 * CONNECTIONS} connections of strangers are rejected with their reason
   // The node closes the last connections a moment later.
   await expect.poll(() => openSockets(running)).toBeLessThanOrEqual(sockets + 2);
   expect((after?.liveBytes ?? 0) - (before?.liveBytes ?? 0)).toBeLessThan(GROWTH_BYTES_MAX);
-  for (const port of ["client", "peer"]) {
-    for (const reason of REASONS) await running.untilLogged(`"port":"${port}",${reason}`);
-  }
-  await running.untilLogged('"reason":"a certificate without an allowed name"');
 });

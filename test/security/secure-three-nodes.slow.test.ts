@@ -52,26 +52,32 @@ test("secure-three-nodes.yaml starts with new certificates, and rejects everybod
     code: 4,
   });
 
-  expect((await holdfast(["cert", "cluster.yaml", "--client", "alice"], { cwd })).stdout).toBe(
-    "created .data/secure/alice.crt\n",
+  expect((await holdfast(["cert", "cluster.yaml", "--client", "alice"], { cwd })).stdout).toContain(
+    ".data/secure/alice.crt",
   );
   const alice = join(".data/secure", "alice");
   const asAlice = ["--cacert", cacert, "--cert", `${alice}.crt`, "--key", `${alice}.key`];
   expect(await run(...asAlice, "get", "greeting")).toMatchObject({ stdout: "hello\n" });
 
   await rm(join(cwd, `${alice}.key`));
-  expect((await holdfast(["cert", "cluster.yaml", "--client", "alice"], { cwd })).stderr).toContain(
-    `${alice}.crt exists, but ${alice}.key does not`,
-  );
-
   await writeFile(join(cwd, "moved.yaml"), text.replaceAll("127.0.0.1", "127.0.0.5"));
-  const moved = await holdfast(["cert", "moved.yaml"], { cwd });
-  expect(moved.stderr).toMatch(
-    /node\.crt is missing the host 127\.0\.0\.5: .*\n.*peer\.crt is missing/,
-  );
   await writeFile(join(cwd, "no-ca.yaml"), text.replace("/ca.crt", "/lost.crt"));
-  const withoutCa = await holdfast(["cert", "no-ca.yaml"], { cwd });
-  expect(withoutCa.stderr).toMatch(/node\.crt exists, but its CA \S+lost\.crt does not/);
+  const complaint = async (...args: readonly string[]) =>
+    (await holdfast(["cert", ...args], { cwd })).stderr.replaceAll(cwd, "DIR");
+  expect(await complaint("cluster.yaml", "--client", "alice")).toMatchInlineSnapshot(`
+    "error USAGE: .data/secure/alice.crt exists, but .data/secure/alice.key does not: restore it, or move the other file aside
+      next: run the command with --help to see its arguments and options
+    "
+  `);
+  expect(await complaint("moved.yaml")).toMatchInlineSnapshot(`
+    "warning: .data/secure/node.crt is missing the host 127.0.0.5: move it and its key aside, then rerun this command
+    warning: .data/secure/peer.crt is missing the host 127.0.0.5: move it and its key aside, then rerun this command
+    "
+  `);
+  expect(await complaint("no-ca.yaml")).toMatchInlineSnapshot(`
+    "warning: .data/secure/node.crt exists, but its CA .data/secure/lost.crt does not: restore the CA. Otherwise move it and its key aside, then rerun this command
+    "
+  `);
   expect(await holdfast(["cert", "cluster.yaml"], { cwd })).toMatchObject({ code: 0, stderr: "" });
 
   // 21 begins a TLS alert.

@@ -9,7 +9,7 @@ test("fails after its cluster has stopped", async () => {
   // Loaded here, so that the other tests start faster.
   const { startCluster } = await import("@holdfast/testkit");
   await using cluster = await startCluster({ nodes: 1 });
-  await cluster.node("n1").untilLogged("node started");
+  await cluster.node("n1").untilLogged({ event: "start" });
 
   expect("the store").toBe("wrong");
 }, 120_000);
