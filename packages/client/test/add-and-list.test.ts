@@ -59,8 +59,9 @@ test("a list reads all its pages at one revision, until that is compacted", () =
       keys.slice(1, 40),
     ]);
     await client.compact(revision);
-    await expect(collect(late)).rejects.toMatchObject({
-      code: "COMPACTED",
-      message: expect.stringContaining("before all keys were read"),
-    });
+    const failure = await collect(late).catch((thrown: unknown) => thrown);
+    expect(failure).toMatchObject({ code: "COMPACTED" });
+    expect(failure).toMatchInlineSnapshot(
+      `[RequestError: the cluster compacted revision 103 before all keys were read; restart the read, or increase the history retention]`,
+    );
   }));

@@ -26,9 +26,11 @@ test("after an outage of 5 s calls fail fast, and they succeed within 1 s after 
 
   for (const { error } of [put, get]) {
     expect(error).toMatchObject({ code: "UNAVAILABLE", outcome: "not-applied", retryable: true });
-    expect(error?.message).toContain("no call has succeeded for 5 s");
-    expect(error?.message).toContain("n1:2379: connection refused");
   }
+  expect(get.error?.message).toBe(put.error?.message);
+  expect(put.error?.message).toMatchInlineSnapshot(
+    `"circuit breaker open: no call has succeeded for 5 s: n1:2379: connection refused; n2:2379: connection refused; n3:2379: connection refused"`,
+  );
   expect(client.resilience.cluster.breaker).toBe("open");
 
   await putFor(fixture, 30_000);
@@ -47,12 +49,13 @@ test("the breaker does not tell a write with an unknown outcome that it was not 
 
   const errors = (await putFor(fixture, 6_000)).flatMap(({ error }) => error ?? []);
 
-  const unknown = errors
-    .filter(({ outcome }) => outcome === "unknown")
-    .map(String)
-    .join();
-  expect(unknown).toContain("no call has succeeded");
-  expect(unknown).not.toContain("not sent");
+  const unknown = errors.filter(({ outcome }) => outcome === "unknown");
+  expect(new Set(unknown.map(String))).toMatchInlineSnapshot(`
+    Set {
+      "RequestError: no response within 5000 ms: n1:2379: no response for 1500 ms; n2:2379: the node did not respond within 1500 ms; n3:2379: the node did not respond within 1500 ms",
+      "RequestError: circuit breaker open: no call has succeeded for 5 s: n1:2379: no response for 1500 ms; n2:2379: the node did not respond within 1500 ms; n3:2379: the node did not respond within 1500 ms",
+    }
+  `);
 });
 
 test("calls survive an outage that is as long as an election", async () => {

@@ -148,7 +148,9 @@ test("a function that throws writes nothing, and cannot write later", () =>
     });
 
     await expect(failing).rejects.toThrow("own error");
-    expect(() => kept?.put("b", "2")).toThrow("the transaction has already completed");
+    expect(() => kept?.put("b", "2")).toThrowErrorMatchingInlineSnapshot(
+      `[RequestError: the transaction has already completed; its function must await all calls before returning]`,
+    );
     expect(await texts(client)).toEqual([]);
   }));
 

@@ -9,9 +9,11 @@ test("a node that reaches itself does not report a copied data directory", () =>
   const own = newIdentity(1, 1);
   const copy = { ...own, bootId: newIdentity(1, 2).bootId };
 
-  expect(rejectionOfCaller(own, own)).toContain("connected to itself");
-  expect(rejectionOfCaller(own, copy)).toContain(
-    "two nodes are using copies of the same data directory",
+  expect(rejectionOfCaller(own, own)).toMatchInlineSnapshot(
+    `"node n1 connected to itself: another member has the same address"`,
+  );
+  expect(rejectionOfCaller(own, copy)).toMatchInlineSnapshot(
+    `"store 00000000000000000000000000000001 belongs to this node: two nodes are using copies of the same data directory"`,
   );
 });
 
@@ -22,15 +24,15 @@ describe("a node that responds with an unexpected store", () => {
   const other = { ...former, memberId: 9 as MemberId, storeId: newIdentity(9, 9).storeId };
 
   test("has a new data directory if it has the expected name", () => {
-    expect(rejectionOfResponse(own, expected(former), other)).toBe(
-      "node n2 has a new data directory, so it is no longer the same member",
+    expect(rejectionOfResponse(own, expected(former), other)).toMatchInlineSnapshot(
+      `"node n2 has a new data directory, so it is no longer the same member"`,
     );
   });
 
   test("is named if it is another node", () => {
-    expect(rejectionOfResponse(own, expected(former), { ...other, name: "n9" })).toBe(
-      "node n9 responded at this address instead of n2",
-    );
+    expect(
+      rejectionOfResponse(own, expected(former), { ...other, name: "n9" }),
+    ).toMatchInlineSnapshot(`"node n9 responded at this address instead of n2"`);
   });
 });
 
@@ -40,12 +42,14 @@ describe("a member whose build cannot read the cluster version", () => {
 
   test("both sides refuse the connection", () => {
     const older = memberIdentity(2, { readsLevel: 1, clusterVersion: 1 });
-    const rejection = `node n2: this build supports cluster versions up to 1, but the cluster is at ${VERSION}`;
+    const rejection = rejectionOfCaller(newer, older);
 
-    expect(rejectionOfCaller(newer, older)).toContain(rejection);
-    expect(rejectionOfCaller(older, newer)).toContain(rejection);
-    expect(rejectionOfResponse(newer, expected(older), older)).toContain(rejection);
-    expect(rejectionOfResponse(older, expected(newer), newer)).toContain(rejection);
+    expect(rejection).toMatchInlineSnapshot(
+      `"node n2: this build supports cluster versions up to 1, but the cluster is at 2: run a newer build"`,
+    );
+    expect(rejectionOfCaller(older, newer)).toBe(rejection);
+    expect(rejectionOfResponse(newer, expected(older), older)).toBe(rejection);
+    expect(rejectionOfResponse(older, expected(newer), newer)).toBe(rejection);
   });
 
   test("is accepted again with a newer build", () => {

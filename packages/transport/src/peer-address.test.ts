@@ -14,6 +14,6 @@ test.each(["", "2380", "host", "host:", "host:65536", "::1:2380", "http://host:1
   '"%s" is rejected with the expected format',
   (address) => {
     expect(() => parsePeerAddress(address)).toThrow(PeerAddressError);
-    expect(() => parsePeerAddress(address)).toThrow(/must be host:port/);
+    expect(() => parsePeerAddress(address)).toThrow("host:port");
   },
 );

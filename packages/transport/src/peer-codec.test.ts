@@ -149,31 +149,23 @@ describe("an invalid frame is rejected with a reason", () => {
   const body = (value: readonly unknown[]): Uint8Array => Uint8Array.of(1, ...packPeerData(value));
 
   test.each([
-    { what: "an empty frame", bytes: new Uint8Array(0), reason: /format none/ },
-    { what: "another format", bytes: Uint8Array.of(2, 0x92, 1, 0x90), reason: /format 2/ },
-    { what: "only a version", bytes: Uint8Array.of(1), reason: /peer data/ },
-    {
-      what: "a truncated frame",
-      bytes: body([1, [[2, 5, session]]]).subarray(0, 9),
-      reason: /peer data/,
-    },
-    { what: "a number instead of an array", bytes: Uint8Array.of(1, 7), reason: /not an array/ },
-    { what: "another group", bytes: body([2, []]), reason: /group 2/ },
-    { what: "an unknown kind", bytes: body([1, [[99, 1]]]), reason: /kind 99/ },
-    { what: "a negative kind", bytes: body([1, [[-1, 1]]]), reason: /integer/ },
-    { what: "a missing field", bytes: body([1, [[2, 5]]]), reason: /fields/ },
-    { what: "text instead of bytes", bytes: body([1, [[2, 5, "x"]]]), reason: /byte string/ },
-    { what: "an invalid member id", bytes: body([1, [[2, 0, session]]]), reason: /member id/ },
-    { what: "a long id", bytes: body([1, [[4, 5, "i".repeat(65), "n", 1, 1]]]), reason: /exceeds/ },
-    {
-      what: "an unknown outcome",
-      bytes: body([1, [[5, 5, "i", 1, ["C", "m", 3, true]]]]),
-      reason: /outcome/,
-    },
-    { what: "an unknown reason", bytes: body([1, [[3, 5, session, 1, 3]]]), reason: /reason/ },
-  ])("$what", ({ bytes, reason }) => {
+    { what: "an empty frame", bytes: new Uint8Array(0) },
+    { what: "another format", bytes: Uint8Array.of(2, 0x92, 1, 0x90) },
+    { what: "only a version", bytes: Uint8Array.of(1) },
+    { what: "a truncated frame", bytes: body([1, [[2, 5, session]]]).subarray(0, 9) },
+    { what: "a number instead of an array", bytes: Uint8Array.of(1, 7) },
+    { what: "another group", bytes: body([2, []]) },
+    { what: "an unknown kind", bytes: body([1, [[99, 1]]]) },
+    { what: "a negative kind", bytes: body([1, [[-1, 1]]]) },
+    { what: "a missing field", bytes: body([1, [[2, 5]]]) },
+    { what: "text instead of bytes", bytes: body([1, [[2, 5, "x"]]]) },
+    { what: "an invalid member id", bytes: body([1, [[2, 0, session]]]) },
+    { what: "a long id", bytes: body([1, [[4, 5, "i".repeat(65), "n", 1, 1]]]) },
+    { what: "an unknown outcome", bytes: body([1, [[5, 5, "i", 1, ["C", "m", 3, true]]]]) },
+    { what: "an unknown reason", bytes: body([1, [[3, 5, session, 1, 3]]]) },
+  ])("$what", ({ bytes }) => {
     expect(() => decodePeerFrame(bytes)).toThrow(MalformedPeerDataError);
-    expect(() => decodePeerFrame(bytes)).toThrow(reason);
+    expect(() => decodePeerFrame(bytes)).toThrowErrorMatchingSnapshot();
   });
 
   test("any bytes at all", () => {

@@ -85,27 +85,35 @@ test("rejects entries with an entry index exceeds 2^53 - 1", () => {
   const last = Number.MAX_SAFE_INTEGER;
   const fields = [5, A, B, 1, 1, 1, 1, last, 0, 0, [1, 1, new Uint8Array(0)]];
 
-  expect(() => decodeMessage(fields)).toThrow("an entry index exceeds 2^53 - 1");
+  expect(() => decodeMessage(fields)).toThrowErrorMatchingInlineSnapshot(
+    `[MalformedPeerDataError: an entry index exceeds 2^53 - 1]`,
+  );
 });
 
 test("a membership with a newer format names the required build", () => {
   const bytes = encodeMembership({ ...MEMBERSHIP, clusterVersion: 99 });
   bytes[0] = 5;
 
-  expect(() => decodeMembership(bytes)).toThrow("the cluster is at 99: run a newer build");
+  expect(() => decodeMembership(bytes)).toThrowErrorMatchingInlineSnapshot(
+    `[MalformedPeerDataError: this build supports cluster versions up to 5, but the cluster is at 99: run a newer build]`,
+  );
 });
 
 test("rejects a membership with an unknown old format", () => {
   const bytes = encodeMembership(MEMBERSHIP);
   bytes[0] = 0;
 
-  expect(() => decodeMembership(bytes)).toThrow("unknown membership format 0");
+  expect(() => decodeMembership(bytes)).toThrowErrorMatchingInlineSnapshot(
+    `[MalformedPeerDataError: unknown membership format 0]`,
+  );
 });
 
 test("rejects a membership with a duplicate voter", () => {
   const bytes = encodeMembership({ ...MEMBERSHIP, voters: [B, B] });
 
-  expect(() => decodeMembership(bytes)).toThrow("voters are not in strictly ascending order");
+  expect(() => decodeMembership(bytes)).toThrowErrorMatchingInlineSnapshot(
+    `[MalformedPeerDataError: voters are not in strictly ascending order]`,
+  );
 });
 
 test("payloads are views of the received bytes", () => {

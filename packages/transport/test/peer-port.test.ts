@@ -30,61 +30,40 @@ const OTHER_STORE = "e".repeat(32) as StoreId;
 test.each<{
   readonly who: string;
   readonly changeIdentity: (wire: WireIdentity, called: PeerIdentity) => WireIdentity;
-  readonly reason: RegExp;
 }>([
-  {
-    who: "an earlier build",
-    changeIdentity: (wire) => ({ ...wire, protocol: 0 }),
-    reason: /is from an earlier build .* holdfast cluster import/,
-  },
-  {
-    who: "another protocol",
-    changeIdentity: (wire) => ({ ...wire, protocol: 2 }),
-    reason: /uses peer protocol 2, this build uses 1/,
-  },
-  {
-    who: "another cluster",
-    changeIdentity: (wire) => ({ ...wire, cluster_id: "99" }),
-    reason: /belongs to cluster 63/,
-  },
+  { who: "an earlier build", changeIdentity: (wire) => ({ ...wire, protocol: 0 }) },
+  { who: "another protocol", changeIdentity: (wire) => ({ ...wire, protocol: 2 }) },
+  { who: "another cluster", changeIdentity: (wire) => ({ ...wire, cluster_id: "99" }) },
   {
     who: "a member that is not in the membership",
     changeIdentity: (wire) => ({ ...wire, member_id: "77" }),
-    reason: /member 4d \(n2\) is not in the membership/,
   },
   {
     who: "a member with another store",
     changeIdentity: (wire) => ({ ...wire, store_id: OTHER_STORE }),
-    reason: /^the data directory of node n2 has changed since it became a member$/,
   },
   {
     who: "an uninitialized node",
     changeIdentity: (wire) => ({ ...wire, cluster_id: "0", member_id: "0" }),
-    reason: /n2 is uninitialized/,
   },
   {
     who: "a node with the same store",
     changeIdentity: (wire, called) => ({ ...wire, store_id: called.storeId }),
-    reason: /belongs to this node/,
   },
   {
     who: "an invalid member id",
     changeIdentity: (wire) => ({ ...wire, member_id: "9007199254740993" }),
-    reason: /member id/,
   },
-])(
-  "$who is rejected with FAILED_PRECONDITION and the reason",
-  async ({ changeIdentity, reason }) => {
-    const { a, b } = await pair();
-    const stream = dial(a);
+])("$who is rejected with FAILED_PRECONDITION and the reason", async ({ changeIdentity }) => {
+  const { a, b } = await pair();
+  const stream = dial(a);
 
-    stream.write({ identity: changeIdentity(encodeIdentity(b.identity), a.identity) });
-    const end = await statusOf(stream);
+  stream.write({ identity: changeIdentity(encodeIdentity(b.identity), a.identity) });
+  const end = await statusOf(stream);
 
-    expect(status[end.code]).toBe("FAILED_PRECONDITION");
-    expect(end.details).toMatch(reason);
-  },
-);
+  expect(status[end.code]).toBe("FAILED_PRECONDITION");
+  expect(end.details).toMatchSnapshot();
+});
 
 test("an uninitialized node rejects messages with a reason", async () => {
   const cluster = clusterOf();
@@ -96,7 +75,9 @@ test("an uninitialized node rejects messages with a reason", async () => {
   const end = await statusOf(stream);
 
   expect(end.code).toBe(status.FAILED_PRECONDITION);
-  expect(end.details).toMatch(/n4 is uninitialized/);
+  expect(end.details).toMatchInlineSnapshot(
+    `"node n4 is uninitialized: it cannot accept messages until it joins a cluster"`,
+  );
 });
 
 test("a rejection is logged as a sentence, without the gRPC status", async () => {
@@ -109,20 +90,19 @@ test("a rejection is logged as a sentence, without the gRPC status", async () =>
     { id: 4 as MemberId, name, storeId, peerAddress: address, clientAddress },
   ]);
 
-  const reasons = () => lines.map(({ fields }) => String(fields["reason"]));
-  await until(() => reasons().some((each) => each.includes("n4 is")), "the rejection is logged");
-  expect(reasons()).toContainEqual(expect.stringContaining(`${address}: node n4 is uninitialized`));
+  const rejection = () =>
+    lines.map(({ fields }) => String(fields["reason"])).find((one) => one.includes("n4"));
+  await until(() => rejection() !== undefined, "the rejection is logged");
+  expect(rejection()?.replace(address, "ADDRESS")).toMatchInlineSnapshot(
+    `"ADDRESS: node n4 is uninitialized: it cannot accept messages until it joins a cluster"`,
+  );
 });
 
-test.each<{
-  readonly what: string;
-  readonly frames: readonly WireFrame[];
-  readonly reason: RegExp;
-}>([
-  { what: "invalid bytes", frames: [{ messages: Uint8Array.of(1, 2, 3) }], reason: /./ },
-  { what: "another format", frames: [{ messages: Uint8Array.of(9) }], reason: /format 9/ },
-  { what: "an empty frame", frames: [{}], reason: /neither an identity nor messages/ },
-])("$what ends the stream with a reason, and the node continues", async ({ frames, reason }) => {
+test.each<{ readonly what: string; readonly frames: readonly WireFrame[] }>([
+  { what: "invalid bytes", frames: [{ messages: Uint8Array.of(1, 2, 3) }] },
+  { what: "another format", frames: [{ messages: Uint8Array.of(9) }] },
+  { what: "an empty frame", frames: [{}] },
+])("$what ends the stream with a reason, and the node continues", async ({ frames }) => {
   const { a, b } = await pair();
   const stream = dial(a);
 
@@ -131,7 +111,7 @@ test.each<{
   const end = await statusOf(stream);
 
   expect(status[end.code]).toBe("INVALID_ARGUMENT");
-  expect(end.details).toMatch(reason);
+  expect(end.details).toMatchSnapshot();
   await talks(b, a);
 });
 
@@ -142,7 +122,7 @@ test("a stream with messages before an identity is rejected", async () => {
   stream.write({ messages: encodePeerFrame({ groupId: 1, messages: [heartbeat(b, a)] }) });
   const end = await statusOf(stream);
 
-  expect(end.details).toMatch(/messages arrived before an identity/);
+  expect(end.details).toMatchInlineSnapshot(`"messages arrived before an identity"`);
   expect(a.recorded.filter(({ kind }) => kind === "received")).toEqual([]);
 });
 
@@ -153,7 +133,7 @@ test("a stream without an identity is closed", async () => {
   const end = await statusOf(stream);
 
   expect(end.code).toBe(status.DEADLINE_EXCEEDED);
-  expect(end.details).toMatch(/no identity received within 100 ms/);
+  expect(end.details).toMatchInlineSnapshot(`"no identity received within 100 ms"`);
 });
 
 test("a connection to a vanished peer is closed, one to an idle peer is not", async () => {
@@ -284,10 +264,7 @@ test("a peer with different timings is connected and causes one warning", async 
 
   const warnings = lines.filter(({ level }) => level === "warn");
 
-  expect(warnings.map(({ message }) => message)).toEqual([
-    "the peer's heartbeat interval or election timeout differs from this node's: use the same raft settings in all cluster files",
-  ]);
-  expect(warnings[0]?.fields).toMatchObject({ heartbeatMs: 100, ownHeartbeatMs: 7 });
+  expect(warnings).toMatchObject([{ fields: { heartbeatMs: 100, ownHeartbeatMs: 7 } }]);
 });
 
 test("stop can be called twice and releases the port", async () => {

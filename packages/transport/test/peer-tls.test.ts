@@ -52,7 +52,7 @@ test.each([
   const socket = connect({ ...options, host: HOST, port, rejectUnauthorized: false });
 
   expect(await answerTo(socket)).toBe("");
-  expect(lines).toMatchObject([{ level: "warn", message: "connections rejected" }]);
+  expect(lines).toMatchObject([{ level: "warn", fields: { code: "connections-rejected" } }]);
 });
 
 test("the peer port sends no protocol data on a connection without TLS", async () => {
@@ -60,7 +60,11 @@ test("the peer port sends no protocol data on a connection without TLS", async (
 
   // A TLS alert may follow.
   expect((await answerTo(connectTcp(port, HOST))).length).toBeLessThan(10);
-  expect(lines).toMatchObject([{ fields: { reason: "the remote side is not using TLS" } }]);
+  expect(lines.map(({ fields }) => fields["reason"])).toMatchInlineSnapshot(`
+    [
+      "the remote side is not using TLS",
+    ]
+  `);
 });
 
 test("allowed names restrict both sides of a connection", async () => {
@@ -68,12 +72,18 @@ test("allowed names restrict both sides of a connection", async () => {
   const allowedNames = ["n1", "n2"];
   const { address, lines } = await listening(await certificatesOf("n1", { allowedNames }));
 
-  await expect(dialler(n9).hello(address, 1_000)).rejects.toThrow("no response from peer");
-  expect(lines).toMatchObject([{ fields: { reason: "a certificate without an allowed name" } }]);
+  await expect(dialler(n9).hello(address, 1_000)).rejects.toMatchObject({ code: "PEER_SILENT" });
+  expect(lines.map(({ fields }) => fields["reason"])).toMatchInlineSnapshot(`
+    [
+      "a certificate without an allowed name",
+    ]
+  `);
   await expect(dialler(n2).hello(address, 5_000)).resolves.toMatchObject({ name: "n1" });
-  await expect(
-    dialler(await certificatesOf("n2", { allowedNames: ["n3"] })).hello(address, 1_000),
-  ).rejects.toThrow("the peer presented a certificate without an allowed name");
+  const strict = dialler(await certificatesOf("n2", { allowedNames: ["n3"] }));
+  const failure = await strict.hello(address, 1_000).catch(String);
+  expect(String(failure).replaceAll(address, "ADDRESS")).toMatchInlineSnapshot(
+    `"PeerUnresponsiveError: no response from peer ADDRESS: UNAVAILABLE: the peer presented a certificate without an allowed name"`,
+  );
 });
 
 test("a node rejects a peer whose certificate lacks the dialed address", async () => {
@@ -87,8 +97,10 @@ test("a node without TLS does not reach a peer with TLS, and vice versa", async 
   const plain = networkOf(newIdentity(3, 1), []);
   await plain.listen(`${HOST}:0`);
 
-  await expect(dialler().hello(secure.address, 1_000)).rejects.toThrow("no response from peer");
-  await expect(dialler(own).hello(`${HOST}:${plain.port}`, 1_000)).rejects.toThrow(
-    "no response from peer",
-  );
+  await expect(dialler().hello(secure.address, 1_000)).rejects.toMatchObject({
+    code: "PEER_SILENT",
+  });
+  await expect(dialler(own).hello(`${HOST}:${plain.port}`, 1_000)).rejects.toMatchObject({
+    code: "PEER_SILENT",
+  });
 });

@@ -8,7 +8,7 @@ import type { LogLine } from "./support/recording-logger.ts";
 const NEVER_MS = 3_600_000;
 
 const warningsIn = (lines: readonly LogLine[]) =>
-  lines.filter(({ level }) => level === "warn").map(({ message }) => message);
+  lines.filter(({ level }) => level === "warn").map(({ fields }) => fields["event"]);
 
 /** Returns the log of a member whose peer does not join the cluster. */
 async function dialUninitializedPeer(firstContactMs: number): Promise<readonly LogLine[]> {
@@ -23,7 +23,10 @@ async function dialUninitializedPeer(firstContactMs: number): Promise<readonly L
 test("a peer that may still be starting causes no warning", async () => {
   const lines = await dialUninitializedPeer(NEVER_MS);
 
-  await until(() => lines.some(({ message }) => message === "waiting for peer"), "a dial fails");
+  await until(
+    () => lines.some(({ fields }) => fields["code"] === "waiting-for-peer"),
+    "a dial fails",
+  );
 
   expect(warningsIn(lines)).toEqual([]);
 });
@@ -31,7 +34,7 @@ test("a peer that may still be starting causes no warning", async () => {
 test("a peer that stays down causes a warning, although the reason is the same", async () => {
   const lines = await dialUninitializedPeer(300);
 
-  await expect.poll(() => warningsIn(lines)).toContain("peer is not connected");
+  await expect.poll(() => warningsIn(lines)).toContain("connection");
 });
 
 test("a lost peer causes a warning immediately", async () => {
@@ -39,11 +42,11 @@ test("a lost peer causes a warning immediately", async () => {
   const lines: LogLine[] = [];
   const peer = { ...a.identity, id: a.identity.memberId as MemberId, peerAddress: a.address };
   networkOf(b.identity, lines, { firstContactMs: NEVER_MS }).setPeers([peer]);
-  await until(() => lines.some(({ message }) => message === "peer connected"), "it connects");
+  await until(() => lines.some(({ fields }) => fields["code"] === "peer-connected"), "it connects");
 
   await a.kill();
 
-  await expect.poll(() => warningsIn(lines)).toContain("peer is not connected");
+  await expect.poll(() => warningsIn(lines)).toContain("connection");
 });
 
 test("an admitted node is about to join, but a member or a wiped node is not", async () => {

@@ -8,43 +8,28 @@ function failed(details: string): ServiceError {
 }
 
 test.each([
-  [
-    "No connection established. Last error: Error: connect ECONNREFUSED 127.0.0.1:1. Resolution note: ",
-    "connection refused",
-  ],
-  [
-    "No connection established. Last error: connect ETIMEDOUT 10.0.0.1:1 (2026-01-01T00:00:00.000Z). Resolution note: ",
-    "connection timed out",
-  ],
-  [
-    "No connection established. Last error: Protocol error (2026-01-01T00:00:00.000Z). Resolution note: ",
-    "no connection: Protocol error",
-  ],
-  ["No connection established. Last error: null. Resolution note: ", "no connection: null"],
-  [
-    "No connection established. Last error: Failed to connect (2026-01-01T00:00:00.000Z). Resolution note: ",
-    "connection closed by the node, which may require TLS (HOLDFAST_CACERT) or a client certificate (HOLDFAST_CERT)",
-  ],
-  [
-    "No connection established. Last error: 00E1:error:0A00010B:SSL routines:ssl3_get_record:wrong version number:ssl_record.c:354:. Resolution note: ",
-    "connection failed: this client uses TLS (HOLDFAST_CACERT), but the node does not",
-  ],
-  ["Name resolution failed for target dns:nowhere:2379", "the host name cannot be resolved"],
-  ["Deadline exceeded after 0.2s,Waiting for LB pick", "no response in time"],
-  ["Connection dropped", "connection lost"],
-  ["read ECONNRESET", "connection reset"],
-  ["etcdserver: no leader", "etcdserver: no leader"],
-  ["", "14 UNAVAILABLE: "],
-])("%j becomes %j", (details, reason) => {
-  expect(failureReason(failed(details), "10.0.0.1:2379", {})).toBe(reason);
+  "No connection established. Last error: Error: connect ECONNREFUSED 127.0.0.1:1. Resolution note: ",
+  "No connection established. Last error: connect ETIMEDOUT 10.0.0.1:1 (2026-01-01T00:00:00.000Z). Resolution note: ",
+  "No connection established. Last error: Protocol error (2026-01-01T00:00:00.000Z). Resolution note: ",
+  "No connection established. Last error: null. Resolution note: ",
+  "No connection established. Last error: Failed to connect (2026-01-01T00:00:00.000Z). Resolution note: ",
+  "No connection established. Last error: 00E1:error:0A00010B:SSL routines:ssl3_get_record:wrong version number:ssl_record.c:354:. Resolution note: ",
+  "Name resolution failed for target dns:nowhere:2379",
+  "Deadline exceeded after 0.2s,Waiting for LB pick",
+  "Connection dropped",
+  "read ECONNRESET",
+  "etcdserver: no leader",
+  "",
+])("the reason for %j", (details) => {
+  expect(failureReason(failed(details), "10.0.0.1:2379", {})).toMatchSnapshot();
 });
 
 test("a failed connection through an HTTP proxy names the proxy and its variable", () => {
   const error = failed("No connection established. Last error: undefined. Resolution note: ");
   const env = { http_proxy: "http://proxy:3128" };
 
-  expect(failureReason(error, "10.0.0.1:2379", env)).toBe(
-    "HTTP proxy proxy:3128 (http_proxy): no connection; add the node to no_proxy to bypass the proxy",
+  expect(failureReason(error, "10.0.0.1:2379", env)).toMatchInlineSnapshot(
+    `"HTTP proxy proxy:3128 (http_proxy): no connection; add the node to no_proxy to bypass the proxy"`,
   );
   expect(failureReason(failed("etcdserver: no leader"), "10.0.0.1:2379", env)).toBe(
     "etcdserver: no leader",

@@ -155,6 +155,8 @@ test("a token that does not fit into a header fails the call, and the error does
 
   const failure = await node.call(new Login({ token: "secret\nline" })).catch(String);
 
-  expect(failure).toContain("printable ASCII");
+  expect(failure).toMatchInlineSnapshot(
+    `"Error: INVALID_ARGUMENT 3: the token must be one line of printable ASCII characters"`,
+  );
   expect(failure).not.toContain("secret");
 });

@@ -30,30 +30,35 @@ test.each([
 });
 
 test("a write with an unknown outcome has a line for the effect and one for the next step", () => {
-  expect(describeFailure(new Failure("TIMEOUT", "unknown", "no response"))).toBe(
-    [
-      "error TIMEOUT: no response",
-      "  effect: it may or may not have taken effect",
-      "  next: run holdfast status to see which nodes are up, or increase --timeout",
-      "",
-    ].join("\n"),
-  );
+  expect(describeFailure(new Failure("TIMEOUT", "unknown", "no response"))).toMatchInlineSnapshot(`
+    "error TIMEOUT: no response
+      effect: it may or may not have taken effect
+      next: run holdfast status to see which nodes are up, or increase --timeout
+    "
+  `);
 });
 
 test("other failures have only the code and the message, with further lines indented", () => {
-  expect(describeFailure(new Failure("ODD", "not-applied", "first\nsecond"))).toBe(
-    "error ODD: first\n  second\n",
-  );
+  expect(
+    describeFailure(new Failure("ODD", "not-applied", "first\nsecond")),
+  ).toMatchInlineSnapshot(`
+    "error ODD: first
+      second
+    "
+  `);
 });
 
 test("an unexpected failure has a stack trace", () => {
-  expect(describeFailure(new TypeError("oops"))).toMatch(
-    /^error INTERNAL: TypeError: oops\n {4}at /,
-  );
+  const failure = new TypeError("oops");
+
+  expect(describeFailure(failure)).toContain("INTERNAL");
+  expect(describeFailure(failure)).toContain(failure.stack);
 });
 
 test("a deletion of too many keys has a next step", () => {
-  expect(describeFailure(new Failure("TOO_MANY_KEYS"))).toContain(
-    "  next: use holdfast del --no-atomic",
-  );
+  expect(describeFailure(new Failure("TOO_MANY_KEYS"))).toMatchInlineSnapshot(`
+    "error TOO_MANY_KEYS: what happened
+      next: use holdfast del --no-atomic to delete a prefix or range of any size in batches
+    "
+  `);
 });

@@ -13,7 +13,9 @@ test.each([
 });
 
 test("only one option may be given", () => {
-  expect(() => selectKeys("a", { prefix: true, range: "c" })).toThrow("only one of");
+  expect(() => selectKeys("a", { prefix: true, range: "c" })).toThrowErrorMatchingInlineSnapshot(
+    `[UsageError: specify only one of --prefix, --range and --from-key]`,
+  );
 });
 
 test("an empty key is rejected, and the message names the option for all keys", () => {

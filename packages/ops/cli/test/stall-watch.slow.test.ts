@@ -16,7 +16,7 @@ test("a process with a blocked event loop logs its stack and ends", async () => 
   expect(entry).toMatchObject({
     level: "error",
     node: "n1",
-    msg: "event loop blocked; exiting",
+    code: "event-loop-blocked-exiting",
     stack: expect.arrayContaining([expect.stringContaining("blockTheLoop")]),
   });
 });

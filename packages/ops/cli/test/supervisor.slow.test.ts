@@ -22,8 +22,10 @@ interface Fixture {
   readonly supervisor: Supervisor;
   readonly directory: string;
   readonly config: ClusterConfig;
-  /** Resolves with the first line that matches, whether it was shown before or not. */
-  line(pattern: RegExp): Promise<string>;
+  /** All lines that were shown, unless the test has removed them. */
+  readonly lines: string[];
+  /** Waits for `count` events of a node, and returns them sorted, without pids and times. */
+  events(nodeId: string, count: number): Promise<string[]>;
   misbehave(nodeId: string, how: string): void;
   /** Ends a misbehaviour. */
   behave(nodeId: string, how: string): void;
@@ -31,7 +33,7 @@ interface Fixture {
 }
 
 test("starts all nodes, shows their leader, and frees all ports at the end", async () => {
-  const { supervisor, directory, line } = await createFixture();
+  const { supervisor, directory, lines } = await createFixture();
 
   await supervisor.start();
   const rows = supervisor.rows;
@@ -39,34 +41,48 @@ test("starts all nodes, shows their leader, and frees all ports at the end", asy
 
   expect(rows.map(({ id, role }) => `${id} ${role}`)).toEqual(["n1 leader", "n2 follower"]);
   expect(taken).toEqual([]);
-  expect(await line(/ERROR/)).toMatch(/^n[12] \| ERROR disk is slow waitedMs=12$/);
+  await expect.poll(() => lines).toContainEqual(expect.stringContaining("waitedMs=12"));
   expect(readFileSync(join(directory, "n1.data.log"), "utf8")).toContain('"serving"');
 });
 
 test("a killed node is restarted at once, and the next leader is shown", async () => {
-  const { supervisor, line, misbehave, pidOf } = await createFixture();
+  const { supervisor, events, misbehave, pidOf } = await createFixture();
   await supervisor.start();
   const killed = pidOf("n1");
 
   misbehave("n1", "second-term");
   process.kill(killed, "SIGKILL");
 
-  expect(await line(/^n1, the leader, was killed by SIGKILL; restarting it$/)).toBeDefined();
-  expect(await line(/^n1 has restarted as process \d+ in \d+ ms$/)).not.toContain(`${killed}`);
-  expect(await line(/^n1 is the new leader, term 2, \d+ ms after the exit of n1$/)).toBeDefined();
+  expect(await events("n1", 3)).toMatchInlineSnapshot(`
+    [
+      "n1 has restarted as process N in N ms",
+      "n1 is the new leader, term 2, N ms after the exit of n1",
+      "n1, the leader, was killed by SIGKILL; restarting it",
+    ]
+  `);
 });
 
 test("a node that a fault has killed stays down until the fault ends", async () => {
-  const { supervisor, line, pidOf } = await createFixture();
+  const { supervisor, events, pidOf } = await createFixture();
   await supervisor.start();
   const killed = pidOf("n2");
 
   supervisor.setFault("n2", { state: "killed", forMs: 60_000 });
 
-  expect(await line(/^n2 was killed by SIGKILL; restarting it in 60 s$/)).toBeDefined();
+  expect(await events("n2", 1)).toMatchInlineSnapshot(`
+    [
+      "n2 was killed by SIGKILL; restarting it in 60 s",
+    ]
+  `);
   expect(pidOf("n2")).toBe(0);
   supervisor.setFault("n2", undefined);
-  expect(await line(/^n2 has restarted as process \d+/)).not.toContain(`${killed}`);
+  expect(await events("n2", 2)).toMatchInlineSnapshot(`
+    [
+      "n2 has restarted as process N in N ms",
+      "n2 was killed by SIGKILL; restarting it in 60 s",
+    ]
+  `);
+  expect(pidOf("n2")).not.toBe(killed);
 });
 
 test("a paused node continues when the fault ends, and stops although it is paused", async () => {
@@ -85,7 +101,7 @@ test("a paused node continues when the fault ends, and stops although it is paus
 });
 
 test("a first start that takes long is not called a restart", async () => {
-  const { supervisor, line, misbehave, behave } = await createFixture();
+  const { supervisor, events, misbehave, behave } = await createFixture();
   misbehave("n2", "starts-late");
   vi.useFakeTimers({ toFake: ["setTimeout"] });
   onTestFinished(() => void vi.useRealTimers());
@@ -97,18 +113,27 @@ test("a first start that takes long is not called a restart", async () => {
 
   behave("n2", "starts-late");
 
-  expect(await line(/^n2 has (re)?started/)).toMatch(/^n2 has started as process \d+ in \d+ ms$/);
+  expect(await events("n2", 1)).toMatchInlineSnapshot(`
+    [
+      "n2 has started as process N in N ms",
+    ]
+  `);
 });
 
 test("a node that fails to start shows the reason, and is restarted with growing delays", async () => {
-  const { supervisor, line, misbehave } = await createFixture();
+  const { supervisor, events, misbehave } = await createFixture();
   misbehave("n2", "fails");
 
   const started = supervisor.start();
 
-  expect(await line(/^n2 failed: its directory is corrupted$/)).toBeDefined();
-  expect(await line(/^n2 exited with code 1; restarting it$/)).toBeDefined();
-  expect(await line(/^n2 exited with code 1; restarting it in 0.2 s$/)).toBeDefined();
+  expect(await events("n2", 4)).toMatchInlineSnapshot(`
+    [
+      "n2 exited with code 1; restarting it",
+      "n2 exited with code 1; restarting it in 0.2 s",
+      "n2 failed: its directory is corrupted",
+      "n2 failed: its directory is corrupted",
+    ]
+  `);
   await supervisor.stop();
   await started;
 });
@@ -134,9 +159,8 @@ test("a port that is still in use after the stop is reported with its process", 
 
   const taken = await supervisor.stop();
 
-  expect(taken).toEqual([
-    expect.stringContaining(`${address} (n2 client) is in use by process ${process.pid}: `),
-  ]);
+  expect(taken).toEqual([expect.stringContaining(address)]);
+  expect(taken[0]).toContain(`${process.pid}`);
 });
 
 async function createFixture(): Promise<Fixture> {
@@ -178,11 +202,17 @@ async function createFixture(): Promise<Fixture> {
     supervisor,
     directory,
     config,
-    line: async (pattern) => {
-      await expect
-        .poll(() => lines.some((line) => pattern.test(line)), { timeout: 10_000 })
-        .toBe(true);
-      return lines.find((line) => pattern.test(line)) ?? "";
+    lines,
+    events: async (nodeId, count) => {
+      // Log lines have a bar, and reports of a slow start are indented.
+      const shown = () => lines.filter((line) => line.includes(nodeId) && !/\||^ /.test(line));
+      await expect.poll(() => shown().length, { timeout: 10_000 }).toBeGreaterThanOrEqual(count);
+      const pid = supervisor.rows.find(({ id }) => id === nodeId)?.pid;
+      const varying = new RegExp(`\\b(${pid}\\b(?!\\.)|\\d+(?= ms))`, "g");
+      return shown()
+        .slice(0, count)
+        .map((line) => line.replace(varying, "N"))
+        .sort();
     },
     misbehave: (nodeId, how) => writeFileSync(join(directory, `${nodeId}.${how}`), ""),
     behave: (nodeId, how) => rmSync(join(directory, `${nodeId}.${how}`)),

@@ -51,11 +51,14 @@ export function checkNotAcknowledged({ acknowledged, term }: RaftState, index: L
   );
 }
 
+/** The invariant that a message of a second leader violates. */
+export const ONE_LEADER_PER_TERM = "one leader per term (Raft, section 5.2)";
+
 /** Follows the leader of the current term and restarts the election timeout. */
 export function followLeader(state: RaftState, leader: MemberId): void {
-  assert(state.role.kind !== "leader", "one leader per term (Raft, section 5.2)");
+  assert(state.role.kind !== "leader", ONE_LEADER_PER_TERM);
   const known = state.role.kind === "follower" ? state.role.leader : undefined;
-  assert(known === undefined || known === leader, "one leader per term (Raft, section 5.2)");
+  assert(known === undefined || known === leader, ONE_LEADER_PER_TERM);
   if (known === undefined) becomeFollower(state, leader, "found the leader");
   if (state.transfer !== undefined) concludeTransfer(state, leader);
   state.heardLeaderAt = state.now;

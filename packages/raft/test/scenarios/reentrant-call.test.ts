@@ -26,5 +26,7 @@ test("a core that is called while it runs throws, and so does every later call (
   expect(() => raft.step(1, { kind: "tick" })).toThrow(InvariantViolation);
 
   callBack = () => {};
-  expect(() => raft.step(1, { kind: "tick" })).toThrow("an earlier call has broken an invariant");
+  expect(() => raft.step(1, { kind: "tick" })).toThrowErrorMatchingInlineSnapshot(
+    `[InvariantViolation: an earlier call has broken an invariant]`,
+  );
 });

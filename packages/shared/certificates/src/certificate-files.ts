@@ -193,7 +193,7 @@ export class CertificateFiles {
       this.#rejection = messageOf(error);
       if (!hasChanged) return;
       this.#logger.error(
-        { reason: this.#rejection },
+        { code: "new-certificate-files-invalid", reason: this.#rejection },
         "the new certificate files are invalid; keeping the old ones",
       );
     }
@@ -211,7 +211,10 @@ export class CertificateFiles {
     this.#used = changed;
     this.#problems = problems;
     this.#rejection = undefined;
-    this.#logger.info({ daysLeft: Math.floor(this.daysLeft) }, "reloaded the certificate files");
+    this.#logger.info(
+      { code: "reloaded-certificate-files", daysLeft: Math.floor(this.daysLeft) },
+      "reloaded the certificate files",
+    );
     for (const listener of this.#listeners) listener(this.options);
   }
 }

@@ -51,50 +51,36 @@ async function open(use: CertificateUse, texts: Texts = {}, checkMs = 3_600_000)
 const listOf = (by = root, days = 1) => createRevocationList(by, [], inDays(days));
 const revoked = await issue();
 
-test.each<readonly [string, CertificateUse, Texts, string]>([
-  ["a peer without clientAuth", PEER, await issue({ usages: ["serverAuth"] }), "clientAuth"],
-  ["a peer without serverAuth", PEER, await issue({ usages: ["clientAuth"] }), "serverAuth"],
-  [
-    "a client port without serverAuth",
-    CLIENT,
-    await issue({ usages: ["clientAuth"] }, middle),
-    "serverAuth",
-  ],
-  ["a different host", CLIENT, await issue({ hosts: ["other.example"] }), "db.example"],
-  ["a name that is not allowed", PEER, await issue({ name: "other" }), "allowedNames"],
-  ["a start in the future", CLIENT, await issue({ notBefore: inDays(1) }), "not yet valid"],
-  ["a foreign CA", PEER, await issue({}, ending), "untrusted"],
-  ["a missing intermediate CA", PEER, await issue({}, middle), "untrusted"],
-  ["an expired CA", PEER, { ...(await issue({}, ended)), ca: ended.certificate }, "expired"],
-  ["an expired CA of the clients", CLIENT, { ca: ended.certificate }, "expired"],
+test.each<readonly [string, CertificateUse, Texts]>([
+  ["a peer without clientAuth", PEER, await issue({ usages: ["serverAuth"] })],
+  ["a peer without serverAuth", PEER, await issue({ usages: ["clientAuth"] })],
+  ["a client port without serverAuth", CLIENT, await issue({ usages: ["clientAuth"] }, middle)],
+  ["a different host", CLIENT, await issue({ hosts: ["other.example"] })],
+  ["a name that is not allowed", PEER, await issue({ name: "other" })],
+  ["a start in the future", CLIENT, await issue({ notBefore: inDays(1) })],
+  ["a foreign CA", PEER, await issue({}, ending)],
+  ["a missing intermediate CA", PEER, await issue({}, middle)],
+  ["an expired CA", PEER, { ...(await issue({}, ended)), ca: ended.certificate }],
+  ["an expired CA of the clients", CLIENT, { ca: ended.certificate }],
   [
     "a revoked peer",
     PEER,
     { ...revoked, crl: await createRevocationList(root, [revoked], inDays(1)) },
-    "revoked",
   ],
-  ["an expired list of peers", PEER, { crl: await listOf(root, -1) }, "list has expired"],
-  ["an expired list of clients", CLIENT, { crl: await listOf(root, -1) }, "list has expired"],
-  [
-    "a list without the root CA",
-    CLIENT,
-    { ca: middle.certificate, crl: await listOf(middle) },
-    "root CA",
-  ],
-])(
-  "%s is reported at the start, and does not replace good files",
-  async (_, use, texts, reason) => {
-    const { files, renew } = await open(use, texts.crl ? { crl: await listOf() } : {});
-    const { options, problems } = files;
+  ["an expired list of peers", PEER, { crl: await listOf(root, -1) }],
+  ["an expired list of clients", CLIENT, { crl: await listOf(root, -1) }],
+  ["a list without the root CA", CLIENT, { ca: middle.certificate, crl: await listOf(middle) }],
+])("%s is reported at the start, and does not replace good files", async (_, use, texts) => {
+  const { files, renew } = await open(use, texts.crl ? { crl: await listOf() } : {});
+  const { options, problems } = files;
 
-    await renew(texts);
+  await renew(texts);
 
-    expect(problems).toEqual([]);
-    expect(files.options).toBe(options);
-    expect(files.refusal).toContain(reason);
-    expect((await open(use, texts)).files.problems.join()).toContain(reason);
-  },
-);
+  expect(problems).toEqual([]);
+  expect(files.options).toBe(options);
+  expect(files.refusal).toMatchSnapshot();
+  expect((await open(use, texts)).files.problems.join()).toContain(files.refusal);
+});
 
 test.each<readonly [string, CertificateUse, Texts]>([
   [

@@ -49,8 +49,8 @@ async function openPort({
   await install(await issue("node"));
   await writeFile(paths.trustedCaFile, authority.certificate);
   if (paths.crlFile !== undefined) await writeFile(paths.crlFile, revocationList ?? "");
-  const lines: (LogFields & { readonly message: string })[] = [];
-  const note = (fields: LogFields, message: string) => void lines.push({ ...fields, message });
+  const lines: LogFields[] = [];
+  const note = (fields: LogFields) => void lines.push(fields);
   const logger = { ...silentLogger, info: note, warn: note, error: note, child: () => logger };
   const files = await CertificateFiles.open(paths, { logger, checkMs: 10 });
   onTestFinished(() => files.close());
@@ -105,40 +105,32 @@ test("a client with a certificate of the CA is accepted", async () => {
   expect(await received(dial(credentials(await issue("alice"))))).toBe("welcome");
 });
 
-test.each<readonly [string, () => Promise<ConnectionOptions>, string]>([
-  ["without a certificate", async () => ({}), "no certificate"],
-  [
-    "of another CA with the same name",
-    async () => credentials(await issue("alice", 60, stranger)),
-    "a certificate from an untrusted CA",
-  ],
-  [
-    "with an expired certificate",
-    async () => credentials(await issue("alice", -1)),
-    "an expired certificate",
-  ],
+test.each<readonly [string, () => Promise<ConnectionOptions>]>([
+  ["without a certificate", async () => ({})],
+  ["of another CA with the same name", async () => credentials(await issue("alice", 60, stranger))],
+  ["with an expired certificate", async () => credentials(await issue("alice", -1))],
   [
     "with an old version of TLS",
     async () => ({ minVersion: "TLSv1", maxVersion: "TLSv1.1", ciphers: "DEFAULT@SECLEVEL=0" }),
-    "the remote side supports none of the allowed TLS versions",
   ],
-])("a client %s is rejected with a log line", async (_client, options, reason) => {
+])("a client %s is rejected with a log line", async (_client, options) => {
   const { dial, lines, sockets } = await openPort();
 
   expect(await received(dial(await options()))).toBe("");
 
-  await expect.poll(() => lines).toMatchObject([{ reason, count: 1 }]);
+  await expect.poll(() => lines).toMatchObject([{ code: "connections-rejected", count: 1 }]);
+  expect(lines[0]?.["reason"]).toMatchSnapshot();
   expect(sockets.size).toBe(0);
 });
 
 test.each([
-  ["HTTP", "GET / HTTP/1.1\r\n\r\n", "the remote side is not using TLS"],
-  ["HTTP/2", "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n", "the remote side is not using TLS"],
-  ["garbage", "\0\x01\x02\x03garbage garbage", "the remote side is not using TLS"],
-  ["nothing", "", "the handshake timed out"],
+  ["HTTP", "GET / HTTP/1.1\r\n\r\n"],
+  ["HTTP/2", "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"],
+  ["garbage", "\0\x01\x02\x03garbage garbage"],
+  ["nothing", ""],
 ])(
   "a connection with %s instead of a handshake is rejected with a log line",
-  async (_what, bytes, reason) => {
+  async (_what, bytes) => {
     const { port, lines, sockets } = await openPort({ timeoutMs: bytes === "" ? 200 : 10_000 });
     const socket = connectTcp(port, HOST);
     socket.write(bytes);
@@ -146,7 +138,8 @@ test.each([
     // A TLS alert may follow.
     expect(await received(socket)).not.toContain("welcome");
 
-    await expect.poll(() => lines).toMatchObject([{ reason }]);
+    await expect.poll(() => lines).toMatchObject([{ code: "connections-rejected" }]);
+    expect(lines[0]?.["reason"]).toMatchSnapshot();
     await expect.poll(() => sockets.size).toBe(0);
   },
 );
@@ -156,7 +149,7 @@ test("many refused connections make one log line", async () => {
 
   for (let at = 0; at < 20; at++) await received(dial());
 
-  expect(lines).toMatchObject([{ reason: "no certificate" }]);
+  expect(lines).toMatchObject([{ code: "connections-rejected" }]);
 });
 
 test("new files apply to new connections, and open ones continue", async () => {
@@ -192,9 +185,7 @@ test.each<
 
   await change(install);
 
-  await expect
-    .poll(() => lines.at(-1)?.message)
-    .toBe("the new certificate files are invalid; keeping the old ones");
+  await expect.poll(() => lines.at(-1)?.["code"]).toBe("new-certificate-files-invalid");
   expect(await received(dial(credentials(await issue("alice"))))).toBe("welcome");
 });
 
@@ -203,7 +194,8 @@ test("an empty file of trusted CAs leaves the old one in use", async () => {
 
   await writeFile(paths.trustedCaFile, "");
 
-  await expect.poll(() => lines.at(-1)?.["reason"]).toBe("a file contains no PEM data");
+  await expect.poll(() => lines.at(-1)?.["code"]).toBe("new-certificate-files-invalid");
+  expect(lines.at(-1)?.["reason"]).toMatchInlineSnapshot(`"a file contains no PEM data"`);
   expect(await received(dial(credentials(await issue("eve", 60, stranger))))).toBe("");
   expect(await received(dial(credentials(await issue("alice"))))).toBe("welcome");
 });
@@ -221,7 +213,7 @@ test("a revoked certificate is rejected, also after a change of the list, and in
   // As DER, which etcd reads.
   const der = Buffer.from(both.replace(/-----.*?-----|\s/g, ""), "base64");
   await writeFile(paths.crlFile ?? "", der);
-  await expect.poll(() => lines.at(-1)?.message).toBe("reloaded the certificate files");
+  await expect.poll(() => lines.at(-1)?.["code"]).toBe("reloaded-certificate-files");
 
   expect(await received(dial({ ...credentials(bob), session: (await session)[0] }))).toBe("");
   expect(await received(dial(credentials(await issue("carol"))))).toBe("welcome");

@@ -19,11 +19,11 @@ test("a backup needs only a target, and survives formatting", () => {
 });
 
 test.each([
-  ["{}", "backup.target: expected file:///PATH"],
-  ["{ target: /backups }", "backup.target: expected file:///PATH"],
-  ["{ target: file:///b, retention: 5 }", "backup.retention: expected a duration such as"],
-  ["{ target: file:///b, snapshotEvery: 1s }", "backup.snapshotEvery: expected a duration such as"],
-  ["{ target: file:///b, snapshotEvry: 1h }", "did you mean snapshotEvery?"],
-])("the backup %s is rejected", (backup, why) => {
-  expect(() => parse(backup)).toThrow(why);
+  "{}",
+  "{ target: /backups }",
+  "{ target: file:///b, retention: 5 }",
+  "{ target: file:///b, snapshotEvery: 1s }",
+  "{ target: file:///b, snapshotEvry: 1h }",
+])("the backup %s is rejected", (backup) => {
+  expect(() => parse(backup)).toThrowErrorMatchingSnapshot();
 });

@@ -20,19 +20,17 @@ test("each problem is named with its place, what was expected and what was found
     forMs: 600_001,
   };
 
-  expect(() => parseFaults(JSON.stringify(bad, undefined, 1))).toThrow(
-    [
-      'faults:5: links.n2.send.delay: expected only the fields blocked, delayMs, jitterMs, found "delay" (did you mean delayMs?)',
-      'faults:10: links.n3.receive.blocked: expected true or false, found "yes"',
-      "faults:14: disk: expected only one of the fields delayMs, stalled, full, failing, found a group of fields",
-      "faults:18: forMs: expected a whole number of milliseconds from 1 to 600000, found 600001",
-    ].join("\n"),
-  );
+  expect(() => parseFaults(JSON.stringify(bad, undefined, 1))).toThrowErrorMatchingInlineSnapshot(`
+    [ConfigError: faults:5: links.n2.send.delay: expected only the fields blocked, delayMs, jitterMs, found "delay" (did you mean delayMs?)
+    faults:10: links.n3.receive.blocked: expected true or false, found "yes"
+    faults:14: disk: expected only one of the fields delayMs, stalled, full, failing, found a group of fields
+    faults:18: forMs: expected a whole number of milliseconds from 1 to 600000, found 600001]
+  `);
 });
 
-test.each([
-  { text: "", found: "nothing" },
-  { text: "disk: { full: true }", found: "an error: Unexpected token" },
-])("$text is rejected, because it is not JSON", ({ text, found }) => {
-  expect(() => parseFaults(text)).toThrow(`faults: expected JSON, found ${found}`);
+test("text that is not JSON is rejected", () => {
+  expect(() => parseFaults("")).toThrowErrorMatchingInlineSnapshot(
+    `[ConfigError: faults: expected JSON, found nothing]`,
+  );
+  expect(() => parseFaults("disk: { full: true }")).toThrow("Unexpected token");
 });

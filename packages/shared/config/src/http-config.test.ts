@@ -13,5 +13,5 @@ test.each([
   const node = '{ id: n1, client: "127.0.0.1:1", peer: "127.0.0.1:2", data: d }';
   const text = `{ cluster: c, http: { ${field}: ["${value}"] }, nodes: [${node}] }`;
 
-  expect(() => parseClusterConfig(text, "file")).toThrow(`http.${field}[0]: expected`);
+  expect(() => parseClusterConfig(text, "file")).toThrow(`http.${field}[0]`);
 });

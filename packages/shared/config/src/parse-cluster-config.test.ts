@@ -157,124 +157,71 @@ test("a node may listen on other addresses than it advertises", () => {
 });
 
 test.each([
-  {
-    wrong: "an invalid port",
-    text: file({ nodes: [N1.replace("1001", "65536")] }),
-    says: 'demo.yaml:3: nodes[0].client: expected a reachable host:port, such as 127.0.0.1:2379 or [::1]:2379, with a port from 1 to 65535, found "127.0.0.1:65536"',
-  },
+  { wrong: "an invalid port", text: file({ nodes: [N1.replace("1001", "65536")] }) },
   {
     wrong: "an address without a port",
     text: file({ nodes: [N1, N2.replace("127.0.0.1:2002", "localhost")] }),
-    says: /^demo\.yaml:4: nodes\[1\]\.peer: expected a reachable host:port, .*, found "localhost"$/,
   },
   {
     wrong: "a wildcard address for clients",
     text: file({ nodes: [N1.replace("127.0.0.1:1001", "0.0.0.0:1001")] }),
-    says: 'nodes[0].client: expected a reachable host:port; to listen on all interfaces, set listen.client or listen.peer, found "0.0.0.0:1001"',
   },
   {
     wrong: "a listen address without a port",
     text: file({ nodes: [N1.replace("data:", "listen: { peer: eth0 }, data:")] }),
-    says: /^demo\.yaml:3: nodes\[0\]\.listen\.peer: expected a local host:port.*found "eth0"$/,
   },
   {
     wrong: "one port for clients and peers",
     text: file({ nodes: [N1.replace("data:", 'listen: { client: "[::]:1002" }, data:')] }),
-    says: /nodes\[0\]\.listen\.peer: expected a unique port, found 127\.0\.0\.1:1002/,
   },
   {
     wrong: "one port for two keyspaces",
     text: file({ nodes: [N1.replace("data:", "keyspacePorts: { a: 7, b: 7 }, data:")] }),
-    says: /nodes\[0\]\.keyspacePorts\.b: expected a unique port, found 7/,
   },
   {
     wrong: "a port for the keyspace default",
     text: file({ nodes: [N1.replace("data:", "keyspacePorts: { default: 7 }, data:")] }),
-    says: /keyspacePorts\.default: expected names of keyspaces other than default/,
   },
-  {
-    wrong: "an unknown key",
-    text: file({ raft: "{ heartbeatMS: 100 }" }),
-    says: 'demo.yaml:2: raft.heartbeatMS: expected only the fields heartbeatMs, electionTimeoutMs, leaderZone, found "heartbeatMS" (did you mean heartbeatMs?)',
-  },
-  {
-    wrong: "an unknown key at the top",
-    text: `${file({})}\nport: 1`,
-    says: 'demo.yaml:5: port: expected only the fields cluster, logLevel, raft, limits, compaction, healing, tls, clients, http, audit, jwt, backup, nodes, found "port"',
-  },
-  {
-    wrong: "a missing key",
-    text: file({ nodes: [N1.replace(", data: .data/n1", "")] }),
-    says: "demo.yaml:3: nodes[0].data: expected a directory path of at most 1024 characters, found nothing",
-  },
-  {
-    wrong: "a time that is not a number",
-    text: file({ raft: '{ heartbeatMs: "100ms" }' }),
-    says: 'demo.yaml:2: raft.heartbeatMs: expected a whole number of milliseconds from 1 to 10000, found "100ms"',
-  },
+  { wrong: "an unknown key", text: file({ raft: "{ heartbeatMS: 100 }" }) },
+  { wrong: "an unknown key at the top", text: `${file({})}\nport: 1` },
+  { wrong: "a missing key", text: file({ nodes: [N1.replace(", data: .data/n1", "")] }) },
+  { wrong: "a time that is not a number", text: file({ raft: '{ heartbeatMs: "100ms" }' }) },
   {
     wrong: "an election timeout of less than three heartbeats",
     text: file({ raft: "{ heartbeatMs: 100, electionTimeoutMs: 299 }" }),
-    says: "demo.yaml:2: raft.electionTimeoutMs: expected at least 3 heartbeats, that is 300, found 299",
   },
   {
     wrong: "a disk reserve that is not a number",
     text: file({ limits: "{ diskReserveBytes: 64MiB }" }),
-    says: 'demo.yaml:2: limits.diskReserveBytes: expected a whole number of bytes from 0 to 1099511627776, found "64MiB"',
   },
-  {
-    wrong: "an id used twice",
-    text: file({ nodes: [N1, N2.replace("id: n2", "id: n1")] }),
-    says: "demo.yaml:4: nodes[1].id: expected a unique ID, found n1, as in nodes[0].id",
-  },
+  { wrong: "an id used twice", text: file({ nodes: [N1, N2.replace("id: n2", "id: n1")] }) },
   {
     wrong: "an address used twice under two names",
     text: file({ nodes: [N1, N2.replace("127.0.0.1:2001", "localhost:1002")] }),
-    says: "demo.yaml:4: nodes[1].client: expected a unique address, found localhost:1002, as in nodes[0].peer",
   },
   {
     wrong: "a directory used twice",
     text: file({ nodes: [N1, N2.replace(".data/n2", "./.data/x/../n1")] }),
-    says: /nodes\[1\]\.data: expected a dedicated directory, .*while nodes\[0\]\.data is \.data\/n1/,
   },
   {
     wrong: "a directory inside another node's",
     text: file({ nodes: [N1, N2.replace(".data/n2", ".data/n1/n2")] }),
-    says: /nodes\[1\]\.data: expected a dedicated directory, not inside another node's/,
   },
   {
     wrong: "a cluster of standbys",
     text: file({ nodes: [N1, N2].map((node) => node.replace("data:", "role: standby, data:")) }),
-    says: "demo.yaml:3: nodes: expected at least one voter, and at most 3 standbys and read replicas, found 2 standbys and read replicas among 2 nodes",
   },
   {
     wrong: "a replacement after less than three seconds",
     text: `${file({})}\nhealing: { deadAfterMs: 2999 }`,
-    says: "demo.yaml:5: healing.deadAfterMs: expected a whole number of milliseconds from 3000 to 2592000000, found 2999",
   },
-  {
-    wrong: "a leader zone without nodes",
-    text: file({ raft: "{ leaderZone: west }" }),
-    says: "demo.yaml:2: raft.leaderZone: expected the zone of a node in this file, found west",
-  },
-  {
-    wrong: "no nodes",
-    text: "cluster: demo\nnodes: []",
-    says: "demo.yaml:2: nodes: expected a list of 1 to 31 nodes, found a list of 0",
-  },
-  {
-    wrong: "text that is not YAML",
-    text: "cluster: demo\nnodes: [",
-    says: /^demo\.yaml:2: expected valid YAML, found an error: /,
-  },
-  {
-    wrong: "a key written twice",
-    text: "cluster: demo\ncluster: other\nnodes: []",
-    says: /^demo\.yaml:2: expected valid YAML, found an error: Map keys must be unique/,
-  },
-  { wrong: "an empty file", text: "", says: /^demo\.yaml: expected only the fields cluster/ },
-])("rejects $wrong and names the place", ({ text, says }) => {
-  expect(refusal(text)).toMatch(says);
+  { wrong: "a leader zone without nodes", text: file({ raft: "{ leaderZone: west }" }) },
+  { wrong: "no nodes", text: "cluster: demo\nnodes: []" },
+  { wrong: "text that is not YAML", text: "cluster: demo\nnodes: [" },
+  { wrong: "a key written twice", text: "cluster: demo\ncluster: other\nnodes: []" },
+  { wrong: "an empty file", text: "" },
+])("rejects $wrong and names the place", ({ text }) => {
+  expect(refusal(text)).toMatchSnapshot();
 });
 
 test("reports all problems of a file at once", () => {
@@ -284,8 +231,8 @@ test("reports all problems of a file at once", () => {
 });
 
 test("names a missing file", async () => {
-  await expect(loadClusterConfig("no-such-file.yaml")).rejects.toThrow(
-    /^no-such-file\.yaml: expected a readable file, found none$/,
+  await expect(loadClusterConfig("no-such-file.yaml")).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[ConfigError: no-such-file.yaml: expected a readable file, found none]`,
   );
 });
 
@@ -296,9 +243,15 @@ test("a node may have several addresses, with URLs, sockets and free ports", () 
   expect(parseClusterConfig(node('{ client: "a:0", peer: "a:0" }'), "f").nodes).toMatchObject([
     { client: "http://a:1,unix:///s", peer: "a:2,b:2", listen: { client: "a:0" } },
   ]);
-  expect(refusal(node('{ metrics: "https://a:3" }'))).toContain("because a:3 uses TLS");
-  expect(refusal(node('{ peer: "https://a:2" }'))).toContain("tls.peer controls");
-  expect(refusal(node('{ peer: "unix:///s" }'))).toContain("a unique port");
+  expect(refusal(node('{ metrics: "https://a:3" }'))).toMatchInlineSnapshot(
+    `"demo.yaml:1: tls.client.certFile: expected a certificate, because a:3 uses TLS, found nothing"`,
+  );
+  expect(refusal(node('{ peer: "https://a:2" }'))).toMatchInlineSnapshot(
+    `"demo.yaml:2: nodes[0].listen.peer: expected host:port or unix://path, because tls.peer controls whether peers use TLS, found "https://a:2""`,
+  );
+  expect(refusal(node('{ peer: "unix:///s" }'))).toMatchInlineSnapshot(
+    `"demo.yaml:2: nodes[0].listen.peer: expected a unique port, found unix:///s, while nodes[0] listens on http://a:1,unix:///s for clients"`,
+  );
 });
 
 test("all nodes have a region, or none has", () => {
@@ -306,5 +259,7 @@ test("all nodes have a region, or none has", () => {
     `cluster: c\nnodes: [{ id: a, data: a, client: "a:1", peer: "a:2", region: east }, { id: b, data: b, client: "b:1", peer: "b:2"${more} }]`;
 
   expect(parseClusterConfig(text(", region: west"), "f").nodes[1]?.region).toBe("west");
-  expect(refusal(text(""))).toContain("nodes[1]: expected a region, because other nodes have one");
+  expect(refusal(text(""))).toMatchInlineSnapshot(
+    `"demo.yaml:2: nodes[1]: expected a region, because other nodes have one, found none"`,
+  );
 });

@@ -63,8 +63,10 @@ test("a compaction mode in a flag does not keep the file's retention", () => {
     mode: "periodic",
     retentionMs: 1_800_000,
   });
-  expect(() => resolve({ flags: { compactionMode: "revision" } })).toThrow(
-    "--compaction-mode: expected the number of revisions to retain",
+  expect(() =>
+    resolve({ flags: { compactionMode: "revision" } }),
+  ).toThrowErrorMatchingInlineSnapshot(
+    `[ConfigError: --compaction-mode: expected the number of revisions to retain, because mode is revision, found nothing]`,
   );
 });
 
@@ -76,7 +78,9 @@ test("a negative quota means no quota, and 0 means the default", () => {
   expect(resolve({ env: { HOLDFAST_QUOTA_BYTES: "8589934592" } }).config.limits).toMatchObject({
     quotaBytes: 8_589_934_592,
   });
-  expect(() => quota("2GiB")).toThrow("--quota-bytes: expected a whole number of bytes");
+  expect(() => quota("2GiB")).toThrowErrorMatchingInlineSnapshot(
+    `[ConfigError: --quota-bytes: expected a whole number of bytes, 0 for the default, or negative for no quota, found "2GiB"]`,
+  );
 });
 
 test("an empty variable counts as not set", () => {
@@ -84,43 +88,24 @@ test("an empty variable counts as not set", () => {
 });
 
 test.each([
-  {
-    wrong: "a node that the file does not have",
-    run: () => resolve({}, "n11"),
-    says: 'cluster demo: nodes: expected a node with one of the ids n1, n2, found "n11" (did you mean n1?)',
-  },
+  { wrong: "a node that the file does not have", run: () => resolve({}, "n11") },
   {
     wrong: "a time in the environment that is not a number",
     run: () => resolve({ env: { HOLDFAST_HEARTBEAT_MS: "fast" } }),
-    says: 'HOLDFAST_HEARTBEAT_MS: expected a whole number of milliseconds from 1 to 10000, found "fast"',
   },
-  {
-    wrong: "an invalid address in a flag",
-    run: () => resolve({ flags: { peer: "7" } }),
-    says: /^--peer: expected a reachable host:port, .*, found "7"$/,
-  },
-  {
-    wrong: "an unknown log level",
-    run: () => resolve({ env: { HOLDFAST_LOG_LEVEL: "loud" } }),
-    says: 'HOLDFAST_LOG_LEVEL: expected one of debug, info, warn, error, silent, found "loud"',
-  },
-  {
-    wrong: "a mistyped variable",
-    run: () => resolve({ env: { HOLDFAST_HEARTBEATMS: "20" } }),
-    says: "environment: HOLDFAST_HEARTBEATMS: expected HOLDFAST_HEARTBEAT_MS, found an unknown variable; rename or unset it",
-  },
+  { wrong: "an invalid address in a flag", run: () => resolve({ flags: { peer: "7" } }) },
+  { wrong: "an unknown log level", run: () => resolve({ env: { HOLDFAST_LOG_LEVEL: "loud" } }) },
+  { wrong: "a mistyped variable", run: () => resolve({ env: { HOLDFAST_HEARTBEATMS: "20" } }) },
   {
     wrong: "inconsistent timings after overrides",
     run: () => resolve({ flags: { heartbeatMs: "500" } }),
-    says: /raft\.electionTimeoutMs: expected at least 3 heartbeats, that is 1500, found 1000$/,
   },
   {
     wrong: "another node's address",
     run: () => resolve({ env: { HOLDFAST_CLIENT: "127.0.0.1:2002" } }),
-    says: /nodes\[1\]\.peer: expected a unique address/,
   },
-])("rejects $wrong", ({ run, says }) => {
-  expect(run).toThrow(says);
+])("rejects $wrong", ({ run }) => {
+  expect(run).toThrowErrorMatchingSnapshot();
 });
 
 test("accepts the variables of the command line, the build and the tests", () => {
@@ -149,7 +134,7 @@ test.each(["HOLDFAST", "HOLDFAST_CLIENT"])(
 
     expect(resolve({ env })).toEqual(resolve({}));
     expect(() => resolve({ env: { ...env, [`${service}_DIR`]: "/data" } })).toThrow("_DIR");
-    expect(() => resolve({ env: { [`${service}_PORT`]: "2379" } })).toThrow("unknown variable");
+    expect(() => resolve({ env: { [`${service}_PORT`]: "2379" } })).toThrow(`${service}_PORT`);
   },
 );
 
@@ -158,5 +143,7 @@ test("a cluster size leaves out the later nodes, except the node itself", () => 
 
   expect(resolve({ env }).config.nodes).toHaveLength(1);
   expect(resolve({ env }, "n2").config.nodes).toHaveLength(2);
-  expect(() => resolve({ flags: { clusterSize: "0" } })).toThrow("at least 1");
+  expect(() => resolve({ flags: { clusterSize: "0" } })).toThrowErrorMatchingInlineSnapshot(
+    `[ConfigError: --cluster-size: expected at least 1, found "0"]`,
+  );
 });

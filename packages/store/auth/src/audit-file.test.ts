@@ -65,7 +65,7 @@ test("a full disk neither prevents the start nor delays the end", async ({ skip 
 test("the node does not start if it cannot open the file", async () => {
   const file = new AuditFile("/none/audit.log", silentLogger, String);
 
-  await expect(file.open()).rejects.toThrow(
-    "cluster file: audit.file: expected a file writable by the node, found ENOENT",
+  await expect(file.open()).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[ConfigError: cluster file: audit.file: expected a file writable by the node, found ENOENT: no such file or directory, open '/none/audit.log']`,
   );
 });

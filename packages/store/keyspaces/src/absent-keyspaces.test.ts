@@ -51,13 +51,19 @@ test("forget and a new binding release a user", () => {
 test("a drop is rejected if the catalogue cannot keep the bound users", () => {
   const absent = Array(ABSENT_MAX).fill({ name: "old", replicas: 3, reason: "not-restored" });
 
-  expect(() => changeCatalogue(SHOP, DROP, NODES, FIRST_LEVEL)).toThrow("finish the upgrade");
-  expect(() => after({ ...SHOP, absent }, DROP)).toThrow("keyspace forget");
+  expect(() => changeCatalogue(SHOP, DROP, NODES, FIRST_LEVEL)).toThrowErrorMatchingInlineSnapshot(
+    `[KeyspaceError: the users of "shop" would fall back to "default", because the cluster version is 1: finish the upgrade, or unbind them first]`,
+  );
+  expect(() => after({ ...SHOP, absent }, DROP)).toThrowErrorMatchingInlineSnapshot(
+    `[KeyspaceError: the cluster already holds user bindings for 256 absent keyspaces: release some with holdfast keyspace forget NAME]`,
+  );
 });
 
 test("a replacement needs the reports of all connected nodes", () => {
-  expect(() => after(SHOP, { ...restore(2, "shop"), replaces: DROP.id })).toThrow(
-    "n1 has not reported",
+  expect(() =>
+    after(SHOP, { ...restore(2, "shop"), replaces: DROP.id }),
+  ).toThrowErrorMatchingInlineSnapshot(
+    `[KeyspaceError: n1 has not reported whether it has a replica of "shop": try again]`,
   );
 });
 
@@ -73,5 +79,9 @@ test("a replacement is rejected while an unreachable member may have a replica",
   const nodes = NODES.map((node) => ({ ...node, missingMs: 1 }));
   const request = { ...restore(2, "shop"), replaces: DROP.id };
 
-  expect(() => changeCatalogue(SHOP, request, nodes, SECOND_LEVEL)).toThrow("n1 is unreachable");
+  expect(() =>
+    changeCatalogue(SHOP, request, nodes, SECOND_LEVEL),
+  ).toThrowErrorMatchingInlineSnapshot(
+    `[KeyspaceError: n1 is unreachable, and may have a replica of "shop": start it. Only if its disk is lost permanently, run holdfast cluster recover --lost n1]`,
+  );
 });

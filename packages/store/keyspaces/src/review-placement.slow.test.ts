@@ -243,11 +243,13 @@ test.each<[string, (model: Model) => unknown]>([
   ["n1 has been unreachable for 59 s of 60 s", (model) => model.kill("n1", DEAD_MS - 1)],
   ["3 of 6 nodes are unreachable", (model) => ["n5", "n6"].map((name) => model.kill(name))],
   ["n6 has not reported", (model) => Object.assign(model.changes, { n6: { report: undefined } })],
-])("nothing moves while %s", (reason, cause) => {
+])("nothing moves while %s", (_, cause) => {
   const model = new Model("abcabc", 1);
   model.kill("n1");
   cause(model);
-  expect(model.review()).toEqual({ moves: [], decisions: [expect.stringContaining(reason)] });
+  const { moves, decisions } = model.review();
+  expect(moves).toEqual([]);
+  expect(decisions).toMatchSnapshot();
 });
 
 test("a move whose target dies gets another target", () => {
@@ -280,8 +282,12 @@ test.each<Partial<NodeView>>([
 });
 
 test("an impossible drain and the 33rd replica are rejected", () => {
-  expect(() => new Model("abc", 31).drain("n1")).toThrow("without n1 only 2 can host a replica");
-  expect(() => new Model("abc", 32)).toThrow("at most 32 replicas");
+  expect(() => new Model("abc", 31).drain("n1")).toThrowErrorMatchingInlineSnapshot(
+    `[KeyspaceError: keyspace "k1" requires 3 nodes, but without n1 only 2 can host a replica (n2, n3): start or add a node]`,
+  );
+  expect(() => new Model("abc", 32)).toThrowErrorMatchingInlineSnapshot(
+    `[KeyspaceError: keyspace "k32" requires 3 nodes, but too few have capacity: a node hosts at most 32 replicas, including that of "default". Add a node]`,
+  );
 });
 
 test("in random clusters the moves end, with even counts within each zone", () => {

@@ -162,7 +162,9 @@ test("standbys alone create no cluster", async () => {
   await nodes.time.advance(500);
 
   expect(nodes.joined.has("n1")).toBe(false);
-  expect(nodes.waiting.get("n1")).toContain("a cluster requires a voter");
+  expect(nodes.waiting.get("n1")).toMatchInlineSnapshot(
+    `"only standbys are responding, but a cluster requires a voter"`,
+  );
 });
 
 test("a cluster starts at the newest level that all founders read", async () => {
@@ -187,8 +189,8 @@ test("a build that cannot read the formats of the cluster reports that and does 
   await nodes.time.advance(500);
 
   expect(nodes.joined.has("n3")).toBe(false);
-  expect(nodes.waiting.get("n3")).toBe(
-    "this build supports cluster versions up to 6, but the cluster is at 7: run a newer build",
+  expect(nodes.waiting.get("n3")).toMatchInlineSnapshot(
+    `"this build supports cluster versions up to 6, but the cluster is at 7: run a newer build"`,
   );
 });
 
@@ -200,7 +202,7 @@ test("no cluster is created while one node does not respond, and the others name
   await nodes.time.advance(60_000);
 
   expect(clusters(nodes)).toEqual([undefined, undefined, undefined]);
-  expect(nodes.waiting.get("n1")).toContain("n3 (n3:2380)");
+  expect(nodes.waiting.get("n1")).toContain("n3:2380");
 
   nodes.start("n3");
   await nodes.time.advance(500);
@@ -222,7 +224,9 @@ test("two wiped nodes of three create no new cluster, whether the third answers 
   nodes.start("n3");
   await nodes.time.advance(60_000);
   expect(clusters(nodes)).toEqual([undefined, undefined, cluster]);
-  expect(nodes.waiting.get("n1")).toContain("with a different store");
+  expect(nodes.waiting.get("n1")).toMatchInlineSnapshot(
+    `"cluster 218ab629d6651 has n1 registered with a different store: the local store is empty, so this node will not vote or serve until it is admitted"`,
+  );
 });
 
 test("a founder that does not know of its cluster learns it from another founder", async () => {
@@ -268,7 +272,9 @@ test("an uninitialized node also contacts members that its file does not contain
   nodes.requested.clear();
   await nodes.time.advance(500);
 
-  expect(nodes.waiting.get("n3")).toContain("has n3 registered with a different store");
+  expect(nodes.waiting.get("n3")).toMatchInlineSnapshot(
+    `"cluster 218ab629d6651 has n3 registered with a different store: the local store is empty, so this node will not vote or serve until it is admitted"`,
+  );
   expect(nodes.requested).toContain("n4:2380");
 });
 
@@ -307,5 +313,7 @@ test("a node names a peer of an earlier build, and forms no cluster", async () =
   await nodes.time.advance(500);
 
   expect(nodes.joined.size).toBe(0);
-  expect(nodes.waiting.get("n1")).toContain("n3 is from an earlier build");
+  expect(nodes.waiting.get("n1")).toMatchInlineSnapshot(
+    `"n3 is from an earlier build of Holdfast, whose formats this build cannot read. To migrate the data, run it, start a new cluster with empty directories and different ports, and copy the keys with holdfast cluster import etcd://HOST:PORT"`,
+  );
 });

@@ -165,7 +165,9 @@ test("the uncommitted entries of a leader count against the budget of its node",
   await time.until(Promise.allSettled([first, second]));
 
   await expect(first).resolves.toHaveLength(1);
-  await expect(second).rejects.toThrow("too many uncommitted entries");
+  await expect(second).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[OverloadedError: the leader has too many uncommitted entries, or is throttling writes while a member catches up]`,
+  );
 });
 
 describe("a replica whose data needs more memory than its node has", () => {
@@ -189,7 +191,9 @@ describe("a replica whose data needs more memory than its node has", () => {
 
     const { replica, network } = await replicaOn(disk, time, new NodeBudgets(time, small), small);
 
-    await expect(time.until(replica.start(network))).rejects.toThrow("20 leases and sessions, but");
+    await expect(time.until(replica.start(network))).rejects.toThrowErrorMatchingInlineSnapshot(
+      `[TooLittleMemoryError: the node has enough memory for 20 leases and sessions, but a keyspace has more: raise its container limit or limits.memoryBytes]`,
+    );
   });
 
   test.for([
@@ -208,7 +212,7 @@ describe("a replica whose data needs more memory than its node has", () => {
       await propose(before);
       const { revision } = replica.status();
 
-      await expect(propose([large])).rejects.toThrow("an earlier one needs");
+      await expect(propose([large])).rejects.toThrowErrorMatchingSnapshot();
       expect(replica.status()).toMatchObject({ role: "stopped", revision });
 
       await time.until(replica.stop());

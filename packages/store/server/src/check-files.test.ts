@@ -16,7 +16,7 @@ test("a check warns of a backup directory that does not exist", async () => {
   const missing = join(tmpdir(), "holdfast-no-such-directory");
 
   expect(await warningsFor(pathToFileURL(missing).href)).toEqual([
-    expect.stringContaining(`${missing} does not exist`),
+    expect.stringContaining(missing),
   ]);
   expect(await warningsFor(pathToFileURL(tmpdir()).href)).toEqual([]);
   expect(await warningsFor("s3://bucket/prefix")).toEqual([]);

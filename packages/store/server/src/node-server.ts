@@ -333,16 +333,21 @@ export function logOpenAccess(
   { enableFaults }: Pick<StartOptions, "enableFaults">,
   logger: Logger,
 ): void {
-  const log = (address: string, message: string): void =>
-    logger[isLoopbackAddress(address) ? "info" : "warn"]({}, message);
+  const log = (address: string, code: string, message: string): void =>
+    logger[isLoopbackAddress(address) ? "info" : "warn"]({ code }, message);
   if (config.tls.peer?.trustedCaFile === undefined) {
     log(
       listen.peer,
+      "peers-not-authenticated",
       "peers are not authenticated: any process that can connect to the peer port can impersonate a member; see tls.peer in the cluster file",
     );
   }
   if (enableFaults) {
-    log(listen.client, "fault injection is enabled: any client can inject faults into this node");
+    log(
+      listen.client,
+      "fault-injection-enabled",
+      "fault injection is enabled: any client can inject faults into this node",
+    );
   }
 }
 

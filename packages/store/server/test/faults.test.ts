@@ -15,7 +15,7 @@ function faultService(supervisor?: NodeSupervisor) {
   const ignore = (): void => undefined;
   const logger: Logger = {
     error: ignore,
-    warn: (_fields, message) => warnings.push(message),
+    warn: ({ code }) => warnings.push(String(code)),
     info: ignore,
     debug: ignore,
     child: () => logger,
@@ -67,7 +67,7 @@ test("PUT replaces all faults, GET returns them, DELETE ends them, and each chan
   expect((await request("GET")).body).toMatchObject({ links });
   expect(await request("DELETE")).toEqual({ status: 200, body: NOTHING });
   expect((await request("GET")).body).toEqual(NOTHING);
-  expect(warnings).toEqual(["faults injected", "faults injected", "injected faults cleared"]);
+  expect(warnings).toEqual(["faults-injected", "faults-injected", "injected-faults-cleared"]);
 });
 
 test("only web pages of the cluster's own nodes may inject faults", async () => {
@@ -96,10 +96,11 @@ test("only web pages of the cluster's own nodes may inject faults", async () => 
   // The owner of a name can let it point to the user's machine.
   expect(await statusFor(`http://example.com:${port}`, `example.com:${port}`)).toBe(403);
   const refused = await fetch(`${url}/faults`, { headers: { origin: "http://example.com" } });
-  expect(await refused.json()).toEqual({
-    error:
-      "this web page is not allowed to inject faults. Use the console, or a non-browser client",
-  });
+  expect(await refused.json()).toMatchInlineSnapshot(`
+    {
+      "error": "this web page is not allowed to inject faults. Use the console, or a non-browser client",
+    }
+  `);
 });
 
 test("the process of any supervised node can be killed, and started again", async () => {
@@ -120,14 +121,24 @@ test("the process of any supervised node can be killed, and started again", asyn
   expect((await request("GET", "")).body).toEqual({ nodes: ["n1", "n2"] });
   expect((await request("PUT", "/n2", '{"state": "killed", "forMs": 900}')).status).toBe(200);
   expect((await request("DELETE", "/n2")).status).toBe(200);
-  expect(await request("PUT", "/n3", '{"state": "killed"}')).toEqual({
-    status: 400,
-    body: { error: 'faults: expected one of n1, n2, found "n3"\nNothing was changed' },
-  });
-  expect(await request("PUT", "/n2", '{"state": "slow"}')).toEqual({
-    status: 400,
-    body: { error: expect.stringContaining("state: expected killed or paused") },
-  });
+  expect(await request("PUT", "/n3", '{"state": "killed"}')).toMatchInlineSnapshot(`
+    {
+      "body": {
+        "error": "faults: expected one of n1, n2, found "n3"
+    Nothing was changed",
+      },
+      "status": 400,
+    }
+  `);
+  expect(await request("PUT", "/n2", '{"state": "slow"}')).toMatchInlineSnapshot(`
+    {
+      "body": {
+        "error": "faults:1: state: expected killed or paused, found "slow"
+    Nothing was changed",
+      },
+      "status": 400,
+    }
+  `);
   expect(changes).toEqual([
     ["n2", { state: "killed", forMs: 900 }],
     ["n2", undefined],
@@ -138,7 +149,9 @@ test("without a supervisor, no process can be killed", async () => {
   const { faults } = faultService();
 
   expect(faults.supervised).toEqual([]);
-  expect(() => faults.setProcess("n1", '{"state": "killed"}')).toThrow("holdfast up");
+  expect(() => faults.setProcess("n1", '{"state": "killed"}')).toThrowErrorMatchingInlineSnapshot(
+    `[ConfigError: faults: expected nodes started by \`holdfast up --enable-faults\`; only their processes can be killed or paused, found "n1"]`,
+  );
 });
 
 test("invalid faults are rejected with the reason, and change nothing", async () => {
@@ -148,15 +161,20 @@ test("invalid faults are rejected with the reason, and change nothing", async ()
   const unknownField = await request("PUT", '{"disk": {"slow": true}}');
   const unknownMember = await put({ links: { n4: {} } });
 
-  expect(unknownField).toEqual({
-    status: 400,
-    body: {
-      error:
-        'faults:1: disk.slow: expected only the fields delayMs, stalled, full, failing, found "slow"\nNothing was changed',
-    },
-  });
+  expect(unknownField).toMatchInlineSnapshot(`
+    {
+      "body": {
+        "error": "faults:1: disk.slow: expected only the fields delayMs, stalled, full, failing, found "slow"
+    Nothing was changed",
+      },
+      "status": 400,
+    }
+  `);
   expect(unknownMember.status).toBe(400);
-  expect(unknownMember.body["error"]).toContain("expected the name of another member: n2, n3 or *");
+  expect(unknownMember.body["error"]).toMatchInlineSnapshot(`
+    "faults: links.n4: expected the name of another member: n2, n3 or *, found "n4"
+    Nothing was changed"
+  `);
   expect((await request("GET")).body).toMatchObject({ clockOffsetMs: 5_000 });
 });
 
@@ -202,7 +220,9 @@ test("a full disk accepts writes only to the space that a file has; a stalled on
   expect(await files.freeBytes()).toBe(0);
 
   faults.replace('{"disk": {"failing": true}}');
-  await expect(file.sync()).rejects.toThrow("log cannot be used: disk I/O error");
+  await expect(file.sync()).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[FilesUnusableError: log cannot be used: disk I/O error. Keep the data directory, fix the cause, and restart]`,
+  );
 
   faults.replace('{"disk": {"stalled": true}}');
   const stalled = file.writeAt(8, new Uint8Array(8));

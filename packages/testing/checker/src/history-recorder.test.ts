@@ -99,6 +99,8 @@ test("a full history rejects the next call before it is made", async () => {
     () => ({}),
   );
 
-  await expect(next).rejects.toThrow("the history is full: it has 1 operations");
+  await expect(next).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[Error: the history is full: it has 1 operations; make fewer calls or raise operationsMax]`,
+  );
   expect(calls).toBe(0);
 });

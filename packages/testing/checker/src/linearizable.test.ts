@@ -164,20 +164,18 @@ test("a counterexample names the impossible operation and the longest legal orde
 
   const verdict = checkLinearizable(registerModel, history);
 
-  expect(explain(verdict)).toBe(
-    [
-      `not linearizable: 5 operations, 1 partition, ${verdict.steps} steps`,
-      "5 operations; those that returned before time 70 have a legal order:",
-      "  initially: unset",
-      "  10 – 20  client w4  write 4  ⇒ 4",
-      "  15 – 30  client r   read → 4  ⇒ 4",
-      "  40 – 50  client w5  write 5  ⇒ 5",
-      "  45 – ?   client w6  write 6 → ?  ⇒ 6",
-      "but no order explains the result of this operation:",
-      "  60 – 70  client r   read → 4",
-      "  impossible in each state it could have found: 6 | 5",
-    ].join("\n"),
-  );
+  expect(explain(verdict)).toMatchInlineSnapshot(`
+    "not linearizable: 5 operations, 1 partition, 12 steps
+    5 operations; those that returned before time 70 have a legal order:
+      initially: unset
+      10 – 20  client w4  write 4  ⇒ 4
+      15 – 30  client r   read → 4  ⇒ 4
+      40 – 50  client w5  write 5  ⇒ 5
+      45 – ?   client w6  write 6 → ?  ⇒ 6
+    but no order explains the result of this operation:
+      60 – 70  client r   read → 4
+      impossible in each state it could have found: 6 | 5"
+  `);
 });
 
 /**
@@ -255,7 +253,9 @@ describe("the budget", () => {
 });
 
 test("rejects a return before the call", () => {
-  expect(() => checkLinearizable(registerModel, [write(1, 5, 4)])).toThrow(
-    /must return after its call/,
+  expect(() =>
+    checkLinearizable(registerModel, [write(1, 5, 4)]),
+  ).toThrowErrorMatchingInlineSnapshot(
+    `[InvariantViolation: : an operation must return after its call]`,
   );
 });

@@ -36,41 +36,33 @@ describe("accepts revisions that respect real time:", () => {
 });
 
 describe("rejects revisions that contradict real time:", () => {
-  test.each<readonly [string, string, readonly RevisionObservation[]]>([
-    [
-      "a shared revision",
-      "share",
-      [observation("change", 2, [0, 9]), observation("change", 2, [1, 9])],
-    ],
+  test.each<readonly [string, readonly RevisionObservation[]]>([
+    ["a shared revision", [observation("change", 2, [0, 9]), observation("change", 2, [1, 9])]],
     [
       "a change with a lower revision than an earlier one",
-      "change",
       [observation("change", 3, [0, 1]), observation("change", 2, [2, 3])],
     ],
     [
       "a change at the revision of an earlier read",
-      "change",
       [observation("read", 3, [0, 1]), observation("change", 3, [2, 3])],
     ],
-    ["a stale read", "read", [observation("change", 3, [0, 1]), observation("read", 2, [2, 3])]],
+    ["a stale read", [observation("change", 3, [0, 1]), observation("read", 2, [2, 3])]],
     [
       "a read with a lower revision than an earlier one",
-      "read",
       [observation("read", 3, [0, 1]), observation("read", 2, [2, 3])],
     ],
     [
       "a read with a lower revision than one of several overlapping changes",
-      "read",
       [
         observation("change", 5, [0, 3]),
         observation("change", 4, [1, 9]),
         observation("read", 4, [4, 5]),
       ],
     ],
-  ])("%s", (_what, word, observations) => {
+  ])("%s", (_what, observations) => {
     const violation = findRevisionViolation([...observations].reverse());
 
-    expect(violation?.rule).toContain(word);
-    expect(violation && explainRevisionViolation(violation)).toContain("contradict");
+    expect(violation).toBeDefined();
+    expect(violation && explainRevisionViolation(violation)).toMatchSnapshot();
   });
 });

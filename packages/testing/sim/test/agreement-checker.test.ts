@@ -15,7 +15,9 @@ test("two leaders of one term violate I1, even if one steps down at once", () =>
   agreement.checkStatus("n1", status("leader", 3, 1));
 
   expect(agreement.elections).toBe(2);
-  expect(() => agreement.checkStatus("n2", status("leader", 3, 2))).toThrow(
-    /leads term 3, which member 1 led before/,
+  expect(() =>
+    agreement.checkStatus("n2", status("leader", 3, 2)),
+  ).toThrowErrorMatchingInlineSnapshot(
+    `[Violation: I1: n2 (member 2) leads term 3, which member 1 led before]`,
   );
 });

@@ -65,7 +65,7 @@ test.for([-MONTH_MS, MONTH_MS])(
     await write();
 
     expect(await restore(good.time)).toBe(good.revision);
-    expect(await restore(during.time)).toContain("Use --revision");
+    expect(await restore(during.time)).toContain("--revision");
     expect(await restore(later.time)).toBe(later.revision);
   },
 );
@@ -94,10 +94,7 @@ test.for(CASES)(
     const writes = [await write(), await write()];
     const check = async () => {
       for (const { revision, time } of writes)
-        expect(await restore(time)).toBeOneOf([
-          revision,
-          expect.stringContaining("Use --revision"),
-        ]);
+        expect(await restore(time)).toBeOneOf([revision, expect.stringContaining("--revision")]);
     };
 
     await setClock(ms);
@@ -147,8 +144,8 @@ test("the plan of a recovery names the later writes of the backup", async () => 
   const planning = survivor.process?.node?.recovery.plan(lost.map(({ name }) => name));
   const plan = await scenario.call(Promise.resolve(planning));
 
-  expect(plan?.keyspaces[0]?.problems.join()).toContain(
-    `--revision ${revision} --prefix '' --dry-run`,
+  expect(plan?.keyspaces[0]?.problems.join().split(" ")).toEqual(
+    expect.arrayContaining(["--revision", `${revision}`, "--prefix", "''"]),
   );
 });
 

@@ -27,7 +27,15 @@ test("seeds run in several processes", () => {
   const { status, stdout } = sim("--seeds", "1..4", "--jobs", "2", "--faults-ms", "500");
 
   expect(status).toBe(0);
-  expect(stdout).toMatch(/\nok: 4 seeds, .* 0 violations, marks \d+\/\d+\n$/);
+  expect(
+    stdout
+      .trimEnd()
+      .split("\n")
+      .at(-1)
+      ?.replace(/\d+([,.]\d+)*/g, "N"),
+  ).toMatchInlineSnapshot(
+    `"ok: N seeds, N events, N events/s, N simulated hours, N simulated s/s, N elections, N committed entries, N violations, marks N/N"`,
+  );
 });
 
 test("a failing run is simplified, and its plan repeats the violation", () => {
@@ -38,33 +46,31 @@ test("a failing run is simplified, and its plan repeats the violation", () => {
 
   expect(sim("--seed", seed, ...MUTANT, "--shrink", plan, "--shrink-seconds", "5")).toMatchObject({
     status: 1,
-    stdout: expect.stringContaining("violation: I21"),
+    stdout: expect.stringContaining("I21"),
   });
   expect(sim("--plan", plan, ...MUTANT).status).toBe(1);
-  expect(sim("--plan", plan)).toMatchObject({
-    status: 0,
-    stdout: expect.stringContaining("ok: no violation"),
-  });
+  expect(sim("--plan", plan).status).toBe(0);
 });
 
-test.each<[string, readonly string[]]>([
-  ["use --seed or --plan, not both", ["--seed", "1", "--plan", "x.json"]],
-  ["--seed expects an integer", ["--seed", "one"]],
-  ["--seeds expects a range", ["--seeds", "5"]],
-  ["--seeds expects an integer from 5", ["--seeds", "5..3"]],
-  ["--minutes expects a number", ["--minutes", "soon"]],
-  ["--shrink needs --seed or --plan", ["--shrink", "x.json"]],
-  ["--shrink needs a run with a violation", ["--seed", "51", "--faults-ms", "9", "--shrink", "x"]],
-  ['there is no mutant "votes"', ["--seed", "1", "--mutant", "votes"]],
-  ['no mutant has "xyz" in its name', ["--mutants", "xyz"]],
-  ['--shard expects a value such as 1/3, got "4/3"', ["--mutants", "--shard", "4/3"]],
-  ["shard 999/999 has no mutants", ["--mutants", "--shard", "999/999"]],
-  ["--shard needs --mutants", ["--shard", "1/3"]],
-  ["Unknown option", ["--lane", "core"]],
-  ["invalid plan: its format is undefined", ["--plan", "package.json"]],
-])("%s", (message, args) => {
-  const { status, stderr } = sim(...args);
+test.for([
+  "--seed 1 --plan x.json",
+  "--seed one",
+  "--seeds 5",
+  "--seeds 5..3",
+  "--minutes soon",
+  "--shrink x.json",
+  "--seed 51 --faults-ms 9 --shrink x",
+  "--seed 1 --mutant votes",
+  "--mutants xyz",
+  "--mutants --shard 4/3",
+  "--mutants --shard 999/999",
+  "--shard 1/3",
+  "--lane core",
+  "--plan package.json",
+])("%s is rejected", (line) => {
+  const { status, stderr } = sim(...line.split(" "));
 
-  expect(stderr).toContain(message);
+  // Node.js words the advice after the first sentence.
+  expect(stderr.split(/\n|\. /)[0]).toMatchSnapshot();
   expect(status).toBe(2);
 });

@@ -27,7 +27,7 @@ test("the focus of a mutant overrides only the options that it contains", () => 
 test("a mutant whose code does not occur is refused", () => {
   const mutant = { ...MUTANTS[0], code: "missing code", instead: "" } as (typeof MUTANTS)[0];
 
-  expect(() => mutated("some source", mutant)).toThrow(/occurs 0 times in .*, not once/);
+  expect(() => mutated("some source", mutant)).toThrow(mutant.file);
 });
 
 test("names are unique", () => {

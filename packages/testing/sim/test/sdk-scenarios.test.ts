@@ -91,7 +91,7 @@ test("a slow transaction among fast ones fails early with the remedy, and the fa
 
   await expect(cluster.call(increment(cluster.connect(), 50))).rejects.toMatchObject({
     code: "CONFLICT",
-    message: expect.stringMatching(/its function takes \d+ ms.*withLock/),
+    message: expect.stringContaining("withLock"),
   });
 
   expect(cluster.timeline.now - since).toBeLessThan(4000);

@@ -9,7 +9,9 @@ test("the first event has the revision after the start", () => {
   watch.started(7);
 
   expect(watch.revision).toBe(7);
-  expect(() => watch.received(put(9))).toThrow("received revision 9 after revision 7");
+  expect(() => watch.received(put(9))).toThrowErrorMatchingInlineSnapshot(
+    `[Violation: I23: one received revision 9 after revision 7]`,
+  );
 });
 
 test("events may arrive before the start is known", () => {
@@ -26,6 +28,10 @@ test("all watches receive the same events once and in order", () => {
   for (const revision of [2, 3, 4]) one.received(put(revision));
   other.received(put(3, "y"));
 
-  expect(() => other.received(put(4))).toThrow('for revision 3, another watch "put k x"');
-  expect(() => one.received(put(3))).toThrow("received revision 3 after revision 4");
+  expect(() => other.received(put(4))).toThrowErrorMatchingInlineSnapshot(
+    `[Violation: I24: other received "put k y" for revision 3, another watch "put k x"]`,
+  );
+  expect(() => one.received(put(3))).toThrowErrorMatchingInlineSnapshot(
+    `[Violation: I23: one received revision 3 after revision 4]`,
+  );
 });

@@ -20,7 +20,8 @@ test("repeats a condition that throws, and reports its last error", async () => 
     { within: 60, what: "the impossible" },
   );
 
-  await expect(failing).rejects.toThrow(/^the impossible did not hold within 60 ms: try \d+$/);
+  await expect(failing).rejects.toThrow(/try \d+/);
+  await expect(failing).rejects.toThrow("the impossible");
   expect(tries).toBeGreaterThan(1);
 });
 

@@ -160,7 +160,10 @@ export class PeerLink {
     if (now < this.#dropLogAt) return;
     this.#dropLogAt = now + DROP_LOG_MS;
     const { messagesDropped } = this.#counters;
-    this.#deps.logger.warn({ dropped, messagesDropped }, "peer queue full; messages dropped");
+    this.#deps.logger.warn(
+      { code: "peer-queue-full-messages", dropped, messagesDropped },
+      "peer queue full; messages dropped",
+    );
   }
 
   /**
@@ -306,7 +309,7 @@ export class PeerLink {
     this.#lastReport = undefined;
     this.#counters.connections += 1;
     this.#warnOfTimings(peer);
-    this.#deps.logger.info({ bootId: peer.bootId }, "peer connected");
+    this.#deps.logger.info({ code: "peer-connected", bootId: peer.bootId }, "peer connected");
     this.#deps.events.connected(this.#profile.id, peer, this.address);
   }
 
@@ -371,7 +374,8 @@ export class PeerLink {
     const report = dialReport({ reason, mayBeStarting, lastReport: this.#lastReport });
     if (report === undefined) return;
     this.#lastReport = report;
-    if (report.level === "info") logger.info({ reason }, "waiting for peer");
+    if (report.level === "info")
+      logger.info({ code: "waiting-for-peer", reason }, "waiting for peer");
     else logger.warn({ event: "connection", reason }, "peer is not connected");
   }
 

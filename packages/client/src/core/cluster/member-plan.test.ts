@@ -58,13 +58,16 @@ test.each([
 });
 
 test.each([
-  ["ABCde", "ABCDE", { down: "e" }, "no connection to e"],
-  ["ABCDE", "ABC", { down: "a" }, "no connection to a"],
-  ["ABCd", "ABC", { shop: "ABD", drained: "d" }, "d still hosts replicas of shop"],
-  ["abcXYZ", "abcXYZ", { shop: "ABCxyz" }, "the replicas of shop are not in place"],
-  ["ABCxyz", "ABCxyz", { shop: "ABCxy" }, "the replicas of shop are not in place"],
-])("the change from %s to %s with %o waits: %s", (from, to, given, reason) => {
-  expect(nextMemberStep(file(to), cluster(from, given))).toEqual({ kind: "wait", reason });
+  ["ABCde", "ABCDE", { down: "e" }],
+  ["ABCDE", "ABC", { down: "a" }],
+  ["ABCd", "ABC", { shop: "ABD", drained: "d" }],
+  ["abcXYZ", "abcXYZ", { shop: "ABCxyz" }],
+  ["ABCxyz", "ABCxyz", { shop: "ABCxy" }],
+])("the change from %s to %s with %o waits", (from, to, given) => {
+  const step = nextMemberStep(file(to), cluster(from, given));
+
+  expect(step.kind).toBe("wait");
+  expect(step).toMatchSnapshot();
 });
 
 test("waiting for an unjoined node explains how a removed node rejoins", () => {
@@ -72,7 +75,8 @@ test("waiting for an unjoined node explains how a removed node rejoins", () => {
   const members = state.members.map((one) => ({ ...one, isStarted: one.isConnected }));
 
   expect(nextMemberStep(file("AB"), { ...state, members })).toMatchObject({
-    reason: expect.stringMatching(/waiting for b to join.*--rejoin/),
+    kind: "wait",
+    reason: expect.stringContaining("--rejoin"),
   });
 });
 
@@ -91,15 +95,17 @@ test.each([
 });
 
 test("a file is rejected if a keyspace would lose a voter", () => {
-  expect(() => planMembers(file("ABCxy"), cluster("ABCDE", { shop: "ABCDE" }))).toThrow(
-    '"shop" requires 5 nodes for its voters, but the file leaves 3',
+  expect(() =>
+    planMembers(file("ABCxy"), cluster("ABCDE", { shop: "ABCDE" })),
+  ).toThrowErrorMatchingInlineSnapshot(
+    `[RequestError: keyspace "shop" requires 5 nodes for its voters, but the file leaves 3 (a, b, c): keep more nodes]`,
   );
 });
 
 test.each([{ peer: "other" }, { region: "north" }])("a member with %o is rejected", (change) => {
   const wanted = file("ABC").map((node) => ({ ...node, ...change }));
 
-  expect(() => planMembers(wanted, cluster("ABC"))).toThrow("first restart a");
+  expect(() => planMembers(wanted, cluster("ABC"))).toThrowErrorMatchingSnapshot();
 });
 
 test("a node that is down leaves before its replicas have moved, unless a keyspace needs it", () => {

@@ -119,21 +119,24 @@ function voters(...zones: readonly string[]): readonly ToleranceMember[] {
 }
 
 test.each([
-  { what: "three zones", members: voters("a", "b", "c"), warnings: [] },
-  { what: "no zones", members: voters("", "", ""), warnings: [] },
-  { what: "one node", members: voters("a"), warnings: [] },
-  {
-    what: "an even number of voters",
-    members: voters("", "", "", ""),
-    warnings: [expect.stringMatching(/^4 voters tolerate no more failures than 3/)],
-  },
-  {
-    what: "two voters of three in one zone",
-    members: voters("a", "b", "b"),
-    warnings: [expect.stringMatching(/^zone b has 2 of 3 voters, so writes stop if it fails/)],
-  },
-])("warnings for $what", ({ members, warnings }) => {
-  expect(faultTolerance(members).warnings).toEqual(warnings);
+  { what: "three zones", members: voters("a", "b", "c") },
+  { what: "no zones", members: voters("", "", "") },
+  { what: "one node", members: voters("a") },
+])("no warning for $what", ({ members }) => {
+  expect(faultTolerance(members).warnings).toEqual([]);
+});
+
+test("warnings for an even number of voters, and for two of three in one zone", () => {
+  expect(faultTolerance(voters("", "", "", "")).warnings).toMatchInlineSnapshot(`
+    [
+      "4 voters tolerate no more failures than 3: add a voter, or remove one",
+    ]
+  `);
+  expect(faultTolerance(voters("a", "b", "b")).warnings).toMatchInlineSnapshot(`
+    [
+      "zone b has 2 of 3 voters, so writes stop if it fails: spread the voters over at least three zones",
+    ]
+  `);
 });
 
 test("the member list shows who votes, even during a joint change", () => {

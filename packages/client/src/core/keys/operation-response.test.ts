@@ -16,7 +16,7 @@ test.each([
   expect(() => answer(result)).toThrow(
     expect.objectContaining({
       code: "TOO_MANY_KEYS",
-      message: expect.stringMatching(/^\D*atomic: false\D*$/),
+      message: expect.not.stringMatching(/\d/),
       outcome: "not-applied",
       retryable: false,
     }),

@@ -135,8 +135,8 @@ describe("calls without a reply", () => {
     await time.pass(301);
 
     expect(write.error).toMatchObject({ code: "TIMEOUT", outcome: "not-applied" });
-    expect(write.error?.message).toMatch(
-      /n1:2379: connection refused; n2:2379: connection refused; n3:2379: connection refused/,
+    expect(write.error?.message).toMatchInlineSnapshot(
+      `"no response within 300 ms: n1:2379: connection refused; n2:2379: connection refused; n3:2379: connection refused"`,
     );
   });
 

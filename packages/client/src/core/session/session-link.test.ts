@@ -45,8 +45,9 @@ test("open() fails at its deadline with each address's reason if no node is reac
   await time.pass(1001);
 
   expect(opened.error).toMatchObject({ code: "TIMEOUT", outcome: "not-applied" });
-  expect(opened.error?.message).toMatch(/n1:2379: connection refused/);
-  expect(opened.error?.message).toMatch(/n2:2379: connection refused/);
+  expect(opened.error?.message).toMatchInlineSnapshot(
+    `"no response within 1000 ms: n1:2379: connection refused; n2:2379: connection refused"`,
+  );
 });
 
 test("open() fails immediately if every node rejects with a non-retryable error, and retries otherwise", async () => {

@@ -1,11 +1,14 @@
 import { expect, test } from "vitest";
 import { ageNote } from "./get.ts";
 
-test.each([
-  { age: 1, says: /^$/ },
-  { age: 2000, says: /^$/ },
-  { age: 14_200, says: /may be stale by 14 s/ },
-  { age: undefined, says: /its age is unknown/ },
-])("a serializable read whose data may be $age ms old", ({ age, says }) => {
-  expect(ageNote(age)).toMatch(says);
+test("a serializable read gets a note if its data may be old", () => {
+  expect([1, 2000].map(ageNote)).toEqual(["", ""]);
+  expect([14_200, undefined].map(ageNote)).toMatchInlineSnapshot(`
+    [
+      "note: the data may be stale by 14 s: the node has lost contact with the leader
+    ",
+      "note: the data may be stale: its age is unknown
+    ",
+    ]
+  `);
 });

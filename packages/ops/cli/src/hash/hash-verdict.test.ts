@@ -8,46 +8,17 @@ function up(given: { hash?: number; revision?: number; compactRevision?: number 
 const down: HashReply = { kind: "down", endpoint: "n", reason: "refused" };
 
 test.each([
-  {
-    answers: [up({}), up({}), up({})],
-    state: "agree",
-    sentence: "AGREE: 3 nodes have identical data up to revision 9",
-  },
-  {
-    answers: [up({}), up({ hash: 8 }), up({})],
-    state: "differ",
-    sentence: "DIFFER: nodes have different data at the same revision",
-  },
-  {
-    answers: [up({}), up({ hash: 8, compactRevision: 4 })],
-    state: "unclear",
-    sentence: "UNCLEAR: the nodes had different compact revisions; rerun the command",
-  },
-  {
-    answers: [up({}), down, up({})],
-    state: "unclear",
-    sentence: "UNCLEAR: 2 of 3 nodes responded, and their data matches",
-  },
-  {
-    answers: [up({}), up({ hash: 8 }), down],
-    state: "differ",
-    sentence: "DIFFER: nodes have different data at the same revision",
-  },
-  {
-    answers: [up({})],
-    state: "unclear",
-    sentence: "UNCLEAR: there is only one node, so nothing to compare",
-  },
-  {
-    answers: [up({}), up({ hash: 8, compactRevision: 4 }), down],
-    state: "unclear",
-    sentence: "UNCLEAR: 2 of 3 nodes responded",
-  },
-  {
-    answers: [down, down],
-    state: "unclear",
-    sentence: "UNCLEAR: 0 of 2 nodes responded",
-  },
-])("$sentence", ({ answers, state, sentence }) => {
-  expect(hashVerdict(answers)).toEqual({ state, sentence });
+  { answers: [up({}), up({}), up({})], state: "agree" },
+  { answers: [up({}), up({ hash: 8 }), up({})], state: "differ" },
+  { answers: [up({}), up({ hash: 8, compactRevision: 4 })], state: "unclear" },
+  { answers: [up({}), down, up({})], state: "unclear" },
+  { answers: [up({}), up({ hash: 8 }), down], state: "differ" },
+  { answers: [up({})], state: "unclear" },
+  { answers: [up({}), up({ hash: 8, compactRevision: 4 }), down], state: "unclear" },
+  { answers: [down, down], state: "unclear" },
+])("case %#: $state", ({ answers, state }) => {
+  const verdict = hashVerdict(answers);
+
+  expect(verdict.state).toBe(state);
+  expect(verdict.sentence).toMatchSnapshot();
 });

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { LINE_BYTES_MAX, readRecords } from "./read-records.ts";
+import { readRecords } from "./read-records.ts";
 
 async function read(...chunks: readonly (string | Buffer)[]) {
   const records = [];
@@ -20,37 +20,35 @@ test("accepts a BOM, CRLF, blank lines and a missing final newline", async () =>
   ]);
 });
 
-test.for<readonly [string | Buffer, string]>([
-  ['{"key":"a","value":"1"', "invalid JSON"],
-  ["[]", "expected an object"],
-  ['{"key":"a"}', '"value" must be a string'],
-  ['{"key":"a","value":1}', '"value" must be a string'],
-  ['{"key":"","value":"1"}', '"key" must not be empty'],
-  ['{"key":"a","value":"1","ttl":5}', 'unknown field "ttl"'],
-  ['{"key":"a","value":"1","ttlSeconds":0}', '"ttlSeconds" must be an integer'],
-  ['{"key":"a","value":{"base64":"a b"}}', '"value" is not padded base64'],
-  ['{"key":"\\ud800","value":""}', '"key" contains an unpaired surrogate'],
-  [Buffer.from("\ufeff{}", "utf16le"), "not UTF-8"],
-])("rejects %s with its line number", async ([line, reason]) => {
-  await expect(read('{"key":"a","value":"1"}\n', line)).rejects.toThrow(`line 2: ${reason}`);
+/** Omits the words of `JSON.parse`, which differ between versions of Node.js. */
+const rejectionOf = (...pieces: readonly (string | Buffer)[]) =>
+  read(...pieces).catch((failure) => String(failure).replace(/(?<=JSON): .*/, ""));
+
+test.for([
+  '{"key":"a","value":"1"',
+  "[]",
+  '{"key":"a"}',
+  '{"key":"a","value":1}',
+  '{"key":"","value":"1"}',
+  '{"key":"a","value":"1","ttl":5}',
+  '{"key":"a","value":"1","ttlSeconds":0}',
+  '{"key":"a","value":{"base64":"a b"}}',
+  '{"key":"\\ud800","value":""}',
+  Buffer.from("\ufeff{}", "utf16le"),
+])("rejects line %# with its number", async (line) => {
+  expect(await rejectionOf('{"key":"a","value":"1"}\n', line)).toMatchSnapshot();
 });
 
 test.for([
-  [
-    '[{"key":"a","flags":0,"value":"MQ=="},{"key":"b","value":"x"}]',
-    'entry 2: "value" is not padded base64',
-  ],
-  ['[{"key":"a","value":"","namespace":"n"}]', 'entry 1: unknown field "namespace"'],
-  [
-    '{"header":{"cluster_id":1},"kvs":[{"key":"","value":"MQ=="}]}',
-    'entry 1: "key" must not be empty',
-  ],
-  ['{"header":{},"kvs":[{"key":"a","value":"1"}],"more":true}', "has omitted keys"],
-  ['{"header":{},"kvs":[{"key":"a","value":""}]}', "all values are empty"],
-  ['{"header":{},"deleted":"1","prev_kvs":[]}', 'unknown field "deleted"'],
-  ['{"header":{},"kvs":[', "the file: invalid JSON"],
-])("rejects the document %s", async ([text = "", reason]) => {
-  await expect(read(...text)).rejects.toThrow(reason);
+  '[{"key":"a","flags":0,"value":"MQ=="},{"key":"b","value":"x"}]',
+  '[{"key":"a","value":"","namespace":"n"}]',
+  '{"header":{"cluster_id":1},"kvs":[{"key":"","value":"MQ=="}]}',
+  '{"header":{},"kvs":[{"key":"a","value":"1"}],"more":true}',
+  '{"header":{},"kvs":[{"key":"a","value":""}]}',
+  '{"header":{},"deleted":"1","prev_kvs":[]}',
+  '{"header":{},"kvs":[',
+])("rejects the document %s", async (text) => {
+  expect(await rejectionOf(...text)).toMatchSnapshot();
 });
 
 test("rejects an endless line", async () => {
@@ -59,7 +57,7 @@ test("rejects an endless line", async () => {
     while (true) yield spaces;
   }
 
-  await expect(readRecords(endless()).next()).rejects.toThrow(
-    `line 1: longer than ${LINE_BYTES_MAX} bytes`,
+  await expect(readRecords(endless()).next()).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[MalformedFileError: line 1: longer than 67108864 bytes]`,
   );
 });

@@ -42,14 +42,17 @@ test("a name has priority over an equal id", () => {
 });
 
 test("the error for an unknown member lists the members, and those without a name by their address", () => {
-  expect(() => findMember(MEMBERS.slice(0, 3), "n9")).toThrow(
-    "member n9 not found\nmembers: n1 (abc1), n2 (abc2), 10.0.0.16:2380 (10)",
-  );
+  expect(() => findMember(MEMBERS.slice(0, 3), "n9")).toThrowErrorMatchingInlineSnapshot(`
+    [MemberNotFoundError: member n9 not found
+    members: n1 (abc1), n2 (abc2), 10.0.0.16:2380 (10)]
+  `);
 });
 
 test("two members with the same name have to be given by their ids", () => {
   const members = [member(1, "n1"), member(2, "n1", { becomesVoter: true, replaces: 1 })];
 
-  expect(() => findMember(members, "n1")).toThrow("n1 matches n1 (1) and n1 (2): use the id");
+  expect(() => findMember(members, "n1")).toThrowErrorMatchingInlineSnapshot(
+    `[MemberNotFoundError: n1 matches n1 (1) and n1 (2): use the id]`,
+  );
   expect(findMember(members, "2").id).toBe(2);
 });

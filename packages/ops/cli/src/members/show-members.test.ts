@@ -15,25 +15,22 @@ const VOTER: ClusterMember = {
   zone: "",
 };
 
-test.each<{ readonly member: Partial<ClusterMember>; readonly role: string }>([
-  { member: {}, role: "voter" },
-  { member: { isConnected: false }, role: "voter, disconnected" },
-  { member: { isLearner: true }, role: "standby" },
-  { member: { isLearner: true, isStarted: false }, role: "standby, its node has not joined yet" },
-  { member: { becomesVoter: true }, role: "catches up, then votes" },
-  {
-    member: { becomesVoter: true, isStarted: false },
-    role: "will vote; its node has not joined yet",
-  },
-  { member: { becomesVoter: true, replaces: 0xff }, role: "catching up to replace ff" },
-])("$role", ({ member, role }) => {
-  expect(roleOf({ ...VOTER, ...member }, [VOTER])).toBe(role);
+test.each<Partial<ClusterMember>>([
+  {},
+  { isConnected: false },
+  { isLearner: true },
+  { isLearner: true, isStarted: false },
+  { becomesVoter: true },
+  { becomesVoter: true, isStarted: false },
+  { becomesVoter: true, replaces: 0xff },
+])("the role of %j", (member) => {
+  expect(roleOf({ ...VOTER, ...member }, [VOTER])).toMatchSnapshot();
 });
 
 test("a voter that is being replaced is shown as such", () => {
   const next = { ...VOTER, id: 0xa2, becomesVoter: true, replaces: VOTER.id };
 
-  expect(roleOf(VOTER, [VOTER, next])).toBe("voter, being replaced");
+  expect(roleOf(VOTER, [VOTER, next])).toMatchInlineSnapshot(`"voter, being replaced"`);
 });
 
 test("the JSON of members has etcd's field names and decimal ids", () => {

@@ -1,4 +1,5 @@
 import { PassThrough } from "node:stream";
+import { stripVTControlCharacters } from "node:util";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { transferProgress } from "./progress-bar.ts";
 
@@ -23,8 +24,13 @@ function shown(isTTY: boolean): string {
 test("a terminal shows bytes, rate and time remaining, also while the transfer stalls", () => {
   const text = shown(true);
 
-  expect(text).toContain("saving: 20.0 MiB of 100.0 MiB, 10.0 MiB/s, 8 s left");
-  expect(text).toContain("saving: 20.0 MiB of 100.0 MiB, 5.0 MiB/s, 16 s left");
+  const frames = stripVTControlCharacters(text.replaceAll("\u001b", "\n$&")).match(/.*MiB\/s.*/g);
+  expect([frames?.[1], frames?.at(-1)]).toMatchInlineSnapshot(`
+    [
+      "saving: 20.0 MiB of 100.0 MiB, 10.0 MiB/s, 8 s left",
+      "saving: 20.0 MiB of 100.0 MiB, 5.0 MiB/s, 16 s left",
+    ]
+  `);
   expect(text.endsWith("\u001b[2K")).toBe(true);
 });
 

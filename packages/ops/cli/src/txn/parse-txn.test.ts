@@ -47,27 +47,21 @@ test("an empty line ends a section, which may be empty", () => {
 });
 
 test.each([
-  { text: "mod(k) >> 1", says: "line 1: `mod(k) >> 1` is not a comparison" },
-  { text: "size(k) = 1", says: "line 1: `size` cannot be compared" },
-  { text: "mod(k) = -1", says: 'line 1: "-1" is not an integer' },
-  { text: "mod(k) = 9007199254740993", says: "is not an integer from 0 to 2^53 - 1" },
-  { text: "\nput a", says: "line 2: put requires a key and a value" },
-  { text: "\nput a b c", says: "line 2: put requires a key and a value" },
-  { text: '\nput a "b', says: "line 2: unterminated or misplaced quote in" },
-  { text: "\n\nwatch a", says: "line 3: `watch` is not a request" },
-  {
-    text: "\n\nget a --limit",
-    says: "line 3: get in a transaction does not support the option --limit",
-  },
-  { text: '\nput a "b\tc"', says: "contains a control character or an invalid JSON escape" },
-  {
-    text: '\ndel "" --prefix',
-    says: "line 2: del in a transaction must not start at the empty key",
-  },
-  { text: '\ndel "" m', says: "line 2: del in a transaction must not start at the empty key" },
-  { text: "\n\n\nput a 1", says: "line 4: unexpected fourth section" },
-])("$text is rejected with the number of its line", ({ text, says }) => {
-  expect(() => parseTxn(text)).toThrow(says);
+  "mod(k) >> 1",
+  "size(k) = 1",
+  "mod(k) = -1",
+  "mod(k) = 9007199254740993",
+  "\nput a",
+  "\nput a b c",
+  '\nput a "b',
+  "\n\nwatch a",
+  "\n\nget a --limit",
+  '\nput a "b\tc"',
+  '\ndel "" --prefix',
+  '\ndel "" m',
+  "\n\n\nput a 1",
+])("%j is rejected with the number of its line", (text) => {
+  expect(() => parseTxn(text)).toThrowErrorMatchingSnapshot();
 });
 
 test.each([

@@ -55,7 +55,7 @@ test("a file that cannot be written is reported once, and lines are still shown"
   log.write("one\n");
   log.write("two\n");
 
-  expect(lines[0]).toMatch(/^failed to write the log to .*: /);
+  expect(lines[0]).toContain(join(directory, "file/n1.log"));
   expect(lines.slice(1)).toEqual(["one", "two"]);
   expect(existsSync(join(directory, "file/n1.log"))).toBe(false);
 });

@@ -27,10 +27,14 @@ test("a process that cannot be started is reported and started again", async () 
   });
   await node?.stop();
 
-  expect(events).toEqual([
-    { kind: "ended", how: "could not be started", delayMs: 0 },
-    { kind: "ended", how: "could not be started", delayMs: 200 },
-  ]);
+  expect(events).toMatchObject([0, 200].map((delayMs) => ({ kind: "ended", delayMs })));
+  expect(events[0]).toMatchInlineSnapshot(`
+    {
+      "delayMs": 0,
+      "how": "could not be started",
+      "kind": "ended",
+    }
+  `);
 });
 
 test("a node that keeps failing is restarted at once, then with growing delays up to ten seconds", () => {

@@ -24,15 +24,19 @@ test("an in-memory store needs a budget only for large requests", () => {
   const check = (requestBytesMax: number) => budget.check({ clients: { requestBytesMax } }, true);
 
   expect(() => check(2 * MIB)).not.toThrow();
-  expect(() => check(2 * MIB + 1)).toThrow("lower clients.requestBytesMax");
+  expect(() => check(2 * MIB + 1)).toThrowErrorMatchingInlineSnapshot(
+    `[TooLittleMemoryError: the node has 128 MiB of memory, but requires 257 MiB under load: raise its container's memory limit, or lower clients.requestBytesMax (--max-request-bytes)]`,
+  );
 });
 
 test("a budget that is too small says what to raise", () => {
-  expect(() => new MemoryBudget(0, false, 128 * MIB).check({})).toThrow(
-    "the node has 128 MiB of memory, but requires 256 MiB under load: raise its container's memory limit",
+  expect(() => new MemoryBudget(0, false, 128 * MIB).check({})).toThrowErrorMatchingInlineSnapshot(
+    `[TooLittleMemoryError: the node has 128 MiB of memory, but requires 256 MiB under load: raise its container's memory limit]`,
   );
   expect(() => new MemoryBudget(MIB, false, 512 * MIB).check({})).toThrow("limits.memoryBytes");
   expect(() =>
     new MemoryBudget(0, false, 256 * MIB).check({ clients: { requestBytesMax: 10 * MIB } }),
-  ).toThrow(/requires 768 MiB.*lower clients.requestBytesMax/);
+  ).toThrowErrorMatchingInlineSnapshot(
+    `[TooLittleMemoryError: the node has 256 MiB of memory, but requires 768 MiB under load: raise its container's memory limit, or lower clients.requestBytesMax (--max-request-bytes)]`,
+  );
 });

@@ -12,5 +12,7 @@ test.for([
 });
 
 test("Bun 1.3 is rejected with the version to upgrade to", () => {
-  expect(() => assertRuntimeRunsNodes({ bun: "1.3.14" })).toThrow(/^Bun 1\.3\.14 .* Bun 1\.4/);
+  expect(() => assertRuntimeRunsNodes({ bun: "1.3.14" })).toThrowErrorMatchingInlineSnapshot(
+    `[UnsupportedPlatformError: Bun 1.3.14 cannot run a Holdfast node: upgrade to Bun 1.4 or later, or use Node.js. connect() works on this version]`,
+  );
 });

@@ -65,59 +65,56 @@ test.each([
 });
 
 test.each([
-  ["--unsafe-no-fsync --unsafe-no-fsync", "--unsafe-no-fsync has no effect"],
-  ["--auto-compaction-mode revision --auto-compaction-retention 30m", "nothing is compacted"],
-  ["--client-cert-auth", "no client URL uses TLS"],
-  ["--peer-trusted-ca-file a", "--peer-trusted-ca-file has no effect"],
-  ["--max-request-bytes 33554432", "clients.requestBytesMax is set to 10485760"],
-  ["--max-request-bytes 1", "clients.requestBytesMax is set to 256"],
-])("%s gives one warning", async (line, text) => {
-  expect((await translated(line)).warnings).toEqual([expect.stringContaining(text)]);
+  "--unsafe-no-fsync --unsafe-no-fsync",
+  "--auto-compaction-mode revision --auto-compaction-retention 30m",
+  "--client-cert-auth",
+  "--peer-trusted-ca-file a",
+  "--max-request-bytes 33554432",
+  "--max-request-bytes 1",
+])("%s gives one warning", async (line) => {
+  const { warnings } = await translated(line);
+
+  expect(warnings).toHaveLength(1);
+  expect(warnings[0]).toMatchSnapshot();
 });
 
 test.each([
-  ["--nonsense", 2, "unknown flag --nonsense"],
-  ["--name", 2, "requires a value"],
-  ["--snapshot-count many", 2, "an integer"],
-  ["--listen-peer-urls 127.0.0.1:1", 2, "expected URLs"],
-  ["--listen-peer-urls http://127.0.0.1:1/", 2, "expected URLs"],
-  ["--feature-gates Other=true", 2, "found Other=true"],
-  ["--force-new-cluster false", 1, '"false" is not a flag'],
-  ["--force-new-cluster --listen-peer-urls http://10.0.0.7:1", 1, "that new members dial"],
-  ["--name a/b", 1, "--name: expected a name"],
-  ["--config-file missing.yml", undefined, "missing.yml: expected a readable file"],
-  ["--discovery-token t", 1, "must be used together"],
-  [
-    "--discovery-token t --discovery-endpoints a:1 --initial-cluster a=http://a:2",
-    1,
-    "are mutually exclusive",
-  ],
-  ["--discovery-srv example.com", 1, "--discovery-srv is rejected"],
-  ["--election-timeout 400", 1, "that is 500"],
-  ["--auto-compaction-retention 1d", 1, "--auto-compaction-retention: expected"],
-  ["--listen-peer-urls http://example.com:1", 1, "an IP address or localhost"],
-  ["--listen-client-urls http://127.0.0.1:1", 1, "requires --advertise-client-urls"],
-  ["--listen-metrics-urls http://0.0.0.0:2379", 1, "its own port"],
-  ["--initial-cluster a=http://a:1", 1, "does not include member default"],
-  ["--initial-cluster default=http://a:2380", 1, "they must match"],
-  ["--initial-cluster a=http://a:1,b=http://a:1", 1, "to two members"],
-  ["--initial-cluster default=https://localhost:2380", 1, "mix TLS and non-TLS"],
-  ["--initial-cluster-state existing", 1, "no other member to join"],
-  [HTTPS, 1, "set --cert-file and --key-file"],
-  [`${HTTPS} --cert-file c`, 1, "--key-file: expected"],
-  [`${TLS} --client-cert-auth`, 1, "requires --trusted-ca-file"],
-  [`${TLS} --client-crl-file l`, 1, "--trusted-ca-file: expected CAs"],
-  [`${TLS} --cipher-suites TLS_NONE`, 1, "--cipher-suites: expected"],
-  [`${TLS} --tls-min-version TLS1.1`, 1, "--tls-min-version: expected"],
-  [`${PEER_TLS} --peer-cert-allowed-cn a`, 1, "--peer-trusted-ca-file: expected CAs"],
-  [`${PEER_TLS} --peer-client-cert-file c`, 1, "--peer-client-key-file: expected"],
-])("%s is rejected", async (line, exitStatus, text) => {
+  ["--nonsense", 2],
+  ["--name", 2],
+  ["--snapshot-count many", 2],
+  ["--listen-peer-urls 127.0.0.1:1", 2],
+  ["--listen-peer-urls http://127.0.0.1:1/", 2],
+  ["--feature-gates Other=true", 2],
+  ["--force-new-cluster false", 1],
+  ["--force-new-cluster --listen-peer-urls http://10.0.0.7:1", 1],
+  ["--name a/b", 1],
+  ["--config-file missing.yml", undefined],
+  ["--discovery-token t", 1],
+  ["--discovery-token t --discovery-endpoints a:1 --initial-cluster a=http://a:2", 1],
+  ["--discovery-srv example.com", 1],
+  ["--election-timeout 400", 1],
+  ["--auto-compaction-retention 1d", 1],
+  ["--listen-peer-urls http://example.com:1", 1],
+  ["--listen-client-urls http://127.0.0.1:1", 1],
+  ["--listen-metrics-urls http://0.0.0.0:2379", 1],
+  ["--initial-cluster a=http://a:1", 1],
+  ["--initial-cluster default=http://a:2380", 1],
+  ["--initial-cluster a=http://a:1,b=http://a:1", 1],
+  ["--initial-cluster default=https://localhost:2380", 1],
+  ["--initial-cluster-state existing", 1],
+  [HTTPS, 1],
+  [`${HTTPS} --cert-file c`, 1],
+  [`${TLS} --client-cert-auth`, 1],
+  [`${TLS} --client-crl-file l`, 1],
+  [`${TLS} --cipher-suites TLS_NONE`, 1],
+  [`${TLS} --tls-min-version TLS1.1`, 1],
+  [`${PEER_TLS} --peer-cert-allowed-cn a`, 1],
+  [`${PEER_TLS} --peer-client-cert-file c`, 1],
+])("%s is rejected", async (line, exitStatus) => {
   const failure = await translated(line).catch((thrown) => thrown);
 
-  expect([failure.exitStatus, failure.message]).toEqual([
-    exitStatus,
-    expect.stringContaining(text),
-  ]);
+  expect(failure.exitStatus).toBe(exitStatus);
+  expect(failure).toMatchSnapshot();
 });
 
 test("a member starts again with initial flags that are out of date", async () => {
@@ -131,9 +128,11 @@ test("variables set flags that the command line lacks, and may not repeat the ot
 
   expect(await translated("", env)).toMatchObject({
     node: { data: "a.etcd" },
-    warnings: ["ignoring unknown variable ETCD_ROOT_PASSWORD"],
+    warnings: [expect.stringContaining("ETCD_ROOT_PASSWORD")],
   });
-  await expect(translated("--data-dir d", env)).rejects.toThrow("are both set");
+  await expect(translated("--data-dir d", env)).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[FlagError: --data-dir and ETCD_DATA_DIR are both set: remove one of them]`,
+  );
 });
 
 test("a file has nanoseconds, empty keys, and groups for TLS", () => {
@@ -149,9 +148,11 @@ peer-transport-security: { cert-file: c, key-file: k, trusted-ca-file: a, allowe
       clients: { watchProgressMs: 5000 },
       tls: { peer: { trustedCaFile: "a", allowedNames: ["cn:x", "cn:y"] } },
     },
-    warnings: ["f: colour is an unknown setting; ignoring it"],
+    warnings: [expect.stringContaining("colour")],
   });
-  expect(() => ParsedFlags.ofFile("client-transport-security: { trusted-ca: a }", "f")).toThrow(
-    "is not supported",
+  expect(() =>
+    ParsedFlags.ofFile("client-transport-security: { trusted-ca: a }", "f"),
+  ).toThrowErrorMatchingInlineSnapshot(
+    `[FlagError: f: client-transport-security.trusted-ca is not supported: correct or remove it]`,
   );
 });

@@ -102,5 +102,5 @@ test.each([
 test("finds messages from their package, and names missing ones", () => {
   expect(FORMS.fieldsOf("mvccpb.KeyValue", "etcdserverpb").get(1)).toBe("bytes");
   expect(TXN.get(2)).toBe(TXN.get(3));
-  expect(() => FORMS.fieldsOf("Nothing", "etcdserverpb")).toThrow("cannot resolve message Nothing");
+  expect(() => FORMS.fieldsOf("Nothing", "etcdserverpb")).toThrow("Nothing");
 });

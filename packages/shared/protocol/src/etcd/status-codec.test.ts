@@ -55,11 +55,12 @@ test("a failed operation has the status of its reason", () => {
     code: status.OUT_OF_RANGE,
     details: "etcdserver: mvcc: required revision has been compacted",
   });
-  expect(statusOfFailure({ reason: "too-many-deletions" })).toEqual({
-    code: status.RESOURCE_EXHAUSTED,
-    details:
-      "holdfast: the keys to delete exceed the memory of the smallest member: delete smaller ranges, or run holdfast del --no-atomic",
-  });
+  expect(statusOfFailure({ reason: "too-many-deletions" })).toMatchInlineSnapshot(`
+    {
+      "code": 8,
+      "details": "holdfast: the keys to delete exceed the memory of the smallest member: delete smaller ranges, or run holdfast del --no-atomic",
+    }
+  `);
 });
 
 test("a rejection keeps its code and message", () => {
@@ -70,5 +71,7 @@ test("a rejection keeps its code and message", () => {
 });
 
 test("the status of a write with a lost result says that it was applied, and at which revision", () => {
-  expect(statusOfResponseGone(12).details).toContain("applied at revision 12");
+  expect(statusOfResponseGone(12).details).toMatchInlineSnapshot(
+    `"etcdserver: applied at revision 12, but the result was too large to keep or to send"`,
+  );
 });

@@ -70,7 +70,9 @@ test.for([
 
     // Ten seconds, and the saved operations.
     expect((served.length * operations) / 512).toBeCloseTo(1, 1);
-    expect(refused.at(-1)).toContain("rate limit");
+    expect(refused.at(-1)).toMatchInlineSnapshot(
+      `"flood: keyspace rate limit exceeded: send fewer requests, or raise the limit with holdfast keyspace update"`,
+    );
   },
 );
 

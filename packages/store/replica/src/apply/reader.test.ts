@@ -146,11 +146,8 @@ describe("limits", () => {
     const refused = await long().catch((failure: unknown) => failure);
 
     expect(refused).toBeInstanceOf(OverloadedError);
-    expect(refused).toMatchObject({
-      code: "OVERLOADED",
-      retryable: true,
-      message: "10 long reads are already in flight",
-    });
+    expect(refused).toMatchObject({ code: "OVERLOADED", retryable: true });
+    expect(refused).toMatchInlineSnapshot(`[OverloadedError: 10 long reads are already in flight]`);
     expect(await fixture.until(Promise.all(reads))).toHaveLength(10);
     expect(await fixture.until(long())).toHaveLength(5);
   });
@@ -161,10 +158,7 @@ describe("limits", () => {
     const reads = KEYS.slice(0, 101).map((key) => reader.read(() => valuesOf([key])));
     const refused = await reader.read(() => valuesOf(["k1"])).catch((failure: unknown) => failure);
 
-    expect(refused).toMatchObject({
-      code: "OVERLOADED",
-      message: "100 reads are already queued",
-    });
+    expect(refused).toMatchInlineSnapshot(`[OverloadedError: 100 reads are already queued]`);
     const settled = await fixture.until(Promise.allSettled(reads));
     const failures = settled.filter(({ status }) => status === "rejected");
     // The engine is slow, so these are long reads, and only ten of them may run.

@@ -36,15 +36,12 @@ function replay(state: ReplayedState, operations: readonly Operation[]): Promise
 }
 
 test.for([
-  ["writes of 0 MiB, but an earlier one needs 1 MiB", [...puts, del("k", "l")]],
-  ["20 leases and sessions", grants],
-] as const)("a replay with the memory for %s rejects more", async ([what, operations]) => {
+  ["deletions", [...puts, del("k", "l")]],
+  ["leases", grants],
+] as const)("a replay rejects more %s than its memory allows", async ([, operations]) => {
   const state = await open(new MemoryEngine(), ITEMS_MAX);
 
-  await expect(replay(state, operations)).rejects.toMatchObject({
-    code: "TOO_LITTLE_MEMORY",
-    message: expect.stringContaining(`the restore has enough memory for ${what}`),
-  });
+  await expect(replay(state, operations)).rejects.toThrowErrorMatchingSnapshot();
 });
 
 test("a replay rejects a snapshot with too many leases", async () => {
@@ -54,7 +51,7 @@ test("a replay rejects a snapshot with too many leases", async () => {
   // A snapshot makes the state durable.
   await ample.openClientSnapshot();
 
-  await expect(open(engine, ITEMS_MAX)).rejects.toThrow(
-    "the restore has enough memory for 20 leases",
+  await expect(open(engine, ITEMS_MAX)).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[TooLittleMemoryError: the restore has enough memory for 20 leases and sessions, but a keyspace has more: retry with more memory]`,
   );
 });

@@ -127,7 +127,9 @@ test("a standby waits for an operator if the cluster is configured so", async ()
   await time.advance(2 * DEAD_AFTER_MS);
 
   expect(proposed).toEqual([]);
-  expect(healing.explain()?.[0]).toContain("only an operator can promote");
+  expect(healing.explain()?.[0]).toMatchInlineSnapshot(
+    `"n3 is not being replaced: only an operator can promote a standby in this cluster"`,
+  );
 });
 
 test("a standby replaces a voter that has been disconnected for the configured time", async () => {
@@ -136,10 +138,12 @@ test("a standby replaces a voter that has been disconnected for the configured t
 
   await time.advance(DEAD_AFTER_MS - 1_000);
   expect(proposed).toEqual([]);
-  expect(healing.explain()).toEqual([
-    "n3 is not being replaced: disconnected for 58 s of 60 s",
-    "standby n4 is ready",
-  ]);
+  expect(healing.explain()).toMatchInlineSnapshot(`
+    [
+      "n3 is not being replaced: disconnected for 58 s of 60 s",
+      "standby n4 is ready",
+    ]
+  `);
   await time.advance(2_000);
   await commit();
 
@@ -187,23 +191,17 @@ describe("no voter is replaced", () => {
     expect(proposed).toEqual([]);
   });
 
-  test.each<[string, Given, readonly number[], string]>([
-    ["without a majority", {}, [2, 3], "only 1 of 3 voters are connected"],
+  test.each<[string, Given, readonly number[]]>([
+    ["without a majority", {}, [2, 3]],
     [
       "if more than a third of the members are disconnected",
       { voters: [1, 2, 3, 4, 5], standbys: [6] },
       [4, 5, 6],
-      "3 of 6 members are disconnected, which is more than a third",
     ],
-    [
-      "during another change",
-      { membership: { outgoing: [1 as MemberId] } },
-      [3],
-      "another membership change is in progress",
-    ],
-    ["while healing is paused", { membership: { healingPaused: true } }, [3], "healing is paused"],
-    ["without a standby", { standbys: [] }, [3], "no standby is ready"],
-    ["by a read replica", { readReplicas: [4] }, [3], "no standby is ready"],
+    ["during another change", { membership: { outgoing: [1 as MemberId] } }, [3]],
+    ["while healing is paused", { membership: { healingPaused: true } }, [3]],
+    ["without a standby", { standbys: [] }, [3]],
+    ["by a read replica", { readReplicas: [4] }, [3]],
     [
       "while its own new store catches up",
       {
@@ -211,15 +209,14 @@ describe("no voter is replaced", () => {
         membership: { promotions: [{ learner: 4 as MemberId, replaces: 3 as MemberId }] },
       },
       [3],
-      "its new store is catching up",
     ],
-  ])("%s", async (_, given, lost, reason) => {
+  ])("%s", async (_, given, lost) => {
     const { time, healing, lose, proposed } = leaderOf(given);
     lose(...lost);
     await time.advance(2 * DEAD_AFTER_MS);
 
     expect(proposed).toEqual([]);
-    expect(healing.explain()?.[0]).toBe(`n${lost[0]} is not being replaced: ${reason}`);
+    expect(healing.explain()?.[0]).toMatchSnapshot();
   });
 
   test("until a missing member has responded for longer than an election timeout", async () => {
@@ -266,10 +263,12 @@ describe("a standby is chosen", () => {
     behind.add(4);
     lose(3);
     await time.advance(2 * DEAD_AFTER_MS);
-    expect(healing.explain()).toEqual([
-      "n3 is not being replaced: no standby is ready",
-      "standby n4 is not ready: it has not caught up",
-    ]);
+    expect(healing.explain()).toMatchInlineSnapshot(`
+      [
+        "n3 is not being replaced: no standby is ready",
+        "standby n4 is not ready: it has not caught up",
+      ]
+    `);
     behind.clear();
     await time.advance(STABLE_MS - 1_000);
     lose(4);
@@ -310,9 +309,13 @@ describe("a preferred zone of the leader", () => {
     behind.add(2).add(3);
     await time.advance(5 * STABLE_MS);
     expect(successors).toEqual([]);
-    expect(healing.explain()).toContain(
-      "the leader is not in zone b: none of its voters has been healthy for 10 s",
-    );
+    expect(healing.explain()).toMatchInlineSnapshot(`
+      [
+        "all 3 voters are connected",
+        "standby n4 is ready",
+        "the leader is not in zone b: none of its voters has been healthy for 10 s",
+      ]
+    `);
     behind.delete(3);
     await time.advance(STABLE_MS - 1_000);
     expect(successors).toEqual([]);
@@ -346,7 +349,12 @@ test("without failed voters, the leader explains the state of the standbys", asy
   const { time, healing } = leaderOf({});
   await time.advance(STABLE_MS + 1_000);
 
-  expect(healing.explain()).toEqual(["all 3 voters are connected", "standby n4 is ready"]);
+  expect(healing.explain()).toMatchInlineSnapshot(`
+    [
+      "all 3 voters are connected",
+      "standby n4 is ready",
+    ]
+  `);
 });
 
 test.each([

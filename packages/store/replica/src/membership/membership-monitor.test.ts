@@ -123,8 +123,8 @@ test("a member that reaches only another cluster's members is foreign until it r
   watch.start();
   await time.until(watch.settled);
 
-  expect(watch.foreignReason).toBe(
-    "this node belongs to cluster 7 and has reached only members of other clusters (n3: 8): a node has the data directory of another cluster. Stop that node, move the directory aside, and give the node its own or a new one",
+  expect(watch.foreignReason).toMatchInlineSnapshot(
+    `"this node belongs to cluster 7 and has reached only members of other clusters (n3: 8): a node has the data directory of another cluster. Stop that node, move the directory aside, and give the node its own or a new one"`,
   );
 
   answers[2] = WITH;

@@ -1,4 +1,4 @@
-import { below, type MemberId, SeededRandom, silentLogger } from "@holdfast/base";
+import { below, type LogFields, type MemberId, SeededRandom, silentLogger } from "@holdfast/base";
 import { expect, test } from "vitest";
 import { z } from "zod";
 import { LinkedRequests } from "../../test/linked-requests.ts";
@@ -17,7 +17,7 @@ function createFixture(
 ) {
   const net = new LinkedRequests();
   const logged: string[] = [];
-  const log = (_: object, text: string) => void logged.push(text);
+  const log = ({ code }: LogFields) => void logged.push(String(code));
   const [a, b] = [net.start(A), net.start(B, { ...silentLogger, warn: log, error: log })];
   b.handle(DOUBLE, handler);
   const ask = (value = 1, type = DOUBLE) => a.request(B, type, value, 1_000).catch(caught);
@@ -107,7 +107,7 @@ test("the sender gets the error of a handler, and the receiver logs an unexpecte
     retryable: true,
   });
   expect(await ask(2)).toMatchObject({ outcome: "unknown" });
-  expect(logged).toEqual(["a peer request failed unexpectedly"]);
+  expect(logged).toEqual(["peer-request-failed-unexpectedly"]);
 });
 
 test("an unknown type, an invalid request and an invalid response fail at once", async () => {

@@ -243,7 +243,12 @@ export class PeerRequests {
 
   #errorOf(thrown: unknown, { from, name }: RequestMessage): HoldfastError {
     if (thrown instanceof HoldfastError) return thrown;
-    const fields = { member: from, request: name, failure: messageOf(thrown) };
+    const fields = {
+      code: "peer-request-failed-unexpectedly",
+      member: from,
+      request: name,
+      failure: messageOf(thrown),
+    };
     this.#logger.error(fields, "a peer request failed unexpectedly");
     return unknownOutcome(`the "${name}" request failed unexpectedly: see the other member's log`);
   }

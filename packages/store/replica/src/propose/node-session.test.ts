@@ -76,8 +76,10 @@ describe("the session of a node", () => {
       code: "CLUSTER_VERSION",
       outcome: "not-applied",
       retryable: true,
-      message: "this requires cluster version 2, but the cluster is at 1: upgrade or start n2",
     });
+    expect(await refused).toMatchInlineSnapshot(
+      `[ClusterVersionError: this requires cluster version 2, but the cluster is at 1: upgrade or start n2]`,
+    );
     expect(log.map(({ bytes }) => keysOf(bytes))).toEqual([["a"]]);
     await apply();
     await written;

@@ -146,7 +146,12 @@ test("a node whose build cannot read the formats of the cluster is not admitted"
     reviewJoinRequest(current, { ...requestOf(4, store(4)), readsLevel }, lost([]));
 
   expect(review(7).kind).toBe("bind");
-  expect(review(6)).toMatchObject({ kind: "wait", reason: expect.stringContaining("up to 6") });
+  expect(review(6)).toMatchInlineSnapshot(`
+    {
+      "kind": "wait",
+      "reason": "node n4: this build supports cluster versions up to 6, but the cluster is at 7: run a newer build",
+    }
+  `);
 });
 
 function store(number: number): StoreId {

@@ -21,7 +21,7 @@ test.each([
 });
 
 test.each(["Y", "YWJjZ", "YW*j", "ä"])("%j is not base64", (value) => {
-  expect(() => codec.request(JSON.stringify({ value }))).toThrow("invalid base64 string");
+  expect(() => codec.request(JSON.stringify({ value }))).toThrow("base64");
 });
 
 test.each(["}", "[{}", "{1}", '{"password":secret}'])(

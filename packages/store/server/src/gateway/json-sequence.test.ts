@@ -35,7 +35,7 @@ test.each([1, 7, 300])(
 
     expect(() => {
       for (const piece of pieces) Array.from(sequence.push(piece));
-    }).toThrow("the request exceeds 100 characters");
+    }).toThrowErrorMatchingInlineSnapshot(`[Error: the request exceeds 100 characters]`);
   },
 );
 
@@ -52,7 +52,9 @@ test.each([
     for (const object of sequence.push(`{"a":"${",{[".repeat(150_000)}"} ${many}`)) {
       found.push(object);
     }
-  }).toThrow("the request exceeds 16384 values");
+  }).toThrowErrorMatchingInlineSnapshot(
+    `[Error: the request exceeds 16384 values: split it, or use gRPC]`,
+  );
   expect(found).toHaveLength(1);
 });
 

@@ -180,7 +180,7 @@ function refuseUnknownPaths(app: FastifyInstance, { logger, isKeyspacePort }: Ht
     if (!hasWarned && url.startsWith("/v2/")) {
       hasWarned = true;
       logger.warn(
-        { from: socket.remoteAddress },
+        { code: "client-using-etcds-api", from: socket.remoteAddress },
         "a client is using etcd's API v2, which Holdfast does not support: migrate the client to API v3",
       );
     }

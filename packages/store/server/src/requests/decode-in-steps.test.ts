@@ -11,7 +11,9 @@ function* twoSteps(): Generator<void, string> {
 test("a large request is rejected while too many wait, and a small one is not", async () => {
   const waiting = [decodeInSteps(twoSteps(), 63 * MIB), decodeInSteps(twoSteps(), 64 * MIB)];
 
-  expect(() => decodeInSteps(twoSteps(), MIB)).toThrow("too many large requests are waiting");
+  expect(() => decodeInSteps(twoSteps(), MIB)).toThrowErrorMatchingInlineSnapshot(
+    `[OverloadedError: this node is overloaded: too many large requests are waiting to be decoded; try again]`,
+  );
   expect(decodeInSteps({ next: () => ({ done: true, value: "small" }) }, MIB)).toBe("small");
 
   await Promise.all(waiting);

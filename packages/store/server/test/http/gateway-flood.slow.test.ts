@@ -76,7 +76,10 @@ test("the gateway reads many requests in one body", async () => {
     answer = await ask(`${"{}".repeat(500_000)}x`);
   });
 
-  expect(answer).toContain("the body ends with an incomplete request");
+  expect(answer).toMatchInlineSnapshot(`
+    "{"error":{"code":3,"message":"the body ends with an incomplete request","details":[]}}
+    "
+  `);
 
   reportFigure("longest iteration for a body of requests, ms", longest, {
     below: ITERATION_MS_MAX,
@@ -96,6 +99,8 @@ test("a body with many requests is rejected at the second request if the method 
     answer = await ask("{}".repeat(1_000_000));
   });
 
-  expect(answer).toContain("the body contains more than one request");
+  expect(answer).toMatchInlineSnapshot(
+    `"{"code":3,"message":"the body contains more than one request","details":[]}"`,
+  );
   reportFigure("longest iteration for a rejected body, ms", longest, { below: ITERATION_MS_MAX });
 });

@@ -81,25 +81,25 @@ test("a transaction may have its field names in snake case or camel case", async
 const REFUSED = [
   ["no key", "/v3/kv/range", {}, 400, 3, "etcdserver: key is not provided"],
   ["no body", "/v3/kv/put", undefined, 400, 3, "etcdserver: key is not provided"],
-  ["a revision to come", "/v3/kv/range", { key: KEY, revision: 9 }, 400, 11, /future revision/],
-  ["a key that is a number", "/v3/kv/range", { key: 1 }, 400, 3, /key/],
-  ["half a body", "/v3/kv/range", '{"key":"YQ=="', 400, 3, /body/],
-  ["no JSON", "/v3/kv/range", "key=value", 400, 3, /body/],
-  ["two requests", "/v3/kv/range", "{}{}", 400, 3, /more than one/],
-  ["a list", "/v3/kv/range", "[]", 400, 3, /body/],
-  ["authentication", "/v3/auth/authenticate", {}, 400, 9, /not enabled/],
-  ["no password", "/v3/auth/user/changepw", { name: "a" }, 400, 3, /must not be empty/],
+  ["a revision to come", "/v3/kv/range", { key: KEY, revision: 9 }, 400, 11, "future revision"],
+  ["a key that is a number", "/v3/kv/range", { key: 1 }, 400, 3],
+  ["half a body", "/v3/kv/range", '{"key":"YQ=="', 400, 3],
+  ["no JSON", "/v3/kv/range", "key=value", 400, 3],
+  ["two requests", "/v3/kv/range", "{}{}", 400, 3],
+  ["a list", "/v3/kv/range", "[]", 400, 3],
+  ["authentication", "/v3/auth/authenticate", {}, 400, 9, "authentication is not enabled"],
+  ["no password", "/v3/auth/user/changepw", { name: "a" }, 400, 3],
   ["no such path", "/v3/kv/nope", {}, 404, 5, "Not Found"],
 ] as const;
 
 test("a rejected request returns the gRPC code and the HTTP status", async () => {
   const { post } = await opened();
 
-  for (const [what, path, body, status, code, message] of REFUSED) {
+  for (const [what, path, body, status, code, ofEtcd] of REFUSED) {
     const refused = await post(path, body);
-    const expected = typeof message === "string" ? message : expect.stringMatching(message);
-    const json = { code, message: expected, details: [] };
-    expect.soft(refused, what).toMatchObject({ status, json });
+    expect.soft(refused, what).toMatchObject({ status, json: { code, details: [] } });
+    if (ofEtcd === undefined) expect(refused.json.message).toMatchSnapshot(what);
+    else expect.soft(refused.json.message, what).toContain(ofEtcd);
   }
 });
 

@@ -60,9 +60,7 @@ describe.each(["holder", "forwarder"] as const)("through the %s", (role) => {
       expect(failure.metadata.get("holdfast-code")).toEqual(["KEYSPACE_NOT_FOUND"]);
     }
     for (const name of ["", "../a"])
-      await expect(clientAt(address, choose(name)).put("a")).rejects.toThrow(
-        "not a valid keyspace name",
-      );
+      await expect(clientAt(address, choose(name)).put("a")).rejects.toThrowErrorMatchingSnapshot();
   });
 
   test("a session writes, a watch sees it, and both ends of a stream pass", async () => {
@@ -88,7 +86,7 @@ describe.each(["holder", "forwarder"] as const)("through the %s", (role) => {
     expect((await watch.next()).events[0].kv.value).toHaveLength(MIB.length);
 
     await keyspaces.drop(role, patiently());
-    await expect(watch.next()).rejects.toThrow(`NOT_FOUND: keyspace "${role}" was dropped`);
+    await expect(watch.next()).rejects.toThrowErrorMatchingSnapshot();
     await create(role);
     expect(await client.get("a")).toBeUndefined();
     await keyspaces.drop(role, patiently());
@@ -118,7 +116,9 @@ describe.each(["holder", "forwarder"] as const)("through the %s", (role) => {
       "Admin/StopNode",
       "Admin/GetClusterFile",
     ]) {
-      await expect(client.call(method)).rejects.toThrow("is a cluster-wide request");
+      await expect(client.call(method)).rejects.toThrowErrorMatchingInlineSnapshot(
+        `[Error: 7 PERMISSION_DENIED: holdfast: this is a cluster-wide request: send it to the client port, without a keyspace]`,
+      );
     }
   });
 
@@ -182,8 +182,10 @@ test("a user who is not bound learns that default has authentication off", async
 
 test("a node without keyspaces rejects the choice of one", async () => {
   const { target, url } = await openEdge();
-  await expect(clientAt(target, choose("shop")).put("a")).rejects.toThrow(
-    'NOT_FOUND: keyspace "shop" not found',
+  await expect(
+    clientAt(target, choose("shop")).put("a"),
+  ).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[Error: 5 NOT_FOUND: keyspace "shop" not found: a standalone node has only "default"]`,
   );
   expect((await fetch(`${url}/health`, { headers: choose("shop") })).status).toBe(404);
   expect(await clientAt(target, choose("default")).get("a")).toBeUndefined();
@@ -208,7 +210,7 @@ test("large responses pass while another client does not read, and that client m
 
 test("metadata above the limit fails only its own call", async () => {
   const large = clientAt(forwarder, { ...choose("ported"), token: "x".repeat(30_000) });
-  await expect(large.get("a")).rejects.toThrow("must not exceed 24576 bytes");
+  await expect(large.get("a")).rejects.toThrow("24576");
 });
 
 test("one client cannot fill a link with large headers", async () => {

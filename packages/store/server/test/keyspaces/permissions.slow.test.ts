@@ -126,9 +126,7 @@ describe.each(["holder", "forwarder"] as const)("through the %s", (role) => {
     expect(await read("guest", ofBlog)).toBe("blog");
     for (const choice of [{}, choose("default")]) {
       const client = connect("guest", { ...ofBlog, ...choice }, address);
-      await expect(client.call("Admin/StopNode")).rejects.toThrow(
-        /cluster-wide request|invalid auth token/,
-      );
+      await expect(client.call("Admin/StopNode")).rejects.toThrowErrorMatchingSnapshot();
     }
   });
 

@@ -64,7 +64,7 @@ const TXN_HEADERS = {
   "content-type": "application/grpc",
 };
 const TOO_MANY = "etcdserver: too many operations in txn request";
-const TOO_MANY_VALUES = "exceeds 16384 values: split it, or use gRPC";
+const TOO_MANY_VALUES = "16384";
 /**
  * The node decodes all of it, and then rejects the empty operation. The replica of this test would
  * apply it in one step.

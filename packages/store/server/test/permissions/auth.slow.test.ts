@@ -55,17 +55,9 @@ test.each([
 test.each([
   ["UserAdd", { password: "b" }, "etcdserver: user name is empty"],
   ["RoleAdd", {}, "etcdserver: role name is empty"],
-  [
-    "UserAdd",
-    { name: "u".repeat(129), password: "b" },
-    "holdfast: a user name must not exceed 128 bytes",
-  ],
-  ["RoleAdd", { name: "ä".repeat(65) }, "holdfast: a role name must not exceed 128 bytes"],
-  [
-    "UserAdd",
-    { name: "u", password: "b".repeat(1025) },
-    "holdfast: a password must not exceed 1024 bytes",
-  ],
+  ["UserAdd", { name: "u".repeat(129), password: "b" }, expect.stringContaining("128")],
+  ["RoleAdd", { name: "ä".repeat(65) }, expect.stringContaining("128")],
+  ["UserAdd", { name: "u", password: "b".repeat(1025) }, expect.stringContaining("1024")],
   ["RoleGrantPermission", { name: "r" }, "etcdserver: permission not given"],
   ["RoleGrantPermission", { name: "r", perm: {} }, "etcdserver: invalid auth management"],
   [

@@ -151,5 +151,5 @@ test("a changed file replaces the keys, unless it is invalid", async () => {
 });
 
 test.each(["", "{}", '{"keys":[]}'])("a node does not start with the keys %j", async (text) => {
-  await expect(openNode(text)).rejects.toThrow(/^cannot use .*keys: /);
+  await expect(openNode(text)).rejects.toMatchObject({ code: "JWT_KEYS" });
 });

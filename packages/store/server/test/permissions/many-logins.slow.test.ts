@@ -47,7 +47,7 @@ test("the node neither remembers nor delays logins with names that no user can h
 
   for (let attempt = 0; attempt < 30; attempt++) {
     expect(await logIn("x".repeat(129), "10.0.0.1")).toMatchObject({
-      details: expect.stringContaining("failed"),
+      details: expect.stringContaining("authentication failed, invalid user ID"),
     });
   }
 });
@@ -96,7 +96,13 @@ test("a throttled login gets a throttling error, even with a cached correct pass
   const last = await logIn("READ", "10.0.0.1");
   await Promise.all(guesses);
 
-  expect(last).toEqual({ code: status.UNAVAILABLE, details: expect.stringContaining("throttled") });
+  expect(last).toMatchObject({ code: status.UNAVAILABLE });
+  expect(last).toMatchInlineSnapshot(`
+    {
+      "code": 14,
+      "details": "holdfast: login throttled after too many wrong passwords from this address",
+    }
+  `);
   now += 500;
   expect(await logIn("READ", "10.0.0.1")).toEqual(expect.any(String));
 });

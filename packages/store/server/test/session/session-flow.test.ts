@@ -316,7 +316,9 @@ test("a stream above the limit is rejected, and all streams are while the node d
   sessions.drain();
 
   expect(sessions.streams).toBe(0);
-  expect(() => sessions.open(new Transcript())).toThrow("this node is shutting down");
+  expect(() => sessions.open(new Transcript())).toThrowErrorMatchingInlineSnapshot(
+    `[OverloadedError: this node is shutting down; connect to another node]`,
+  );
 });
 
 test("a draining stream takes no more requests and ends after its last reply", async () => {

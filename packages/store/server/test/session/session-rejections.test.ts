@@ -27,30 +27,23 @@ beforeEach(async () => {
 
 describe("an invalid message is rejected", () => {
   test.each([
-    [
-      "another protocol version",
-      { start: { protocol: 2, session_id: SESSION } },
-      "protocol mismatch (server 1",
-    ],
-    ["a start of an earlier build", { start: { session_id: SESSION } }, "install the SDK"],
-    ["a short session id", { start: { protocol: 1, session_id: bytes("x") } }, "16 bytes"],
-    [
-      "a request before the start",
-      { request: { queries: queries("a") } },
-      "must begin with a start message",
-    ],
-  ])("%s ends the stream", async (_name, request, message) => {
+    ["another protocol version", { start: { protocol: 2, session_id: SESSION } }],
+    ["a start of an earlier build", { start: { session_id: SESSION } }],
+    ["a short session id", { start: { protocol: 1, session_id: bytes("x") } }],
+    ["a request before the start", { request: { queries: queries("a") } }],
+  ])("%s ends the stream", async (_name, request) => {
     const stream = new SessionCall(client);
 
     stream.send(request);
 
-    expect((await stream.next()).failure).toMatchObject({
+    const { failure } = await stream.next();
+    expect(failure).toMatchObject({
       first_sequence: "0",
       read_id: "0",
       code: "SESSION_PROTOCOL",
-      message: expect.stringContaining(message),
       retryable: false,
     });
+    expect(failure?.message).toMatchSnapshot();
     expect((await stream.ended).code).toBe(status.UNAVAILABLE);
   });
 
@@ -109,11 +102,11 @@ describe("an invalid message is rejected", () => {
 
     stream.send({ request: { commands: commands(1, put("a", "1")) } });
 
-    expect((await stream.next()).failure).toMatchObject({
-      first_sequence: "1",
-      code: "INVALID_REQUEST",
-      message: expect.stringContaining("sequence 1"),
-    });
+    const { failure } = await stream.next();
+    expect(failure).toMatchObject({ first_sequence: "1", code: "INVALID_REQUEST" });
+    expect(failure?.message).toMatchInlineSnapshot(
+      `"sequence 1 must open the session, and no other sequence may"`,
+    );
   });
 
   test("malformed queries are rejected, and the stream continues", async () => {
@@ -162,7 +155,7 @@ describe("an invalid message is rejected", () => {
     expect((await stream.next()).failure).toMatchObject({
       read_id: "1",
       code: "TOO_MANY_QUERIES",
-      message: "a request contains 655360 queries; the limit is 1024",
+      message: expect.stringContaining("655360"),
     });
   });
 
@@ -177,10 +170,9 @@ describe("an invalid message is rejected", () => {
       },
     });
 
-    expect((await stream.next()).failure).toMatchObject({
-      code: "MALFORMED",
-      message: expect.stringContaining("arrays"),
-    });
+    const { failure } = await stream.next();
+    expect(failure?.code).toBe("MALFORMED");
+    expect(failure?.message).toMatchInlineSnapshot(`"at byte 1029: more than 1025 arrays"`);
   });
 
   test("more queries than the limit", async () => {

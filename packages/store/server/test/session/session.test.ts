@@ -50,7 +50,9 @@ describe("a session", () => {
 
     stream.send({ start: { protocol: 1, session_id: newNodeSessionId(new SeededRandom(1)) } });
 
-    expect((await stream.next()).failure?.message).toContain("reserved for nodes");
+    expect((await stream.next()).failure?.message).toMatchInlineSnapshot(
+      `"this session id is reserved for nodes: use random bytes"`,
+    );
   });
 
   test("rejects a batch in which the client names a user", async () => {
@@ -64,7 +66,9 @@ describe("a session", () => {
 
     stream.send({ request: { commands: encodeBatch({ ...batch, user: "root" }) } });
 
-    expect((await stream.next()).failure?.message).toBe("only a node may set the user");
+    expect((await stream.next()).failure?.message).toMatchInlineSnapshot(
+      `"only a node may set the user"`,
+    );
   });
 
   test("returns a result that it encodes in slices, also if the client has ended the stream", async () => {

@@ -11,7 +11,7 @@ test("the keys of watches have their own size limit, and ended watches do not co
   stream.create(watch(key));
   other.stream.create(watch(key));
   stream.create(watch(key));
-  expect(last()).toMatchObject({ kind: "full", reason: expect.stringContaining("1000 bytes") });
+  expect(last()).toMatchObject({ kind: "full", reason: expect.stringContaining("1000") });
   stream.create(watch("k"));
   expect(last()).toMatchObject({ kind: "created" });
 

@@ -182,7 +182,9 @@ describe("the garbage collection", () => {
     if (part === undefined) throw new Error("there is nothing to collect");
     store.machine.writeCollection(part);
 
-    expect(() => store.machine.writeCollection(part)).toThrow("written once");
+    expect(() => store.machine.writeCollection(part)).toThrowErrorMatchingInlineSnapshot(
+      `[InvariantViolation: each planned part is written once, in order]`,
+    );
   });
 });
 

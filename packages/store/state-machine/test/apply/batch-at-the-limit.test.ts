@@ -31,8 +31,10 @@ describe("the largest batch of the smallest operations", () => {
     const over = encoded([...txns(64, () => nothing), nothing]);
 
     expect(decodeBatch(bytes, { arraysMax: BATCH_ARRAYS_MAX }).operations).toHaveLength(64);
-    expect(() => decodeBatch(over, { arraysMax: BATCH_ARRAYS_MAX })).toThrow(
-      /more than \d+ arrays/,
+    expect(() =>
+      decodeBatch(over, { arraysMax: BATCH_ARRAYS_MAX }),
+    ).toThrowErrorMatchingInlineSnapshot(
+      `[MalformedCommandError: at byte 41118: more than 32773 arrays]`,
     );
     expect(decodeBatch(over).operations).toHaveLength(65);
   });

@@ -68,7 +68,7 @@ test.each([
   };
 
   expect(apply(KEYS_MAX)).toMatchObject({ deleted: KEYS_MAX });
-  expect(() => apply(KEYS_MAX + 1)).toThrow("an earlier one needs");
+  expect(() => apply(KEYS_MAX + 1)).toThrow(expect.objectContaining({ code: "TOO_LITTLE_MEMORY" }));
 });
 
 test("the limits outlast a restart, and their row never changes", () => {

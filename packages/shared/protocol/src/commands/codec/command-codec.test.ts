@@ -122,7 +122,9 @@ test("a transaction may nest as deep as its operations allow", () => {
   expect(decodeBatch(encodeBatch(batch)).operations).toHaveLength(1);
   for (let depth = 0; depth < NESTING_MAX; depth++) nested = txn([], [nested]);
   const bytes = encodeBatch({ ...emptyBatch(), operations: [nested] });
-  expect(complaintOf(bytes)?.message).toContain("nested deeper");
+  expect(complaintOf(bytes)?.message).toMatchInlineSnapshot(
+    `"at byte 564: nested deeper than 272 arrays"`,
+  );
 });
 
 test("rejects a batch whose sequence numbers exceed 2^53", () => {

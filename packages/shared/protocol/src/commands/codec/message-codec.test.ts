@@ -22,6 +22,8 @@ test("rejects a request with very many elements in few arrays before it decodes 
   const over = encodeMessage([half, half, 0]);
 
   expect(decodeMessage(encodeMessage([half, half]), 3)).toHaveLength(2);
-  expect(() => decodeMessage(over, 3)).toThrow("more than 131072 elements");
+  expect(() => decodeMessage(over, 3)).toThrowErrorMatchingInlineSnapshot(
+    `[MalformedCommandError: at byte 131079: more than 131072 elements]`,
+  );
   expect(decodeMessage(over)).toHaveLength(3);
 });
