@@ -1,4 +1,3 @@
-import { eventually } from "@holdfast/testkit";
 import { expect, test } from "vitest";
 import { sharedCluster } from "../support/shared-cluster.ts";
 
@@ -6,39 +5,37 @@ const DISK_DELAY_MS = 400;
 
 const cluster = sharedCluster({ nodes: 1, enableFaults: true, limits: { slowRequestMs: 300 } });
 
-type Line = Readonly<Record<string, unknown>>;
-
-async function lineOf(key: string): Promise<Line> {
-  const [node] = cluster().nodes;
-  return eventually(
-    async () => {
-      const lines = (await node?.logs())?.split("\n") ?? [];
-      const line = lines.find((one) => one.includes('"slow request"') && one.includes(key));
-      return line === undefined ? undefined : JSON.parse(line);
-    },
-    { within: 10_000, what: `a log line about ${key}` },
-  );
-}
-
-test("the log says that the disk made a write slow, for etcd clients and the SDK", async () => {
+test("the log names the client and says that the disk made its write slow, for etcd clients and the SDK", async () => {
   const leader = await cluster().leader();
-  await using client = await cluster().connect();
+  await using client = await cluster().connect({ clientName: "billing" });
   await client.put("before", "");
   await leader.injectFaults({ disk: { delayMs: DISK_DELAY_MS } });
 
   const key = Buffer.from("of etcd ü").toString("base64");
   await fetch(`http://${leader.client}/v3/kv/put`, {
     method: "POST",
+    headers: { "Grpc-Metadata-Holdfast-Client-Name": "nightly job" },
     body: JSON.stringify({ key, value: key }),
   });
   await client.put("of the SDK", "");
   await leader.endFaults();
 
-  const ofEtcd = await lineOf("of etcd");
+  const lineOf = async (key: string) =>
+    JSON.parse(await leader.untilLogged({ code: "slow-request", key }));
+  const ofEtcd = await lineOf("of etcd ü");
   const ofSdk = await lineOf("of the SDK");
-  expect(ofEtcd).toMatchObject({ level: "warn", method: "etcdserverpb.KV/Put", key: "of etcd ü" });
-  expect(ofSdk).toMatchObject({ method: "holdfast.v1.Session/put", operations: 1 });
-  for (const { diskMs, consensusMs, totalMs } of [ofEtcd, ofSdk]) {
+  expect(ofEtcd).toMatchObject({
+    level: "warn",
+    method: "etcdserverpb.KV/Put",
+    client: "nightly_job",
+  });
+  expect(ofSdk).toMatchObject({
+    method: "holdfast.v1.Session/put",
+    operations: 1,
+    client: "billing",
+  });
+  for (const { diskMs, consensusMs, totalMs, from, port } of [ofEtcd, ofSdk]) {
+    expect({ from, port }).toEqual({ from: "127.0.0.1", port: expect.any(Number) });
     expect(diskMs).toBeGreaterThanOrEqual(DISK_DELAY_MS);
     expect(consensusMs).toBeGreaterThanOrEqual(Number(diskMs));
     expect(totalMs).toBeGreaterThanOrEqual(Number(consensusMs));

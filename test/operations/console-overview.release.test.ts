@@ -1,6 +1,7 @@
 import { eventually, type NodeProcess } from "@holdfast/testkit";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { oneNoisyAmong100 } from "../support/noisy-client.ts";
 import { isInstalled, requireTool } from "../support/require-tool.ts";
 import { repair, sharedCluster } from "../support/shared-cluster.ts";
 import { openBrowser, openConsole } from "./open-browser.ts";
@@ -75,6 +76,20 @@ test("the legend shows no old value for a node that is down", async (context) =>
 
   await value.getByText("–").waitFor();
   await repair(cluster());
+  await page.close();
+});
+
+test("names the noisy client among 100", async (context) => {
+  requireTool("chromium", context);
+  // The noisy client uses the first node.
+  const page = await openPage(cluster().nodes.at(-1) as NodeProcess);
+  await using load = await oneNoisyAmong100(cluster());
+  const first = page.locator("[aria-labelledby=top-clients] tbody tr").first();
+  await first.filter({ hasText: "quiet-" }).waitFor();
+
+  load.makeNoise();
+
+  await first.filter({ hasText: /^noisy.*127\.0\.0\.1/ }).waitFor({ timeout: 10_000 });
   await page.close();
 });
 

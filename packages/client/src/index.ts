@@ -7,7 +7,12 @@ export type {
   MembershipChanged,
 } from "./core/cluster/cluster-admin.ts";
 export { type AdminCall, ClusterAdmin } from "./core/cluster/cluster-admin.ts";
-export type { FrequentKey, NodeLoad, OperationCounts } from "./core/cluster/node-load.ts";
+export type {
+  FrequentClient,
+  FrequentKey,
+  NodeLoad,
+  OperationCounts,
+} from "./core/cluster/node-load.ts";
 export type { CallConstraints } from "./core/session/call.ts";
 export { AdminEndpoint } from "./grpc/admin-endpoint.ts";
 export { AuthEndpoint, type PermissionType, type RolePermission } from "./grpc/auth-endpoint.ts";

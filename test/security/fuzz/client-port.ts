@@ -39,6 +39,7 @@ const PAGES = [
   "/events?since=",
   "/console/assets/",
   "/console/node?since=",
+  "/console/clients?",
   "/v3/watch?",
   "/v2/",
 ];
@@ -51,6 +52,8 @@ const HEADERS = [
   "grpc-encoding",
   "grpc-timeout",
   "traceparent",
+  "holdfast-client-name",
+  "grpc-metadata-holdfast-client-name",
   "grpc-metadata-a-bin",
 ];
 

@@ -38,7 +38,7 @@ import type { SessionClient } from "./session/session-client.ts";
  * all three.
  */
 export type KeyspaceOptions = LoginOptions &
-  Pick<AccessOptions, "tls"> & {
+  Pick<AccessOptions, "tls" | "clientName"> & {
     /** The default call timeout, in ms. */
     readonly callTimeoutMs?: number | undefined;
     /** The default call priority. */

@@ -21,7 +21,7 @@ import type {
   MembershipChanged,
 } from "../core/cluster/cluster-admin.ts";
 import type { NodeDescription } from "../core/cluster/cluster-status.ts";
-import type { FrequentKey, NodeLoad } from "../core/cluster/node-load.ts";
+import type { FrequentClient, FrequentKey, NodeLoad } from "../core/cluster/node-load.ts";
 import type { ErrorCode } from "../core/error-codes.ts";
 import { RequestError } from "../core/request-error.ts";
 import type { EndpointCall } from "./etcd-endpoint.ts";
@@ -164,6 +164,7 @@ export class AdminEndpoint implements AdminNode {
       eventLoopDelaySeconds: reply.event_loop_delay_seconds,
       keys: reply.keys.map(frequentKey),
       prefixes: reply.prefixes.map(frequentKey),
+      clients: reply.clients.map(frequentClient),
     };
   }
 
@@ -222,6 +223,17 @@ function frequentKey(wire: DescribeLoadReply__Output["keys"][number]): FrequentK
     key: wire.key,
     readsPerSecond: wire.reads_per_second,
     writesPerSecond: wire.writes_per_second,
+  };
+}
+
+function frequentClient(wire: DescribeLoadReply__Output["clients"][number]): FrequentClient {
+  return {
+    name: wire.name,
+    user: wire.user,
+    host: wire.host,
+    readsPerSecond: wire.reads_per_second,
+    writesPerSecond: wire.writes_per_second,
+    connections: wire.connections.map(({ port, per_second }) => ({ port, perSecond: per_second })),
   };
 }
 

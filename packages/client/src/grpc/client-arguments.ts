@@ -26,6 +26,20 @@ export function clientArguments(
   return [target, credentials, { interceptors: [...interceptors, enforceDeadline], ...options }];
 }
 
+/** Returns the interceptors that add a header to each call; none without a value. */
+export function sending(header: string, value: string | undefined): Interceptor[] {
+  if (value === undefined) return [];
+  return [
+    (options, nextCall) =>
+      new InterceptingCall(nextCall(options), {
+        start: (metadata, listener, next) => {
+          metadata.set(header, value);
+          next(metadata, listener);
+        },
+      }),
+  ];
+}
+
 function directTarget(address: string): string {
   const version = isIP(address.replace(/^\[|\]?:\d+$/g, ""));
   // The default resolver needs a timer to return an IP address.

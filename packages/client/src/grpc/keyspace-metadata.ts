@@ -1,21 +1,7 @@
-import { InterceptingCall, type Interceptor, type ServiceError } from "@grpc/grpc-js";
+import type { ServiceError } from "@grpc/grpc-js";
 import { RequestError, refused } from "../core/request-error.ts";
 
 export const KEYSPACE_HEADER = "holdfast-keyspace";
-
-/** Returns the interceptors that choose a keyspace for each call. */
-export function choosing(keyspace: string | undefined): Interceptor[] {
-  if (keyspace === undefined) return [];
-  return [
-    (options, nextCall) =>
-      new InterceptingCall(nextCall(options), {
-        start: (metadata, listener, next) => {
-          metadata.set(KEYSPACE_HEADER, keyspace);
-          next(metadata, listener);
-        },
-      }),
-  ];
-}
 
 /**
  * Returns the error for a call whose keyspace does not exist or is not that of its port; otherwise

@@ -13,9 +13,9 @@ import { messageOf } from "@holdfast/protocol/runtime";
 import type { ErrorCode } from "../core/error-codes.ts";
 import { invalidArgument, RequestError } from "../core/request-error.ts";
 import { TIMEOUT_MS_MAX } from "../core/session/call.ts";
-import { clientArguments } from "./client-arguments.ts";
+import { clientArguments, sending } from "./client-arguments.ts";
 import { loadEtcdProtocol } from "./etcd-protocol.ts";
-import { choosing, KEYSPACE_HEADER } from "./keyspace-metadata.ts";
+import { KEYSPACE_HEADER } from "./keyspace-metadata.ts";
 
 /** The client's credentials, for clusters with authentication. */
 export type LoginOptions = {
@@ -187,7 +187,7 @@ export class Login {
 
   #authenticate(address: string, credentials: ChannelCredentials): Promise<Token> {
     const client = new (loadEtcdProtocol().etcdserverpb.Auth)(
-      ...clientArguments(address, credentials, choosing(this.#keyspace)),
+      ...clientArguments(address, credentials, sending(KEYSPACE_HEADER, this.#keyspace)),
     );
     const request = { name: this.#user ?? "", password: this.#password ?? "" };
     const since = Date.now();

@@ -12,8 +12,8 @@ import { parseConnectionString } from "../core/connection-string.ts";
 import { BYTES, checkFields, type Fields, isRecord, rule, TEXT } from "../core/fields.ts";
 import { invalidArgument } from "../core/request-error.ts";
 import { ipAddressOf } from "./channel-options.ts";
-import { clientArguments } from "./client-arguments.ts";
-import { choosing, KEYSPACE_HEADER } from "./keyspace-metadata.ts";
+import { clientArguments, sending } from "./client-arguments.ts";
+import { KEYSPACE_HEADER } from "./keyspace-metadata.ts";
 import { Login, type LoginOptions } from "./login.ts";
 import { systemCas } from "./system-cas.ts";
 
@@ -49,7 +49,16 @@ export type AccessOptions = LoginOptions & {
    * is bound, or `default`
    */
   readonly keyspace?: string | false | undefined;
+  /**
+   * Identifies this client in `holdfast cluster top`, the console and the slow-request log: 1 to 64
+   * printable ASCII characters without spaces, such as `billing-7`.
+   *
+   * @default none: only the user and the address identify the client
+   */
+  readonly clientName?: string | undefined;
 };
+
+const CLIENT_NAME_HEADER = "holdfast-client-name";
 
 export const ACCESS_FIELDS: Fields<AccessOptions> = {
   user: TEXT,
@@ -63,6 +72,10 @@ export const ACCESS_FIELDS: Fields<AccessOptions> = {
     (value) => isRecord(value) || typeof value === "function" || typeof value === "boolean",
   ),
   keyspace: rule("text or false", (value) => typeof value === "string" || value === false),
+  clientName: rule(
+    '1 to 64 printable ASCII characters without spaces, such as "billing-7"',
+    (value) => typeof value === "string" && /^[!-~]{1,64}$/.test(value),
+  ),
 };
 const TLS_FIELDS: Fields<ClientTls> = { ca: BYTES, cert: BYTES, key: BYTES };
 
@@ -83,13 +96,22 @@ export function readConnectionString(
     throw invalidArgument(
       "`tls: false` contradicts the https:// URL; use http://, or omit the option",
     );
-  const { tls = url.usesTls || undefined, keyspace = url.keyspace, user, token } = options;
+  const {
+    tls = url.usesTls || undefined,
+    keyspace = url.keyspace,
+    user,
+    token,
+    clientName,
+  } = options;
   // The URL's password belongs to the URL's user.
   const hasOtherLogin = token !== undefined || (user ?? url.user) !== url.user;
   const login = hasOtherLogin
     ? { user, password: options.password, token }
     : { user: url.user, password: options.password ?? url.password };
-  return { addresses: url.addresses, access: { ...login, tls, keyspace } as AccessOptions };
+  return {
+    addresses: url.addresses,
+    access: { ...login, tls, keyspace, clientName } as AccessOptions,
+  };
 }
 
 export interface HttpAccess {
@@ -102,6 +124,7 @@ export interface HttpAccess {
 export class NodeAccess {
   readonly logIn: Login;
   readonly keyspace: string | undefined;
+  readonly #clientName: string | undefined;
   readonly #tls: TlsSource;
   #context: SecureContext | undefined;
 
@@ -112,11 +135,13 @@ export class NodeAccess {
   constructor({
     tls: given = process.env["HOLDFAST_TLS"] === "true" || filesIn(process.env, false),
     keyspace = process.env["HOLDFAST_KEYSPACE"] || false,
+    clientName,
     ...user
   }: AccessOptions = {}) {
     if (keyspace !== false) checkKeyspaceName(keyspace);
     this.keyspace = keyspace || undefined;
     const tls = given === true ? (filesIn(process.env, true) ?? { ca: systemCas() }) : given;
+    this.#clientName = clientName;
     this.#tls = tls;
     this.logIn = new Login(user, this.keyspace);
     try {
@@ -130,7 +155,11 @@ export class NodeAccess {
   to(address: string): readonly [string, ChannelCredentials, ClientOptions] {
     const credentials = this.#newCredentials(address);
     const interceptors = this.logIn.interceptors(address, credentials);
-    return clientArguments(address, credentials, [...choosing(this.keyspace), ...interceptors]);
+    return clientArguments(address, credentials, [
+      ...sending(KEYSPACE_HEADER, this.keyspace),
+      ...sending(CLIENT_NAME_HEADER, this.#clientName),
+      ...interceptors,
+    ]);
   }
 
   /** The certificates and the headers for HTTP requests to the node at `address`. */

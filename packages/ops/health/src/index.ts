@@ -23,3 +23,4 @@ export type {
 } from "./observation.ts";
 export { findingsOf, transferFinding } from "./rules.ts";
 export { snapshotTransfers, transferKey, transferTo } from "./snapshot-transfers.ts";
+export { clientId, describePorts, topClients } from "./top-clients.ts";

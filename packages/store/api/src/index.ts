@@ -16,9 +16,10 @@ export { LockService } from "./concurrency/lock-service.ts";
 export { type DegradationLevel, degradationLevel } from "./degradation-level.ts";
 export type { RevisionFloor } from "./forwarding/revision-floor.ts";
 export { serveForwarded } from "./forwarding/serve-forwarded.ts";
+export { type FrequentClient, frequentClients } from "./frequent-clients.ts";
+export { type FrequentKey, frequentKeys } from "./frequent-keys.ts";
 export { type HealthFinding, HealthService } from "./health-service.ts";
 export { confirmRoot, type Identity, identityProblem, rootProblem } from "./identity.ts";
-export type { FrequentKey } from "./key-samples.ts";
 export { KvService } from "./kv-service.ts";
 export { LeaseService } from "./lease-service.ts";
 export {
@@ -29,6 +30,7 @@ export {
 export {
   firstKey,
   phasesOf,
+  type RequestClient,
   type RequestDescription,
   type RequestTimes,
 } from "./measured-request.ts";

@@ -46,9 +46,24 @@ export function phasesOf(
   ];
 }
 
+/** Who sent a request. For a forwarded call this is the client, not the forwarding node. */
+export interface RequestClient {
+  /** What the client calls itself, in printable ASCII; empty if it has sent no name. */
+  readonly name: string;
+  /** Empty while authentication is off. */
+  readonly user: string;
+  readonly host: string;
+  /** The client's end of the connection; 0 if there is none. */
+  readonly port: number;
+}
+
+/** The application of an embedded store, which needs no connection. */
+export const EMBEDDED_CLIENT: RequestClient = { name: "", user: "", host: "embedded", port: 0 };
+
 /** What a client requested. The node describes only few requests, because that takes time. */
 export interface RequestDescription {
   readonly method: string;
+  readonly client: RequestClient;
   /** The number of operations in a request of the SDK. */
   readonly operations?: number;
   /** Returns the first key of an operation. */

@@ -1,5 +1,6 @@
 import { SeededRandom, silentLogger } from "@holdfast/base";
 import { expect, test } from "vitest";
+import { EMBEDDED_CLIENT as client } from "./measured-request.ts";
 import { RequestMeter } from "./request-meter.ts";
 
 test("the load counts operations, weights the average duration by them, and starts at 0 after each reading", () => {
@@ -9,7 +10,11 @@ test("the load counts operations, weights the average duration by them, and star
   const meter = new RequestMeter(clock, random, silentLogger, 300);
   const end = (at: number, kind: "read" | "write" | undefined, count: number): void => {
     time.now = at;
-    meter.ended({ since: 0 }, kind, count, undefined, () => ({ method: "test", keyOf: () => "k" }));
+    meter.ended({ since: 0 }, kind, count, undefined, () => ({
+      method: "test",
+      client,
+      keyOf: () => "k",
+    }));
   };
 
   end(10, "read", 1);
@@ -27,7 +32,7 @@ test("the node's meter counts the slow requests of a keyspace", () => {
   const newMeter = () => new RequestMeter(clock, new SeededRandom(1), silentLogger, 300);
   const [node, shop] = [newMeter(), newMeter()];
   shop.ofNode = node;
-  const describe = () => ({ method: "test", keyOf: () => "k" });
+  const describe = () => ({ method: "test", client, keyOf: () => "k" });
 
   shop.ended({ since: 0 }, "write", 1, undefined, describe);
   shop.ended({ since: 0 }, undefined, 1, undefined, describe);

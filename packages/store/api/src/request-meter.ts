@@ -1,6 +1,6 @@
 import type { Clock, Logger, Millis, Random } from "@holdfast/base";
-import { KeySamples } from "./key-samples.ts";
 import type { RequestDescription, RequestTimes } from "./measured-request.ts";
+import { RequestSamples } from "./request-samples.ts";
 import { SlowRequests } from "./slow-requests.ts";
 
 /**
@@ -69,11 +69,13 @@ export class RequestMeter {
   readonly reads: OperationCounts = new OperationCounts();
   /** Transactions count as writes. */
   readonly writes: OperationCounts = new OperationCounts();
-  readonly keys: KeySamples;
+  readonly samples: RequestSamples;
   readonly slow: SlowRequests;
   /** `undefined`: the node exports no traces. */
   trace: TraceRequest | undefined;
-  /** In a named keyspace: the meter that also counts its operations, but gets none of its keys. */
+  /**
+   * In a named keyspace: the meter that also counts its operations, but gets none of its samples.
+   */
   ofNode: RequestMeter | undefined;
   readonly #clock: Clock;
   #slowestMs: Millis = 0;
@@ -82,7 +84,7 @@ export class RequestMeter {
 
   constructor(clock: Clock, random: Random, logger: Logger, slowRequestMs: Millis) {
     this.#clock = clock;
-    this.keys = new KeySamples(clock, random);
+    this.samples = new RequestSamples(clock, random);
     this.slow = new SlowRequests(clock, logger, slowRequestMs);
   }
 
@@ -104,7 +106,7 @@ export class RequestMeter {
     const ms = now - times.since;
     if (kind !== undefined) {
       this.#count(kind, count, ms, failure !== undefined);
-      this.keys.requested(kind, count, describe);
+      this.samples.requested(kind, count, now, describe);
     }
     if (ms >= this.slow.limitMs) {
       this.slow.ended(times, failure, describe);

@@ -4,7 +4,8 @@ import type { RequestTimes } from "./measured-request.ts";
 import { SlowRequests } from "./slow-requests.ts";
 
 const LIMIT_MS = 300;
-const PUT = { method: "etcdserverpb.KV/Put", keyOf: () => "a" };
+const CLIENT = { name: "billing", user: "ann", host: "10.0.0.1", port: 4000 };
+const PUT = { method: "etcdserverpb.KV/Put", client: CLIENT, keyOf: () => "a" };
 
 function createFixture() {
   const time = { now: 0 };
@@ -21,17 +22,25 @@ function createFixture() {
   return { slow, lines, end };
 }
 
-test("a slow request is logged with its key and the time of each phase", () => {
+test("a slow request is logged with its client, its key and the time of each phase", () => {
   const { slow, lines, end } = createFixture();
   const phases = { committedAt: 250, appliedAt: 380, diskMs: 90 };
 
   end(400, { since: 0, admittedAt: 50, phases });
   end(5_000, { since: 0, admittedAt: 50 }, "there is no leader");
 
+  const common = {
+    code: "slow-request",
+    method: "etcdserverpb.KV/Put",
+    key: "a",
+    client: "billing",
+    user: "ann",
+    from: "10.0.0.1",
+    port: 4000,
+  };
   expect(lines).toEqual([
     {
-      method: "etcdserverpb.KV/Put",
-      key: "a",
+      ...common,
       totalMs: 400,
       queueMs: 50,
       consensusMs: 200,
@@ -40,8 +49,7 @@ test("a slow request is logged with its key and the time of each phase", () => {
       responseMs: 20,
     },
     {
-      method: "etcdserverpb.KV/Put",
-      key: "a",
+      ...common,
       totalMs: 5_000,
       queueMs: 50,
       why: "there is no leader",

@@ -58,12 +58,17 @@ export class SlowRequests {
       return;
     }
     this.#lines++;
-    const { method, operations, keyOf } = describe();
+    const { method, operations, keyOf, client } = describe();
     this.#logger.warn(
       {
+        code: "slow-request",
         method,
         operations,
         key: keyOf(0)?.slice(0, KEY_BYTES_MAX),
+        client: client.name || undefined,
+        user: client.user || undefined,
+        from: client.host,
+        port: client.port || undefined,
         ...durationsOf(times, now),
         why: failure,
         omitted: this.#omitted || undefined,

@@ -63,6 +63,7 @@ export const RULES: Readonly<Record<string, Rule>> = {
   ...all("anyone", "grpc.reflection.v1alpha.ServerReflection", "ServerReflectionInfo"),
   "/events": "user",
   "/console/node": "user",
+  "/console/clients": "root",
   "/faults": "root",
 };
 

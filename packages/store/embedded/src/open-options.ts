@@ -128,6 +128,7 @@ const FIELDS = {
   token: CHECKED_BY_CONNECT,
   tls: CHECKED_BY_CONNECT,
   keyspace: CHECKED_BY_CONNECT,
+  clientName: CHECKED_BY_CONNECT,
 };
 
 export function clientOptionsOf(options: OpenOptions): ClientOptions & AccessOptions {
@@ -160,7 +161,17 @@ function checkLoneOptions(options: OpenOptions): void {
     );
   if (data === undefined && (restoreFrom ?? config.backup) !== undefined)
     throw invalidArgument("restoreFrom and config.backup require data, the store directory");
-  for (const name of ["node", "join", "user", "password", "token", "tls", "keyspace"] as const) {
+  const ofCluster = [
+    "node",
+    "join",
+    "user",
+    "password",
+    "token",
+    "tls",
+    "keyspace",
+    "clientName",
+  ] as const;
+  for (const name of ofCluster) {
     if (name === "keyspace" && (keyspace === false || keyspace === "default")) continue;
     if (options[name] !== undefined)
       throw invalidArgument(`${name} requires config with nodes, or a cluster file path`);

@@ -1,3 +1,4 @@
+import { frequentClients } from "@holdfast/api";
 import type { ClientsConfig, NodeConfig } from "@holdfast/config";
 import type { ClientSocket, ServedMethods, SharedLimits } from "@holdfast/grpc-http2";
 import { DEFAULT_OPERATION_LIMITS } from "@holdfast/protocol/commands";
@@ -140,6 +141,7 @@ export class ClientEdge {
       access: new WebAccess(() => node.services.replica, logger, settings),
       logger,
       report: (since) => nodeReport(this.#served.default.services, this.#history, since),
+      clients: () => frequentClients(node.services.meter.samples),
       faults,
       events,
     });

@@ -20,6 +20,8 @@ export interface NodeLoad {
   readonly keys: readonly FrequentKey[];
   /** The same for prefixes that end with a slash. */
   readonly prefixes: readonly FrequentKey[];
+  /** The busiest clients of the last 10 seconds, at most 20. A node of version 0.4.0 lists none. */
+  readonly clients: readonly FrequentClient[];
 }
 
 export interface OperationCounts {
@@ -36,4 +38,18 @@ export interface FrequentKey {
   readonly key: Uint8Array;
   readonly readsPerSecond: number;
   readonly writesPerSecond: number;
+}
+
+/** All connections with the same client name, user and host. The rates are estimates. */
+export interface FrequentClient {
+  /** The client's `clientName`, which nobody has verified; empty if it has none. */
+  readonly name: string;
+  /** Empty while authentication is off. */
+  readonly user: string;
+  /** The IP address, or `embedded` for the application of a standalone embedded store. */
+  readonly host: string;
+  readonly readsPerSecond: number;
+  readonly writesPerSecond: number;
+  /** At most three, the busiest first: the client's TCP port, and its reads and writes. */
+  readonly connections: readonly { readonly port: number; readonly perSecond: number }[];
 }

@@ -73,7 +73,7 @@ function addTolerance({ cluster, action }: Context): void {
 function addTop({ cluster, action }: Context): void {
   cluster
     .command("top")
-    .description("show each node's current load and the hottest keys")
+    .description("show each node's load, the busiest clients and hottest keys")
     .option("--once", "measure one interval, print it and exit; the default without a terminal")
     .option("--interval <seconds>", "sampling interval", "2")
     .addHelpText(

@@ -19,6 +19,7 @@ import { duration, number } from "../format.ts";
 import { LoadChart } from "../load-chart.tsx";
 import { loadSeries } from "../load-series.ts";
 import { StateIcon } from "../state-icon.tsx";
+import { TopClients } from "../top-clients.tsx";
 import { TransferBar } from "../transfer-bar.tsx";
 
 const RANGES = [
@@ -39,6 +40,7 @@ export function Overview() {
       ))}
       <Charts nodes={state.nodes} />
       <NodeTable state={state} />
+      <TopClients />
       {latest.length > 0 && <EventList latest={latest.slice(0, EVENTS_SHOWN)} />}
     </>
   );

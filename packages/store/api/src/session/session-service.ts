@@ -1,6 +1,7 @@
 import { OverloadedError } from "@holdfast/replica";
 import type { AddressesOf } from "../cluster-service.ts";
 import type { Identity } from "../identity.ts";
+import { EMBEDDED_CLIENT, type RequestClient } from "../measured-request.ts";
 import { MembershipPoller } from "./membership-poller.ts";
 import { SessionCloser } from "./session-closer.ts";
 import type { RequestAudit, SessionSink } from "./session-messages.ts";
@@ -53,7 +54,12 @@ export class SessionService {
   }
 
   /** @throws {OverloadedError} if this node has too many streams or is stopping. */
-  open(sink: SessionSink, identity?: Identity, audit?: RequestAudit): SessionStream {
+  open(
+    sink: SessionSink,
+    identity?: Identity,
+    audit?: RequestAudit,
+    client: RequestClient = EMBEDDED_CLIENT,
+  ): SessionStream {
     if (this.#isDraining)
       throw new OverloadedError("this node is shutting down; connect to another node");
     if (this.#streams.size >= this.#ports.limits.streamsMax) {
@@ -67,6 +73,7 @@ export class SessionService {
       ended: (ended) => this.#remove(ended),
       identity,
       audit,
+      client,
     });
     this.#streams.add(stream);
     this.#members.start();

@@ -43,7 +43,12 @@ import type { ResponseReservation } from "../admission/response-memory-limiter.t
 import type { ReplicaCalls } from "../call-context.ts";
 import { degradationLevel } from "../degradation-level.ts";
 import { type Identity, identityProblem, userInLog } from "../identity.ts";
-import { firstKey, type RequestDescription, type RequestTimes } from "../measured-request.ts";
+import {
+  firstKey,
+  type RequestClient,
+  type RequestDescription,
+  type RequestTimes,
+} from "../measured-request.ts";
 import type { RequestMeter } from "../request-meter.ts";
 import { hasTtl, withTime } from "./dated-puts.ts";
 import {
@@ -85,6 +90,7 @@ interface StreamOwner {
   /** The client's user while authentication is on. */
   readonly identity: Identity | undefined;
   readonly audit: RequestAudit | undefined;
+  readonly client: RequestClient;
   members(): SessionMembers;
   /** Called when the client has closed its session. */
   closed(session: Uint8Array): void;
@@ -257,7 +263,7 @@ export class SessionStream {
         : this.#completed(batch, user, request.commands);
       const audited = this.#owner.audit?.(batch.operations);
       const caller = this.#callerOf(request, request.commandTraces);
-      const describeBatch = describerOf(batch, request.commands);
+      const describeBatch = describerOf(batch, request.commands, this.#owner.client);
       const ended = (why: string | undefined): void =>
         this.#ports.meter?.ended(caller, "write", count, why, describeBatch);
       const { encode = encodeResults } = this.#ports;
@@ -362,7 +368,9 @@ export class SessionStream {
       const audited = this.#owner.audit?.([read]);
       let ageMs = 0;
       const ended = (why: string | undefined): void =>
-        this.#ports.meter?.ended(caller, "read", countOf(read), why, () => describeRead(read));
+        this.#ports.meter?.ended(caller, "read", countOf(read), why, () =>
+          describeRead(read, this.#owner.client),
+        );
       let reservation: ResponseReservation | undefined;
       const keep = (kept: ResponseReservation): void => {
         reservation = kept;
@@ -544,14 +552,23 @@ type RequestCaller = RequestTimes &
  * The result does not keep the decoded batch in memory. It decodes it again, unless a large
  * transaction could make that slow.
  */
-function describerOf(batch: CommandBatch, commands: Uint8Array): () => RequestDescription {
+function describerOf(
+  batch: CommandBatch,
+  commands: Uint8Array,
+  client: RequestClient,
+): () => RequestDescription {
   const method = `holdfast.v1.Session/${batch.operations[0]?.kind}`;
   const count = batch.operations.length;
   const keys = batch.operations.some(isTxn) ? batch.operations.map(firstKey) : undefined;
   return () => {
-    if (keys !== undefined) return { method, operations: count, keyOf: (at) => keys[at] };
+    if (keys !== undefined) return { method, client, operations: count, keyOf: (at) => keys[at] };
     const { operations } = decodeBatch(commands);
-    return { method, operations: count, keyOf: (at) => operations[at] && firstKey(operations[at]) };
+    return {
+      method,
+      client,
+      operations: count,
+      keyOf: (at) => operations[at] && firstKey(operations[at]),
+    };
   };
 }
 
@@ -559,10 +576,10 @@ function isTxn({ kind }: Operation): boolean {
   return kind === "txn";
 }
 
-function describeRead(read: Read): RequestDescription {
+function describeRead(read: Read, client: RequestClient): RequestDescription {
   const { reads } = accessOf(read);
   const method = "holdfast.v1.Session/range";
-  return { method, operations: reads.length, keyOf: (at) => reads[at]?.from };
+  return { method, client, operations: reads.length, keyOf: (at) => reads[at]?.from };
 }
 
 /** The number of queries in a read. */

@@ -6,7 +6,13 @@ import {
   type sendUnaryData,
   status,
 } from "@grpc/grpc-js";
-import type { CallContext, Caller, Identity, ResponseReservation } from "@holdfast/api";
+import type {
+  CallContext,
+  Caller,
+  Identity,
+  RequestClient,
+  ResponseReservation,
+} from "@holdfast/api";
 import {
   type AbortSignalLike,
   HoldfastError,
@@ -17,6 +23,7 @@ import {
 import type { UnaryCall } from "@holdfast/grpc-http2";
 import { statusOfError, type WireStatus } from "@holdfast/protocol";
 import { OverloadedError, type RequestPhases } from "@holdfast/replica";
+import { clientOf } from "../requests/request-client.ts";
 import type { MeasuredCall, MethodCalls } from "../requests/rpc-metrics.ts";
 import { TOO_MANY_REQUESTS } from "./too-many-requests.ts";
 
@@ -123,6 +130,10 @@ class GrpcCaller implements Caller, MeasuredCall, AbortSignalLike {
 
   get takesParts(): boolean {
     return this.#call.takesStreamedResponse === true;
+  }
+
+  describeClient(): RequestClient {
+    return clientOf(this.#call.metadata, this.client, identityOf(this.#call));
   }
 
   keep(reservation: ResponseReservation): void {

@@ -1,5 +1,6 @@
 import { extname } from "node:path";
 import { gunzipSync } from "node:zlib";
+import type { FrequentClient } from "@holdfast/api";
 import type { NodeReport } from "@holdfast/console";
 import type { Authorization } from "@holdfast/grpc-http2";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
@@ -45,6 +46,18 @@ export async function nodeReportRoute(
   app.get<{ Querystring: { readonly since?: string } }>("/console/node", ({ query }) =>
     report(Number(query.since) || 0),
   );
+}
+
+/** Adds `/console/clients` with the busiest clients of `default` on this node. */
+export async function clientsRoute(
+  app: FastifyInstance,
+  {
+    clients,
+    authorize,
+  }: { clients(): readonly FrequentClient[]; readonly authorize: Authorization },
+): Promise<void> {
+  requirePermission(app, "/console/clients", authorize);
+  app.get("/console/clients", () => ({ clients: clients() }));
 }
 
 /** Allows scripts and styles of this node only, and requests to the members. */

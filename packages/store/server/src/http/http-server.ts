@@ -1,6 +1,6 @@
 import type { Server } from "node:http";
 import { status } from "@grpc/grpc-js";
-import { ETCD_CLUSTER_VERSION } from "@holdfast/api";
+import { ETCD_CLUSTER_VERSION, type FrequentClient } from "@holdfast/api";
 import { ETCD_VERSION, type Logger } from "@holdfast/base";
 import { excerpt, ServedMethods, type SharedLimits } from "@holdfast/grpc-http2";
 import type { ReplicaStatus } from "@holdfast/replica";
@@ -13,7 +13,12 @@ import { currentPath, GatewayMethods } from "../gateway/gateway-methods.ts";
 import { gatewayRoutes } from "../gateway/gateway-routes.ts";
 import { gatewaySocketServer } from "../gateway/gateway-sockets.ts";
 import type { NodeMetrics } from "../telemetry/node-metrics.ts";
-import { consoleRoutes, type NodeReportSource, nodeReportRoute } from "./console-routes.ts";
+import {
+  clientsRoute,
+  consoleRoutes,
+  type NodeReportSource,
+  nodeReportRoute,
+} from "./console-routes.ts";
 import { eventRoutes } from "./event-routes.ts";
 import { faultRoutes } from "./fault-routes.ts";
 import { type HealthOf, healthRoutes } from "./health-routes.ts";
@@ -49,6 +54,8 @@ export interface HttpDeps extends NodeReportSource {
   isKeyspacePort(port: number | undefined): boolean;
   /** Returns the status of the replica of `default`. */
   status(): ReplicaStatus;
+  /** Returns the busiest clients of `default`. */
+  clients(): readonly FrequentClient[];
   readonly metrics: NodeMetrics;
   readonly methods: ServedMethods;
   readonly shared: SharedLimits;
@@ -125,6 +132,7 @@ export async function createHttpServers(deps: HttpDeps): Promise<HttpServers> {
   if (events !== undefined) await app.register(eventRoutes, { events, authorize });
   consoleRoutes(app, deps);
   await app.register(nodeReportRoute, { report: deps.report, authorize });
+  await app.register(clientsRoute, { clients: deps.clients, authorize });
   if (faults !== undefined) {
     await app.register((scope) => faultRoutes(scope, faults, deps.access, authorize));
   }

@@ -1,5 +1,11 @@
 import { status } from "@grpc/grpc-js";
-import { firstKey, type RequestMeter, type RequestTimes } from "@holdfast/api";
+import {
+  firstKey,
+  type RequestClient,
+  type RequestDescription,
+  type RequestMeter,
+  type RequestTimes,
+} from "@holdfast/api";
 import { requestedOperation } from "@holdfast/auth";
 import type { Logger } from "@holdfast/base";
 import { unexpectedStatus, type WireStatus } from "@holdfast/protocol";
@@ -31,6 +37,7 @@ const KINDS: ReadonlyMap<string, "read" | "write"> = new Map([
 /** A unary call whose duration is measured. */
 export interface MeasuredCall extends RequestTimes {
   readonly request: object;
+  describeClient(): RequestClient;
 }
 
 /**
@@ -111,10 +118,10 @@ export class MethodCalls {
     return unexpectedStatus(failure);
   }
 
-  #describe({ request }: MeasuredCall) {
+  #describe(call: MeasuredCall): RequestDescription {
     const method = `${this.name.service}/${this.name.method}`;
-    const operation = requestedOperation(`/${method}`, request);
-    return { method, keyOf: () => operation && firstKey(operation) };
+    const operation = requestedOperation(`/${method}`, call.request);
+    return { method, client: call.describeClient(), keyOf: () => operation && firstKey(operation) };
   }
 }
 

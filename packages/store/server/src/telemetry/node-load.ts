@@ -1,4 +1,10 @@
-import type { FrequentKey, OperationCounts } from "@holdfast/api";
+import {
+  type FrequentClient,
+  type FrequentKey,
+  frequentClients,
+  frequentKeys,
+  type OperationCounts,
+} from "@holdfast/api";
 import type { DescribeLoadReply } from "@holdfast/protocol";
 import { EventLoopDelay } from "./event-loop-delay.ts";
 import type { MetricSources } from "./metric-sources.ts";
@@ -23,7 +29,7 @@ export class NodeLoad {
     const { user, system } = process.cpuUsage();
     const { received, sent } = grpcBytes();
     const counts = watches();
-    const { keys, prefixes } = meter.keys.frequent();
+    const { keys, prefixes } = frequentKeys(meter.samples);
     return {
       name,
       role,
@@ -39,6 +45,7 @@ export class NodeLoad {
       event_loop_delay_seconds: this.#recentDelay(),
       keys: keys.map(wireKey),
       prefixes: prefixes.map(wireKey),
+      clients: frequentClients(meter.samples).map(wireClient),
     };
   }
 
@@ -71,5 +78,14 @@ function wireKey({ key, readsPerSecond, writesPerSecond }: FrequentKey) {
     key: Buffer.from(key),
     reads_per_second: readsPerSecond,
     writes_per_second: writesPerSecond,
+  };
+}
+
+function wireClient({ readsPerSecond, writesPerSecond, connections, ...who }: FrequentClient) {
+  return {
+    ...who,
+    reads_per_second: readsPerSecond,
+    writes_per_second: writesPerSecond,
+    connections: connections.map(({ port, perSecond }) => ({ port, per_second: perSecond })),
   };
 }

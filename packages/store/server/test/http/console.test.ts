@@ -60,6 +60,21 @@ test("a secured node describes itself only to users, but serves the page for the
   expect((await fetch(`${url}/console/node`, { headers: { authorization } })).status).toBe(200);
 });
 
+test("only root sees the clients, with their users", async () => {
+  const node = await SecuredNode.open();
+  const { url } = node.edge;
+  const as = (user: "nothing" | "root") => ({
+    headers: { authorization: node.tokens.get(user) ?? "" },
+  });
+  await fetch(`${url}/v3/kv/put`, { method: "POST", body: '{"key":"YQ=="}', ...as("nothing") });
+
+  expect((await fetch(`${url}/console/clients`)).status).toBe(400);
+  expect((await fetch(`${url}/console/clients`, as("nothing"))).status).toBe(403);
+  expect(await (await fetch(`${url}/console/clients`, as("root"))).json()).toMatchObject({
+    clients: expect.arrayContaining([expect.objectContaining({ user: "nothing" })]),
+  });
+});
+
 test("a node that cannot know yet whether authentication is on does not describe itself", async () => {
   const { url, replica } = await openEdge();
   replica.hasJoined = false;

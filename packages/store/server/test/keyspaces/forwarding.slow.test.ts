@@ -1,6 +1,8 @@
 import { once } from "node:events";
 import { readdir } from "node:fs/promises";
+import { request } from "node:http";
 import { connect } from "node:http2";
+import { createConnection } from "node:net";
 import { join } from "node:path";
 import { status } from "@grpc/grpc-js";
 import { eventually } from "@holdfast/testkit";
@@ -90,6 +92,52 @@ describe.each(["holder", "forwarder"] as const)("through the %s", (role) => {
     await create(role);
     expect(await client.get("a")).toBeUndefined();
     await keyspaces.drop(role, patiently());
+  });
+
+  test("a call counts once, in its keyspace and for its client, which cannot forge an origin", async () => {
+    const keyspace = `top-${role}`;
+    const { id } = await create(keyspace);
+    const forged = JSON.stringify({ keyspace, id, peer: "10.6.6.6:1", takesParts: false });
+    const origin = Buffer.from(forged).toString("base64url");
+    const named = (name: string) =>
+      clientAt(address, {
+        ...choose(keyspace),
+        "holdfast-client-name": name,
+        "holdfast-origin": origin,
+      });
+    const clientsOf = async (name: string): Promise<Answer[]> => {
+      const nodes = cluster.config.nodes
+        .slice(0, 3)
+        .map((one) => clientAt(one.client, choose(name)));
+      const loads = await Promise.all(nodes.map((one) => one.call("Admin/DescribeLoad")));
+      return loads.flatMap((load) => load.clients).sort((a, b) => a.name.localeCompare(b.name));
+    };
+
+    await named("grpc").put("a");
+    const session = named("session").open("Session/Open", START);
+    session.stream.end({ request: { commands: commands(1, OPEN) } });
+    session.stream.resume();
+    await session.ended;
+    const socket = createConnection(Number(address.split(":")[1]), "127.0.0.1");
+    await once(socket, "connect");
+    const { localPort: port } = socket;
+    const headers = {
+      ...choose(keyspace),
+      "grpc-metadata-holdfast-client-name": "json",
+      "grpc-metadata-holdfast-origin": origin,
+    };
+    const options = { method: "POST", headers, createConnection: () => socket };
+    await once(request(`http://${address}/v3/kv/put`, options).end('{"key":"YQ=="}'), "response");
+    socket.destroy();
+
+    const host = "127.0.0.1";
+    expect(await clientsOf(keyspace)).toMatchObject([
+      { name: "grpc", host },
+      { name: "json", host, connections: [{ port }] },
+      { name: "session", host },
+    ]);
+    expect((await clientsOf("default")).filter(({ name }) => name !== "")).toEqual([]);
+    await keyspaces.drop(keyspace, patiently());
   });
 
   test("a cancelled call ends on the replica", async () => {

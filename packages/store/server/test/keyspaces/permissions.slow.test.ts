@@ -172,7 +172,13 @@ test("no credentials of a keyspace count for the whole node", async () => {
     ["alice", {}],
     ["bob", choose("blog")],
   ] as const;
-  for (const path of ["/events", "/console/node", "/faults", "/faults/processes"]) {
+  for (const path of [
+    "/events",
+    "/console/node",
+    "/console/clients",
+    "/faults",
+    "/faults/processes",
+  ]) {
     expect(await statusOf(path, "root", {})).toBe(200);
     for (const [name, headers] of ways)
       expect.soft(await statusOf(path, name, headers), `${name} ${path}`).toBeOneOf([401, 403]);

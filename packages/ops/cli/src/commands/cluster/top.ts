@@ -1,5 +1,6 @@
 import { byteCount, messageOf } from "@holdfast/base";
-import type { AdminEndpoint, FrequentKey, NodeLoad } from "@holdfast/client";
+import type { AdminEndpoint, FrequentClient, FrequentKey, NodeLoad } from "@holdfast/client";
+import { describePorts, topClients } from "@holdfast/health";
 import { EXIT } from "../../exit-codes.ts";
 import { endpointsOf, type GlobalOptions, timeoutOf, wholeNumber } from "../../global-options.ts";
 import { printable } from "../../output/printable.ts";
@@ -41,9 +42,17 @@ const HEAD = [
   "OUT/S",
   "CPU",
   "LOOP P99",
-  "CLIENTS",
+  "CONNS",
   "WATCHES",
   "EVENTS/S",
+];
+const CLIENTS_HEAD = [
+  "CLIENTS OF THE LAST 10 S",
+  "USER",
+  "HOST",
+  "READS/S",
+  "WRITES/S",
+  "BUSIEST PORTS",
 ];
 
 /** One measurement of a node; `reason` has its address and says why there is none. */
@@ -55,7 +64,7 @@ interface Measured {
 }
 
 /**
- * Shows the load of each node and the most requested keys.
+ * Shows the load of each node, the busiest clients and the most requested keys.
  *
  * @returns the exit status: 4 if no node answers
  */
@@ -153,7 +162,12 @@ function json(measured: readonly Measured[]): string {
   });
   const keysOf = (name: "keys" | "prefixes") =>
     frequent(measured, name).map(({ key, ...rates }) => ({ key: printable(key), ...rates }));
-  const shown = { nodes, keys: keysOf("keys"), prefixes: keysOf("prefixes") };
+  const shown = {
+    nodes,
+    clients: clientsOf(measured),
+    keys: keysOf("keys"),
+    prefixes: keysOf("prefixes"),
+  };
   return `${JSON.stringify(shown, (_, value) => (typeof value === "number" ? rounded(value) : value))}\n`;
 }
 
@@ -168,6 +182,20 @@ function frequent(
   return sumOfKeys(measured.map(({ load }) => load?.[name] ?? [])).slice(0, KEYS_SHOWN);
 }
 
+function clientsOf(measured: readonly Measured[]): readonly FrequentClient[] {
+  return topClients(measured.map(({ load }) => load?.clients ?? []));
+}
+
+function clientRow(client: FrequentClient): readonly string[] {
+  const { name, user, host, readsPerSecond, writesPerSecond } = client;
+  return [
+    ...[name, user, host].map((text) => printable(Buffer.from(text)) || "-"),
+    rate(readsPerSecond),
+    rate(writesPerSecond),
+    describePorts(client) || "-",
+  ];
+}
+
 function screen(terminal: Terminal, measured: readonly Measured[]): string {
   const keys = (title: string, name: "keys" | "prefixes"): readonly string[] => {
     const rows = frequent(measured, name).map(({ key, readsPerSecond, writesPerSecond }) => [
@@ -178,12 +206,14 @@ function screen(terminal: Terminal, measured: readonly Measured[]): string {
     return rows.length === 0 ? [] : [table(terminal, [title, "READS/S", "WRITES/S"], rows)];
   };
   const rows = measured.flatMap(nodeRows);
+  const clients = clientsOf(measured).map(clientRow);
   const problems = measured.flatMap(({ reason }) =>
     reason === undefined ? [] : [`${terminal.colours.red(reason)}\n`],
   );
   return [
     ...(rows.length === 0 ? [] : [table(terminal, HEAD, rows)]),
     ...problems,
+    ...(clients.length === 0 ? [] : [table(terminal, CLIENTS_HEAD, clients)]),
     ...keys("KEYS OF THE LAST MINUTE", "keys"),
     ...keys("PREFIXES OF THE LAST MINUTE", "prefixes"),
   ].join("\n");

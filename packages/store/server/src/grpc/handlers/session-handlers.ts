@@ -21,6 +21,7 @@ import {
   statusOfError,
   wholeNumberOf,
 } from "@holdfast/protocol";
+import { clientOf } from "../../requests/request-client.ts";
 import type { RpcMetrics } from "../../requests/rpc-metrics.ts";
 import { CallOutbox } from "../call-outbox.ts";
 import { nested } from "../large-kv-responses.ts";
@@ -80,8 +81,11 @@ export function sessionHandlers(
       calls.streamStarted(call);
       const outbox = new CallOutbox(call, { calls, bytesMax: OUTBOX_BYTES_MAX });
       try {
-        const audited = audit?.session(call as unknown as AuthorizedCall);
-        serve(call, outbox, sessions.open(new CallSink(outbox), identityOf(call), audited));
+        const authorized = call as unknown as AuthorizedCall;
+        const audited = audit?.session(authorized);
+        const identity = identityOf(call);
+        const client = clientOf(call.metadata, authorized.connection.peer, identity);
+        serve(call, outbox, sessions.open(new CallSink(outbox), identity, audited, client));
       } catch (error) {
         outbox.close(statusOfError(error) ?? calls.unexpected(error));
       }
