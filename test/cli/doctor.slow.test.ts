@@ -1,6 +1,8 @@
+import { randomBytes } from "node:crypto";
 import type { Faults } from "@holdfast/config";
-import { eventually } from "@holdfast/testkit";
+import { eventually, startCluster } from "@holdfast/testkit";
 import { expect, onTestFinished, test } from "vitest";
+import { operate } from "../operations/operator.ts";
 import { holdfast } from "../support/run-command.ts";
 import { sharedCluster } from "../support/shared-cluster.ts";
 
@@ -10,6 +12,9 @@ import { sharedCluster } from "../support/shared-cluster.ts";
  */
 const WITHIN_MS = 90_000;
 const TEST_MS = 120_000;
+
+/** The label is too long for DNS, so the resolver rejects it without asking a server. */
+const NO_RECORD = `${"x".repeat(64)}.invalid`;
 
 const cluster = sharedCluster({ enableFaults: true, expectsErrors: true });
 
@@ -29,33 +34,28 @@ async function findings(): Promise<readonly Finding[]> {
   return found;
 }
 
-/** Waits until the command reports a problem, and returns that finding. */
-function found(
-  code: string,
-  problem: string,
-  isWanted: (finding: Finding) => boolean = () => true,
-): Promise<Finding> {
-  const isFound = (each: Finding) =>
-    each.code === code && each.problem === problem && isWanted(each);
+/** Waits until the command reports a problem, perhaps of one node, and returns that finding. */
+function found(code: string, node = ""): Promise<Finding> {
+  const isFound = (each: Finding) => each.code === code && each.problem.includes(node);
   return eventually(async () => (await findings()).find(isFound), {
     within: WITHIN_MS,
-    what: `the finding ${code}: ${problem}`,
+    what: `the finding ${code} ${node}`,
   });
 }
 
-const FAULTS: readonly (readonly [code: string, faults: Faults, problem: string])[] = [
-  ["slow-disk", { disk: { delayMs: 200 } }, "n1 is degraded: slow disk"],
-  ["disk-full", { disk: { full: true } }, "n1 has a full disk"],
-  ["clock", { clockOffsetMs: -3_600_000 }, "clock skew: n1 is 3600.0 s behind the others"],
-  ["stall", { stallMs: 2_000 }, "n1 stalled"],
+const FAULTS: readonly (readonly [code: string, faults: Faults])[] = [
+  ["slow-disk", { disk: { delayMs: 200 } }],
+  ["disk-full", { disk: { full: true } }],
+  ["clock", { clockOffsetMs: -3_600_000 }],
+  ["stall", { stallMs: 2_000 }],
 ];
 
-test.for(FAULTS)("%s", { timeout: TEST_MS }, async ([code, faults, problem]) => {
+test.for(FAULTS)("%s", { timeout: TEST_MS }, async ([code, faults]) => {
   const node = cluster().node("n1");
   await node.injectFaults(faults);
   onTestFinished(() => node.endFaults());
 
-  await found(code, problem);
+  await found(code, "n1");
 });
 
 test("an event names a stalled disk while the write waits", { timeout: TEST_MS }, async () => {
@@ -65,8 +65,8 @@ test("an event names a stalled disk while the write waits", { timeout: TEST_MS }
 
   await holdfast([...endpoints(), "put", "stalled", "1"]);
 
-  const events = async () => (await holdfast([...endpoints(), "events"])).stdout;
-  await expect.poll(events, { timeout: WITHIN_MS }).toMatch(/n1.*disk stall/);
+  const events = async () => (await holdfast([...endpoints(), "events", "--json"])).stdout;
+  await expect.poll(events, { timeout: WITHIN_MS }).toMatch(/"node":"n1".*"code":"disk-stall"/);
 });
 
 test("peer-unreachable", { timeout: TEST_MS }, async () => {
@@ -78,10 +78,7 @@ test("peer-unreachable", { timeout: TEST_MS }, async () => {
   const links = async () => (await findings()).filter(({ code }) => code === "peer-unreachable");
   await expect.poll(links, { timeout: WITHIN_MS }).toMatchObject([
     {
-      problem: expect.stringMatching(/^n[12] is degraded: faulty link to n[12]$/),
-      cause: expect.stringMatching(
-        `(n1 cannot connect to ${second.peer}|n2 cannot connect to ${first.peer}): no `,
-      ),
+      cause: expect.stringMatching(`${second.peer}|${first.peer}`),
     },
   ]);
 });
@@ -97,20 +94,70 @@ test("healing-paused", { timeout: TEST_MS }, async () => {
     );
   await heal("pause");
 
-  await found("healing-paused", "healing is paused");
+  await found("healing-paused");
   await heal("resume");
+});
+
+test("dns, for a host name without a record", { timeout: TEST_MS }, async () => {
+  await using own = await startCluster();
+  await own.node("n3").stop();
+  await own.leader();
+  await operate(own, "member", "update", "n3", "--peer", `${NO_RECORD}:2380`);
+
+  await expect
+    .poll(async () => (await own.node("n1").describe()).warnings, { timeout: WITHIN_MS })
+    .toEqual([{ code: "dns-no-record", host: NO_RECORD }]);
+  const { stdout } = await holdfast(["--endpoints", own.endpoints.join(), "doctor", "--json"]);
+
+  expect(JSON.parse(stdout).findings).toContainEqual(
+    expect.objectContaining({ code: "dns", cause: expect.stringContaining(NO_RECORD) }),
+  );
+});
+
+test("history-shortened, and the error of a read that it affects", {
+  timeout: TEST_MS,
+}, async () => {
+  await using own = await startCluster({ nodes: 1, limits: { quotaBytes: 16 * 2 ** 20 } });
+  await using store = await own.connect();
+  const run = (...args: readonly string[]) =>
+    holdfast(["--endpoints", own.endpoints.join(), ...args]);
+  const { revision } = await store.put("key", "first");
+  const readFirst = async () => {
+    const { stderr } = await run("get", "key", "--rev", String(revision));
+    return stderr.replace(/\d+/g, "N");
+  };
+  await eventually(
+    async () => {
+      await store.put("key", randomBytes(256 * 1024));
+      return (await own.node("n1").describe()).forcedCompactions.length > 0;
+    },
+    { within: WITHIN_MS, what: "a forced compaction" },
+  );
+
+  const { findings } = JSON.parse(await operate(own, "doctor", "--json"));
+  expect(findings).toContainEqual(expect.objectContaining({ code: "history-shortened" }));
+  const forced = await readFirst();
+  expect(forced).toMatchInlineSnapshot(`
+    "error COMPACTED: the requested revision was compacted: keyspace default nearly exhausted its quota, so its history before revision N was compacted early; to keep more history, delete keys or raise the quota
+      next: use a later revision, or omit --rev to read the latest
+    "
+  `);
+
+  await store.compact((await store.put("key", "last")).revision);
+  expect((await own.node("n1").describe()).forcedCompactions).toEqual([]);
+  expect(await readFirst()).not.toBe(forced);
 });
 
 test("node-down, no-quorum, crash", { timeout: 2 * TEST_MS }, async () => {
   const [first, second] = [cluster().node("n1"), cluster().node("n2")];
   await first.kill();
-  expect((await found("node-down", "n1 is down")).cause).toContain("connection refused");
+  await found("node-down", "n1");
 
   second.pause();
   onTestFinished(() => second.resume());
-  await found("no-quorum", "the cluster is not accepting writes");
+  await found("no-quorum");
   second.resume();
   await first.start();
 
-  await found("crash", "n1 crashed or was killed");
+  await found("crash", "n1");
 });

@@ -1,4 +1,3 @@
-import { eventually } from "@holdfast/testkit";
 import { expect, test } from "vitest";
 import { holdfast, RunningCommand } from "../support/run-command.ts";
 import { repair, sharedCluster } from "../support/shared-cluster.ts";
@@ -9,13 +8,12 @@ test("a surviving node explains the end of the leader, and the leader's own even
   const leader = await cluster().leader();
   const [other] = cluster().others(leader);
   const endpoints = ["--endpoints", other?.client ?? ""];
-  await using follow = new RunningCommand([...endpoints, "events", "--follow"]);
-  await follow.prints(new RegExp(`${leader.id} +leader +became the leader`));
+  await using follow = new RunningCommand([...endpoints, "events", "--follow", "--json"]);
+  await follow.prints(new RegExp(`"node":"${leader.id}".*"code":"became-leader"`));
 
   await leader.kill();
 
-  const cause = `former leader ${leader.id}\\): the leader's process has exited`;
-  await follow.prints(new RegExp(`election +started an election \\(term \\d+, ${cause}`), {
+  await follow.prints(new RegExp(`"code":"started-election".*"formerLeader":"${leader.id}"`), {
     within: 15_000,
   });
   const ofLeader = await holdfast([...endpoints, "events", "--node", leader.id, "--json"]);
@@ -26,7 +24,7 @@ test("a surviving node explains the end of the leader, and the leader's own even
   expect(kinds).toEqual(expect.arrayContaining(["start", "election", "leader"]));
 
   await repair(cluster());
-  await follow.prints(new RegExp(`${leader.id} +crash +unclean shutdown`));
+  await follow.prints(new RegExp(`"node":"${leader.id}".*"code":"unclean-shutdown"`));
 });
 
 test("the leader records membership changes", async () => {
@@ -35,15 +33,21 @@ test("the leader records membership changes", async () => {
   await run("heal", "pause");
   await run("heal", "resume");
 
-  await eventually(async () => {
-    const { stdout } = await run("events", "--since", "5m");
-    expect(stdout).toMatch(/healing +healing is paused\n.*healing +healing is resumed/s);
-    return true;
-  });
-  expect((await run("events", "--since", "2099-01-01")).stderr).toBe("no events\n");
-  expect((await run("events", "--since", "2")).stderr).toContain("--since expects a duration");
-  expect(await run("events", "--since", "soon")).toMatchObject({
-    code: 1,
-    stderr: expect.stringContaining("--since expects a duration such as 30m"),
-  });
+  await expect
+    .poll(async () => (await run("events", "--since", "5m", "--json")).stdout, { timeout: 15_000 })
+    .toMatch(/"code":"healing-paused".*"code":"healing-resumed"/s);
+  const lines = (await run("events", "--since", "5m")).stdout.match(/(?<=^\S+ +n\d +)healing .*/gm);
+  expect(lines).toMatchInlineSnapshot(`
+    [
+      "healing         healing is paused",
+      "healing         healing is resumed",
+    ]
+  `);
+  expect(await run("events", "--since", "2099-01-01")).toMatchObject({ code: 0, stdout: "" });
+  expect(await run("events", "--since", "2")).toMatchObject({ code: 1, stdout: "" });
+  expect((await run("events", "--since", "soon")).stderr).toMatchInlineSnapshot(`
+    "error USAGE: --since expects a duration such as 30m, 2h or 7d, or a date such as 2026-01-31T12:00Z, found "soon"
+      next: run the command with --help to see its arguments and options
+    "
+  `);
 });

@@ -1,7 +1,13 @@
 // The client's argument and result types. The package `holdfast` exports it too, so it must not
 // load gRPC.
 
-export type { Outcome, Priority, Revision } from "@holdfast/protocol/runtime";
+export type {
+  NodeProblems,
+  Outcome,
+  Priority,
+  Problem,
+  Revision,
+} from "@holdfast/protocol/runtime";
 export type { ConnectOptions } from "./connect.ts";
 export type {
   AddOptions,

@@ -7,6 +7,8 @@ export type {
   MembershipChanged,
 } from "./core/cluster/cluster-admin.ts";
 export { type AdminCall, ClusterAdmin } from "./core/cluster/cluster-admin.ts";
+/** @internal */
+export { withDescription } from "./core/cluster/cluster-status.ts";
 export type {
   FrequentClient,
   FrequentKey,

@@ -160,7 +160,7 @@ export function readRejectedError(
   return new RequestError({
     code: isCompacted ? "COMPACTED" : "FUTURE_REVISION",
     message: isCompacted
-      ? `the requested revision was compacted; the lowest readable revision is ${rejection.compactRevision}; read a later one, or raise compaction.retention`
+      ? `the requested revision was compacted; the lowest readable revision is ${rejection.compactRevision}; the history is limited by compaction.retention, the quota and disk space, and holdfast doctor reports if space was the cause`
       : "the requested revision is a future revision; use a revision that this keyspace has returned",
     outcome: "not-applied",
     retryable: false,

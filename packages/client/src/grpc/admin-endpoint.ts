@@ -9,9 +9,11 @@ import {
   type AdminClient,
   CLIENT_DEFINITION,
   type DescribeLoadReply__Output,
+  decodeNodeProblems,
   endLater,
   type WireAdminMemberRead,
   type WireMembershipRequest,
+  type WireNodeProblems,
 } from "@holdfast/protocol";
 import type { Outcome } from "@holdfast/protocol/runtime";
 import type {
@@ -105,7 +107,7 @@ export class AdminEndpoint implements AdminNode {
   }
 
   /**
-   * Returns the node's release, and why an alarm makes the cluster reject puts, if one does.
+   * Returns the node's release, its problems and its use of limits.
    *
    * @throws RequestError; `retryable` is false if the node is not a Holdfast node.
    */
@@ -116,11 +118,9 @@ export class AdminEndpoint implements AdminNode {
     return {
       version: wire.version,
       commit: wire.commit,
-      putsRefusedReason: wire.puts_refused,
+      ...decodeNodeProblems(wire),
       degradationLevel: wire.degradation_level,
       bootId: wire.boot_id,
-      warnings: wire.warnings,
-      restartProblems: wire.restart_problems,
       standbyLagSeconds: wire.standby_lag_seconds,
       memoryUsedBytes: Number(wire.memory_used_bytes),
       memoryBudgetBytes: Number(wire.memory_budget_bytes),
@@ -237,14 +237,11 @@ function frequentClient(wire: DescribeLoadReply__Output["clients"][number]): Fre
   };
 }
 
-interface WireNodeDescription {
+interface WireNodeDescription extends WireNodeProblems {
   readonly version: string;
   readonly commit: string;
-  readonly puts_refused: string;
   readonly degradation_level: number;
   readonly boot_id: string;
-  readonly warnings: readonly string[];
-  readonly restart_problems: readonly string[];
   readonly standby_lag_seconds: number;
   readonly memory_used_bytes: string;
   readonly memory_budget_bytes: string;

@@ -1,6 +1,6 @@
 import { Metadata, type ServiceError } from "@grpc/grpc-js";
 import { type EtcdProtocol, endLater } from "@holdfast/protocol";
-import type { Outcome, Priority } from "@holdfast/protocol/runtime";
+import { type Outcome, type Priority, problemOfStatusError } from "@holdfast/protocol/runtime";
 import { CALL_FIELDS } from "../core/call-options.ts";
 import type { EndpointStatus } from "../core/cluster/cluster-status.ts";
 import type { ErrorCode } from "../core/error-codes.ts";
@@ -16,7 +16,7 @@ import {
 import type { RangeResponse } from "../core/keys/operation-response.ts";
 import { RequestError } from "../core/request-error.ts";
 import { decodeKeyValue, loadEtcdProtocol, type WireKeyValue } from "./etcd-protocol.ts";
-import { failureReason } from "./failure-reason.ts";
+import { failureCode, failureReason } from "./failure-reason.ts";
 import { keyspaceError } from "./keyspace-metadata.ts";
 import { accessError } from "./login.ts";
 import { NodeAccess } from "./node-access.ts";
@@ -280,7 +280,13 @@ export class EtcdEndpoint {
       this.#maintenance.Status({}, new Metadata(), { deadline: deadlineOf(call) }, settle),
     );
     if ("response" in answer) return statusOf(endpoint, answer.response);
-    return { kind: "down", endpoint, reason: reasonOf(answer.error, this.address) };
+    const code = answer.error && failureCode(answer.error);
+    return {
+      kind: "down",
+      endpoint,
+      ...(code && { code }),
+      reason: reasonOf(answer.error, this.address),
+    };
   }
 
   close(): void {
@@ -360,6 +366,7 @@ function statusOf(endpoint: string, wire: WireStatus): EndpointStatus {
     raftIndex: Number(wire.raftIndex),
     raftAppliedIndex: Number(wire.raftAppliedIndex),
     stateBytes: Number(wire.dbSize),
+    problems: wire.errors.map((text) => problemOfStatusError(text, Number(wire.dbSize))),
     errors: wire.errors,
   };
 }

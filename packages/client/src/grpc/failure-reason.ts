@@ -1,4 +1,5 @@
 import type { ServiceError } from "@grpc/grpc-js";
+import type { NodeDown } from "../core/cluster/cluster-status.ts";
 import { httpProxyFor } from "./http-proxy.ts";
 
 /** Short messages for system error codes. */
@@ -46,6 +47,13 @@ function reasonOf(error: ServiceError): string {
   const last =
     /^No connection established\. Last error: (?:Error: )?(.*?)(?: \(\d[^)]*Z\))?\. /.exec(said);
   return last?.[1] === undefined ? said : `no connection: ${last[1]}`;
+}
+
+/** Tells a process that has exited from one that may be hanging. */
+export function failureCode({ details, message }: ServiceError): NodeDown["code"] {
+  const said = details || message;
+  if (/\bconnect ECONNREFUSED\b/.test(said)) return "refused";
+  return said.startsWith("Deadline exceeded") ? "timeout" : undefined;
 }
 
 /** Whether the call was certainly not sent, because there was no connection. */

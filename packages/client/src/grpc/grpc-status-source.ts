@@ -1,7 +1,12 @@
-import type { EndpointStatus, StatusSource } from "../core/cluster/cluster-status.ts";
+import {
+  type EndpointStatus,
+  type StatusSource,
+  withDescription,
+} from "../core/cluster/cluster-status.ts";
 import { RequestError, refused } from "../core/request-error.ts";
 import { saveFile } from "../snapshot-file-writer.ts";
 import { CALL_TIMEOUT_MS, type ClientOptions } from "../start-client.ts";
+import { AdminEndpoint } from "./admin-endpoint.ts";
 import { EtcdEndpoint } from "./etcd-endpoint.ts";
 import { fetchSnapshots } from "./fetch-snapshots.ts";
 import { findScope } from "./keyspace-scope.ts";
@@ -21,7 +26,13 @@ export class GrpcStatusSource implements StatusSource {
 
   async status(endpoint: string, timeoutMs: number): Promise<EndpointStatus> {
     using node = new EtcdEndpoint(endpoint, this.#access);
-    return await node.status({ timeoutMs });
+    const deadline = performance.now() + timeoutMs;
+    const status = await node.status({ timeoutMs });
+    if (status.kind === "down" || status.problems.length === 0) return status;
+    // etcd's status has only the texts of the problems.
+    using admin = new AdminEndpoint(endpoint, this.#access);
+    const call = { timeoutMs: Math.max(1, Math.ceil(deadline - performance.now())) };
+    return withDescription(status, await admin.describe(call).catch(() => undefined));
   }
 
   async leaseSeconds(endpoint: string, id: bigint, timeoutMs: number): Promise<number | undefined> {

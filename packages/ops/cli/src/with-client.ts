@@ -1,5 +1,6 @@
-import { HoldfastError } from "@holdfast/base";
+import { codeOf, HoldfastError } from "@holdfast/base";
 import type { ClusterAdmin, GrpcKeyspaces, Holdfast } from "@holdfast/client";
+import { explainCompaction } from "./explain-compaction.ts";
 import { endpointsOf, type GlobalOptions, timeoutOf } from "./global-options.ts";
 import type { Terminal } from "./terminal.ts";
 
@@ -78,7 +79,12 @@ export async function withStore<T>(
     timeoutMs,
     callTimeoutMs: timeoutMs,
   });
-  return await work(store);
+  try {
+    return await work(store);
+  } catch (failure) {
+    if (codeOf(failure) !== "COMPACTED") throw failure;
+    throw await explainCompaction(failure, endpointsOf(globals, terminal));
+  }
 }
 
 /** Returns a client for the keyspaces of the cluster at `endpoints`. It keeps no connection. */

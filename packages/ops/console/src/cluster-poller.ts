@@ -1,3 +1,4 @@
+import type { ClusterEvent } from "@holdfast/health";
 import { type Signal, signal } from "@preact/signals";
 import type { ClusterState, SeenNode } from "./cluster-state.ts";
 import { bestReport, progressOf } from "./cluster-state.ts";
@@ -21,17 +22,6 @@ const TIMEOUT_MS = 5_000;
 const SILENCE_MS = 1_500;
 /** The seconds of load that the page keeps for each node, as many as a node has. */
 const LOAD_SECONDS_MAX = 3_600;
-
-/** What happened in the cluster, as `GET /events` returns it. */
-export interface ClusterEvent {
-  readonly node: string;
-  readonly number: number;
-  /** As an ISO date. */
-  readonly time: string;
-  readonly severity: string;
-  readonly kind: string;
-  readonly text: string;
-}
 
 /** A node that has not responded yet. */
 const SILENT: SeenNode = {

@@ -1,3 +1,4 @@
+import type { NodeProblems } from "@holdfast/client";
 import { expect, test } from "vitest";
 import {
   type ClusterState,
@@ -90,40 +91,49 @@ const REPORT: NodeReport = {
   load: [],
 };
 
-test("a whole cluster says who leads and what happens if that node fails", () => {
-  expect(summaryOf(clusterOf({}))).toEqual({
-    state: "good",
-    sentence: "Healthy. Tolerates 1 node failure.",
-    detail:
-      "n1 is the leader. If it fails, n2 or n3 takes over within 2 s, and no acknowledged write is lost.",
+/** The part of a report that has these problems. */
+function coded(given: Partial<NodeProblems>): Pick<NodeReport, "coded"> {
+  const none = { problems: [], warnings: [], restartProblems: [], forcedCompactions: [] };
+  return { coded: { ...none, isHealingPaused: false, ...given } };
+}
+
+const ALARM = coded({
+  problems: [{ code: "alarm-nospace", memberId: "1" }],
+  putsRejection: { code: "quota-exhausted", members: ["n1"] },
+});
+const about = (name: string) => expect.stringContaining(name);
+
+test("the wording of each summary", () => {
+  const noLeader = { leaderId: 0 };
+  const clusters = {
+    whole: clusterOf({}),
+    "one node down": clusterOf({ down: ["n3"] }),
+    "two nodes down": clusterOf({ down: ["n1", "n2"], reports: { n3: noLeader } }),
+    "all nodes down": clusterOf({ down: ["n1", "n2", "n3"] }),
+    election: clusterOf({ reports: { n1: noLeader, n2: noLeader, n3: noLeader } }),
+    alarm: clusterOf({ reports: { n1: ALARM } }),
+  };
+
+  const lines = Object.entries(clusters).map(([name, cluster]) => {
+    const { state, sentence, detail } = summaryOf(cluster);
+    return `${name} (${state}): ${sentence} ${detail}`;
   });
+
+  expect(lines.join("\n")).toMatchInlineSnapshot(`
+    "whole (good): Healthy. Tolerates 1 node failure. n1 is the leader. If it fails, n2 or n3 takes over within 2 s, and no acknowledged write is lost.
+    one node down (warning): Degraded. Cannot tolerate another failure. n1 is the leader. If it fails, writes are blocked until it recovers.
+    two nodes down (bad): No quorum. Writes are blocked until 1 more node works. n1 and n2 failed. Stale reads still work.
+    all nodes down (bad): No node responds. The cluster state is unknown. Retrying.
+    election (bad): No leader. An election is in progress. Requests are blocked until it completes.
+    alarm (bad): The cluster is rejecting writes. An alarm is active. Reads still work."
+  `);
 });
 
-test("with one of three nodes down, no more may fail", () => {
+test("a node that is down is a problem", () => {
   const cluster = clusterOf({ down: ["n3"] });
 
-  expect(summaryOf(cluster)).toEqual({
-    state: "warning",
-    sentence: "Degraded. Cannot tolerate another failure.",
-    detail: "n1 is the leader. If it fails, writes are blocked until it recovers.",
-  });
-  expect(problemsOf(cluster).map(({ problem }) => problem)).toEqual(["n3 is down"]);
-});
-
-test("with two of three nodes down, writes wait", () => {
-  const down = ["n1", "n2"];
-
-  expect(summaryOf(clusterOf({ down, reports: { n3: { leaderId: 0 } } }))).toEqual({
-    state: "bad",
-    sentence: "No quorum. Writes are blocked until 1 more node works.",
-    detail: "n1 and n2 failed. Stale reads still work.",
-  });
-});
-
-test("during an election there is no leader", () => {
-  const reports = { n1: { leaderId: 0 }, n2: { leaderId: 0 }, n3: { leaderId: 0 } };
-
-  expect(summaryOf(clusterOf({ reports })).sentence).toBe("No leader.");
+  expect(summaryOf(cluster).state).toBe("warning");
+  expect(problemsOf(cluster)).toMatchObject([{ code: "node-down", problem: about("n3") }]);
 });
 
 test("the leader of the latest term counts, and the former one is recognizable", () => {
@@ -135,40 +145,32 @@ test("the leader of the latest term counts, and the former one is recognizable",
   const cluster = clusterOf({ reports });
   const leader = leaderOf(cluster);
 
-  expect(cluster.nodes.map((node) => roleOf(node, leader))).toEqual([
-    "former leader",
-    "leader",
-    "follower",
-  ]);
+  expect(cluster.nodes.map((node) => roleOf(node, leader))).toMatchInlineSnapshot(`
+    [
+      "former leader",
+      "leader",
+      "follower",
+    ]
+  `);
 });
 
 test("a node that only this browser cannot reach still works", () => {
   const cluster = clusterOf({ down: ["n2"], connected: ["n2"] });
 
-  expect(summaryOf(cluster).sentence).toBe("Healthy. Tolerates 1 node failure.");
+  expect(summaryOf(cluster)).toEqual(summaryOf(clusterOf({})));
   expect(problemsOf(cluster)).toMatchObject([
-    { severity: "warning", problem: "this browser cannot reach n2" },
+    { severity: "warning", code: "client-address", problem: about("n2") },
   ]);
 });
 
-test("an alarm names its cause and the next step", () => {
-  const putsRefused =
-    "alarm NOSPACE of n1: the data has reached limits.quotaBytes; delete keys, or raise the quota";
+test("the alarm of a node before 0.5.0 shows that node's text", () => {
+  const putsRefused = "alarm NOSPACE of n1: the data has reached limits.quotaBytes";
   const cluster = clusterOf({
     reports: { n1: { putsRefused, errors: ["memberID:1 alarm:NOSPACE"], committed: 10 } },
   });
 
-  expect(summaryOf(cluster)).toMatchObject({
-    state: "bad",
-    sentence: "The cluster is rejecting writes.",
-  });
-  expect(problemsOf(cluster)).toMatchObject([
-    {
-      code: "alarm-nospace",
-      cause: putsRefused,
-      next: expect.stringContaining("#alarms"),
-    },
-  ]);
+  expect(summaryOf(cluster)).toEqual(summaryOf(clusterOf({ reports: { n1: ALARM } })));
+  expect(problemsOf(cluster)).toMatchObject([{ code: "alarm-nospace", cause: putsRefused }]);
 });
 
 test.each<[string, Partial<NodeReport>]>([
@@ -178,7 +180,8 @@ test.each<[string, Partial<NodeReport>]>([
     "keyspace-not-restored",
     { absentKeyspaces: [{ name: "shop", replicas: 3, reason: "not-restored" }] },
   ],
-  ["node-problem", { isDiskFull: true, errors: ["NOSPACE: the disk is full"] }],
+  ["disk-full", { isDiskFull: true, ...coded({ problems: [{ code: "disk-full", reason: "" }] }) }],
+  ["disk-full", { isDiskFull: true, errors: ["NOSPACE: the disk is full"] }],
 ])("the console degrades as status does, and shows the finding %s of doctor", (code, n2) => {
   const cluster = clusterOf({ reports: { n2: { ...n2, committed: 10 } } });
 
@@ -191,27 +194,23 @@ test("the only node in reach reports its own clock and disk", () => {
   const [down, reports] = [["n1", "n3"], { n2: { clockOffsetSeconds: 30, limits } }];
 
   expect(problemsOf(clusterOf({ down, connected: down, reports })).slice(2)).toMatchObject([
-    { cause: "n2: the disk is 90% full" },
-    { problem: "clock skew: n2 is 30.0 s ahead of the others" },
+    { code: "limit-disk", cause: about("90%") },
+    { code: "clock", problem: about("30.0") },
   ]);
-});
-
-test("if no node responds, the state is unknown", () => {
-  expect(summaryOf(clusterOf({ down: ["n1", "n2", "n3"] })).sentence).toBe("No node responds.");
 });
 
 test("a node that responds only to this browser does not count", () => {
   const cluster = clusterOf({ cutOff: ["n3"] });
 
-  expect(summaryOf(cluster)).toMatchObject({
-    sentence: "Degraded. Cannot tolerate another failure.",
-  });
-  expect(cluster.nodes.map((node) => roleOf(node, leaderOf(cluster)))).toEqual([
-    "leader",
-    "follower",
-    "cut off",
-  ]);
-  expect(problemsOf(cluster)).toMatchObject([{ problem: "n3 is isolated" }]);
+  expect(summaryOf(cluster)).toEqual(summaryOf(clusterOf({ down: ["n3"] })));
+  expect(cluster.nodes.map((node) => roleOf(node, leaderOf(cluster)))).toMatchInlineSnapshot(`
+    [
+      "leader",
+      "follower",
+      "cut off",
+    ]
+  `);
+  expect(problemsOf(cluster)).toMatchObject([{ code: "peer-unreachable", problem: about("n3") }]);
 });
 
 /** The nodes in `slow` have applied nothing for five seconds, while the others have. */
@@ -227,17 +226,10 @@ function withSlowNodes(...slow: readonly string[]): ClusterState {
 
 test("a voter that does not catch up cannot take over", () => {
   expect(summaryOf(withSlowNodes()).state).toBe("good");
-  expect(summaryOf(withSlowNodes("n3"))).toMatchObject({
-    sentence: "Degraded. Cannot tolerate another failure.",
-    detail: "n1 is the leader. If it fails, writes are blocked until it recovers.",
-  });
-  expect(problemsOf(withSlowNodes("n3"))).toMatchObject([
-    { problem: "n3 is not catching up with the other nodes" },
-  ]);
+  expect(summaryOf(withSlowNodes("n3"))).toEqual(summaryOf(clusterOf({ down: ["n3"] })));
+  expect(problemsOf(withSlowNodes("n3"))).toMatchObject([{ code: "behind", problem: about("n3") }]);
 });
 
 test("a majority that applies slowly is still a quorum", () => {
-  expect(summaryOf(withSlowNodes("n2", "n3")).sentence).toBe(
-    "Degraded. Cannot tolerate another failure.",
-  );
+  expect(summaryOf(withSlowNodes("n2", "n3")).state).toBe("warning");
 });

@@ -1,4 +1,4 @@
-import { alternatives, countOf } from "@holdfast/base";
+import { alternatives, countOf, problemOfStatusError, uncodedProblems } from "@holdfast/base";
 import type { EndpointStatus, SnapshotTransferReport } from "@holdfast/client";
 import { isCurrentVoter, type Tolerance, toleranceMembers } from "@holdfast/client/tolerance";
 import {
@@ -138,7 +138,11 @@ function statusOf(node: SeenNode): EndpointStatus {
       endpoint,
       reason: (isUp && report?.errors.join("; ")) || "it is not responding",
     };
-  const { role, term, lastIndex, applied, putsRefused } = report;
+  const { role, term, lastIndex, applied, errors, stateBytes } = report;
+  const coded = report.coded ?? {
+    ...uncodedProblems({ ...report, restartProblems: [] }),
+    problems: errors.map((text) => problemOfStatusError(text, stateBytes)),
+  };
   return {
     ...report,
     kind: "up",
@@ -149,13 +153,8 @@ function statusOf(node: SeenNode): EndpointStatus {
     raftTerm: term,
     raftIndex: lastIndex,
     raftAppliedIndex: applied,
-    description: {
-      ...report,
-      putsRefusedReason: putsRefused,
-      commit: "unknown",
-      bootId: "",
-      restartProblems: [],
-    },
+    problems: coded.problems,
+    description: { ...report, ...coded, commit: "unknown", bootId: "" },
   };
 }
 
@@ -182,6 +181,9 @@ export function distinctNodes({ nodes }: ClusterState): readonly SeenNode[] {
   );
 }
 
+/** Formats `n1, n2 and n3`. */
+const NAMES = new Intl.ListFormat("en-GB");
+
 /** Words the verdict of `holdfast status` for the overview. */
 export function summaryOf(cluster: ClusterState): Summary {
   const report = bestReport(cluster);
@@ -196,7 +198,7 @@ export function summaryOf(cluster: ClusterState): Summary {
     const missing = countOf(tolerance.missing, "more node");
     return bad(
       `No quorum. Writes are blocked until ${missing} ${tolerance.missing === 1 ? "works" : "work"}.`,
-      `${alternatives(tolerance.failedNodes).replace(" or ", " and ")} failed. Stale reads still work.`,
+      `${NAMES.format(tolerance.failedNodes)} failed. Stale reads still work.`,
     );
   }
   if (condition === "NO LEADER" || leader === undefined)
@@ -309,7 +311,6 @@ export function problemsOf(cluster: ClusterState): readonly Finding[] {
     view: { ...view, nodes: view.nodes.filter(({ endpoint }) => !omitted.includes(endpoint)) },
     nodes,
     events: [],
-    healing: [],
     isOpen: false,
     now: Date.now(),
   }).filter(({ code }) => !SHOWN_ELSEWHERE.includes(code));

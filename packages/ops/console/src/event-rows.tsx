@@ -1,4 +1,4 @@
-import type { ClusterEvent } from "./cluster-poller.ts";
+import type { ClusterEvent } from "@holdfast/health";
 import { timeOfDay } from "./format.ts";
 
 export function EventRows({ events }: { readonly events: readonly ClusterEvent[] }) {

@@ -1,4 +1,4 @@
-import type { NodeDescription, Placement } from "@holdfast/client";
+import type { NodeDescription, NodeProblems, Placement } from "@holdfast/client";
 import type { ClusterMember, KeyspaceDescription } from "@holdfast/client/core";
 
 /** What a node tells the console about itself, as JSON. */
@@ -31,13 +31,13 @@ export interface NodeReport
   /** What the node rejects (docs/reference/diagnostics.md#degradation-level). */
   readonly degradationLevel: number;
   readonly electionTimeoutMs: number;
-  /** Why an alarm makes the cluster reject puts; empty if it does not. */
-  readonly putsRefused: string;
   /** The node's disk is nearly full. */
   readonly isDiskFull: boolean;
-  /** Problems, as the node describes them. */
+  /** Absent from nodes before 0.5.0. Their consoles read the next three texts instead. */
+  readonly coded?: NodeProblems;
+  /** Why an alarm makes the cluster reject puts; empty if it does not. */
+  readonly putsRefused: string;
   readonly errors: readonly string[];
-  /** What an operator should do something about soon. */
   readonly warnings: readonly string[];
   /** Whether authentication is on. */
   readonly isSecured: boolean;

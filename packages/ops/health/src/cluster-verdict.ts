@@ -4,6 +4,8 @@ import {
   clusterSafety,
   countOf,
   lastCopies,
+  problemText,
+  withCode,
 } from "@holdfast/base";
 import type { ClusterMember, EndpointStatus, NodeUp, Placement } from "@holdfast/client";
 import {
@@ -14,7 +16,7 @@ import {
   toleranceMembers,
 } from "@holdfast/client/tolerance";
 import { causeOf, degradedNodes, isDegraded } from "./degraded-nodes.ts";
-import { clockProblem, isThrottleWarning, limitWarnings } from "./limit-warnings.ts";
+import { clockProblem, limitWarnings } from "./limit-warnings.ts";
 import { transferTo } from "./snapshot-transfers.ts";
 
 export type Condition =
@@ -216,8 +218,8 @@ function rejectionOfPuts(
       `puts are rejected until keys are deleted, or disk space is freed on ${full.join(" or ")}; reads and deletions still work`,
     );
   }
-  const refusing = latestFirst(answering).find(({ description }) => description?.putsRefusedReason);
-  return refusing && bad("NO PUTS", `${refusing.description?.putsRefusedReason}; reads still work`);
+  const [rejection] = latestFirst(answering).flatMap((up) => up.description?.putsRejection ?? []);
+  return rejection && bad("NO PUTS", `${problemText(rejection)}; reads still work`);
 }
 
 /**
@@ -337,8 +339,8 @@ function fullVoters(answering: readonly NodeUp[]): readonly NodeUp[] {
   return answering.filter((node) => !node.isLearner && isFull(node));
 }
 
-function isFull({ errors }: NodeUp): boolean {
-  return errors.some((error) => error.startsWith("NOSPACE"));
+function isFull({ problems }: NodeUp): boolean {
+  return problems.some(({ code }) => code === "disk-full");
 }
 
 /** Lists the voters that neither work nor respond. */
@@ -389,7 +391,9 @@ function rejectionsOf(
       ? []
       : `the clock of ${nameAt(node.endpoint, node.memberId, known)} is ${problem}`;
   });
-  const throttles = answering.flatMap(({ errors }) => errors.filter(isThrottleWarning));
+  const throttles = answering
+    .flatMap(({ problems }) => withCode(problems, "write-throttle"))
+    .map(problemText);
   return [...new Set([...alarms, ...limits, ...throttles, ...clocks])]
     .map((text) => `; ${text}`)
     .join("");

@@ -1,3 +1,4 @@
+import type { Problem } from "@holdfast/base";
 import type { DegradedNodeReport, EndpointStatus, NodeUp } from "@holdfast/client";
 
 /**
@@ -22,15 +23,15 @@ export function isDegraded(nodes: readonly EndpointStatus[], name: string | unde
   return degradedNodes(nodes).some((one) => one.name === name);
 }
 
-/** Returns a node's errors without the symptoms of its degradation. */
-export function unexplainedErrors(
-  { errors }: NodeUp,
+/** Returns a node's problems without the symptoms of its degradation. */
+export function unexplainedProblems(
+  { problems }: NodeUp,
   name: string | undefined,
   nodes: readonly EndpointStatus[],
-): readonly string[] {
+): readonly Problem[] {
   return isDegraded(nodes, name)
-    ? errors.filter((error) => !/^(etcdserver: )?no leader/.test(error))
-    : errors;
+    ? problems.filter(({ code }) => code !== "no-leader" && code !== "awaiting-leader")
+    : problems;
 }
 
 const CAUSES: Readonly<Record<string, string>> = {

@@ -1,3 +1,4 @@
+export { alarmOf } from "./alarms.ts";
 export {
   type ClusterView,
   type Condition,
@@ -11,7 +12,7 @@ export {
   type Verdict,
   withKeyspaces,
 } from "./cluster-verdict.ts";
-export { causeOf, degradedNodes, unexplainedErrors } from "./degraded-nodes.ts";
+export { causeOf, degradedNodes, unexplainedProblems } from "./degraded-nodes.ts";
 export { keyspaceTolerance } from "./keyspace-tolerance.ts";
 export { clockProblem, limitWarnings } from "./limit-warnings.ts";
 export type {

@@ -3,6 +3,7 @@ import type { NodeUp } from "@holdfast/client";
 /** A limit of which a node reports 80 % or more. */
 export interface LimitWarning {
   readonly limit: string;
+  readonly keyspace: string;
   /** Such as `keyspace shop uses 85% of its leases`. */
   readonly text: string;
   /** What the keyspace rejects because of it, such as `keyspace shop is rejecting new leases`. */
@@ -39,6 +40,7 @@ export function limitWarnings({ description }: NodeUp): readonly LimitWarning[] 
         const name = user ? `user ${JSON.stringify(user)}` : "one user";
         return {
           limit,
+          keyspace,
           text: `${name} holds ${percent} of its lease share in ${who}`,
           refusal: share >= 1 ? `${who} is rejecting new leases from ${name}` : undefined,
           next: `check that user's applications for a lease leak, ${MORE_MEMORY}`,
@@ -46,6 +48,7 @@ export function limitWarnings({ description }: NodeUp): readonly LimitWarning[] 
       }
       return {
         limit,
+        keyspace,
         text:
           limit === "disk"
             ? `the disk is ${percent} full`
@@ -66,9 +69,4 @@ export function clockProblem({ description }: NodeUp): string | undefined {
   const time =
     seconds < 86_400 ? `${Math.round(seconds)} s` : `${(seconds / 86_400).toFixed(1)} days`;
   return `${time} ${offset > 0 ? "ahead of" : "behind"} the majority`;
-}
-
-/** Whether a status error says that the leader throttles writes for a member (decision 11). */
-export function isThrottleWarning(error: string): boolean {
-  return error.startsWith("writes are throttled");
 }

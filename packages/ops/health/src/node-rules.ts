@@ -1,7 +1,6 @@
-import { byteCount } from "@holdfast/base";
+import { byteCount, type Problem, problemText, withCode } from "@holdfast/base";
 import type { ClusterView } from "./cluster-verdict.ts";
-import { isDegraded, unexplainedErrors } from "./degraded-nodes.ts";
-import { isThrottleWarning, limitWarnings } from "./limit-warnings.ts";
+import { isDegraded, unexplainedProblems } from "./degraded-nodes.ts";
 import type { Finding, NodeObservation } from "./observation.ts";
 
 /** A durable write to the log should take less than this, in seconds. */
@@ -11,15 +10,15 @@ const LOW_BYTES = 1024 ** 3;
 const CERTIFICATE_DAYS_MIN = 14;
 /** A continuous backup is about a second behind, as long as it works. */
 const BACKUP_SECONDS_MAX = 60;
-/** The beginnings of two warnings of a node. */
-const DNS_WARNING = "DNS ";
-const SHARED_CA_WARNING = "the peer port accepts";
 
 /** Returns the findings about one node by itself. */
 export function nodeFindings(node: NodeObservation, view: ClusterView): readonly Finding[] {
   // Whatever degrades a node also delays its fsyncs and fills its queues.
   const symptoms = isDegraded(view.nodes, node.name) ? [disk, overload] : [];
-  const status = { ...node.status, errors: unexplainedErrors(node.status, node.name, view.nodes) };
+  const status = {
+    ...node.status,
+    problems: unexplainedProblems(node.status, node.name, view.nodes),
+  };
   return RULES.filter((rule) => !symptoms.includes(rule)).flatMap((rule) =>
     rule({ ...node, status }),
   );
@@ -44,14 +43,18 @@ function disk({ name, before, after }: NodeObservation): readonly Finding[] {
   ];
 }
 
-function space({ name, after }: NodeObservation): readonly Finding[] {
+function space({ name, status, after }: NodeObservation): readonly Finding[] {
   const free = after.get("holdfast_disk_free_bytes") ?? Number.NaN;
   const reserve = after.get("holdfast_disk_reserve_bytes") ?? 0;
-  const isFull = after.get("holdfast_disk_short") === 1;
+  const [reported] = withCode(status.problems, "disk-full");
+  const isFull = reported !== undefined || after.get("holdfast_disk_short") === 1;
   if (!isFull && !(free < reserve + LOW_BYTES)) return [];
   const next =
     "add or free disk space on that machine, outside the data directory: docs/guides/recover.md#alarms";
-  const cause = `${byteCount(free)} are free; below ${byteCount(reserve)} the node cannot accept puts`;
+  const cause =
+    reported !== undefined && Number.isNaN(free)
+      ? reported.reason
+      : `${byteCount(free)} are free; below ${byteCount(reserve)} the node cannot accept puts`;
   return [
     isFull
       ? {
@@ -71,73 +74,88 @@ function space({ name, after }: NodeObservation): readonly Finding[] {
   ];
 }
 
-function certificates({ name, status, after }: NodeObservation): readonly Finding[] {
-  const next = "replace the files; no restart is needed: docs/guides/tls.md#rotate-certificates";
-  // Without metrics, only the warnings of the node tell of its certificates.
-  if (after.size === 0) {
-    const problem = `${name} has a certificate problem`;
-    return (status.description?.warnings ?? [])
-      .filter(
-        (warning) => !warning.startsWith(DNS_WARNING) && !warning.startsWith(SHARED_CA_WARNING),
-      )
-      .map((cause) => ({
-        code: "certificate",
-        severity: cause.includes("has expired") ? "error" : "warning",
-        problem,
-        cause,
-        next,
-      }));
-  }
-  return ["client", "peer"].flatMap((port): readonly Finding[] => {
-    const days = after.get(`holdfast_certificate_expiry_days{port="${port}"}`);
-    if (days === undefined || days >= CERTIFICATE_DAYS_MIN) return [];
-    const isOver = days <= 0;
-    return [
-      {
+const NEW_CERTIFICATES =
+  "replace the files; no restart is needed: docs/guides/tls.md#rotate-certificates";
+
+/** Returns the finding for a problem or a warning; `undefined` if another rule covers it. */
+function findingOf(name: string, reported: Problem): Omit<Finding, "cause"> | undefined {
+  switch (reported.code) {
+    case "no-leader":
+    case "alarm-nospace":
+    case "alarm-corrupt":
+    case "quota":
+    case "disk-full":
+    case "certificate-files-invalid":
+      return undefined;
+    case "certificate-expiry": {
+      if (reported.daysLeft >= CERTIFICATE_DAYS_MIN) return undefined;
+      const isOver = reported.daysLeft <= 0;
+      return {
         code: "certificate",
         severity: isOver ? "error" : "warning",
-        problem: `${name}: ${port} certificate ${isOver ? "has expired" : "expires soon"}`,
-        cause: isOver
-          ? "it or its CA has expired, so clients and nodes reject it"
-          : `it or its CA expires in ${Math.floor(days)} days`,
-        next,
-      },
-    ];
-  });
+        problem: `${name}: ${reported.port} certificate ${isOver ? "has expired" : "expires soon"}`,
+        next: NEW_CERTIFICATES,
+      };
+    }
+    case "certificate-unusable":
+      return {
+        code: "certificate",
+        severity: "warning",
+        problem: `${name} has a certificate problem`,
+        next: NEW_CERTIFICATES,
+      };
+    case "shared-ca":
+      return {
+        code: "shared-ca",
+        severity: "warning",
+        problem: `a client of ${name} can impersonate a member`,
+        next: "use a separate peer CA, or list the allowed peer names: docs/guides/tls.md#peers",
+      };
+    case "dns-no-record":
+    case "dns-timeout":
+      return {
+        code: "dns",
+        severity: "warning",
+        problem: `${name} cannot resolve a host name`,
+        next: "check the DNS record, and the name servers in /etc/resolv.conf on that machine",
+      };
+    case "write-throttle":
+      return {
+        code: "write-throttle",
+        severity: "warning",
+        problem: `${name} is throttling writes for a member that the cluster needs for fault tolerance`,
+        next: "wait, or raise limits.snapshotBytesPerSecond if it is set",
+      };
+    default:
+      return {
+        code: "node-problem",
+        severity: "error",
+        problem: `${name} reports a problem`,
+        next: "check holdfast status and the node log",
+      };
+  }
+}
+
+function problems({ name, status }: NodeObservation): readonly Finding[] {
+  const findings = (all: readonly Problem[]): readonly Finding[] =>
+    all.flatMap((one) => {
+      const finding = findingOf(name, one);
+      return finding === undefined ? [] : { ...finding, cause: problemText(one) };
+    });
+  const warnings = findings(status.description?.warnings ?? []).map(
+    (one): Finding => (one.code === "node-problem" ? { ...one, severity: "warning" } : one),
+  );
+  return [...findings(status.problems), ...warnings];
 }
 
 function restart({ name, status }: NodeObservation): readonly Finding[] {
-  return (status.description?.restartProblems ?? []).map((cause) => ({
+  return (status.description?.restartProblems ?? []).map((problem) => ({
     code: "restart",
     severity: "error",
     problem: `${name} would fail after a restart`,
-    cause,
+    cause: problemText(problem),
     next: "fix the files; run holdfast serve --check on its machine to validate them",
   }));
-}
-
-function names({ name, status }: NodeObservation): readonly Finding[] {
-  return (status.description?.warnings ?? [])
-    .filter((warning) => warning.startsWith(DNS_WARNING))
-    .map((cause) => ({
-      code: "dns",
-      severity: "warning",
-      problem: `${name} cannot resolve a host name`,
-      cause,
-      next: "check the DNS record, and the name servers in /etc/resolv.conf on that machine",
-    }));
-}
-
-function sharedCa({ name, status }: NodeObservation): readonly Finding[] {
-  return (status.description?.warnings ?? [])
-    .filter((warning) => warning.startsWith(SHARED_CA_WARNING))
-    .map((cause) => ({
-      code: "shared-ca",
-      severity: "warning",
-      problem: `a client of ${name} can impersonate a member`,
-      cause,
-      next: "use a separate peer CA, or list the allowed peer names: docs/guides/tls.md#peers",
-    }));
 }
 
 function overload({ name, status, after }: NodeObservation): readonly Finding[] {
@@ -161,38 +179,6 @@ function overloadOf(name: string, level: number): readonly Finding[] {
       next: "docs/guides/overload.md",
     },
   ];
-}
-
-/** Errors that other rules explain. */
-const EXPLAINED = /^(etcdserver: no leader$|memberID:\d+ alarm:)/;
-const QUOTA_WARNING = /^the state takes \d+%/;
-const EXPLAINED_BY_METRICS = /^NOSPACE: /;
-
-function problems({ name, status, after }: NodeObservation): readonly Finding[] {
-  // A node of version 0.2.0 reports no limits.
-  const knowsQuota = after.size > 0 || limitWarnings(status).some(({ limit }) => limit === "quota");
-  return status.errors
-    .filter((error) => !knowsQuota || !QUOTA_WARNING.test(error))
-    .filter((error) => !EXPLAINED.test(error))
-    .filter((error) => after.size === 0 || !EXPLAINED_BY_METRICS.test(error))
-    .map((error) =>
-      isThrottleWarning(error)
-        ? {
-            code: "write-throttle",
-            severity: "warning",
-            problem: error,
-            cause:
-              "the cluster needs that member for fault tolerance, and clients are writing faster than it can receive data",
-            next: "wait, or raise limits.snapshotBytesPerSecond if it is set",
-          }
-        : {
-            code: "node-problem",
-            severity: "error",
-            problem: `${name} reports a problem`,
-            cause: error,
-            next: "check holdfast status and the node log",
-          },
-    );
 }
 
 function audit({ name, after }: NodeObservation): readonly Finding[] {
@@ -258,15 +244,4 @@ function backupOf(
   return found("the continuous backup has no recent snapshot", `the newest one is ${age} s old`);
 }
 
-const RULES = [
-  disk,
-  space,
-  certificates,
-  restart,
-  names,
-  sharedCa,
-  overload,
-  problems,
-  audit,
-  backup,
-];
+const RULES = [disk, space, restart, overload, problems, audit, backup];

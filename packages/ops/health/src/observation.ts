@@ -8,6 +8,10 @@ export interface ClusterEvent {
   readonly number: number;
   readonly severity: string;
   readonly kind: string;
+  /** Stable. Absent, like `fields`, if a node before 0.5.0 has recorded or relayed the event. */
+  readonly code?: string;
+  readonly fields?: Readonly<Record<string, string | number>>;
+  /** Human-readable. */
   readonly text: string;
 }
 
@@ -36,8 +40,6 @@ export interface Observation {
   readonly nodes: readonly NodeObservation[];
   /** The events of the last hour, the oldest first. */
   readonly events: readonly ClusterEvent[];
-  /** The leader's decisions about its voters; empty without a leader. */
-  readonly healing: readonly string[];
   /** Whether everybody who can connect may read and write. */
   readonly isOpen: boolean;
   /** In ms since 1970. */

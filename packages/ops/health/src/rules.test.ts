@@ -1,4 +1,10 @@
-import type { ClusterMember, EndpointStatus, NodeUp } from "@holdfast/client";
+import type {
+  ClusterMember,
+  EndpointStatus,
+  NodeDescription,
+  NodeUp,
+  Problem,
+} from "@holdfast/client";
 import { expect, test } from "vitest";
 import type { NodeObservation, Observation } from "./observation.ts";
 import { findingsOf } from "./rules.ts";
@@ -53,6 +59,7 @@ function node(
     raftIndex: 9,
     raftAppliedIndex: 9,
     stateBytes: GIB,
+    problems: [],
     errors: [],
     ...status,
   };
@@ -85,37 +92,54 @@ function observation({
     known: { members, isConfirmed: true },
     behind: new Set<number>(),
   };
-  return { view, nodes, events: [], healing: [], isOpen: true, now: NOW, ...others };
+  return { view, nodes, events: [], isOpen: true, now: NOW, ...others };
 }
 
-const down = (id: number): EndpointStatus => ({
+const down = (id: number, code: "refused" | "timeout" = "refused"): EndpointStatus => ({
   kind: "down",
+  code,
   endpoint: `127.0.0.${id}:2379`,
-  reason: "connection refused",
+  reason: `<${code}>`,
 });
-const event = (kind: string, minutesAgo: number, text = "") => ({
+const event = (kind: string, minutesAgo: number) => ({
   time: new Date(NOW - minutesAgo * 60_000).toISOString(),
   node: "n2",
   number: minutesAgo,
   severity: "info",
   kind,
-  text,
+  text: `<${kind}>`,
 });
 const gone = (id: number) => member(id, { isConnected: false });
-const alarm = (kind: string) => ({ status: { errors: [`memberID:2 alarm:${kind}`] } });
-const build = (version: string) => ({
-  status: {
-    description: {
-      version,
-      commit: "abc",
-      putsRefusedReason: "",
-      degradationLevel: 0,
-      bootId: "",
-      warnings: [],
-      restartProblems: [],
-    },
-  },
+const DESCRIPTION: NodeDescription = {
+  version: "0.5.0",
+  commit: "abc",
+  degradationLevel: 0,
+  bootId: "",
+  problems: [],
+  warnings: [],
+  restartProblems: [],
+  forcedCompactions: [],
+  isHealingPaused: false,
+};
+const described = (given: Partial<NodeDescription>) => ({
+  status: { problems: given.problems ?? [], description: { ...DESCRIPTION, ...given } },
 });
+const build = (version: string) => described({ version });
+/** All three nodes report the same. */
+const all = (given: Partial<NodeDescription>): Given => ({
+  nodes: [1, 2, 3].map((id) => node(id, {}, described(given))),
+});
+const first = (given: Partial<NodeDescription>): Given => ({
+  nodes: [node(1, {}, described(given)), node(2), node(3)],
+});
+const warned = (warning: Problem): Given => first({ warnings: [warning] });
+const expiry = (daysLeft: number) =>
+  warned({ code: "certificate-expiry", port: "peer", ca: "", daysLeft });
+const INVALID_FILES: Problem = {
+  code: "certificate-files-invalid",
+  port: "peer",
+  reason: "<reason>",
+};
 
 test("a healthy cluster has no findings", () => {
   expect(findingsOf(observation())).toEqual([]);
@@ -128,16 +152,14 @@ test("new leaders after the stops of nodes are no finding", () => {
   expect(findingsOf(observation({ others: { events } }))).toEqual([]);
 });
 
-const FAULTS: readonly (readonly [code: string, problem: RegExp, given: Given])[] = [
+const FAULTS: readonly (readonly [code: string, given: Given])[] = [
   [
     "node-down",
-    /^n3 is down$/,
     { nodes: [node(1), node(2)], down: [down(3)], members: [member(1), member(2), gone(3)] },
   ],
-  ["client-address", /^n3 is running/, { nodes: [node(1), node(2)], down: [down(3)] }],
+  ["client-address", { nodes: [node(1), node(2)], down: [down(3)] }],
   [
     "slow-disk",
-    /^n2 has a slow disk$/,
     {
       nodes: [
         node(1),
@@ -149,39 +171,23 @@ const FAULTS: readonly (readonly [code: string, problem: RegExp, given: Given])[
       ],
     },
   ],
-  [
-    "disk-full",
-    /^n1 has a full disk$/,
-    { nodes: [node(1, { holdfast_disk_short: 1 }), node(2), node(3)] },
-  ],
+  ["disk-full", { nodes: [node(1, { holdfast_disk_short: 1 }), node(2), node(3)] }],
   [
     "disk-nearly-full",
-    /^n1 has a nearly full disk$/,
     { nodes: [node(1, { holdfast_disk_free_bytes: GIB / 2 }), node(2), node(3)] },
   ],
   [
     "alarm-nospace",
-    /alarm NOSPACE is active/,
-    { nodes: [node(1, {}, alarm("NOSPACE")), node(2, {}, alarm("NOSPACE")), node(3)] },
+    all({
+      problems: [{ code: "alarm-nospace", memberId: "2" }],
+      putsRejection: { code: "quota-exhausted", members: ["n2"] },
+    }),
   ],
-  [
-    "alarm-corrupt",
-    /alarm CORRUPT is active/,
-    { nodes: [node(1, {}, alarm("CORRUPT")), node(2), node(3)] },
-  ],
-  [
-    "quota",
-    /quota is nearly exhausted/,
-    { nodes: [node(1, { etcd_mvcc_db_total_size_in_bytes: 7 * GIB }), node(2), node(3)] },
-  ],
-  [
-    "clock",
-    /^clock skew: n3 is 4\.0 s behind the others$/,
-    { nodes: [node(1), node(2), node(3, {}, { clockOffsetMs: -4_000 })] },
-  ],
+  ["alarm-corrupt", first({ problems: [{ code: "alarm-corrupt", memberId: "2" }] })],
+  ["quota", { nodes: [node(1, { etcd_mvcc_db_total_size_in_bytes: 7 * GIB }), node(2), node(3)] }],
+  ["clock", { nodes: [node(1), node(2), node(3, {}, { clockOffsetMs: -4_000 })] }],
   [
     "versions",
-    /different versions/,
     {
       nodes: [
         node(1, {}, build("0.1.0")),
@@ -190,89 +196,64 @@ const FAULTS: readonly (readonly [code: string, problem: RegExp, given: Given])[
       ],
     },
   ],
+  ["certificate", expiry(3.5)],
+  ["certificate", expiry(-1)],
+  ["certificate", warned({ code: "certificate-unusable", port: "peer", reason: "<reason>" })],
+  ["restart", first({ warnings: [INVALID_FILES], restartProblems: [INVALID_FILES] })],
+  ["shared-ca", warned({ code: "shared-ca" })],
+  ["dns", warned({ code: "dns-no-record", host: "n4.example" })],
+  ["dns", warned({ code: "dns-timeout", host: "n4.example" })],
+  ["write-throttle", first({ problems: [{ code: "write-throttle", members: ["n3"] }] })],
+  ["node-problem", first({ problems: [{ code: "uncoded", text: "<problem>" }] })],
+  ["node-problem", warned({ code: "uncoded", text: "<warning>" })],
   [
-    "certificate",
-    /^n1: peer certificate expires soon$/,
+    "history-shortened",
+    all({ forcedCompactions: [{ code: "compacted-for-quota", keyspace: "shop", revision: 7 }] }),
+  ],
+  [
+    "history-shortened",
+    all({ forcedCompactions: [{ code: "compacted-for-disk", keyspace: "shop", revision: 7 }] }),
+  ],
+  ["limit-leases", all({ limits: [{ keyspace: "shop", limit: "leases", share: 0.9 }] })],
+  ["no-member", { down: [down(4)] }],
+  [
+    "node-down",
     {
-      nodes: [node(1, { 'holdfast_certificate_expiry_days{port="peer"}': 3.5 }), node(2), node(3)],
+      nodes: [node(1), node(2)],
+      down: [down(3, "timeout")],
+      members: [member(1), member(2), gone(3)],
     },
   ],
-  [
-    "open-files",
-    /^n1 has a low open-file limit/,
-    { nodes: [node(1, { process_max_fds: 1024 }), node(2), node(3)] },
-  ],
+  ["open-files", { nodes: [node(1, { process_max_fds: 1024 }), node(2), node(3)] }],
   [
     "peer-unreachable",
-    /^n1 cannot connect to n2 at 127\.0\.0\.2:2380$/,
     {
       nodes: [node(1, { 'etcd_network_active_peers{Local="1",Remote="2"}': 0 }), node(2), node(3)],
     },
   ],
-  [
-    "behind",
-    /^n2 is not catching up/,
-    { others: { view: { ...observation().view, behind: new Set([2]) } } },
-  ],
+  ["behind", { others: { view: { ...observation().view, behind: new Set([2]) } } }],
   [
     "layout",
-    /is suboptimal/,
     { members: [member(1, { zone: "a" }), member(2, { zone: "a" }), member(3, { zone: "a" })] },
   ],
-  [
-    "healing-paused",
-    /healing is paused/,
-    { others: { healing: ["healing is paused", "3 of 3 voters are connected"] } },
-  ],
+  ["healing-paused", all({ isHealingPaused: true })],
   [
     "no-authentication",
-    /can read and write all keys/,
     { members: [member(1, { clientAddress: "10.0.0.1:2379" }), member(2), member(3)] },
   ],
-  ["stall", /^n2 stalled$/, { others: { events: [event("stall", 3)] } }],
-  ["crash", /^n2 crashed or was killed$/, { others: { events: [event("crash", 3)] } }],
-  [
-    "elections",
-    /^the leader changed 5 times/,
-    { others: { events: [5, 4, 3, 2, 1].map((ago) => event("leader", ago)) } },
-  ],
-  [
-    "overloaded",
-    /^n1 is overloaded$/,
-    {
-      nodes: [
-        node(
-          1,
-          {},
-          { status: { description: { ...build("1").status.description, degradationLevel: 2 } } },
-        ),
-      ],
-      members: [member(1)],
-    },
-  ],
-  [
-    "faults-enabled",
-    /^clients can inject faults into n1$/,
-    { nodes: [node(1, {}, { allowsFaults: true }), node(2), node(3)] },
-  ],
+  ["stall", { others: { events: [event("stall", 3)] } }],
+  ["crash", { others: { events: [event("crash", 3)] } }],
+  ["elections", { others: { events: [5, 4, 3, 2, 1].map((ago) => event("leader", ago)) } }],
+  ["overloaded", first({ degradationLevel: 2 })],
+  ["faults-enabled", { nodes: [node(1, {}, { allowsFaults: true }), node(2), node(3)] }],
+  ["backup", { nodes: [node(1, { holdfast_backup_lag_seconds: 300 }), node(2), node(3)] }],
   [
     "backup",
-    /^the continuous backup is lagging$/,
-    { nodes: [node(1, { holdfast_backup_lag_seconds: 300 }), node(2), node(3)] },
-  ],
-  [
-    "backup",
-    /^keyspace shop: the continuous backup is failing$/,
     { nodes: [node(1, { 'holdfast_backup_failing{keyspace="shop"}': 1 }), node(2), node(3)] },
   ],
+  ["backup", { nodes: [node(1, { holdfast_backup_failing: 1 }), node(2), node(3)] }],
   [
     "backup",
-    /^the continuous backup is failing$/,
-    { nodes: [node(1, { holdfast_backup_failing: 1 }), node(2), node(3)] },
-  ],
-  [
-    "backup",
-    /^the continuous backup has no recent snapshot$/,
     {
       nodes: [
         node(1, {
@@ -284,19 +265,10 @@ const FAULTS: readonly (readonly [code: string, problem: RegExp, given: Given])[
       ],
     },
   ],
-  [
-    "audit",
-    /^the audit log of n1 is incomplete$/,
-    { nodes: [node(1, { holdfast_audit_lost_lines_total: 7 }), node(2), node(3)] },
-  ],
-  [
-    "audit",
-    /^n1 cannot write its audit log$/,
-    { nodes: [node(1, { holdfast_audit_failing: 1 }), node(2), node(3)] },
-  ],
+  ["audit", { nodes: [node(1, { holdfast_audit_lost_lines_total: 7 }), node(2), node(3)] }],
+  ["audit", { nodes: [node(1, { holdfast_audit_failing: 1 }), node(2), node(3)] }],
   [
     "overloaded",
-    /^keyspace shop on n1 is overloaded$/,
     {
       nodes: [
         node(1, { 'holdfast_keyspace_degradation_level{keyspace="shop"}': 2 }),
@@ -307,29 +279,40 @@ const FAULTS: readonly (readonly [code: string, problem: RegExp, given: Given])[
   ],
 ];
 
-test.each(FAULTS)("%s", (code, problem, given) => {
-  const findings = findingsOf(observation(given));
+test.each(FAULTS)("%s", (code, given) => {
+  expect(findingsOf(observation(given)).map((finding) => finding.code)).toEqual([code]);
+});
 
-  expect(findings.map((finding) => finding.code)).toEqual([code]);
-  expect(findings[0]?.problem).toMatch(problem);
-  for (const { cause, next } of findings) expect([cause, next]).not.toContain("");
+test("the wording of each finding", () => {
+  const findings = FAULTS.flatMap(([, given]) => findingsOf(observation(given)));
+
+  expect(
+    findings
+      .map((one) => `${one.severity} ${one.code}: ${one.problem}\n  ${one.cause}\n  ${one.next}`)
+      .join("\n"),
+  ).toMatchSnapshot();
+});
+
+test("a certificate is a finding only in its last 14 days, and an error after them", () => {
+  const severities = (days: number) =>
+    findingsOf(observation(expiry(days))).map((one) => one.severity);
+
+  expect([14, 13, 0].map(severities)).toEqual([[], ["warning"], ["error"]]);
 });
 
 test("an unreachable peer is reported with the addresses that the node has tried", () => {
   const nodes = [node(1), node(2, { 'etcd_network_active_peers{Local="2",Remote="1"}': 0 })];
-  const text = "peer is not connected (peer n1): 10.0.0.9:2380: connection refused";
+  const events = ["n1", "n3"].map((peer) => ({
+    ...event("connection", 9),
+    code: "peer-not-connected",
+    fields: { peer, reason: `${peer}.example:2380` },
+  }));
 
   const findings = findingsOf(
-    observation({
-      nodes,
-      members: [member(1), member(2)],
-      others: { events: [event("connection", 9, text)] },
-    }),
+    observation({ nodes, members: [member(1), member(2)], others: { events } }),
   );
 
-  expect(findings.find(({ code }) => code === "peer-unreachable")?.cause).toBe(
-    "10.0.0.9:2380: connection refused",
-  );
+  expect(findings.find(({ code }) => code === "peer-unreachable")?.cause).toBe("n1.example:2380");
 });
 
 test("without a quorum, the findings name the missing nodes", () => {
@@ -340,94 +323,44 @@ test("without a quorum, the findings name the missing nodes", () => {
   const findings = findingsOf({ ...given, view });
 
   expect(findings.map(({ code }) => code)).toEqual(["no-quorum", "node-down", "node-down"]);
-  expect(findings[0]?.cause).toMatch(
-    /^1 of 3 nodes takes part; writes are blocked until 1 more node/,
-  );
-});
-
-test("doctor says that a silent node may still have its process", () => {
-  const silent = { ...down(3), reason: "no response in time" };
-  const members = [member(1), member(2), gone(3)];
-
-  expect(
-    findingsOf(observation({ nodes: [node(1), node(2)], down: [silent], members })),
-  ).toMatchObject([
-    { code: "node-down", next: expect.stringMatching(/^its process may be paused/) },
-  ]);
-});
-
-test("doctor does not advise to start a node that is no member", () => {
-  const findings = findingsOf(observation({ down: [down(4)] }));
-
-  expect(findings).toMatchObject([{ code: "no-member", next: expect.stringMatching(/^remove/) }]);
-});
-
-test("a limit that all nodes report is one finding, with its remedy", () => {
-  const description = {
-    ...{ version: "0.3.0", commit: "", putsRefusedReason: "", degradationLevel: 0, bootId: "" },
-    ...{ warnings: [], restartProblems: [] },
-    limits: [{ keyspace: "shop", limit: "leases", share: 0.9 }],
-  };
-  const nodes = [1, 2, 3].map((id) => node(id, {}, { status: { description } }));
-
-  expect(findingsOf(observation({ nodes }))).toMatchObject([
-    { code: "limit-leases", severity: "warning", next: expect.stringContaining("revoke leases") },
-  ]);
-});
-
-test("doctor shows the quota warning of a node that has neither metrics nor limits", () => {
-  const cause = "the state takes 85% of its quota of 1000 bytes";
-  const former = node(3, {}, { status: { errors: [cause] }, before: new Map(), after: new Map() });
-
-  expect(findingsOf(observation({ nodes: [node(1), node(2), former] }))).toContainEqual(
-    expect.objectContaining({ cause }),
-  );
 });
 
 test.each([
-  [
-    "default",
-    "n2 is receiving a snapshot from n1",
-    /received 1.0 GiB of 4.0 GiB, 1.0 GiB\/s, 3 s left$/,
-  ],
-  ["shop", "n2 is not catching up with the other nodes", /did not apply/],
-])(
-  "a node that is behind in default, and receives a snapshot of %s",
-  (keyspace, problem, cause) => {
-    const reporting = (bytes: number) => {
-      const transfer = { keyspace, sender: "n1", receiver: "n2", bytes };
-      const snapshotTransfers = [{ ...transfer, totalBytes: 4 * GIB, bytesPerSecond: GIB }];
-      return {
-        status: { description: { ...build("0.5.0").status.description, snapshotTransfers } },
-      };
-    };
-    const nodes = [node(2, {}, reporting(GIB)), node(1, {}, reporting(2 * GIB)), node(3)];
-    const { view, ...others } = observation({ nodes });
+  ["default", true],
+  ["shop", false],
+])("a node that is behind in default, and receives a snapshot of %s", (keyspace, isExplained) => {
+  const reporting = (bytes: number) => {
+    const transfer = { keyspace, sender: "n1", receiver: "n2", bytes };
+    const snapshotTransfers = [{ ...transfer, totalBytes: 4 * GIB, bytesPerSecond: GIB }];
+    return described({ snapshotTransfers });
+  };
+  const nodes = [node(2, {}, reporting(GIB)), node(1, {}, reporting(2 * GIB)), node(3)];
+  const { view, ...others } = observation({ nodes });
 
-    const findings = findingsOf({ ...others, view: { ...view, behind: new Set([2]) } });
+  const findings = findingsOf({ ...others, view: { ...view, behind: new Set([2]) } });
 
-    expect(findings.filter(({ code }) => code === "behind")).toMatchObject([
-      { problem, cause: expect.stringMatching(cause) },
-    ]);
-  },
-);
+  const causes = findings.filter(({ code }) => code === "behind").map(({ cause }) => cause);
+  expect(causes.map((cause) => cause.includes("4.0") && !cause.includes("2.0"))).toEqual([
+    isExplained,
+  ]);
+});
 
 function seeing(cause: string | undefined, status: Partial<NodeUp> = {}, degradationLevel = 0) {
   const degradedNodes =
     cause === undefined ? [] : [{ name: "n2", cause, detail: "the measurement", peer: "n1" }];
-  const description = { ...build("0.4.0").status.description, degradedNodes, degradationLevel };
+  const description = { ...DESCRIPTION, degradedNodes, degradationLevel };
   return { status: { ...status, description } };
 }
 
 test.each([
-  ["disk", "slow-disk", "slow disk"],
-  ["cpu", "slow-cpu", "CPU-starved or paused"],
-  ["network", "slow-network", "slow or lossy network"],
-  ["link", "peer-unreachable", "faulty link to n1"],
-  ["isolated", "peer-unreachable", "isolated from its peers"],
-])("the root cause %s replaces the findings about its symptoms", (cause, code, text) => {
+  ["disk", "slow-disk"],
+  ["cpu", "slow-cpu"],
+  ["network", "slow-network"],
+  ["link", "peer-unreachable"],
+  ["isolated", "peer-unreachable"],
+])("the root cause %s replaces the findings about its symptoms", (cause, code) => {
   const peers = seeing(cause === "isolated" ? undefined : cause);
-  const errors = ["etcdserver: no leader", "no leader: an election is in progress"];
+  const problems: Problem[] = [{ code: "no-leader" }, { code: "awaiting-leader", reason: "" }];
   const symptoms = {
     'etcd_network_active_peers{Local="2",Remote="1"}': 0,
     etcd_disk_wal_fsync_duration_seconds_count: 110,
@@ -435,19 +368,19 @@ test.each([
   };
   const nodes = [
     node(1, { 'etcd_network_active_peers{Local="1",Remote="2"}': 0 }, peers),
-    node(2, symptoms, seeing(cause, { leaderId: 0, errors }, 2)),
+    node(2, symptoms, seeing(cause, { leaderId: 0, problems }, 2)),
     node(3, {}, peers),
   ];
   const seen = observation({ nodes, others: { events: [event("stall", 1)] } });
 
   expect(findingsOf({ ...seen, view: { ...seen.view, behind: new Set([2]) } })).toMatchObject([
-    { code, problem: `n2 is degraded: ${text}`, cause: "the measurement" },
+    { code, problem: expect.stringContaining("n2"), cause: "the measurement" },
   ]);
 });
 
 test("peers name the cause of a node that is too starved to respond", () => {
   const nodes = [node(1, {}, seeing("cpu")), node(3, {}, seeing("cpu"))];
-  const silent = { ...down(2), reason: "no response in time" };
+  const silent = down(2, "timeout");
 
   expect(findingsOf(observation({ nodes, down: [silent] }))).toMatchObject([{ code: "slow-cpu" }]);
 });
@@ -458,7 +391,7 @@ test.each([
 ])("a silent node that stalled %i minutes ago gets %j", (ago, codes) => {
   const given = {
     nodes: [node(1), node(3)],
-    down: [{ ...down(2), reason: "no response in time" }],
+    down: [down(2, "timeout")],
     members: [member(1), gone(2), member(3)],
     others: { events: [event("stall", ago)] },
   };

@@ -1,5 +1,6 @@
-import { buildName, byteCount, transferText } from "@holdfast/base";
+import { buildName, byteCount, problemText, transferText, withCode } from "@holdfast/base";
 import type { ClusterMember, SnapshotTransferReport } from "@holdfast/client";
+import { alarmOf } from "./alarms.ts";
 import { backupFindings } from "./backup-rules.ts";
 import {
   type Condition,
@@ -59,27 +60,25 @@ function writesRejected({ view }: Observation): readonly Finding[] {
 
 /** The replicated alarms. Each node reports all of them. */
 function alarms({ nodes, view }: Observation): readonly Finding[] {
-  const errors = new Set(nodes.flatMap(({ status }) => status.errors));
-  return [...errors].flatMap((error): readonly Finding[] => {
-    const [, id, alarm] = /^memberID:(\d+) alarm:(\w+)$/.exec(error) ?? [];
-    if (id === undefined || alarm === undefined) return [];
-    const member = view.known?.members.find((each) => String(each.id) === id);
-    const shown = member?.name || `member ${BigInt(id).toString(16)}`;
+  const active = nodes
+    .flatMap(({ status }) => status.problems)
+    .flatMap((problem) => alarmOf(problem, view.known) ?? []);
+  const distinct = new Map(active.map((one) => [`${one.alarm} ${one.member}`, one]));
+  const [reason] = nodes
+    .flatMap(({ status }) => status.description?.putsRejection ?? [])
+    .filter(({ code }) => code !== "data-diverged")
+    .map(problemText);
+  return [...distinct.values()].map(({ alarm, member }) => {
     const isCorrupt = alarm === "CORRUPT";
-    const reason = nodes
-      .map(({ status }) => status.description?.putsRefusedReason)
-      .find((text) => text?.startsWith("alarm NOSPACE"));
-    return [
-      {
-        code: `alarm-${alarm.toLowerCase()}`,
-        severity: "error",
-        problem: `alarm ${alarm} is active, so the cluster is rejecting ${isCorrupt ? "writes" : "puts"}`,
-        cause: isCorrupt
-          ? `the data on ${shown} has diverged from the other members`
-          : (reason ?? `${shown} is out of quota or disk space, or a client raised the alarm`),
-        next: `holdfast ${isCorrupt ? "cluster hash" : "status"}, then docs/guides/recover.md#alarms`,
-      },
-    ];
+    return {
+      code: `alarm-${alarm.toLowerCase()}`,
+      severity: "error",
+      problem: `alarm ${alarm} is active, so the cluster is rejecting ${isCorrupt ? "writes" : "puts"}`,
+      cause: isCorrupt
+        ? `the data on ${member} has diverged from the other members`
+        : (reason ?? `${member} is out of quota or disk space, or a client raised the alarm`),
+      next: `holdfast ${isCorrupt ? "cluster hash" : "status"}, then docs/guides/recover.md#alarms`,
+    };
   });
 }
 
@@ -117,7 +116,7 @@ function degraded(observation: Observation): readonly Finding[] {
 /** A node can be too starved to report its vitals. Its peers still have its last stall event. */
 function silentAfterStall({ view, events, now }: Observation): readonly ClusterEvent[] {
   return view.nodes.flatMap((node) => {
-    if (node.kind === "up" || !node.reason.includes("no response in time")) return [];
+    if (node.kind === "up" || node.code !== "timeout") return [];
     const name = view.known?.members.find((one) => one.clientAddress === node.endpoint)?.name;
     const stall = events.findLast((event) => event.kind === "stall" && event.node === name);
     return stall !== undefined && Date.parse(stall.time) > now - 2 * MINUTE_MS ? stall : [];
@@ -152,7 +151,7 @@ function nodesDown(observation: Observation): readonly Finding[] {
     const member = known?.members.find(({ clientAddress }) => clientAddress === node.endpoint);
     const shown = member?.name || node.endpoint;
     const cause = node.reason.split("\n")[0] ?? "";
-    if (isExplained(observation, shown) && !cause.includes("connection refused")) return [];
+    if (isExplained(observation, shown) && node.code !== "refused") return [];
     if (member === undefined && known?.isConfirmed === true) {
       const problem = `${shown} is not responding, and no member has this address`;
       const next = "remove it from --endpoints or HOLDFAST_ENDPOINTS; do not start a former member";
@@ -165,9 +164,10 @@ function nodesDown(observation: Observation): readonly Finding[] {
     }
     const { diskNeededBy } = safetyOf(view).of(shown);
     // The system refuses a connection to a process that has ended.
-    const ifSilent = cause.includes("no response in time")
-      ? "its process may be paused or hung, or the network is dropping its packets; if it has exited, "
-      : "";
+    const ifSilent =
+      node.code === "timeout"
+        ? "its process may be paused or hung, or the network is dropping its packets; if it has exited, "
+        : "";
     const start =
       diskNeededBy.length === 0
         ? "start the node; if its machine is lost: docs/guides/members.md#replace-a-node"
@@ -228,12 +228,11 @@ function brokenLinks({ nodes, view, events }: Observation) {
       .filter((member) => nodes.some(({ status }) => status.memberId === member.id))
       .filter((member) => isDisconnected(after, member))
       .map((member) => {
-        const about = `(peer ${member.name})`;
-        const tried = events.findLast(
-          ({ node, kind, text }) => node === name && kind === "connection" && text.includes(about),
+        const dial = events.findLast(
+          ({ node, code, fields }) =>
+            node === name && code === "peer-not-connected" && fields?.["peer"] === member.name,
         );
-        const [, reason] = tried?.text.split(`${about}: `) ?? [];
-        return { name, member, reason };
+        return { name, member, reason: dial?.fields?.["reason"]?.toString() };
       }),
   );
 }
@@ -279,15 +278,18 @@ function versions({ nodes }: Observation): readonly Finding[] {
   const described = nodes.filter(({ status }) => status.description !== undefined);
   const builds = (described.length > 0 ? described : nodes).map(({ name, status }) => {
     const { description } = status;
-    return `${name}: ${description === undefined ? `etcd ${status.version}` : buildName(description)}`;
+    return {
+      name,
+      build: description === undefined ? `etcd ${status.version}` : buildName(description),
+    };
   });
-  if (new Set(builds.map((build) => build.replace(/^.*?: /, ""))).size < 2) return [];
+  if (new Set(builds.map(({ build }) => build)).size < 2) return [];
   return [
     {
       code: "versions",
       severity: "warning",
       problem: "the nodes are running different versions",
-      cause: builds.join(", "),
+      cause: builds.map(({ name, build }) => `${name}: ${build}`).join(", "),
       next: "finish the upgrade: docs/guides/upgrade.md",
     },
   ];
@@ -303,8 +305,10 @@ function layout({ view }: Observation): readonly Finding[] {
   }));
 }
 
-function healingPaused({ healing }: Observation): readonly Finding[] {
-  if (!healing.includes("healing is paused")) return [];
+function healingPaused({ nodes }: Observation): readonly Finding[] {
+  // A node without a leader may have missed the end of the pause.
+  if (!nodes.some(({ status }) => status.leaderId !== 0 && status.description?.isHealingPaused))
+    return [];
   return [
     {
       code: "healing-paused",
@@ -421,6 +425,22 @@ function quota({ nodes }: Observation): readonly Finding[] {
   ];
 }
 
+/** The members of a keyspace report the same compaction, unless one is behind. */
+function forcedCompactions({ nodes }: Observation): readonly Finding[] {
+  const all = nodes
+    .flatMap(({ status }) =>
+      withCode(status.description?.forcedCompactions, "compacted-for-quota", "compacted-for-disk"),
+    )
+    .sort((a, b) => a.revision - b.revision);
+  return [...new Map(all.map((one) => [one.keyspace, one])).values()].map((compaction) => ({
+    code: "history-shortened",
+    severity: "warning",
+    problem: `keyspace ${compaction.keyspace} has less history than configured`,
+    cause: problemText(compaction),
+    next: "make space, or lower compaction.retention to what fits: docs/guides/recover.md#alarms",
+  }));
+}
+
 /**
  * With metrics, other rules cover the quota and the disk. Each node reports the replicated limits.
  */
@@ -428,9 +448,13 @@ function limits({ nodes }: Observation): readonly Finding[] {
   const all = nodes.flatMap(({ name, status, after }) =>
     limitWarnings(status)
       .filter(({ limit }) => after.size === 0 || (limit !== "quota" && limit !== "disk"))
-      .map((one) => (one.limit === "disk" ? { ...one, text: `${name}: ${one.text}` } : one)),
+      .map((one) =>
+        one.limit === "disk"
+          ? ([`disk of ${name}`, { ...one, text: `${name}: ${one.text}` }] as const)
+          : ([`${one.limit} in ${one.keyspace}`, one] as const),
+      ),
   );
-  const distinct = new Map(all.map((warning) => [warning.text.replace(/\d+%/, ""), warning]));
+  const distinct = new Map(all);
   return [...distinct.values()].map(({ limit, text, refusal, next }) => ({
     code: `limit-${limit}`,
     severity: refusal === undefined ? "warning" : "error",
@@ -485,6 +509,7 @@ const KEYSPACE_RULES: readonly Rule[] = [
   starved,
   behind,
   limits,
+  forcedCompactions,
   layout,
 ];
 
@@ -498,6 +523,7 @@ const RULES: readonly Rule[] = [
   behind,
   quota,
   limits,
+  forcedCompactions,
   clocks,
   versions,
   incidents,

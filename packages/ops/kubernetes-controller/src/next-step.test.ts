@@ -34,7 +34,11 @@ function observed(
   };
 }
 
-const waits = (reason: string) => ({ kind: "wait", reason: expect.stringContaining(reason) });
+/** A wait whose reason names this pod, problem or keyspace. */
+const waits = (subject: string) => ({
+  kind: "wait",
+  reason: expect.stringMatching(`\\b${subject}\\b`),
+});
 
 test.each<[string, readonly Partial<ObservedPod>[], object]>([
   ["nothing to do", [{}, {}, {}], { kind: "done" }],
@@ -45,19 +49,19 @@ test.each<[string, readonly Partial<ObservedPod>[], object]>([
     [{ ...OUTDATED, ...DOWN }, OUTDATED, {}],
     { kind: "delete-pod", name: "a" },
   ],
-  ["no second pod after a bad one", [DOWN, OUTDATED, {}, {}, {}], waits("a is not ready")],
+  ["no second pod after a bad one", [DOWN, OUTDATED, {}, {}, {}], waits("a")],
   [
     "no failed template for a pod that restarts",
     [DOWN, { ...OUTDATED, ...DOWN }, OUTDATED],
-    waits("a is"),
+    waits("a"),
   ],
   [
     "a ready pod that clients cannot use",
     [{ ...OUTDATED, node: "silent" }, {}, {}],
     { kind: "evict-pod", name: "a" },
   ],
-  ["one at a time", [{ phase: "terminating" }, OUTDATED, {}], waits("a is terminating")],
-  ["an outdated probe", [{ node: "silent" }, OUTDATED, {}], waits("a is not ready")],
+  ["one at a time", [{ phase: "terminating" }, OUTDATED, {}], waits("a")],
+  ["an outdated probe", [{ node: "silent" }, OUTDATED, {}], waits("a")],
   ["a full disk", [{ problem: "NOSPACE" }, OUTDATED, {}], waits("NOSPACE")],
   ["two full disks", [OUTDATED_FULL, OUTDATED_FULL, OUTDATED], { kind: "evict-pod", name: "b" }],
   ["a full leader last", [OUTDATED_FULL, {}, OUTDATED_FULL], { kind: "evict-pod", name: "a" }],
@@ -66,18 +70,14 @@ test.each<[string, readonly Partial<ObservedPod>[], object]>([
     [OUTDATED_FULL, FULL, {}],
     { kind: "evict-pod", name: "a" },
   ],
-  ["a full disk that the quorum needs", [OUTDATED_FULL, DOWN, {}], waits("b is not ready")],
-  [
-    "one full disk at a time",
-    [OUTDATED_FULL, { phase: "terminating" }, {}, {}, {}],
-    waits("b is terminating"),
-  ],
+  ["a full disk that the quorum needs", [OUTDATED_FULL, DOWN, {}], waits("b")],
+  ["one full disk at a time", [OUTDATED_FULL, { phase: "terminating" }, {}, {}, {}], waits("b")],
   [
     "a full pod that could not return",
     [{ ...OUTDATED_FULL, restartProblem: "no key" }, {}, {}],
     waits("no key"),
   ],
-  ["a needed pod that is not ready", [DOWN, { ...OUTDATED, phase: "running" }, {}], waits("b is")],
+  ["a needed pod that is not ready", [DOWN, { ...OUTDATED, phase: "running" }, {}], waits("b")],
   ["a restore", [{ ...OUTDATED, ...DOWN, phase: "initializing" }, {}, {}], waits("initializing")],
   ["a pod that could not return", [{ ...OUTDATED, restartProblem: "no key" }], waits("no key")],
 ])("pod replacement: %s", (_name, pods, step) => {
@@ -91,16 +91,19 @@ test("a pod stays while a named keyspace needs it", () => {
   const members = nodes.map((node) => ({ ...replica, node, isBehind: node === "b" }));
   const keyspaces = [{ name: "shop", replicas: 3, quorum: 2, nodes, members }];
 
-  expect(nextStep({ ...seen, cluster: { ...seen.cluster, keyspaces } })).toEqual(
-    waits("writes to shop would stop without a"),
-  );
+  expect(nextStep({ ...seen, cluster: { ...seen.cluster, keyspaces } })).toEqual(waits("shop"));
 });
 
 test("a running pod gets new settings only after a long time without a leader", () => {
   const pod = { ...OUTDATED, phase: "running", node: "unconfirmed" } as const;
   const seen = { ...observed(pod, pod, pod), cluster: undefined };
 
-  expect(nextStep(seen)).toEqual(waits("no quorum"));
+  expect(nextStep(seen)).toMatchInlineSnapshot(`
+    {
+      "kind": "wait",
+      "reason": "no quorum; a is not ready (running); b is not ready (running); c is not ready (running)",
+    }
+  `);
   expect(nextStep({ ...seen, leaderlessMs: LEADERLESS_MS_MAX }).kind).toBe("delete-pod");
 });
 
@@ -111,7 +114,7 @@ test.each<[string, Partial<Observation>, object]>([
   [
     "a change ends after the last pod",
     { pods: observed({}, {}, {}, { phase: "terminating" }).pods },
-    waits("d is terminating"),
+    waits("d"),
   ],
   ["only a quorum allows fewer pods", { declaredSize: 1, cluster: undefined }, { kind: "wait" }],
   [

@@ -1,4 +1,4 @@
-import { messageOf } from "@holdfast/base";
+import { messageOf, problemText, withCode } from "@holdfast/base";
 import {
   AdminEndpoint,
   AuthEndpoint,
@@ -6,6 +6,7 @@ import {
   EtcdEndpoint,
   GrpcKeyspaces,
   NodeAccess,
+  withDescription,
 } from "@holdfast/client";
 import type { ObservedPod } from "./next-step.ts";
 
@@ -41,19 +42,20 @@ export class NodeClient implements Disposable {
       .status(CALL)
       .catch((failure: unknown) => ({ kind: "down", reason: messageOf(failure) }) as const);
     if (status.kind === "down") return { node: "silent", isLeader: false, problem: status.reason };
-    const { isLeader, memberId, clusterId, errors } = status;
+    const { isLeader, memberId, clusterId } = status;
     if (memberId === 0) return { node: "uninitialized", isLeader, problem: "it has not joined" };
     try {
-      const [members, { restartProblems }] = await Promise.all([
+      const [members, description] = await Promise.all([
         this.admin.members(CALL),
         this.admin.describe(CALL),
       ]);
+      const { problems } = withDescription(status, description);
       return {
         node: "confirmed",
         isLeader,
         // A node with a full disk cannot stand in for one that restarts.
-        problem: errors.find((error) => error.startsWith("NOSPACE")),
-        restartProblem: restartProblems[0],
+        problem: withCode(problems, "disk-full").map(problemText)[0],
+        restartProblem: description.restartProblems.map(problemText)[0],
         confirmed: { clusterId, members },
       };
     } catch (error) {

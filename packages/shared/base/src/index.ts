@@ -68,6 +68,8 @@ export { type LogFields, type Logger, silentLogger } from "./logger.ts";
 export { type MemoryUser, TooLittleMemoryError } from "./memory-user.ts";
 export { arrayLength, checkMessagePack } from "./message-pack.ts";
 export { type Priority, priorityOf } from "./priority.ts";
+export { type NodeProblems, type Problem, type ProblemOf, withCode } from "./problem.ts";
+export { problemText } from "./problem-text.ts";
 export { below, type Random, randomBytes, randomWireId, SeededRandom } from "./random.ts";
 export { RateLimiter } from "./rate-limiter.ts";
 export { RenewedMap, RenewedSet } from "./renewed-collections.ts";
@@ -92,3 +94,4 @@ export { type ClusterSafety, clusterSafety, type KeyspaceCopies, lastCopies } fr
 export { Semaphore } from "./semaphore.ts";
 export { dynamicShare, keyspaceShare } from "./shares.ts";
 export { isRevisionJump, startRevision } from "./start-revision.ts";
+export { problemOfStatusError, uncodedProblems } from "./uncoded-problems.ts";

@@ -4,7 +4,7 @@
  *
  * The field `event` names a kind of event, such as `election`. Nodes keep the lines that have it,
  * for `holdfast cluster events`. They should be few, and their messages must make sense without the
- * lines before.
+ * lines before. Each also has a stable `code`, listed in docs/reference/diagnostics.md.
  */
 export type LogFields = Readonly<Record<string, unknown>>;
 

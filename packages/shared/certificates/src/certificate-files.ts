@@ -131,13 +131,12 @@ export class CertificateFiles {
   }
 
   /**
-   * What expires after {@link daysLeft}: `the certificate`, or a text such as
-   * `the CA "CN=company"`.
+   * The subject of the CA that expires after {@link daysLeft}; empty for the certificate itself.
    */
-  get firstToExpire(): string {
+  get expiringCa(): string {
     const { own, firstToExpire } = this.#used;
     const { subject = "" } = firstToExpire;
-    return firstToExpire === own ? "the certificate" : `the CA "${subject.replaceAll("\n", ", ")}"`;
+    return firstToExpire === own ? "" : subject.replaceAll("\n", ", ");
   }
 
   /** Whether a CA that this port trusts is, or has issued, one that another port trusts. */

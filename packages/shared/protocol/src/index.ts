@@ -36,7 +36,6 @@ export {
   type AlarmRequest,
   decodeAlarmRequest,
   decodeHashKv,
-  describeAlarm,
   encodeAlarms,
   encodeHashKv,
 } from "./etcd/maintenance-codec.ts";
@@ -118,3 +117,4 @@ export type { ElectionHandlers } from "./generated/v3electionpb/Election.ts";
 export type { LeaderKey__Output as WireLeaderKey } from "./generated/v3electionpb/LeaderKey.ts";
 export type { LeaderResponse as WireLeaderResponse } from "./generated/v3electionpb/LeaderResponse.ts";
 export type { LockHandlers } from "./generated/v3lockpb/Lock.ts";
+export { decodeNodeProblems, encodeNodeProblems, type WireNodeProblems } from "./problem-codec.ts";

@@ -68,12 +68,12 @@ export async function replaceCorruptStore(
     await finishReplacing(path, store, identity);
     const kept = isMoved ? join(path, DAMAGED) : undefined;
     logger.warn(
-      { event: "rebuild", why, kept },
+      { code: "corrupt-store-replaced", event: "rebuild", why, kept },
       "replaced the corrupted store; rebuilding it from peers",
     );
     if (isMoved && !hasSpace) {
       logger.error(
-        { event: "rebuild", kept },
+        { code: "no-space-for-rebuild", event: "rebuild", kept },
         "the former store may hold the last copy of some writes, and there is not enough disk space for a second store: add space, or move the former store to another disk",
       );
     }

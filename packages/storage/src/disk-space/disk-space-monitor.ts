@@ -176,6 +176,7 @@ export class DiskSpaceMonitor {
     this.#diskFullReason = this.#explain(reason);
     if ((before === undefined) === (reason === undefined)) return;
     const fields = {
+      code: reason === undefined ? "disk-space-available" : "disk-full",
       event: "disk",
       path,
       freeBytes: this.#freeBytes,

@@ -93,7 +93,11 @@ export class ValueCollector {
       await this.#mutex.run(async () => {
         const use = this.#listed.get(number);
         if (this.#isStopped || use === undefined) return;
-        const fields = { event: "scrub", file: `${path}/${nameOf(number)}` };
+        const fields = {
+          code: "value-file-missing",
+          event: "scrub",
+          file: `${path}/${nameOf(number)}`,
+        };
         logger.error(
           fields,
           "a value file is missing: keep the node running until it is recovered",

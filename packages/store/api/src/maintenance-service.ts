@@ -1,4 +1,11 @@
-import { ETCD_VERSION, hexId, type MemberId, type Millis, type Revision } from "@holdfast/base";
+import {
+  ETCD_VERSION,
+  hexId,
+  type MemberId,
+  type Millis,
+  type Problem,
+  type Revision,
+} from "@holdfast/base";
 import type {
   Alarm,
   AlarmKind,
@@ -28,16 +35,8 @@ import type { Headers } from "./response-header.ts";
  */
 export const ETCD_CLUSTER_VERSION = "3.7.0";
 
-const FULL = "the data has reached limits.quotaBytes; delete keys, or raise the quota";
-const DISKS_FULL =
-  "no quorum of voters has disk space; delete keys, or free disk space, and restart any voter that is down";
-const LONG_KEYS =
-  "very long keys have exhausted their memory budget; delete them, or give the smallest member more memory";
-const RAISED = "a client raised it; run `holdfast cluster alarm disarm` to clear it";
 /** The tables of members differ, so a follower may measure less than the leader. */
 const LONG_KEYS_FROM = 0.5;
-const CORRUPT =
-  "the members' data has diverged; run `holdfast cluster hash` to compare them, see docs/guides/recover.md#alarms";
 /** An arbitrary put: an alarm rejects either all puts or none. */
 const PUT: Operation = {
   kind: "put",
@@ -64,10 +63,8 @@ export interface MemberStatus {
   readonly term: number;
   readonly revision: number;
   readonly isLearner: boolean;
-  /** The problems of this member, in etcd's words if etcd reports the same problem. */
-  readonly errors: readonly string[];
-  /** The replicated alarms. */
-  readonly alarms: readonly Alarm[];
+  /** The problems of this member, then the replicated alarms. */
+  readonly problems: readonly Problem[];
 }
 
 /** Maintenance of one member. */
@@ -149,38 +146,28 @@ export class MaintenanceService {
   }
 
   /** Why an alarm makes the cluster reject puts; `undefined` if none does. */
-  putsRefusedReason(): string | undefined {
+  putsRejection(): Problem | undefined {
     const { alarms, hasLeaderAlarm, membership, stateBytes, quotaBytes } =
       this.#headers.replicaStatus();
     const kinds = new Set(alarms.map(({ kind }) => kind));
     const rejection = alarmFailure(kinds, PUT);
     if (rejection === undefined) return undefined;
     const kind = rejection.reason === "corrupt" ? "corrupt" : "nospace";
-    const names = alarms
+    const members = alarms
       .filter((alarm) => alarm.kind === kind)
       .map(({ member }) => {
         const profile = membership.profiles.find(({ id }) => BigInt(id) === member);
         return profile?.name || `member ${hexId(member)}`;
       });
-    const isNearQuota = quotaWarning(stateBytes, quotaBytes) !== undefined;
+    if (kind === "corrupt") return { code: "data-diverged", members };
+    if (quotaWarning(stateBytes, quotaBytes)) return { code: "quota-exhausted", members };
+    if (!hasLeaderAlarm) return { code: "raised-by-client", members };
     const hasLongKeys = (this.#replica.usage()["long-keys"] ?? 0) >= LONG_KEYS_FROM;
-    const belowQuota = !hasLeaderAlarm ? RAISED : hasLongKeys ? LONG_KEYS : DISKS_FULL;
-    const remedy = kind === "corrupt" ? CORRUPT : isNearQuota ? FULL : belowQuota;
-    return `alarm ${kind.toUpperCase()} of ${names.join(", ")}: ${remedy}`;
+    return { code: hasLongKeys ? "long-keys" : "disks-full", members };
   }
 
   status(): MemberStatus {
     const status = this.#headers.replicaStatus();
-    const errors: string[] = [];
-    if (status.leader === undefined) errors.push("etcdserver: no leader");
-    if (status.notServingReason !== undefined) errors.push(status.notServingReason);
-    errors.push(...status.peerProblems);
-    if (status.rebuildReason !== undefined) {
-      errors.push(`this member is being rebuilt from its peers: ${status.rebuildReason}`);
-    }
-    const warning = quotaWarning(status.stateBytes, status.quotaBytes);
-    if (warning !== undefined) errors.push(warning);
-    if (status.diskFullReason !== undefined) errors.push(`NOSPACE: ${status.diskFullReason}`);
     return {
       version: ETCD_VERSION,
       stateBytes: status.stateBytes,
@@ -192,10 +179,27 @@ export class MaintenanceService {
       term: status.term,
       revision: status.revision,
       isLearner: status.role === "learner",
-      errors,
-      alarms: status.alarms,
+      problems: problemsOf(status),
     };
   }
+}
+
+function problemsOf(status: ReplicaStatus): readonly Problem[] {
+  const { notServingReason, rebuildReason, diskFullReason } = status;
+  const problems: Problem[] = [];
+  if (status.leader === undefined) problems.push({ code: "no-leader" });
+  if (notServingReason !== undefined) {
+    const code = status.awaitsLeader ? "awaiting-leader" : "not-serving";
+    problems.push({ code, reason: notServingReason });
+  }
+  problems.push(...status.peerProblems);
+  if (rebuildReason !== undefined) problems.push({ code: "rebuilding", reason: rebuildReason });
+  const quota = quotaWarning(status.stateBytes, status.quotaBytes);
+  if (quota !== undefined) problems.push(quota);
+  if (diskFullReason !== undefined) problems.push({ code: "disk-full", reason: diskFullReason });
+  for (const { kind, member } of status.alarms)
+    problems.push({ code: `alarm-${kind}`, memberId: String(member) });
+  return problems;
 }
 
 /**

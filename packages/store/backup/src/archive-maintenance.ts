@@ -168,10 +168,14 @@ export class ArchiveMaintenance {
       await run().catch((failure: unknown) => {
         problems.push(problem);
         if (this.#isStopped || this.#problems.includes(problem)) return;
-        logger.error({ event: "backup", why: messageOf(failure) }, problem);
+        logger.error(
+          { code: "backup-job-failed", event: "backup", why: messageOf(failure) },
+          problem,
+        );
       });
     }
-    if (this.isFailing && problems.length === 0) logger.info({ event: "backup" }, "backup resumed");
+    if (this.isFailing && problems.length === 0)
+      logger.info({ code: "backup-resumed", event: "backup" }, "backup resumed");
     this.#problems = problems;
     this.#retryMs = this.isFailing ? Math.min(RETRY_MS_MAX, 2 * this.#retryMs || RETRY_MS_MIN) : 0;
     this.#retryAt = clock.now() + this.#retryMs;

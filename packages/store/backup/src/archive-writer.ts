@@ -204,13 +204,13 @@ export class ArchiveWriter {
     try {
       await step();
       if (this.#failing.delete(task) && this.#failing.size === 0)
-        logger.info({ event: "backup" }, "backup resumed");
+        logger.info({ code: "backup-resumed", event: "backup" }, "backup resumed");
       return true;
     } catch (error) {
       if (!this.#leaderPoint()) return false;
       if (this.#failing.size === 0)
         logger.error(
-          { event: "backup", why: messageOf(error) },
+          { code: "backup-stalled", event: "backup", why: messageOf(error) },
           "the continuous backup has stalled",
         );
       this.#failing.add(task);
@@ -261,7 +261,7 @@ export class ArchiveWriter {
       progress.isMarked = true;
       if (jumpMs !== 0)
         logger.warn(
-          { event: "backup", jumpMs, revision },
+          { code: "clock-jumped", event: "backup", jumpMs, revision },
           "wall clock jump detected: a point-in-time restore near the jump may need --revision",
         );
     }
@@ -281,7 +281,7 @@ export class ArchiveWriter {
     } catch (error) {
       if (!(error instanceof LogCompactedError)) throw error;
       logger.warn(
-        { event: "backup", first, last },
+        { code: "backup-behind-log", event: "backup", first, last },
         "the log was compacted past the backup: continuing with a new snapshot",
       );
       progress.needed = last;
@@ -358,27 +358,27 @@ export class ArchiveWriter {
     await writeRecord(store, originName(id), origin);
     if (isRecovered) {
       logger.warn(
-        { event: "backup", kept: follows, history: id },
+        { code: "backup-has-lost-writes", event: "backup", kept: follows, history: id },
         "the backup may contain writes lost in the recovery; keeping it and starting a new history",
       );
     } else if (follows !== undefined) {
       logger.warn(
-        { event: "backup", kept: follows, history: id },
+        { code: "backup-not-comparable", event: "backup", kept: follows, history: id },
         "the backup does not overlap the log, so they cannot be compared; keeping it and starting a new history",
       );
     } else if (before !== undefined) {
       logger.error(
-        { event: "backup", kept: before.id, history: id },
+        { code: "backup-diverged", event: "backup", kept: before.id, history: id },
         "the backup contains entries missing from this cluster, so the cluster was rolled back or a clone is running; keeping the backup and starting a new history",
       );
     } else if (hasUsedTarget) {
       logger.error(
-        { event: "backup", history: id },
+        { code: "backup-missing", event: "backup", history: id },
         "this node has used the target before, but it contains no backup of this cluster: check that it is mounted and that nothing is deleting its files",
       );
     } else if (others.length > 0 && restoredFrom === undefined) {
       logger.warn(
-        { event: "backup", other: others.at(-1)?.id, history: id },
+        { code: "backup-of-other-cluster", event: "backup", other: others.at(-1)?.id, history: id },
         "the target already contains another cluster's backup; if this cluster should have that data, restore it with --cluster",
       );
     }
@@ -428,7 +428,7 @@ export class ArchiveWriter {
     const hadGap = progress.checkedUntil === 0 && restorable > 0 && !progress.history.isComplete;
     if (((wasWhole || hadGap) && restorable < archived) || this.#hasShrunk(progress, history)) {
       logger.error(
-        { event: "backup", why: `it has ${history.describe()}` },
+        { code: "backup-damaged", event: "backup", why: `it has ${history.describe()}` },
         "the backup has missing or corrupted objects",
       );
     }

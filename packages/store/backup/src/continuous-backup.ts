@@ -41,7 +41,10 @@ export class ContinuousBackup {
     const { clock, logger } = this.#host;
     return new Promise((resolve) => {
       const cancel = clock.timer(STOP_MS, () => {
-        logger.warn({ event: "backup" }, "shutting down with unfinished backup work");
+        logger.warn(
+          { code: "backup-unfinished", event: "backup" },
+          "shutting down with unfinished backup work",
+        );
         resolve();
       });
       void Promise.all([this.#writer.stop(), this.#drills.stop()]).then(cancel).then(resolve);

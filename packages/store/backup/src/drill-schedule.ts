@@ -127,7 +127,10 @@ export class DrillSchedule {
       // One failure may be a short outage, so the next check repeats the drill.
       this.#failures += isCorruption ? 2 : 1;
       if (this.isFailing) this.#nextAt = clock.now() + Math.min(DRILL_RETRY_MS, drillEveryMs);
-      logger.error({ event: "backup", why: messageOf(error) }, "restore drill failed");
+      logger.error(
+        { code: "restore-drill-failed", event: "backup", why: messageOf(error) },
+        "restore drill failed",
+      );
     }
   }
 

@@ -1,3 +1,4 @@
+import { problemText } from "@holdfast/base";
 import { saveFile } from "@holdfast/client/core";
 import type { KeyspaceServices, Node } from "@holdfast/replica-host";
 import type { MemberCalls, StatusReply } from "./messages.ts";
@@ -47,7 +48,7 @@ async function* snapshotOf(
 
 function statusOf({ replica, maintenance }: KeyspaceServices): StatusReply {
   const { clusterId = 0, memberId = 0 } = replica.status();
-  const { version, leader, isLearner, revision, stateBytes, errors, alarms, ...raft } =
+  const { version, leader, isLearner, revision, stateBytes, problems, ...raft } =
     maintenance.status();
   return {
     kind: "up",
@@ -62,6 +63,7 @@ function statusOf({ replica, maintenance }: KeyspaceServices): StatusReply {
     raftIndex: raft.lastIndex,
     raftAppliedIndex: raft.appliedIndex,
     stateBytes,
-    errors: [...errors, ...alarms.map(({ kind }) => `alarm:${kind}`)],
+    errors: problems.map(problemText),
+    problems,
   };
 }

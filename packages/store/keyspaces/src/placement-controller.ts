@@ -105,7 +105,10 @@ export class PlacementController {
     const changed = changeCatalogue(view.catalogue, request, view.nodes, clusterVersion);
     if (changed !== view.catalogue) {
       await this.#commit(changed);
-      this.#host.logger.info({ event: "keyspace" }, describe(request, view.catalogue));
+      this.#host.logger.info(
+        { code: "keyspace-changed", event: "keyspace" },
+        describe(request, view.catalogue),
+      );
     }
     return encodeCatalogue(this.#catalogue.current);
   }
@@ -160,7 +163,8 @@ export class PlacementController {
     await this.#commit(
       changes.map(({ placed }) => placed).reduce(withKeyspace, this.#catalogue.current),
     );
-    for (const { text } of changes) this.#host.logger.info({ event: "keyspace" }, text);
+    for (const { text } of changes)
+      this.#host.logger.info({ code: "replicas-placed", event: "keyspace" }, text);
   }
 
   async #ask(move: Move, timeoutMs: Millis): Promise<void> {

@@ -29,12 +29,19 @@ export class QuorumEvents {
       const failures = before.get(name) ?? 0;
       if (safety.withoutQuorum.length === 0) {
         if (failures > 1)
-          logger.info({ event: "keyspace" }, `keyspace ${name} regained its quorum`);
+          logger.info(
+            { code: "quorum-regained", event: "keyspace", subject: name },
+            `keyspace ${name} regained its quorum`,
+          );
         continue;
       }
       this.#failures.set(name, failures + 1);
       const facts = [`keyspace ${name} has no quorum`, ...lastCopies(safety)];
-      if (failures === 1) logger.error({ event: "keyspace" }, facts.join(", and "));
+      if (failures === 1)
+        logger.error(
+          { code: "quorum-lost", event: "keyspace", subject: name },
+          facts.join(", and "),
+        );
     }
   }
 }

@@ -131,7 +131,10 @@ export class DefaultKeyspace extends HostedKeyspace {
       await storage.replaceDefault({ why, committed: this.#committed, isIntact });
       await this.#system.generation.save();
     } catch (error) {
-      logger.error({ event: "rebuild", why: messageOf(error) }, "this node could not be rebuilt");
+      logger.error(
+        { code: "rebuild-failed", event: "rebuild", why: messageOf(error) },
+        "this node could not be rebuilt",
+      );
       // The node may no longer have the lock of its directory.
       this.#end(error);
       return false;
@@ -266,7 +269,7 @@ export class DefaultKeyspace extends HostedKeyspace {
       // A repair is impossible, because the other members have written different entries since.
       const what = "the other members have lost committed entries that this node has";
       logger.error(
-        { event: "data", path },
+        { code: "last-copy", event: "data", path },
         `${what}: it holds the last copy, and is stopping. ${SAVE_LAST_COPY}`,
       );
       return `it holds the last copy of committed entries that the other members have lost, and has stopped. ${SAVE_LAST_COPY}. Its directory is ${path}`;
@@ -275,13 +278,13 @@ export class DefaultKeyspace extends HostedKeyspace {
     const why = messageOf(corruption ?? cause);
     if (corruption === undefined) {
       logger.error(
-        { event: "failure", why },
+        { code: "replica-failed", event: "failure", why },
         "the default replica has failed; other keyspaces are still being served",
       );
       return `its default replica has failed (${why}). The node will keep trying to reopen it`;
     }
     logger.error(
-      { event: "data", code: corruption.code, why },
+      { code: "store-corrupt", event: "data", error: corruption.code, why },
       "store corruption detected; no longer serving clients from the local default replica",
     );
     return `its store is corrupted (${why}), and is kept in ${path} until the other members can rebuild it. If they are lost, copy that directory: it may hold the last copy`;

@@ -36,6 +36,7 @@ export async function finishRebuild(
   if (committed < rebuild.committed) {
     logger.error(
       {
+        code: "corrupt-store-kept",
         event: "rebuild",
         path: `${path}/damaged`,
         committed,
@@ -52,12 +53,12 @@ export async function finishRebuild(
       const event = "rebuild";
       if (!isKept) {
         logger.info(
-          { event, why },
+          { code: "rebuild-finished", event, why },
           "this node is a voter again, and has removed its corrupted store",
         );
       } else {
         logger.warn(
-          { event, why, path: `${path}/damaged` },
+          { code: "rebuild-finished", event, why, path: `${path}/damaged` },
           "this node is a voter again, and is keeping its former store, which may hold the only copy of some writes",
         );
       }

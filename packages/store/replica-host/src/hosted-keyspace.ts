@@ -220,7 +220,7 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
       await open.replica.stop();
       await forceQuorum(forced, open.replica.status(), { ...this.#host, log: open.log });
       open.services.logger.warn(
-        { event: "recovery", revision: forced.revision },
+        { code: "quorum-forced", event: "recovery", revision: forced.revision },
         "a recovery forced a new quorum on this replica: writes that existed only on the lost nodes are missing",
       );
     } finally {

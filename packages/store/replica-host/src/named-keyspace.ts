@@ -139,7 +139,7 @@ export class NamedKeyspace extends HostedKeyspace<GroupNetwork> {
     const state = mayBeRight || (await this.isLeftOut()) ? "kept" : "damaged";
     await this.#files.setState(store, state);
     this.#logger.warn(
-      { event: "rebuild", kept: pathOf({ ...store, state }) },
+      { code: "replica-quarantined", event: "rebuild", kept: pathOf({ ...store, state }) },
       "quarantined a corrupted replica; it will be rebuilt from its peers",
     );
     return true;
@@ -204,7 +204,11 @@ export class NamedKeyspace extends HostedKeyspace<GroupNetwork> {
   }
 
   protected reportFailure(cause: unknown, isNew: boolean): void {
-    const fields = { event: corruptionIn(cause) ? "data" : "failure", why: messageOf(cause) };
+    const fields = {
+      code: "replica-failed",
+      event: corruptionIn(cause) ? "data" : "failure",
+      why: messageOf(cause),
+    };
     if (isNew)
       this.#logger.error(fields, "a replica has failed; other keyspaces are still being served");
   }

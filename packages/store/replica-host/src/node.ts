@@ -284,7 +284,7 @@ export class Node {
   #closeIfSuperseded(): boolean {
     const reason = this.supersededReason;
     if (reason === undefined) return false;
-    this.#deps.logger.error({ event: "recovery" }, reason);
+    this.#deps.logger.error({ code: "node-superseded", event: "recovery" }, reason);
     // `#close` reports the failures of these stops.
     for (const { replica } of this.replicas.all) replica.stop(reason).catch(() => undefined);
     this.router.drain(reason);

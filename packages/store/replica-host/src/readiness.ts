@@ -171,7 +171,10 @@ export class Readiness {
     const { progress } = this;
     if (progress === undefined) {
       if (this.#hasReplacedStore)
-        logger.info({ event: "member" }, `${self.name} has finished rejoining`);
+        logger.info(
+          { code: "rejoin-finished", event: "member" },
+          `${self.name} has finished rejoining`,
+        );
     } else if (
       clock.now() - this.#loggedAt >= LOG_MS &&
       this.#deps.system.replica.status().leader

@@ -239,7 +239,7 @@ export class CorruptionCheck {
         void this.#raiseAlarm(figures);
         continue;
       }
-      const fields = { event: "data", ...figures, member };
+      const fields = { code: "member-diverged", event: "data", ...figures, member };
       logger.error(fields, "a member has diverged from the quorum; taking it out of service");
       if (member === self) this.#leave();
       else requests.notify(member, VERDICT, id);
@@ -255,7 +255,7 @@ export class CorruptionCheck {
       .automatic()
       .some((active) => active.member === alarm.member && active.kind === alarm.kind);
     if (isRaised) return;
-    const fields = { event: "alarm", ...figures, member };
+    const fields = { code: "corrupt-raised", event: "alarm", ...figures, member };
     logger.error(fields, "a member's state is corrupted: raising alarm CORRUPT");
     try {
       const deadline = clock.now() + PROPOSAL_MS;

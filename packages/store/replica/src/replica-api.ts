@@ -5,6 +5,7 @@ import type {
   LogIndex,
   MemberId,
   Millis,
+  Problem,
   Revision,
   Steps,
   StoreId,
@@ -270,11 +271,10 @@ export interface ReplicaStatus {
   readonly state: ReplicaState;
   /** Why the replica does not serve, for operators; `undefined` if it does. */
   readonly notServingReason: string | undefined;
-  /**
-   * The problems that keep other members out of the cluster, as they reported them, with their
-   * names.
-   */
-  readonly peerProblems: readonly string[];
+  /** Whether the replica would serve if it knew a leader. */
+  readonly awaitsLeader?: boolean;
+  /** What keeps other members out of the cluster, as they reported it, and the write throttle. */
+  readonly peerProblems: readonly Problem[];
   /**
    * No leader is known, and for at least an election timeout this node was connected to too few
    * voters for a quorum.

@@ -1,4 +1,4 @@
-import { FIRST_GROUP } from "@holdfast/base";
+import { FIRST_GROUP, type Problem } from "@holdfast/base";
 import { isVoter, NO_MEMBERSHIP, type RaftStatus } from "@holdfast/raft";
 import { isStandby, nameOf } from "./healing/review-healing.ts";
 import type { Lifecycle } from "./lifecycle.ts";
@@ -70,6 +70,7 @@ export function replicaStatus(
     stateBytes: known.stateBytes,
     liveBytes: known.liveBytes,
     notServingReason: known.notServingReason,
+    awaitsLeader: awaitsLeader(raft, known),
     peerProblems: withThrottleWarning(known.peerProblems, raft),
     quotaBytes: options.quotaBytes,
     lacksQuorum: known.lacksQuorum || isForeign,
@@ -83,14 +84,19 @@ export function replicaStatus(
   };
 }
 
+function awaitsLeader(raft: RaftStatus | undefined, known: KnownStatus): boolean {
+  if (raft === undefined || raft.leader !== undefined) return false;
+  return !known.life.hasEnded && !known.isForeign && !known.isVotingOnly;
+}
+
 function isThrottling(peer: RaftStatus["peers"][number]): boolean {
   return peer.isThrottling;
 }
 
-function withThrottleWarning(problems: readonly string[], raft?: RaftStatus): readonly string[] {
+function withThrottleWarning(problems: readonly Problem[], raft?: RaftStatus): readonly Problem[] {
   if (raft?.peers.some(isThrottling) !== true) return problems;
-  const names = raft.peers.filter(isThrottling).map(({ id }) => nameOf(raft.membership, id));
-  return [...problems, `writes are throttled so that ${names.join(", ")} can catch up`];
+  const members = raft.peers.filter(isThrottling).map(({ id }) => nameOf(raft.membership, id));
+  return [...problems, { code: "write-throttle", members }];
 }
 
 /** The core has no learner role: it reports learners as followers. */

@@ -552,7 +552,7 @@ export class Replica implements ReplicaApi {
     const isConnected = (id: MemberId): boolean => this.isConnected(id);
     const rebuild = new DeferredRebuild(member, isConnected, () => this.#stopByFailure(failure));
     if (!rebuild.isNeeded) return false;
-    const fields = { event: "failure", failure: messageOf(failure) };
+    const fields = { code: "voting-only", event: "failure", failure: messageOf(failure) };
     this.#deps.logger.error(fields, "the state is corrupted; voting until the quorum can spare it");
     this.#corruptReason = `it only votes until it can be rebuilt: ${messageOf(failure)}`;
     for (const task of this.#tasks) task.stop();
@@ -565,7 +565,7 @@ export class Replica implements ReplicaApi {
 
   #stopByFailure(failure: unknown): void {
     if (this.#life.hasEnded) return;
-    const fields = { event: "failure", failure: messageOf(failure) };
+    const fields = { code: "replica-stopped", event: "failure", failure: messageOf(failure) };
     this.#deps.logger.error(fields, "replica stopped");
     this.#end("failed", `stopped by a failure: ${messageOf(failure)}`);
     for (const listener of this.#failureListeners) listener(failure);
@@ -574,7 +574,8 @@ export class Replica implements ReplicaApi {
 
   #removed(): void {
     const { logger, self, isMovable } = this.#deps;
-    if (!isMovable) logger.warn({ event: "member", name: self.name }, REMOVED_REASON);
+    if (!isMovable)
+      logger.warn({ code: "node-removed", event: "member", name: self.name }, REMOVED_REASON);
     if (isMovable) this.#end("moved", "the replica has moved to another node");
     else this.#end("removed", REMOVED_REASON);
     this.#notifyChange();

@@ -50,7 +50,10 @@ export class TransitionLog {
       case "peer-regressed": {
         const { peer: member, acknowledged, last } = transition;
         const message = "a member has lost acknowledged entries, and must be rebuilt";
-        return this.#logger.error({ event: "data", member, acknowledged, last }, message);
+        return this.#logger.error(
+          { code: "member-lost-entries", event: "data", member, acknowledged, last },
+          message,
+        );
       }
     }
   }
@@ -65,12 +68,16 @@ export class TransitionLog {
     const text = `${role} ${term} ${leader}`;
     if (text !== this.#lastRole) {
       const fields = { role, term, leader, reason };
-      if (role === "leader") this.#logger.info({ event: "leader", ...fields }, "became the leader");
+      if (role === "leader")
+        this.#logger.info(
+          { code: "became-leader", event: "leader", ...fields },
+          "became the leader",
+        );
       else if (role === "candidate") {
         const why = this.#lostBecause;
         const formerLeader = this.#formerLeader;
         this.#logger.info(
-          { event: "election", ...fields, formerLeader, why },
+          { code: "started-election", event: "election", ...fields, formerLeader, why },
           "started an election",
         );
       } else this.#logger.info(fields, "role changed");
@@ -86,8 +93,8 @@ export class TransitionLog {
     const before = this.#membership;
     this.#membership = membership;
     if (before === undefined || !this.#isLeader) return;
-    for (const { event, text } of describeChange(before, membership)) {
-      this.#logger.info({ event }, text);
+    for (const { code, text, ...fields } of describeChange(before, membership)) {
+      this.#logger.info({ code, ...fields }, text);
     }
   }
 

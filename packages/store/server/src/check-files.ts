@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { JwtTokens } from "@holdfast/auth";
+import { problemText } from "@holdfast/base";
 import { CertificateError } from "@holdfast/certificates";
 import type { ClusterConfig, NodeConfig } from "@holdfast/config";
 import { NodeCertificates } from "./node-certificates.ts";
@@ -21,9 +22,9 @@ export async function checkFiles(
   if (jwt !== undefined) await JwtTokens.open(jwt, { logger });
   const certificates = await NodeCertificates.open(tls, node, logger);
   certificates.close();
-  const problems = certificates.problems();
+  const problems = certificates.problems().map(problemText);
   if (problems.length > 0) throw new CertificateError(problems.join("\n"));
-  return [...certificates.warnings(), ...missingDirectory(backup?.target)];
+  return [...certificates.warnings().map(problemText), ...missingDirectory(backup?.target)];
 }
 
 function missingDirectory(target: string | undefined): readonly string[] {

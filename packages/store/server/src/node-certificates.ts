@@ -1,4 +1,4 @@
-import { endpointsOf, type Logger, urlOf } from "@holdfast/base";
+import { endpointsOf, type Logger, type Problem, urlOf } from "@holdfast/base";
 import { CertificateFiles, type CertificateUse } from "@holdfast/certificates";
 import {
   isWildcardHost,
@@ -66,16 +66,18 @@ export class NodeCertificates {
   }
 
   /** Returns why connections fail with the files in use. */
-  problems(): readonly string[] {
+  problems(): readonly Problem[] {
     return this.#ports().flatMap(({ port, files }) =>
-      files.problems.map((problem) => `tls.${port}: ${problem}`),
+      files.problems.map((reason) => ({ code: "certificate-unusable", port, reason }) as const),
     );
   }
 
   /** Returns why the node does not use changed files. After a restart it would have only these. */
-  refusals(): readonly string[] {
+  refusals(): readonly Problem[] {
     return this.#ports().flatMap(({ port, files: { refusal } }) =>
-      refusal === undefined ? [] : `the new tls.${port} files are invalid: ${refusal}`,
+      refusal === undefined
+        ? []
+        : ({ code: "certificate-files-invalid", port, reason: refusal } as const),
     );
   }
 
@@ -83,17 +85,20 @@ export class NodeCertificates {
    * Returns a warning for each certificate that expires soon, and the {@link problems} and
    * {@link refusals}.
    */
-  warnings(): readonly string[] {
+  warnings(): readonly Problem[] {
     const expiring = this.#ports()
       .filter(({ files }) => files.daysLeft < WARNING_DAYS)
-      .map(({ port, files: { firstToExpire, daysLeft } }) =>
-        daysLeft <= 0
-          ? `${firstToExpire} of the ${port} port has expired`
-          : `${firstToExpire} of the ${port} port expires in ${Math.floor(daysLeft)} days`,
+      .map(
+        ({ port, files: { expiringCa: ca, daysLeft } }): Problem => ({
+          code: "certificate-expiry",
+          port,
+          ca,
+          daysLeft,
+        }),
       );
     const isShared =
       !this.#checksPeerNames && this.client && this.peer?.files.trustsCaOf(this.client);
-    const shared = isShared ? ["the peer port accepts client certificates"] : [];
+    const shared = isShared ? [{ code: "shared-ca" } as const] : [];
     return [...expiring, ...shared, ...this.problems(), ...this.refusals()];
   }
 

@@ -254,7 +254,7 @@ async function openMachine(
   const hasCrashed = await events.open(self.data);
   if (hasCrashed)
     logger.warn(
-      { event: "crash" },
+      { code: "unclean-shutdown", event: "crash" },
       "unclean shutdown detected: the previous process crashed or was killed",
     );
   logOpenAccess(config, self, start, logger);

@@ -100,7 +100,14 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
   await server.start(listen.peer, options.waitsForQuorum ?? options.config.nodes.length === 1);
   // Readers of the events take a node for failed until its next start.
   onDefault(node, (replica) => {
-    const fields = { event: "start", version: buildName(BUILD), client, peer, listen };
+    const fields = {
+      code: "node-started",
+      event: "start",
+      version: buildName(BUILD),
+      client,
+      peer,
+      listen,
+    };
     if (replica.status().role !== "stopped") eventLogger.info(fields, "node started");
   });
   return new NodeRun(server, config, events, eventLogger);
@@ -173,7 +180,7 @@ class NodeRun implements RunningNode {
   }
 
   async #stop(): Promise<void> {
-    this.logger.info({ event: "stop" }, "stopping node");
+    this.logger.info({ code: "stopping-node", event: "stop" }, "stopping node");
     await this.#server.stop();
     await this.#events.close();
     this.logger.info({ code: "node-stopped" }, "node stopped");

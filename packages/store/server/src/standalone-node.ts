@@ -81,7 +81,10 @@ export async function runStandaloneNode(
       resources,
     );
     void node.failed.then((failure) => end({ reason: "failed", message: messageOf(failure) }));
-    logger.info({ event: "start", data: options.data, client: options.listen }, "node started");
+    logger.info(
+      { code: "node-started", event: "start", data: options.data, client: options.listen },
+      "node started",
+    );
     return {
       node,
       stopped,

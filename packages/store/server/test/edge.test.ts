@@ -130,16 +130,16 @@ describe("cluster and maintenance", () => {
 
 test("a node reports which alarm makes the cluster reject puts, and how to end it", async () => {
   const { admin, maintenance } = await openEdge();
-  const refused = async () => (await admin("DescribeNode", {})).puts_refused;
+  const refused = async () => (await admin("DescribeNode", {})).coded.puts_rejection;
   const alarm = (action: string) => maintenance("Alarm", { action, memberID: MEMBER, alarm: 1 });
 
-  expect(await refused()).toBe("");
+  expect(await refused()).toBeNull();
   await alarm("ACTIVATE");
-  expect(await refused()).toBe(
-    "alarm NOSPACE of n1: a client raised it; run `holdfast cluster alarm disarm` to clear it",
-  );
+  expect(await refused()).toMatchObject({ code: "raised-by-client", members: ["n1"] });
+  // Clients before 0.5.0 read the text.
+  expect((await admin("DescribeNode", {})).puts_refused).toBe((await refused()).text);
   await alarm("DEACTIVATE");
-  expect(await refused()).toBe("");
+  expect(await refused()).toBeNull();
 });
 
 test("a node stops on request, but without `force` only if the others have a quorum", async () => {

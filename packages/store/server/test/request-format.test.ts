@@ -2,10 +2,13 @@ import { Metadata } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
 import { z } from "zod";
 import { EVENTS, SUBSCRIBE } from "../src/events/event-exchange.ts";
+import { EVENT } from "../src/events/event-log.ts";
 import { NOT_HERE, type Origin, originOf } from "../src/keyspaces/forwarded-headers.ts";
 
 test("the names and fields of the events between nodes never change", async () => {
-  const lines = [EVENTS, SUBSCRIBE].flatMap((declared) =>
+  // Version 0.5.0 has added two optional fields.
+  const uncoded = (EVENT as unknown as z.ZodObject).omit({ code: true, fields: true });
+  const lines = [{ ...EVENTS, request: z.array(uncoded) }, SUBSCRIBE, EVENTS].flatMap((declared) =>
     Object.entries(declared).flatMap(([part, schema]) => {
       if (!(schema instanceof z.ZodType)) return [];
       const { $schema: _, ...shape } = z.toJSONSchema(schema, {

@@ -3,11 +3,14 @@ import { fileURLToPath } from "node:url";
 import { inspect } from "node:util";
 import { PLATFORM, repositoryUrl, UnsupportedPlatformError } from "@holdfast/base/node";
 import {
+  AdminEndpoint,
   type EndpointStatus,
   EtcdEndpoint,
+  type NodeDescription,
   type NodeRequest,
   requestMetrics,
   requestNode,
+  withDescription,
 } from "@holdfast/client";
 import type { Faults, NodeConfig } from "@holdfast/config";
 import type { Cleaner } from "./cleaner.ts";
@@ -222,10 +225,23 @@ export class NodeProcess {
   } = {}): Promise<EndpointStatus> {
     const endpoint = new EtcdEndpoint(this.client);
     try {
-      return await endpoint.status({ timeoutMs });
+      const status = await endpoint.status({ timeoutMs });
+      if (status.kind === "down" || status.problems.length === 0) return status;
+      // etcd's status has only the texts of the problems.
+      return withDescription(status, await this.describe({ timeoutMs }).catch(() => undefined));
     } finally {
       endpoint.close();
     }
+  }
+
+  /** What it reports in addition to etcd's status, such as its warnings. */
+  async describe({
+    timeoutMs = REQUEST_MS,
+  }: {
+    readonly timeoutMs?: number;
+  } = {}): Promise<NodeDescription> {
+    using admin = new AdminEndpoint(this.client);
+    return await admin.describe({ timeoutMs });
   }
 
   /** Its `/metrics` by name and labels. */

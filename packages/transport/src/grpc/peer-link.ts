@@ -376,7 +376,11 @@ export class PeerLink {
     this.#lastReport = report;
     if (report.level === "info")
       logger.info({ code: "waiting-for-peer", reason }, "waiting for peer");
-    else logger.warn({ event: "connection", reason }, "peer is not connected");
+    else
+      logger.warn(
+        { code: "peer-not-connected", event: "connection", reason },
+        "peer is not connected",
+      );
   }
 
   /** A new boot id means that the peer's earlier process has exited. */

@@ -1,3 +1,5 @@
+import type { NodeProblems, Problem } from "@holdfast/protocol/runtime";
+
 /** The status of one node. */
 export type EndpointStatus = NodeUp | NodeDown;
 
@@ -18,28 +20,24 @@ export interface NodeUp {
   readonly raftAppliedIndex: number;
   /** The approximate size of the applied state. */
   readonly stateBytes: number;
-  /** Alarms and problems, as the node describes them. */
+  /** Alarms, and what impairs the node now. */
+  readonly problems: readonly Problem[];
+  /** The same as human-readable text, as in etcd's status. */
   readonly errors: readonly string[];
   /** Absent if the node is an etcd server, or if only etcd's status was requested. */
   readonly description?: NodeDescription | undefined;
 }
 
 /** What a node reports in addition to etcd's status. */
-export interface NodeDescription {
+export interface NodeDescription extends NodeProblems {
   /** The Holdfast release, such as `0.1.0`. */
   readonly version: string;
   /** The commit that the node was built from, or `unknown`. */
   readonly commit: string;
-  /** Why an alarm makes the cluster reject puts; empty if it does not. */
-  readonly putsRefusedReason: string;
   /** What the node rejects (docs/reference/diagnostics.md#degradation-level). */
   readonly degradationLevel: number;
   /** Changes on each process restart. */
   readonly bootId: string;
-  /** Issues that need an operator's attention soon, such as an expiring certificate. */
-  readonly warnings: readonly string[];
-  /** Why the node would not work after a restart, such as invalid certificate files. */
-  readonly restartProblems: readonly string[];
   /** The age of the oldest copy on a standby; `Infinity` if it lacks one. 0 on other nodes. */
   readonly standbyLagSeconds?: number;
   /** The memory that the node uses, in bytes. 0 or absent if not reported. */
@@ -98,7 +96,24 @@ export interface SnapshotTransferReport {
 export interface NodeDown {
   readonly kind: "down";
   readonly endpoint: string;
+  /**
+   * `refused`: no process listens at the address. `timeout`: there was no response in time. Absent
+   * for other failures.
+   */
+  readonly code?: "refused" | "timeout" | undefined;
+  /** Human-readable. */
   readonly reason: string;
+}
+
+/**
+ * Completes etcd's status of a node with its description. Without codes from the node, the problems
+ * in etcd's status remain.
+ *
+ * @internal
+ */
+export function withDescription(status: NodeUp, description: NodeDescription | undefined): NodeUp {
+  const problems = description?.problems.length ? description.problems : status.problems;
+  return { ...status, problems, description };
 }
 
 /** Per-node calls, which need no session. */

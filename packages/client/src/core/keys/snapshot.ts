@@ -109,6 +109,6 @@ export function keysAfterPage(kvs: readonly KeyValue[]): number {
 }
 
 function compactedError(revision: Revision, cause: unknown): RequestError {
-  const message = `the cluster compacted revision ${revision} before all keys were read; restart the read, or increase the history retention`;
+  const message = `the cluster compacted revision ${revision} before all keys were read; restart the read; the history is limited by compaction.retention, the quota and disk space`;
   return new RequestError({ ...refused("COMPACTED", message), cause });
 }

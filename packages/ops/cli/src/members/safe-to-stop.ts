@@ -1,5 +1,5 @@
 import { setTimeout as pause } from "node:timers/promises";
-import { HoldfastError, type Outcome } from "@holdfast/base";
+import { HoldfastError, type Outcome, problemText } from "@holdfast/base";
 import type { NodeUp } from "@holdfast/client";
 import { type ClusterView, clusterTolerance, safetyOf } from "@holdfast/health";
 import { nameOf } from "./find-member.ts";
@@ -98,7 +98,9 @@ function nodeNamed(name: string, { nodes, known }: ClusterView): NodeUp | undefi
 function checkRestart(name: string, view: ClusterView): void {
   const problems = nodeNamed(name, view)?.description?.restartProblems ?? [];
   if (problems.length === 0) return;
-  throw new RestartUnsafeError(`${name} would fail after a restart: ${problems.join("; ")}`);
+  throw new RestartUnsafeError(
+    `${name} would fail after a restart: ${problems.map(problemText).join("; ")}`,
+  );
 }
 
 /**

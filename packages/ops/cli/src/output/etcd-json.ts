@@ -55,7 +55,9 @@ export function statusJson(status: EndpointStatus): Json {
   const { description } = status;
   return {
     endpoint: status.endpoint,
-    ...(description === undefined ? {} : { holdfast: description }),
+    ...(description === undefined
+      ? {}
+      : { holdfast: { ...description, problems: status.problems } }),
     status: {
       header: {
         cluster_id: String(status.clusterId),

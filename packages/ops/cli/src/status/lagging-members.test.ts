@@ -17,6 +17,7 @@ function up(memberId: number, raftAppliedIndex: number): NodeUp {
     raftIndex: 20,
     raftAppliedIndex,
     stateBytes: 20_480,
+    problems: [],
     errors: [],
   };
 }

@@ -37,11 +37,10 @@ export async function observe(
   const before = await Promise.all(addresses.map((address) => sample(address, timeoutMs)));
   const reliable = reliableEndpoints(up);
   await writeALittle(reliable, timeoutMs);
-  const [after, faults, events, healing, isOpen] = await Promise.all([
+  const [after, faults, events, isOpen] = await Promise.all([
     Promise.all(addresses.map((address) => sample(address, timeoutMs))),
     Promise.all(addresses.map((address) => allowsFaults(address, timeoutMs))),
     recentEvents(reliable, timeoutMs),
-    healingDecisions(up, timeoutMs),
     isOpenToAll(reliable, timeoutMs),
   ]);
   const nodes = up.map(
@@ -54,7 +53,7 @@ export async function observe(
       allowsFaults: faults[at] ?? false,
     }),
   );
-  return { view, nodes, events, healing, isOpen, now: Date.now() };
+  return { view, nodes, events, isOpen, now: Date.now() };
 }
 
 function isUp(node: EndpointStatus): node is NodeUp {
@@ -100,17 +99,6 @@ async function recentEvents(
 ): Promise<readonly ClusterEvent[]> {
   const query = new URLSearchParams({ since: String(Date.now() - EVENTS_MS) });
   return requestEvents(addresses, query, timeoutMs).catch(() => []);
-}
-
-async function healingDecisions(
-  up: readonly NodeUp[],
-  timeoutMs: number,
-): Promise<readonly string[]> {
-  const leader = up.find(({ isLeader }) => isLeader);
-  if (leader === undefined) return [];
-  const { AdminEndpoint } = await import("@holdfast/client");
-  using admin = new AdminEndpoint(leader.endpoint);
-  return await admin.explainHealing({ timeoutMs }).catch(() => []);
 }
 
 /** Whether a client without a certificate or a user has access. */

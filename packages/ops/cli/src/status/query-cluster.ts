@@ -110,7 +110,7 @@ async function askNode(
   endpoint: string,
   timeoutMs: number,
 ): Promise<{ readonly status: EndpointStatus; readonly failure: unknown }> {
-  const { AdminEndpoint, EtcdEndpoint } = await import("@holdfast/client");
+  const { AdminEndpoint, EtcdEndpoint, withDescription } = await import("@holdfast/client");
   using node = new EtcdEndpoint(endpoint);
   using admin = new AdminEndpoint(endpoint);
   let failure: unknown;
@@ -122,5 +122,5 @@ async function askNode(
       return throwIfKeyspaceRejected(thrown);
     }),
   ]);
-  return { status: status.kind === "up" ? { ...status, description } : status, failure };
+  return { status: status.kind === "up" ? withDescription(status, description) : status, failure };
 }

@@ -1,13 +1,14 @@
-import { buildName, byteCount, hexId } from "@holdfast/base";
+import { buildName, byteCount, type Problem, problemText, withCode } from "@holdfast/base";
 import type { ClusterMember, EndpointStatus, NodeUp } from "@holdfast/client";
 import {
+  alarmOf,
   causeOf,
   clockProblem,
   degradedNodes,
   isUninitialized,
   type KnownMembers,
   limitWarnings,
-  unexplainedErrors,
+  unexplainedProblems,
 } from "@holdfast/health";
 
 export const STATUS_HEAD: readonly string[] = [
@@ -69,22 +70,21 @@ export function statusRow(
     memoryOf(node),
     [
       ...(rootCause === undefined ? overload(node) : [rootCause]),
-      ...unexplainedErrors(node, member?.name, all).map((error) =>
-        problemOf(firstLine(error), known),
-      ),
-      ...(node.description?.warnings ?? []),
+      ...unexplainedProblems(node, member?.name, all).map((one) => problemOf(one, known)),
+      ...(node.description?.warnings ?? []).map(problemText),
       ...limits(node),
     ].join("; "),
   ];
 }
 
-/** The errors of a node describe its quota, and a disk that is full. */
+/** The problems of a node cover its quota, and a disk that is full. */
 function limits(node: NodeUp): readonly string[] {
-  const isFull = node.errors.some((error) => error.startsWith("NOSPACE"));
-  const hasQuotaError = node.errors.some((error) => error.startsWith("the state takes"));
+  const covered = withCode(node.problems, "quota", "disk-full").map(({ code }) =>
+    code === "quota" ? "quota" : "disk",
+  );
   const clock = clockProblem(node);
   return limitWarnings(node)
-    .filter(({ limit }) => !(limit === "disk" && isFull) && !(limit === "quota" && hasQuotaError))
+    .filter(({ limit }) => !covered.some((one) => one === limit))
     .map(({ text }) => text)
     .concat(clock === undefined ? [] : `its clock is ${clock}`);
 }
@@ -103,18 +103,16 @@ function standbyLag({ description }: NodeUp): string {
   return Number.isFinite(seconds) ? ` (${seconds.toFixed(1)} s)` : " (no current copy)";
 }
 
-/** The errors of a node describe its higher degradation levels. */
+/** The problems of a node cover its higher degradation levels. */
 function overload({ description }: NodeUp): readonly string[] {
   if (description?.degradationLevel === 1) return ["overloaded: rejecting background requests"];
   return description?.degradationLevel === 2 ? ["overloaded: rejects requests"] : [];
 }
 
 /** Formats an alarm with the name of the member. etcd's form has its decimal id. */
-function problemOf(error: string, known: KnownMembers | undefined): string {
-  const [, id = "", kind] = /^memberID:(\d+) alarm:(\w+)$/.exec(error) ?? [];
-  if (kind === undefined) return error;
-  const member = known?.members.find((one) => String(one.id) === id);
-  return `alarm ${kind} of ${member?.name || hexId(BigInt(id))}`;
+function problemOf(problem: Problem, known: KnownMembers | undefined): string {
+  const active = alarmOf(problem, known);
+  return active ? `alarm ${active.alarm} of ${active.member}` : firstLine(problemText(problem));
 }
 
 function roleOf(

@@ -1,8 +1,8 @@
 import { byteCount } from "@holdfast/base";
 import type { SnapshotTransferReport } from "@holdfast/client";
-import type { Finding } from "@holdfast/health";
+import type { ClusterEvent, Finding } from "@holdfast/health";
 import { useMemo, useState } from "preact/hooks";
-import { type ClusterEvent, cluster, events } from "../cluster-poller.ts";
+import { cluster, events } from "../cluster-poller.ts";
 import {
   bestReport,
   type ClusterState,

@@ -1,7 +1,8 @@
 import { alternatives } from "@holdfast/base";
 import type { SnapshotTransferReport } from "@holdfast/client";
+import type { ClusterEvent } from "@holdfast/health";
 import { useState } from "preact/hooks";
-import { type ClusterEvent, cluster, events } from "../cluster-poller.ts";
+import { cluster, events } from "../cluster-poller.ts";
 import {
   bestReport,
   type ClusterState,

@@ -1,28 +1,27 @@
+import type { ClusterEvent } from "@holdfast/health";
 import { expect, test } from "vitest";
-import type { ClusterEvent } from "../cluster-poller.ts";
 import type { SeenNode } from "../cluster-state.ts";
 import type { LoadSample } from "../node-report.ts";
 import { clusterAt } from "./past-cluster.ts";
 
-/** What happened, the newest first: the second, the node, the kind, and the text. */
-const HAPPENED: readonly ClusterEvent[] = [
-  [60, "n3", "member", "n4 was added as a learner"],
-  [50, "n1", "start", "node started (version 0.1.0)"],
-  [50, "n1", "crash", "unclean shutdown detected: the previous process crashed or was killed"],
-  [33, "n2", "election", "started an election (term 3): no leader contact for an election timeout"],
-  [33, "n3", "leader", "became the leader (term 3): won the election"],
-  [32, "n3", "election", "started an election (term 3): no leader contact for an election timeout"],
-  [30, "n2", "connection", "peer is not connected (peer n1): 127.0.0.1:2380: connection refused"],
-  [5, "n1", "leader", "became the leader (term 2): won the election"],
-  [1, "n1", "start", "node started (version 0.1.0)"],
-].map(([second, node, kind, text], at) => ({
-  node: String(node),
-  number: at,
-  time: new Date(Number(second) * 1_000).toISOString(),
-  severity: "info",
-  kind: String(kind),
-  text: String(text),
-}));
+type Happening = readonly [number, string, string, string, Record<string, string | number>?];
+
+/** What happened, the newest first: the second, the node, the kind, the code and the fields. */
+const HAPPENINGS: readonly Happening[] = [
+  [60, "n3", "member", "member-added", { subject: "n4" }],
+  [50, "n1", "start", "node-started"],
+  [50, "n1", "crash", "unclean-shutdown"],
+  [33, "n2", "election", "started-election", { term: 3 }],
+  [33, "n3", "leader", "became-leader", { term: 3 }],
+  [32, "n3", "election", "started-election", { term: 3 }],
+  [30, "n2", "connection", "peer-not-connected", { peer: "n1" }],
+  [5, "n1", "leader", "became-leader", { term: 2 }],
+  [1, "n1", "start", "node-started"],
+];
+const HAPPENED = HAPPENINGS.map(([second, node, kind, code, fields = {}], number): ClusterEvent => {
+  const time = new Date(second * 1_000).toISOString();
+  return { node, number, time, severity: "info", kind, code, fields, text: "" };
+});
 
 /** A node that has recorded its load since a second, with a revision for each. */
 function nodeOf(name: string, since: number): SeenNode {
@@ -54,4 +53,12 @@ test("shows the term, the load and the revisions of a moment, as far as they are
     nodes: [{ revision: undefined }, { revision: 140 }, { revision: 140 }],
   });
   expect(clusterAt(31, NODES, HAPPENED).leader).toBeUndefined();
+});
+
+test("a leader before 0.5.0, whose events have no fields, is shown too", () => {
+  const events = HAPPENED.map(({ code, fields, ...event }) =>
+    event.node === "n3" ? event : ({ ...event, code, fields } as ClusterEvent),
+  );
+
+  expect(clusterAt(40, NODES, events)).toMatchObject({ leader: "n3", term: 3 });
 });

@@ -1,4 +1,4 @@
-import type { ClusterEvent } from "../cluster-poller.ts";
+import type { ClusterEvent } from "@holdfast/health";
 import type { SeenNode } from "../cluster-state.ts";
 
 /** A node at an earlier moment. */
@@ -44,8 +44,11 @@ export function clusterAt(
   const known = [...samples.values()].filter((sample) => sample !== undefined);
   const isRunning = (name: string): boolean => samples.get(name) !== undefined || wasUp(name, past);
   const election = past.find(({ kind }) => kind === "leader");
-  const term = Math.max(0, ...past.filter(({ kind }) => kind === "election").map(termOf));
-  const isReplaced = election === undefined || termOf(election) < term;
+  const term = Math.max(
+    0,
+    ...past.filter(({ kind }) => kind === "election").map((one) => termOf(one) ?? 0),
+  );
+  const isReplaced = election === undefined || (termOf(election) ?? term) < term;
   const leader = isReplaced || !isRunning(election.node) ? undefined : election.node;
   const roleOf = (name: string): string => {
     if (!isRunning(name)) return "down";
@@ -69,10 +72,9 @@ export function clusterAt(
 /** Takes back the membership changes since then, the newest first. */
 function membersAt(nodes: readonly SeenNode[], since: readonly ClusterEvent[]): readonly string[] {
   const names = new Set(nodes.map(({ name }) => name));
-  for (const { text } of since) {
-    const [, name = "", change] = /^(\S+) was (added|removed)/.exec(text) ?? [];
-    if (change === "added") names.delete(name);
-    if (change === "removed") names.add(name);
+  for (const { code, fields } of since) {
+    if (code === "member-added") names.delete(String(fields?.["subject"]));
+    if (code === "member-removed") names.add(String(fields?.["subject"]));
   }
   return [...names].sort();
 }
@@ -82,13 +84,15 @@ function membersAt(nodes: readonly SeenNode[], since: readonly ClusterEvent[]): 
  * lost the connection.
  */
 function wasUp(name: string, past: readonly ClusterEvent[]): boolean {
-  const sign = past.find(({ node, kind, text }) =>
-    node === name ? OWN_SIGNS.test(kind) : text.includes(`(peer ${name})`),
+  const sign = past.find(({ node, kind, fields }) =>
+    node === name ? OWN_SIGNS.test(kind) : kind === "connection" && fields?.["peer"] === name,
   );
   if (sign === undefined) return false;
-  return sign.node === name ? !ENDS.test(sign.kind) : !/lost|not connected/.test(sign.text);
+  return sign.node === name ? !ENDS.test(sign.kind) : sign.code === "member-connected";
 }
 
-function termOf({ text }: ClusterEvent): number {
-  return Number(/\(term (\d+)/.exec(text)?.[1] ?? 0);
+/** `undefined` for an event of a node before 0.5.0. */
+function termOf({ fields }: ClusterEvent): number | undefined {
+  const term = fields?.["term"];
+  return typeof term === "number" ? term : undefined;
 }

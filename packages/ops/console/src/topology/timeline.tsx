@@ -1,4 +1,4 @@
-import type { ClusterEvent } from "../cluster-poller.ts";
+import type { ClusterEvent } from "@holdfast/health";
 import type { SeenNode } from "../cluster-state.ts";
 import { ago, duration, timeOfDay } from "../format.ts";
 

@@ -3,6 +3,8 @@ import type { LookupFunction } from "node:net";
 import { performance } from "node:perf_hooks";
 import * as timers from "node:timers";
 import { codeOf } from "../error.ts";
+import type { Problem } from "../problem.ts";
+import { problemText } from "../problem-text.ts";
 import { queryName } from "./query-name.ts";
 
 // Tests of applications may replace these functions.
@@ -21,14 +23,14 @@ class HostName {
   readonly #name: string;
   #lastGood: Addresses | undefined;
   #inFlight: Promise<Addresses> | undefined;
-  #problem: string | undefined;
+  #problem: Problem | undefined;
   #askedAt = 0;
 
   constructor(name: string) {
     this.#name = name;
   }
 
-  get problem(): string | undefined {
+  get problem(): Problem | undefined {
     return performance.now() - this.#askedAt < REPORTED_MS ? this.#problem : undefined;
   }
 
@@ -41,7 +43,7 @@ class HostName {
   }
 
   async #query(respondEarly: (addresses: Addresses) => void): Promise<Addresses> {
-    const unanswered = `DNS lookup timed out for ${this.#name}`;
+    const unanswered = { code: "dns-timeout", host: this.#name } as const;
     const slow = setTimeout(() => {
       this.#problem ??= unanswered;
       if (this.#lastGood !== undefined) respondEarly(this.#lastGood);
@@ -51,11 +53,11 @@ class HostName {
       this.#problem = undefined;
     } catch (cause) {
       const isUnknown = codeOf(cause) === "ENOTFOUND";
-      this.#problem = isUnknown ? `no DNS record for ${this.#name}` : unanswered;
+      this.#problem = isUnknown ? { code: "dns-no-record", host: this.#name } : unanswered;
       if (isUnknown) this.#lastGood = undefined;
       const code = isUnknown ? "ENOTFOUND" : "EAI_AGAIN";
       if (this.#lastGood === undefined)
-        throw Object.assign(new Error(this.#problem, { cause }), { code });
+        throw Object.assign(new Error(problemText(this.#problem), { cause }), { code });
     } finally {
       clearTimeout(slow);
       this.#inFlight = undefined;
@@ -97,10 +99,11 @@ export const lookUpName: LookupFunction = (host, { all }, done) => {
 
 /** Returns why the last look-up of a name has failed or is slow. */
 export function nameProblem(host: string): string | undefined {
-  return names.get(host.toLowerCase())?.problem;
+  const problem = names.get(host.toLowerCase())?.problem;
+  return problem && problemText(problem);
 }
 
-/** Returns the problems of all names that this process uses. Each begins with "DNS". */
-export function nameProblems(): readonly string[] {
+/** Returns the problems of all names that this process uses. */
+export function nameProblems(): readonly Problem[] {
   return [...names.values()].flatMap(({ problem }) => problem ?? []);
 }

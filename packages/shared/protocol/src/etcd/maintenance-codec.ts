@@ -48,11 +48,6 @@ export function encodeAlarms(header: ResponseHeader, alarms: readonly Alarm[]): 
   return { header, alarms: alarms.map(encodeAlarm) };
 }
 
-/** The text with which etcd lists an alarm among a member's errors. */
-export function describeAlarm({ member, kind }: Alarm): string {
-  return `memberID:${member} alarm:${WIRE_KINDS[kind]}`;
-}
-
 function encodeAlarm({ member, kind }: Alarm): AlarmMember {
   return { memberID: member.toString(), alarm: WIRE_KINDS[kind] };
 }

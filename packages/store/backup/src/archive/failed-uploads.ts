@@ -74,7 +74,10 @@ export class FailedUploads {
       await this.#confirmLeadership();
       await store.remove(name);
       if (object.isDamaged) await store.remove(corruptionMarkOf(object));
-      logger.warn({ event: "backup", name }, "cleaned up a failed upload");
+      logger.warn(
+        { code: "failed-upload-removed", event: "backup", name },
+        "cleaned up a failed upload",
+      );
       return false;
     }
   }

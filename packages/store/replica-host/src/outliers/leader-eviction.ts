@@ -124,7 +124,7 @@ export class LeaderEviction {
     const { electionTimeoutMs } = this.#deps.replicas.options.raft;
     this.#transfers++;
     logger.info(
-      { event: "transfer", successor: to.id, why },
+      { code: "transfer-to-faster-node", event: "transfer", successor: to.id, why },
       "transferring leadership to a faster node",
     );
     replica

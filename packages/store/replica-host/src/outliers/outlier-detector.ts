@@ -302,12 +302,21 @@ export class OutlierDetector {
     const isLeader = this.cluster.get(self.name)?.leader === self.name;
     for (const { name, cause, detail: why } of added) {
       if (name === self.name)
-        logger.warn({ event: "degraded", cause, why }, "this node is degraded");
+        logger.warn(
+          { code: "node-degraded", event: "degraded", cause, why },
+          "this node is degraded",
+        );
       else if (isLeader)
-        logger.warn({ event: "degraded-peer", peer: name, cause, why }, "a peer is degraded");
+        logger.warn(
+          { code: "peer-degraded", event: "degraded-peer", peer: name, cause, why },
+          "a peer is degraded",
+        );
     }
     if (wasDegraded && this.own === undefined)
-      logger.info({ event: "degraded" }, "this node is no longer degraded");
+      logger.info(
+        { code: "degradation-ended", event: "degraded" },
+        "this node is no longer degraded",
+      );
     for (const listener of this.#changeListeners) listener();
   }
 }

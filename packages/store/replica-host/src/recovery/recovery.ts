@@ -263,7 +263,10 @@ export class Recovery {
     };
     await generation.enter(next);
     if (lost.length > 0)
-      logger.warn({ event: "recovery", lost }, "recovering the cluster without the lost nodes");
+      logger.warn(
+        { code: "recovery-started", event: "recovery", lost },
+        "recovering the cluster without the lost nodes",
+      );
     return next;
   }
 

@@ -28,7 +28,8 @@ export class DiskStallDetector {
   }
 
   ended(): void {
-    if (this.#isReported) this.#logger.info({ event: "disk" }, "disk stall ended");
+    if (this.#isReported)
+      this.#logger.info({ code: "disk-stall-ended", event: "disk" }, "disk stall ended");
     this.#isReported = false;
     this.#since = undefined;
   }
@@ -42,7 +43,10 @@ export class DiskStallDetector {
     const ms = Math.ceil(this.#clock.now() - this.#since);
     this.#isReported = ms >= this.#stallMs;
     if (this.#isReported)
-      this.#logger.warn({ event: "disk", ms }, "disk stall: a WAL write is blocked");
+      this.#logger.warn(
+        { code: "disk-stall", event: "disk", ms },
+        "disk stall: a WAL write is blocked",
+      );
     return this.#isReported ? undefined : this.#stallMs - ms;
   }
 }

@@ -246,7 +246,10 @@ export class FullDiskGuard {
     if (to === undefined) return;
     this.#isTransferring = true;
     this.#triedAt.set(to, clock.now());
-    logger.info({ event: "transfer", successor: to }, "transferring leadership: disk nearly full");
+    logger.info(
+      { code: "transfer-for-disk-space", event: "transfer", successor: to },
+      "transferring leadership: disk nearly full",
+    );
     const deadline = clock.now() + 2 * electionTimeoutMs;
     admin
       .request({ kind: "transfer-leadership", to }, { deadline })

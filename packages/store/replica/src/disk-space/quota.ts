@@ -4,6 +4,7 @@ import {
   type MemberId,
   type Millis,
   messageOf,
+  problemText,
   RepeatedTask,
   type Revision,
 } from "@holdfast/base";
@@ -25,13 +26,7 @@ import {
   shouldReclaim,
   snapshotsToAbort,
 } from "./space-remedies.ts";
-import {
-  longKeyShare,
-  quotaShare,
-  quotaWarning,
-  type StateSize,
-  warningLevel,
-} from "./state-size.ts";
+import { longKeyShare, quotaShare, type StateSize, warningLevel } from "./state-size.ts";
 
 export interface QuotaMonitorDeps {
   readonly self: MemberId;
@@ -158,9 +153,8 @@ export class QuotaMonitor {
     const { quotaBytes } = options;
     const level = warningLevel(share);
     if (level > this.#warnedLevel) {
-      const stateBytes = this.#bytes;
-      const fields = { event: "quota", stateBytes, quotaBytes };
-      logger.warn(fields, quotaWarning(stateBytes, quotaBytes) ?? "");
+      const problem = { code: "quota", stateBytes: this.#bytes, quotaBytes } as const;
+      logger.warn({ event: "quota", ...problem }, problemText(problem));
     }
     this.#warnedLevel = level;
   }
@@ -180,7 +174,13 @@ export class QuotaMonitor {
     });
     const snapshots = scope === undefined ? 0 : this.#deps.abortSnapshots(scope);
     if (snapshots > 0) {
-      const fields = { event: "disk", snapshots, pinnedBytes, roomBytes };
+      const fields = {
+        code: "snapshots-aborted",
+        event: "disk",
+        snapshots,
+        pinnedBytes,
+        roomBytes,
+      };
       logger.warn(fields, "aborted snapshots that pinned disk space needed for writes");
       // LevelDB deletes unpinned tables only at its next compaction.
       this.reclaimer.needsAnotherPass = true;
@@ -268,7 +268,13 @@ export class QuotaMonitor {
     this.#task.wake(BUSY_CHECK_MS);
     const retainedRevisions = result.revision - revision;
     logger.warn(
-      { event: cause, revision, retainedRevisions, usedPercent: Math.floor(100 * usedShare) },
+      {
+        code: `compacted-for-${cause}`,
+        event: cause,
+        revision,
+        retainedRevisions,
+        usedPercent: Math.floor(100 * usedShare),
+      },
       cause === "quota"
         ? "compacted history beyond the configured retention: the quota is nearly exhausted"
         : "compacted history beyond the configured retention: no quorum has enough disk space",
@@ -278,7 +284,7 @@ export class QuotaMonitor {
   #raise(member: MemberId, why: string): void {
     if (this.#hasAlarm || !this.#deps.core.isLeader) return;
     this.#attempt("alarm", () => {
-      this.#deps.logger.warn(this.#alarmFields(), `${why}: raising alarm NOSPACE`);
+      this.#deps.logger.warn(this.#alarmFields("nospace-raised"), `${why}: raising alarm NOSPACE`);
       const alarm = { member: BigInt(member), kind: "nospace" } as const;
       return this.#propose({ kind: "alarm", action: "leader-raise", alarm });
     });
@@ -286,13 +292,21 @@ export class QuotaMonitor {
 
   #clear({ member, kind }: Alarm): void {
     this.#attempt("alarm", () => {
-      this.#deps.logger.info(this.#alarmFields(), "space available again: clearing alarm NOSPACE");
+      this.#deps.logger.info(
+        this.#alarmFields("nospace-cleared"),
+        "space available again: clearing alarm NOSPACE",
+      );
       return this.#propose({ kind: "alarm", action: "leader-clear", alarm: { member, kind } });
     });
   }
 
-  #alarmFields() {
-    return { event: "alarm", stateBytes: this.#bytes, quotaBytes: this.#deps.options.quotaBytes };
+  #alarmFields(code: string) {
+    return {
+      code,
+      event: "alarm",
+      stateBytes: this.#bytes,
+      quotaBytes: this.#deps.options.quotaBytes,
+    };
   }
 
   #propose(operation: CompactOperation | AlarmOperation) {

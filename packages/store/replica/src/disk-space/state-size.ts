@@ -1,4 +1,4 @@
-import { type Clock, type Millis, RepeatedTask } from "@holdfast/base";
+import { type Clock, type Millis, type Problem, RepeatedTask } from "@holdfast/base";
 import type { StateMachine } from "@holdfast/state-machine";
 import type { CompactionResult, Engine } from "@holdfast/storage";
 import type { ReplicaOptions } from "../replica-options.ts";
@@ -31,11 +31,9 @@ export function warningLevel(share: number): number {
 }
 
 /** A warning for operators; `undefined` while less than 80 % of the quota is used. */
-export function quotaWarning(stateBytes: number, quotaBytes: number): string | undefined {
-  const share = quotaShare(stateBytes, quotaBytes);
-  if (warningLevel(share) === 0) return undefined;
-  const percent = Math.floor(100 * share);
-  return `the state takes ${percent}% of its ${quotaBytes}-byte quota: delete keys, or raise limits.quotaBytes`;
+export function quotaWarning(stateBytes: number, quotaBytes: number): Problem | undefined {
+  if (warningLevel(quotaShare(stateBytes, quotaBytes)) === 0) return undefined;
+  return { code: "quota", stateBytes, quotaBytes };
 }
 
 /** The shortest and the longest interval of measurements, in ms. */

@@ -127,7 +127,7 @@ export class Healing {
     const now = clock.now();
     const { successor, decision } = this.#leaderZone.review(membership, view, now);
     if (successor === undefined) return;
-    const fields = { event: "transfer", decision };
+    const fields = { code: "transfer-to-leader-zone", event: "transfer", decision };
     logger.info(fields, "transferring leadership to the preferred zone");
     this.#leaderZone.transferring(now);
     const request = { kind: "transfer-leadership", to: successor } as const;
@@ -192,7 +192,10 @@ export class Healing {
       membership.profiles.find((profile) => profile.id === id)?.name;
     const names = { voter: nameOf(replacement.dead), standby: nameOf(replacement.standby) };
     const event = "healing";
-    logger.warn({ event, ...names }, "replacing a failed voter with a standby");
+    logger.warn(
+      { code: "replacing-voter", event, ...names },
+      "replacing a failed voter with a standby",
+    );
     this.#isProposing = true;
     this.#replacedAt = clock.now();
     void this.#changes
@@ -200,7 +203,11 @@ export class Healing {
       .then((outcome) => {
         this.#isProposing = false;
         const isDone = outcome?.kind === "membership-done";
-        if (isDone) logger.info({ event, ...names }, "a standby has replaced a failed voter");
+        if (isDone)
+          logger.info(
+            { code: "voter-replaced", event, ...names },
+            "a standby has replaced a failed voter",
+          );
         else
           logger.warn({ ...names, outcome: outcome?.kind }, "voter replacement failed; will retry");
       });

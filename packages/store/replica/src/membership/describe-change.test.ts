@@ -17,11 +17,13 @@ function membership(names: readonly string[], given: Partial<Membership>): Membe
   return { ...NO_MEMBERSHIP, profiles, ...given };
 }
 
-/** The texts of the changes from each membership to the next. */
-function textsOf(...steps: readonly Membership[]): readonly string[] {
+/** The subjects and codes of the changes from each membership to the next. */
+function changesOf(...steps: readonly Membership[]): readonly string[] {
   return steps
     .slice(1)
-    .flatMap((after, at) => describeChange(steps[at] ?? after, after).map(({ text }) => text));
+    .flatMap((after, at) =>
+      describeChange(steps[at] ?? after, after).map(({ subject, code }) => `${subject} ${code}`),
+    );
 }
 
 const FIRST = membership(["n1", "n2"], { voters: [ONE, TWO] });
@@ -39,26 +41,26 @@ function replacementBy(name: string): readonly [Membership, Membership, Membersh
 }
 
 test("a node that returns without its data is not said to be removed", () => {
-  expect(textsOf(FIRST, ...replacementBy("n2"))).toEqual([
-    "n2 has rejoined without its data, and is receiving it from the other members",
-    "n2 votes now",
-    "n2 has replaced its former store",
+  expect(changesOf(FIRST, ...replacementBy("n2"))).toEqual([
+    "n2 rejoin-started",
+    "n2 member-promoted",
+    "n2 store-replaced",
   ]);
 });
 
 test("a node that replaces another one is added, and the other one is removed", () => {
-  expect(textsOf(FIRST, ...replacementBy("n4"))).toEqual([
-    "n4 was added as a learner",
-    "n2 is no longer a voter",
-    "n4 votes now",
-    "n2 was removed",
+  expect(changesOf(FIRST, ...replacementBy("n4"))).toEqual([
+    "n4 member-added",
+    "n2 member-demoted",
+    "n4 member-promoted",
+    "n2 member-removed",
   ]);
 });
 
 test("a returned node that is removed before it votes has replaced nobody", () => {
   const [returned] = replacementBy("n2");
 
-  expect(textsOf(returned, FIRST)).toEqual(["n2 did not finish rejoining"]);
+  expect(changesOf(returned, FIRST)).toEqual(["n2 rejoin-abandoned"]);
 });
 
 test("a standby that returns without its data is replaced in one step", () => {
@@ -68,7 +70,7 @@ test("a standby that returns without its data is replaced in one step", () => {
     learners: [NEW],
   });
 
-  expect(textsOf(before, { ...others, profiles: profiles.filter(({ id }) => id !== TWO) })).toEqual(
-    ["n2 has rejoined without its data, and is receiving it from the other members"],
-  );
+  expect(
+    changesOf(before, { ...others, profiles: profiles.filter(({ id }) => id !== TWO) }),
+  ).toEqual(["n2 rejoin-started"]);
 });

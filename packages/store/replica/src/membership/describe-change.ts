@@ -5,8 +5,24 @@ import type { Membership } from "@holdfast/raft";
 export interface DescribedChange {
   /** The kind of event. */
   readonly event: "member" | "cluster-version" | "healing";
+  readonly code: string;
+  /** The name of the member that has changed. */
+  readonly subject?: string;
   readonly text: string;
 }
+
+const MEMBER_CHANGES = {
+  "member-added": (role: string) => `was added as a ${role}`,
+  "member-removed": () => "was removed",
+  "member-promoted": () => "votes now",
+  "member-demoted": () => "is no longer a voter",
+  "rejoin-started": () =>
+    "has rejoined without its data, and is receiving it from the other members",
+  "rejoin-abandoned": () => "did not finish rejoining",
+  "store-replaced": () => "has replaced its former store",
+};
+
+type MemberChange = keyof typeof MEMBER_CHANGES;
 
 /** Describes what `after` changes in `before`. */
 export function describeChange(before: Membership, after: Membership): readonly DescribedChange[] {
@@ -14,43 +30,54 @@ export function describeChange(before: Membership, after: Membership): readonly 
   const members = [...profiles].flatMap(([id, { name, peerAddress }]) => {
     const hasNamesake =
       name !== "" && [...profiles.values()].some((each) => each.name === name && each.id !== id);
-    const text = (hasNamesake ? changeOfReturned : changeOf)(id, before, after);
-    const shown = name || peerAddress || hexId(id);
-    return text === undefined ? [] : [{ event: "member", text: `${shown} ${text}` } as const];
+    const code = (hasNamesake ? changeOfReturned : changeOf)(id, before, after);
+    if (code === undefined) return [];
+    const subject = name || peerAddress || hexId(id);
+    const change = MEMBER_CHANGES[code](after.voters.includes(id) ? "voter" : "learner");
+    return [{ event: "member", code, subject, text: `${subject} ${change}` } as const];
   });
   const version: readonly DescribedChange[] =
     before.clusterVersion === after.clusterVersion
       ? []
-      : [{ event: "cluster-version", text: `the cluster version is ${after.clusterVersion}` }];
+      : [
+          {
+            event: "cluster-version",
+            code: "cluster-version-changed",
+            text: `the cluster version is ${after.clusterVersion}`,
+          },
+        ];
+  const state = after.healingPaused ? "paused" : "resumed";
   const healing: readonly DescribedChange[] =
     before.healingPaused === after.healingPaused
       ? []
-      : [{ event: "healing", text: `healing is ${after.healingPaused ? "paused" : "resumed"}` }];
+      : [{ event: "healing", code: `healing-${state}`, text: `healing is ${state}` }];
   return [...members, ...version, ...healing];
 }
 
-function changeOf(id: MemberId, before: Membership, after: Membership): string | undefined {
-  if (!isIn(after, id)) return "was removed";
+function changeOf(id: MemberId, before: Membership, after: Membership): MemberChange | undefined {
+  if (!isIn(after, id)) return "member-removed";
   const votes = after.voters.includes(id);
-  if (!isIn(before, id)) return `was added as a ${votes ? "voter" : "learner"}`;
+  if (!isIn(before, id)) return "member-added";
   if (votes === before.voters.includes(id)) return undefined;
-  return votes ? "votes now" : "is no longer a voter";
+  return votes ? "member-promoted" : "member-demoted";
 }
 
 /**
  * A node that returns with a new store is two members for a while (decision 28). For an operator it
  * stays one node.
  */
-function changeOfReturned(id: MemberId, before: Membership, after: Membership): string | undefined {
-  if (!isIn(before, id)) {
-    return "has rejoined without its data, and is receiving it from the other members";
-  }
+function changeOfReturned(
+  id: MemberId,
+  before: Membership,
+  after: Membership,
+): MemberChange | undefined {
+  if (!isIn(before, id)) return "rejoin-started";
   if (!isIn(after, id)) {
-    if (before.promotions.some(({ learner }) => learner === id)) return "did not finish rejoining";
+    if (before.promotions.some(({ learner }) => learner === id)) return "rejoin-abandoned";
     // A learner is replaced in the change that adds its new store.
-    return before.learners.includes(id) ? undefined : "has replaced its former store";
+    return before.learners.includes(id) ? undefined : "store-replaced";
   }
-  return after.voters.includes(id) && !before.voters.includes(id) ? "votes now" : undefined;
+  return after.voters.includes(id) && !before.voters.includes(id) ? "member-promoted" : undefined;
 }
 
 function isIn({ profiles }: Membership, id: MemberId): boolean {

@@ -87,7 +87,10 @@ export class MembershipAdmin {
     const transferred = this.request(request, { deadline: since + withinMs }).then(
       (leader) => {
         const ms = Math.round(clock.now() - since);
-        logger.info({ event: "transfer", leader, ms }, "leadership transferred");
+        logger.info(
+          { code: "leadership-transferred", event: "transfer", leader, ms },
+          "leadership transferred",
+        );
       },
       // The others elect a leader when they detect that this node has stopped.
       (failure: unknown) =>

@@ -25,15 +25,15 @@ export function peerEventsOf(deps: PeerEventsDeps): PeerEvents {
   const { replica, presence, member, serving, clock, logger, options } = deps;
   const profiles = () => member()?.core.status().membership.profiles ?? [];
   /** The leader needs its connections to all members. Other nodes log theirs without an event. */
-  const noteConnection = (peer: string, message: string): void => {
-    if (member()?.core.isLeader) logger.info({ event: "connection", peer }, message);
+  const noteConnection = (code: string, peer: string, message: string): void => {
+    if (member()?.core.isLeader) logger.info({ code, event: "connection", peer }, message);
   };
   /** Operators may not see the logs of a member that takes no part in the cluster. */
   const noteProblem = (name: string, problem: string): void => {
     const peer = profiles().find((profile) => profile.name === name);
     if (peer === undefined || !presence.reportedProblem(peer.id, problem)) return;
     logger.error(
-      { event: "member", peer: name, problem },
+      { code: "peer-not-serving", event: "member", peer: name, problem },
       "another member is not participating in the cluster",
     );
   };
@@ -46,14 +46,15 @@ export function peerEventsOf(deps: PeerEventsDeps): PeerEvents {
       replica.places.announced({ name, zone, region });
       presence.connected(peer, readsLevel, address, isReadReplica);
       member()?.peerConnected(peer);
-      noteConnection(name, "member connected");
+      noteConnection("member-connected", name, "member connected");
     },
     disconnected: (peer) => {
       presence.disconnected(peer);
       replica.requests.disconnected(peer);
       member()?.peerDisconnected(peer);
       const name = profiles().find(({ id }) => id === peer)?.name;
-      if (name !== undefined) noteConnection(name, "lost the connection to a member");
+      if (name !== undefined)
+        noteConnection("member-disconnected", name, "lost the connection to a member");
     },
     gone: (peer) => member()?.peerGone(peer),
     identityRequested: (caller) => {

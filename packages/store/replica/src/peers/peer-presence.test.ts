@@ -16,7 +16,9 @@ test("the problem of a member is known until it is connected again", () => {
 
   expect(presence.reportedProblem(PEER, "damaged")).toBe(true);
   expect(presence.reportedProblem(PEER, "damaged")).toBe(false);
-  expect(presence.problemsOf(MEMBERSHIP)).toEqual(["n2: damaged"]);
+  expect(presence.problemsOf(MEMBERSHIP)).toEqual([
+    { code: "peer-not-serving", peer: "n2", reason: "damaged" },
+  ]);
 
   presence.connected(PEER, 1, "b:1");
   expect(presence.problemsOf(MEMBERSHIP)).toEqual([]);

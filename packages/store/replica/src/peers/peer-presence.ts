@@ -1,4 +1,4 @@
-import type { Clock, FeatureLevel, MemberId, Millis } from "@holdfast/base";
+import type { Clock, FeatureLevel, MemberId, Millis, Problem } from "@holdfast/base";
 import type { Membership } from "@holdfast/raft";
 
 interface Connection {
@@ -50,11 +50,13 @@ export class PeerPresence {
   }
 
   /** Lists the problems that the members have reported, with their names. */
-  problemsOf({ profiles }: Membership): readonly string[] {
+  problemsOf({ profiles }: Membership): readonly Problem[] {
     if (this.#problems.size === 0) return [];
     return profiles.flatMap(({ id, name }) => {
       const problem = this.#problems.get(id);
-      return problem === undefined ? [] : [`${name}: ${problem}`];
+      return problem === undefined
+        ? []
+        : [{ code: "peer-not-serving", peer: name, reason: problem }];
     });
   }
 

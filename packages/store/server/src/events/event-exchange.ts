@@ -2,7 +2,7 @@ import type { MemberId } from "@holdfast/base";
 import type { NodeLinks } from "@holdfast/keyspaces";
 import { COUNT, type PeerNotification, type PeerRequests } from "@holdfast/replica";
 import { z } from "zod";
-import type { ClusterEvent, EventLog } from "./event-log.ts";
+import { type ClusterEvent, EVENT, type EventLog } from "./event-log.ts";
 
 /** The maximum number of events in a message. */
 const MESSAGE_EVENTS_MAX = 200;
@@ -17,16 +17,7 @@ export const SUBSCRIBE: PeerNotification<Known> = {
 
 export const EVENTS: PeerNotification<readonly ClusterEvent[]> = {
   name: "events",
-  request: z.array(
-    z.object({
-      node: z.string(),
-      number: COUNT,
-      at: COUNT,
-      severity: z.enum(["info", "warn", "error"]),
-      kind: z.string(),
-      text: z.string(),
-    }),
-  ),
+  request: z.array(EVENT),
 };
 
 /**

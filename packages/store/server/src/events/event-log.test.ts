@@ -51,14 +51,14 @@ test("frequent events do not displace rare ones", () => {
   log.record(START);
 
   for (let term = 1; term <= 5_000; term++) {
-    log.record({ severity: "info", kind: "election", text: `started an election (term ${term})` });
+    log.record({ severity: "info", kind: "election", fields: { term }, text: "" });
   }
 
   const events = log.all();
   expect(events.length).toBeLessThanOrEqual(2_000);
   expect(events.length).toBeGreaterThan(1_000);
   expect(events[0]).toMatchObject(START);
-  expect(events.at(-1)?.text).toBe("started an election (term 5000)");
+  expect(events.at(-1)?.fields).toEqual({ term: 5_000 });
 });
 
 test("events of other nodes with impossible times or long texts are ignored", () => {
@@ -68,9 +68,24 @@ test("events of other nodes with impossible times or long texts are ignored", ()
   log.merge([
     { ...event, number: 2, at: Number.MAX_SAFE_INTEGER },
     { ...event, number: 3, text: "x".repeat(2_000) },
+    { ...event, number: 4, fields: { why: "x".repeat(2_000) } },
     event,
     event,
   ]);
 
   expect(log.all()).toEqual([event]);
+});
+
+test("a long field of an own event is shortened, and survives a restart", async () => {
+  const path = await directory();
+  const [first, second] = [new EventLog("n1", silentLogger), new EventLog("n1", silentLogger)];
+  await first.open(path);
+
+  first.record({ ...STOP, code: "stopping-node", fields: { why: "x".repeat(2_000), ms: 7 } });
+  await first.close();
+  await second.open(path);
+
+  expect(second.all()).toMatchObject([
+    { code: "stopping-node", fields: { why: "x".repeat(500), ms: 7 } },
+  ]);
 });

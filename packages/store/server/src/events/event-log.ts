@@ -1,6 +1,8 @@
 import { readFile, rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type Logger, type Millis, messageOf } from "@holdfast/base";
+import { COUNT } from "@holdfast/replica";
+import { z } from "zod";
 
 /** Something that a node did or noticed, and that explains an incident. */
 export interface ClusterEvent {
@@ -13,8 +15,26 @@ export interface ClusterEvent {
   readonly severity: "info" | "warn" | "error";
   /** Such as `election`. */
   readonly kind: string;
+  /** Stable. Absent, like `fields`, if a node before 0.5.0 has recorded or relayed the event. */
+  readonly code?: string | undefined;
+  readonly fields?: EventFields | undefined;
+  /** Human-readable. */
   readonly text: string;
 }
+
+export type EventFields = Readonly<Record<string, string | number>>;
+
+/** Checks an event from the file or from a peer. Nodes before 0.5.0 ignore the last two fields. */
+export const EVENT: z.ZodType<ClusterEvent> = z.object({
+  node: z.string(),
+  number: COUNT,
+  at: COUNT,
+  severity: z.enum(["info", "warn", "error"]),
+  kind: z.string(),
+  text: z.string(),
+  code: z.string().optional(),
+  fields: z.record(z.string(), z.union([z.string(), z.number()])).optional(),
+});
 
 /** The maximum number of events of all nodes. */
 const EVENTS_MAX = 2_000;
@@ -22,6 +42,8 @@ const EVENTS_MAX = 2_000;
 const EVENTS_KEPT = 1_800;
 /** The maximum length of a text, in characters. */
 const TEXT_MAX = 500;
+/** The maximum number of fields of an event. Each is limited like a text. */
+const FIELDS_MAX = 12;
 /** Events gather for this time before the node writes them to its disk, in ms. */
 const WRITE_DELAY_MS = 1_000;
 
@@ -72,12 +94,20 @@ export class EventLog {
   }
 
   /** Adds an event of this node. */
-  record(event: Pick<ClusterEvent, "severity" | "kind" | "text">): void {
+  record(event: Omit<ClusterEvent, "node" | "number" | "at">): void {
     const at = Date.now();
     // Larger than the numbers before a restart, and after the loss of the directory.
     this.#lastNumber = Math.max(this.#lastNumber + 1, at);
     const text = event.text.slice(0, TEXT_MAX);
-    const recorded = { node: this.#node, number: this.#lastNumber, at, ...event, text };
+    const fields = event.fields && shortened(event.fields);
+    const recorded = {
+      node: this.#node,
+      number: this.#lastNumber,
+      at,
+      ...event,
+      ...(fields && { fields }),
+      text,
+    };
     this.merge([recorded]);
     // The next process recognizes a crash by this event, also one in the first second.
     if (event.kind === "start") this.#write();
@@ -157,26 +187,32 @@ export class EventLog {
   }
 }
 
+function shortened(fields: EventFields): EventFields {
+  return Object.fromEntries(
+    Object.entries(fields)
+      .slice(0, FIELDS_MAX)
+      .map(([name, value]) => [name, typeof value === "string" ? value.slice(0, TEXT_MAX) : value]),
+  );
+}
+
 /** Whether the texts are short, and the time is one that `Date` can format. */
-function isBounded({ node, kind, text, at }: ClusterEvent): boolean {
-  return node.length + kind.length + text.length <= 2 * TEXT_MAX && !Number.isNaN(+new Date(at));
+function isBounded({ node, kind, code = "", fields = {}, text, at }: ClusterEvent): boolean {
+  const entries = Object.entries(fields);
+  const names = [node, kind, code, ...Object.keys(fields)];
+  return (
+    names.join("").length + text.length <= 2 * TEXT_MAX &&
+    entries.length <= FIELDS_MAX &&
+    entries.every(([, value]) => String(value).length <= TEXT_MAX) &&
+    !Number.isNaN(+new Date(at))
+  );
 }
 
 /** Returns no events if the file is incomplete after a power cut. */
 function storedEvents(text: string): readonly ClusterEvent[] {
   try {
     const events: unknown = JSON.parse(text);
-    return Array.isArray(events) ? events.filter(isEvent) : [];
+    return Array.isArray(events) ? events.flatMap((one) => EVENT.safeParse(one).data ?? []) : [];
   } catch {
     return [];
   }
-}
-
-function isEvent(value: unknown): value is ClusterEvent {
-  if (typeof value !== "object" || value === null) return false;
-  const { node, number, at, severity, kind, text } = value as Partial<ClusterEvent>;
-  return (
-    [node, severity, kind, text].every((each) => typeof each === "string") &&
-    [number, at].every((each) => Number.isSafeInteger(each))
-  );
 }

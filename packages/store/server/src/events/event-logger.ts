@@ -1,15 +1,13 @@
 import { hexId, type LogFields, type Logger } from "@holdfast/base";
-import type { ClusterEvent, EventLog } from "./event-log.ts";
+import type { ClusterEvent, EventFields, EventLog } from "./event-log.ts";
 
-/** Fields that the text of an event does not need: its node is shown beside it. */
+/** Fields that the text of an event does not list: they are shown beside it, or elsewhere in it. */
 const OMITTED: ReadonlySet<string> = new Set([
-  "code",
-  "event",
-  "node",
   "keyspace",
   "role",
   "leader",
   "reason",
+  "subject",
   "why",
 ]);
 
@@ -68,39 +66,47 @@ export class EventLogger implements Logger {
     return new EventLogger(this.#logger.child(fields), this.#events, this.#nameOf, all);
   }
 
-  #record(severity: ClusterEvent["severity"], fields: LogFields, message: string): void {
-    const { event: kind } = fields;
+  #record(severity: ClusterEvent["severity"], given: LogFields, message: string): void {
+    const { event: kind, code } = given;
     if (typeof kind !== "string") return;
-    const text = this.#textOf(message, fields);
-    const keyspace = fields["keyspace"] ?? this.#fields["keyspace"];
-    if (typeof keyspace !== "string") return this.#events.record({ severity, kind, text });
+    const fields = this.#fieldsOf(given);
+    const event = { severity, kind, ...(typeof code === "string" && { code }), fields };
+    const text = textOf(message, fields);
+    const { keyspace } = fields;
+    if (keyspace === undefined) return this.#events.record({ ...event, text });
     if (severity !== "error" && ROUTINE_IN_KEYSPACES.has(kind)) return;
     // Readers conclude from kinds such as `failure` what happened to the cluster or to the node.
     const ownKind = kind === "backup" || kind === "scrub" ? kind : "keyspace";
-    this.#events.record({ severity, kind: ownKind, text: `keyspace ${keyspace}: ${text}` });
+    this.#events.record({ ...event, kind: ownKind, text: `keyspace ${keyspace}: ${text}` });
   }
 
-  /**
-   * Formats a log line as a sentence, such as
-   * `started an election (term 6): the leader's process has ended`.
-   */
-  #textOf(message: string, given: LogFields): string {
-    const { member, ...others } = { ...this.#fields, ...given };
+  /** Returns the strings and finite numbers of a log line, with names in place of member IDs. */
+  #fieldsOf(given: LogFields): EventFields {
+    const { event: _, code: _code, node: _node, member, ...others } = { ...this.#fields, ...given };
     // The name of a peer says enough.
-    const fields = "peer" in others ? others : { ...others, member };
-    const details = Object.entries(fields)
-      .filter(([name, value]) => !OMITTED.has(name) && /^(string|number)$/.test(typeof value))
-      .map(([name, value]) =>
-        name === "ms" ? `${value} ms` : `${wordsOf(name)} ${this.#valueOf(name, value)}`,
-      );
-    const why = others["why"] ?? others["reason"];
-    return `${message}${details.length === 0 ? "" : ` (${details.join(", ")})`}${why === undefined ? "" : `: ${why}`}`;
+    const all = "peer" in others ? others : { ...others, member };
+    const fields: Record<string, string | number> = {};
+    for (const [name, value] of Object.entries(all)) {
+      if (typeof value === "string") fields[name] = value;
+      else if (typeof value === "number" && Number.isFinite(value)) {
+        const isId = /member|successor|leader/i.test(name);
+        fields[name] = isId ? (this.#nameOf(value) ?? hexId(value)) : value;
+      }
+    }
+    return fields;
   }
+}
 
-  #valueOf(name: string, value: unknown): unknown {
-    if (!/member|successor|leader/i.test(name) || typeof value !== "number") return value;
-    return this.#nameOf(value) ?? hexId(value);
-  }
+/**
+ * Formats an event as a sentence, such as
+ * `started an election (term 6): the leader's process has ended`.
+ */
+function textOf(message: string, fields: EventFields): string {
+  const details = Object.entries(fields)
+    .filter(([name]) => !OMITTED.has(name))
+    .map(([name, value]) => (name === "ms" ? `${value} ms` : `${wordsOf(name)} ${value}`));
+  const why = fields["why"] ?? fields["reason"];
+  return `${message}${details.length === 0 ? "" : ` (${details.join(", ")})`}${why === undefined ? "" : `: ${why}`}`;
 }
 
 /** `freeBytes` becomes `free bytes`. */

@@ -97,6 +97,6 @@ export function logStalls(logger: Logger): () => void {
     const ms = Math.round(lateMs);
     if (ms < STALL_MS_MIN) return;
     const message = "process stall: the event loop was blocked, or the machine paused the process";
-    logger.warn({ event: "stall", ms }, message);
+    logger.warn({ code: "process-stall", event: "stall", ms }, message);
   });
 }

@@ -1,10 +1,10 @@
-import { BUILD } from "@holdfast/base";
-import { nameProblems } from "@holdfast/base/node";
+import { BUILD, problemText } from "@holdfast/base";
 import type { NodeReport } from "@holdfast/console";
 import type { Keyspaces } from "@holdfast/keyspaces";
 import { limitsInUse, snapshotTransfers, WARNING_SHARE } from "@holdfast/replica-host";
 import type { ClientServices } from "../client-services.ts";
 import type { LoadHistory } from "./load-history.ts";
+import { nodeProblems } from "./node-problems.ts";
 
 /**
  * Describes this node for the console, with its load after the second `since`. Contacts no other
@@ -18,6 +18,7 @@ export function nodeReport(
   const { replica, cluster, maintenance } = services;
   const { node, certificates, space, faults } = services.edge;
   const status = replica.status();
+  const coded = nodeProblems(services);
   return {
     name: status.name,
     version: BUILD.version,
@@ -35,9 +36,10 @@ export function nodeReport(
     isDiskFull: status.diskFullReason !== undefined,
     degradationLevel: maintenance.degradationLevel(),
     electionTimeoutMs: status.electionTimeoutMs,
-    putsRefused: maintenance.putsRefusedReason() ?? "",
-    errors: maintenance.status().errors,
-    warnings: [...certificates.warnings(), ...nameProblems()],
+    coded,
+    putsRefused: coded.putsRejection === undefined ? "" : problemText(coded.putsRejection),
+    errors: coded.problems.map(problemText),
+    warnings: coded.warnings.map(problemText),
     limits: node.replicas.all
       .flatMap((open) => limitsInUse(open.services))
       .filter(({ share }) => share >= WARNING_SHARE),

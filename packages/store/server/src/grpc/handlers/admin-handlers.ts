@@ -1,9 +1,9 @@
 import { Metadata, type StatusObject, type UntypedServiceImplementation } from "@grpc/grpc-js";
 import type { ClusterMember } from "@holdfast/api";
 import { BUILD, type HoldfastError } from "@holdfast/base";
-import { nameProblems } from "@holdfast/base/node";
 import {
   type AdminHandlers,
+  encodeNodeProblems,
   RejectedRequestError,
   type WireAdminMember,
   type WireMembershipRequestRead,
@@ -18,6 +18,7 @@ import {
 } from "@holdfast/replica-host";
 import type { ClientServices } from "../../client-services.ts";
 import type { MethodCalls } from "../../requests/rpc-metrics.ts";
+import { nodeProblems } from "../../telemetry/node-problems.ts";
 import { unaryCall } from "../unary-call.ts";
 import { checkedAddress, memberIdOf } from "./cluster-handlers.ts";
 
@@ -112,16 +113,14 @@ function visibleKeyspaces({ keyspace, edge }: ClientServices) {
 
 function describeNode(services: ClientServices, isRoot: boolean) {
   const { headers, maintenance, keyspace, replica } = services;
-  const { node, certificates, memory } = services.edge;
+  const { node, memory } = services.edge;
   const keyspaces = visibleKeyspaces(services);
   const replicas = keyspace === undefined ? node.replicas.all : [{ services }];
   return {
     ...BUILD,
-    puts_refused: maintenance.putsRefusedReason() ?? "",
+    ...encodeNodeProblems(nodeProblems(services)),
     degradation_level: maintenance.degradationLevel(),
     boot_id: headers.replicaStatus().bootId,
-    warnings: [...certificates.warnings(), ...nameProblems()],
-    restart_problems: [...certificates.refusals()],
     keyspace: keyspace?.().name ?? "",
     limits: replicas
       .flatMap((open) => limitsInUse(open.services, { namesUsers: isRoot }))

@@ -5,12 +5,11 @@ import {
 } from "@grpc/grpc-js";
 import { type AlarmService, type CallContext, ETCD_CLUSTER_VERSION } from "@holdfast/api";
 import { snapshotFileParts } from "@holdfast/backup";
-import { assert, ETCD_VERSION, hexId, isWireId, type MemberId } from "@holdfast/base";
+import { assert, ETCD_VERSION, hexId, isWireId, type MemberId, problemText } from "@holdfast/base";
 import {
   type AlarmRequest,
   decodeAlarmRequest,
   decodeHashKv,
-  describeAlarm,
   encodeAlarms,
   encodeHashKv,
   encodeHeader,
@@ -74,7 +73,7 @@ export function maintenanceHandlers(
         raftIndex: found.lastIndex,
         raftAppliedIndex: found.appliedIndex,
         raftTerm: found.term,
-        errors: [...found.errors, ...found.alarms.map(describeAlarm)],
+        errors: found.problems.map(problemText),
         isLearner: found.isLearner,
         storageVersion: ETCD_CLUSTER_VERSION,
         downgradeInfo: { enabled: false },
@@ -142,6 +141,7 @@ function alarmCall({
       if (request.kind === "change" && response.kind === "alarms" && response.alarms.length > 0) {
         const { action, alarm } = request;
         const fields = {
+          code: "client-changed-alarm",
           event: "alarm",
           action,
           alarm: alarm.kind,
