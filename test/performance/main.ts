@@ -4,6 +4,7 @@ import { measureEveryday } from "./everyday.ts";
 import { measureGray } from "./gray/measure-gray.ts";
 import { measureGrowth } from "./growth.ts";
 import { measureIdleKeyspaces, measureIsolation, measureScaling } from "./keyspaces.ts";
+import { measureDu } from "./large/measure-du.ts";
 import { LARGE_BASELINE, measureLargeStores } from "./large/measure-large.ts";
 import { measureSizing } from "./large/measure-sizing.ts";
 import { measureLargeData } from "./large-data.ts";
@@ -70,6 +71,12 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
     about: "checks that a store of 10 GB works in cgroups of 1 GiB; needs root and 47 GB of disk",
     options: ["megabytes", "keys", "memory", "seconds"],
     run: measureSizing,
+  },
+  du: {
+    about: "the duration of holdfast kv du on a million keys, and the put latency meanwhile",
+    options: ["keys", "rounds", "seconds"],
+    baseline: () => "puts alone",
+    run: measureDu,
   },
   "catch-up": {
     about: "the CPU time for 1,000 watches that resume in a long history, versus 0.4.0 or etcd",

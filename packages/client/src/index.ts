@@ -15,6 +15,12 @@ export type {
   NodeLoad,
   OperationCounts,
 } from "./core/cluster/node-load.ts";
+export type {
+  KeysSize,
+  MeasureOptions,
+  PrefixSize,
+  PrefixSizes,
+} from "./core/cluster/prefix-sizes.ts";
 export type { CallConstraints } from "./core/session/call.ts";
 export { AdminEndpoint } from "./grpc/admin-endpoint.ts";
 export { AuthEndpoint, type PermissionType, type RolePermission } from "./grpc/auth-endpoint.ts";

@@ -1,4 +1,4 @@
-import type { ByteString, Row, RowScan } from "@holdfast/base";
+import type { ByteString, Row, RowOrSize, RowScan } from "@holdfast/base";
 
 /** One change in a batch. `value` is `undefined` for a deletion. */
 export interface RowChange {
@@ -136,6 +136,8 @@ export interface EngineSnapshot extends EngineReads {
    * always work.
    */
   readonly readsNeedThreadPool?: boolean;
+  /** Like {@link getMany}, but reads no value file. Absent if the engine has no value files. */
+  getManyOrSizes?(keys: readonly ByteString[]): Promise<readonly RowOrSize[]>;
   /**
    * Iterates over all rows in key order, with about `stepBytes` per step, without evicting cached
    * blocks.

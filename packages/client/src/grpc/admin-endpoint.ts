@@ -11,6 +11,7 @@ import {
   type DescribeLoadReply__Output,
   decodeNodeProblems,
   endLater,
+  type MeasurePrefixesReply__Output,
   type WireAdminMemberRead,
   type WireMembershipRequest,
   type WireNodeProblems,
@@ -24,8 +25,10 @@ import type {
 } from "../core/cluster/cluster-admin.ts";
 import type { NodeDescription } from "../core/cluster/cluster-status.ts";
 import type { FrequentClient, FrequentKey, NodeLoad } from "../core/cluster/node-load.ts";
+import type { KeysSize, MeasureOptions, PrefixSizes } from "../core/cluster/prefix-sizes.ts";
 import type { ErrorCode } from "../core/error-codes.ts";
-import { RequestError } from "../core/request-error.ts";
+import { toBytes } from "../core/keys/key-selector.ts";
+import { abortedError, RequestError } from "../core/request-error.ts";
 import type { EndpointCall } from "./etcd-endpoint.ts";
 import { failureReason, wasNeverSent } from "./failure-reason.ts";
 import { accessError } from "./login.ts";
@@ -169,6 +172,32 @@ export class AdminEndpoint implements AdminNode {
   }
 
   /**
+   * Returns the size of the keys by prefix, from this node's replica.
+   *
+   * @throws RequestError `UNIMPLEMENTED` from etcd, or from a node before 0.5.0.
+   */
+  async measurePrefixes(options: MeasureOptions): Promise<PrefixSizes> {
+    const { prefix = "", depth = 0, limit = 0, signal } = options;
+    const request = { prefix: toBytes(prefix), depth, limit };
+    if (signal?.aborted) throw abortedError("not-applied", signal.reason);
+    let cancel = (): void => undefined;
+    try {
+      const reply = await this.#ask<MeasurePrefixesReply__Output>((settle) => {
+        const deadline = deadlineOf(options);
+        const call = this.#client.MeasurePrefixes(request, new Metadata(), deadline, settle);
+        cancel = () => endLater(() => call.cancel());
+        signal?.addEventListener("abort", cancel);
+      });
+      return prefixSizesOf(reply);
+    } catch (error) {
+      if (signal?.aborted) throw abortedError("not-applied", signal.reason);
+      throw isUnimplemented(error) ? cannotMeasure(this.address, error) : error;
+    } finally {
+      signal?.removeEventListener("abort", cancel);
+    }
+  }
+
+  /**
    * Stops this node's process, so that its supervisor restarts it. Resolves before the
    * process exits.
    *
@@ -235,6 +264,40 @@ function frequentClient(wire: DescribeLoadReply__Output["clients"][number]): Fre
     writesPerSecond: wire.writes_per_second,
     connections: wire.connections.map(({ port, per_second }) => ({ port, perSecond: per_second })),
   };
+}
+
+function prefixSizesOf(wire: MeasurePrefixesReply__Output): PrefixSizes {
+  const sizeOf = (size: MeasurePrefixesReply__Output["total"]): KeysSize => ({
+    keys: Number(size?.keys ?? 0),
+    liveBytes: Number(size?.live_bytes ?? 0),
+    historyBytes: Number(size?.history_bytes ?? 0),
+    modRevision: Number(size?.mod_revision ?? 0),
+  });
+  return {
+    total: sizeOf(wire.total),
+    largest: wire.largest.map(({ prefix, depth, is_key: isKey, size }) => ({
+      prefix,
+      depth,
+      isKey,
+      ...sizeOf(size),
+    })),
+    omitted: Number(wire.omitted),
+    isPartial: wire.partial,
+  };
+}
+
+function isUnimplemented(failure: unknown): boolean {
+  return (failure as { readonly cause?: Partial<ServiceError> }).cause?.code === UNIMPLEMENTED;
+}
+
+function cannotMeasure(address: string, cause: unknown): RequestError {
+  return new RequestError({
+    code: "UNIMPLEMENTED",
+    message: `${address} cannot measure prefixes: it is etcd, or Holdfast before 0.5.0; upgrade it, or use the address of a newer node`,
+    outcome: "not-applied",
+    retryable: false,
+    cause,
+  });
 }
 
 interface WireNodeDescription extends WireNodeProblems {

@@ -40,8 +40,11 @@ export function scannedBytes(rows: readonly Row[]): number {
  * that the same code runs on LevelDB, in memory and in the simulator.
  */
 export type RowNeed =
-  /** Requests single rows. The response has one value per key, `undefined` for a missing row. */
-  | { readonly kind: "rows"; readonly keys: readonly ByteString[] }
+  /**
+   * Requests single rows. The response has one value per key, `undefined` for a missing row. With
+   * `acceptsSizes`, see {@link needRowsOrSizes}.
+   */
+  | { readonly kind: "rows"; readonly keys: readonly ByteString[]; readonly acceptsSizes?: true }
   /** Requests a range of rows. */
   | { readonly kind: "scan"; readonly scan: RowScan }
   /**
@@ -62,7 +65,10 @@ export type RowNeed =
   | { readonly kind: "commit"; readonly appliedIndex: LogIndex };
 
 /** The response to a {@link RowNeed}: values for `rows`, rows for `scan`, otherwise `undefined`. */
-export type RowResponse = readonly (Uint8Array | undefined)[] | readonly Row[] | undefined;
+export type RowResponse = readonly RowOrSize[] | readonly Row[] | undefined;
+
+/** The value of a row, or its size in bytes if it is in a value file; `undefined` without a row. */
+export type RowOrSize = Uint8Array | number | undefined;
 
 /**
  * A resumable computation: it yields requests, is resumed with answers, and returns its result. A
@@ -73,6 +79,11 @@ export type Steps<Result> = Generator<RowNeed, Result, RowResponse>;
 /** Requests single rows inside {@link Steps}: `const values = yield* needRows(keys)`. */
 export function* needRows(keys: readonly ByteString[]): Steps<readonly (Uint8Array | undefined)[]> {
   return (yield { kind: "rows", keys }) as readonly (Uint8Array | undefined)[];
+}
+
+/** Like {@link needRows}, but reads no value file. */
+export function* needRowsOrSizes(keys: readonly ByteString[]): Steps<readonly RowOrSize[]> {
+  return (yield { kind: "rows", keys, acceptsSizes: true }) as readonly RowOrSize[];
 }
 
 /** Requests a range of rows inside {@link Steps}. */

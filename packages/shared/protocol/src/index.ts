@@ -104,6 +104,7 @@ export type {
 } from "./generated/holdfast/v1/KeyspaceSettings.ts";
 export type { KeyspacesClient, KeyspacesHandlers } from "./generated/holdfast/v1/Keyspaces.ts";
 export type { ListKeyspacesReply__Output as WireKeyspaceList } from "./generated/holdfast/v1/ListKeyspacesReply.ts";
+export type { MeasurePrefixesReply__Output } from "./generated/holdfast/v1/MeasurePrefixesReply.ts";
 export type { RecoveryPlan__Output as WireRecoveryPlan } from "./generated/holdfast/v1/RecoveryPlan.ts";
 export type { RestoreKeyspaceReply__Output as WireRestoreReply } from "./generated/holdfast/v1/RestoreKeyspaceReply.ts";
 export type { RestoreKeyspaceRequest__Output as WireRestoreRequest } from "./generated/holdfast/v1/RestoreKeyspaceRequest.ts";

@@ -5,6 +5,7 @@ import {
   type Logger,
   type Millis,
   type Row,
+  type RowOrSize,
   type RowScan,
 } from "@holdfast/base";
 import type {
@@ -332,6 +333,10 @@ export class ReopeningSnapshot implements EngineSnapshot {
 
   getMany(keys: readonly ByteString[]): Promise<readonly (Uint8Array | undefined)[]> {
     return this.#read((inner) => inner.getMany(keys));
+  }
+
+  getManyOrSizes(keys: readonly ByteString[]): Promise<readonly RowOrSize[]> {
+    return this.#read((inner) => inner.getManyOrSizes?.(keys) ?? inner.getMany(keys));
   }
 
   scan(scan: RowScan): Promise<readonly Row[]> {

@@ -1,4 +1,4 @@
-import type { ByteString, LogIndex } from "@holdfast/base";
+import type { ByteString, LogIndex, RowOrSize } from "@holdfast/base";
 import type { EngineSnapshot } from "../engine.ts";
 import type { ChunkPool } from "./chunk-pool.ts";
 import { GenerationRows, type KnownValue, type StoredChange } from "./generation-rows.ts";
@@ -57,11 +57,32 @@ export function findInMemory(
 }
 
 /** Reads several rows. Asks the engine only for those that are not in memory. */
-export async function readRows(
+export function readRows(
   layers: Layers,
   keys: readonly ByteString[],
 ): Promise<readonly (Uint8Array | undefined)[]> {
-  const values: (Uint8Array | undefined)[] = new Array(keys.length);
+  return readLayers(layers, keys, (missing) => layers.engine.getMany(missing));
+}
+
+/** Like {@link readRows}, but reads no value file. */
+export function readRowsOrSizes(
+  layers: Layers,
+  keys: readonly ByteString[],
+): Promise<readonly RowOrSize[]> {
+  const { engine } = layers;
+  return readLayers(
+    layers,
+    keys,
+    (missing) => engine.getManyOrSizes?.(missing) ?? engine.getMany(missing),
+  );
+}
+
+async function readLayers<Stored>(
+  layers: Layers,
+  keys: readonly ByteString[],
+  readEngine: (missing: readonly ByteString[]) => Promise<readonly Stored[]>,
+): Promise<readonly (Stored | Uint8Array | undefined)[]> {
+  const values: (Stored | Uint8Array | undefined)[] = new Array(keys.length);
   const missingKeys: ByteString[] = [];
   const missingAt: number[] = [];
   for (const [at, key] of keys.entries()) {
@@ -73,7 +94,7 @@ export async function readRows(
     }
   }
   if (missingKeys.length === 0) return values;
-  const found = await layers.engine.getMany(missingKeys);
+  const found = await readEngine(missingKeys);
   for (const [at, place] of missingAt.entries()) values[place] = found[at];
   return values;
 }

@@ -7,12 +7,20 @@ import {
   type Millis,
   messageOf,
   type Row,
+  type RowOrSize,
   type RowScan,
 } from "@holdfast/base";
 import type { Engine, EngineSnapshot } from "../engine.ts";
 import { OpenSequences } from "../open-sequences.ts";
 import { TooManyViewsError, ViewExpiredError } from "../storage-errors.ts";
-import { findInMemory, type Generation, type Layers, readRows, rowKeyOf } from "./generation.ts";
+import {
+  findInMemory,
+  type Generation,
+  type Layers,
+  readRows,
+  readRowsOrSizes,
+  rowKeyOf,
+} from "./generation.ts";
 import { layeredScan } from "./layered-scan.ts";
 import type { StateLimits } from "./state-store-options.ts";
 
@@ -28,6 +36,8 @@ export interface View {
   /** Reads synchronously. Check {@link readsNeedThreadPool} first. */
   get(key: ByteString): Uint8Array | undefined;
   rows(keys: readonly ByteString[]): Promise<readonly (Uint8Array | undefined)[]>;
+  /** Like {@link rows}, but reads no value file. */
+  rowsOrSizes(keys: readonly ByteString[]): Promise<readonly RowOrSize[]>;
   scan(scan: RowScan): Promise<readonly Row[]>;
   /** Idempotent. */
   close(): void;
@@ -67,6 +77,11 @@ export class StoreView implements View {
   async rows(keys: readonly ByteString[]): Promise<readonly (Uint8Array | undefined)[]> {
     this.#check();
     return this.#unlessExpired(readRows(this.layers, keys));
+  }
+
+  async rowsOrSizes(keys: readonly ByteString[]): Promise<readonly RowOrSize[]> {
+    this.#check();
+    return this.#unlessExpired(readRowsOrSizes(this.layers, keys));
   }
 
   async scan(scan: RowScan): Promise<readonly Row[]> {

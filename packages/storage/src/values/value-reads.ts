@@ -1,4 +1,4 @@
-import type { ByteString, Row, RowScan } from "@holdfast/base";
+import type { ByteString, Row, RowOrSize, RowScan } from "@holdfast/base";
 import type { EngineCursor, EngineReads, EngineSnapshot } from "../engine.ts";
 import { FILE_LIST_KEY } from "./file-list.ts";
 import type { ValueFiles } from "./value-files.ts";
@@ -40,6 +40,11 @@ export class ValueReads implements EngineReads {
     const values = await this.#files.values(pointers.filter((one) => one !== undefined));
     let next = 0;
     return stored.map((value, at) => (pointers[at] === undefined ? value : values[next++]));
+  }
+
+  async getManyOrSizes(keys: readonly ByteString[]): Promise<readonly RowOrSize[]> {
+    const stored = await this.#rows.getMany(keys);
+    return keys.map((key, at) => this.#pointerIn(key, stored[at])?.valueBytes ?? stored[at]);
   }
 
   async scan(scan: RowScan): Promise<readonly Row[]> {
@@ -108,6 +113,10 @@ export class ValueSnapshot implements EngineSnapshot {
 
   getMany(keys: readonly ByteString[]): Promise<readonly (Uint8Array | undefined)[]> {
     return this.#read(() => this.#reads.getMany(keys));
+  }
+
+  getManyOrSizes(keys: readonly ByteString[]): Promise<readonly RowOrSize[]> {
+    return this.#read(() => this.#reads.getManyOrSizes(keys));
   }
 
   scan(scan: RowScan): Promise<readonly Row[]> {

@@ -34,6 +34,7 @@ export {
   type RequestDescription,
   type RequestTimes,
 } from "./measured-request.ts";
+export { type MeasuredPrefixes, PrefixSizeService } from "./prefix-size-service.ts";
 export { RANGE_STREAM_LIMITS, rangeStreamRejection } from "./range-stream.ts";
 export {
   DURATION_BUCKETS,

@@ -47,7 +47,7 @@ export const RULES: Readonly<Record<string, Rule>> = {
   ...all("user", "v3lockpb.Lock", "Lock Unlock"),
   ...all("user", "v3electionpb.Election", "Campaign Proclaim Leader Observe Resign"),
   ...all("user", "holdfast.v1.Session", "Open"),
-  ...all("user", "holdfast.v1.Admin", "ListMembers ExplainHealing DescribeNode"),
+  ...all("user", "holdfast.v1.Admin", "ListMembers ExplainHealing DescribeNode MeasurePrefixes"),
   ...all(
     "root",
     "holdfast.v1.Admin",

@@ -12,6 +12,7 @@ import {
   LockQueue,
   LockService,
   MaintenanceService,
+  PrefixSizeService,
   type RateLimit,
   ReplicaCalls,
   RequestMeter,
@@ -78,6 +79,7 @@ export interface KeyspaceServices extends ServedReplica {
   readonly sessions: SessionService;
   readonly cluster: ClusterService;
   readonly maintenance: MaintenanceService;
+  readonly prefixSizes: PrefixSizeService;
   readonly alarms: AlarmService;
   readonly health: HealthService;
 }
@@ -174,6 +176,7 @@ export class NodeServices {
       }),
       cluster,
       maintenance: new MaintenanceService(replica, calls, headers, layout),
+      prefixSizes: new PrefixSizeService(replica, calls, layout),
       alarms: new AlarmService(replica, calls),
       health: new HealthService(replica, calls),
     };

@@ -42,5 +42,13 @@ export {
 export { storedResult } from "./sessions/entry-results.ts";
 export { isNodeSession, newNodeSessionId } from "./sessions/node-session-id.ts";
 export { SESSIONS_MAX } from "./sessions/session-table.ts";
+export { PrefixScan } from "./sizes/prefix-scan.ts";
+export {
+  PREFIX_BYTES_MAX,
+  type PrefixQuery,
+  type PrefixSize,
+  type PrefixSizes,
+  type Size,
+} from "./sizes/prefix-tally.ts";
 export { StateMachine } from "./state-machine.ts";
 export type { StateMachineOptions } from "./state-machine-options.ts";

@@ -40,6 +40,10 @@ class FakeNode implements AdminNode {
     return this.#respond("move", 2);
   }
 
+  measurePrefixes(): Promise<never> {
+    return Promise.reject(failed({ code: "UNIMPLEMENTED" }));
+  }
+
   close(): void {
     this.asked.push("close");
   }

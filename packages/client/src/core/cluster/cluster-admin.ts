@@ -11,6 +11,7 @@ import {
 } from "../fields.ts";
 import { detailsOf, invalidArgument, RequestError, timeoutError } from "../request-error.ts";
 import { TIMEOUT } from "../session/call.ts";
+import { MEASURE_FIELDS, type MeasureOptions, type PrefixSizes } from "./prefix-sizes.ts";
 
 /** A member of a cluster. IDs are as shown by `holdfast status`. */
 export interface ClusterMember {
@@ -99,6 +100,7 @@ export interface AdminNode {
     call: { readonly timeoutMs: number },
   ): Promise<MembershipChanged>;
   moveLeader(target: number | undefined, call: { readonly timeoutMs: number }): Promise<number>;
+  measurePrefixes(options: MeasureOptions): Promise<PrefixSizes>;
   close(): void;
 }
 
@@ -196,6 +198,23 @@ export class ClusterAdmin implements Disposable {
     );
   }
 
+  /**
+   * Returns the number and the size of the keys by prefix, as `holdfast kv du` does. One node reads
+   * its replica in the background, at roughly 200,000 keys per second, and needs no leader.
+   * Concurrent writes may or may not count. Only keys that the user may read count.
+   *
+   * @throws RequestError `PERMISSION_DENIED` if the user may read no key with the prefix;
+   * `OVERLOADED` if the node is running too many of these calls; `UNIMPLEMENTED` from etcd, or from
+   * a node before 0.5.0; `INVALID_ARGUMENT`; `ABORTED`; `TIMEOUT`.
+   */
+  async measurePrefixes(options: MeasureOptions): Promise<PrefixSizes> {
+    checkFields("the measurePrefixes options", options, MEASURE_FIELDS);
+    return this.#retry(options, async (leftMs) => {
+      const node = await this.#measuringNode(leftMs());
+      return node.measurePrefixes({ ...options, timeoutMs: leftMs() });
+    });
+  }
+
   close(): void {
     for (const node of this.#nodes) node.close();
   }
@@ -207,6 +226,16 @@ export class ClusterAdmin implements Disposable {
   /** Returns a node that has replied. It forwards requests to the leader. */
   async #respondingNode(timeoutMs: number): Promise<AdminNode> {
     if (this.#lastResponding === undefined) await this.#list({ timeoutMs, serializable: false });
+    const node = this.#lastResponding ?? this.#nodes[0];
+    if (node === undefined) throw invalidArgument("no address given");
+    return node;
+  }
+
+  /** Like {@link #respondingNode}, but needs no leader. */
+  async #measuringNode(timeoutMs: number): Promise<AdminNode> {
+    // If no node lists the members, the first one still gets the call: its error says more.
+    if (this.#lastResponding === undefined)
+      await this.#list({ timeoutMs, serializable: true }).catch(() => undefined);
     const node = this.#lastResponding ?? this.#nodes[0];
     if (node === undefined) throw invalidArgument("no address given");
     return node;

@@ -1,9 +1,10 @@
-import { Option } from "commander";
+import { type Command, Option } from "commander";
 import { del } from "../commands/del.ts";
 import { get } from "../commands/get.ts";
 import { put } from "../commands/put.ts";
 import { txn } from "../commands/txn.ts";
 import { watch } from "../commands/watch.ts";
+import type { DuOptions } from "../kv/du.ts";
 import type { ExportOptions } from "../kv/export-keys.ts";
 import type { ImportFileOptions } from "../kv/import-file.ts";
 import { type Context, examples, GLOBAL_OPTIONS_HELP } from "./context.ts";
@@ -164,7 +165,8 @@ function addWatch({ program, action }: Context): void {
 }
 
 function addKv({ program, action }: Context): void {
-  const kv = program.command("kv").description("export keys to an editable file, or import them");
+  const kv = program.command("kv").description("show sizes by prefix; export or import keys");
+  addDu(kv, action);
   kv.command("export <file>")
     .description("export the keys at one revision as JSON Lines; - is standard output")
     .option("--prefix <prefix>", "only keys that start with PREFIX")
@@ -213,6 +215,33 @@ function addKv({ program, action }: Context): void {
     .action(
       action(async (terminal, file: string, options: ImportFileOptions) =>
         (await import("../kv/import-file.ts")).importFile(terminal, file, options),
+      ),
+    );
+}
+
+function addDu(kv: Command, action: Context["action"]): void {
+  kv.command("du [prefix]")
+    .description("show the keys, live bytes and history bytes by prefix, largest first")
+    .option("--depth <n>", "levels below PREFIX; a slash ends each (default: 1)")
+    .option("--limit <n>", "maximum number of rows, up to 1000 (default: 20)")
+    .addHelpText(
+      "after",
+      `
+Sizes are those of keys and values before compression. History is what a compaction would remove.
+Only keys that you may read count. Without --timeout, the node gets 10 minutes to measure.
+${examples(
+  ["holdfast kv du", "which prefix fills the store"],
+  [
+    "holdfast kv du /registry/ --depth 2",
+    "two levels; each row includes the rows below its prefix",
+  ],
+  ["holdfast kv du orders/ -o json", "sizes in bytes, for scripts"],
+)}`,
+    )
+    .addHelpText("after", GLOBAL_OPTIONS_HELP)
+    .action(
+      action(async (terminal, prefix: string | undefined, options: DuOptions) =>
+        (await import("../kv/du.ts")).du(terminal, prefix ?? "", options),
       ),
     );
 }

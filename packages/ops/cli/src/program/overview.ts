@@ -13,7 +13,7 @@ const SECTIONS = {
     "del KEY": "delete a key or a range",
     "watch KEY": "stream changes to a key or a range",
     txn: "run a transaction",
-    kv: "export keys to an editable file, or import them",
+    kv: "show sizes by prefix; export or import keys",
     lease: "grant, renew or revoke leases",
     "lock NAME": "hold a lock while a command runs",
     "elect NAME": "campaign in an election, or watch it",

@@ -4,6 +4,7 @@ import {
   type Clock,
   type EventLoop,
   type Row,
+  type RowOrSize,
   type RowScan,
   Semaphore,
   type Steps,
@@ -148,6 +149,11 @@ class ReadRows implements RowSource {
     }
     checkWanted(this.#signal);
     return view.rows(keys);
+  }
+
+  async rowsOrSizes(keys: readonly ByteString[]): Promise<readonly RowOrSize[]> {
+    checkWanted(this.#signal);
+    return this.#viewed().rowsOrSizes(keys);
   }
 
   async scan(scan: RowScan): Promise<readonly Row[]> {

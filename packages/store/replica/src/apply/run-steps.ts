@@ -5,6 +5,7 @@ import {
   type LogIndex,
   type Row,
   type RowNeed,
+  type RowOrSize,
   type RowResponse,
   type RowScan,
   type Steps,
@@ -23,6 +24,8 @@ export interface RowSource {
   get(key: ByteString): Uint8Array | undefined;
   /** Reads off the event loop. */
   rows(keys: readonly ByteString[]): Promise<readonly (Uint8Array | undefined)[]>;
+  /** Like {@link rows}, but reads no value file. Default: {@link rows}. */
+  rowsOrSizes?(keys: readonly ByteString[]): Promise<readonly RowOrSize[]>;
   scan(scan: RowScan): Promise<readonly Row[]>;
   /** Whether {@link get} finds the row in memory. Absent if the source does not know. */
   isInMemory?(key: ByteString): boolean;
@@ -85,6 +88,7 @@ function runSync<Result>(
   let step = steps.next(response);
   while (step.done !== true) {
     const { value: need } = step;
+    if (need.kind === "rows" && need.acceptsSizes) return { need, found: undefined };
     const found = need.kind === "rows" ? readSync(need.keys, source, slices) : undefined;
     const isAnswered =
       need.kind === "rows" ? found?.length === need.keys.length : needsNoWait(need, source, slices);
@@ -136,6 +140,7 @@ async function complete(
   switch (need.kind) {
     case "rows": {
       const { keys } = need;
+      if (need.acceptsSizes) return source.rowsOrSizes?.(keys) ?? source.rows(keys);
       const staysOnLoop = source.readsInSlices === true || keys.length <= SLICED_ROWS_MAX;
       let values = found;
       while (values.length < keys.length && staysOnLoop && !source.readsNeedThreadPool) {

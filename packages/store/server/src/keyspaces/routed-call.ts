@@ -59,10 +59,10 @@ export function unservedStatus(failure: unknown): CallStatus {
 export const NO_LEADER: CallStatus = unservedStatus(new NoLeaderError("no leader is reachable"));
 
 const READS =
-  /\/(Range|LeaseTimeToLive|LeaseLeases|MemberList|ListMembers|Status|Leader|Authenticate|AuthStatus|(User|Role)(Get|List))$/;
+  /\/(Range|LeaseTimeToLive|LeaseLeases|MemberList|ListMembers|MeasurePrefixes|Status|Leader|Authenticate|AuthStatus|(User|Role)(Get|List))$/;
 const CLAIMS = /\/(Lock|Campaign)$/;
 const OF_THIS_MEMBER =
-  /\/(Status|Alarm|Hash|HashKV|Snapshot|Defragment|MoveLeader|Describe(Node|Load)|ExplainHealing|StopNode)$/;
+  /\/(Status|Alarm|Hash|HashKV|Snapshot|Defragment|MoveLeader|Describe(Node|Load)|MeasurePrefixes|ExplainHealing|StopNode)$/;
 const STREAMS = /\/(Watch|LeaseKeepAlive|Observe)$/;
 const TXN = "/etcdserverpb.KV/Txn";
 

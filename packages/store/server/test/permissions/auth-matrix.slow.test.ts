@@ -103,6 +103,7 @@ const METHODS: readonly Row[] = [
   ["holdfast.v1.Admin/ListMembers", "-ooooo", {}],
   ["holdfast.v1.Admin/ExplainHealing", "-ooooo", {}],
   ["holdfast.v1.Admin/DescribeNode", "-ooooo", {}],
+  ["holdfast.v1.Admin/MeasurePrefixes", "-dodoo", {}],
   ["holdfast.v1.Admin/GetClusterFile", "-ddddo", {}],
   ["holdfast.v1.Admin/DescribeLoad", "-ddddo", {}],
   ["holdfast.v1.Admin/ChangeMembership", "-ddddo", { remove: { id: 5 } }],

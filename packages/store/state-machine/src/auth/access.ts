@@ -1,6 +1,6 @@
 import type { ByteString } from "@holdfast/base";
 import type { RangeQuery, TxnOperation, UserName } from "@holdfast/protocol/commands";
-import { type KeyRange, keyRange } from "../rows/row-layout.ts";
+import { isEmptyRange, type KeyRange, keyRange } from "../rows/row-layout.ts";
 
 /** What a request reads and writes, and so which permissions its user needs. */
 export interface Access {
@@ -54,6 +54,17 @@ export class KeySet {
   get isEverything(): boolean {
     const [first] = this.#ranges;
     return first !== undefined && first.from <= "\0" && first.to === undefined;
+  }
+
+  /** The parts of a range that are in the set, in order. */
+  within(range: KeyRange): readonly KeyRange[] {
+    return this.#ranges
+      .map(({ from, to }) => ({
+        // biome-ignore lint/complexity/useMathMinMax: these are strings
+        from: from > range.from ? from : range.from,
+        to: to === undefined || (range.to !== undefined && range.to < to) ? range.to : to,
+      }))
+      .filter((part) => !isEmptyRange(part));
   }
 
   /** Whether all keys of the range are in the set. */

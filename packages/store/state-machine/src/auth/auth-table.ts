@@ -313,6 +313,11 @@ export class AuthTable {
     return this.isRoot(user) || this.#keysOf(user).reads.covers(range);
   }
 
+  /** The parts of a range that a user may read, in order. */
+  readableParts(user: UserName, range: KeyRange): readonly KeyRange[] {
+    return this.isRoot(user) ? [range] : this.#keysOf(user).reads.within(range);
+  }
+
   *#permits(user: UserName, access: Access, isApplied: boolean): Steps<boolean> {
     const { reads, writes } = this.#keysOf(user);
     if (access.isRootOnly) return false;

@@ -20,7 +20,7 @@ function largeBlocksRead({ rows: { published } }: TestStore, steps: Steps<unknow
   const counts: number[] = [];
   drive(steps, published, (need) => {
     const values = (answerOf(need, published) ?? []).map((one) =>
-      one && "value" in one ? one.value : one,
+      typeof one !== "object" ? undefined : "value" in one ? one.value : one,
     );
     counts.push(values.filter((value) => value && value.length > LARGE_BYTES).length);
   });

@@ -1,6 +1,6 @@
 import { Metadata, type StatusObject, type UntypedServiceImplementation } from "@grpc/grpc-js";
-import type { ClusterMember } from "@holdfast/api";
-import { BUILD, type HoldfastError } from "@holdfast/base";
+import type { ClusterMember, MeasuredPrefixes } from "@holdfast/api";
+import { BUILD, fromByteString, type HoldfastError } from "@holdfast/base";
 import {
   type AdminHandlers,
   encodeNodeProblems,
@@ -87,6 +87,12 @@ export function adminHandlers(
       serve: () => load.describe(),
       encode: (described) => described,
     }),
+    MeasurePrefixes: unaryCall({
+      calls: method("MeasurePrefixes"),
+      failed: detailedStatus,
+      serve: (request, context) => services.prefixSizes.measure(request, context),
+      encode: wirePrefixes,
+    }),
     StopNode: unaryCall({
       calls: method("StopNode"),
       failed: detailedStatus,
@@ -142,6 +148,26 @@ function describeNode(services: ClientServices, isRoot: boolean) {
       memory_budget_bytes: memory.bytes,
     }),
     has_keyspaces: keyspaces !== undefined && keyspaces.list().length + keyspaces.absent.length > 0,
+  };
+}
+
+function wirePrefixes({ total, largest, omitted, isPartial }: MeasuredPrefixes) {
+  const wireSize = (size: MeasuredPrefixes["total"]) => ({
+    keys: size.keys,
+    live_bytes: size.liveBytes,
+    history_bytes: size.historyBytes,
+    mod_revision: size.modRevision,
+  });
+  return {
+    total: wireSize(total),
+    largest: largest.map((one) => ({
+      prefix: fromByteString(one.prefix),
+      depth: one.depth,
+      is_key: one.isKey,
+      size: wireSize(one),
+    })),
+    omitted,
+    partial: isPartial,
   };
 }
 

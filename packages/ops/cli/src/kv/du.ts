@@ -1,0 +1,69 @@
+import { byteCount } from "@holdfast/base";
+import type { KeysSize, PrefixSizes } from "@holdfast/client";
+import { EXIT } from "../exit-codes.ts";
+import { type GlobalOptions, wholeNumber } from "../global-options.ts";
+import { asText, printable } from "../output/printable.ts";
+import { table } from "../output/table.ts";
+import { type Terminal, write } from "../terminal.ts";
+import { withAdmin } from "../with-client.ts";
+
+/** The usual timeout is too short for millions of keys. */
+const MEASURE_MS_DEFAULT = 600_000;
+
+export interface DuOptions extends GlobalOptions {
+  readonly depth?: string | undefined;
+  readonly limit?: string | undefined;
+}
+
+/** Prints the number and the size of the keys by prefix, largest first. */
+export async function du(terminal: Terminal, prefix: string, options: DuOptions): Promise<number> {
+  const depth = wholeNumber("--depth", options.depth ?? "1", 1, 16);
+  const limit = wholeNumber("--limit", options.limit ?? "20", 1, 1000);
+  const sizes = await withAdmin(terminal, options, async (admin, call) => {
+    // An unreachable cluster must fail within the usual timeout. A server without this service
+    // gets a clearer error from the measurement.
+    await admin.members({ ...call, serializable: true }).catch((failure) => {
+      if (failure.retryable || failure.code !== "UNAVAILABLE") throw failure;
+    });
+    const timeoutMs = options.timeout === undefined ? MEASURE_MS_DEFAULT : call.timeoutMs;
+    return admin.measurePrefixes({ prefix, depth, limit, timeoutMs });
+  });
+  const isJson = options.output === "json";
+  await write(terminal.out, isJson ? asJson(sizes) : asTable(terminal, sizes));
+  if (sizes.isPartial && !isJson)
+    await write(terminal.err, "only the keys that you may read are counted\n");
+  return EXIT.ok;
+}
+
+function asJson({ total, largest, omitted, isPartial }: PrefixSizes): string {
+  const entries = largest.map(({ prefix, ...entry }) => {
+    const text = asText(prefix);
+    const name =
+      text === undefined
+        ? { prefixBase64: Buffer.from(prefix).toString("base64") }
+        : { prefix: text };
+    return { ...name, ...entry };
+  });
+  return `${JSON.stringify({ total, largest: entries, omitted, isPartial })}\n`;
+}
+
+function asTable(terminal: Terminal, { total, largest, omitted }: PrefixSizes): string {
+  const bytesOf = (size: KeysSize): number => size.liveBytes + size.historyBytes;
+  // The prefix comes last, so that a long one does not widen all rows.
+  const row = (size: KeysSize, name: string): readonly string[] => [
+    byteCount(bytesOf(size)),
+    `${Math.round((100 * bytesOf(size)) / Math.max(1, bytesOf(total)))}%`,
+    byteCount(size.liveBytes),
+    byteCount(size.historyBytes),
+    String(size.keys),
+    name,
+  ];
+  return table(
+    terminal,
+    ["SIZE", "SHARE", "LIVE", "HISTORY", "KEYS", "PREFIX"],
+    [
+      ...largest.map((entry) => row(entry, printable(entry.prefix))),
+      row(total, omitted === 0 ? "(total)" : `(total, with ${omitted} more; see --limit)`),
+    ],
+  );
+}
