@@ -6,7 +6,11 @@ import { isInstalled, requireTool } from "../support/require-tool.ts";
 import { sharedCluster } from "../support/shared-cluster.ts";
 import { openBrowser, openConsole } from "./open-browser.ts";
 
-const cluster = sharedCluster(() => (isInstalled("chromium") ? { nodes: 1 } : undefined));
+const QUOTA_BYTES = 256 * 1024 * 1024;
+
+const cluster = sharedCluster(() =>
+  isInstalled("chromium") ? { nodes: 1, limits: { quotaBytes: QUOTA_BYTES } } : undefined,
+);
 const errors: string[] = [];
 
 let browser: Browser | undefined;
@@ -100,6 +104,59 @@ test("the link of a key keeps the focus when the key changes", async (context) =
   await page.getByRole("link", { name: "focused/b" }).waitFor();
 
   expect(await link.and(page.locator(":focus")).count()).toBe(1);
+  await page.close();
+});
+
+test("100,000 keys in one folder hide no other, and the keyboard reaches a key", {
+  timeout: 120_000,
+}, async (context) => {
+  requireTool("chromium", context);
+  await using store = await cluster().connect({ callTimeoutMs: 60_000 });
+  for (let first = 0; first < 100_000; first += 5_000) {
+    const keys = Array.from({ length: 5_000 }, (_, at) => `bulk/${100_000 + first + at}`);
+    await Promise.all(keys.map((key) => store.put(key, "123456789")));
+  }
+  await store.put("shop/carts/7", "tea");
+  const page = await openData("data");
+  const folder = (name: string) => page.getByRole("button", { name });
+  const focused = page.locator(":focus");
+
+  await folder("bulk/")
+    .filter({ hasText: "100,000" })
+    .filter({ hasText: "1.9 MiB" })
+    .press("Enter");
+  await page.getByText("99,900").waitFor();
+  expect(await page.getByRole("link", { name: /^1\d{5}/ }).count()).toBe(100);
+  await folder("bulk/").press("Space");
+  await folder("shop/").press("Enter");
+  await folder("carts/").waitFor();
+  await page.keyboard.press("Tab");
+  await page.keyboard.press("Enter");
+  const cart = page.getByRole("link", { name: /^7 / });
+  await cart.waitFor();
+  await page.keyboard.press("Tab");
+  await page.keyboard.press("Enter");
+
+  await page.locator("pre.value", { hasText: "tea" }).waitFor();
+  await page.getByRole("link", { name: "Close" }).press("Enter");
+  await cart.and(focused).waitFor();
+  await store.put("shop/carts/10", "a larger value");
+  await page.getByRole("link", { name: /^10 / }).waitFor();
+  expect(await cart.and(focused).count()).toBe(1);
+  await page.close();
+  await store.delete({ prefix: "bulk/" }, { atomic: false });
+});
+
+test("the overview shows the quota use, and leads to the folders", async (context) => {
+  requireTool("chromium", context);
+  const page = await openData("overview");
+  const meter = page.getByRole("meter");
+
+  await expect.poll(async () => Number(await meter.getAttribute("value"))).toBeGreaterThan(0);
+  expect(Number(await meter.getAttribute("max"))).toBe(QUOTA_BYTES);
+  await page.locator(".quota").getByRole("link").click();
+
+  await page.locator(".tree").waitFor({ state: "attached" });
   await page.close();
 });
 

@@ -7,6 +7,10 @@ export function number(value: number): string {
   return value.toLocaleString("en", { maximumFractionDigits: digits });
 }
 
+export function keyCount(count: number): string {
+  return `${number(count)} ${count === 1 ? "key" : "keys"}`;
+}
+
 /** Formats a duration in ms, such as `0.8 ms` or `1.2 s`. */
 export function duration(ms: number): string {
   if (ms === 0) return "0";

@@ -8,27 +8,34 @@ export interface Polled<Answer> {
   readonly failure: string;
 }
 
-/** Repeats a request, a second after each response. Starts again if one of `inputs` changes. */
+/**
+ * Repeats a request, a second after each response. Starts again if one of `inputs` changes.
+ *
+ * @param ask Its signal is aborted when the response is no longer needed.
+ * @param pauseMsAfter Lengthens the pause after a response.
+ */
 export function usePolled<Answer>(
-  ask: () => Promise<Answer>,
+  ask: (signal: AbortSignal) => Promise<Answer>,
   inputs: readonly unknown[],
+  pauseMsAfter: (answer: Answer) => number = () => 0,
 ): Polled<Answer> {
   const [polled, setPolled] = useState<Polled<Answer>>({ answer: undefined, failure: "" });
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;
-    let isEnded = false;
+    const ended = new AbortController();
     const next = async (): Promise<void> => {
-      const result = await ask().then(
+      const result = await ask(ended.signal).then(
         (answer) => ({ answer, failure: "" }),
         (failure: Error) => ({ failure: failure.message }),
       );
-      if (isEnded) return;
+      if (ended.signal.aborted) return;
       setPolled((last) => ({ ...last, ...result }));
-      timer = setTimeout(() => void next(), POLL_MS);
+      const pauseMs = "answer" in result ? pauseMsAfter(result.answer) : 0;
+      timer = setTimeout(() => void next(), Math.max(POLL_MS, pauseMs));
     };
     void next();
     return () => {
-      isEnded = true;
+      ended.abort();
       clearTimeout(timer);
     };
   }, [...inputs]);

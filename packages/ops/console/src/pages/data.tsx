@@ -1,15 +1,18 @@
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import { address, linkTo, linkToData } from "../address.ts";
 import { cluster } from "../cluster-poller.ts";
-import { bestReport, keyspacesOf } from "../cluster-state.ts";
+import { keyspacesOf } from "../cluster-state.ts";
 import { bytesOf, fromBase64, keyName, prefixRange, toBase64 } from "../data/bytes.ts";
 import { KeyDetails } from "../data/key-details.tsx";
 import type { GatewayPair } from "../data/key-history.ts";
+import { KeyRow } from "../data/key-row.tsx";
+import { KeyTree } from "../data/key-tree.tsx";
+import { AS_LAST_SEEN, chosenHasLeader } from "../data/leader.ts";
 import { LeaseList } from "../data/lease-list.tsx";
 import { LockList } from "../data/lock-list.tsx";
 import { whenCreated } from "../data/revision-time.ts";
 import { usePolled } from "../data/use-polled.ts";
-import { number } from "../format.ts";
+import { keyCount, number } from "../format.ts";
 import { Login } from "../login.tsx";
 import { callChosen, chosenKeyspace, lockedKeyspace } from "../requests.ts";
 
@@ -58,6 +61,7 @@ export function Data() {
           key={keyspace}
           shown={shown}
           prefix={prefix}
+          view={parameters.get("view") ?? ""}
           selected={parameters.get("key") ?? ""}
         />
       )}
@@ -91,10 +95,13 @@ function KeyspaceChoice({ keyspace, kind }: { readonly keyspace: string; readonl
 function Content({
   shown,
   prefix,
+  view,
   selected: key,
 }: {
   readonly shown: string;
   readonly prefix: string;
+  /** `list` shows all keys in order instead of the tree. A search always lists its keys. */
+  readonly view: string;
   readonly selected: string;
 }) {
   return (
@@ -103,11 +110,18 @@ function Content({
       {shown === "locks" && <LockList />}
       {shown === "" && (
         <div class={`data ${key === "" ? "" : "with-details"}`}>
-          <KeyList key={prefix} prefix={prefix} selected={key} />
+          {prefix === "" && view === "" ? (
+            <section class="card keys">
+              <Search prefix="" known={[]} />
+              <KeyTree selected={key} />
+            </section>
+          ) : (
+            <KeyList key={prefix} prefix={prefix} view={view} selected={key} />
+          )}
           {key === "" ? (
             <p class="card empty muted">Select a key to see its value and history.</p>
           ) : (
-            <KeyDetails key={key} id={key} close={linkToData({ prefix })} />
+            <KeyDetails key={key} id={key} close={linkToData({ prefix, view })} />
           )}
         </div>
       )}
@@ -116,14 +130,15 @@ function Content({
 }
 
 /** The keys with a prefix, as they are now. */
-function KeyList({ prefix, selected }: { readonly prefix: string; readonly selected: string }) {
+function KeyList({
+  prefix,
+  view,
+  selected,
+}: Readonly<Record<"prefix" | "view" | "selected", string>>) {
   const [limit, setLimit] = useState(KEYS_PER_STEP);
   const state = cluster.value;
   const keyspace = chosenKeyspace();
-  const hasLeader =
-    keyspace === ""
-      ? (bestReport(state)?.leaderId ?? 0) !== 0
-      : keyspacesOf(state).find(({ name }) => name === keyspace)?.health !== "unavailable";
+  const hasLeader = chosenHasLeader();
   const { answer, failure } = usePolled(
     () =>
       callChosen<Keys>("/v3/kv/range", {
@@ -135,11 +150,6 @@ function KeyList({ prefix, selected }: { readonly prefix: string; readonly selec
       }),
     [prefix, limit, hasLeader],
   );
-  const lastOpened = useRef<HTMLAnchorElement>(null);
-  useEffect(() => {
-    // "Close" has disappeared with the details.
-    if (selected === "" && document.activeElement === document.body) lastOpened.current?.focus();
-  }, [selected]);
   const kvs = answer?.kvs ?? [];
   const total = Number(answer?.count ?? 0);
   return (
@@ -148,30 +158,28 @@ function KeyList({ prefix, selected }: { readonly prefix: string; readonly selec
       {failure !== "" && <p role="alert">{failure}</p>}
       {answer !== undefined && (
         <p class="muted count">
-          {total === 0 ? "No keys" : `${number(total)} ${total === 1 ? "key" : "keys"}`}
-          {hasLeader ? "" : ", as last seen by this node before it lost contact with the leader"}
+          <span>
+            {total === 0 ? "No keys" : keyCount(total)}
+            {hasLeader ? "" : AS_LAST_SEEN}
+          </span>
+          <a href={linkToData({})}>Show folders</a>
         </p>
       )}
       <ul>
         {kvs.map(({ key, mod_revision }) => (
-          <li key={key}>
-            {/* A new element flashes. The link stays, because it may have the focus. */}
-            <div key={mod_revision} class="flash" />
-            <a
-              ref={(link) => {
-                if (link !== null && key === selected) lastOpened.current = link;
-              }}
-              href={linkToData({ prefix, key })}
-              aria-current={key === selected ? "true" : undefined}
-            >
-              <span class="key">{keyName(fromBase64(key))}</span>
-              <small>
-                {keyspace === ""
-                  ? whenCreated(Number(mod_revision), state)
-                  : `revision ${number(Number(mod_revision))}`}
-              </small>
-            </a>
-          </li>
+          <KeyRow
+            key={key}
+            href={linkToData({ prefix, view, key })}
+            revision={mod_revision}
+            isSelected={key === selected}
+          >
+            <span class="key">{keyName(fromBase64(key))}</span>
+            <small>
+              {keyspace === ""
+                ? whenCreated(Number(mod_revision), state)
+                : `revision ${number(Number(mod_revision))}`}
+            </small>
+          </KeyRow>
         ))}
       </ul>
       {total > kvs.length && (

@@ -18,6 +18,7 @@ import { EventRows } from "../event-rows.tsx";
 import { duration, number } from "../format.ts";
 import { LoadChart } from "../load-chart.tsx";
 import { loadSeries } from "../load-series.ts";
+import { QuotaUse } from "../quota-use.tsx";
 import { StateIcon } from "../state-icon.tsx";
 import { TopClients } from "../top-clients.tsx";
 import { TransferBar } from "../transfer-bar.tsx";
@@ -38,6 +39,7 @@ export function Overview() {
       {problemsOf(state).map((finding) => (
         <ProblemCard key={`${finding.problem}${finding.cause}`} finding={finding} />
       ))}
+      <QuotaUse state={state} />
       <Charts nodes={state.nodes} />
       <NodeTable state={state} />
       <TopClients />

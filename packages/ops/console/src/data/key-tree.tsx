@@ -1,0 +1,187 @@
+import { byteCount, Semaphore } from "@holdfast/base";
+import { useState } from "preact/hooks";
+import { linkToData } from "../address.ts";
+import { keyCount, number } from "../format.ts";
+import { call, chosenKeyspace } from "../requests.ts";
+import { fromBase64, keyName, textOf } from "./bytes.ts";
+import { KeyRow } from "./key-row.tsx";
+import { AS_LAST_SEEN, chosenHasLeader } from "./leader.ts";
+import { usePolled } from "./use-polled.ts";
+
+const ENTRIES_AT_FIRST = 100;
+/** The most that a node returns. */
+const ENTRIES_MAX = 1_000;
+/** A folder pauses this many times as long as its measurement took, to keep the node's load low. */
+const PAUSE_FACTOR = 20;
+const MEASURE_MS_MAX = 600_000;
+/** A browser opens only six connections to a node, and other requests need some of them. */
+const MEASUREMENTS = new Semaphore(2);
+
+/** The gateway omits zeros, and sends 64-bit numbers as text. */
+type Size = Partial<
+  Readonly<Record<"keys" | "live_bytes" | "history_bytes" | "mod_revision", string>>
+>;
+
+interface Entry {
+  /** In base64, like all keys and prefixes in this file. */
+  readonly prefix: string;
+  readonly is_key?: boolean;
+  readonly size: Size;
+}
+
+interface Measured {
+  readonly total?: Size;
+  readonly largest?: readonly Entry[];
+  readonly omitted?: string;
+  readonly partial?: boolean;
+  readonly tookMs: number;
+}
+
+interface Place {
+  readonly prefix: string;
+  readonly selected: string;
+}
+
+/** All keys as folders, with their counts and sizes. */
+export function KeyTree({ selected }: { readonly selected: string }) {
+  const folder = useFolder("");
+  const { total = {}, partial } = folder.answer ?? {};
+  return (
+    <>
+      <p class="muted count">
+        <span>
+          {folder.answer && (
+            <>
+              {keyCount(Number(total.keys ?? 0))}
+              {partial && " that you may read"}, {sizeText(total)}
+              {chosenHasLeader() ? "" : AS_LAST_SEEN}
+            </>
+          )}
+        </span>
+        <a href={linkToData({ view: "list" })}>List in order</a>
+      </p>
+      <ul class="tree" aria-label="Keys by folder">
+        <Entries folder={folder} prefix="" selected={selected} />
+      </ul>
+    </>
+  );
+}
+
+function useFolder(prefix: string) {
+  const [limit, setLimit] = useState(ENTRIES_AT_FIRST);
+  const polled = usePolled(
+    (signal) => {
+      const options = { keyspace: chosenKeyspace(), timeoutMs: MEASURE_MS_MAX, signal };
+      return MEASUREMENTS.run(async (): Promise<Measured> => {
+        const since = performance.now();
+        const answer = await call<object>("/v3/holdfast/prefixes", { prefix, limit }, options);
+        return { ...answer, tookMs: performance.now() - since };
+      });
+    },
+    [prefix, limit],
+    ({ tookMs }) => PAUSE_FACTOR * tookMs,
+  );
+  return { ...polled, showMore: limit < ENTRIES_MAX ? () => setLimit(ENTRIES_MAX) : undefined };
+}
+
+function Entries({
+  folder: { answer, failure, showMore },
+  prefix,
+  selected,
+}: Place & { readonly folder: ReturnType<typeof useFolder> }) {
+  const omitted = Number(answer?.omitted ?? 0);
+  const text = textOf(fromBase64(prefix));
+  return (
+    <>
+      {failure !== "" && (
+        <li class="note">
+          <span role="alert">{failure}</span>
+        </li>
+      )}
+      {failure === "" && answer === undefined && <li class="note muted">Measuring…</li>}
+      {answer?.largest?.toSorted(foldersFirst).map((entry) => (
+        <TreeEntry
+          key={`${entry.is_key} ${entry.prefix}`}
+          entry={entry}
+          prefix={prefix}
+          selected={selected}
+        />
+      ))}
+      {omitted > 0 && (
+        <li class="note">
+          <span class="muted">{number(omitted)} more, none of them larger</span>
+          {showMore && (
+            <button type="button" class="quiet" onClick={showMore}>
+              Show more
+            </button>
+          )}
+          {text && <a href={linkToData({ prefix: text })}>List in order</a>}
+        </li>
+      )}
+    </>
+  );
+}
+
+function TreeEntry({ entry, prefix: parent, selected }: Place & { readonly entry: Entry }) {
+  const { prefix, size } = entry;
+  const [isOpen, setOpen] = useState(() => contains(prefix, selected));
+  const bytes = fromBase64(prefix);
+  const name = bytes.subarray(prefix === parent ? 0 : atob(parent).length);
+  const keys = Number(size.keys ?? 0);
+  const cells = (
+    <>
+      <span class="key">{keyName(name)}</span>{" "}
+      {(keys === 0 || !entry.is_key) && <small>{keys === 0 ? "deleted" : keyCount(keys)}</small>}{" "}
+      <small class="size" title={sizeText(size)}>
+        {byteCount(bytesOf(size))}
+      </small>
+    </>
+  );
+  if (entry.is_key) {
+    const href = linkToData({ key: prefix });
+    return (
+      <KeyRow href={href} revision={size.mod_revision} isSelected={prefix === selected}>
+        {cells}
+      </KeyRow>
+    );
+  }
+  return (
+    <li>
+      <button type="button" class="row" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+        {cells}
+      </button>
+      {isOpen && <OpenFolder prefix={prefix} selected={selected} />}
+    </li>
+  );
+}
+
+function OpenFolder({ prefix, selected }: Place) {
+  return (
+    <ul>
+      <Entries folder={useFolder(prefix)} prefix={prefix} selected={selected} />
+    </ul>
+  );
+}
+
+function contains(prefix: string, key: string): boolean {
+  try {
+    return atob(key).startsWith(atob(prefix));
+  } catch {
+    // The key comes from the URL, which may be mistyped.
+    return false;
+  }
+}
+
+/** By name and not by size, so that rows stay in place while their sizes change. */
+function foldersFirst(a: Entry, b: Entry): number {
+  const byKind = Number(a.is_key ?? false) - Number(b.is_key ?? false);
+  return byKind || (atob(a.prefix) < atob(b.prefix) ? -1 : 1);
+}
+
+function bytesOf(size: Size): number {
+  return Number(size.live_bytes ?? 0) + Number(size.history_bytes ?? 0);
+}
+
+function sizeText({ live_bytes: live = "0", history_bytes: history = "0" }: Size): string {
+  return `${byteCount(Number(live))} live, ${byteCount(Number(history))} of history`;
+}
