@@ -10,7 +10,7 @@ function requestsTo(cluster: MemoryCluster, node: string): number {
 test.each([
   ["belongs to another cluster", 2],
   ["has not joined a cluster", 0],
-])("a node that %s gets no request, as the leader or as the last one", async (why, id) => {
+])("a node that %s gets no request, as the leader or as the last one", async (_, id) => {
   const { time, cluster, client } = await connectedWithSession();
   cluster.clusterIds.set(N2, id).set(N3, id);
   cluster.leader = N2;
@@ -27,7 +27,7 @@ test.each([
   const put = track(client.put("k", "v"));
   await time.pass(6000);
 
-  expect(put.error?.message).toContain(why);
+  expect(put.error?.message).toMatchSnapshot();
   expect(requestsTo(cluster, N2) + requestsTo(cluster, N3)).toBe(0);
 });
 

@@ -8,7 +8,7 @@ import type { LogLine } from "./support/recording-logger.ts";
 const NEVER_MS = 3_600_000;
 
 const warningsIn = (lines: readonly LogLine[]) =>
-  lines.filter(({ level }) => level === "warn").map(({ fields }) => fields["event"]);
+  lines.filter(({ level }) => level === "warn").map(({ fields }) => fields["code"]);
 
 /** Returns the log of a member whose peer does not join the cluster. */
 async function dialUninitializedPeer(firstContactMs: number): Promise<readonly LogLine[]> {
@@ -34,7 +34,7 @@ test("a peer that may still be starting causes no warning", async () => {
 test("a peer that stays down causes a warning, although the reason is the same", async () => {
   const lines = await dialUninitializedPeer(300);
 
-  await expect.poll(() => warningsIn(lines)).toContain("connection");
+  await expect.poll(() => warningsIn(lines)).toContain("peer-not-connected");
 });
 
 test("a lost peer causes a warning immediately", async () => {
@@ -46,7 +46,7 @@ test("a lost peer causes a warning immediately", async () => {
 
   await a.kill();
 
-  await expect.poll(() => warningsIn(lines)).toContain("connection");
+  await expect.poll(() => warningsIn(lines)).toContain("peer-not-connected");
 });
 
 test("an admitted node is about to join, but a member or a wiped node is not", async () => {

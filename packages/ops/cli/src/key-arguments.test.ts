@@ -19,5 +19,7 @@ test("only one option may be given", () => {
 });
 
 test("an empty key is rejected, and the message names the option for all keys", () => {
-  expect(() => selectKeys("", {})).toThrow('--prefix "" to select all keys');
+  expect(() => selectKeys("", {})).toThrowErrorMatchingInlineSnapshot(
+    `[UsageError: a key must not be empty; use --prefix "" to select all keys]`,
+  );
 });

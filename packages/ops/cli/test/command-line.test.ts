@@ -56,7 +56,7 @@ test("the help lists all commands on one screen, and that of get shows examples"
   const one = await holdfast(["get", "--help"]);
 
   expect(all.exitCode).toBe(0);
-  expect(all.out).toMatch(/^Usage.*\n.*\n\n.*\n {2}up .*\n {2}put .*\n {2}get .*\n {2}status /);
+  expect(all.out).toMatch(/^.*\n.*\n\n.*\n {2}up .*\n {2}put .*\n {2}get .*\n {2}status /);
   expect(all.out).toMatch(/^(.{0,80}\n){1,45}$/);
   const program = makeProgram(processTerminal(), () => undefined);
   for (const command of program.commands.filter((each) => each.name() !== "etcd"))

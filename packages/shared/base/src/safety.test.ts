@@ -26,9 +26,11 @@ test.each([
 });
 
 test("a standby has a copy, and a learner that catches up has none", () => {
-  expect(lastCopies(shop("follower", "learner", "failed"))).toEqual([
-    "n1 holds the last copy of shop",
-  ]);
+  expect(lastCopies(shop("follower", "learner", "failed"))).toMatchInlineSnapshot(`
+    [
+      "n1 holds the last copy of shop",
+    ]
+  `);
   expect(lastCopies(shop("follower", "failed", "failed", "standby"))).toEqual([]);
 });
 

@@ -107,20 +107,14 @@ test.each([
 });
 
 test.each([
-  { written: "{ mode: hourly }", says: "compaction.mode: expected one of periodic, revision" },
-  { written: "{ mode: revision }", says: "compaction.retention: expected the number of revisions" },
-  {
-    written: "{ mode: revision, retention: 1h }",
-    says: "compaction.retention: expected 0 to disable",
-  },
-  {
-    written: "{ retention: 10ms }",
-    says: "compaction.retention: expected 0 to disable compaction",
-  },
-  { written: "{ retention: soon }", says: 'found "soon"' },
-  { written: "{ keep: 1h }", says: "only the fields mode, retention" },
-])("compaction $written is rejected", ({ written, says }) => {
-  expect(refusal(file({ compaction: written }))).toContain(says);
+  "{ mode: hourly }",
+  "{ mode: revision }",
+  "{ mode: revision, retention: 1h }",
+  "{ retention: 10ms }",
+  "{ retention: soon }",
+  "{ keep: 1h }",
+])("compaction %s is rejected", (written) => {
+  expect(refusal(file({ compaction: written }))).toMatchSnapshot();
 });
 
 test("optional fields have defaults", () => {

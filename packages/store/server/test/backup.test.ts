@@ -164,8 +164,13 @@ test("a file of a newer version and a missing file are rejected with the reason"
   golden[8] = 2;
   golden.writeUInt32BE(crc32c(golden, 0, 508), 508);
 
-  await expect(readSnapshotFile(await fileOf(golden))).rejects.toThrow(
-    "it uses format version 2, but this build reads version 1",
+  const rejection = (path: string) =>
+    readSnapshotFile(path).catch((failure) => String(failure).replaceAll(path, "FILE"));
+
+  expect(await rejection(await fileOf(golden))).toMatchInlineSnapshot(
+    `"SnapshotFileCorruptError: FILE: it uses format version 2, but this build reads version 1: use the newer build that wrote it"`,
   );
-  await expect(readSnapshotFile(join(directory, "none"))).rejects.toThrow("cannot be read");
+  expect(await rejection(join(directory, "none"))).toMatchInlineSnapshot(
+    `"NotASnapshotError: FILE cannot be read: ENOENT: no such file or directory, open 'FILE'"`,
+  );
 });

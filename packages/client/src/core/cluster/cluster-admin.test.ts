@@ -144,12 +144,11 @@ test("if no node replies in time, the error has each node's reason", async () =>
   c.members = () => Promise.resolve([]);
   const { admin, clock } = adminOf(a, b, c);
 
-  await expect(settled(admin.moveLeader(undefined, CALL), clock)).rejects.toMatchObject({
-    code: "TIMEOUT",
-    outcome: "not-applied",
-    message:
-      "no response within 1000 ms: a:1: connection refused; b:1: no leader; c:1: the node has not joined a cluster yet",
-  });
+  const failure = await settled(admin.moveLeader(undefined, CALL), clock).catch((thrown) => thrown);
+  expect(failure).toMatchObject({ code: "TIMEOUT", outcome: "not-applied" });
+  expect(failure).toMatchInlineSnapshot(
+    `[RequestError: no response within 1000 ms: a:1: connection refused; b:1: no leader; c:1: the node has not joined a cluster yet]`,
+  );
 });
 
 test("if the last request has too little time, the error has the previous request's reason", async () => {
@@ -164,11 +163,11 @@ test("if the last request has too little time, the error has the previous reques
   node.members = () => Promise.reject(failed({ outcome: "not-applied", ...reasons[calls++] }));
   const { admin, clock } = adminOf(down, node);
 
-  await expect(settled(admin.members(CALL), clock)).rejects.toMatchObject({
-    code: "TIMEOUT",
-    outcome: "not-applied",
-    message: "no response within 1000 ms: b:1: refused; a:1: no leader",
-  });
+  const failure = await settled(admin.members(CALL), clock).catch((thrown) => thrown);
+  expect(failure).toMatchObject({ code: "TIMEOUT", outcome: "not-applied" });
+  expect(failure).toMatchInlineSnapshot(
+    `[RequestError: no response within 1000 ms: b:1: refused; a:1: no leader]`,
+  );
 });
 
 test("close() closes all connections", () => {

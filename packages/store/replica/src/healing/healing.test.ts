@@ -274,7 +274,9 @@ describe("a standby is chosen", () => {
     lose(4);
     restore(4);
     await time.advance(STABLE_MS - 1_000);
-    expect(healing.explain()?.[1]).toBe("standby n4 is not ready: healthy for 8 s of 10 s");
+    expect(healing.explain()?.[1]).toMatchInlineSnapshot(
+      `"standby n4 is not ready: healthy for 8 s of 10 s"`,
+    );
     expect(proposed).toEqual([]);
 
     await time.advance(2_000);
@@ -334,8 +336,8 @@ describe("a preferred zone of the leader", () => {
     healing.leaderChanged(1 as MemberId);
     await time.advance(RETURN_MS - 1_000);
     expect(successors).toEqual([]);
-    expect(healing.explain()?.at(-1)).toBe(
-      "the leader is not in zone b: the zone lost leadership 299 s ago, and the backoff is 300 s",
+    expect(healing.explain()?.at(-1)).toMatchInlineSnapshot(
+      `"the leader is not in zone b: the zone lost leadership 299 s ago, and the backoff is 300 s"`,
     );
     await time.advance(2_000);
     expect(successors).toEqual([2]);

@@ -220,7 +220,9 @@ describe.each(["holder", "forwarder"] as const)("through the %s", (role) => {
 test("the shared connection passes a long login of the JSON gateway to its handler", async () => {
   const request = { name: "a", password: MIB.slice(0, 20_000) };
   const response = await post(forwarder, "/v3/auth/authenticate", request, choose("shop"));
-  expect(await response.text()).toContain("password");
+  expect(await response.text()).toMatchInlineSnapshot(
+    `"{"code":3,"message":"holdfast: a password must not exceed 1024 bytes","details":[]}"`,
+  );
 });
 
 test("a user who is not bound learns that default has authentication off", async () => {

@@ -139,11 +139,11 @@ describe("an invalid message is rejected", () => {
 
     stream.send({ request: { commands: commands(2, put("a", "1"), put("", "1")) } });
 
-    expect((await stream.next()).failure).toMatchObject({
-      first_sequence: "2",
-      code: "INVALID_REQUEST",
-      message: "operation 1: etcdserver: key is not provided",
-    });
+    const { failure } = await stream.next();
+    expect(failure).toMatchObject({ first_sequence: "2", code: "INVALID_REQUEST" });
+    expect(failure?.message).toMatchInlineSnapshot(
+      `"operation 1: etcdserver: key is not provided"`,
+    );
     expect(replica.status().revision).toBe(1);
   });
 

@@ -111,7 +111,9 @@ test("an error names the position", () => {
   const bytes = encodeBatch({ ...emptyBatch(), operations: [put("a"), put("b")] });
   bytes[bytes.length - 6] = 0x7f;
 
-  expect(complaintOf(bytes)?.message).toBe("operation 1: kind: a batch has no operation 127");
+  expect(complaintOf(bytes)?.message).toMatchInlineSnapshot(
+    `"operation 1: kind: a batch has no operation 127"`,
+  );
 });
 
 test("a transaction may nest as deep as its operations allow", () => {
