@@ -1,4 +1,5 @@
 import { CorruptStoreError, HoldfastError, messageOf } from "@holdfast/base";
+import { systemCodeOf } from "./level/level-texts.ts";
 
 /** Another process has opened this store. */
 export class DirectoryLockedError extends HoldfastError {
@@ -13,7 +14,10 @@ export class DirectoryLockedError extends HoldfastError {
   }
 }
 
-/** LevelDB's files or the value files are corrupted. The member must be rebuilt from the others. */
+/**
+ * LevelDB's files or the value files are corrupted. The member must be rebuilt from the others. The
+ * cause is a `CorruptFileError` with the place, unless LevelDB itself has found the corruption.
+ */
 export class StateCorruptError extends CorruptStoreError {
   readonly code = "STATE_DAMAGED";
   readonly outcome = "not-applied";
@@ -35,11 +39,14 @@ function innermostMessage(failure: unknown): string {
 export class DiskFullError extends HoldfastError {
   readonly code = "DISK_FULL";
   readonly outcome = "unknown";
+  readonly limit: SpaceLimit;
 
   /** `next` says what to do once there is disk space. */
   constructor(what: string, options: { readonly cause: unknown; readonly next?: string }) {
-    const words = EXPLANATIONS[spaceLimitOf(options.cause) ?? "disk"](what);
+    const limit = spaceLimitOf(options.cause) ?? "disk";
+    const words = EXPLANATIONS[limit](what);
     super(options.next === undefined ? words : `${words}, ${options.next}`, options);
+    this.limit = limit;
   }
 }
 
@@ -90,24 +97,17 @@ export class StateFailedError extends HoldfastError {
 /** What limits the space: the disk, a quota, or the maximum size of a file. */
 export type SpaceLimit = "disk" | "quota" | "file-size";
 
-/** The system's error code, and the text by which LevelDB reports it. */
-const SPACE_ERRORS: readonly {
-  readonly limit: SpaceLimit;
-  readonly code: string;
-  readonly text: RegExp;
-}[] = [
-  { limit: "disk", code: "ENOSPC", text: /no space left|ENOSPC/i },
-  { limit: "quota", code: "EDQUOT", text: /quota exceeded|EDQUOT/i },
-  { limit: "file-size", code: "EFBIG", text: /file too large|EFBIG/i },
-];
+const LIMIT_BY_CODE: Readonly<Record<string, SpaceLimit>> = {
+  ENOSPC: "disk",
+  EDQUOT: "quota",
+  EFBIG: "file-size",
+};
 
 /** The limit that caused a failure; `undefined` if it had another cause. */
 export function spaceLimitOf(failure: unknown): SpaceLimit | undefined {
   for (let cause = failure; cause instanceof Error; cause = cause.cause) {
-    const code: unknown = "code" in cause ? cause.code : undefined;
-    const message = messageOf(cause);
-    const found = SPACE_ERRORS.find((sign) => sign.code === code || sign.text.test(message));
-    if (found !== undefined) return found.limit;
+    const limit = cause instanceof DiskFullError ? cause.limit : LIMIT_BY_CODE[systemCodeOf(cause)];
+    if (limit !== undefined) return limit;
   }
   return undefined;
 }

@@ -11,7 +11,13 @@ import {
 } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type ClusterId, corruptionIn, SeededRandom, silentLogger } from "@holdfast/base";
+import {
+  type ClusterId,
+  corruptionIn,
+  messageOf,
+  SeededRandom,
+  silentLogger,
+} from "@holdfast/base";
 import { expect, onTestFinished, test } from "vitest";
 import { DataDirectory } from "../src/directory/data-directory.ts";
 import { replaceCorruptStore } from "../src/directory/replace-corrupt-store.ts";
@@ -84,10 +90,11 @@ test("a directory that cannot be created is rejected with its path and the reaso
   for (const place of places) {
     const failure = await refusal({ ...names, path: place });
     expect(failure).toMatchObject({ code: "FILES_UNUSABLE" });
-    expect(String(failure)).toMatch(
-      / cannot be used: .*\. Set the node's data directory to a path/,
-    );
   }
+  const failure = await refusal({ ...names, path: join(root, "file", "n1") });
+  expect(messageOf(failure).replace(/^.*?file\S*/, "PATH")).toMatchInlineSnapshot(
+    `"PATH cannot be used: expected a directory, found a file. Set the node's data directory to a path where this user can create directories"`,
+  );
 });
 
 async function liveStore(place: NodePlace): Promise<string> {

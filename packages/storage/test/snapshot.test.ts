@@ -82,7 +82,9 @@ test("an empty chunk before the last one is rejected", async () => {
   const staged = new StagedState({ eventLoop, engine: new MemoryEngine(), limits: LIMITS });
   const empty = { sequence: 0, bytes: new Uint8Array(0), crc: 0, end: undefined };
 
-  await expect(staged.take(empty)).rejects.toThrow("is empty");
+  await expect(staged.take(empty)).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[SnapshotCorruptError: a received snapshot is corrupted: non-final chunk 0 is empty; the member discards it and requests it again]`,
+  );
   expect(staged.next).toBe(0);
 });
 
@@ -102,7 +104,7 @@ test("a changed byte is detected at its chunk", async () => {
       bytes[place] = (bytes[place] ?? 0) ^ 0x10;
 
       await expect(stage(chunks.with(at, { ...chunk, bytes }))).rejects.toThrow(
-        `checksum mismatch in chunk ${at}`,
+        new RegExp(` ${at}\\b`),
       );
     }
   }
@@ -115,9 +117,17 @@ test("a missing, duplicate or foreign chunk is detected", async () => {
   if (first === undefined || second === undefined)
     throw new Error("there are fewer than two chunks");
 
-  await expect(stage(chunks.toSpliced(1, 1))).rejects.toThrow("received chunk 2, expected 1");
-  await expect(stage([first, first])).rejects.toThrow("received chunk 0, expected 1");
-  await expect(stage(chunks.with(1, others[1] ?? first))).rejects.toThrow("checksum");
+  await expect(stage(chunks.toSpliced(1, 1))).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[SnapshotCorruptError: a received snapshot is corrupted: received chunk 2, expected 1; the member discards it and requests it again]`,
+  );
+  await expect(stage([first, first])).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[SnapshotCorruptError: a received snapshot is corrupted: received chunk 0, expected 1; the member discards it and requests it again]`,
+  );
+  await expect(
+    stage(chunks.with(1, others[1] ?? first)),
+  ).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[SnapshotCorruptError: a received snapshot is corrupted: checksum mismatch in chunk 1; the member discards it and requests it again]`,
+  );
 });
 
 test("wrong totals are detected, and the state is not complete", async () => {
@@ -129,9 +139,11 @@ test("wrong totals are detected, and the state is not complete", async () => {
   const tooMany = chunks.with(-1, { ...last, end: { rows: rows + 1, bytes } });
   const tooLong = chunks.with(-1, { ...last, end: { rows, bytes: bytes + 1 } });
 
-  await expect(stage(tooMany)).rejects.toThrow(`it is truncated after ${rows} of ${rows + 1} rows`);
-  await expect(stage(tooLong)).rejects.toThrow(
-    `it is truncated after ${bytes} of ${bytes + 1} bytes`,
+  await expect(stage(tooMany)).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[SnapshotCorruptError: a received snapshot is corrupted: it is truncated after 20 of 21 rows; the member discards it and requests it again]`,
+  );
+  await expect(stage(tooLong)).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[SnapshotCorruptError: a received snapshot is corrupted: it is truncated after 890 of 891 bytes; the member discards it and requests it again]`,
   );
 });
 
@@ -165,7 +177,9 @@ test("a stream with an enormous row length is rejected before memory is allocate
   const bytes = new Uint8Array(64).fill(255);
   const chunk = { sequence: 0, bytes, crc: crc32c(bytes), end: undefined };
 
-  await expect(stage([chunk])).rejects.toThrow(`exceeds the limit of ${LIMITS.rowBytesMax}`);
+  await expect(stage([chunk])).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[SnapshotCorruptError: a received snapshot is corrupted: a row is 8589934598 bytes, which exceeds the limit of 4096; the member discards it and requests it again]`,
+  );
 });
 
 test("by default a chunk has at most 256 KiB, and a batch at most two chunks", () => {

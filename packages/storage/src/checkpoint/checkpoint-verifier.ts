@@ -1,4 +1,5 @@
 import type { CheckpointFile, EngineSnapshot } from "../engine.ts";
+import { CorruptFileError } from "../files/corrupt-file-error.ts";
 import { toStorageError } from "../level/level-errors.ts";
 import { forEachBatchRow, intactRecords } from "../level/level-logs.ts";
 import { checkTableFile, type TableThrottle } from "../level/level-table.ts";
@@ -93,7 +94,10 @@ export class CheckpointVerifier {
         stepBytes = Math.max(STEP_BYTES, recordBytes);
         if (isCut && isPlausible) break;
         if (!ValueRecord.isIntact(step.subarray(at, at + recordBytes)))
-          throw new Error(`corruption: ${file.name} is corrupted at offset ${offset + at}`);
+          throw new CorruptFileError("checksum", "record checksum mismatch", {
+            file: file.name,
+            offset: offset + at,
+          });
         fingerprints.push(fingerprint(offset + at, uint32At(step, at)));
         at += recordBytes;
       } while (at + RECORD_HEADER_BYTES <= step.length);

@@ -84,11 +84,10 @@ test("the attempts are limited, and the error has the path, the free space and w
     clock.advance(RETRY_MS);
   }
 
-  expect(await writing).toMatchObject({
-    code: "DISK_FULL",
-    message:
-      "no space left on device to write state.1 (3 bytes free, 5 attempts): free disk space, then restart the node",
-  });
+  expect(await writing).toMatchObject({ code: "DISK_FULL" });
+  expect(await writing).toMatchInlineSnapshot(
+    `[DiskFullError: no space left on device to write state.1 (3 bytes free, 5 attempts): free disk space, then restart the node]`,
+  );
 });
 
 test("a waiting batch fails when the member stops", async () => {

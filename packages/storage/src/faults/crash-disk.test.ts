@@ -3,7 +3,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { ENGINE_PROPERTIES } from "../../test/conformance/engine-properties.ts";
 import { FILES_PROPERTIES } from "../../test/conformance/files-properties.ts";
 import type { StoreFile } from "../files.ts";
-import { type Crash, CrashDisk, type CrashDiskOptions } from "./crash-disk.ts";
+import { type Crash, CrashDisk, type CrashDiskOptions, CrashedError } from "./crash-disk.ts";
 import type { FalseSync } from "./disk-access.ts";
 
 const DURABLE = { create: true, durableWrites: true };
@@ -119,9 +119,9 @@ test("a crashed process can neither write nor read", async () => {
   disk.crash("kill");
   disk.boot();
 
-  await expect(file.writeAt(0, Uint8Array.of(1))).rejects.toThrow("the process has crashed");
-  await expect(file.readAt(0, 1)).rejects.toThrow("the process has crashed");
-  await expect(openEngine("state.1")).rejects.toThrow("the process has crashed");
+  await expect(file.writeAt(0, Uint8Array.of(1))).rejects.toThrow(CrashedError);
+  await expect(file.readAt(0, 1)).rejects.toThrow(CrashedError);
+  await expect(openEngine("state.1")).rejects.toThrow(CrashedError);
 });
 
 test("a crash occurs during the selected change", async () => {
@@ -131,7 +131,7 @@ test("a crash occurs during the selected change", async () => {
   disk.crashAt(1, "kill");
 
   await file.writeAt(0, Uint8Array.of(1));
-  await expect(file.writeAt(1, Uint8Array.of(2))).rejects.toThrow("the process has crashed");
+  await expect(file.writeAt(1, Uint8Array.of(2))).rejects.toThrow(CrashedError);
 
   expect(disk.isUp).toBe(false);
   const after = await disk.boot().files.open("file", DURABLE);
@@ -147,7 +147,9 @@ test("a failed change may have taken effect, and the next one succeeds", async (
     await files.syncDirectory("");
     await file.writeAt(0, new Uint8Array(1_024).fill(1));
     disk.failAt(0);
-    await expect(file.writeAt(0, new Uint8Array(512).fill(2))).rejects.toThrow("input/output");
+    await expect(file.writeAt(0, new Uint8Array(512).fill(2))).rejects.toMatchObject({
+      code: "EIO",
+    });
     await file.writeAt(512, new Uint8Array(512).fill(2));
     disk.crash("power cut");
     left.add(await sectors(await disk.boot().files.open("file", DURABLE)));

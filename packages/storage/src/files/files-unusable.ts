@@ -1,5 +1,6 @@
 import { codeOf, HoldfastError, messageOf } from "@holdfast/base";
 import { PLATFORM } from "@holdfast/base/node";
+import { systemCodeOf } from "../level/level-texts.ts";
 
 /** Explanations by the system's error code. */
 const EXPLANATIONS: Readonly<Record<string, string>> = {
@@ -15,13 +16,6 @@ const EXPLANATIONS: Readonly<Record<string, string>> = {
   EPERM: `permission denied: ${PLATFORM.permissionRemedy}`,
   EROFS: "its file system is read-only",
 };
-
-/** LevelDB reports only the text of an error code. */
-const LEVEL_TEXTS: readonly (readonly [code: string, text: RegExp])[] = [
-  ["ENFILE", /too many open files in system$/i],
-  ["EMFILE", /(too many open files|no file descriptors available)$/i],
-  ["ENOMEM", /cannot allocate memory$/i],
-];
 
 /** None of these errors proves corruption, or that another copy exists. */
 const KEEP_DATA = "Keep the data directory, fix the cause, and restart";
@@ -56,8 +50,6 @@ export function explainLevelFailure(failure: unknown, directory: string): FilesU
   let innermost = failure;
   while (innermost instanceof Error && innermost.cause instanceof Error)
     innermost = innermost.cause;
-  const message = messageOf(innermost);
-  const code = LEVEL_TEXTS.find(([, text]) => text.test(message))?.[0] ?? codeOf(innermost);
-  const why = EXPLANATIONS[code] ?? message;
+  const why = EXPLANATIONS[systemCodeOf(innermost)] ?? messageOf(innermost);
   return new FilesUnusableError(directory, why, { cause: failure });
 }

@@ -5,6 +5,7 @@ import { codeOf } from "@holdfast/base";
 import { PLATFORM } from "@holdfast/base/node";
 import type { Files, OpenOptions, StoreFile } from "../files.ts";
 import { DiskFullError, StateCorruptError, spaceLimitOf } from "../storage-errors.ts";
+import { CorruptFileError } from "./corrupt-file-error.ts";
 import type { DescriptorCache } from "./descriptor-cache.ts";
 import { explainIfUnusable } from "./files-unusable.ts";
 
@@ -90,7 +91,7 @@ function reopen(path: string, flags: number): number {
     return fs.openSync(path, flags & ~fs.constants.O_CREAT);
   } catch (error) {
     if (codeOf(error) !== "ENOENT") throw explainIfUnusable(error, path);
-    throw new StateCorruptError(dirname(path), { cause: `${basename(path)} is missing` });
+    throw new StateCorruptError(dirname(path), { cause: CorruptFileError.missing(basename(path)) });
   }
 }
 

@@ -1,3 +1,5 @@
+import { CorruptFileError } from "../files/corrupt-file-error.ts";
+
 /** LevelDB appends a sequence number and a type to each key. */
 export const KEY_TRAILER_BYTES = 8;
 /** The type of a row with a value. The other type is a deletion. */
@@ -33,7 +35,8 @@ export class LevelBytes {
 
   byte(): number {
     const byte = this.#bytes[this.#at];
-    if (byte === undefined) throw new Error("corruption: truncated field in a LevelDB file");
+    if (byte === undefined)
+      throw new CorruptFileError("truncated", "truncated field in a LevelDB file");
     this.#at++;
     return byte;
   }
@@ -56,7 +59,7 @@ export class LevelBytes {
   skip(length: number): number {
     const start = this.#at;
     if (start + length > this.#bytes.length) {
-      throw new Error("corruption: truncated field in a LevelDB file");
+      throw new CorruptFileError("truncated", "truncated field in a LevelDB file");
     }
     this.#at = start + length;
     return start;
@@ -83,6 +86,6 @@ export class LevelBytes {
       if (byte > 0) return value;
       break;
     }
-    throw new Error("corruption: a LevelDB file contains an invalid number");
+    throw new CorruptFileError("malformed", "a LevelDB file contains an invalid number");
   }
 }

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { codeOf } from "@holdfast/base";
 import type { Checkpoint, CheckpointFile } from "../engine.ts";
+import { CorruptFileError } from "../files/corrupt-file-error.ts";
 import { toStorageError } from "./level-errors.ts";
 import { fileName } from "./level-files.ts";
 import type { LevelDeps, LevelSnapshot } from "./level-snapshot.ts";
@@ -122,7 +123,11 @@ export class LevelCheckpoint {
     const bytes = Buffer.allocUnsafeSlow(length);
     for (let filled = 0; filled < length; ) {
       const { bytesRead } = await file.read(bytes, filled, length - filled, offset + filled);
-      if (bytesRead === 0) throw new Error(`corruption: ${name} ends at offset ${offset + filled}`);
+      if (bytesRead === 0)
+        throw new CorruptFileError("truncated", "the file ends there", {
+          file: name,
+          offset: offset + filled,
+        });
       filled += bytesRead;
     }
     return bytes;
@@ -147,7 +152,7 @@ export class LevelCheckpoint {
   }
 
   #missing(name: string): Error {
-    return new Error(`corruption: ${join(this.#deps.directory, name)} is missing`);
+    return CorruptFileError.missing(join(this.#deps.directory, name));
   }
 
   async #closeFile(name: string): Promise<void> {

@@ -1,3 +1,4 @@
+import { CorruptFileError } from "../files/corrupt-file-error.ts";
 import { explainLevelFailure } from "../files/files-unusable.ts";
 import {
   DirectoryLockedError,
@@ -5,22 +6,20 @@ import {
   StateCorruptError,
   spaceLimitOf,
 } from "../storage-errors.ts";
+import { levelCodeOf } from "./level-texts.ts";
 
-/** Converts a LevelDB error. Some errors have a code, others only a message. */
+/** Converts an error of LevelDB, or of our readers of its files. */
 export function toStorageError(failure: unknown, directory: string): unknown {
   const causes = causesOf(failure);
-  const has = (test: (cause: CodedError) => boolean): boolean => causes.some(test);
-  if (has(({ code }) => code === "LEVEL_LOCKED")) {
+  const codes = causes.map(levelCodeOf);
+  if (codes.includes("LEVEL_LOCKED"))
     return new DirectoryLockedError(directory, { cause: failure });
-  }
   if (spaceLimitOf(failure) !== undefined) return new DiskFullError(directory, { cause: failure });
-  if (has(({ code, message }) => code === "LEVEL_CORRUPTION" || /^corruption/i.test(message))) {
+  if (codes.includes("LEVEL_CORRUPTION") || causes.some((one) => one instanceof CorruptFileError)) {
     return new StateCorruptError(directory, { cause: failure });
   }
   // LevelDB also reports an I/O error for a position after the end of a table.
-  if (has(({ code, message }) => code === "LEVEL_IO_ERROR" || /^io error/i.test(message))) {
-    return explainLevelFailure(failure, directory);
-  }
+  if (codes.includes("LEVEL_IO_ERROR")) return explainLevelFailure(failure, directory);
   return failure;
 }
 
@@ -30,10 +29,8 @@ export function toOpeningError(failure: unknown, directory: string): unknown {
   return known === failure ? explainLevelFailure(failure, directory) : known;
 }
 
-type CodedError = Error & { readonly code?: unknown };
-
-function causesOf(failure: unknown): readonly CodedError[] {
-  const causes: CodedError[] = [];
+function causesOf(failure: unknown): readonly Error[] {
+  const causes: Error[] = [];
   for (let cause = failure; cause instanceof Error; cause = cause.cause) causes.push(cause);
   return causes;
 }

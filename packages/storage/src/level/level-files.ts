@@ -1,6 +1,7 @@
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { codeOf } from "@holdfast/base";
+import { CorruptFileError } from "../files/corrupt-file-error.ts";
 import { checkLevelLogs } from "./level-logs.ts";
 import { LevelManifest } from "./level-manifest.ts";
 import { checkLevelTable, type TableThrottle } from "./level-table.ts";
@@ -10,7 +11,7 @@ import { checkLevelTable, type TableThrottle } from "./level-table.ts";
  * directory: LevelDB skips corrupted rows without an error, and treats a directory without
  * `CURRENT` as a new one.
  *
- * @throws {Error} with a message that begins with "corruption" and names the file, or the system's
+ * @throws {CorruptFileError} or the system's
  * error.
  */
 export async function checkLevelFiles(directory: string): Promise<void> {
@@ -19,12 +20,14 @@ export async function checkLevelFiles(directory: string): Promise<void> {
   if (manifest === undefined) {
     const rows = [...names].find((name) => /\.(ldb|sst)$|^0*[1-9]\d*\.log$/.test(name));
     if (rows === undefined) return;
-    throw new Error(`corruption: ${directory} contains ${rows} but no CURRENT`);
+    throw new CorruptFileError("missing", `the file is missing, although ${rows} exists`, {
+      file: join(directory, "CURRENT"),
+    });
   }
   // This detects a truncated manifest: LevelDB removes a log only after the manifest names a later
   // one.
   if (manifest.log > 0 && !names.has(fileName(manifest.log, "log"))) {
-    throw new Error(`corruption: ${join(directory, fileName(manifest.log, "log"))} is missing`);
+    throw CorruptFileError.missing(join(directory, fileName(manifest.log, "log")));
   }
   await checkLevelLogs(directory);
   for (const number of manifest.tables.keys())
@@ -69,7 +72,7 @@ function tableName(names: ReadonlySet<string>, number: number): string | undefin
 }
 
 function missingTable(directory: string, number: number): Error {
-  return new Error(`corruption: ${join(directory, fileName(number, "ldb"))} is missing`);
+  return CorruptFileError.missing(join(directory, fileName(number, "ldb")));
 }
 
 async function checkTable(

@@ -2,6 +2,7 @@ import { open, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { crc32c } from "@holdfast/base";
 import type { CheckpointFile } from "../engine.ts";
+import { CorruptFileError } from "../files/corrupt-file-error.ts";
 import { LevelBytes, PUT, type RowVisitor } from "./level-bytes.ts";
 
 // LevelDB's log format consists of blocks of records. No record crosses the end of a block.
@@ -44,8 +45,10 @@ async function checkLog(path: string): Promise<void> {
       for (const { at, isGood, type } of recordsOf(step.subarray(0, bytesRead))) {
         if (!isGood) damagedAt ??= offset + at;
         else if (damagedAt !== undefined && BEGINS_BATCH.has(type)) {
-          throw new Error(
-            `corruption: in ${path} a batch is corrupted at offset ${damagedAt}, and an intact one follows at ${offset + at}`,
+          throw new CorruptFileError(
+            "checksum",
+            `an intact batch follows at offset ${offset + at}`,
+            { file: path, offset: damagedAt },
           );
         }
       }
@@ -59,14 +62,14 @@ async function checkLog(path: string): Promise<void> {
  * Reads the batches of a log, or the edits of a manifest. Unlike after a crash, even the last one
  * must be complete.
  *
- * @throws {Error} with a message that begins with "corruption".
+ * @throws {CorruptFileError}
  */
 export async function* intactRecords(
   file: CheckpointFile,
   pace: (bytes: number) => Promise<void>,
 ): AsyncGenerator<Uint8Array> {
   const corruption = (offset: number): Error =>
-    new Error(`corruption: ${file.name} is corrupted at offset ${offset}`);
+    new CorruptFileError("checksum", "invalid log record", { file: file.name, offset });
   let parts: Uint8Array[] = [];
   let last = 0;
   for (let offset = 0; offset < file.bytes; offset += STEP_BYTES) {

@@ -1,6 +1,7 @@
 import { open, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { codeOf } from "@holdfast/base";
+import { CorruptFileError } from "../files/corrupt-file-error.ts";
 import { BLOCK_BYTES, ENDS_RECORD, HEADER_BYTES, recordsOf } from "./level-logs.ts";
 import { type ManifestTable, VersionEdit } from "./version-edit.ts";
 
@@ -32,18 +33,22 @@ export class LevelManifest {
   /**
    * Returns `undefined` if the directory contains no database yet.
    *
-   * @throws {Error} with a message that begins with "corruption", or the system's error.
+   * @throws {CorruptFileError} or the system's error.
    */
   static async read(directory: string): Promise<LevelManifest | undefined> {
     const current = await textIfThere(join(directory, "CURRENT"));
     if (current === undefined) return undefined;
     const name = CURRENT.exec(current)?.[1];
     if (name === undefined)
-      throw new Error(`corruption: ${directory}/CURRENT does not reference a manifest`);
+      throw new CorruptFileError("malformed", "it does not reference a manifest", {
+        file: join(directory, "CURRENT"),
+      });
     const manifest = new LevelManifest(directory, name);
     await manifest.update().catch((failure: unknown) => {
       if (codeOf(failure) !== "ENOENT") throw failure;
-      throw new Error(`corruption: ${directory}/CURRENT references ${name}, which does not exist`);
+      throw new CorruptFileError("missing", "CURRENT references this file, but it is missing", {
+        file: join(directory, name),
+      });
     });
     return manifest;
   }

@@ -1,5 +1,6 @@
 import { open } from "node:fs/promises";
 import type { CheckpointFile } from "../engine.ts";
+import { CorruptFileError } from "../files/corrupt-file-error.ts";
 import { KEY_TRAILER_BYTES, LevelBytes, PUT, type RowVisitor } from "./level-bytes.ts";
 import { levelChecksum } from "./level-logs.ts";
 import { snappyUncompress } from "./snappy.ts";
@@ -30,7 +31,7 @@ export type TableThrottle = (bytes: number) => Promise<void>;
  * Verifies all bytes of a table against LevelDB's checksums. LevelDB's reads skip this check: a
  * flipped bit can hide a key or change a value, and one in the filter also hides keys.
  *
- * @throws {Error} with a message that begins with "corruption", or the system's error.
+ * @throws {CorruptFileError} or the system's error.
  */
 export async function checkLevelTable(path: string, pace: TableThrottle): Promise<void> {
   const file = await open(path, "r");
@@ -39,7 +40,11 @@ export async function checkLevelTable(path: string, pace: TableThrottle): Promis
       const bytes = Buffer.allocUnsafe(length);
       for (let filled = 0; filled < length; ) {
         const { bytesRead } = await file.read(bytes, filled, length - filled, offset + filled);
-        if (bytesRead === 0) throw damage(path, offset, "the table has a truncated block");
+        if (bytesRead === 0)
+          throw new CorruptFileError("truncated", "the table has a truncated block", {
+            file: path,
+            offset,
+          });
         filled += bytesRead;
       }
       return bytes;
@@ -123,7 +128,7 @@ class TableCheck {
   }
 
   #corruption(offset: number, found: string): Error {
-    return damage(this.#path, offset, found);
+    return new CorruptFileError("malformed", found, { file: this.#path, offset });
   }
 }
 
@@ -133,17 +138,18 @@ export function readFooter(
   bytes: Uint8Array,
   at: number,
 ): { readonly metaIndex: BlockHandle; readonly index: BlockHandle } {
+  const invalid = (found: string) =>
+    new CorruptFileError("malformed", found, { file: path, offset: at });
   const magicAt = FOOTER_BYTES - MAGIC.length;
   if (!MAGIC.every((byte, place) => byte === bytes[magicAt + place])) {
-    throw damage(path, at, "the footer is invalid");
+    throw invalid("the footer is invalid");
   }
   const fields = new LevelBytes(bytes.subarray(0, magicAt));
   const places = { metaIndex: placeIn(fields), index: placeIn(fields) };
-  while (!fields.isAtEnd)
-    if (fields.byte() !== 0) throw damage(path, at, "the footer is corrupted");
+  while (!fields.isAtEnd) if (fields.byte() !== 0) throw invalid("the footer is corrupted");
   // The last blocks are adjacent, so no byte remains unverified.
   if (places.index.offset !== endOf(places.metaIndex) || endOf(places.index) !== at) {
-    throw damage(path, at, "the footer does not match the blocks of the table");
+    throw invalid("the footer does not match the blocks of the table");
   }
   return places;
 }
@@ -158,7 +164,7 @@ export function checkBlock(
   const typeAt = offset - from + size;
   const stored = new LevelBytes(bytes, typeAt + 1).fixed(TRAILER_BYTES - 1);
   if (stored !== levelChecksum(bytes, offset - from, typeAt + 1)) {
-    throw damage(path, offset, "block checksum mismatch");
+    throw new CorruptFileError("checksum", "block checksum mismatch", { file: path, offset });
   }
 }
 
@@ -177,7 +183,7 @@ function forEachBlockRow(block: Uint8Array, visit: RowVisitor): void {
     const ownBytes = entries.varint();
     const valueBytes = entries.varint();
     if (shared > length || shared + ownBytes < KEY_TRAILER_BYTES)
-      throw new Error("corruption: a table has an invalid key");
+      throw new CorruptFileError("malformed", "a table has an invalid key");
     length = shared;
     for (let at = entries.skip(ownBytes); at < entries.at; ) key[length++] = block[at++] as number;
     const stored = entries.take(valueBytes);
@@ -190,10 +196,6 @@ function forEachBlockRow(block: Uint8Array, visit: RowVisitor): void {
 export function entriesEnd(block: Uint8Array): number {
   const restarts = new LevelBytes(block, block.length - RESTART_BYTES).fixed(RESTART_BYTES);
   return block.length - RESTART_BYTES * (restarts + 1);
-}
-
-function damage(path: string, offset: number, found: string): Error {
-  return new Error(`corruption: ${path} is corrupted at offset ${offset}: ${found}`);
 }
 
 function endOf(block: BlockHandle | undefined): number {

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { CorruptFileError } from "../files/corrupt-file-error.ts";
 import { snappyUncompress } from "./snappy.ts";
 
 const literal = (text: string): number[] => [(text.length - 1) << 2, ...Buffer.from(text)];
@@ -36,5 +37,5 @@ test.each([
   ["copies with the offset 0", 6, [...literal("ab"), 1, 0]],
   ["has an offset above 2^31", 6, [...literal("ab"), 15, 255, 255, 255, 255]],
 ])("rejects a block that %s", (_, length, elements) => {
-  expect(() => decompressed(length, elements)).toThrow(/^corruption: /);
+  expect(() => decompressed(length, elements)).toThrow(CorruptFileError);
 });

@@ -1,5 +1,6 @@
 import { HoldfastError, messageOf } from "@holdfast/base";
 import { snappyUncompressor } from "hysnappy";
+import { CorruptFileError } from "../files/corrupt-file-error.ts";
 import { LevelBytes } from "./level-bytes.ts";
 
 type Uncompress = ReturnType<typeof snappyUncompressor>;
@@ -45,14 +46,15 @@ export function loadSnappy(): Uncompress {
 export function snappyUncompressedLength(input: Uint8Array): number {
   const length = new LevelBytes(input).varint();
   // An upper bound: no byte of input gives more than 64 bytes.
-  if (length > input.length * 64) throw new Error("corruption: a compressed block is too long");
+  if (length > input.length * 64)
+    throw new CorruptFileError("malformed", "a compressed block is too long");
   return length;
 }
 
 /**
  * Decompresses one block in Snappy's raw format.
  *
- * @throws {Error} whose message begins with "corruption" if the input is not a complete valid
+ * @throws {CorruptFileError} if the input is not a complete valid
  * block.
  */
 export function snappyUncompress(input: Uint8Array): Uint8Array {
@@ -63,6 +65,6 @@ export function snappyUncompress(input: Uint8Array): Uint8Array {
   } catch (cause) {
     // A lack of memory must not make the node discard its store.
     if (cause instanceof RangeError) throw cause;
-    throw new Error("corruption: a compressed block is malformed", { cause });
+    throw new CorruptFileError("malformed", "a compressed block is malformed", { cause });
   }
 }

@@ -1,4 +1,5 @@
 import { crc32 } from "node:zlib";
+import { CorruptFileError } from "../files/corrupt-file-error.ts";
 import { uint32At } from "../values/value-pointer.ts";
 import { KEPT_VIEW_BYTES_MAX, type ScratchBuffer } from "./scratch-buffer.ts";
 
@@ -23,13 +24,13 @@ export function toStored(key: Uint8Array, value: Uint8Array, scratch: ScratchBuf
   return stored;
 }
 
-/** @throws {Error} with a message that begins with "corruption" if the row is corrupted. */
+/** @throws {CorruptFileError} if the row is corrupted. */
 export function fromStored(key: Buffer, stored: Buffer): Buffer {
   const end = stored.length - CHECKSUM_BYTES;
-  if (end < 0) throw new Error("corruption: a row is shorter than its checksum");
+  if (end < 0) throw new CorruptFileError("truncated", "a row is shorter than its checksum");
   const value = stored.subarray(0, end);
   if (checksumOf(key, value) !== stored.readUInt32BE(end)) {
-    throw new Error("corruption: row checksum mismatch");
+    throw new CorruptFileError("checksum", "row checksum mismatch");
   }
   return value;
 }
@@ -41,7 +42,7 @@ export function checkStored(key: Uint8Array, stored: Uint8Array, scratch: Scratc
     end < 0 ||
     uint32At(toStored(key, stored.subarray(0, end), scratch), end) !== uint32At(stored, end)
   )
-    throw new Error("corruption: row checksum mismatch");
+    throw new CorruptFileError("checksum", "row checksum mismatch");
 }
 
 /** The non-empty key comes last: `crc32` ignores its second argument for some empty buffers. */

@@ -22,7 +22,9 @@ test("keeps a limited number of files open, for a limited time", async ({ skip }
   };
   expect(paths.every(isReadable)).toBe(true);
 
-  expect(() => files.read(paths[0] ?? "", 1, new Uint8Array(2))).toThrow(/^corruption: /);
+  expect(() => files.read(paths[0] ?? "", 1, new Uint8Array(2))).toThrow(
+    expect.objectContaining({ kind: "truncated", file: paths[0], offset: 1 }),
+  );
 
   await rm(directory, { recursive: true });
 

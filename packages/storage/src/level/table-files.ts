@@ -1,6 +1,7 @@
 import { close, closeSync, openSync, readSync } from "node:fs";
 import { descriptorShares } from "@holdfast/base/node";
 import { DiskWaits } from "../disk-waits.ts";
+import { CorruptFileError } from "../files/corrupt-file-error.ts";
 
 /** Maximum number of open tables in a process. Further ones are opened for each read. */
 export const OPEN_TABLES_MAX: number = descriptorShares().tables;
@@ -24,7 +25,7 @@ export class TableFiles {
   /**
    * Fills `bytes` from `offset` on.
    *
-   * @throws {Error} with a message that begins with "corruption" if the file is too short, or the
+   * @throws {CorruptFileError} if the file is too short, or the
    * system's error.
    */
   read(path: string, offset: number, bytes: Uint8Array): void {
@@ -37,7 +38,10 @@ export class TableFiles {
       }
     });
     if (count < bytes.length) {
-      throw new Error(`corruption: ${path} has a truncated block at offset ${offset}`);
+      throw new CorruptFileError("truncated", "the table has a truncated block", {
+        file: path,
+        offset,
+      });
     }
   }
 

@@ -36,7 +36,7 @@ const ENTRY_KEY = new Uint8Array(OWN_BLOCK_BYTES_MAX);
  * The index and the filters of one table, to read its rows synchronously. It verifies each block
  * that it reads.
  *
- * Constructor and {@link find} throw an error whose message begins with "corruption", or the
+ * Constructor and {@link find} throw a `CorruptFileError`, or the
  * system's error.
  */
 export class TableIndex {

@@ -187,7 +187,9 @@ test("reports a corrupted block, but reads it only for keys that pass the table'
   closeSync(file);
   const reader = await TableReader.open(directory);
 
-  expect(() => reader.get(KEY)).toThrow(/^corruption: .* block checksum mismatch/);
+  expect(() => reader.get(KEY)).toThrow(
+    expect.objectContaining({ kind: "checksum", file: expect.stringMatching(/\.ldb$/) }),
+  );
   expect(reader.get(Buffer.from("other"))).toBeUndefined();
 });
 

@@ -91,7 +91,7 @@ export class TableReader {
   /**
    * Returns the stored value; `undefined` if the row does not exist.
    *
-   * @throws {Error} with a message that begins with "corruption".
+   * @throws {CorruptFileError}
    */
   get(key: Uint8Array): Exclude<TableRow, null> {
     if (key.length >= TABLE_KEY_BYTES_MAX) return ASK_LEVELDB;

@@ -1,4 +1,5 @@
 import { type ByteString, emptyBytes, toByteString } from "@holdfast/base";
+import { CorruptFileError } from "../files/corrupt-file-error.ts";
 import { KEY_TRAILER_BYTES, LevelBytes } from "./level-bytes.ts";
 
 /**
@@ -49,7 +50,7 @@ export class VersionEdit {
   /**
    * Keeps no view of `record`. The fields are complete after the last one.
    *
-   * @throws {Error} with a message that begins with "corruption".
+   * @throws {CorruptFileError}
    */
   push(record: Uint8Array, isLast: boolean): void {
     this.#input = new LevelBytes(
@@ -91,7 +92,7 @@ export class VersionEdit {
         this.added.push(yield* this.#table());
         break;
       default:
-        throw new Error(`corruption: a manifest has an unknown field ${field}`);
+        throw new CorruptFileError("malformed", `a manifest has an unknown field ${field}`);
     }
   }
 

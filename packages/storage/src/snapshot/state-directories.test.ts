@@ -40,6 +40,8 @@ test("remove() succeeds for a missing state", async () => {
 test("a name that is not a state directory violates an assertion", async () => {
   const directories = new StateDirectories(new MemoryFiles());
 
-  await expect(directories.keepOnly("wal")).rejects.toThrow("wal must be a state's directory");
-  expect(() => directories.remove("state.1/../wal")).toThrow("must be a state's directory");
+  await expect(directories.keepOnly("wal")).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[InvariantViolation: wal must be a state's directory]`,
+  );
+  expect(() => directories.remove("state.1/../wal")).toThrow("state.1/../wal");
 });

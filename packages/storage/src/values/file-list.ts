@@ -1,4 +1,5 @@
 import { type ByteString, toByteString } from "@holdfast/base";
+import { CorruptFileError } from "../files/corrupt-file-error.ts";
 
 /** The key of the {@link FileList} row. All other keys are lower. */
 export const FILE_LIST_KEY: ByteString = `${"\xff".repeat(8)}values`;
@@ -35,12 +36,12 @@ export function encodeFileList({ prefix, deletedBytes, files }: FileList): Uint8
   return row;
 }
 
-/** @throws {Error} with a message that begins with "corruption". */
+/** @throws {CorruptFileError} */
 export function decodeFileList(bytes: Uint8Array): FileList {
   const row = Buffer.from(bytes);
   const filesAt = HEADER_BYTES + (row[1] ?? 0);
   if (row[0] !== VERSION || row.length < filesAt || (row.length - filesAt) % FILE_BYTES !== 0)
-    throw new Error("corruption: the value file list is malformed");
+    throw new CorruptFileError("malformed", "the value file list is malformed");
   const files = new Map<number, FileUse>();
   for (let at = filesAt; at < row.length; at += FILE_BYTES) {
     const use = { bytes: row.readUInt32BE(at + 4), liveBytes: row.readUInt32BE(at + 8) };

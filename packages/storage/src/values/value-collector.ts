@@ -104,7 +104,7 @@ export class ValueCollector {
         );
         if (((await files.freeBytes()) ?? use.bytes) < use.bytes) return;
         await this.#empty(number).catch((error: unknown) => {
-          throw codeOf(error) === "ENOENT" ? this.#files.damage(number, "is missing") : error;
+          throw codeOf(error) === "ENOENT" ? this.#files.missing(number) : error;
         });
         if (!this.#listed.has(number)) logger.warn(fields, "recovered a deleted value file");
       });
@@ -200,7 +200,8 @@ export class ValueCollector {
     for (let offset = 0; !this.#isStopped; ) {
       const use = this.#listed.get(file);
       if (use === undefined) return;
-      if (offset >= use.bytes) throw this.#files.damage(file, "has fewer pointers than values");
+      if (offset >= use.bytes)
+        throw this.#files.damage(file, "malformed", "it has fewer pointers than values");
       const release = this.#files.hold();
       const step = await this.#readStep(file, offset, use.bytes).finally(release);
       // Looks up the rows when this write is dequeued: an earlier batch may have replaced them.

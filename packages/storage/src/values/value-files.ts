@@ -1,5 +1,6 @@
 import { messageOf } from "@holdfast/base";
 import type { CheckpointFile } from "../engine.ts";
+import { CorruptFileError, type CorruptionKind } from "../files/corrupt-file-error.ts";
 import type { StoreFile } from "../files.ts";
 import { StateCorruptError } from "../storage-errors.ts";
 import type { FileList } from "./file-list.ts";
@@ -174,7 +175,8 @@ export class ValueFiles {
   forCheckpoint(number: number, bytes: number): CheckpointFile {
     const read = async (offset: number, length: number): Promise<Uint8Array> => {
       const found = await this.read(number, offset, length);
-      if (found.length < length) throw this.damage(number, `has less than its ${bytes} bytes`);
+      if (found.length < length)
+        throw this.damage(number, "truncated", `it has less than its ${bytes} bytes`);
       return found;
     };
     return { name: nameOf(number), bytes, read };
@@ -185,14 +187,18 @@ export class ValueFiles {
     try {
       return decode();
     } catch (error) {
-      const found = /^corruption: (.*)/.exec(messageOf(error))?.[1];
-      if (found === undefined) throw error;
-      throw this.damage(place.file, `is corrupted at offset ${place.offset}: ${found}`);
+      if (!(error instanceof CorruptFileError)) throw error;
+      throw this.damage(place.file, error.kind, error.message, place.offset);
     }
   }
 
-  damage(number: number, found: string): StateCorruptError {
-    const cause = new Error(`${nameOf(number)} ${found}`);
+  damage(number: number, kind: CorruptionKind, found: string, offset?: number): StateCorruptError {
+    const cause = new CorruptFileError(kind, found, { file: nameOf(number), offset });
+    return new StateCorruptError(this.#deps.path, { cause });
+  }
+
+  missing(number: number): StateCorruptError {
+    const cause = CorruptFileError.missing(nameOf(number));
     return new StateCorruptError(this.#deps.path, { cause });
   }
 
@@ -213,12 +219,13 @@ export class ValueFiles {
     const { files, directory } = this.#deps;
     const names = new Set((await files.list(directory)).filter((name) => NAME.test(name)));
     for (const [number, { bytes }] of listed) {
-      if (!names.delete(nameOf(number))) throw this.damage(number, "is missing");
+      if (!names.delete(nameOf(number))) throw this.missing(number);
       const file = await files.open(this.#pathOf(number), { create: false, durableWrites: false });
       this.#open.set(number, file);
       this.#lastNumber = number;
       const size = await file.size();
-      if (size < bytes) throw this.damage(number, `has only ${size} of its ${bytes} bytes`);
+      if (size < bytes)
+        throw this.damage(number, "truncated", `it has only ${size} of its ${bytes} bytes`);
       if (size > bytes) await file.truncate(bytes);
     }
     for (const name of names) await files.unlink(`${directory}/${name}`);
@@ -258,7 +265,7 @@ export class ValueFiles {
   #file(number: number): StoreFile {
     this.#checkOpen();
     const file = this.#open.get(number);
-    if (file === undefined) throw this.damage(number, "is missing");
+    if (file === undefined) throw this.missing(number);
     return file;
   }
 

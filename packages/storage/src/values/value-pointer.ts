@@ -1,3 +1,5 @@
+import { CorruptFileError } from "../files/corrupt-file-error.ts";
+
 /** Where a value is stored. LevelDB stores this instead of the value. */
 export interface ValuePointer {
   /** The number of the value file. */
@@ -37,9 +39,10 @@ export function encodePointer(pointer: ValuePointer): Uint8Array {
   return bytes;
 }
 
-/** @throws {Error} with a message that begins with "corruption". */
+/** @throws {CorruptFileError} */
 export function decodePointer(bytes: Uint8Array): ValuePointer {
-  if (bytes.length !== POINTER_BYTES) throw new Error("corruption: invalid value pointer length");
+  if (bytes.length !== POINTER_BYTES)
+    throw new CorruptFileError("malformed", "invalid value pointer length");
   return {
     file: uint32At(bytes, 1),
     offset: uint32At(bytes, 5),

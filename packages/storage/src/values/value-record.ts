@@ -1,5 +1,6 @@
 // The records of a value file; see docs/reference/formats/state.md.
 import { type ByteString, crc32c, type Row, toByteString } from "@holdfast/base";
+import { CorruptFileError } from "../files/corrupt-file-error.ts";
 import { snappyUncompress, snappyUncompressedLength } from "../level/snappy.ts";
 import { snappyBytesMax, snappyInto } from "./snappy-compress.ts";
 import { uint32At, type ValuePointer } from "./value-pointer.ts";
@@ -102,9 +103,10 @@ export class ValueRecord {
     return isComplete && uint32At(bytes, 0) === crc32c(bytes, AT.recordBytes, bytes.length);
   }
 
-  /** @throws {Error} with a message that begins with "corruption", like all methods. */
+  /** @throws {CorruptFileError} like all methods. */
   constructor(bytes: Uint8Array) {
-    if (!ValueRecord.isIntact(bytes)) throw new Error("corruption: record checksum mismatch");
+    if (!ValueRecord.isIntact(bytes))
+      throw new CorruptFileError("checksum", "record checksum mismatch");
     this.#bytes = bytes;
   }
 
@@ -127,11 +129,12 @@ export class ValueRecord {
     const bytes = this.#bytes;
     // Another member's file has valid records too.
     if (uint32At(bytes, 0) !== crc)
-      throw new Error("corruption: found a different record at this offset");
+      throw new CorruptFileError("checksum", "found a different record at this offset");
     const stored = bytes.subarray(uint32At(bytes, AT.bodyAt));
     this.#body ??= bytes[AT.isCompressed] === 0 ? stored : snappyUncompress(stored);
     const value = this.#body.subarray(start, start + valueBytes);
-    if (value.length < valueBytes) throw new Error("corruption: truncated value in a record");
+    if (value.length < valueBytes)
+      throw new CorruptFileError("truncated", "truncated value in a record");
     return 8 * valueBytes >= 7 * value.buffer.byteLength ? value : Buffer.from(value);
   }
 }

@@ -166,7 +166,6 @@ test("the error has the file and the offset", async () => {
   await expect(opened).rejects.toMatchObject({
     code: "LOG_DAMAGED",
     damage: { file: FIRST, offset: ends[1] },
-    message: expect.stringMatching(/is corrupted at offset/),
   });
 });
 
@@ -202,14 +201,18 @@ describe("several segments", () => {
     const files = await longLog();
     await files.unlink(SECOND);
 
-    await expect(openLog(files)).rejects.toThrow("segment 2 is missing");
+    await expect(openLog(files)).rejects.toThrowErrorMatchingInlineSnapshot(
+      `[LogCorruptError: wal/0000000000000003.wal is corrupted at offset 0: segment 2 is missing before it]`,
+    );
   });
 
   test("a missing first segment is reported as corruption if its entries are needed", async () => {
     const files = await longLog();
     await files.unlink(FIRST);
 
-    await expect(openLog(files)).rejects.toThrow(/entries 1 to \d+ of group 1 are missing/);
+    await expect(openLog(files)).rejects.toThrowErrorMatchingInlineSnapshot(
+      `[LogCorruptError: wal/0000000000000002.wal is corrupted at offset 0: entries 1 to 15 of group 1 are missing]`,
+    );
   });
 
   test("a missing last frame is reported as corruption if a later segment follows", async () => {
@@ -228,7 +231,9 @@ describe("several segments", () => {
     await log.close();
     files.replace(SECOND, other.bytes(SECOND));
 
-    await expect(openLog(files)).rejects.toThrow("does not follow the frame before it");
+    await expect(openLog(files)).rejects.toThrowErrorMatchingInlineSnapshot(
+      `[LogCorruptError: wal/0000000000000002.wal is corrupted at offset 0: frame 17 does not follow the frame before it]`,
+    );
   });
 
   test("corruption that a later read finds is reported too", async () => {

@@ -1,5 +1,6 @@
 import { below, crc32c, equalBytes, type Random, SeededRandom } from "@holdfast/base";
 import { type FuzzTarget, mutateBytes, pick, scenarioTarget } from "@holdfast/base/fuzz";
+import { CorruptFileError } from "../../src/files/corrupt-file-error.ts";
 import { MemoryEngine, MemoryFiles, StateCorruptError } from "../../src/index.ts";
 import { decodeFileList, encodeFileList } from "../../src/values/file-list.ts";
 import { decodePointer, encodePointer } from "../../src/values/value-pointer.ts";
@@ -57,7 +58,7 @@ async function decodeChanged(random: Random): Promise<void> {
       () => decodeFileList(changed(encodeFileList(list))),
     ])();
   } catch (error) {
-    if (!String(error).startsWith("Error: corruption")) throw error;
+    if (!(error instanceof CorruptFileError)) throw error;
   }
 }
 

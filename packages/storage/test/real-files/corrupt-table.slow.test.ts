@@ -129,7 +129,10 @@ describe.each([{ compression: true }, { compression: false }])("tables, %o", (op
     const bytes = readFileSync(join(directory, table));
     writeFileSync(join(directory, table), bytes.fill(0x55, 5_000, 5_020));
 
-    await expect(engine.verify?.(pace)).rejects.toThrow(`${table} is corrupted at offset`);
+    await expect(engine.verify?.(pace)).rejects.toMatchObject({
+      code: "STATE_DAMAGED",
+      cause: { kind: "checksum", file: join(directory, table) },
+    });
     await engine.close();
   });
 });

@@ -9,8 +9,6 @@ import { openLevelEngine } from "../../src/level/level-engine.ts";
 import { toOpeningError } from "../../src/level/level-errors.ts";
 import { StateCorruptError, StateFailedError } from "../../src/storage-errors.ts";
 
-const A_DIRECTORY = "expected a file, found a directory";
-const A_FILE = "expected a directory, found a file";
 const OPENED = { create: true, durableWrites: false };
 
 async function emptyDirectory(): Promise<string> {
@@ -19,15 +17,15 @@ async function emptyDirectory(): Promise<string> {
   return path;
 }
 
-/** The message of the rejection. It must name the path and say what to do. */
-async function refusal(attempt: Promise<unknown>): Promise<string> {
-  const failure = await attempt.then(
-    () => "it was not rejected",
-    (reason: unknown) => reason,
-  );
-  expect(failure).toBeInstanceOf(FilesUnusableError);
-  expect(String(failure)).toContain("Keep the data directory");
-  return String(failure);
+/** The rejection must name the path, and its cause must have this code. */
+async function expectUnusable(
+  attempt: Promise<unknown>,
+  path: string,
+  code: string,
+): Promise<void> {
+  await expect(attempt).rejects.toThrow(FilesUnusableError);
+  await expect(attempt).rejects.toThrow(path);
+  await expect(attempt).rejects.toMatchObject({ cause: { code } });
 }
 
 test("a directory in place of a WAL file is rejected with its path", async ({ skip }) => {
@@ -36,27 +34,24 @@ test("a directory in place of a WAL file is rejected with its path", async ({ sk
   mkdirSync(join(root, "file"));
   writeFileSync(join(root, "spare"), "x");
 
-  const text = `${join(root, "file")} cannot be used: ${A_DIRECTORY}`;
-  expect(await refusal(nodeFiles(root).open("file", OPENED))).toContain(text);
-  expect(await refusal(nodeFiles(root).rename("spare", "file"))).toContain(text);
+  await expectUnusable(nodeFiles(root).open("file", OPENED), join(root, "file"), "EISDIR");
+  await expectUnusable(nodeFiles(root).rename("spare", "file"), join(root, "file"), "EISDIR");
 });
 
 test("a file in place of the WAL directory is rejected with its path", async () => {
   const root = await emptyDirectory();
   writeFileSync(join(root, "wal"), "x");
 
-  expect(await refusal(nodeFiles(root).list("wal"))).toContain(
-    `${join(root, "wal")} cannot be used: ${A_FILE}`,
-  );
+  await expectUnusable(nodeFiles(root).list("wal"), join(root, "wal"), "ENOTDIR");
 });
 
 test.for<readonly [string, string, string]>([
-  ["the log", "000003.log", A_DIRECTORY],
-  ["CURRENT", "CURRENT", A_DIRECTORY],
-  ["the lock file", "LOCK", "LOCK"],
+  ["the log", "000003.log", "EISDIR"],
+  ["CURRENT", "CURRENT", "EISDIR"],
+  ["the lock file", "LOCK", "LEVEL_DATABASE_NOT_OPEN"],
 ])(
   "an applied state with a directory in place of %s cannot be opened, and the error names it",
-  async ([, name, why], { skip }) => {
+  async ([, name, code], { skip }) => {
     skip(
       process.platform === "win32" && name === "LOCK",
       "needs POSIX: Windows reports a held lock",
@@ -68,10 +63,7 @@ test.for<readonly [string, string, string]>([
     rmSync(join(directory, name));
     mkdirSync(join(directory, name));
 
-    const text = await refusal(openLevelEngine(directory));
-
-    expect(text).toContain(`${directory} cannot be used: `);
-    expect(text).toContain(why);
+    await expectUnusable(openLevelEngine(directory), directory, code);
   },
 );
 
@@ -83,24 +75,34 @@ test("an applied state without its manifest is corrupted", async () => {
   const opening = openLevelEngine(directory).then((engine) => engine.close());
 
   await expect(opening).rejects.toThrow(StateCorruptError);
-  await expect(opening).rejects.toThrow("MANIFEST-000002");
+  await expect(opening).rejects.toMatchObject({
+    cause: { kind: "missing", file: join(directory, "MANIFEST-000002") },
+  });
 });
 
 test("a file in place of the applied state's directory is rejected with its path", async () => {
   const directory = join(await emptyDirectory(), "state.1");
   writeFileSync(directory, "x");
 
-  expect(await refusal(openLevelEngine(directory))).toContain(directory);
+  await expectUnusable(openLevelEngine(directory), directory, "ENOTDIR");
 });
 
-test.each([
-  ["IO error: 000007.log: Too many open files", "ulimit -n"],
-  ["IO error: 000007.log: Too many open files in system", "fs.file-max"],
-  ["IO error: 000007.ldb: Cannot allocate memory", "out of memory"],
-  ["process.resourceUsage is not a function", "is not a function"],
-])("%s: the error names the cause and suggests no deletion", (text, expected) => {
-  const { message } = new StateFailedError({ cause: toOpeningError(new Error(text), "state.1") });
+test("an error of LevelDB names the cause and suggests no deletion", () => {
+  const messages = [
+    "IO error: 000007.log: Too many open files",
+    "IO error: 000007.log: Too many open files in system",
+    "IO error: 000007.ldb: Cannot allocate memory",
+    "process.resourceUsage is not a function",
+  ].map(
+    (text) => new StateFailedError({ cause: toOpeningError(new Error(text), "state.1") }).message,
+  );
 
-  expect(message).toContain(expected);
-  expect(message).not.toMatch(/remove|delete|wipe/i);
+  expect(messages).toMatchInlineSnapshot(`
+    [
+      "the applied state could not be written to disk, so this member has stopped: state.1 cannot be used: this process has run out of file descriptors: raise ulimit -n. Keep the data directory, fix the cause, and restart",
+      "the applied state could not be written to disk, so this member has stopped: state.1 cannot be used: this machine has run out of file descriptors: raise fs.file-max. Keep the data directory, fix the cause, and restart",
+      "the applied state could not be written to disk, so this member has stopped: state.1 cannot be used: this process has run out of memory or address space. Keep the data directory, fix the cause, and restart",
+      "the applied state could not be written to disk, so this member has stopped: state.1 cannot be used: process.resourceUsage is not a function. Keep the data directory, fix the cause, and restart",
+    ]
+  `);
 });

@@ -204,7 +204,7 @@ describe("space is reclaimed without further writes", () => {
     store.files.capacityBytes = await valueBytesIn(store.files);
     store.files.freeBytes = async () => MIB;
     const names = store.files.paths();
-    await expect(store.engine.compact()).rejects.toThrow("no space left");
+    await expect(store.engine.compact()).rejects.toMatchObject({ code: "DISK_FULL" });
     await rest(store);
     expect(store.files.paths()).toEqual(names);
 
@@ -346,7 +346,10 @@ describe("corruption", () => {
 
       expect(() => keys.map((key) => engine.getSync(key))).toThrow(StateCorruptError);
       await expect(engine.getMany(keys)).rejects.toThrow(StateCorruptError);
-      await expect(engine.scan(ALL)).rejects.toThrow("000001.values is corrupted at offset");
+      await expect(engine.scan(ALL)).rejects.toMatchObject({
+        code: "STATE_DAMAGED",
+        cause: { file: "000001.values", offset: expect.any(Number) },
+      });
     }
   });
 
@@ -362,7 +365,10 @@ describe("corruption", () => {
       await expect(engine.verify(async () => undefined)).resolves.toBeUndefined();
       clock.advance(600_000);
 
-      await expect(engine.verify(async () => undefined)).rejects.toThrow(`${name} is corrupted`);
+      await expect(engine.verify(async () => undefined)).rejects.toMatchObject({
+        code: "STATE_DAMAGED",
+        cause: { kind: "checksum", file: name },
+      });
     }
   });
 
@@ -410,14 +416,19 @@ describe("corruption", () => {
     await engine.compact?.();
     for (const name of await readdir(path)) if (name.endsWith(".ldb")) await rm(join(path, name));
 
-    await expect(engine.verify?.(async () => undefined)).rejects.toThrow(".ldb is missing");
+    await expect(engine.verify?.(async () => undefined)).rejects.toMatchObject({
+      code: "STATE_DAMAGED",
+      cause: { kind: "missing", file: expect.stringMatching(/\.ldb$/) },
+    });
   });
 
   test("a read from another store's file fails", async () => {
     const { rows, reopen } = await start();
     const engine = await reopen((await start(2)).files);
 
-    expect(() => engine.getSync(rows[0]?.key ?? "")).toThrow("found a different record");
+    expect(() => engine.getSync(rows[0]?.key ?? "")).toThrowErrorMatchingInlineSnapshot(
+      `[StateCorruptError: state.1 has corrupted files: 000001.values is corrupted at offset 0: found a different record at this offset]`,
+    );
   });
 
   test("a state with a missing or truncated file does not open", async () => {
@@ -426,9 +437,10 @@ describe("corruption", () => {
     files.replace(FIRST_FILE, files.bytes(FIRST_FILE).subarray(1));
     await expect(reopen(files)).rejects.toThrow(StateCorruptError);
     await files.unlink(FIRST_FILE);
-    await expect(reopen(files)).rejects.toThrow(
-      "state.1 has corrupted files: 000001.values is missing",
-    );
+    await expect(reopen(files)).rejects.toMatchObject({
+      code: "STATE_DAMAGED",
+      cause: { kind: "missing", file: "000001.values" },
+    });
   });
 
   test("garbage collection copies no corrupted value, and the next scrub reports it", async () => {
