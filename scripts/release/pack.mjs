@@ -31,7 +31,7 @@ const OTEL_API = "@opentelemetry/api";
 const OTEL_API_RANGE = "^1.0.0";
 
 /** Entry points of the SDK that only packages of this repository use. */
-const INTERNAL_ENTRIES = ["./api", "./connection-string", "./core", "./tolerance"];
+const INTERNAL_ENTRIES = ["./api", "./connection-string", "./core", "./etcd-texts", "./tolerance"];
 
 const COMMAND_FILES = [
   "packages/holdfast/bin",

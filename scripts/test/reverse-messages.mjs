@@ -13,8 +13,9 @@ const WORD = /(?<=(?:^|\s|\\n)\(?)[A-Za-z][a-z]+(?=[.,:;!?)]*(?:\s|\\n|$))/g;
 /** Stands for each character of `${…}` in a template. */
 const GAP = "\0";
 
-/** Files whose strings are code, or the commands of another program. */
-const PROGRAM_FILES = /\/sim\/src\/mutants\/|\/commands\/completion\.ts$|\/s3-server\.ts$/;
+/** Files whose strings are code, or the commands or messages of another program. */
+const PROGRAM_FILES =
+  /\/sim\/src\/mutants\/|\/commands\/completion\.ts$|\/(s3-server|etcd-texts)\.ts$/;
 /** Constants that hold source code. */
 const PROGRAM_CONSTANTS = /^(CODE|SCRIPT|STYLE)$/;
 
@@ -22,7 +23,7 @@ const PROGRAM_CONSTANTS = /^(CODE|SCRIPT|STYLE)$/;
 const FOREIGN_TEXTS = [
   // etcd
   /^(etcdserver|mvcc|auth|election|mutex|rpc error|grpc|not capable): /,
-  /^(etcd(utl)? [Vv]ersion: |\[[-+]\]|404 page not found|"leader" field must|user name is empty$)/,
+  /^(etcd(utl)? [Vv]ersion: |\[[-+]\]|404 page not found|"leader" field must)/,
   // grpc-js
   /^(Deadline exceeded|Name resolution failed|Error deserializing request|\0+ vs\. )/,
   // The mark by which released SDKs recognize a node that has too many watches

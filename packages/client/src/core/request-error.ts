@@ -1,5 +1,6 @@
 import { HoldfastError, type Outcome } from "@holdfast/protocol/runtime";
 import { type ErrorCode, TEMPORARY_CODES } from "./error-codes.ts";
+import { plainMessage } from "./etcd-texts.ts";
 import { recognizeCopies } from "./recognize-copies.ts";
 
 export interface RequestErrorDetails {
@@ -49,9 +50,7 @@ const REMEDIES: Readonly<Record<string, string>> = {
 
 /** Rewrites a message that a node has worded for etcd's clients. */
 export function withRemedy(code: string, message: string): string {
-  const plain = message
-    .replace(/^(etcdserver|holdfast): /, "")
-    .replace(/^grpc: trying to send .* vs\. (\d+)\).*/, "the response would exceed $1 bytes");
+  const plain = plainMessage(message);
   return Object.hasOwn(REMEDIES, code) ? `${plain}; ${REMEDIES[code]}` : plain;
 }
 

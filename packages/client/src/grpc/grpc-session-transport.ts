@@ -67,7 +67,7 @@ class GrpcSessionStream implements SessionStream {
       else handlers.received(reply);
     });
     this.#call.on("error", (error: ServiceError) => {
-      const rejection = keyspaceError(error) ?? logIn.rejectionOf(error.details);
+      const rejection = keyspaceError(error) ?? logIn.rejectionOf(error);
       if (rejection !== undefined && !this.#isOver) {
         const { code, message, outcome, retryable } = rejection;
         const whole = { firstSequence: 0, readId: 0 };

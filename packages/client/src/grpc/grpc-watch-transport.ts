@@ -126,7 +126,7 @@ class GrpcWatch implements OpenWatch {
     this.#call = client.Watch(metadata) as unknown as Call;
     this.#call.on("data", (response) => this.#received(response));
     this.#call.on("error", (error: ServiceError) => {
-      const rejection = keyspaceError(error) ?? logIn.rejectionOf(error.details);
+      const rejection = keyspaceError(error) ?? logIn.rejectionOf(error);
       if (rejection === undefined || this.#isOver) return this.#end(failureReason(error, address));
       this.close();
       listener.notLoggedIn(rejection);

@@ -142,6 +142,23 @@ test("a watch fails if the node rejects the password", async () => {
   });
 });
 
+test.each([
+  { details: "etcdserver: authentication is not enabled", code: undefined },
+  {
+    details: "holdfast: any text for a user that is bound to a keyspace",
+    code: "NOT_AUTHENTICATED",
+  },
+])("only etcd's response lets a call go without a token: $details", async ({ details, code }) => {
+  const node = await AuthNode.start();
+  const logIn = new Login({ user: "alice", password: "secret" });
+  const outcome = node.call(logIn).catch((failure) => logIn.rejectionOf(failure) ?? failure);
+  await expect.poll(() => node.logins).toHaveLength(1);
+
+  node.logins[0]?.({ code: status.FAILED_PRECONDITION, details });
+
+  expect((await outcome)?.code).toBe(code);
+});
+
 test("a token may end with a line break, like the content of a file", async () => {
   const node = await AuthNode.start();
 

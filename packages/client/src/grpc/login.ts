@@ -11,6 +11,7 @@ import {
 import { endLater } from "@holdfast/protocol";
 import { messageOf } from "@holdfast/protocol/runtime";
 import type { ErrorCode } from "../core/error-codes.ts";
+import { isEtcdError, plainMessage } from "../core/etcd-texts.ts";
 import { invalidArgument, RequestError } from "../core/request-error.ts";
 import { TIMEOUT_MS_MAX } from "../core/session/call.ts";
 import { clientArguments, sending } from "./client-arguments.ts";
@@ -46,12 +47,8 @@ const LOG_IN_MS = 10_000;
  */
 const START_MS = 10;
 
-const NO_USER = "etcdserver: user name is empty";
-const INVALID_TOKEN = "etcdserver: invalid auth token";
-/** Each change of users or roles invalidates etcd's JWTs. */
-const OLD_TOKEN = "etcdserver: revision of auth store is old";
-const BOUND_USER = /this user is bound to the keyspace/;
-const WRONG_PASSWORD = /authentication failed/;
+/** Marks the status of a login that must not continue without a token. It is never sent. */
+const MISLED = "holdfast-misled-login";
 /** The tokens of a named keyspace begin with its name and its id. */
 const KEYSPACE_PREFIX = /^([\w-]+)~\d+~/;
 
@@ -144,8 +141,8 @@ export class Login {
    * Returns the error for a rejected user; `undefined` if a new call may get another token, and for
    * other failures.
    */
-  rejectionOf(details: string): RequestError | undefined {
-    return this.refused(details) ? undefined : accessError(details);
+  rejectionOf(error: ServiceError): RequestError | undefined {
+    return this.refused(error.details) ? undefined : accessError(error.details, error);
   }
 
   /**
@@ -180,9 +177,12 @@ export class Login {
     return renewed;
   }
 
-  /** Without a token and a chosen keyspace, the calls of a bound user would go to `default`. */
+  /**
+   * Without a token and a chosen keyspace, the calls of a bound user would go to `default`. A node
+   * does not give such a user etcd's usual response.
+   */
   #isMisled({ details }: ServiceError): boolean {
-    return this.#keyspace === undefined && BOUND_USER.test(details);
+    return this.#keyspace === undefined && !isEtcdError(details, "auth-not-enabled");
   }
 
   #authenticate(address: string, credentials: ChannelCredentials): Promise<Token> {
@@ -193,9 +193,12 @@ export class Login {
     const since = Date.now();
     return new Promise<Token>((resolve, reject) => {
       client.Authenticate(request, { deadline: since + LOG_IN_MS }, (failure, response) => {
-        // Authentication is off. If it is enabled later, a rejected call makes the client log in.
-        if (failure?.code === status.FAILED_PRECONDITION && !this.#isMisled(failure)) resolve(OFF);
-        else if (failure !== null) reject(failure);
+        if (failure?.code === status.FAILED_PRECONDITION) {
+          // Authentication is off. If it is enabled later, a rejected call makes the client log in.
+          if (!this.#isMisled(failure)) return resolve(OFF);
+          failure.metadata.set(MISLED, "true");
+          reject(failure);
+        } else if (failure !== null) reject(failure);
         else {
           const text = response?.token ?? "";
           const expiresAt = expiryOf(text);
@@ -223,25 +226,30 @@ async function beforeDeadline(
  * longer valid.
  */
 function needsLogin(details: string): boolean {
-  return [NO_USER, INVALID_TOKEN, OLD_TOKEN].some((text) => details.endsWith(text));
+  return isEtcdError(details, "no-user", "invalid-token", "old-token");
 }
 
 /** Returns the error for a node's rejection of a user; `undefined` for other rejections. */
-export function accessError(details: string, cause?: unknown): RequestError | undefined {
+export function accessError(
+  details: string,
+  cause?: ServiceError | null,
+): RequestError | undefined {
   const refused = (code: ErrorCode, message: string): RequestError =>
     new RequestError({ code, message, outcome: "not-applied", retryable: false, cause });
-  if (details.endsWith("etcdserver: permission denied")) {
+  if (isEtcdError(details, "permission-denied")) {
     return refused("PERMISSION_DENIED", "permission denied for this user");
   }
-  if (details.endsWith(NO_USER)) {
+  if (isEtcdError(details, "no-user")) {
     return refused(
       "NOT_AUTHENTICATED",
       "authentication is enabled, but no credentials were provided",
     );
   }
   const isRejected =
-    needsLogin(details) || WRONG_PASSWORD.test(details) || BOUND_USER.test(details);
-  return isRejected ? refused("NOT_AUTHENTICATED", details.replace(/^.*?: /, "")) : undefined;
+    needsLogin(details) ||
+    isEtcdError(details, "wrong-password", "no-password") ||
+    cause?.metadata?.get(MISLED)[0] !== undefined;
+  return isRejected ? refused("NOT_AUTHENTICATED", plainMessage(details)) : undefined;
 }
 
 /**

@@ -1,3 +1,4 @@
+import { isEtcdError, plainMessage } from "@holdfast/client/etcd-texts";
 import { type Signal, signal } from "@preact/signals";
 import type { NodeReport } from "./node-report.ts";
 
@@ -179,10 +180,10 @@ export async function send(
   }
   if (response.ok) return response;
   const { message, code } = await errorOf(response);
-  const text = message.replace(/^etcdserver: /, "");
-  const mustLogIn = response.status === 401 || code === UNAUTHENTICATED || text === NO_USER;
+  const mustLogIn =
+    response.status === 401 || code === UNAUTHENTICATED || isEtcdError(message, "no-user");
   if (mustLogIn) promptForLogin(keyspace, token);
-  throw new RequestFailure(text, code ?? response.status);
+  throw new RequestFailure(plainMessage(message), code ?? response.status);
 }
 
 function promptForLogin(keyspace: string, token: string | null): void {
@@ -190,9 +191,6 @@ function promptForLogin(keyspace: string, token: string | null): void {
   sessionStorage.removeItem(`${TOKEN_KEY}/${keyspace}`);
   lockedKeyspace.value = keyspace;
 }
-
-/** What a node answers without a token while authentication is on. */
-const NO_USER = "user name is empty";
 
 /** Reads the error of the gateway, of a stream, or of another route. */
 async function errorOf(response: Response): Promise<Partial<GatewayError> & { message: string }> {

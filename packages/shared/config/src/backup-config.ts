@@ -37,19 +37,16 @@ const RETENTION_MS = 7 * 24 * HOUR_MS;
 
 const TARGET_EXPECTED = "file:///PATH for a directory shared by all nodes, or s3://BUCKET/PREFIX";
 
-export const backupSchema: z.ZodType<WrittenBackup> = z.strictObject(
-  {
-    target: z
-      .string({ error: TARGET_EXPECTED })
-      .refine((text) => text.length <= 1024 && /^(file:\/\/\/|s3:\/\/)./.test(text), {
-        error: TARGET_EXPECTED,
-      }),
-    snapshotEvery: time(BACKUP_EVERY_MS_MAX, "30 days").optional(),
-    retention: time(BACKUP_RETENTION_MS_MAX, "3660 days").optional(),
-    drillEvery: time(BACKUP_EVERY_MS_MAX, "30 days").optional(),
-  },
-  { error: "only the fields target, snapshotEvery, retention, drillEvery" },
-);
+export const backupSchema: z.ZodType<WrittenBackup> = z.strictObject({
+  target: z
+    .string({ error: TARGET_EXPECTED })
+    .refine((text) => text.length <= 1024 && /^(file:\/\/\/|s3:\/\/)./.test(text), {
+      error: TARGET_EXPECTED,
+    }),
+  snapshotEvery: time(BACKUP_EVERY_MS_MAX, "30 days").optional(),
+  retention: time(BACKUP_RETENTION_MS_MAX, "3660 days").optional(),
+  drillEvery: time(BACKUP_EVERY_MS_MAX, "30 days").optional(),
+});
 
 export function readBackupConfig(written: WrittenBackup): BackupConfig {
   const { target, snapshotEvery = "", retention = "", drillEvery = "" } = written;

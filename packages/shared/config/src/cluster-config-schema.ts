@@ -175,137 +175,103 @@ const claim = z.string({ error: CLAIM_EXPECTED }).min(1, { error: CLAIM_EXPECTED
  * Checks each field of a cluster file. `checkClusterConfig` checks the rules that involve several
  * fields.
  */
-export const clusterConfigSchema: z.ZodType<WrittenConfig> = z.strictObject(
-  {
-    cluster: name,
-    logLevel: z.enum(LOG_LEVELS, { error: `one of ${LOG_LEVELS.join(", ")}` }).optional(),
-    raft: z
-      .strictObject(
-        {
-          heartbeatMs: heartbeatSchema.optional(),
-          electionTimeoutMs: electionTimeoutSchema.optional(),
-          leaderZone: name.optional(),
-        },
-        { error: onlyFields("heartbeatMs, electionTimeoutMs, leaderZone") },
-      )
-      .optional(),
-    limits: z
-      .strictObject(
-        {
-          diskReserveBytes: bytes(0, DISK_RESERVE_BYTES_MAX).optional(),
-          snapshotBytesPerSecond: bytesOrZero(
-            SNAPSHOT_BYTES_PER_SECOND_MIN,
-            SNAPSHOT_BYTES_PER_SECOND_MAX,
-          ).optional(),
-          rangeBytesMax: bytes(RANGE_BYTES.min, RANGE_BYTES.max).optional(),
-          quotaBytes: quotaSchema.optional(),
-          hashCheckMs: milliseconds(HASH_CHECK_MS_MAX, HASH_CHECK_MS_MIN).optional(),
-          stallLimitMs: milliseconds(STALL_LIMIT_MS_MAX, STALL_LIMIT_MS_MIN).optional(),
-          slowRequestMs: milliseconds(SLOW_REQUEST_MS_MAX).optional(),
-          keyIndexBytes: bytes(0, KEY_INDEX_BYTES_MAX).optional(),
-          memoryBytes: bytes(0, Number.MAX_SAFE_INTEGER).optional(),
-        },
-        {
-          error: onlyFields(
-            "diskReserveBytes, snapshotBytesPerSecond, rangeBytesMax, quotaBytes, hashCheckMs, stallLimitMs, slowRequestMs, keyIndexBytes, memoryBytes",
-          ),
-        },
-      )
-      .optional(),
-    compaction: z
-      .strictObject(
-        { mode: compactionModeSchema.optional(), retention: retentionSchema.optional() },
-        { error: onlyFields("mode, retention") },
-      )
-      .optional(),
-    healing: group({
-      deadAfterMs: milliseconds(DEAD_AFTER_MS_MAX, DEAD_AFTER_MS_MIN).optional(),
-      promoteStandbys: flag.optional(),
+export const clusterConfigSchema: z.ZodType<WrittenConfig> = z.strictObject({
+  cluster: name,
+  logLevel: z.enum(LOG_LEVELS, { error: `one of ${LOG_LEVELS.join(", ")}` }).optional(),
+  raft: z
+    .strictObject({
+      heartbeatMs: heartbeatSchema.optional(),
+      electionTimeoutMs: electionTimeoutSchema.optional(),
+      leaderZone: name.optional(),
+    })
+    .optional(),
+  limits: z
+    .strictObject({
+      diskReserveBytes: bytes(0, DISK_RESERVE_BYTES_MAX).optional(),
+      snapshotBytesPerSecond: bytesOrZero(
+        SNAPSHOT_BYTES_PER_SECOND_MIN,
+        SNAPSHOT_BYTES_PER_SECOND_MAX,
+      ).optional(),
+      rangeBytesMax: bytes(RANGE_BYTES.min, RANGE_BYTES.max).optional(),
+      quotaBytes: quotaSchema.optional(),
+      hashCheckMs: milliseconds(HASH_CHECK_MS_MAX, HASH_CHECK_MS_MIN).optional(),
+      stallLimitMs: milliseconds(STALL_LIMIT_MS_MAX, STALL_LIMIT_MS_MIN).optional(),
+      slowRequestMs: milliseconds(SLOW_REQUEST_MS_MAX).optional(),
+      keyIndexBytes: bytes(0, KEY_INDEX_BYTES_MAX).optional(),
+      memoryBytes: bytes(0, Number.MAX_SAFE_INTEGER).optional(),
+    })
+    .optional(),
+  compaction: z
+    .strictObject({ mode: compactionModeSchema.optional(), retention: retentionSchema.optional() })
+    .optional(),
+  healing: group({
+    deadAfterMs: milliseconds(DEAD_AFTER_MS_MAX, DEAD_AFTER_MS_MIN).optional(),
+    promoteStandbys: flag.optional(),
+  }),
+  tls: group({
+    client: group({
+      ...tlsFields,
+      clientCertAuth: flag.optional(),
+      certificateUsers: flag.optional(),
     }),
-    tls: group({
-      client: group({
-        ...tlsFields,
-        clientCertAuth: flag.optional(),
-        certificateUsers: flag.optional(),
+    peer: group({
+      ...tlsFields,
+      verify: z.enum(["both", "server", "none"], { error: "both, server or none" }).optional(),
+      checkHost: flag.optional(),
+      dialCertFile: file.optional(),
+      dialKeyFile: file.optional(),
+    }),
+  }),
+  clients: group({
+    txnOperationsMax: count(TXN_OPERATIONS_MAX).exactOptional(),
+    requestBytesMax: bytes(REQUEST_BYTES_MIN, REQUEST_BYTES_MAX).exactOptional(),
+    streamsMax: count(STREAMS_MAX).exactOptional(),
+    watchProgressMs: milliseconds(INTERVAL_MS_MAX, WATCH_PROGRESS_MS_MIN).exactOptional(),
+    pingMs: milliseconds(INTERVAL_MS_MAX).exactOptional(),
+    pingTimeoutMs: milliseconds(INTERVAL_MS_MAX).exactOptional(),
+    gateway: flag.exactOptional(),
+    tokenMs: milliseconds(INTERVAL_MS_MAX, 1000).exactOptional(),
+  }),
+  http: httpSchema.optional(),
+  audit: z
+    .strictObject({ file, include: keyPatterns.optional(), exclude: keyPatterns.optional() })
+    .optional(),
+  jwt: z
+    .strictObject({ keysFile: file, issuer: claim.optional(), audience: claim.optional() })
+    .optional(),
+  backup: backupSchema.optional(),
+  nodes: z
+    .array(
+      z.strictObject({
+        id: name,
+        client: addressSchema,
+        peer: peerSchema,
+        listen: z
+          .strictObject({
+            client: listenSchema.optional(),
+            peer: listenPeerSchema.optional(),
+            metrics: listenSchema.optional(),
+          })
+          .optional(),
+        keyspacePorts: keyspacePorts.optional(),
+        data: dataSchema,
+        zone: zoneSchema.optional(),
+        region: name.optional(),
+        role: z
+          .enum(["voter", "standby", "read-replica"], {
+            error: "voter, standby or read-replica",
+          })
+          .optional(),
       }),
-      peer: group({
-        ...tlsFields,
-        verify: z.enum(["both", "server", "none"], { error: "both, server or none" }).optional(),
-        checkHost: flag.optional(),
-        dialCertFile: file.optional(),
-        dialKeyFile: file.optional(),
-      }),
-    }),
-    clients: group({
-      txnOperationsMax: count(TXN_OPERATIONS_MAX).exactOptional(),
-      requestBytesMax: bytes(REQUEST_BYTES_MIN, REQUEST_BYTES_MAX).exactOptional(),
-      streamsMax: count(STREAMS_MAX).exactOptional(),
-      watchProgressMs: milliseconds(INTERVAL_MS_MAX, WATCH_PROGRESS_MS_MIN).exactOptional(),
-      pingMs: milliseconds(INTERVAL_MS_MAX).exactOptional(),
-      pingTimeoutMs: milliseconds(INTERVAL_MS_MAX).exactOptional(),
-      gateway: flag.exactOptional(),
-      tokenMs: milliseconds(INTERVAL_MS_MAX, 1000).exactOptional(),
-    }),
-    http: httpSchema.optional(),
-    audit: z
-      .strictObject(
-        { file, include: keyPatterns.optional(), exclude: keyPatterns.optional() },
-        { error: onlyFields("file, include, exclude") },
-      )
-      .optional(),
-    jwt: z
-      .strictObject(
-        { keysFile: file, issuer: claim.optional(), audience: claim.optional() },
-        { error: onlyFields("keysFile, issuer, audience") },
-      )
-      .optional(),
-    backup: backupSchema.optional(),
-    nodes: z
-      .array(
-        z.strictObject(
-          {
-            id: name,
-            client: addressSchema,
-            peer: peerSchema,
-            listen: z
-              .strictObject(
-                {
-                  client: listenSchema.optional(),
-                  peer: listenPeerSchema.optional(),
-                  metrics: listenSchema.optional(),
-                },
-                { error: onlyFields("client, peer, metrics") },
-              )
-              .optional(),
-            keyspacePorts: keyspacePorts.optional(),
-            data: dataSchema,
-            zone: zoneSchema.optional(),
-            region: name.optional(),
-            role: z
-              .enum(["voter", "standby", "read-replica"], {
-                error: "voter, standby or read-replica",
-              })
-              .optional(),
-          },
-          {
-            error: onlyFields("id, client, peer, listen, data, zone, region, role, keyspacePorts"),
-          },
-        ),
-        { error: `a list of 1 to ${NODES_MAX} nodes` },
-      )
-      .min(1, { error: `a list of 1 to ${NODES_MAX} nodes` })
-      .max(NODES_MAX, { error: `a list of 1 to ${NODES_MAX} nodes` }),
-  },
-  {
-    error: onlyFields(
-      "cluster, logLevel, raft, limits, compaction, healing, tls, clients, http, audit, jwt, backup, nodes",
-    ),
-  },
-);
+      { error: `a list of 1 to ${NODES_MAX} nodes` },
+    )
+    .min(1, { error: `a list of 1 to ${NODES_MAX} nodes` })
+    .max(NODES_MAX, { error: `a list of 1 to ${NODES_MAX} nodes` }),
+});
 
 /** An optional group of fields. */
 function group<Fields extends z.ZodRawShape>(fields: Fields) {
-  return z.strictObject(fields, { error: onlyFields(Object.keys(fields).join(", ")) }).optional();
+  return z.strictObject(fields).optional();
 }
 
 /** One endpoint, or several as a list or with commas between them. The result has commas. */
@@ -335,10 +301,6 @@ function forPeers(schema: z.ZodType<string>): z.ZodType<string> {
 function count(max: number): z.ZodType<number> {
   const error = `an integer from 1 to ${max}`;
   return z.int({ error }).min(1, { error }).max(max, { error });
-}
-
-function onlyFields(fields: string): string {
-  return `only the fields ${fields}`;
 }
 
 function path(error: string): z.ZodType<string> {

@@ -62,56 +62,41 @@ export const FAULT_DELAY_MS_MAX = 60_000;
 export const FAULT_STALL_MS_MAX = 60_000;
 const YEAR_MS = 366 * 24 * 3_600_000;
 
-const directionSchema = z.strictObject(
-  {
-    blocked: z.boolean({ error: "true or false" }).optional(),
-    delayMs: milliseconds(0, FAULT_DELAY_MS_MAX).optional(),
-    jitterMs: milliseconds(0, FAULT_DELAY_MS_MAX).optional(),
-  },
-  { error: "only the fields blocked, delayMs, jitterMs" },
-);
+const directionSchema = z.strictObject({
+  blocked: z.boolean({ error: "true or false" }).optional(),
+  delayMs: milliseconds(0, FAULT_DELAY_MS_MAX).optional(),
+  jitterMs: milliseconds(0, FAULT_DELAY_MS_MAX).optional(),
+});
 
 const onlyTrue = z.literal(true, { error: "true, or no such field" }).optional();
 const DISK_EXPECTED = "only one of the fields delayMs, stalled, full, failing";
 
-const faultsSchema: z.ZodType<Faults> = z.strictObject(
-  {
-    links: z
-      .record(
-        z.string(),
-        z.strictObject(
-          { send: directionSchema.optional(), receive: directionSchema.optional() },
-          { error: "only the fields send, receive" },
-        ),
-        { error: "an object with the names of members, or *" },
-      )
-      .optional(),
-    disk: z
-      .strictObject(
-        {
-          delayMs: milliseconds(0, FAULT_DELAY_MS_MAX).optional(),
-          stalled: onlyTrue,
-          full: onlyTrue,
-          failing: onlyTrue,
-        },
-        { error: "only the fields delayMs, stalled, full, failing" },
-      )
-      .refine((disk) => Object.keys(disk).length <= 1, { error: DISK_EXPECTED })
-      .optional(),
-    clockOffsetMs: milliseconds(-YEAR_MS, YEAR_MS).optional(),
-    stallMs: milliseconds(1, FAULT_STALL_MS_MAX).optional(),
-    forMs: milliseconds(1, FAULTS_MS_MAX).optional(),
-  },
-  { error: "only the fields links, disk, clockOffsetMs, stallMs, forMs" },
-);
+const faultsSchema: z.ZodType<Faults> = z.strictObject({
+  links: z
+    .record(
+      z.string(),
+      z.strictObject({ send: directionSchema.optional(), receive: directionSchema.optional() }),
+      { error: "an object with the names of members, or *" },
+    )
+    .optional(),
+  disk: z
+    .strictObject({
+      delayMs: milliseconds(0, FAULT_DELAY_MS_MAX).optional(),
+      stalled: onlyTrue,
+      full: onlyTrue,
+      failing: onlyTrue,
+    })
+    .refine((disk) => Object.keys(disk).length <= 1, { error: DISK_EXPECTED })
+    .optional(),
+  clockOffsetMs: milliseconds(-YEAR_MS, YEAR_MS).optional(),
+  stallMs: milliseconds(1, FAULT_STALL_MS_MAX).optional(),
+  forMs: milliseconds(1, FAULTS_MS_MAX).optional(),
+});
 
-const processFaultSchema: z.ZodType<ProcessFault> = z.strictObject(
-  {
-    state: z.enum(["killed", "paused"], { error: "killed or paused" }),
-    forMs: milliseconds(1, FAULTS_MS_MAX).default(FAULTS_MS_MAX),
-  },
-  { error: "only the fields state, forMs" },
-);
+const processFaultSchema: z.ZodType<ProcessFault> = z.strictObject({
+  state: z.enum(["killed", "paused"], { error: "killed or paused" }),
+  forMs: milliseconds(1, FAULTS_MS_MAX).default(FAULTS_MS_MAX),
+});
 
 /**
  * Parses and checks the JSON text of faults.

@@ -24,13 +24,10 @@ const host = z
   })
   .transform((text) => text.toLowerCase().replace(/\.$/, ""));
 
-export const httpSchema: z.ZodType<HttpConfig> = z.strictObject(
-  {
-    allowedOrigins: z.array(origin, { error: "a list of origins" }).optional(),
-    allowedHosts: z.array(host, { error: "a list of host names" }).optional(),
-  },
-  { error: "only the fields allowedOrigins, allowedHosts" },
-);
+export const httpSchema: z.ZodType<HttpConfig> = z.strictObject({
+  allowedOrigins: z.array(origin, { error: "a list of origins" }).optional(),
+  allowedHosts: z.array(host, { error: "a list of host names" }).optional(),
+});
 
 function isOrigin(text: string): boolean {
   return /^https?:\/\/[^/?#@*]+\/?$/i.test(text) && URL.canParse(text);

@@ -1,7 +1,7 @@
 import { type FileHandle, open } from "node:fs/promises";
 import { codeOf, messageOf } from "@holdfast/base";
 import { type Document, LineCounter, parseDocument, stringify } from "yaml";
-import type { z } from "zod";
+import { z } from "zod";
 import { readBackupConfig } from "./backup-config.ts";
 import { type BrokenRule, checkClusterConfig, formatPath } from "./check-cluster-config.ts";
 import {
@@ -94,9 +94,19 @@ export function parseChecked<Data>(
   }
   const source: Source = { document, lines, value: toValue(document, path) };
 
-  const checked = schema.safeParse(source.value);
+  const fieldsAt = new Map<string, readonly string[]>();
+  const checked = schema.safeParse(source.value, {
+    error: ({ inst, path: steps = [] }) => {
+      if (!(inst instanceof z.ZodObject)) return undefined;
+      const fields = Object.keys(inst.shape);
+      fieldsAt.set(steps.join("."), fields);
+      return `only the fields ${fields.join(", ")}`;
+    },
+  });
   if (!checked.success) {
-    const problems = checked.error.issues.flatMap((issue) => issueProblems(source, issue));
+    const problems = checked.error.issues.flatMap((issue) =>
+      issueProblems(source, issue, fieldsAt.get(issue.path.join("."))),
+    );
     throw new ConfigError(path, problems);
   }
   return { source, data: checked.data };
@@ -198,12 +208,16 @@ function nodeOf({ zone, role = "voter", listen, ...node }: WrittenNode): NodeCon
   return Object.freeze({ ...node, listen: Object.freeze({ client, peer, metrics }), zone, role });
 }
 
-function issueProblems(source: Source, issue: z.core.$ZodIssue): readonly ConfigProblem[] {
+/** `known` has the fields of the group that the issue is about. */
+function issueProblems(
+  source: Source,
+  issue: z.core.$ZodIssue,
+  known: readonly string[] = [],
+): readonly ConfigProblem[] {
   const path = issue.path.map((step) => (typeof step === "number" ? step : String(step)));
   if (issue.code !== "unrecognized_keys") {
     return [problemAt(source, path, issue.message, describe(valueAt(source.value, path)))];
   }
-  const known = /the fields (.*)$/.exec(issue.message)?.[1]?.split(", ") ?? [];
   return issue.keys.map((key) => {
     const meant = nearest(key, known);
     const hint = meant === undefined ? "" : ` (did you mean ${meant}?)`;

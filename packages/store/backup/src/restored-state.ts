@@ -208,7 +208,7 @@ class Replay {
         if (!(error instanceof SnapshotFileCorruptError)) throw error;
         throw new SnapshotFileCorruptError(
           `${error.message}; --revision ${revision} is the last state before it`,
-          { cause: error },
+          { cause: error, file: error.file },
         );
       }
     }
@@ -242,6 +242,7 @@ class Replay {
     if (!isWhole || revision === object.revision) return;
     throw new SnapshotFileCorruptError(
       `the entries of ${name} lead to revision ${revision}, not to the revision in its name`,
+      { file: name },
     );
   }
 

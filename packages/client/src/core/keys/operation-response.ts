@@ -8,6 +8,7 @@ import {
   type TxnResult,
 } from "@holdfast/protocol/commands";
 import type { Millis, Revision } from "@holdfast/protocol/runtime";
+import { plainMessage } from "../etcd-texts.ts";
 import {
   detailsOf,
   malformedResponseError,
@@ -252,7 +253,7 @@ function failureDetails(failure: ApplyFailure): RequestErrorDetails {
     case "future-revision":
       return detailsOf(readRejectedError({ reason: failure.reason }));
     case "too-many-leases": {
-      const message = describeFailure(failure).message.replace("holdfast: ", "");
+      const message = plainMessage(describeFailure(failure).message);
       return { code: "OVERLOADED", message, outcome: "not-applied", retryable: true };
     }
     case "too-many-alarms":

@@ -9,6 +9,7 @@ import {
   type RangeResponse,
   RequestError,
 } from "@holdfast/client";
+import { isEtcdError } from "@holdfast/client/etcd-texts";
 import { SourceIncompleteError } from "./import-errors.ts";
 
 /** Approximate size of a page of keys and values. */
@@ -62,8 +63,7 @@ export class EtcdReader implements Disposable {
       node.timeToLive(0n, call).then(
         () => false,
         (failure: unknown) => {
-          // kine's error text, verbatim.
-          if (messageOf(failure).includes("lease time to live is not supported")) return true;
+          if (isEtcdError(messageOf(failure), "kine-no-ttl")) return true;
           throw failure;
         },
       ),
@@ -177,7 +177,7 @@ export class EtcdReader implements Disposable {
 
   #mayRetryCall({ retryable, code, message }: RequestError, attempt: number): boolean {
     // The same page would be too large again.
-    const isTooLarge = code === "RESOURCE_EXHAUSTED" && !message.endsWith("too many requests");
+    const isTooLarge = code === "RESOURCE_EXHAUSTED" && !isEtcdError(message, "too-many-requests");
     if (!retryable || isTooLarge) return false;
     return attempt < (this.#hasAnswered ? ATTEMPTS_MAX : this.#nodes.length);
   }

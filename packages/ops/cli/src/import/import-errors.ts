@@ -1,5 +1,6 @@
 import { HoldfastError, type Outcome } from "@holdfast/base";
 import { RequestError } from "@holdfast/client";
+import { isEtcdError } from "@holdfast/client/etcd-texts";
 import { printable } from "../output/printable.ts";
 
 const REJECTED_CODES: ReadonlySet<string> = new Set([
@@ -18,7 +19,7 @@ export class SourceError extends HoldfastError {
   readonly outcome = "not-applied";
 
   constructor(cause: RequestError) {
-    const isCompacted = cause.code === "COMPACTED" || cause.message.endsWith("has been compacted");
+    const isCompacted = cause.code === "COMPACTED" || isEtcdError(cause.message, "compacted");
     super(
       isCompacted
         ? "the source has compacted revisions that had not been copied yet"

@@ -45,6 +45,7 @@ type Answer =
 
 /**
  * Ends the reason of a rejection if another node may accept the watch. etcd has no field for this.
+ * It is part of the protocol: released SDKs look for it.
  */
 const ASK_ANOTHER = "; ask another";
 

@@ -48,6 +48,8 @@ export class RecipeRejectedError extends HoldfastError {
   }
 }
 
+class ClaimEndedError extends RecipeRejectedError {}
+
 /**
  * The context of a call without a deadline on the server, which waits until its caller cancels it.
  */
@@ -198,7 +200,7 @@ export class LockQueue {
       }
       throw aborted;
     } catch (error) {
-      if (!isExpiry(error, expired)) this.#abandon(claim, identity);
+      if (!(error instanceof ClaimEndedError)) this.#abandon(claim, identity);
       throw error;
     } finally {
       signal.removeEventListener("abort", abort);
@@ -288,7 +290,7 @@ export class LockQueue {
     };
     const txn = { compares: [createdAt(key, revision)], success: [before], failure: [] };
     const result = await this.#txn(txn, context);
-    if (!result.succeeded) throw new RecipeRejectedError(expired);
+    if (!result.succeeded) throw new ClaimEndedError(expired);
     return { last: rangeAt(result, 0).kvs[0], revision: result.revision };
   }
 
@@ -348,11 +350,6 @@ function put(
   of: Pick<PutOperation, "key" | "value" | "lease"> & Partial<Pick<PutOperation, "ignoreValue">>,
 ): TxnBranchOperation {
   return { kind: "put", prevKv: false, ignoreValue: false, ignoreLease: false, ...of };
-}
-
-/** Whether the call failed because its claim has ended. */
-function isExpiry(failure: unknown, expired: string): boolean {
-  return failure instanceof RecipeRejectedError && failure.message === expired;
 }
 
 function abortedError(): CallAbortedError {

@@ -120,5 +120,5 @@ function checksumOf(block: Buffer): number {
 }
 
 export function damaged(name: string): SnapshotFileCorruptError {
-  return new SnapshotFileCorruptError(`${name} is corrupted`);
+  return new SnapshotFileCorruptError(`${name} is corrupted`, { file: name });
 }

@@ -272,6 +272,6 @@ class SnapshotFileDecoder {
   }
 
   #corrupted(found: string, cause?: unknown): SnapshotFileCorruptError {
-    return new SnapshotFileCorruptError(`${this.#name}: ${found}`, { cause });
+    return new SnapshotFileCorruptError(`${this.#name}: ${found}`, { cause, file: this.#name });
   }
 }

@@ -13,6 +13,16 @@ export const SNAPSHOT_FILE_VERSION = 1;
 export class SnapshotFileCorruptError extends HoldfastError {
   readonly code = "SNAPSHOT_DAMAGED";
   readonly outcome = "not-applied";
+  /** The name of the backup object or the path of the file, if the reader knows it. */
+  readonly file: string | undefined;
+
+  constructor(
+    message: string,
+    options: ErrorOptions & { readonly file?: string | undefined } = {},
+  ) {
+    super(message, options);
+    this.file = options.file;
+  }
 }
 
 /** A path names no snapshot file: nothing is there, or something else. */

@@ -1,9 +1,9 @@
 import { status } from "@grpc/grpc-js";
-import { messageOf } from "@holdfast/base";
 import { excerpt, fullStatus } from "@holdfast/grpc-http2";
 import type { WireStatus } from "@holdfast/protocol";
 import { OverloadedError } from "@holdfast/replica";
 import type { FastifyReply } from "fastify";
+import { messageWithoutPassword } from "../decoder-texts.ts";
 import { TOO_MANY_REQUESTS } from "../grpc/too-many-requests.ts";
 
 /** The HTTP status for each gRPC code, as in etcd's gateway. */
@@ -34,11 +34,7 @@ export function httpStatusOf(code: status): number {
 /** Returns the status for a request that the node could not read. */
 export function statusOfUnread(failure: unknown): WireStatus {
   if (failure instanceof OverloadedError) return TOO_MANY_REQUESTS;
-  // The decoder repeats a value of the wrong type, which may be a password.
-  const details = excerpt(
-    messageOf(failure).replace(/(password from JSON).*/is, "$1: expected a string"),
-  );
-  return { code: status.INVALID_ARGUMENT, details };
+  return { code: status.INVALID_ARGUMENT, details: excerpt(messageWithoutPassword(failure)) };
 }
 
 /** Returns the JSON body for a failed call. */

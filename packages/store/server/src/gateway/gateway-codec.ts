@@ -2,6 +2,7 @@ import { Metadata, type MethodDefinition } from "@grpc/grpc-js";
 import { excerpt, isMetadata } from "@holdfast/grpc-http2";
 import { CLIENT_DEFINITION } from "@holdfast/protocol";
 import type { JsonMethod } from "@holdfast/protocol/json";
+import { quotesInput } from "../decoder-texts.ts";
 import { encodeTooManyParts, MESSAGES_MAX } from "../grpc/bounded-requests.ts";
 import { KEYSPACE_HEADER } from "../keyspaces/routed-call.ts";
 import { decodeInSteps } from "../requests/decode-in-steps.ts";
@@ -64,8 +65,7 @@ function parse(text: string): Json {
   try {
     return JSON.parse(text);
   } catch (error) {
-    // Some messages of V8 quote the text, which may contain a password.
-    if (!(error as Error).message.includes('"')) throw error;
+    if (!quotesInput(error)) throw error;
     throw new SyntaxError("the request is not valid JSON: unexpected token");
   }
 }

@@ -1,7 +1,7 @@
 import type { MethodDefinition, ServiceDefinition } from "@grpc/grpc-js";
-import { messageOf } from "@holdfast/base";
 import { CLIENT_DEFINITION, checkParts, MessageForms, txnRequestSteps } from "@holdfast/protocol";
 import { REQUEST_PARTS_MAX } from "@holdfast/protocol/commands";
+import { isTooDeep } from "../decoder-texts.ts";
 import { LargeTransaction } from "./large-transactions.ts";
 
 /** A generated definition. It has the name of the request type, which the type of grpc-js lacks. */
@@ -14,8 +14,6 @@ export const MESSAGES_MAX: number = 2 * REQUEST_PARTS_MAX;
 /** Allows 8 fields per message on average, as many as a range request with revision bounds has. */
 const FIELDS_MAX: number = 8 * MESSAGES_MAX;
 const LIMITS = { messagesMax: MESSAGES_MAX, fieldsMax: FIELDS_MAX };
-/** The error of the protobuf decoder for messages that are nested too deeply. */
-const TOO_DEEP = /depth exceeded/;
 /**
  * Shorter requests cannot reach the limits, because a message takes at least 2 bytes and a field at
  * least 1.
@@ -82,7 +80,7 @@ export class BoundedRequests {
       try {
         return method.requestDeserialize(bytes);
       } catch (error) {
-        if (!TOO_DEEP.test(messageOf(error))) throw error;
+        if (!isTooDeep(error)) throw error;
         return tooManyComparisons(method);
       }
     }

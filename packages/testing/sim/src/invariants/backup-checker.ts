@@ -11,6 +11,7 @@ import {
   readHistory,
   runDrill,
   SkippedRevisionError,
+  SnapshotFileCorruptError,
   TIME_ERROR_MS_MAX,
   withRestoredState,
 } from "@holdfast/backup";
@@ -199,7 +200,7 @@ export class BackupChecker {
       await use?.(state);
       return equal;
     }).catch((failure: unknown) => {
-      if ([...this.#torn.keys()].some((name) => messageOf(failure).includes(name)))
+      if (failure instanceof SnapshotFileCorruptError && this.#torn.has(failure.file ?? ""))
         throw new BackupTargetError(messageOf(failure));
       const existed = this.#writersOf(history).every((writer) => writer.at(point.revision ?? 0));
       ensure(
