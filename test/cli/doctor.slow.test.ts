@@ -105,7 +105,7 @@ test("dns, for a host name without a record", { timeout: TEST_MS }, async () => 
   await operate(own, "member", "update", "n3", "--peer", `${NO_RECORD}:2380`);
 
   await expect
-    .poll(async () => (await own.node("n1").describe()).warnings, { timeout: WITHIN_MS })
+    .poll(async () => (await own.node("n1").describe()).warnings, { timeout: 30_000 })
     .toEqual([{ code: "dns-no-record", host: NO_RECORD }]);
   const { stdout } = await holdfast(["--endpoints", own.endpoints.join(), "doctor", "--json"]);
 

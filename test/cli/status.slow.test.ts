@@ -1,4 +1,4 @@
-import { eventually } from "@holdfast/testkit";
+import { eventually, startCluster } from "@holdfast/testkit";
 import { expect, test } from "vitest";
 import { type CommandResult, holdfast } from "../support/run-command.ts";
 import { repair, sharedCluster } from "../support/shared-cluster.ts";
@@ -81,4 +81,19 @@ test("status does not judge a cluster if no node responds", async () => {
 
   expect(status.code).toBe(4);
   expect(status.stdout).toMatch(/^UNREACHABLE/);
+});
+
+test("status and the SDK return the problems of a node as codes", async () => {
+  await using own = await startCluster();
+  await using store = await own.connect();
+  const node = own.node("n1");
+  await Promise.all(own.others(node).map((other) => other.kill()));
+  const problems = [{ code: "no-leader" }, { code: "awaiting-leader" }];
+
+  await expect
+    .poll(async () => (await store.status()).find(({ kind }) => kind === "up"), { timeout: 20_000 })
+    .toMatchObject({ problems });
+  const [status] = JSON.parse((await run(node.client, "status", "-o", "json")).stdout);
+  expect(status.holdfast).toMatchObject({ problems });
+  expect(status.status.errors).toHaveLength(problems.length);
 });

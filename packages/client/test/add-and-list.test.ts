@@ -62,6 +62,6 @@ test("a list reads all its pages at one revision, until that is compacted", () =
     const failure = await collect(late).catch((thrown: unknown) => thrown);
     expect(failure).toMatchObject({ code: "COMPACTED" });
     expect(failure).toMatchInlineSnapshot(
-      `[RequestError: the cluster compacted revision 103 before all keys were read; restart the read, or increase the history retention]`,
+      `[RequestError: the cluster compacted revision 103 before all keys were read; restart the read; the history is limited by compaction.retention, the quota and disk space]`,
     );
   }));
