@@ -41,5 +41,7 @@ test("an event keeps the fields of its log line, with names in place of member I
   const [event] = events.all();
   expect(event?.code).toBe("started-election");
   expect(event?.fields).toEqual({ term: 6, formerLeader: "n2", why: "it has exited" });
-  expect(event?.text).toMatchInlineSnapshot(`"started an election (term 6, former leader n2): it has exited"`);
+  expect(event?.text).toMatchInlineSnapshot(
+    `"started an election (term 6, former leader n2): it has exited"`,
+  );
 });
