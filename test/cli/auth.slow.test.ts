@@ -41,6 +41,36 @@ test("the command needs a user with the permission", async () => {
   expect((await as("root", "user", "list")).stdout).toBe("alice\nroot\n");
 });
 
+test("a denied call names its user and keys", async () => {
+  const login = { user: "alice", password: "alice-password" };
+  await using store = await connect(cluster().endpoints, login);
+  const calls = [
+    () => store.put("other", "secret"),
+    () => store.get("other"),
+    () => store.namespace("other/").range({ prefix: "" }),
+    () => store.delete({ from: "a", to: "b\u001b" }),
+    () => store.put("other", "secret", { ifAbsent: true }),
+    () => store.watch({ from: "other" }, { from: 1 })[Symbol.asyncIterator]().next(),
+  ];
+  const messages: string[] = [];
+  for (const call of calls) await call().catch(({ message }: Error) => messages.push(message));
+
+  expect(messages).toHaveLength(calls.length);
+  expect(messages.filter((each) => !each.includes("alice"))).toEqual([]);
+  expect(messages).toMatchInlineSnapshot(`
+    [
+      "permission denied for user alice on key "other"; grant the user a role with this access, or connect as another user",
+      "permission denied for user alice on key "other"; grant the user a role with this access, or connect as another user",
+      "permission denied for user alice on prefix "other/"; grant the user a role with this access, or connect as another user",
+      "permission denied for user alice on keys from "a" to "b\\u001b"; grant the user a role with this access, or connect as another user",
+      "permission denied for user alice on key "other"; grant the user a role with this access, or connect as another user",
+      "permission denied for user alice on keys from "other"; grant the user a role with this access, or connect as another user",
+    ]
+  `);
+  expect((await as("alice", "user", "list")).stderr).toContain("alice");
+  expect((await as("alice", "get", "other")).stderr).toMatch(/alice.*other/);
+});
+
 test.for([
   ["", "status"],
   ["bob", "tolerance"],

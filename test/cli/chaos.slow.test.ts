@@ -31,13 +31,6 @@ test("a scenario that does not exist is rejected", async () => {
   expect(stderr).toContain("./missing.yaml: expected a readable file");
 });
 
-test("a practice that does not exist is rejected with the names of the others", async () => {
-  const { code, stderr } = await holdfast(["resilience", "--only", "luck"]);
-
-  expect(code).toBe(1);
-  expect(stderr).toMatch(/--only: expected one of redundancy, failover, .*, found luck/);
-});
-
 test("a signal ends the nodes of a scenario, also paused ones, and deletes their files", async () => {
   await using directory = await temporaryDirectory();
   const env = { TMPDIR: directory.path };

@@ -49,9 +49,11 @@ interface AdminProtocol {
 /** Calls one node's `holdfast.v1.Admin` service, which forwards changes to the leader. */
 export class AdminEndpoint implements AdminNode {
   readonly address: string;
+  readonly #user: string | undefined;
   readonly #client: AdminClient;
 
   constructor(address: string, access: NodeAccess = new NodeAccess()) {
+    this.#user = access.logIn.user;
     this.address = address;
     this.#client = new (loadAdminProtocol().holdfast.v1.Admin)(...access.to(address));
   }
@@ -239,7 +241,7 @@ export class AdminEndpoint implements AdminNode {
     return new Promise((resolve, reject) => {
       start((error, reply) => {
         if (error === null && reply !== undefined) resolve(reply);
-        else reject(adminErrorOf(this.address, error));
+        else reject(adminErrorOf(this.address, error, this.#user));
       });
     });
   }
@@ -374,7 +376,11 @@ const OUTCOMES: ReadonlySet<string> = new Set(["not-applied", "applied", "unknow
  * Rejections carry a code and an outcome. An error without them means that the connection broke, or
  * that the node has no Admin service.
  */
-export function adminErrorOf(address: string, error: ServiceError | null): RequestError {
+export function adminErrorOf(
+  address: string,
+  error: ServiceError | null,
+  user?: string,
+): RequestError {
   const header = (name: string): string => error?.metadata?.get(name)[0]?.toString() ?? "";
   const code = header("holdfast-code");
   const outcome = header("holdfast-outcome");
@@ -387,7 +393,7 @@ export function adminErrorOf(address: string, error: ServiceError | null): Reque
       cause: error,
     });
   }
-  const rejection = accessError(error?.details ?? "", error);
+  const rejection = accessError(error?.details ?? "", { user, cause: error });
   if (rejection !== undefined) return rejection;
   const hasNoAdminService = error?.code === UNIMPLEMENTED;
   const isNotApplied = error !== null && (hasNoAdminService || wasNeverSent(error));

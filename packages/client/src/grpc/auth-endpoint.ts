@@ -59,9 +59,11 @@ interface Client {
  */
 export class AuthEndpoint {
   readonly address: string;
+  readonly #user: string | undefined;
   readonly #client: Client;
 
   constructor(address: string, access: NodeAccess = new NodeAccess()) {
+    this.#user = access.logIn.user;
     this.address = address;
     const { Auth } = loadEtcdProtocol().etcdserverpb;
     this.#client = new Auth(...access.to(address)) as unknown as Client;
@@ -187,7 +189,7 @@ export class AuthEndpoint {
     return new Promise((resolve, reject) => {
       this.#client[method]?.(request, { deadline: Date.now() + timeoutMs }, (error, response) => {
         if (error === null && response !== undefined) resolve(response);
-        else reject(requestErrorOf(this.address, error ?? undefined));
+        else reject(requestErrorOf(this.address, error ?? undefined, this.#user));
       });
     });
   }

@@ -76,11 +76,13 @@ type MaintenanceClient = InstanceType<EtcdProtocol["etcdserverpb"]["Maintenance"
  */
 export class EtcdEndpoint {
   readonly address: string;
+  readonly #user: string | undefined;
   readonly #kv: KvClient;
   readonly #maintenance: MaintenanceClient;
   readonly #lease: LeaseClient;
 
   constructor(address: string, access: NodeAccess = new NodeAccess()) {
+    this.#user = access.logIn.user;
     const { etcdserverpb } = loadEtcdProtocol();
     this.address = address;
     this.#kv = new etcdserverpb.KV(...access.to(address));
@@ -235,7 +237,7 @@ export class EtcdEndpoint {
         yield { bytes: message.blob, remainingBytes: Number(message.remaining_bytes) };
       }
     } catch (error) {
-      throw requestErrorOf(this.address, error as ServiceError);
+      throw requestErrorOf(this.address, error as ServiceError, this.#user);
     } finally {
       signal?.removeEventListener("abort", cancel);
       cancel();
@@ -304,7 +306,7 @@ export class EtcdEndpoint {
   async #ask<Response>(start: (settle: Settle<Response>) => unknown): Promise<Response> {
     const answer = await unary(start);
     if ("response" in answer) return answer.response;
-    throw requestErrorOf(this.address, answer.error);
+    throw requestErrorOf(this.address, answer.error, this.#user);
   }
 }
 
@@ -402,8 +404,13 @@ const REJECTIONS: ReadonlyMap<number, ErrorCode> = new Map([
 ]);
 const DEADLINE_EXCEEDED = 4;
 
-export function requestErrorOf(address: string, error: ServiceError | undefined): RequestError {
-  const accessRejection = keyspaceError(error) ?? accessError(error?.details ?? "", error);
+export function requestErrorOf(
+  address: string,
+  error: ServiceError | undefined,
+  user?: string,
+): RequestError {
+  const accessRejection =
+    keyspaceError(error) ?? accessError(error?.details ?? "", { user, cause: error });
   if (accessRejection !== undefined) return accessRejection;
   const status = error?.code ?? 2;
   const rejection = REJECTIONS.get(status);

@@ -147,7 +147,7 @@ export class GrpcKeyspaces implements Keyspaces {
     for (const address of new Set([best.address, ...this.#nodes.addresses()])) {
       const client = this.#clientOf(address);
       try {
-        return await sendSnapshot(client, address, start, read);
+        return await sendSnapshot(client, { address, user: this.#access.logIn.user }, start, read);
       } catch (error) {
         rejection ??= error;
         // The node keeps the first replica. So one that is drained or full rejects, and another may
@@ -291,7 +291,7 @@ export class GrpcKeyspaces implements Keyspaces {
     return new Promise<Reply>((resolve, reject) => {
       request(client, { deadline: Date.now() + timeoutMs }, (error, reply) => {
         if (error === null && reply !== undefined) resolve(reply);
-        else reject(adminErrorOf(address, error));
+        else reject(adminErrorOf(address, error, this.#access.logIn.user));
       });
     }).finally(() => endLater(() => client.close()));
   }

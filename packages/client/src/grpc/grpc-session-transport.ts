@@ -31,12 +31,14 @@ interface SessionProtocol {
 
 /** Session streams over gRPC, each with its own connection. */
 export class GrpcSessionTransport implements SessionTransport {
+  readonly userName: string | undefined;
   readonly #protocol: SessionProtocol;
 
   readonly #access: NodeAccess;
 
   constructor(access: NodeAccess) {
     this.#access = access;
+    this.userName = access.logIn.user;
     this.#protocol = loadPackageDefinition(CLIENT_DEFINITION) as unknown as SessionProtocol;
   }
 

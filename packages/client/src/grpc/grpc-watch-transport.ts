@@ -106,6 +106,7 @@ class GrpcWatch implements OpenWatch {
   readonly #call: Call;
   readonly #listener: WatchListener;
   readonly #logIn: Login;
+  readonly #request: WatchRequest;
   readonly #broken: () => void;
   /** Changes of a revision that continues in the next part. */
   #incomplete: ReportedChange[] = [];
@@ -119,6 +120,7 @@ class GrpcWatch implements OpenWatch {
   ) {
     this.#listener = listener;
     this.#logIn = logIn;
+    this.#request = request;
     this.#broken = broken;
     const metadata = new Metadata();
     // With this header, a node that has no leader ends the watch instead of staying silent.
@@ -221,7 +223,11 @@ class GrpcWatch implements OpenWatch {
     if (isNodeFull(cancel_reason)) this.#listener.overloaded(cancel_reason);
     else if (compact_revision !== "0") this.#listener.compacted(Number(compact_revision));
     else if (this.#logIn.refused(cancel_reason)) this.#listener.ended(cancel_reason);
-    else this.#listener.refused(accessError(cancel_reason) ?? cancel_reason);
+    else
+      this.#listener.refused(
+        accessError(cancel_reason, { user: this.#logIn.user, keys: this.#request }) ??
+          cancel_reason,
+      );
   }
 
   #end(reason: string): void {

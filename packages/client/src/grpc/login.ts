@@ -12,6 +12,8 @@ import { endLater } from "@holdfast/protocol";
 import { messageOf } from "@holdfast/protocol/runtime";
 import type { ErrorCode } from "../core/error-codes.ts";
 import { isEtcdError, plainMessage } from "../core/etcd-texts.ts";
+import type { KeyRange } from "../core/keys/key-selector.ts";
+import { permissionDenied } from "../core/permission-denied.ts";
 import { invalidArgument, RequestError } from "../core/request-error.ts";
 import { TIMEOUT_MS_MAX } from "../core/session/call.ts";
 import { clientArguments, sending } from "./client-arguments.ts";
@@ -99,6 +101,11 @@ export class Login {
     this.#keyspace = keyspace;
   }
 
+  /** `undefined` if the client uses a token or a certificate, or no credentials. */
+  get user(): string | undefined {
+    return this.#provider === undefined ? this.#user : undefined;
+  }
+
   /** Returns the interceptors for a client of the node at `address`. */
   interceptors(address: string, credentials: ChannelCredentials): Interceptor[] {
     if (this.#provider === undefined && this.#user === undefined) return [];
@@ -142,7 +149,7 @@ export class Login {
    * other failures.
    */
   rejectionOf(error: ServiceError): RequestError | undefined {
-    return this.refused(error.details) ? undefined : accessError(error.details, error);
+    return this.refused(error.details) ? undefined : accessError(error.details, { user: this.user, cause: error });
   }
 
   /**
@@ -229,15 +236,21 @@ function needsLogin(details: string): boolean {
   return isEtcdError(details, "no-user", "invalid-token", "old-token");
 }
 
+interface RejectedCall {
+  readonly user?: string | undefined;
+  readonly keys?: KeyRange;
+  readonly cause?: ServiceError | null | undefined;
+}
+
 /** Returns the error for a node's rejection of a user; `undefined` for other rejections. */
 export function accessError(
   details: string,
-  cause?: ServiceError | null,
+  { user, keys, cause }: RejectedCall = {},
 ): RequestError | undefined {
   const refused = (code: ErrorCode, message: string): RequestError =>
     new RequestError({ code, message, outcome: "not-applied", retryable: false, cause });
   if (isEtcdError(details, "permission-denied")) {
-    return refused("PERMISSION_DENIED", "permission denied for this user");
+    return permissionDenied(user, keys && [keys], cause);
   }
   if (isEtcdError(details, "no-user")) {
     return refused(

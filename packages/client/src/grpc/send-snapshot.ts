@@ -24,7 +24,7 @@ export interface RestoredKeyspace {
  */
 export function sendSnapshot(
   client: KeyspacesClient,
-  address: string,
+  { address, user }: { readonly address: string; readonly user: string | undefined },
   start: WireRestoreStart,
   content: () => AsyncIterable<Uint8Array>,
 ): Promise<RestoredKeyspace> {
@@ -37,7 +37,7 @@ export function sendSnapshot(
         reject(error);
       }
     }
-    call.on("error", (error: ServiceError) => reject(adminErrorOf(address, error)));
+    call.on("error", (error: ServiceError) => reject(adminErrorOf(address, error, user)));
     call.once("data", () => {
       call.once("data", ({ revision, snapshot_revision, keys }: WireRestoreReply) =>
         resolve({

@@ -226,3 +226,15 @@ test("without a build the command says so", () => {
   expect(stderr).toBe("holdfast is not built; run: npm run build\n");
   expect(status).toBe(1);
 });
+
+test.each([
+  ["resilience --only failovr", "failover"],
+  ["chaos run leader-kiled", "leader-killed"],
+  ["chaos run backup --endpoints 127.0.0.1:1", "--endpoints"],
+])("%s is a usage error that names %s", async (line, name) => {
+  const { exitCode, err } = await holdfast(line.split(" "));
+
+  expect(exitCode).toBe(1);
+  expect(err).toMatch(/^error USAGE: /);
+  expect(err).toContain(name);
+});

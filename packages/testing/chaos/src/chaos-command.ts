@@ -1,7 +1,7 @@
 import { readdir } from "node:fs/promises";
 import { dirname } from "node:path";
 import { writeFileDurably } from "@holdfast/base/node";
-import { ConfigError } from "@holdfast/config";
+import { ArgumentError } from "./argument-error.ts";
 import { count, describeBudget, type Practice, runPractice } from "./practice.ts";
 import { PRACTICES } from "./practices.ts";
 import { resultPage } from "./report/result-page.ts";
@@ -24,17 +24,18 @@ const NAME_WIDTH = 23;
 
 /** `holdfast chaos list`: prints the scenarios that come with Holdfast. */
 export async function chaosList(): Promise<number> {
-  const files = (await readdir(dirname(scenarioPath("any")))).filter((name) =>
-    name.endsWith(".yaml"),
-  );
-  for (const file of files.sort()) {
-    const name = file.slice(0, -".yaml".length);
+  for (const name of await scenarioNames()) {
     const { what } = await readScenario(scenarioPath(name));
     print(`${name.padEnd(NAME_WIDTH)}${what}`);
   }
   print("\nThe practices of holdfast resilience:");
   for (const { id, name } of PRACTICES) print(`${id.padEnd(NAME_WIDTH)}${name}`);
   return 0;
+}
+
+async function scenarioNames(): Promise<readonly string[]> {
+  const files = await readdir(dirname(scenarioPath("any")));
+  return files.sort().flatMap((file) => /^(.+)\.yaml$/.exec(file)?.[1] ?? []);
 }
 
 /** `holdfast chaos run`: returns the exit status, 1 if a check or a budget fails. */
@@ -56,9 +57,10 @@ export async function chaosRun(options: ChaosOptions): Promise<number> {
 function findPractice({ scenario: found, endpoints }: ChaosOptions): Practice | undefined {
   const practice = PRACTICES.find(({ id }) => id === found);
   if (practice === undefined) return undefined;
-  const expected = "a scenario file, because a practice starts its own cluster";
   if (endpoints)
-    throw new ConfigError("--endpoints", [{ path: "", line: undefined, expected, found }]);
+    throw new ArgumentError(
+      `--endpoints cannot be used with ${found}, which starts its own cluster`,
+    );
   print(`${practice.name}: new nodes`);
   return practice;
 }
@@ -71,6 +73,11 @@ async function readPractice({
   nodesMax,
 }: ChaosOptions): Promise<Practice> {
   const isPath = id.includes("/") || id.endsWith(".yaml");
+  const names = [...(await scenarioNames()), ...PRACTICES.map((practice) => practice.id)];
+  if (!isPath && !names.includes(id))
+    throw new ArgumentError(
+      `unknown scenario '${id}'; use a YAML file, or one of ${names.join(", ")}`,
+    );
   const scenario = await readScenario(isPath ? id : scenarioPath(id));
   const where = endpoints?.join(", ") ?? `${scenario.nodes} new nodes`;
   print(`${scenario.what}: ${where}, ${scenario.writesPerSecond} writes per second`);

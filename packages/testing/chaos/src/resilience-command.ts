@@ -2,7 +2,7 @@ import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { messageOf } from "@holdfast/base";
 import { writeFileDurably } from "@holdfast/base/node";
-import { ConfigError } from "@holdfast/config";
+import { ArgumentError } from "./argument-error.ts";
 import {
   count,
   describeBudget,
@@ -67,8 +67,8 @@ function choose(only: string | undefined): readonly Practice[] {
   if (only === undefined) return PRACTICES;
   const found = PRACTICES.filter(({ id }) => id === only);
   if (found.length > 0) return found;
-  const expected = `one of ${PRACTICES.map(({ id }) => id).join(", ")}`;
-  throw new ConfigError("--only", [{ path: "", line: undefined, expected, found: only }]);
+  const names = PRACTICES.map(({ id }) => id).join(", ");
+  throw new ArgumentError(`unknown practice '${only}'; --only expects one of ${names}`);
 }
 
 /** A run that fails does not keep the later practices from running. */

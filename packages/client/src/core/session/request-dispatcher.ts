@@ -7,6 +7,7 @@ import {
 import { emptyBytes, type Revision, randomBytes } from "@holdfast/protocol/runtime";
 import type { ClientLimits } from "../client-limits.ts";
 import { failureError } from "../keys/operation-response.ts";
+import { permissionDenied, rangesOfOperation, rangesOfQuery } from "../permission-denied.ts";
 import {
   detailsOf,
   malformedResponseError,
@@ -340,15 +341,19 @@ export class RequestDispatcher {
       } else if (reason === "user-missing" && call !== undefined) {
         needsUser = true;
         this.#writes.requeue(call);
-      } else {
-        this.#saw(result);
-        call?.answer(result);
-      }
+      } else this.#answerWrite(call, result);
     }
     if (isExpired) this.#sessionExpired();
     // The client logs in for the next stream.
     else if (needsUser) this.#link.move("authentication was enabled after the stream was opened");
     else this.#resultsReceived();
+  }
+
+  #answerWrite(call: WriteCall | undefined, result: OperationResult): void {
+    this.#saw(result);
+    if (result.kind === "failed" && result.failure.reason === "permission-denied")
+      call?.fail(permissionDenied(this.#ports.transport.userName, rangesOfOperation(call.request)));
+    else call?.answer(result);
   }
 
   #settleOpening(opening: WriteBatch, result: OperationResult | undefined): void {
@@ -499,6 +504,11 @@ export class RequestDispatcher {
 
   #failGroup(group: ReadGroup, details: RequestErrorDetails): void {
     this.#reads.remove(group);
+    if (details.code === "PERMISSION_DENIED") {
+      for (const call of group.calls)
+        call.fail(permissionDenied(this.#ports.transport.userName, rangesOfQuery(call.request)));
+      return;
+    }
     const message = withRemedy(details.code, details.message);
     failAll(group.calls, new RequestError({ ...details, message, outcome: "not-applied" }));
   }

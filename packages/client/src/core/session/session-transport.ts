@@ -114,6 +114,8 @@ export interface SessionStream {
  * (decision 23).
  */
 export interface SessionTransport {
+  /** The name with which the client logs in, for messages. */
+  readonly userName?: string | undefined;
   /**
    * Starts to open a stream to `address`. Reports a failure with `ended`, never as an exception.
    */

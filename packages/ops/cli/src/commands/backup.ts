@@ -1,5 +1,5 @@
 import type { ArchiveObject, BackupStore, History } from "@holdfast/backup";
-import { codeOf, countOf, HoldfastError, hexId, silentLogger } from "@holdfast/base";
+import { byteCount, codeOf, countOf, HoldfastError, hexId, silentLogger } from "@holdfast/base";
 import type { EndpointHash, NodeAccess, NodeUp, Scope } from "@holdfast/client";
 import { EXIT, exitCodeOf } from "../exit-codes.ts";
 import { endpointsOf, timeoutOf } from "../global-options.ts";
@@ -229,7 +229,7 @@ async function drill(
     scope.chosen === undefined && scope.placement
       ? `keyspace ${options.keyspace ?? "default"}: `
       : "";
-  const text = `PASSED: ${of}revision ${revision} was restored and matches the cluster${earlier}; no corruption in ${countOf(objects, "object")} with ${bytes} B; ${seconds.toFixed(1)} s\n`;
+  const text = `PASSED: ${of}revision ${revision} was restored and matches the cluster${earlier}; no corruption in ${countOf(objects, "object")} with ${byteCount(bytes)}; ${seconds.toFixed(1)} s\n`;
   if (options.output !== "json") await write(terminal.out, text);
   if (named.length > 1) {
     await write(

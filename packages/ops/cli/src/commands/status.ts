@@ -7,7 +7,7 @@ import { statusJson } from "../output/etcd-json.ts";
 import { table } from "../output/table.ts";
 import { keyspaceSection } from "../status/keyspace-status.ts";
 import { queryCluster } from "../status/query-cluster.ts";
-import { STATUS_HEAD, statusRow } from "../status/status-row.ts";
+import { STATUS_HEAD, sortedByName, statusRow } from "../status/status-row.ts";
 import { type Terminal, write } from "../terminal.ts";
 
 /**
@@ -19,7 +19,8 @@ import { type Terminal, write } from "../terminal.ts";
 export async function status(terminal: Terminal, options: GlobalOptions): Promise<number> {
   const timeoutMs = timeoutOf(options);
   const view = await queryCluster(endpointsOf(options, terminal), timeoutMs);
-  const { nodes, known } = view;
+  const { known } = view;
+  const nodes = sortedByName(view.nodes, known);
   const verdict = clusterVerdict(view);
   const rows = nodes.map((node) => statusRow(node, nodes, known));
 

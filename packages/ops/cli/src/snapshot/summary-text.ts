@@ -1,5 +1,5 @@
 import type { SnapshotFileIndex, SnapshotSummary } from "@holdfast/backup";
-import { countOf, hexId } from "@holdfast/base";
+import { byteCount, countOf, hexId } from "@holdfast/base";
 import type { OutputFormat } from "../global-options.ts";
 import { table } from "../output/table.ts";
 import type { Terminal } from "../terminal.ts";
@@ -81,7 +81,7 @@ function rowOf(summary: SnapshotSummary): readonly string[] {
     String(revision),
     compactRevision < 0 ? "-" : String(compactRevision),
     String(keys),
-    `${fileBytes} B`,
+    byteCount(fileBytes),
     hexId(clusterId),
     hexId(memberId),
   ];

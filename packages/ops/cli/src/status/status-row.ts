@@ -27,6 +27,25 @@ export const STATUS_HEAD: readonly string[] = [
   "PROBLEMS",
 ];
 
+/** Sorts by member name, then by address, so that the order does not depend on `--endpoints`. */
+export function sortedByName(
+  nodes: readonly EndpointStatus[],
+  known: KnownMembers | undefined,
+): readonly EndpointStatus[] {
+  const { compare } = new Intl.Collator("en", { numeric: true });
+  const nameOf = (node: EndpointStatus): string => memberOf(node, known)?.name ?? "";
+  return nodes.toSorted((a, b) => compare(nameOf(a), nameOf(b)) || compare(a.endpoint, b.endpoint));
+}
+
+function memberOf(
+  node: EndpointStatus,
+  known: KnownMembers | undefined,
+): ClusterMember | undefined {
+  return known?.members.find(({ id, clientAddress }) =>
+    node.kind === "up" ? id === node.memberId : clientAddress === node.endpoint,
+  );
+}
+
 /**
  * Formats one node. Its lag is the distance from its applied index to the longest log of all nodes.
  */
@@ -35,9 +54,7 @@ export function statusRow(
   all: readonly EndpointStatus[],
   known?: KnownMembers,
 ): readonly string[] {
-  const member = known?.members.find(({ id, clientAddress }) =>
-    node.kind === "up" ? id === node.memberId : clientAddress === node.endpoint,
-  );
+  const member = memberOf(node, known);
   const degraded = degradedNodes(all).find(({ name }) => name === member?.name);
   const rootCause = degraded && `${causeOf(degraded)}: ${degraded.detail}`;
   if (node.kind === "down") {
