@@ -43,7 +43,7 @@ export const PARTS: readonly Part[] = [
   {
     name: "backups",
     files: /backup|restore-at-first-start/,
-    tools: [...ETCD, "weed", "garage", "rclone"],
+    tools: [...ETCD, "weed", "garage", "rclone", "minio", "curl"],
     setupSeconds: 30,
     watches: /^packages\/store\/backup\/|^packages\/ops\/cli\/src\/snapshot\//,
   },

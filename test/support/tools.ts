@@ -88,6 +88,7 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
   consul: conda("consul", "consul", "version"),
   garage: conda("garage"),
   rclone: conda("rclone"),
+  minio: conda("minio", "minio-server"),
   "kube-apiserver": conda("kube-apiserver", "kubernetes-server"),
   kine: {
     probe: ["kine", "--version"],

@@ -121,20 +121,17 @@ export class ArchiveMaintenance {
     if (clock.now() < this.#retryAt) return;
     const { snapshotEveryMs, drillEveryMs } = this.#settings();
     const snapshot = history.intact.all("snapshots").at(-1);
-    const hash = history.intact.all("hashes").at(-1);
     // A jump of the clock costs one more hash.
-    const ageOf = ({ time }: ArchiveObject): number => Math.abs(wallTime() - time);
+    const isCurrent = ({ last, time }: ArchiveObject): boolean =>
+      last >= (snapshot?.last ?? 0) &&
+      Math.abs(wallTime() - time) < drillEveryMs / HASHES_PER_DRILL;
     const needsSnapshot =
       snapshot === undefined || hasGap || (this.#ages.ofNewest(history) ?? 0) >= snapshotEveryMs;
     const mergeEveryMs = Math.min(MERGE_EVERY_MS, snapshotEveryMs / 2);
     const jobs: Job[] = [];
     if (needsSnapshot) {
       jobs.push(["failed to save a backup snapshot", () => this.#saveSnapshot(history)]);
-    } else if (
-      hash === undefined ||
-      hash.last < snapshot.last ||
-      ageOf(hash) >= drillEveryMs / HASHES_PER_DRILL
-    ) {
+    } else if (!history.intact.all("hashes").some(isCurrent)) {
       jobs.push(["failed to record a hash for restore drills", () => this.#recordHash(history)]);
     }
     if (clock.now() >= this.#mergeAt || this.isFailing) {
@@ -148,7 +145,10 @@ export class ArchiveMaintenance {
     if (clock.now() >= this.#saveAgesAt && !needsSnapshot) {
       // The pauses double, so that the time of leaders that end soon counts too.
       this.#saveAgesAt = clock.now() + Math.min(mergeEveryMs, clock.now() - this.#startedAt);
-      jobs.push(["backup snapshot retention extended", () => this.#ages.save(history, caughtUp)]);
+      jobs.push([
+        "failed to record the ages of backup snapshots",
+        () => this.#ages.save(history, caughtUp),
+      ]);
     }
     this.#running = this.#run(jobs).then(() => {
       this.#running = undefined;
@@ -231,9 +231,13 @@ export class ArchiveMaintenance {
     // Version 0.2.0 ignores such names. Only a later object shows it that it lacks entries.
     for (const run of history.intact.recentRuns({ keepsNewest: hasUploadNames })) {
       const { first, hashBefore } = run[0] as ArchiveObject;
+      const last = run.at(-1) as ArchiveObject;
+      // The parts of an earlier merge stay in an append-only target.
+      const hasRun = (each: ArchiveObject): boolean =>
+        each.first <= first && each.last >= last.last;
+      if (this.#host.store.isAppendOnly && history.intact.all("log").some(hasRun)) continue;
       // The removal of a failed upload may arrive late, and must not delete the next one.
       const unique = hasUploadNames && { upload: Math.abs(this.#host.wallTime()).toFixed(0) };
-      const last = run.at(-1) as ArchiveObject;
       const merged = nameOf({ ...last, kind: "log", first, hashBefore, ...unique });
       // A former leader may still merge the same objects. The check of the history finds real
       // losses.

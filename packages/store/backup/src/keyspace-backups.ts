@@ -65,7 +65,9 @@ export class KeyspaceBackups {
     }));
     let saved: string | undefined;
     const saving = new RepeatedTask(host.clock, async () => {
-      const current = replica.archivePoint()?.isLeader ? JSON.stringify(keyspace()) : undefined;
+      const current = replica.archivePoint()?.isLeader
+        ? JSON.stringify([keyspace(), this.#period])
+        : undefined;
       if (
         current === undefined ||
         current === saved ||
@@ -111,6 +113,15 @@ export class KeyspaceBackups {
     return end && { target: this.#settings().target, history: end.history, revision: end.revision };
   }
 
+  /**
+   * Changes when the settings and the inventory must be written again. The lifecycle rule of an
+   * append-only bucket deletes all old objects, also those that are still valid.
+   */
+  get #period(): number {
+    const { store, clock } = this.#host;
+    return store.isAppendOnly ? Math.floor(clock.now() / this.#settings().snapshotEveryMs) : 0;
+  }
+
   /** Also records which keyspaces the cluster has. */
   #createForDefault(
     replica: Replica,
@@ -118,7 +129,9 @@ export class KeyspaceBackups {
     settings: () => BackupSettings,
   ): KeyspaceBackup {
     const backup = new ContinuousBackup(replica, host, settings);
-    let seen: { readonly text: string; readonly time: number; isSaved?: boolean } | undefined;
+    let seen:
+      | { readonly text: string; readonly time: number; isSaved?: boolean; period?: number }
+      | undefined;
     const saving = new RepeatedTask(host.clock, async () => {
       const { role, clusterId = 0, membership, membershipIndex, committed } = replica.status();
       const text = membership.catalogue;
@@ -127,8 +140,10 @@ export class KeyspaceBackups {
         seen = undefined;
       else if (text !== seen?.text && membershipIndex <= committed)
         seen = { text, time: host.wallTime() };
-      const catalogue = seen && !seen.isSaved && decodeCatalogue(seen.text);
-      if (!seen || !catalogue) return SETTINGS_EVERY_MS;
+      if (!seen || (seen.isSaved && seen.period === this.#period)) return SETTINGS_EVERY_MS;
+      const catalogue = decodeCatalogue(seen.text);
+      if (!catalogue) return SETTINGS_EVERY_MS;
+      seen.period = this.#period;
       const stamp = { time: seen.time, version: catalogue.version };
       seen.isSaved = await writeInventory(
         host.store,

@@ -37,7 +37,7 @@ async function madeDirectory(): Promise<string> {
   return directory.path;
 }
 
-const KINDS = ["a directory", "weed", "garage", "rclone"] as const;
+const KINDS = ["a directory", "weed", "garage", "rclone", "minio"] as const;
 
 describe.each(process.env["TESTS"] === "release" ? KINDS : KINDS.slice(0, 1))(
   "a store in %s",
@@ -69,6 +69,16 @@ describe.each(process.env["TESTS"] === "release" ? KINDS : KINDS.slice(0, 1))(
       expect(await store.list("abc/")).toHaveLength(1011);
       expect(await store.list("")).toHaveLength(1012);
     });
+
+    if (kind !== "a directory")
+      test("a list continues after the name to which its caller skips", async (context) => {
+        const store = openBackupStore(await newTarget(context));
+        const names = Array.from({ length: 1020 }, (_, at) => `abc/recent/${1000 + at}`);
+        for (let at = 0; at < names.length; at += 10)
+          await Promise.all(names.slice(at, at + 10).map((name) => store.write(name, pieces("1"))));
+
+        expect(await store.list("", () => "abc/recent/2009")).toEqual(names.toSpliced(1000, 10));
+      });
 
     test("passes the test of a new target", async (context) => {
       const store = openBackupStore(await newTarget(context));
@@ -185,8 +195,9 @@ test("a node creates its directory once, and not again after it has vanished", a
 
   await rm(join(parent, "not"), { recursive: true });
 
-  await expect(store.write("a/b", pieces("a"))).rejects.toThrow("does not exist");
-  await expect(store.list("")).rejects.toThrow("does not exist");
+  const missing = { code: "BACKUP_TARGET_UNUSABLE", cause: { code: "ENOENT" } };
+  await expect(store.write("a/b", pieces("a"))).rejects.toMatchObject(missing);
+  await expect(store.list("")).rejects.toMatchObject(missing);
   expect(await readdir(parent)).toEqual([]);
 });
 
@@ -236,6 +247,9 @@ test.each([
   "s3://key:secret@bucket/path",
   "s3://bucket/path?endpoint=host:80",
   "s3://bucket/path?regoin=eu",
+  "s3://bucket/path?append-only",
+  "s3://bucket/path?sse=kms",
+  "s3://bucket/path?sse-kms-key-id=alias/backups",
 ])("the target %j is rejected", (target) => {
   expect(() => openBackupStore(target)).toThrow(
     expect.objectContaining({ code: "BACKUP_TARGET_UNUSABLE" }),
@@ -253,9 +267,12 @@ test("a file in the place of the directory is reported with its path", async () 
 
 test("a directory that was a mount point is rejected while nothing is mounted there", async () => {
   const use = { recorded: () => ({ isMountPoint: true }), record: async () => undefined };
-  const store = openBackupStore(pathToFileURL(await madeDirectory()).href, use);
+  const root = await madeDirectory();
+  const store = openBackupStore(pathToFileURL(root).href, use);
 
-  await expect(store.write("a", pieces("a"))).rejects.toThrow("is no longer mounted");
+  const failure = await store.write("a", pieces("a")).catch(String);
+
+  expect(failure?.replace(root, "ROOT")).toMatchInlineSnapshot();
 });
 
 test("a directory that hangs leaves threads for other files", async () => {

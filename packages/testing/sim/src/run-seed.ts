@@ -85,7 +85,10 @@ export function planOf(
 ): Plan {
   const streams = new RandomStreams(seed);
   const dice = streams.stream("plan");
-  const drawn = drawPlan(dice, faultsMs);
+  const base = drawPlan(dice, faultsMs);
+  // Its own stream, so that a seed keeps its other options.
+  const isAppendOnly = streams.stream("append-only").chance(0.25);
+  const drawn = { ...base, backup: { ...base.backup, isAppendOnly } };
   const plan = kind.hasValueFiles ? withValueFiles(drawn, streams.stream("values")) : drawn;
   if (kind.hasBystander) return withBystander(plan, dice);
   if (kind.hasGrayFailure) return withGrayFailure(plan, dice);

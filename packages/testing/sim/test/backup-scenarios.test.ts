@@ -9,7 +9,7 @@ const HOUR_MS = 3_600_000;
 const MONTH_MS = 720 * HOUR_MS;
 const BACKUP = {
   ...{ isOn: true, snapshotEveryMs: 10_000, retentionMs: HOUR_MS, drillEveryMs: HOUR_MS },
-  ...{ latencyMs: 1, faultProbability: 0, lossProbability: 0, disasters: 0 },
+  ...{ latencyMs: 1, faultProbability: 0, lossProbability: 0, disasters: 0, isAppendOnly: false },
 };
 
 /** A cluster with a backup, and the true times of its revisions. */
@@ -217,4 +217,62 @@ test("a merge leaves the newest object, so that version 0.2.0 notices what it ca
 
   expect((await history()).all("log")).not.toEqual([]);
   expect((await history()).all("recent").at(-1)).toMatchObject({ revision });
+});
+
+test("an append-only target loses no object, and its lists omit merged parts", async () => {
+  const changes = { isAppendOnly: true, retentionMs: 15_000 };
+  const { scenario, target, history, write, restore } = await start(1, changes);
+  const writes = [];
+  for (let left = 6; left > 0; left--) writes.push(await write(), await write());
+  const before = target.names;
+  await scenario.run(30_000);
+
+  expect(target.names).toEqual(expect.arrayContaining([...before]));
+  const stored = target.names.filter((name) => name.includes("/recent/"));
+  expect((await history()).all("recent").length).toBeLessThan(stored.length / 2);
+  for (const { revision, time } of writes) expect(await restore(time)).toBe(revision);
+  expect(scenario.leader.process?.node?.replicas.default?.backup?.health().isFailing).toBe(false);
+});
+
+test("an idle cluster adds one record every five minutes to an append-only target", async () => {
+  const changes = { isAppendOnly: true, snapshotEveryMs: 24 * HOUR_MS, drillEveryMs: 24 * HOUR_MS };
+  const { scenario, clocks, target, write, restart } = await start(1, changes);
+  await write();
+  await write();
+  const machine = scenario.leader;
+  await restart(machine, () => clocks.jump(machine, MONTH_MS));
+  await scenario.run(70_000);
+  clocks.jump(machine, 0);
+  await scenario.run(900_000);
+  const before = target.names;
+
+  await scenario.run(600_000);
+
+  const added = target.names.filter((name) => !before.includes(name));
+  expect(added.map((name) => name.split("/")[1])).toEqual(["ages", "ages"]);
+});
+
+test("a failed merge in an append-only target does not hide its parts", async () => {
+  const changes = { isAppendOnly: true, snapshotEveryMs: 60_000 };
+  const { scenario, target, write, restore, restart } = await start(1, changes);
+  const upload = target.hold("write", /\/log\//);
+  const writes = [await write(), await write(), await write()];
+  await scenario.until(() => upload.hasArrived);
+
+  await restart(scenario.leader, () => undefined);
+  for (let left = 8; left > 0; left--) writes.push(await write());
+
+  for (const { revision, time } of writes) expect(await restore(time)).toBe(revision);
+});
+
+test("the records that a lifecycle rule deletes from an append-only target come back", async () => {
+  const { scenario, target } = await start(3, { isAppendOnly: true });
+  await scenario.run(5_000);
+  const records = () => target.names.filter((name) => /^inventories\/|\/origin$/.test(name));
+  const before = records();
+
+  target.lose(before);
+  await scenario.run(15_000);
+
+  expect([before.length, records().length]).toEqual([2, 2]);
 });

@@ -10,17 +10,22 @@ import { temporaryDirectory } from "./temporary-directory.ts";
 /** Garage accepts only keys of this form. */
 const USER = { accessKey: `GK${"0".repeat(24)}`, secretKey: "1".repeat(64) };
 
-/** The commands of SeaweedFS, Garage and rclone. */
-type S3Program = "weed" | "garage" | "rclone";
+/** The commands of SeaweedFS, Garage, rclone and MinIO. */
+type S3Program = "weed" | "garage" | "rclone" | "minio";
 
 /** An S3-compatible server with one bucket. */
 export interface S3Server extends AsyncDisposable {
+  /** `http://HOST:PORT` */
+  readonly url: string;
+  /** `ACCESS_KEY:SECRET_KEY` of the administrator. */
+  readonly user: string;
   /** `s3://BUCKET?endpoint=…` */
   target(prefix: string): string;
 }
 
 interface Prepared {
   readonly args: readonly string[];
+  readonly env?: Readonly<Record<string, string>>;
   readonly port: number | undefined;
   /** Creates the user and the bucket while the server runs. */
   readonly setUp?: () => Promise<void>;
@@ -42,12 +47,13 @@ export async function startS3Server(
   program: S3Program = "weed",
 ): Promise<S3Server> {
   const directory = await temporaryDirectory();
-  const { args, port, setUp } = await { weed, garage, rclone }[program](directory.path);
+  const { args, env, port, setUp } = await { weed, garage, rclone, minio }[program](directory.path);
   const logPath = join(directory.path, "server.log");
-  const server = new Subprocess({ name: program, command: [program, ...args], logPath });
+  const server = new Subprocess({ name: program, command: [program, ...args], env, logPath });
   process.env["AWS_ACCESS_KEY_ID"] = USER.accessKey;
   process.env["AWS_SECRET_ACCESS_KEY"] = USER.secretKey;
-  const target = (prefix: string) => `s3://backups/${prefix}?endpoint=http://127.0.0.1:${port}`;
+  const url = `http://127.0.0.1:${port}`;
+  const target = (prefix: string) => `s3://backups/${prefix}?endpoint=${url}`;
   const hasStarted = () => write(target("")).then(() => true);
   const stop = async () => {
     await server.kill();
@@ -60,7 +66,7 @@ export async function startS3Server(
     await stop();
     throw error;
   }
-  return { target, [Symbol.asyncDispose]: stop };
+  return { url, user: `${USER.accessKey}:${USER.secretKey}`, target, [Symbol.asyncDispose]: stop };
 }
 
 async function weed(directory: string): Promise<Prepared> {
@@ -119,4 +125,23 @@ async function rclone(directory: string): Promise<Prepared> {
   await mkdir(join(directory, "backups"));
   const user = `--auth-key=${USER.accessKey},${USER.secretKey}`;
   return { args: ["serve", "s3", directory, `--addr=127.0.0.1:${port}`, user], port };
+}
+
+/** MinIO also has temporary credentials, IAM policies, and a KMS with the key `backups`. */
+async function minio(directory: string): Promise<Prepared> {
+  const [port] = await freePorts(1);
+  const data = join(directory, "data");
+  await mkdir(join(data, "backups"), { recursive: true });
+  const env = {
+    MINIO_ROOT_USER: USER.accessKey,
+    MINIO_ROOT_PASSWORD: USER.secretKey,
+    MINIO_KMS_SECRET_KEY: `backups:${Buffer.alloc(32, 1).toString("base64")}`,
+    MINIO_BROWSER: "off",
+    MINIO_UPDATE: "off",
+  };
+  return {
+    args: ["server", data, `--address=127.0.0.1:${port}`, `--certs-dir=${directory}/certs`],
+    env,
+    port,
+  };
 }

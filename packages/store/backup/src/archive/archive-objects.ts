@@ -39,6 +39,7 @@ export const WHOLE_LOG = { first: 1, hashBefore: 0 } as const;
 export const FIRST_HISTORY = ".0";
 
 const CORRUPTION_MARK = ".damaged";
+const FAILURE_MARK = ".failed";
 const DIGITS = 16;
 const DIRECTORY = /^([0-9a-f]{1,14})(\.[0-9a-f]{8})?\//;
 const NAME =
@@ -71,7 +72,7 @@ export function earlierHistoriesOf(names: readonly string[]): readonly string[] 
 
 export function nameOf(object: ArchiveObject): string {
   const { history, kind, first, last, revision, hashBefore, hash, time } = object;
-  const numbers = [first, last, revision].map((number) => String(number).padStart(DIGITS, "0"));
+  const numbers = [first, last, revision].map(sortable);
   const fields = [...numbers, hex32(hashBefore), hex32(hash), isoTime(time).replaceAll(":", "")];
   if (object.upload !== undefined) fields.push(object.upload);
   return `${directoryOf(history)}${kind}/${fields.join("-")}.v1`;
@@ -101,13 +102,25 @@ export function corruptionMarkOf(object: ArchiveObject): string {
   return `${nameOf(object)}${CORRUPTION_MARK}`;
 }
 
-/** Returns the objects in a list of names, with their marks. */
+/** In an append-only target, this mark takes the place of the removal of a failed upload. */
+export function failureMarkOf(object: ArchiveObject): string {
+  return `${nameOf(object)}${FAILURE_MARK}`;
+}
+
+/** Returns the objects in a list of names, with their marks, and without failed uploads. */
 export function objectsOf(names: readonly string[]): readonly ArchiveObject[] {
-  const marks = new Set(names.filter((name) => name.endsWith(CORRUPTION_MARK)));
+  const marks = new Set(
+    names.filter((name) => name.endsWith(CORRUPTION_MARK) || name.endsWith(FAILURE_MARK)),
+  );
   return names.flatMap((name) => {
-    const object = objectOf(name);
+    const object = marks.has(name + FAILURE_MARK) ? undefined : objectOf(name);
     return object === undefined ? [] : { ...object, isDamaged: marks.has(name + CORRUPTION_MARK) };
   });
+}
+
+/** Formats a number as it appears in names. */
+export function sortable(number: number): string {
+  return String(number).padStart(DIGITS, "0");
 }
 
 export function hex32(number: number): string {

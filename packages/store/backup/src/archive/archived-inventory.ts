@@ -16,7 +16,10 @@ interface Stamp {
   readonly version: number;
 }
 
-/** Adds an inventory to the backup of a cluster, unless it equals the last one. */
+/**
+ * Adds an inventory to the backup of a cluster, unless it equals the last one. In an append-only
+ * target it then rewrites that one, so that a lifecycle rule keeps it.
+ */
 export async function writeInventory(
   store: BackupStore,
   cluster: string,
@@ -26,7 +29,7 @@ export async function writeInventory(
   const records = await listRecords(store, cluster);
   const last = records.at(-1);
   if (last && JSON.stringify(await readRecord(store, last.name)) === JSON.stringify(inventory))
-    return;
+    return store.isAppendOnly ? writeRecord(store, last.name, inventory) : undefined;
   // The clock of the last leader may be ahead.
   const since = last && last.version <= version ? Math.max(time, last.time + 1) : time;
   await writeRecord(store, `inventories/${cluster}/${Math.floor(since)}-${version}`, inventory);

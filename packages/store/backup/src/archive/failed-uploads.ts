@@ -2,7 +2,8 @@ import type { LogIndex } from "@holdfast/base";
 import type { BackupHost } from "../backup-host.ts";
 import { SnapshotFileCorruptError } from "../snapshot-file/snapshot-format.ts";
 import { BackupObjectMissingError } from "../store/backup-store.ts";
-import { type ArchiveObject, corruptionMarkOf, nameOf } from "./archive-objects.ts";
+import { type ArchiveObject, corruptionMarkOf, failureMarkOf, nameOf } from "./archive-objects.ts";
+import { writeRecord } from "./archive-records.ts";
 import { checkObject } from "./check-objects.ts";
 import { History } from "./history.ts";
 import type { SnapshotAges } from "./snapshot-ages.ts";
@@ -72,7 +73,9 @@ export class FailedUploads {
       if (!(error instanceof SnapshotFileCorruptError)) throw error;
       // A running upload of a later leader looks the same.
       await this.#confirmLeadership();
-      await store.remove(name);
+      await (store.isAppendOnly
+        ? writeRecord(store, failureMarkOf(object), {})
+        : store.remove(name));
       if (object.isDamaged) await store.remove(corruptionMarkOf(object));
       logger.warn(
         { code: "failed-upload-removed", event: "backup", name },

@@ -23,6 +23,7 @@ export function keyspaceStore(target: BackupStore, keyspace: string): BackupStor
   checkName(keyspace);
   const root = `${ROOT}${keyspace}/`;
   return {
+    isAppendOnly: target.isAppendOnly === true,
     write: (name, content) => target.write(root + name, content),
     read: (name) => target.read(root + name),
     remove: (name) => target.remove(root + name),

@@ -30,6 +30,9 @@ export async function testTarget(store: BackupStore, history: string): Promise<v
   if (read !== written)
     throw new BackupTargetError(`the target returned different bytes for ${name}`);
   await store.remove(name);
-  if (await has(name)) throw new BackupTargetError(`the target did not delete ${name}`);
+  if (!store.isAppendOnly && (await has(name)))
+    throw new BackupTargetError(
+      `the target did not delete ${name}; add append-only=true to the target URL if it keeps all objects`,
+    );
   await writeRecord(store, passed, { partBytes });
 }

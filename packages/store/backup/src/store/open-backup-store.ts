@@ -1,7 +1,9 @@
 import { fileURLToPath } from "node:url";
+import { appendOnlyStore } from "../archive/append-only-store.ts";
 import { type BackupStore, BackupTargetError } from "./backup-store.ts";
 import { DirectoryBackupStore, type DirectoryUse } from "./directory-backup-store.ts";
 import { S3BackupStore } from "./s3-backup-store.ts";
+import { parseS3Target } from "./s3-target.ts";
 
 /**
  * Opens the store that a target names, such as `file:///var/backups/holdfast` or
@@ -18,7 +20,11 @@ export function openBackupStore(
 ): BackupStore {
   const url = URL.canParse(target) ? new URL(target) : undefined;
   if (url?.protocol === "file:") return new DirectoryBackupStore(directoryOf(url), use);
-  if (url?.protocol === "s3:") return new S3BackupStore(url, memoryScale);
+  if (url?.protocol === "s3:") {
+    const parsed = parseS3Target(url);
+    const store = new S3BackupStore(parsed, memoryScale);
+    return parsed.isAppendOnly ? appendOnlyStore(store) : store;
+  }
   throw new BackupTargetError(
     `${target} is not a valid backup target: use file:///PATH for a directory, or s3://BUCKET/PREFIX`,
   );

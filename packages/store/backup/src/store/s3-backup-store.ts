@@ -7,8 +7,11 @@ import {
   type BackupStore,
   BackupTargetError,
   type ObjectContent,
+  type SkipTo,
 } from "./backup-store.ts";
 import { ObjectParts } from "./object-parts.ts";
+import { S3Clients, type Sdk } from "./s3-clients.ts";
+import type { S3Target } from "./s3-target.ts";
 
 /**
  * Size of the parts in which a large object is sent. S3 accepts 10,000 parts, so an object may have
@@ -30,7 +33,16 @@ const MISSING_SETTINGS: readonly (readonly [pattern: RegExp, next: string])[] = 
   [/^Region is missing/, "; set AWS_REGION"],
 ];
 
-type Sdk = typeof import("@aws-sdk/client-s3");
+/** The next step if the bucket denies an action. */
+const IF_DENIED = {
+  PutObject:
+    "allow s3:PutObject. If the bucket requires encryption, add sse=aws:kms and sse-kms-key-id=KEY to the target URL",
+  GetObject: "allow s3:GetObject, and kms:Decrypt if the bucket uses a KMS key",
+  ListBucket: "allow s3:ListBucket",
+  DeleteObject: "allow s3:DeleteObject, or add append-only=true to the target URL",
+} as const;
+
+type Action = keyof typeof IF_DENIED;
 
 /**
  * Keeps backups as objects in a bucket of S3, or of a server with the same API. The credentials are
@@ -39,46 +51,22 @@ type Sdk = typeof import("@aws-sdk/client-s3");
  */
 export class S3BackupStore implements BackupStore {
   readonly partBytes: number = PART_BYTES;
-  readonly #target: string;
-  readonly #bucket: string;
-  /** Empty, or ends with a slash. */
-  readonly #prefix: string;
-  readonly #config: S3ClientConfig;
+  readonly #target: S3Target;
+  readonly #clients: S3Clients;
   /**
    * Recent entries mostly fit into one part, and must not wait behind each part of all snapshots.
    */
   readonly #firstParts: Semaphore;
   readonly #laterParts: Semaphore;
-  #opened: Promise<Sdk & { readonly client: S3Client }> | undefined;
 
-  /**
-   * @param memoryScale The factor for {@link PARTS_AT_ONCE} (decision 79).
-   * @throws BackupTargetError
-   */
-  constructor(target: URL, memoryScale = 1) {
+  /** @param memoryScale The factor for {@link PARTS_AT_ONCE} (decision 79). */
+  constructor(target: S3Target, memoryScale = 1) {
     const slots = Math.ceil((memoryScale * PARTS_AT_ONCE) / 2);
     this.#firstParts = new Semaphore(slots);
     this.#laterParts = new Semaphore(slots);
-    const { host, pathname } = target;
-    const {
-      endpoint,
-      "path-style": pathStyle = "true",
-      ...unknown
-    } = Object.fromEntries(target.searchParams);
-    const isPlain = target.username === "" && target.port === "" && !pathname.includes("%");
-    const isBucket = isPlain && /^[a-z\d][a-z\d.-]+$/.test(host);
-    const isEndpoint = endpoint === undefined || /^https?:\/\/[^/]/.test(endpoint);
-    const isKnown = Object.keys(unknown).length === 0 && /^(true|false)$/.test(pathStyle);
-    if (!isBucket || !isEndpoint || !isKnown) {
-      throw new BackupTargetError(
-        `${target.href} is not a valid backup target: use s3://BUCKET/PREFIX, or for servers other than AWS s3://BUCKET/PREFIX?endpoint=https://HOST:PORT, with &path-style=false for virtual-hosted buckets`,
-      );
-    }
-    const prefix = pathname.replace(/^\/+|\/+$/g, "");
-    this.#target = `s3://${host}${pathname}`;
-    this.#bucket = host;
-    this.#prefix = prefix === "" ? "" : `${prefix}/`;
-    this.#config = {
+    const { endpoint, isPathStyle } = target;
+    this.#target = target;
+    this.#clients = new S3Clients({
       maxAttempts: ATTEMPTS_MAX,
       // Garage labels the checksum of an upload in parts wrongly. Each object has its own
       // checksums.
@@ -89,8 +77,8 @@ export class S3BackupStore implements BackupStore {
         httpAgent: { lookup: lookUpName },
         httpsAgent: { lookup: lookUpName },
       },
-      ...(endpoint === undefined ? {} : serverConfig(endpoint, pathStyle === "true")),
-    };
+      ...(endpoint === undefined ? {} : serverConfig(endpoint, isPathStyle)),
+    });
   }
 
   async write(name: string, content: ObjectContent): Promise<void> {
@@ -104,38 +92,47 @@ export class S3BackupStore implements BackupStore {
   }
 
   async *read(name: string): AsyncGenerator<Uint8Array> {
-    const { client, GetObjectCommand } = await this.#open();
     try {
-      const { Body } = await client.send(new GetObjectCommand(this.#place(name)));
+      const { Body } = await this.#clients.send((client, sdk) =>
+        client.send(new sdk.GetObjectCommand(this.#place(name))),
+      );
       yield* Body as Readable;
     } catch (error) {
-      if ((error as Error).name !== "NoSuchKey") throw this.#explained(error);
-      throw new BackupObjectMissingError(this.#target, name, { cause: error });
+      if ((error as Error).name !== "NoSuchKey") throw this.#explained("GetObject", error);
+      throw new BackupObjectMissingError(this.#target.title, name, { cause: error });
     }
   }
 
-  async list(prefix: string): Promise<readonly string[]> {
-    const { client, paginateListObjectsV2 } = await this.#open();
-    const query = { Bucket: this.#bucket, Prefix: `${this.#prefix}${prefix}` };
+  async list(prefix: string, skipTo?: SkipTo): Promise<readonly string[]> {
+    const { bucket: Bucket, prefix: root } = this.#target;
     const names: string[] = [];
-    try {
-      for await (const { Contents = [] } of paginateListObjectsV2({ client }, query)) {
-        for (const { Key = "" } of Contents) names.push(Key.slice(this.#prefix.length));
-      }
-    } catch (error) {
-      throw this.#explained(error);
+    let position: { ContinuationToken?: string; StartAfter?: string } = {};
+    let skipped = "";
+    for (;;) {
+      const query = { Bucket, Prefix: `${root}${prefix}`, ...position };
+      const { Contents = [], NextContinuationToken: token } = await this.#send(
+        "ListBucket",
+        (client, sdk) => client.send(new sdk.ListObjectsV2Command(query)),
+      );
+      for (const { Key = "" } of Contents) names.push(Key.slice(root.length));
+      if (!token) return names.sort();
+      // A server that ignores StartAfter would begin again and again.
+      const next = skipTo?.(names) ?? "";
+      const isAhead = next > (names.at(-1) ?? "") && root + next > skipped;
+      if (isAhead) skipped = root + next;
+      position = isAhead ? { StartAfter: skipped } : { ContinuationToken: token };
     }
-    return names.sort();
   }
 
   async remove(name: string): Promise<void> {
-    const { client, DeleteObjectCommand } = await this.#open();
-    await client.send(new DeleteObjectCommand(this.#place(name))).catch(this.#fail);
+    await this.#send("DeleteObject", (client, sdk) =>
+      client.send(new sdk.DeleteObjectCommand(this.#place(name))),
+    );
   }
 
   async #put(name: string, Body: Buffer): Promise<void> {
-    const { client, PutObjectCommand } = await this.#open();
-    await client.send(new PutObjectCommand({ ...this.#place(name), Body })).catch(this.#fail);
+    const object = { ...this.#place(name), ...this.#target.encryption, Body };
+    await this.#send("PutObject", (client, sdk) => client.send(new sdk.PutObjectCommand(object)));
   }
 
   /**
@@ -143,8 +140,6 @@ export class S3BackupStore implements BackupStore {
    * object in memory, and all keyspaces may upload at once.
    */
   async #writeLarge(name: string, parts: ObjectParts): Promise<void> {
-    const sdk = await this.#open();
-    const { client } = sdk;
     const place = this.#place(name);
     const Parts: CompletedPart[] = [];
     let UploadId: string | undefined;
@@ -153,9 +148,9 @@ export class S3BackupStore implements BackupStore {
       if (Parts.length === 0 && !(await parts.exceeds(0))) return this.#put(name, Body);
       UploadId ??= await this.#beginUpload(name);
       const PartNumber = Parts.length + 1;
-      const { ETag, ChecksumCRC32 } = await client
-        .send(new sdk.UploadPartCommand({ ...place, UploadId, PartNumber, Body }))
-        .catch(this.#fail);
+      const { ETag, ChecksumCRC32 } = await this.#send("PutObject", (client, sdk) =>
+        client.send(new sdk.UploadPartCommand({ ...place, UploadId, PartNumber, Body })),
+      );
       Parts.push({ PartNumber, ETag, ChecksumCRC32 });
     };
     try {
@@ -163,51 +158,57 @@ export class S3BackupStore implements BackupStore {
       if (Parts.length === 0) return;
       while (await parts.exceeds(0)) await this.#laterParts.run(sendPart);
       const whole = { ...place, UploadId, MultipartUpload: { Parts } };
-      await client.send(new sdk.CompleteMultipartUploadCommand(whole)).catch(this.#fail);
+      await this.#send("PutObject", (client, sdk) =>
+        client.send(new sdk.CompleteMultipartUploadCommand(whole)),
+      );
     } catch (error) {
       // This removes the parts. If it fails too, the first failure says more.
       if (UploadId !== undefined)
-        await client
-          .send(new sdk.AbortMultipartUploadCommand({ ...place, UploadId }))
+        await this.#clients
+          .send((client, sdk) =>
+            client.send(new sdk.AbortMultipartUploadCommand({ ...place, UploadId })),
+          )
           .catch(() => undefined);
       throw error;
     }
   }
 
-  async #beginUpload(name: string): Promise<string | undefined> {
-    const { client, CreateMultipartUploadCommand } = await this.#open();
-    // S3 must know of the checksums that the SDK adds to each part, unless the user has turned them
-    // off.
-    const hasChecksums = (await client.config.requestChecksumCalculation()) === "WHEN_SUPPORTED";
-    const command = new CreateMultipartUploadCommand({
-      ...this.#place(name),
-      ChecksumAlgorithm: hasChecksums ? "CRC32" : undefined,
+  #beginUpload(name: string): Promise<string | undefined> {
+    return this.#send("PutObject", async (client, sdk) => {
+      // S3 must know of the checksums that the SDK adds to each part, unless the user has turned
+      // them off.
+      const hasChecksums = (await client.config.requestChecksumCalculation()) === "WHEN_SUPPORTED";
+      const command = new sdk.CreateMultipartUploadCommand({
+        ...this.#place(name),
+        ...this.#target.encryption,
+        ChecksumAlgorithm: hasChecksums ? "CRC32" : undefined,
+      });
+      return (await client.send(command)).UploadId;
     });
-    return (await client.send(command).catch(this.#fail)).UploadId;
   }
 
-  readonly #fail = (failure: unknown): never => {
-    throw this.#explained(failure);
-  };
+  #send<Result>(
+    action: Action,
+    request: (client: S3Client, sdk: Sdk) => Promise<Result>,
+  ): Promise<Result> {
+    return this.#clients.send(request).catch((failure: unknown) => {
+      throw this.#explained(action, failure);
+    });
+  }
 
   #place(name: string): { readonly Bucket: string; readonly Key: string } {
-    return { Bucket: this.#bucket, Key: `${this.#prefix}${name}` };
+    return { Bucket: this.#target.bucket, Key: `${this.#target.prefix}${name}` };
   }
 
-  /** Loads the SDK with the first request, because most nodes have no target in S3. */
-  #open(): Promise<Sdk & { readonly client: S3Client }> {
-    this.#opened ??= import("@aws-sdk/client-s3").then((sdk) => {
-      return { ...sdk, client: new sdk.S3Client(this.#config) };
-    });
-    return this.#opened;
-  }
-
-  #explained(failure: unknown): BackupTargetError {
+  #explained(action: Action, failure: unknown): BackupTargetError {
     const { name, message } = failure as Error;
     // A response without a body has no other text.
     const found = message === "" || message === "UnknownError" ? name : message;
-    const next = MISSING_SETTINGS.find(([pattern]) => pattern.test(found))?.[1] ?? "";
-    return new BackupTargetError(`${this.#target}: ${found}${next}`, { cause: failure });
+    const text =
+      name === "AccessDenied"
+        ? `${found.replace(/\.$/, "")}; ${IF_DENIED[action]}`
+        : found + (MISSING_SETTINGS.find(([pattern]) => pattern.test(found))?.[1] ?? "");
+    return new BackupTargetError(`${this.#target.title}: ${text}`, { cause: failure });
   }
 }
 

@@ -1,4 +1,4 @@
-import { type BackupHost, KeyspaceBackups, keyspaceStore } from "@holdfast/backup";
+import { appendOnlyStore, type BackupHost, KeyspaceBackups, keyspaceStore } from "@holdfast/backup";
 import { hexId, silentLogger } from "@holdfast/base";
 import type { Keyspace } from "@holdfast/keyspaces";
 import type { OpenReplica } from "@holdfast/replica-host";
@@ -130,7 +130,9 @@ export class SimulatedBackups {
       return store.write(path, content);
     };
     return {
-      store: { ...store, write },
+      store: run.plan.backup.isAppendOnly
+        ? appendOnlyStore({ ...store, write })
+        : { ...store, write },
       logger: silentLogger,
       clock: time,
       eventLoop: time,

@@ -4,7 +4,7 @@ import type { Mutant } from "./mutant.ts";
 const DISASTERS: NonNullable<Mutant["focus"]> = {
   nodes: 1,
   standbys: 0,
-  backup: { isOn: true, disasters: 4 },
+  backup: { isOn: true, disasters: 4, isAppendOnly: false },
 };
 
 /** Short intervals, so that objects are merged and expire. */

@@ -18,6 +18,8 @@ export interface BackupPlan {
    * restored.
    */
   readonly disasters: number;
+  /** Whether the target denies deletes, and the nodes know it. Default: false. */
+  readonly isAppendOnly?: boolean;
 }
 
 export function drawBackup(dice: Dice): BackupPlan {
@@ -30,5 +32,6 @@ export function drawBackup(dice: Dice): BackupPlan {
     faultProbability: dice.pick([0, 0.05, 0.3]),
     lossProbability: dice.pick([0, 0, 0.02, 0.1]),
     disasters: dice.between(0, 4),
+    isAppendOnly: false,
   };
 }
