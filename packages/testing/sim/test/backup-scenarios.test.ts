@@ -1,4 +1,5 @@
 import { type History, readHistories, withRestoredState } from "@holdfast/backup";
+import { SETTINGS } from "@holdfast/keyspaces";
 import { expect, test } from "vitest";
 import type { SimulatedBackups } from "../src/backup/simulated-backups.ts";
 import type { HeldRequest } from "../src/backup/simulated-target.ts";
@@ -267,12 +268,16 @@ test("a failed merge in an append-only target does not hide its parts", async ()
 
 test("the records that a lifecycle rule deletes from an append-only target come back", async () => {
   const { scenario, target } = await start(3, { isAppendOnly: true });
+  const settings = SETTINGS.parse({ name: "shop", replicas: 3 });
+  await scenario.operate(async (_, call) =>
+    scenario.leader.process?.node?.keyspaces.create(settings, call),
+  );
   await scenario.run(5_000);
-  const records = () => target.names.filter((name) => /^inventories\/|\/origin$/.test(name));
-  const before = records();
+  const records = () => target.names.filter((name) => /^inventories|(origin|settings)$/.test(name));
+  target.lose(records());
 
-  target.lose(before);
   await scenario.run(15_000);
 
-  expect([before.length, records().length]).toEqual([2, 2]);
+  const kinds = records().map((name) => /inventories|origin|settings/.exec(name)?.[0]);
+  expect(kinds.toSorted()).toEqual(["inventories", "origin", "origin", "settings"]);
 });

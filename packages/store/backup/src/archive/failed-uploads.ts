@@ -1,7 +1,7 @@
 import type { LogIndex } from "@holdfast/base";
 import type { BackupHost } from "../backup-host.ts";
 import { SnapshotFileCorruptError } from "../snapshot-file/snapshot-format.ts";
-import { BackupObjectMissingError } from "../store/backup-store.ts";
+import { BackupObjectMissingError, type BackupStore, BackupTargetError } from "../store/backup-store.ts";
 import { type ArchiveObject, corruptionMarkOf, failureMarkOf, nameOf } from "./archive-objects.ts";
 import { writeRecord } from "./archive-records.ts";
 import { checkObject } from "./check-objects.ts";
@@ -73,9 +73,7 @@ export class FailedUploads {
       if (!(error instanceof SnapshotFileCorruptError)) throw error;
       // A running upload of a later leader looks the same.
       await this.#confirmLeadership();
-      await (store.isAppendOnly
-        ? writeRecord(store, failureMarkOf(object), {})
-        : store.remove(name));
+      await (store.isAppendOnly ? markFailed(store, object) : store.remove(name));
       if (object.isDamaged) await store.remove(corruptionMarkOf(object));
       logger.warn(
         { code: "failed-upload-removed", event: "backup", name },
@@ -84,6 +82,13 @@ export class FailedUploads {
       return false;
     }
   }
+}
+
+async function markFailed(store: BackupStore, object: ArchiveObject): Promise<void> {
+  const mark = failureMarkOf(object);
+  await writeRecord(store, mark, {});
+  if (!(await store.list(mark)).includes(mark))
+    throw new BackupTargetError(`the target accepted ${mark}, but did not store it`);
 }
 
 /** A leader records a hash or an age only after it has checked the snapshots. */

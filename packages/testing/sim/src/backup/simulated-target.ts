@@ -69,9 +69,15 @@ export class SimulatedTarget {
     this.#outage = undefined;
   }
 
-  /** Deletes objects, as a cleanup job would. */
+  /**
+   * Deletes objects, as a cleanup job would. In an append-only target only a lifecycle rule can,
+   * and it deletes a failed upload before the younger mark.
+   */
   lose(names: readonly string[]): void {
-    for (const name of names) this.#objects.delete(name);
+    for (const name of names) {
+      this.#objects.delete(name.replace(/\.failed$/, ""));
+      this.#objects.delete(name);
+    }
   }
 
   /** Holds the next such request. As on rclone, the first bytes of a held upload are visible. */
