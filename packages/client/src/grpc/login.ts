@@ -149,7 +149,9 @@ export class Login {
    * other failures.
    */
   rejectionOf(error: ServiceError): RequestError | undefined {
-    return this.refused(error.details) ? undefined : accessError(error.details, { user: this.user, cause: error });
+    return this.refused(error.details)
+      ? undefined
+      : accessError(error.details, { user: this.user, cause: error });
   }
 
   /**

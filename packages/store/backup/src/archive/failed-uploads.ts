@@ -1,7 +1,11 @@
 import type { LogIndex } from "@holdfast/base";
 import type { BackupHost } from "../backup-host.ts";
 import { SnapshotFileCorruptError } from "../snapshot-file/snapshot-format.ts";
-import { BackupObjectMissingError, type BackupStore, BackupTargetError } from "../store/backup-store.ts";
+import {
+  BackupObjectMissingError,
+  type BackupStore,
+  BackupTargetError,
+} from "../store/backup-store.ts";
 import { type ArchiveObject, corruptionMarkOf, failureMarkOf, nameOf } from "./archive-objects.ts";
 import { writeRecord } from "./archive-records.ts";
 import { checkObject } from "./check-objects.ts";
