@@ -320,6 +320,7 @@ async function membersOf(
 
 function withAddress(address: string, failure: RequestError): RequestError {
   const { message } = failure;
+  // biome-ignore lint/plugin: it only avoids repeating the address, whatever the wording is.
   if (message.startsWith(address)) return failure;
   return new RequestError({ ...detailsOf(failure), message: `${address}: ${message}` });
 }
