@@ -23,10 +23,7 @@ export function failureReason(
 ): string {
   const proxy = wasNeverSent(error) ? httpProxyFor(address, env) : undefined;
   if (proxy === undefined) return reasonOf(error);
-  const said = reasonOf(error);
-  // grpc-js gives no reason if a proxy refuses or does not reply.
-  const why = said === "no connection: undefined" ? "no connection" : said;
-  return `HTTP proxy ${proxy.address} (${proxy.variable}): ${why}; add the node to no_proxy to bypass the proxy`;
+  return `HTTP proxy ${proxy.address} (${proxy.variable}): ${reasonOf(error)}; add the node to no_proxy to bypass the proxy`;
 }
 
 /** Shortens gRPC's connection and timeout messages. Other messages stay unchanged. */
@@ -46,7 +43,9 @@ function reasonOf(error: ServiceError): string {
   }
   const last =
     /^No connection established\. Last error: (?:Error: )?(.*?)(?: \(\d[^)]*Z\))?\. /.exec(said);
-  return last?.[1] === undefined ? said : `no connection: ${last[1]}`;
+  if (last === null) return said;
+  // grpc-js gives no reason if a proxy refuses or does not reply.
+  return last[1] === "undefined" ? "no connection" : `no connection: ${last[1]}`;
 }
 
 /** Tells a process that has exited from one that may be hanging. */

@@ -68,5 +68,5 @@ export async function showScrubbing(print: (line: string) => void): Promise<Show
 }
 
 async function hasFoundCorruption(node: NodeProcess): Promise<boolean> {
-  return !node.isRunning || (await node.logged({ event: "data" })).length > 0;
+  return !node.isRunning || (await node.logged({ code: "store-corrupt" })).length > 0;
 }
