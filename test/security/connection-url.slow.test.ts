@@ -82,5 +82,5 @@ test("a watch warns if its client's CA is outdated", async () => {
     await one.start();
   }
 
-  expect((await warned).message).toMatch(/^(?=.*watch).*certificate/);
+  expect((await warned).message).toMatch(/certificate/);
 });

@@ -11,7 +11,7 @@ const FILE = fileURLToPath(
   new URL("../../cluster-configs/secure-three-nodes.yaml", import.meta.url),
 );
 const UP_WITHIN_MS = 50_000;
-const CLIENT = /put greeting hello .*--cacert (\S+) --cert (\S+) --key (\S+)/;
+const CLIENT = /\bput .*--cacert (\S+) --cert (\S+) --key (\S+)/;
 
 /**
  * Returns the first byte that a port sends to a connection without TLS; `undefined` if it sends
