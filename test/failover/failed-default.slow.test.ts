@@ -10,7 +10,7 @@ import { PATIENT, Tenant, untilHealth } from "./tenant.ts";
 
 const TEST_MS = 400_000;
 const NAMES = ["shop", "mail"];
-const REBUILT = "this node is a voter again, and has removed its corrupted store";
+const REBUILT = { code: "rebuild-finished", level: "info" };
 
 async function damageLog({ data }: NodeProcess): Promise<void> {
   for (const name of await readdir(join(data, "wal"))) {
@@ -107,7 +107,7 @@ test("a node whose default differs from the others takes every write of a keyspa
   await damaged.start();
 
   await eventually(() => putThrough(damaged, "shop"), PATIENT);
-  while (!(await damaged.logs()).includes("this node is a voter again"))
+  while ((await damaged.logged({ code: "rebuild-finished" })).length === 0)
     expect(await putThrough(damaged, "shop")).toBe(true);
 });
 
@@ -127,14 +127,15 @@ test.each(["starts", "runs"])(
     else await failed.injectFaults({ disk: { failing: true } });
     await store.put("key", "value");
 
-    await failed.untilLogged("the default replica has failed");
+    await failed.untilLogged({ code: "replica-failed", keyspace: undefined });
     if (moment === "runs") await failed.endFaults();
     for (const name of ["default", "shop"])
       await eventually(() => putThrough(failed, name), PATIENT);
     const endpoints = ["--endpoints", cluster.nodes.map(({ client }) => client).join()];
-    const { stdout } = await holdfast(["status", ...endpoints]);
-    expect(stdout).toContain("n1: its default replica has failed");
-    expect(stdout).not.toContain("can lose any 1 node");
+    const json = async (...command: string[]) =>
+      (await holdfast([...command, "-o", "json", ...endpoints])).stdout;
+    expect(await json("status")).toContain('"code":"peer-not-serving","peer":"n1"');
+    expect(JSON.parse(await json("cluster", "tolerance"))).toMatchObject({ nodes: 0 });
 
     expect((await fetch(`http://${failed.client}/livez`)).status).toBe(200);
     // Another node's snapshot would hide that this node may have the last copy.

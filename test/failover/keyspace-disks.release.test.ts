@@ -55,7 +55,7 @@ test("a directory that the node cannot delete does not keep the replica from ret
   await until("healthy n1 n2 n4");
   await cluster.node("n3").untilLogged({ code: "failed-to-delete-former" });
   // The controller avoids a node on which the replica has failed.
-  expect.soft(await cluster.node("n3").logs()).not.toContain("a replica has failed");
+  expect.soft(await cluster.node("n3").logged({ code: "replica-failed" })).toEqual([]);
 
   await store.keyspaces.drain("n3", { undo: true });
   await store.keyspaces.drain("n4");

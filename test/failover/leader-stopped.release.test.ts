@@ -41,10 +41,10 @@ describe("SIGTERM to the leader during writes", () => {
   });
 
   test("the leader transfers leadership before it stops", async () => {
-    const log = await stopped.logs();
+    const log = (await stopped.logged()).map(({ code }) => code);
 
-    expect(log).toContain("leadership transferred");
-    expect(log.indexOf("leadership transferred")).toBeLessThan(log.indexOf("node stopped"));
+    expect(log).toContain("leadership-transferred");
+    expect(log.indexOf("leadership-transferred")).toBeLessThan(log.indexOf("node-stopped"));
     expect(status).toEqual({ code: 0, signal: undefined });
     reportFigure("stop of a leader, ms", stoppedAfterMs, { below: STOPS_WITHIN_MS });
     reportFigure("pause of writes while the leader stops, ms", gapMs, {

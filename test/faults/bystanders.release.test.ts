@@ -50,9 +50,7 @@ test("a stalled snapshot download does not use up the quota", LONG, async () => 
   await pace(120, 250, (at) => store.put(`data/${at % 25}`, MEGABYTE));
 
   expect((await download.text()).slice(-500)).not.toContain('"error"');
-  expect(await cluster.node("n1").logs()).toContain(
-    "compacted history beyond the configured retention",
-  );
+  await cluster.node("n1").untilLogged({ code: "compacted-for-quota" });
 });
 
 test(
@@ -154,11 +152,15 @@ test.for(["learner", "voter"])(
           await bystander.delete().key(lock);
         }),
       ]);
-      const { stdout } = await holdfast(["--endpoints", cluster.endpoints.join(","), "status"]);
+      const { stdout } = await holdfast([
+        "--endpoints",
+        cluster.endpoints.join(),
+        "status",
+        "-o",
+        "json",
+      ]);
       expect(harm).toEqual([]);
-      expect(/DEGRADED.*writes are throttled so that n\d can catch up/s.test(stdout), stdout).toBe(
-        role === "voter",
-      );
+      expect(stdout.includes('"write-throttle"'), stdout).toBe(role === "voter");
     } finally {
       load.isOver = true;
       await Promise.all(writers);

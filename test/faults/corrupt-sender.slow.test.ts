@@ -47,7 +47,7 @@ test("a wiped node gets its data from the other voter if the leader's files are 
   const { leader, follower } = await roles(cluster);
   await follower.kill();
   await follower.wipe();
-  await leader.untilLogged("lost the connection to a member");
+  await leader.untilLogged({ code: "member-disconnected" });
   const state = join(leader.data, "state.1");
   const name = await eventually(async () =>
     (await readdir(state)).find((one) => /values$/.test(one)),
@@ -61,11 +61,11 @@ test("a wiped node gets its data from the other voter if the leader's files are 
 
   await follower.start();
 
-  await leader.untilLogged("voting until the quorum can spare it");
+  await leader.untilLogged({ code: "voting-only" });
   await local.put("meanwhile", "", { timeoutMs: 20_000 });
   expect((await watch.next()).value?.key).toBe("meanwhile");
-  expect(await leader.logs()).not.toContain("replica stopped");
-  await leader.untilLogged("replica stopped");
+  expect(await leader.logged({ code: "replica-stopped" })).toEqual([]);
+  await leader.untilLogged({ code: "replica-stopped" });
   await untilAllCaughtUp(cluster);
   for (const node of [follower, leader]) {
     await using own = await connect(node.client, { limits: { addressesMax: 1 } });
@@ -107,7 +107,7 @@ test("a leader that had to send rows is rebuilt when the quorum can spare it", a
   await follower.start();
 
   await leader.untilLogged({ code: "file-corrupted-sending-rows" });
-  await leader.untilLogged("replica stopped");
+  await leader.untilLogged({ code: "replica-stopped" });
   await untilAllCaughtUp(cluster);
 });
 
@@ -131,7 +131,7 @@ test("members that only vote in default keep serving the other keyspaces", async
     await node.untilLogged({ code: "peer-disconnected", peer: "n3" });
     const read = { key: btoa("large"), serializable: true };
     await new GatewayClient(node).call("kv/range", read).catch(() => undefined);
-    await node.untilLogged("voting until the quorum can spare it");
+    await node.untilLogged({ code: "voting-only" });
   }
 
   await using shop = await connect(cluster.node("n1").client, { keyspace: "shop" });

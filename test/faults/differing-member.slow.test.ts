@@ -25,7 +25,7 @@ test("a member with a value that differs from the others is rebuilt, while clien
 
   await damaged.start();
 
-  await damaged.untilLogged("STATE_DIVERGED");
+  await damaged.untilLogged({ code: "store-corrupt", error: "STATE_DIVERGED" });
   const member = await untilVoter(cluster(), damaged);
   expect(member.id).not.toBe(id);
   await writes.stop();

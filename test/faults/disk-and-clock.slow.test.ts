@@ -42,7 +42,7 @@ test("a leader whose disk is slower than the others transfers its leadership", a
   await former.injectFaults({ disk: { delayMs: 200 } });
 
   await nextLeader(cluster(), former);
-  await former.untilLogged("transferring leadership to a faster node");
+  await former.untilLogged({ code: "transfer-to-faster-node" });
   expect(writes.failed).toEqual([]);
 });
 

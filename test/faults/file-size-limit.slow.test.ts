@@ -24,9 +24,11 @@ test("nodes with a limit on file sizes reject writes in time, and continue after
   const { acknowledged, refused } = await writeUntilRejected(client);
 
   expect(refused).toMatchObject({ code: "NO_SPACE", outcome: "not-applied" });
-  const { isShort, errors } = await diskSpaceOf(leader);
+  const { isShort, reason } = await diskSpaceOf(leader);
   expect(isShort).toBe(true);
-  expect(errors.join()).toMatch(/would exceed the file size limit: raise it \(ulimit -f/);
+  expect(reason?.replace(/\/\S+/g, "PATH")).toMatchInlineSnapshot(
+    `"PATH is nearly full: PATH would exceed the file size limit: raise it (ulimit -f, or prlimit while the node runs). Reads and deletions still work: add or free disk space"`,
+  );
   expect(await found(client, acknowledged)).toEqual(acknowledged);
 
   const [raised] = cluster.others(leader);

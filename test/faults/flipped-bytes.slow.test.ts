@@ -123,7 +123,7 @@ async function tablesInUse(node: NodeProcess, state: string): Promise<readonly s
 
 /** How many times the node has stopped serving clients because of a corrupted store. */
 async function damageCount(node: NodeProcess): Promise<number> {
-  return (await node.logs()).split("store corruption detected").length - 1;
+  return (await node.logged({ code: "store-corrupt" })).length;
 }
 
 async function answersCorrectly(node: NodeProcess): Promise<void> {

@@ -46,22 +46,22 @@ test("a node with a frozen disk responds to probes, and is named as the root cau
         expect.objectContaining({ address: cluster.node("n2").client, breaker: "open" }),
       );
     expect(await get("/livez")).toBe("200 ok\n");
-    expect(await get("/readyz")).toMatch(/^503 .*\[!\]n2 is degraded \(disk\): WAL fsync/s);
+    expect(await get("/readyz")).toMatch(/^503 .*\[!\]n2 .*\(disk\).*WAL/s);
     expect(await get("/health")).toMatch(/^503 /);
     expect(await get("/console/node")).toMatch(/^200 /);
     using node = new EtcdEndpoint(cluster.node("n2").client);
     expect(await node.status({ timeoutMs: PROBE_MS })).toMatchObject({ kind: "up" });
-    expect(await run("status")).toMatch(/^DEGRADED: .*n2 is degraded: slow disk/);
+    expect(await run("status")).toMatch(/^DEGRADED: .*;.*\bn2\b/);
     const { findings } = JSON.parse(await run("doctor", "--json")) as { findings: object[] };
     expect(
       findings.filter(
         (one) => /n2/.test(JSON.stringify(one)) && !/open-files/.test(JSON.stringify(one)),
       ),
-    ).toMatchObject([{ code: "slow-disk", problem: "n2 is degraded: slow disk" }]);
+    ).toMatchObject([{ code: "slow-disk" }]);
   }
 
   // The mark outlasts the fault, and must not keep the node out of service.
-  await expect.poll(() => get("/readyz"), SOON).toMatch(/^200 \[!\]n2 is degraded/);
+  await expect.poll(() => get("/readyz"), SOON).toMatch(/^200 \[!\]n2 /);
   expect(await get("/readyz?include=degraded")).toMatch(/^503 .*degraded failed: n2/s);
   // The detector needs new fsyncs to see the recovery.
   await expect

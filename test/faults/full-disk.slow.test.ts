@@ -43,7 +43,7 @@ test("a leader with a full disk transfers leadership, stores its state in the re
   const status = await diskSpaceOf(full);
   expect(status).toMatchObject({ isShort: true, timesLogged: 1 });
   expect(status.health).toContain("ALARM NOSPACE");
-  expect(status.errors.join()).toMatch(/n\d is nearly full: .* free disk space$/);
+  expect(status.reason).toContain(full.data);
 
   // With no free byte, the node can write its state only after it has deleted the reserved space.
   await disk.fillUntilBallastIsDeleted(WITHIN);

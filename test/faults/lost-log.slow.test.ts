@@ -33,7 +33,7 @@ test("a node that has lost its log does not take part, and keeps its store while
 
   // The reason contains the number of voters that have responded.
   await n2.untilLogged(/"waiting-for-other-members","reason":"[^"]*\b1\b/);
-  await n2.untilLogged("LOG_LOST");
+  await n2.untilLogged({ code: "store-corrupt", error: "LOG_LOST" });
   expect(await readdir(n2.data)).not.toContain("damaged");
 });
 
@@ -54,7 +54,7 @@ test("when the other nodes are a majority, they rebuild the node, and no acknowl
   await using client = await cluster().connect({ timeoutMs: 15_000 });
   expect(await late.lost(client)).toEqual([]);
   const n2 = cluster().node("n2");
-  await n2.untilLogged("this node is a voter again, and has removed its corrupted store");
+  await n2.untilLogged({ code: "rebuild-finished", level: "info" });
   expect(await readdir(n2.data)).not.toContain("damaged");
 });
 

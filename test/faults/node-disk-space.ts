@@ -1,3 +1,4 @@
+import { withCode } from "@holdfast/base";
 import { eventually, type NodeProcess } from "@holdfast/testkit";
 
 const WITHIN_MS = 15_000;
@@ -6,20 +7,20 @@ const WITHIN_MS = 15_000;
 export async function diskSpaceOf(node: NodeProcess): Promise<{
   readonly isShort: boolean;
   readonly health: string;
-  readonly errors: readonly string[];
+  readonly reason: string | undefined;
   readonly timesLogged: number;
 }> {
-  const [metrics, health, status, log] = await Promise.all([
+  const [metrics, health, status, lines] = await Promise.all([
     node.metrics(),
     fetch(`http://${node.client}/health`).then((response) => response.text()),
     node.status(),
-    node.logs(),
+    node.logged({ code: "disk-full" }),
   ]);
   return {
     isShort: metrics.get("holdfast_disk_short") === 1,
     health,
-    errors: status.kind === "up" ? status.errors : [status.reason],
-    timesLogged: log.split('"msg":"disk nearly full').length - 1,
+    reason: status.kind === "up" ? withCode(status.problems, "disk-full")[0]?.reason : undefined,
+    timesLogged: lines.length,
   };
 }
 

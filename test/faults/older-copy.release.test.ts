@@ -47,7 +47,7 @@ test("a follower with an older copy of its directory is rebuilt, and the cluster
 
   await restored.start();
 
-  await restored.untilLogged("LOG_REGRESSED");
+  await restored.untilLogged({ code: "store-corrupt", error: "LOG_REGRESSED" });
   await untilVoter(cluster(), restored);
   await other.kill();
   await writes.untilMore(100);
@@ -80,15 +80,15 @@ test("a member with writes that the others have lost reports that it has the las
   await last.start();
 
   expect(await last.exited()).toMatchObject({ code: 1 });
-  expect(await last.logs()).toContain("it holds the last copy");
+  expect(await last.logged({ code: "last-copy" })).not.toEqual([]);
   expect(await readdir(last.data)).toEqual(expect.arrayContaining(["store", "wal"]));
   // The others name the cause and the next step, because the stopped member's machine may be out of
   // reach.
   const endpoints = cluster().nodes.map((node) => node.client);
   const { stdout } = await holdfast(["status", "--endpoints", endpoints.join(",")]);
-  expect(stdout).toMatch(/n1: it holds the last copy .* Copy its directory now/);
+  expect(stdout).toMatch(new RegExp(`${last.id}: .*${last.data}`));
   for (const node of others) {
-    await node.untilLogged("another member is not participating in the cluster");
+    await node.untilLogged({ code: "peer-not-serving", peer: last.id });
   }
 });
 

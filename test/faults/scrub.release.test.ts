@@ -25,11 +25,13 @@ test.each([1, 3])(
 
     for (const path of await fill(cluster)) await rm(path);
 
-    for (const node of cluster.nodes) await node.untilLogged("recovered a deleted value file");
-    for (const command of [["cluster", "events"], ["doctor"]]) {
-      const { stdout } = await holdfast([...command, "--endpoints", cluster.endpoints.join()]);
-      expect(stdout).toContain("value file");
-    }
+    // The loss is an error, and the recovery a warning.
+    for (const node of cluster.nodes)
+      await node.untilLogged({ code: "value-file-missing", level: "warn" });
+    const json = async (...command: string[]) =>
+      (await holdfast([...command, "--json", "--endpoints", cluster.endpoints.join()])).stdout;
+    expect(await json("cluster", "events")).toContain('"value-file-missing"');
+    expect(await json("doctor")).toContain('"file-deleted"');
     await Promise.all(cluster.nodes.map((node) => cluster.restart(node)));
     await using client = await cluster.connect({ callTimeoutMs: 30_000 });
     for (let at = 0; at < KEYS; at++)
@@ -46,6 +48,6 @@ test("a member with a corrupt value that nobody reads is rebuilt", async () => {
   // A restart begins a new pass. The first one may be over already.
   await cluster.restart(cluster.node("n1"));
 
-  await cluster.node("n1").untilLogged("000001.values is corrupted");
-  await cluster.node("n1").untilLogged("this node is a voter again");
+  await cluster.node("n1").untilLogged(/"level":"error".*000001\.values/);
+  await cluster.node("n1").untilLogged({ code: "rebuild-finished" });
 });

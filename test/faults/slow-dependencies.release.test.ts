@@ -1,6 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { constants, open, rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { problemText } from "@holdfast/base";
 import { connect } from "@holdfast/client";
 import { freePorts, reportFigure, temporaryDirectory } from "@holdfast/testkit";
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
@@ -40,14 +41,14 @@ test("names without a response from DNS delay no other name, in members and in t
   reportFigure("ms until the restarted member is part of a quorum", performance.now() - since, {
     below: 5_000,
   });
-  await logged(restarted, "DNS lookup timed out for m1.test");
+  await logged(restarted, problemText({ code: "dns-timeout", host: "m1.test" }));
   const all = hosts.slice(0, 4).map((host, n) => `${host}:${ports[n]}`);
   const put = await holdfast(["put", "a", "b", "--endpoints", all.join(), "--timeout", "15000"], {
     enter,
   });
   expect(put).toMatchObject({ code: 0 });
   const doctor = await holdfast(["doctor", "--endpoints", `127.0.0.1:${ports[2]}`]);
-  expect(doctor.stdout).toContain("DNS lookup timed out for m0");
+  expect(doctor.stdout).toContain(problemText({ code: "dns-timeout", host: "m0" }));
 });
 
 test("certificate files that hang delay neither writes nor the status", async () => {

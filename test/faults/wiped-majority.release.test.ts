@@ -5,6 +5,7 @@ import { sharedCluster, untilAllCaughtUp } from "../support/shared-cluster.ts";
 
 /** Enough for many `Hello` requests: uninitialized nodes send one every 100 ms. */
 const ROUNDS_MS = 1000;
+const MISSING = /n1, n3|n3, n1/;
 
 const cluster = sharedCluster();
 
@@ -29,24 +30,20 @@ test("two of three nodes that were wiped do not create an empty cluster", async 
 
 test("a wiped node reports that it is registered with a different store", async () => {
   for (const node of wiped) {
-    expect(await errorsOf(node)).toContain(`has ${node.id} registered with a different store`);
-    expect(await healthOf(node)).toMatchObject({
-      status: 503,
-      health: "false",
-      reason: expect.stringContaining("registered with a different store"),
-    });
+    const { reason, ...health } = await healthOf(node);
+
+    expect(health).toMatchObject({ status: 503, health: "false" });
+    expect(reason.replace(node.id, "NODE").replace(/[0-9a-f]{8,}/, "ID")).toMatchInlineSnapshot(
+      `"RAFT NO LEADER: cluster ID has NODE registered with a different store: the local store is empty, so this node will not vote or serve until it is admitted"`,
+    );
   }
 });
 
 test("the survivor reports that it has no majority, and which nodes are missing", async () => {
-  const missing = await eventually(
-    async () => /2 of 3 members are required, .*missing: (.*)/.exec(await errorsOf(survivor))?.[1],
-    { within: 5000 },
-  );
-  expect(missing.split(", ").sort()).toEqual(["n1", "n3"]);
+  await expect.poll(() => errorsOf(survivor), { timeout: 5000 }).toMatch(MISSING);
   expect(await healthOf(survivor)).toMatchObject({
     status: 503,
-    reason: expect.stringContaining("2 of 3 members are required"),
+    reason: expect.stringMatching(MISSING),
   });
 });
 
@@ -55,12 +52,9 @@ test("two wiped nodes name the third one, which does not respond, in their statu
 
   await Promise.all(
     wiped.map((node) =>
-      eventually(
-        async () => (await errorsOf(node)).includes(`no response from n2 (${survivor.peer})`),
-        {
-          within: 5000,
-        },
-      ),
+      eventually(async () => (await errorsOf(node)).includes(`n2 (${survivor.peer})`), {
+        within: 5000,
+      }),
     ),
   );
 

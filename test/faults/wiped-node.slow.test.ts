@@ -48,7 +48,10 @@ test("a wiped node has no member id and no term, and reports why", async () => {
 
   expect(status).toMatchObject({ kind: "up", memberId: 0, raftTerm: 0, isLeader: false });
   const errors = status.kind === "up" ? status.errors.join("\n") : "";
-  expect(errors).toContain("has n2 registered with a different store");
+  expect(errors.replace(/[0-9a-f]{8,}/, "ID")).toMatchInlineSnapshot(`
+    "etcdserver: no leader
+    cluster ID has n2 registered with a different store: the local store is empty, so this node will not vote or serve until it is admitted"
+  `);
 });
 
 test("writes succeed when the third node returns, and no acknowledged write is lost", async () => {

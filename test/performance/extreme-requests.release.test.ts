@@ -107,7 +107,8 @@ test("small nodes on small volumes outlast valid requests of extreme shapes, and
     String((await cluster.holdfast("status")).stdout).includes("HEALTHY");
   await eventually(isHealthy, { within: 120_000, what: "the return of all replicas" });
   await cluster.checkRunning("the deletion");
-  for (const node of cluster.nodes) expect(await node.logs()).not.toContain("replica stopped");
+  for (const node of cluster.nodes)
+    expect(await node.logged({ code: "replica-stopped" })).toEqual([]);
   expect([...outcomes.keys()]).toEqual(
     expect.arrayContaining([
       "deletion: TOO_MANY_KEYS",

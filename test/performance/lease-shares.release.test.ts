@@ -43,9 +43,16 @@ test("a user who leaks leases blocks nobody else, and is named", LONG, async () 
   await leak(root, 500);
   await root.withLock("cleanup", () => root.put("k", "", { ttlSeconds: 60 }));
   expect(error).toMatchObject({ code: "OVERLOADED", message: expect.stringContaining('"app"') });
-  const { stdout } = await run("doctor --user=root:secret");
-  expect(stdout).toContain('is rejecting new leases from user "app"');
-  expect((await run("status --user=app:secret")).stdout).toContain("leases from one user");
+  const { findings } = JSON.parse((await run("doctor --json --user=root:secret")).stdout);
+  const finding = findings.find(({ code }: { code: string }) => code === "limit-user-leases");
+  expect(JSON.stringify(finding)).toContain('\\"app\\"');
+  // Only root learns the name.
+  const [status] = JSON.parse((await run("status -o json --user=app:secret")).stdout);
+  const limit = status.holdfast.limits.find(
+    ({ limit }: { limit: string }) => limit === "user-leases",
+  );
+  expect(limit.share).toBeGreaterThanOrEqual(1);
+  expect(limit.user).toBeFalsy();
 });
 
 test(
