@@ -24,6 +24,7 @@ const FOREIGN_TEXTS = [
   // etcd
   /^(etcdserver|mvcc|auth|election|mutex|rpc error|grpc|not capable): /,
   /^(etcd(utl)? [Vv]ersion: |\[[-+]\]|404 page not found|"leader" field must)/,
+  /^there is no connection available$/,
   // grpc-js
   /^(Deadline exceeded|Name resolution failed|Error deserializing request|\0+ vs\. )/,
   // The mark by which released SDKs recognize a node that has too many watches
