@@ -8,7 +8,7 @@ import { startEtcd } from "../etcd/etcd-cluster.ts";
 import { commandOf, RELEASES, type Release, toolNameOf } from "../operations/releases/releases.ts";
 import { requireTool } from "../support/require-tool.ts";
 import { holdfast } from "../support/run-command.ts";
-import { sharedCluster } from "../support/shared-cluster.ts";
+import { repair, sharedCluster, untilAllCaughtUp } from "../support/shared-cluster.ts";
 
 const CALL = { timeoutMs: 60_000 };
 
@@ -147,6 +147,29 @@ test("a node rejects requests beyond its limits", async () => {
   }
 });
 
+test("works without a quorum", async () => {
+  await using store = await cluster().connect();
+  await store.put("alone/a", "v");
+  await untilAllCaughtUp(cluster());
+  await Promise.all(cluster().nodes.slice(1).map((node) => node.kill()));
+
+  const { total } = await du("alone/").finally(() => repair(cluster()));
+
+  expect(total.keys).toBe(1);
+});
+
+test("a node without a replica forwards the call to its keyspace", async () => {
+  await using four = await startCluster({ nodes: 4 });
+  await holdfast(["keyspace", "create", "shop", `--endpoints=${four.endpoints}`]);
+  await using store = await four.connect({ keyspace: "shop" });
+  await store.put("orders/1", "tea");
+
+  for (const endpoint of four.endpoints) {
+    using admin = connectAdmin(endpoint, { keyspace: "shop" });
+    expect((await admin.measurePrefixes(CALL)).total).toMatchObject({ keys: 1, liveBytes: 11 });
+  }
+});
+
 test("each keyspace has its own sizes", async () => {
   expect(await run("keyspace", "create", "shop")).toMatchObject({ code: 0 });
   expect(await run("put", "orders/1", "tea", "--keyspace=shop")).toMatchObject({ code: 0 });
@@ -156,6 +179,37 @@ test("each keyspace has its own sizes", async () => {
   expect(largest).toMatchObject([{ prefix: "orders/", keys: 1, liveBytes: 11 }]);
   expect((await du("orders/")).total.keys).toBe(0);
 });
+
+test("a quota finding of doctor names the largest prefix of its keyspace", async () => {
+  await using full = await startCluster({ limits: { quotaBytes: 2 * 1024 * 1024 } });
+  const on = (...args: readonly string[]) => holdfast([...args, `--endpoints=${full.endpoints}`]);
+  expect(await on("keyspace", "create", "shop", "--quota=2MiB")).toMatchObject({ code: 0 });
+  await using store = await full.connect();
+  await using shop = await full.connect({ keyspace: "shop" });
+  for (let n = 0; n < 28; n++) {
+    await store.put(`/registry/${n < 25 ? "events" : "pods"}/${n}`, randomBytes(64 * 1024));
+    await shop.put(`${n < 20 ? "orders" : "carts"}/${n}`, randomBytes(64 * 1024));
+  }
+
+  const [ofDefault, ofShop] = await eventually(
+    async () => {
+      const { findings } = JSON.parse((await on("doctor", "--json")).stdout);
+      const found = ["quota", "keyspace-quota"].map((wanted) =>
+        findings.find(({ code }: { readonly code: string }) => code === wanted),
+      );
+      return found.every(Boolean) && found;
+    },
+    { within: 40_000 },
+  );
+
+  expect(ofDefault.largestPrefix).toMatchObject({ prefix: "/registry/events/", keys: 25 });
+  expect(ofShop.largestPrefix).toMatchObject({ prefix: "orders/", keys: 20 });
+  const masked = ofShop.cause.replace(/\d\.\d MiB/, "SIZE");
+  expect(`${masked}\n${ofShop.next}`).toMatchInlineSnapshot(`
+    "it is using SIZE of 2.0 MiB; the largest prefix is orders/ (71%), with 1.3 MiB live and 0 B of history
+    delete keys and compact, or run holdfast keyspace update shop --quota SIZE; holdfast kv du --keyspace shop lists all prefixes"
+  `);
+}, 90_000);
 
 test("a user sees only the keys that it may read", async () => {
   await using store = await cluster().connect();

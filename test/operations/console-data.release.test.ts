@@ -127,6 +127,9 @@ test("100,000 keys in one folder hide no other, and the keyboard reaches a key",
     .press("Enter");
   await page.getByText("99,900").waitFor();
   expect(await page.getByRole("link", { name: /^1\d{5}/ }).count()).toBe(100);
+  await page.getByRole("button", { name: "Show more" }).press("Enter");
+  await page.getByText("99,000").waitFor();
+  expect(await focused.textContent()).toContain("100099");
   await folder("bulk/").press("Space");
   await folder("shop/").press("Enter");
   await folder("carts/").waitFor();

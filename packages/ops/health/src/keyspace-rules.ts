@@ -69,6 +69,7 @@ function quota({ name, stateBytes, quotaBytes }: KeyspaceDescription): Finding |
   if (quotaBytes === undefined || stateBytes < QUOTA_SHARE * quotaBytes) return undefined;
   return {
     code: "keyspace-quota",
+    fullKeyspace: name,
     severity: "warning",
     problem: `keyspace ${name} is using ${Math.round((100 * stateBytes) / quotaBytes)}% of its quota`,
     cause: `it is using ${byteCount(stateBytes)} of ${byteCount(quotaBytes)}`,

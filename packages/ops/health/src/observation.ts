@@ -55,4 +55,6 @@ export interface Finding {
   readonly cause: string;
   /** A command, or a section of the documentation. */
   readonly next: string;
+  /** The keyspace whose data must shrink, so that `doctor` can name its largest prefix. */
+  readonly fullKeyspace?: string;
 }

@@ -417,6 +417,7 @@ function quota({ nodes }: Observation): readonly Finding[] {
   return [
     {
       code: "quota",
+      fullKeyspace: "default",
       severity: "warning",
       problem: "the quota is nearly exhausted",
       cause: shares.join(", "),
@@ -434,6 +435,7 @@ function forcedCompactions({ nodes }: Observation): readonly Finding[] {
     .sort((a, b) => a.revision - b.revision);
   return [...new Map(all.map((one) => [one.keyspace, one])).values()].map((compaction) => ({
     code: "history-shortened",
+    fullKeyspace: compaction.keyspace,
     severity: "warning",
     problem: `keyspace ${compaction.keyspace} has less history than configured`,
     cause: problemText(compaction),
@@ -455,8 +457,9 @@ function limits({ nodes }: Observation): readonly Finding[] {
       ),
   );
   const distinct = new Map(all);
-  return [...distinct.values()].map(({ limit, text, refusal, next }) => ({
+  return [...distinct.values()].map(({ limit, keyspace, text, refusal, next }) => ({
     code: `limit-${limit}`,
+    ...(limit === "quota" && { fullKeyspace: keyspace }),
     severity: refusal === undefined ? "warning" : "error",
     problem: refusal ?? "approaching a limit",
     cause: text,

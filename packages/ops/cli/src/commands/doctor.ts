@@ -5,7 +5,9 @@ import { EXIT } from "../exit-codes.ts";
 import { endpointsOf, type GlobalOptions, timeoutOf } from "../global-options.ts";
 import { resolveDocPaths } from "../locations.ts";
 import { printable } from "../output/printable.ts";
+import { withLargestPrefixes } from "../status/largest-prefix.ts";
 import { observe } from "../status/observe.ts";
+import { reliableEndpoints } from "../status/query-cluster.ts";
 import { type Terminal, write } from "../terminal.ts";
 
 export interface DoctorOptions extends GlobalOptions {
@@ -19,8 +21,10 @@ export interface DoctorOptions extends GlobalOptions {
  * @returns the exit status: 5 if there is an error, or with `--strict` any finding
  */
 export async function doctor(terminal: Terminal, options: DoctorOptions): Promise<number> {
-  const observation = await observe(endpointsOf(options, terminal), timeoutOf(options));
-  const findings = findingsOf(observation);
+  const timeoutMs = timeoutOf(options);
+  const observation = await observe(endpointsOf(options, terminal), timeoutMs);
+  const endpoints = reliableEndpoints(observation.nodes.map(({ status }) => status));
+  const findings = await withLargestPrefixes(findingsOf(observation), endpoints, timeoutMs);
   const isJson = options.json === true || options.output === "json";
   const text = isJson ? JSON.stringify({ findings }) : formatted(terminal, findings);
   await write(terminal.out, `${text}\n`);
