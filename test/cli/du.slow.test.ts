@@ -151,11 +151,17 @@ test("works without a quorum", async () => {
   await using store = await cluster().connect();
   await store.put("alone/a", "v");
   await untilAllCaughtUp(cluster());
-  await Promise.all(cluster().nodes.slice(1).map((node) => node.kill()));
+  await Promise.all(
+    cluster()
+      .nodes.slice(1)
+      .map((node) => node.kill()),
+  );
 
-  const { total } = await du("alone/").finally(() => repair(cluster()));
-
-  expect(total.keys).toBe(1);
+  try {
+    expect((await du("alone/")).total.keys).toBe(1);
+  } finally {
+    await repair(cluster());
+  }
 });
 
 test("a node without a replica forwards the call to its keyspace", async () => {

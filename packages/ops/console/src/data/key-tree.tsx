@@ -111,11 +111,18 @@ function Entries({
         <li class="note">
           <span class="muted">{number(omitted)} more, none of them larger</span>
           {showMore && (
-            <button type="button" class="quiet" onClick={({ currentTarget }) => {
-              // This button disappears, so the keyboard continues from the row above it.
-              currentTarget.closest("li")?.previousElementSibling?.querySelector<HTMLElement>(".row")?.focus();
-              showMore();
-            }}>
+            <button
+              type="button"
+              class="quiet"
+              onClick={({ currentTarget }) => {
+                // This button disappears, so the keyboard continues from the row above it.
+                currentTarget
+                  .closest("li")
+                  ?.previousElementSibling?.querySelector<HTMLElement>(".row")
+                  ?.focus();
+                showMore();
+              }}
+            >
               Show more
             </button>
           )}

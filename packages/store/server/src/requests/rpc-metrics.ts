@@ -24,7 +24,9 @@ const CODES = 17;
 /** Upper bounds of the duration histogram, seconds, as in gRPC's metrics for Go. */
 const CALL_BUCKETS: readonly number[] = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10];
 
-/** Methods that wait for other clients, or yield to them. Their calls are not measured as requests. */
+/**
+ * Methods that wait for other clients, or yield to them. Their calls are not measured as requests.
+ */
 const WAITING: ReadonlySet<string> = new Set(["Lock", "Campaign", "MeasurePrefixes"]);
 /** What the methods do with keys. */
 const KINDS: ReadonlyMap<string, "read" | "write"> = new Map([

@@ -3,7 +3,9 @@ import { BLOCK_BYTES_MAX, BlockTable, readBlockEvent } from "../rows/block.ts";
 import { blockKey, type EventReference, type RowLayout } from "../rows/row-layout.ts";
 import { levelEnd, type PrefixQuery } from "./prefix-tally.ts";
 
-/** This many small values of each prefix are measured. Of n values, the nth has a chance of 1,024/n. */
+/**
+ * This many small values of each prefix are measured. Of n values, the nth has a chance of 1,024/n.
+ */
 const PREFIX_SAMPLES = 1024;
 /** After this many samples, the chance falls with the values of all prefixes together. */
 const SAMPLES_BEFORE_THINNING = 8192;
