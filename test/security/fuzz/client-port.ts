@@ -28,6 +28,7 @@ const METHODS = [
   "etcdserverpb.Auth/Authenticate",
   "etcdserverpb.Auth/AuthStatus",
   "v3electionpb.Election/Observe",
+  "holdfast.v1.Admin/MeasurePrefixes",
   "holdfast.v1.Session/Open",
   "grpc.health.v1.Health/Watch",
   "grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo",
