@@ -25,7 +25,9 @@ const FOREIGN_TEXTS = [
   /^(etcdserver|mvcc|auth|election|mutex|rpc error|grpc|not capable): /,
   /^(etcd(utl)? [Vv]ersion: |\[[-+]\]|404 page not found|"leader" field must)/,
   /^there is no connection available$/,
+  /^RangeStream does not support /,
   // grpc-js
+  /^(The server does not implement the method |Received message (larger|that decompresses) )/,
   /^(Deadline exceeded|Name resolution failed|Error deserializing request|\0+ vs\. )/,
   // The mark by which released SDKs recognize a node that has too many watches
   /^; ask another$/,
@@ -118,7 +120,9 @@ function isMessage(found, file) {
 
 function isCommandLine({ node, text, parents: [parent, call] }) {
   const isExample = calleeOf(call ?? {}) === "examples" && parent.elements?.[0] === node;
-  return isExample || COMMAND_SYNTAX.test(text) || /^(etcdctl -|kill -|npx -)/.test(text);
+  // The keys of the overview in --help list commands.
+  if (isExample || parent.key === node) return true;
+  return COMMAND_SYNTAX.test(text) || /^(etcdctl -|kill -|npx -)/.test(text);
 }
 
 function isData({ node, parents }) {

@@ -184,7 +184,11 @@ describe.each(["holder", "forwarder"] as const)("through the %s", (role) => {
       ),
     ];
     for (const list of shown) expect(new Set(list)).toEqual(new Set([cluster.ported.holder, port]));
-    await expect(clientAt(port, choose("default")).get("a")).rejects.toThrow('selects "ported"');
+    await expect(
+      clientAt(port, choose("default")).get("a"),
+    ).rejects.toThrowErrorMatchingInlineSnapshot(
+      `[Error: 3 INVALID_ARGUMENT: the request selects the keyspace "default", but its port or another header selects "ported"]`,
+    );
     expect(await (await post(port, "/v3/kv/range", { key: btoa("port") })).json()).toMatchObject({
       count: "1",
     });
@@ -341,7 +345,9 @@ test("a node that has missed the binding of a user does not send it to default",
       .catch((one) => one.code !== status.UNAVAILABLE && one),
   );
 
-  expect(failure.details).toContain('bound to the keyspace "ported"');
+  expect(failure.details).toMatchInlineSnapshot(
+    `"holdfast: this user is bound to the keyspace "ported", where authentication is disabled: enable it there"`,
+  );
 });
 
 test("after a lost connection, a node repeats a read, but not a write", async () => {

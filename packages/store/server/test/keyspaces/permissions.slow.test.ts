@@ -82,7 +82,9 @@ async function setUp(keyspace: string): Promise<void> {
 
 // The tests build on each other.
 test("a bound user is not sent to default while its keyspace has authentication off", async () => {
-  await expect(logIn("alice", "shop")).rejects.toThrow('bound to the keyspace "shop"');
+  await expect(logIn("alice", "shop")).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[Error: 9 FAILED_PRECONDITION: holdfast: this user is bound to the keyspace "shop", where authentication is disabled: enable it there]`,
+  );
 });
 
 test("authentication in default closes the keyspaces without their own, except for the cluster's root", async () => {
