@@ -30,10 +30,10 @@ beforeAll(async () => {
 test("the command needs a user with the permission", async () => {
   expect(await as("alice", "put", "shop/a", "1")).toMatchObject({ code: 0 });
   expect(await as("alice", "get", "shop/a")).toMatchObject({ code: 0, stdout: "1\n" });
-  const refused = { code: 1, stderr: expect.stringContaining("error PERMISSION_DENIED") };
+  const refused = { code: 1, stderr: expect.stringContaining("PERMISSION_DENIED") };
   expect(await as("alice", "put", "other", "1")).toMatchObject(refused);
   expect(await as("alice", "user", "list")).toMatchObject(refused);
-  const unknown = { code: 1, stderr: expect.stringContaining("error NOT_AUTHENTICATED") };
+  const unknown = { code: 1, stderr: expect.stringContaining("NOT_AUTHENTICATED") };
   expect(await as("", "put", "shop/a", "1")).toMatchObject(unknown);
   expect(await as("", "get", "shop/a")).toMatchObject(unknown);
   expect(await as("bob", "get", "shop/a")).toMatchObject(unknown);
@@ -81,7 +81,7 @@ test.for([
     expect(await as(user, command)).toMatchObject({
       code: 1,
       stdout: "",
-      stderr: expect.stringContaining("error NOT_AUTHENTICATED"),
+      stderr: expect.stringContaining("NOT_AUTHENTICATED"),
     });
   },
 );

@@ -2,6 +2,7 @@ import { execFile } from "node:child_process";
 import { readdir } from "node:fs/promises";
 import { eventually, temporaryDirectory } from "@holdfast/testkit";
 import { expect, test } from "vitest";
+import { masked } from "../support/masked.ts";
 import { holdfast, RunningCommand } from "../support/run-command.ts";
 
 test("chaos list shows the scenarios that come with Holdfast", async () => {
@@ -14,21 +15,24 @@ test("chaos list shows the scenarios that come with Holdfast", async () => {
 test("chaos run --dry-run prints the steps and starts no node", async () => {
   const { code, stdout } = await holdfast(["chaos", "run", "leader-killed", "--dry-run"]);
 
-  expect({ code, stdout }).toEqual({
-    code: 0,
-    stdout: `kill the leader five times: 3 new nodes, 200 writes per second
-  kill leader for 1,000 ms
-  wait for 500 ms
-  5 times
-`,
-  });
+  expect(code).toBe(0);
+  expect(stdout).toMatchInlineSnapshot(`
+    "kill the leader five times: 3 new nodes, 200 writes per second
+      kill leader for 1,000 ms
+      wait for 500 ms
+      5 times
+    "
+  `);
 });
 
 test("a scenario that does not exist is rejected", async () => {
   const { code, stderr } = await holdfast(["chaos", "run", "./missing.yaml"]);
 
   expect(code).toBe(1);
-  expect(stderr).toContain("./missing.yaml: expected a readable file");
+  expect(masked(stderr)).toMatchInlineSnapshot(`
+    "error CONFIG_INVALID: ./missing.yaml: expected a readable file, found ENOENT: no such file or directory, open './missing.yaml'
+      next: correct the configuration; docs/reference/configuration.md describes every field"
+  `);
 });
 
 test("a signal ends the nodes of a scenario, also paused ones, and deletes their files", async () => {
@@ -38,7 +42,8 @@ test("a signal ends the nodes of a scenario, also paused ones, and deletes their
     env,
     cwd: directory.path,
   });
-  await command.prints(/paused n/, { within: 30_000 });
+  const hasPaused = async () => (await processesWith(directory.path, "--runstates=T")) !== "";
+  await eventually(hasPaused, { within: 30_000, what: "a paused node" });
 
   command.signal("SIGTERM");
 
@@ -48,8 +53,8 @@ test("a signal ends the nodes of a scenario, also paused ones, and deletes their
 });
 
 /** The ids of the processes whose command line contains the text. */
-function processesWith(text: string): Promise<string> {
+function processesWith(text: string, ...flags: readonly string[]): Promise<string> {
   return new Promise((resolve) => {
-    execFile("pgrep", ["-f", text], (_failure, stdout) => resolve(stdout));
+    execFile("pgrep", [...flags, "-f", text], (_failure, stdout) => resolve(stdout));
   });
 }

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { masked } from "../support/masked.ts";
 import { type CommandResult, holdfast } from "../support/run-command.ts";
 import { workerCluster } from "../support/shared-cluster.ts";
 
@@ -8,30 +9,32 @@ function run(...args: readonly string[]): Promise<CommandResult> {
   return holdfast(["--endpoints", cluster().endpoints.join(","), ...args]);
 }
 
-async function granted(seconds: string): Promise<string> {
-  const { stdout } = await run("lease", "grant", seconds);
-  return /^lease ([0-9a-f]{16}) granted for \d+ s\n$/.exec(stdout)?.[1] ?? stdout;
-}
-
 test("a lease is granted, shown with its keys, renewed, listed and revoked", async () => {
-  const id = await granted("60");
+  const granted = await run("lease", "grant", "60");
+  const [id = ""] = /[0-9a-f]{16}/.exec(granted.stdout) ?? [];
   await run("put", "hangs", "here", "--lease", id);
 
-  const { stdout } = await run("lease", "ttl", id, "--keys");
-  expect(stdout).toMatch(new RegExp(`^lease ${id}: [56]\\d of 60 s left\nhangs\n$`));
-  expect((await run("lease", "keep-alive", id, "--once")).stdout).toBe(
-    `lease ${id} renewed for 60 s\n`,
-  );
+  const shown = await run("lease", "ttl", id, "--keys");
+  const renewed = await run("lease", "keep-alive", id, "--once");
   expect((await run("lease", "list")).stdout).toContain(`${id}\n`);
-  expect((await run("lease", "revoke", id)).stdout).toBe(`lease ${id} revoked\n`);
+  const revoked = await run("lease", "revoke", id);
+
+  const output = [granted, shown, renewed, revoked].map(({ stdout }) => stdout).join("");
+  expect(output.replaceAll(id, "ID").replace(/\b[56]\d\b/g, "60")).toMatchInlineSnapshot(`
+    "lease ID granted for 60 s
+    lease ID: 60 of 60 s left
+    hangs
+    lease ID renewed for 60 s
+    lease ID revoked
+    "
+  `);
   expect(await run("get", "hangs")).toMatchObject({ code: 2 });
 });
 
 test("for an unknown lease, ttl exits with 2, revoke and keep-alive with 3", async () => {
-  expect(await run("lease", "ttl", "77")).toMatchObject({
-    code: 2,
-    stdout: "lease 0000000000000077 does not exist; it may have expired\n",
-  });
+  const { code, stdout } = await run("lease", "ttl", "77");
+  expect(code).toBe(2);
+  expect(masked(stdout)).toMatchInlineSnapshot(`"lease ID does not exist; it may have expired"`);
   expect(await run("lease", "revoke", "77")).toMatchObject({ code: 3 });
   expect(await run("lease", "keep-alive", "77", "--once")).toMatchObject({ code: 3 });
   expect(await run("lease", "ttl", "no-id")).toMatchObject({ code: 1 });
@@ -65,10 +68,12 @@ test("two commands with the same lock both succeed, with different tokens", asyn
 });
 
 test("a command that cannot be started is reported, and the lock is released", async () => {
-  expect(await run("lock", "broken", "--", "no-such-command")).toMatchObject({
-    code: 1,
-    stderr: expect.stringContaining("cannot start the command"),
-  });
+  const { code, stderr } = await run("lock", "broken", "--", "no-such-command");
+  expect(code).toBe(1);
+  expect(masked(stderr)).toMatchInlineSnapshot(`
+    "error USAGE: cannot start the command: spawn no-such-command ENOENT
+      next: run the command with --help to see its arguments and options"
+  `);
   expect((await run("get", "broken/", "--prefix", "--count-only")).stdout).toBe("0\n");
 });
 
@@ -76,7 +81,7 @@ test("elect needs either a value or --listen", async () => {
   for (const words of [["post"], ["post", "me", "--listen"]]) {
     expect(await run("elect", ...words)).toMatchObject({
       code: 1,
-      stderr: expect.stringContaining("specify either a VALUE to campaign with, or --listen"),
+      stderr: expect.stringContaining("--listen"),
     });
   }
 });

@@ -11,23 +11,25 @@ function run(...args: readonly string[]): Promise<CommandResult> {
 }
 
 async function lastRevision(): Promise<number> {
-  const { stdout } = await run("put", "key", "value");
-  return Number(/revision (\d+)/.exec(stdout)?.[1]);
+  const { stdout } = await run("put", "key", "value", "-o", "json");
+  return Number(JSON.parse(stdout).header.revision);
 }
 
 test("compact removes the history, and reads of it exit with 3", async () => {
   const first = await lastRevision();
   const revision = await lastRevision();
 
-  expect(await run("compact", String(revision))).toMatchObject({
-    code: 0,
-    stdout: `compacted revision ${revision}\n`,
-  });
+  const { code, stdout } = await run("compact", String(revision));
+  expect(code).toBe(0);
+  expect(stdout.replace(`${revision}`, "REVISION")).toMatchInlineSnapshot(`
+    "compacted revision REVISION
+    "
+  `);
 
   const past = await run("get", "key", "--rev", String(first));
   const again = await run("compact", String(revision));
-  expect(past).toMatchObject({ code: 3, stderr: expect.stringContaining("error COMPACTED") });
-  expect(again).toMatchObject({ code: 3, stderr: expect.stringContaining("error COMPACTED") });
+  expect(past).toMatchObject({ code: 3, stderr: expect.stringContaining("COMPACTED") });
+  expect(again).toMatchObject({ code: 3, stderr: expect.stringContaining("COMPACTED") });
 });
 
 test("compact --physical waits for the disk space, and -o json has etcd's header", async () => {
@@ -69,7 +71,7 @@ test("compact rejects text that is not a revision, and a future revision", async
   expect(await run("compact", "latest")).toMatchObject({ code: 1 });
   expect(await run("compact", "100000")).toMatchObject({
     code: 3,
-    stderr: expect.stringContaining("error FUTURE_REVISION"),
+    stderr: expect.stringContaining("FUTURE_REVISION"),
   });
 });
 
@@ -81,7 +83,9 @@ test("hash shows each node and that all have the same data", async () => {
 
   expect(code).toBe(0);
   const [verdict, , , ...rows] = stdout.trimEnd().split("\n");
-  expect(verdict).toBe(`AGREE: 3 nodes have identical data up to revision ${revision}`);
+  expect(verdict?.replace(`${revision}`, "REVISION")).toMatchInlineSnapshot(
+    `"AGREE: 3 nodes have identical data up to revision REVISION"`,
+  );
   const cells = rows.map((row) => row.split(/ {2,}/));
   expect(cells.map(([endpoint]) => endpoint).sort()).toEqual([...cluster().endpoints].sort());
   expect(new Set(cells.map(([, hash]) => hash)).size).toBe(1);
@@ -97,5 +101,7 @@ test("hash exits with 4 if a node does not respond", async () => {
   await node?.start();
 
   expect(code).toBe(4);
-  expect(stdout).toContain("UNCLEAR: 2 of 3 nodes responded, and their data matches");
+  expect(stdout.split("\n")[0]).toMatchInlineSnapshot(
+    `"UNCLEAR: 2 of 3 nodes responded, and their data matches"`,
+  );
 });

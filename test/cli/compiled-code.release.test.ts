@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { temporaryDirectory } from "@holdfast/testkit";
 import { expect, test } from "vitest";
+import { untilLogged } from "../support/process-log.ts";
 import { RunningCommand } from "../support/run-command.ts";
 import { writeClusterFile } from "./cluster-file.ts";
 
@@ -68,7 +69,7 @@ test("a node keeps the bytecode of functions that it has not called for long", a
   await using node = new RunningCommand(["serve", "--config", path, "--node", "n1"], {
     env: { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(COLLECTING)}` },
   });
-  await node.prints(/"became the leader"/, WITHIN);
+  await untilLogged(node, { event: "leader" });
 
   node.signal("SIGUSR2");
 

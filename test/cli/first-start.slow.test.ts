@@ -1,13 +1,15 @@
 import { readFile } from "node:fs/promises";
 import { temporaryDirectory } from "@holdfast/testkit";
 import { expect, onTestFinished, test } from "vitest";
+import { untilLogged } from "../support/process-log.ts";
 import { RunningCommand } from "../support/run-command.ts";
 import { writeClusterFile } from "./cluster-file.ts";
 
 const SOON = { within: 50_000 };
 
 /** True warnings about the machine that runs the test: it is busy, or has a low limit. */
-const OF_THE_MACHINE = /process stall|slow|no response|within \d+ ms|open-file limit/;
+const OF_THE_MACHINE =
+  /"event":"(stall|disk|degraded)"|"operations":|"openFilesMax"|\d ms\b|no response/;
 
 function warningsIn(log: string): readonly string[] {
   expect(log).toContain('"level":"info"');
@@ -37,16 +39,16 @@ test("nodes that start one after the other log no warning, until one of them die
   const serve = (id: string) => new RunningCommand(["serve", "--config", path, "--node", id]);
 
   await using n1 = serve("n1");
-  await n1.prints(/uninitialized: waiting/, SOON);
+  await untilLogged(n1, { code: "uninitialized-waiting" });
   await using n2 = serve("n2");
-  await n2.prints(/uninitialized: waiting/, SOON);
+  await untilLogged(n2, { code: "uninitialized-waiting" });
   await using n3 = serve("n3");
   for (const node of [n1, n2, n3]) {
-    await node.prints(/peer connected.*peer connected/s, SOON);
+    await node.prints(/"peer-connected".*"peer-connected"/s, SOON);
     await node.prints(/"leader":"/, SOON);
   }
 
   expect([n1, n2, n3].flatMap(({ stdout, stderr }) => warningsIn(stdout + stderr))).toEqual([]);
   n3.signal("SIGKILL");
-  await n1.prints(/"level":"warn".*"peer":"n3".*peer is not connected/, SOON);
+  await untilLogged(n1, { level: "warn", event: "connection", peer: "n3" });
 });

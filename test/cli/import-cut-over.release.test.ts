@@ -6,6 +6,7 @@ import { type Cluster, eventually, startCluster, temporaryDirectory } from "@hol
 import { beforeEach, expect, onTestFinished, test } from "vitest";
 import { startEtcd } from "../etcd/etcd-cluster.ts";
 import { etcdctl } from "../etcd/etcd-tools.ts";
+import { lineWith } from "../support/line-with.ts";
 import { requireTool } from "../support/require-tool.ts";
 import { holdfast, RunningCommand } from "../support/run-command.ts";
 
@@ -47,8 +48,8 @@ function importArgs(from: Nodes, to: Nodes, ...options: readonly string[]): stri
 
 /** Imports while `changes` runs, and then presses Ctrl-C. */
 async function follow(args: readonly string[], changes: () => Promise<unknown>): Promise<void> {
-  await using importing = new RunningCommand([...args, "--follow"]);
-  await importing.prints(/copied and verified/, SOON);
+  await using importing = new RunningCommand([...args, "--follow", "-o", "json"]);
+  await importing.prints(/"hash":/, SOON);
   await changes();
   importing.signal("SIGINT");
   expect(await importing.exited, importing.stderr).toBe(0);
@@ -236,7 +237,7 @@ test("a user without the role root is rejected before the import writes anything
 
   const refused = await holdfast(importArgs(source, target, "--user", "mover:pw"));
 
-  expect(refused.stderr).toMatch(/PERMISSION_DENIED.*root role/);
+  expect(refused.stderr).toMatch(lineWith("PERMISSION_DENIED", "root"));
   expect(await holdfast(importArgs(source, target, "--user", "root:pw"))).toMatchObject({
     code: 0,
   });

@@ -3,6 +3,7 @@ import { type Cluster, eventually } from "@holdfast/testkit";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import { startEtcd } from "../etcd/etcd-cluster.ts";
 import { etcdctl } from "../etcd/etcd-tools.ts";
+import { masked } from "../support/masked.ts";
 import { isInstalled, requireTool } from "../support/require-tool.ts";
 import { type CommandOptions, holdfast, RunningCommand } from "../support/run-command.ts";
 import { sharedCluster } from "../support/shared-cluster.ts";
@@ -69,7 +70,11 @@ test("a cluster that has keys with the prefix is rejected, and other prefixes ar
 
   const refused = await run();
 
-  expect(refused).toMatchObject({ code: 3, stderr: expect.stringMatching(/KEYS_EXIST.*\(1\)/) });
+  expect(refused).toMatchObject({ code: 3, stderr: expect.stringContaining("KEYS_EXIST") });
+  expect(masked(refused.stderr)).toMatchInlineSnapshot(`
+    "error KEYS_EXIST: the cluster already contains keys (1); nothing was changed
+      next: import another --prefix, or into an empty keyspace. If an interrupted import left these keys, back up this cluster with holdfast snapshot save, run holdfast del PREFIX --prefix, and import again"
+  `);
   expect(await run(["--prefix", "other/"])).toMatchObject({ code: 0 });
   const { entries } = await store.range({ prefix: "" });
   expect(entries.map(({ key }) => key)).toEqual(["other/1", "shop/2"]);
@@ -78,8 +83,8 @@ test("a cluster that has keys with the prefix is rejected, and other prefixes ar
 test("--follow copies puts, deletions and leases until it is stopped", async () => {
   for (const key of ["a", "b", "c"]) await etcdctl(etcd, ["put", key, "before"]);
   await using store = await connect(target().endpoints);
-  await using importing = new RunningCommand(command("--follow"));
-  await importing.prints(/copied and verified 3 keys/, { within: COPIED_WITHIN_MS });
+  await using importing = new RunningCommand(command("--follow", "-o", "json"));
+  await importing.prints(/"keys":3,/, { within: COPIED_WITHIN_MS });
 
   await etcdctl(etcd, ["put", "a", "after"]);
   await etcdctl(etcd, ["del", "b"]);
@@ -99,7 +104,7 @@ test("--follow copies puts, deletions and leases until it is stopped", async () 
   importing.signal("SIGINT");
 
   expect(await importing.exited).toBe(0);
-  expect(importing.stdout).toMatch(/copied and verified 4 keys/);
+  expect(importing.stdout).toMatch(/"keys":4,/);
   const { entries } = await store.range({ prefix: "" });
   expect(entries.map((entry) => `${entry.key}=${entry.text()}`)).toEqual([
     "a=after",
@@ -115,8 +120,14 @@ test("--follow keeps the leases in the target while the source does not respond"
   await using source = await startEtcd();
   await using store = await connect(target().endpoints);
   const from = `etcd://${source.endpoints.join(",")}`;
-  await using importing = new RunningCommand([...command().slice(0, -1), from, "--follow"]);
-  await importing.prints(/copied and verified/, { within: COPIED_WITHIN_MS });
+  await using importing = new RunningCommand([
+    ...command().slice(0, -1),
+    from,
+    "--follow",
+    "-o",
+    "json",
+  ]);
+  await importing.prints(/"hash":/, { within: COPIED_WITHIN_MS });
   const granted = await etcdctl(source, ["lease", "grant", String(TTL_SECONDS)]);
   const [, lease = ""] = granted.stdout.split(" ");
   await etcdctl(source, ["put", `--lease=${lease}`, "leased", "1"]);
@@ -142,11 +153,14 @@ test("an etcd with authentication is copied with --source-user", async () => {
 
   expect(await holdfast(args)).toMatchObject({
     code: 1,
-    stderr: expect.stringMatching(/SOURCE_REFUSED.*\n {2}next: log in with --source-user/),
+    stderr: expect.stringMatching(/SOURCE_REFUSED.*--source-user/s),
   });
   const copied = await holdfast([...args, "--source-user", "root"], { input: "pw\n" });
 
-  expect(copied).toMatchObject({ code: 0, stdout: expect.stringContaining("verified 1 key ") });
+  expect(copied.code).toBe(0);
+  expect(masked(copied.stdout)).toMatchInlineSnapshot(
+    `"copied and verified 1 key at source revision 2; hash of keys and values: ID"`,
+  );
 });
 
 test("a wrong address and a wrong scheme are rejected with a next step", async () => {
@@ -156,7 +170,9 @@ test("a wrong address and a wrong scheme are rejected with a next step", async (
 
   expect(unreachable).toMatchObject({
     code: 4,
-    stderr: expect.stringMatching(/SOURCE_UNAVAILABLE: .*127\.0\.0\.1:1.*\n {2}next: check the/),
+    stderr: expect.stringMatching(
+      /^(?=.*SOURCE_UNAVAILABLE)(?=.*127\.0\.0\.1:1\b).*--source-cacert/s,
+    ),
   });
   expect(await holdfast([...args, "http://127.0.0.1:1"])).toMatchObject({ code: 1 });
 });

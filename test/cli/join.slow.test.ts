@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { connect } from "@holdfast/client";
 import { eventually, freePorts, STARTS_WITHIN_MS, temporaryDirectory } from "@holdfast/testkit";
 import { expect, test } from "vitest";
+import { voterNames } from "../operations/operator.ts";
 import { holdfast, RunningCommand } from "../support/run-command.ts";
 import { sharedCluster } from "../support/shared-cluster.ts";
 
@@ -15,8 +16,7 @@ test("join adds a node without changes on the others, and starts it again after 
   const [address = ""] = cluster().endpoints;
   const data = join(directory.path, "n4");
   const command = ["join", address, "--name", "n4", "--client", `${client}`, "--peer", `${peer}`];
-  const members = async () => (await holdfast(["--endpoints", address, "member", "list"])).stdout;
-  const votes = async () => /n4 .* voter$/m.test(await members());
+  const votes = async () => (await voterNames(cluster())).includes("n4");
   await using store = await connect(address);
   await store.put("before", "n4");
 
@@ -42,7 +42,7 @@ test("join adds a node without changes on the others, and starts it again after 
   );
   await using _third = new RunningCommand([...command, "--data", data]);
   const hasNoZones = async () =>
-    /^HEALTHY(?!.*ZONE)/s.test((await holdfast(["--endpoints", address, "status"])).stdout);
+    /^(?!.*ZONE).*HEALTHY/s.test((await holdfast(["--endpoints", address, "status"])).stdout);
   await eventually(hasNoZones, { within: WITHIN_MS, what: "the others forget the zone of n4" });
   const removed = await holdfast(["--endpoints", address, "member", "remove", "n4"]);
   expect(removed.code).toBe(0);
@@ -64,5 +64,5 @@ test("join rejects a name that another node has", async () => {
   ]);
 
   expect(code).toBe(3);
-  expect(stderr).toContain("error MEMBER_NAME_TAKEN");
+  expect(stderr).toContain("MEMBER_NAME_TAKEN");
 });

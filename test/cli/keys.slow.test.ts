@@ -1,5 +1,6 @@
 import { freePorts } from "@holdfast/testkit";
 import { describe, expect, test } from "vitest";
+import { masked, NODE_NAMES, NUMBERS } from "../support/masked.ts";
 import {
   type CommandOptions,
   type CommandResult,
@@ -15,12 +16,11 @@ function run(args: readonly string[], options: CommandOptions = {}): Promise<Com
 
 // These tests run the built command, unlike most others. Each has its own keys.
 describe.concurrent("holdfast", () => {
-  test("put prints OK and the revision, and get prints only the value", async () => {
-    expect(await run(["put", "greeting", "hello"])).toMatchObject({
-      code: 0,
-      stdout: expect.stringMatching(/^OK, revision \d+\n$/),
-      stderr: "",
-    });
+  test("put prints OK and the revision, and get prints only the value", async ({ expect }) => {
+    const put = await run(["put", "greeting", "hello"]);
+
+    expect(put).toMatchObject({ code: 0, stderr: "" });
+    expect(masked(put.stdout, NUMBERS)).toMatchInlineSnapshot(`"OK, revision …"`);
     expect(await run(["get", "greeting"])).toEqual({ code: 0, stdout: "hello\n", stderr: "" });
   });
 
@@ -59,23 +59,25 @@ describe.concurrent("holdfast", () => {
     });
   });
 
-  test("del prints the number of deleted keys, and succeeds if there were none", async () => {
+  test("del prints the number of deleted keys, and succeeds if there were none", async ({
+    expect,
+  }) => {
     await run(["put", "doomed", "1"]);
 
-    expect(await run(["del", "doomed"])).toMatchObject({
-      code: 0,
-      stdout: expect.stringMatching(/^deleted 1, revision \d+\n$/),
-    });
-    expect(await run(["del", "doomed"])).toMatchObject({
-      code: 0,
-      stdout: expect.stringMatching(/^deleted 0, /),
-    });
+    const first = await run(["del", "doomed"]);
+    const second = await run(["del", "doomed", "-o", "json"]);
+
+    expect([first.code, second.code]).toEqual([0, 0]);
+    expect(masked(first.stdout, /\b(?!1\b)\d+/g)).toMatchInlineSnapshot(`"deleted 1, revision …"`);
+    expect(JSON.parse(second.stdout)).toMatchObject({ deleted: "0" });
   });
 
   test("del --no-atomic deletes a prefix", async () => {
     for (const key of ["steps/1", "steps/2"]) await run(["put", key, "1"]);
 
-    expect((await run(["del", "steps/", "--prefix", "--no-atomic"])).stdout).toMatch(/^deleted 2,/);
+    const { stdout } = await run(["del", "steps/", "--prefix", "--no-atomic", "-o", "json"]);
+
+    expect(JSON.parse(stdout)).toMatchObject({ deleted: "2" });
   });
 
   test("del of all keys is rejected without --yes", async () => {
@@ -90,7 +92,7 @@ describe.concurrent("holdfast", () => {
 
     expect(await run(["txn"], { input })).toMatchObject({
       code: 0,
-      stdout: expect.stringMatching(/^SUCCESS\nOK, revision \d+\n$/),
+      stdout: expect.stringMatching(/^SUCCESS\n.*\bOK\b.*\n$/),
     });
     expect(await run(["txn"], { input })).toMatchObject({
       code: 0,
@@ -98,20 +100,25 @@ describe.concurrent("holdfast", () => {
     });
   });
 
-  test("get of a future revision exits with 3 and prints the next step", async () => {
+  test("get of a future revision exits with 3 and prints the next step", async ({ expect }) => {
     const { code, stderr } = await run(["get", "greeting", "--rev", "1000000"]);
 
     expect(code).toBe(3);
-    expect(stderr).toContain("error FUTURE_REVISION");
-    expect(stderr).toContain("next: ");
+    expect(stderr).toContain("FUTURE_REVISION");
+    expect(masked(stderr, NUMBERS)).toMatchInlineSnapshot(`
+      "error FUTURE_REVISION: the requested revision is a future revision; use a revision that this keyspace has returned
+        next: omit --rev to read the latest revision"
+    `);
   });
 
-  test("status first prints what the cluster can lose, then the state of each", async () => {
+  test("status first prints what the cluster can lose, then the state of each", async ({
+    expect,
+  }) => {
     const { code, stdout } = await run(["status"]);
 
     expect(code).toBe(0);
-    expect(stdout).toMatch(
-      /^HEALTHY: can lose any 1 node; 3 of 3 nodes take part, leader n\d, term/,
+    expect(masked(stdout.split("\n")[0] ?? "", NODE_NAMES, /\d+$/g)).toMatchInlineSnapshot(
+      `"HEALTHY: can lose any 1 node; 3 of 3 nodes take part, leader …, term …"`,
     );
     for (const endpoint of cluster().endpoints) expect(stdout).toContain(endpoint);
   });
@@ -138,19 +145,18 @@ describe.concurrent("holdfast", () => {
     ]);
 
     expect(code).toBe(4);
-    expect(stderr).toMatch(/^error (TIMEOUT|UNAVAILABLE): /);
-    expect(stderr).toContain("next: ");
+    expect(stderr).toMatch(/(TIMEOUT|UNAVAILABLE).*\n.*--(timeout|endpoints)/s);
   });
 
   test.each([
     { args: ["gett", "key"], says: "gett" },
     { args: ["get"], says: "key" },
-    { args: ["get", "a", "--limit", "many"], says: "--limit expects an integer" },
+    { args: ["get", "a", "--limit", "many"], says: "--limit" },
   ])("wrong usage exits with 1 and names what is wrong: $args", async ({ args, says }) => {
     const { code, stderr } = await holdfastProcess(args);
 
     expect(code).toBe(1);
-    expect(stderr).toContain("error USAGE");
+    expect(stderr).toContain("USAGE");
     expect(stderr).toContain(says);
   });
 });

@@ -1,6 +1,8 @@
 import { AdminEndpoint, connectAdmin, type Holdfast, requestNode } from "@holdfast/client";
 import { type Cluster, startCluster } from "@holdfast/testkit";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { lineWith } from "../support/line-with.ts";
+import { masked } from "../support/masked.ts";
 import { holdfast } from "../support/run-command.ts";
 
 const LONG = { timeout: 120_000 };
@@ -42,21 +44,23 @@ test("the options of create and update set the settings", async () => {
 });
 
 test.for([
-  ["put stray 1 --keyspace shpo", 2, /KEYSPACE_NOT_FOUND: .*keyspace "shpo" not found/],
-  ["status --keyspace shpo", 2, /KEYSPACE_NOT_FOUND: .*keyspace "shpo" not found/],
-  ["keyspace drop shpo --yes", 2, /KEYSPACE_NOT_FOUND: .*keyspace "shpo" not found/],
-  ["keyspace create ../blog", 1, /INVALID_KEYSPACE: .*lowercase letters/],
-  ["keyspace drop default --yes", 1, /INVALID_KEYSPACE: .*always exists/],
+  ["put stray 1 --keyspace shpo", 2, /KEYSPACE_NOT_FOUND/],
+  ["status --keyspace shpo", 2, /KEYSPACE_NOT_FOUND/],
+  ["keyspace drop shpo --yes", 2, /KEYSPACE_NOT_FOUND/],
+  ["keyspace create ../blog", 1, /INVALID_KEYSPACE/],
+  ["keyspace drop default --yes", 1, /INVALID_KEYSPACE/],
   ["keyspace create shop", 3, /KEYSPACE_EXISTS/],
-  ["keyspace create blog --replicas 5", 3, /TOO_FEW_NODES: .*requires 5 nodes, but only 3/],
-  ["keyspace create blog --quota much", 1, /--quota expects bytes/],
-  ["keyspace drop shop", 1, /confirm it with --yes/],
-  ["drain n1", 3, /TOO_FEW_NODES: .*--keep-replicas/s],
-  ["member remove n1 --keyspace shop", 1, /omit --keyspace/],
-  ["put stray 1 --keyspace=", 1, /--keyspace is empty/],
+  ["keyspace create blog --replicas 5", 3, /TOO_FEW_NODES/],
+  ["keyspace create blog --quota much", 1, /--quota/],
+  ["keyspace drop shop", 1, /--yes/],
+  ["drain n1", 3, /TOO_FEW_NODES/],
+  ["member remove n1 --keyspace shop", 1, /--keyspace/],
+  ["put stray 1 --keyspace=", 1, /--keyspace/],
 ] as const)("%s is rejected, and changes nothing", async ([line, code, text]) => {
-  expect(await run(line)).toMatchObject(failure(code, text));
+  const rejection = await run(line);
 
+  expect(rejection).toMatchObject(failure(code, text));
+  expect(masked(rejection.stderr, /\d+ B\b/g)).toMatchSnapshot();
   expect(await names()).toEqual(["shop"]);
   expect(await store.get("stray")).toBeUndefined();
 });
@@ -67,7 +71,7 @@ test("the variable chooses a keyspace, and is never ignored", async () => {
 
   expect((await store.keyspace("shop").get("greeting"))?.text()).toBe("hello");
   expect(await store.get("greeting")).toBeUndefined();
-  expect(await run("heal pause", env)).toMatchObject(failure(1, /unset HOLDFAST_KEYSPACE/));
+  expect(await run("heal pause", env)).toMatchObject(failure(1, /HOLDFAST_KEYSPACE/));
 });
 
 test("the status of a keyspace shows its own nodes, and nothing of other keyspaces", async () => {
@@ -86,29 +90,39 @@ test("a node that only a keyspace needs is neither stopped nor removed", LONG, a
   using node = new AdminEndpoint(cluster.node("n2").client);
   const ID = (await node.members(CALL)).find(({ name }) => name === "n2")?.id;
   const removal = { method: "POST", body: JSON.stringify({ ID }), ...CALL } as const;
-  const doctor = run("doctor");
+  const doctor = run("doctor --json");
 
   expect((await run("status")).stdout).toMatch(/^shop +degraded .*n1 \(unreachable\), n2, n3/m);
-  expect((await run("tolerance")).stdout).toMatch(/^shop +no node +n2, n3$/m);
-  expect((await run("heal explain")).stdout).toContain("keyspace shop: n1 has been unreachable");
+  expect(JSON.parse((await run("tolerance -o json")).stdout).keyspaces).toMatchObject([
+    { name: "shop", nodes: 0, criticalNodes: ["n2", "n3"] },
+  ]);
+  expect((await run("heal explain")).stdout).toMatch(lineWith("shop", "n1"));
   expect(await run("drain n2 --keep-replicas")).toMatchObject(
-    failure(3, /keyspace shop would be unavailable/),
+    failure(3, lineWith("NODE_CRITICAL", "shop")),
   );
-  expect(await run("member remove n2")).toMatchObject(failure(3, /lose quorum: shop/));
+  expect(await run("member remove n2")).toMatchObject(
+    failure(3, lineWith("QUORUM_NOT_CONNECTED", "shop")),
+  );
   expect((await requestNode(node.address, "/v3/cluster/member/remove", removal)).text).toContain(
     "unhealthy cluster",
   );
-  await expect(node.stopNode(CALL)).rejects.toThrow("lose quorum: shop");
-  expect((await doctor).stdout).toContain("keyspace shop is missing a replica");
+  await expect(node.stopNode(CALL)).rejects.toMatchObject({
+    code: "NODE_CRITICAL",
+    message: expect.stringContaining("shop"),
+  });
+  expect((await doctor).stdout).toContain('"code":"keyspace-degraded"');
 });
 
 test("drain empties a node", LONG, async () => {
   await cluster.restart("n1");
-  expect((await run("drain n4 --undo")).stdout).toBe("n4 is accepting replicas again\n");
+  expect((await run("drain n4 --undo")).stdout).toMatchInlineSnapshot(`
+    "n4 is accepting replicas again
+    "
+  `);
 
-  const { stdout } = await run("drain n2");
+  const { stdout } = await run("drain n2 -o json");
 
-  expect(stdout).toMatch(/n2 hosts no named-keyspace replicas.*n2 is safe to stop/s);
+  expect(JSON.parse(stdout)).toEqual({ node: "n2", safeToStop: true });
   await untilShopIs("healthy");
   const { members } = await store.keyspaces.describe("shop");
   expect(members.map(({ node }) => node)).toEqual(["n1", "n3", "n4"]);
@@ -119,7 +133,7 @@ test("the 33rd replica of a node is rejected", { ...LONG, tags: "release" }, asy
   await Promise.all(added.map((name) => store.keyspaces.create(name, { timeoutMs: LONG.timeout })));
 
   expect(await run("keyspace create blog")).toMatchObject(
-    failure(3, /TOO_MANY_REPLICAS: .*at most 32 replicas/),
+    failure(3, lineWith("TOO_MANY_REPLICAS", 32)),
   );
   expect(await names()).toEqual(["shop", ...added].sort());
 });

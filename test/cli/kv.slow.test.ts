@@ -4,6 +4,7 @@ import { join } from "node:path";
 import type { Holdfast } from "@holdfast/client";
 import { temporaryDirectory } from "@holdfast/testkit";
 import { expect, test } from "vitest";
+import { masked, NUMBERS } from "../support/masked.ts";
 import { holdfast, holdfastProcess } from "../support/run-command.ts";
 import { workerCluster } from "../support/shared-cluster.ts";
 
@@ -44,15 +45,19 @@ test(`${KEYS} keys survive export and import byte for byte, in bounded memory`, 
   }
   const before = await digestOf(store, "bulk/");
 
-  const exported = await holdfastProcess(on("kv", "export", file, "--prefix=bulk/"), SMALL_HEAP);
+  const exported = await holdfastProcess(
+    on("kv", "export", file, "--prefix=bulk/", "-o", "json"),
+    SMALL_HEAP,
+  );
   await store.delete({ prefix: "bulk/" }, { atomic: false });
   const imported = await holdfastProcess(on("kv", "import", file), SMALL_HEAP);
 
-  expect(exported).toMatchObject({
-    code: 0,
-    stdout: expect.stringContaining(`exported ${KEYS} keys`),
-  });
-  expect(imported).toEqual({ code: 0, stdout: `imported ${KEYS} keys\n`, stderr: "" });
+  expect(JSON.parse(exported.stdout)).toMatchObject({ keys: KEYS });
+  expect([exported.code, imported.code, imported.stderr]).toEqual([0, 0, ""]);
+  expect(imported.stdout.replace(`${KEYS}`, "KEYS")).toMatchInlineSnapshot(`
+    "imported KEYS keys
+    "
+  `);
   expect(await digestOf(store, "bulk/")).toBe(before);
 });
 
@@ -89,7 +94,9 @@ test("leased keys keep their remaining TTL, or are skipped", async () => {
   await holdfast(on("kv", "import", "-"), { input: all.stdout });
 
   expect(some.stdout).toBe('{"key":"ttl/plain","value":""}\n');
-  expect(some.stderr).toContain("skipped 2 leased keys");
+  expect(masked(some.stderr, /\b(?![12]\b)\d+/g)).toMatchInlineSnapshot(
+    `"exported 1 key at revision …; skipped 2 leased keys"`,
+  );
   expect(await store.timeToLive("ttl/leased")).toBeCloseTo(600, -2.3);
   expect(await store.timeToLive("ttl/plain")).toBeUndefined();
   expect(await store.timeToLive("ttl/timed")).toBeCloseTo(6_000, -3);
@@ -105,11 +112,12 @@ test("a malformed file writes nothing, and the last duplicate of a key wins", as
   const rejected = await holdfast(on("kv", "import", "-"), { input: `${input}{"key":` });
   const dryRun = await holdfast(on("kv", "import", "-", "--dry-run"), { input });
 
-  expect(rejected).toMatchObject({
-    code: 1,
-    stderr: expect.stringContaining("line 2001: invalid JSON"),
-  });
-  expect(dryRun.stdout).toBe("would import 2000 keys\n");
+  expect(rejected.code).toBe(1);
+  expect(masked(rejected.stderr + dryRun.stdout)).toMatchInlineSnapshot(`
+    "error MALFORMED_FILE: line 2001: invalid JSON: Unexpected end of JSON input
+      next: fix that line and import again; see docs/reference/formats/key-export.md
+    would import 2000 keys"
+  `);
   expect((await store.range({ prefix: "twice/" })).count).toBe(0);
   await holdfast(on("kv", "import", "-"), { input });
   expect((await store.get("twice/0"))?.text()).toBe("1800");
@@ -142,7 +150,9 @@ test("of concurrent puts with the same --if-revision, one succeeds", async () =>
   );
 
   expect(results.map(({ code }) => code).sort()).toEqual([0, 3, 3]);
-  expect(results.map(({ stderr }) => stderr).join("")).toContain(
-    `cas was last modified at revision ${revision + 1}`,
+  const rejection = results.find(({ code }) => code === 3)?.stderr ?? "";
+  expect(rejection).toContain(`${revision + 1}`);
+  expect(masked(rejection, NUMBERS)).toMatchInlineSnapshot(
+    `"error CONFLICT: condition not met: cas was last modified at revision …"`,
   );
 });

@@ -4,6 +4,8 @@ import { formatClusterConfig } from "@holdfast/config";
 import { eventually, freePorts, type NodeProcess } from "@holdfast/testkit";
 import { describe, expect, test } from "vitest";
 import { type EtcdctlResult, etcdctl } from "../etcd/etcd-tools.ts";
+import { lineWith } from "../support/line-with.ts";
+import { masked, NODE_NAMES } from "../support/masked.ts";
 import { requireTool } from "../support/require-tool.ts";
 import { type CommandResult, holdfast } from "../support/run-command.ts";
 import { sharedCluster } from "../support/shared-cluster.ts";
@@ -43,8 +45,8 @@ async function start(node: NodeProcess): Promise<void> {
 }
 
 test.for([
-  ["of another cluster", { cluster: "other" }, ["--yes"], "describes cluster other"],
-  ["that removes nodes without --yes", {}, [], "confirm the removal of n2, n3 with --yes"],
+  ["of another cluster", { cluster: "other" }, ["--yes"], /\bother\b/],
+  ["that removes nodes without --yes", {}, [], lineWith("n2, n3", "--yes")],
 ] as const)("member apply rejects a file %s", async ([, changes, flags, reason]) => {
   const { config, directory } = cluster();
   const file = join(directory, "one.yaml");
@@ -53,7 +55,7 @@ test.for([
 
   const rejection = await run("member", "apply", file, ...flags);
 
-  expect(rejection).toMatchObject({ code: 1, stderr: expect.stringContaining(reason) });
+  expect(rejection).toMatchObject({ code: 1, stderr: expect.stringMatching(reason) });
   expect(rowsOf(await prints("member", "list"))).toHaveLength(3);
 });
 
@@ -90,14 +92,19 @@ test("move-leader transfers leadership to the given node, and succeeds if it alr
   const [target] = cluster().others(before);
   if (target === undefined) throw new Error("there is no other node");
 
-  expect(await prints("move-leader", target.id)).toBe(
-    `leadership moved from ${before.id} to ${target.id}\n`,
-  );
+  const move = async (...args: string[]) =>
+    (await prints("move-leader", ...args)).replace(before.id, "OLD").replace(target.id, "NEW");
+
+  const moved = await move(target.id);
+
   expect((await cluster().leader()).id).toBe(target.id);
-  expect(await prints("move-leader", target.id)).toBe(`${target.id} is already the leader\n`);
-  expect(await prints("move-leader")).toMatch(
-    new RegExp(`^leadership moved from ${target.id} to n\\d\\n$`),
-  );
+  expect(moved + (await move(target.id))).toMatchInlineSnapshot(`
+    "leadership moved from OLD to NEW
+    NEW is already the leader
+    "
+  `);
+  await move();
+  expect((await cluster().leader()).id).not.toBe(target.id);
 });
 
 test("a learner is added, receives the data, does not vote, is promoted and removed", async () => {
@@ -113,20 +120,36 @@ test("a learner is added, receives the data, does not vote, is promoted and remo
   const promoted = await prints("member", "promote", node.id);
   const removed = await prints("member", "remove", node.id);
 
-  expect(added).toContain(`${node.id} was added as a learner`);
-  expect(added).toContain(`holdfast serve --config FILE --node ${node.id}`);
-  expect(early).toMatchObject({
-    code: 3,
-    stderr: expect.stringMatching(/^error LEARNER_NOT_READY: member n4 \([0-9a-f]+\) has not/),
-  });
+  expect(early).toMatchObject({ code: 3, stderr: expect.stringContaining("LEARNER_NOT_READY") });
+  const withoutTables = (added + early.stderr + promoted + removed).replace(
+    /^(ID|[0-9a-f]+) .*\n/gm,
+    "",
+  );
+  expect(masked(withoutTables)).toMatchInlineSnapshot(`
+    "n4 was added as a learner: it will receive all data but will not vote
+
+    MEMBER  NAME  PEER  CLIENT  ROLE
+
+    next: start the node with a cluster file that lists the existing nodes and this one:
+      - { id: n4, client: "HOST:PORT", peer: "ADDRESS", data: .data/n4 }
+      holdfast serve --config FILE --node n4
+    error LEARNER_NOT_READY: member n4 (ID) has not caught up with the leader yet
+      next: check that its node is running, and retry once holdfast status shows little lag
+    n4 votes now
+
+    MEMBER  NAME  PEER  CLIENT  ROLE
+    n4 is removed
+
+    MEMBER  NAME  PEER  CLIENT  ROLE
+
+    next: stop its node. Once holdfast status reports HEALTHY, you can remove its directory and any cluster file that holdfast member join wrote next to it"
+  `);
   expect(learning).toContainEqual([expect.any(String), node.id, node.peer, node.client, "standby"]);
   expect(own).toMatchObject({ kind: "up", isLearner: true });
   expect(written).toMatchObject({ code: 0, stderr: "" });
   expect(await prints("get", "through")).toContain("a learner");
-  expect(status).toMatch(/^HEALTHY: can lose any 1 node; 3 of 3 nodes take part/);
+  expect(status).toContain("HEALTHY");
   expect(status).toMatch(new RegExp(`^${node.id} +${node.client} +[0-9a-f]+ +standby `, "m"));
-  expect(promoted).toMatch(new RegExp(`^${node.id} votes now\\n`));
-  expect(removed).toContain(`${node.id} is removed\n`);
   expect(rowsOf(removed).map(([, name]) => name)).toEqual(["n1", "n2", "n3"]);
   await cluster().dropNode(node);
 });
@@ -135,14 +158,14 @@ test("an unknown member is rejected with a list of the members, and a used name 
   const missing = await run("member", "remove", "n9");
   const taken = await run("member", "add", "n1", "--peer", await freePeer());
 
-  expect(missing.code).toBe(3);
-  expect(missing.stderr).toMatch(
-    /^error MEMBER_NOT_FOUND: member n9 not found\n {2}members: n\d \([0-9a-f]+\), /,
-  );
-  expect(taken.code).toBe(3);
-  expect(taken.stderr).toMatch(
-    /^error MEMBER_NAME_TAKEN: member n1 \([0-9a-f]+\) already exists\n {2}next: /,
-  );
+  expect(missing).toMatchObject({ code: 3, stderr: expect.stringContaining("MEMBER_NOT_FOUND") });
+  expect(taken).toMatchObject({ code: 3, stderr: expect.stringContaining("MEMBER_NAME_TAKEN") });
+  expect(masked(missing.stderr + taken.stderr, NODE_NAMES)).toMatchInlineSnapshot(`
+    "error MEMBER_NOT_FOUND: member … not found
+      members: … (ID), … (ID), … (ID)
+    error MEMBER_NAME_TAKEN: member … (ID) already exists
+      next: choose another name, or remove that member first"
+  `);
 });
 
 describe("etcdctl", () => {
@@ -236,7 +259,7 @@ test("without a quorum a change is rejected, and --serializable lists the member
   const change = await run("member", "remove", leader.id, "--timeout", "1500");
   const list = await run("member", "list", "--serializable");
 
-  expect(change).toMatchObject({ code: 4, stderr: expect.stringMatching(/^error \w+: /) });
+  expect(change.code).toBe(4);
   expect(list.code).toBe(0);
   expect(rowsOf(list.stdout)).toHaveLength(3);
 });

@@ -2,11 +2,11 @@ import { UniqueWrites } from "@holdfast/chaos";
 import { connect } from "@holdfast/client";
 import { expect, test } from "vitest";
 import { disorderIn, FollowingClients } from "../failover/following-clients.ts";
+import { masked, NODE_NAMES } from "../support/masked.ts";
 import { show } from "../support/show.ts";
 import { localCluster } from "./local-cluster.ts";
 
 const LOAD = { perSecond: 200 };
-const RESTARTED = /^(n\d) has restarted and caught up in \d+ ms \((\d) of 3\)$/gm;
 
 const cluster = localCluster();
 
@@ -24,11 +24,12 @@ test("a rolling restart fails no request of SDK clients, and watches lose or rep
   await writes.untilMore(50);
   await writes.stop();
   expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
-  expect([...stdout.matchAll(RESTARTED)].map(([, name]) => name).sort()).toEqual([
-    "n1",
-    "n2",
-    "n3",
-  ]);
+  expect(stdout.match(NODE_NAMES)?.sort()).toEqual(["n1", "n2", "n3"]);
+  expect(masked(stdout, NODE_NAMES, /\d{2,}/g)).toMatchInlineSnapshot(`
+    "… has restarted and caught up in … ms (1 of 3)
+    … has restarted and caught up in … ms (2 of 3)
+    … has restarted and caught up in … ms (3 of 3)"
+  `);
   expect(writes.failed).toEqual([]);
   expect(await writes.lost(client)).toEqual([]);
   const { revision } = await client.range({ prefix: "restarted/" }, { limit: 1 });
@@ -49,6 +50,9 @@ test("drain moves leadership away, and says when the node is safe to stop", asyn
   const { code, stdout } = await cluster().run("drain", leader);
 
   expect(code).toBe(0);
-  expect(stdout).toMatch(new RegExp(`leadership moved from ${leader} to n\\d\n`));
-  expect(stdout).toMatch(new RegExp(`\n${leader} is safe to stop\n$`));
+  expect(masked(stdout.replaceAll(leader, "OLD"), NODE_NAMES)).toMatchInlineSnapshot(`
+    "checking that the cluster can tolerate the loss of OLD
+    leadership moved from OLD to …
+    OLD is safe to stop"
+  `);
 });

@@ -2,9 +2,11 @@ import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { PassThrough } from "node:stream";
 import { pathToFileURL } from "node:url";
+import { stripVTControlCharacters } from "node:util";
 import { processTerminal, run } from "@holdfast/cli";
 import { startCluster, temporaryDirectory } from "@holdfast/testkit";
 import { expect, test } from "vitest";
+import { masked } from "../support/masked.ts";
 import { writeClusterFile } from "./cluster-file.ts";
 
 const DAY_MS = 86_400_000;
@@ -28,18 +30,36 @@ test("save and restore show their progress only if standard error is a terminal"
   await stderrOf("put a 1", false);
   await expect.poll(() => stderrOf(dryRun, false), { timeout: 20_000 }).toBe("");
 
-  for (const [line, progress] of [
-    [`snapshot save ${at("saved.db")}`, /saving from \S+: (\S+ K?i?B) of \1.*checking: \1 of \1/],
-    [
-      `backup restore-cluster ${at("saved.db")} --config ${path} --dry-run`,
-      /reading: (\S+ KiB) of \1/,
-    ],
-    [`backup restore-keys ${at("saved.db")} --prefix a`, /reading: (\S+ KiB) of \1/],
-    [dryRun, /reading the backup: \S+ KiB.*restoring: \S+ KiB/],
-  ] as const) {
-    expect(await stderrOf(line, true)).toMatch(progress);
+  const shown: string[] = [];
+  for (const line of [
+    `snapshot save ${at("saved.db")}`,
+    `backup restore-cluster ${at("saved.db")} --config ${path} --dry-run`,
+    `backup restore-keys ${at("saved.db")} --prefix a`,
+    dryRun,
+  ]) {
+    shown.push(await stderrOf(line, true));
     expect(await stderrOf(line, false)).toBe("");
   }
-  const etcdutl = `etcdutl snapshot restore ${at("saved.db")} --data-dir ${at("member")}`;
-  expect(await stderrOf(etcdutl, true)).toMatch(/reading: (\S+ KiB) of \1/);
+  shown.push(
+    await stderrOf(`etcdutl snapshot restore ${at("saved.db")} --data-dir ${at("member")}`, true),
+  );
+  // A file has a known size, so its last report has that amount twice.
+  for (const text of shown.toSpliced(3, 1)) expect(text).toMatch(/(\d\S* KiB)\D+\1/);
+  const phases = (text: string) =>
+    [
+      ...new Set(
+        masked(stripVTControlCharacters(text.replaceAll("\u001b", "\n\u001b"))).match(
+          /[a-z][\w ]+(?=: \d)/g,
+        ),
+      ),
+    ].join(", ");
+  expect(shown.map(phases)).toMatchInlineSnapshot(`
+    [
+      "saving from ADDRESS, checking",
+      "reading",
+      "reading",
+      "reading the backup, restoring",
+      "reading",
+    ]
+  `);
 });

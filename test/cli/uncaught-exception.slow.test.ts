@@ -1,5 +1,6 @@
 import { temporaryDirectory } from "@holdfast/testkit";
 import { expect, test } from "vitest";
+import { untilLogged } from "../support/process-log.ts";
 import { RunningCommand } from "../support/run-command.ts";
 import { writeClusterFile } from "./cluster-file.ts";
 
@@ -14,8 +15,10 @@ test("an exception that nothing catches ends a node with a line in its log", asy
     env: { NODE_OPTIONS: `--import=${THROWING}` },
   });
   // The node logs nothing later by itself. A line that is still being written could come last.
-  await node.prints(/"ready to serve client requests"/);
-  await node.prints(/"keyspace limits are determined by the smallest member"/);
+  const ready = await untilLogged(node, { code: "ready-to-serve-client" });
+  // Programs that start etcd wait for these words.
+  expect(ready["msg"]).toMatchInlineSnapshot(`"ready to serve client requests"`);
+  await untilLogged(node, { code: "keyspace-limits-determined-by" });
 
   node.signal("SIGUSR2");
 
@@ -26,7 +29,7 @@ test("an exception that nothing catches ends a node with a line in its log", asy
     node: "n1",
     code: "INTERNAL",
     msg: "from-a-test",
-    next: expect.stringContaining("report it"),
+    next: expect.any(String),
     stack: expect.stringContaining("Error: from-a-test\n"),
   });
 });

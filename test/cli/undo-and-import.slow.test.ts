@@ -35,7 +35,7 @@ test.for([[[]], [["--no-atomic"]]])(
 
     for (const command of commands) {
       const own = command
-        .replace("41", /revision (\d+)/.exec(stderr)?.[1] ?? "")
+        .replace("41", /\b\d+\b/.exec(stderr)?.[0] ?? "")
         .replace("cart.jsonl", join(cluster().directory, "cart.jsonl"));
       expect(await run(own.split(" "))).toMatchObject({ code: 0 });
     }

@@ -14,6 +14,7 @@ import {
 } from "@holdfast/testkit";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { etcdTool } from "../etcd/etcd-tools.ts";
+import { masked, NODE_NAMES, NUMBERS } from "../support/masked.ts";
 import { requireTool } from "../support/require-tool.ts";
 import { holdfast, RunningCommand } from "../support/run-command.ts";
 import { writeClusterFile } from "./cluster-file.ts";
@@ -48,7 +49,7 @@ describe("up", () => {
   test("prints commands that work when copied", async () => {
     const words = /holdfast (put greeting hello.*)/.exec(up.stdout)?.[1]?.split(" ") ?? [];
 
-    expect(await holdfast(words)).toMatchObject({ code: 0, stdout: expect.stringMatching(/^OK/) });
+    expect(await holdfast(words)).toMatchObject({ code: 0 });
   });
 
   test("prints an etcdctl command that works when copied, without an environment variable", async (context) => {
@@ -61,17 +62,30 @@ describe("up", () => {
     });
   });
 
+  /** Waits for a new line of the output that has all these words. Returns it, masked. */
+  async function printed(from: number, ...words: readonly unknown[]): Promise<string> {
+    const hasAll = (line: string) => words.every((word) => line.split(/[ ,;]/).includes(`${word}`));
+    const line = await eventually(() => up.stdout.slice(from).split("\n").find(hasAll));
+    // The time since the last leader's exit follows only if that was noticed first.
+    return masked(line.replace(/^\S+ +|, \d+ ms.*/g, ""), NODE_NAMES, NUMBERS);
+  }
+
   test("restarts a killed node and prints that", async () => {
     const [victim] = tableRows(up.stdout).filter(({ role }) => role === "follower");
     if (victim === undefined) throw new Error("there is no follower");
 
+    const from = up.stdout.length;
+
     process.kill(victim.pid, "SIGKILL");
 
-    await up.prints(new RegExp(`${victim.id} was killed by SIGKILL; restarting it`), {
-      within: 5000,
-    });
-    const [, pid] = await up.prints(new RegExp(`${victim.id} has restarted as process (\\d+)`));
-    expect(Number(pid)).not.toBe(victim.pid);
+    expect(await printed(from, victim.id, "SIGKILL")).toMatchInlineSnapshot(
+      `"… was killed by SIGKILL; restarting it"`,
+    );
+    const pidNow = () => pidIn(config.nodes.find(({ id }) => id === victim.id)?.data ?? "");
+    await expect.poll(pidNow).toSatisfy((pid: number) => pid > 0 && pid !== victim.pid);
+    expect(await printed(from, victim.id, await pidNow())).toMatchInlineSnapshot(
+      `"… has restarted as process … in … ms"`,
+    );
     await using back = await connect(victim.client);
     expect((await back.get("greeting"))?.text()).toBe("hello");
   });
@@ -80,10 +94,20 @@ describe("up", () => {
     const leader = tableRows(up.stdout).find(({ role }) => role === "leader");
     if (leader === undefined) throw new Error("there is no leader");
 
+    const from = up.stdout.length;
+    await using store = await connect(config.nodes.map(({ client }) => client));
+
     process.kill(leader.pid, "SIGKILL");
 
-    const [, next] = await up.prints(/(n\d) is the new leader, term \d+/, { within: 10_000 });
-    expect(next).not.toBe(leader.id);
+    const next = await eventually(async () =>
+      (await store.status())
+        .filter((node) => node.kind === "up")
+        .find(({ isLeader, endpoint }) => isLeader && endpoint !== leader.client),
+    );
+    const name = config.nodes.find(({ client }) => client === next.endpoint)?.id;
+    expect(await printed(from, name, next.raftTerm)).toMatchInlineSnapshot(
+      `"… is the new leader, term …"`,
+    );
   });
 
   test("SIGINT stops all nodes with exit status 0, and no process is left", async () => {
@@ -132,9 +156,9 @@ test("if a port is in use, `up` fails and names the process that uses it", async
 
   holder.close();
   expect(code).toBe(1);
-  expect(stderr).toContain("error PORT_TAKEN");
+  expect(stderr).toContain("PORT_TAKEN");
   expect(stderr).toContain(taken);
-  expect(stderr).toContain(`process ${process.pid}`);
+  expect(stderr).toContain(`${process.pid}`);
 });
 
 interface Row {

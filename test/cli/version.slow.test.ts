@@ -20,7 +20,7 @@ test("the command, a node's log, its status and its metrics have the same versio
   const metrics = [...((await node?.metrics())?.keys() ?? [])];
 
   expect(commit).toMatch(/^[0-9a-f]{12}(-dirty)?$|^unknown$/);
-  expect(JSON.parse(started)).toMatchObject({ msg: "starting node", version, commit });
+  expect(JSON.parse(started)).toMatchObject({ code: "starting-node", version, commit });
   expect(status.stdout).toContain(` ${version} (${commit}) `);
   expect(metrics).toContainEqual(
     expect.stringMatching(`^holdfast_build_info{version="${version}",commit="${commit}",`),

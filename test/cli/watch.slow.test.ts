@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { masked } from "../support/masked.ts";
 import { type CommandResult, holdfast } from "../support/run-command.ts";
 import { workerCluster } from "../support/shared-cluster.ts";
 
@@ -9,8 +10,8 @@ function run(...args: readonly string[]): Promise<CommandResult> {
 }
 
 async function put(key: string, value: string): Promise<number> {
-  const { stdout } = await run("put", key, value);
-  return Number(/revision (\d+)/.exec(stdout)?.[1]);
+  const { stdout } = await run("put", key, value, "-o", "json");
+  return Number(JSON.parse(stdout).header.revision);
 }
 
 test("watch prints the changes since a revision, with previous values", async () => {
@@ -82,5 +83,8 @@ test("a watch of a compacted revision exits with 3 and prints the reason", async
   const { code, stderr } = await run("watch", "old", "--rev", "1");
 
   expect(code).toBe(3);
-  expect(stderr).toContain(`the lowest readable revision is ${revision}`);
+  expect(masked(stderr.replace(`${revision}`, "LOWEST"))).toMatchInlineSnapshot(`
+    "error COMPACTED: the next changes were compacted; re-read the keys and watch from the revision after that read; the lowest readable revision is LOWEST
+      next: use a later revision, or omit --rev to read the latest"
+  `);
 });

@@ -39,7 +39,7 @@ test("clients connect to this machine directly, even if the environment sets a p
   const status = await holdfast(["--endpoints", cluster().endpoints.join(), "status"], { env });
 
   expect(put).toMatchObject({ code: 0, stderr: "" });
-  expect(status).toMatchObject({ code: 0, stdout: expect.stringMatching(/^HEALTHY/) });
+  expect(status).toMatchObject({ code: 0, stdout: expect.stringContaining("HEALTHY") });
 });
 
 test("clients connect to other machines through the proxy that the environment sets", async () => {
@@ -57,5 +57,6 @@ test("the error of a failed connection names the proxy and its variable", async 
   const { code, stderr } = await holdfast(command, { env: { http_proxy: proxy } });
 
   expect(code).toBe(4);
-  expect(stderr).toContain(`HTTP proxy ${proxy.slice("http://".length)} (http_proxy)`);
+  expect(stderr).toContain(proxy.slice("http://".length));
+  expect(stderr).toContain("http_proxy");
 });

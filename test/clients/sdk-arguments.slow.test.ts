@@ -62,7 +62,7 @@ const MISTAKES: readonly (readonly [string, (store: Holdfast) => unknown])[] = [
   // @ts-expect-error
   ["otherwise", (store) => store.txn({ then: [{ kind: "txn", otherwise: [PUT] }] })],
   // @ts-expect-error
-  ["at least one", (store) => store.txn({ compare: [{ key: "k" }], then: [PUT] })],
+  ["modRevision", (store) => store.txn({ compare: [{ key: "k" }], then: [PUT] })],
   // @ts-expect-error
   ["not-equal", (store) => store.txn({ compare: [{ key: "k", is: "!=", value: "v" }] })],
   // @ts-expect-error

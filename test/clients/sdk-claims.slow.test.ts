@@ -34,10 +34,8 @@ test("a client notices within a third of its TTL that another client has revoked
   await other.revokeLease(lease.id);
 
   await lost;
-  expect(lease.lost.reason).toMatchObject({
-    code: "LEASE_LOST",
-    message: "the lease has expired or was revoked",
-  });
+  expect(lease.lost.reason).toMatchObject({ code: "LEASE_LOST" });
+  expect(lease.lost.reason.message).toMatchInlineSnapshot(`"the lease has expired or was revoked"`);
   await expect(other.renewLease(lease.id)).rejects.toMatchObject({ code: "LEASE_NOT_FOUND" });
 });
 

@@ -4,6 +4,8 @@ import fc from "fast-check";
 import { type Holder, type Namespace, open, type RequestError, type Transaction } from "holdfast";
 import { afterAll, describe, expect, test } from "vitest";
 import { z } from "zod";
+import { lineWith } from "../support/line-with.ts";
+import { masked, NUMBERS } from "../support/masked.ts";
 
 const client = await open({ callTimeoutMs: 60_000 });
 afterAll(() => client.close());
@@ -58,7 +60,9 @@ describe("withLock", () => {
       expect(holder.signal.aborted).toBe(true);
     });
 
-    await expect(held).rejects.toThrow("the lock was lost before its function returned");
+    await expect(held).rejects.toThrowErrorMatchingInlineSnapshot(
+      `[RequestError: the lock was lost before its function returned (claim lost: its lease expired or its key was deleted), so another holder may have run concurrently; check the function's effects, and set ttlSeconds higher than the longest pause]`,
+    );
     expect((await store.range({ prefix: "" })).entries).toMatchObject([{ modRevision: revision }]);
   });
 
@@ -83,8 +87,16 @@ describe("withLock", () => {
     const store = fresh();
     const inner = (on: Namespace) => on.withLock("l", () => "inner");
 
-    await expect(store.withLock("l", () => inner(store))).rejects.toThrow("would deadlock");
-    await expect(store.lead("l", (own) => inner(own.store))).rejects.toThrow("would deadlock");
+    await expect(
+      store.withLock("l", () => inner(store)),
+    ).rejects.toThrowErrorMatchingInlineSnapshot(
+      `[RequestError: this call would deadlock: it runs inside a function that already holds the same lock; pass the function's store to the inner code, and acquire the lock only once]`,
+    );
+    await expect(
+      store.lead("l", (own) => inner(own.store)),
+    ).rejects.toThrowErrorMatchingInlineSnapshot(
+      `[RequestError: this call would deadlock: it runs inside a function that already holds the same lock; pass the function's store to the inner code, and acquire the lock only once]`,
+    );
     expect(await store.withLock("l", () => inner(store.namespace("n/")))).toBe("inner");
   });
 
@@ -132,7 +144,9 @@ describe("lead", () => {
     };
 
     expect(await store.lead("job", job, { value: "me" })).toBe("me");
-    await expect(store.lead("job", ({ store }) => store.put("", ""))).rejects.toThrow("empty");
+    await expect(store.lead("job", ({ store }) => store.put("", ""))).rejects.toMatchObject({
+      code: "INVALID_ARGUMENT",
+    });
     expect(await keysOf(store)).toEqual([]);
   });
 
@@ -141,8 +155,11 @@ describe("lead", () => {
     ["steps", (store) => store.namespace("jobs/").delete({ prefix: "" }, { atomic: false })],
     ["transaction", (store) => store.transaction((tx) => tx.delete({ from: "a" }))],
   ])("ends if its function would delete its own claim by %s", async ([, clean]) => {
-    await expect(fresh().lead("jobs", ({ store }) => clean(store))).rejects.toThrow(
-      "a name outside the range",
+    const lead = fresh().lead("jobs", ({ store }) => clean(store));
+
+    await expect(lead).rejects.toMatchObject({ code: "INVALID_ARGUMENT" });
+    expect(await lead.catch(({ message }) => masked(message, NUMBERS))).toMatchInlineSnapshot(
+      `"the delete range includes "…/jobs/ID", the key of the enclosing lock or election; use a name outside the range, such as one under "locks/""`,
     );
   });
 
@@ -292,7 +309,7 @@ describe("a collection", () => {
 
     expect((await lenient.page({ limit: 1 })).entries).toMatchObject([{ key: "d" }]);
     expect(skipped).toEqual(["u/a", "u/b", "u/c"]);
-    expect(() => mirror.get("a")).toThrow("is invalid");
+    expect(() => mirror.get("a")).toThrow(expect.objectContaining({ code: "INVALID_VALUE" }));
     for (const read of [() => strict.page(), () => strict.mirror(), () => lenient.get("a")])
       await expect(read()).rejects.toMatchObject({ code: "INVALID_VALUE" });
   });
@@ -327,7 +344,10 @@ describe("a collection", () => {
       tags: "x,y",
     });
     const unstable = store.collection("i/", z.object({ id: id.transform(String) }));
-    await expect(unstable.put("b", {})).rejects.toThrow("each read would return a different value");
+    const { message } = await unstable.put("b", {}).catch((failure) => failure);
+    expect(masked(message, NUMBERS)).toMatchInlineSnapshot(
+      `""i/b": the value is invalid: each read would return a different value; store dates and bytes as strings, and provide the fields that the schema fills with random values or the time"`,
+    );
   });
 });
 
@@ -395,7 +415,7 @@ describe("a transaction", () => {
     });
     await expect(large).rejects.toMatchObject({
       code: "TOO_MANY_OPERATIONS",
-      message: expect.stringMatching(/128 .*txnOperationsMax/),
+      message: expect.stringMatching(lineWith(128, "txnOperationsMax")),
     });
   });
 });
@@ -410,8 +430,9 @@ test("a transaction may read and write 128 keys, and the error for more has thei
   await copy(128);
   const error: RequestError = await copy(129).catch((failure) => failure);
 
-  expect(error.message).toMatch(/129 reads.*128 .*txnOperationsMax/);
-  expect(error.message).not.toContain("lock");
+  expect(error.message).toMatchInlineSnapshot(
+    `"the function has 129 reads (a range counts twice) and 128 writes: the transaction exceeds 128 writes, reads or comparisons; split it, read a range instead of individual keys, or raise clients.txnOperationsMax"`,
+  );
   // @ts-expect-error: a misspelled code does not compile.
   expect(error.code === "TOO_MANY_OPERATION").toBe(false);
 });

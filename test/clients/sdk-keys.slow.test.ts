@@ -96,12 +96,15 @@ describe("a collection", () => {
 
     expectTypeOf(await users.get("ann")).toEqualTypeOf<{ age: number } | undefined>();
     // @ts-expect-error The age must be a number.
-    await expect(users.put("ann", { age: "31" })).rejects.toThrow(
-      /ann": the value is invalid: age: /,
-    );
-    await expect(users.get("ben")).rejects.toThrow(
-      "the stored value is invalid: it is not valid JSON",
-    );
+    await expect(users.put("ann", { age: "31" })).rejects.toMatchObject({
+      code: "INVALID_VALUE",
+      key: `${name}/ann`,
+      message: expect.stringMatching(/\bage\b/),
+    });
+    await expect(users.get("ben")).rejects.toMatchObject({
+      code: "INVALID_VALUE",
+      message: expect.stringContaining("JSON"),
+    });
     await expect(users.get("cat")).rejects.toMatchObject({
       code: "INVALID_VALUE",
       key: `${name}/cat`,
@@ -130,8 +133,13 @@ describe("a collection", () => {
     ).toEqual([2, 4]);
     expect(await written(z.string().transform(BigInt), "7")).toEqual(["7", 7n]);
     expect(await written(z.string().transform(decodeURI), "%25")).toEqual(["%25", "%"]);
-    await expect(written(z.date(), new Date())).rejects.toThrow("the value as JSON is invalid");
+    await expect(written(z.date(), new Date())).rejects.toThrowErrorMatchingInlineSnapshot(
+      `[InvalidValueError: "values/k": the value as JSON is invalid: Invalid input: expected date, received string]`,
+    );
     for (const value of [undefined, 1n, new Set([1])])
-      await expect(written(z.any(), value)).rejects.toThrow("it is not valid JSON");
+      await expect(written(z.any(), value)).rejects.toMatchObject({
+        code: "INVALID_VALUE",
+        message: expect.stringContaining("JSON"),
+      });
   });
 });

@@ -21,6 +21,8 @@ const LONG = { timeout: 60_000 };
 const PATIENT = { timeoutMs: 30_000, callTimeoutMs: 30_000 };
 const VOTERS = ["n1", "n2", "n3"];
 const STANDBYS = ["n4", "n5", "n6"];
+const INVALID = expect.objectContaining({ code: "INVALID_KEYSPACE" });
+const CLOSED = expect.objectContaining({ code: "CLOSED" });
 const MISSING = { code: "KEYSPACE_NOT_FOUND", outcome: "not-applied" };
 
 let directory: TemporaryDirectory;
@@ -109,9 +111,11 @@ test("an unknown or invalid name never leads to default", async () => {
   await expect(unknown.watch("stray", { from: 1 }).next()).rejects.toMatchObject(MISSING);
   await expect(cluster.connect({ ...PATIENT, keyspace: "nowhere" })).rejects.toMatchObject(MISSING);
   for (const name of ["", "Shop", "a/b", "café", "x".repeat(64), undefined as never])
-    expect(() => store.keyspace(name)).toThrow("is not a valid keyspace name");
-  await expect(cluster.connect({ keyspace: "" })).rejects.toThrow("is not a valid keyspace name");
-  expect(() => store.keyspace("shop", { token: undefined })).toThrow("is undefined");
+    expect(() => store.keyspace(name)).toThrow(INVALID);
+  await expect(cluster.connect({ keyspace: "" })).rejects.toThrow(INVALID);
+  expect(() => store.keyspace("shop", { token: undefined })).toThrowErrorMatchingInlineSnapshot(
+    `[RequestError: the keyspace user or token is undefined: provide one, or omit these fields]`,
+  );
   expect(await store.get("stray")).toBeUndefined();
 });
 
@@ -129,9 +133,9 @@ test("callers share a keyspace's client, which closes with its parent", async ()
   await parent.close();
 
   expect(await textIn(store, "visits")).toBe("2");
-  for (const child of children) await expect(child.get("visits")).rejects.toThrow("was closed");
-  await expect(parent.keyspaces.list()).rejects.toThrow("was closed");
-  expect(() => parent.keyspace("shop")).toThrow("was closed");
+  for (const child of children) await expect(child.get("visits")).rejects.toThrow(CLOSED);
+  await expect(parent.keyspaces.list()).rejects.toThrow(CLOSED);
+  expect(() => parent.keyspace("shop")).toThrow(CLOSED);
 });
 
 test("nothing of a dropped keyspace reaches a new one with its name", LONG, async () => {
@@ -287,8 +291,8 @@ test("the port of one keyspace rejects a client of another without a timeout", L
 
   await expect(connect(`127.0.0.1:${port}`, { keyspace: "blog" })).rejects.toMatchObject({
     code: "INVALID_KEYSPACE",
-    message: expect.stringContaining('selects "shop"'),
+    message: expect.stringContaining('"shop"'),
   });
   const status = await holdfast(["status", `--endpoints=127.0.0.1:${port}`, "--keyspace=blog"]);
-  expect(status.stderr).toContain("error INVALID_KEYSPACE");
+  expect(status.stderr).toContain("INVALID_KEYSPACE");
 });

@@ -1,6 +1,7 @@
 import { connect, connectAdmin, watchNodes } from "@holdfast/client";
 import { startCluster } from "@holdfast/testkit";
 import { expect, onTestFinished, test } from "vitest";
+import { masked } from "../support/masked.ts";
 import { holdfast } from "../support/run-command.ts";
 import { sharedCluster } from "../support/shared-cluster.ts";
 import { startAdvertising } from "./advertising-cluster.ts";
@@ -43,7 +44,11 @@ test("watches, serializable reads and status() reject an advertised address of a
   await using store = await connect(address);
   const up = (await store.status()).filter(({ kind }) => kind === "up");
   expect(up.map(({ endpoint }) => endpoint)).toEqual([address]);
-  expect(warnings.join()).toContain(`${stranger.endpoint}: the node belongs to another cluster`);
+  expect(
+    masked(warnings.find((text) => text.includes(`${stranger.endpoint}`)) ?? ""),
+  ).toMatchInlineSnapshot(
+    `"ADDRESS: the node belongs to another cluster (ID, not ID); check which node this address reaches from this machine"`,
+  );
 });
 
 test("a watch continues if the other cluster asks for a login", async () => {
@@ -76,9 +81,11 @@ test("commands do not take a node of another cluster for a member", async () => 
   await store.put("both", "are back", PATIENT);
   await admin.change({ kind: "update", id, clientAddress: foreign }, PATIENT);
 
+  const status = await other().node("n1").status();
+  const foreignId = status.kind === "up" ? status.clusterId.toString(16) : "none";
   for (const command of [["status"], ["hash"], ["top"], ["rolling-restart", "--force"]]) {
     const { stdout, stderr } = await holdfast(["--endpoints", given, ...command]);
-    expect(stdout + stderr, command[0]).toContain("the node belongs to another cluster");
+    expect(stdout + stderr, command[0]).toContain(foreignId);
   }
   expect(other().node("n1").isRunning).toBe(true);
 });
@@ -102,7 +109,9 @@ test("a new cluster at the given address ends writes, watches and locks, and get
   for (const ended of [...watches, leaders]) {
     await expect(ended.next()).rejects.toMatchObject({ code: "CLUSTER_CHANGED" });
   }
-  expect(lock.lost.reason.message).toContain("another cluster");
+  expect(masked(lock.lost.reason.message)).toMatchInlineSnapshot(
+    `"ADDRESS now belongs to another cluster, possibly after a restore; re-read the keys before continuing"`,
+  );
   const watch = store.watch("k");
   await store.put("k", "new", PATIENT);
   expect((await watch.next()).value?.entry?.version).toBe(1);

@@ -169,5 +169,5 @@ test("the JSON gateway names the Host that nginx has sent", async (context) => {
   });
 
   expect(response.status).toBe(403);
-  expect(await response.text()).toMatch(/Host header \W*holdfast\W/);
+  expect(await response.text()).toContain("(holdfast)");
 });

@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
 import { cached } from "../support/cache.ts";
-import { CHART, Release, VALUES } from "./release.ts";
+import { CHART, NODES, Release, VALUES } from "./release.ts";
 import { ROOT, run } from "./tools.ts";
 
 const FORMER_CHART = cached("holdfast-0.2.0/packed/holdfast-chart-0.2.0.tgz");
@@ -18,7 +18,7 @@ test("the cluster scales from 1 node to 3, 5, 3, and 5 with the old volumes", as
   await scale(3);
   await release.write("shop");
   await release.upgrade("nodes=1", "");
-  await expect.poll(() => release.progress()).toContain('keyspace "shop" requires 3 nodes');
+  await expect.poll(() => release.progress()).toContain('"shop"');
   await scale(5);
   // The new nodes get two of its replicas, because they have no other.
   await release.write("blog");
@@ -46,12 +46,12 @@ test("a failed upgrade changes no pod, and leaves nothing that acts later", asyn
 
   await expect(
     release.upgrade("nodes=1,image.tag=missing", "--wait --timeout 20s"),
-  ).rejects.toThrow(/is not running: (ErrImagePull|ImagePullBackOff)/);
+  ).rejects.toThrow(/ErrImagePull|ImagePullBackOff/);
   await release.upgrade();
   await expect.poll(() => release.get("pods,jobs", "{..image}")).not.toContain("missing");
   for (const [values, reason] of [
-    ["config.raft.electionTimeoutMs=100", "at least 3 heartbeats"],
-    ["tls.peer.secretName=tls", "add both CAs to ca.crt"],
+    ["config.raft.electionTimeoutMs=100", "raft.electionTimeoutMs"],
+    ["tls.peer.secretName=tls", "ca.crt"],
   ]) {
     await release.upgrade(values, "");
     await expect.poll(() => release.progress()).toContain(reason);
@@ -77,7 +77,10 @@ test("a broken image, a rollback and a restart beside a missing pod keep the quo
   await expect.poll(() => release.progress()).toContain("this image is broken");
   await release.helm("rollback holdfast --wait");
   await release.upgrade("image.tag=second", "");
-  await expect.poll(() => release.progress()).toContain("is terminating");
+  // The first pod is terminating, or was just replaced.
+  await expect
+    .poll(() => release.get(`pods ${NODES}`, "{..deletionTimestamp} {..image}"))
+    .toMatch(/\dZ|:second/);
   await release.helm("rollback holdfast --wait");
   await release.expectState(3, "first");
   await release.kubectl("scale deployment holdfast-controller --replicas 2");

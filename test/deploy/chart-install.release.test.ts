@@ -6,9 +6,9 @@ test.each([
   ["nodes=2", "must be one of 1, 3, 5, 7"],
   ["replicas=3", "'replicas' not allowed"],
   ["backup.target=file:///backup", "s3://"],
-  ["zones={a,b}", "zones has 2 entries for 3 nodes"],
-  ["restore.cluster=a", "require restore.from"],
-  ["tls.client.secretName=a,tls.client.issuerRef.name=b", "set only one of"],
+  ["zones={a,b}", /check-values.*zones/],
+  ["restore.cluster=a", /check-values.*restore\.from/],
+  ["tls.client.secretName=a,tls.client.issuerRef.name=b", /check-values.*tls\.client\.secretName/],
 ])("Helm rejects %s", async (value, reason) => {
   await expect(run(`helm template holdfast --set ${value}`, CHART)).rejects.toThrow(reason);
 });
@@ -17,6 +17,9 @@ test("a release is installed, tested and upgraded, and no call fails", async () 
   const release = await Release.prepare("install");
   await release.install();
   await release.write("default", "shop");
+  const stepsOnPods = async () =>
+    (await release.events()).match(/Step: .*holdfast-\d/g)?.length ?? 0;
+  const before = await stepsOnPods();
 
   await release.upgrade("image.tag=second");
 
@@ -24,5 +27,5 @@ test("a release is installed, tested and upgraded, and no call fails", async () 
   expect(await release.helm("test holdfast --logs")).toMatch(/HEALTHY.*AGREE/s);
   await release.expectNoFailedCall();
   await release.expectAllWrites();
-  expect((await release.events()).match(/replace pod/g)).toHaveLength(3);
+  expect(await stepsOnPods()).toBe(before + 3);
 });

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { lastRestorable } from "../operations/operator.ts";
 import { Release } from "./release.ts";
 
 test("without the controller, each pod loses its volume in turn", async () => {
@@ -14,7 +15,7 @@ test("without the controller, each pod loses its volume in turn", async () => {
   await release.expectAllWrites();
   await release.expectState(3, "first");
   expect((await release.claims()).filter((claim) => before.includes(claim))).toEqual([]);
-  expect(await release.kubectl("logs holdfast-0")).not.toContain("peers are not authenticated");
+  expect(await release.kubectl("logs holdfast-0")).not.toContain("peers-not-authenticated");
 });
 
 test("with TLS and a password, pods are upgraded, deleted and installed again", async () => {
@@ -38,7 +39,8 @@ test("with TLS and a password, pods are upgraded, deleted and installed again", 
 
   await release.upgrade("zones={a,b,c},config.limits.slowRequestMs=1000");
   await release.expectNoFailedCall();
-  expect(await release.helm("test holdfast --logs")).toMatch(/HEALTHY.*zone/);
+  expect(await release.helm("test holdfast --logs")).toContain("HEALTHY");
+  expect(JSON.parse(await release.holdfast("cluster tolerance -o json")).zones).toHaveLength(3);
 
   for (const ordinals of [[1], [0, 1, 2]]) {
     await release.deletePods(ordinals);
@@ -47,7 +49,7 @@ test("with TLS and a password, pods are upgraded, deleted and installed again", 
   await release.uninstall();
   await release.kubectl("delete configmap holdfast-state");
   await release.install(`${secure},nodes=1`, "");
-  await expect.poll(() => release.progress()).toContain('keyspace "shop" requires 3 nodes');
+  await expect.poll(() => release.progress()).toContain('"shop"');
   await release.upgrade("nodes=3");
 
   await release.untilMoreWrites();
@@ -69,8 +71,12 @@ test("after the loss of all volumes, a release starts from the backup, and only 
   await release.write("default", "shop", "blog");
   for (const { keyspace, revision } of await release.stopWriting())
     await expect
-      .poll(() => release.holdfast(`backup status ${target} --keyspace ${keyspace}`))
-      .toMatch(new RegExp(`to revision ${revision}\\b`));
+      .poll(() =>
+        release
+          .holdfast(`backup status ${target} --keyspace ${keyspace} -o json`)
+          .then(lastRestorable),
+      )
+      .toBe(revision);
 
   await release.uninstall();
   await release.kubectl("delete pvc --all");
@@ -78,9 +84,8 @@ test("after the loss of all volumes, a release starts from the backup, and only 
   await release.write("later");
   await release.deletePods([0], { withVolume: true });
 
-  expect(await release.kubectl("logs holdfast-0 -c restore")).toMatch(
-    /nothing to restore: holdfast-\d already has cluster data/,
-  );
+  // The last line names the node that made a restore unnecessary.
+  expect(await release.kubectl("logs holdfast-0 -c restore --tail 1")).toMatch(/holdfast-[12]/);
   await release.expectAllWrites();
   await release.expectState(3, "first");
 });

@@ -14,7 +14,12 @@ test("under a quota, too large an installation shrinks, with the platform's sett
     "podLabels.team=a,commonLabels.cost=b,extraEnv[0].name=TZ,extraEnv[0].value=UTC",
   ];
   await release.install(values.join(), "");
-  await expect.poll(() => release.progress()).toMatch(/has not joined.*has no pod/);
+  // Two nodes wait for the third, for which the quota has no room.
+  await expect
+    .poll(() => release.kubectl(`logs ${NODES} --tail=-1`))
+    .toContain("uninitialized-waiting");
+  await expect.poll(() => release.progress()).toMatch(/^Waiting:.*holdfast-\d.*holdfast-\d/);
+  await expect.poll(() => release.pods()).toHaveLength(2);
 
   await release.upgrade("nodes=1");
 

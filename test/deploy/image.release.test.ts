@@ -42,7 +42,7 @@ test("image: one durable node serves the host, also through another port", async
     expect(
       await run(`etcdctl --endpoints ${client} --dial-timeout 30s --command-timeout 30s get port`),
     ).toBe(`port\n${port}`);
-    expect(await status(client)).toMatch(/^HEALTHY/);
+    expect(await status(client)).toContain("HEALTHY");
     const page = await openConsole(browser, { client, path: "overview" }, errors);
     await page.getByRole("heading", { name: /^Healthy/ }).waitFor();
     await page.close();
@@ -51,7 +51,7 @@ test("image: one durable node serves the host, also through another port", async
     await run(`podman stop ${id}`);
 
     expect(await run(`podman wait ${id}`)).toBe("0");
-    expect(await run(`podman logs ${id}`)).toMatch(/"pid":1,.*"node stopped"/s);
+    expect(await run(`podman logs ${id}`)).toMatch(/"pid":1,.*"code":"node-stopped"/s);
   }
   expect(errors).toEqual([]);
 });
@@ -86,5 +86,7 @@ test("the compose file starts three nodes", async () => {
     ..."up --detach --no-build n1 n2 n3".split(" "),
   );
 
-  await expect.poll(() => status("127.0.0.1:2379")).toMatch(/^HEALTHY.*can lose any 1 node/);
+  await expect
+    .poll(() => status("127.0.0.1:2379"))
+    .toMatch(/^(?=.*HEALTHY)(?=.*\nn1 )(?=.*\nn2 )(?=.*\nn3 )/s);
 });

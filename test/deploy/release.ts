@@ -99,15 +99,18 @@ export class Release {
     await expect.poll(() => this.pods()).toEqual([]);
   }
 
-  /** What the controller does or waits for. */
+  /** What the controller does or waits for, as `REASON: MESSAGE`. */
   progress(): Promise<string> {
-    return this.get("statefulset holdfast", "{.status.conditions[0].message}");
+    return this.get(
+      "statefulset holdfast",
+      "{.status.conditions[0].reason}: {.status.conditions[0].message}",
+    );
   }
 
   events(): Promise<string> {
     return this.get(
       "events --field-selector source=holdfast-controller --sort-by .metadata.resourceVersion",
-      '{range .items[*]}{.lastTimestamp} {.message}{"\\n"}{end}',
+      '{range .items[*]}{.lastTimestamp} {.reason}: {.message}{"\\n"}{end}',
     );
   }
 
@@ -137,7 +140,7 @@ export class Release {
 
   async untilState(nodes: number, tag: string): Promise<void> {
     await expect.poll(() => this.expectState(nodes, tag).then(() => true)).toBe(true);
-    await expect.poll(() => this.progress()).toContain("match the declared state");
+    await expect.poll(() => this.progress()).toContain("Complete:");
   }
 
   /** Creates the secrets for the clients' TLS and for root. Returns the values that name them. */

@@ -6,6 +6,7 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { EtcdEndpoint } from "@holdfast/client";
 import { beforeAll, expect, test } from "vitest";
+import { masked } from "../support/masked.ts";
 import { requireTool } from "../support/require-tool.ts";
 import { holdfast } from "../support/run-command.ts";
 import { sharedCluster } from "../support/shared-cluster.ts";
@@ -64,10 +65,13 @@ test("doctor names the keyspaces that a backup job of etcd leaves out", async ()
   const content = Readable.from(node.snapshot()).map(({ bytes }) => bytes);
   await writeFile(join(cluster().directory, "job.db"), content);
   const restore = await run("snapshot", "restore", "job.db", "--keyspace", "shop", "--replace");
-  expect(restore.stderr).toContain("contains only the keyspace default");
-  expect((await run("doctor")).stdout).toContain("no recent backup: shop");
+  expect(masked(restore.stderr)).toMatchInlineSnapshot(`
+    "error USAGE: job.db contains only the keyspace default: use a backup of shop, or copy this data with --into shop
+      next: run the command with --help to see its arguments and options"
+  `);
+  expect((await run("doctor", "--json")).stdout).toMatch(/"keyspace-no-backup"[^}]*shop/);
 
   await run("snapshot", "save", "all.db");
 
-  expect((await run("doctor")).stdout).not.toContain("no recent backup");
+  expect((await run("doctor", "--json")).stdout).not.toContain("keyspace-no-backup");
 });

@@ -26,7 +26,7 @@ test("the overview and the topology show the snapshot that a wiped node receives
   await row.getByText(PROGRESS).waitFor();
   await card.getByText(PROGRESS).waitFor();
   await overview.getByRole("heading", { name: /^n3 is receiving a snapshot from n\d$/ }).waitFor();
-  expect(await overview.getByText(/n3 is down|cannot reach n3/).count()).toBe(0);
+  expect(await overview.locator(".problem").count()).toBe(1);
   expect(await row.count()).toBe(1);
   const share = Number(await row.getByRole("progressbar").getAttribute("value"));
   expect(share).toBeGreaterThan(0);

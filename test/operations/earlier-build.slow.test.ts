@@ -28,7 +28,7 @@ test.each([
 
   const { code, stdout, stderr } = await holdfast(command.split(" ").map(filled));
 
-  expect(stdout + stderr).toMatch(/EARLIER_BUILD.*holdfast cluster import/);
+  expect(stdout + stderr).toMatch(/EARLIER_BUILD.*upgrade\.md#data-of-an-earlier-build/s);
   expect(code).toBeGreaterThan(0);
   expect(await filesIn(root.path)).toEqual(before);
 });

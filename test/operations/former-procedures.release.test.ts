@@ -1,10 +1,12 @@
 // Operators may still follow the guides of version 0.1.0, under which each of these procedures lost
 // a keyspace or failed. So the tests use only the commands of that version.
+
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { formatClusterConfig } from "@holdfast/config";
 import { eventually, type NodeProcess, startCluster } from "@holdfast/testkit";
 import { expect, onTestFinished, test } from "vitest";
+import { untilLogged } from "../support/process-log.ts";
 import { holdfast, RunningCommand } from "../support/run-command.ts";
 
 const POLL = { timeout: 60_000, interval: 50 };
@@ -76,10 +78,7 @@ test("--force-new-cluster does not remove the nodes with the last copies", async
     "--force-new-cluster",
   ]);
 
-  const [outcome] = await forced.prints(/ready to serve|would lose keyspaces/, {
-    within: POLL.timeout,
-  });
-  expect(outcome).toBe("would lose keyspaces");
+  await untilLogged(forced, { code: "NOT_RECOVERABLE", msg: expect.stringContaining("shop") });
 });
 
 test("after a restore, old nodes accept no write to their keyspace", async () => {
@@ -97,7 +96,7 @@ test("after a restore, old nodes accept no write to their keyspace", async () =>
       const { code } = await run("put cart empty --keyspace shop", old);
       return code === 0
         ? "accepted"
-        : probes.every((text) => text.includes("was restored")) && "refused";
+        : probes.every((text) => text.includes("#nodes-that-return")) && "refused";
     },
     { within: POLL.timeout },
   );

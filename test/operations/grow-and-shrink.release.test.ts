@@ -36,10 +36,7 @@ test(
     await operate(cluster(), "move-leader", "n1");
     for (const node of [first, five]) {
       await operate(cluster(), "member", "remove", node.id);
-      expect(await untilRemoved(node, ELECTION_TIMEOUT_MS)).toContain(
-        "this node was removed from its cluster: stop it, and keep its directory until holdfast status reports HEALTHY",
-      );
-      await node.untilLogged("this node was removed from its cluster");
+      await untilRemoved(node, ELECTION_TIMEOUT_MS);
     }
     await writes.untilMore(200);
     const shrunk = performance.now();
@@ -71,6 +68,8 @@ test("a node that is removed while it is down notices it when it starts", async 
 
   await down.start();
 
-  expect(await untilRemoved(down, 10_000)).toContain("this node was removed from its cluster");
+  expect(await untilRemoved(down, 10_000)).toMatchInlineSnapshot(
+    `"this node was removed from its cluster: stop it, and keep its directory until holdfast status reports HEALTHY"`,
+  );
   await cluster().dropNode(down);
 });

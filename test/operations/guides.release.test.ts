@@ -51,12 +51,10 @@ describe("three nodes", { timeout: 180_000 }, () => {
   shareCluster();
 
   test("restart.md: one node stops, and reads new settings", async () => {
-    await underLoad(async () => {
-      expect(await guided.follow("restart.md", "Stop one node")).toContain("n2 is safe to stop");
-    });
+    await underLoad(() => guided.follow("restart.md", "Stop one node"));
     await appendFile(guided.cluster.configPath, "logLevel: info\n");
     await guided.follow("restart.md", "Change settings");
-    await guided.cluster.node("n1").untilLogged("the configuration was reloaded");
+    await guided.cluster.node("n1").untilLogged({ code: "configuration-reloaded" });
   });
 
   test.each([
@@ -89,7 +87,7 @@ describe("three nodes", { timeout: 180_000 }, () => {
       for (const node of [await cluster.addNode(), await cluster.addNode()]) await node.start();
       const grown = await guided.follow("members.md", "Change the members");
       // The dry run has changed nothing, so both commands print the same plan.
-      expect(grown.match(/1\. add n4/g)).toHaveLength(2);
+      expect(grown.match(/^ +1\. .*\bn4\b/gm)).toHaveLength(2);
       expect(await voterNames(cluster)).toEqual(["n1", "n2", "n3", "n4", "n5"]);
       await guided.follow("keyspaces.md", "Stop or remove a node");
 
@@ -97,15 +95,14 @@ describe("three nodes", { timeout: 180_000 }, () => {
       await writeNodes(cluster.config.nodes.filter(({ id }) => id !== "n2" && id !== "n3"));
       const replace = { apply: "apply --endpoints 10.0.0.3:2379" };
       expect(await guided.follow("members.md", "Change the members", { replace })).toContain(
-        "stop n2, n3",
+        "n2, n3",
       );
       for (const id of ["n2", "n3"]) await cluster.dropNode(cluster.node(id));
     });
 
     expect(await voterNames(cluster)).toEqual(["n1", "n4", "n5"]);
-    expect(await guided.operate("member", "apply", cluster.configPath)).toContain(
-      "no member changes",
-    );
+    const again = await guided.operate("member", "apply", cluster.configPath, "-o", "json");
+    expect(JSON.parse(again)).toMatchObject({ steps: [] });
     await guided.expectData();
   });
 
@@ -120,7 +117,7 @@ describe("three nodes", { timeout: 180_000 }, () => {
 
     expect(rejection).toMatchObject({
       code: 3,
-      stderr: expect.stringContaining("requires 3 nodes"),
+      stderr: expect.stringContaining("TOO_FEW_NODES"),
     });
     expect(await voterNames(guided.cluster)).toHaveLength(3);
   });

@@ -7,9 +7,11 @@ test("the instructions for a new cluster in docs/guides/deploy.md work as they a
 }, async () => {
   await using directory = await temporaryDirectory();
 
-  const args = ["resilience", "--only", "documentation"];
+  const args = ["resilience", "--only", "documentation", "-o", "json"];
   const { code, stdout, stderr } = await holdfast(args, { cwd: directory.path });
 
-  expect(stdout + stderr).toContain("3 commands work as written");
-  expect(code).toBe(0);
+  expect(code, stdout + stderr).toBe(0);
+  expect(JSON.parse(stdout)).toMatchObject([
+    { verdict: "PASS", found: expect.stringMatching(/\b3\b/) },
+  ]);
 });

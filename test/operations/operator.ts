@@ -1,3 +1,4 @@
+import { withCode } from "@holdfast/base";
 import { type ClusterMember, connectAdmin } from "@holdfast/client";
 import { type Cluster, eventually, type NodeProcess } from "@holdfast/testkit";
 import { expect } from "vitest";
@@ -50,14 +51,21 @@ function isVoter({ isStarted, isLearner, becomesVoter }: ClusterMember): boolean
   return isStarted && !isLearner && !becomesVoter;
 }
 
-/** Waits until the node reports that it was removed. Returns the message. */
+/** The latest restorable revision in the output of `holdfast backup status -o json`. */
+export function lastRestorable(output: string): number | undefined {
+  return JSON.parse(output).restorable.at(-1)?.to.revision;
+}
+
+/** Waits until the node stops serving because it was removed. Returns the reason that it gives. */
 export async function untilRemoved(node: NodeProcess, within: number): Promise<string> {
-  return eventually(
-    async () => {
-      const status = await node.status();
-      if (status.kind === "down") throw new Error(status.reason);
-      return status.errors.find((text) => text.includes("removed"));
-    },
-    { within, what: `${node.id} reports that it was removed` },
-  );
+  const reason = async () => {
+    const status = await node.status();
+    if (status.kind === "down") throw new Error(status.reason);
+    return withCode(status.problems, "not-serving")[0]?.reason;
+  };
+  const wait = { within, what: `${node.id} stops serving` };
+  await eventually(reason, wait);
+  await node.untilLogged({ code: "node-removed" });
+  // A node that is starting has given another reason.
+  return eventually(reason, wait);
 }

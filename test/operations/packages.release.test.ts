@@ -119,7 +119,7 @@ test("the packages and the examples in the READMEs work in an empty directory", 
   const program = join(cwd, "node_modules/holdfast/packages/holdfast/bin/holdfast.mjs");
   const args = ["serve", "--config", path, "--node", "n1"];
   await using node = new RunningCommand(args, { program, cwd });
-  await node.prints(/"msg":"node started"/, { within: MINUTES });
+  await node.prints(/"event":"start"/, { within: MINUTES });
 
   const sdk = await promisify(execFile)(process.execPath, ["main.mjs", address], { cwd });
   expect(sdk.stdout).toBe("hello 2\ntrue true false\n");

@@ -3,6 +3,8 @@ import { join } from "node:path";
 import { UniqueWrites } from "@holdfast/chaos";
 import { eventually, reportFigure } from "@holdfast/testkit";
 import { expect, test } from "vitest";
+import { masked } from "../support/masked.ts";
+import { linesWith } from "../support/process-log.ts";
 import { holdfast } from "../support/run-command.ts";
 import { repair, sharedCluster } from "../support/shared-cluster.ts";
 
@@ -75,7 +77,7 @@ test("a second process on the same directory is rejected, and the error names th
   ]);
 
   expect(code).toBe(1);
-  expect(stdout + stderr).toContain(`process ${node.pid}`);
+  expect(stdout + stderr).toContain(`${node.pid}`);
   expect(stdout + stderr).toContain(node.data);
   await eventually(async () => (await node.status()).kind === "up", { within: 2000 });
 });
@@ -88,10 +90,12 @@ test("a node rejects the directory of another node, and the error names that nod
   await rename(other.data, moved);
   const node = ["--config", cluster().configPath, "--node", one.id, "--data", moved];
 
-  const { code, stdout, stderr } = await holdfast(["serve", ...node]);
+  const { code, stdout } = await holdfast(["serve", ...node]);
 
   await rename(moved, other.data);
   expect(code).toBe(1);
-  expect(stdout + stderr).toContain(`belongs to node ${other.id}, not to ${one.id}`);
+  expect(masked(String(linesWith(stdout, { level: "error" })[0]?.["msg"]))).toMatchInlineSnapshot(
+    `"DIRECTORY/n2-moved belongs to node n2, not to n1: give n1 a directory of its own"`,
+  );
   await repair(cluster());
 });

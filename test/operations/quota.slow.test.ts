@@ -4,6 +4,7 @@ import { eventually } from "@holdfast/testkit";
 import { beforeEach, expect, test } from "vitest";
 import { etcdctl } from "../etcd/etcd-tools.ts";
 import { grpcCall } from "../support/grpc-call.ts";
+import { lineWith } from "../support/line-with.ts";
 import { requireTool } from "../support/require-tool.ts";
 import { holdfast } from "../support/run-command.ts";
 import { sharedCluster } from "../support/shared-cluster.ts";
@@ -76,7 +77,7 @@ test("a full store rejects puts, accepts deletions, and then accepts puts again"
   expect(await succeeds("endpoint", "status")).toContain("alarm:NOSPACE");
   const status = await holdfast(["--endpoints", cluster().endpoints.join(","), "status"]);
   expect(status.code).toBe(4);
-  expect(status.stdout).toMatch(/^NO PUTS: alarm NOSPACE of n\d: the data has reached limits/);
+  expect(status.stdout).toMatch(lineWith("NOSPACE", "limits.quotaBytes"));
 
   expect(await succeeds("del", "fill/", "--prefix")).toBe(`${written}\n`);
   await eventually(async () => (await succeeds("alarm", "list")) === "", {
@@ -99,8 +100,14 @@ test("holdfast cluster alarm lists and disarms alarms, with the names of their m
   );
   const json = JSON.parse(await command("alarm", "disarm", "-o", "json"));
   expect(json).toEqual({ alarms: [{ memberID: String(id), alarm: "NOSPACE" }] });
-  expect(await command("alarm", "list")).toBe("no alarms\n");
-  expect(await command("alarm", "disarm")).toBe("no alarms to disarm\n");
+  expect(await command("alarm", "list")).toMatchInlineSnapshot(`
+    "no alarms
+    "
+  `);
+  expect(await command("alarm", "disarm")).toMatchInlineSnapshot(`
+    "no alarms to disarm
+    "
+  `);
 });
 
 test("an alarm that a client has raised stays until etcdctl alarm disarm", async () => {

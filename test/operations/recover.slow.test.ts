@@ -4,7 +4,10 @@ import { join } from "node:path";
 import { formatClusterConfig } from "@holdfast/config";
 import { reportFigure } from "@holdfast/testkit";
 import { expect, onTestFinished, test } from "vitest";
+import { lineWith } from "../support/line-with.ts";
+import { masked, NUMBERS } from "../support/masked.ts";
 import { type GuidedCluster, guidedClusters } from "./guided-cluster.ts";
+import { lastRestorable } from "./operator.ts";
 
 const start = await guidedClusters();
 const LONG = { timeout: 400_000 };
@@ -67,8 +70,12 @@ test(
       }
     });
     await expectWrites();
-    expect(await guided.operate("hash")).toMatch(/^AGREE: the replicas of each of the 6 keyspaces/);
-    expect(await guided.operate("events")).toContain("n5 has finished rejoining");
+    expect((await guided.operate("hash")).split("\n")[0]).toMatchInlineSnapshot(
+      `"AGREE: the replicas of each of the 6 keyspaces have identical data"`,
+    );
+    expect(await guided.operate("events", "--json")).toMatch(
+      lineWith('"node":"n5"', "rejoin-finished"),
+    );
     const surviving = (await keyspacesOf(guided))
       .filter(({ members }) => members.some(({ node }) => node === "n1" || node === "n2"))
       .map(({ name }) => name);
@@ -79,13 +86,13 @@ test(
     const lost = cluster.nodes.slice(2);
     await Promise.all(lost.map((node) => node.kill()));
     await expect
-      .poll(async () => (await guided.run("status")).stdout, POLL)
-      .toMatch(/^NO QUORUM: 2 of 5/);
+      .poll(async () => JSON.parse((await guided.run("tolerance", "-o", "json")).stdout), POLL)
+      .toMatchObject({ acceptsWrites: false, missing: 1 });
     const refusal = async (names: string) =>
       (await guided.run("recover", "--lost", names, "--yes")).stderr;
-    expect(await refusal("n3,n4,n9")).toContain("member n9 not found");
-    expect(await refusal("n3,n4")).toContain("n5 is not responding");
-    expect(await refusal("n2,n3,n4,n5")).toContain("n2 is not lost");
+    expect(await refusal("n3,n4,n9")).toMatch(lineWith("MEMBER_NOT_FOUND", "n9"));
+    expect(await refusal("n3,n4")).toMatch(lineWith("SURVIVOR_UNREACHABLE", "n5"));
+    expect(await refusal("n2,n3,n4,n5")).toMatch(lineWith("NODE_NOT_LOST", "n2"));
     expect((await guided.run("recover", "--lost", "n3,n4,n5")).stderr).toContain("--yes");
     const since = performance.now();
     const output = await guided.follow("recover.md", "Lost quorum");
@@ -94,24 +101,30 @@ test(
       below: 30,
     });
 
-    expect(output).toMatch(
-      /default +forces a new quorum on n[12], which has data up to revision \d+/,
+    expect(masked(/^default .*/m.exec(output)?.[0] ?? "", /n[12]/g, NUMBERS)).toMatchInlineSnapshot(
+      `"default  forces a new quorum on …, which has data up to revision …"`,
     );
     expect((await store.put("after", "")).revision).toBeGreaterThan(1e12);
     await expect(watch.next()).rejects.toMatchObject({ code: "COMPACTED" });
     expect(await store.keyspaces.describe("shop")).toMatchObject(guided.settings);
-    expect(await guided.operate("recover", "--lost", "n3,n4,n5")).not.toContain(
-      "forces a new quorum on",
-    );
+    const again = await guided.operate("recover", "--lost", "n3,n4,n5", "-o", "json");
+    const actions = JSON.parse(again).keyspaces.map(({ action }: { action: string }) => action);
+    expect(actions).toContain("keep");
+    expect(actions).not.toContain("force");
 
     await Promise.all(lost.map((node) => node.start()));
     for (const node of lost) {
       await expect
         .poll(async () => (await guided.probe(node)).text, POLL)
-        .toContain("was recovered without it. Keep its directory");
+        .toContain("#nodes-that-return");
       expect((await guided.probe(node, "/livez")).status).toBe(200);
       expect((await readdir(join(node.data, "keyspaces"))).join()).toMatch(/-[0-9a-f]{32}/);
     }
+    expect(
+      /^.*#nodes-that-return.*/m.exec((await guided.probe("n5")).text)?.[0],
+    ).toMatchInlineSnapshot(
+      `"[-]data_corruption failed: this node is not serving any keyspace, because its cluster was recovered without it. Keep its directory: it may hold writes that the cluster is missing. See docs/guides/recover.md#nodes-that-return"`,
+    );
     await guided.expectData(["default", ...surviving]);
   },
 );
@@ -133,16 +146,16 @@ test("no command gives up the last copy of a keyspace, and old nodes stop after 
     .poll(() => guided.run("status"), POLL)
     .toMatchObject({
       code: 4,
-      stdout: expect.stringMatching(
-        new RegExp(`^KEYSPACE DOWN: .*${last} holds the last copy of shop`),
-      ),
+      stdout: expect.stringMatching(lineWith(last, "shop")),
     });
-  expect((await guided.run("drain", last, "--keep-replicas")).stderr).toContain("critical");
-  expect((await guided.run("member", "remove", old[0] ?? "")).stderr).toContain(
-    "lose quorum: shop",
+  expect((await guided.run("drain", last, "--keep-replicas")).stderr).toContain("NODE_CRITICAL");
+  expect((await guided.run("member", "remove", old[0] ?? "")).stderr).toMatch(
+    lineWith("QUORUM_NOT_CONNECTED", "shop"),
   );
-  await expect.poll(() => guided.operate("events"), POLL).toContain("shop has no quorum");
-  expect((await guided.run("hash")).stdout).toMatch(/^UNCLEAR/);
+  await expect
+    .poll(() => guided.operate("events", "--json"), POLL)
+    .toMatch(lineWith("quorum-lost", "shop"));
+  expect((await guided.run("hash")).stdout).toContain("UNCLEAR");
   await cluster.node(last).stop();
   await cluster.node(last).start();
   await guided.untilReady(last);
@@ -157,7 +170,7 @@ test("no command gives up the last copy of a keyspace, and old nodes stop after 
     others[0]?.id ?? "",
     "--force-new-cluster",
   );
-  expect(forced.stdout).toMatch(/would lose keyspaces that n\d does not host: .*shop/);
+  expect(forced.stdout).toMatch(/"code":"NOT_RECOVERABLE".*\bshop\b/);
 
   await Promise.all(restored.map((node) => node.wipe()));
   const nodes = cluster.config.nodes.filter(({ id }) => !old.includes(id));
@@ -173,7 +186,7 @@ test("no command gives up the last copy of a keyspace, and old nodes stop after 
   for (const id of old)
     await expect
       .poll(async () => (await guided.probe(id)).text, POLL)
-      .toContain("was restored as cluster");
+      .toMatch(/^(?=.*#nodes-that-return)(?=.*\b[0-9a-f]{6,}\b)/m);
   const endpoints = old.map((id) => cluster.node(id).client).join();
   const { user, password } = guided.alice;
   const put = await guided.run(
@@ -210,8 +223,14 @@ test("the backup restores the states before and after a recovery that has lost w
     await using shop = await guided.connect("shop");
     const { revision } = await shop.put(key, "");
     await expect
-      .poll(() => guided.operate("backup", "status", target), POLL)
-      .toMatch(new RegExp(`to revision ${revision}\\b`));
+      .poll(
+        () =>
+          guided
+            .operate("backup", "status", target, "--keyspace", "shop", "-o", "json")
+            .then(lastRestorable),
+        POLL,
+      )
+      .toBe(revision);
   };
   const restored = (...point: string[]) =>
     guided.operate(
@@ -236,8 +255,8 @@ test("the backup restores the states before and after a recovery that has lost w
   await cluster.node("n1").start();
 
   await expect
-    .poll(() => guided.operate("recover", "--lost", "n2,n3", "--yes"), POLL)
-    .toContain("recovered");
+    .poll(() => guided.operate("recover", "--lost", "n2,n3", "--yes", "-o", "json"), POLL)
+    .toContain('"recovered":true');
   await archive("x/later");
 
   expect(await restored()).toContain("later");

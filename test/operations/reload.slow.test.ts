@@ -1,29 +1,21 @@
 import { readFile, writeFile } from "node:fs/promises";
-import { eventually } from "@holdfast/testkit";
+import { eventually, type LogLine } from "@holdfast/testkit";
 import { expect, test } from "vitest";
+import { lineWith } from "../support/line-with.ts";
+import { linesWith } from "../support/process-log.ts";
 import { sharedCluster } from "../support/shared-cluster.ts";
 
 const cluster = sharedCluster({ nodes: 1, expectsErrors: true });
 
 /** Changes the cluster file, sends SIGHUP, and returns the line that the node then logs. */
-async function reload(
-  change: (text: string) => string,
-  message: string,
-): Promise<Record<string, unknown>> {
+async function reload(change: (text: string) => string, fields: LogLine): Promise<LogLine> {
   const [node] = cluster().nodes;
   if (node === undefined) throw new Error("there is no node");
   const { configPath } = cluster();
   const { length } = await node.logs();
   await writeFile(configPath, change(await readFile(configPath, "utf8")));
   node.signal("SIGHUP");
-  const line = await eventually(
-    async () => {
-      const lines = (await node.logs()).slice(length).split("\n");
-      return lines.find((text) => text.includes(message));
-    },
-    { within: 10_000, what: `the line "${message}"` },
-  );
-  return JSON.parse(line);
+  return eventually(async () => linesWith((await node.logs()).slice(length), fields)[0]);
 }
 
 async function quota(): Promise<number | undefined> {
@@ -37,7 +29,7 @@ test("SIGHUP applies changed settings, and names those that need a restart", asy
       .replace(/heartbeatMs: .*/, "heartbeatMs: 77")
       .replace("cluster: test", "cluster: test\nlogLevel: warn");
 
-  const changed = await reload(change, "the configuration was reloaded");
+  const changed = await reload(change, { code: "configuration-reloaded" });
 
   expect(changed).toMatchObject({
     level: "info",
@@ -45,7 +37,7 @@ test("SIGHUP applies changed settings, and names those that need a restart", asy
   });
   expect(await quota()).toBe(123456789);
 
-  const needRestart = await reload((text) => text, "require a restart to take effect");
+  const needRestart = await reload((text) => text, { settings: expect.anything() });
   expect(needRestart).toMatchObject({ level: "warn", settings: ["raft.heartbeatMs"] });
 });
 
@@ -56,9 +48,7 @@ test("SIGHUP applies the list of allowed origins", async () => {
 
   const http = `http: { allowedOrigins: [${headers.origin}] }`;
   const change = (text: string) => `${http}\n${text.replace("logLevel: warn", "")}`;
-  // The rejection above also names the setting, but not as a field, and the node may write that
-  // line late.
-  await reload(change, '"http.allowedOrigins":');
+  await reload(change, { code: "configuration-reloaded" });
 
   expect((await send()).status).toBe(200);
 });
@@ -66,14 +56,10 @@ test("SIGHUP applies the list of allowed origins", async () => {
 test("an invalid file is rejected, and the node continues with the old settings", async () => {
   const before = await quota();
 
-  const refused = await reload(
-    (text) => text.replace(/quotaBytes: .*/, "quotaBytes: many"),
-    "invalid configuration",
-  );
-
-  expect(refused).toMatchObject({
+  const refused = await reload((text) => text.replace(/quotaBytes: .*/, "quotaBytes: many"), {
     level: "error",
-    why: expect.stringMatching(/limits\.quotaBytes: expected .*, found "many"/),
   });
+
+  expect(refused["why"]).toMatch(lineWith("limits.quotaBytes", '"many"'));
   expect(await quota()).toBe(before);
 });

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { temporaryDirectory } from "@holdfast/testkit";
 import { expect, test } from "vitest";
 import { writeClusterFile } from "../cli/cluster-file.ts";
+import { untilLogged } from "../support/process-log.ts";
 import { COMMAND_PATH, RunningCommand } from "../support/run-command.ts";
 
 test("a running node serves requests of every kind after an upgrade has deleted its files", async () => {
@@ -14,8 +15,8 @@ test("a running node serves requests of every kind after an upgrade has deleted 
     await cp(join(COMMAND_PATH, "../..", part), join(installed, part), { recursive: true });
   const program = join(installed, "bin/holdfast.mjs");
   await using node = new RunningCommand(["serve", "--config", path, "--node", "n1"], { program });
-  await node.prints(/"won the election"/, { within: 30_000 });
-  await node.prints(/"node started"/, { within: 30_000 });
+  await untilLogged(node, { event: "leader" });
+  await untilLogged(node, { event: "start" });
 
   await rm(installed, { recursive: true });
 

@@ -1,5 +1,6 @@
 import type { NodeProcess } from "@holdfast/testkit";
 import { expect, test } from "vitest";
+import { lineWith } from "../support/line-with.ts";
 import { holdfast } from "../support/run-command.ts";
 import { sharedCluster, untilAllCaughtUp } from "../support/shared-cluster.ts";
 import { operate } from "./operator.ts";
@@ -17,12 +18,13 @@ test("a rolling restart skips and names the dead nodes that do not vote", async 
   };
   for (const node of nodes.slice(0, 3)) void supervise(node);
 
-  const output = await operate(cluster(), "rolling-restart").finally(() => {
+  const output = await operate(cluster(), "rolling-restart", "-o", "json").finally(() => {
     isSupervised = false;
   });
 
-  expect(output.match(/^n\d(?= has restarted .* of 3\)$)/gm)?.sort()).toEqual(["n1", "n2", "n3"]);
-  expect(output).toMatch(/\nn4 was skipped: .*\nn5 was skipped: .*\n$/);
+  const { restarted, skipped } = JSON.parse(output);
+  expect(restarted.map(({ node }: { node: string }) => node).sort()).toEqual(["n1", "n2", "n3"]);
+  expect(skipped).toEqual(["n4", "n5"]);
 });
 
 test("a dead voter stops a rolling restart before the first node, even with --force", async () => {
@@ -38,5 +40,5 @@ test("a dead voter stops a rolling restart before the first node, even with --fo
   ]);
 
   expect(stdout).toBe("");
-  expect(stderr).toContain("NODES_NOT_READY: the voter n1 is not responding");
+  expect(stderr).toMatch(lineWith("NODES_NOT_READY", "n1"));
 });

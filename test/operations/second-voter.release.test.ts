@@ -30,8 +30,8 @@ test("writes continue while a second voter is added whose node has not started y
   await writes.untilMore(200);
   const gapMs = longestGapMs(writes, since, performance.now());
 
-  expect(output).toContain(
-    `${second.id} was added: it will become a voter once its node has joined and caught up`,
+  expect(output.split("\n")[0]).toMatchInlineSnapshot(
+    `"n2 was added: it will become a voter once its node has joined and caught up"`,
   );
   const added = (await members(cluster())).find(({ name }) => name === second.id);
   expect(added).toMatchObject({ isStarted: false, becomesVoter: true });

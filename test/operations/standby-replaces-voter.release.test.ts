@@ -1,7 +1,7 @@
 import { eventually, type NodeProcess } from "@holdfast/testkit";
 import { expect, test } from "vitest";
 import { sharedCluster, untilAllCaughtUp } from "../support/shared-cluster.ts";
-import { operate, voterNames } from "./operator.ts";
+import { members, operate, voterNames } from "./operator.ts";
 
 const DEAD_AFTER_MS = 3_000;
 const REPLACED_WITHIN_MS = 30_000;
@@ -16,8 +16,11 @@ const cluster = sharedCluster({
   healing: { deadAfterMs: DEAD_AFTER_MS },
 });
 
-function explain(): Promise<string> {
-  return operate(cluster(), "heal", "explain");
+/** Waits until the leader explains a decision about the node. */
+async function decisionAbout({ id }: NodeProcess): Promise<string> {
+  const find = async () =>
+    (await operate(cluster(), "heal", "explain")).split("\n").find((line) => line.includes(id));
+  return (await eventually(find, { within: REPLACED_WITHIN_MS })).replace(id, "NODE");
 }
 
 test("the leadership moves to the leader zone", async () => {
@@ -27,7 +30,10 @@ test("the leadership moves to the leader zone", async () => {
 
 test("a standby replaces a killed voter, which returns as a standby, and a read replica does not", async () => {
   expect(await voterNames(cluster())).toEqual(["n2", "n3", "n4"]);
-  expect(await operate(cluster(), "status")).toMatch(/ b +standby [\s\S]* a +read replica /);
+  expect(await operate(cluster(), "status")).toMatch(/ b +standby /);
+  expect(await members(cluster())).toContainEqual(
+    expect.objectContaining({ name: "n5", isReadReplica: true }),
+  );
   await using store = await cluster().connect();
   await store.put("kept", "before");
   const leader = await cluster().leader();
@@ -35,11 +41,9 @@ test("a standby replaces a killed voter, which returns as a standby, and a read 
 
   await operate(cluster(), "heal", "pause");
   await killed.kill();
-  const paused = `${killed.id} is not being replaced: healing is paused`;
-  await eventually(async () => (await explain()).includes(paused), {
-    within: REPLACED_WITHIN_MS,
-    what: "the leader explains that healing is paused",
-  });
+  expect(await decisionAbout(killed)).toMatchInlineSnapshot(
+    `"NODE is not being replaced: healing is paused"`,
+  );
   await operate(cluster(), "heal", "resume");
   const isReplaced = async (): Promise<boolean> =>
     !(await voterNames(cluster())).includes(killed.id);
@@ -49,10 +53,10 @@ test("a standby replaces a killed voter, which returns as a standby, and a read 
   expect(await voterNames(cluster())).toEqual(others);
   await killed.start();
   await untilAllCaughtUp(cluster());
-  const ready = `standby ${killed.id} is ready`;
-  await eventually(async () => (await explain()).includes(ready), {
-    within: REPLACED_WITHIN_MS,
-    what: `${killed.id} is a standby`,
-  });
+  await expect
+    .poll(() => members(cluster()))
+    .toContainEqual(
+      expect.objectContaining({ name: killed.id, isLearner: true, isConnected: true }),
+    );
   expect((await store.get("kept"))?.text()).toBe("before");
 });

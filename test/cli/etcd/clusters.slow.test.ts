@@ -6,9 +6,10 @@ import { replaceCorruptStore } from "@holdfast/storage";
 import { eventually, freePorts } from "@holdfast/testkit";
 import { Etcd3 } from "etcd3";
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
+import { linesWith, untilLogged } from "../../support/process-log.ts";
 import { requireTool } from "../../support/require-tool.ts";
 import { holdfast } from "../../support/run-command.ts";
-import { EtcdMembers, logged, ready, urlFlags } from "./etcd-members.ts";
+import { EtcdMembers, failureOf, ready, urlFlags } from "./etcd-members.ts";
 
 vi.setConfig({ testTimeout: 180_000 });
 beforeEach((context) => requireTool("etcdctl", context));
@@ -95,7 +96,9 @@ test("a forced cluster needs a lost quorum, keeps its data, and grows again", {
   await Promise.all(majority.map(ready));
   await ctl(1, "put key of-the-others");
 
-  await logged(start(0, "--force-new-cluster"), "has a quorum, because m1, m2 responded");
+  expect(await failureOf(start(0, "--force-new-cluster"))).toMatchInlineSnapshot(
+    `"holdfast-etcd: --force-new-cluster made no changes: the cluster of m0 has a quorum, because m1, m2 responded. The flag would stop them and discard their writes. Start m0 without it"`,
+  );
   await Promise.all(majority.map((member) => member[Symbol.asyncDispose]()));
 
   const forced = start(0, "--force-new-cluster");
@@ -125,8 +128,9 @@ test("a member whose store is being rebuilt cannot force a cluster", {
 
   const forced = members.start(`${flags} --force-new-cluster`);
 
-  await logged(forced, "is being rebuilt");
-  expect(await forced.exited).not.toBe(0);
+  expect(await failureOf(forced)).toMatchInlineSnapshot(
+    `"holdfast-etcd: default.etcd is being rebuilt and may be missing data: force the new cluster on another member"`,
+  );
 });
 
 test("members with several peer URLs and different limits apply the same large writes", {
@@ -170,8 +174,9 @@ test("members of an existing cluster never form a new one", { tags: "release" },
     members.start(`--name ${name} ${urlFlags("http://127.0.0.1:0", `unix://${name}`)}
       --initial-cluster a=unix://a,b=unix://b --initial-cluster-state existing`);
 
-  await logged(start("b"), "node started");
-  await logged(start("a"), "no member of the existing cluster is responding");
+  await untilLogged(start("b"), { event: "start" });
+  const { reason } = await untilLogged(start("a"), { code: "uninitialized-waiting" });
+  expect(reason).toMatchInlineSnapshot(`"no member of the existing cluster is responding"`);
 });
 
 test("members find each other through a discovery service, and a further one is rejected", {
@@ -182,13 +187,17 @@ test("members find each other through a discovery service, and a further one is 
   const start = (n: number) =>
     members.start(`--name m${n} ${urlFlags(`http://${at(n, "client")}`, `http://${at(n, "peer")}`)}
       --discovery-token t --discovery-endpoints http://${service}`);
-  await logged(start(0), "first write the cluster size");
+  expect(await failureOf(start(0))).toMatchInlineSnapshot(
+    `"holdfast-etcd: --discovery-token: first write the cluster size to /_etcd/registry/t/_config/size"`,
+  );
   await members.etcdctl(`--endpoints ${service} put /_etcd/registry/t/_config/size 2`);
 
   await Promise.all([ready(start(0)), ready(start(1))]);
 
   expect(await members.etcdctl(`--endpoints ${at(0, "client")} member list`)).toContain("m1");
-  await logged(start(2), "already has all 2 members");
+  expect(await failureOf(start(2))).toMatchInlineSnapshot(
+    `"holdfast-etcd: --discovery-token: the cluster already has all 2 members: use a new token, or run holdfast member add"`,
+  );
 });
 
 test("a member checks the certificate with which a peer dials", { tags: "release" }, async () => {
@@ -209,8 +218,15 @@ test("a member checks the certificate with which a peer dials", { tags: "release
 
   const [member] = [start(0, "peer"), start(1, "stranger"), start(2, "old")];
 
-  await logged(member, "a certificate without an allowed name");
-  await logged(member, "a revoked certificate");
+  const reasons = () =>
+    new Set(linesWith(member.stderr, { code: "connections-rejected" }).map(({ reason }) => reason));
+  await expect.poll(() => reasons().size, { timeout: SOON.within }).toBe(2);
+  expect([...reasons()].sort()).toMatchInlineSnapshot(`
+    [
+      "a certificate without an allowed name",
+      "a revoked certificate",
+    ]
+  `);
   // The others have accepted its certificate.
-  await logged(member, "cluster formed");
+  await untilLogged(member, { code: "cluster-formed" });
 });

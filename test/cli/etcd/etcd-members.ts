@@ -8,8 +8,9 @@ import {
   issueCertificate,
 } from "@holdfast/certificates/create";
 import { eventually, Subprocess, temporaryDirectory } from "@holdfast/testkit";
-import { onTestFinished } from "vitest";
+import { expect, onTestFinished } from "vitest";
 import { etcdTool } from "../../etcd/etcd-tools.ts";
+import { masked } from "../../support/masked.ts";
 import { COMMAND_PATH, type CommandResult, holdfast } from "../../support/run-command.ts";
 
 export const ETCD_COMMAND_PATH: string = COMMAND_PATH.replace(/\.mjs$/, "-etcd.mjs");
@@ -94,12 +95,12 @@ export class EtcdMembers {
 }
 
 /** Waits for a line of the member's log, and returns it. */
-export function logged(member: Subprocess, text: string): Promise<string> {
+export function logged(member: Subprocess, text: string | RegExp): Promise<string> {
   const find = (): string => {
     const line = member.stderr
       .split("\n")
       .slice(0, -1)
-      .find((one) => one.includes(text));
+      .find((one) => (typeof text === "string" ? one.includes(text) : text.test(one)));
     if (line === undefined) throw new Error(member.stderr);
     return line;
   };
@@ -108,7 +109,17 @@ export function logged(member: Subprocess, text: string): Promise<string> {
 
 /** Waits until the member is ready, and returns its client addresses. */
 export async function ready(member: Subprocess): Promise<readonly string[]> {
-  return JSON.parse(await logged(member, "ready to serve client requests")).addresses;
+  // The line of etcd has no code.
+  return JSON.parse(await logged(member, /"ready-to-serve-client"|ready to serve client requests/))
+    .addresses;
+}
+
+/** Expects the member to exit with this status and one line outside its log. Returns it, masked. */
+export async function failureOf(member: Subprocess, status = 1): Promise<string> {
+  expect(await member.exited).toBe(status);
+  const lines = member.stderr.split("\n").filter((line) => /^[^{]/.test(line));
+  expect(lines).toHaveLength(1);
+  return masked(lines.join(), /\b\d{2,}\b(?!\.)|(?<=\().*--name.*(?=\))/g);
 }
 
 /** The flags with which a member listens on the URLs that it advertises. */

@@ -4,6 +4,7 @@ import { json } from "node:stream/consumers";
 import { EtcdEndpoint } from "@holdfast/client";
 import { eventually, freePorts, Subprocess } from "@holdfast/testkit";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
+import { lineWith } from "../../support/line-with.ts";
 import { requireTool } from "../../support/require-tool.ts";
 import { holdfast, RunningCommand } from "../../support/run-command.ts";
 import { EtcdMembers, ready, urlFlags } from "./etcd-members.ts";
@@ -79,8 +80,8 @@ test("kube-apiserver keeps its objects in a move from kine, and in a restore by 
   for (let at = 0; at < 50; at++) await onKine.create(at);
   await onKine.create("with-lease", "events");
 
-  await using importing = new RunningCommand([...args, "--follow"]);
-  await importing.prints(/copied and verified/, { within });
+  await using importing = new RunningCommand([...args, "--follow", "-o", "json"]);
+  await importing.prints(/"hash":/, { within });
   const compaction = () => members.etcdctl(`--endpoints ${kine} get compact_rev_key`);
   await expect.poll(compaction, { timeout: within, interval: 1_000 }).not.toBe(await compaction());
   await onKine.create("late");
@@ -123,7 +124,8 @@ test("an import fails if the source counts keys that it does not return", async 
 
   expect(await holdfast(args)).toMatchObject({
     code: 3,
-    stderr: expect.stringContaining("reports 43 keys, but returned 42"),
+    stderr: expect.stringMatching(lineWith("SOURCE_INCOMPLETE", 43, 42)),
   });
-  expect((await holdfast([...args, "--prefix", "/"])).stdout).toContain("verified 41 keys");
+  const { stdout } = await holdfast([...args, "--prefix", "/", "-o", "json"]);
+  expect(JSON.parse(stdout)).toMatchObject({ keys: 41 });
 });

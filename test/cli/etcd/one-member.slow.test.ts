@@ -8,20 +8,16 @@ import { createRevocationList, type IssuedCertificate } from "@holdfast/certific
 import { eventually, freePorts } from "@holdfast/testkit";
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { etcdTool } from "../../etcd/etcd-tools.ts";
+import { lineWith } from "../../support/line-with.ts";
+import { untilLogged } from "../../support/process-log.ts";
 import { requireTool } from "../../support/require-tool.ts";
-import { holdfast, type RunningCommand } from "../../support/run-command.ts";
-import { EtcdMembers, logged, ready, urlFlags } from "./etcd-members.ts";
+import { holdfast } from "../../support/run-command.ts";
+import { EtcdMembers, failureOf, ready, urlFlags } from "./etcd-members.ts";
 
 vi.setConfig({ testTimeout: 180_000 });
 beforeEach((context) => requireTool("etcdctl", context));
 
 const ANY_PORT = urlFlags("http://127.0.0.1:0");
-
-async function expectEnd(member: RunningCommand, status: number, text: string): Promise<void> {
-  expect(await member.exited).toBe(status);
-  const lines = member.stderr.split("\n").filter((line) => /^[^{]/.test(line));
-  expect(lines).toEqual([expect.stringContaining(text)]);
-}
 
 test("a mistake ends the process with one line, and leaves etcd's directory untouched", async () => {
   const members = await EtcdMembers.open();
@@ -30,20 +26,23 @@ test("a mistake ends the process with one line, and leaves etcd's directory unto
   await mkdir(join(old, "member/wal"), { recursive: true });
   const { mode, ctimeMs } = await stat(old);
 
-  await expectEnd(
-    members.start("--data-dri x"),
-    2,
-    "holdfast-etcd: unknown flag --data-dri; did you mean --data-dir?",
-  );
-  await expectEnd(members.start("--name a", { ETCD_NAME: "a" }), 1, "are both set");
-  await expectEnd(members.start(urlFlags(`http://${taken}`)), 1, "is in use");
-  await expectEnd(members.start(urlFlags("unix://c", `http://${taken}`)), 1, "is in use");
-  await expectEnd(members.start(`--name first ${ANY_PORT}`), 1, "first.etcd is in use by process");
-  await expectEnd(
-    members.start(`--data-dir old --auto-tls ${urlFlags("https://127.0.0.1:0")}`),
-    1,
-    "holdfast backup restore-cluster",
-  );
+  expect([
+    await failureOf(members.start("--data-dri x"), 2),
+    await failureOf(members.start("--name a", { ETCD_NAME: "a" })),
+    await failureOf(members.start(urlFlags(`http://${taken}`))),
+    await failureOf(members.start(urlFlags("unix://c", `http://${taken}`))),
+    await failureOf(members.start(`--name first ${ANY_PORT}`)),
+    await failureOf(members.start(`--data-dir old --auto-tls ${urlFlags("https://127.0.0.1:0")}`)),
+  ]).toMatchInlineSnapshot(`
+    [
+      "holdfast-etcd: unknown flag --data-dri; did you mean --data-dir?",
+      "holdfast-etcd: --name and ETCD_NAME are both set: remove one of them",
+      "holdfast-etcd: port … of 127.0.0.1 is in use by process … (…); stop that process or configure another port",
+      "holdfast-etcd: peer port ADDRESS is in use by another process; stop that process or change this node's peer address",
+      "holdfast-etcd: first.etcd is in use by process …: only one node can use a directory at a time",
+      "holdfast-etcd: old contains etcd data, and was left untouched. To migrate the data, run etcdctl snapshot save against etcd, then holdfast backup restore-cluster or holdfast-etcdutl snapshot restore into an empty directory",
+    ]
+  `);
 
   expect(await stat(old)).toMatchObject({ mode, ctimeMs });
   expect(await readdir(old)).toEqual(["member"]);
@@ -55,7 +54,9 @@ test("a killed member takes its socket again, with new client URLs and its old p
   const killed = members.start(urlFlags(socket, "unix://peer:1"));
   await ready(killed);
   await members.etcdctl(`--endpoints ${socket} put key value`);
-  await expectEnd(members.start(`--name second ${urlFlags(socket)}`), 1, "in use");
+  expect(await failureOf(members.start(`--name second ${urlFlags(socket)}`))).toMatchInlineSnapshot(
+    `"holdfast-etcd: cannot listen on unix://client:1: listen EADDRINUSE: address already in use client:1; choose an unused path in a directory writable by this user"`,
+  );
   killed.signal("SIGKILL");
   await killed.exited;
   const file = `listen-client-urls: ${socket}\nlisten-peer-urls: unix://peer:1\nlog-outputs: [stderr, etcd.log]`;
@@ -67,7 +68,9 @@ test("a killed member takes its socket again, with new client URLs and its old p
   await expect
     .poll(() => members.etcdctl(`--endpoints ${socket} member list`), { timeout: 60_000 })
     .toContain("default, unix://peer:1, http://localhost:2379");
-  expect(await readFile(join(members.path, "etcd.log"), "utf8")).toContain("only etcd.yml applies");
+  expect(await readFile(join(members.path, "etcd.log"), "utf8")).toMatch(
+    lineWith("etcd.yml", "--name"),
+  );
 });
 
 test("the TLS flags restrict clients, also on a port with and without TLS", async () => {
@@ -193,7 +196,9 @@ test("etcd declines the directory of a member, and a directory of both stores is
   expect(etcd.status).toBeGreaterThan(0);
   await rm(marker);
   await mkdir(join(marker, "wal"), { recursive: true });
-  await expectEnd(members.start(ANY_PORT), 1, "both Holdfast and etcd data");
+  expect(await failureOf(members.start(ANY_PORT))).toMatchInlineSnapshot(
+    `"holdfast-etcd: default.etcd contains both Holdfast and etcd data, and was left untouched. etcd has run here without Holdfast's keys. To continue with Holdfast's data, stop etcd and move default.etcd/member aside: it contains only what clients wrote to etcd"`,
+  );
 });
 
 test("with one CA for both ports, the certificate of a client is not that of a peer", {
@@ -213,7 +218,7 @@ test("with one CA for both ports, the certificate of a client is not that of a p
       for (const end of ["error", "close"]) session.on(end, () => resolve(false));
     }).finally(() => session.destroy());
   };
-  const doctor = `doctor --endpoints 127.0.0.1:${client} --cacert ca.crt --cert own.crt --key own.key`;
+  const doctor = `doctor --json --endpoints 127.0.0.1:${client} --cacert ca.crt --cert own.crt --key own.key`;
   const findings = async () => (await holdfast(doctor.split(" "), { cwd: members.path })).stdout;
   const member = members.start(flags);
   await ready(member);
@@ -221,13 +226,17 @@ test("with one CA for both ports, the certificate of a client is not that of a p
   expect([await isServed("192.0.2.9"), await isServed()]).toEqual([false, false]);
   for (const host of ["192.0.2.1", "127.0.0.1", "localhost"])
     expect(await isServed(host), host).toBe(true);
-  await logged(member, "neither a member's host nor its source address");
-  expect(await findings()).not.toContain("can impersonate a member");
+  expect(
+    (await untilLogged(member, { code: "connections-rejected" }))["reason"],
+  ).toMatchInlineSnapshot(
+    `"a certificate that matches neither a member's host nor its source address"`,
+  );
+  expect(await findings()).not.toContain('"code":"shared-ca"');
 
   await member[Symbol.asyncDispose]();
   await ready(members.start(`${flags} --peer-skip-client-san-verification`));
   expect(await isServed("192.0.2.9")).toBe(true);
-  expect(await findings()).toContain("can impersonate a member");
+  expect(await findings()).toContain('"code":"shared-ca"');
 });
 
 test("the first responses of a member are right, in a new directory and after a crash", {
@@ -246,7 +255,7 @@ test("the first responses of a member are right, in a new directory and after a 
     members.start(
       `--name ${name} ${urlFlags(client, `unix://${name}`)} --initial-cluster a=unix://a,b=unix://b`,
     );
-  await logged(start("b", "http://127.0.0.1:0"), "starting node");
+  await untilLogged(start("b", "http://127.0.0.1:0"), { code: "starting-node" });
   const killed = start("a", url);
 
   for (let revision = 2; revision <= 50; revision++)

@@ -66,7 +66,7 @@ test("the same restore on each machine gives one cluster, from snapshots of both
 
   // The runbook of Kubernetes names no member.
   const bumped = "--data-dir one snapshot restore own.db --bump-revision 1000";
-  expect((await members.etcdutl(bumped)).stderr).toContain("must be used together");
+  expect((await members.etcdutl(bumped)).stderr).toContain("--mark-compacted");
   expect(await members.etcdutl(`${bumped} --mark-compacted`)).toMatchObject({ code: 0 });
   const target = pathToFileURL(`${members.path}/backup`).href;
   await ready(

@@ -53,7 +53,7 @@ test("upgraded nodes and a restore apply the large deletes and lease expirations
   const lease = await store.lease({ ttlSeconds: 20 });
   await fill("leased/", { lease: lease.id });
 
-  await expect(deleteThrough("n1", "plain/")).rejects.toThrow("delete smaller ranges");
+  await expect(deleteThrough("n1", "plain/")).rejects.toThrow(/RESOURCE_EXHAUSTED/);
   await deleteThrough("n3", "plain/");
   expect(await store.get("plain/0".padEnd(200, "k"))).toBeUndefined();
   lease.abandon();
@@ -68,8 +68,12 @@ test("upgraded nodes and a restore apply the large deletes and lease expirations
   const [config, data] = [join(directory.path, "cluster.yaml"), join(directory.path, "restored")];
   const node = { id: "n1", client: "127.0.0.1:1", peer: "127.0.0.1:2", data };
   await writeFile(config, JSON.stringify({ cluster: "restored", nodes: [node] }));
-  const restored = await holdfast(["snapshot", "restore", target, `--config=${config}`], {
-    enter: first.prefix,
-  });
-  expect(restored.stdout, restored.stderr).toMatch(/\b1 key/);
+  const restored = await holdfast(
+    ["snapshot", "restore", target, `--config=${config}`, "-o", "json"],
+    {
+      enter: first.prefix,
+    },
+  );
+  expect(restored.code, restored.stderr).toBe(0);
+  expect(JSON.parse(restored.stdout)).toMatchObject({ restored: { keys: 1 } });
 });

@@ -33,7 +33,9 @@ test("snapshots travel in both directions during an upgrade, and as files after 
     const found = await own.get("large/0", { serializable: true });
     expect(Buffer.from(expected).equals(found?.value ?? Buffer.alloc(0))).toBe(true);
     const lines = (await sender.logs()).slice(logged).split("\n");
-    return "bytes" in JSON.parse(lines.find((line) => line.includes("sending a snapshot")) ?? "");
+    // The line has no code in 0.4.0.
+    const start = /"sending-snapshot-to-peer"|"sending a snapshot/;
+    return "bytes" in JSON.parse(lines.find((line) => start.test(line)) ?? "");
   };
 
   n1.command = COMMAND_PATH;
@@ -45,6 +47,6 @@ test("snapshots travel in both directions during an upgrade, and as files after 
     await node.start();
     await untilAllCaughtUp(cluster);
   }
-  await n1.untilLogged('"clusterVersion":5');
+  await n1.untilLogged({ clusterVersion: 5 });
   expect(await replace(n1, n3)).toBe(true);
 });

@@ -52,7 +52,7 @@ test.for(process.env["TESTS"] === "release" ? UPGRADES : UPGRADES.slice(0, 1))(
     await load.writes.untilMore(20);
 
     const raisesLevel = release.level < NEWEST_LEVEL;
-    if (raisesLevel) await first.untilLogged(`"clusterVersion":${NEWEST_LEVEL}`);
+    if (raisesLevel) await first.untilLogged({ clusterVersion: NEWEST_LEVEL });
     await commitTransactions(cluster);
     await changeMembers(cluster);
     await eventually(() => hasValueFiles(first), { what: "a value file" });

@@ -290,7 +290,10 @@ export class Bootstrap {
     }
     const clusterId = randomWireId(random) as ClusterId;
     const membership = bootstrapMembership(clusterId, founders);
-    logger.info({ clusterId, members: founders.map(({ name }) => name) }, "cluster formed");
+    logger.info(
+      { code: "cluster-formed", clusterId, members: founders.map(({ name }) => name) },
+      "cluster formed",
+    );
     return { clusterId, membership };
   }
 

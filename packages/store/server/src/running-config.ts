@@ -58,7 +58,7 @@ export class RunningConfig {
     if (hasChanges) apply(resolved.config);
     const report = (): void =>
       logger.info(
-        hasChanges ? { changed } : {},
+        { code: "configuration-reloaded", ...(hasChanges && { changed }) },
         hasChanges
           ? "the configuration was reloaded"
           : "the configuration was reloaded: no reloadable setting has changed",

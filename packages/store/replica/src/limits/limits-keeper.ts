@@ -107,7 +107,10 @@ export class LimitsKeeper {
       this.#cancel = clock.timer(RETRY_MS, () => this.check());
       return;
     }
-    logger[level]({ ...limits }, "keyspace limits are determined by the smallest member");
+    logger[level](
+      { code: "keyspace-limits-determined-by", ...limits },
+      "keyspace limits are determined by the smallest member",
+    );
     reports.askAll();
     this.check();
   }

@@ -347,7 +347,10 @@ export class SnapshotServer {
   #noteStart(transfer: Transfer): void {
     if (transfer.startedAt !== undefined) return;
     transfer.startedAt = this.#deps.clock.now();
-    transfer.logger.info({ bytes: transfer.snapshot.totalBytes }, "sending a snapshot to a peer");
+    transfer.logger.info(
+      { code: "sending-snapshot-to-peer", bytes: transfer.snapshot.totalBytes },
+      "sending a snapshot to a peer",
+    );
   }
 
   #noteSent(transfer: Transfer, bytes: number): void {
