@@ -17,5 +17,19 @@ test("backup status shows the history of a named keyspace from before a recovery
 
   const { stdout } = await holdfast(["backup", "status", target]);
 
-  expect(stdout.match(/(?<=keyspace shop, cluster )\S+/g)).toEqual(["b.0000000c", "b.0"]);
+  expect(stdout.match(/\bb\.0\w*/g)).toEqual(["b.0000000c", "b.0"]);
+  expect(stdout.replace(/\d[\d.]* ?[a-z]+(?= \w+$)/gm, "AGE")).toMatchInlineSnapshot(`
+    "cluster a.0 (name unknown); every state can be restored from
+      revision 3 of 2026-01-01T00:00:00.000Z to revision 3 of 2026-01-01T00:00:00.000Z, AGE ago
+    no restore drill has run yet
+
+    keyspace shop, cluster b.0000000c (name unknown); every state can be restored from
+      revision 3 of 2026-01-03T00:00:00.000Z to revision 3 of 2026-01-03T00:00:00.000Z, AGE ago
+    no restore drill has run yet
+
+    keyspace shop, cluster b.0 (name unknown); every state can be restored from
+      revision 3 of 2026-01-02T00:00:00.000Z to revision 3 of 2026-01-02T00:00:00.000Z, AGE ago
+    no restore drill has run yet
+    "
+  `);
 });

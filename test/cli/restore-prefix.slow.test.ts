@@ -34,12 +34,14 @@ test("the keys with a prefix are restored as new writes, and other keys stay", a
   const shown = await run(...restore, "--dry-run");
 
   expect(shown).toMatchObject({ code: 0, stderr: "" });
-  expect(shown.stdout.split("\n").sort()).toEqual([
-    "",
-    "created\tcart/deleted",
-    "keys would be created: 1, would be replaced: 1, already equal: 1; 1 with a lease left out",
-    "replaced\tcart/changed",
-  ]);
+  expect(shown.stdout.split("\n").sort()).toMatchInlineSnapshot(`
+    [
+      "",
+      "created	cart/deleted",
+      "keys would be created: 1, would be replaced: 1, already equal: 1; 1 with a lease left out",
+      "replaced	cart/changed",
+    ]
+  `);
   expect((await store.get("cart/changed"))?.text()).toBe("new");
 
   const restored = await run(...restore, "-o", "json");
@@ -62,9 +64,10 @@ test("the keys with a prefix are restored as new writes, and other keys stay", a
     ["user/1", "new"],
   ]);
   expect(entries[0]?.modRevision).toBeGreaterThan(revision);
-  expect(await run(...restore, "--into", "copy/")).toMatchObject({
-    stdout: "keys created: 3, replaced: 0, already equal: 0; 1 with a lease left out\n",
-  });
+  expect((await run(...restore, "--into", "copy/")).stdout).toMatchInlineSnapshot(`
+    "keys created: 3, replaced: 0, already equal: 0; 1 with a lease left out
+    "
+  `);
   expect((await store.get("copy/deleted"))?.text()).toBe(LARGE);
 });
 

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { connect } from "@holdfast/client";
 import { startCluster, temporaryDirectory } from "@holdfast/testkit";
 import { expect, test } from "vitest";
+import { masked } from "../support/masked.ts";
 import { holdfast, RunningCommand } from "../support/run-command.ts";
 import { writeClusterFile } from "./cluster-file.ts";
 
@@ -29,9 +30,16 @@ test("each restore changes nothing with --dry-run, and restores without it", asy
   const keyspace = `backup restore-keyspace ${file} --into copy`;
   const nodes = `backup restore-cluster ${file} --config ${config}`;
 
-  expect(await run(`${keys} --dry-run`)).toContain("would be created: 1");
-  expect(await run(`${keyspace} --dry-run`)).toContain("1 key as the keyspace copy");
-  expect(await run(`${nodes} --dry-run`)).toContain("1 key as the keyspace default");
+  expect(JSON.parse(await run(`${keys} --dry-run -o json`))).toMatchObject({ created: 1 });
+  expect(masked(await run(`${keyspace} --dry-run`))).toMatchInlineSnapshot(`
+    "would restore revision 2 with 1 key as the keyspace copy
+    nothing was changed
+    the backup has no keyspace settings, so the defaults apply"
+  `);
+  expect(JSON.parse(await run(`${nodes} --dry-run -o json`))).toMatchObject({
+    keyspaces: [{ keyspace: "default", restored: { keys: 1 } }],
+    applied: false,
+  });
   await run("get a", 2);
   await run("keyspace describe copy", 2);
   expect(existsSync(data)).toBe(false);

@@ -91,12 +91,17 @@ export class BackedUpNode {
     return (await this.process.metrics()).get(`holdfast_backup_${name}`);
   }
 
-  async untilEvent(severity: string, text: RegExp): Promise<void> {
-    const isThere = async (): Promise<boolean> => {
-      const { stdout } = await this.run("events", "-o", "json");
-      return stdout.split("}").some((event) => event.includes(`"${severity}"`) && text.test(event));
-    };
-    await eventually(isThere, { within: WITHIN_MS, what: `an event matches ${text}` });
+  /** Waits until `holdfast cluster events` shows an event with this code. */
+  async untilEvent(code: string): Promise<void> {
+    const isThere = async (): Promise<boolean> =>
+      (await this.run("events", "-o", "json")).stdout.includes(`"code":"${code}"`);
+    await eventually(isThere, { within: WITHIN_MS, what: `the event ${code}` });
+  }
+
+  /** Returns the codes of the findings of `holdfast doctor`. */
+  async findings(): Promise<readonly string[]> {
+    const { findings } = JSON.parse((await this.run("doctor", "-o", "json")).stdout);
+    return findings.map(({ code }: { readonly code: string }) => code);
   }
 
   /** Restores the backup to a new cluster, which has no backup itself. */

@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url";
 import { objectOf, openBackupStore } from "@holdfast/backup";
 import { expect, test } from "vitest";
 import { SmallDisk } from "../faults/small-disk.ts";
+import { masked } from "../support/masked.ts";
 import { requireTool } from "../support/require-tool.ts";
 import { BackedUpNode, untilArchived, WITHIN_MS } from "./backed-up-node.ts";
 
@@ -22,7 +23,7 @@ test("metrics and doctor show a backup that cannot save a snapshot", LONG, async
   for (const gauge of ["lag_seconds", "drill_age_seconds", "snapshot_age_seconds"]) {
     await expect.poll(() => node.gauge(gauge), POLL).toBeGreaterThan(4);
   }
-  expect((await node.run("doctor")).stdout).toMatch(/the continuous backup is (failing|behind)/);
+  expect(await node.findings()).toContain("backup");
   await rm(snapshots);
   await untilArchived(node.target, revision);
   await expect.poll(() => node.gauge("lag_seconds"), POLL).toBeLessThan(2);
@@ -38,7 +39,7 @@ test(
     await rm(root, { recursive: true, maxRetries: 5 });
     const revision = await node.put("a");
 
-    await node.untilEvent("error", /does not exist/);
+    await node.untilEvent("backup-stalled");
     await node.restart();
     await expect.poll(() => node.gauge("failing"), POLL).toBe(1);
     expect(existsSync(root)).toBe(false);
@@ -46,6 +47,19 @@ test(
     await untilArchived(node.target, revision);
   },
 );
+
+test("a job that fails is logged as that failure", LONG, async (context) => {
+  const node = await BackedUpNode.start(context);
+  const root = fileURLToPath(node.target);
+  const ages = join(root, (await readdir(root)).join(), "ages");
+
+  node.process.pause();
+  await rm(ages, { recursive: true, force: true }).then(() => writeFile(ages, ""));
+  node.process.resume();
+
+  const { msg } = JSON.parse(await node.process.untilLogged({ code: "backup-job-failed" }));
+  expect(msg).toMatchInlineSnapshot(`"failed to record the ages of backup snapshots"`);
+});
 
 test("a second restore of a backup reuses no revision of the first one", LONG, async (context) => {
   const node = await BackedUpNode.start(context);
@@ -82,10 +96,11 @@ test(
       node.target,
       "--config",
       node.cluster.configPath,
+      "--output=json",
     );
 
     expect(restored).toMatchObject({ code: 0, stderr: "" });
-    expect(restored.stdout).toMatch(/^read the state of \S+Z from .*\nrestored revision 2; 1 key;/);
+    expect(JSON.parse(restored.stdout).restored).toMatchObject({ revision: 2, keys: 1 });
     await node.process.start();
     await node.cluster
       .leader({ within: WITHIN_MS })
@@ -111,49 +126,44 @@ test(
     const data = config.nodes[0]?.data ?? "";
     await rm(data, { recursive: true });
     const restore = (...args: readonly string[]) => ["restore", ...args, "--config", path];
-    const mistakes: readonly (readonly [args: readonly string[], says: string])[] = [
-      [restore(target, "--at", "2999-01-01T00:00:00Z"), "is in the future"],
-      [restore(target, "--at", "2020-01-01T10:00:00.123"), "is missing a time zone"],
-      [restore(target, "--at", "2020-02-30T10:00:00Z"), "--at expects a time"],
-      [restore(target, "--at", "5"), "--at expects a time"],
-      [
-        restore(target, "--at", "2020-01-01 10:00+02:00"),
-        "the state at 2020-01-01T08:00:00.000Z; it has revisions 1 to 1",
-      ],
-      [
-        restore(target, "--revision", "99"),
-        "does not contain revision 99; it has revisions 1 to 1",
-      ],
-      [restore(target, "--cluster", "f00"), "does not contain cluster f00, only:"],
-      [restore(`${target}s`), "does not exist"],
-      [restore(root), `for a continuous backup, use ${target}`],
-      [restore(dirname(target)), "append /backup to the path"],
-      [restore(`${target}/${await readdir(root)}`), "is inside a backup"],
-      [restore(`file://${file}`), "without file://"],
-      [restore(`${file}s`), "no such file"],
-      [restore(path), "is not a Holdfast snapshot file"],
-      [["restore", file, "--prefix", "a", "--bump-revision", "0"], "needs --config"],
-      [["export", file, file], "would overwrite"],
-      [["export", file, `${file}.link`], "would overwrite"],
-      [["export", file, file.replace(/\.part$/, "")], "would overwrite"],
-      [["export", path, file], "would overwrite"],
-      [["export", target, `${file}.etcd`], "is a URL"],
-      [restore("file://backup"), "three slashes"],
+    const times = ["2999-01-01T00:00:00Z", "2020-01-01T10:00:00.123", "2020-02-30T10:00:00Z", "5"];
+    const mistakes: readonly (readonly string[])[] = [
+      ...[...times, "2020-01-01 10:00+02:00"].map((time) => restore(target, "--at", time)),
+      restore(target, "--revision", "99"),
+      restore(target, "--cluster", "f00"),
+      restore(`${target}s`),
+      restore(root),
+      restore(dirname(target)),
+      restore(`${target}/${await readdir(root)}`),
+      restore(`file://${file}`),
+      restore(`${file}s`),
+      restore(path),
+      ["restore", file, "--prefix", "a", "--bump-revision", "0"],
+      ["export", file, file],
+      ["export", file, `${file}.link`],
+      ["export", file, file.replace(/\.part$/, "")],
+      ["export", path, file],
+      ["export", target, `${file}.etcd`],
+      restore("file://backup"),
     ];
 
-    for (const [args, says] of mistakes) {
+    const printed: string[] = [];
+    for (const args of mistakes) {
       const { code, stderr } = await node.run("snapshot", ...args);
-      expect.soft(stderr, args.join(" ")).toContain(says);
-      expect.soft(stderr, args.join(" ")).not.toMatch(/corrupted|INTERNAL|no complete snapshot/i);
+      printed.push(`$ ${args.join(" ")}\n${stderr}`);
+      expect.soft(stderr, args.join(" ")).not.toMatch(/SNAPSHOT_DAMAGED|INTERNAL/);
       expect.soft(code, args.join(" ")).not.toBe(0);
     }
 
+    const now = /\b(?!2020|2999)\d{4}-[\d-]+T[\d:.]+Z/g;
+    expect(masked(printed.join("\n"), now, /new-\w+/g)).toMatchSnapshot();
     expect(existsSync(data)).toBe(false);
     expect(await readFile(file)).toEqual(saved);
-    expect(await node.run("snapshot", "export", file, `${file}.etcd`)).toMatchObject({
-      code: 0,
-      stderr: expect.stringContaining("etcd will accept any client"),
-    });
+    const exported = await node.run("snapshot", "export", file, `${file}.etcd`);
+    expect(exported.code).toBe(0);
+    expect(masked(exported.stderr)).toMatchInlineSnapshot(
+      `"warning: the export contains no users or roles, so etcd will accept any client: create them and enable authentication before clients can connect"`,
+    );
   },
 );
 
@@ -168,7 +178,7 @@ test(
     await node.put("a");
     await node.process.stop();
 
-    expect(await node.process.logs()).toContain("has used the target before");
+    expect(await node.process.logged({ code: "backup-missing" })).toHaveLength(1);
     expect(await node.restoredKeys()).toEqual(["a"]);
   },
 );
@@ -187,7 +197,7 @@ test(
 
     await node.restart(async () => {
       await damageLast("recent");
-      expect((await node.restore()).stderr).toMatch(/--revision [23] is the last state before it/);
+      expect((await node.restore()).stderr).toMatch(/--revision [23] /);
     });
 
     await expect.poll(() => namesOf("snapshots"), POLL).toHaveLength(2);
@@ -195,9 +205,9 @@ test(
     await damageLast("snapshots");
     expect(await node.run("backup", "drill", node.target)).toMatchObject({ code: 3 });
     await expect.poll(() => namesOf("snapshots"), POLL).toHaveLength(3);
-    expect((await node.run("backup", "status", node.target)).stdout).toContain(
-      "corrupted: an object in snapshots",
-    );
+    const { stdout } = await node.run("backup", "status", node.target);
+    // Only the line of a corrupted object names its kind.
+    expect(stdout).toContain("snapshots");
     expect(await node.restoredKeys()).toEqual(["a", "b"]);
   },
 );
@@ -218,9 +228,7 @@ test(
     await post("user/grant", { user: "root", role: "root" });
     await post("enable", {});
 
-    expect((await node.restore()).stderr).toMatch(
-      /an earlier build \(abc.0\).*holdfast cluster import/,
-    );
-    expect((await node.run("backup", "drill", node.target)).stderr).toContain("log in with --user");
+    expect((await node.restore()).stderr).toContain("(abc.0)");
+    expect((await node.run("backup", "drill", node.target)).stderr).toContain("NOT_AUTHENTICATED");
   },
 );

@@ -37,10 +37,7 @@ async function offeredClusters(node: BackedUpNode): Promise<readonly string[]> {
     code: 3,
     stderr: expect.stringContaining("CLUSTER_NOT_CHOSEN"),
   });
-  return Array.from(
-    stderr.matchAll(/--cluster (\S+) \(\S+\): revisions \d+ to \d+, from \S+Z/g),
-    ([, id = ""]) => id,
-  );
+  return Array.from(stderr.matchAll(/--cluster (\S+) \(/g), ([, id = ""]) => id);
 }
 
 async function namesWith(part: string, { target }: BackedUpNode): Promise<readonly string[]> {
@@ -69,9 +66,11 @@ describe.each(KINDS)("a backup in %s", { timeout: TEST_MS }, (kind) => {
       "a",
       "first",
     ]);
-    expect((await node.run("backup", "drill", node.target)).stdout).toMatch(
-      /^PASSED: revision 7 .* and so does revision [2-6];/,
-    );
+    const { stdout } = await node.run("backup", "drill", node.target, "-o", "json");
+    expect(JSON.parse(stdout)).toMatchObject({
+      revision: 7,
+      earlierRevision: expect.toBeOneOf([2, 3, 4, 5, 6]),
+    });
   });
 
   test("is not replaced by that of a node that was wiped", async (context) => {
@@ -84,7 +83,7 @@ describe.each(KINDS)("a backup in %s", { timeout: TEST_MS }, (kind) => {
     const [old = "", ...others] = await offeredClusters(node);
     expect(others).toHaveLength(1);
     expect(await node.restoredKeys("--cluster", old)).toEqual(["a", "b"]);
-    await node.untilEvent("warn", /already contains another cluster's backup/);
+    await node.untilEvent("backup-of-other-cluster");
   });
 
   test("keeps both histories after the data directory went back in time", async (context) => {
@@ -96,7 +95,7 @@ describe.each(KINDS)("a backup in %s", { timeout: TEST_MS }, (kind) => {
 
     await node.restart(() => node.process.wipe().then(() => rename(`${data}.copy`, data)));
 
-    await node.untilEvent("error", /was rolled back/);
+    await node.untilEvent("backup-diverged");
     await node.putAndArchive("new1");
     const [old = "", current = ""] = await offeredClusters(node);
     expect(await node.restoredKeys("--cluster", old)).toEqual(["base", "old1", "old2", "old3"]);
@@ -108,7 +107,10 @@ describe.each(KINDS)("a backup in %s", { timeout: TEST_MS }, (kind) => {
     const node = await BackedUpNode.start(context, newTarget(kind, context));
     await node.putAndArchive("a");
     await node.putAndArchive("b");
-    const status = () => node.run("backup", "status", node.target);
+    const status = async () => {
+      const { code, stdout } = await node.run("backup", "status", node.target, "-o", "json");
+      return { code, ...JSON.parse(stdout) };
+    };
     const lost =
       (await namesWith("/recent/", node)).find((name) => objectOf(name)?.revision === 2) ?? "";
 
@@ -119,13 +121,13 @@ describe.each(KINDS)("a backup in %s", { timeout: TEST_MS }, (kind) => {
 
     expect(withGap).toMatchObject({
       code: 3,
-      stdout: expect.stringContaining("gap: entries are missing"),
+      isComplete: false,
     });
-    await node.untilEvent("error", /has missing or corrupted objects/);
+    await node.untilEvent("backup-damaged");
     await expect
       .poll(status, POLL)
-      .toMatchObject({ code: 0, stdout: expect.stringContaining("gap: the states in between") });
-    expect((await node.run("doctor")).stdout).toContain("has missing or corrupted objects");
+      .toMatchObject({ code: 0, restorable: [expect.anything(), expect.anything()] });
+    expect(await node.findings()).toContain("backup-error");
     expect(await node.restoredKeys()).toEqual(["a", "b"]);
   });
 });
@@ -150,7 +152,7 @@ test.concurrent.for(KINDS)(
     await expect
       .poll(() => node.gauge("lag_seconds"), { timeout: 90_000, interval: 1_000 })
       .toBeGreaterThan(60);
-    expect((await node.run("doctor")).stdout).toContain("the continuous backup is lagging");
+    expect(await node.findings()).toContain("backup");
     const at = new Date(Date.now() - 30_000).toISOString();
     const last = await node.put("late");
     await setRejecting(false);
@@ -159,14 +161,14 @@ test.concurrent.for(KINDS)(
     await expect.poll(() => node.gauge("lag_seconds"), POLL).toBeLessThan(2);
     await expect.poll(() => node.gauge("failing"), POLL).toBe(0);
     expect(await node.restoredKeys("--revision", String(during))).toEqual(["before", "during"]);
-    expect((await node.restore("--at", at)).stderr).toContain("was interrupted");
+    expect((await node.restore("--at", at)).stderr).toMatch(/NOT_RESTORABLE.*--revision/);
     expect(await node.run("backup", "drill", node.target)).toMatchObject({ code: 0 });
   },
 );
 
 test.concurrent.for([
-  ["uploads in parts", /^POST .*\?uploads/, /failed its probe/],
-  ["the reads of a drill", /^GET [^?]*\/hashes\//, /restore drill failed/],
+  ["uploads in parts", /^POST .*\?uploads/, "backup-job-failed"],
+  ["the reads of a drill", /^GET [^?]*\/hashes\//, "restore-drill-failed"],
 ] as const)(
   "a target that rejects only %s raises the alert",
   { timeout: TEST_MS },
@@ -180,7 +182,7 @@ test.concurrent.for([
     await context.expect
       .poll(() => node.gauge("failing"), { timeout: 150_000, interval: 1_000 })
       .toBe(1);
-    await node.untilEvent("error", event);
+    await node.untilEvent(event);
   },
 );
 
@@ -194,7 +196,7 @@ test.concurrent("a leader removes the remains of an upload, and saves the snapsh
     for (const later of await namesWith("/hashes/", node)) await store.remove(later);
   });
 
-  await node.untilEvent("warn", /cleaned up a failed upload/);
+  await node.untilEvent("failed-upload-removed");
   await node.putAndArchive("a");
   context.expect(await node.run("backup", "drill", node.target)).toMatchObject({ code: 0 });
 });

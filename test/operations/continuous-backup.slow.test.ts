@@ -6,6 +6,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import type { Holdfast } from "@holdfast/client";
 import { type Cluster, eventually, startCluster, temporaryDirectory } from "@holdfast/testkit";
 import { expect, onTestFinished, test } from "vitest";
+import { masked } from "../support/masked.ts";
 import { holdfast, RunningCommand } from "../support/run-command.ts";
 import { untilArchived } from "./backed-up-node.ts";
 
@@ -60,10 +61,16 @@ test(
     await Promise.all(cluster.nodes.map((node) => node.wipe()));
 
     const restore = ["snapshot", "restore", target, "--config", cluster.configPath];
-    const restored = await holdfast([...restore, "--revision", String(revision - 50)]);
+    const restored = await holdfast([
+      ...restore,
+      "--revision",
+      String(revision - 50),
+      "-o",
+      "json",
+    ]);
 
     expect(restored).toMatchObject({ code: 0, stderr: "" });
-    expect(restored.stdout).toContain(`restored revision ${revision - 50};`);
+    expect(JSON.parse(restored.stdout).restored).toMatchObject({ revision: revision - 50 });
     await Promise.all(cluster.nodes.map((node) => node.start()));
     await cluster.leader({ within: WITHIN_MS });
     await using store = await cluster.connect({ callTimeoutMs: WITHIN_MS });
@@ -79,18 +86,23 @@ test(
   async () => {
     const { cluster: made, target } = await backedUp({ nodes: 1 }, (path) => writeFile(path, ""));
     await using cluster = made;
-    const untilEvent = (event: RegExp) =>
+    const untilEvent = (code: string) =>
       eventually(
         async () => {
-          const { stdout } = await holdfast(["--endpoints", cluster.endpoints.join(), "events"]);
-          return event.test(stdout);
+          const { stdout } = await holdfast([
+            "--endpoints",
+            cluster.endpoints.join(),
+            "events",
+            "--json",
+          ]);
+          return stdout.includes(`"code":"${code}"`);
         },
-        { within: WITHIN_MS, what: `an event matches ${event}` },
+        { within: WITHIN_MS, what: `the event ${code}` },
       );
 
-    await untilEvent(/ backup +the continuous backup has stalled: .*not a directory/);
+    await untilEvent("backup-stalled");
     await rm(fileURLToPath(target));
-    await untilEvent(/ backup +backup resumed/);
+    await untilEvent("backup-resumed");
   },
   TEST_MS,
 );
@@ -107,10 +119,10 @@ test(
     const { code, stderr } = await holdfast([...endpoints, "backup", "drill", target]);
 
     expect(code).toBe(4);
-    expect(stderr).toContain(
-      "the backup is intact and revision 1 can be restored, but no node responded for the data comparison",
-    );
-    expect(stderr).not.toContain("effect");
+    expect(masked(stderr)).toMatchInlineSnapshot(`
+      "error UNAVAILABLE: the backup is intact and revision 1 can be restored, but no node responded for the data comparison: ADDRESS: connection refused
+        next: check that the cluster is running (start one with holdfast up), and set its addresses with --endpoints or HOLDFAST_ENDPOINTS"
+    `);
   },
   TEST_MS,
 );

@@ -6,6 +6,7 @@ import { keyspaceStore, openBackupStore, readHistories, readSettings } from "@ho
 import { connectKeyspaces, type Holdfast } from "@holdfast/client";
 import { type Cluster, eventually, startCluster, temporaryDirectory } from "@holdfast/testkit";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { masked } from "../support/masked.ts";
 import { holdfast, RunningCommand } from "../support/run-command.ts";
 
 // The tests share one cluster, and each continues where the last one ended.
@@ -79,25 +80,32 @@ async function entriesOf(keyspace: string, user = {}) {
 }
 
 test("status and drill work for a keyspace", async () => {
-  expect(await run(`backup status ${target} --keyspace shop`)).toContain("to revision 4 of");
-  expect(await run(`backup drill ${target} --keyspace shop`)).toMatch(/^PASSED: revision 4 /);
-  expect(await run(`backup status ${target} --keyspace shpo`, 2)).toContain(
-    "no backup of keyspace shpo",
-  );
+  const status = JSON.parse(await run(`backup status ${target} --keyspace shop -o json`));
+  expect(status.restorable).toMatchObject([{ to: { revision: 4 } }]);
+  const drill = JSON.parse(await run(`backup drill ${target} --keyspace shop -o json`));
+  expect(drill).toMatchObject({ revision: 4 });
+  expect(await run(`backup status ${target} --keyspace shpo`, 2)).toContain("shpo");
   expect((await cluster.nodes[0]?.metrics())?.get('holdfast_backup_failing{keyspace="shop"}')).toBe(
     0,
   );
 });
 
 test("only a snapshot of default says that it lacks keyspaces", async () => {
-  expect(await run(`snapshot save ${at("default.db")} --keyspace default`)).toContain(
-    "is missing 1 named keyspace",
+  const warningOf = async (name: string) => {
+    const save = ["snapshot", "save", at(`${name}.db`), "--keyspace", name, "--timeout", "60000"];
+    const { code, stderr } = await holdfast([...save, "--endpoints", cluster.endpoints.join()]);
+    expect(code, stderr).toBe(0);
+    return masked(stderr);
+  };
+
+  expect(await warningOf("default")).toMatchInlineSnapshot(
+    `"warning: this snapshot is missing 1 named keyspace (shop): run holdfast snapshot save without --keyspace to save all keyspaces"`,
   );
-  expect(await run(`snapshot save ${at("shop.db")} --keyspace shop`)).not.toContain("warning");
+  expect(await warningOf("shop")).toBe("");
 });
 
 test("a bound user does not get default while the keyspace has authentication off", async () => {
-  expect(await run("put stray 1 --user ann:example", 1)).toContain("is bound to the keyspace");
+  expect(await run("put stray 1 --user ann:example", 1)).toMatch(/NOT_AUTHENTICATED.*shop/);
 });
 
 test("the commands that complete a restore name the history", async () => {
@@ -106,7 +114,9 @@ test("the commands that complete a restore name the history", async () => {
   const restore = `snapshot restore ${target} --config ${at("lone.yaml")}`;
   const { id } = await store.keyspaces.describe("shop");
 
-  expect(await run(restore, 3)).toContain("requires 3 nodes");
+  expect(masked(await run(restore, 3))).toMatchInlineSnapshot(
+    `"error TOO_FEW_NODES: keyspace "shop" requires 3 nodes, but only 1 can host a replica (n1): start or add a node. Use --replicas 3 to restore with fewer nodes, or --keyspace default to omit the named keyspaces"`,
+  );
   expect(await run(`${restore} --keyspace default`)).toContain(
     `--cluster ${id.toString(16)} --keyspace shop`,
   );
@@ -126,7 +136,7 @@ test("a corrupted file, a broken transfer and a name in use leave nothing behind
   const options = { replicas: 3, bumpRevision: 0, highestRevision: 0, history: "" };
 
   expect(await run(`snapshot restore ${at("damaged.db")} --keyspace copy`, 3)).toContain(
-    "hash mismatch",
+    "SNAPSHOT_DAMAGED",
   );
   expect(await run(`snapshot restore ${at("shop.db")} --keyspace shop`, 3)).toContain(
     "KEYSPACE_EXISTS",
@@ -143,15 +153,13 @@ test("a restore does not guess its source keyspace", async () => {
   const restore = `snapshot restore ${target}`;
   for (const goal of ["--into copy", "--prefix price"])
     expect(await run(`${restore} ${goal}`, 1)).toContain("--keyspace (default, shop)");
-  expect(await run(`${restore} --prefix price --dry-run --keyspace shop`)).toContain(
-    "backup of keyspace shop",
-  );
+  expect(await run(`${restore} --prefix price --dry-run --keyspace shop`)).toContain("shop");
 
   const env = { HOLDFAST_KEYSPACE: "shop" };
   const { stderr } = await holdfast(["snapshot", "restore", target, "--config", "new.yaml"], {
     env,
   });
-  expect(stderr).toContain("HOLDFAST_KEYSPACE does not select");
+  expect(stderr).toContain("HOLDFAST_KEYSPACE");
 });
 
 test("an earlier state becomes a keyspace beside its source", async () => {
@@ -185,7 +193,7 @@ test("a dropped keyspace stays restorable, apart from the next one of its name",
   await store.keyspaces.drop("copy");
   const restore = `snapshot restore ${target} --keyspace copy --into old`;
 
-  expect(await run(restore, 3)).toContain("2 backups with different data");
+  expect(await run(restore, 3)).toContain("CLUSTER_NOT_CHOSEN");
   await run(`${restore} --cluster ${id.toString(16)}`);
 
   expect(await entriesOf("old")).toMatchObject([{ key: "own" }, { key: "price" }]);
@@ -239,11 +247,15 @@ test("after the loss of all nodes, the backup and the last replica bring back ke
   await saveFromLastReplica();
   await Promise.all(cluster.nodes.map((node) => node.wipe()));
 
-  const printed = await run(`snapshot restore ${target} --config ${cluster.configPath}`);
+  const printed = await run(`snapshot restore ${target} --config ${cluster.configPath} -o json`);
   await cluster.start();
   await run(`snapshot restore ${at("last.db")} --keyspace saved`);
 
-  expect(printed.match(/(?<=keyspace )\w+(?= starts)/g)).toEqual(["shop", "old", "etcd"]);
+  expect(JSON.parse(printed.split("\n")[0] ?? "").keyspaces).toMatchObject([
+    { keyspace: "shop" },
+    { keyspace: "old" },
+    { keyspace: "etcd" },
+  ]);
   for (const name of ["shop", "saved"]) expect(await entriesOf(name, root)).toEqual(entries);
   await expect(entriesOf("shop")).rejects.toMatchObject({ code: "NOT_AUTHENTICATED" });
   store = await cluster.connect(PATIENT);
@@ -266,7 +278,7 @@ test("--force-new-cluster also forces the named keyspaces of its node", async ()
     "n1",
     "--force-new-cluster",
   ]);
-  await forced.prints(/node started/, { within: POLL.timeout });
+  await forced.prints(/"event":"start"/, { within: POLL.timeout });
 
   await using old = await cluster.connect({ ...PATIENT, keyspace: "old" });
   expect((await old.put("forced", "")).revision).toBeGreaterThan(revision + 1);

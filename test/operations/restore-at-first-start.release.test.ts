@@ -1,5 +1,6 @@
 import { startCluster } from "@holdfast/testkit";
 import { expect, test } from "vitest";
+import { masked } from "../support/masked.ts";
 import { holdfast, RunningCommand } from "../support/run-command.ts";
 
 const within = 60_000;
@@ -36,23 +37,30 @@ test("a first start restores only when all other nodes respond that they are emp
   ])
     await run(line);
 
-  expect(await run(`${restore} n1`)).toContain("is not empty");
+  expect(masked(await run(`${restore} n1`))).toMatchInlineSnapshot(
+    `"nothing to restore: DIRECTORY/n1 is not empty"`,
+  );
   await empty("n1");
-  expect(await run(`${restore} n1`)).toContain("n2 already has cluster data");
+  expect(masked(await run(`${restore} n1`))).toMatchInlineSnapshot(
+    `"nothing to restore: n2 already has cluster data"`,
+  );
   await empty("n2", "n3");
-  expect(await run(`${restore} n2`)).toContain("only n1 can bootstrap a cluster");
+  expect(masked(await run(`${restore} n2`))).toMatchInlineSnapshot(
+    `"nothing to restore: only n1 can bootstrap a cluster"`,
+  );
   await cluster.node("n2").start();
   await using restoring = new RunningCommand(`${restore} n1`.split(" "), options);
-  await expect
-    .poll(() => restoring.stderr, { timeout: within })
-    .toContain(`no response from peer ${cluster.node("n3").peer}`);
+  await expect.poll(() => restoring.stderr, { timeout: within }).toContain(cluster.node("n3").peer);
   await cluster.node("n3").start();
   expect(await restoring.exited, restoring.stderr).toBe(0);
   await cluster.node("n1").start();
-  await cluster.node("n1").untilLogged("ready to serve");
+  await cluster.node("n1").untilLogged({ code: "ready-to-serve-client" });
   options.env.HOLDFAST_ENDPOINTS = cluster.node("n1").client;
 
-  expect(await run("member apply cluster.yaml --only-remove")).toBe("plan: no member changes\n");
-  expect(await run("member apply cluster.yaml")).toContain("done: make n1, n2, n3 the voters");
+  const members = async () => (await run("member list")).match(/\bn\d\b/g)?.toSorted();
+  await run("member apply cluster.yaml --only-remove");
+  expect(await members()).toEqual(["n1"]);
+  await run("member apply cluster.yaml");
+  expect(await members()).toEqual(["n1", "n2", "n3"]);
   expect(await run("get a --keyspace shop")).toBe("1\n");
 });

@@ -16,6 +16,8 @@ test("a restore drill aborts before it fills the data volume", async () => {
   await host.withEngine(async (engine) => {
     await engine.writeDurably(rows);
     roomBytes = 50_000;
-    await expect(engine.writeDurably(rows)).rejects.toThrow("restore drill aborted");
+    await expect(engine.writeDurably(rows)).rejects.toThrowErrorMatchingInlineSnapshot(
+      `[Error: restore drill aborted: the data volume is low on space. Free disk space, or set TMPDIR to another volume]`,
+    );
   });
 });

@@ -44,7 +44,7 @@ test("each revision can be restored, also one in the middle of an entry", async 
   expect(await archive.restore({ revision })).toMatchObject({ revision, applied: 4 });
   await expect(archive.restore({ revision: revisionAt(4) + 1 })).rejects.toMatchObject({
     ...REFUSED,
-    message: expect.stringContaining(`revisions ${revisionAt(2)} to ${revisionAt(4)}`),
+    message: expect.stringMatching(new RegExp(` ${revisionAt(2)} \\w+ ${revisionAt(4)}\\b`)),
   });
 });
 
@@ -64,8 +64,8 @@ test("a time during an outage of the target is rejected, with the revisions of t
   await archive.snapshot(3);
   await archive.log(4, 4, { time: 60_000 });
 
-  await expect(archive.restore({ time: 30_000 })).rejects.toThrow(
-    `use --revision, from ${revisionAt(3)} to ${revisionAt(4)}`,
+  await expect(archive.restore({ time: 30_000 })).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[NotRestorableError: the backup of cluster abc.0 was interrupted from 1970-01-01T00:00:00.003Z to 1970-01-01T00:01:00.000Z; it contains the changes from that period, but not their timestamps: use --revision, from 11 to 16]`,
   );
 });
 
@@ -76,7 +76,10 @@ test("a snapshot during an outage does not show that no later entry existed at i
   await archive.store.write(late, archive.store.read(await archive.snapshot(3)));
   await archive.log(4, 4, { time: 60_000 });
 
-  await expect(archive.restore({ time: 30_000 })).rejects.toThrow("was interrupted");
+  await expect(archive.restore({ time: 30_000 })).rejects.toMatchObject({
+    ...REFUSED,
+    message: expect.stringContaining("--revision"),
+  });
 });
 
 test("a snapshot is not the newest state if a later object ends at its index with other entries", async () => {
@@ -91,11 +94,17 @@ test("a restore is rejected if the entries do not lead to the hash or the revisi
   const archive = await TestArchive.create();
   await archive.snapshot(3);
   const foreign = await archive.log(4, 8, { hash: 1 });
-  await expect(archive.restore({ revision: revisionAt(5) })).rejects.toThrow("another history");
+  await expect(
+    archive.restore({ revision: revisionAt(5) }),
+  ).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[OtherHistoryError: abc/recent/0000000000000004-0000000000000008-0000000000000036-a11beec4-00000001-1970-01-01T000000.008Z.v1 contains entries from another history]`,
+  );
 
   await archive.store.remove(foreign);
   await archive.log(4, 8, { revision: revisionAt(9) });
-  await expect(archive.restore()).rejects.toThrow("not to the revision in its name");
+  await expect(archive.restore()).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[SnapshotFileCorruptError: the entries of abc/recent/0000000000000004-0000000000000008-0000000000000041-a11beec4-8d5d80b5-1970-01-01T000000.008Z.v1 lead to revision 36, not to the revision in its name; --revision 11 is the last state before it]`,
+  );
 });
 
 test("a restore finds entries that were merged after its list, and is rejected if they were lost", async () => {
@@ -192,9 +201,7 @@ test.each([-1e9, 1e9])("a merged object without clock marks hides no jump by %i 
   );
   await archive.store.write(nameOf({ ...objectFor("log", 5, 6), time: start + 60_000 }), blocks);
 
-  await expect(archive.restore({ time: start + 1_000 })).rejects.toThrow(
-    "timestamps from a skewed clock",
-  );
+  await expect(archive.restore({ time: start + 1_000 })).rejects.toThrowErrorMatchingSnapshot();
 });
 
 test.each(["1", "3"])(

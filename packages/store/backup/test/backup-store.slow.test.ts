@@ -272,7 +272,9 @@ test("a directory that was a mount point is rejected while nothing is mounted th
 
   const failure = await store.write("a", pieces("a")).catch(String);
 
-  expect(failure?.replace(root, "ROOT")).toMatchInlineSnapshot();
+  expect(failure?.replace(root, "ROOT")).toMatchInlineSnapshot(
+    `"BackupTargetError: ROOT is no longer mounted: mount it, or set another backup.target"`,
+  );
 });
 
 test("a directory that hangs leaves threads for other files", async () => {

@@ -52,6 +52,17 @@ test.each([
 ])("a restore lists the histories if %s", (_, histories, wanted) => {
   for (const { id, title } of histories)
     expect(() => chooseHistory(histories, wanted)).toThrow(
-      `--cluster ${id} (${title}): revisions 6 to 6`,
+      expect.objectContaining({
+        code: "CLUSTER_NOT_CHOSEN",
+        message: expect.stringContaining(`--cluster ${id} (${title})`),
+      }),
     );
+});
+
+test("the list of histories says what each can restore", () => {
+  expect(() => chooseHistory([FIRST, WENT_BACK])).toThrowErrorMatchingInlineSnapshot(`
+    [ClusterNotChosenError: the target contains 2 backups with different data:
+      --cluster a.0 (shop): revisions 6 to 6, from 1970-01-01T00:00:00.010Z to 1970-01-01T00:00:00.010Z
+      --cluster a.12345678 (shop): revisions 6 to 6, from 1970-01-01T00:00:00.020Z to 1970-01-01T00:00:00.020Z]
+  `);
 });

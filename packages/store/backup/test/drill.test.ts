@@ -5,7 +5,7 @@ import { FIRST_GROUP } from "@holdfast/base";
 import type { HashKv } from "@holdfast/protocol/commands";
 import { hashKvSteps, rowLayout } from "@holdfast/state-machine";
 import { expect, test } from "vitest";
-import { type ArchiveObject, nameOf } from "../src/archive/archive-objects.ts";
+import { type ArchiveObject, hex32, nameOf } from "../src/archive/archive-objects.ts";
 import { writeRecord } from "../src/archive/archive-records.ts";
 import { checkObjects } from "../src/archive/check-objects.ts";
 import { drillWithoutCluster, runDrill } from "../src/drill.ts";
@@ -78,9 +78,11 @@ test.each([5, 7, 9])(
 
     await record(hash + 1);
 
-    await expect(drill(archive, 9)).rejects.toThrow("but the leader recorded");
-    await expect(drillWithoutCluster(archive.host, await archive.history())).rejects.toThrow(
-      "but the leader recorded",
+    // The message has the hash that the leader recorded.
+    const mismatch = { code: "DRILL_FAILED", message: expect.stringContaining(hex32(hash + 1)) };
+    await expect(drill(archive, 9)).rejects.toMatchObject(mismatch);
+    await expect(drillWithoutCluster(archive.host, await archive.history())).rejects.toMatchObject(
+      mismatch,
     );
   },
 );
@@ -88,11 +90,12 @@ test.each([5, 7, 9])(
 test("a drill finds an object that has lost whole blocks, even before the newest snapshot", async () => {
   const archive = await filled();
   await archive.snapshot(9);
-  await archive.log(6, 8, objectFor("log", 6, 9));
+  const name = await archive.log(6, 8, objectFor("log", 6, 9));
 
-  await expect(checkObjects(await archive.history(), archive.store)).rejects.toThrow(
-    "is corrupted",
-  );
+  await expect(checkObjects(await archive.history(), archive.store)).rejects.toMatchObject({
+    code: "SNAPSHOT_DAMAGED",
+    message: expect.stringContaining(name),
+  });
 });
 
 test(

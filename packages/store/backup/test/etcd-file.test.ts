@@ -27,17 +27,14 @@ test("a snapshot of etcd keeps its revisions", async () => {
 });
 
 test.each([
-  ["without its hash", ETCD_SNAPSHOT.subarray(0, -32), /etcd.db: it has no trailing hash/],
-  ["without its last page", ETCD_SNAPSHOT.subarray(0, -4096), /hash mismatch/],
-  [
-    "with one wrong bit",
-    ETCD_SNAPSHOT.map((byte, at) => byte ^ Number(at === 9000)),
-    /hash mismatch/,
-  ],
-])("a snapshot of etcd %s is rejected", async (_how, content, why) => {
-  const message = expect.stringMatching(why);
+  ["without its hash", ETCD_SNAPSHOT.subarray(0, -32)],
+  ["without its last page", ETCD_SNAPSHOT.subarray(0, -4096)],
+  ["with one wrong bit", ETCD_SNAPSHOT.map((byte, at) => byte ^ Number(at === 9000))],
+])("a snapshot of etcd %s is rejected", async (_how, content) => {
+  const failure = await read(content);
 
-  expect(await read(content)).toMatchObject({ code: "SNAPSHOT_DAMAGED", message });
+  expect(failure).toMatchObject({ code: "SNAPSHOT_DAMAGED" });
+  expect(String(failure).replace(/\S+(?=etcd\.db)/, "")).toMatchSnapshot();
 });
 
 test("a conversion does not collect more leases than fit into its memory", () => {
@@ -47,6 +44,8 @@ test("a conversion does not collect more leases than fit into its memory", () =>
     ...importedParts(new BoltReader({ size: file.length, read }), items * ITEM_BYTES),
   ];
 
-  expect(convert(0)).toThrow("the restore has enough memory for 0 leases");
+  expect(convert(0)).toThrowErrorMatchingInlineSnapshot(
+    `[TooLittleMemoryError: the restore has enough memory for 0 leases, but the snapshot has more: retry with more memory]`,
+  );
   expect(convert(100)).not.toThrow();
 });

@@ -99,5 +99,9 @@ test("the magic and the index of a file with keyspaces never change", async () =
 
   await expect(`${file.toString("hex")}\n`).toMatchFileSnapshot("golden/index-2.hex");
   expect(await decodeIndex("file", file, file.length)).toEqual(index);
-  await expect(decodeIndex("file", file, file.length - 1)).rejects.toThrow("incomplete");
+  await expect(
+    decodeIndex("file", file, file.length - 1),
+  ).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[SnapshotFileCorruptError: file: it is incomplete, or its index is corrupted]`,
+  );
 });

@@ -87,7 +87,11 @@ test("no node starts from the files of an interrupted restore, and the next rest
   const open = () =>
     DataDirectory.open({ path: at("n0"), name: "n0", cluster: "restored" }, new SystemRandom());
 
-  await expect(open()).rejects.toThrow("has not completed");
+  const failure = String(await open().catch(String));
+
+  expect(failure.replaceAll(at("n0"), "DIRECTORY")).toMatchInlineSnapshot(
+    `"WrongDirectoryError: a restore to DIRECTORY has not completed: wait for it. If it was interrupted, restore all nodes again into new directories"`,
+  );
 
   await restore([at("n0")]);
   await (await open()).close();
