@@ -45,6 +45,7 @@ test("at most one commit in 100 is slow, from the start of a transfer", async ()
   const time = new ManualTime();
   const rate = new SnapshotRate(time, { snapshotBytesPerSecond: 0 });
   rate.rowBytesPerSecond();
+  rate.measured("commit", 5, time.now());
   let slow = 0;
   for (let commits = 1; commits <= 1_000; commits++) {
     rate.requests += 5;
@@ -73,4 +74,32 @@ test("a stall that delays several commits keeps the rate low until they are one 
 
   expect(await commit(290, 5)).toBe(1);
   expect(await commit(110, 5)).toBeGreaterThan(2);
+});
+
+test("many fast reads do not hide slow commits", async () => {
+  const time = new ManualTime();
+  const rate = new SnapshotRate(time, { snapshotBytesPerSecond: 0 });
+  rate.rowBytesPerSecond();
+  let slow = 0;
+  for (let commits = 0; commits < 1_000; commits++) {
+    rate.requests += 121;
+    const isSlow = commits > 0 && rate.checkpointBytesPerSecond() > 2 * YIELDING_BYTES_PER_SECOND;
+    slow += Number(isSlow);
+    rate.measured("commit", isSlow ? 200 : 5, time.now());
+    for (let reads = 0; reads < 120; reads++) rate.measured("read", 1, time.now());
+    await time.advance(100);
+  }
+
+  expect(slow).toBeLessThanOrEqual(10);
+});
+
+test("requests without a measured latency do not hold the rate down, nor does a probe", async () => {
+  const time = new ManualTime();
+  const rate = new SnapshotRate(time, { snapshotBytesPerSecond: 0 });
+  rate.checkpointBytesPerSecond();
+  rate.measured("read", 90, time.now());
+  rate.requests += 30;
+  await time.advance(300);
+
+  expect(rate.checkpointBytesPerSecond()).toBe(16 * YIELDING_BYTES_PER_SECOND);
 });

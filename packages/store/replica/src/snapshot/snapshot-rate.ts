@@ -13,9 +13,10 @@ const ACTIVE_REQUESTS_MIN = 5;
 const PERIOD_MS = 250;
 /**
  * How often the rate of checkpoints is doubled from the lowest one. Below 0, the rate stays at the
- * lowest one until enough fast requests have made up for the slow ones.
+ * lowest one until enough fast requests have made up for the slow ones. `unmeasured` applies if
+ * clients send only requests without a measured latency, such as serializable reads.
  */
-const DOUBLINGS = { min: -10, max: 6 };
+const DOUBLINGS = { min: -10, max: 6, unmeasured: 4 };
 /** A slow request halves the rate, and this many others double it, so one in 100 may be slow. */
 const REQUESTS_PER_DOUBLING = 99;
 /** A request is slow if it takes this many times the usual p99. */
@@ -32,10 +33,10 @@ export class SnapshotRate {
   requests = 0;
   readonly #clock: Clock;
   readonly #options: Pick<ReplicaOptions, "snapshotBytesPerSecond">;
-  readonly #usual = { commit: new UsualLatency(), read: new UsualLatency() };
+  /** Separate, because many fast reads would otherwise hide slow commits. */
+  readonly #kinds = { commit: requestKind(), read: requestKind() };
   #since: Millis = Number.NEGATIVE_INFINITY;
   #wasActive = false;
-  #doublings = 0;
   #runningUntil: Millis = Number.NEGATIVE_INFINITY;
 
   constructor(clock: Clock, options: Pick<ReplicaOptions, "snapshotBytesPerSecond">) {
@@ -45,18 +46,28 @@ export class SnapshotRate {
 
   /** Call this when a leader has committed an entry or confirmed a read, `ms` after its start. */
   measured(kind: "commit" | "read", ms: Millis, now: Millis): void {
-    const usual = this.#usual[kind];
-    if (now >= this.#runningUntil) return usual.add(ms, now);
-    const step = ms > SLOWDOWN_MAX * usual.p99 ? -1 : 1 / REQUESTS_PER_DOUBLING;
-    this.#doublings = Math.min(DOUBLINGS.max, Math.max(DOUBLINGS.min, this.#doublings + step));
+    const requests = this.#kinds[kind];
+    requests.measuredAt = now;
+    if (now >= this.#runningUntil) return requests.usual.add(ms, now);
+    const step = ms > SLOWDOWN_MAX * requests.usual.p99 ? -1 : 1 / REQUESTS_PER_DOUBLING;
+    requests.doublings = Math.min(
+      DOUBLINGS.max,
+      Math.max(DOUBLINGS.min, requests.doublings + step),
+    );
   }
 
   /** Call this for each chunk of a checkpoint. */
   checkpointBytesPerSecond(): number {
     const now = this.#clock.now();
-    if (now >= this.#runningUntil) this.#doublings = 0;
+    const kinds = Object.values(this.#kinds);
+    if (now >= this.#runningUntil) for (const kind of kinds) kind.doublings = 0;
     this.#runningUntil = now + RUNNING_MS;
-    const factor = 2 ** Math.max(0, this.#doublings);
+    const active = kinds.filter(({ measuredAt }) => now - measuredAt < PERIOD_MS);
+    const doublings =
+      active.length === 0
+        ? DOUBLINGS.unmeasured
+        : Math.min(...active.map((kind) => kind.doublings));
+    const factor = 2 ** Math.max(0, doublings);
     return this.#options.snapshotBytesPerSecond || this.rowBytesPerSecond() * factor;
   }
 
@@ -74,6 +85,10 @@ export class SnapshotRate {
     const isActive = this.#wasActive || this.requests >= ACTIVE_REQUESTS_MIN;
     return isActive ? YIELDING_BYTES_PER_SECOND : Number.POSITIVE_INFINITY;
   }
+}
+
+function requestKind(): { readonly usual: UsualLatency; doublings: number; measuredAt: Millis } {
+  return { usual: new UsualLatency(), doublings: 0, measuredAt: Number.NEGATIVE_INFINITY };
 }
 
 /** The samples are at least 10 ms apart, so they cover 10 s or more. */
