@@ -1,9 +1,15 @@
-import { HoldfastError, type Problem, problemText, withCode } from "@holdfast/base";
+import {
+  FORCED_COMPACTION_CODES,
+  HoldfastError,
+  type Problem,
+  problemText,
+  withCode,
+} from "@holdfast/base";
 
 /** The command has already failed, so it waits only briefly for the cause, in ms. */
 const DESCRIBE_MS = 2_000;
 
-/** The revision was compacted to make space, not because of its age. */
+/** The revision was compacted to free up space, not because of its age. */
 class ForcedCompactionError extends HoldfastError {
   readonly code = "COMPACTED";
   readonly outcome = "not-applied";
@@ -25,7 +31,7 @@ export async function explainCompaction(
   const forced = endpoints.map(async (endpoint) => {
     using admin = new AdminEndpoint(endpoint);
     const node = await admin.describe({ timeoutMs: DESCRIBE_MS }).catch(() => undefined);
-    return withCode(node?.forcedCompactions, "compacted-for-quota", "compacted-for-disk").filter(
+    return withCode(node?.forcedCompactions, ...FORCED_COMPACTION_CODES).filter(
       ({ keyspace }) => keyspace === (node?.keyspace ?? "default"),
     );
   });

@@ -101,7 +101,7 @@ function findingOf(name: string, reported: Problem): Omit<Finding, "cause"> | un
       return {
         code: "certificate",
         severity: "warning",
-        problem: `${name} has a certificate problem`,
+        problem: `${name} has an unusable certificate`,
         next: NEW_CERTIFICATES,
       };
     case "shared-ca":

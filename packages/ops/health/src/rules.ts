@@ -1,4 +1,11 @@
-import { buildName, byteCount, problemText, transferText, withCode } from "@holdfast/base";
+import {
+  buildName,
+  byteCount,
+  FORCED_COMPACTION_CODES,
+  problemText,
+  transferText,
+  withCode,
+} from "@holdfast/base";
 import type { ClusterMember, SnapshotTransferReport } from "@holdfast/client";
 import { alarmOf } from "./alarms.ts";
 import { backupFindings } from "./backup-rules.ts";
@@ -430,7 +437,7 @@ function quota({ nodes }: Observation): readonly Finding[] {
 function forcedCompactions({ nodes }: Observation): readonly Finding[] {
   const all = nodes
     .flatMap(({ status }) =>
-      withCode(status.description?.forcedCompactions, "compacted-for-quota", "compacted-for-disk"),
+      withCode(status.description?.forcedCompactions, ...FORCED_COMPACTION_CODES),
     )
     .sort((a, b) => a.revision - b.revision);
   return [...new Map(all.map((one) => [one.keyspace, one])).values()].map((compaction) => ({
@@ -439,7 +446,7 @@ function forcedCompactions({ nodes }: Observation): readonly Finding[] {
     severity: "warning",
     problem: `keyspace ${compaction.keyspace} has less history than configured`,
     cause: problemText(compaction),
-    next: "make space, or lower compaction.retention to what fits: docs/guides/recover.md#alarms",
+    next: "free up space, or lower compaction.retention; the next compaction, such as holdfast cluster compact, clears this finding: docs/guides/recover.md#alarms",
   }));
 }
 

@@ -68,7 +68,13 @@ export { type LogFields, type Logger, silentLogger } from "./logger.ts";
 export { type MemoryUser, TooLittleMemoryError } from "./memory-user.ts";
 export { arrayLength, checkMessagePack } from "./message-pack.ts";
 export { type Priority, priorityOf } from "./priority.ts";
-export { type NodeProblems, type Problem, type ProblemOf, withCode } from "./problem.ts";
+export {
+  FORCED_COMPACTION_CODES,
+  type NodeProblems,
+  type Problem,
+  type ProblemOf,
+  withCode,
+} from "./problem.ts";
 export { problemText } from "./problem-text.ts";
 export { below, type Random, randomBytes, randomWireId, SeededRandom } from "./random.ts";
 export { RateLimiter } from "./rate-limiter.ts";

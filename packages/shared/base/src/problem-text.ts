@@ -67,6 +67,8 @@ const TEXTS: { readonly [Code in Problem["code"]]: (problem: ProblemOf<Code>) =>
     `keyspace ${keyspace} nearly exhausted its quota, so its history before revision ${revision} was compacted early; to keep more history, delete keys or raise the quota`,
   "compacted-for-disk": ({ keyspace, revision }) =>
     `the disks were nearly full, so the history of keyspace ${keyspace} before revision ${revision} was compacted early; to keep more history, delete keys or add disk space`,
+  "compacted-for-long-keys": ({ keyspace, revision }) =>
+    `very long keys in keyspace ${keyspace} nearly exhausted their memory budget, so its history before revision ${revision} was compacted early; to keep more history, use shorter keys or give the smallest member more memory`,
   uncoded: ({ text }) => text,
 };
 

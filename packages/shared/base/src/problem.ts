@@ -38,7 +38,7 @@ export type Problem =
     }
   | { readonly code: "dns-no-record" | "dns-timeout"; readonly host: string }
   | {
-      readonly code: "compacted-for-quota" | "compacted-for-disk";
+      readonly code: "compacted-for-quota" | "compacted-for-disk" | "compacted-for-long-keys";
       readonly keyspace: string;
       readonly revision: number;
     }
@@ -62,6 +62,13 @@ export interface NodeProblems {
   /** Whether an operator has paused healing. Always false before version 0.5.0. */
   readonly isHealingPaused: boolean;
 }
+
+/** The codes of {@link NodeProblems.forcedCompactions}. */
+export const FORCED_COMPACTION_CODES = [
+  "compacted-for-quota",
+  "compacted-for-disk",
+  "compacted-for-long-keys",
+] as const;
 
 /** The problems that have one of these codes. */
 export type ProblemOf<Code extends Problem["code"]> = Problem & { readonly code: Code };

@@ -24,7 +24,18 @@ export function problemOfStatusError(text: string, stateBytes: number): Problem 
   return uncoded(text);
 }
 
-/** Converts the other texts of a node, which stay as they are. `problems` is empty. */
+/** An expired certificate is an error, unlike the other warnings. */
+function problemOfWarning(text: string): Problem {
+  const pattern =
+    /^the (?:certificate|CA "(.*)") of the (\w+) port (?:has expired|expires in (\d+) days)$/;
+  const [, ca = "", port, days] = pattern.exec(text) ?? [];
+  if (port === undefined) return uncoded(text);
+  // The days are rounded down, and 0 means that the certificate has expired.
+  const daysLeft = days === undefined ? 0 : Math.max(0.5, Number(days));
+  return { code: "certificate-expiry", port, ca, daysLeft };
+}
+
+/** Converts the other texts of a node. `problems` is empty. */
 export function uncodedProblems(texts: {
   readonly warnings: readonly string[];
   readonly restartProblems: readonly string[];
@@ -32,7 +43,7 @@ export function uncodedProblems(texts: {
 }): NodeProblems {
   return {
     problems: [],
-    warnings: texts.warnings.map(uncoded),
+    warnings: texts.warnings.map(problemOfWarning),
     restartProblems: texts.restartProblems.map(uncoded),
     putsRejection: texts.putsRefused === "" ? undefined : uncoded(texts.putsRefused),
     forcedCompactions: [],

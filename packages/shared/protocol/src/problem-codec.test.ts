@@ -29,6 +29,7 @@ const FIELDS: { readonly [Code in Problem["code"]]: object } = {
   "dns-no-record": { host },
   "dns-timeout": { host },
   "compacted-for-quota": { keyspace: "shop", revision: 7 },
+  "compacted-for-long-keys": { keyspace: "shop", revision: 7 },
   "compacted-for-disk": { keyspace: "shop", revision: 7 },
   uncoded: { text: "<text>" },
 };

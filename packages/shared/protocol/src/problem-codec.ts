@@ -35,6 +35,7 @@ const FIELDS: { readonly [Code in Problem["code"]]: readonly (keyof ProblemOf<Co
   "dns-no-record": ["host"],
   "dns-timeout": ["host"],
   "compacted-for-quota": ["keyspace", "revision"],
+  "compacted-for-long-keys": ["keyspace", "revision"],
   "compacted-for-disk": ["keyspace", "revision"],
   uncoded: ["text"],
 };

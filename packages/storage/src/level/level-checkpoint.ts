@@ -124,7 +124,7 @@ export class LevelCheckpoint {
     for (let filled = 0; filled < length; ) {
       const { bytesRead } = await file.read(bytes, filled, length - filled, offset + filled);
       if (bytesRead === 0)
-        throw new CorruptFileError("truncated", "the file ends there", {
+        throw new CorruptFileError("truncated", "unexpected end of file", {
           file: name,
           offset: offset + filled,
         });

@@ -105,9 +105,10 @@ export class PlacementController {
     const changed = changeCatalogue(view.catalogue, request, view.nodes, clusterVersion);
     if (changed !== view.catalogue) {
       await this.#commit(changed);
+      const subject = subjectOf(request, view.catalogue);
       this.#host.logger.info(
-        { code: "keyspace-changed", event: "keyspace" },
-        describe(request, view.catalogue),
+        { code: "keyspace-changed", event: "keyspace", action: request.kind, subject },
+        describe(request, subject),
       );
     }
     return encodeCatalogue(this.#catalogue.current);
@@ -163,8 +164,11 @@ export class PlacementController {
     await this.#commit(
       changes.map(({ placed }) => placed).reduce(withKeyspace, this.#catalogue.current),
     );
-    for (const { text } of changes)
-      this.#host.logger.info({ code: "replicas-placed", event: "keyspace" }, text);
+    for (const { placed, text } of changes)
+      this.#host.logger.info(
+        { code: "replicas-placed", event: "keyspace", subject: placed.name },
+        text,
+      );
   }
 
   async #ask(move: Move, timeoutMs: Millis): Promise<void> {
@@ -277,13 +281,22 @@ function busy(): NoLeaderError {
   return new NoLeaderError("a leader or membership change is in progress: try again");
 }
 
-function describe(request: CatalogueRequest, { keyspaces }: Catalogue): string {
+/** The name of the keyspace or node that a request changes. */
+function subjectOf(request: CatalogueRequest, { keyspaces }: Catalogue): string | undefined {
+  if (request.kind === "drain") return request.node;
+  if (request.kind === "forget") return request.name;
+  if (request.kind === "create") return request.settings.name;
+  return request.kind === "abandon"
+    ? undefined
+    : keyspaces.find(({ id }) => id === request.id)?.name;
+}
+
+function describe(request: CatalogueRequest, name: string | undefined): string {
   if (request.kind === "drain")
-    return `${request.node} ${request.isDrained ? "is drained" : "is accepting replicas again"}`;
-  if (request.kind === "forget") return `the absent keyspace ${request.name} was forgotten`;
+    return `${name} ${request.isDrained ? "is drained" : "is accepting replicas again"}`;
+  if (request.kind === "forget") return `the absent keyspace ${name} was forgotten`;
   if (request.kind === "create")
-    return `keyspace ${request.settings.name} was ${request.replaces ? "replaced" : "created"}`;
+    return `keyspace ${name} was ${request.replaces ? "replaced" : "created"}`;
   if (request.kind === "abandon") return "abandoned an interrupted keyspace restore";
-  const name = keyspaces.find(({ id }) => id === request.id)?.name;
   return `keyspace ${name} ${request.kind === "drop" ? "was dropped" : "has new settings"}`;
 }

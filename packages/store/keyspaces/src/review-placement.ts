@@ -114,7 +114,7 @@ class Review {
         return storeId === undefined ? [] : [{ name, storeId }];
       });
       if (founders.length < nodes.length) return false;
-      this.#place({ ...keyspace, founders }, `it begins on ${nodes.join(", ")}`);
+      this.#place({ ...keyspace, founders }, `placed on ${nodes.join(", ")}`);
     } else if (isRestoring && group.isSettledOn(nodes)) {
       this.#place({ ...keyspace, isRestoring: undefined }, "all replicas have the restored data");
     } else if (

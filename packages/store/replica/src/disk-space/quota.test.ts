@@ -1,4 +1,4 @@
-import { type MemberId, silentLogger } from "@holdfast/base";
+import { type LogFields, type MemberId, silentLogger } from "@holdfast/base";
 import type { Alarm, AlarmOperation, CompactOperation } from "@holdfast/protocol/commands";
 import { describe, expect, test } from "vitest";
 import { ManualTime } from "../../test/manual-time.ts";
@@ -13,7 +13,7 @@ const SELF = 7 as MemberId;
 class Fixture {
   readonly time = new ManualTime();
   readonly done: string[] = [];
-  readonly warned: string[] = [];
+  readonly warned: LogFields[] = [];
   bytes = 0;
   liveBytes = 0;
   longKeyBytes = 0;
@@ -45,7 +45,7 @@ class Fixture {
       self: SELF,
       options: { quotaBytes },
       clock: this.time,
-      logger: { ...silentLogger, warn: (_, message) => this.warned.push(message) },
+      logger: { ...silentLogger, warn: (fields) => this.warned.push(fields) },
       core: this,
       disks: this,
       diskSpace: this.diskSpace,
@@ -170,7 +170,7 @@ describe("near the quota", () => {
       await fixture.checks(2);
     }
 
-    expect(fixture.warned.map((line) => /\d+%/.exec(line)?.[0])).toEqual(["81%", "91%", "82%"]);
+    expect(fixture.warned.map((line) => line["stateBytes"])).toEqual([810, 910, 820]);
     expect(quotaWarning(799, QUOTA)).toBeUndefined();
     expect(quotaWarning(5000, -1)).toBeUndefined();
   });
@@ -189,6 +189,16 @@ test("long keys raise the alarm without waiting for a check, until their memory 
   expect(alarmsAt(8)).toBe(1);
   await fixture.checks(2);
   expect(fixture.automatic).toEqual([]);
+});
+
+test("a compaction that long keys force does not blame the quota", async () => {
+  const fixture = new Fixture();
+  await fixture.write(QUOTA / 50, 0);
+  fixture.longKeyBytes = 9.2 * MIB;
+
+  await fixture.checks(3);
+
+  expect(fixture.warned).toMatchObject([{ code: "compacted-for-long-keys" }]);
 });
 
 test.each([

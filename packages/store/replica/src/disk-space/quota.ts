@@ -67,6 +67,12 @@ const BUSY_CHECK_MS: Millis = 50;
 const RECLAIM_WAIT_MS = 15_000;
 const PROPOSAL_MS = 10_000;
 
+const SHORTAGES = {
+  quota: "the quota is nearly exhausted",
+  disk: "no quorum has enough disk space",
+  "long-keys": "the memory budget for long keys is nearly exhausted",
+};
+
 /**
  * Keeps the state within its quota, its disk and the memory for long keys (decision 16). The
  * remedies escalate: members reclaim deleted rows and abort snapshots that pin space, then the
@@ -252,6 +258,8 @@ export class QuotaMonitor {
     const { compactRevision } = state.machine;
     const upTo = this.#revisions.previous;
     const startedAt = clock.now();
+    const isLongKeys = this.#longKeyShare > quotaShare(this.#bytes, this.#deps.options.quotaBytes);
+    const limit = cause === "quota" && isLongKeys ? "long-keys" : cause;
     const plan = await this.#deps.planCompaction(shareToFree(usedShare), upTo);
     if (!core.isLeader || state.machine.compactRevision !== compactRevision) return;
     const { freedShare = 0 } = plan ?? {};
@@ -269,15 +277,13 @@ export class QuotaMonitor {
     const retainedRevisions = result.revision - revision;
     logger.warn(
       {
-        code: `compacted-for-${cause}`,
+        code: `compacted-for-${limit}`,
         event: cause,
         revision,
         retainedRevisions,
         usedPercent: Math.floor(100 * usedShare),
       },
-      cause === "quota"
-        ? "compacted history beyond the configured retention: the quota is nearly exhausted"
-        : "compacted history beyond the configured retention: no quorum has enough disk space",
+      `compacted history beyond the configured retention: ${SHORTAGES[limit]}`,
     );
   }
 

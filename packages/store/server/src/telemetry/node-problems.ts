@@ -1,4 +1,4 @@
-import type { NodeProblems, Problem } from "@holdfast/base";
+import { FORCED_COMPACTION_CODES, type NodeProblems, type Problem } from "@holdfast/base";
 import { nameProblems } from "@holdfast/base/node";
 import { DEFAULT_KEYSPACE } from "@holdfast/keyspaces";
 import type { KeyspaceServices } from "@holdfast/replica-host";
@@ -31,8 +31,9 @@ function forcedCompaction(
 ): readonly Problem[] {
   const keyspace = services.keyspace?.().name ?? DEFAULT_KEYSPACE;
   const revision = services.replica.status().compactRevision;
-  for (const { code, fields } of events) {
-    if (code !== "compacted-for-quota" && code !== "compacted-for-disk") continue;
+  for (const { code: logged, fields } of events) {
+    const code = FORCED_COMPACTION_CODES.find((one) => one === logged);
+    if (code === undefined) continue;
     if (fields?.["revision"] === revision && (fields["keyspace"] ?? DEFAULT_KEYSPACE) === keyspace)
       return [{ code, keyspace, revision }];
   }
