@@ -122,7 +122,7 @@ function isCommandLine({ node, text, parents: [parent, call] }) {
   const isExample = calleeOf(call ?? {}) === "examples" && parent.elements?.[0] === node;
   // The keys of the overview in --help list commands.
   if (isExample || parent.key === node) return true;
-  return COMMAND_SYNTAX.test(text) || /^(etcdctl -|kill -|npx -)/.test(text);
+  return COMMAND_SYNTAX.test(text) || /^(etcdctl -|kill -|npx -|\0+ (put|get) greeting)/.test(text);
 }
 
 function isData({ node, parents }) {

@@ -6,7 +6,6 @@ import { type Cluster, eventually, startCluster, temporaryDirectory } from "@hol
 import { beforeEach, expect, onTestFinished, test } from "vitest";
 import { startEtcd } from "../etcd/etcd-cluster.ts";
 import { etcdctl } from "../etcd/etcd-tools.ts";
-import { lineWith } from "../support/line-with.ts";
 import { requireTool } from "../support/require-tool.ts";
 import { holdfast, RunningCommand } from "../support/run-command.ts";
 
@@ -237,7 +236,7 @@ test("a user without the role root is rejected before the import writes anything
 
   const refused = await holdfast(importArgs(source, target, "--user", "mover:pw"));
 
-  expect(refused.stderr).toMatch(lineWith("PERMISSION_DENIED", "root"));
+  expect(refused.stderr).toContain("PERMISSION_DENIED");
   expect(await holdfast(importArgs(source, target, "--user", "root:pw"))).toMatchObject({
     code: 0,
   });

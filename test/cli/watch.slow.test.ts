@@ -30,11 +30,12 @@ test("watch prints the changes since a revision, with previous values", async ()
   );
 
   expect(code).toBe(0);
-  expect(stdout).toBe(
-    `${first}\tPUT\tline\t1\n` +
-      `${second}\tPUT\tline\t2\\n\twas 1\n` +
-      `${second + 1}\tDELETE\tline\twas 2\\n\n`,
-  );
+  expect(stdout.match(/^\d+/gm)).toEqual([first, second, second + 1].map(String));
+  expect(masked(stdout, /^\d+/gm)).toMatchInlineSnapshot(`
+    "…	PUT	line	1
+    …	PUT	line	2\\n	was 1
+    …	DELETE	line	was 2\\n"
+  `);
 });
 
 test("watch -o json has etcd's field names", async () => {

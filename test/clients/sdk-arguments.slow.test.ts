@@ -9,7 +9,7 @@ const PUT = { kind: "put", key: "k", value: "w" } as const;
 const CALL = { timeoutMs: 5000 };
 const BOTH = { prefix: "k", to: "l" };
 
-/** Each call with a word of its error. The build fails if the compiler accepts one of them. */
+/** Each call with the subject of its error. The build fails if the compiler accepts one of them. */
 const MISTAKES: readonly (readonly [string, (store: Holdfast) => unknown])[] = [
   // @ts-expect-error
   ["prefix", (store) => store.delete(BOTH)],
@@ -115,14 +115,14 @@ const MISTAKES: readonly (readonly [string, (store: Holdfast) => unknown])[] = [
   ],
 ];
 
-test.each(MISTAKES)("mistake %# changes nothing, and its error says %j", async (word, call) => {
+test.each(MISTAKES)("mistake %# changes nothing, and its error explains %j", async (_, call) => {
   await using store = await cluster().connect();
   const { revision } = await store.put("k", "v");
 
   const called = (async () => void (await call(store)))();
 
   await expect(called).rejects.toMatchObject(REFUSED);
-  await expect(called).rejects.toThrow(word);
+  await expect(called).rejects.toThrowErrorMatchingSnapshot();
   expect((await store.range("k")).revision).toBe(revision);
 });
 

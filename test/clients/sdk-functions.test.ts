@@ -439,10 +439,16 @@ test("a transaction may read and write 128 keys, and the error for more has thei
 
 test("an undefined end of a range and an unknown priority are rejected", async () => {
   const store = fresh();
-  await expect(store.delete({ from: "log/", to: undefined as never })).rejects.toThrow("undefined");
+  await expect(
+    store.delete({ from: "log/", to: undefined as never }),
+  ).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[RequestError: \`to\` in a key range is undefined; pass a key, or omit the field for no upper bound]`,
+  );
   await expect(
     store.transaction((tx) => tx.collection("").get("k", { priority: "high" as never })),
-  ).rejects.toThrow("priority");
+  ).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[RequestError: priority in the get options must be one of "critical", "normal", "background"]`,
+  );
 });
 
 test("entries are readable in JSON and in logs", async () => {
