@@ -6,18 +6,13 @@ import { answerOf } from "../../test/memory-rows.ts";
 import { TestStore } from "../../test/test-store.ts";
 import { BLOCK_BYTES_MAX } from "../rows/block.ts";
 import { PrefixScan } from "./prefix-scan.ts";
-import {
-  PREFIX_BYTES_MAX,
-  type PrefixQuery,
-  type PrefixSizes,
-  PrefixTally,
-} from "./prefix-tally.ts";
+import { PREFIX_BYTES_MAX, type PrefixQuery, PrefixTally } from "./prefix-tally.ts";
 
 const SEPARATED_BYTES_MIN = 1024;
 const ALL: PrefixQuery = { prefix: "", depth: 1, limit: 1000 };
 
 /** Measures as if large blocks were in value files, and lists the sizes of those that it reads. */
-function measure(store: TestStore, query = ALL): PrefixSizes & { readonly read: number[] } {
+function measure(store: TestStore, query = ALL, exactBytesMax?: number) {
   const read: number[] = [];
   const respond = (need: RowNeed) => {
     if (need.kind !== "rows") return answerOf(need, store.rows.published);
@@ -32,7 +27,7 @@ function measure(store: TestStore, query = ALL): PrefixSizes & { readonly read: 
   const run = (steps: Steps<void>): void => {
     for (let step = steps.next(); !step.done; ) step = steps.next(respond(step.value));
   };
-  const scan = new PrefixScan(store.machine.layout, query);
+  const scan = new PrefixScan(store.machine.layout, query, exactBytesMax);
   for (const page of scan.pages({ from: "", to: undefined }))
     run(page(store.machine.point.compactRevision));
   return { ...scan.finish(), read };
@@ -96,24 +91,58 @@ test("reads no large value", () => {
   expect(read.filter((bytes) => bytes > BLOCK_BYTES_MAX)).toEqual([]);
 });
 
-test("estimates many small values within 10% from a sample, also if their sizes alternate", () => {
+function sendAll(store: TestStore, puts: readonly ReturnType<typeof put>[]): void {
+  for (let at = 0; at < puts.length; at += 50)
+    store.send(puts.slice(at, at + 50), { ackedBelow: at });
+}
+
+test("measures a rewritten key exactly after many tiny versions, at each depth", () => {
+  const store = TestStore.withSession();
+  sendAll(store, [
+    ...Array.from({ length: 30_000 }, (_, n) => put(`a/${n % 1_000}`, "1")),
+    ...Array.from({ length: 160 }, () => put("hot/state", "v".repeat(4_000))),
+  ]);
+
+  for (const depth of [1, 2, 3]) {
+    const { largest } = measure(store, { ...ALL, depth });
+    expect(largest[0]).toMatchObject({ prefix: "hot/", historyBytes: 159 * 4_009 });
+  }
+});
+
+test("finds a few larger values among many small ones, and reads no block twice", () => {
+  const store = TestStore.withSession();
+  const bytesOf = (n: number) => (n % 997 === 500 ? 4_000 : 300);
+  const order = Array.from({ length: 10_000 }, (_, n) => (n * 7_919) % 10_000);
+  sendAll(
+    store,
+    order.map((n) => put(`${10_000 + n}`, "v".repeat(bytesOf(n)))),
+  );
+
+  const { largest, read, isEstimated } = measure(store, { ...ALL, limit: 11 });
+
+  expect(largest.map(({ liveBytes }) => liveBytes)).toEqual([...Array(10).fill(4_005), 305]);
+  expect(isEstimated).toBe(false);
+  expect(read.length).toBeLessThanOrEqual(store.rowsOf("block").length);
+});
+
+test("estimates within 10% beyond its read budget, also if sizes alternate, and says so", () => {
   const store = TestStore.withSession();
   const puts = Array.from({ length: 20_000 }, (_, n) => [
     put(`many/${10_000 + n}`, "v".repeat(n % 2 === 0 ? 300 : 1_500)),
     ...(n % 4 === 0 ? [put("hot/a", "v".repeat(3_000)), put("tiny/a", "v")] : []),
   ]).flat();
-  for (let at = 0; at < puts.length; at += 50)
-    store.send(puts.slice(at, at + 50), { ackedBelow: at });
+  sendAll(store, puts);
 
-  const { largest, read } = measure(store);
+  const { largest, read, isEstimated } = measure(store, ALL, 1_000_000);
 
-  const expected = { "many/": 20_000 * 910, "hot/": 5_000 * 3_005, "tiny/": 5_000 * 7 };
-  expect(largest.map(({ prefix }) => prefix)).toEqual(Object.keys(expected));
+  const expected = { "many/": 20_000 * 910, "hot/": 5_000 * 3_005 };
+  expect(largest.map(({ prefix }) => prefix)).toEqual([...Object.keys(expected), "tiny/"]);
   for (const [at, bytes] of Object.values(expected).entries()) {
     const { liveBytes = 0, historyBytes = 0 } = largest[at] ?? {};
     expect(Math.abs((liveBytes + historyBytes) / bytes - 1)).toBeLessThan(0.1);
   }
-  expect(read.length).toBeLessThan(puts.length / 3);
+  expect(isEstimated).toBe(true);
+  expect(read.length).toBeLessThan(puts.length / 10);
 });
 
 test.for([

@@ -12,14 +12,13 @@ import { ValueSizes } from "./value-sizes.ts";
 export class PrefixScan {
   readonly #layout: RowLayout;
   readonly #tally: PrefixTally;
-  readonly #currentValues: ValueSizes;
-  readonly #historyValues: ValueSizes;
+  readonly #values: ValueSizes;
 
-  constructor(layout: RowLayout, query: PrefixQuery) {
+  /** @param exactBytesMax The bytes of small values to read before sampling. Default: 64 MiB. */
+  constructor(layout: RowLayout, query: PrefixQuery, exactBytesMax?: number) {
     this.#layout = layout;
     this.#tally = new PrefixTally(query);
-    this.#currentValues = new ValueSizes(layout, query);
-    this.#historyValues = new ValueSizes(layout, query);
+    this.#values = new ValueSizes(layout, exactBytesMax);
   }
 
   /**
@@ -27,8 +26,8 @@ export class PrefixScan {
    * the next one. Call this with ranges in key order.
    */
   *pages(range: KeyRange): Generator<(compactRevision: Revision) => Steps<void>, void> {
-    const current = new KeySizeCursor(this.#layout, "current", range, this.#currentValues);
-    const history = new KeySizeCursor(this.#layout, "history", range, this.#historyValues);
+    const current = new KeySizeCursor(this.#layout, "current", range, this.#values);
+    const history = new KeySizeCursor(this.#layout, "history", range, this.#values);
     const tally = this.#tally;
     while (current.needsPage || history.needsPage) {
       const cursor = current.needsPage ? current : history;
@@ -40,8 +39,8 @@ export class PrefixScan {
     }
   }
 
-  finish(): PrefixSizes {
-    return this.#tally.finish();
+  finish(): PrefixSizes & { readonly isEstimated: boolean } {
+    return { ...this.#tally.finish(), isEstimated: this.#values.isEstimated };
   }
 }
 

@@ -42,7 +42,7 @@ export interface PrefixSizes {
  * Where the level of a key that starts at `start` ends: after its slash, or else with the key. A
  * leading slash ends no level, so that the first level of `/registry/pods/a` is `/registry/`.
  */
-export function levelEnd(key: ByteString, start: number): number {
+function levelEnd(key: ByteString, start: number): number {
   return key.indexOf("/", start + 1) + 1 || key.length;
 }
 

@@ -1,18 +1,17 @@
 import { type ByteString, needRows, needRowsOrSizes, pauseIfDue, type Steps } from "@holdfast/base";
 import { BLOCK_BYTES_MAX, BlockTable, readBlockEvent } from "../rows/block.ts";
-import { blockKey, type EventReference, type RowLayout } from "../rows/row-layout.ts";
-import { levelEnd, type PrefixQuery } from "./prefix-tally.ts";
+import { type BlockId, blockKey, type EventReference, type RowLayout } from "../rows/row-layout.ts";
 
-/**
- * This many small values of each prefix are measured. Of n values, the nth has a chance of 1,024/n.
- */
-const PREFIX_SAMPLES = 1024;
-/** After this many samples, the chance falls with the values of all prefixes together. */
-const SAMPLES_BEFORE_THINNING = 8192;
+/** A scan reads this many bytes of blocks before it starts to sample. */
+const EXACT_BYTES_MAX = 64 * 1024 * 1024;
+/** A smaller block counts as this many bytes, which limits the number of reads. */
+const READ_BYTES_MIN = 512;
+/** The share of the remaining values that are read after that. */
+const SAMPLED_SHARE = 1 / 32;
+/** Blocks whose value sizes are kept, at about 200 bytes each. */
+const CACHED_BLOCKS_MAX = 20_000;
 /** Blocks in one read. Before feature level 3, a block of any size is in LevelDB. */
-const LOOKUPS_MAX = 64;
-/** Blocks in one read of value files. */
-const SAMPLE_READS_MAX = 16;
+const READS_MAX = 32;
 /** About the size of a block with one event, without its key and its value. */
 const LONE_EVENT_OVERHEAD = 16;
 /** Its multiples are spread evenly, so a periodic pattern of sizes cannot bias the sample. */
@@ -30,82 +29,106 @@ export interface StoredVersion {
  * Finds the sizes of values, which no `current` or `history` row records.
  *
  * A large value has a block of its own, whose size LevelDB knows, so it is never read. Small values
- * share blocks of up to 4 KiB, and only the block tells them apart. Reading all of those would read
- * most of a store in random order. So a sample is read, and each other value counts like the
- * previous sample in key order.
+ * share blocks of up to 4 KiB, and only the block tells them apart. So those blocks are read, and
+ * their value sizes are cached. In a large store, that would read gigabytes in random order. So
+ * beyond a budget a sample is read, and each other value counts like the previous sample.
  */
 export class ValueSizes {
   readonly #layout: RowLayout;
-  readonly #query: PrefixQuery;
-  #prefix: ByteString = "";
-  #seenInPrefix = 0;
-  #seen = 0;
-  #samples = 0;
-  #sampledBytes = 0;
+  /** One UTF-16 unit for each event: a string needs far less memory than a typed array. */
+  readonly #cache = new Map<ByteString, string>();
+  #budgetBytes: number;
+  #candidates = 0;
+  #isEstimated = false;
 
-  constructor(layout: RowLayout, query: PrefixQuery) {
+  constructor(layout: RowLayout, exactBytesMax: number = EXACT_BYTES_MAX) {
     this.#layout = layout;
-    this.#query = query;
+    this.#budgetBytes = exactBytesMax;
   }
 
-  /** Call this in key order. */
+  /** Whether any value has got the size of a sample. */
+  get isEstimated(): boolean {
+    return this.#isEstimated;
+  }
+
+  /** Call this with the versions of one page, in key order. */
   *measure(versions: readonly StoredVersion[]): Steps<void> {
+    // Only the first event of a block can be large.
     const firstInBlock = versions.filter(({ event }) => event.ordinal === 0);
-    for (const chunk of chunksOf(firstInBlock, LOOKUPS_MAX)) yield* this.#lookUp(chunk);
-    const small = versions.filter(({ valueBytes }) => valueBytes === undefined);
-    const sample = small.filter(({ key }) => this.#isSampled(key));
-    for (const chunk of chunksOf(sample, SAMPLE_READS_MAX)) yield* this.#read(chunk);
-    for (const version of small) {
-      version.valueBytes ??= this.#sampledBytes;
-      this.#sampledBytes = version.valueBytes;
-    }
-  }
-
-  *#lookUp(versions: readonly StoredVersion[]): Steps<void> {
-    const blocks = yield* needRowsOrSizes(
-      versions.map(({ event }) => blockKey(this.#layout, event)),
+    yield* this.#resolve(firstInBlock, "look-up");
+    const small = versions.filter((one) => one.valueBytes === undefined);
+    if (this.#budgetBytes > 0) return yield* this.#resolve(small, "read");
+    const unknown = small.filter((one) => !this.#takeCached(one, this.#blockOf(one)));
+    const isSampled = (): boolean => (++this.#candidates * GOLDEN_RATIO) % 1 < SAMPLED_SHARE;
+    yield* this.#resolve(
+      unknown.filter((_, at) => at === 0 || isSampled()),
+      "read",
     );
-    for (const [at, version] of versions.entries()) {
-      const block = blocks[at];
-      if (typeof block !== "number") version.valueBytes = valueBytesIn(block, version.event);
-      else if (block > BLOCK_BYTES_MAX)
+    let sampledBytes = 0;
+    for (const version of unknown) {
+      this.#isEstimated ||= version.valueBytes === undefined;
+      version.valueBytes ??= sampledBytes;
+      sampledBytes = version.valueBytes;
+    }
+  }
+
+  /** A look-up reads no value file, so it may leave small values without a size. */
+  *#resolve(versions: readonly StoredVersion[], how: "look-up" | "read"): Steps<void> {
+    const wanted = new Map<ByteString, StoredVersion[]>();
+    for (const version of versions) {
+      const key = this.#blockOf(version);
+      if (this.#takeCached(version, key)) continue;
+      if (!wanted.get(key)?.push(version)) wanted.set(key, [version]);
+    }
+    const all = [...wanted.keys()];
+    for (let first = 0; first < all.length; first += READS_MAX) {
+      yield* pauseIfDue();
+      const keys = all.slice(first, first + READS_MAX);
+      const blocks = yield* how === "read" ? needRows(keys) : needRowsOrSizes(keys);
+      for (const [at, key] of keys.entries()) {
+        const block = blocks[at];
+        if (how === "read" && typeof block === "object")
+          this.#budgetBytes -= Math.max(READ_BYTES_MIN, block.length);
+        this.#takeBlock(wanted.get(key) ?? [], key, block);
+      }
+    }
+  }
+
+  #takeBlock(
+    versions: readonly StoredVersion[],
+    key: ByteString,
+    block: Uint8Array | number | undefined,
+  ): void {
+    if (typeof block === "number") {
+      if (block <= BLOCK_BYTES_MAX) return;
+      for (const version of versions)
         version.valueBytes = Math.max(0, block - LONE_EVENT_OVERHEAD - version.key.length);
+      return;
     }
+    const sizes = valueSizesIn(block, (versions[0] as StoredVersion).event);
+    for (const version of versions) version.valueBytes = sizes[version.event.ordinal] ?? 0;
+    if (sizes.length <= versions.length) return;
+    if (this.#cache.size >= CACHED_BLOCKS_MAX) this.#cache.clear();
+    this.#cache.set(key, String.fromCharCode(...sizes));
   }
 
-  *#read(versions: readonly StoredVersion[]): Steps<void> {
-    const keys = versions.map(({ event }) => blockKey(this.#layout, event));
-    const distinct = [...new Set(keys)];
-    const blocks = yield* needRows(distinct);
-    for (const [at, version] of versions.entries()) {
-      const block = blocks[distinct.indexOf(keys[at] as ByteString)];
-      version.valueBytes = valueBytesIn(block, version.event);
-    }
-    yield* pauseIfDue();
+  #takeCached(version: StoredVersion, key: ByteString): boolean {
+    const sizes = this.#cache.get(key);
+    if (sizes !== undefined) version.valueBytes = sizes.charCodeAt(version.event.ordinal) || 0;
+    return sizes !== undefined;
   }
 
-  #isSampled(key: ByteString): boolean {
-    let end = this.#query.prefix.length;
-    for (let level = 0; level < this.#query.depth; level++) end = levelEnd(key, end);
-    const prefix = key.slice(0, end);
-    this.#seenInPrefix = prefix === this.#prefix ? this.#seenInPrefix + 1 : 1;
-    this.#prefix = prefix;
-    this.#seen++;
-    const seen = this.#samples < SAMPLES_BEFORE_THINNING ? this.#seenInPrefix : this.#seen;
-    if ((this.#seen * GOLDEN_RATIO) % 1 >= PREFIX_SAMPLES / seen) return false;
-    this.#samples++;
-    return true;
+  #blockOf({ event }: StoredVersion): ByteString {
+    return blockKey(this.#layout, event);
   }
 }
 
-/** Returns 0 if the garbage collection has removed the event. */
-function valueBytesIn(block: Uint8Array | undefined, event: EventReference): number {
-  if (block === undefined) return 0;
+/** By ordinal. An event that the garbage collection has removed has 0, or is missing. */
+function valueSizesIn(block: Uint8Array | undefined, id: BlockId): readonly number[] {
+  if (block === undefined) return [];
   const table = new BlockTable(block);
-  if (event.ordinal >= table.count || table.isGarbageCollected(event.ordinal)) return 0;
-  return readBlockEvent(event, block, event.ordinal).value.length;
-}
-
-function* chunksOf<Item>(items: readonly Item[], length: number): Generator<readonly Item[]> {
-  for (let at = 0; at < items.length; at += length) yield items.slice(at, at + length);
+  const sizes: number[] = [];
+  for (let at = 0; at < table.count; at++)
+    sizes.push(table.isGarbageCollected(at) ? 0 : readBlockEvent(id, block, at).value.length);
+  return sizes;
 }
