@@ -1,7 +1,13 @@
 import { randomBytes } from "node:crypto";
 import { readdir, stat, truncate } from "node:fs/promises";
 import { join } from "node:path";
-import { AdminEndpoint, AuthEndpoint, connectAdmin, type KeysSize } from "@holdfast/client";
+import {
+  AdminEndpoint,
+  AuthEndpoint,
+  connectAdmin,
+  type KeysSize,
+  NodeAccess,
+} from "@holdfast/client";
 import { eventually, type NodeProcess, startCluster } from "@holdfast/testkit";
 import { expect, test } from "vitest";
 import { startEtcd } from "../etcd/etcd-cluster.ts";
@@ -20,6 +26,7 @@ interface Output {
   readonly total: KeysSize;
   readonly largest: readonly (KeysSize & { readonly prefix: string })[];
   readonly isPartial: boolean;
+  readonly isStale: boolean;
 }
 
 async function du(...args: readonly string[]): Promise<Output> {
@@ -147,9 +154,10 @@ test("a node rejects requests beyond its limits", async () => {
   }
 });
 
-test("works without a quorum", async () => {
+test("works without a quorum, and says that the sizes may be stale", async () => {
   await using store = await cluster().connect();
   await store.put("alone/a", "v");
+  expect(await du("alone/")).toMatchObject({ isStale: false });
   await untilAllCaughtUp(cluster());
   await Promise.all(
     cluster()
@@ -158,7 +166,11 @@ test("works without a quorum", async () => {
   );
 
   try {
-    expect((await du("alone/")).total.keys).toBe(1);
+    expect(await du("alone/")).toMatchObject({ total: { keys: 1 }, isStale: true });
+    expect((await run("kv", "du", "alone/")).stderr).toMatchInlineSnapshot(`
+      "the node cannot reach a leader, so these sizes may be out of date
+      "
+    `);
   } finally {
     await repair(cluster());
   }
@@ -185,6 +197,47 @@ test("each keyspace has its own sizes", async () => {
   expect(largest).toMatchObject([{ prefix: "orders/", keys: 1, liveBytes: 11 }]);
   expect((await du("orders/")).total.keys).toBe(0);
 });
+
+test("measurements count for the rate limit of their keyspace", async () => {
+  expect(await run("keyspace", "create", "limited", "--rate-limit=1")).toMatchObject({ code: 0 });
+  await du("--keyspace=limited");
+  using admin = connectAdmin(cluster().endpoints, { keyspace: "limited" });
+  await admin.measurePrefixes(CALL);
+
+  const calls = Array.from({ length: 8 }, () =>
+    admin.measurePrefixes(CALL).catch(({ code }) => code),
+  );
+
+  expect(await Promise.all(calls)).toContain("OVERLOADED");
+});
+
+test("one user cannot take all measurements, and appears among the busiest clients", async () => {
+  await using single = await startCluster({ nodes: 1 });
+  const [{ client }] = single.nodes as [NodeProcess];
+  await using store = await single.connect({ callTimeoutMs: 60_000 });
+  await Promise.all(Array.from({ length: 30_000 }, (_, n) => store.put(`slow/${n}`, "v")));
+  using auth = new AuthEndpoint(client);
+  await auth.addUser("ann", "secret", CALL);
+  await auth.addRole("reader", CALL);
+  await auth.grantRole("ann", "reader", CALL);
+  await auth.grantPermission("reader", { type: "read", keys: { prefix: "slow/" } }, CALL);
+  await auth.enableWithRoot("secret", CALL);
+  using ann = connectAdmin(client, { user: "ann", password: "secret" });
+  using root = new AdminEndpoint(client, new NodeAccess({ user: "root", password: "secret" }));
+  await Promise.all([ann.members(CALL), root.members(CALL)]);
+
+  const calls = Array.from({ length: 9 }, () =>
+    ann.measurePrefixes(CALL).catch(({ code }) => code),
+  );
+  expect(await Promise.race(calls)).toBe("OVERLOADED");
+
+  expect((await root.measurePrefixes(CALL)).total.keys).toBe(30_000);
+  expect((await Promise.all(calls)).filter((code) => code === "OVERLOADED")).toHaveLength(5);
+  await eventually(async () => {
+    await ann.measurePrefixes({ ...CALL, prefix: "slow/none" });
+    return (await root.load(CALL)).clients.some(({ user }) => user === "ann");
+  });
+}, 60_000);
 
 test("a quota finding of doctor names the largest prefix of its keyspace", async () => {
   await using full = await startCluster({ limits: { quotaBytes: 2 * 1024 * 1024 } });
@@ -213,7 +266,7 @@ test("a quota finding of doctor names the largest prefix of its keyspace", async
   const masked = ofShop.cause.replace(/\d\.\d MiB/, "SIZE");
   expect(`${masked}\n${ofShop.next}`).toMatchInlineSnapshot(`
     "it is using SIZE of 2.0 MiB; the largest prefix is orders/ (71%), with 1.3 MiB live and 0 B of history
-    delete keys and compact, or run holdfast keyspace update shop --quota SIZE; holdfast kv du --keyspace shop lists all prefixes"
+    delete keys and compact, or run holdfast keyspace update shop --quota SIZE; holdfast kv du --keyspace shop lists the largest prefixes"
   `);
 }, 90_000);
 

@@ -285,6 +285,8 @@ function prefixSizesOf(wire: MeasurePrefixesReply__Output): PrefixSizes {
     })),
     omitted: Number(wire.omitted),
     isPartial: wire.partial,
+    isEstimated: wire.estimated,
+    isStale: wire.stale,
   };
 }
 

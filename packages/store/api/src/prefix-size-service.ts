@@ -5,12 +5,7 @@ import {
   Semaphore,
   toByteString,
 } from "@holdfast/base";
-import {
-  NotPermittedError,
-  OverloadedError,
-  type ReplicaApi,
-  untilUsersKnown,
-} from "@holdfast/replica";
+import { NotPermittedError, OverloadedError, type ReplicaApi } from "@holdfast/replica";
 import {
   type KeyRange,
   PREFIX_BYTES_MAX,
@@ -20,9 +15,12 @@ import {
   type RowLayout,
 } from "@holdfast/state-machine";
 import type { CallContext, ReplicaCalls } from "./call-context.ts";
+import { rootProblem } from "./identity.ts";
 
-/** Concurrent measurements of one replica. */
+/** Concurrent measurements of one replica. Other users cannot use up those of `root`. */
 const MEASUREMENTS_MAX = 8;
+/** Concurrent measurements of one user without the role `root`. A console runs two. */
+const USER_MEASUREMENTS_MAX = 4;
 const DEPTH_MAX = 16;
 const ENTRIES_MAX = 1000;
 const ENTRIES_DEFAULT = 20;
@@ -37,6 +35,10 @@ interface MeasureRequest {
 export interface MeasuredPrefixes extends PrefixSizes {
   /** The user may read only some keys with the prefix. The others do not count. */
   readonly isPartial: boolean;
+  /** Some sizes come from a sample. */
+  readonly isEstimated: boolean;
+  /** No leader has confirmed that this replica is up to date. */
+  readonly isStale: boolean;
 }
 
 class InvalidMeasurementError extends HoldfastError {
@@ -51,7 +53,8 @@ export class PrefixSizeService {
   readonly #layout: RowLayout;
   /** Measurements take turns by page, so several cost other clients no more than one. */
   readonly #turns = new Semaphore(1);
-  #running = 0;
+  /** The user of each running measurement; `undefined` for `root`, or without authentication. */
+  readonly #running: (string | undefined)[] = [];
 
   constructor(replica: ReplicaApi, calls: ReplicaCalls, layout: RowLayout) {
     this.#replica = replica;
@@ -63,26 +66,47 @@ export class PrefixSizeService {
    * Runs until it is done or the caller leaves; the server's request timeout does not apply.
    *
    * @throws {NotPermittedError} if the user may read no key with the prefix, or loses a permission.
-   * @throws {OverloadedError} if too many measurements are running.
+   * @throws {OverloadedError} if too many measurements are running, or admission rejects it.
    */
   async measure(request: MeasureRequest, context: CallContext): Promise<MeasuredPrefixes> {
     const query = queryOf(request);
-    if (this.#running >= MEASUREMENTS_MAX) {
-      throw new OverloadedError(
-        `this node is already measuring ${MEASUREMENTS_MAX} prefixes; retry later, or ask another node`,
-      );
-    }
-    this.#running++;
+    const user = rootProblem(this.#replica.auth, context.identity) && context.identity?.name;
+    this.#checkRoomFor(user);
+    this.#running.push(user);
     try {
-      // With a leader, this also makes the caller's earlier writes count.
-      await untilUsersKnown(this.#replica, this.#calls.call(context));
-      return await this.#measure(query, context);
+      // Only the start is admitted: admission would take a long scan for a sign of overload.
+      const call = this.#calls.call(context);
+      // The barrier makes the caller's earlier writes and new permissions count.
+      const isStale = await this.#calls.admit(context, call, () =>
+        this.#replica.barrier({ ...call, requireLeader: true }).then(
+          () => false,
+          () => true,
+        ),
+      );
+      return { ...(await this.#measure(query, context)), isStale };
     } finally {
-      this.#running--;
+      this.#running.splice(this.#running.indexOf(user), 1);
     }
   }
 
-  async #measure(query: PrefixQuery, context: CallContext): Promise<MeasuredPrefixes> {
+  #checkRoomFor(user: string | undefined): void {
+    const own = this.#running.filter((one) => one === user).length;
+    if (user !== undefined && own >= USER_MEASUREMENTS_MAX) {
+      throw new OverloadedError(
+        `this node is already running ${own} measurements for your user; retry when one has ended`,
+      );
+    }
+    if ((user === undefined ? own : this.#running.length) >= MEASUREMENTS_MAX) {
+      throw new OverloadedError(
+        `this node is already running ${MEASUREMENTS_MAX} measurements; retry later, or ask another node`,
+      );
+    }
+  }
+
+  async #measure(
+    query: PrefixQuery,
+    context: CallContext,
+  ): Promise<Omit<MeasuredPrefixes, "isStale">> {
     const range = rangeOf(query.prefix);
     const { auth } = this.#replica;
     const user = auth?.isEnabled ? context.identity?.name : undefined;

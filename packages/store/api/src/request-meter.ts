@@ -115,6 +115,11 @@ export class RequestMeter {
     this.trace?.(times, now, failure, describe);
   }
 
+  /** Counts a read for its client only, because its duration says nothing about the node. */
+  backgroundReadEnded(describe: () => RequestDescription): void {
+    this.samples.requested("read", 1, this.#clock.now(), describe);
+  }
+
   #count(kind: "read" | "write", count: number, ms: Millis, hasFailed: boolean): void {
     (kind === "read" ? this.reads : this.writes).add(count, ms / 1000, hasFailed);
     if (ms > this.#slowestMs) this.#slowestMs = ms;

@@ -3,6 +3,7 @@ import { ManualClock } from "../../../test/manual-time.ts";
 import { RequestError, type RequestErrorDetails } from "../request-error.ts";
 import type { ClusterMember } from "./cluster-admin.ts";
 import { type AdminNode, ClusterAdmin } from "./cluster-admin.ts";
+import type { PrefixSizes } from "./prefix-sizes.ts";
 
 const MEMBER: ClusterMember = {
   id: 1,
@@ -18,6 +19,14 @@ const MEMBER: ClusterMember = {
 };
 const REMOVE = { kind: "remove", id: 1 } as const;
 const DONE = { id: 1, members: [] };
+const SIZES: PrefixSizes = {
+  total: { keys: 0, liveBytes: 0, historyBytes: 0, modRevision: 0 },
+  largest: [],
+  omitted: 0,
+  isPartial: false,
+  isEstimated: false,
+  isStale: false,
+};
 const CALL = { timeoutMs: 1000 };
 
 /** Fails with the given errors, one for each call, and then succeeds. */
@@ -40,8 +49,8 @@ class FakeNode implements AdminNode {
     return this.#respond("move", 2);
   }
 
-  measurePrefixes(): Promise<never> {
-    return Promise.reject(failed({ code: "UNIMPLEMENTED" }));
+  measurePrefixes(): Promise<PrefixSizes> {
+    return this.#respond("measure", SIZES);
   }
 
   close(): void {
@@ -89,6 +98,18 @@ test("a change is sent to the first node that replies, and only to that one", as
 
   expect(admin.endpoint).toBe("b:1");
   expect([hung.asked, live.asked]).toEqual([[], ["change"]]);
+});
+
+test("a measurement moves on from older nodes, and fails only if no newer one replies", async () => {
+  const old = (address: string) => new FakeNode(address, { code: "UNIMPLEMENTED" });
+  const down = new FakeNode("d:1");
+  down.members = () => Promise.reject(failed({}));
+  const mixed = adminOf(old("a:1"), down, old("b:1"), new FakeNode("c:1")).admin;
+
+  expect(await mixed.measurePrefixes(CALL)).toBe(SIZES);
+  await expect(adminOf(old("a:1"), down).admin.measurePrefixes(CALL)).rejects.toMatchObject({
+    code: "UNIMPLEMENTED",
+  });
 });
 
 test("the timeout includes the search for a node that replies", async () => {

@@ -11,8 +11,8 @@ export interface MeasureOptions {
    */
   readonly prefix?: BytesLike | undefined;
   /**
-   * The number of levels below the prefix, from 1 to 16. A slash ends a level, unless it is the
-   * level's first byte.
+   * The number of levels below the prefix, from 1 to 16. Slashes separate levels, except a
+   * leading one.
    *
    * @default 1
    */
@@ -44,10 +44,7 @@ function upTo(max: number): Rule {
   );
 }
 
-/**
- * Bytes are those of keys and values before compression. Among many values below 4 KiB, they are
- * estimated from a sample.
- */
+/** Bytes are those of keys and values before compression. See {@link PrefixSizes.isEstimated}. */
 export interface KeysSize {
   /** The number of keys that exist. Always exact. */
   readonly keys: number;
@@ -77,4 +74,11 @@ export interface PrefixSizes {
   readonly omitted: number;
   /** The user may read only some keys with the prefix. The others do not count. */
   readonly isPartial: boolean;
+  /**
+   * Some sizes of values below 4 KiB come from a sample, because there were too many to read. Small
+   * entries and their order may then be wrong; measure a longer prefix for exact sizes.
+   */
+  readonly isEstimated: boolean;
+  /** The node could not reach a leader, so its replica may lack recent writes. */
+  readonly isStale: boolean;
 }

@@ -24,7 +24,8 @@ export async function doctor(terminal: Terminal, options: DoctorOptions): Promis
   const timeoutMs = timeoutOf(options);
   const observation = await observe(endpointsOf(options, terminal), timeoutMs);
   const endpoints = reliableEndpoints(observation.nodes.map(({ status }) => status));
-  const findings = await withLargestPrefixes(findingsOf(observation), endpoints, timeoutMs);
+  const measureMs = options.timeout === undefined ? undefined : timeoutMs;
+  const findings = await withLargestPrefixes(findingsOf(observation), endpoints, measureMs);
   const isJson = options.json === true || options.output === "json";
   const text = isJson ? JSON.stringify({ findings }) : formatted(terminal, findings);
   await write(terminal.out, `${text}\n`);

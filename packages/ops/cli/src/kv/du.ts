@@ -10,6 +10,12 @@ import { withAdmin } from "../with-client.ts";
 /** The usual timeout is too short for millions of keys. */
 const MEASURE_MS_DEFAULT = 600_000;
 
+const NOTICES = [
+  ["isStale", "the node cannot reach a leader, so these sizes may be out of date"],
+  ["isPartial", "only the keys that you may read are counted"],
+  ["isEstimated", "small values were sampled; measure a longer prefix for exact sizes"],
+] as const;
+
 export interface DuOptions extends GlobalOptions {
   readonly depth?: string | undefined;
   readonly limit?: string | undefined;
@@ -30,12 +36,12 @@ export async function du(terminal: Terminal, prefix: string, options: DuOptions)
   });
   const isJson = options.output === "json";
   await write(terminal.out, isJson ? asJson(sizes) : asTable(terminal, sizes));
-  if (sizes.isPartial && !isJson)
-    await write(terminal.err, "only the keys that you may read are counted\n");
+  for (const [flag, notice] of NOTICES)
+    if (sizes[flag] && !isJson) await write(terminal.err, `${notice}\n`);
   return EXIT.ok;
 }
 
-function asJson({ total, largest, omitted, isPartial }: PrefixSizes): string {
+function asJson({ total, largest, ...rest }: PrefixSizes): string {
   const entries = largest.map(({ prefix, ...entry }) => {
     const text = asText(prefix);
     const name =
@@ -44,7 +50,7 @@ function asJson({ total, largest, omitted, isPartial }: PrefixSizes): string {
         : { prefix: text };
     return { ...name, ...entry };
   });
-  return `${JSON.stringify({ total, largest: entries, omitted, isPartial })}\n`;
+  return `${JSON.stringify({ total, largest: entries, ...rest })}\n`;
 }
 
 function asTable(terminal: Terminal, { total, largest, omitted }: PrefixSizes): string {

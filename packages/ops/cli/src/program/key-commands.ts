@@ -222,13 +222,14 @@ function addKv({ program, action }: Context): void {
 function addDu(kv: Command, action: Context["action"]): void {
   kv.command("du [prefix]")
     .description("show the keys, live bytes and history bytes by prefix, largest first")
-    .option("--depth <n>", "levels below PREFIX; a slash ends each (default: 1)")
+    .option("--depth <n>", "levels below PREFIX; slashes separate levels (default: 1)")
     .option("--limit <n>", "maximum number of rows, up to 1000 (default: 20)")
     .addHelpText(
       "after",
       `
 Sizes are those of keys and values before compression. History is what a compaction would remove.
-Only keys that you may read count. Without --timeout, the node gets 10 minutes to measure.
+Only keys that you may read count. The default timeout is 10 minutes.
+Beyond about 64 MiB of values below 4 KiB, sizes are estimated from a sample, and a notice says so.
 ${examples(
   ["holdfast kv du", "which prefix fills the store"],
   [

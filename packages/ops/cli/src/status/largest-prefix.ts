@@ -3,7 +3,7 @@ import type { KeysSize, PrefixSize } from "@holdfast/client";
 import type { Finding } from "@holdfast/health";
 import { printable } from "../output/printable.ts";
 
-/** `doctor` waits at least this long for the measurements, in ms: enough for millions of keys. */
+/** The default timeout of the measurements, in ms: enough for millions of keys. */
 const MEASURE_MS = 30_000;
 const DEPTH = 3;
 /** A deeper prefix is named instead if it has this share of the largest, as under `/registry/`. */
@@ -23,13 +23,13 @@ interface LargestPrefix extends Pick<KeysSize, "keys" | "liveBytes" | "historyBy
 export async function withLargestPrefixes(
   findings: readonly Finding[],
   endpoints: readonly string[],
-  timeoutMs: number,
+  timeoutMs: number = MEASURE_MS,
 ): Promise<readonly (Finding & { readonly largestPrefix?: LargestPrefix })[]> {
   const keyspaces = new Set(findings.flatMap(({ fullKeyspace }) => fullKeyspace ?? []));
   const largest = new Map<string | undefined, Awaited<ReturnType<typeof measure>>>();
   await Promise.allSettled(
     [...keyspaces].map(async (keyspace) =>
-      largest.set(keyspace, await measure(endpoints, keyspace, Math.max(timeoutMs, MEASURE_MS))),
+      largest.set(keyspace, await measure(endpoints, keyspace, timeoutMs)),
     ),
   );
   return findings.map((finding) => {
@@ -39,7 +39,7 @@ export async function withLargestPrefixes(
     return {
       ...finding,
       cause: `${finding.cause}; ${found.text}`,
-      next: `${finding.next}; holdfast kv du${option} lists all prefixes`,
+      next: `${finding.next}; holdfast kv du${option} lists the largest prefixes`,
       largestPrefix: found.largestPrefix,
     };
   });

@@ -24,10 +24,10 @@ const CODES = 17;
 /** Upper bounds of the duration histogram, seconds, as in gRPC's metrics for Go. */
 const CALL_BUCKETS: readonly number[] = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10];
 
-/**
- * Methods that wait for other clients, or yield to them. Their calls are not measured as requests.
- */
-const WAITING: ReadonlySet<string> = new Set(["Lock", "Campaign", "MeasurePrefixes"]);
+/** Methods that wait for other clients. Their calls are not measured as requests. */
+const WAITING: ReadonlySet<string> = new Set(["Lock", "Campaign"]);
+/** Reads that yield to other clients. They count for their client, but their time is no latency. */
+const BACKGROUND: ReadonlySet<string> = new Set(["MeasurePrefixes"]);
 /** What the methods do with keys. */
 const KINDS: ReadonlyMap<string, "read" | "write"> = new Map([
   ["Range", "read"],
@@ -54,6 +54,7 @@ export class MethodCalls {
   #streamedMessages = 0;
   readonly #handled = new Float64Array(CODES);
   readonly #kind: "read" | "write" | undefined;
+  readonly #isBackground: boolean;
   readonly #logger: Logger;
   readonly #meter: RequestMeter | undefined;
   readonly #ended: () => void;
@@ -63,6 +64,7 @@ export class MethodCalls {
     this.name = name;
     this.#ended = ended;
     this.#kind = KINDS.get(name.method);
+    this.#isBackground = BACKGROUND.has(name.method);
     this.#meter = WAITING.has(name.method) ? undefined : meter;
   }
 
@@ -103,7 +105,9 @@ export class MethodCalls {
     this.#inFlight -= 1;
     if (call !== undefined) {
       this.durations.add((performance.now() - call.since) / 1000);
-      this.#meter?.ended(call, this.#kind, 1, failure, () => this.#describe(call));
+      const describe = (): RequestDescription => this.#describe(call);
+      if (this.#isBackground) this.#meter?.backgroundReadEnded(describe);
+      else this.#meter?.ended(call, this.#kind, 1, failure, describe);
     }
     const known = code >= 0 && code < CODES ? code : status.UNKNOWN;
     this.#handled[known] = (this.#handled[known] ?? 0) + 1;

@@ -151,7 +151,14 @@ function describeNode(services: ClientServices, isRoot: boolean) {
   };
 }
 
-function wirePrefixes({ total, largest, omitted, isPartial }: MeasuredPrefixes) {
+function wirePrefixes({
+  total,
+  largest,
+  omitted,
+  isPartial,
+  isEstimated,
+  isStale,
+}: MeasuredPrefixes) {
   const wireSize = (size: MeasuredPrefixes["total"]) => ({
     keys: size.keys,
     live_bytes: size.liveBytes,
@@ -168,6 +175,8 @@ function wirePrefixes({ total, largest, omitted, isPartial }: MeasuredPrefixes) 
     })),
     omitted,
     partial: isPartial,
+    estimated: isEstimated,
+    stale: isStale,
   };
 }
 
