@@ -1,5 +1,5 @@
 import { connect } from "@holdfast/client";
-import type { NodeProcess } from "@holdfast/testkit";
+import { type NodeProcess, startCluster } from "@holdfast/testkit";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { isInstalled, requireTool } from "../support/require-tool.ts";
@@ -149,6 +149,43 @@ test("100,000 keys in one folder hide no other, and the keyboard reaches a key",
   await page.close();
   await store.delete({ prefix: "bulk/" }, { atomic: false });
 });
+
+test("the tree leads to a key that is longer than any prefix", async (context) => {
+  requireTool("chromium", context);
+  await using store = await cluster().connect();
+  await store.put("€".repeat(400), "under a long key");
+  const page = await openData("data");
+
+  await page
+    .locator(".tree")
+    .getByRole("link", { name: /^€€€|^\\xe2/ })
+    .click();
+  await page.locator(".tree").waitFor({ state: "detached" });
+  await page.getByRole("link", { name: /^€€€/ }).click();
+
+  await page.locator("pre.value", { hasText: "under a long key" }).waitFor();
+  await page.close();
+});
+
+test("the tree continues on another node if its own is paused", async (context) => {
+  requireTool("chromium", context);
+  await using three = await startCluster();
+  const leader = await three.leader();
+  const paused = three.nodes.find((node) => node !== leader) as NodeProcess;
+  await using store = await connect(leader.client, { discover: false });
+  await store.put("before", "v");
+  const page = await openConsole(browser as Browser, { client: paused.client, path: "data" }, []);
+  await page.getByRole("link", { name: /^before / }).waitFor();
+
+  paused.pause();
+  try {
+    await store.put("after", "v");
+    await page.getByRole("link", { name: /^after / }).waitFor({ timeout: 30_000 });
+  } finally {
+    paused.resume();
+    await page.close();
+  }
+}, 60_000);
 
 test("the overview shows the quota use, and leads to the folders", async (context) => {
   requireTool("chromium", context);

@@ -1,8 +1,9 @@
 import { byteCount, Semaphore } from "@holdfast/base";
-import { useState } from "preact/hooks";
+import { useRef, useState } from "preact/hooks";
 import { linkToData } from "../address.ts";
+import { cluster } from "../cluster-poller.ts";
 import { keyCount, number } from "../format.ts";
-import { call, chosenKeyspace } from "../requests.ts";
+import { call, chosenKeyspace, gateway } from "../requests.ts";
 import { fromBase64, keyName, textOf } from "./bytes.ts";
 import { KeyRow } from "./key-row.tsx";
 import { AS_LAST_SEEN, chosenHasLeader } from "./leader.ts";
@@ -13,6 +14,8 @@ const ENTRIES_AT_FIRST = 100;
 const ENTRIES_MAX = 1_000;
 /** A folder pauses this many times as long as its measurement took, to keep the node's load low. */
 const PAUSE_FACTOR = 20;
+/** A node groups longer keys by this many bytes, and cannot measure such a prefix. */
+const PREFIX_BYTES_MAX = 1_024;
 const MEASURE_MS_MAX = 600_000;
 /** A browser opens only six connections to a node, and other requests need some of them. */
 const MEASUREMENTS = new Semaphore(2);
@@ -34,6 +37,9 @@ interface Measured {
   readonly largest?: readonly Entry[];
   readonly omitted?: string;
   readonly partial?: boolean;
+  readonly estimated?: boolean;
+  readonly stale?: boolean;
+  /** The shorter of the last two measurements, so that one stall causes no long pause. */
   readonly tookMs: number;
 }
 
@@ -45,7 +51,7 @@ interface Place {
 /** All keys as folders, with their counts and sizes. */
 export function KeyTree({ selected }: { readonly selected: string }) {
   const folder = useFolder("");
-  const { total = {}, partial } = folder.answer ?? {};
+  const { total = {}, partial, estimated, stale } = folder.answer ?? {};
   return (
     <>
       <p class="muted count">
@@ -54,7 +60,8 @@ export function KeyTree({ selected }: { readonly selected: string }) {
             <>
               {keyCount(Number(total.keys ?? 0))}
               {partial && " that you may read"}, {sizeText(total)}
-              {chosenHasLeader() ? "" : AS_LAST_SEEN}
+              {estimated && " (estimated)"}
+              {chosenHasLeader() && !stale ? "" : AS_LAST_SEEN}
             </>
           )}
         </span>
@@ -69,16 +76,24 @@ export function KeyTree({ selected }: { readonly selected: string }) {
 
 function useFolder(prefix: string) {
   const [limit, setLimit] = useState(ENTRIES_AT_FIRST);
+  const lastMs = useRef(Number.POSITIVE_INFINITY);
+  // A measurement may take minutes, so only the cluster's state shows that its node has stopped.
+  const node = gateway.value;
+  const { nodes } = cluster.value;
+  const isUp = nodes.length === 0 || nodes.some((one) => one.url === node && one.isUp);
   const polled = usePolled(
     (signal) => {
-      const options = { keyspace: chosenKeyspace(), timeoutMs: MEASURE_MS_MAX, signal };
+      const timeoutMs = isUp ? MEASURE_MS_MAX : undefined;
+      const options = { node, keyspace: chosenKeyspace(), timeoutMs, signal };
       return MEASUREMENTS.run(async (): Promise<Measured> => {
         const since = performance.now();
         const answer = await call<object>("/v3/holdfast/prefixes", { prefix, limit }, options);
-        return { ...answer, tookMs: performance.now() - since };
+        const before = lastMs.current;
+        lastMs.current = performance.now() - since;
+        return { ...answer, tookMs: Math.min(before, lastMs.current) };
       });
     },
-    [prefix, limit],
+    [prefix, limit, node, isUp],
     ({ tookMs }) => PAUSE_FACTOR * tookMs,
   );
   return { ...polled, showMore: limit < ENTRIES_MAX ? () => setLimit(ENTRIES_MAX) : undefined };
@@ -109,7 +124,9 @@ function Entries({
       ))}
       {omitted > 0 && (
         <li class="note">
-          <span class="muted">{number(omitted)} more, none of them larger</span>
+          <span class="muted">
+            {number(omitted)} more{answer?.estimated ? "" : ", none larger"}
+          </span>
           {showMore && (
             <button
               type="button"
@@ -152,6 +169,16 @@ function TreeEntry({ entry, prefix: parent, selected }: Place & { readonly entry
     const href = linkToData({ key: prefix });
     return (
       <KeyRow href={href} revision={size.mod_revision} isSelected={prefix === selected}>
+        {cells}
+      </KeyRow>
+    );
+  }
+  if (bytes.length >= PREFIX_BYTES_MAX) {
+    // The node may have cut the last character, and a search needs text.
+    const start = [0, 1, 2, 3].map((cut) => textOf(bytes.subarray(0, bytes.length - cut)));
+    const href = linkToData({ view: "list", prefix: start.find(Boolean) ?? "" });
+    return (
+      <KeyRow href={href} revision={size.mod_revision} isSelected={false}>
         {cells}
       </KeyRow>
     );
