@@ -84,6 +84,8 @@ async function startProxy({ requiresKms = false } = {}) {
     const token = String(headers["x-amz-security-token"]);
     tokens.push(token);
     if (expired.has(token)) return reject(400, "ExpiredToken");
+    if (!headers.authorization?.includes("/us-east-1/"))
+      return reject(400, "AuthorizationHeaderMalformed");
     const createsObject = (method === "PUT" || method === "POST") && !url.includes("uploadId=");
     if (requiresKms && createsObject && headers["x-amz-server-side-encryption"] !== "aws:kms")
       return reject(403, "AccessDenied");
@@ -138,6 +140,28 @@ test("new credentials are used before the old ones expire, and a half-written fi
     expect(await tokenAfter(second.file.slice(0, length)), `${length} bytes`).toBe(first.token);
 
   expect(await tokenAfter(second.file)).toBe(second.token);
+});
+
+test.for([
+  ["empty", (): string => ""],
+  ["cut inside the region", (text: string): string => text.slice(0, -3)],
+] as const)("a config file with the region is reread after it was %s", async ([, cut]) => {
+  const [first, second] = [await assumeRole(MAY_DELETE), await assumeRole(MAY_DELETE)];
+  const withRegion = ({ file }: Credentials): string => `${file}region = us-east-1\n`;
+  const rewrite = await useFile({ ...first, file: withRegion(first) }, "AWS_CONFIG_FILE");
+  const proxy = await startProxy();
+  const [target = "", endpoint] = proxy.target.split("?endpoint=");
+  vi.stubEnv("AWS_REGION", undefined).stubEnv("AWS_ENDPOINT_URL_S3", endpoint);
+  const store = openBackupStore(target);
+  await store.write("a", SMALL);
+  await rewrite(cut(withRegion(second)));
+  proxy.expired.add(first.token);
+  await expect(store.write("b", SMALL)).rejects.toMatchObject({ code: "BACKUP_TARGET_UNUSABLE" });
+
+  await rewrite(withRegion(second));
+  await store.write("c", SMALL);
+
+  expect(await store.list("")).toEqual(["a", "c"]);
 });
 
 test("a node keeps backing up after its token has expired", async (context) => {

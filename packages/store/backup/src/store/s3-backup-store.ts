@@ -116,7 +116,7 @@ export class S3BackupStore implements BackupStore {
       );
       for (const { Key = "" } of Contents) names.push(Key.slice(root.length));
       if (!token) return names.sort();
-      // A server that ignores StartAfter would begin again and again.
+      // A server that ignores StartAfter would loop forever.
       const next = skipTo?.(names) ?? "";
       const isAhead = next > (names.at(-1) ?? "") && root + next > skipped;
       if (isAhead) skipped = root + next;

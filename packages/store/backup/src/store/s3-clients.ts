@@ -1,7 +1,7 @@
 import type { S3Client, S3ClientConfig, S3ServiceException } from "@aws-sdk/client-s3";
 
 /** Credentials without an expiry time are read again after this time, in ms. */
-export const REREAD_MS = 30_000;
+const REREAD_MS = 30_000;
 /** S3 rejects an expired or malformed token with 400, and other wrong credentials with 403. */
 const REJECTIONS: readonly (number | undefined)[] = [400, 401, 403];
 
@@ -9,7 +9,7 @@ export type Sdk = typeof import("@aws-sdk/client-s3");
 
 interface Loaded {
   readonly client: S3Client;
-  /** Equal for equal credentials. */
+  /** Equal for equal credentials and regions. */
   readonly identity: string;
   /** The SDK renews only credentials that have an expiry time. */
   readonly isRenewed: boolean;
@@ -90,10 +90,11 @@ export class S3Clients {
       ...(former && { requestHandler: former.client.config.requestHandler }),
     });
     try {
-      await client.config.region();
+      // The SDK caches the config file, and only the lookup of credentials refreshes it.
       const { accessKeyId, secretAccessKey, sessionToken, expiration } =
         await client.config.credentials();
-      const identity = JSON.stringify([accessKeyId, secretAccessKey, sessionToken]);
+      const region = await client.config.region();
+      const identity = JSON.stringify([accessKeyId, secretAccessKey, sessionToken, region]);
       if (identity === former?.identity) return former;
       this.#current = { client, identity, isRenewed: expiration !== undefined };
       return this.#current;
