@@ -115,7 +115,7 @@ test("the commands that complete a restore name the history", async () => {
   const { id } = await store.keyspaces.describe("shop");
 
   expect(masked(await run(restore, 3))).toMatchInlineSnapshot(
-    `"error TOO_FEW_NODES: keyspace "shop" requires 3 nodes, but only 1 can host a replica (n1): start or add a node. Use --replicas 3 to restore with fewer nodes, or --keyspace default to omit the named keyspaces"`,
+    `"error TOO_FEW_NODES: keyspace "shop" requires 3 nodes, but only 1 can host a replica (n1): start or add a node. Use --keyspace default to omit the named keyspaces"`,
   );
   expect(await run(`${restore} --keyspace default`)).toContain(
     `--cluster ${id.toString(16)} --keyspace shop`,

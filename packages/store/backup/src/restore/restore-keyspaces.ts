@@ -106,9 +106,13 @@ export function placeKeyspaces({
     }
   } catch (error) {
     if (!(error instanceof KeyspaceError)) throw error;
+    const fitsThree =
+      nodes.filter(({ isReadReplica }) => !isReadReplica).length >= 3 &&
+      wanted.some(({ replicas }) => replicas > 3);
+    const fewer = fitsThree ? "--replicas 3 to restore with fewer nodes, or " : "";
     throw new KeyspaceError(
       error.code,
-      `${error.message}. Use --replicas 3 to restore with fewer nodes, or --keyspace default to omit the named keyspaces`,
+      `${error.message}. Use ${fewer}--keyspace default to omit the named keyspaces`,
     );
   }
   return catalogue;
