@@ -79,6 +79,8 @@ interface Progress {
   restorable: LogIndex;
   /** The result of the last check counts until then. */
   checkedUntil: Millis;
+  /** When an append-only target needs the origin again, so that its lifecycle rule keeps it. */
+  rewriteOriginAt: Millis;
 }
 
 /**
@@ -338,6 +340,7 @@ export class ArchiveWriter {
       needed: archived.last,
       restorable: 0,
       checkedUntil: 0,
+      rewriteOriginAt: 0,
     };
   }
 
@@ -411,10 +414,14 @@ export class ArchiveWriter {
   }
 
   async #list(progress: Progress, archived: LogIndex): Promise<History> {
-    const { store } = this.#host;
+    const { store, clock } = this.#host;
     const { id } = progress.history;
     const names = await store.list(directoryOf(id));
-    if (!names.includes(originName(id))) await writeRecord(store, originName(id), progress.origin);
+    const isDue = store.isAppendOnly && clock.now() >= progress.rewriteOriginAt;
+    if (isDue || !names.includes(originName(id))) {
+      await writeRecord(store, originName(id), progress.origin);
+      progress.rewriteOriginAt = clock.now() + this.#settings().snapshotEveryMs;
+    }
     const history = new History(id, objectsOf(names), undefined, marksOf(names));
     // One list may lack objects that exist.
     const isWhole = restorableEnd(history) >= archived && !this.#hasShrunk(progress, history);

@@ -5,7 +5,7 @@ import { type ArchiveBlock, damaged, decodeBlocks, hashEntries } from "./archive
 import { type ArchiveObject, isoTime, nameOf } from "./archive/archive-objects.ts";
 import { JUMP_MS_MIN } from "./archive/clock-marks.ts";
 import { type History, NotRestorableError, type RestorePoint } from "./archive/history.ts";
-import { readHistory } from "./archive/read-histories.ts";
+import { readHistory, replaceWithSources } from "./archive/read-histories.ts";
 import type { BackupHost } from "./backup-host.ts";
 import { RowBatches } from "./row-batches.ts";
 import { decodeSnapshotFile } from "./snapshot-file/read-snapshot-file.ts";
@@ -94,6 +94,8 @@ export async function withRestoredState<Result>(
           .finally(() => state.close());
       });
     } catch (error) {
+      const history = await bypassCorruption(host, request.history, snapshot, error);
+      if (history !== undefined) return withRestoredState(host, { ...request, history }, use);
       const isUnusable =
         error instanceof SnapshotFileCorruptError || error instanceof BackupObjectMissingError;
       const mayUseAnother = isLoaded ? error instanceof OtherHistoryError : isUnusable;
@@ -101,6 +103,26 @@ export async function withRestoredState<Result>(
       host.logger.warn({ why: messageOf(error) }, "snapshot is unusable; falling back to another");
     }
   }
+}
+
+/**
+ * Returns a history that reaches the same entry from `snapshot` without the log object that `error`
+ * reports as corrupted; `undefined` if there is none.
+ */
+async function bypassCorruption(
+  { store, logger }: BackupHost,
+  history: History,
+  snapshot: ArchiveObject,
+  error: unknown,
+): Promise<History | undefined> {
+  if (!(error instanceof SnapshotFileCorruptError)) return undefined;
+  const corrupted = history.all("log", "recent").find((each) => nameOf(each) === error.file);
+  if (corrupted === undefined) return undefined;
+  const other = await replaceWithSources(store, history, corrupted);
+  const [wanted, reached] = [history.endOf(snapshot), other.endOf(snapshot)];
+  if (reached.last !== wanted.last || reached.hash !== wanted.hash) return undefined;
+  logger.warn({ name: error.file }, "backup object is corrupted; falling back to other objects");
+  return other;
 }
 
 /** Yields a snapshot file with the whole state. */

@@ -1,4 +1,9 @@
-import { type History, readHistories, withRestoredState } from "@holdfast/backup";
+import {
+  drillWithoutCluster,
+  type History,
+  readHistories,
+  withRestoredState,
+} from "@holdfast/backup";
 import { SETTINGS } from "@holdfast/keyspaces";
 import { expect, test } from "vitest";
 import type { SimulatedBackups } from "../src/backup/simulated-backups.ts";
@@ -280,4 +285,31 @@ test("the records that a lifecycle rule deletes from an append-only target come 
 
   const kinds = records().map((name) => /inventories|origin|settings/.exec(name)?.[0]);
   expect(kinds.toSorted()).toEqual(["inventories", "origin", "origin", "settings"]);
+});
+
+test("the origin in an append-only target is rewritten before a lifecycle rule deletes it", async () => {
+  const { scenario, target } = await start(1, { isAppendOnly: true });
+  await scenario.run(5_000);
+  const rewrite = target.hold("write", /origin$/);
+
+  await scenario.run(1.5 * BACKUP.snapshotEveryMs);
+
+  expect(rewrite.hasArrived).toBe(true);
+});
+
+test("the leader replaces a corrupted merged object in an append-only target", async () => {
+  const { scenario, target, history, write, restore } = await start(1, { isAppendOnly: true });
+  const { host } = (scenario.backups as SimulatedBackups).checker;
+  const drill = async () => scenario.call(drillWithoutCluster(host, await history()));
+  const merged = () => target.names.findLast((name) => name.includes("/log/"));
+  const writes = [await write()];
+  while (merged() === undefined) writes.push(await write());
+  await scenario.run(4_000);
+  target.corrupt(merged() as string);
+  await expect(drill()).rejects.toMatchObject({ file: merged() });
+
+  for (let left = 4; left > 0; left--) writes.push(await write());
+
+  expect(await drill()).toBe(writes.at(-1)?.revision);
+  for (const { revision, time } of writes) expect(await restore(time)).toBe(revision);
 });

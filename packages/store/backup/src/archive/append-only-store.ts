@@ -20,8 +20,9 @@ interface MergedSpan {
 const PARTS = /^(.*?)([^/]+\/(log|recent)\/[^/]+)$/;
 
 /**
- * Wraps a target that denies deletes. It removes nothing. Instead its lists omit the recent objects
- * that a leader would have removed after a merge, because a busy cluster writes 200,000 a day.
+ * Wraps a target that denies deletes. It removes nothing. Instead its listings omit the recent
+ * objects that a leader would have removed after a merge, because a busy cluster writes 200,000 a
+ * day.
  */
 export function appendOnlyStore(target: BackupStore): BackupStore {
   return {

@@ -54,11 +54,11 @@ export class FailedUploads {
       ...doubtfulSnapshots(history, this.#ages),
       ...doubtfulEntries(history, archived),
     ];
-    this.#whole = new Set(doubtful.map(nameOf).filter((name) => this.#whole.has(name)));
+    this.#whole = new Set(doubtful.map(checkedName).filter((name) => this.#whole.has(name)));
     const removed: ArchiveObject[] = [];
-    const unread = doubtful.filter((each) => !this.#whole.has(nameOf(each)));
+    const unread = doubtful.filter((each) => !this.#whole.has(checkedName(each)));
     const check = async (object: ArchiveObject): Promise<void> => {
-      if (await this.#keepIfWhole(object)) this.succeeded(nameOf(object));
+      if (await this.#keepIfWhole(object)) this.succeeded(checkedName(object));
       else removed.push(object);
     };
     while (unread.length > 0) await Promise.all(unread.splice(0, READS_AT_ONCE).map(check));
@@ -86,6 +86,11 @@ export class FailedUploads {
       return false;
     }
   }
+}
+
+/** A merged object is read once more after a drill has marked it, so that a merge replaces it. */
+function checkedName(object: ArchiveObject): string {
+  return object.kind === "log" && object.isDamaged ? corruptionMarkOf(object) : nameOf(object);
 }
 
 async function markFailed(store: BackupStore, object: ArchiveObject): Promise<void> {

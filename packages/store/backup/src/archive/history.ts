@@ -288,11 +288,11 @@ function precedes(snapshot: ArchiveObject, time: number, { before, after }: Plac
  * checks that.
  */
 function chainsOf(log: readonly ArchiveObject[]): readonly (readonly ArchiveObject[])[] {
-  // Of the objects with the same end, the map keeps the longest one: a merged object, not its last
-  // part.
-  const byEnd = new Map(
-    log.toSorted((a, b) => b.first - a.first).map((each) => [endKey(each), each]),
-  );
+  // Of the objects with the same end, the map keeps the longest intact one: a merged object, not
+  // its last part.
+  const rank = ({ isDamaged }: ArchiveObject): number => (isDamaged ? 0 : 1);
+  const ranked = log.toSorted((a, b) => rank(a) - rank(b) || b.first - a.first);
+  const byEnd = new Map(ranked.map((each) => [endKey(each), each]));
   const before = (next: ArchiveObject): ArchiveObject | undefined =>
     byEnd.get(startKey(next)) ??
     log.find(({ first, last }) => first < next.first && last >= next.first);

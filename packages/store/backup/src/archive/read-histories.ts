@@ -1,6 +1,14 @@
 import { SnapshotFileCorruptError } from "../snapshot-file/snapshot-format.ts";
 import { BackupObjectMissingError, type BackupStore } from "../store/backup-store.ts";
-import { directoryOf, earlierHistoriesOf, historyOf, objectsOf } from "./archive-objects.ts";
+import {
+  type ArchiveObject,
+  directoryOf,
+  earlierHistoriesOf,
+  historyOf,
+  nameOf,
+  objectsOf,
+  sortable,
+} from "./archive-objects.ts";
 import { decodeRecord } from "./archive-records.ts";
 import { marksOf } from "./clock-marks.ts";
 import { History, type Origin } from "./history.ts";
@@ -42,6 +50,28 @@ export async function readOwnHistories(
 /** Like {@link readHistories} for one history, which may be empty. */
 export async function readHistory(store: BackupStore, id: string): Promise<History> {
   return (await readHistories(store, directoryOf(id)))[0] ?? new History(id, []);
+}
+
+/**
+ * Returns the history without a corrupted object. The source objects of a merged one take its
+ * place, if the target still has them.
+ */
+export async function replaceWithSources(
+  store: BackupStore,
+  history: History,
+  corrupted: ArchiveObject,
+): Promise<History> {
+  const [from, to] = [sortable(corrupted.first), sortable(corrupted.last)];
+  let shared = from;
+  while (!to.startsWith(shared)) shared = shared.slice(0, -1);
+  // An append-only store omits source objects only from a listing that has their merged object.
+  const prefix = `${directoryOf(history.id)}recent/${shared}`;
+  const sources = objectsOf(corrupted.kind === "log" ? await store.list(prefix) : []).filter(
+    ({ first, last }) => first >= corrupted.first && last <= corrupted.last,
+  );
+  const replaced = new Set([corrupted, ...sources].map(nameOf));
+  const kept = history.objects.filter((each) => !replaced.has(nameOf(each)));
+  return new History(history.id, [...kept, ...sources], history.origin, history.marks);
 }
 
 /**

@@ -80,6 +80,10 @@ export class SimulatedTarget {
     }
   }
 
+  corrupt(name: string): void {
+    this.#objects.set(name, [Uint8Array.of(0)]);
+  }
+
   /** Holds the next such request. As on rclone, the first bytes of a held upload are visible. */
   hold(method: HeldRequest["method"], names: RegExp): HeldRequest {
     const held = {
