@@ -25,15 +25,16 @@ test("a move leads from the unwanted replica to the one that does not vote yet",
 test("the summary begins with the worst keyspaces", () => {
   const full = { ...MOVING, alarms: ["NOSPACE"] };
 
-  expect(keyspacesSummary([MOVING, full, MOVING])).toEqual({
-    spareNodes: 1,
-    state: "bad",
-    sentence: "3 keyspaces: 1 with an alarm, 2 moving.",
-  });
+  const { sentence, ...summary } = keyspacesSummary([MOVING, full, MOVING]);
+
+  expect(summary).toEqual({ spareNodes: 1, state: "bad" });
+  expect(sentence).toMatchInlineSnapshot(`"3 keyspaces: 1 with an alarm, 2 moving."`);
 });
 
 test("the summary names a last copy", () => {
   const members = MOVING.members.filter(({ role }) => role === "leader");
 
-  expect(keyspacesSummary([{ ...MOVING, members }]).sentence).toMatch(/n\d holds the last copy of/);
+  expect(keyspacesSummary([{ ...MOVING, members }]).sentence).toMatchInlineSnapshot(
+    `"1 keyspace: 1 moving. n1 holds the last copy of shop."`,
+  );
 });

@@ -7,37 +7,10 @@ import { STORIES } from "./stories.ts";
 import { verdictOf } from "./verdict.ts";
 import { countLost } from "./writing-client.ts";
 
-/** Parts of the texts that a story must show, in this order. */
-const TOLD: Readonly<Record<string, readonly RegExp[]>> = {
-  "The leader dies": [/n3 .* leads/, /cut the power of n3/, /leads term 2/, /n3 follows/],
-  "A minority is cut off": [/n4 .* leads/, /cut the links/, /n4 steps down/, /leads/, /n4 follows/],
-  "A split vote": [
-    /n4 .* leads/,
-    /starts term 2/,
-    /starts term 2/,
-    /starts term 3/,
-    /leads term 3/,
-  ],
-  "Three of five die": [
-    /leads/,
-    /power of n5/,
-    /power of n1/,
-    /power of n4/,
-    /leads term 2/,
-    /again/,
-  ],
-};
-
 describe("the simulator of the console", () => {
-  it.each(STORIES)("tells the story “$title”", ({ title, query }) => {
+  it.each(STORIES)("tells the story “$title”", ({ query }) => {
     const simulation = play(runOf(query), 5_000);
-    const texts = simulation.happenings.map(({ text }) => text);
-    let from = 0;
-    for (const expected of TOLD[title] ?? [/missing in the test/]) {
-      const found = texts.findIndex((text, at) => at >= from && expected.test(text));
-      expect(found, `${expected} in:\n${texts.join("\n")}`).toBeGreaterThanOrEqual(from);
-      from = found + 1;
-    }
+    expect(simulation.happenings.map(({ text }) => text)).toMatchSnapshot();
     expect(verdictOf(simulation).isServing).toBe(true);
     expect(countLost(simulation.client.acknowledged, simulation.nodes)).toBe(0);
   });
