@@ -11,7 +11,7 @@ const SAMPLED_SHARE = 1 / 32;
 /** Blocks whose value sizes are kept, at about 200 bytes each. */
 const CACHED_BLOCKS_MAX = 20_000;
 /** Blocks in one read. Before feature level 3, a block of any size is in LevelDB. */
-const READS_MAX = 32;
+const READS_MAX = { "look-up": 64, read: 16 } as const;
 /** About the size of a block with one event, without its key and its value. */
 const LONE_EVENT_OVERHEAD = 16;
 /** Its multiples are spread evenly, so a periodic pattern of sizes cannot bias the sample. */
@@ -73,7 +73,7 @@ export class ValueSizes {
   }
 
   /** A look-up reads no value file, so it may leave small values without a size. */
-  *#resolve(versions: readonly StoredVersion[], how: "look-up" | "read"): Steps<void> {
+  *#resolve(versions: readonly StoredVersion[], how: keyof typeof READS_MAX): Steps<void> {
     const wanted = new Map<ByteString, StoredVersion[]>();
     for (const version of versions) {
       const key = this.#blockOf(version);
@@ -81,9 +81,9 @@ export class ValueSizes {
       if (!wanted.get(key)?.push(version)) wanted.set(key, [version]);
     }
     const all = [...wanted.keys()];
-    for (let first = 0; first < all.length; first += READS_MAX) {
+    for (let first = 0; first < all.length; first += READS_MAX[how]) {
       yield* pauseIfDue();
-      const keys = all.slice(first, first + READS_MAX);
+      const keys = all.slice(first, first + READS_MAX[how]);
       const blocks = yield* how === "read" ? needRows(keys) : needRowsOrSizes(keys);
       for (const [at, key] of keys.entries()) {
         const block = blocks[at];
