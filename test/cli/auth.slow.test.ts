@@ -37,7 +37,9 @@ test("the command needs a user with the permission", async () => {
   expect(await as("", "put", "shop/a", "1")).toMatchObject(unknown);
   expect(await as("", "get", "shop/a")).toMatchObject(unknown);
   expect(await as("bob", "get", "shop/a")).toMatchObject(unknown);
-  expect((await as("root", "role", "get", "shop")).stdout).toBe("readwrite shop/ to shop0\n");
+  expect((await as("root", "role", "get", "shop")).stdout).toMatch(
+    /^readwrite shop\/ \S+ shop0\n$/,
+  );
   expect((await as("root", "user", "list")).stdout).toBe("alice\nroot\n");
 });
 

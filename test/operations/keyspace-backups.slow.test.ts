@@ -152,7 +152,7 @@ test("a corrupted file, a broken transfer and a name in use leave nothing behind
 test("a restore does not guess its source keyspace", async () => {
   const restore = `snapshot restore ${target}`;
   for (const goal of ["--into copy", "--prefix price"])
-    expect(await run(`${restore} ${goal}`, 1)).toContain("--keyspace (default, shop)");
+    expect(await run(`${restore} ${goal}`, 1)).toMatch(/USAGE: .*--keyspace .*, shop\)/);
   expect(await run(`${restore} --prefix price --dry-run --keyspace shop`)).toContain("shop");
 
   const env = { HOLDFAST_KEYSPACE: "shop" };

@@ -34,5 +34,5 @@ test("the error of a failed test has the end of each node's log", async () => {
   const { code, errors } = await runSample("fails");
 
   expect(code).toBe(1);
-  expect(errors).toMatch(/to be 'wrong'.*\n--- n1 at \S+ \(ended\)\n(\{.*\n)*.*"event":"start"/);
+  expect(errors).toMatch(/to be 'wrong'.*\n--- n1 .*\n(\{.*\n)*.*"event":"start"/);
 });

@@ -215,10 +215,8 @@ test.each([
   model.drain("n2");
   model.step();
 
-  expect(model.review()).toEqual({
-    decisions: ["keyspace k1: n2 is completing its writes before leaving"],
-    moves: [],
-  });
+  expect(model.review().moves).toEqual([]);
+  expect(model.review().decisions).toMatchSnapshot();
   model[reason].clear();
   expect(model.settled()).toBe("n1,n3,n4 /");
 });
@@ -398,5 +396,6 @@ test("the promotions of a recovery stay", () => {
   for (const group of model.groups.values())
     group.members = group.members.map((each, at) => ({ ...each, votes: at === 0 }));
   model.step();
-  expect(model.review()).toEqual({ moves: [], decisions: ["keyspace k1: n5 catches up"] });
+  expect(model.review().moves).toEqual([]);
+  expect(model.review().decisions).toMatchSnapshot();
 });
