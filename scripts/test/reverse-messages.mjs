@@ -13,9 +13,9 @@ const WORD = /(?<=(?:^|\s|\\n)\(?)[A-Za-z][a-z]+(?=[.,:;!?)]*(?:\s|\\n|$))/g;
 /** Stands for each character of `${…}` in a template. */
 const GAP = "\0";
 
-/** Files whose strings are code, or the commands or messages of another program. */
+/** Files whose strings are code, identifiers, or the commands or messages of another program. */
 const PROGRAM_FILES =
-  /\/sim\/src\/mutants\/|\/commands\/completion\.ts$|\/(s3-server|etcd-texts)\.ts$/;
+  /\/sim\/src\/mutants\/|\/commands\/completion\.ts$|\/(s3-server|etcd-texts|simplifications)\.ts$/;
 /** Constants that hold source code. */
 const PROGRAM_CONSTANTS = /^(CODE|SCRIPT|STYLE)$/;
 

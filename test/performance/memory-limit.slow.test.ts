@@ -232,11 +232,10 @@ test("a restore rejects a deletion in the backup that needs more than its memory
     holdfast(["snapshot", "restore", target, `--config=${at("cluster.yaml")}`, ...flags], {
       enter: container.prefix,
     });
-  const rejection =
-    "the restore has enough memory for writes of 48 MiB, but an earlier one needs 49 MiB";
+  const rejection = /TOO_LITTLE_MEMORY: .* 48 MiB.* 49 MiB/;
   const embedded = { data: at("embedded"), restoreFrom: target, timeoutMs };
 
-  expect(await restore()).toMatchObject({ code: 1, stderr: expect.stringContaining(rejection) });
+  expect(await restore()).toMatchObject({ code: 1, stderr: expect.stringMatching(rejection) });
 
   expect(await readdir(directory.path)).not.toContain("restored");
   expect((await restore(`--revision=${revision - 1}`)).stdout).toContain("80000 keys");
@@ -262,7 +261,7 @@ test("the conversion of a snapshot of etcd rejects a revision before it fills th
 
   const { stderr } = await holdfast(["snapshot", "status", file], { enter: container.prefix });
 
-  expect(stderr).toContain("the restore has enough memory for 78643 changes in a revision");
+  expect(stderr).toMatch(/TOO_LITTLE_MEMORY: .* 78643 /);
 });
 
 test("a node with little memory serves more large JSON requests at once than fit into it", {
