@@ -5,7 +5,7 @@ import { requireTool } from "../../support/require-tool.ts";
 import { COMMAND_PATH } from "../../support/run-command.ts";
 import { untilAllCaughtUp } from "../../support/shared-cluster.ts";
 import { fillForSnapshot } from "../../support/slow-snapshot.ts";
-import { operate } from "../operator.ts";
+import { operate, untilVoter } from "../operator.ts";
 import { commandOf, RELEASES, type Release, toolNameOf } from "./releases.ts";
 
 /** The last release that sends and receives only rows. */
@@ -28,6 +28,7 @@ test("snapshots travel in both directions during an upgrade, and as files after 
     await node.kill();
     await node.wipe();
     await node.start();
+    await untilVoter(cluster, node);
     await untilAllCaughtUp(cluster);
     await using own = await connect(node.client, { limits: { addressesMax: 1 } });
     const found = await own.get("large/0", { serializable: true });
