@@ -1,3 +1,4 @@
+import { randomBytes } from "node:crypto";
 import { EtcdEndpoint } from "@holdfast/client";
 import { eventually } from "@holdfast/testkit";
 import { expect, test } from "vitest";
@@ -19,7 +20,7 @@ const cluster = sharedCluster({ limits: { snapshotBytesPerSecond: STATE_BYTES_PE
 test("a node that starts late catches up, although the first entries are not in the log any more", async () => {
   await using client = await cluster().connect();
   for (let at = 0; at < WRITES; at++) {
-    await client.put(`large/${at % KEYS}`, new Uint8Array(MIB), { timeoutMs: 20_000 });
+    await client.put(`large/${at % KEYS}`, randomBytes(MIB), { timeoutMs: 20_000 });
   }
   await untilAllCaughtUp(cluster());
   await Promise.all(cluster().nodes.map((node) => node.kill()));
