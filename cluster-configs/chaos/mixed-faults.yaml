@@ -1,4 +1,4 @@
-what: kill, pause, stop, damage and wipe nodes, one at a time
+what: kill, pause, stop, corrupt and wipe nodes, one at a time
 steps:
   - { do: kill, on: leader, forMs: 500 }
   - { do: pause, on: follower, forMs: 1500 }

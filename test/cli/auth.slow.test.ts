@@ -30,9 +30,9 @@ beforeAll(async () => {
 test("the command needs a user with the permission", async () => {
   expect(await as("alice", "put", "shop/a", "1")).toMatchObject({ code: 0 });
   expect(await as("alice", "get", "shop/a")).toMatchObject({ code: 0, stdout: "1\n" });
-  const refused = { code: 1, stderr: expect.stringContaining("PERMISSION_DENIED") };
-  expect(await as("alice", "put", "other", "1")).toMatchObject(refused);
-  expect(await as("alice", "user", "list")).toMatchObject(refused);
+  const rejected = { code: 1, stderr: expect.stringContaining("PERMISSION_DENIED") };
+  expect(await as("alice", "put", "other", "1")).toMatchObject(rejected);
+  expect(await as("alice", "user", "list")).toMatchObject(rejected);
   const unknown = { code: 1, stderr: expect.stringContaining("NOT_AUTHENTICATED") };
   expect(await as("", "put", "shop/a", "1")).toMatchObject(unknown);
   expect(await as("", "get", "shop/a")).toMatchObject(unknown);

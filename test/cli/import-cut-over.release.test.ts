@@ -234,9 +234,9 @@ test("a user without the role root is rejected before the import writes anything
   await put(source, "a");
   await secure(target);
 
-  const refused = await holdfast(importArgs(source, target, "--user", "mover:pw"));
+  const rejected = await holdfast(importArgs(source, target, "--user", "mover:pw"));
 
-  expect(refused.stderr).toContain("PERMISSION_DENIED");
+  expect(rejected.stderr).toContain("PERMISSION_DENIED");
   expect(await holdfast(importArgs(source, target, "--user", "root:pw"))).toMatchObject({
     code: 0,
   });

@@ -68,10 +68,10 @@ test("a cluster that has keys with the prefix is rejected, and other prefixes ar
   await using store = await connect(target().endpoints);
   await store.put("shop/2", "old");
 
-  const refused = await run();
+  const rejected = await run();
 
-  expect(refused).toMatchObject({ code: 3, stderr: expect.stringContaining("KEYS_EXIST") });
-  expect(masked(refused.stderr)).toMatchInlineSnapshot(`
+  expect(rejected).toMatchObject({ code: 3, stderr: expect.stringContaining("KEYS_EXIST") });
+  expect(masked(rejected.stderr)).toMatchInlineSnapshot(`
     "error KEYS_EXIST: the cluster already contains keys (1); nothing was changed
       next: import another --prefix, or into an empty keyspace. If an interrupted import left these keys, back up this cluster with holdfast snapshot save, run holdfast del PREFIX --prefix, and import again"
   `);

@@ -198,24 +198,24 @@ describe("etcdctl", () => {
     const rows = (await etcd("member", "list")).stdout.trim().split("\n");
     const [id = "", , , url = ""] = rows[0]?.split(", ") ?? [];
     const [, , , another = ""] = rows[1]?.split(", ") ?? [];
-    const refused = async (...args: readonly string[]): Promise<string> => {
+    const rejected = async (...args: readonly string[]): Promise<string> => {
       const { code, stdout, stderr } = await etcd("member", ...args);
       expect({ code, stdout }).not.toMatchObject({ code: 0 });
       return stderr;
     };
 
-    expect(await refused("add", "x", `--peer-urls=${url}`)).toContain(
+    expect(await rejected("add", "x", `--peer-urls=${url}`)).toContain(
       "etcdserver: Peer URLs already exists",
     );
-    expect(await refused("update", id, `--peer-urls=${another}`)).toContain(
+    expect(await rejected("update", id, `--peer-urls=${another}`)).toContain(
       "etcdserver: Peer URLs already exists",
     );
-    expect(await refused("update", "abcdef", "--peer-urls=http://10.0.0.9:2380")).toContain(
+    expect(await rejected("update", "abcdef", "--peer-urls=http://10.0.0.9:2380")).toContain(
       "etcdserver: member not found",
     );
-    expect(await refused("remove", "abcdef")).toContain("etcdserver: member not found");
-    expect(await refused("promote", "abcdef")).toContain("etcdserver: member not found");
-    expect(await refused("promote", id)).toContain("can only promote a learner member");
+    expect(await rejected("remove", "abcdef")).toContain("etcdserver: member not found");
+    expect(await rejected("promote", "abcdef")).toContain("etcdserver: member not found");
+    expect(await rejected("promote", id)).toContain("can only promote a learner member");
   });
 
   test("member update and promote work as with etcd", async (context) => {

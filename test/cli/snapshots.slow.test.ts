@@ -117,12 +117,12 @@ test("an incomplete snapshot and a directory with data are rejected, and nothing
   await run("snapshot", "save", file);
   const whole = await readFile(file);
   await writeFile(half, whole.subarray(0, whole.length - 512));
-  const { path, config } = await writeClusterFile(await subdirectory("damaged"), { nodes: 2 });
+  const { path, config } = await writeClusterFile(await subdirectory("corrupt"), { nodes: 2 });
 
-  const refused = await holdfast(["snapshot", "restore", half, "--config", path]);
+  const rejected = await holdfast(["snapshot", "restore", half, "--config", path]);
 
-  expect(refused).toMatchObject({ code: 3, stderr: expect.stringContaining("SNAPSHOT_DAMAGED") });
-  expect((await readdir(join(directory.path, "damaged"))).sort()).toEqual(["cluster.yaml"]);
+  expect(rejected).toMatchObject({ code: 3, stderr: expect.stringContaining("SNAPSHOT_DAMAGED") });
+  expect((await readdir(join(directory.path, "corrupt"))).sort()).toEqual(["cluster.yaml"]);
   expect(await holdfast(["snapshot", "restore", file, "--config", path])).toMatchObject({
     code: 0,
   });

@@ -68,12 +68,12 @@ test("while a node is down, tolerance names the critical nodes, and drain reject
     },
     { within: 10_000, what: "the critical nodes" },
   );
-  const refused = await run(others[0]?.client ?? "", "drain", others[0]?.id ?? "");
+  const rejected = await run(others[0]?.client ?? "", "drain", others[0]?.id ?? "");
   await repair(cluster());
 
-  expect(refused.code).toBe(3);
-  expect(refused.stderr).toContain("NODE_CRITICAL");
-  expect(refused.stderr).toContain(first.id);
+  expect(rejected.code).toBe(3);
+  expect(rejected.stderr).toContain("NODE_CRITICAL");
+  expect(rejected.stderr).toContain(first.id);
 });
 
 test("status does not judge a cluster if no node responds", async () => {

@@ -251,7 +251,7 @@ describe("compact", () => {
   });
 
   test("of a compacted or future revision fails with etcd's message", async () => {
-    const revision = await written("refused");
+    const revision = await written("rejected");
     await succeeds("compact", String(revision));
 
     const again = await etcdctl(cluster(), ["compact", String(revision)]);

@@ -4,7 +4,7 @@ import { workerCluster } from "../support/shared-cluster.ts";
 
 const cluster = workerCluster({ nodes: 1 });
 
-const REFUSED = { code: "INVALID_ARGUMENT", outcome: "not-applied", retryable: false };
+const REJECTED = { code: "INVALID_ARGUMENT", outcome: "not-applied", retryable: false };
 const PUT = { kind: "put", key: "k", value: "w" } as const;
 const CALL = { timeoutMs: 5000 };
 const BOTH = { prefix: "k", to: "l" };
@@ -121,7 +121,7 @@ test.each(MISTAKES)("mistake %# changes nothing, and its error explains %j", asy
 
   const called = (async () => void (await call(store)))();
 
-  await expect(called).rejects.toMatchObject(REFUSED);
+  await expect(called).rejects.toMatchObject(REJECTED);
   await expect(called).rejects.toThrowErrorMatchingSnapshot();
   expect((await store.range("k")).revision).toBe(revision);
 });
@@ -131,13 +131,13 @@ test.each([
   { limits: { window: 0 } },
   { limits: { backoffMs: { min: 9, max: 1 } } },
 ])("connect() rejects %j", async (options) => {
-  await expect(cluster().connect(options)).rejects.toMatchObject(REFUSED);
+  await expect(cluster().connect(options)).rejects.toMatchObject(REJECTED);
 });
 
 test("an error does not repeat a password or a key of the wrong type", async () => {
   for (const options of [{ user: "a", password: 4711 }, { tls: "4711" }]) {
     await expect(cluster().connect(options as never)).rejects.toMatchObject({
-      ...REFUSED,
+      ...REJECTED,
       message: expect.not.stringContaining("4711"),
     });
   }

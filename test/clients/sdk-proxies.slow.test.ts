@@ -76,7 +76,7 @@ async function startProxy(program: string, config: string) {
       onTestFinished(() => store.close());
       return store;
     },
-    /** Drops all connections, and refuses new ones for a moment. */
+    /** Drops all connections, and refuses connections for a moment. */
     async restart(): Promise<void> {
       await running.kill();
       running = await start();

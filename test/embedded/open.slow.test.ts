@@ -107,7 +107,7 @@ test("stores in memory are independent, and work with fake timers", async () => 
   await expect(one.get("a")).rejects.toMatchObject({ code: "CLOSED" });
 });
 
-test("an open directory is shared under any path, and refused to other processes, also after a copy", async () => {
+test("an open directory is shared under any path, and locked against other processes, also after a copy", async () => {
   const [data, link] = [join(directory.path, "once"), join(directory.path, "link")];
   await using first = await open({ data });
   await symlink(data, link);

@@ -28,7 +28,7 @@ interface UserExchange extends Exchange {
 
 export interface UserComparison {
   readonly requests: number;
-  readonly refused: number;
+  readonly rejected: number;
   readonly differences: readonly Comparable[];
 }
 
@@ -73,7 +73,7 @@ export async function compareUsers(
   for (const step of preparation()) await pair.ask(step, ROOT);
   for (const user of EVERYBODY) await pair.logIn(user);
   const differences: Comparable[] = [];
-  let refused = 0;
+  let rejected = 0;
   const state = new StoreState(1);
   let at = 0;
   while (at < requests && differences.length === 0) {
@@ -83,11 +83,11 @@ export async function compareUsers(
     const users = READS.test(asked.method) ? EVERYBODY : [user];
     const exchanges = await Promise.all(users.map((one) => pair.ask(asked, one)));
     at += exchanges.length;
-    refused += exchanges.filter(({ etcd }) => etcd.code === "PERMISSION_DENIED").length;
+    rejected += exchanges.filter(({ etcd }) => etcd.code === "PERMISSION_DENIED").length;
     differences.push(...exchanges.flatMap(differencesOf));
     for (const { etcd } of exchanges) state.record(asked, etcd);
   }
-  return { requests: at, refused, differences };
+  return { requests: at, rejected, differences };
 }
 
 function differencesOf(exchange: UserExchange): readonly Comparable[] {

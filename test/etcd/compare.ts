@@ -112,9 +112,9 @@ async function compareAllWatches({ nodes, seed, watches, keyspace }: Plan): Prom
 
 async function compareAllUsers({ seed, users, keyspace }: Plan): Promise<boolean> {
   await using pair = await startPair(1, keyspace);
-  const { differences, requests, refused } = await compareUsers(pair, { seed, requests: users });
+  const { differences, requests, rejected } = await compareUsers(pair, { seed, requests: users });
   for (const difference of differences) show(JSON.stringify(difference));
-  show(`users: ${requests} requests, ${refused} rejected, ${differences.length} differences`);
+  show(`users: ${requests} requests, ${rejected} rejected, ${differences.length} differences`);
   return differences.length === 0;
 }
 

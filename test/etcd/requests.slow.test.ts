@@ -41,7 +41,7 @@ test("random users with random permissions get the same responses as in etcd", {
   const report = await compareUsers(pair, { seed: 20_262, requests: 2 * REQUESTS });
 
   expect(report.differences).toEqual([]);
-  expect(report.refused).toBeGreaterThan(REQUESTS / 5);
+  expect(report.rejected).toBeGreaterThan(REQUESTS / 5);
 });
 
 test("a forwarded keyspace responds like etcd, and etcdctl reaches it as a bound user", {

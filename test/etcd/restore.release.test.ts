@@ -44,8 +44,11 @@ test.for(["the pinned release", "Debian"])(
     const { path, config } = await writeClusterFile(directory.path, { nodes: 1 });
     await writeFile(`${file}.cut`, (await readFile(file)).subarray(0, -4096));
 
-    const refused = await holdfast(["snapshot", "restore", `${file}.cut`, "--config", path]);
-    expect(refused).toMatchObject({ code: 3, stderr: expect.stringContaining("SNAPSHOT_DAMAGED") });
+    const rejected = await holdfast(["snapshot", "restore", `${file}.cut`, "--config", path]);
+    expect(rejected).toMatchObject({
+      code: 3,
+      stderr: expect.stringContaining("SNAPSHOT_DAMAGED"),
+    });
     expect(config.nodes.filter(({ data }) => existsSync(data))).toEqual([]);
     const restored = await holdfast(["snapshot", "restore", file, "--config", path]);
     expect(restored).toMatchObject({ code: 0, stderr: "" });

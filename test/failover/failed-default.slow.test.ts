@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { AuthEndpoint, NodeAccess } from "@holdfast/client";
 import { eventually, type NodeProcess, startCluster } from "@holdfast/testkit";
 import { expect, test } from "vitest";
-import { damageState } from "../faults/corrupt-state.ts";
+import { corruptState } from "../faults/corrupt-state.ts";
 import { holdfast } from "../support/run-command.ts";
 import { untilAllCaughtUp } from "../support/shared-cluster.ts";
 import { PATIENT, Tenant, untilHealth } from "./tenant.ts";
@@ -12,7 +12,7 @@ const TEST_MS = 400_000;
 const NAMES = ["shop", "mail"];
 const REBUILT = { code: "rebuild-finished", level: "info" };
 
-async function damageLog({ data }: NodeProcess): Promise<void> {
+async function corruptLog({ data }: NodeProcess): Promise<void> {
   for (const name of await readdir(join(data, "wal"))) {
     const path = join(data, "wal", name);
     await writeFile(path, (await readFile(path)).fill(7, 600, 700));
@@ -49,26 +49,26 @@ test(
   async () => {
     await using cluster = await startCluster();
     await using store = await cluster.connect({ callTimeoutMs: 60_000 });
-    const [damaged, absent] = [cluster.node("n1"), cluster.node("n2")];
+    const [corrupted, absent] = [cluster.node("n1"), cluster.node("n2")];
     for (const name of NAMES) await store.keyspaces.create(name);
     for (const name of NAMES) await untilHealth(store, name, "healthy");
     await store.put("kept", "value");
 
-    await damaged.kill();
-    await damageLog(damaged);
+    await corrupted.kill();
+    await corruptLog(corrupted);
     await absent.kill();
-    await damaged.start();
+    await corrupted.start();
 
     // Each write needs the vote of the corrupted node now.
     // The reason contains the number of voters that have responded.
-    await damaged.untilLogged(/"waiting-for-other-members","reason":"[^"]*\b1\b/);
-    for (const name of NAMES) await eventually(() => putThrough(damaged, name), PATIENT);
+    await corrupted.untilLogged(/"waiting-for-other-members","reason":"[^"]*\b1\b/);
+    for (const name of NAMES) await eventually(() => putThrough(corrupted, name), PATIENT);
     using shop = new Tenant(store.keyspace("shop"));
     using mail = new Tenant(store.keyspace("mail"));
     await Promise.all([shop.untilMore(), mail.untilMore()]);
-    expect(await damaged.status()).toMatchObject({ kind: "down" });
-    expect((await fetch(`http://${damaged.client}/readyz`)).status).toBe(503);
-    await expect(store.put("refused", "never", { timeoutMs: 2_000 })).rejects.toThrow();
+    expect(await corrupted.status()).toMatchObject({ kind: "down" });
+    expect((await fetch(`http://${corrupted.client}/readyz`)).status).toBe(503);
+    await expect(store.put("rejected", "never", { timeoutMs: 2_000 })).rejects.toThrow();
 
     // The third node returns for `default` only, so the others still need that vote.
     const stores = join(absent.data, "keyspaces");
@@ -77,10 +77,10 @@ test(
     await absent.start();
     await eventually(() => store.get("kept"), PATIENT);
     using ofDefault = new Tenant(store);
-    await damaged.untilLogged(REBUILT);
+    await corrupted.untilLogged(REBUILT);
 
     await Promise.all([shop.check(), mail.check(), ofDefault.check()]);
-    const lines = await damaged.logged();
+    const lines = await corrupted.logged();
     const start = lines.findLastIndex(({ code }) => code === "starting-node");
     const opened = lines
       .slice(start)
@@ -96,19 +96,19 @@ test("a node whose default differs from the others takes every write of a keyspa
 }, async () => {
   await using cluster = await startCluster({ limits: { hashCheckMs: 1_000 } });
   await using store = await cluster.connect({ callTimeoutMs: 60_000 });
-  const damaged = cluster.node("n1");
+  const corrupted = cluster.node("n1");
   await store.keyspaces.create("shop");
   await untilHealth(store, "shop", "healthy");
   for (let key = 0; key < 20; key++) await store.put(`key/${key}`, `value ${key}`);
   await untilAllCaughtUp(cluster);
-  await damaged.stop();
-  await damageState(damaged);
+  await corrupted.stop();
+  await corruptState(corrupted);
 
-  await damaged.start();
+  await corrupted.start();
 
-  await eventually(() => putThrough(damaged, "shop"), PATIENT);
-  while ((await damaged.logged({ code: "rebuild-finished" })).length === 0)
-    expect(await putThrough(damaged, "shop")).toBe(true);
+  await eventually(() => putThrough(corrupted, "shop"), PATIENT);
+  while ((await corrupted.logged({ code: "rebuild-finished" })).length === 0)
+    expect(await putThrough(corrupted, "shop")).toBe(true);
 });
 
 test.each(["starts", "runs"])(

@@ -56,14 +56,14 @@ test(
     }
     await untilHealth(store, "victim", "healthy");
 
-    const [damaged = ""] = await storesOn(cluster, "n3", id);
+    const [corrupted = ""] = await storesOn(cluster, "n3", id);
     await restart("n3", async (wal) => {
       for (const name of await readdir(wal)) {
         await writeFile(join(wal, name), (await readFile(join(wal, name))).fill(7, 600, 700));
       }
     });
     await eventually(
-      async () => (await storesOn(cluster, "n3", id)).every((path) => !path.startsWith(damaged)),
+      async () => (await storesOn(cluster, "n3", id)).every((path) => !path.startsWith(corrupted)),
       PATIENT,
     );
     await untilHealth(store, "victim", "healthy");

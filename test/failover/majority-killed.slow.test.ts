@@ -20,7 +20,7 @@ let survivor: NodeProcess;
 let endpoint: EtcdEndpoint;
 let client: Holdfast;
 /** A write that starts while no leader can be elected. */
-let refused: Promise<{ readonly failure: unknown; readonly afterMs: number }>;
+let rejected: Promise<{ readonly failure: unknown; readonly afterMs: number }>;
 
 // The tests depend on each other: two of three nodes are killed here, and one starts again in the
 // last test but one.
@@ -38,7 +38,7 @@ beforeAll(async () => {
   );
   await untilLeaderless(survivor);
   const since = performance.now();
-  refused = endpoint.put("refused", "never", ETCD_CALL).then(
+  rejected = endpoint.put("rejected", "never", ETCD_CALL).then(
     () => ({ failure: undefined, afterMs: 0 }),
     (failure: unknown) => ({ failure, afterMs: performance.now() - since }),
   );
@@ -53,7 +53,7 @@ afterAll(async () => {
 test("with two of three nodes killed, a call of an SDK client fails at its deadline", async () => {
   const since = performance.now();
 
-  const failed = client.put("refused", "by the SDK", { timeoutMs: 700 });
+  const failed = client.put("rejected", "by the SDK", { timeoutMs: 700 });
 
   await expect(failed).rejects.toMatchObject({ code: "TIMEOUT", retryable: true });
   expect(performance.now() - since).toBeLessThan(1500);
@@ -63,7 +63,7 @@ test("with two of three nodes killed, a call without a deadline fails soon, and 
   // A node reports NO_QUORUM only after an election timeout without enough connections.
   await eventually(
     async () => {
-      const code = await client.put("refused", "by the SDK").then(
+      const code = await client.put("rejected", "by the SDK").then(
         () => "",
         (failure: unknown) => (failure instanceof RequestError ? failure.code : ""),
       );
@@ -138,7 +138,7 @@ test("with two of three nodes killed, the survivor reports which nodes are missi
 });
 
 test("with two of three nodes killed, a write fails with etcd's message within etcd's timeout", async () => {
-  const { failure, afterMs } = await refused;
+  const { failure, afterMs } = await rejected;
 
   expect(failure).toMatchObject({
     code: "UNAVAILABLE",

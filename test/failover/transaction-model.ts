@@ -1,4 +1,4 @@
-import { type Model, REFUSED } from "@holdfast/checker";
+import { type Model, REJECTED } from "@holdfast/checker";
 
 /** Values by key. A missing key has the empty value. */
 export type Values = Readonly<Record<string, string>>;
@@ -19,7 +19,7 @@ export const transactionModel: Model<Values, Transaction, boolean> = {
   initial: () => ({}),
   step(state, { found, puts }, hasSucceeded) {
     const holds = Object.entries(found).every(([key, value]) => (state[key] ?? "") === value);
-    if (hasSucceeded !== undefined && hasSucceeded !== holds) return REFUSED;
+    if (hasSucceeded !== undefined && hasSucceeded !== holds) return REJECTED;
     return [holds ? { ...state, ...puts } : state];
   },
   isRead: ({ puts }, hasSucceeded) => hasSucceeded === false || Object.keys(puts).length === 0,

@@ -31,24 +31,24 @@ afterEach(() => node.kill());
 
 const LOG = "wal/0000000000000001.wal";
 
-type Damage = (path: string) => Promise<void>;
-const missing: Damage = (path) => rm(path, { recursive: true });
-const halved: Damage = async (path) => truncate(path, (await readFile(path)).length >> 1);
-const random: Damage = async (path) => {
+type Corruption = (path: string) => Promise<void>;
+const missing: Corruption = (path) => rm(path, { recursive: true });
+const halved: Corruption = async (path) => truncate(path, (await readFile(path)).length >> 1);
+const random: Corruption = async (path) => {
   await writeFile(path, randomFillSync(Buffer.alloc((await readFile(path)).length)));
 };
-const aDirectory: Damage = async (path) => {
+const aDirectory: Corruption = async (path) => {
   await rm(path, { recursive: true, force: true });
   await mkdir(path);
 };
-const aFile: Damage = async (path) => {
+const aFile: Corruption = async (path) => {
   await rm(path, { recursive: true });
   await writeFile(path, "not a directory");
 };
 
 /** CI runs only a few cases, because each starts a process. `npm run test:release` runs all. */
 const isAll = process.env["TESTS"] === "release";
-const REFUSED: readonly (readonly [string, string, Damage, string])[] = [
+const REJECTED: readonly (readonly [string, string, Corruption, string])[] = [
   ["the log, a directory", LOG, aDirectory, "FILES_UNUSABLE"],
   ["the state's manifest, missing", "state.1/MANIFEST-000002", missing, "STATE_DAMAGED"],
   ["the state's manifest, random bytes", "state.1/MANIFEST-000002", random, "STATE_DAMAGED"],
@@ -68,17 +68,17 @@ const REFUSED: readonly (readonly [string, string, Damage, string])[] = [
   ["the identity, a file", "store", aFile, "FILES_UNUSABLE"],
   ["the reserved space, a directory", "ballast", aDirectory, "FILES_UNUSABLE"],
 ];
-const SERVED: readonly (readonly [string, string, Damage])[] = [
+const SERVED: readonly (readonly [string, string, Corruption])[] = [
   ["the state's log, random bytes", "state.1/000003.log", random],
   ["the state's log, cut to half", "state.1/000003.log", halved],
   ["the state, missing", "state.1", missing],
   ["LevelDB's notes, a directory", "state.1/LOG", aDirectory],
 ];
 
-test.each(isAll ? REFUSED : REFUSED.slice(0, 3))(
+test.each(isAll ? REJECTED : REJECTED.slice(0, 3))(
   "%s: the error has a code, the path and what to do",
-  async (_, place, damage, code) => {
-    await damage(join(node.data, place));
+  async (_, place, corrupt, code) => {
+    await corrupt(join(node.data, place));
 
     const rejection = await startRejected();
 
@@ -116,10 +116,10 @@ test("a log that this user may not read is rejected, and the error says so", asy
 
 test.each(isAll ? SERVED : SERVED.slice(0, 1))(
   "%s, and unknown files: the node restores its state from the log with all acknowledged writes",
-  async (_, place, damage) => {
+  async (_, place, corrupt) => {
     const strays = ["stray", "wal/stray", "store/stray"];
     for (const stray of strays) await writeFile(join(node.data, stray), "whoever put it here");
-    await damage(join(node.data, place));
+    await corrupt(join(node.data, place));
 
     await expectAllThere();
 

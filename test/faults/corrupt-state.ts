@@ -11,7 +11,7 @@ const ROWS_MAX = 1_000;
  * Changes the last byte of the newest block of events of a stopped node, in a way that no checksum
  * detects. The node must have stopped after SIGTERM. Otherwise its log would write the block again.
  */
-export async function damageState(node: NodeProcess): Promise<void> {
+export async function corruptState(node: NodeProcess): Promise<void> {
   const states = (await readdir(node.data)).filter((name) => /^state\.\d+$/.test(name));
   const [state, ...others] = states;
   if (state === undefined || others.length > 0)

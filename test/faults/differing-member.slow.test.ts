@@ -4,7 +4,7 @@ import type { NodeProcess } from "@holdfast/testkit";
 import { expect, test } from "vitest";
 import { untilVoter } from "../operations/operator.ts";
 import { sharedCluster, untilAllCaughtUp } from "../support/shared-cluster.ts";
-import { damageState } from "./corrupt-state.ts";
+import { corruptState } from "./corrupt-state.ts";
 
 const KEYS = 20;
 const WITHIN = { timeoutMs: 5_000 };
@@ -15,22 +15,22 @@ test("a member with a value that differs from the others is rebuilt, while clien
   await using store = await cluster().connect();
   for (let key = 0; key < KEYS; key++) await store.put(`key/${key}`, `value ${key}`);
   await untilAllCaughtUp(cluster());
-  const [damaged] = cluster().others(await cluster().leader());
-  if (damaged === undefined) throw new Error("three nodes have a follower");
-  const id = await memberIdOf(damaged);
-  await damaged.stop();
-  await damageState(damaged);
+  const [corrupted] = cluster().others(await cluster().leader());
+  if (corrupted === undefined) throw new Error("three nodes have a follower");
+  const id = await memberIdOf(corrupted);
+  await corrupted.stop();
+  await corruptState(corrupted);
   await using writes = new UniqueWrites("meanwhile/", { perSecond: 50 });
-  for (const other of cluster().others(damaged)) writes.addEtcd(other, 1);
+  for (const other of cluster().others(corrupted)) writes.addEtcd(other, 1);
 
-  await damaged.start();
+  await corrupted.start();
 
-  await damaged.untilLogged({ code: "store-corrupt", error: "STATE_DIVERGED" });
-  const member = await untilVoter(cluster(), damaged);
+  await corrupted.untilLogged({ code: "store-corrupt", error: "STATE_DIVERGED" });
+  const member = await untilVoter(cluster(), corrupted);
   expect(member.id).not.toBe(id);
   await writes.stop();
   expect(writes.failed).toEqual([]);
-  expect(await ask(damaged, (endpoint) => endpoint.alarms(WITHIN))).toEqual([]);
+  expect(await ask(corrupted, (endpoint) => endpoint.alarms(WITHIN))).toEqual([]);
   await untilAllCaughtUp(cluster());
   const hashes = await Promise.all(
     cluster().nodes.map((node) => ask(node, (endpoint) => endpoint.hashKv(0, WITHIN))),

@@ -21,9 +21,9 @@ test("nodes with a limit on file sizes reject writes in time, and continue after
   // this machine down.
   await using client = await cluster.connect({ callTimeoutMs: 20_000 });
 
-  const { acknowledged, refused } = await writeUntilRejected(client);
+  const { acknowledged, rejected } = await writeUntilRejected(client);
 
-  expect(refused).toMatchObject({ code: "NO_SPACE", outcome: "not-applied" });
+  expect(rejected).toMatchObject({ code: "NO_SPACE", outcome: "not-applied" });
   const { isShort, reason } = await diskSpaceOf(leader);
   expect(isShort).toBe(true);
   expect(reason?.replace(/\/\S+/g, "PATH")).toMatchInlineSnapshot(
@@ -47,7 +47,7 @@ test("nodes with a limit on file sizes reject writes in time, and continue after
 /** Writes large values until a write fails. Returns the written keys and the error. */
 async function writeUntilRejected(client: Holdfast): Promise<{
   readonly acknowledged: readonly string[];
-  readonly refused: RequestError;
+  readonly rejected: RequestError;
 }> {
   const acknowledged: string[] = [];
   for (;;) {
@@ -56,7 +56,7 @@ async function writeUntilRejected(client: Holdfast): Promise<{
       await client.put(key, "x".repeat(MIB));
       acknowledged.push(key);
     } catch (error) {
-      return { acknowledged, refused: error as RequestError };
+      return { acknowledged, rejected: error as RequestError };
     }
   }
 }

@@ -50,16 +50,16 @@ test.for(IS_RELEASE ? CASES : CASES.slice(0, 1))(
     await using writes = new UniqueWrites(`${state} ${role}/`, { perSecond: 50 });
     await writes.addSdk(cluster(), 2);
     await using _readers = known.keepReading(cluster().nodes);
-    const damaged = new Set<string>();
+    const corrupted = new Set<string>();
     for (;;) {
       const leader = await cluster().leader();
       const node = role === "leader" ? leader : pickRandom(cluster().others(leader));
       if (state === "stopped") await node.stop();
-      const left = (await filesOf(node)).filter((found) => !damaged.has(kindOf(found)));
+      const left = (await filesOf(node)).filter((found) => !corrupted.has(kindOf(found)));
       const path = left.length === 0 ? undefined : pickRandom(left);
       if (path !== undefined) {
-        damaged.add(kindOf(path));
-        if (state === "running") await damageRunning(node, path);
+        corrupted.add(kindOf(path));
+        if (state === "running") await corruptRunning(node, path);
         else await flipBytes(join(node.data, path), random);
       }
       await node.start();
@@ -83,19 +83,19 @@ test.for(IS_RELEASE ? CASES : CASES.slice(0, 1))(
 /**
  * Corrupts a file that the node has open. The node reads it while it runs, or when it starts again.
  */
-async function damageRunning(node: NodeProcess, path: string): Promise<void> {
+async function corruptRunning(node: NodeProcess, path: string): Promise<void> {
   const file = join(node.data, path);
   if (TABLE_OF_STATE.test(path)) {
     // A corrupted key hides its row until the node verifies the table (decision 21).
     using _hidden = known.allowMissingKeys(node);
-    const found = await damageCount(node);
+    const found = await corruptionCount(node);
     await flipBytes(file, random);
     let table = path;
     const isFound = async (): Promise<boolean> => {
       const tables = await tablesInUse(node, dirname(path));
       // LevelDB ends the process if it reads a key that is too short. The next start then finds the
       // corruption.
-      if (!node.isRunning || (await damageCount(node)) > found) return true;
+      if (!node.isRunning || (await corruptionCount(node)) > found) return true;
       if (tables.includes(table)) return false;
       // A compaction has replaced the table. Its file may stay until the next one, but LevelDB does
       // not read it.
@@ -122,7 +122,7 @@ async function tablesInUse(node: NodeProcess, state: string): Promise<readonly s
 }
 
 /** How many times the node has stopped serving clients because of a corrupted store. */
-async function damageCount(node: NodeProcess): Promise<number> {
+async function corruptionCount(node: NodeProcess): Promise<number> {
   return (await node.logged({ code: "store-corrupt" })).length;
 }
 

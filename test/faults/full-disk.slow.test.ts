@@ -77,7 +77,7 @@ test("with all disks full, nodes reject puts with etcd's error, serve reads and 
   await Promise.all(disks.map((disk) => disk.fill({ leaving: 8 * MIB })));
   await Promise.all(cluster.nodes.map((node) => untilDiskSpaceIs(node, "short")));
   await using client = await cluster.connect();
-  const refused = await eventually(
+  const rejected = await eventually(
     () =>
       client.put("late", "1").then(
         () => undefined,
@@ -87,7 +87,7 @@ test("with all disks full, nodes reject puts with etcd's error, serve reads and 
   );
   await writes.stop();
 
-  expect(refused).toMatchObject(NO_SPACE);
+  expect(rejected).toMatchObject(NO_SPACE);
   for (const { failure } of writes.failed) expect(failure).toMatchObject(NO_SPACE);
   for (const node of cluster.nodes) {
     const endpoint = new EtcdEndpoint(node.client);

@@ -8,7 +8,7 @@ import { untilVoter } from "../operations/operator.ts";
 import { sharedCluster } from "../support/shared-cluster.ts";
 
 /** Three election timeouts, so that a candidate asks for votes more than once. */
-const REFUSED_WITHIN_MS = 3000;
+const REJECTED_WITHIN_MS = 3000;
 const cluster = sharedCluster({ expectsErrors: true });
 const late = new UniqueWrites("without-n3/");
 
@@ -40,7 +40,7 @@ test("a node that has lost its log does not take part, and keeps its store while
 test("a node that has lost its log forms no majority with a node that lacks acknowledged writes", async () => {
   const endpoint = new EtcdEndpoint(cluster().node("n3").client);
 
-  const put = endpoint.put("refused", "never", { timeoutMs: REFUSED_WITHIN_MS });
+  const put = endpoint.put("rejected", "never", { timeoutMs: REJECTED_WITHIN_MS });
 
   await expect(put).rejects.toMatchObject({ code: expect.stringMatching(/UNAVAILABLE|TIMEOUT/) });
   endpoint.close();

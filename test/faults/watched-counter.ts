@@ -75,7 +75,7 @@ export class WatchedCounter implements AsyncDisposable {
       await rateLimiter.pass(1);
       const call = { client: `raises ${number}`, timeoutMs: WRITE_TIMEOUT_MS };
       const put = client.put(this.#key, String(number), call);
-      if ((await put.catch(refusal)) !== undefined) this.#acknowledged = number;
+      if ((await put.catch(rejection)) !== undefined) this.#acknowledged = number;
     }
   }
 
@@ -95,7 +95,7 @@ export class WatchedCounter implements AsyncDisposable {
       const startedAt = performance.now();
       const entry = await endpoint
         .get(this.#key, { client, timeoutMs: READ_TIMEOUT_MS })
-        .catch(refusal);
+        .catch(rejection);
       if (entry === undefined) continue;
       this.reads.push({ node, startedAt, expectedMin, read: Number(entry.text()) });
     }
@@ -103,6 +103,6 @@ export class WatchedCounter implements AsyncDisposable {
 }
 
 /** Returns `undefined` for failed requests. Other errors are bugs of the test. */
-function refusal(failure: unknown): undefined {
+function rejection(failure: unknown): undefined {
   if (!(failure instanceof RequestError)) throw failure;
 }

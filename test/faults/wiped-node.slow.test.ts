@@ -5,7 +5,7 @@ import { beforeAll, expect, test } from "vitest";
 import { sharedCluster } from "../support/shared-cluster.ts";
 
 /** Three election timeouts, so that a candidate asks for votes more than once. */
-const REFUSED_WITHIN_MS = 3000;
+const REJECTED_WITHIN_MS = 3000;
 const cluster = sharedCluster();
 
 const early = new UniqueWrites("with-all-three/");
@@ -35,7 +35,7 @@ beforeAll(async () => {
 test("a wiped node does not vote, so one intact node cannot write", async () => {
   const endpoint = new EtcdEndpoint(cluster().node("n1").client);
 
-  const put = endpoint.put("refused", "never", { timeoutMs: REFUSED_WITHIN_MS });
+  const put = endpoint.put("rejected", "never", { timeoutMs: REJECTED_WITHIN_MS });
 
   await expect(put).rejects.toMatchObject({ code: expect.stringMatching(/UNAVAILABLE|TIMEOUT/) });
   endpoint.close();

@@ -191,18 +191,18 @@ test(
     const store = openBackupStore(node.target);
     const namesOf = async (kind: string) =>
       (await store.list("")).filter((name) => objectOf(name)?.kind === kind);
-    const damageLast = async (kind: string) => store.write((await namesOf(kind)).at(-1) ?? "", []);
+    const corruptLast = async (kind: string) => store.write((await namesOf(kind)).at(-1) ?? "", []);
     await node.putAndArchive("a");
     await node.putAndArchive("b");
 
     await node.restart(async () => {
-      await damageLast("recent");
+      await corruptLast("recent");
       expect((await node.restore()).stderr).toMatch(/--revision [23] /);
     });
 
     await expect.poll(() => namesOf("snapshots"), POLL).toHaveLength(2);
     expect(await node.restoredKeys("--revision", "2")).toEqual(["a"]);
-    await damageLast("snapshots");
+    await corruptLast("snapshots");
     expect(await node.run("backup", "drill", node.target)).toMatchObject({ code: 3 });
     await expect.poll(() => namesOf("snapshots"), POLL).toHaveLength(3);
     const { stdout } = await node.run("backup", "status", node.target);

@@ -172,8 +172,8 @@ test.concurrent.for([
 ] as const)(
   "a target that rejects only %s raises the alert",
   { timeout: TEST_MS },
-  async ([, refused, event], context) => {
-    const isRejected = ({ method, url }: IncomingMessage) => refused.test(`${method} ${url}`);
+  async ([, rejected, event], context) => {
+    const isRejected = ({ method, url }: IncomingMessage) => rejected.test(`${method} ${url}`);
     const proxy = await proxyOf(newTarget("S3", context) ?? "", context, isRejected);
     proxy.setRejecting(true);
 
@@ -208,10 +208,10 @@ async function proxyOf(
   isRejected = ({ method }: IncomingMessage) => method !== "GET",
 ) {
   const endpoint = new URL(target).searchParams.get("endpoint") ?? "";
-  let refuses = false;
+  let rejects = false;
   const proxy = createServer((incoming, response) => {
     const { method, headers, url } = incoming;
-    if (refuses && isRejected(incoming)) return void response.writeHead(503).end();
+    if (rejects && isRejected(incoming)) return void response.writeHead(503).end();
     const forwarded = request(`${endpoint}${url}`, { method, headers }, (answer) =>
       answer.pipe(response.writeHead(answer.statusCode ?? 502, answer.headers)),
     );
@@ -222,7 +222,7 @@ async function proxyOf(
   return {
     target: target.replace(endpoint, `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`),
     setRejecting(isRejecting: boolean): void {
-      refuses = isRejecting;
+      rejects = isRejecting;
     },
   };
 }

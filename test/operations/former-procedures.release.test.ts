@@ -96,11 +96,11 @@ test("after a restore, old nodes accept no write to their keyspace", async () =>
       const { code } = await run("put cart empty --keyspace shop", old);
       return code === 0
         ? "accepted"
-        : probes.every((text) => text.includes("#nodes-that-return")) && "refused";
+        : probes.every((text) => text.includes("#nodes-that-return")) && "rejected";
     },
     { within: POLL.timeout },
   );
-  expect(outcome).toBe("refused");
+  expect(outcome).toBe("rejected");
 });
 
 test("a keyspace keeps its settings through a save, a drop and a restore", async () => {

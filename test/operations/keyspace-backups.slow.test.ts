@@ -128,14 +128,14 @@ test("a corrupted file, a broken transfer and a name in use leave nothing behind
   const before = await files();
   const bytes = await readFile(at("shop.db"));
   const hashAt = -5 - bytes.readUInt32BE(bytes.length - 4);
-  await writeFile(at("damaged.db"), bytes.with(hashAt, (bytes.at(hashAt) ?? 0) ^ 1));
+  await writeFile(at("corrupted.db"), bytes.with(hashAt, (bytes.at(hashAt) ?? 0) ^ 1));
   async function* broken() {
     yield bytes.subarray(8, 600);
     throw new Error("cannot read");
   }
   const options = { replicas: 3, bumpRevision: 0, highestRevision: 0, history: "" };
 
-  expect(await run(`snapshot restore ${at("damaged.db")} --keyspace copy`, 3)).toContain(
+  expect(await run(`snapshot restore ${at("corrupted.db")} --keyspace copy`, 3)).toContain(
     "SNAPSHOT_DAMAGED",
   );
   expect(await run(`snapshot restore ${at("shop.db")} --keyspace shop`, 3)).toContain(
@@ -219,7 +219,7 @@ async function saveFromLastReplica(): Promise<void> {
     .toMatchObject({ health: "unavailable", revision: 5 });
   const save = (file: string) => `snapshot save ${at(file)} --keyspace shop --user root`;
   const [rejection] = await Promise.all([
-    run(`${save("refused.db")}:wrong`, 1),
+    run(`${save("rejected.db")}:wrong`, 1),
     run(`${save("last.db")}:example`),
   ]);
   expect(rejection).toContain("NOT_AUTHENTICATED");

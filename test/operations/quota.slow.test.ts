@@ -27,15 +27,15 @@ beforeEach((context) => requireTool("etcdctl", context));
  */
 async function fill(
   store: Holdfast,
-): Promise<{ readonly written: number; readonly refusal: unknown }> {
+): Promise<{ readonly written: number; readonly rejection: unknown }> {
   for (let written = 0; written < WRITES_MAX; written++) {
     try {
       await store.put(`fill/${written}`, randomBytes(written < LARGE_WRITES_MAX ? VALUE_BYTES : 1));
-    } catch (refusal) {
-      return { written, refusal };
+    } catch (rejection) {
+      return { written, rejection };
     }
   }
-  return { written: WRITES_MAX, refusal: undefined };
+  return { written: WRITES_MAX, rejection: undefined };
 }
 
 async function succeeds(...args: readonly string[]): Promise<string> {
@@ -63,9 +63,9 @@ function varint(value: number): readonly number[] {
 test("a full store rejects puts, accepts deletions, and then accepts puts again", async () => {
   await using store = await cluster().connect();
 
-  const { written, refusal } = await fill(store);
+  const { written, rejection } = await fill(store);
 
-  expect(refusal).toMatchObject({ code: "NO_SPACE" });
+  expect(rejection).toMatchObject({ code: "NO_SPACE" });
   const put = await etcdctl(cluster(), ["put", "key", "value"]);
   const grant = await etcdctl(cluster(), ["lease", "grant", "60"]);
   for (const { code, stdout, stderr } of [put, grant]) {

@@ -88,11 +88,11 @@ test(
     await expect
       .poll(async () => JSON.parse((await guided.run("tolerance", "-o", "json")).stdout), POLL)
       .toMatchObject({ acceptsWrites: false, missing: 1 });
-    const refusal = async (names: string) =>
+    const rejection = async (names: string) =>
       (await guided.run("recover", "--lost", names, "--yes")).stderr;
-    expect(await refusal("n3,n4,n9")).toMatch(lineWith("MEMBER_NOT_FOUND", "n9"));
-    expect(await refusal("n3,n4")).toMatch(lineWith("SURVIVOR_UNREACHABLE", "n5"));
-    expect(await refusal("n2,n3,n4,n5")).toMatch(lineWith("NODE_NOT_LOST", "n2"));
+    expect(await rejection("n3,n4,n9")).toMatch(lineWith("MEMBER_NOT_FOUND", "n9"));
+    expect(await rejection("n3,n4")).toMatch(lineWith("SURVIVOR_UNREACHABLE", "n5"));
+    expect(await rejection("n2,n3,n4,n5")).toMatch(lineWith("NODE_NOT_LOST", "n2"));
     expect((await guided.run("recover", "--lost", "n3,n4,n5")).stderr).toContain("--yes");
     const since = performance.now();
     const output = await guided.follow("recover.md", "Lost quorum");

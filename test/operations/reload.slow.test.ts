@@ -56,10 +56,10 @@ test("SIGHUP applies the list of allowed origins", async () => {
 test("an invalid file is rejected, and the node continues with the old settings", async () => {
   const before = await quota();
 
-  const refused = await reload((text) => text.replace(/quotaBytes: .*/, "quotaBytes: many"), {
+  const rejected = await reload((text) => text.replace(/quotaBytes: .*/, "quotaBytes: many"), {
     level: "error",
   });
 
-  expect(refused["why"]).toMatch(lineWith("limits.quotaBytes", '"many"'));
+  expect(rejected["why"]).toMatch(lineWith("limits.quotaBytes", '"many"'));
   expect(await quota()).toBe(before);
 });

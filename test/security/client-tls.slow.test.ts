@@ -125,12 +125,12 @@ test("the CommonName of a certificate is the user, unless the client has a token
   const asRoot = ["--user", "root:secret"];
 
   expect(await run("put", "orders/1", "new")).toMatchObject({ code: 0, stderr: "" });
-  for (const refused of [
+  for (const rejected of [
     ["put", "stock", "1"],
     ["get", "orders", "--prefix"],
     ["get", "orders/1", ...asStranger],
   ]) {
-    expect((await run(...refused)).stderr).toMatch(/^error PERMISSION_DENIED/);
+    expect((await run(...rejected)).stderr).toMatch(/^error PERMISSION_DENIED/);
   }
   expect(await run("put", "stock", "1", ...asStranger, ...asRoot)).toMatchObject({ code: 0 });
 });

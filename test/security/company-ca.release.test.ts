@@ -66,9 +66,9 @@ test("join adds no member whose host the certificates lack", async () => {
 test("the commands report a renewed certificate with which a node could not return", async () => {
   await certificates.issue("peer", { usages: ["serverAuth"] });
 
-  for (const refused of [await run("drain", "n1"), await run("rolling-restart"), await check()]) {
-    expect(refused.stderr).toContain("clientAuth");
-    expect(refused.code).not.toBe(0);
+  for (const rejected of [await run("drain", "n1"), await run("rolling-restart"), await check()]) {
+    expect(rejected.stderr).toContain("clientAuth");
+    expect(rejected.code).not.toBe(0);
   }
   expect((await run("doctor")).stdout).toContain("clientAuth");
 

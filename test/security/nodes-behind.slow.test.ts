@@ -17,7 +17,7 @@ const LATE_MS = 500;
 const KNOWS_WITHIN_MS = 30_000;
 /** A status of gRPC. */
 const FAILED_PRECONDITION = 9;
-const REFUSED = /user name is empty|permission denied/;
+const REJECTED = /user name is empty|permission denied/;
 
 // At this rate, a new member receives the snapshot for several seconds.
 const limits = { snapshotBytesPerSecond: 10 * MIB };
@@ -123,7 +123,7 @@ test("a node that has missed that authentication was enabled rejects strangers, 
   await away.endFaults();
 
   for (const response of await Promise.all(calls))
-    expect.soft(await response.text()).toMatch(REFUSED);
+    expect.soft(await response.text()).toMatch(REJECTED);
   for (const { status } of await Promise.all(permitted)) expect.soft(status).toBe(200);
 });
 
@@ -170,7 +170,7 @@ test("a new member gives nobody a snapshot before it knows the users", async () 
     async () => {
       const response = await anonymous(node, "maintenance/snapshot");
       responses.push(response.slice(0, 200));
-      return REFUSED.test(response);
+      return REJECTED.test(response);
     },
     { within: KNOWS_WITHIN_MS, what: `${node.id} rejects strangers` },
   );

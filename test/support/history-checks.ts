@@ -20,11 +20,11 @@ export function expectLinearizable(
   recorder: HistoryRecorder,
   { atLeast }: { readonly atLeast: number },
 ): void {
-  const { history, answered, refused } = recorder;
+  const { history, answered, rejected } = recorder;
   if (answered < atLeast) {
     const open = history.length - answered;
     throw new Error(
-      `the history is too short: ${answered} operations completed, ${refused} were rejected, ${open} have an unknown outcome; at least ${atLeast} must complete`,
+      `the history is too short: ${answered} operations completed, ${rejected} were rejected, ${open} have an unknown outcome; at least ${atLeast} must complete`,
     );
   }
   requireLegal(checkKeyValueHistory(history), history);

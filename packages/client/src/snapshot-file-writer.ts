@@ -1,7 +1,7 @@
 import { createHash, randomUUID } from "node:crypto";
 import { type FileHandle, open, rm } from "node:fs/promises";
 import { messageOf, renameDurably } from "@holdfast/protocol/runtime";
-import { malformedResponseError, RequestError, refused } from "./core/request-error.ts";
+import { malformedResponseError, RequestError, rejected } from "./core/request-error.ts";
 
 /** Writes snapshots to a new file. All file errors have the code `FILE_UNUSABLE`. */
 export class SnapshotFileWriter {
@@ -73,6 +73,6 @@ export async function saveFile(
 
 function onDisk<Result>(path: string, work: Promise<Result>): Promise<Result> {
   return work.catch((cause: unknown) => {
-    throw new RequestError({ ...refused("FILE_UNUSABLE", `${path}: ${messageOf(cause)}`), cause });
+    throw new RequestError({ ...rejected("FILE_UNUSABLE", `${path}: ${messageOf(cause)}`), cause });
   });
 }

@@ -9,7 +9,7 @@ import { CALL_FIELDS } from "./core/call-options.ts";
 import { type ClientLimits, toLimits } from "./core/client-limits.ts";
 import type { StatusSource } from "./core/cluster/cluster-status.ts";
 import { type Fields, RECORD, TEXT } from "./core/fields.ts";
-import { Holdfast, type KeyspacePorts } from "./core/holdfast.ts";
+import { Holdfast, type KeyspaceDeps } from "./core/holdfast.ts";
 import { SessionClient } from "./core/session/session-client.ts";
 import type { KeyspaceRoute } from "./core/session/session-link.ts";
 import type { SessionTransport } from "./core/session/session-transport.ts";
@@ -67,7 +67,7 @@ export interface Transports {
   /** Present if the transports choose a keyspace. */
   readonly route?: KeyspaceRoute | undefined;
   /** Absent in a store without a cluster. */
-  keyspaces?(session: SessionClient): KeyspacePorts;
+  keyspaces?(session: SessionClient): KeyspaceDeps;
 }
 
 /** Returns a client when a node has accepted it. The caller has checked the arguments. */
@@ -106,7 +106,7 @@ export function createClient(
       warn: (message) => process.emitWarning(message, "HoldfastWarning"),
     },
   );
-  const watching = { ports: { clock, random, transport: transports.watches }, limits };
+  const watching = { deps: { clock, random, transport: transports.watches }, limits };
   const settings = {
     timeoutMs: callTimeoutMs,
     priority,

@@ -90,7 +90,7 @@ test.each(process.env["TESTS"] === "release" ? OUTAGES : OUTAGES.slice(0, 2))(
     const normal = mean(await crowd.messagesFor(5_000));
     if (fault === "killed") cluster.kill(N1, N2, N3);
     else if (fault === "paused") cluster.set({ kind: "paused" });
-    else cluster.set({ kind: "refuses-requests", code: "NO_QUORUM", retryable: true });
+    else cluster.set({ kind: "rejects-requests", code: "NO_QUORUM", retryable: true });
     await time.pass(30_000);
 
     cluster.start(N1, N2, N3);

@@ -36,7 +36,7 @@ test.for([50, 300, 2000, 4000])(
 
 test("a distant node wins against a close one that accepts streams but has no leader", async () => {
   const { time, cluster, client } = await connectedWithSession();
-  cluster.set({ kind: "refuses-requests", code: "NO_LEADER", retryable: true }, [N1]);
+  cluster.set({ kind: "rejects-requests", code: "NO_LEADER", retryable: true }, [N1]);
   cluster.delaysMs.set(N2, 500).set(N3, 500);
 
   const put = track(client.put("a", "1"));

@@ -84,7 +84,7 @@ test.each([
   await time.settle();
   expect(await places(client, time)).toBe(1);
 
-  cluster.set({ kind: "refuses-requests", code: "NO_QUORUM", retryable: true });
+  cluster.set({ kind: "rejects-requests", code: "NO_QUORUM", retryable: true });
   reportDeletion(listeners);
   await time.pass(7_000);
   expect(second).toEqual({ value: undefined, error: undefined });
@@ -104,7 +104,7 @@ test("a queued claim keeps its place while the nodes have no memory for its read
   track(first.value?.release() ?? Promise.reject(new Error("not locked")));
   await time.settle();
 
-  cluster.set({ kind: "refuses-requests", code: "NO_MEMORY", retryable: false });
+  cluster.set({ kind: "rejects-requests", code: "NO_MEMORY", retryable: false });
   reportDeletion(listeners);
   await time.pass(2_000);
   cluster.set({ kind: "healthy" });
@@ -125,7 +125,7 @@ test("observe() continues after a loss of quorum", async () => {
   track(client.campaign("m", "me"));
   await time.settle();
 
-  cluster.set({ kind: "refuses-requests", code: "NO_QUORUM", retryable: true });
+  cluster.set({ kind: "rejects-requests", code: "NO_QUORUM", retryable: true });
   reportDeletion(listeners);
   await time.pass(7_000);
   expect(next).toEqual({ value: undefined, error: undefined });
@@ -187,7 +187,7 @@ async function watching(): Promise<
     listeners.push(listener);
     return silent;
   };
-  const ports = {
+  const deps = {
     transport: { open, close: () => {} },
     clock: time.clock,
     random: new SeededRandom(1),
@@ -195,7 +195,7 @@ async function watching(): Promise<
   const client = new Holdfast(
     session,
     { status: () => Promise.reject(new Error("status is not used in this test")) },
-    { timeoutMs: 5_000, watching: { ports, limits: CLIENT_LIMITS } },
+    { timeoutMs: 5_000, watching: { deps, limits: CLIENT_LIMITS } },
   );
   return { ...fixture, client, listeners };
 }

@@ -49,9 +49,9 @@ describe("revoke()", () => {
       expect(set.error).toBeUndefined();
     };
     await alarm("activate");
-    const refused = track(lease.revoke());
+    const rejected = track(lease.revoke());
     await time.settle();
-    expect(refused.error).toMatchObject({ outcome: "not-applied" });
+    expect(rejected.error).toMatchObject({ outcome: "not-applied" });
     await alarm("deactivate");
 
     const again = track(lease.revoke());

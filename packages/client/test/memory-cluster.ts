@@ -33,9 +33,9 @@ export type NodeBehavior =
   /** Does nothing, like a paused process. */
   | { readonly kind: "paused" }
   /** Rejects each message, as if it could not accept the stream. */
-  | { readonly kind: "refuses-streams"; readonly code: string; readonly retryable: boolean }
+  | { readonly kind: "rejects-streams"; readonly code: string; readonly retryable: boolean }
   /** Rejects each request. */
-  | { readonly kind: "refuses-requests"; readonly code: string; readonly retryable: boolean };
+  | { readonly kind: "rejects-requests"; readonly code: string; readonly retryable: boolean };
 
 /** A frame that a node received. */
 export interface SeenFrame {
@@ -192,7 +192,7 @@ class MemoryStream implements SessionStream {
   #serve(frame: SessionFrame): void {
     const behavior = this.#cluster.behaviorOf(this.address);
     if (behavior.kind === "paused") return;
-    if (behavior.kind === "refuses-streams") {
+    if (behavior.kind === "rejects-streams") {
       this.#reply(failure({ ...behavior, firstSequence: 0, readId: 0 }));
       return;
     }
@@ -226,7 +226,7 @@ class MemoryStream implements SessionStream {
     const hasCommands = frame.commands.length > 0;
     const firstSequence = hasCommands ? decodeBatch(frame.commands).firstSequence : 0;
     if (
-      behavior.kind === "refuses-requests" &&
+      behavior.kind === "rejects-requests" &&
       !(behavior.code === "NO_QUORUM" && frame.serializable)
     ) {
       const { code, retryable } = behavior;

@@ -75,18 +75,18 @@ test("calls with their own timeout and serializable reads are sent during an out
   const fixture = await connectedWithSession();
   const { time, cluster, client } = fixture;
   cluster.kill(N2, N3);
-  cluster.set({ kind: "refuses-requests", code: "NO_QUORUM", retryable: true }, [N1]);
+  cluster.set({ kind: "rejects-requests", code: "NO_QUORUM", retryable: true }, [N1]);
   await putFor(fixture, 6_000);
   expect(client.resilience.cluster).toMatchObject({ breaker: "open" });
 
   const patient = track(client.put("b", "1", { timeoutMs: 20_000 }));
   const stale = track(client.get("a", { serializable: true }));
-  const refused = track(client.put("c", "1"));
+  const rejected = track(client.put("c", "1"));
   await time.pass(6_000);
 
   expect(stale.error).toBeUndefined();
   expect(patient.error).toBeUndefined();
-  expect(refused.error).toMatchObject({ code: "NO_QUORUM", outcome: "not-applied" });
+  expect(rejected.error).toMatchObject({ code: "NO_QUORUM", outcome: "not-applied" });
 
   cluster.set({ kind: "healthy" });
   await time.pass(1_000);
@@ -99,7 +99,7 @@ test("the breaker closes within 1 s after the quorum is back, even if one node s
     const fixture = await connectedWithSession();
     const { time, cluster, client } = fixture;
     cluster.set({ kind: "paused" }, [N2, N3]);
-    cluster.set({ kind: "refuses-requests", code: "NO_QUORUM", retryable: true }, [N1]);
+    cluster.set({ kind: "rejects-requests", code: "NO_QUORUM", retryable: true }, [N1]);
     await putFor(fixture, 10_000 + phase * 700);
     expect(client.resilience.cluster.breaker).toBe("open");
 

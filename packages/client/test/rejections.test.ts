@@ -30,7 +30,7 @@ describe("lead", () => {
       await client.lead("job", async ({ store }) => {
         runs++;
         if (time.clock.now() > 10_000) return;
-        cluster.set({ kind: "refuses-requests", code, retryable: false });
+        cluster.set({ kind: "rejects-requests", code, retryable: false });
         await store.put("k", "v").finally(() => cluster.set({ kind: "healthy" }));
       });
 
@@ -90,7 +90,7 @@ test("a batched delete shrinks its batches to the limit that rejects an atomic o
 test("a retried call times out with its own rejection, although another call has succeeded", () =>
   running(async ({ client, cluster, time }) => {
     await client.put("k", "1");
-    cluster.set({ kind: "refuses-requests", code: "NO_QUORUM", retryable: true });
+    cluster.set({ kind: "rejects-requests", code: "NO_QUORUM", retryable: true });
     time.clock.timer(999, () => void client.get("k", { serializable: true }));
 
     await expect(client.put("k", "2", { timeoutMs: 1000 })).rejects.toMatchObject({

@@ -171,14 +171,14 @@ describe("a rejected opening", () => {
     const { time, cluster, client } = fixture;
     cluster.machine.fillSessions();
 
-    const refused = [track(client.put("a", "v")), track(client.put("b", "v"))];
+    const rejected = [track(client.put("a", "v")), track(client.put("b", "v"))];
     await time.pass(1000);
     expect(batches(fixture)).toEqual(["1: session-open"]);
     cluster.machine.expireSessions();
     const later = track(client.put("c", "v"));
     await time.pass(1000);
 
-    for (const { error } of refused) {
+    for (const { error } of rejected) {
       expect(error).toMatchObject({
         code: "OVERLOADED",
         outcome: "not-applied",
@@ -193,7 +193,7 @@ describe("a rejected opening", () => {
 
   test("that is not retryable fails only the queued writes", async () => {
     const { time, cluster, client } = await connected();
-    cluster.set({ kind: "refuses-requests", code: "INVALID_REQUEST", retryable: false });
+    cluster.set({ kind: "rejects-requests", code: "INVALID_REQUEST", retryable: false });
 
     const writes = [track(client.put("a", "v")), track(client.put("b", "v"))];
     await time.settle();
@@ -210,7 +210,7 @@ describe("a rejected opening", () => {
   test("that is retryable is retried as long as a write is queued", async () => {
     const fixture = await connected();
     const { time, cluster, client } = fixture;
-    cluster.set({ kind: "refuses-requests", code: "OVERLOADED", retryable: true });
+    cluster.set({ kind: "rejects-requests", code: "OVERLOADED", retryable: true });
     const brief = track(client.put("a", "v", { timeoutMs: 1000 }));
     await time.pass(1001);
     const sent = cluster.requests.length;

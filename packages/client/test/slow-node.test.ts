@@ -165,7 +165,7 @@ function watchingClient({ session }: Awaited<ReturnType<typeof onLeader>>) {
     },
     close: ignore,
   };
-  const watching = { ports: { ...session.ports, transport }, limits: session.limits };
+  const watching = { deps: { ...session.deps, transport }, limits: session.limits };
   const client = new Holdfast(
     session,
     { status: () => Promise.reject(new Error()) },

@@ -37,10 +37,10 @@ async function watching() {
   const { time, cluster, session } = await connected();
   const nodes = new WatchedNodes();
   const status = { status: () => Promise.reject(new Error("status is not used in this test")) };
-  const ports = { transport: nodes, clock: time.clock, random: new SeededRandom(1) };
+  const deps = { transport: nodes, clock: time.clock, random: new SeededRandom(1) };
   const client = new Holdfast(session, status, {
     timeoutMs: 5000,
-    watching: { ports, limits: CLIENT_LIMITS },
+    watching: { deps, limits: CLIENT_LIMITS },
   });
   return { time, cluster, client, nodes };
 }
@@ -107,8 +107,8 @@ test.each([Number.NaN, 1.5, -1, 2 ** 53, 5n, "5"])(
   async (from) => {
     const { client, nodes } = await watching();
 
-    const refused = expect.objectContaining({ code: "INVALID_ARGUMENT", outcome: "not-applied" });
-    expect(() => client.watch("k", { from: from as number })).toThrow(refused);
+    const rejected = expect.objectContaining({ code: "INVALID_ARGUMENT", outcome: "not-applied" });
+    expect(() => client.watch("k", { from: from as number })).toThrow(rejected);
 
     expect(nodes.opened).toEqual([]);
   },

@@ -39,7 +39,7 @@ test("a watch continues on another node if one has too many watches", async () =
   const { nodes, watch } = await opened();
   const [full, other] = nodes;
 
-  await full.refuse({ kind: "full", reason: "watch limit of 100000 reached on this node" });
+  await full.reject({ kind: "full", reason: "watch limit of 100000 reached on this node" });
   const created = await other.accept();
   created.sendLast("2 a");
 
@@ -51,8 +51,8 @@ test("a watch waits while all nodes have too many watches", async () => {
   const { nodes, watch } = await opened();
   const full = { kind: "full", reason: "watch limit of 100000 reached on this node" } as const;
 
-  await nodes[0].refuse(full);
-  await nodes[1].refuse(full);
+  await nodes[0].reject(full);
+  await nodes[1].reject(full);
   (await nodes[0].accept()).sendLast("2 a");
 
   expect((await watch.next()).value?.key).toBe("a");
@@ -63,7 +63,7 @@ test("a watch fails with the reason if a node rejects it as invalid", async () =
   const next = watch.next();
   next.catch(() => undefined);
 
-  await nodes[0].refuse({ kind: "refused", reason: "mvcc: watcher range is empty" });
+  await nodes[0].reject({ kind: "rejected", reason: "mvcc: watcher range is empty" });
 
   await expect(next).rejects.toMatchObject({
     code: "WATCH_REFUSED",

@@ -59,7 +59,7 @@ export class WatchNode {
   }
 
   /** Rejects the next watch that a client creates. */
-  async refuse(response: { readonly kind: "full" | "refused"; readonly reason: string }) {
+  async reject(response: { readonly kind: "full" | "rejected"; readonly reason: string }) {
     const { value: call } = (await this.#calls.next()) as { readonly value: Call };
     const [{ create_request }] = await once(call, "data");
     const header = { clusterId: 1, memberId: 2, revision: 9, term: 3 };

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { connectedWithSession, N1, N2, N3, track, versionOf } from "./client-fixture.ts";
 
-const CUT_OFF = { kind: "refuses-requests", code: "NO_QUORUM", retryable: true } as const;
+const CUT_OFF = { kind: "rejects-requests", code: "NO_QUORUM", retryable: true } as const;
 
 describe("while no node is both reachable and connected to a quorum", () => {
   test("each call fails fast with the reason", async () => {

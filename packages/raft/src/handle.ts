@@ -65,7 +65,7 @@ function onPropose(state: RaftState, proposals: readonly Proposal[]): void {
   const { role, outbox } = state;
   if (role.kind === "leader") return propose(state, role, proposals);
   for (const { token } of proposals) {
-    outbox.outcomes.push({ kind: "refused", token, reason: "not-leader" });
+    outbox.outcomes.push({ kind: "rejected", token, reason: "not-leader" });
   }
 }
 

@@ -9,7 +9,7 @@ export type {
   Fetch,
   Outcome,
   PersistBatch,
-  Refusal,
+  Rejection,
   RoleName,
   SnapshotFetch,
   SnapshotWanted,

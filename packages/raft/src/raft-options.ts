@@ -34,13 +34,13 @@ export interface RaftOptions {
    *
    * @default 64
    */
-  readonly inflightMessagesMax: number;
+  readonly inFlightMessagesMax: number;
   /**
    * Maximum unacknowledged bytes to one peer; the last message may exceed the limit.
    *
    * @default 8 MiB
    */
-  readonly inflightBytesMax: number;
+  readonly inFlightBytesMax: number;
   /**
    * Maximum bytes of a leader's proposals that are not committed, or not durable on the leader.
    * Above it, the leader rejects proposals as busy. One larger entry is accepted if there are no
@@ -119,8 +119,8 @@ const RAFT_DEFAULTS: RaftOptions = {
   electionTimeoutMs: 1000,
   pauseThresholdMs: 250,
   appendBytesMax: MIB,
-  inflightMessagesMax: 64,
-  inflightBytesMax: 8 * MIB,
+  inFlightMessagesMax: 64,
+  inFlightBytesMax: 8 * MIB,
   uncommittedBytesMax: 64 * MIB,
   cacheBytesMax: 16 * MIB,
   trailingEntries: 10_000,

@@ -65,7 +65,7 @@ export class Raft {
   }
 
   /** Whether this member leads and has entries that are not yet both committed and on its disk. */
-  get hasInflightEntries(): boolean {
+  get hasInFlightEntries(): boolean {
     const { role, log } = this.#state;
     return role.kind === "leader" && log.applicable < log.last.index;
   }

@@ -31,7 +31,7 @@ async function freshPlace(): Promise<NodePlace> {
   return { path: join(root, "below", "n1"), name: "n1", cluster: "shop" };
 }
 
-async function refusal(place: NodePlace): Promise<unknown> {
+async function rejection(place: NodePlace): Promise<unknown> {
   return DataDirectory.open(place, random).then(
     () => "it was not rejected",
     (failure: unknown) => failure,
@@ -43,7 +43,7 @@ test("the directory of another cluster or node is rejected", async () => {
   await (await DataDirectory.open(place, random)).close();
 
   for (const other of [{ cluster: "test" }, { name: "n2" }]) {
-    expect(await refusal({ ...place, ...other })).toMatchObject({ code: "WRONG_DIRECTORY" });
+    expect(await rejection({ ...place, ...other })).toMatchObject({ code: "WRONG_DIRECTORY" });
   }
   await (await DataDirectory.open(place, random)).close();
 });
@@ -88,10 +88,10 @@ test("a directory that cannot be created is rejected with its path and the reaso
   if (process.platform === "linux") places.push("/proc/holdfast/n1", "/proc/1/x/y");
 
   for (const place of places) {
-    const failure = await refusal({ ...names, path: place });
+    const failure = await rejection({ ...names, path: place });
     expect(failure).toMatchObject({ code: "FILES_UNUSABLE" });
   }
-  const failure = await refusal({ ...names, path: join(root, "file", "n1") });
+  const failure = await rejection({ ...names, path: join(root, "file", "n1") });
   expect(messageOf(failure).replace(/^.*?file\S*/, "PATH")).toMatchInlineSnapshot(
     `"PATH cannot be used: expected a directory, found a file. Set the node's data directory to a path where this user can create directories"`,
   );
@@ -175,7 +175,7 @@ test("a store without an identity is corrupted and can be replaced", async () =>
   const place = await freshPlace();
   await liveStore(place);
   await rm(join(place.path, "store"), { recursive: true });
-  expect(corruptionIn(await refusal(place))).toMatchObject({ code: "IDENTITY_LOST" });
+  expect(corruptionIn(await rejection(place))).toMatchObject({ code: "IDENTITY_LOST" });
 
   await replaceStore(place);
 

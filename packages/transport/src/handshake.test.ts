@@ -40,7 +40,7 @@ describe("a member whose build cannot read the cluster version", () => {
   const VERSION = 2;
   const newer = memberIdentity(1, { readsLevel: VERSION, clusterVersion: VERSION });
 
-  test("both sides refuse the connection", () => {
+  test("both sides reject the connection", () => {
     const older = memberIdentity(2, { readsLevel: 1, clusterVersion: 1 });
     const rejection = rejectionOfCaller(newer, older);
 

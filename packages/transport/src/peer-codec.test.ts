@@ -18,12 +18,12 @@ const golden: readonly PeerMessage[] = [
     message: { kind: "heartbeat-response", from, to, term: 3, epoch: 4, round: 5 },
   },
   { kind: "forward", from, batch: Uint8Array.of(1, 2, 3) },
-  { kind: "forward-refused", from, session, firstSequence: 9, reason: "not-leader" },
-  { kind: "forward-refused", from, session, firstSequence: 300, reason: "overloaded" },
+  { kind: "forward-rejected", from, session, firstSequence: 9, reason: "not-leader" },
+  { kind: "forward-rejected", from, session, firstSequence: 300, reason: "overloaded" },
 ];
 
 const diskSpaces: readonly PeerMessage[] = [
-  { kind: "forward-refused", from, session, firstSequence: 9, reason: "no-space" },
+  { kind: "forward-rejected", from, session, firstSequence: 9, reason: "no-space" },
   { kind: "disk-space", from, hasSpace: true },
   { kind: "disk-space", from, hasSpace: false },
 ];
@@ -219,7 +219,7 @@ describe("an invalid frame is rejected with a reason", () => {
 function plain(messages: readonly PeerMessage[]): readonly PeerMessage[] {
   return messages.map((message) => {
     if (message.kind === "forward") return { ...message, batch: Uint8Array.from(message.batch) };
-    if (message.kind !== "forward-refused") return message;
+    if (message.kind !== "forward-rejected") return message;
     return { ...message, session: Uint8Array.from(message.session) };
   });
 }

@@ -20,7 +20,7 @@ const PEER_FORMAT_VERSION = 1;
 /** Message kinds of peer format 1. */
 const RAFT = 1;
 const FORWARD = 2;
-const FORWARD_REFUSED = 3;
+const FORWARD_REJECTED = 3;
 const REQUEST = 4;
 const RESPONSE = 5;
 const DISK_SPACE = 6;
@@ -78,7 +78,7 @@ export function peerMessageBytes(peerMessage: PeerMessage): number {
   switch (peerMessage.kind) {
     case "forward":
       return peerMessage.batch.length + SMALL_MESSAGE_BYTES;
-    case "forward-refused":
+    case "forward-rejected":
       return peerMessage.session.length + SMALL_MESSAGE_BYTES;
     case "request":
     case "response":
@@ -126,9 +126,9 @@ function fieldsOfMessage(peerMessage: PeerMessage): readonly unknown[] {
       return [RAFT, encodeMessage(peerMessage.message)];
     case "forward":
       return [FORWARD, peerMessage.from, peerMessage.batch];
-    case "forward-refused": {
+    case "forward-rejected": {
       const { from, session, firstSequence, reason } = peerMessage;
-      return [FORWARD_REFUSED, from, session, firstSequence, REASONS.indexOf(reason)];
+      return [FORWARD_REJECTED, from, session, firstSequence, REASONS.indexOf(reason)];
     }
     case "request": {
       const { from, id, name, timeoutMs, body } = peerMessage;
@@ -159,8 +159,8 @@ function messageOfFields(value: unknown): PeerMessage {
       const from = memberIdAt(fields, 1, "forward");
       return { kind: "forward", from, batch: bytesAt(fields, 2, "forward") };
     }
-    case FORWARD_REFUSED:
-      return forwardRejected(exactFields(value, 5, "forward-refused"));
+    case FORWARD_REJECTED:
+      return forwardRejected(exactFields(value, 5, "forward-rejected"));
     case KEYSPACE:
       return keyspaceMessage(exactFields(value, 5, "keyspace"));
     case REQUEST:
@@ -245,15 +245,15 @@ function failureOf(fields: readonly unknown[]): RequestFailure {
 }
 
 function forwardRejected(fields: readonly unknown[]): PeerMessage {
-  const reason = REASONS[countAt(fields, 4, "forward-refused")];
+  const reason = REASONS[countAt(fields, 4, "forward-rejected")];
   if (reason === undefined) {
-    throw new MalformedPeerDataError("forward-refused: unknown reason");
+    throw new MalformedPeerDataError("forward-rejected: unknown reason");
   }
   return {
-    kind: "forward-refused",
-    from: memberIdAt(fields, 1, "forward-refused"),
-    session: bytesAt(fields, 2, "forward-refused"),
-    firstSequence: countAt(fields, 3, "forward-refused"),
+    kind: "forward-rejected",
+    from: memberIdAt(fields, 1, "forward-rejected"),
+    session: bytesAt(fields, 2, "forward-rejected"),
+    firstSequence: countAt(fields, 3, "forward-rejected"),
     reason,
   };
 }

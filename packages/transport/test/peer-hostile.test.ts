@@ -7,7 +7,7 @@ import { decodeMessage, encodeMessage } from "../src/codec/raft-message-codec.ts
 import { A, APPEND_REQUEST, B, MEMBERSHIP, MESSAGES } from "./peer-examples.ts";
 
 /** `decode` may succeed or throw a MalformedPeerDataError, nothing else. */
-function refusesOrReads(decode: () => unknown): void {
+function rejectsOrReads(decode: () => unknown): void {
   try {
     decode();
   } catch (error) {
@@ -21,8 +21,8 @@ describe("rejects hostile peer data without a crash", () => {
   test("any bytes", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
-        refusesOrReads(() => decodeMessage(unpackPeerData(bytes)));
-        refusesOrReads(() => decodeMembership(Uint8Array.of(1, ...bytes)));
+        rejectsOrReads(() => decodeMessage(unpackPeerData(bytes)));
+        rejectsOrReads(() => decodeMembership(Uint8Array.of(1, ...bytes)));
       }),
     );
   });
@@ -30,7 +30,7 @@ describe("rejects hostile peer data without a crash", () => {
   test("an arbitrary value in place of a message", () => {
     fc.assert(
       fc.property(fc.anything({ withBigInt: true, withTypedArray: true }), (value) => {
-        refusesOrReads(() => decodeMessage(value));
+        rejectsOrReads(() => decodeMessage(value));
       }),
     );
   });
@@ -44,7 +44,7 @@ describe("rejects hostile peer data without a crash", () => {
         (message, at, value) => {
           const fields = encodeMessage(message);
           fields[at] = value;
-          refusesOrReads(() => decodeMessage(fields));
+          rejectsOrReads(() => decodeMessage(fields));
         },
       ),
     );

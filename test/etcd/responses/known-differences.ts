@@ -20,7 +20,7 @@ export interface KnownDifference {
 }
 
 /** The codes of transactions that are rejected because of one of their operations. */
-const REFUSED_STEPS: ReadonlySet<string> = new Set([
+const REJECTED_STEPS: ReadonlySet<string> = new Set([
   "INVALID_ARGUMENT",
   "NOT_FOUND",
   "OUT_OF_RANGE",
@@ -155,7 +155,7 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     holdfast: "checks puts before ranges, as 3.4 does",
     why: "The error is a replicated result. Only the rejection itself is compared.",
     excuses: ({ asked, etcd, holdfast }) =>
-      asked.method === "Txn" && REFUSED_STEPS.has(etcd.code) && REFUSED_STEPS.has(holdfast.code),
+      asked.method === "Txn" && REJECTED_STEPS.has(etcd.code) && REJECTED_STEPS.has(holdfast.code),
   },
   {
     where: "HashKV at an earlier compact revision",

@@ -71,7 +71,7 @@ function targetOf(setup: NodeSetup): FuzzTarget {
     inputCount: 8,
     runScenario: async (random) => {
       const clients = Array.from({ length: 1 + below(random, 3) }, () =>
-        damaged(random, generate(random, hello)),
+        corrupted(random, generate(random, hello)),
       );
       const harm = await node.endure(clients, INPUT_MS);
       const problems = problemsOf(
@@ -130,7 +130,7 @@ function generate(random: Random, hello: Buffer): Misbehaviour {
 }
 
 /** In half of the cases, changes some bytes of one of the first parts. */
-function damaged(random: Random, client: Misbehaviour): Misbehaviour {
+function corrupted(random: Random, client: Misbehaviour): Misbehaviour {
   const at = below(random, 8);
   if (at > 3) return client;
   if (at === 3) return { ...client, begin: mutateBytes(random, [client.begin ?? client.next(0)]) };

@@ -74,7 +74,7 @@ export const MAIN_KINDS: Readonly<Record<string, Misbehaviour>> = {
 export const KINDS: Readonly<Record<string, Misbehaviour>> = {
   ...MAIN_KINDS,
   "idle-streams": calls(() => ({ path: WATCH })),
-  "unread-refusals": calls(() => ({
+  "unread-rejections": calls(() => ({
     path: WATCH,
     data: repeated(framed(requestOf(WATCH, EMPTY_WATCH)), 4_000),
   })),

@@ -46,12 +46,12 @@ describe("an invalid call is rejected by the client, and the other calls in its 
   test.each(asked)("%s", async (_, ask) => {
     const { time, client } = await connectedWithSession();
     const before = track(client.put("before", "v"));
-    const refused = track(ask(client));
+    const rejected = track(ask(client));
     const behind = track(client.put("behind", "v"));
 
     await time.settle();
 
-    expect(refused.error).toMatchObject({ code: "INVALID_ARGUMENT", outcome: "not-applied" });
+    expect(rejected.error).toMatchObject({ code: "INVALID_ARGUMENT", outcome: "not-applied" });
     expect(before.value).toMatchObject({ kind: "put" });
     expect(behind.value).toMatchObject({ kind: "put" });
   });

@@ -26,7 +26,7 @@ import {
   closedError,
   invalidArgument,
   RequestError,
-  refused,
+  rejected,
 } from "./request-error.ts";
 import type { Resilience } from "./resilience/resilience.ts";
 import { same, TIMEOUT } from "./session/call.ts";
@@ -46,7 +46,7 @@ export type KeyspaceOptions = LoginOptions &
   };
 
 /** How a client reaches the other keyspaces of its cluster. */
-export interface KeyspacePorts {
+export interface KeyspaceDeps {
   admin(): Keyspaces;
   /** Returns a client that connects in the background. */
   open(name: string, options: KeyspaceOptions): Holdfast;
@@ -74,7 +74,7 @@ export class Holdfast extends Namespace implements AsyncDisposable {
   readonly #session: SessionClient;
   readonly #statusSource: StatusSource;
   readonly #connection: Connection;
-  readonly #ports: KeyspacePorts | undefined;
+  readonly #deps: KeyspaceDeps | undefined;
   #keyspaces: Keyspaces | undefined;
   /** Keyspace clients. Those without options are keyed by keyspace name. */
   readonly #children = new Map<string | symbol, Holdfast>();
@@ -85,19 +85,19 @@ export class Holdfast extends Namespace implements AsyncDisposable {
     session: SessionClient,
     statusSource: StatusSource,
     options: HoldfastOptions,
-    ports?: KeyspacePorts,
+    deps?: KeyspaceDeps,
   ) {
     const connection = new Connection(session, statusSource, options);
     super(new PrefixedKeys(connection));
     this.#connection = connection;
     this.#session = session;
     this.#statusSource = statusSource;
-    this.#ports = ports;
+    this.#deps = deps;
   }
 
   /** Creates, lists, changes and drops the cluster's keyspaces. */
   get keyspaces(): Keyspaces {
-    this.#keyspaces ??= this.#ports?.admin() ?? NO_KEYSPACES;
+    this.#keyspaces ??= this.#deps?.admin() ?? NO_KEYSPACES;
     return this.#keyspaces;
   }
 
@@ -114,7 +114,7 @@ export class Holdfast extends Namespace implements AsyncDisposable {
   keyspace(name: string, options?: KeyspaceOptions): Holdfast {
     checkKeyspaceName(name);
     if (this.#session.isClosed) throw closedError("not-applied");
-    if (this.#ports === undefined) {
+    if (this.#deps === undefined) {
       if (name === "default" && options === undefined) return this;
       throw noClusterError("KEYSPACE_NOT_FOUND");
     }
@@ -123,9 +123,9 @@ export class Holdfast extends Namespace implements AsyncDisposable {
     if (shared !== undefined) return shared;
     if (this.#children.size >= KEYSPACE_CLIENTS_MAX) {
       const message = `${KEYSPACE_CLIENTS_MAX} keyspace clients are open: close any that are no longer in use`;
-      throw new RequestError(refused("OVERLOADED", message));
+      throw new RequestError(rejected("OVERLOADED", message));
     }
-    const child = this.#ports.open(name, options ?? {});
+    const child = this.#deps.open(name, options ?? {});
     this.#children.set(key, child);
     child.#leaveParent = () => this.#children.delete(key);
     return child;

@@ -33,7 +33,7 @@ export const LEASE_FIELDS: Fields<LeaseOptions> = {
 };
 
 /** What a lease needs from its client. */
-export interface LeasePorts {
+export interface LeaseDeps {
   readonly clock: Clock;
   write(operation: Operation, timeoutMs: Millis): Promise<OperationResult>;
   /** Called when the lease stops sending automatic requests. */
@@ -58,7 +58,7 @@ const RETRY_MS = 250;
 export class Lease implements AsyncDisposable {
   readonly id: bigint;
   readonly ttlSeconds: number;
-  readonly #ports: LeasePorts;
+  readonly #deps: LeaseDeps;
   readonly #lost = new AbortController();
   /** The time until which the lease cannot expire. */
   #livesUntil: Millis = 0;
@@ -71,11 +71,11 @@ export class Lease implements AsyncDisposable {
 
   constructor(
     granted: { readonly id: bigint; readonly ttlSeconds: number; readonly requestedAt: Millis },
-    ports: LeasePorts,
+    deps: LeaseDeps,
   ) {
     this.id = granted.id;
     this.ttlSeconds = granted.ttlSeconds;
-    this.#ports = ports;
+    this.#deps = deps;
     this.#extendFrom(granted.requestedAt);
   }
 
@@ -99,7 +99,7 @@ export class Lease implements AsyncDisposable {
     if (!this.#isToRevoke) return;
     this.#revoking ??= this.#revoke(timeoutMs).finally(() => {
       this.#revoking = undefined;
-      this.#ports.closed(this);
+      this.#deps.closed(this);
     });
     await this.#revoking;
   }
@@ -130,7 +130,7 @@ export class Lease implements AsyncDisposable {
   }
 
   async #revoke(timeoutMs: Millis): Promise<void> {
-    const result = await this.#ports.write(toRevoke(this.id), timeoutMs);
+    const result = await this.#deps.write(toRevoke(this.id), timeoutMs);
     const hasFailed = result.kind === "failed" && result.failure.reason !== "lease-not-found";
     if (hasFailed) throw failureError(result.failure);
     this.#isToRevoke = false;
@@ -144,7 +144,7 @@ export class Lease implements AsyncDisposable {
    * Call this when the cluster has acknowledged the grant or renewal that was sent at `askedAt`.
    */
   #extendFrom(askedAt: Millis): void {
-    const tookMs = this.#ports.clock.now() - askedAt;
+    const tookMs = this.#deps.clock.now() - askedAt;
     this.#livesUntil = askedAt + this.#ttlMs;
     this.#expectEnd();
     // On a slow link, the next renewal starts early enough to take twice as long as this request.
@@ -153,11 +153,11 @@ export class Lease implements AsyncDisposable {
   }
 
   #renewAfter(delayMs: Millis): void {
-    this.#cancelRenewal = this.#ports.clock.timer(delayMs, () => void this.#renew());
+    this.#cancelRenewal = this.#deps.clock.timer(delayMs, () => void this.#renew());
   }
 
   async #renew(): Promise<void> {
-    const { clock, write } = this.#ports;
+    const { clock, write } = this.#deps;
     const askedAt = clock.now();
     const leftMs = this.#livesUntil - askedAt;
     if (this.#isOver || leftMs <= 0) return;
@@ -178,8 +178,8 @@ export class Lease implements AsyncDisposable {
 
   #expectEnd(): void {
     this.#cancelEnd?.();
-    const leftMs = Math.max(0, this.#livesUntil - this.#ports.clock.now());
-    this.#cancelEnd = this.#ports.clock.timer(leftMs, () =>
+    const leftMs = Math.max(0, this.#livesUntil - this.#deps.clock.now());
+    this.#cancelEnd = this.#deps.clock.timer(leftMs, () =>
       this.#end("the lease could not be renewed in time"),
     );
   }
@@ -189,7 +189,7 @@ export class Lease implements AsyncDisposable {
     this.#isOver = true;
     this.#cancelRenewal?.();
     this.#cancelEnd?.();
-    if (!this.#isToRevoke) this.#ports.closed(this);
+    if (!this.#isToRevoke) this.#deps.closed(this);
     this.#lost.abort(
       new RequestError({
         code: "LEASE_LOST",

@@ -7,7 +7,7 @@ import {
 import { compareBytes, fromByteString } from "@holdfast/protocol/runtime";
 import { textOf } from "./keys/entry.ts";
 import { type KeyRange, prefixRange } from "./keys/key-selector.ts";
-import { RequestError, refused } from "./request-error.ts";
+import { RequestError, rejected } from "./request-error.ts";
 
 /** The number of a request's keys that a message shows, and the bytes that it shows of each. */
 const KEYS_SHOWN_MAX = 3;
@@ -32,7 +32,7 @@ export function permissionDenied(
     keys.length === 0
       ? `permission denied for ${who}`
       : `permission denied for ${who} on ${shown}; grant the user a role with this access, or connect as another user`;
-  return new RequestError({ ...refused("PERMISSION_DENIED", message), cause });
+  return new RequestError({ ...rejected("PERMISSION_DENIED", message), cause });
 }
 
 export function rangesOfQuery(query: PointQuery | RangeQuery): readonly KeyRange[] {

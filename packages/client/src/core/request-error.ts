@@ -39,7 +39,7 @@ export function detailsOf(error: RequestError): RequestErrorDetails {
 }
 
 /** For a request that had no effect, and would fail again. */
-export function refused(code: ErrorCode, message: string): RequestErrorDetails {
+export function rejected(code: ErrorCode, message: string): RequestErrorDetails {
   return { code, message, outcome: "not-applied", retryable: false };
 }
 

@@ -3,7 +3,7 @@ import {
   type StatusSource,
   withDescription,
 } from "../core/cluster/cluster-status.ts";
-import { RequestError, refused } from "../core/request-error.ts";
+import { RequestError, rejected } from "../core/request-error.ts";
 import { saveFile } from "../snapshot-file-writer.ts";
 import { CALL_TIMEOUT_MS, type ClientOptions } from "../start-client.ts";
 import { AdminEndpoint } from "./admin-endpoint.ts";
@@ -63,7 +63,7 @@ export class GrpcStatusSource implements StatusSource {
       const lacking = await fetchSnapshots({ file, endpoints, scope, signal });
       if (lacking.length === 0) return;
       const message = `${path} is unchanged, because no node sent ${lacking.join("; ")}; retry later, or save each of the other keyspaces through its own client`;
-      throw new RequestError({ ...refused("UNAVAILABLE", message), retryable: true });
+      throw new RequestError({ ...rejected("UNAVAILABLE", message), retryable: true });
     });
   }
 

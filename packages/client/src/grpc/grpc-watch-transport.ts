@@ -222,9 +222,9 @@ class GrpcWatch implements OpenWatch {
     this.close();
     if (isNodeFull(cancel_reason)) this.#listener.overloaded(cancel_reason);
     else if (compact_revision !== "0") this.#listener.compacted(Number(compact_revision));
-    else if (this.#logIn.refused(cancel_reason)) this.#listener.ended(cancel_reason);
+    else if (this.#logIn.rejected(cancel_reason)) this.#listener.ended(cancel_reason);
     else
-      this.#listener.refused(
+      this.#listener.rejected(
         accessError(cancel_reason, { user: this.#logIn.user, keys: this.#request }) ??
           cancel_reason,
       );

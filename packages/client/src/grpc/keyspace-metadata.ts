@@ -1,5 +1,5 @@
 import type { ServiceError } from "@grpc/grpc-js";
-import { RequestError, refused } from "../core/request-error.ts";
+import { RequestError, rejected } from "../core/request-error.ts";
 
 export const KEYSPACE_HEADER = "holdfast-keyspace";
 
@@ -11,5 +11,5 @@ export function keyspaceError(error: ServiceError | undefined): RequestError | u
   if (error === undefined) return undefined;
   const code = error.metadata?.get("holdfast-code")[0];
   if (code !== "KEYSPACE_NOT_FOUND" && code !== "INVALID_KEYSPACE") return undefined;
-  return new RequestError({ ...refused(code, error.details), cause: error });
+  return new RequestError({ ...rejected(code, error.details), cause: error });
 }

@@ -125,7 +125,7 @@ test("a watch fails if the node rejects the password", async () => {
       changed: unexpected,
       compacted: unexpected,
       overloaded: unexpected,
-      refused: resolve,
+      rejected: resolve,
       notLoggedIn: resolve,
       acceptsCluster: () => true,
       ended: (reason) => resolve(`ended: ${reason}`),

@@ -124,7 +124,7 @@ export class Login {
               if (this.#keyspace !== undefined) metadata.set(KEYSPACE_HEADER, this.#keyspace);
               next(metadata, {
                 onReceiveStatus: (final, pass) => {
-                  this.refused(final.details);
+                  this.rejected(final.details);
                   pass(final);
                 },
               });
@@ -138,7 +138,7 @@ export class Login {
    * Forgets the token if a node rejected a call because its token was invalid or missing. Returns
    * whether a new call can get another one.
    */
-  refused(details: string): boolean {
+  rejected(details: string): boolean {
     if (!needsLogin(details)) return false;
     this.#token = undefined;
     return this.#user !== undefined || typeof this.#provider === "function";
@@ -149,7 +149,7 @@ export class Login {
    * other failures.
    */
   rejectionOf(error: ServiceError): RequestError | undefined {
-    return this.refused(error.details)
+    return this.rejected(error.details)
       ? undefined
       : accessError(error.details, { user: this.user, cause: error });
   }
@@ -249,13 +249,13 @@ export function accessError(
   details: string,
   { user, keys, cause }: RejectedCall = {},
 ): RequestError | undefined {
-  const refused = (code: ErrorCode, message: string): RequestError =>
+  const rejected = (code: ErrorCode, message: string): RequestError =>
     new RequestError({ code, message, outcome: "not-applied", retryable: false, cause });
   if (isEtcdError(details, "permission-denied")) {
     return permissionDenied(user, keys && [keys], cause);
   }
   if (isEtcdError(details, "no-user")) {
-    return refused(
+    return rejected(
       "NOT_AUTHENTICATED",
       "authentication is enabled, but no credentials were provided",
     );
@@ -264,7 +264,7 @@ export function accessError(
     needsLogin(details) ||
     isEtcdError(details, "wrong-password", "no-password") ||
     cause?.metadata?.get(MISLED)[0] !== undefined;
-  return isRejected ? refused("NOT_AUTHENTICATED", plainMessage(details)) : undefined;
+  return isRejected ? rejected("NOT_AUTHENTICATED", plainMessage(details)) : undefined;
 }
 
 /**

@@ -44,7 +44,7 @@ const step = fc.oneof(
         fc.constant({ kind: "cannot-decode" as const }),
         fc.constant({ kind: "paused" as const }),
         fc.constantFrom("NO_LEADER", "OVERLOADED", "STOPPED").map((code) => ({
-          kind: "refuses-requests" as const,
+          kind: "rejects-requests" as const,
           code,
           retryable: true,
         })),

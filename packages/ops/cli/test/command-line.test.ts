@@ -179,7 +179,7 @@ test("an unknown variable is rejected with the name of a similar one", async () 
 const ONE_NODE =
   'cluster: demo\nnodes: [{ id: n1, client: "127.0.0.1:1", peer: "127.0.0.1:2", data: n1 }]';
 
-const REFUSED_NODES = [
+const REJECTED_NODES = [
   { given: ["--config", "FILE", "--node", "n2"], code: "CONFIG_INVALID" },
   { given: ["--config", "no-such.yaml", "--node", "n1"], code: "CONFIG_INVALID" },
   {
@@ -190,7 +190,7 @@ const REFUSED_NODES = [
   { given: ["--config", "FILE", "--node", "n1", "--bogus"], code: "USAGE" },
 ];
 
-test.each(REFUSED_NODES)(
+test.each(REJECTED_NODES)(
   "serve $given ends with one line in the format of its log, or with text on a terminal",
   async ({ given, code }) => {
     const file = temporaryFile("cluster.yaml", ONE_NODE);

@@ -108,8 +108,8 @@ export function clusterVerdict({ nodes, known, behind = NONE, placement }: Clust
       "NO LEADER",
       `${workingOfTotal} ${takePart}; writes are blocked pending an election`,
     );
-  const refusal = rejectionOfPuts(answering, leader, tolerance, known);
-  if (refusal !== undefined) return refusal;
+  const rejection = rejectionOfPuts(answering, leader, tolerance, known);
+  if (rejection !== undefined) return rejection;
   const isWhole = working === total;
   const named = clusterSafety(servingKeyspaces(placement));
   if (named.withoutQuorum.length > 0) return keyspacesDown(named, missingOf(voters, answering));
@@ -384,7 +384,7 @@ function rejectionsOf(
       ({ name, alarms }) =>
         `keyspace ${name} is rejecting ${alarms.includes("CORRUPT") ? "writes" : "puts"}`,
     );
-  const limits = answering.flatMap(limitWarnings).flatMap(({ refusal }) => refusal ?? []);
+  const limits = answering.flatMap(limitWarnings).flatMap(({ rejection }) => rejection ?? []);
   const clocks = answering.flatMap((node) => {
     const problem = clockProblem(node);
     return problem === undefined

@@ -7,7 +7,7 @@ export interface LimitWarning {
   /** Such as `keyspace shop uses 85% of its leases`. */
   readonly text: string;
   /** What the keyspace rejects because of it, such as `keyspace shop is rejecting new leases`. */
-  readonly refusal: string | undefined;
+  readonly rejection: string | undefined;
   /** What an operator can do. */
   readonly next: string;
 }
@@ -33,7 +33,11 @@ export function limitWarnings({ description }: NodeUp): readonly LimitWarning[] 
   return all
     .filter((one) => one.limit !== "disk" || one === disk)
     .map(({ keyspace, limit, share, user }) => {
-      const [used, refused, next] = LIMITS[limit] ?? [limit, undefined, "docs/reference/limits.md"];
+      const [used, rejected, next] = LIMITS[limit] ?? [
+        limit,
+        undefined,
+        "docs/reference/limits.md",
+      ];
       const percent = `${Math.floor(100 * share)}%`;
       const who = `keyspace ${keyspace}`;
       if (limit === "user-leases") {
@@ -42,7 +46,7 @@ export function limitWarnings({ description }: NodeUp): readonly LimitWarning[] 
           limit,
           keyspace,
           text: `${name} holds ${percent} of its lease share in ${who}`,
-          refusal: share >= 1 ? `${who} is rejecting new leases from ${name}` : undefined,
+          rejection: share >= 1 ? `${who} is rejecting new leases from ${name}` : undefined,
           next: `check that user's applications for a lease leak, ${MORE_MEMORY}`,
         };
       }
@@ -53,7 +57,8 @@ export function limitWarnings({ description }: NodeUp): readonly LimitWarning[] 
           limit === "disk"
             ? `the disk is ${percent} full`
             : `${who} is using ${percent} of ${used}`,
-        refusal: share >= 1 && refused !== undefined ? `${who} is rejecting ${refused}` : undefined,
+        rejection:
+          share >= 1 && rejected !== undefined ? `${who} is rejecting ${rejected}` : undefined,
         next,
       };
     });

@@ -464,11 +464,11 @@ function limits({ nodes }: Observation): readonly Finding[] {
       ),
   );
   const distinct = new Map(all);
-  return [...distinct.values()].map(({ limit, keyspace, text, refusal, next }) => ({
+  return [...distinct.values()].map(({ limit, keyspace, text, rejection, next }) => ({
     code: `limit-${limit}`,
     ...(limit === "quota" && { fullKeyspace: keyspace }),
-    severity: refusal === undefined ? "warning" : "error",
-    problem: refusal ?? "approaching a limit",
+    severity: rejection === undefined ? "warning" : "error",
+    problem: rejection ?? "approaching a limit",
     cause: text,
     next,
   }));

@@ -18,7 +18,7 @@ export function onChangeMembership(state: RaftState, input: ChangeMembership): v
   const { token } = input;
   const reason = tryChange(state, input);
   if (reason !== undefined) {
-    state.outbox.outcomes.push({ kind: "membership-refused", token, reason });
+    state.outbox.outcomes.push({ kind: "membership-rejected", token, reason });
   }
 }
 

@@ -1,7 +1,7 @@
 import type { CatchUpThrottle } from "../progress/catch-up-throttle.ts";
 import type { PeerProgress } from "../progress/peer-progress.ts";
 import type { RaftState } from "../raft-state.ts";
-import type { Refusal } from "../types/effects.ts";
+import type { Rejection } from "../types/effects.ts";
 import { ENTRY_OVERHEAD_BYTES } from "../types/entry.ts";
 import type { Proposal } from "../types/input.ts";
 import type { LeaderRole } from "./leader-role.ts";
@@ -28,7 +28,7 @@ export function propose(state: RaftState, role: LeaderRole, proposals: readonly 
 }
 
 function proposeOne(state: RaftState, role: LeaderRole, proposal: Proposal): void {
-  if (state.transfer !== undefined) return refuse(state, proposal, "transferring");
+  if (state.transfer !== undefined) return reject(state, proposal, "transferring");
   const { uncommitted, waiting } = role;
   const bytes = bytesOf(proposal);
   const isNext = waiting.bytes === 0 && mayAppend(state, role, IN_ORDER);
@@ -38,7 +38,7 @@ function proposeOne(state: RaftState, role: LeaderRole, proposal: Proposal): voi
   const overtakes = !isNext && bytes <= SMALL_ENTRY_BYTES && mayAppend(state, role, OVERTAKING);
   const ahead = uncommitted.bytes + (overtakes ? 0 : waiting.bytes);
   if (ahead > 0 && ahead + bytes > state.uncommittedBytesMax)
-    return refuse(state, proposal, "busy");
+    return reject(state, proposal, "busy");
   if (isNext || overtakes) return append(state, role, proposal, isNext ? IN_ORDER : OVERTAKING);
   const until = state.now + state.options.electionTimeoutMs / WAITS_PER_TIMEOUT;
   waiting.proposals.push({ ...proposal, until });
@@ -50,9 +50,9 @@ export function continueWaiting(state: RaftState, role: LeaderRole): void {
   const { waiting } = role;
   let ended = 0;
   for (const proposal of waiting.proposals) {
-    if (state.transfer !== undefined) refuse(state, proposal, "transferring");
+    if (state.transfer !== undefined) reject(state, proposal, "transferring");
     else if (mayAppend(state, role, IN_ORDER)) append(state, role, proposal, IN_ORDER);
-    else if (state.now >= proposal.until) refuse(state, proposal, "busy");
+    else if (state.now >= proposal.until) reject(state, proposal, "busy");
     else break;
     waiting.bytes -= bytesOf(proposal);
     ended++;
@@ -62,7 +62,7 @@ export function continueWaiting(state: RaftState, role: LeaderRole): void {
 
 /** Call this when the leadership ends. */
 export function rejectWaiting(state: RaftState, { waiting }: LeaderRole): void {
-  for (const proposal of waiting.proposals) refuse(state, proposal, "not-leader");
+  for (const proposal of waiting.proposals) reject(state, proposal, "not-leader");
 }
 
 type Order = typeof IN_ORDER | typeof OVERTAKING;
@@ -92,8 +92,8 @@ function append(state: RaftState, role: LeaderRole, proposal: Proposal, order: O
   outbox.outcomes.push({ kind: "accepted", token: proposal.token, id: { index, term } });
 }
 
-function refuse({ outbox }: RaftState, { token }: Proposal, reason: Refusal): void {
-  outbox.outcomes.push({ kind: "refused", token, reason });
+function reject({ outbox }: RaftState, { token }: Proposal, reason: Rejection): void {
+  outbox.outcomes.push({ kind: "rejected", token, reason });
 }
 
 function bytesOf({ payload }: Proposal): number {

@@ -3,7 +3,7 @@ import type { RaftOptions } from "../raft-options.ts";
 import type { EntryId } from "../types/entry.ts";
 import type { Epoch, Round, SnapshotMeta } from "../types/message.ts";
 import type { CatchUpThrottle } from "./catch-up-throttle.ts";
-import { InflightWindow } from "./inflight-window.ts";
+import { InFlightWindow } from "./in-flight-window.ts";
 
 /** The start of a leader's session with a peer. */
 export interface PeerStart {
@@ -42,7 +42,7 @@ export interface Leaving {
 export class PeerProgress {
   readonly id: MemberId;
   readonly epoch: Epoch;
-  readonly window: InflightWindow;
+  readonly window: InFlightWindow;
   readonly catchUp: CatchUp;
   state: "probe" | "replicate" | "snapshot" = "probe";
   match: LogIndex = 0;
@@ -89,7 +89,7 @@ export class PeerProgress {
     this.next = next;
     this.ackedRound = round;
     this.heardAt = now;
-    this.window = new InflightWindow(options.inflightMessagesMax, options.inflightBytesMax);
+    this.window = new InFlightWindow(options.inFlightMessagesMax, options.inFlightBytesMax);
     this.catchUp = new CatchUp(next - 1, now);
   }
 

@@ -67,7 +67,7 @@ export interface Fetch {
   readonly bytesMax: number;
 }
 
-export type Refusal = "not-leader" | "busy" | "transferring";
+export type Rejection = "not-leader" | "busy" | "transferring";
 
 /** Why a membership change was rejected; no log contains any part of it. */
 export type MembershipRejection =
@@ -98,7 +98,7 @@ export type Outcome =
   /** The entry is in the leader's log. A member that applies it knows that it is committed. */
   | { readonly kind: "accepted"; readonly token: Token; readonly id: EntryId }
   /** The entry is in no log. */
-  | { readonly kind: "refused"; readonly token: Token; readonly reason: Refusal }
+  | { readonly kind: "rejected"; readonly token: Token; readonly reason: Rejection }
   /** The read may run once the state is applied up to `index`. */
   | { readonly kind: "read-ready"; readonly token: Token; readonly index: LogIndex }
   /** Retry: there is no leader, it changed, it did not respond, or too many reads wait. */
@@ -106,7 +106,7 @@ export type Outcome =
   /** The requested membership is committed. */
   | { readonly kind: "membership-done"; readonly token: Token; readonly index: LogIndex }
   | {
-      readonly kind: "membership-refused";
+      readonly kind: "membership-rejected";
       readonly token: Token;
       readonly reason: MembershipRejection;
     }

@@ -50,7 +50,7 @@ export interface MessageDetail {
   /** Whether to print epoch and round. */
   readonly sessions: boolean;
   /** Short names for the large random ids of read-index requests. */
-  readonly requestName: (asker: MemberId, id: number) => string;
+  readonly requestName: (requester: MemberId, id: number) => string;
 }
 
 export function describeMessage(message: Message, detail: MessageDetail): string {
@@ -84,7 +84,7 @@ function contents(message: Message, { requestName }: MessageDetail): string {
     case "read-index-request":
       return ` ${requestName(message.from, message.id)}`;
     case "read-index-response": {
-      const response = message.index === undefined ? "refused" : `index ${message.index}`;
+      const response = message.index === undefined ? "rejected" : `index ${message.index}`;
       return ` ${requestName(message.to, message.id)} ${response}`;
     }
     case "snapshot-offer":
@@ -115,8 +115,8 @@ export function describeOutcome(outcome: Outcome, label: string): string {
   switch (outcome.kind) {
     case "accepted":
       return `${label} accepted as ${describeId(outcome.id)}`;
-    case "refused":
-    case "membership-refused":
+    case "rejected":
+    case "membership-rejected":
       return `${label} rejected: ${outcome.reason}`;
     case "read-ready":
       return `${label} ready at ${outcome.index}`;

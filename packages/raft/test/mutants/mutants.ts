@@ -176,7 +176,7 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
     instead: "peer.ackedRound = role.rounds.latest;",
     scenario: "reads/late-responses-to-an-earlier-round.txt",
   },
-  "a refused pre-vote does not carry the voter's term": {
+  "a rejected pre-vote does not carry the voter's term": {
     from: "openraft#1796",
     file: "election/voting.ts",
     line: "term: granted ? request.term : state.term,",
@@ -205,7 +205,7 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
   },
   "acknowledged bytes stay in the window": {
     from: "raft#54",
-    file: "progress/inflight-window.ts",
+    file: "progress/in-flight-window.ts",
     line: "this.#bytes -= oldest.bytes;",
     instead: "",
     scenario: "replication/window-bytes.txt",

@@ -115,7 +115,7 @@ describe("when a change is rejected", () => {
     cluster.delivers = ({ kind }) => !kind.startsWith("append");
     const leader = cluster.elect();
     cluster.change(leader.id, [1, 2]);
-    expect(outcomeOf(leader)).toMatchObject({ kind: "membership-refused", reason: "in-progress" });
+    expect(outcomeOf(leader)).toMatchObject({ kind: "membership-rejected", reason: "in-progress" });
   });
 
   test("during another change, at a follower, if it is outdated, or if it is invalid", () => {

@@ -205,7 +205,7 @@ describe("log replication (Raft, section 5.3)", () => {
     cluster.propose(leader.id, "y", 2);
     expect(leader.outcomes).toMatchObject([
       { kind: "accepted", token: 1 },
-      { kind: "refused", token: 2, reason: "busy" },
+      { kind: "rejected", token: 2, reason: "busy" },
     ]);
 
     cluster.delivers = () => true;

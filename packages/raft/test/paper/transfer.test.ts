@@ -34,7 +34,7 @@ describe("leadership transfer (dissertation, section 3.10)", () => {
     cluster.transfer(leader.id, target.id);
     cluster.propose(leader.id, "x", 7);
 
-    expect(leader.outcomes).toContainEqual({ kind: "refused", token: 7, reason: "transferring" });
+    expect(leader.outcomes).toContainEqual({ kind: "rejected", token: 7, reason: "transferring" });
   });
 
   test("2. it completes the target's log, and only then (3.) sends timeout-now", () => {

@@ -34,12 +34,12 @@ test("a follower's read-index requests have new ids after each restart", () => {
   // The leader may still hold a request from before the restart, with an index that is too old for
   // the new read.
   const cluster = new RaftCluster();
-  const [asker] = others(cluster, cluster.elect());
+  const [requester] = others(cluster, cluster.elect());
   const asked = new Set<number>();
   for (let life = 0; life < 5; life++) {
-    cluster.restart(asker.id);
+    cluster.restart(requester.id);
     cluster.advance(500);
-    cluster.step(asker.id, { kind: "read-index", token: life });
+    cluster.step(requester.id, { kind: "read-index", token: life });
     for (const message of cluster.network) {
       if (message.kind === "read-index-request") asked.add(message.id);
     }
@@ -61,9 +61,9 @@ test("a leader with a stalled disk accepts no more than its quota, although its 
     cluster.deliver();
   }
 
-  const refused = leader.outcomes.filter(({ kind }) => kind === "refused");
+  const rejected = leader.outcomes.filter(({ kind }) => kind === "rejected");
   expect(leader.raft.status().commit).toBeGreaterThan(leader.raft.status().durable);
-  expect(refused.length).toBeGreaterThan(90);
+  expect(rejected.length).toBeGreaterThan(90);
 });
 
 test("a failed read of old entries is retried with the next heartbeat, not immediately", () => {

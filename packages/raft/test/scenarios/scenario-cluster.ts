@@ -60,8 +60,8 @@ export class ScenarioCluster extends RaftCluster {
   describe(message: Message): string {
     return describeMessage(message, {
       sessions: this.showEpochs,
-      requestName: (asker: MemberId, id) => {
-        const key = `${asker}/${id}`;
+      requestName: (requester: MemberId, id) => {
+        const key = `${requester}/${id}`;
         const name = this.#requests.get(key) ?? `q${this.#requests.size + 1}`;
         this.#requests.set(key, name);
         return name;

@@ -44,7 +44,7 @@ test("for every joint configuration, the value is the greatest that both majorit
 });
 
 test("for every joint configuration, a vote needs both majorities and is lost when one is impossible", () => {
-  const REFUSED = 0;
+  const REJECTED = 0;
   const GRANTED = 1;
   const OPEN = 2;
   let wrong = 0;
@@ -54,7 +54,7 @@ test("for every joint configuration, a vote needs both majorities and is lost wh
     for (const { voters, outgoing } of configurations()) {
       const both = (has: (id: MemberId) => boolean) =>
         isMajority(voters, has) && isMajority(outgoing, has);
-      const reachable = both((id) => values[id - 1] !== REFUSED);
+      const reachable = both((id) => values[id - 1] !== REJECTED);
       const undecided = reachable ? "pending" : "lost";
       const expected = both((id) => values[id - 1] === GRANTED) ? "won" : undecided;
       if (quorumVote({ voters, outgoing }, responses) !== expected) wrong++;

@@ -154,7 +154,7 @@ export class CertificateFiles {
   }
 
   /** Why the files on the disk are not in use; `undefined` if they are. */
-  get refusal(): string | undefined {
+  get rejection(): string | undefined {
     return this.#rejection;
   }
 

@@ -14,7 +14,7 @@ export interface HandshakeOptions {
 }
 
 /**
- * The server's side of the TLS handshakes on a port. It closes refused connections before the
+ * The server's side of the TLS handshakes on a port. It closes rejected connections before the
  * application gets them.
  */
 export class TlsHandshakes {

@@ -78,8 +78,8 @@ test.each<readonly [string, CertificateUse, Texts]>([
 
   expect(problems).toEqual([]);
   expect(files.options).toBe(options);
-  expect(files.refusal).toMatchSnapshot();
-  expect((await open(use, texts)).files.problems.join()).toContain(files.refusal);
+  expect(files.rejection).toMatchSnapshot();
+  expect((await open(use, texts)).files.problems.join()).toContain(files.rejection);
 });
 
 test.each<readonly [string, CertificateUse, Texts]>([
@@ -136,5 +136,5 @@ test("a certificate of a CA whose clock is ahead is used when it becomes valid",
   await renew(renewed);
 
   await expect.poll(() => files.options.cert, { timeout: 10_000 }).toBe(renewed.certificate);
-  expect(files.refusal).toBeUndefined();
+  expect(files.rejection).toBeUndefined();
 });

@@ -144,7 +144,7 @@ test.each([
   },
 );
 
-test("many refused connections make one log line", async () => {
+test("many rejected connections make one log line", async () => {
   const { dial, lines } = await openPort();
 
   for (let at = 0; at < 20; at++) await received(dial());

@@ -24,7 +24,7 @@ function file(lines: {
   ].join("\n");
 }
 
-function refusal(text: string): string {
+function rejection(text: string): string {
   try {
     parseClusterConfig(text, "demo.yaml");
   } catch (error) {
@@ -114,7 +114,7 @@ test.each([
   "{ retention: soon }",
   "{ keep: 1h }",
 ])("compaction %s is rejected", (written) => {
-  expect(refusal(file({ compaction: written }))).toMatchSnapshot();
+  expect(rejection(file({ compaction: written }))).toMatchSnapshot();
 });
 
 test("optional fields have defaults", () => {
@@ -215,13 +215,13 @@ test.each([
   { wrong: "a key written twice", text: "cluster: demo\ncluster: other\nnodes: []" },
   { wrong: "an empty file", text: "" },
 ])("rejects $wrong and names the place", ({ text }) => {
-  expect(refusal(text)).toMatchSnapshot();
+  expect(rejection(text)).toMatchSnapshot();
 });
 
 test("reports all problems of a file at once", () => {
   const text = file({ raft: "{ heartbeatMs: 0 }", nodes: [N1.replace("id: n1", "id: 1")] });
 
-  expect(refusal(text).split("\n")).toHaveLength(2);
+  expect(rejection(text).split("\n")).toHaveLength(2);
 });
 
 test("names a missing file", async () => {
@@ -237,13 +237,13 @@ test("a node may have several addresses, with URLs, sockets and free ports", () 
   expect(parseClusterConfig(node('{ client: "a:0", peer: "a:0" }'), "f").nodes).toMatchObject([
     { client: "http://a:1,unix:///s", peer: "a:2,b:2", listen: { client: "a:0" } },
   ]);
-  expect(refusal(node('{ metrics: "https://a:3" }'))).toMatchInlineSnapshot(
+  expect(rejection(node('{ metrics: "https://a:3" }'))).toMatchInlineSnapshot(
     `"demo.yaml:1: tls.client.certFile: expected a certificate, because a:3 uses TLS, found nothing"`,
   );
-  expect(refusal(node('{ peer: "https://a:2" }'))).toMatchInlineSnapshot(
+  expect(rejection(node('{ peer: "https://a:2" }'))).toMatchInlineSnapshot(
     `"demo.yaml:2: nodes[0].listen.peer: expected host:port or unix://path, because tls.peer controls whether peers use TLS, found "https://a:2""`,
   );
-  expect(refusal(node('{ peer: "unix:///s" }'))).toMatchInlineSnapshot(
+  expect(rejection(node('{ peer: "unix:///s" }'))).toMatchInlineSnapshot(
     `"demo.yaml:2: nodes[0].listen.peer: expected a unique port, found unix:///s, while nodes[0] listens on http://a:1,unix:///s for clients"`,
   );
 });
@@ -253,7 +253,7 @@ test("all nodes have a region, or none has", () => {
     `cluster: c\nnodes: [{ id: a, data: a, client: "a:1", peer: "a:2", region: east }, { id: b, data: b, client: "b:1", peer: "b:2"${more} }]`;
 
   expect(parseClusterConfig(text(", region: west"), "f").nodes[1]?.region).toBe("west");
-  expect(refusal(text(""))).toMatchInlineSnapshot(
+  expect(rejection(text(""))).toMatchInlineSnapshot(
     `"demo.yaml:2: nodes[1]: expected a region, because other nodes have one, found none"`,
   );
 });

@@ -158,8 +158,8 @@ export class StreamCall extends Duplex {
     this.#writer = writer;
     this.#deadline = deadline;
     // As in gRPC, a handler rejects a call by emitting its status as an error.
-    this.on("error", (refused: Partial<CallStatus>) =>
-      this.#end({ ...refused, ...fullStatus(refused) }),
+    this.on("error", (rejected: Partial<CallStatus>) =>
+      this.#end({ ...rejected, ...fullStatus(rejected) }),
     );
   }
 

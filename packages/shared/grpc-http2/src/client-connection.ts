@@ -408,7 +408,7 @@ export class ClientConnection implements StreamConnection {
       this.#add(new ForeignStream(streamId, request.contentLength, this), ends);
       return;
     }
-    if (this.#deps.overload.refuses(path, this.peer, metadata, this)) {
+    if (this.#deps.overload.rejects(path, this.peer, metadata, this)) {
       return this.#reject(streamId, this.#overloaded(), ends);
     }
     const method = this.#deps.methods.get(path);
@@ -534,7 +534,7 @@ export class ClientConnection implements StreamConnection {
     this.#endIfIdle();
   }
 
-  refusal(failure: Partial<StatusObject>): Buffer | undefined {
+  rejection(failure: Partial<StatusObject>): Buffer | undefined {
     return failure === this.#deps.overload.status ? this.#overloaded() : undefined;
   }
 

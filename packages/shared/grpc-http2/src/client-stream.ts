@@ -56,7 +56,7 @@ export abstract class ClientStream {
   /** The client has sent all requests. */
   abstract requestEnded(): void;
   /** Ends the call with a status, and cancels its handler. */
-  abstract refuse(failure: Partial<StatusObject>): void;
+  abstract reject(failure: Partial<StatusObject>): void;
   /** The client has reset the stream, or its connection is lost. */
   abstract cancel(): void;
 }
@@ -108,7 +108,7 @@ export class ForeignStream extends ClientStream {
     this.#connection.end(this, encodeFrame(DATA, end, Buffer.alloc(0)));
   }
 
-  refuse(): void {
+  reject(): void {
     // Only requests that are stored can be rejected.
   }
 

@@ -16,13 +16,13 @@ export interface Overload {
    * to about a second.
    */
   readonly pauseMsMax?: number | undefined;
-  refuses(path: string, peer: string, metadata: Metadata, connection: CallConnection): boolean;
+  rejects(path: string, peer: string, metadata: Metadata, connection: CallConnection): boolean;
 }
 
 /** No call is rejected. */
 export const NEVER_OVERLOADED: Overload = {
   status: { code: status.RESOURCE_EXHAUSTED, details: "the server is overloaded" },
-  refuses: () => false,
+  rejects: () => false,
 };
 
 /** Receives errors that only a bug can cause. Pino's loggers have this method. */

@@ -60,7 +60,7 @@ export interface StreamConnection extends StreamOutput, CallConnection {
    * Returns the encoded headers if this status rejects the call because of overload. The server
    * then reads the connection less often.
    */
-  refusal(failure: Partial<StatusObject>): Buffer | undefined;
+  rejection(failure: Partial<StatusObject>): Buffer | undefined;
   /** Resets a stream and discards its waiting data. */
   abort(stream: ClientStream): void;
   /** Call this when `unservedBytes` has changed without a frame. */
@@ -130,7 +130,7 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
       );
     } catch (error) {
       if (!(error instanceof MessageError)) throw error;
-      this.#refuseMessage(error.status);
+      this.#rejectMessage(error.status);
       return 0;
     }
     this.#uncredited += bytes - left;
@@ -153,17 +153,17 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
     this.#uncredited = 0;
   }
 
-  #refuseMessage(failure: CallStatus): void {
+  #rejectMessage(failure: CallStatus): void {
     const { budget } = this.#connection;
     budget.waste(WORK_BYTES.message);
     // The reader may have decompressed a whole message in vain.
     if (this.headers.encoding !== "identity") budget.work(this.#reader.bytesMax);
     if (!this.#method.isPublic || failure.code !== status.RESOURCE_EXHAUSTED)
-      return this.refuse(failure);
+      return this.reject(failure);
     // The client may still send the rest of its window.
     budget.waste(this.window);
     const details = `the request exceeds ${PUBLIC_MESSAGE_BYTES_MAX} bytes`;
-    this.refuse({ code: status.INVALID_ARGUMENT, details });
+    this.reject({ code: status.INVALID_ARGUMENT, details });
   }
 
   requestRead(): void {
@@ -171,7 +171,7 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
     this.#credit();
   }
 
-  refuse(failure: Partial<StatusObject>): void {
+  reject(failure: Partial<StatusObject>): void {
     this.#fail(failure);
     this.#call?.cancel();
   }
@@ -271,7 +271,7 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
       });
     } catch (error) {
       this.#connection.handlerFailed(error, definition.path);
-      this.refuse(unexpectedStatus(error));
+      this.reject(unexpectedStatus(error));
     }
   }
 
@@ -342,7 +342,7 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
     // The status may have to wait behind responses that the client does not read.
     this.#reader.clear();
     if (this.#call instanceof StreamCall) this.#call.discardRequests();
-    const rejection = this.#hasOpened ? undefined : this.#connection.refusal(failure);
+    const rejection = this.#hasOpened ? undefined : this.#connection.rejection(failure);
     const block = rejection ?? encodeStatus(failure, this.#hasOpened);
     const frame = { streamId: this.id, flags: END_STREAM };
     this.#connection.end(this, encodeHeaderFrames(block, frame));

@@ -128,14 +128,14 @@ export class ServedMethods {
     const { authorize } = this;
     const serve = handler as unknown as (call: AnyCall, callback: sendUnaryData<unknown>) => void;
     return ((call: AnyCall, callback: sendUnaryData<unknown>) => {
-      const proceed = (refused: CallStatus | undefined): void => {
-        if (refused === undefined) serve(call, callback);
-        else if (responseStream) call.emit("error", refused);
-        else callback(refused);
+      const proceed = (rejected: CallStatus | undefined): void => {
+        if (rejected === undefined) serve(call, callback);
+        else if (responseStream) call.emit("error", rejected);
+        else callback(rejected);
       };
-      const refused = authorize(path, call);
-      if (!(refused instanceof Promise)) return proceed(refused);
-      refused
+      const rejected = authorize(path, call);
+      if (!(rejected instanceof Promise)) return proceed(rejected);
+      rejected
         .then((decided) => {
           if (!call.cancelled) proceed(decided);
         })

@@ -95,8 +95,8 @@ function withPausesOf(times: number): void {
 }
 
 test("after a rejection for overload, the node does not read the client for a while, but does read others", async () => {
-  let refused = 0;
-  const { open, encode } = await openServer({}, () => refused++ === 0);
+  let rejected = 0;
+  const { open, encode } = await openServer({}, () => rejected++ === 0);
   withPausesOf(1.5);
   const [flooding, quiet] = [open(), open()];
   const range = (session: typeof quiet) => {

@@ -21,9 +21,9 @@ type Answer = (failure: object | null, response?: object) => void;
  */
 export async function openServer(
   options: GrpcServerOptions = {},
-  refuses: (path: string) => boolean = () => false,
+  rejects: (path: string) => boolean = () => false,
 ) {
-  const overload = { refuses, status: { code: status.RESOURCE_EXHAUSTED, details: "overloaded" } };
+  const overload = { rejects, status: { code: status.RESOURCE_EXHAUSTED, details: "overloaded" } };
   const server = new GrpcServer({ messageBytesMax: MESSAGE_BYTES_MAX, overload, ...options });
   const cancelled: string[] = [];
   const served: string[] = [];

@@ -20,7 +20,7 @@ import {
   WrongDirectoryError,
 } from "./directory-format.ts";
 import { lockDirectory, PID_FILE } from "./directory-lock.ts";
-import { DAMAGED, finishReplacing } from "./replace-corrupt-store.ts";
+import { CORRUPT_STORE, finishReplacing } from "./replace-corrupt-store.ts";
 import type { NodePlace } from "./store-identity.ts";
 import {
   newStoreId,
@@ -150,7 +150,7 @@ export class DataDirectory {
    * {@link Rebuild.isKept} is set.
    */
   async finishRebuild(): Promise<void> {
-    if (this.rebuild?.isKept !== true) await nodeFiles(this.path).removeDirectory(DAMAGED);
+    if (this.rebuild?.isKept !== true) await nodeFiles(this.path).removeDirectory(CORRUPT_STORE);
     await this.#update({ rebuild: undefined });
   }
 

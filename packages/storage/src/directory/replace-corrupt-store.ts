@@ -10,7 +10,7 @@ import type { NodePlace } from "./store-identity.ts";
 import { newStoreId, readIdentity, type StoreIdentity, writeIdentity } from "./store-identity.ts";
 
 /** The subdirectory with the corrupted store, until the new store votes. */
-export const DAMAGED = "damaged";
+export const CORRUPT_STORE = "damaged";
 /** The first store that the node has kept after a rebuild, once it needs `damaged/` again. */
 const KEPT = "kept";
 const STORE = "store";
@@ -54,7 +54,7 @@ export async function replaceCorruptStore(
     // Without an identity, an earlier corrupted store shows that a rebuild was in progress.
     const wasRebuilding =
       former === undefined
-        ? (await files.list(DAMAGED)).includes("wal")
+        ? (await files.list(CORRUPT_STORE)).includes("wal")
         : former.rebuild !== undefined;
     if (!wasRebuilding && former !== undefined) await clearCorrupt(files);
     const hasSpace = await hasSpaceForBoth(path, files);
@@ -66,7 +66,7 @@ export async function replaceCorruptStore(
     if (!isMoved) await removeStore(files);
     await writeIdentity(store, identity);
     await finishReplacing(path, store, identity);
-    const kept = isMoved ? join(path, DAMAGED) : undefined;
+    const kept = isMoved ? join(path, CORRUPT_STORE) : undefined;
     logger.warn(
       { code: "corrupt-store-replaced", event: "rebuild", why, kept },
       "replaced the corrupted store; rebuilding it from peers",
@@ -85,8 +85,9 @@ export async function replaceCorruptStore(
 /** A store that is still in `damaged/` after its rebuild may be the last copy of some writes. */
 async function clearCorrupt(files: Files): Promise<void> {
   const isFirst = (await files.list(KEPT)).length === 0;
-  if (isFirst && (await files.list(DAMAGED)).includes("wal")) await files.rename(DAMAGED, KEPT);
-  else await files.removeDirectory(DAMAGED);
+  if (isFirst && (await files.list(CORRUPT_STORE)).includes("wal"))
+    await files.rename(CORRUPT_STORE, KEPT);
+  else await files.removeDirectory(CORRUPT_STORE);
 }
 
 /**
@@ -99,13 +100,13 @@ export async function finishReplacing(
   identity: StoreIdentity,
 ): Promise<StoreIdentity> {
   const files = nodeFiles(path);
-  await files.makeDirectory(DAMAGED);
+  await files.makeDirectory(CORRUPT_STORE);
   for (const name of (await files.list("")).filter((found) => STORE_PARTS.test(found))) {
-    const target = `${DAMAGED}/${name}`;
+    const target = `${CORRUPT_STORE}/${name}`;
     await files.removeDirectory(target);
     await files.rename(name, target);
   }
-  await files.syncDirectory(DAMAGED);
+  await files.syncDirectory(CORRUPT_STORE);
   await files.syncDirectory("");
   const { why = "", committed = 0, isKept = false } = identity.rebuild ?? {};
   const ready = { ...identity, rebuild: { why, committed, isKept, isReady: true } };
@@ -127,9 +128,9 @@ async function openIdentity(
     return { store, former: former === "unreadable" ? undefined : former };
   } catch (error) {
     if (corruptionIn(error) === undefined) throw error;
-    await files.makeDirectory(DAMAGED);
-    await files.removeDirectory(`${DAMAGED}/${STORE}`);
-    await files.rename(STORE, `${DAMAGED}/${STORE}`);
+    await files.makeDirectory(CORRUPT_STORE);
+    await files.removeDirectory(`${CORRUPT_STORE}/${STORE}`);
+    await files.rename(STORE, `${CORRUPT_STORE}/${STORE}`);
     return { store: await lockDirectory(path), former: undefined };
   }
 }

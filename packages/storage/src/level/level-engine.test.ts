@@ -108,14 +108,14 @@ describe("a row whose value or key was changed on disk", () => {
 
   test.each(Object.entries(reads))("is rejected by %s", async (_, read) => {
     const stored = toStored(Buffer.from(key), Buffer.from("value"), new ScratchBuffer());
-    const damaged: readonly Buffer[] = [
+    const corrupted: readonly Buffer[] = [
       ...Array.from(stored, (_byte, at) => changedAt(stored, at)),
       toStored(Buffer.from("kez"), Buffer.from("value"), new ScratchBuffer()),
       stored.subarray(0, 3),
     ];
     const directory = await newDirectory();
     await (await openLevelEngine(directory)).close();
-    for (const value of damaged) {
+    for (const value of corrupted) {
       const database = new Level<Buffer, Buffer>(directory, BINARY);
       await database.put(Buffer.from(key), value);
       await database.close();

@@ -38,17 +38,17 @@ async function checkLog(path: string): Promise<void> {
   const file = await open(path, "r");
   try {
     const step = new Uint8Array(STEP_BYTES);
-    let damagedAt: number | undefined;
+    let corruptedAt: number | undefined;
     for (let offset = 0; ; offset += STEP_BYTES) {
       const { bytesRead } = await file.read(step, 0, STEP_BYTES, offset);
       if (bytesRead === 0) return;
       for (const { at, isGood, type } of recordsOf(step.subarray(0, bytesRead))) {
-        if (!isGood) damagedAt ??= offset + at;
-        else if (damagedAt !== undefined && BEGINS_BATCH.has(type)) {
+        if (!isGood) corruptedAt ??= offset + at;
+        else if (corruptedAt !== undefined && BEGINS_BATCH.has(type)) {
           throw new CorruptFileError(
             "checksum",
             `an intact batch follows at offset ${offset + at}`,
-            { file: path, offset: damagedAt },
+            { file: path, offset: corruptedAt },
           );
         }
       }

@@ -201,7 +201,7 @@ export class ValueCollector {
       const use = this.#listed.get(file);
       if (use === undefined) return;
       if (offset >= use.bytes)
-        throw this.#files.damage(file, "malformed", "it has fewer pointers than values");
+        throw this.#files.corruptionError(file, "malformed", "it has fewer pointers than values");
       const release = this.#files.hold();
       const step = await this.#readStep(file, offset, use.bytes).finally(release);
       // Looks up the rows when this write is dequeued: an earlier batch may have replaced them.

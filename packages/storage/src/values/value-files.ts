@@ -176,7 +176,7 @@ export class ValueFiles {
     const read = async (offset: number, length: number): Promise<Uint8Array> => {
       const found = await this.read(number, offset, length);
       if (found.length < length)
-        throw this.damage(number, "truncated", `it has less than its ${bytes} bytes`);
+        throw this.corruptionError(number, "truncated", `it has less than its ${bytes} bytes`);
       return found;
     };
     return { name: nameOf(number), bytes, read };
@@ -188,11 +188,16 @@ export class ValueFiles {
       return decode();
     } catch (error) {
       if (!(error instanceof CorruptFileError)) throw error;
-      throw this.damage(place.file, error.kind, error.message, place.offset);
+      throw this.corruptionError(place.file, error.kind, error.message, place.offset);
     }
   }
 
-  damage(number: number, kind: CorruptionKind, found: string, offset?: number): StateCorruptError {
+  corruptionError(
+    number: number,
+    kind: CorruptionKind,
+    found: string,
+    offset?: number,
+  ): StateCorruptError {
     const cause = new CorruptFileError(kind, found, { file: nameOf(number), offset });
     return new StateCorruptError(this.#deps.path, { cause });
   }
@@ -225,7 +230,11 @@ export class ValueFiles {
       this.#lastNumber = number;
       const size = await file.size();
       if (size < bytes)
-        throw this.damage(number, "truncated", `it has only ${size} of its ${bytes} bytes`);
+        throw this.corruptionError(
+          number,
+          "truncated",
+          `it has only ${size} of its ${bytes} bytes`,
+        );
       if (size > bytes) await file.truncate(bytes);
     }
     for (const name of names) await files.unlink(`${directory}/${name}`);

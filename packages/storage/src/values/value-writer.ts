@@ -155,7 +155,7 @@ export class ValueWriter {
       const { file, liveBytes } = decodePointer(stored);
       const use = files.get(file);
       if (use === undefined || use.liveBytes < liveBytes)
-        throw this.#files.damage(file, "malformed", "it has more pointers than values");
+        throw this.#files.corruptionError(file, "malformed", "it has more pointers than values");
       files.set(file, { bytes: use.bytes, liveBytes: use.liveBytes - liveBytes });
     }
     return replacedBytes;

@@ -59,8 +59,8 @@ function flipped(at: number, bits: number): MemoryFiles {
   });
 }
 
-/** The last readable index, or "damaged". */
-async function outcome(files: MemoryFiles): Promise<number | "damaged"> {
+/** The last readable index, or "corrupt". */
+async function outcome(files: MemoryFiles): Promise<number | "corrupt"> {
   try {
     const { log } = await openLog(files);
     const read = await readAll(log);
@@ -70,7 +70,7 @@ async function outcome(files: MemoryFiles): Promise<number | "damaged"> {
     expect(await readAll(again.log)).toHaveLength(read.length + 1);
     return read.length;
   } catch (error) {
-    if (error instanceof LogCorruptError) return "damaged";
+    if (error instanceof LogCorruptError) return "corrupt";
     throw error;
   }
 }
@@ -85,7 +85,7 @@ describe("a flipped byte", () => {
   test("anywhere else in any frame is reported as corruption", async () => {
     for (let at = 0; at < (ends.at(-1) ?? 0); at++) {
       if (at % SECTOR === 0) continue;
-      expect(await outcome(flipped(at, 1 << (at % 8))), `byte ${at}`).toBe("damaged");
+      expect(await outcome(flipped(at, 1 << (at % 8))), `byte ${at}`).toBe("corrupt");
     }
   });
 });
@@ -105,7 +105,7 @@ describe("if the last two frames are torn", () => {
     for (let cut = ends.at(-3) ?? 0; cut < (ends.at(-1) ?? 0); cut++) {
       const complete = ends.filter((end) => end <= cut).length;
       const seen = await outcome(changed((bytes) => void bytes.fill(0, cut)));
-      if (seen === "damaged") expect(cut % SECTOR).not.toBe(0);
+      if (seen === "corrupt") expect(cut % SECTOR).not.toBe(0);
       else expect(seen).toBeGreaterThanOrEqual(upTo[complete - 1] ?? 0);
     }
   });
@@ -113,7 +113,7 @@ describe("if the last two frames are torn", () => {
   test("by truncating the file, corruption is reported, because no crash truncates it", async () => {
     for (const size of [0, 100, SECTOR, ends.at(-3), ends.at(-2), ends.at(-1), 8_191]) {
       const files = changed((bytes) => bytes.slice(0, size));
-      expect(await outcome(files), `${size} bytes`).toBe("damaged");
+      expect(await outcome(files), `${size} bytes`).toBe("corrupt");
     }
   });
 });
@@ -152,7 +152,7 @@ describe("a power cut during the last write", () => {
     const from = ends.at(-3) ?? 0;
     for (let at = from; at < (ends.at(-2) ?? 0); at += SECTOR) {
       expect(await outcome(changed((bytes) => void bytes.fill(0, at, at + SECTOR)))).toBe(
-        "damaged",
+        "corrupt",
       );
     }
   });

@@ -130,7 +130,7 @@ async function readFrame(
   const header = readFrameHeader(sector);
   if (header === undefined) {
     if (sector[0] === markerOf(scan.segmentNumber))
-      throw damage(scan, offset, "corrupted frame header");
+      throw corruptionError(scan, offset, "corrupted frame header");
     return undefined;
   }
   if (header.segmentNumber !== scan.segmentNumber) return undefined;
@@ -138,11 +138,11 @@ async function readFrame(
   checkExpected(scan, offset, { header, expected });
   const bytes = await reader.frame(offset, header);
   if (bytes.length < frameBytes(header.payloadBytes)) {
-    throw damage(scan, offset, "a frame extends past the end of the file");
+    throw corruptionError(scan, offset, "a frame extends past the end of the file");
   }
   if (frameCrc(bytes) === header.crc) return { header, bytes, offset };
   if (scan.sealed || hasAllMarkers(bytes, scan.segmentNumber)) {
-    throw damage(scan, offset, "checksum mismatch in a complete frame");
+    throw corruptionError(scan, offset, "checksum mismatch in a complete frame");
   }
   return undefined;
 }
@@ -155,14 +155,18 @@ function checkExpected(
   const { header, expected } = frame;
   if (expected === undefined) return;
   if (header.sequence !== expected.sequence) {
-    throw damage(
+    throw corruptionError(
       scan,
       offset,
       `found frame ${header.sequence} instead of frame ${expected.sequence}`,
     );
   }
   if (header.previousCrc !== expected.previousCrc) {
-    throw damage(scan, offset, `frame ${header.sequence} does not follow the frame before it`);
+    throw corruptionError(
+      scan,
+      offset,
+      `frame ${header.sequence} does not follow the frame before it`,
+    );
   }
 }
 
@@ -184,7 +188,7 @@ async function scanRest(
     for (let from = 0; from < step.length; from += SECTOR_BYTES) {
       const offset = at + from;
       if (offset >= payloadEnd && isLaterFrame(step, from, scan, { offset, end })) {
-        throw damage(
+        throw corruptionError(
           scan,
           end.offset,
           `there is no valid frame here, but one follows at ${offset}`,
@@ -194,7 +198,7 @@ async function scanRest(
     }
   }
   if (scan.sealed && torn.length > 0) {
-    throw damage(scan, end.offset, "incomplete frame in a non-final segment");
+    throw corruptionError(scan, end.offset, "incomplete frame in a non-final segment");
   }
   return torn;
 }
@@ -237,6 +241,6 @@ function addSector(ranges: [number, number][], offset: number): void {
   else ranges.push([offset, offset + SECTOR_BYTES]);
 }
 
-function damage(scan: SegmentScan, offset: number, found: string): LogCorruptError {
+function corruptionError(scan: SegmentScan, offset: number, found: string): LogCorruptError {
   return new LogCorruptError({ file: scan.file, offset, found });
 }

@@ -55,7 +55,7 @@ async function writtenLog(): Promise<Written> {
 }
 
 /** Changes, cuts or replaces parts of one file; sometimes whole sectors. */
-function damage(random: Random, files: MemoryFiles): void {
+function corrupt(random: Random, files: MemoryFiles): void {
   const path = pick(random, files.paths());
   const bytes = files.bytes(path);
   const from = SECTOR * below(random, Math.ceil(bytes.length / SECTOR));
@@ -147,7 +147,7 @@ async function openedOrRejected(files: MemoryFiles): Promise<WriteAheadLog | und
 /** A corrupted log is rejected, or lacks at most its last sectors and accepts writes. */
 async function openCorrupt(random: Random): Promise<void> {
   const files = written.files.clone();
-  damage(random, files);
+  corrupt(random, files);
   const log = await openedOrRejected(files);
   if (log === undefined) return;
   const { compacted } = log.head(1);

@@ -47,17 +47,17 @@ export function chunksOf(pieces: readonly Uint8Array[]): readonly SnapshotChunk[
  * its fields.
  */
 function brokenChunks(random: Random): readonly SnapshotChunk[] {
-  const damaged = below(random, PIECES.length);
+  const corrupted = below(random, PIECES.length);
   if (below(random, 2) === 0) {
     return chunksOf(
-      PIECES.map((piece, at) => (at === damaged ? mutateBytes(random, PIECES) : piece)),
+      PIECES.map((piece, at) => (at === corrupted ? mutateBytes(random, PIECES) : piece)),
     );
   }
   const field = pick(random, ["sequence", "crc", "end"] as const);
   const number = pick(random, NUMBERS);
   const lie =
     field === "end" ? { end: { rows: number, bytes: pick(random, NUMBERS) } } : { [field]: number };
-  return chunksOf(PIECES).map((chunk, at) => (at === damaged ? { ...chunk, ...lie } : chunk));
+  return chunksOf(PIECES).map((chunk, at) => (at === corrupted ? { ...chunk, ...lie } : chunk));
 }
 
 /** A state is complete only if it has as many rows as the snapshot. */

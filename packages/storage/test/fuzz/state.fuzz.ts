@@ -45,11 +45,11 @@ function valueAt(row: number): Uint8Array {
  * checksums: it returns wrong data or aborts the process.
  */
 async function openCorrupt(random: Random): Promise<void> {
-  const directory = mkdtempSync(join(root, "damaged-"));
+  const directory = mkdtempSync(join(root, "corrupted-"));
   try {
     cpSync(whole, directory, { recursive: true });
     const path = join(directory, pick(random, FILES));
-    writeFileSync(path, damaged(random, readFileSync(path)));
+    writeFileSync(path, corrupted(random, readFileSync(path)));
     const engine = await openLevelEngine(directory, OPTIONS);
     try {
       await readAll(engine);
@@ -65,7 +65,7 @@ async function openCorrupt(random: Random): Promise<void> {
 }
 
 /** Changes some bytes of a file or cuts its end. */
-function damaged(random: Random, bytes: Uint8Array): Uint8Array {
+function corrupted(random: Random, bytes: Uint8Array): Uint8Array {
   if (bytes.length === 0) return bytes;
   const from = below(random, bytes.length);
   const part = bytes.slice(from, from + 64);
@@ -93,5 +93,5 @@ function expectRow(key: string, value: Uint8Array): void {
 }
 
 export const STATE_TARGETS: readonly FuzzTarget[] = [
-  scenarioTarget({ name: "damaged-state", inputCount: 30, runScenario: openCorrupt }),
+  scenarioTarget({ name: "corrupted-state", inputCount: 30, runScenario: openCorrupt }),
 ];

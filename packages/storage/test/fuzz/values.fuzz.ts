@@ -63,6 +63,6 @@ async function decodeChanged(random: Random): Promise<void> {
 }
 
 export const VALUE_TARGETS: readonly FuzzTarget[] = [
-  scenarioTarget({ name: "damaged-value-file", inputCount: 100, runScenario: readCorruptFile }),
+  scenarioTarget({ name: "corrupted-value-file", inputCount: 100, runScenario: readCorruptFile }),
   scenarioTarget({ name: "value-formats", inputCount: 1_000, runScenario: decodeChanged }),
 ];

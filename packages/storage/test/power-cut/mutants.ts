@@ -43,7 +43,7 @@ export const MUTANTS: Readonly<Record<string, Mutant & { readonly seeds: number 
     instead: "void [from, to];",
     seeds: 100,
   },
-  "an incomplete frame is reported as damage": {
+  "an incomplete frame is reported as corruption": {
     file: `${SRC}/wal/segment-scan.ts`,
     line: "if (scan.sealed || hasAllMarkers(bytes, scan.segmentNumber)) {",
     instead: "if (scan.sealed || !hasAllMarkers(bytes, scan.segmentNumber)) {",

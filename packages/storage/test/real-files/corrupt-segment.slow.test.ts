@@ -17,8 +17,8 @@ const LAST_FRAMES = 2;
 const COPIES = 12;
 const TIMEOUT = { timeout: 60_000 };
 
-/** The last readable index, or "refused" if the error has the expected code and names the file. */
-type Outcome = number | "refused";
+/** The last readable index, or "rejected" if the error has the expected code and names the file. */
+type Outcome = number | "rejected";
 
 let root: string;
 let whole: Uint8Array;
@@ -29,7 +29,7 @@ const upTo: number[] = [];
 let acknowledged = 0;
 
 beforeAll(async () => {
-  root = await mkdtemp(join(tmpdir(), "holdfast-damage-"));
+  root = await mkdtemp(join(tmpdir(), "holdfast-corrupt-"));
   const watched = new WatchedFiles(nodeFiles(join(root, "0")), (change) => {
     if (change.kind !== "write" || change.path !== NEWEST) return;
     ends.push(change.offset + change.bytes.length);
@@ -73,7 +73,7 @@ function range(from: number, to: number, step = 1): readonly number[] {
 /** Corrupts the log at each position and returns the results. */
 async function outcomes(
   places: readonly number[],
-  damaged: (at: number) => Uint8Array,
+  corrupted: (at: number) => Uint8Array,
   path = NEWEST,
 ): Promise<ReadonlyMap<number, Outcome>> {
   const found = new Map<number, Outcome>();
@@ -81,7 +81,7 @@ async function outcomes(
   const workers = Array.from({ length: COPIES }, async (_, copy) => {
     const directory = join(root, String(copy));
     for (let at = left.shift(); at !== undefined; at = left.shift()) {
-      writeFileSync(join(directory, path), damaged(at));
+      writeFileSync(join(directory, path), corrupted(at));
       found.set(at, await outcome(directory));
     }
     writeFileSync(join(directory, path), path === NEWEST ? whole : sealed);
@@ -103,7 +103,7 @@ async function outcome(directory: string): Promise<Outcome> {
   } catch (error) {
     if (!(error instanceof LogCorruptError)) throw error;
     expect(error.damage.file).toContain(directory);
-    return "refused";
+    return "rejected";
   }
 }
 
@@ -128,7 +128,7 @@ test(
 
     const found = await outcomes(sizes, (size) => whole.subarray(0, size));
 
-    expect(others(found, "refused")).toEqual([]);
+    expect(others(found, "rejected")).toEqual([]);
   },
 );
 
@@ -141,7 +141,7 @@ test(
     const found = await outcomes(range(beginOf(1), beginOf(0)), (at) => whole.slice().fill(0, at));
 
     // A cut in the zeros at the end corrupts no frame.
-    expect(others(found, before, acknowledged, "refused")).toEqual([]);
+    expect(others(found, before, acknowledged, "rejected")).toEqual([]);
     // Sectors are written completely, so a crash can only cut between them. None of these cases may
     // be rejected.
     const crashes = [...found].filter(([at]) => at % SECTOR === 0);
@@ -155,13 +155,13 @@ describe("a flipped byte", () => {
   test("anywhere in the last frames is rejected", TIMEOUT, async () => {
     const places = range(beginOf(LAST_FRAMES), beginOf(0)).filter((at) => !isMarker(at));
 
-    expect(others(await outcomes(places, (at) => flipped(whole, at)), "refused")).toEqual([]);
+    expect(others(await outcomes(places, (at) => flipped(whole, at)), "rejected")).toEqual([]);
   });
 
   test("in earlier frames is rejected", TIMEOUT, async () => {
     const places = range(1, beginOf(LAST_FRAMES), 13).filter((at) => !isMarker(at));
 
-    expect(others(await outcomes(places, (at) => flipped(whole, at)), "refused")).toEqual([]);
+    expect(others(await outcomes(places, (at) => flipped(whole, at)), "rejected")).toEqual([]);
   });
 
   test("after the end loses nothing", TIMEOUT, async () => {
@@ -174,7 +174,7 @@ describe("a flipped byte", () => {
     const places = range(1, 6 * SECTOR, 17).filter((at) => !isMarker(at));
     const found = await outcomes(places, (at) => flipped(sealed, at), SEALED);
 
-    expect(others(found, "refused")).toEqual([]);
+    expect(others(found, "rejected")).toEqual([]);
   });
 });
 
@@ -192,7 +192,7 @@ describe("a flipped marker", () => {
   test("with another byte of its sector is rejected if later frames follow", TIMEOUT, async () => {
     const found = await outcomes(range(0, beginOf(1), SECTOR), (at) => flipped(whole, at, at + 77));
 
-    expect(others(found, "refused")).toEqual([]);
+    expect(others(found, "rejected")).toEqual([]);
   });
 
   test(
@@ -217,6 +217,6 @@ describe("a flipped marker", () => {
     expect(others(await outcomes(behind, marked), acknowledged)).toEqual([]);
 
     // At the start of the next frame, the marker looks like a corrupted header.
-    expect(others(await outcomes([beginOf(0)], marked), "refused")).toEqual([]);
+    expect(others(await outcomes([beginOf(0)], marked), "rejected")).toEqual([]);
   });
 });

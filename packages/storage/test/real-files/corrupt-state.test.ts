@@ -22,7 +22,7 @@ let logName = "";
 let log: Uint8Array;
 
 beforeAll(async () => {
-  root = await mkdtemp(join(tmpdir(), "holdfast-damaged-state-"));
+  root = await mkdtemp(join(tmpdir(), "holdfast-corrupted-state-"));
   const directory = join(root, "whole");
   const engine = await openLevelEngine(directory);
   for (let batch = 1; batch <= BATCHES; batch++) {
@@ -42,12 +42,12 @@ beforeAll(async () => {
 
 afterAll(() => rm(root, { recursive: true, force: true }));
 
-/** The number of batches without a gap, "refused", or a description of what is wrong. */
-async function outcome(damaged: Uint8Array): Promise<number | "refused" | string> {
-  const directory = join(root, "damaged");
+/** The number of batches without a gap, "rejected", or a description of what is wrong. */
+async function outcome(corrupted: Uint8Array): Promise<number | "rejected" | string> {
+  const directory = join(root, "corrupt");
   mkdirSync(directory);
   for (const [name, bytes] of whole) writeFileSync(join(directory, name), bytes);
-  writeFileSync(join(directory, logName), damaged);
+  writeFileSync(join(directory, logName), corrupted);
   try {
     const engine = await openLevelEngine(directory);
     try {
@@ -60,7 +60,7 @@ async function outcome(damaged: Uint8Array): Promise<number | "refused" | string
       await engine.close();
     }
   } catch (error) {
-    if (error instanceof StateCorruptError) return "refused";
+    if (error instanceof StateCorruptError) return "rejected";
     throw error;
   } finally {
     rmSync(directory, { recursive: true });
@@ -77,7 +77,7 @@ test("a flipped byte in a batch is rejected if later batches follow", TIMEOUT, a
     const flipped = log.slice();
     flipped[at] = (flipped[at] ?? 0) ^ (1 << (at % 8));
 
-    expect([at, await outcome(flipped)]).toEqual([at, "refused"]);
+    expect([at, await outcome(flipped)]).toEqual([at, "rejected"]);
   }
 });
 

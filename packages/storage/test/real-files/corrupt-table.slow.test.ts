@@ -33,7 +33,7 @@ describe.each([{ compression: true }, { compression: false }])("tables, %o", (op
   let table: string;
 
   beforeAll(async () => {
-    root = await mkdtemp(join(tmpdir(), "holdfast-damaged-table-"));
+    root = await mkdtemp(join(tmpdir(), "holdfast-corrupted-table-"));
     untouched = join(root, "untouched");
     const engine = await openLevelEngine(untouched, options);
     const changes = Array.from({ length: ROWS }, (_, at) => ({
@@ -49,11 +49,11 @@ describe.each([{ compression: true }, { compression: false }])("tables, %o", (op
 
   afterAll(() => rm(root, { recursive: true, force: true }));
 
-  async function open(damage: (directory: string) => void): Promise<number> {
-    const directory = join(root, "damaged");
+  async function open(corrupt: (directory: string) => void): Promise<number> {
+    const directory = join(root, "corrupt");
     cpSync(untouched, directory, { recursive: true });
     try {
-      damage(directory);
+      corrupt(directory);
       const engine = await openLevelEngine(directory, options);
       const rows = await engine.scan({ from: "row", to: "row~", limit: ROWS + 1 });
       await engine.close();
@@ -93,13 +93,13 @@ describe.each([{ compression: true }, { compression: false }])("tables, %o", (op
     ["a truncated table", (directory) => truncateSync(join(directory, table), 100)],
     ["a directory without CURRENT", (directory) => rmSync(join(directory, "CURRENT"))],
     ["a truncated manifest", (directory) => cutManifest(directory)],
-  ])("are rejected: %s", async (_, damage) => {
-    await expect(open(damage)).rejects.toThrow(StateCorruptError);
+  ])("are rejected: %s", async (_, corrupt) => {
+    await expect(open(corrupt)).rejects.toThrow(StateCorruptError);
   });
 
   test("no read returns a wrong value of a table in use", async () => {
     const directory = join(root, "read");
-    const seen = { right: 0, refused: 0, hidden: 0, wrong: 0 };
+    const seen = { right: 0, rejected: 0, hidden: 0, wrong: 0 };
     const { size } = statSync(join(untouched, table));
     for (let at = 0; at < size; at += 4 * STRIDE) {
       cpSync(untouched, directory, { recursive: true });
@@ -111,8 +111,8 @@ describe.each([{ compression: true }, { compression: false }])("tables, %o", (op
     }
 
     expect(seen.wrong).toBe(0);
-    expect(seen.refused).toBeGreaterThan(0);
-    expect(seen.right).toBeGreaterThan(seen.refused + seen.hidden);
+    expect(seen.rejected).toBeGreaterThan(0);
+    expect(seen.right).toBeGreaterThan(seen.rejected + seen.hidden);
   });
 
   test("corruption in a table in use is found by verify()", async () => {
@@ -148,13 +148,13 @@ function flipBit(path: string, at: number): void {
 }
 
 /** `hidden`: a corrupted key hides its row, which no checksum of a row can find (decision 21). */
-function outcomeOf(engine: Engine, row: number): "right" | "refused" | "hidden" | "wrong" {
+function outcomeOf(engine: Engine, row: number): "right" | "rejected" | "hidden" | "wrong" {
   try {
     const found = engine.getSync(`row ${String(row).padStart(4, "0")}`);
     if (found === undefined) return "hidden";
     return Buffer.compare(found, valueAt(row)) === 0 ? "right" : "wrong";
   } catch (error) {
-    if (error instanceof StateCorruptError) return "refused";
+    if (error instanceof StateCorruptError) return "rejected";
     throw error;
   }
 }

@@ -60,7 +60,7 @@ export class ReplicaCalls {
   readonly #replica: ReplicaApi;
   readonly #limitMs: number;
 
-  constructor(ports: {
+  constructor(deps: {
     readonly clock: Clock;
     readonly replica: ReplicaApi;
     /** Default: the replica has its node to itself, and no rate limit. */
@@ -71,14 +71,14 @@ export class ReplicaCalls {
     readonly answers?: ResponseMemoryLimiter;
     readonly streamedResponses?: ResponseMemoryLimiter;
   }) {
-    const { clock, replica, limits } = ports;
+    const { clock, replica, limits } = deps;
     this.clock = clock;
     this.floor = new RevisionFloor(replica, clock);
     this.#replica = replica;
     this.#limitMs = requestLimitMs(replica.status().electionTimeoutMs);
-    this.admission = new Admission({ clock, status: () => replica.status() }, limits, ports.share);
-    this.answers = ports.answers ?? new ResponseMemoryLimiter(clock);
-    this.streamedResponses = ports.streamedResponses ?? new ResponseMemoryLimiter(clock);
+    this.admission = new Admission({ clock, status: () => replica.status() }, limits, deps.share);
+    this.answers = deps.answers ?? new ResponseMemoryLimiter(clock);
+    this.streamedResponses = deps.streamedResponses ?? new ResponseMemoryLimiter(clock);
   }
 
   /**

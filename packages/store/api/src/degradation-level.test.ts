@@ -22,8 +22,9 @@ test.each<[string, number, Partial<ReplicaStatus>, readonly Priority[]]>([
   ["an alarm", 3, ALARM, []],
   ["no quorum", 4, { ...ALARM, lacksQuorum: true }, []],
   ["a node that has not joined", 4, { role: "uninitialized" }, []],
-])("%s: level %i", (_, level, status, refused) => {
-  const hasRejected = (...asked: readonly Priority[]) => asked.some((one) => refused.includes(one));
+])("%s: level %i", (_, level, status, rejected) => {
+  const hasRejected = (...asked: readonly Priority[]) =>
+    asked.some((one) => rejected.includes(one));
 
   expect(degradationLevel({ ...HEALTHY, ...status }, { hasRejected })).toBe(level);
 });

@@ -27,7 +27,7 @@ import type { CallContext, ReadContext, ReplicaCalls } from "./call-context.ts";
 import { userInLog } from "./identity.ts";
 import { type RangeChunk, rangeChunks } from "./range-stream.ts";
 
-export interface KvPorts {
+export interface KvDeps {
   readonly replica: ReplicaApi;
   readonly calls: ReplicaCalls;
   readonly limits: OperationLimits;
@@ -57,12 +57,12 @@ export class KvService {
   readonly #layout: RowLayout;
   readonly #replyBytesMax: number | undefined;
 
-  constructor(ports: KvPorts) {
-    this.#replica = ports.replica;
-    this.#calls = ports.calls;
-    this.#limits = ports.limits;
-    this.#layout = ports.layout;
-    this.#replyBytesMax = ports.replyBytesMax;
+  constructor(deps: KvDeps) {
+    this.#replica = deps.replica;
+    this.#calls = deps.calls;
+    this.#limits = deps.limits;
+    this.#layout = deps.layout;
+    this.#replyBytesMax = deps.replyBytesMax;
   }
 
   range(query: RangeQuery, context: ReadContext): RequestRejection | Promise<RangeOutcome> {
@@ -77,8 +77,8 @@ export class KvService {
     query: RangeQuery,
     context: ReadContext,
   ): RequestRejection | AsyncGenerator<RangeChunk | ReadRejection> {
-    const ports = { replica: this.#replica, calls: this.#calls, layout: this.#layout };
-    return validateQuery(query) ?? rangeChunks(query, context, ports);
+    const deps = { replica: this.#replica, calls: this.#calls, layout: this.#layout };
+    return validateQuery(query) ?? rangeChunks(query, context, deps);
   }
 
   put(operation: PutOperation, context: CallContext): RequestRejection | Promise<OperationResult> {

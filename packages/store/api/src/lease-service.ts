@@ -18,7 +18,7 @@ import {
 import type { CallContext, ReplicaCalls } from "./call-context.ts";
 import { FORWARD_RENEWAL, originOf } from "./forwarding/forwarded-requests.ts";
 
-export interface LeasePorts {
+export interface LeaseDeps {
   readonly replica: ReplicaApi;
   readonly calls: ReplicaCalls;
   readonly random: Random;
@@ -62,13 +62,13 @@ export class LeaseService {
   /** A shorter lease could expire during an election, when nobody can renew it. */
   readonly #ttlSecondsMin: number;
 
-  constructor(ports: LeasePorts) {
-    this.#replica = ports.replica;
-    this.#calls = ports.calls;
-    this.#random = ports.random;
-    this.#limits = ports.limits;
-    this.#layout = ports.layout;
-    const { electionTimeoutMs } = ports.replica.status();
+  constructor(deps: LeaseDeps) {
+    this.#replica = deps.replica;
+    this.#calls = deps.calls;
+    this.#random = deps.random;
+    this.#limits = deps.limits;
+    this.#layout = deps.layout;
+    const { electionTimeoutMs } = deps.replica.status();
     this.#ttlSecondsMin = Math.ceil((1.5 * electionTimeoutMs) / 1000);
   }
 

@@ -31,7 +31,7 @@ export interface RangeChunk {
   readonly end: Pick<RangeResult, "revision" | "more" | "count"> | undefined;
 }
 
-export interface RangeStreamPorts {
+export interface RangeStreamDeps {
   readonly replica: ReplicaApi;
   readonly calls: ReplicaCalls;
   readonly layout: RowLayout;
@@ -64,9 +64,9 @@ type Rest = Pick<RangeQuery, "key" | "rangeEnd">;
 export async function* rangeChunks(
   query: RangeQuery,
   context: ReadContext,
-  ports: RangeStreamPorts,
+  deps: RangeStreamDeps,
 ): AsyncGenerator<RangeChunk | ReadRejection> {
-  const pages = new Pages(query, context, ports);
+  const pages = new Pages(query, context, deps);
   // A sort needs all pairs, so they must fit into one chunk.
   if (query.countOnly || query.sortTarget !== "key") {
     const whole = await (query.countOnly ? pages.count() : pages.all());
@@ -105,14 +105,14 @@ async function chunkOf(
 class Pages {
   readonly #query: RangeQuery;
   readonly #context: ReadContext;
-  readonly #ports: RangeStreamPorts;
+  readonly #deps: RangeStreamDeps;
   #pairs = RANGE_STREAM_LIMITS.firstPairs;
   #storeRevision: Revision | undefined;
 
-  constructor(query: RangeQuery, context: ReadContext, ports: RangeStreamPorts) {
+  constructor(query: RangeQuery, context: ReadContext, deps: RangeStreamDeps) {
     this.#query = query;
     this.#context = context;
-    this.#ports = ports;
+    this.#deps = deps;
   }
 
   get limit(): number {
@@ -140,7 +140,7 @@ class Pages {
       );
       try {
         const page = await this.#read((query, point) =>
-          rangePageSteps({ ...query, key, rangeEnd, limit }, point, this.#ports.layout, budget),
+          rangePageSteps({ ...query, key, rangeEnd, limit }, point, this.#deps.layout, budget),
         );
         if (!isRejected(page)) this.#adapt(page.kvs);
         return page;
@@ -153,20 +153,20 @@ class Pages {
 
   all(): Promise<RangeResult | ReadRejection> {
     const budget = new ResponseBudget(RANGE_STREAM_LIMITS.bytesMax);
-    return this.#read((query, point) => rangeSteps(query, point, this.#ports.layout, budget));
+    return this.#read((query, point) => rangeSteps(query, point, this.#deps.layout, budget));
   }
 
   /** Counts the keys of the whole range. */
   count(): Promise<RangeResult | ReadRejection> {
     return this.#read((query, point) =>
-      rangeSteps({ ...query, limit: 0, countOnly: true }, point, this.#ports.layout),
+      rangeSteps({ ...query, limit: 0, countOnly: true }, point, this.#deps.layout),
     );
   }
 
   async #read<Found extends { readonly revision: Revision }>(
     steps: (query: RangeQuery, point: ReadPoint) => Steps<Found | ReadRejection>,
   ): Promise<Found | ReadRejection> {
-    const { calls } = this.#ports;
+    const { calls } = this.#deps;
     const isFirst = this.#storeRevision === undefined;
     const pinned = this.#query.revision > 0 ? this.#query.revision : (this.#storeRevision ?? 0);
     const call = isFirst

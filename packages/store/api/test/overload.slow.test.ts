@@ -55,13 +55,13 @@ async function serve(
 
   const ask = ({ name, priority = "normal" }: Client, result: Results, since: number): boolean => {
     const deadline = since + DEADLINE_MS;
-    if (admission.refuses(name, priority)) {
+    if (admission.rejects(name, priority)) {
       result.failed++;
       return false;
     }
-    const asker = { client: name, priority, signal: { aborted: false } };
+    const caller = { client: name, priority, signal: { aborted: false } };
     const work = () => new Promise<void>((resolve) => inFlight.push(resolve));
-    admission.run(asker, { deadline, bytes: 100 }, work).then(
+    admission.run(caller, { deadline, bytes: 100 }, work).then(
       () => {
         if (nowMs > deadline) result.failed++;
         else result.answered++;

@@ -42,7 +42,7 @@ const QUIET_OPERATIONS: ReadonlySet<string> = new Set([
   "lease-grant",
   "lease-renew",
 ]);
-const REFUSED: ReadonlySet<status> = new Set([
+const REJECTED: ReadonlySet<status> = new Set([
   status.INVALID_ARGUMENT,
   status.PERMISSION_DENIED,
   status.UNAUTHENTICATED,
@@ -249,7 +249,7 @@ export class AuditLog {
 }
 
 function isRejection(failure: CallStatus | undefined): boolean {
-  return failure !== undefined && REFUSED.has(failure.code);
+  return failure !== undefined && REJECTED.has(failure.code);
 }
 
 /**
@@ -271,14 +271,14 @@ function onOutcome(call: Call, ended: (failure: Partial<CallStatus> | null) => v
   };
 }
 
-function statusOfWatch(refused: WatchRejection): CallStatus {
-  switch (refused.kind) {
+function statusOfWatch(rejected: WatchRejection): CallStatus {
+  switch (rejected.kind) {
     case "not-permitted":
-      return statusOfError(refused.refusal) ?? unexpectedStatus(refused.refusal);
+      return statusOfError(rejected.rejection) ?? unexpectedStatus(rejected.rejection);
     case "full":
-      return { code: status.RESOURCE_EXHAUSTED, details: refused.reason };
-    case "refused":
-      return { code: status.INVALID_ARGUMENT, details: refused.reason };
+      return { code: status.RESOURCE_EXHAUSTED, details: rejected.reason };
+    case "rejected":
+      return { code: status.INVALID_ARGUMENT, details: rejected.reason };
   }
 }
 

@@ -289,7 +289,7 @@ export class ArchiveMaintenance {
   async #remove(objects: readonly ArchiveObject[]): Promise<void> {
     for (const object of objects) {
       await this.#host.store.remove(nameOf(object));
-      if (object.isDamaged) await this.#host.store.remove(corruptionMarkOf(object));
+      if (object.isCorrupt) await this.#host.store.remove(corruptionMarkOf(object));
     }
   }
 }

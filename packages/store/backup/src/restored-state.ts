@@ -1,7 +1,12 @@
 import { type LogIndex, messageOf, type Revision } from "@holdfast/base";
 import { ReplayedState } from "@holdfast/replica";
 import type { Engine } from "@holdfast/storage";
-import { type ArchiveBlock, damaged, decodeBlocks, hashEntries } from "./archive/archive-blocks.ts";
+import {
+  type ArchiveBlock,
+  corruptionError,
+  decodeBlocks,
+  hashEntries,
+} from "./archive/archive-blocks.ts";
 import { type ArchiveObject, isoTime, nameOf } from "./archive/archive-objects.ts";
 import { JUMP_MS_MIN } from "./archive/clock-marks.ts";
 import { type History, NotRestorableError, type RestorePoint } from "./archive/history.ts";
@@ -151,7 +156,7 @@ async function loadSnapshot(
     signal?.throwIfAborted();
     return batches.write(rows);
   }).finally(() => batches.idle());
-  if (revision !== snapshot.revision || appliedIndex !== snapshot.last) throw damaged(name);
+  if (revision !== snapshot.revision || appliedIndex !== snapshot.last) throw corruptionError(name);
   await batches.flush();
   return ReplayedState.open(engine, host);
 }
@@ -243,7 +248,7 @@ class Replay {
       this.#request.signal?.throwIfAborted();
       const entries = block.entries.filter(({ index }) => index > this.#read.index);
       if (entries.length === 0) continue;
-      if (entries[0]?.index !== this.#read.index + 1) throw damaged(name);
+      if (entries[0]?.index !== this.#read.index + 1) throw corruptionError(name);
       this.#read = {
         index: this.#read.index + entries.length,
         hash: hashEntries(this.#read.hash, entries),
@@ -256,7 +261,7 @@ class Replay {
           entries: entries.filter(({ index }) => index <= this.#end),
         });
     }
-    if (this.#read.index !== object.last) throw damaged(name);
+    if (this.#read.index !== object.last) throw corruptionError(name);
     if (this.#read.hash !== object.hash)
       throw new OtherHistoryError(`${name} contains entries from another history`);
     const { revision } = this.#state.point;

@@ -14,7 +14,7 @@ import {
   TestArchive,
 } from "./archive-fixture.ts";
 
-const REFUSED = { code: "NOT_RESTORABLE" };
+const REJECTED = { code: "NOT_RESTORABLE" };
 
 test("a state is restored from a snapshot and the entries after it, which may be there twice", async () => {
   const archive = await TestArchive.create();
@@ -43,7 +43,7 @@ test("each revision can be restored, also one in the middle of an entry", async 
   const revision = revisionAt(4) - 1;
   expect(await archive.restore({ revision })).toMatchObject({ revision, applied: 4 });
   await expect(archive.restore({ revision: revisionAt(4) + 1 })).rejects.toMatchObject({
-    ...REFUSED,
+    ...REJECTED,
     message: expect.stringMatching(new RegExp(` ${revisionAt(2)} \\w+ ${revisionAt(4)}\\b`)),
   });
 });
@@ -56,7 +56,7 @@ test("a restore to a time has no later entries, and needs all earlier ones", asy
 
   expect(await archive.restore({ time: 6 })).toMatchObject({ applied: 6 });
   for (const time of [2, 9, 12, undefined])
-    await expect(archive.restore({ time })).rejects.toMatchObject(REFUSED);
+    await expect(archive.restore({ time })).rejects.toMatchObject(REJECTED);
 });
 
 test("a time during an outage of the target is rejected, with the revisions of the outage", async () => {
@@ -77,7 +77,7 @@ test("a snapshot during an outage does not show that no later entry existed at i
   await archive.log(4, 4, { time: 60_000 });
 
   await expect(archive.restore({ time: 30_000 })).rejects.toMatchObject({
-    ...REFUSED,
+    ...REJECTED,
     message: expect.stringContaining("--revision"),
   });
 });
@@ -87,7 +87,7 @@ test("a snapshot is not the newest state if a later object ends at its index wit
   await archive.snapshot(3);
   await archive.log(2, 3, { hash: 1, time: 9 });
 
-  await expect(archive.restore()).rejects.toMatchObject(REFUSED);
+  await expect(archive.restore()).rejects.toMatchObject(REJECTED);
 });
 
 test("a restore is rejected if the entries do not lead to the hash or the revision in their name", async () => {
@@ -114,7 +114,7 @@ test("a restore finds entries that were merged after its list, and is rejected i
   const listed = await archive.history();
   await archive.store.remove(part);
 
-  await expect(archive.restore({}, listed)).rejects.toMatchObject(REFUSED);
+  await expect(archive.restore({}, listed)).rejects.toMatchObject(REJECTED);
 
   await archive.log(4, 12, { kind: "log" });
   expect(await archive.restore({}, listed)).toMatchObject({ applied: 8 });

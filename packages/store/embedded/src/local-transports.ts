@@ -152,7 +152,7 @@ export class LocalTransports implements Transports {
       }
       confirm();
     };
-    const { ended, refused: failed } = listener;
+    const { ended, rejected: failed } = listener;
     const { send, close } = this.#open({ kind: "watch", request }, { received, ended, failed });
     return {
       requestProgress: () => send({ kind: "progress" }),

@@ -64,7 +64,7 @@ export type StreamRequest =
 
 export type WatchReply =
   | { readonly kind: "created" | "progress" | "compacted"; readonly revision: number }
-  | { readonly kind: "refused" | "overloaded"; readonly reason: string }
+  | { readonly kind: "rejected" | "overloaded"; readonly reason: string }
   | {
       readonly kind: "changed";
       readonly changes: readonly ReportedChange[];

@@ -172,13 +172,16 @@ function replyOf(response: WatchOutput): WatchReply {
       return { kind: response.kind, revision: response.revision };
     case "compacted":
       return { kind: "compacted", revision: response.compactRevision };
-    case "refused":
-      return { kind: "refused", reason: response.reason };
+    case "rejected":
+      return { kind: "rejected", reason: response.reason };
     case "full":
       return { kind: "overloaded", reason: response.reason };
     case "not-permitted":
     case "canceled":
-      return { kind: "refused", reason: response.refusal?.message ?? "the node closed the watch" };
+      return {
+        kind: "rejected",
+        reason: response.rejection?.message ?? "the node closed the watch",
+      };
     case "events": {
       const { events, revision, isPart } = response;
       const bytes = events.reduce((sum, { event, previous }) => sum + weightOf(event, previous), 0);

@@ -147,7 +147,7 @@ export class DefaultKeyspace extends HostedKeyspace {
   protected async deleteUnusedStores(): Promise<boolean> {
     const { storage, logger } = this.#parts;
     if (this.isRemoved) return this.#parts.joining.rejoin === true && !(await this.#rejoin());
-    if (this.#system.isAbsent && !this.isDamaged) await this.#askOthers();
+    if (this.#system.isAbsent && !this.isCorrupt) await this.#askOthers();
     if (this.#isRebuilding && this.open !== undefined) {
       this.#isRebuilding = !(await finishRebuild(
         storage.identity(),

@@ -99,8 +99,8 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
     const hasStore = this.open !== undefined || (await this.hasStore());
     const { open, failure } = this;
     if (failure !== undefined) {
-      if (isConfirmed && this.isDamaged) await this.#leaveOut();
-      return { [this.isDamaged ? "damage" : "delay"]: messageOf(failure.cause) };
+      if (isConfirmed && this.isCorrupt) await this.#leaveOut();
+      return { [this.isCorrupt ? "damage" : "delay"]: messageOf(failure.cause) };
     }
     const member = this.#forced ? undefined : open?.survey(this.#host.membershipCodec);
     if (member !== undefined) return { member };
@@ -159,8 +159,8 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
     return now - (this.#failingSince ?? now);
   }
 
-  protected get isDamaged(): boolean {
-    return this.#state.kind === "damaged";
+  protected get isCorrupt(): boolean {
+    return this.#state.kind === "corrupt";
   }
 
   /** Why the current store does not run. */
@@ -233,10 +233,10 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
     try {
       if (this.#forced !== undefined) await this.#force(this.#forced);
       if (this.open?.replica.status().role === "stopped") await this.close();
-      if (this.isDamaged) await this.#replaceCorrupt();
+      if (this.isCorrupt) await this.#replaceCorrupt();
       const isUnfinished = await this.deleteUnusedStores();
       const isDue = this.#clock.now() >= this.#failedAt + this.#retryMs;
-      if (this.open === undefined && isDue && !this.isDamaged && !this.isStopped) {
+      if (this.open === undefined && isDue && !this.isCorrupt && !this.isStopped) {
         this.open = await this.openStore();
         if (this.open !== undefined && !this.isStopped) void this.run(this.open);
       }

@@ -32,7 +32,7 @@ const UNOBSERVED: ReplicaDeps["observe"] = {
   logWritten: () => undefined,
   stateWritten: () => undefined,
   appliedSlowly: () => undefined,
-  snapshotsUnderWay: () => undefined,
+  snapshotsInFlight: () => undefined,
   snapshotEnded: () => undefined,
 };
 

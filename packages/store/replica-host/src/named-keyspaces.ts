@@ -173,7 +173,7 @@ export class NamedKeyspaces implements Hosting {
   }
 
   /** Tells the controller that this node takes no more replicas or leaderships. */
-  refuseWork(): void {
+  rejectWork(): void {
     this.#isStopping = true;
     if (this.#sequence > 0) this.changed();
   }

@@ -264,7 +264,7 @@ export class Node {
 
   /** Transfers all leaderships of this node, and takes no new ones. Resolves within `withinMs`. */
   async transferBeforeStop(withinMs: Millis): Promise<void> {
-    this.#named.refuseWork();
+    this.#named.rejectWork();
     await Promise.all(this.replicas.all.map(({ replica }) => replica.transferBeforeStop(withinMs)));
   }
 

@@ -4,7 +4,7 @@ import { nextStoreState, type StoreEvent, USABLE } from "./store-state.ts";
 
 const EVENTS = {
   error: { kind: "failed", cause: new Error("too many open files") },
-  damage: { kind: "failed", cause: new LastCopyError("the log has lost entries") },
+  corruption: { kind: "failed", cause: new LastCopyError("the log has lost entries") },
   reset: { kind: "reset" },
   stop: { kind: "stopped" },
   join: { kind: "joined" },
@@ -13,9 +13,9 @@ const EVENTS = {
 test.each([
   [["error", "stop"], "failed"],
   [["error", "reset"], "usable"],
-  [["error", "damage"], "damaged"],
-  [["damage", "error", "stop", "join"], "damaged"],
-  [["damage", "reset"], "usable"],
+  [["error", "corruption"], "corrupt"],
+  [["corruption", "error", "stop", "join"], "corrupt"],
+  [["corruption", "reset"], "usable"],
   [["stop", "reset"], "removed"],
   [["stop", "reset", "join"], "usable"],
 ] as const)("after %j, a store is %s", (names, kind) => {

@@ -9,7 +9,7 @@ export type StoreState =
   /** The node opens the store again after a pause. */
   | { readonly kind: "failed"; readonly cause: unknown }
   /** The store must never run again. */
-  | { readonly kind: "damaged"; readonly cause: unknown };
+  | { readonly kind: "corrupt"; readonly cause: unknown };
 
 export type StoreEvent =
   | { readonly kind: "failed"; readonly cause: unknown }
@@ -26,10 +26,10 @@ export function nextStoreState(state: StoreState, event: StoreEvent): StoreState
   switch (event.kind) {
     case "failed": {
       // A later error must not hide that the store is corrupted.
-      if (state.kind === "damaged") return state;
+      if (state.kind === "corrupt") return state;
       const { cause } = event;
       const isCorruption = cause instanceof LastCopyError || corruptionIn(cause) !== undefined;
-      return { kind: isCorruption ? "damaged" : "failed", cause };
+      return { kind: isCorruption ? "corrupt" : "failed", cause };
     }
     case "reset":
       // A removed replica starts and stops again, until its group confirms the removal.

@@ -457,7 +457,7 @@ export class Member {
         return this.core.enqueue({ kind: "message", message: message.message });
       case "forward":
         return this.#forwarded(message.from, message.batch);
-      case "forward-refused":
+      case "forward-rejected":
         return this.proposer.forwardRejected(message, message.reason);
       case "disk-space":
         return this.diskSpace.reported(message.from, message.hasSpace);

@@ -13,7 +13,7 @@ import {
   type ClientSnapshot,
   ClientSnapshots,
 } from "../src/snapshot/client-snapshots.ts";
-import { damageSnapshots } from "./corrupt-snapshots.ts";
+import { corruptSnapshots } from "./corrupt-snapshots.ts";
 import { fingerprint, madeState, putEntries, stateParts } from "./made-state.ts";
 import { ManualTime } from "./manual-time.ts";
 import { MemoryDisk } from "./memory-disk.ts";
@@ -123,7 +123,7 @@ test("when a state is closed, its snapshots end, including those that are still 
 
 test("corruption that a snapshot finds stops the member", async () => {
   const { time, state, snapshots, failures } = await createFixture();
-  const corruption = damageSnapshots(state.engine);
+  const corruption = corruptSnapshots(state.engine);
   const snapshot = await time.until(snapshots.open(FAR));
 
   await expect(time.until(snapshot.next())).rejects.toBe(corruption);

@@ -202,7 +202,7 @@ test("a proposal that was applied in the snapshot gets its result when it is sen
     core: { leader: LEADER, status: () => ({ term: 1 }) as RaftStatus, request: () => undefined },
     network: { send: (_to, messages) => sent.push(...messages) },
     diskSpace: { proposalPolicy: "accept", diskFullReason: undefined },
-    levels: { refusalOfBatch: () => undefined },
+    levels: { rejectionOfBatch: () => undefined },
     phases: new PhaseTimes(time),
     options: { pendingOperationsMax: 100, pendingBytesMax: 1_000_000 },
     leases: { find: () => undefined },

@@ -42,7 +42,7 @@ export async function replicaOn(
         logWritten: () => undefined,
         stateWritten: () => undefined,
         appliedSlowly: () => undefined,
-        snapshotsUnderWay: () => undefined,
+        snapshotsInFlight: () => undefined,
         snapshotEnded: () => undefined,
       },
       directories: new StateDirectories(disk.files),

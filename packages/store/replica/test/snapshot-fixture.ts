@@ -62,7 +62,7 @@ export class SnapshotFixture {
     this.time = time;
     this.leader = leader;
     const observe = {
-      snapshotsUnderWay: (direction: SnapshotTransfer["direction"], count: number) => {
+      snapshotsInFlight: (direction: SnapshotTransfer["direction"], count: number) => {
         if (direction === "received") this.arriving = count;
       },
       snapshotEnded: (transfer: SnapshotTransfer) => this.transfers.push(transfer),

@@ -5,7 +5,7 @@ import { type OpenState, openState } from "../src/apply/applied-state.ts";
 import type { SnapshotReply } from "../src/ports/peer-messages.ts";
 import { FETCH_IDLE_TIMEOUT_MS, REFETCH_MS } from "../src/snapshot/snapshot-fetcher.ts";
 import { SERVED_IDLE_MS, SERVED_MAX, SERVED_YIELDS_MS } from "../src/snapshot/snapshot-server.ts";
-import { damageSnapshots } from "./corrupt-snapshots.ts";
+import { corruptSnapshots } from "./corrupt-snapshots.ts";
 import { fingerprint, stateParts } from "./made-state.ts";
 import { FOLLOWER, LEADER, OTHER, SnapshotFixture, TERM } from "./snapshot-fixture.ts";
 
@@ -34,7 +34,7 @@ test("a snapshot arrives unchanged in a new directory, while the leader continue
 
 test("corruption that the leader finds while it sends a snapshot stops the leader", async () => {
   const fixture = await SnapshotFixture.open();
-  const corruption = damageSnapshots(fixture.leader.engine);
+  const corruption = corruptSnapshots(fixture.leader.engine);
   fixture.fetcher.fetch(fixture.offer());
 
   await fixture.settle();
@@ -129,11 +129,11 @@ test("a failed transfer is reported after a pause, so that the core can start an
 
 test("a corrupted chunk is requested again", async () => {
   const fixture = await SnapshotFixture.open();
-  const damaged = new Set<number>();
+  const corrupted = new Set<number>();
   fixture.carry = async (request) => {
     const response = await fixture.server.chunk(request);
-    if (damaged.has(request.sequence)) return response;
-    damaged.add(request.sequence);
+    if (corrupted.has(request.sequence)) return response;
+    corrupted.add(request.sequence);
     return flipped(response);
   };
   fixture.fetcher.fetch(fixture.offer());

@@ -73,17 +73,17 @@ export class NodeCertificates {
   }
 
   /** Returns why the node does not use changed files. After a restart it would have only these. */
-  refusals(): readonly Problem[] {
-    return this.#ports().flatMap(({ port, files: { refusal } }) =>
-      refusal === undefined
+  rejections(): readonly Problem[] {
+    return this.#ports().flatMap(({ port, files: { rejection } }) =>
+      rejection === undefined
         ? []
-        : ({ code: "certificate-files-invalid", port, reason: refusal } as const),
+        : ({ code: "certificate-files-invalid", port, reason: rejection } as const),
     );
   }
 
   /**
    * Returns a warning for each certificate that expires soon, and the {@link problems} and
-   * {@link refusals}.
+   * {@link rejections}.
    */
   warnings(): readonly Problem[] {
     const expiring = this.#ports()
@@ -99,7 +99,7 @@ export class NodeCertificates {
     const isShared =
       !this.#checksPeerNames && this.client && this.peer?.files.trustsCaOf(this.client);
     const shared = isShared ? [{ code: "shared-ca" } as const] : [];
-    return [...expiring, ...shared, ...this.problems(), ...this.refusals()];
+    return [...expiring, ...shared, ...this.problems(), ...this.rejections()];
   }
 
   /** Looks for changed files now. */

@@ -36,7 +36,7 @@ export function replicaOptions(config: ClusterConfig, memory: MemoryBudget): Rep
     heldBytesMax: memory.heldBytesMax,
     raft: {
       ...scaled(raft, memory, "cacheBytesMax"),
-      inflightBytesMax: memory.part(1 / 64, raft.inflightBytesMax),
+      inFlightBytesMax: memory.part(1 / 64, raft.inFlightBytesMax),
       uncommittedBytesMax: memory.part(1 / 4, raft.uncommittedBytesMax),
     },
     state: scaled(state, memory, "overlayBytesMax", "flushBytes", "recentBytesMax"),
@@ -63,8 +63,8 @@ export function serviceOptions(
     },
     replyBytesMax: Math.min(limits.rangeBytesMax, memory.scaled(REPLY_BYTES_MAX)),
     admissionLimits: {
-      ...scaled(ADMISSION_LIMITS, memory, "underWayMax", "burst", "waitingMax", "waitingBytesMax"),
-      underWayBytesMax: memory.part(1 / 64, ADMISSION_LIMITS.underWayBytesMax),
+      ...scaled(ADMISSION_LIMITS, memory, "inFlightMax", "burst", "waitingMax", "waitingBytesMax"),
+      inFlightBytesMax: memory.part(1 / 64, ADMISSION_LIMITS.inFlightBytesMax),
     },
     answerLimits: {
       ...RESPONSE_MEMORY_LIMITS,

@@ -140,9 +140,9 @@ test("a file with one flipped bit is rejected, wherever it is", async () => {
   const whole = await goldenFile();
 
   for (let at = 0; at < whole.length; at += 11) {
-    const damaged = Buffer.from(whole);
-    damaged[at] = (damaged[at] ?? 0) ^ 0x10;
-    await expect(readSnapshotFile(await fileOf(damaged)), `byte ${at}`).rejects.toBeInstanceOf(
+    const corrupted = Buffer.from(whole);
+    corrupted[at] = (corrupted[at] ?? 0) ^ 0x10;
+    await expect(readSnapshotFile(await fileOf(corrupted)), `byte ${at}`).rejects.toBeInstanceOf(
       SnapshotFileCorruptError,
     );
   }

@@ -10,7 +10,7 @@ import { eventLoop } from "./watch/watch-fixture.ts";
 export class BusyReplica extends SingleReplica {
   readsMax = 0;
   readsLeft: number = Number.POSITIVE_INFINITY;
-  refused = 0;
+  rejected = 0;
   #reads = 0;
 
   override async read<Result>(
@@ -18,7 +18,7 @@ export class BusyReplica extends SingleReplica {
     call: ReadCall,
   ): Promise<Result> {
     if (this.#reads >= this.readsMax || this.readsLeft === 0) {
-      this.refused += 1;
+      this.rejected += 1;
       throw new OverloadedError("too many reads wait");
     }
     this.#reads += 1;

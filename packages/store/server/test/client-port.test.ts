@@ -44,7 +44,7 @@ async function openPort(options: Partial<ClientPortOptions> = {}) {
   });
   const server = createHttpServer((request, response) => response.end(`asked ${request.url}`));
   const http = { http: server, sockets: server };
-  const overload = new OverloadedMethods({ refuses: () => false }, rpcMetrics);
+  const overload = new OverloadedMethods({ rejects: () => false }, rpcMetrics);
   const port = new ClientPort(
     { methods, overload, http, calls: rpcMetrics, logger: silentLogger },
     { listen: `${HOST}:0`, ...PINGS, ...options },
@@ -196,7 +196,7 @@ test("connections above the limit are closed and counted, and the others continu
   first.write("GET /still HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n");
 
   expect(await readToEnd(first)).toContain("asked /still");
-  expect(port.connectionsRefused).toBe(1);
+  expect(port.connectionsRejected).toBe(1);
 });
 
 test("a drain waits for calls in flight and accepts no new connections", async () => {

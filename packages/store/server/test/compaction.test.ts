@@ -40,10 +40,10 @@ describe("a compaction", () => {
     ["a negative revision", -7, COMPACTED],
     ["a future revision", 6, FUTURE],
     ["the largest 64-bit number", "9223372036854775807", FUTURE],
-  ])("to %s is rejected with etcd's text", async (_which, revision, refused) => {
+  ])("to %s is rejected with etcd's text", async (_which, revision, rejected) => {
     await kv("Compact", { revision: 4 });
 
-    await expect(kv("Compact", { revision })).rejects.toMatchObject(refused);
+    await expect(kv("Compact", { revision })).rejects.toMatchObject(rejected);
   });
 
   test("with the option physical gets a response too", async () => {

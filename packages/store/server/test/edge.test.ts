@@ -130,16 +130,16 @@ describe("cluster and maintenance", () => {
 
 test("a node reports which alarm makes the cluster reject puts, and how to end it", async () => {
   const { admin, maintenance } = await openEdge();
-  const refused = async () => (await admin("DescribeNode", {})).coded.puts_rejection;
+  const rejected = async () => (await admin("DescribeNode", {})).coded.puts_rejection;
   const alarm = (action: string) => maintenance("Alarm", { action, memberID: MEMBER, alarm: 1 });
 
-  expect(await refused()).toBeNull();
+  expect(await rejected()).toBeNull();
   await alarm("ACTIVATE");
-  expect(await refused()).toMatchObject({ code: "raised-by-client", members: ["n1"] });
+  expect(await rejected()).toMatchObject({ code: "raised-by-client", members: ["n1"] });
   // Clients before 0.5.0 read the text.
-  expect((await admin("DescribeNode", {})).puts_refused).toBe((await refused()).text);
+  expect((await admin("DescribeNode", {})).puts_refused).toBe((await rejected()).text);
   await alarm("DEACTIVATE");
-  expect(await refused()).toBeNull();
+  expect(await rejected()).toBeNull();
 });
 
 test("a node stops on request, but without `force` only if the others have a quorum", async () => {

@@ -95,8 +95,8 @@ test("only web pages of the cluster's own nodes may inject faults", async () => 
   }
   // The owner of a name can let it point to the user's machine.
   expect(await statusFor(`http://example.com:${port}`, `example.com:${port}`)).toBe(403);
-  const refused = await fetch(`${url}/faults`, { headers: { origin: "http://example.com" } });
-  expect(await refused.json()).toMatchInlineSnapshot(`
+  const rejected = await fetch(`${url}/faults`, { headers: { origin: "http://example.com" } });
+  expect(await rejected.json()).toMatchInlineSnapshot(`
     {
       "error": "this web page is not allowed to inject faults. Use the console, or a non-browser client",
     }

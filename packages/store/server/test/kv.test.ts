@@ -222,9 +222,9 @@ describe("without a leader", () => {
   beforeEach(() => replica.loseLeader());
 
   test("a write that requires a leader fails at once", async () => {
-    const refused = kv("Put", { key: bytes("a") }, { metadata: { hasleader: "true" } });
+    const rejected = kv("Put", { key: bytes("a") }, { metadata: { hasleader: "true" } });
 
-    await expect(refused).rejects.toMatchObject({
+    await expect(rejected).rejects.toMatchObject({
       code: status.UNAVAILABLE,
       details: "etcdserver: no leader",
     });

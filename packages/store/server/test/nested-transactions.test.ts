@@ -42,6 +42,6 @@ test("nested transactions work in JSON too", async () => {
   const [served, text] = await txn(127);
   expect(served).toBe(200);
   expect(text.split("response_txn").length).toBe(127);
-  const [refused] = await txn(200);
-  expect(refused).toBe(400);
+  const [rejected] = await txn(200);
+  expect(rejected).toBe(400);
 });

@@ -32,10 +32,10 @@ test.each([
   const { session, kv } = await openEdge();
   const client = session();
 
-  const refused = await reflect(client, request, LIST);
+  const rejected = await reflect(client, request, LIST);
   const listed = await reflect(client, LIST);
 
-  expect(refused).toEqual({ code: status.INVALID_ARGUMENT, answers: [] });
+  expect(rejected).toEqual({ code: status.INVALID_ARGUMENT, answers: [] });
   expect(listed.code).toBe(status.OK);
   expect(listed.answers[0]).toContain("etcdserverpb.KV");
   await expect(kv("Range", { key: Buffer.from("k") })).resolves.toMatchObject({ count: "0" });

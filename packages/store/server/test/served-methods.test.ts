@@ -47,11 +47,11 @@ test("a stream without authorization ends with the status of the rejection", asy
     RangeStream(request: object): NodeJS.ReadableStream;
   };
 
-  const refused = new Promise((resolve) => {
+  const rejected = new Promise((resolve) => {
     client.RangeStream({}).on("error", resolve).resume();
   });
 
-  expect(await refused).toMatchObject(DENIED);
+  expect(await rejected).toMatchObject(DENIED);
   expect(served).toBe(0);
 });
 

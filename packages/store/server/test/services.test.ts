@@ -65,8 +65,8 @@ test("an invalid request is rejected at once and not proposed", () => {
     { ...ANY, serializable: false },
   );
 
-  expect(range).toMatchObject({ kind: "refusal", reason: "key-not-provided" });
-  expect(txn).toMatchObject({ kind: "refusal", reason: "key-not-provided" });
+  expect(range).toMatchObject({ kind: "rejection", reason: "key-not-provided" });
+  expect(txn).toMatchObject({ kind: "rejection", reason: "key-not-provided" });
   expect(replica.counts.entries).toBe(before.entries);
   expect(replica.counts.reads).toBe(before.reads);
 });

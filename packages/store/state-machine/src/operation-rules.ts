@@ -29,7 +29,7 @@ export interface Needs<Request> {
   /** Adds what the operation reads and writes, for permissions and the audit log. */
   access(operation: Request, access: Access): void;
   /** As in etcd, `corrupt` rejects changes of keys and leases, and `nospace` rejects new data. */
-  refusedBy(operation: Request): readonly AlarmKind[];
+  rejectedBy(operation: Request): readonly AlarmKind[];
 }
 
 type OperationOf<Kind> = Extract<Operation, { readonly kind: Kind }>;
@@ -47,7 +47,7 @@ export interface ApplyContext {
   readonly sessions: { expire(operation: SessionExpireOperation, caller: ByteString): Steps<void> };
   readonly alarms: {
     apply(operation: AlarmOperation): boolean | ApplyFailure;
-    refusal(operation: Operation): ApplyFailure | undefined;
+    rejection(operation: Operation): ApplyFailure | undefined;
   };
   readonly auth: { apply(change: AuthChange): ApplyFailure | undefined };
 }

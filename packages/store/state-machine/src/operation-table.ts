@@ -68,7 +68,7 @@ export function accessOf(request: Operation | Read): Access {
 
 /** Whether the alarm `NOSPACE` rejects an operation, whatever the state is. */
 export function needsSpace(operation: Operation): boolean {
-  return rulesOf(operation).refusedBy(operation).includes("nospace") && !isClaim(operation);
+  return rulesOf(operation).rejectedBy(operation).includes("nospace") && !isClaim(operation);
 }
 
 /** Why these alarms reject an operation; `undefined` if they do not. */
@@ -76,7 +76,9 @@ export function alarmFailure(
   alarms: ReadonlySet<AlarmKind>,
   operation: Operation,
 ): ApplyFailure | undefined {
-  const refusing = rulesOf(operation).refusedBy(operation);
-  if (alarms.has("corrupt") && refusing.includes("corrupt")) return { reason: "corrupt" };
-  return alarms.has("nospace") && refusing.includes("nospace") ? { reason: "no-space" } : undefined;
+  const rejecting = rulesOf(operation).rejectedBy(operation);
+  if (alarms.has("corrupt") && rejecting.includes("corrupt")) return { reason: "corrupt" };
+  return alarms.has("nospace") && rejecting.includes("nospace")
+    ? { reason: "no-space" }
+    : undefined;
 }

@@ -162,7 +162,7 @@ export class StateMachine {
     return this.#leases;
   }
 
-  get alarms(): Pick<AlarmTable, "all" | "automatic" | "count" | "refusal"> {
+  get alarms(): Pick<AlarmTable, "all" | "automatic" | "count" | "rejection"> {
     return this.#alarms;
   }
 
@@ -417,7 +417,7 @@ export class StateMachine {
     sessionBatch: SessionBatch | undefined,
   ): OperationResult | undefined {
     if (key === undefined || operation.kind !== "put" || !isPlainPut(operation)) return undefined;
-    if (this.#auth.isEnabled || this.#alarms.refusal(operation) !== undefined) return undefined;
+    if (this.#auth.isEnabled || this.#alarms.rejection(operation) !== undefined) return undefined;
     if (sessionBatch?.statusOf(sequence) !== "new") return undefined;
     if (!this.#revision.putPlain(key, operation)) return undefined;
     const result = { kind: "put", revision: this.#revision.revision, prevKv: undefined } as const;
@@ -444,7 +444,7 @@ export class StateMachine {
       case "new": {
         this.#leases.beginOperation(this.#auth.isEnabled ? operation.user : undefined);
         const rejection =
-          (this.#auth.isEnabled ? yield* this.#auth.refusal(operation) : undefined) ??
+          (this.#auth.isEnabled ? yield* this.#auth.rejection(operation) : undefined) ??
           this.#alarmRejection(operation);
         const result =
           rejection === undefined
@@ -456,7 +456,7 @@ export class StateMachine {
   }
 
   #alarmRejection(operation: Operation): ApplyFailure | undefined {
-    const rejection = this.#alarms.refusal(operation);
+    const rejection = this.#alarms.rejection(operation);
     return rejection?.reason === "no-space" && this.#leases.isReserved(operation)
       ? undefined
       : rejection;

@@ -260,7 +260,7 @@ class Pair {
     const response = rows.read(rangeSteps(query, machine.point, machine.layout));
 
     if (typeof expected === "string") {
-      expect(response).toMatchObject({ kind: "refusal", reason: expected });
+      expect(response).toMatchObject({ kind: "rejection", reason: expected });
       return;
     }
     expectSame(response, expected);

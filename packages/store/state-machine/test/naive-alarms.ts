@@ -24,7 +24,7 @@ export function applyToAlarms(
   return found;
 }
 
-export function refusedByAlarm(
+export function rejectedByAlarm(
   alarms: NaiveAlarms,
   operation: Operation,
 ): "corrupt" | "no-space" | undefined {

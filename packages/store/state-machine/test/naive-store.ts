@@ -16,7 +16,7 @@ import type {
   TxnOperation,
   TxnResult,
 } from "@holdfast/protocol/commands";
-import { applyToAlarms, type NaiveAlarms, refusedByAlarm } from "./naive-alarms.ts";
+import { applyToAlarms, type NaiveAlarms, rejectedByAlarm } from "./naive-alarms.ts";
 import { applyToLeases, attachedTo, type NaiveLease, sharedLease } from "./naive-leases.ts";
 
 interface Version {
@@ -118,12 +118,12 @@ export class NaiveStore {
     return { kind: "session-open", revision: this.revision };
   }
 
-  #once(operation: Exclude<Operation, { kind: "session-open" }>, asker: ByteString) {
+  #once(operation: Exclude<Operation, { kind: "session-open" }>, requester: ByteString) {
     if (operation.kind === "session-expire") {
       for (const { session, idleSince } of operation.sessions) {
         const id = toByteString(session);
         const found = this.sessions.get(id);
-        if (found !== undefined && id !== asker && found.lastIndex <= idleSince) {
+        if (found !== undefined && id !== requester && found.lastIndex <= idleSince) {
           this.sessions.delete(id);
         }
       }
@@ -134,8 +134,8 @@ export class NaiveStore {
       const found = applyToAlarms(this.alarms, operation);
       return { kind: "alarm", revision: this.revision, found } as const;
     }
-    const refused = refusedByAlarm(this.alarms, operation);
-    if (refused !== undefined) return this.#failed({ reason: refused });
+    const rejected = rejectedByAlarm(this.alarms, operation);
+    if (rejected !== undefined) return this.#failed({ reason: rejected });
     if (operation.kind === "compact") return this.#compact(operation.revision);
     assert(operation.kind !== "set-limits", "the model has no limits");
     if (operation.kind === "raise-revision") {

@@ -25,7 +25,7 @@ export async function putLoadCommand(options: PutLoadOptions): Promise<boolean> 
   await using client = await connect(endpoints, { timeoutMs, callTimeoutMs: timeoutMs });
   const value = "x".repeat(valueBytes);
   const times: number[] = [];
-  let [refused, next] = [0, 0];
+  let [rejected, next] = [0, 0];
   const startedAt = performance.now();
   const endsAt = startedAt + seconds * 1000;
   const write = async (): Promise<void> => {
@@ -37,7 +37,7 @@ export async function putLoadCommand(options: PutLoadOptions): Promise<boolean> 
         times.push(performance.now() - since);
       } catch (error) {
         if (!(error instanceof RequestError)) throw error;
-        refused += 1;
+        rejected += 1;
       }
     }
   };
@@ -48,6 +48,6 @@ export async function putLoadCommand(options: PutLoadOptions): Promise<boolean> 
     times.length === 0
       ? ""
       : `, p50 ${percentile(times, 50).toFixed(1)} ms, p99 ${percentile(times, 99).toFixed(1)} ms`;
-  process.stdout.write(`${rate} writes per second${latency}; ${refused} rejected\n`);
+  process.stdout.write(`${rate} writes per second${latency}; ${rejected} rejected\n`);
   return times.length > 0;
 }

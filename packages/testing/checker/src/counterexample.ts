@@ -27,7 +27,7 @@ export interface Counterexample {
   /** The operation that cannot legally take effect before it returned. */
   readonly impossible: OperationText;
   /** The first few states in which the result of `impossible` cannot occur. */
-  readonly refusedIn: readonly string[];
+  readonly rejectedIn: readonly string[];
   /**
    * Other operations that were called before `impossible` returned and are not in `order`. Some may
    * have no known return.
@@ -60,7 +60,7 @@ export function counterexampleOf<State, Input, Output>(
       state: stateText(deepest.states[at] ?? 0),
     })),
     impossible: tell(partition.at(deepest.frontier)),
-    refusedIn: [...deepest.refusedIn].map(stateText),
+    rejectedIn: [...deepest.rejectedIn].map(stateText),
     others: others.map((number) => tell(partition.at(number))),
   };
 }

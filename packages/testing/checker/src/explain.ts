@@ -22,7 +22,7 @@ export function explain(verdict: Verdict): string {
 }
 
 function counterexampleLines(found: Counterexample): readonly string[] {
-  const { order, impossible, refusedIn, others } = found;
+  const { order, impossible, rejectedIn, others } = found;
   const shown = order.slice(-ORDER_LINES);
   const hidden = order.length - shown.length;
   const before = hidden === 0 ? found.initialState : (order[hidden - 1]?.state ?? "");
@@ -35,7 +35,7 @@ function counterexampleLines(found: Counterexample): readonly string[] {
     ...shown.map((operation) => `  ${row(operation)}  ⇒ ${operation.state}`),
     "but no order explains the result of this operation:",
     `  ${row(impossible)}`,
-    `  impossible in each state it could have found: ${refusedIn.join(" | ")}`,
+    `  impossible in each state it could have found: ${rejectedIn.join(" | ")}`,
     ...(others.length === 0 ? [] : ["Other operations that were called before it returned:"]),
     ...others.slice(0, OTHER_LINES).map((operation) => `  ${row(operation)}`),
     ...(others.length > OTHER_LINES ? [`  and ${others.length - OTHER_LINES} more`] : []),

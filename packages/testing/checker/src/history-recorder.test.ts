@@ -67,10 +67,10 @@ test("a write stays open if its failure has no outcome", async () => {
 });
 
 test("a failed read is not in the history", async () => {
-  const { history, refused } = await recordFailure(get, new CallFailure("unknown"));
+  const { history, rejected } = await recordFailure(get, new CallFailure("unknown"));
 
   expect(history).toEqual([]);
-  expect(refused).toBe(1);
+  expect(rejected).toBe(1);
 });
 
 test("a running operation has an unknown outcome and ends only once", () => {

@@ -52,7 +52,7 @@ export class HistoryRecorder {
    * The number of failed operations that are not in the history: all failed reads, and the writes
    * that were certainly not applied.
    */
-  get refused(): number {
+  get rejected(): number {
     return this.#rejected;
   }
 

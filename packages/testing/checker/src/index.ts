@@ -2,7 +2,7 @@ export { explain } from "./explain.ts";
 export { HistoryRecorder } from "./history-recorder.ts";
 export { checkKeyValueHistory, type KeyValueVerdict } from "./key-value-history.ts";
 export { checkLinearizable } from "./linearizable.ts";
-export { type History, type Model, type Operation, REFUSED } from "./model.ts";
+export { type History, type Model, type Operation, REJECTED } from "./model.ts";
 export { keyValueModel } from "./models/key-value-model.ts";
 export type {
   KeyAction,

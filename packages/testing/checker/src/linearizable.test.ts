@@ -3,7 +3,7 @@ import { type RegisterInput, type RegisterOutput, registerModel } from "../test/
 import { type TextInput, type TextOutput, textStoreModel } from "../test/text-store-model.ts";
 import { explain } from "./explain.ts";
 import { checkLinearizable } from "./linearizable.ts";
-import { type Model, type Operation, REFUSED } from "./model.ts";
+import { type Model, type Operation, REJECTED } from "./model.ts";
 
 type RegisterOperation = Operation<RegisterInput, RegisterOutput>;
 type TextOperation = Operation<TextInput, TextOutput>;
@@ -134,7 +134,7 @@ test("a model may allow several next states", () => {
     initial: () => "none",
     step: (state, input, output) => {
       if (input === "throw") return ["heads", "tails"];
-      return output === state ? [state] : REFUSED;
+      return output === state ? [state] : REJECTED;
     },
     isRead: (input) => input === "look",
     key: (state) => state,

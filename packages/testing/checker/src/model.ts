@@ -25,7 +25,7 @@ export interface Model<State, Input, Output> {
 }
 
 /** The result is impossible in this state. */
-export const REFUSED: readonly never[] = Object.freeze([]);
+export const REJECTED: readonly never[] = Object.freeze([]);
 
 /**
  * An operation of a concurrent history, as its client saw it.

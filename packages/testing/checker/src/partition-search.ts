@@ -33,7 +33,7 @@ export interface DeepestPoint {
   /** The state after each operation in `placed`. */
   readonly states: readonly number[];
   /** States in which the result of `frontier` is impossible. */
-  readonly refusedIn: ReadonlySet<number>;
+  readonly rejectedIn: ReadonlySet<number>;
 }
 
 /**
@@ -252,14 +252,14 @@ export class PartitionSearch<State, Input, Output> {
     const deepest = this.#deepest;
     if (deepest !== undefined && frontier < deepest.frontier) return;
     if (deepest?.frontier === frontier) {
-      this.#deepest = { ...deepest, refusedIn: withState(deepest.refusedIn, state) };
+      this.#deepest = { ...deepest, rejectedIn: withState(deepest.rejectedIn, state) };
       return;
     }
     this.#deepest = {
       frontier,
       placed: [...this.#placed],
       states: [...this.#placedStates],
-      refusedIn: new Set([state]),
+      rejectedIn: new Set([state]),
     };
   }
 
@@ -297,11 +297,11 @@ export class PartitionSearch<State, Input, Output> {
   }
 }
 
-/** Limit for {@link DeepestPoint.refusedIn}. */
-const REFUSED_IN_MAX = 8;
+/** Limit for {@link DeepestPoint.rejectedIn}. */
+const REJECTED_IN_MAX = 8;
 
 function withState(states: ReadonlySet<number>, state: number): ReadonlySet<number> {
-  if (states.has(state) || states.size >= REFUSED_IN_MAX) return states;
+  if (states.has(state) || states.size >= REJECTED_IN_MAX) return states;
   return new Set([...states, state]);
 }
 

@@ -1,4 +1,4 @@
-import { type Model, REFUSED } from "../src/model.ts";
+import { type Model, REJECTED } from "../src/model.ts";
 
 /** `undefined` before the first write. */
 export type RegisterValue = number | undefined;
@@ -21,10 +21,10 @@ export const registerModel: Model<RegisterValue, RegisterInput, RegisterOutput> 
       case "write":
         return [input.value];
       case "read":
-        return output?.kind !== "read" || output.value === state ? [state] : REFUSED;
+        return output?.kind !== "read" || output.value === state ? [state] : REJECTED;
       case "cas": {
         const isDone = state === input.from;
-        if (output?.kind === "cas" && output.isDone !== isDone) return REFUSED;
+        if (output?.kind === "cas" && output.isDone !== isDone) return REJECTED;
         return [isDone ? input.to : state];
       }
     }
@@ -38,7 +38,7 @@ export const registerModel: Model<RegisterValue, RegisterInput, RegisterOutput> 
       case "read":
         return `read → ${output?.kind === "read" ? valueText(output.value) : "?"}`;
       case "cas": {
-        const response = output?.kind !== "cas" ? "?" : output.isDone ? "done" : "refused";
+        const response = output?.kind !== "cas" ? "?" : output.isDone ? "done" : "rejected";
         return `cas ${input.from} to ${input.to} → ${response}`;
       }
     }

@@ -1,4 +1,4 @@
-import { type Model, REFUSED } from "../src/model.ts";
+import { type Model, REJECTED } from "../src/model.ts";
 
 export type TextInput = { readonly key: string } & (
   | { readonly kind: "get" }
@@ -21,7 +21,7 @@ export const textStoreModel: Model<string, TextInput, TextOutput> = {
       case "append":
         return [state + input.value];
       case "get":
-        return output?.kind !== "get" || output.value === state ? [state] : REFUSED;
+        return output?.kind !== "get" || output.value === state ? [state] : REJECTED;
     }
   },
   isRead: ({ kind }) => kind === "get",

@@ -319,14 +319,14 @@ export class SimulatedCluster {
     machine.disk = this.#diskOf(machine.slot);
     machine.storeId = newStoreId(machine.dice.random);
     machine.rebuild = undefined;
-    machine.isDamaged = false;
+    machine.isCorrupt = false;
     this.#startLater(machine);
   }
 
   /** Changes the content of a disk while the machine is off. */
-  damage(machine: Machine, reason: string, change: (disk: MachineDisk) => void): void {
+  corrupt(machine: Machine, reason: string, change: (disk: MachineDisk) => void): void {
     this.#end(machine, { powerLost: true, reason });
-    machine.isDamaged = true;
+    machine.isCorrupt = true;
     change(machine.disk);
     this.#startLater(machine);
   }
@@ -488,13 +488,13 @@ export class SimulatedCluster {
           return storage.replaceDefault(corruption);
         }
         ensure(
-          machine.isDamaged,
+          machine.isCorrupt,
           "stop",
           () => `${machine.name} gives up an intact store: ${corruption.why}`,
         );
         this.marks.hit("corrupted node rebuilt");
         machine.wiped = true;
-        machine.isDamaged = false;
+        machine.isCorrupt = false;
         await storage.replaceDefault(corruption);
       },
     };
@@ -513,7 +513,7 @@ export class SimulatedCluster {
       this.check();
       const isOfFault =
         (machine.diskFailed && isOfDisk(failure)) ||
-        (machine.isDamaged && corruptionIn(failure) !== undefined);
+        (machine.isCorrupt && corruptionIn(failure) !== undefined);
       // After a fault, the node decides whether it continues.
       if (!isOfFault) this.#stopped(machine, failure);
     });

@@ -15,7 +15,7 @@ async function startCatchingUp() {
     network: { latencyMs: 5, slowProbability: 0, lossProbability: 0, distanceMs: 100 },
     raft: resolveRaftOptions({
       appendBytesMax: 20 * KIB,
-      inflightMessagesMax: 1,
+      inFlightMessagesMax: 1,
       trailingBytes: 32 * KIB,
       retainBytesMax: 512 * KIB,
     }),

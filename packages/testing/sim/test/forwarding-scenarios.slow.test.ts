@@ -239,7 +239,7 @@ test.each([
   // The puts of the first two seconds wait for the local disk until their deadline.
   ["frozen-disk", 9_000, ["REQUEST_TIMED_OUT"]],
 ] as const)("%s for %i ms makes a node reject no put as an overload", async (fault, ms, codes) => {
-  const cluster = await Scenario.start({ underWayMax: 16_384 });
+  const cluster = await Scenario.start({ inFlightMax: 16_384 });
   const [sick] = cluster.followers;
   const failures = new Set<string>();
   GRAY_FAULTS[fault].inject(cluster, sick, 1, ms);

@@ -24,7 +24,7 @@ test("the focus of a mutant overrides only the options that it contains", () => 
   });
 });
 
-test("a mutant whose code does not occur is refused", () => {
+test("a mutant whose code does not occur is rejected", () => {
   const mutant = { ...MUTANTS[0], code: "missing code", instead: "" } as (typeof MUTANTS)[0];
 
   expect(() => mutated("some source", mutant)).toThrow(mutant.file);

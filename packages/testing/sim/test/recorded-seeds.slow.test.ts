@@ -84,7 +84,7 @@ test("a distant voter that receives less than the clients write catches up after
     ...focused(plan, { standbys: 0 }),
     raft: {
       ...plan.raft,
-      inflightMessagesMax: 1,
+      inFlightMessagesMax: 1,
       snapshotTimeoutMs: 5_000,
       electionTimeoutMs: 1_000,
       heartbeatMs: 150,

@@ -73,21 +73,21 @@ test("a recovery raises the revision if the log ends with an alarm that is not a
 test("a corrupted store that a recovery has left out is kept, also after a restart", async () => {
   const scenario = await Scenario.start();
   const { leader: lost, machines } = scenario;
-  const [damaged, survivor] = scenario.followers;
+  const [corrupted, survivor] = scenario.followers;
   scenario.turnOff(lost, false);
-  scenario.damage(damaged, "the log disappears", (disk) => disk.remove("wal"));
+  scenario.corrupt(corrupted, "the log disappears", (disk) => disk.remove("wal"));
   await scenario.run(20_000);
   const { recovery } = survivor.process?.node ?? {};
   const plan = await scenario.call(Promise.resolve(recovery?.plan([lost.name])));
   recovery?.run([lost.name], plan?.id ?? "").catch(() => undefined);
   await scenario.until(() => survivor.process?.replica?.status().role === "stopped");
-  scenario.turnOff(damaged, false);
+  scenario.turnOff(corrupted, false);
   await scenario.until(() => leaderOf(machines) === survivor);
   scenario.turnOff(survivor, false);
-  expect(damaged.rebuild).toBeUndefined();
+  expect(corrupted.rebuild).toBeUndefined();
 
-  for (const machine of [survivor, damaged]) scenario.start(machine);
-  await scenario.until(() => damaged.rebuild !== undefined);
+  for (const machine of [survivor, corrupted]) scenario.start(machine);
+  await scenario.until(() => corrupted.rebuild !== undefined);
 
-  expect(damaged.rebuild).toMatchObject({ isKept: true });
+  expect(corrupted.rebuild).toMatchObject({ isKept: true });
 });

@@ -24,7 +24,7 @@ export class Scenario extends SimulatedCluster {
     const plan: Plan = {
       ...drawn,
       ...{ nodes: 3, standbys: 0, spares: 0, hasLeaderZone: false, addsFormats: false },
-      ...{ clockDrift: 0, writeMs: 1, rowsMs: 0, sessionIdleMs: 3_600_000, underWayMax: 100 },
+      ...{ clockDrift: 0, writeMs: 1, rowsMs: 0, sessionIdleMs: 3_600_000, inFlightMax: 100 },
       raft: resolveRaftOptions({}),
       network: { latencyMs: 1, slowProbability: 0, lossProbability: 0 },
       faults: { ...drawn.faults, build: undefined },

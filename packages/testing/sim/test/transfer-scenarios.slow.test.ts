@@ -127,7 +127,7 @@ test("a corrupted leader lets the other voter send, and is rebuilt afterwards", 
   const { storeId } = leader;
   // The scrub's first pass must not find it first.
   await cluster.run(15_000);
-  leader.isDamaged = true;
+  leader.isCorrupt = true;
   leader.disk.flipByte(valueFilesOn(leader)[0] ?? "");
 
   cluster.wipe(receiver);

@@ -47,7 +47,7 @@ export interface PeerConnectionDeps {
 export interface ConnectionEnd {
   readonly reason: string;
   /** One side does not accept the other as a peer. */
-  readonly refused: boolean;
+  readonly rejected: boolean;
 }
 
 /** Callbacks to the link that owns the connection. */
@@ -198,14 +198,14 @@ export class PeerConnection {
   #ended({ code, details }: CallStatus): void {
     this.#openStreams -= 1;
     if (this.#openStreams === 0) this.#onEnd();
-    const refused = code === status.FAILED_PRECONDITION;
-    this.#fail(refused ? details : `${status[code]}: ${details}`, refused);
+    const rejected = code === status.FAILED_PRECONDITION;
+    this.#fail(rejected ? details : `${status[code]}: ${details}`, rejected);
   }
 
-  #fail(reason: string, refused = false): void {
+  #fail(reason: string, rejected = false): void {
     if (this.#closed) return;
     this.close();
-    this.#events.closed({ reason, refused });
+    this.#events.closed({ reason, rejected });
   }
 
   #retire(): void {

@@ -314,11 +314,11 @@ export class PeerLink {
   }
 
   /** Call this when the connection has ended although this link did not close it. */
-  #lost({ reason, refused }: ConnectionEnd): void {
+  #lost({ reason, rejected }: ConnectionEnd): void {
     this.#connection = undefined;
     if (!this.#connected) {
       const haveAllFailed = this.#failed(reason);
-      if (refused && haveAllFailed) this.#redial.lengthenBackoff();
+      if (rejected && haveAllFailed) this.#redial.lengthenBackoff();
       this.#redial.start();
       return;
     }

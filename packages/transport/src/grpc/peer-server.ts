@@ -284,18 +284,18 @@ function handleSnapshotRequest(
   { identity, events }: PeerServerDeps,
   answer: sendUnaryData<WireSnapshotChunk>,
 ): void {
-  const refuse = (code: status, details: string): void => answer({ code, details });
+  const reject = (code: status, details: string): void => answer({ code, details });
   let decoded: ReturnType<typeof decodeSnapshotRequest>;
   try {
     decoded = decodeSnapshotRequest(wire);
   } catch (error) {
     if (!(error instanceof MalformedPeerDataError)) throw error;
-    return refuse(status.INVALID_ARGUMENT, error.message);
+    return reject(status.INVALID_ARGUMENT, error.message);
   }
   const rejection = rejectionOfSnapshot(identity(), decoded.caller);
-  if (rejection !== undefined) return refuse(status.FAILED_PRECONDITION, rejection);
+  if (rejection !== undefined) return reject(status.FAILED_PRECONDITION, rejection);
   void events.snapshotRequested(decoded.request).then((found) => {
-    if (found.kind === "gone") refuse(status.NOT_FOUND, found.reason);
+    if (found.kind === "gone") reject(status.NOT_FOUND, found.reason);
     else answer(null, encodeSnapshotChunk(found.chunk));
   });
 }

@@ -44,7 +44,7 @@ export const PEER_NETWORK_PROPERTIES: readonly PeerNetworkProperty[] = [
       const session = new Uint8Array(16).fill(7);
       const sent: readonly PeerMessage[] = [
         { kind: "forward", from: a.id, batch: Uint8Array.of(0, 255, 1) },
-        { kind: "forward-refused", from: a.id, session, firstSequence: 3, reason: "overloaded" },
+        { kind: "forward-rejected", from: a.id, session, firstSequence: 3, reason: "overloaded" },
       ];
       a.network.send(b.id, sent);
       await until(() => received(b).length === 2, "both messages arrived");
@@ -161,7 +161,7 @@ export const PEER_NETWORK_PROPERTIES: readonly PeerNetworkProperty[] = [
   },
   {
     name: "rejects a member of another cluster",
-    holds: refusesCaller((caller) => ({
+    holds: rejectsCaller((caller) => ({
       ...caller.identity,
       clusterId: 99 as ClusterId,
     })),
@@ -191,32 +191,32 @@ export const PEER_NETWORK_PROPERTIES: readonly PeerNetworkProperty[] = [
   },
   {
     name: "rejects a member id that is not in the membership",
-    holds: refusesCaller((caller) => ({ ...caller.identity, memberId: 5_000 as MemberId })),
+    holds: rejectsCaller((caller) => ({ ...caller.identity, memberId: 5_000 as MemberId })),
   },
   {
     name: "rejects a member whose store id differs from the membership",
-    holds: refusesCaller((caller) => ({
+    holds: rejectsCaller((caller) => ({
       ...caller.identity,
       storeId: "f".repeat(32) as StoreId,
     })),
   },
   {
     name: "rejects a caller with this node's store id",
-    holds: refusesCaller((caller, called) => ({
+    holds: rejectsCaller((caller, called) => ({
       ...caller.identity,
       storeId: called.identity.storeId,
     })),
   },
   {
     name: "rejects a caller whose build cannot read this cluster's version",
-    holds: refusesCaller((caller, called) => {
+    holds: rejectsCaller((caller, called) => {
       setClusterVersion(called, 8);
       return { ...caller.identity, readsLevel: 7 };
     }),
   },
   {
     name: "rejects a caller whose cluster version this node cannot read",
-    holds: refusesCaller((caller, called) => {
+    holds: rejectsCaller((caller, called) => {
       called.identity = { ...called.identity, readsLevel: 7 };
       setClusterVersion(caller, 8);
       return { ...caller.identity, readsLevel: 8 };
@@ -239,7 +239,7 @@ export const PEER_NETWORK_PROPERTIES: readonly PeerNetworkProperty[] = [
   },
   {
     name: "rejects an uninitialized caller",
-    holds: refusesCaller((caller) => ({
+    holds: rejectsCaller((caller) => ({
       ...caller.identity,
       clusterId: undefined,
       memberId: undefined,
@@ -379,7 +379,7 @@ async function startCaller(cluster: PeerCluster, changeIdentity: ChangeIdentity)
   return { called, caller };
 }
 
-function refusesCaller(changeIdentity: ChangeIdentity): PeerNetworkProperty["holds"] {
+function rejectsCaller(changeIdentity: ChangeIdentity): PeerNetworkProperty["holds"] {
   return async (cluster, { settle }) => {
     const { called, caller } = await startCaller(cluster, changeIdentity);
     await settle();

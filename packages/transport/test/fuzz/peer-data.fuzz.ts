@@ -6,7 +6,7 @@ import { MalformedPeerDataError } from "../../src/codec/peer-fields.ts";
 import { decodeMessage, encodeMessage } from "../../src/codec/raft-message-codec.ts";
 import { A, B, MEMBERSHIP, MESSAGES } from "../peer-examples.ts";
 
-const refusals = [MalformedPeerDataError];
+const rejections = [MalformedPeerDataError];
 const inputCount = 1_500;
 const messages = MESSAGES.map((message) => packPeerData(encodeMessage(message)));
 const [LEARNER] = MEMBERSHIP.learners;
@@ -40,7 +40,7 @@ export const PEER_DATA_TARGETS: readonly FuzzTarget[] = [
   bytesTarget({
     name: "raft-message",
     inputCount,
-    refusals,
+    rejections,
     examples: messages,
     make: editedMessage,
     read: (bytes) => decodeMessage(unpackPeerData(bytes)),
@@ -49,7 +49,7 @@ export const PEER_DATA_TARGETS: readonly FuzzTarget[] = [
   bytesTarget({
     name: "membership",
     inputCount,
-    refusals,
+    rejections,
     examples: memberships,
     make: editedMembership,
     read: decodeMembership,

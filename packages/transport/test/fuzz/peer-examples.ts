@@ -28,7 +28,7 @@ const GROUP_MESSAGES: readonly PeerMessage[] = [
     },
   },
   { kind: "forward", from, batch: Uint8Array.of(1, 2, 3) },
-  { kind: "forward-refused", from, session, firstSequence: 9, reason: "not-leader" },
+  { kind: "forward-rejected", from, session, firstSequence: 9, reason: "not-leader" },
   { kind: "disk-space", from, hasSpace: true },
   {
     kind: "request",

@@ -28,7 +28,7 @@ export const PEER_FRAME_TARGETS: readonly FuzzTarget[] = [
   bytesTarget({
     name: "peer-frame",
     inputCount: 1_500,
-    refusals: [MalformedPeerDataError],
+    rejections: [MalformedPeerDataError],
     examples: frames,
     make: editedFrame,
     read: (bytes) => {

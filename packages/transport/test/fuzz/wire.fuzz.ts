@@ -106,7 +106,7 @@ function wireTarget<Wire extends object>(target: {
   return bytesTarget({
     name,
     inputCount: 1_000,
-    refusals: [MalformedPeerDataError],
+    rejections: [MalformedPeerDataError],
     examples,
     ...(others === undefined ? {} : { others }),
     make: (random) =>

@@ -15,7 +15,7 @@ const (
 	transactionsInFlight = 16
 	// transactionBytes is less than the limit of a request.
 	transactionBytes = 512 * 1024
-	refusalPause     = 100 * time.Millisecond
+	rejectionPause   = 100 * time.Millisecond
 )
 
 // fill sends the put of each number below `keys` once.
@@ -42,13 +42,13 @@ func (run *load) putAll(client *clientv3.Client, from, to int, putOf func(int) c
 		puts = append(puts, putOf(number))
 	}
 	run.measure(func(ctx context.Context) error {
-		// A small node refuses writes while it is behind. The deadline ends the attempts.
+		// A small node rejects writes while it is behind. The deadline ends the attempts.
 		for {
 			_, err := client.Txn(ctx).Then(puts...).Commit()
 			if err == nil || !strings.Contains(err.Error(), "too many requests") {
 				return err
 			}
-			time.Sleep(refusalPause)
+			time.Sleep(rejectionPause)
 		}
 	})
 }

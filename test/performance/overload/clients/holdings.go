@@ -13,8 +13,8 @@ import (
 
 const (
 	holdingsInFlight = 64
-	// A run ends after this many refusals, because the store has reached its limit.
-	refusalsMax = 64
+	// A run ends after this many rejections, because the store has reached its limit.
+	rejectionsMax = 64
 )
 
 // dial opens another connection to the first endpoint.
@@ -39,14 +39,14 @@ var holdings = map[string]func(ctx context.Context, client *clientv3.Client, num
 }
 
 func (run *load) hold(connected []*clientv3.Client, count int) {
-	var next, refusals atomic.Int64
+	var next, rejections atomic.Int64
 	for worker := range holdingsInFlight {
 		run.running.Go(func() {
-			for number := int(next.Add(1)); number <= count && refusals.Load() < refusalsMax; number = int(next.Add(1)) {
+			for number := int(next.Add(1)); number <= count && rejections.Load() < rejectionsMax; number = int(next.Add(1)) {
 				run.measure(func(ctx context.Context) error {
 					err := holdings[run.kind](ctx, connected[worker%len(connected)], number)
 					if err != nil {
-						refusals.Add(1)
+						rejections.Add(1)
 					}
 					return err
 				})

@@ -6,8 +6,8 @@ import { type BytesLike, type KeySelector, toBytes } from "../keys/key-selector.
 import type { PutResponse, RangeResponse, TxnResponse } from "../keys/operation-response.ts";
 import type { Comparison, TxnRequest, TxnRequestOperation } from "../keys/operations.ts";
 import type { Lease, LeaseOptions } from "../lease.ts";
-import { abortedError, hasCode, isTemporary, RequestError, refused } from "../request-error.ts";
-import { Backoff, type BackoffPorts } from "../resilience/backoff.ts";
+import { abortedError, hasCode, isTemporary, RequestError, rejected } from "../request-error.ts";
+import { Backoff, type BackoffDeps } from "../resilience/backoff.ts";
 import { TIMEOUT, TIMEOUT_MS_MAX } from "../session/call.ts";
 import { within } from "../waiting.ts";
 import type { Watch, WatchOptions } from "../watch/watch.ts";
@@ -87,7 +87,7 @@ export const CLAIM_RECOVERED =
  */
 export async function claim(
   client: ClaimClient,
-  ports: BackoffPorts,
+  deps: BackoffDeps,
   asked: ClaimRequest,
 ): Promise<Claim> {
   const { ttlSeconds, signal } = asked;
@@ -100,13 +100,13 @@ export async function claim(
   try {
     const key = queue.keyOf(lease.id);
     const { revision } = await client.put(key, value, { ...options, lease: lease.id });
-    const known = await waitUntilFirst(client, ports, { lease, key, revision, queue }, asked);
+    const known = await waitUntilFirst(client, deps, { lease, key, revision, queue }, asked);
     const own = { lease, key, revision, known };
-    void loseWithKey(client, ports, own);
+    void loseWithKey(client, deps, own);
     return own;
   } catch (error) {
     await within(
-      ports.clock,
+      deps.clock,
       REVOKE_WAIT_MS,
       // If the revocation fails, the lease expires.
       lease.revoke().catch(() => undefined),
@@ -145,11 +145,11 @@ export async function confirmClaim(
 }
 
 /** Ends a claim as soon as its key is gone, because the next claim then holds the lock. */
-async function loseWithKey(client: ClaimClient, ports: BackoffPorts, own: Claim): Promise<void> {
+async function loseWithKey(client: ClaimClient, deps: BackoffDeps, own: Claim): Promise<void> {
   const { key, lease } = own;
   const signal = lease.lost;
-  const backoff = new Backoff(ports, "the lock watch");
-  await within(ports.clock, WATCH_AFTER_MS, undefined, signal);
+  const backoff = new Backoff(deps, "the lock watch");
+  await within(deps.clock, WATCH_AFTER_MS, undefined, signal);
   while (!signal.aborted) {
     try {
       const revision = await confirmClaim(client, own, { signal, timeoutMs: TIMEOUT_MS_MAX });
@@ -170,21 +170,21 @@ function endsLocalClaim({ id }: Lease, failure: unknown): boolean {
 
 async function waitUntilFirst(
   client: ClaimClient,
-  ports: BackoffPorts,
+  deps: BackoffDeps,
   own: QueuedClaim,
   { signal, isTry }: ClaimRequest,
 ): Promise<KnownRevision> {
   const signals = signal === undefined ? [own.lease.lost] : [own.lease.lost, signal];
   const either = AbortSignal.any(signals);
-  const backoff = new Backoff(ports, "the lock wait");
+  const backoff = new Backoff(deps, "the lock wait");
   const read = () => previousClaim(client, own, either);
   const check = isTry ? read : () => backoff.outlast(read, either);
   while (true) {
     try {
-      const askedAt = ports.clock.now();
+      const askedAt = deps.clock.now();
       const { previous, readAt } = await check();
-      if (previous === undefined) return new KnownRevision(ports.clock, readAt, askedAt);
-      if (isTry) throw new RequestError(refused("LOCK_HELD", "another caller holds the lock"));
+      if (previous === undefined) return new KnownRevision(deps.clock, readAt, askedAt);
+      if (isTry) throw new RequestError(rejected("LOCK_HELD", "another caller holds the lock"));
       const watching = { from: readAt + 1, only: "deletions", signal: either } as const;
       await using watch = client.watch(previous.keyBytes, watching);
       await watch.next();

@@ -9,7 +9,7 @@ import { textOf } from "../keys/entry.ts";
 import type { KeyPrefix } from "../keys/key-prefix.ts";
 import { contains, spanOf } from "../keys/key-selector.ts";
 import { revisionCheck, toTxn } from "../keys/operations.ts";
-import { invalidArgument, RequestError, refused } from "../request-error.ts";
+import { invalidArgument, RequestError, rejected } from "../request-error.ts";
 import { CLAIM_LOST, CLAIM_RECOVERED, type Claim, guardOf } from "./claim.ts";
 
 /** Maximum attempts for a write that keeps racing with a compaction. */
@@ -98,7 +98,7 @@ export class Fence {
     }
     const cause = this.lost.reason as RequestError;
     const message = `this store can no longer write, because its lock or leadership is no longer held (${cause.message}); await all writes inside the function, and set ttlSeconds higher than the longest pause`;
-    throw new RequestError({ ...refused("LEASE_LOST", message), cause });
+    throw new RequestError({ ...rejected("LEASE_LOST", message), cause });
   }
 }
 

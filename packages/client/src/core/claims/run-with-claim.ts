@@ -46,7 +46,7 @@ export async function limitWait(
 ): Promise<Claim> {
   if (waitMs === undefined) return wait(options);
   const late = new AbortController();
-  const cancel = connection.ports.clock.timer(waitMs, () => late.abort());
+  const cancel = connection.deps.clock.timer(waitMs, () => late.abort());
   const signal = AbortSignal.any([late.signal, options.signal ?? []].flat());
   try {
     return await wait({ ...options, signal });
@@ -66,7 +66,7 @@ export async function runAsLeader<Result>(work: ClaimedWork<Result>): Promise<Re
   const { connection, fence } = work.keys;
   const { signal } = work.options;
   const isStopped = (): boolean => connection.isClosed || signal?.aborted === true;
-  const backoff = new Backoff(connection.ports, "lead");
+  const backoff = new Backoff(connection.deps, "lead");
   while (!isStopped()) {
     fence?.lost.throwIfAborted();
     try {

@@ -147,20 +147,20 @@ test("a request that may have been applied is never retried", async () => {
 });
 
 test("a permanent error is returned immediately", async () => {
-  const refused = {
+  const rejected = {
     code: "LEARNER_NOT_READY",
     outcome: "not-applied",
     message: "it lags",
   } as const;
-  const { admin, clock } = adminOf(new FakeNode("a:1", refused));
+  const { admin, clock } = adminOf(new FakeNode("a:1", rejected));
 
-  await expect(settled(admin.change(REMOVE, CALL), clock)).rejects.toMatchObject(refused);
+  await expect(settled(admin.change(REMOVE, CALL), clock)).rejects.toMatchObject(rejected);
 });
 
 test("if no node replies in time, the error has each node's reason", async () => {
   const [a, b, c] = [new FakeNode("a:1"), new FakeNode("b:1"), new FakeNode("c:1")];
-  const refused = { outcome: "not-applied", message: "a:1: connection refused" } as const;
-  a.members = () => Promise.reject(failed(refused));
+  const unreachable = { outcome: "not-applied", message: "a:1: connection refused" } as const;
+  a.members = () => Promise.reject(failed(unreachable));
   b.members = () => Promise.reject(failed({ code: "NO_LEADER", message: "no leader" }));
   c.members = () => Promise.resolve([]);
   const { admin, clock } = adminOf(a, b, c);
@@ -175,7 +175,9 @@ test("if no node replies in time, the error has each node's reason", async () =>
 test("if the last request has too little time, the error has the previous request's reason", async () => {
   const [down, node] = [new FakeNode("b:1"), new FakeNode("a:1")];
   down.members = () =>
-    Promise.reject(failed({ code: "UNAVAILABLE", outcome: "not-applied", message: "refused" }));
+    Promise.reject(
+      failed({ code: "UNAVAILABLE", outcome: "not-applied", message: "connection refused" }),
+    );
   const reasons = [
     { code: "NO_LEADER", message: "no leader" },
     { code: "TIMEOUT", message: "no response" },
@@ -187,7 +189,7 @@ test("if the last request has too little time, the error has the previous reques
   const failure = await settled(admin.members(CALL), clock).catch((thrown) => thrown);
   expect(failure).toMatchObject({ code: "TIMEOUT", outcome: "not-applied" });
   expect(failure).toMatchInlineSnapshot(
-    `[RequestError: no response within 1000 ms: b:1: refused; a:1: no leader]`,
+    `[RequestError: no response within 1000 ms: b:1: connection refused; a:1: no leader]`,
   );
 });
 

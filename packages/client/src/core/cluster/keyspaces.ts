@@ -1,6 +1,6 @@
 import { keyspaceNameProblem } from "@holdfast/protocol/runtime";
 import type { ErrorCode } from "../error-codes.ts";
-import { RequestError, refused } from "../request-error.ts";
+import { RequestError, rejected } from "../request-error.ts";
 
 /** A keyspace's mutable settings. In an update, 0, `""` and `[]` clear a setting. */
 export interface KeyspaceSettings {
@@ -107,7 +107,7 @@ export interface Keyspaces {
 /** @throws RequestError `INVALID_KEYSPACE` */
 export function checkKeyspaceName(name: string): void {
   const problem = keyspaceNameProblem(name);
-  if (problem !== undefined) throw new RequestError(refused("INVALID_KEYSPACE", problem));
+  if (problem !== undefined) throw new RequestError(rejected("INVALID_KEYSPACE", problem));
 }
 
 /** The keyspaces of a store without a cluster. */
@@ -123,5 +123,5 @@ export const NO_KEYSPACES: Keyspaces = {
 export function noClusterError(code: ErrorCode): RequestError {
   const message =
     "named keyspaces require 3 nodes, but this store is standalone: open it with a cluster file, or use namespace()";
-  return new RequestError(refused(code, message));
+  return new RequestError(rejected(code, message));
 }

@@ -1,5 +1,5 @@
 import { clusterSafety, LEARNERS_MAX } from "@holdfast/protocol/runtime";
-import { RequestError, refused } from "../request-error.ts";
+import { RequestError, rejected } from "../request-error.ts";
 import type { AdminNode, ClusterMember } from "./cluster-admin.ts";
 import type { KeyspaceDescription, Keyspaces } from "./keyspaces.ts";
 
@@ -151,7 +151,7 @@ function checkMembers(wanted: readonly WantedNode[], { members }: MemberState): 
     const differs = (what: string): RequestError => {
       const next = isStarted ? `restart ${name} with it` : `run holdfast member remove ${name}`;
       const message = `${name} has ${what} than in the file: correct the file, or first ${next}`;
-      return new RequestError(refused("MEMBER_DIFFERS", message));
+      return new RequestError(rejected("MEMBER_DIFFERS", message));
     };
     if (node.peer !== peerAddress) throw differs(`a different peer address (${peerAddress})`);
     if (!isConnected) continue;
@@ -179,7 +179,7 @@ function checkKeyspaces(wanted: readonly WantedNode[], { keyspaces, members }: M
   );
   if (short === undefined) return;
   const message = `keyspace "${short.name}" requires ${short.replicas} nodes for its voters, but the file leaves ${near.length} (${near.join(", ")}): keep more nodes`;
-  throw new RequestError(refused("TOO_FEW_NODES", message));
+  throw new RequestError(rejected("TOO_FEW_NODES", message));
 }
 
 function whyUnsafe(step: MemberStep, state: MemberState): string | undefined {

@@ -4,7 +4,7 @@ import { checkFields, type Fields, FUNCTION, TEXT } from "../fields.ts";
 import type { Entry } from "../keys/entry.ts";
 import { type KeySelector, toKeyRange } from "../keys/key-selector.ts";
 import { recognizeCopies } from "../recognize-copies.ts";
-import { invalidArgument, RequestError, refused } from "../request-error.ts";
+import { invalidArgument, RequestError, rejected } from "../request-error.ts";
 import { fingerprint, jsonOf, storedJson } from "./stored-json.ts";
 import { UnknownFields } from "./unknown-fields.ts";
 
@@ -26,7 +26,7 @@ export class InvalidValueError extends RequestError {
       return names.length === 0 ? message : `${names.join(".")}: ${message}`;
     });
     super(
-      refused("INVALID_VALUE", `${JSON.stringify(key)}: ${what} is invalid: ${texts.join("; ")}`),
+      rejected("INVALID_VALUE", `${JSON.stringify(key)}: ${what} is invalid: ${texts.join("; ")}`),
     );
     this.key = key;
     this.issues = issues;

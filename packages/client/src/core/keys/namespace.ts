@@ -484,7 +484,7 @@ export class Namespace {
       );
     const grant = (asked: LeaseOptions) => connection.grant(asked, "revoke");
     const request = { name, value, grant, outerLost: fence?.lost, ...options };
-    return connection.traced("lock", () => claim(this, connection.ports, request));
+    return connection.traced("lock", () => claim(this, connection.deps, request));
   }
 
   /** Returns the election leader's entry; `undefined` if nobody leads. */
@@ -502,7 +502,7 @@ export class Namespace {
     options: { readonly signal?: AbortSignal | undefined } = {},
   ): AsyncGenerator<Entry | undefined> {
     checkFields("the observe options", options, { signal: SIGNAL });
-    const backoff = new Backoff(this.#keys.connection.ports, "observe");
+    const backoff = new Backoff(this.#keys.connection.deps, "observe");
     return observeLeaders(this, new ClaimQueue(name), backoff, options.signal);
   }
 }

@@ -15,7 +15,7 @@ import {
   RequestError,
   type RequestErrorDetails,
   readRejectedError,
-  refused,
+  rejected,
   sessionExpiredError,
   withRemedy,
 } from "../request-error.ts";
@@ -199,48 +199,48 @@ export function resultError(result: OperationResult, expected: string): RequestE
 }
 
 const REJECTIONS = {
-  "lease-not-found": refused(
+  "lease-not-found": rejected(
     "LEASE_NOT_FOUND",
     "lease not found; grant a new lease and rewrite its keys",
   ),
-  "key-not-found": refused(
+  "key-not-found": rejected(
     "KEY_NOT_FOUND",
     "cannot keep the value or lease of a key that does not exist; write it without keepLease",
   ),
-  "not-an-integer": refused(
+  "not-an-integer": rejected(
     "NOT_AN_INTEGER",
     "cannot add: the key's value is not a decimal integer; write an integer first, or use another key",
   ),
-  overflow: refused(
+  overflow: rejected(
     "OVERFLOW",
     "cannot add: the value or the sum exceeds ±(2^53 - 1); store larger numbers as text, and update them in a transaction",
   ),
-  "too-many-copies": refused(
+  "too-many-copies": rejected(
     "REQUEST_TOO_LARGE",
     "the puts would copy too many stored values: split them across several requests",
   ),
-  "too-many-deletions": refused(
+  "too-many-deletions": rejected(
     "TOO_MANY_KEYS",
     "the operation exceeds the per-revision deletion limit; delete the keys in batches with the delete option { atomic: false }",
   ),
-  malformed: refused(
+  malformed: rejected(
     "MALFORMED_REQUEST",
     "the cluster could not decode the request; use the SDK version that matches the cluster",
   ),
-  "lease-full": refused("TOO_MANY_KEYS", "the lease has reached its key limit; use another lease"),
-  "lease-exists": refused(
+  "lease-full": rejected("TOO_MANY_KEYS", "the lease has reached its key limit; use another lease"),
+  "lease-exists": rejected(
     "LEASE_EXISTS",
     "the lease already exists; choose another ID, or omit the option",
   ),
-  "expiry-overtaken": refused(
+  "expiry-overtaken": rejected(
     "LEASE_EXISTS",
     "the lease already exists; choose another ID, or omit the option",
   ),
-  "no-space": refused(
+  "no-space": rejected(
     "NO_SPACE",
     "the store is full and accepts only deletions; delete keys, free disk space, or raise limits.quotaBytes (quotaBytes for a keyspace); run holdfast status to see which limit was reached",
   ),
-  corrupt: refused(
+  corrupt: rejected(
     "CORRUPT",
     "the members' data has diverged, so the cluster is rejecting writes; run holdfast doctor to identify the member",
   ),
@@ -283,7 +283,7 @@ function failureDetails(failure: ApplyFailure): RequestErrorDetails {
     case "too-many-names":
       // The SDK gets only the first three, because its sessions contain no user or role
       // changes.
-      return refused(
+      return rejected(
         "PERMISSION_DENIED",
         withRemedy("PERMISSION_DENIED", describeFailure(failure).message),
       );

@@ -6,7 +6,7 @@ import {
 } from "@holdfast/protocol/commands";
 import { type Revision, toByteString } from "@holdfast/protocol/runtime";
 import type { CallOptions, ListOptions } from "../call-options.ts";
-import { hasCode, RequestError, refused } from "../request-error.ts";
+import { hasCode, RequestError, rejected } from "../request-error.ts";
 import { same } from "../session/call.ts";
 import { divide, type KeySpan, rangeOf } from "./key-selector.ts";
 import type { PrefixedKeys } from "./prefixed-keys.ts";
@@ -110,5 +110,5 @@ export function keysAfterPage(kvs: readonly KeyValue[]): number {
 
 function compactedError(revision: Revision, cause: unknown): RequestError {
   const message = `the cluster compacted revision ${revision} before all keys were read; restart the read; the history is limited by compaction.retention, the quota and disk space`;
-  return new RequestError({ ...refused("COMPACTED", message), cause });
+  return new RequestError({ ...rejected("COMPACTED", message), cause });
 }

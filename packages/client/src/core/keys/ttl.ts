@@ -15,7 +15,7 @@ export async function readTtl(
 ): Promise<number | undefined> {
   const { connection } = keys;
   const { timeoutMs = connection.timeoutMs } = options;
-  const deadline = new Deadline(connection.ports.clock, { ...options, timeoutMs });
+  const deadline = new Deadline(connection.deps.clock, { ...options, timeoutMs });
   for (;;) {
     const entry = await keys.read(key, deadline.remaining(), entryOf);
     if (entry === undefined || entry.lease === 0n) return undefined;

@@ -8,7 +8,7 @@ const PAUSE_MS_MAX = 2000;
 /** Warn after this many consecutive failures, about three seconds. */
 const FAILURES_UNTIL_WARNING = 6;
 
-export interface BackoffPorts {
+export interface BackoffDeps {
   readonly clock: Clock;
   readonly random: Random;
   /** Receives a message for the operator. */
@@ -17,21 +17,21 @@ export interface BackoffPorts {
 
 /** The backoff between attempts of a long-running call (decision 83). */
 export class Backoff {
-  readonly #ports: BackoffPorts;
+  readonly #deps: BackoffDeps;
   readonly #call: string;
   #failures = 0;
   #hasWarned = false;
   #attemptAt: Millis = Number.NEGATIVE_INFINITY;
 
   /** @param call names the call in the warning */
-  constructor(ports: BackoffPorts, call: string) {
-    this.#ports = ports;
+  constructor(deps: BackoffDeps, call: string) {
+    this.#deps = deps;
     this.#call = call;
   }
 
   /** Resolves when the next attempt may begin, or when the signal fires. */
   async after(failure: RequestError, signal: AbortSignal | undefined): Promise<void> {
-    const { clock, random, warn } = this.#ports;
+    const { clock, random, warn } = this.#deps;
     // A short success does not count: a leader may win each election and then fail immediately.
     if (clock.now() - this.#attemptAt >= PAUSE_MS_MAX) {
       this.#failures = 0;

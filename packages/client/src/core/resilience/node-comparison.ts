@@ -1,5 +1,5 @@
 import type { Cancel, Millis } from "@holdfast/protocol/runtime";
-import { NodeProbe, PROBE_TIMEOUT_MS, type ProbePorts } from "./node-probe.ts";
+import { NodeProbe, PROBE_TIMEOUT_MS, type ProbeDeps } from "./node-probe.ts";
 
 /** Enough rounds to notice 10% packet loss. */
 const ROUNDS = 40;
@@ -58,7 +58,7 @@ interface Reference {
  * same moment, so that a slow cluster or a blocked client affects both alike.
  */
 export class NodeComparison {
-  readonly #ports: ProbePorts;
+  readonly #deps: ProbeDeps;
   readonly #options: ComparisonOptions;
   readonly #probe: NodeProbe;
   readonly #endsAt: Millis;
@@ -71,16 +71,16 @@ export class NodeComparison {
   #cancelPause: Cancel;
   #isStopped = false;
 
-  constructor(ports: ProbePorts, options: ComparisonOptions) {
-    this.#ports = ports;
+  constructor(deps: ProbeDeps, options: ComparisonOptions) {
+    this.#deps = deps;
     this.#options = options;
-    this.#probe = new NodeProbe(ports, options.address);
-    this.#endsAt = ports.clock.now() + COMPARISON_MS_MAX;
+    this.#probe = new NodeProbe(deps, options.address);
+    this.#endsAt = deps.clock.now() + COMPARISON_MS_MAX;
     this.#references = options.peers.map((peer) => ({
-      probe: new NodeProbe(ports, peer),
+      probe: new NodeProbe(deps, peer),
       lossesMs: [],
     }));
-    this.#cancelPause = ports.clock.timer(0, () => void this.#round());
+    this.#cancelPause = deps.clock.timer(0, () => void this.#round());
   }
 
   stop(): void {
@@ -99,7 +99,7 @@ export class NodeComparison {
     if (ms === undefined) return this.#finish("unknown");
     this.#score(reference, ms, referenceMs);
     if (this.#isSlow()) return this.#finish("slow");
-    const { clock } = this.#ports;
+    const { clock } = this.#deps;
     const isPrompt = this.#rounds < this.#promptUntil;
     const isOverdue = !isPrompt && clock.now() >= this.#endsAt;
     if (this.#rounds === ROUNDS || isOverdue) return this.#finish("normal");

@@ -18,7 +18,7 @@ import {
 /** The probe and connection timeout, in ms. */
 export const PROBE_TIMEOUT_MS = 1000;
 
-export interface ProbePorts {
+export interface ProbeDeps {
   readonly clock: Clock;
   readonly random: Random;
   readonly transport: SessionTransport;
@@ -32,7 +32,7 @@ export interface ProbePorts {
  * every server version. A probe has its own connection, so that it never queues behind user calls.
  */
 export class NodeProbe {
-  readonly #ports: ProbePorts;
+  readonly #deps: ProbeDeps;
   readonly #address: string;
   #stream: SessionStream | undefined;
   #isStarted = false;
@@ -41,8 +41,8 @@ export class NodeProbe {
   #done: ((ms: Millis | undefined) => void) | undefined;
   #cancelTimeout: Cancel | undefined;
 
-  constructor(ports: ProbePorts, address: string) {
-    this.#ports = ports;
+  constructor(deps: ProbeDeps, address: string) {
+    this.#deps = deps;
     this.#address = address;
   }
 
@@ -68,7 +68,7 @@ export class NodeProbe {
   }
 
   #connect(): SessionStream {
-    const { transport, random } = this.#ports;
+    const { transport, random } = this.#deps;
     const stream = transport.open(this.#address, {
       received: (reply) => this.#received(reply),
       ended: () => this.close(),
@@ -80,7 +80,7 @@ export class NodeProbe {
 
   #send(): void {
     this.#startTimeout();
-    this.#sentAt = this.#ports.clock.now();
+    this.#sentAt = this.#deps.clock.now();
     this.#stream?.send({
       kind: "request",
       commands: emptyBytes(),
@@ -99,19 +99,19 @@ export class NodeProbe {
     if (reply.kind === "started") {
       // Servers before 0.4.0 would charge probes to the keyspace's rate limit.
       const isCharged = Boolean(reply.inFlightMax) && !reply.inFlightBytesMax;
-      if (isCharged || reply.clusterId !== this.#ports.cluster.id) return this.close();
+      if (isCharged || reply.clusterId !== this.#deps.cluster.id) return this.close();
       if (!this.#isStarted && this.#done !== undefined) this.#send();
       this.#isStarted = true;
     } else if (reply.kind === "results" || reply.readId === 0) {
       this.close();
     } else if (reply.readId === this.#readId) {
-      this.#settle(reply.kind === "failure" ? undefined : this.#ports.clock.now() - this.#sentAt);
+      this.#settle(reply.kind === "failure" ? undefined : this.#deps.clock.now() - this.#sentAt);
     }
   }
 
   #startTimeout(): void {
     this.#cancelTimeout?.();
-    this.#cancelTimeout = this.#ports.clock.timer(PROBE_TIMEOUT_MS, () =>
+    this.#cancelTimeout = this.#deps.clock.timer(PROBE_TIMEOUT_MS, () =>
       this.#settle(PROBE_TIMEOUT_MS),
     );
   }

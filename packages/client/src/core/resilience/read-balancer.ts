@@ -77,7 +77,7 @@ export class ReadBalancer {
   }
 
   async #read(query: PointQuery | RangeQuery, terms: CallConstraints): Promise<ReadResponse> {
-    const { clock } = this.#main.ports;
+    const { clock } = this.#main.deps;
     const reader = this.#choose();
     const startedAt = clock.now();
     if (reader !== undefined) {
@@ -117,7 +117,7 @@ export class ReadBalancer {
     if (this.#choice === undefined) {
       if (this.#addresses !== this.#main.addresses) this.#update();
       this.#choice = { reader: this.#draw() };
-      this.#main.ports.eventLoop.defer(() => {
+      this.#main.deps.eventLoop.defer(() => {
         this.#choice = undefined;
       });
     }
@@ -142,7 +142,7 @@ export class ReadBalancer {
       latencyMs === undefined ? 1 : Math.max(SHARE_MIN, (fastestMs / latencyMs) ** 2),
     );
     const sum = shares.reduce((total, share) => total + share, 0);
-    let left = (this.#main.ports.random.uint32() / 2 ** 32) * sum;
+    let left = (this.#main.deps.random.uint32() / 2 ** 32) * sum;
     return ready.find((_reader, at) => {
       left -= shares[at] ?? 0;
       return left < 0;
@@ -165,8 +165,8 @@ export class ReadBalancer {
   }
 
   #connect(address: string): Reader {
-    const { ports, limits, cluster } = this.#main;
-    const session = new SessionClient(ports, {
+    const { deps, limits, cluster } = this.#main;
+    const session = new SessionClient(deps, {
       addresses: [address],
       limits: { ...limits, addressesMax: 1, stallMs: STALL_MS, backoffMs: BACKOFF_MS },
       repeatsCalls: false,

@@ -1,6 +1,6 @@
 import { backoffMs, below, type Millis } from "@holdfast/protocol/runtime";
 import { type ComparisonResult, isMuchSlower, NodeComparison } from "./node-comparison.ts";
-import type { ProbePorts } from "./node-probe.ts";
+import type { ProbeDeps } from "./node-probe.ts";
 
 /** Two separate slow responses within this time start a comparison, in ms. */
 const SUSPICION_MS = 10_000;
@@ -42,7 +42,7 @@ class NodeRecord {
  * Probes decide, and also detect the recovery, so that no user call has to.
  */
 export class SlowNodes {
-  readonly #ports: ProbePorts;
+  readonly #deps: ProbeDeps;
   readonly #changed: () => void;
   readonly #records = new Map<string, NodeRecord>();
   #degraded: readonly string[] = [];
@@ -52,8 +52,8 @@ export class SlowNodes {
   #recoveredAt: Millis = Number.NEGATIVE_INFINITY;
 
   /** `changed` is called when probes have marked or cleared a node. */
-  constructor(ports: ProbePorts, changed: () => void) {
-    this.#ports = ports;
+  constructor(deps: ProbeDeps, changed: () => void) {
+    this.#deps = deps;
     this.#changed = changed;
   }
 
@@ -76,7 +76,7 @@ export class SlowNodes {
   /** Whether a node has responded to a call that needs a quorum within the last `ms`. */
   hasServedCall(address: string, ms: Millis): boolean {
     const record = this.#records.get(address);
-    return record !== undefined && this.#ports.clock.now() - record.servedAt < ms;
+    return record !== undefined && this.#deps.clock.now() - record.servedAt < ms;
   }
 
   /** Adopts the connected node's view of the cluster. */
@@ -101,19 +101,19 @@ export class SlowNodes {
   noteCall(address: string, ms: Millis, isSerializable: boolean): void {
     this.noteResponse();
     const record = this.#records.get(address);
-    if (record !== undefined && !isSerializable) record.servedAt = this.#ports.clock.now();
+    if (record !== undefined && !isSerializable) record.servedAt = this.#deps.clock.now();
     this.observe(address, ms);
   }
 
   /** Counts a response or a watch event toward the traffic that paces the probes. */
   noteResponse(): void {
-    this.#responsesAt.push(this.#ports.clock.now());
+    this.#responsesAt.push(this.#deps.clock.now());
     if (this.#responsesAt.length > RESPONSES_MAX) this.#responsesAt.shift();
   }
 
   /** Call this whenever the client finds that no node can serve it. */
   noteOutage(): void {
-    const { clock, random } = this.#ports;
+    const { clock, random } = this.#deps;
     const { min, max } = RECOVERY_MS;
     this.#recoveredAt = clock.now() + min + below(random, max - min);
     for (const record of this.#records.values()) {
@@ -125,7 +125,7 @@ export class SlowNodes {
   /** Records a response time. Returns true if one more slow response would start a comparison. */
   observe(address: string, ms: Millis): boolean {
     const record = this.#records.get(address);
-    const now = this.#ports.clock.now();
+    const now = this.#deps.clock.now();
     if (record === undefined || now < this.#recoveredAt) return false;
     // Without a timer, so that an idle client sends nothing.
     for (const [other, { isSlow }] of this.#records) if (isSlow) this.suspect(other);
@@ -145,10 +145,10 @@ export class SlowNodes {
   suspect(address: string): void {
     const record = this.#records.get(address);
     if (record === undefined || record.comparison !== undefined || !this.hasChoice) return;
-    if (this.#ports.clock.now() < Math.max(record.nextComparisonAt, this.#recoveredAt)) return;
+    if (this.#deps.clock.now() < Math.max(record.nextComparisonAt, this.#recoveredAt)) return;
     const peers = this.preferred.filter((peer) => peer !== address);
-    const first = below(this.#ports.random, Math.max(1, peers.length));
-    record.comparison = new NodeComparison(this.#ports, {
+    const first = below(this.#deps.random, Math.max(1, peers.length));
+    record.comparison = new NodeComparison(this.#deps, {
       address,
       peers: [...peers.slice(first), ...peers.slice(0, first)],
       wasSlow: record.isSlow,
@@ -163,7 +163,7 @@ export class SlowNodes {
   }
 
   #compared(record: NodeRecord, result: ComparisonResult, referenceMs: Millis): void {
-    const now = this.#ports.clock.now();
+    const now = this.#deps.clock.now();
     const wasSlow = record.isSlow;
     if (now - record.comparedAt > MEMORY_MS) record.rechecks = 0;
     if (result !== "unknown") record.isSlow = result === "slow";
@@ -183,7 +183,7 @@ export class SlowNodes {
 
   #responseIntervalMs(): Millis {
     const [oldest = Number.NEGATIVE_INFINITY] = this.#responsesAt;
-    return (this.#ports.clock.now() - oldest) / Math.max(1, this.#responsesAt.length - 1);
+    return (this.#deps.clock.now() - oldest) / Math.max(1, this.#responsesAt.length - 1);
   }
 
   #penalty(address: string): number {

@@ -1,6 +1,6 @@
 import type { Cancel, Millis } from "@holdfast/protocol/runtime";
 import { PROBE_PAUSE_MS } from "./node-comparison.ts";
-import { NodeProbe, type ProbePorts } from "./node-probe.ts";
+import { NodeProbe, type ProbeDeps } from "./node-probe.ts";
 import type { SlowNodes } from "./slow-nodes.ts";
 
 /** The probe interval for a node whose watches are silent, in ms. */
@@ -38,7 +38,7 @@ export interface MonitoredWatch {
  * changed.
  */
 export class WatchMonitor {
-  readonly #ports: ProbePorts;
+  readonly #deps: ProbeDeps;
   readonly #slowNodes: SlowNodes;
   readonly #session: MonitoredSession;
   readonly #nodes = new Map<string, WatchedNode>();
@@ -48,8 +48,8 @@ export class WatchMonitor {
   readonly #failures = new Map<string, string>();
   #cancelWarning: Cancel | undefined;
 
-  constructor(ports: ProbePorts, slowNodes: SlowNodes, session: MonitoredSession) {
-    this.#ports = ports;
+  constructor(deps: ProbeDeps, slowNodes: SlowNodes, session: MonitoredSession) {
+    this.#deps = deps;
     this.#slowNodes = slowNodes;
     this.#session = session;
   }
@@ -67,7 +67,7 @@ export class WatchMonitor {
   /** Warns once if watches stay without a node: their consumers cannot tell that from silence. */
   connecting(watch: object): void {
     this.#connecting.add(watch);
-    this.#cancelWarning ??= this.#ports.clock.timer(DISCONNECTED_MS, () => {
+    this.#cancelWarning ??= this.#deps.clock.timer(DISCONNECTED_MS, () => {
       const why = [...this.#failures.values()].join("; ") || this.#session.lastFailure();
       if (why === undefined) this.#cancelWarning = undefined;
       else
@@ -88,7 +88,7 @@ export class WatchMonitor {
   add(address: string, watch: MovableWatch): MonitoredWatch {
     const node =
       this.#nodes.get(address) ??
-      new WatchedNode(this.#ports, this.#slowNodes, { address, review: () => this.review() });
+      new WatchedNode(this.#deps, this.#slowNodes, { address, review: () => this.review() });
     this.#nodes.set(address, node);
     node.watches.add(watch);
     return {
@@ -112,7 +112,7 @@ export class WatchMonitor {
 
 class WatchedNode {
   readonly watches = new Set<MovableWatch>();
-  readonly #ports: ProbePorts;
+  readonly #deps: ProbeDeps;
   readonly #slowNodes: SlowNodes;
   readonly #address: string;
   readonly #review: () => void;
@@ -124,22 +124,22 @@ class WatchedNode {
   #followUps = 0;
 
   constructor(
-    ports: ProbePorts,
+    deps: ProbeDeps,
     slowNodes: SlowNodes,
     { address, review }: { readonly address: string; readonly review: () => void },
   ) {
-    this.#ports = ports;
+    this.#deps = deps;
     this.#slowNodes = slowNodes;
     this.#address = address;
     this.#review = review;
-    this.#probe = new NodeProbe(ports, address);
-    this.#checkedAt = ports.clock.now();
+    this.#probe = new NodeProbe(deps, address);
+    this.#checkedAt = deps.clock.now();
     this.#schedule(IDLE_PROBE_MS);
   }
 
   received(): void {
     this.#slowNodes.noteResponse();
-    const sinceMs = this.#ports.clock.now() - this.#checkedAt;
+    const sinceMs = this.#deps.clock.now() - this.#checkedAt;
     const isDue =
       this.#followUps > 0
         ? sinceMs >= PROBE_PAUSE_MS.busy
@@ -153,11 +153,11 @@ class WatchedNode {
   }
 
   #schedule(delayMs: Millis): void {
-    this.#cancelTimer = this.#ports.clock.timer(delayMs, () => void this.#check());
+    this.#cancelTimer = this.#deps.clock.timer(delayMs, () => void this.#check());
   }
 
   async #check(): Promise<void> {
-    const { clock } = this.#ports;
+    const { clock } = this.#deps;
     this.#cancelTimer?.();
     this.#cancelTimer = undefined;
     // The session's own calls already measure its node.

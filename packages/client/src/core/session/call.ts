@@ -51,7 +51,7 @@ export class Call<Kind extends string, Request, Answer> {
   /** Fulfilled with what `toResult` returns. */
   readonly promise: Promise<unknown>;
   /** The last rejection after which the client has retried the call. */
-  refusal: RequestError | undefined;
+  rejection: RequestError | undefined;
   readonly #toResult: (response: Answer) => unknown;
   #resolve: (result: unknown) => void = ignore;
   #reject: (error: unknown) => void = ignore;

@@ -24,11 +24,11 @@ import {
 } from "../lease.ts";
 import type { RequestError } from "../request-error.ts";
 import { closedError, invalidArgument } from "../request-error.ts";
-import type { BackoffPorts } from "../resilience/backoff.ts";
+import type { BackoffDeps } from "../resilience/backoff.ts";
 import { ReadBalancer } from "../resilience/read-balancer.ts";
 import { RetryQueue } from "../transactions/retry-queue.ts";
 import type { ChangeSink } from "../watch/watch.ts";
-import { Watch, type WatchOptions, type WatchPorts } from "../watch/watch.ts";
+import { Watch, type WatchDeps, type WatchOptions } from "../watch/watch.ts";
 import { AddressBook } from "./address-book.ts";
 import { type CallConstraints, same } from "./call.ts";
 import type { ReadResponse } from "./read-queue.ts";
@@ -60,7 +60,7 @@ export interface HoldfastOptions {
   /** The client's zone. Serializable reads then use the nodes in this zone, if there are any. */
   readonly zone?: string | undefined;
   /** Without it the client can neither watch nor wait for a lock or an election. */
-  readonly watching?: { readonly ports: WatchPorts; readonly limits: ClientLimits } | undefined;
+  readonly watching?: { readonly deps: WatchDeps; readonly limits: ClientLimits } | undefined;
   /** Default: no call has a span. */
   readonly tracer?: CallTracer | undefined;
   /** Without it, a lock inside itself is detected only on the `store` of the function. */
@@ -81,7 +81,7 @@ export const NO_OPTIONS: Readonly<Record<never, never>> = Object.freeze({});
  * What a client and all its namespaces share: the session, and everything that must end with it.
  */
 export class Connection {
-  readonly ports: BackoffPorts;
+  readonly deps: BackoffDeps;
   readonly reads: ReadBalancer;
   readonly retries: RetryQueue;
   readonly holders: HolderContext | undefined;
@@ -110,13 +110,13 @@ export class Connection {
     this.holders = options.holders;
     this.#isLocal = options.isLocal ?? false;
     this.#session = session;
-    this.retries = new RetryQueue(session.ports.clock);
+    this.retries = new RetryQueue(session.deps.clock);
     this.timeoutMs = options.timeoutMs;
     this.#priority = options.priority ?? "normal";
     this.#defaultTerms = this.#terms({});
     this.#watching = options.watching;
     this.#tracer = options.tracer;
-    this.ports = session.ports;
+    this.deps = session.deps;
     this.reads = new ReadBalancer(session, options.zone ?? "");
     session.onClusterChanged = (error) => {
       this.lastClusterChange = error;
@@ -188,13 +188,13 @@ export class Connection {
     if (this.#watching === undefined) throw invalidArgument("this client has no watch transport");
     if (this.#isClosed) throw closedError("not-applied");
     this.#session.wake();
-    const { ports, limits } = this.#watching;
+    const { deps, limits } = this.#watching;
     const addresses = new AddressBook(this.#session.addresses, {
       max: limits.addressesMax,
-      start: ports.random.uint32(),
+      start: deps.random.uint32(),
     });
-    const transport = prefix?.watches(ports.transport) ?? ports.transport;
-    const watch = new Watch({ ...ports, transport, warn: this.ports.warn }, keys, {
+    const transport = prefix?.watches(deps.transport) ?? deps.transport;
+    const watch = new Watch({ ...deps, transport, warn: this.deps.warn }, keys, {
       options,
       addresses,
       limits,
@@ -213,7 +213,7 @@ export class Connection {
   }
 
   async grant(options: LeaseOptions, atClose: "abandon" | "revoke"): Promise<Lease> {
-    const { clock, random } = this.ports;
+    const { clock, random } = this.deps;
     const newClaimId = this.#isLocal ? localClaimId : claimId;
     const ttlSeconds = toTtlSeconds(options.ttlSeconds ?? LEASE_TTL_SECONDS);
     const id = toLeaseId(
@@ -249,7 +249,7 @@ export class Connection {
     for (const mirror of [...this.mirrors]) mirror.close();
     for (const watch of [...this.#watches]) watch.close();
     for (const lease of [...this.#leases.keys()]) lease.abandon("the client was closed");
-    this.#watching?.ports.transport.close();
+    this.#watching?.deps.transport.close();
     this.reads.close();
     this.#nodes.close?.();
     await closed;

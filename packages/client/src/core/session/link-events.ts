@@ -11,7 +11,7 @@ export interface LinkEvents {
   /** Called when the stream is lost. The requests without a reply may be lost too. */
   disconnected(): void;
   /** Called when each known node has rejected the client with an error that is not retryable. */
-  refusedByAll(error: RequestError): void;
+  rejectedByAll(error: RequestError): void;
   /**
    * Called when, within the last seconds, a node said that there is no quorum, and all others said
    * so too or were unreachable.

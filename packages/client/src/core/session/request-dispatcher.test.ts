@@ -116,7 +116,7 @@ describe("exactly once", () => {
     "after %s the client sends the same bytes to another node",
     async (code) => {
       const { time, cluster, client } = await connectedWithSession();
-      cluster.set({ kind: "refuses-requests", code, retryable: true }, [N1]);
+      cluster.set({ kind: "rejects-requests", code, retryable: true }, [N1]);
       const write = track(client.put("k", "v"));
 
       await time.pass(1000);
@@ -130,7 +130,7 @@ describe("exactly once", () => {
 
   test("after OVERLOADED the client retries on the same node after a backoff", async () => {
     const { time, cluster, client } = await connectedWithSession();
-    cluster.set({ kind: "refuses-requests", code: "OVERLOADED", retryable: true });
+    cluster.set({ kind: "rejects-requests", code: "OVERLOADED", retryable: true });
     const write = track(client.put("k", "v"));
     await time.pass(10);
     expect(cluster.requests.length).toBe(1);
@@ -146,7 +146,7 @@ describe("exactly once", () => {
 test("a write that was reported as not applied is not retried with the rest of its batch", async () => {
   const fixture = await connectedWithSession();
   const { time, cluster, client } = fixture;
-  cluster.set({ kind: "refuses-requests", code: "OVERLOADED", retryable: true });
+  cluster.set({ kind: "rejects-requests", code: "OVERLOADED", retryable: true });
   const brief = track(client.put("a", "v", { timeoutMs: 10 }));
   const patient = track(client.put("b", "v"));
   await time.pass(11);

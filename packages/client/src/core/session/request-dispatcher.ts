@@ -23,7 +23,7 @@ import { RetryTimer } from "../resilience/retry-timer.ts";
 import { StallDetector } from "../resilience/stall-detector.ts";
 import { highestPriority, latestDeadline } from "./call.ts";
 import type { ReadCall, ReadGroup, ReadQueue } from "./read-queue.ts";
-import type { SessionLink, SessionPorts } from "./session-link.ts";
+import type { SessionDeps, SessionLink } from "./session-link.ts";
 import {
   type FailureReply,
   type ReadResultsReply,
@@ -79,7 +79,7 @@ const NO_CALLS: readonly (WriteCall | ReadCall)[] = [];
  * 2. After `SESSION_EXPIRED` nothing of that session is retried (decision 29).
  */
 export class RequestDispatcher {
-  readonly #ports: SessionPorts;
+  readonly #deps: SessionDeps;
   readonly #limits: ClientLimits;
   readonly #link: SessionLink;
   readonly #writes: WriteWindow;
@@ -98,21 +98,21 @@ export class RequestDispatcher {
   #isSendScheduled = false;
   #isStopped = false;
 
-  constructor(ports: SessionPorts, limits: ClientLimits, deps: DispatcherDeps) {
-    this.#ports = ports;
+  constructor(deps: SessionDeps, limits: ClientLimits, session: DispatcherDeps) {
+    this.#deps = deps;
     this.#limits = limits;
-    this.#link = deps.link;
-    this.#writes = deps.writes;
-    this.#reads = deps.reads;
-    this.#quorumResponded = () => deps.quorumResponded();
-    this.#stall = new StallDetector(ports.clock, limits.stallMs, {
+    this.#link = session.link;
+    this.#writes = session.writes;
+    this.#reads = session.reads;
+    this.#quorumResponded = () => session.quorumResponded();
+    this.#stall = new StallDetector(deps.clock, limits.stallMs, {
       awaitsReply: () => this.awaitsReply,
       writeBytes: () => this.#writes.inFlightBytes,
       firstDeadline: () => this.#firstDeadline(),
       nodeCount: () => this.#link.addresses.length,
       stalled: (ms) => this.#link.stalled(ms),
     });
-    this.#retry = new RetryTimer(ports.clock, deps.budget, () => {
+    this.#retry = new RetryTimer(deps.clock, session.budget, () => {
       this.#resend();
       if (this.#link.isReady) this.#sendQueued();
     });
@@ -150,7 +150,7 @@ export class RequestDispatcher {
     }
     if (this.#isSendScheduled) return;
     this.#isSendScheduled = true;
-    this.#ports.eventLoop.defer(() => {
+    this.#deps.eventLoop.defer(() => {
       this.#isSendScheduled = false;
       this.#send();
     });
@@ -278,7 +278,7 @@ export class RequestDispatcher {
   #sendFrame(batch: WriteBatch | undefined, group: ReadGroup | undefined): void {
     const calls = callsOf(batch, group);
     if (batch?.isOpening === true) this.#writes.openingSent();
-    const now = this.#ports.clock.now();
+    const now = this.#deps.clock.now();
     if (batch !== undefined) {
       batch.awaitsReply = true;
       batch.sentAt = now;
@@ -307,7 +307,7 @@ export class RequestDispatcher {
    */
   #openingMs(batch: WriteBatch | undefined): number {
     if (batch?.isOpening !== true) return 0;
-    const waitMs = this.#writes.latestDeadline - this.#ports.clock.now();
+    const waitMs = this.#writes.latestDeadline - this.#deps.clock.now();
     return Math.max(OPENING_MS_MIN, Math.ceil(waitMs));
   }
 
@@ -320,7 +320,7 @@ export class RequestDispatcher {
       this.#sendMore();
       return;
     }
-    this.#sessionUsedAt = this.#ports.clock.now();
+    this.#sessionUsedAt = this.#deps.clock.now();
     this.#allowedBytes += batch.bytes.length / 2;
     this.#link.responded(batch.sentAt, false);
     this.#quorumResponded();
@@ -352,7 +352,7 @@ export class RequestDispatcher {
   #answerWrite(call: WriteCall | undefined, result: OperationResult): void {
     this.#saw(result);
     if (result.kind === "failed" && result.failure.reason === "permission-denied")
-      call?.fail(permissionDenied(this.#ports.transport.userName, rangesOfOperation(call.request)));
+      call?.fail(permissionDenied(this.#deps.transport.userName, rangesOfOperation(call.request)));
     else call?.answer(result);
   }
 
@@ -386,7 +386,7 @@ export class RequestDispatcher {
     this.#link.responded(group.sentAt, group.serializable);
     if (!group.serializable) this.#quorumResponded();
     // The node may have read its state at any time since the request was sent.
-    const sinceMs = Math.ceil(this.#ports.clock.now() - group.sentAt);
+    const sinceMs = Math.ceil(this.#deps.clock.now() - group.sentAt);
     const stateAgeMs = reply.ageMs === 0 ? undefined : reply.ageMs + sinceMs;
     let position = 0;
     for (const result of results) {
@@ -437,7 +437,7 @@ export class RequestDispatcher {
 
   #repeatLater(calls: readonly (ReadCall | WriteCall)[], reply: FailureReply): void {
     this.#lastRejection = new RequestError(withKnownCode(reply));
-    for (const call of calls) call.refusal = this.#lastRejection;
+    for (const call of calls) call.rejection = this.#lastRejection;
     if (reply.code === "NO_QUORUM") {
       this.#link.withoutQuorum(this.#lastRejection);
       this.#retry.schedule();
@@ -495,7 +495,7 @@ export class RequestDispatcher {
   #failBatch(batch: WriteBatch, error: RequestError): void {
     if (batch.isOpening) {
       const notApplied = new RequestError({ ...detailsOf(error), outcome: "not-applied" });
-      failAll(this.#writes.refused(batch), notApplied);
+      failAll(this.#writes.rejected(batch), notApplied);
       return;
     }
     this.#writes.remove(batch);
@@ -506,7 +506,7 @@ export class RequestDispatcher {
     this.#reads.remove(group);
     if (details.code === "PERMISSION_DENIED") {
       for (const call of group.calls)
-        call.fail(permissionDenied(this.#ports.transport.userName, rangesOfQuery(call.request)));
+        call.fail(permissionDenied(this.#deps.transport.userName, rangesOfQuery(call.request)));
       return;
     }
     const message = withRemedy(details.code, details.message);
@@ -528,13 +528,13 @@ export class RequestDispatcher {
     const { hasWaiting, isRejected, isOpen, batchCount } = this.#writes;
     if (!hasWaiting) return false;
     if (isRejected) return true;
-    const idleMs = this.#ports.clock.now() - this.#sessionUsedAt;
+    const idleMs = this.#deps.clock.now() - this.#sessionUsedAt;
     return isOpen && batchCount === 0 && idleMs > this.#limits.sessionIdleMs;
   }
 
   #renewSession(): void {
     const endSession = this.#writes.mayEndSession;
-    this.#writes.renew(randomBytes(this.#ports.random, SESSION_ID_BYTES));
+    this.#writes.renew(randomBytes(this.#deps.random, SESSION_ID_BYTES));
     this.#link.restart({ endSession });
   }
 }

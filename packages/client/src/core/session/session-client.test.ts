@@ -142,7 +142,7 @@ describe("calls without a reply", () => {
 
   test("a write that nodes always rejected is not applied at its deadline", async () => {
     const { time, cluster, client } = await connectedWithSession();
-    cluster.set({ kind: "refuses-requests", code: "NO_LEADER", retryable: true });
+    cluster.set({ kind: "rejects-requests", code: "NO_LEADER", retryable: true });
     const write = track(client.put("k", "v", { timeoutMs: 2000 }));
 
     await time.pass(2001);
@@ -159,7 +159,7 @@ describe("calls without a reply", () => {
     const write = track(client.put("k", "v", { timeoutMs: 1000 }));
     await time.settle();
 
-    cluster.set({ kind: "refuses-requests", code: "OVERLOADED", retryable: true });
+    cluster.set({ kind: "rejects-requests", code: "OVERLOADED", retryable: true });
     cluster.breakStreams();
     await time.pass(1001);
 

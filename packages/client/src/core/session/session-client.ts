@@ -16,7 +16,7 @@ import {
   timeoutError,
   tooLargeError,
 } from "../request-error.ts";
-import { Backoff, type BackoffPorts } from "../resilience/backoff.ts";
+import { Backoff, type BackoffDeps } from "../resilience/backoff.ts";
 import { NodeHealth } from "../resilience/node-health.ts";
 import { QuorumBreaker } from "../resilience/quorum-breaker.ts";
 import type { Resilience } from "../resilience/resilience.ts";
@@ -31,9 +31,9 @@ import { RequestDispatcher } from "./request-dispatcher.ts";
 import {
   END_SESSION_MS,
   type KeyspaceRoute,
+  type SessionDeps,
   SessionLink,
   type SessionMember,
-  type SessionPorts,
 } from "./session-link.ts";
 import { SESSION_ID_BYTES, SESSION_PROTOCOL, type StartedReply } from "./session-transport.ts";
 import { WriteCall, WriteWindow } from "./write-window.ts";
@@ -82,7 +82,7 @@ const QUERY_OVERHEAD_BYTES = 64;
  * whether a write took effect.
  */
 export class SessionClient {
-  readonly ports: SessionPorts & BackoffPorts;
+  readonly deps: SessionDeps & BackoffDeps;
   readonly limits: ClientLimits;
   readonly cluster: ClusterIdentity;
   readonly slowNodes: SlowNodes;
@@ -105,31 +105,31 @@ export class SessionClient {
   #nodeBytesMax = Number.POSITIVE_INFINITY;
   #closing: Promise<void> | undefined;
 
-  constructor(ports: SessionPorts, options: SessionClientOptions) {
+  constructor(deps: SessionDeps, options: SessionClientOptions) {
     const { addresses, limits, repeatsCalls = true } = options;
-    this.ports = { ...ports, warn: options.warn };
+    this.deps = { ...deps, warn: options.warn };
     this.limits = limits;
     this.#hasKeyspace = options.route !== undefined;
     const ownsCluster = options.cluster === undefined;
-    this.cluster = options.cluster ?? new ClusterIdentity(ports.clock, options.warn);
+    this.cluster = options.cluster ?? new ClusterIdentity(deps.clock, options.warn);
     if (ownsCluster) this.cluster.onForeign = () => this.#link.updateAddresses();
-    this.#breaker = new QuorumBreaker(ports.clock, limits.outageMs);
-    this.#writes = new WriteWindow(randomBytes(ports.random, SESSION_ID_BYTES), limits);
+    this.#breaker = new QuorumBreaker(deps.clock, limits.outageMs);
+    this.#writes = new WriteWindow(randomBytes(deps.random, SESSION_ID_BYTES), limits);
     this.#reads = new ReadQueue(limits);
-    this.#deadlines = new DeadlineTimer(ports.clock, (now) => this.#expireCalls(now));
-    this.#health = new NodeHealth(ports.clock, ports.random);
-    const budget = new RetryBudget(ports.clock, ports.random, limits);
-    const probePorts = { ...ports, cluster: this.cluster };
-    this.slowNodes = new SlowNodes(probePorts, () => {
+    this.#deadlines = new DeadlineTimer(deps.clock, (now) => this.#expireCalls(now));
+    this.#health = new NodeHealth(deps.clock, deps.random);
+    const budget = new RetryBudget(deps.clock, deps.random, limits);
+    const probeDeps = { ...deps, cluster: this.cluster };
+    this.slowNodes = new SlowNodes(probeDeps, () => {
       this.#link.reviewNode();
       this.watchMonitor.review();
     });
-    this.watchMonitor = new WatchMonitor(probePorts, this.slowNodes, {
+    this.watchMonitor = new WatchMonitor(probeDeps, this.slowNodes, {
       address: () => this.address,
       lastFailure: () => this.#link.lastFailure?.message,
       warn: (message) => options.warn?.(message),
     });
-    this.#link = new SessionLink(ports, addresses, limits, {
+    this.#link = new SessionLink(deps, addresses, limits, {
       health: this.#health,
       slowNodes: this.slowNodes,
       budget,
@@ -158,11 +158,11 @@ export class SessionClient {
         if (!repeatsCalls && lastFailure !== undefined)
           this.#failCalls(lastFailure, ({ kind }) => kind !== "connect");
       },
-      refusedByAll: (error) => this.#failCalls(error, () => true),
+      rejectedByAll: (error) => this.#failCalls(error, () => true),
       noQuorum: (error) => this.#quorumLost(error),
       isIdle: () => !this.#dispatcher.awaitsReply,
     });
-    this.#dispatcher = new RequestDispatcher(ports, limits, {
+    this.#dispatcher = new RequestDispatcher(deps, limits, {
       link: this.#link,
       budget,
       writes: this.#writes,
@@ -303,7 +303,7 @@ export class SessionClient {
     const terms = { signal, timeoutMs: TIMEOUT_MS_MAX, priority: "critical" } as const;
     const read = () => this.read({ ...pointQuery(key), countOnly: true }, terms, same);
     try {
-      return (await new Backoff(this.ports, "a watch").outlast(read, signal)).revision;
+      return (await new Backoff(this.deps, "a watch").outlast(read, signal)).revision;
     } finally {
       endBarrier();
       this.#dispatcher.scheduleSend();
@@ -320,7 +320,7 @@ export class SessionClient {
   }
 
   async #close(lastWrites: readonly Operation[]): Promise<void> {
-    const { clock } = this.ports;
+    const { clock } = this.deps;
     const deadline = clock.now() + END_SESSION_MS;
     for (const call of [...this.#calls()]) this.#end(call, closedError);
     if (lastWrites.length > 0) {
@@ -377,7 +377,7 @@ export class SessionClient {
   }
 
   #start(bytes: number, terms: CallConstraints) {
-    return { bytes, terms, now: this.ports.clock.now() };
+    return { bytes, terms, now: this.deps.clock.now() };
   }
 
   #admit(call: WriteCall | ReadCall): boolean {
@@ -483,7 +483,7 @@ export class SessionClient {
       this.#dispatcher.lastRejection ?? (this.#link.isReady ? undefined : this.#link.lastFailure);
     for (const call of expired) {
       this.#end(call, (outcome) =>
-        timeoutError(call.terms.timeoutMs, outcome, lastFailure ?? call.refusal),
+        timeoutError(call.terms.timeoutMs, outcome, lastFailure ?? call.rejection),
       );
     }
     if (expired.length > 0) {

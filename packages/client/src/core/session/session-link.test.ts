@@ -66,10 +66,10 @@ test("open() fails immediately if every node rejects with a non-retryable error,
     return track(session.open({ timeoutMs: 60_000 }));
   };
 
-  cluster.set({ kind: "refuses-streams", code: "SESSION_PROTOCOL", retryable: false });
+  cluster.set({ kind: "rejects-streams", code: "SESSION_PROTOCOL", retryable: false });
   const hopeless = connect();
   await time.pass(1000);
-  cluster.set({ kind: "refuses-streams", code: "OVERLOADED", retryable: true });
+  cluster.set({ kind: "rejects-streams", code: "OVERLOADED", retryable: true });
   const hopeful = connect();
   await time.pass(10_000);
 

@@ -40,7 +40,7 @@ import type {
   StartedReply,
 } from "./session-transport.ts";
 
-export interface SessionPorts {
+export interface SessionDeps {
   readonly clock: Clock;
   readonly random: Random;
   readonly transport: SessionTransport;
@@ -77,7 +77,7 @@ export interface KeyspaceRoute {
  */
 export class SessionLink {
   readonly paths: NetworkPaths;
-  readonly #ports: SessionPorts;
+  readonly #deps: SessionDeps;
   readonly #limits: ClientLimits;
   readonly #events: LinkEvents;
   readonly #book: AddressBook;
@@ -110,7 +110,7 @@ export class SessionLink {
   #sessionEnded: () => void = noop;
 
   constructor(
-    ports: SessionPorts,
+    deps: SessionDeps,
     addresses: readonly string[],
     limits: ClientLimits,
     {
@@ -128,18 +128,18 @@ export class SessionLink {
       readonly route?: KeyspaceRoute | undefined;
     },
   ) {
-    this.#ports = ports;
+    this.#deps = deps;
     this.#health = health;
     this.#slowNodes = slowNodes;
     this.#budget = budget;
     this.#cluster = cluster;
     this.#limits = limits;
     this.#events = events;
-    const start = below(ports.random, addresses.length);
+    const start = below(deps.random, addresses.length);
     this.#book = new AddressBook(addresses, { max: limits.addressesMax, start });
-    this.#failures = new AddressFailures(ports.clock, this.#book);
+    this.#failures = new AddressFailures(deps.clock, this.#book);
     this.paths = new NetworkPaths(addresses);
-    this.#second = new SecondStream(ports.clock, {
+    this.#second = new SecondStream(deps.clock, {
       connect: (address) => this.#connect(address),
       isIdle: () => events.isIdle(),
       switchTo: (attempt, reply) => this.#switchTo(attempt, reply),
@@ -187,7 +187,7 @@ export class SessionLink {
   /** The delay grows, so that a useless node that accepts streams cannot always beat a far one. */
   #hedge(): void {
     const delayMs = backoffMs(Math.max(0, this.#abandoned - 1), HEDGE_MS, this.#limits.openMs);
-    const choose = () => this.paths.anyProven(this.#ports.random);
+    const choose = () => this.paths.anyProven(this.#deps.random);
     this.#second.openAfter(Math.max(delayMs, this.#pauseMs()), choose, { waitsForReplies: false });
   }
 
@@ -214,7 +214,7 @@ export class SessionLink {
 
   #connect(address: string): Attempt {
     const attempt = new Attempt(
-      this.#ports,
+      this.#deps,
       { address, openMs: this.#limits.openMs },
       {
         received: (from, reply) => {
@@ -247,7 +247,7 @@ export class SessionLink {
   responded(sentAt: Millis, isSerializable: boolean): void {
     const { address } = this;
     if (address !== undefined)
-      this.#slowNodes.noteCall(address, this.#ports.clock.now() - sentAt, isSerializable);
+      this.#slowNodes.noteCall(address, this.#deps.clock.now() - sentAt, isSerializable);
   }
 
   /** Call this when the set of avoided nodes may have changed. */
@@ -269,10 +269,10 @@ export class SessionLink {
    * every node was tried recently. Until that node accepts the stream, the current one stays in
    * use: it may get its quorum back first.
    */
-  withoutQuorum(refusal: RequestError): void {
+  withoutQuorum(rejection: RequestError): void {
     const attempt = this.#attempt;
     if (attempt === undefined) return;
-    this.#noteUnavailable(attempt.address, refusal);
+    this.#noteUnavailable(attempt.address, rejection);
     const next = this.#book.all.find((address) => !this.#failures.isUnavailable(address));
     if (next === undefined || this.#second.attempt !== undefined) return;
     // The requests in flight may never complete on this node.
@@ -280,8 +280,8 @@ export class SessionLink {
   }
 
   /** Also reports an outage and the loss of the quorum, if no known node is available. */
-  #noteUnavailable(address: string, refusal?: RequestError): void {
-    this.#failures.unavailable(address, refusal);
+  #noteUnavailable(address: string, rejection?: RequestError): void {
+    this.#failures.unavailable(address, rejection);
     const why = this.#failures.noQuorum;
     const isNoneAvailable = this.#book.all.every((one) => this.#failures.isUnavailable(one));
     // A round over many silent nodes takes longer than each counts as unavailable.
@@ -306,7 +306,7 @@ export class SessionLink {
   #endAndForget(attempt: Attempt): void {
     this.#second.cancel();
     attempt.send({ kind: "end" });
-    this.#ports.clock.timer(END_SESSION_MS, () => attempt.close());
+    this.#deps.clock.timer(END_SESSION_MS, () => attempt.close());
     this.#attempt = undefined;
   }
 
@@ -339,7 +339,7 @@ export class SessionLink {
     this.#second.cancel();
     this.#attempt?.send({ kind: "end" });
     return new Promise((resolve) => {
-      const cancel = this.#ports.clock.timer(waitMs, () => this.close());
+      const cancel = this.#deps.clock.timer(waitMs, () => this.close());
       this.#sessionEnded = () => {
         cancel();
         resolve();
@@ -350,9 +350,9 @@ export class SessionLink {
   #received(attempt: Attempt, reply: SessionReply): void {
     if (this.#isClosed) return;
     if (reply.kind === "started") {
-      const refusal = this.#cluster.check(attempt.address, reply.clusterId);
-      if (refusal === undefined) this.#started(attempt, reply);
-      else this.#metOtherCluster(attempt, reply.clusterId, refusal);
+      const rejection = this.#cluster.check(attempt.address, reply.clusterId);
+      if (rejection === undefined) this.#started(attempt, reply);
+      else this.#metOtherCluster(attempt, reply.clusterId, rejection);
     } else if (isStreamFailure(reply) && reply.code !== "SESSION_EXPIRED") {
       this.#rejected(attempt, reply);
     } else {
@@ -383,7 +383,7 @@ export class SessionLink {
       else this.reviewNode();
       return;
     }
-    attempt.startedAt = this.#ports.clock.now();
+    attempt.startedAt = this.#deps.clock.now();
     this.#health.succeeded(attempt.address);
     this.#failures.started(attempt.address);
     this.#scheduleMove(hasNewLeader ? toLeaderMs : RETURN_HOME_MS);
@@ -394,7 +394,7 @@ export class SessionLink {
    * All other addresses come first, so that one wrong address does not take the client from a
    * cluster that works.
    */
-  #metOtherCluster(attempt: Attempt, clusterId: number, refusal: string): void {
+  #metOtherCluster(attempt: Attempt, clusterId: number, rejection: string): void {
     const { address } = attempt;
     const { clusterChanged } = this.#events;
     const mayIntroduce = clusterId !== 0 && !this.isReady && this.isTrusted(address);
@@ -403,7 +403,7 @@ export class SessionLink {
       clusterChanged(address, clusterId);
     } else {
       this.#health.failed(address);
-      this.#lose(attempt, unavailable(address, refusal));
+      this.#lose(attempt, unavailable(address, rejection));
     }
   }
 
@@ -451,7 +451,7 @@ export class SessionLink {
     this.#lose(attempt, error);
     if (this.#failures.isRejectedByAll) {
       this.#failures.forgetRejections();
-      this.#events.refusedByAll(error);
+      this.#events.rejectedByAll(error);
     }
   }
 
@@ -482,7 +482,7 @@ export class SessionLink {
     if (this.#isClosed) return this.close();
     const { startedAt } = attempt;
     this.#failures.lost(attempt.address, why, startedAt !== undefined);
-    if (startedAt !== undefined && this.#ports.clock.now() - startedAt >= STEADY_MS)
+    if (startedAt !== undefined && this.#deps.clock.now() - startedAt >= STEADY_MS)
       this.#failedAttempts = 0;
     this.#drop(attempt);
     // A proxy may end a stream that has worked, and accept the next one.
@@ -500,7 +500,7 @@ export class SessionLink {
     });
     this.#failedAttempts += 1;
     this.#events.disconnected();
-    this.#cancelPause = this.#ports.clock.timer(this.#pauseMs(), () => {
+    this.#cancelPause = this.#deps.clock.timer(this.#pauseMs(), () => {
       this.#cancelPause = undefined;
       this.open();
     });
@@ -515,11 +515,11 @@ export class SessionLink {
     this.#plan = planMove(this.#book.current, this.#home, this.#slowNodes);
     if (this.#plan === "stay") return;
     const { min, max } = this.#plan === "leave" ? leaveMs : returnMs;
-    const delayMs = min + below(this.#ports.random, max - min);
+    const delayMs = min + below(this.#deps.random, max - min);
     const isUnavailable = (address: string) => this.#failures.isUnavailable(address);
     const choose = (): string =>
       this.#plan === "leave"
-        ? betterNode(this.#slowNodes, this.#home, isUnavailable, this.#ports.random)
+        ? betterNode(this.#slowNodes, this.#home, isUnavailable, this.#deps.random)
         : this.#home;
     this.#second.openAfter(delayMs, choose, { waitsForReplies: true });
   }

@@ -69,7 +69,7 @@ describe("limits", () => {
 
   test("the operations of a rejected batch are sent again one by one, and each gets its own error", async () => {
     const { time, cluster, client } = await connectedWithSession();
-    cluster.set({ kind: "refuses-requests", code: "INVALID_REQUEST", retryable: false });
+    cluster.set({ kind: "rejects-requests", code: "INVALID_REQUEST", retryable: false });
     const writes = [track(client.put("a", "v")), track(client.put("b", "v"))];
     await time.settle();
 

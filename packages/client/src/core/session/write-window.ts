@@ -246,7 +246,7 @@ export class WriteWindow {
   }
 
   /** Call this when the cluster has refused to open the session, and fail the returned calls. */
-  refused(opening: WriteBatch): readonly WriteCall[] {
+  rejected(opening: WriteBatch): readonly WriteCall[] {
     this.#forget(opening);
     this.#isRejected = true;
     const calls = [...this.#waiting];

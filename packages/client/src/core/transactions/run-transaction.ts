@@ -6,7 +6,7 @@ import { txnResponse } from "../keys/operation-response.ts";
 import { revisionCheck } from "../keys/operations.ts";
 import type { PrefixedKeys } from "../keys/prefixed-keys.ts";
 import { Snapshot } from "../keys/snapshot.ts";
-import { detailsOf, hasCode, RequestError, refused } from "../request-error.ts";
+import { detailsOf, hasCode, RequestError, rejected } from "../request-error.ts";
 import { Deadline } from "../waiting.ts";
 import { Attempt } from "./attempt.ts";
 import type { Turn } from "./retry-queue.ts";
@@ -44,8 +44,8 @@ export async function runTransaction<Result>(
   run: (tx: Transaction) => Result | Promise<Result>,
   { attemptsMax: givenMax, ...options }: TransactionOptions,
 ): Promise<Result> {
-  const { ports, retries } = keys.connection;
-  const deadline = new Deadline(ports.clock, options);
+  const { deps, retries } = keys.connection;
+  const deadline = new Deadline(deps.clock, options);
   const prefix = keys.prefix?.text ?? "";
   const attemptsMax = givenMax ?? ATTEMPTS_MAX;
   const starvation = (givenMax ?? options.timeoutMs) === undefined ? new Starvation() : undefined;
@@ -53,9 +53,9 @@ export async function runTransaction<Result>(
   try {
     for (let attempts = 1; ; attempts++) {
       const attempt = new Attempt(new Snapshot(keys, () => deadline.remaining()));
-      const startedAt = ports.clock.now();
+      const startedAt = deps.clock.now();
       const ran = await runOnce(attempt, run);
-      const ranMs = ports.clock.now() - startedAt;
+      const ranMs = deps.clock.now() - startedAt;
       // New transactions would otherwise overtake the waiting ones repeatedly.
       const givesWay =
         turn === undefined &&
@@ -69,7 +69,7 @@ export async function runTransaction<Result>(
       if (turn === undefined) {
         turn = retries.take(attempt.uses(prefix));
         await deadline.wait(Number.POSITIVE_INFINITY, turn.begun);
-      } else await deadline.wait(below(ports.random, backoffMs(attempts, 1, PAUSE_MS_MAX)));
+      } else await deadline.wait(below(deps.random, backoffMs(attempts, 1, PAUSE_MS_MAX)));
     }
   } finally {
     turn?.end();
@@ -131,5 +131,5 @@ function throwIfLast(
 ): void {
   if (attempts < attemptsMax && why === undefined) return;
   const message = `the transaction conflicted in all ${attempts} attempts${why === undefined ? "" : `: ${why}`}; move slow work out of the function, read fewer keys, use add for counters, serialize the writers with withLock, or raise attemptsMax`;
-  throw new RequestError({ ...refused("CONFLICT", message), retryable: true, cause });
+  throw new RequestError({ ...rejected("CONFLICT", message), retryable: true, cause });
 }

@@ -22,7 +22,7 @@ import {
 } from "../keys/key-selector.ts";
 import type { PrefixedKeys } from "../keys/prefixed-keys.ts";
 import { Snapshot } from "../keys/snapshot.ts";
-import { hasCode, invalidArgument, RequestError, refused } from "../request-error.ts";
+import { hasCode, invalidArgument, RequestError, rejected } from "../request-error.ts";
 import { Backoff } from "../resilience/backoff.ts";
 import { jitteredBackoffMs } from "../resilience/retry-budget.ts";
 import { same, TIMEOUT } from "../session/call.ts";
@@ -88,7 +88,7 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
   private constructor(keys: PrefixedKeys, selector: KeySelector, options: MirrorOptions) {
     this.#keys = keys;
     this.#range = toKeyRange(selector);
-    this.#clock = keys.connection.ports.clock;
+    this.#clock = keys.connection.deps.clock;
     this.#staleAfterMs = options.staleAfterMs ?? STALE_AFTER_MS;
     this.#bytesMax = options.bytesMax ?? MIRROR_BYTES_MAX;
   }
@@ -191,7 +191,7 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
 
   /** Stops following the cluster. The mirror keeps its keys, and is stale from now on. */
   close(): void {
-    this.#end(new RequestError(refused("CLOSED", "the mirror was closed")));
+    this.#end(new RequestError(rejected("CLOSED", "the mirror was closed")));
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -221,7 +221,7 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
       wake = resolve;
     });
     this.#waiting.add(wake);
-    const pauseMs = jitteredBackoffMs(PROGRESS_MS, this.#keys.connection.ports.random, round);
+    const pauseMs = jitteredBackoffMs(PROGRESS_MS, this.#keys.connection.deps.random, round);
     await deadline.wait(pauseMs, woken).finally(() => this.#waiting.delete(wake));
   }
 
@@ -238,7 +238,7 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
 
   async #follow(): Promise<void> {
     const { signal } = this.#ended;
-    const backoff = new Backoff(this.#keys.connection.ports, "a mirror");
+    const backoff = new Backoff(this.#keys.connection.deps, "a mirror");
     while (!signal.aborted) {
       try {
         const watch = this.#watch ?? (await this.#load({ signal }));
@@ -366,5 +366,5 @@ function bytesOf(kv: KeyValue | undefined): number {
 
 function tooLargeError(bytesMax: number): RequestError {
   const message = `the mirror's keys and values exceed ${bytesMax} bytes; select fewer keys, or raise bytesMax`;
-  return new RequestError(refused("MIRROR_TOO_LARGE", message));
+  return new RequestError(rejected("MIRROR_TOO_LARGE", message));
 }

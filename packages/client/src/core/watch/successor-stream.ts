@@ -40,7 +40,7 @@ export function openSuccessor(
       listener.changed(changes, revision);
     },
     compacted: ending(listener.compacted),
-    refused: ending(listener.refused),
+    rejected: ending(listener.rejected),
     notLoggedIn: ending(listener.notLoggedIn),
     ended: ending(listener.ended),
     overloaded: ending(listener.overloaded),

@@ -1,6 +1,6 @@
 import { type Revision, toByteString } from "@holdfast/protocol/runtime";
 import { cursorOf } from "../keys/page.ts";
-import { invalidArgument, RequestError, refused } from "../request-error.ts";
+import { invalidArgument, RequestError, rejected } from "../request-error.ts";
 
 /** A place in the history of a keyspace. */
 export interface WatchPosition {
@@ -37,5 +37,5 @@ export function parseCursor(cursor: string): WatchPosition {
 export function foreignCursorError(): RequestError {
   const message =
     "the cursor belongs to another keyspace or cluster, possibly from before a restore; re-read the keys, and watch from the revision after that read";
-  return new RequestError(refused("CLUSTER_CHANGED", message));
+  return new RequestError(rejected("CLUSTER_CHANGED", message));
 }

@@ -46,7 +46,7 @@ export interface WatchListener {
   /**
    * Called when the node has rejected the watch, with its reason or with an error for the caller.
    */
-  refused(rejection: string | RequestError): void;
+  rejected(rejection: string | RequestError): void;
   /** Called when the node has rejected the user or the keyspace without naming its cluster. */
   notLoggedIn(rejection: RequestError): void;
   ended(reason: string): void;

@@ -10,7 +10,7 @@ import {
   isTemporary,
   RequestError,
 } from "../request-error.ts";
-import { Backoff, type BackoffPorts } from "../resilience/backoff.ts";
+import { Backoff, type BackoffDeps } from "../resilience/backoff.ts";
 import { RetryBudget } from "../resilience/retry-budget.ts";
 import { RetryTimer } from "../resilience/retry-timer.ts";
 import type { MonitoredWatch, WatchMonitor } from "../resilience/watch-monitor.ts";
@@ -99,7 +99,7 @@ export const WATCH_FIELDS: Fields<WatchOptions> = {
   only: oneOf("puts", "deletions"),
 };
 
-export interface WatchPorts extends BackoffPorts {
+export interface WatchDeps extends BackoffDeps {
   readonly transport: WatchTransport;
 }
 
@@ -124,7 +124,7 @@ const PROGRESS_WAIT_MS = 500;
  * (`ABORTED`).
  */
 export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
-  readonly #ports: WatchPorts;
+  readonly #deps: WatchDeps;
   readonly #addresses: AddressBook;
   readonly #knownAddresses: () => readonly string[];
   readonly #preferredAddresses: (() => readonly string[]) | undefined;
@@ -164,7 +164,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   #notStarted: (failure: RequestError) => void = () => undefined;
 
   constructor(
-    ports: WatchPorts,
+    deps: WatchDeps,
     keys: KeySelector,
     parts: {
       readonly options: WatchOptions;
@@ -199,8 +199,8 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     },
   ) {
     const { options, addresses, limits } = parts;
-    this.#ports = ports;
-    this.#backoff = new Backoff(ports, "a watch");
+    this.#deps = deps;
+    this.#backoff = new Backoff(deps, "a watch");
     this.#sink = parts.sink;
     this.#monitor = parts.monitor;
     this.#signal = options.signal;
@@ -222,10 +222,8 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
       puts: options.only !== "deletions",
       deletions: options.only !== "puts",
     };
-    this.#retry = new RetryTimer(
-      ports.clock,
-      new RetryBudget(ports.clock, ports.random, limits),
-      () => this.#open(),
+    this.#retry = new RetryTimer(deps.clock, new RetryBudget(deps.clock, deps.random, limits), () =>
+      this.#open(),
     );
     this.#abort = () => this.fail(abortedError("not-applied", this.#signal?.reason));
     this.#startRevision = new Promise((resolve, reject) => {
@@ -332,10 +330,10 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   #hedge(address: string): void {
     const paths = this.#paths;
     if (paths === undefined || paths.of(address) === "proven") return;
-    this.#cancelMove = this.#ports.clock.timer(HEDGE_MS, () => {
+    this.#cancelMove = this.#deps.clock.timer(HEDGE_MS, () => {
       this.#cancelMove = undefined;
       if (paths.of(address) === "proven") return;
-      this.#openSuccessor(paths.anyProven(this.#ports.random), {
+      this.#openSuccessor(paths.anyProven(this.#deps.random), {
         caughtUp: () => paths.wasOutrun(address),
         failed: () => this.#hedge(address),
       });
@@ -344,7 +342,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
 
   #openOn(address: string, listener: WatchListener): OpenWatch {
     const request = { ...this.#request, startRevision: this.#nextRevision };
-    return this.#ports.transport.open(address, request, listener);
+    return this.#deps.transport.open(address, request, listener);
   }
 
   #listenerFor(address: string): WatchListener {
@@ -358,16 +356,16 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
       },
       changed: (changes, revision) => this.#changed(changes, revision),
       compacted: (revision) => this.fail(new CompactedError(revision)),
-      refused: (rejection) =>
-        this.fail(typeof rejection === "string" ? refusedError(rejection) : rejection),
+      rejected: (rejection) =>
+        this.fail(typeof rejection === "string" ? rejectedError(rejection) : rejection),
       ended: (reason) => {
         if (!isAccepted) this.#monitor?.failedToOpen(address, reason);
         this.#monitor?.connecting(this);
         this.#retryOnNextNode();
       },
       // The node may belong to another cluster, with other users.
-      notLoggedIn: (rejection) => this.#refusedByNode(rejection),
-      overloaded: (reason) => this.#refusedByNode(overloadedError(reason)),
+      notLoggedIn: (rejection) => this.#rejectedByNode(rejection),
+      overloaded: (reason) => this.#rejectedByNode(overloadedError(reason)),
     };
   }
 
@@ -402,7 +400,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     const facts = this.#facts;
     const { replicas = [] } = facts;
     if (replicas.length > 0)
-      this.#addresses.choose(replicas[below(this.#ports.random, replicas.length)] as string);
+      this.#addresses.choose(replicas[below(this.#deps.random, replicas.length)] as string);
     this.#addresses.chooseBest({
       ...facts,
       reachabilityOf: (one) => (facts.reachabilityOf(one) === "silent" ? "silent" : "proven"),
@@ -418,7 +416,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     if (this.#cancelMove !== undefined) return;
     // The last change of a quiet watch may be compacted, so it needs a recent revision to resume.
     this.requestProgress();
-    this.#cancelMove = this.#ports.clock.timer(PROGRESS_WAIT_MS, () => {
+    this.#cancelMove = this.#deps.clock.timer(PROGRESS_WAIT_MS, () => {
       this.#cancelMove = undefined;
       // The consumer is the bottleneck, and the stream may buffer changes that are compacted.
       if (this.#isPaused) return;
@@ -475,7 +473,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     return !this.#isOver;
   }
 
-  #refusedByNode(rejection: RequestError): void {
+  #rejectedByNode(rejection: RequestError): void {
     this.#stopMonitoring();
     this.#monitor?.connected(this);
     // One node may be full or have stale users, so a rejection counts only after a whole round.
@@ -542,7 +540,7 @@ function positionOf({ after, from }: WatchOptions): WatchPosition | undefined {
   return parseCursor(after);
 }
 
-function refusedError(reason: string): RequestError {
+function rejectedError(reason: string): RequestError {
   return new RequestError({
     code: "WATCH_REFUSED",
     message: reason,

@@ -105,7 +105,7 @@ function historyText(history: History, keyspace: string | undefined): string {
   const title = `${keyspace === undefined ? "" : `keyspace ${keyspace}, `}cluster ${history.id} (${history.title})`;
   const ranges = history.intact.ranges();
   const corruption = history.objects
-    .filter(({ isDamaged }) => isDamaged)
+    .filter(({ isCorrupt }) => isCorrupt)
     .map((object) => `  corrupted: an object in ${object.kind}, of revision ${object.revision}`);
   if (ranges.length === 0) {
     const why =
@@ -259,8 +259,8 @@ async function askNodes(terminal: Terminal, options: BackupOptions, scope: Scope
     });
   const responses = await Promise.allSettled(endpointsOf(options, terminal).map(ask));
   const nodes = responses.flatMap((each) => (each.status === "fulfilled" ? each.value : []));
-  const refused = responses.find((each) => each.status === "rejected");
-  if (refused !== undefined && nodes.every(({ kind }) => kind === "down")) throw refused.reason;
+  const rejected = responses.find((each) => each.status === "rejected");
+  if (rejected !== undefined && nodes.every(({ kind }) => kind === "down")) throw rejected.reason;
   return nodes;
 }
 

@@ -136,5 +136,5 @@ function helpText(): string {
   return `Usage: holdfast-etcd [FLAGS]
 
 Runs a member of a Holdfast cluster with etcd's flags, ETCD_* variables or configuration file.
-${section("Flags", "mapped")}${section("Accepted but ignored", "no effect")}${section("Refused", "refused")}`;
+${section("Flags", "mapped")}${section("Accepted but ignored", "no effect")}${section("Rejected", "rejected")}`;
 }

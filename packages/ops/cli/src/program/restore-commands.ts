@@ -101,11 +101,11 @@ function chosenBy(options: RestoreOptions): Restore {
       "specify --config for a new cluster, --prefix for the running cluster, or --keyspace for a new keyspace in it",
     );
   }
-  refuseOtherOptions(options);
+  rejectOtherOptions(options);
   return config === undefined ? keys : cluster;
 }
 
-function refuseOtherOptions(options: RestoreOptions): void {
+function rejectOtherOptions(options: RestoreOptions): void {
   const { config, prefix, into, quota, leaderZone, rateLimit, users, replicas } = options;
   if (options.replace === true)
     throw new UsageError(

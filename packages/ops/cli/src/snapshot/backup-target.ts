@@ -45,7 +45,7 @@ export async function readTarget(
     throw new EarlierBuildError(`the backup ${meant} in ${target}`, "restore it with that build");
   }
   const keyspaces = archivedKeyspaces(names);
-  if (histories.length === 0 && keyspaces.length === 0) refuseNearMiss(target, names);
+  if (histories.length === 0 && keyspaces.length === 0) rejectNearMiss(target, names);
   return { store, histories, earlier, keyspaces };
 }
 
@@ -77,7 +77,7 @@ function opened(target: string): BackupStore {
 }
 
 /** An operator must not conclude from a wrong argument that the backup is lost. */
-function refuseNearMiss(target: string, names: readonly string[]): void {
+function rejectNearMiss(target: string, names: readonly string[]): void {
   const deeper = names
     .map((name) => name.split("/"))
     .find((parts) => objectOf(parts.slice(-3).join("/")));

@@ -43,8 +43,8 @@ export function listenAddresses(nodes: readonly NodeConfig[]): readonly ListenAd
  */
 export async function checkPorts(wanted: readonly ListenAddress[]): Promise<void> {
   const reasons = await Promise.all(wanted.map(rejectionReason));
-  const refused = reasons.filter((reason) => reason !== undefined);
-  if (refused.length > 0) throw new PortsTakenError(refused.join("\n"));
+  const rejected = reasons.filter((reason) => reason !== undefined);
+  if (rejected.length > 0) throw new PortsTakenError(rejected.join("\n"));
 }
 
 /**

@@ -56,26 +56,26 @@ const REASONS: Readonly<Record<string, string>> = {
 export type MessageGroup = "write" | "entries" | "heartbeat" | "vote";
 
 export function groupOf({ kind }: Message | ClientMessage): MessageGroup {
-  if (kind === "write" || kind === "acknowledged" || kind === "refused") return "write";
+  if (kind === "write" || kind === "acknowledged" || kind === "rejected") return "write";
   if (kind.includes("vote")) return "vote";
   return kind.startsWith("append") ? "entries" : "heartbeat";
 }
 
 /** Whether the message answers another one. */
 export function isResponse({ kind }: Message | ClientMessage): boolean {
-  return /response|accepted|rejected|acknowledged|refused/.test(kind);
+  return /response|accepted|rejected|acknowledged|rejected/.test(kind);
 }
 
 /** Whether the message says no. */
 export function isRejection(message: Message | ClientMessage): boolean {
-  if (message.kind === "append-rejected" || message.kind === "refused") return true;
+  if (message.kind === "append-rejected" || message.kind === "rejected") return true;
   return "granted" in message && !message.granted;
 }
 
 const TITLES: Readonly<Record<string, string>> = {
   write: "the client sends a write",
   acknowledged: "the write is on a majority of the disks",
-  refused: "only the leader accepts writes",
+  rejected: "only the leader accepts writes",
   "pre-vote-request": "would you vote for me?",
   "vote-request": "vote for me",
   "append-request": "new entries for your log",

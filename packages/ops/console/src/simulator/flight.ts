@@ -8,7 +8,7 @@ export const CLIENT = 0;
 export type ClientMessage =
   | { readonly kind: "write"; readonly number: number }
   | { readonly kind: "acknowledged"; readonly number: number; readonly index: number }
-  | { readonly kind: "refused"; readonly number: number; readonly leader: number | undefined };
+  | { readonly kind: "rejected"; readonly number: number; readonly leader: number | undefined };
 
 /** A message on its way. */
 export interface Flight {

@@ -178,7 +178,7 @@ export class Simulation {
       const proposals = [{ token: number, payload: fromByteString(`${number}`) }];
       this.#report(node, node.step(this.now, { kind: "propose", proposals }));
     } else {
-      this.#send(to, CLIENT, { kind: "refused", number: content.number, leader: status.leader });
+      this.#send(to, CLIENT, { kind: "rejected", number: content.number, leader: status.leader });
     }
   }
 

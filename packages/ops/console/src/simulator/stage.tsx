@@ -273,7 +273,7 @@ function Parcel(props: {
   const isLost = lostAt !== undefined && time >= lostAt;
   const classes = ["parcel", `is-${groupOf(content)}`];
   if (isResponse(content)) classes.push("is-answer");
-  if (isRejection(content)) classes.push("is-refusal");
+  if (isRejection(content)) classes.push("is-rejection");
   if (isLost) classes.push("is-lost");
   return (
     <g class={classes.join(" ")} transform={`translate(${x} ${y})`}>

@@ -52,7 +52,7 @@ export class WritingClient {
     if (message.kind === "write" || message.number !== this.#number) return undefined;
     this.#isWaiting = false;
     this.nextEventAt = now + PAUSE_MS;
-    if (message.kind === "refused") {
+    if (message.kind === "rejected") {
       // The write is in no log, so the client may repeat it.
       this.home = message.leader ?? this.#another();
       return undefined;

@@ -18,7 +18,7 @@ export interface FuzzTarget {
 }
 
 /** An error with which a decoder rejects invalid input. */
-type Refusal = abstract new (...given: never[]) => Error;
+type Rejection = abstract new (...given: never[]) => Error;
 
 export interface BytesTarget<Value> {
   readonly name: string;
@@ -34,22 +34,22 @@ export interface BytesTarget<Value> {
    * Encodes a decoded value. Decoding the result and encoding it again must give the same bytes.
    */
   write?(value: Value): Uint8Array;
-  readonly refusals: readonly Refusal[];
+  readonly rejections: readonly Rejection[];
 }
 
 /** Tests a decoder: it must decode any bytes or reject them with the expected error. */
 export function bytesTarget<Value>(target: BytesTarget<Value>): FuzzTarget {
-  const { name, inputCount, examples, read, refusals } = target;
-  const readOrRefuse = (bytes: Uint8Array): { readonly value: Value } | undefined => {
+  const { name, inputCount, examples, read, rejections } = target;
+  const readOrReject = (bytes: Uint8Array): { readonly value: Value } | undefined => {
     try {
       return { value: read(bytes) };
     } catch (error) {
-      if (refusals.some((rejection) => error instanceof rejection)) return undefined;
+      if (rejections.some((rejection) => error instanceof rejection)) return undefined;
       throw error;
     }
   };
   const check = (input: Uint8Array): void => {
-    const found = readOrRefuse(input);
+    const found = readOrReject(input);
     if (found === undefined) return;
     shape.check(found.value);
     if (target.write === undefined) return;

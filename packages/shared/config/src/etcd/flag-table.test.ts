@@ -38,5 +38,5 @@ ${head("flag", "default", "meaning", "in a cluster file")}${mapped.join("")}
 ${byReason("no effect")}
 ## Rejected
 
-${byReason("refused")}`).toMatchFileSnapshot(PAGE);
+${byReason("rejected")}`).toMatchFileSnapshot(PAGE);
 });

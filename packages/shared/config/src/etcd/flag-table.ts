@@ -20,7 +20,7 @@ export type FlagValue = string | readonly string[] | number | boolean;
 export interface EtcdFlag {
   readonly name: string;
   readonly type: FlagType;
-  readonly use: "mapped" | "no effect" | "refused";
+  readonly use: "mapped" | "no effect" | "rejected";
   /** The meaning of a mapped flag; for the others, the reason. */
   readonly note: string;
   /** etcd's default, as on the command line. A rejected flag may have this value. */
@@ -159,9 +159,9 @@ export const ETCD_FLAGS: readonly EtcdFlag[] = [
   ...flags("no effect", "Discovery uses fixed timeouts and does not support a proxy.", { text: "discovery-fallback discovery-proxy discovery-srv-name", duration: "discovery-dial-timeout discovery-request-timeout discovery-keepalive-time discovery-keepalive-timeout" }),
   ...flags("no effect", "It has no effect in etcd either.", { boolean: "force snapshot v vv", text: "config cluster-active-size cluster-remove-delay cluster-sync-interval max-result-buffer max-retry-attempts peer-heartbeat-interval peer-election-timeout retry-interval" }),
 
-  ...flags("refused", "Holdfast does not support DNS or v2 discovery: use --initial-cluster or --discovery-token.", { text: "discovery discovery-srv" }),
-  { name: "discovery-insecure-skip-tls-verify", type: "boolean", use: "refused", note: "The discovery service determines the members: pass its CA with --discovery-cacert.", default: "false" },
-  { name: "proxy", type: "text", use: "refused", note: "Holdfast does not support v2 proxy mode.", default: "off" },
+  ...flags("rejected", "Holdfast does not support DNS or v2 discovery: use --initial-cluster or --discovery-token.", { text: "discovery discovery-srv" }),
+  { name: "discovery-insecure-skip-tls-verify", type: "boolean", use: "rejected", note: "The discovery service determines the members: pass its CA with --discovery-cacert.", default: "false" },
+  { name: "proxy", type: "text", use: "rejected", note: "Holdfast does not support v2 proxy mode.", default: "off" },
 ];
 
 const BY_NAME = new Map(ETCD_FLAGS.map((flag) => [flag.name, flag]));

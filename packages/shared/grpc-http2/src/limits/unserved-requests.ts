@@ -32,7 +32,7 @@ export class UnservedRequests {
     this.#budget = budget;
     this.#streams = streams;
     this.#deps = deps;
-    this.#memory = budget.open(deps.shared?.requests.open(() => this.#refuseAll()));
+    this.#memory = budget.open(deps.shared?.requests.open(() => this.#rejectAll()));
   }
 
   /** Call this when a stream has received data, or its handler has run. */
@@ -59,10 +59,10 @@ export class UnservedRequests {
 
   #reject(stream: ClientStream): void {
     this.count(stream, 0);
-    stream.refuse(this.#deps.overload.status);
+    stream.reject(this.#deps.overload.status);
   }
 
-  #refuseAll(): void {
+  #rejectAll(): void {
     const unserved = [...this.#streams()].filter((stream) => stream.countedBytes > 0);
     // All at once, because a part of them may still exceed the shared limit.
     for (const stream of unserved) stream.countedBytes = 0;

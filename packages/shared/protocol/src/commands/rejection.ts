@@ -17,7 +17,7 @@ export type RejectionCode =
  * The request is invalid; nothing was proposed or read. Etcd clients match on the exact message.
  */
 export interface RequestRejection {
-  readonly kind: "refusal";
+  readonly kind: "rejection";
   readonly reason: RequestRejectionReason;
   readonly code: RejectionCode;
   readonly message: string;
@@ -46,7 +46,7 @@ export type RequestRejectionReason =
 /** The requested revision is compacted or does not exist yet. */
 export type ReadRejection =
   | {
-      readonly kind: "refusal";
+      readonly kind: "rejection";
       readonly reason: "compacted";
       readonly code: "OUT_OF_RANGE";
       readonly message: string;
@@ -54,7 +54,7 @@ export type ReadRejection =
       readonly compactRevision: Revision;
     }
   | {
-      readonly kind: "refusal";
+      readonly kind: "rejection";
       readonly reason: "future-revision";
       readonly code: "OUT_OF_RANGE";
       readonly message: string;
@@ -88,12 +88,12 @@ const REQUEST_TEXTS: Readonly<Record<RequestRejectionReason, string>> = {
 /** Uses etcd's message if etcd has the same error. */
 export function requestRejection(reason: RequestRejectionReason): RequestRejection {
   const code = reason === "lease-ttl" ? "OUT_OF_RANGE" : "INVALID_ARGUMENT";
-  return { kind: "refusal", reason, code, message: REQUEST_TEXTS[reason] };
+  return { kind: "rejection", reason, code, message: REQUEST_TEXTS[reason] };
 }
 
 export function compactedRejection(compactRevision: Revision): ReadRejection {
   return {
-    kind: "refusal",
+    kind: "rejection",
     reason: "compacted",
     code: "OUT_OF_RANGE",
     message: COMPACTED_TEXT,
@@ -102,7 +102,12 @@ export function compactedRejection(compactRevision: Revision): ReadRejection {
 }
 
 export function futureRejection(): ReadRejection {
-  return { kind: "refusal", reason: "future-revision", code: "OUT_OF_RANGE", message: FUTURE_TEXT };
+  return {
+    kind: "rejection",
+    reason: "future-revision",
+    code: "OUT_OF_RANGE",
+    message: FUTURE_TEXT,
+  };
 }
 
 /** The status and message of each failure. Those of etcd if etcd has the same error. */

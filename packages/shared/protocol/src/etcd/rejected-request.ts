@@ -47,8 +47,8 @@ export function firstRejection(
   if (operations > operationsMax) return "TOO_MANY_OPERATIONS";
   if (compare.some(({ key }) => key.length === 0)) return "KEY_NOT_PROVIDED";
   for (const step of [...success, ...failure]) {
-    const refused = firstOfStep(step, operationsMax - operations);
-    if (refused !== undefined) return refused;
+    const rejected = firstOfStep(step, operationsMax - operations);
+    if (rejected !== undefined) return rejected;
   }
   return undefined;
 }

@@ -170,7 +170,7 @@ export function statusOfResult(
 ): WireStatus | undefined {
   if (!("kind" in result)) return undefined;
   switch (result.kind) {
-    case "refusal":
+    case "rejection":
       return statusOfRejection(result);
     case "failed":
       return statusOfFailure(result.failure);

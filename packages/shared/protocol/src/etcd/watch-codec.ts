@@ -36,10 +36,10 @@ const NO_WATCH = -1;
 
 type Answer =
   | { readonly kind: "created"; readonly watchId: bigint }
-  | { readonly kind: "refused"; readonly reason: string }
+  | { readonly kind: "rejected"; readonly reason: string }
   | { readonly kind: "full"; readonly reason: string }
-  | { readonly kind: "not-permitted"; readonly refusal: HoldfastError }
-  | { readonly kind: "canceled"; readonly watchId: bigint; readonly refusal?: HoldfastError }
+  | { readonly kind: "not-permitted"; readonly rejection: HoldfastError }
+  | { readonly kind: "canceled"; readonly watchId: bigint; readonly rejection?: HoldfastError }
   | { readonly kind: "compacted"; readonly watchId: bigint; readonly compactRevision: number }
   | { readonly kind: "progress"; readonly watchId: bigint | undefined };
 
@@ -63,15 +63,15 @@ export function encodeWatchResponse(header: HeaderFields, response: Answer): Wat
         watch_id: wireNumber(response.watchId),
         created: true,
       };
-    case "refused":
+    case "rejected":
       return encodeRejected(header, response.reason);
     case "full":
       return encodeRejected(header, `${response.reason}${ASK_ANOTHER}`);
     case "not-permitted":
-      return encodeRejected(header, asGoError(response.refusal));
+      return encodeRejected(header, asGoError(response.rejection));
     case "canceled": {
       const reason =
-        response.refusal === undefined ? {} : { cancel_reason: asGoError(response.refusal) };
+        response.rejection === undefined ? {} : { cancel_reason: asGoError(response.rejection) };
       const watch_id = wireNumber(response.watchId);
       return { header: encodeHeader(header), watch_id, canceled: true, ...reason };
     }

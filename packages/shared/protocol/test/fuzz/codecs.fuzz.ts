@@ -28,7 +28,7 @@ import {
   txn,
 } from "@holdfast/protocol/samples";
 
-const refusals = [MalformedCommandError];
+const rejections = [MalformedCommandError];
 const inputCount = 1_500;
 
 /**
@@ -79,7 +79,7 @@ export const CODEC_TARGETS: readonly FuzzTarget[] = [
   bytesTarget({
     name: "command-batch",
     inputCount,
-    refusals,
+    rejections,
     examples: [...Object.values(BATCHES), BRANCHES].map(encodeBatch),
     read: readBatch,
     write: encodeBatch,
@@ -87,7 +87,7 @@ export const CODEC_TARGETS: readonly FuzzTarget[] = [
   bytesTarget({
     name: "queries",
     inputCount,
-    refusals,
+    rejections,
     examples: [...Object.values(QUERIES), [PAGE.query], ["k", "key", "\0"]].map(encodeQueries),
     read: decodeQueries,
     write: (queries) => encodeQueries("kind" in queries ? queries.keys : queries),
@@ -95,7 +95,7 @@ export const CODEC_TARGETS: readonly FuzzTarget[] = [
   bytesTarget({
     name: "results",
     inputCount,
-    refusals,
+    rejections,
     examples: [...Object.values(RESULTS), [WITHIN]].map(encodeResults),
     read: decodeResults,
     write: encodeResults,
@@ -103,7 +103,7 @@ export const CODEC_TARGETS: readonly FuzzTarget[] = [
   bytesTarget({
     name: "range-results",
     inputCount,
-    refusals,
+    rejections,
     examples: [...Object.values(RANGE_RESULTS).map(encodeRangeResults), POINT_RESULTS],
     read: decodeRangeResults,
     write: encodeRangeResults,

@@ -20,25 +20,25 @@ export interface AdmissionLimits {
    *
    * @default 16
    */
-  readonly underWayMin: number;
+  readonly inFlightMin: number;
   /**
    * Number of requests that a new node serves at a time, until it has measured how long they take.
    *
    * @default 64
    */
-  readonly underWayFirst: number;
+  readonly inFlightInitial: number;
   /**
    * Maximum number of requests that the node serves at a time.
    *
    * @default 16384
    */
-  readonly underWayMax: number;
+  readonly inFlightMax: number;
   /**
    * Further requests wait while those that the node serves have this size, in bytes.
    *
    * @default 16777216 (16 MiB)
    */
-  readonly underWayBytesMax: number;
+  readonly inFlightBytesMax: number;
   /**
    * Until requests miss their deadlines in the queue, up to this many may wait for longer than
    * `waitMs`. That does not apply to background requests.
@@ -63,10 +63,10 @@ export interface AdmissionLimits {
 export const ADMISSION_LIMITS: AdmissionLimits = Object.freeze({
   serviceMs: 500,
   waitMs: 500,
-  underWayMin: 16,
-  underWayFirst: 64,
-  underWayMax: 16_384,
-  underWayBytesMax: 16 * 1024 * 1024,
+  inFlightMin: 16,
+  inFlightInitial: 64,
+  inFlightMax: 16_384,
+  inFlightBytesMax: 16 * 1024 * 1024,
   burst: 16_384,
   waitingMax: 65_536,
   waitingBytesMax: 64 * 1024 * 1024,

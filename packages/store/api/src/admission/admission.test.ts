@@ -9,7 +9,7 @@ class Busy {
   term = 1;
   readonly admission: Admission;
   readonly served: string[] = [];
-  readonly refused: string[] = [];
+  readonly rejected: string[] = [];
   #responses: (() => void)[] = [];
 
   constructor(limits: Partial<AdmissionLimits> = {}) {
@@ -18,7 +18,7 @@ class Busy {
       ...ADMISSION_LIMITS,
       waitMs: 1_000,
       burst: 1,
-      underWayMax: 1,
+      inFlightMax: 1,
       ...limits,
     };
     this.admission = new Admission(
@@ -37,7 +37,7 @@ class Busy {
       return new Promise((resolve) => this.#responses.push(resolve));
     };
     this.admission.run({ client, priority, signal }, terms, work).catch(({ code, outcome }) => {
-      this.refused.push(`${client} ${code} ${outcome}`);
+      this.rejected.push(`${client} ${code} ${outcome}`);
     });
   }
 
@@ -72,7 +72,7 @@ test("clients that flood the node are served in turn", async () => {
   expect(busy.served).toEqual(["a", "a", "b", "c", "a", "b", "a"]);
 });
 
-test("requests that would wait too long are rejected, and a new client takes the place of a recently served one", async () => {
+test("requests that would wait too long are rejected, and a new client takes the slot of a recently served one", async () => {
   const busy = new Busy();
   const clients = Array.from({ length: 20 }, (_, at) => `client ${at}`);
   // Each request takes 100 ms, so ten can wait for a second.
@@ -84,13 +84,13 @@ test("requests that would wait too long are rejected, and a new client takes the
   for (const client of clients.slice(0, 11)) busy.ask(client);
   expect(busy.admission.waiting("normal")).toBe(10);
 
-  expect(busy.admission.refuses("client 19", "normal")).toBe(true);
+  expect(busy.admission.rejects("client 19", "normal")).toBe(true);
   busy.ask("client 19");
-  expect(busy.admission.refuses("new", "normal")).toBe(false);
+  expect(busy.admission.rejects("new", "normal")).toBe(false);
   busy.ask("new");
   await busy.answer();
 
-  expect(busy.refused).toEqual([
+  expect(busy.rejected).toEqual([
     "client 19 OVERLOADED not-applied",
     "client 10 OVERLOADED not-applied",
   ]);
@@ -109,10 +109,10 @@ test("a request that was cancelled or has too little time left is never served",
   await busy.answer(100);
 
   expect(busy.served).toEqual(["first", "patient"]);
-  expect(busy.refused).toEqual(["gone ABORTED not-applied", "hasty OVERLOADED not-applied"]);
+  expect(busy.rejected).toEqual(["gone ABORTED not-applied", "hasty OVERLOADED not-applied"]);
 });
 
-test("a client that is alone may use all places", () => {
+test("a client that is alone may use all slots", () => {
   const busy = new Busy({ burst: 100, waitMs: 1 });
 
   for (let at = 0; at < 102; at++) busy.ask("alone");
@@ -126,7 +126,7 @@ test("requests of a higher priority are served first and rejected last", async (
   for (const priority of ["background", "normal", "critical"] as const)
     busy.ask(priority, { priority });
 
-  expect(busy.admission.refuses("new", "background")).toBe(true);
+  expect(busy.admission.rejects("new", "background")).toBe(true);
   expect(busy.admission.hasRejected("critical", "normal")).toBe(false);
   busy.ask("critical 2", { priority: "critical" });
   busy.ask("critical 3", { priority: "critical" });
@@ -135,7 +135,7 @@ test("requests of a higher priority are served first and rejected last", async (
   await busy.respondToAll();
 
   expect(busy.served).toEqual(["first", "critical", "critical 2", "critical 3"]);
-  expect(busy.refused).toEqual([
+  expect(busy.rejected).toEqual([
     "background OVERLOADED not-applied",
     "normal OVERLOADED not-applied",
     "critical 4 OVERLOADED not-applied",
@@ -153,7 +153,7 @@ test("clients of one priority take turns, also if one of them floods the node wi
   expect(busy.served).toEqual(["a", "a", "b", "a", "a"]);
 });
 
-test("a critical request takes the place of large background requests", async () => {
+test("a critical request displaces large background requests", async () => {
   const busy = new Busy({ burst: 10, waitingBytesMax: 2 });
   busy.ask("first", { priority: "critical" });
   for (const client of ["a", "b", "c"]) busy.ask(client, { priority: "background" });
@@ -164,7 +164,7 @@ test("a critical request takes the place of large background requests", async ()
   expect(busy.served).toEqual(["first", "critical", "a"]);
 });
 
-test("a critical request is served at once while other requests take all places, but not any number of them", () => {
+test("a critical request is served at once while other requests take all slots, but not any number of them", () => {
   const busy = new Busy();
   for (const client of ["a", "b"]) busy.ask(client);
 
@@ -174,7 +174,7 @@ test("a critical request is served at once while other requests take all places,
 });
 
 test("a slow node rejects no request of a burst whose deadlines it can meet", async () => {
-  const busy = new Busy({ ...ADMISSION_LIMITS, underWayMax: 1 });
+  const busy = new Busy({ ...ADMISSION_LIMITS, inFlightMax: 1 });
 
   for (let at = 0; at < 1_000; at++) busy.ask(`client ${at % 100}`, { timeoutMs: 7_000 });
   await busy.respondToAll(6);
@@ -183,12 +183,12 @@ test("a slow node rejects no request of a burst whose deadlines it can meet", as
 });
 
 test("the queue is short after requests have missed their deadlines, until the overload has ended", async () => {
-  const busy = new Busy({ ...ADMISSION_LIMITS, underWayMax: 1 });
+  const busy = new Busy({ ...ADMISSION_LIMITS, inFlightMax: 1 });
   const placesInBurst = async (): Promise<number> => {
     for (let at = 0; at <= 200; at++) busy.ask("flood");
-    const places = busy.admission.waiting("normal");
+    const slots = busy.admission.waiting("normal");
     await busy.respondToAll(100);
-    return places;
+    return slots;
   };
 
   expect([await placesInBurst(), await placesInBurst()]).toEqual([200, 5]);
@@ -197,7 +197,7 @@ test("the queue is short after requests have missed their deadlines, until the o
 });
 
 test("a stall rejects no request, neither during it nor after it", async () => {
-  const busy = new Busy({ underWayMax: 16_384, burst: 16_384 });
+  const busy = new Busy({ inFlightMax: 16_384, burst: 16_384 });
   for (let at = 0; at < 150; at++) {
     if (at === 30) busy.admission.setStalled(true);
     busy.ask("writer", { timeoutMs: 7_000 });
@@ -208,5 +208,5 @@ test("a stall rejects no request, neither during it nor after it", async () => {
   for (let at = 0; at < 100; at++) busy.ask("writer", { timeoutMs: 1_000 });
   await busy.respondToAll();
 
-  expect([busy.served.length, busy.refused]).toEqual([250, []]);
+  expect([busy.served.length, busy.rejected]).toEqual([250, []]);
 });

@@ -1,7 +1,7 @@
 import type { AbortSignalLike, Millis, Priority } from "@holdfast/base";
 import { CallAbortedError, OverloadedError, type RequestProgress } from "@holdfast/replica";
 import { ADMISSION_LIMITS, type AdmissionLimits } from "./admission-limits.ts";
-import { ConcurrencyLimit, type ConcurrencyLimitPorts } from "./concurrency-limit.ts";
+import { ConcurrencyLimit, type ConcurrencyLimitDeps } from "./concurrency-limit.ts";
 import {
   FairQueue,
   type RequestConstraints,
@@ -22,7 +22,7 @@ export interface Caller extends RequestProgress {
 }
 
 /** The part of a {@link Caller} that admission needs. */
-type Asker = Pick<Caller, "client" | "priority" | "admittedAt"> & {
+type QueuedCaller = Pick<Caller, "client" | "priority" | "admittedAt"> & {
   readonly signal: Pick<AbortSignalLike, "aborted">;
 };
 
@@ -33,7 +33,7 @@ const TOO_MANY_WAIT = new OverloadedError(
 const OTHERS_WENT_FIRST = new OverloadedError(
   "this node is overloaded: other clients' requests took priority",
 );
-/** The errors for requests that found no place in the queue, or lost theirs. */
+/** The errors for requests that found no slot in the queue, or lost theirs. */
 export const QUEUE_FULL_ERRORS: ReadonlySet<unknown> = new Set([TOO_MANY_WAIT, OTHERS_WENT_FIRST]);
 const TOO_LITTLE_TIME = new OverloadedError(
   "this node is overloaded: the request's deadline is too close",
@@ -68,15 +68,15 @@ const SMALL_BYTES = 16 * 1024;
  * The node serves a limited number of requests at a time, and the others wait in a queue. The next
  * request is of the highest priority, and the clients take turns within each priority, so a client
  * that floods the node delays only itself. The queue is long until requests miss their deadlines in
- * it. Then it has places only for as many requests as the node can serve in `waitMs`. When it is
+ * it. Then it has slots only for as many requests as the node can serve in `waitMs`. When it is
  * full, the node rejects either the new request or a waiting one that would be served later. It
  * also rejects a request if, when its turn comes, the caller has given up or the deadline is too
  * close.
  *
- * Each keyspace has its own admission, so the requests of one never take the places of another.
+ * Each keyspace has its own admission, so the requests of one never take the slots of another.
  */
 export class Admission {
-  readonly #ports: ConcurrencyLimitPorts;
+  readonly #deps: ConcurrencyLimitDeps;
   readonly #limits: AdmissionLimits;
   readonly #concurrency: ConcurrencyLimit;
   readonly #queue: FairQueue;
@@ -84,24 +84,24 @@ export class Admission {
   #urgent: Admission | undefined;
   #isStalled = false;
   #inFlight = 0;
-  #inflightBytes = 0;
-  #criticalUnderWay = 0;
+  #inFlightBytes = 0;
+  #criticalInFlight = 0;
   /** The requests whose turn came too late, since the queue was last empty. */
   #misses = 0;
   /** How many requests the node serves in {@link BURST_SERVICE_MS}, judging by the last one. */
-  #burstUnderWay = 0;
+  #burstInFlightMax = 0;
   /** When the node last rejected a request of each priority. */
-  readonly #refusedAt = new Map<Priority, Millis>();
+  readonly #rejectedAt = new Map<Priority, Millis>();
 
   constructor(
-    ports: ConcurrencyLimitPorts,
+    deps: ConcurrencyLimitDeps,
     limits: AdmissionLimits = ADMISSION_LIMITS,
     share?: KeyspaceShare,
   ) {
     this.#share = share;
-    this.#ports = ports;
+    this.#deps = deps;
     this.#limits = limits;
-    this.#concurrency = new ConcurrencyLimit(ports, limits);
+    this.#concurrency = new ConcurrencyLimit(deps, limits);
     this.#queue = new FairQueue(share?.node.waiting);
   }
 
@@ -109,7 +109,7 @@ export class Admission {
    * Admits keep-alives and lock releases, which wait for neither bulk writes nor the rate limit.
    */
   get urgent(): Admission {
-    this.#urgent ??= new Admission(this.#ports, this.#limits, this.#share?.withoutRate());
+    this.#urgent ??= new Admission(this.#deps, this.#limits, this.#share?.withoutRate());
     return this.#urgent;
   }
 
@@ -144,15 +144,15 @@ export class Admission {
    */
   hasRejected(...priorities: readonly Priority[]): boolean {
     if (this.#urgent?.hasRejected(...priorities)) return true;
-    const since = this.#ports.clock.now() - OVERLOADED_MS;
-    return priorities.some((priority) => (this.#refusedAt.get(priority) ?? -Infinity) > since);
+    const since = this.#deps.clock.now() - OVERLOADED_MS;
+    return priorities.some((priority) => (this.#rejectedAt.get(priority) ?? -Infinity) > since);
   }
 
   /** Returns whether the node must reject another request of the client now. */
-  refuses(name: string, priority: Priority): boolean {
+  rejects(name: string, priority: Priority): boolean {
     if (this.#startsNow(priority)) return false;
     const client = this.#queue.client(name, priority);
-    if (this.#hasPlaceFor(client, 0)) return false;
+    if (this.#hasSlotFor(client, 0)) return false;
     this.#noteRejection(client);
     return true;
   }
@@ -164,18 +164,18 @@ export class Admission {
    * `not-applied`.
    */
   run<Answer>(
-    asker: Asker,
+    caller: QueuedCaller,
     terms: RequestConstraints,
     work: () => Promise<Answer>,
   ): Promise<Answer> {
-    const { client, priority, signal } = asker;
-    if (this.#startsNow(priority)) return this.#start(work, asker, terms);
+    const { client, priority, signal } = caller;
+    if (this.#startsNow(priority)) return this.#start(work, caller, terms);
     if (!this.#canServe("normal")) this.#concurrency.reached();
     // Otherwise the end of another request starts this one.
     if (this.#canServe(priority)) this.#share?.retryLater(this.#retry);
     return new Promise((resolve, reject) => {
       const start = (): void => {
-        this.#start(work, asker, terms).then(resolve, reject);
+        this.#start(work, caller, terms).then(resolve, reject);
       };
       this.#enqueue(this.#queue.client(client, priority), { ...terms, signal, start, reject });
     });
@@ -194,20 +194,21 @@ export class Admission {
    */
   #canServe(priority: Priority | undefined): boolean {
     if (this.#inFlight < this.#concurrency.value && this.#hasMemory) return true;
-    const { underWayMin, underWayMax } = this.#limits;
-    if (this.#isStalled && this.#inFlight < underWayMax && this.#hasMemory) return true;
-    return priority === "critical" && this.#criticalUnderWay < Math.min(underWayMin, underWayMax);
+    const { inFlightMin, inFlightMax } = this.#limits;
+    if (this.#isStalled && this.#inFlight < inFlightMax && this.#hasMemory) return true;
+    return priority === "critical" && this.#criticalInFlight < Math.min(inFlightMin, inFlightMax);
   }
 
   get #hasMemory(): boolean {
-    return this.#inflightBytes < this.#limits.underWayBytesMax;
+    return this.#inFlightBytes < this.#limits.inFlightBytesMax;
   }
 
   get #canServeBurst(): boolean {
     const { requests, bytes, nextPriority } = this.#queue;
     if (nextPriority !== "normal" || bytes > requests * SMALL_BYTES) return false;
     return (
-      this.#inFlight < Math.min(this.#burstUnderWay, BURST_IN_FLIGHT, this.#limits.underWayMax) &&
+      this.#inFlight <
+        Math.min(this.#burstInFlightMax, BURST_IN_FLIGHT, this.#limits.inFlightMax) &&
       !this.#isOverloaded &&
       this.#hasMemory
     );
@@ -215,24 +216,24 @@ export class Admission {
 
   #start<Answer>(
     work: () => Promise<Answer>,
-    asker: Asker,
+    caller: QueuedCaller,
     terms: RequestConstraints,
   ): Promise<Answer> {
     this.#share?.started(terms);
-    const since = this.#ports.clock.now();
-    asker.admittedAt = since;
-    const critical = asker.priority === "critical" ? 1 : 0;
-    const place = ++this.#inFlight;
-    this.#criticalUnderWay += critical;
-    this.#inflightBytes += terms.bytes;
+    const since = this.#deps.clock.now();
+    caller.admittedAt = since;
+    const critical = caller.priority === "critical" ? 1 : 0;
+    const concurrency = ++this.#inFlight;
+    this.#criticalInFlight += critical;
+    this.#inFlightBytes += terms.bytes;
     const response = work();
     const ended = (): void => {
       this.#inFlight--;
-      this.#criticalUnderWay -= critical;
-      this.#inflightBytes -= terms.bytes;
-      const now = this.#ports.clock.now();
+      this.#criticalInFlight -= critical;
+      this.#inFlightBytes -= terms.bytes;
+      const now = this.#deps.clock.now();
       if (!this.#isStalled) this.#concurrency.ended(since, now);
-      this.#burstUnderWay = (place * BURST_SERVICE_MS) / (now - since);
+      this.#burstInFlightMax = (concurrency * BURST_SERVICE_MS) / (now - since);
       this.#startNext(now);
     };
     response.then(ended, ended);
@@ -240,7 +241,7 @@ export class Admission {
   }
 
   #enqueue(client: WaitingClient, request: WaitingRequest): void {
-    if (!this.#hasPlaceFor(client, request.bytes)) {
+    if (!this.#hasSlotFor(client, request.bytes)) {
       this.#noteRejection(client);
       request.reject(this.#rateError(client.priority) ?? TOO_MANY_WAIT);
       return;
@@ -249,21 +250,21 @@ export class Admission {
     const bytesMax = Math.max(this.#waitingBytesMax(request.bytes), this.#queue.bytes);
     this.#queue.add(client, request);
     // Rejects at most one request, because only one was added. If the maximum has fallen, the
-    // others keep their places.
-    if (this.#queue.requests > this.#waitingMax(client.priority)) this.#refuseLast();
-    while (this.#queue.bytes > bytesMax) this.#refuseLast();
+    // others keep their slots.
+    if (this.#queue.requests > this.#waitingMax(client.priority)) this.#rejectLast();
+    while (this.#queue.bytes > bytesMax) this.#rejectLast();
   }
 
-  #refuseLast(): void {
+  #rejectLast(): void {
     const last = this.#queue.takeLast();
     if (last === undefined) return;
-    this.#refusedAt.set(last.priority, this.#ports.clock.now());
+    this.#rejectedAt.set(last.priority, this.#deps.clock.now());
     last.request.reject(this.#rateError(last.priority) ?? OTHERS_WENT_FIRST);
   }
 
   #noteRejection(client: WaitingClient): void {
-    this.#queue.refused(client);
-    this.#refusedAt.set(client.priority, this.#ports.clock.now());
+    this.#queue.rejected(client);
+    this.#rejectedAt.set(client.priority, this.#deps.clock.now());
   }
 
   /** The reason for a rejection if the rate limit is what keeps the queue short. */
@@ -273,7 +274,7 @@ export class Admission {
       : undefined;
   }
 
-  /** The length of the queue up to which a request of this priority gets a new place. */
+  /** The length of the queue up to which a request of this priority gets a new slot. */
   #waitingMax(priority: Priority): number {
     const { waitMs, waitingMax, burst } = this.#limits;
     const inTime = this.#concurrency.servedWithin(waitMs);
@@ -298,11 +299,11 @@ export class Admission {
   }
 
   get #isOverloaded(): boolean {
-    const refusedAt = Math.max(
-      this.#refusedAt.get("normal") ?? -Infinity,
-      this.#refusedAt.get("critical") ?? -Infinity,
+    const rejectedAt = Math.max(
+      this.#rejectedAt.get("normal") ?? -Infinity,
+      this.#rejectedAt.get("critical") ?? -Infinity,
     );
-    return this.#ports.clock.now() - refusedAt < OVERLOADED_MS;
+    return this.#deps.clock.now() - rejectedAt < OVERLOADED_MS;
   }
 
   /**
@@ -311,14 +312,14 @@ export class Admission {
   #noteMiss(priority: Priority): void {
     const isLong = this.#queue.requests > this.#concurrency.servedWithin(this.#limits.waitMs);
     if (isLong && ++this.#misses > MISSES_MAX)
-      this.#refusedAt.set(priority, this.#ports.clock.now());
+      this.#rejectedAt.set(priority, this.#deps.clock.now());
   }
 
   /**
-   * Returns whether the client gets a place in the queue: one of its fair share, or that of a
+   * Returns whether the client gets a slot in the queue: one of its fair share, or that of a
    * request that would be served later.
    */
-  #hasPlaceFor(client: WaitingClient, bytes: number): boolean {
+  #hasSlotFor(client: WaitingClient, bytes: number): boolean {
     const queue = this.#queue;
     const max = this.#waitingMax(client.priority);
     const clients = queue.clients + (client.waiting.length === 0 ? 1 : 0);
@@ -329,7 +330,7 @@ export class Admission {
     return isFair || queue.mayReplaceLast(client);
   }
 
-  readonly #retry = (): void => this.#startNext(this.#ports.clock.now());
+  readonly #retry = (): void => this.#startNext(this.#deps.clock.now());
 
   #startNext(now: Millis): void {
     while (this.#canServe(this.#queue.nextPriority) || this.#canServeBurst) {

@@ -80,7 +80,7 @@ test("nodes that share the capacity of their cluster get similar shares", () => 
       { clock, status: () => ({ term: 1, role: "follower" }) },
       ADMISSION_LIMITS,
     ),
-    underWay: 0,
+    inFlight: 0,
     served: 0,
   }));
   const queue: { readonly node: (typeof nodes)[number]; readonly since: number }[] = [];
@@ -90,12 +90,12 @@ test("nodes that share the capacity of their cluster get similar shares", () => 
   const serve = (ms: number, first: number): void => {
     for (const end = nowMs + ms; nowMs < end; nowMs += 10) {
       for (const { node, since } of queue.splice(0, 27)) {
-        node.underWay--;
+        node.inFlight--;
         node.served++;
         node.limit.ended(since, nowMs);
       }
       for (const node of nodes.slice(first)) {
-        for (; node.underWay < node.limit.value; node.underWay++)
+        for (; node.inFlight < node.limit.value; node.inFlight++)
           queue.push({ node, since: nowMs });
         node.limit.reached();
       }

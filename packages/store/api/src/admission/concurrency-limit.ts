@@ -2,7 +2,7 @@ import type { Clock, Millis, Term } from "@holdfast/base";
 import type { ReplicaStatus } from "@holdfast/replica";
 import type { AdmissionLimits } from "./admission-limits.ts";
 
-export interface ConcurrencyLimitPorts {
+export interface ConcurrencyLimitDeps {
   readonly clock: Clock;
   /** The term changes with each election, which slows requests down without an overload. */
   status(): Pick<ReplicaStatus, "term" | "role">;
@@ -43,7 +43,7 @@ const SHRINK_FACTOR_MIN = 0.6;
  * increase and decrease algorithms", 1989).
  */
 export class ConcurrencyLimit {
-  readonly #ports: ConcurrencyLimitPorts;
+  readonly #deps: ConcurrencyLimitDeps;
   readonly #limits: AdmissionLimits;
   #value: number;
   #serviceMs = FIRST_SERVICE_MS;
@@ -55,13 +55,13 @@ export class ConcurrencyLimit {
   /** Requests that began earlier are not measured, because they waited for a leader or a disk. */
   #measuredSince: Millis = 0;
 
-  constructor(ports: ConcurrencyLimitPorts, limits: AdmissionLimits) {
-    this.#ports = ports;
+  constructor(deps: ConcurrencyLimitDeps, limits: AdmissionLimits) {
+    this.#deps = deps;
     this.#limits = limits;
     // With a higher first limit, a node that starts under overload would answer its first requests
     // after their deadlines, and only then lower the limit.
-    this.#value = Math.min(limits.underWayFirst, limits.underWayMax);
-    this.#term = ports.status().term;
+    this.#value = Math.min(limits.inFlightInitial, limits.inFlightMax);
+    this.#term = deps.status().term;
   }
 
   get value(): number {
@@ -85,7 +85,7 @@ export class ConcurrencyLimit {
 
   /** Ignores the duration of the requests that are running now. */
   restart(): void {
-    this.#measuredSince = this.#ports.clock.now();
+    this.#measuredSince = this.#deps.clock.now();
   }
 
   /** Call this when a request that began at `since` has ended. */
@@ -104,20 +104,20 @@ export class ConcurrencyLimit {
   }
 
   #adapt(now: Millis): void {
-    const { term, role } = this.#ports.status();
+    const { term, role } = this.#deps.status();
     if (term !== this.#term) {
       this.#term = term;
       this.#measuredSince = now;
       return;
     }
     this.#serviceMs = Math.max(1, this.#totalMs / this.#requests);
-    const { serviceMs, underWayMin, underWayMax } = this.#limits;
+    const { serviceMs, inFlightMin, inFlightMax } = this.#limits;
     const targetMs = role === "leader" ? LEADER_SERVICE_SHARE * serviceMs : serviceMs;
     const timesFaster = targetMs / this.#serviceMs;
     if (timesFaster > 1 && !this.#wasReached) return;
     let next =
       this.#value * (timesFaster > 1 ? GROWTH_FACTOR : Math.max(SHRINK_FACTOR_MIN, timesFaster));
     if (timesFaster < 2) next = Math.min(next, this.#value + GROWTH_STEP);
-    this.#value = Math.min(Math.max(Math.ceil(next), underWayMin), underWayMax);
+    this.#value = Math.min(Math.max(Math.ceil(next), inFlightMin), inFlightMax);
   }
 }

@@ -23,7 +23,7 @@ export interface WaitingRequest extends RequestConstraints {
 export interface WaitingClient {
   readonly key: string;
   readonly priority: Priority;
-  /** The place of its next request in the order of all requests. */
+  /** The position of its next request in the order of all requests. */
   turn: number;
   /** Whether the node has rejected one of its requests since it last had all saved turns. */
   isFlooding: boolean;
@@ -70,14 +70,14 @@ export class FairQueue {
   /** The client whose last turn was the longest ago comes first, and is forgotten first. */
   readonly #clients = new Map<string, WaitingClient>();
   /** The clients with waiting requests, ordered by their next turns. */
-  readonly #line: WaitingClient[] = [];
+  readonly #schedule: WaitingClient[] = [];
   /** The latest turn of each priority that was served. */
   readonly #virtualTimes: Record<Priority, number> = { ...FIRST_TURNS };
   #requests = 0;
   #bytes = 0;
   readonly #total: { bytes: number };
 
-  /** @param total Also counts the bytes of other lines. */
+  /** @param total Also counts the bytes of other queues. */
   constructor(total: { bytes: number } = { bytes: 0 }) {
     this.#total = total;
   }
@@ -96,18 +96,18 @@ export class FairQueue {
   }
 
   get nextPriority(): Priority | undefined {
-    return this.#line[0]?.priority;
+    return this.#schedule[0]?.priority;
   }
 
   /** Returns the number of requests with this priority. */
   requestsWith(priority: Priority): number {
-    const clients = this.#line.filter((client) => client.priority === priority);
+    const clients = this.#schedule.filter((client) => client.priority === priority);
     return clients.reduce((sum, { waiting }) => sum + waiting.length, 0);
   }
 
   /** The number of clients with waiting requests. */
   get clients(): number {
-    return this.#line.length;
+    return this.#schedule.length;
   }
 
   client(name: string, priority: Priority): WaitingClient {
@@ -126,7 +126,7 @@ export class FairQueue {
 
   /** Returns whether another request of the client may replace the last one of the last client. */
   mayReplaceLast({ turn, isFlooding, waiting }: WaitingClient): boolean {
-    const last = this.#line.at(-1);
+    const last = this.#schedule.at(-1);
     if (last === undefined) return false;
     const turnsBefore = last.turn + last.waiting.length - 1 - (turn + waiting.length);
     return turnsBefore >= (isFlooding ? REPLACING_TURNS : 1);
@@ -143,11 +143,11 @@ export class FairQueue {
   }
 
   /** Call this when the node has rejected a request of the client. */
-  refused(client: WaitingClient): void {
+  rejected(client: WaitingClient): void {
     const now = this.#virtualTimes[client.priority];
     client.isFlooding = true;
     if (client.turn >= now) return;
-    if (client.waiting.length > 0) this.#line.splice(this.#line.indexOf(client), 1);
+    if (client.waiting.length > 0) this.#schedule.splice(this.#schedule.indexOf(client), 1);
     client.turn = now;
     if (client.waiting.length > 0) this.#insert(client);
     this.#remember(client);
@@ -155,7 +155,7 @@ export class FairQueue {
 
   /** Removes and returns the oldest request of the client whose turn it is. */
   takeFirst(): WaitingRequest | undefined {
-    const client = this.#line.shift();
+    const client = this.#schedule.shift();
     const request = client?.waiting.shift();
     if (client === undefined || request === undefined) return undefined;
     const { priority } = client;
@@ -171,13 +171,13 @@ export class FairQueue {
   takeLast(): { readonly request: WaitingRequest; readonly priority: Priority } | undefined {
     let at = -1;
     let latest = Number.NEGATIVE_INFINITY;
-    for (const [index, { turn, waiting }] of this.#line.entries()) {
+    for (const [index, { turn, waiting }] of this.#schedule.entries()) {
       if (turn + waiting.length >= latest) [at, latest] = [index, turn + waiting.length];
     }
-    const client = this.#line[at];
+    const client = this.#schedule[at];
     const request = client?.waiting.pop();
     if (client === undefined || request === undefined) return undefined;
-    if (client.waiting.length === 0) this.#line.splice(at, 1);
+    if (client.waiting.length === 0) this.#schedule.splice(at, 1);
     return { request: this.#taken(request), priority: client.priority };
   }
 
@@ -191,13 +191,13 @@ export class FairQueue {
   /** Inserts the client behind all clients with the same or an earlier turn. */
   #insert(client: WaitingClient): void {
     let from = 0;
-    let to = this.#line.length;
+    let to = this.#schedule.length;
     while (from < to) {
       const middle = (from + to) >>> 1;
-      if ((this.#line[middle] as WaitingClient).turn <= client.turn) from = middle + 1;
+      if ((this.#schedule[middle] as WaitingClient).turn <= client.turn) from = middle + 1;
       else to = middle;
     }
-    this.#line.splice(from, 0, client);
+    this.#schedule.splice(from, 0, client);
   }
 
   #remember(client: WaitingClient): void {

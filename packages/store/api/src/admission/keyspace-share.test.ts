@@ -42,16 +42,16 @@ function keyspaceWith(perSecond: number | undefined, hasNeighbours = true) {
     return new Admission({ clock: time, status }, ADMISSION_LIMITS, share);
   });
   const served: { readonly client: string; readonly iteration: number }[] = [];
-  const refused: string[] = [];
+  const rejected: string[] = [];
   const ask = (client: string, node = 0, operations = 1): void => {
-    const asker = { client, priority: "normal", signal: { aborted: false } } as const;
+    const caller = { client, priority: "normal", signal: { aborted: false } } as const;
     const terms = { deadline: time.now() + 5_000, bytes: 0, operations };
     const work = async () => served.push({ client, iteration: time.now() });
     const lane = client === "renewal" ? admissions[node]?.urgent : admissions[node];
-    lane?.run(asker, terms, work).catch(({ message }) => refused.push(`${client}: ${message}`));
+    lane?.run(caller, terms, work).catch(({ message }) => rejected.push(`${client}: ${message}`));
   };
   const servedOf = (name: string): number => served.filter(({ client }) => client === name).length;
-  return { time, settings, served, servedOf, refused, ask };
+  return { time, settings, served, servedOf, rejected, ask };
 }
 
 test.for([
@@ -61,7 +61,7 @@ test.for([
 ])(
   "a flood through $nodes nodes in batches of $operations gets the rate of the keyspace",
   async ({ nodes, operations }) => {
-    const { time, served, refused, ask } = keyspaceWith(50);
+    const { time, served, rejected, ask } = keyspaceWith(50);
 
     for (let at = 0; at < 2_500; at++) {
       ask("flood", at % nodes, operations);
@@ -70,7 +70,7 @@ test.for([
 
     // Ten seconds, and the saved operations.
     expect((served.length * operations) / 512).toBeCloseTo(1, 1);
-    expect(refused.at(-1)).toMatchInlineSnapshot(
+    expect(rejected.at(-1)).toMatchInlineSnapshot(
       `"flood: keyspace rate limit exceeded: send fewer requests, or raise the limit with holdfast keyspace update"`,
     );
   },
@@ -135,14 +135,14 @@ test("renewals skip the rate limit, but not the limit of concurrent requests", a
 
   for (let at = 0; at < 100; at++) ask("renewal", 0, 0);
 
-  expect(served).toHaveLength(ADMISSION_LIMITS.underWayFirst);
+  expect(served).toHaveLength(ADMISSION_LIMITS.inFlightInitial);
 });
 
 test("waiting requests get the memory that other keyspaces leave, but at least an equal part", async () => {
   const time = fakeTime();
   const node = { replicaCount: () => 4, waiting: { bytes: 0 } };
-  const limits = { ...ADMISSION_LIMITS, underWayBytesMax: 1, waitingBytesMax: 8_000 };
-  const asker = { client: "flood", priority: "normal", signal: { aborted: false } } as const;
+  const limits = { ...ADMISSION_LIMITS, inFlightBytesMax: 1, waitingBytesMax: 8_000 };
+  const caller = { client: "flood", priority: "normal", signal: { aborted: false } } as const;
   const responses: Promise<unknown>[] = [];
   const waitingAfterFlood = (): number => {
     const share = new KeyspaceShare({ clock: time, eventLoop: time }, node);
@@ -152,7 +152,7 @@ test("waiting requests get the memory that other keyspaces leave, but at least a
       share,
     );
     for (let at = 0; at < 20; at++)
-      responses.push(admission.run(asker, { deadline: Infinity, bytes: 1_000 }, async () => at));
+      responses.push(admission.run(caller, { deadline: Infinity, bytes: 1_000 }, async () => at));
     return admission.waiting("normal");
   };
 

@@ -59,10 +59,10 @@ test("a large read waits until a response is released, and a small one does not"
 test("a read is rejected if too many wait, at its deadline, and after the longest wait", async () => {
   const { read, pass, fill } = setUp();
   await fill();
-  const refused: string[] = [];
+  const rejected: string[] = [];
   const note = (name: string) => (failure: unknown) => {
     expect(failure).toMatchObject({ code: "OVERLOADED", retryable: true });
-    refused.push(name);
+    rejected.push(name);
   };
 
   read(60).catch(note("patient"));
@@ -70,9 +70,9 @@ test("a read is rejected if too many wait, at its deadline, and after the longes
   read(60).catch(note("too many"));
 
   await pass(5);
-  expect(refused).toEqual(["too many", "deadline"]);
+  expect(rejected).toEqual(["too many", "deadline"]);
   await pass(10);
-  expect(refused).toEqual(["too many", "deadline", "patient"]);
+  expect(rejected).toEqual(["too many", "deadline", "patient"]);
 });
 
 test("slow clients lose their answers only if a read waits, and only as many as it needs", async () => {
@@ -130,7 +130,7 @@ test("a cancelled read does not cost a slow client its response", async () => {
   expect(await cancelled).toMatchObject({ outcome: "not-applied" });
 });
 
-test("a cancelled read gives its place in the queue to another one", async () => {
+test("a cancelled read gives its slot in the queue to another one", async () => {
   const { read, kept, pass, fill } = setUp();
   await fill();
   const signal = { aborted: false };

@@ -89,7 +89,8 @@ export class KeyWatcher implements WatchSink {
     } else if (response.kind === "compacted") this.#steps.push("lost");
     // Fails the call instead of retrying here, because another node may have capacity.
     else if (response.kind === "full") this.fail(new OverloadedError(response.reason));
-    else if ("refusal" in response && response.refusal !== undefined) this.fail(response.refusal);
+    else if ("rejection" in response && response.rejection !== undefined)
+      this.fail(response.rejection);
     this.#wake();
   }
 }

@@ -386,7 +386,7 @@ function rejectionOf(
   result: RequestRejection | OperationResult | ReadRejection,
 ): RecipeRejectedError {
   switch (result.kind) {
-    case "refusal":
+    case "rejection":
       return new RecipeRejectedError(result.message, result.code);
     case "failed": {
       const { code, message } = describeFailure(result.failure);

@@ -53,7 +53,7 @@ export function serveForwarded(requests: PeerRequests, clock: Clock, services: S
     const context = { ...checked(contextOf(origin, timeoutMs)), serializable: false };
     const result = txn?.kind === "txn" ? await kv.txn(txn, context) : undefined;
     // The sender's own replica rejects an invalid request with the details.
-    if (result === undefined || result.kind === "refusal")
+    if (result === undefined || result.kind === "rejection")
       throw new NoLeaderError("this member rejects the transaction");
     return encodeResults([result]);
   });

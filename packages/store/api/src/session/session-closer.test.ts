@@ -7,7 +7,7 @@ import { SessionCloser } from "./session-closer.ts";
 /** A clock whose timers are fired by the test, and the proposals of the closer. */
 class Fixture implements Clock {
   readonly ended: number[] = [];
-  refuses = false;
+  rejects = false;
   readonly closer: SessionCloser = new SessionCloser(
     { propose: (operation) => this.#propose(operation) },
     this,
@@ -37,7 +37,7 @@ class Fixture implements Clock {
 
   async #propose(operation: Operation): Promise<OperationResult> {
     if (operation.kind !== "session-expire") throw new Error(`proposed ${operation.kind}`);
-    if (this.refuses) throw new OverloadedError("too many proposals");
+    if (this.rejects) throw new OverloadedError("too many proposals");
     this.ended.push(operation.sessions.length);
     return { kind: "session-expire", revision: 1 };
   }
@@ -64,12 +64,12 @@ test("closed sessions end after two rounds, 256 per operation", async () => {
 
 test("sessions whose end was rejected wait again", async () => {
   const fixture = new Fixture();
-  fixture.refuses = true;
+  fixture.rejects = true;
   for (const session of sessions(300)) fixture.closer.add(session);
   await fixture.round();
   await fixture.round();
 
-  fixture.refuses = false;
+  fixture.rejects = false;
   await fixture.round();
   await fixture.round();
 

@@ -10,7 +10,7 @@ import type { Identity } from "../identity.ts";
  */
 const SESSION_REFRESH_MS: Millis = 300_000;
 
-interface RenewalPorts {
+interface RenewalDeps {
   readonly clock: Clock;
   readonly replica: ReplicaApi;
   readonly calls: ReplicaCalls;
@@ -21,18 +21,18 @@ interface RenewalPorts {
  * so they need no deduplication by the session (decision 13).
  */
 export class SessionRenewals {
-  readonly #ports: RenewalPorts;
+  readonly #deps: RenewalDeps;
   readonly #identity: Identity | undefined;
   #loggedAt: Millis = Number.NEGATIVE_INFINITY;
 
-  constructor(ports: RenewalPorts, identity: Identity | undefined) {
-    this.#ports = ports;
+  constructor(deps: RenewalDeps, identity: Identity | undefined) {
+    this.#deps = deps;
     this.#identity = identity;
   }
 
   /** Call this when a batch of the session has been applied. */
   logged(): void {
-    this.#loggedAt = this.#ports.clock.now();
+    this.#loggedAt = this.#deps.clock.now();
   }
 
   /** The lease of each operation, if the batch may bypass the session. */
@@ -42,7 +42,7 @@ export class SessionRenewals {
       if (operation.kind !== "lease-renew" || operation.ids.length !== 1) return undefined;
       ids.push(...operation.ids);
     }
-    return this.#ports.clock.now() - this.#loggedAt < SESSION_REFRESH_MS ? ids : undefined;
+    return this.#deps.clock.now() - this.#loggedAt < SESSION_REFRESH_MS ? ids : undefined;
   }
 
   /** Resolves with `undefined` if a permission is missing: the log reports that per operation. */
@@ -50,7 +50,7 @@ export class SessionRenewals {
     ids: readonly bigint[],
     call: ReplicaCall,
   ): Promise<readonly OperationResult[] | undefined> {
-    const { replica } = this.#ports;
+    const { replica } = this.#deps;
     if (replica.auth?.isEnabled === true && !(await this.#isPermitted(ids, call))) return undefined;
     const ttls = await Promise.all(ids.map((id) => replica.leases.renew(id, call)));
     const { revision } = replica.status();
@@ -58,7 +58,7 @@ export class SessionRenewals {
   }
 
   async #isPermitted(ids: readonly bigint[], { deadline }: ReplicaCall): Promise<boolean> {
-    const { replica, calls, clock } = this.#ports;
+    const { replica, calls, clock } = this.#deps;
     const timeoutMs = deadline - clock.now();
     const context = { timeoutMs, requireLeader: false, identity: this.#identity };
     try {

@@ -5,9 +5,9 @@ import { EMBEDDED_CLIENT, type RequestClient } from "../measured-request.ts";
 import { MembershipPoller } from "./membership-poller.ts";
 import { SessionCloser } from "./session-closer.ts";
 import type { RequestAudit, SessionSink } from "./session-messages.ts";
-import { type SessionPorts, SessionStream } from "./session-stream.ts";
+import { type SessionDeps, SessionStream } from "./session-stream.ts";
 
-interface SessionServicePorts extends SessionPorts {
+interface SessionServiceDeps extends SessionDeps {
   /** The zones of the nodes by their names. */
   readonly zones?: Pick<ReadonlyMap<string, string>, "get">;
   readonly addressesOf?: AddressesOf | undefined;
@@ -20,19 +20,19 @@ interface SessionServicePorts extends SessionPorts {
  * the degradation level.
  */
 export class SessionService {
-  readonly #ports: SessionPorts;
+  readonly #deps: SessionDeps;
   readonly #streams = new Set<SessionStream>();
   readonly #members: MembershipPoller;
   readonly #closer: SessionCloser;
   #isDraining = false;
 
-  constructor({ zones = new Map(), addressesOf, isDegraded, ...ports }: SessionServicePorts) {
-    const { clock } = ports;
-    this.#ports = ports;
+  constructor({ zones = new Map(), addressesOf, isDegraded, ...deps }: SessionServiceDeps) {
+    const { clock } = deps;
+    this.#deps = deps;
     this.#members = new MembershipPoller({
       clock,
-      replica: ports.replica,
-      admission: ports.calls.admission,
+      replica: deps.replica,
+      admission: deps.calls.admission,
       zones,
       addressesOf,
       isDegraded,
@@ -42,10 +42,10 @@ export class SessionService {
       stopped: () => this.#drainAll(),
     });
     this.#closer = new SessionCloser(
-      ports.replica,
-      ports.clock,
-      ports.logger,
-      ports.limits.closeDelayMs,
+      deps.replica,
+      deps.clock,
+      deps.logger,
+      deps.limits.closeDelayMs,
     );
   }
 
@@ -62,12 +62,12 @@ export class SessionService {
   ): SessionStream {
     if (this.#isDraining)
       throw new OverloadedError("this node is shutting down; connect to another node");
-    if (this.#streams.size >= this.#ports.limits.streamsMax) {
+    if (this.#streams.size >= this.#deps.limits.streamsMax) {
       throw new OverloadedError(
         `${this.#streams.size} session streams are already open on this node; connect to another node`,
       );
     }
-    const stream = new SessionStream(this.#ports, sink, {
+    const stream = new SessionStream(this.#deps, sink, {
       members: () => this.#members.members(),
       closed: (session) => this.#closer.add(session, identity?.name),
       ended: (ended) => this.#remove(ended),

@@ -66,7 +66,7 @@ import {
 import { prepareQueries } from "./session-queries.ts";
 import { SessionRenewals } from "./session-renewals.ts";
 
-export interface SessionPorts {
+export interface SessionDeps {
   readonly clock: Clock;
   readonly replica: ReplicaApi;
   readonly calls: ReplicaCalls;
@@ -116,7 +116,7 @@ const OPENING_SEQUENCE = 1;
  * start of a stream. The session is replicated: the client opens it with its first batch.
  */
 export class SessionStream {
-  readonly #ports: SessionPorts;
+  readonly #deps: SessionDeps;
   readonly #sink: SessionSink;
   readonly #owner: StreamOwner;
   readonly #renewals: SessionRenewals;
@@ -133,11 +133,11 @@ export class SessionStream {
   /** The client has ended the stream and closed its session. */
   #hasClientEnded = false;
 
-  constructor(ports: SessionPorts, sink: SessionSink, owner: StreamOwner) {
-    this.#ports = ports;
+  constructor(deps: SessionDeps, sink: SessionSink, owner: StreamOwner) {
+    this.#deps = deps;
     this.#sink = sink;
     this.#owner = owner;
-    this.#renewals = new SessionRenewals(ports, owner.identity);
+    this.#renewals = new SessionRenewals(deps, owner.identity);
   }
 
   /** Handles the first message of the client. */
@@ -147,7 +147,7 @@ export class SessionStream {
       this.#reject(violation);
       return;
     }
-    const { role, notServingReason = "it has stopped" } = this.#ports.replica.status();
+    const { role, notServingReason = "it has stopped" } = this.#deps.replica.status();
     if (role === "stopped") {
       this.#fail(WHOLE_STREAM, new ReplicaStoppedError(notServingReason, "not-applied"));
       this.#end();
@@ -168,7 +168,7 @@ export class SessionStream {
   }
 
   #sendStarted(members: SessionMembers): void {
-    const { replica, calls } = this.#ports;
+    const { replica, calls } = this.#deps;
     const status = replica.status();
     this.#sink.started({
       protocol: SESSION_PROTOCOL,
@@ -176,8 +176,8 @@ export class SessionStream {
       memberId: status.memberId ?? 0,
       window: SESSION_WINDOW,
       inFlightMax: calls.admission.inFlightMax,
-      inFlightBytesMax: this.#ports.limits.bytesMax,
-      requestBytesMax: this.#ports.operationLimits.requestBytesMax,
+      inFlightBytesMax: this.#deps.limits.bytesMax,
+      requestBytesMax: this.#deps.operationLimits.requestBytesMax,
       ...members,
       degradationLevel: degradationLevel(status, calls.admission),
     });
@@ -193,7 +193,7 @@ export class SessionStream {
       this.#reject("a stream must begin with a start message");
       return;
     }
-    if (identityProblem(this.#ports.replica.auth, this.#owner.identity) !== undefined) {
+    if (identityProblem(this.#deps.replica.auth, this.#owner.identity) !== undefined) {
       // The client opens another stream, for which it has to log in again.
       this.#end();
       return;
@@ -265,14 +265,14 @@ export class SessionStream {
       const caller = this.#callerOf(request, request.commandTraces);
       const describeBatch = describerOf(batch, request.commands, this.#owner.client);
       const ended = (why: string | undefined): void =>
-        this.#ports.meter?.ended(caller, "write", count, why, describeBatch);
-      const { encode = encodeResults } = this.#ports;
+        this.#deps.meter?.ended(caller, "write", count, why, describeBatch);
+      const { encode = encodeResults } = this.#deps;
       const failed = (failure: unknown): void => {
         this.#settleFailed(inFlight, part, failure);
         audited?.([], failure);
         ended(messageOf(failure));
       };
-      const { leases } = this.#ports.replica;
+      const { leases } = this.#deps.replica;
       const proposed = {
         bytes,
         session: this.#session,
@@ -301,7 +301,7 @@ export class SessionStream {
   /** Adds users and times. Without authentication, the bytes of most batches stay as they are. */
   #completed(batch: CommandBatch, user: UserName | undefined, bytes: Uint8Array): Uint8Array {
     const { identity } = this.#owner;
-    const { replica } = this.#ports;
+    const { replica } = this.#deps;
     const mayDate =
       batch.operations.some(hasTtl) && replica.status().membership.clusterVersion >= SECOND_LEVEL;
     // Without the clocks of a majority, the keys follow the rules of leases.
@@ -317,7 +317,7 @@ export class SessionStream {
 
   /** Adds the applied index, so that a late copy cannot reopen an ended session (decision 18). */
   #fencedOpening(batch: CommandBatch, user: UserName | undefined): Uint8Array {
-    const { applied: appliedIndex } = this.#ports.replica.status();
+    const { applied: appliedIndex } = this.#deps.replica.status();
     return encodeBatch({ ...batch, user, operations: [{ kind: "session-open", appliedIndex }] });
   }
 
@@ -338,9 +338,9 @@ export class SessionStream {
     if (batch.user !== undefined || batch.operations.some(({ user }) => user !== undefined)) {
       throw new SessionRejectedError("INVALID_REQUEST", "only a node may set the user");
     }
-    const rejection = validateBatch(batch, this.#ports.operationLimits);
+    const rejection = validateBatch(batch, this.#deps.operationLimits);
     if (rejection !== undefined) {
-      throw invalidBatchError(rejection, this.#ports.operationLimits);
+      throw invalidBatchError(rejection, this.#deps.operationLimits);
     }
     const opens = batch.operations[0]?.kind === "session-open";
     if (opens !== (batch.firstSequence === OPENING_SEQUENCE)) {
@@ -353,13 +353,13 @@ export class SessionStream {
 
   /** @throws {NoQuorumError} */
   #checkQuorum(): void {
-    const { lacksQuorum, notServingReason } = this.#ports.replica.status();
+    const { lacksQuorum, notServingReason } = this.#deps.replica.status();
     if (lacksQuorum) throw new NoQuorumError(notServingReason ?? "quorum is unreachable");
   }
 
   #read(request: SessionRequest, inFlight: RequestInFlight): void {
     const part = { firstSequence: 0, readId: request.readId };
-    const { limits, layout, replica, calls } = this.#ports;
+    const { limits, layout, replica, calls } = this.#deps;
     try {
       const { read, answer } = prepareQueries(request.queries, layout, limits);
       if (!request.serializable) this.#checkQuorum();
@@ -368,7 +368,7 @@ export class SessionStream {
       const audited = this.#owner.audit?.([read]);
       let ageMs = 0;
       const ended = (why: string | undefined): void =>
-        this.#ports.meter?.ended(caller, "read", countOf(read), why, () =>
+        this.#deps.meter?.ended(caller, "read", countOf(read), why, () =>
           describeRead(read, this.#owner.client),
         );
       let reservation: ResponseReservation | undefined;
@@ -422,7 +422,7 @@ export class SessionStream {
    * leader to followers, which only forward their load.
    */
   #probe({ readId, timeoutMs }: SessionRequest, inFlight: RequestInFlight): void {
-    const { replica, calls } = this.#ports;
+    const { replica, calls } = this.#deps;
     replica.barrier({ deadline: calls.deadline(timeoutMs || Number.POSITIVE_INFINITY) }).then(
       () => {
         if (this.#canReply()) this.#sink.readResults(readId, encodeRangeResults([]), 0);
@@ -436,7 +436,7 @@ export class SessionStream {
     { priority = "normal" }: SessionRequest,
     traces: readonly string[] = [],
   ): RequestCaller {
-    const { clock, limits } = this.#ports;
+    const { clock, limits } = this.#deps;
     const traceParents =
       traces.length > limits.tracesMax ? traces.slice(0, limits.tracesMax) : traces;
     const since = clock.now();
@@ -449,7 +449,7 @@ export class SessionStream {
     { timeoutMs }: SessionRequest,
     caller: RequestCaller,
   ) {
-    const { replica, calls } = this.#ports;
+    const { replica, calls } = this.#deps;
     const deadline = calls.deadline(timeoutMs || Number.POSITIVE_INFINITY);
     const call = { deadline, progress: caller };
     const terms = { deadline, bytes: batch.bytes.length, operations: batch.count };
@@ -489,7 +489,7 @@ export class SessionStream {
 
   #fail(part: Part, failure: unknown): void {
     if (!(failure instanceof HoldfastError)) {
-      this.#ports.logger.error({ failure }, "a session request failed unexpectedly");
+      this.#deps.logger.error({ failure }, "a session request failed unexpectedly");
     }
     if (!this.#canReply()) return;
     this.#sink.failed({ ...part, ...describe(failure) });
@@ -508,7 +508,7 @@ export class SessionStream {
   }
 
   #updateFlow(): void {
-    const { requestsMax, bytesMax } = this.#ports.limits;
+    const { requestsMax, bytesMax } = this.#deps.limits;
     const full = this.#requests >= requestsMax || this.#bytes >= bytesMax;
     if (full === this.#paused || this.#state === "ended") return;
     this.#paused = full;

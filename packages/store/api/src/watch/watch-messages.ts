@@ -35,21 +35,21 @@ export interface WatchedEvent {
 export type WatchOutput =
   | { readonly kind: "created"; readonly watchId: bigint; readonly revision: Revision }
   /** The request is invalid. There was no watch. */
-  | { readonly kind: "refused"; readonly revision: Revision; readonly reason: string }
+  | { readonly kind: "rejected"; readonly revision: Revision; readonly reason: string }
   /** This node has too many watches. Another node may have room. */
   | { readonly kind: "full"; readonly revision: Revision; readonly reason: string }
   /** The client may not have this watch. */
   | {
       readonly kind: "not-permitted";
       readonly revision: Revision;
-      readonly refusal: HoldfastError;
+      readonly rejection: HoldfastError;
     }
   /** The client has cancelled the watch, or has lost the permission. */
   | {
       readonly kind: "canceled";
       readonly watchId: bigint;
       readonly revision: Revision;
-      readonly refusal?: HoldfastError;
+      readonly rejection?: HoldfastError;
     }
   /** The next events of the watch were compacted. */
   | { readonly kind: "compacted"; readonly watchId: bigint; readonly compactRevision: Revision }
@@ -84,7 +84,7 @@ export type WatchOutput =
 /** Why the client gets no watch. */
 export type WatchRejection = Extract<
   WatchOutput,
-  { readonly kind: "refused" | "full" | "not-permitted" }
+  { readonly kind: "rejected" | "full" | "not-permitted" }
 >;
 
 /** Sends the messages of a watch stream to its client. */

@@ -17,7 +17,7 @@ import { WatchHub, type WatchHubDeps } from "./watch-hub.ts";
 import { WATCH_LIMITS, type WatchLimits, type WatchSink } from "./watch-messages.ts";
 import { WatchStream } from "./watch-stream.ts";
 
-export interface WatchPorts extends Pick<WatchHubDeps, "memory"> {
+export interface WatchDeps extends Pick<WatchHubDeps, "memory"> {
   readonly replica: ReplicaApi;
   readonly calls: Pick<ReplicaCalls, "floor" | "forwarder">;
   readonly clock: Clock;
@@ -40,7 +40,7 @@ export class WatchService {
   readonly hub: WatchHub;
   readonly history: WatchHistory;
   readonly feed: PeerFeed;
-  readonly #ports: WatchPorts;
+  readonly #deps: WatchDeps;
   readonly #flushes: FlushQueue;
   readonly #limits: WatchLimits;
   readonly #prevKvs: PrevKvLoader;
@@ -50,25 +50,25 @@ export class WatchService {
   #events = 0;
   #isDraining = false;
 
-  constructor(ports: WatchPorts) {
-    this.#ports = ports;
-    this.#limits = { ...WATCH_LIMITS, ...ports.limits };
-    this.#flushes = new FlushQueue(ports.eventLoop, this.#limits.sliceMessages);
+  constructor(deps: WatchDeps) {
+    this.#deps = deps;
+    this.#limits = { ...WATCH_LIMITS, ...deps.limits };
+    this.#flushes = new FlushQueue(deps.eventLoop, this.#limits.sliceMessages);
     // Registered before the hub: a watch without a permission must not get the events of this call.
-    ports.replica.onRevisions(({ isAuthChanged }) => {
+    deps.replica.onRevisions(({ isAuthChanged }) => {
       if (isAuthChanged) for (const stream of [...this.#streams.keys()]) stream.checkPermissions();
     });
-    const { clock, replica } = ports;
-    const history = new WatchHistory({ ...ports, limits: this.#limits });
+    const { clock, replica } = deps;
+    const history = new WatchHistory({ ...deps, limits: this.#limits });
     this.history = history;
     this.hub = new WatchHub({
-      ...{ ...ports, history, limits: this.#limits },
+      ...{ ...deps, history, limits: this.#limits },
       compacted: (revision) => {
         for (const stream of this.#streams.keys()) stream.historyCompacted(revision);
       },
     });
     this.feed = new PeerFeed({
-      ...{ ...ports, history, hub: this.hub },
+      ...{ ...deps, history, hub: this.hub },
       blocked: () => {
         for (const stream of [...this.#streams.keys()]) stream.delayed();
       },
@@ -103,7 +103,7 @@ export class WatchService {
   open(sink: WatchSink, { requireLeader, identity }: WatchOptions): WatchStream {
     if (this.#isDraining)
       throw new OverloadedError("this node is shutting down; connect to another node");
-    const { hasJoined, lacksQuorum, notServingReason } = this.#ports.replica.status();
+    const { hasJoined, lacksQuorum, notServingReason } = this.#deps.replica.status();
     if (!hasJoined) {
       throw new NoLeaderError(
         `this node is not serving yet: ${notServingReason ?? "it is joining"}`,
@@ -112,7 +112,7 @@ export class WatchService {
     if (requireLeader && lacksQuorum && !this.#isFed)
       throw new NoLeaderError("quorum is unreachable");
     const stream = new WatchStream({
-      ...this.#ports,
+      ...this.#deps,
       hub: this.hub,
       prevKvs: this.#prevKvs,
       flushes: this.#flushes,
@@ -141,7 +141,7 @@ export class WatchService {
 
   /** Whether a peer makes up for the lack of a leader. */
   get #isFed(): boolean {
-    return this.#ports.calls.forwarder.isActive && !this.feed.isBlocked;
+    return this.#deps.calls.forwarder.isActive && !this.feed.isBlocked;
   }
 
   #remove(stream: WatchStream): void {

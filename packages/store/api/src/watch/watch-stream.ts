@@ -147,10 +147,10 @@ export class WatchStream implements WatcherStream {
   #create(request: WatchCreateRequest, range: KeyRange): WatchCreated {
     const { hub } = this.#deps;
     const revision = hub.currentRevision();
-    const refusal = this.#validateCreate(request, range);
-    if (refusal !== undefined) {
-      this.#emit(refusal);
-      return refusal;
+    const rejection = this.#validateCreate(request, range);
+    if (rejection !== undefined) {
+      this.#emit(rejection);
+      return rejection;
     }
     const { watchId, key: _, rangeEnd: __, ...terms } = request;
     const id = watchId === 0n ? this.#freeId() : watchId;
@@ -170,9 +170,9 @@ export class WatchStream implements WatcherStream {
     const { hub } = this.#deps;
     const { revision } = hub;
     const reason = this.#invalidReason(request, range);
-    if (reason !== undefined) return { kind: "refused", revision, reason };
-    const refusal = this.#rejectionOf(range);
-    if (refusal !== undefined) return { kind: "not-permitted", revision, refusal };
+    if (reason !== undefined) return { kind: "rejected", revision, reason };
+    const rejection = this.#rejectionOf(range);
+    if (rejection !== undefined) return { kind: "not-permitted", revision, rejection };
     const fullReason = hub.fullReason(range);
     return fullReason === undefined ? undefined : { kind: "full", revision, reason: fullReason };
   }
@@ -195,11 +195,11 @@ export class WatchStream implements WatcherStream {
     const { hub, identity } = this.#deps;
     const user = identity && { name: identity.name };
     for (const watcher of [...this.#watchers.values()]) {
-      const refusal = this.#rejectionOf(watcher.range, user);
-      if (refusal === undefined) continue;
+      const rejection = this.#rejectionOf(watcher.range, user);
+      if (rejection === undefined) continue;
       this.#remove(watcher);
       hub.remove(watcher);
-      this.#emit({ kind: "canceled", watchId: watcher.id, revision: hub.revision, refusal });
+      this.#emit({ kind: "canceled", watchId: watcher.id, revision: hub.revision, rejection });
     }
   }
 

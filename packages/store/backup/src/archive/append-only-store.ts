@@ -67,7 +67,7 @@ function spanFinder(names: readonly string[]): (name: string) => MergedSpan | un
  * checks it before the next merge.
  */
 function spansOf(merged: readonly ArchiveObject[]): readonly MergedSpan[] {
-  const intact = merged.filter(({ isDamaged }) => !isDamaged).sort((a, b) => a.first - b.first);
+  const intact = merged.filter(({ isCorrupt }) => !isCorrupt).sort((a, b) => a.first - b.first);
   const newest = intact.at(-1)?.first ?? 0;
   const spans: MergedSpan[] = [];
   for (const { first, last } of intact.filter((each) => each.last < newest)) {

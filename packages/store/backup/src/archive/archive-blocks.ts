@@ -73,26 +73,27 @@ export async function* decodeBlocks(
     while (rest.length >= HEAD_BYTES) {
       const length = rest.readUInt32BE(LENGTH_AT);
       const isBlock = rest.subarray(0, MAGIC.length).equals(MAGIC);
-      if (!isBlock || length < HEAD_BYTES || length > ARCHIVE_BLOCK_BYTES_MAX) throw damaged(name);
+      if (!isBlock || length < HEAD_BYTES || length > ARCHIVE_BLOCK_BYTES_MAX)
+        throw corruptionError(name);
       if (rest.length < length) break;
       yield decodeBlock(name, rest.subarray(0, length));
       rest = rest.subarray(length);
     }
   }
-  if (rest.length > 0) throw damaged(name);
+  if (rest.length > 0) throw corruptionError(name);
 }
 
 function decodeBlock(name: string, block: Buffer): ArchiveBlock {
-  if (checksumOf(block) !== block.readUInt32BE(CRC_AT)) throw damaged(name);
+  if (checksumOf(block) !== block.readUInt32BE(CRC_AT)) throw corruptionError(name);
   const numberAt = (at: number): number => Number(block.readBigUInt64BE(at));
   let index: LogIndex = numberAt(FIRST_AT);
   const entries: Entry[] = [];
   for (let at = HEAD_BYTES; at < block.length; index++) {
     const payloadAt = at + ENTRY_HEAD_BYTES;
-    if (payloadAt > block.length) throw damaged(name);
+    if (payloadAt > block.length) throw corruptionError(name);
     const end = payloadAt + block.readUInt32BE(at + 9);
     const kind = KINDS[block[at + 8] ?? KINDS.length];
-    if (kind === undefined || end > block.length) throw damaged(name);
+    if (kind === undefined || end > block.length) throw corruptionError(name);
     const term = numberAt(at);
     entries.push({ index, term, kind, payload: block.subarray(payloadAt, end) });
     at = end;
@@ -119,6 +120,6 @@ function checksumOf(block: Buffer): number {
   return crc32(block.subarray(FIRST_AT), crc32(block.subarray(0, CRC_AT)));
 }
 
-export function damaged(name: string): SnapshotFileCorruptError {
+export function corruptionError(name: string): SnapshotFileCorruptError {
   return new SnapshotFileCorruptError(`${name} is corrupted`, { file: name });
 }

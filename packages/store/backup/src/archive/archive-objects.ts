@@ -30,7 +30,7 @@ export interface ArchiveObject {
   /** Digits that distinguish the uploads of a merged object, from feature level 3 on. */
   readonly upload?: string;
   /** Whether a mark beside the object says that a drill or a merge has found it corrupted. */
-  readonly isDamaged?: boolean;
+  readonly isCorrupt?: boolean;
 }
 
 /** The fields of an object that covers the log from its beginning. */
@@ -114,7 +114,7 @@ export function objectsOf(names: readonly string[]): readonly ArchiveObject[] {
   );
   return names.flatMap((name) => {
     const object = marks.has(name + FAILURE_MARK) ? undefined : objectOf(name);
-    return object === undefined ? [] : { ...object, isDamaged: marks.has(name + CORRUPTION_MARK) };
+    return object === undefined ? [] : { ...object, isCorrupt: marks.has(name + CORRUPTION_MARK) };
   });
 }
 

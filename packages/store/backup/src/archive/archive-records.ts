@@ -1,7 +1,7 @@
 import { crc32 } from "node:zlib";
 import { encodeRecord } from "@holdfast/protocol/snapshot-index";
 import type { BackupStore } from "../store/backup-store.ts";
-import { damaged } from "./archive-blocks.ts";
+import { corruptionError } from "./archive-blocks.ts";
 import { hex32 } from "./archive-objects.ts";
 
 /** The maximum size of a record, in bytes. */
@@ -26,14 +26,15 @@ export async function decodeRecord(
 ): Promise<Readonly<Record<string, unknown>>> {
   let bytes: Buffer = Buffer.alloc(0);
   for await (const piece of content) {
-    if (bytes.length + piece.length > bytesMax) throw damaged(name);
+    if (bytes.length + piece.length > bytesMax) throw corruptionError(name);
     bytes = Buffer.concat([bytes, piece]);
   }
   const json = bytes.subarray(JSON_AT);
-  if (bytes.toString("latin1", 0, JSON_AT) !== `${hex32(crc32(json))} `) throw damaged(name);
+  if (bytes.toString("latin1", 0, JSON_AT) !== `${hex32(crc32(json))} `)
+    throw corruptionError(name);
   try {
     return { ...JSON.parse(json.toString()) };
   } catch {
-    throw damaged(name);
+    throw corruptionError(name);
   }
 }

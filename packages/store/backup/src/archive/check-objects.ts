@@ -1,7 +1,7 @@
 import { decodeSnapshotFile } from "../snapshot-file/read-snapshot-file.ts";
 import { SnapshotFileCorruptError } from "../snapshot-file/snapshot-format.ts";
 import { type BackupStore, unlessRemoved } from "../store/backup-store.ts";
-import { type ArchiveBlock, damaged, decodeBlocks, hashEntries } from "./archive-blocks.ts";
+import { type ArchiveBlock, corruptionError, decodeBlocks, hashEntries } from "./archive-blocks.ts";
 import { type ArchiveObject, corruptionMarkOf, nameOf } from "./archive-objects.ts";
 import { decodeRecord, writeRecord } from "./archive-records.ts";
 import type { History } from "./history.ts";
@@ -29,7 +29,7 @@ export async function checkObjects(
   for (const object of history.objects) {
     try {
       await unlessRemoved(checkObject(object, read(nameOf(object))));
-      if (object.isDamaged) await store.remove(corruptionMarkOf(object));
+      if (object.isCorrupt) await store.remove(corruptionMarkOf(object));
     } catch (error) {
       if (!(error instanceof SnapshotFileCorruptError)) throw error;
       await markCorrupt(store, object, error);
@@ -66,7 +66,7 @@ export async function* checkedBlocks(
     hash = hashEntries(hash, block.entries);
     yield block;
   }
-  if (hash !== object.hash) throw damaged(nameOf(object));
+  if (hash !== object.hash) throw corruptionError(nameOf(object));
 }
 
 /** @throws SnapshotFileCorruptError */

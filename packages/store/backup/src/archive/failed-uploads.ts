@@ -78,7 +78,7 @@ export class FailedUploads {
       // A running upload of a later leader looks the same.
       await this.#confirmLeadership();
       await (store.isAppendOnly ? markFailed(store, object) : store.remove(name));
-      if (object.isDamaged) await store.remove(corruptionMarkOf(object));
+      if (object.isCorrupt) await store.remove(corruptionMarkOf(object));
       logger.warn(
         { code: "failed-upload-removed", event: "backup", name },
         "cleaned up a failed upload",
@@ -90,7 +90,7 @@ export class FailedUploads {
 
 /** A merged object is read once more after a drill has marked it, so that a merge replaces it. */
 function checkedName(object: ArchiveObject): string {
-  return object.kind === "log" && object.isDamaged ? corruptionMarkOf(object) : nameOf(object);
+  return object.kind === "log" && object.isCorrupt ? corruptionMarkOf(object) : nameOf(object);
 }
 
 async function markFailed(store: BackupStore, object: ArchiveObject): Promise<void> {

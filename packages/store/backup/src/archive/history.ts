@@ -91,7 +91,7 @@ export class History {
 
   /** This history without the objects that are marked as corrupted. A restore tries those too. */
   get intact(): History {
-    const objects = this.objects.filter(({ isDamaged }) => !isDamaged);
+    const objects = this.objects.filter(({ isCorrupt }) => !isCorrupt);
     return objects.length === this.objects.length
       ? this
       : new History(this.id, objects, this.origin, this.marks);
@@ -217,7 +217,7 @@ export class History {
    */
   oldestNeeded(ageOf: AgeOf, retentionMs: Millis): ArchiveObject | undefined {
     return this.all("snapshots")
-      .filter((snapshot) => ageOf(snapshot) >= retentionMs && !snapshot.isDamaged)
+      .filter((snapshot) => ageOf(snapshot) >= retentionMs && !snapshot.isCorrupt)
       .sort((a, b) => a.last - b.last || ageOf(b) - ageOf(a))
       .at(-1);
   }
@@ -290,7 +290,7 @@ function precedes(snapshot: ArchiveObject, time: number, { before, after }: Plac
 function chainsOf(log: readonly ArchiveObject[]): readonly (readonly ArchiveObject[])[] {
   // Of the objects with the same end, the map keeps the longest intact one: a merged object, not
   // its last part.
-  const rank = ({ isDamaged }: ArchiveObject): number => (isDamaged ? 0 : 1);
+  const rank = ({ isCorrupt }: ArchiveObject): number => (isCorrupt ? 0 : 1);
   const ranked = log.toSorted((a, b) => rank(a) - rank(b) || b.first - a.first);
   const byEnd = new Map(ranked.map((each) => [endKey(each), each]));
   const before = (next: ArchiveObject): ArchiveObject | undefined =>

@@ -40,18 +40,18 @@ export async function decodeIndex(
   end: Buffer,
   fileBytes: number,
 ): Promise<SnapshotFileIndex> {
-  const damaged = new SnapshotFileCorruptError(
+  const corruptionError = new SnapshotFileCorruptError(
     `${name}: it is incomplete, or its index is corrupted`,
   );
-  if (end.length < LENGTH_BYTES) throw damaged;
+  if (end.length < LENGTH_BYTES) throw corruptionError;
   const indexBytes = end.readUInt32BE(end.length - LENGTH_BYTES) + LENGTH_BYTES;
   const content = [end.subarray(-indexBytes, -LENGTH_BYTES)];
   const record = await decodeRecord(name, content, INVENTORY_BYTES_MAX).catch(() =>
-    Promise.reject(damaged),
+    Promise.reject(corruptionError),
   );
   const { parts } = record;
-  if (!Array.isArray(parts) || parts.length === 0 || !parts.every(isPart)) throw damaged;
-  if (endOf(parts) + indexBytes !== fileBytes) throw damaged;
+  if (!Array.isArray(parts) || parts.length === 0 || !parts.every(isPart)) throw corruptionError;
+  if (endOf(parts) + indexBytes !== fileBytes) throw corruptionError;
   return { ...inventoryIn(name, record), parts };
 }
 

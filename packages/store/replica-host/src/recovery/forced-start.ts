@@ -34,19 +34,19 @@ export async function checkForcedStart(
   const living = running.filter((one) => hasQuorum(one.membership));
   if (living.length > 0) {
     const names = [...new Set(running.map((one) => one.name))].sort().join(", ");
-    throw refusal(
+    throw rejection(
       `the cluster of ${name} has a quorum, because ${names} responded. The flag would stop them and discard their writes. Start ${name} without it`,
     );
   }
   const { generation } = system;
   if (generation.successor !== undefined) {
-    throw refusal(
+    throw rejection(
       `the cluster was recovered or restored without ${name}. See docs/guides/recover.md#nodes-that-return`,
     );
   }
   const hasGrown = members.some((one) => one.name !== name && !generation.isLost(one));
   if (hasGrown && (await new KeyspaceFiles(host.storage.files).read("forced"))) {
-    throw refusal(
+    throw rejection(
       `${name} was also last started with this flag, and members have been added since. Remove the flag. If they are lost too, start ${name} once without it, then with it`,
     );
   }
@@ -61,6 +61,6 @@ export async function recordForcedStart(system: SystemGroup, host: NodeDeps): Pr
   else if (await files.read("forced")) await files.erase("forced");
 }
 
-function refusal(why: string): RecoveryError {
+function rejection(why: string): RecoveryError {
   return new RecoveryError("NOT_RECOVERABLE", `--force-new-cluster made no changes: ${why}`);
 }

@@ -27,7 +27,7 @@ function* checkedSteps<Result>(
   compute: () => Steps<Result>,
 ): Steps<Result> {
   if (user === undefined) throw new NotPermittedError("user-missing");
-  const rejection = yield* auth.refusal(request, user);
+  const rejection = yield* auth.rejection(request, user);
   if (rejection !== undefined) throw new NotPermittedError(rejection.reason);
   return yield* compute();
 }

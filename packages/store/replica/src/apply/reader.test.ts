@@ -143,11 +143,13 @@ describe("limits", () => {
       reader.read(() => needScan({ from: "k", to: "l", limit: 5 }));
 
     const reads = KEYS.slice(0, 10).map(long);
-    const refused = await long().catch((failure: unknown) => failure);
+    const rejected = await long().catch((failure: unknown) => failure);
 
-    expect(refused).toBeInstanceOf(OverloadedError);
-    expect(refused).toMatchObject({ code: "OVERLOADED", retryable: true });
-    expect(refused).toMatchInlineSnapshot(`[OverloadedError: 10 long reads are already in flight]`);
+    expect(rejected).toBeInstanceOf(OverloadedError);
+    expect(rejected).toMatchObject({ code: "OVERLOADED", retryable: true });
+    expect(rejected).toMatchInlineSnapshot(
+      `[OverloadedError: 10 long reads are already in flight]`,
+    );
     expect(await fixture.until(Promise.all(reads))).toHaveLength(10);
     expect(await fixture.until(long())).toHaveLength(5);
   });
@@ -156,9 +158,9 @@ describe("limits", () => {
     const { fixture, reader } = await opened({ syncReadMs: 5 });
 
     const reads = KEYS.slice(0, 101).map((key) => reader.read(() => valuesOf([key])));
-    const refused = await reader.read(() => valuesOf(["k1"])).catch((failure: unknown) => failure);
+    const rejected = await reader.read(() => valuesOf(["k1"])).catch((failure: unknown) => failure);
 
-    expect(refused).toMatchInlineSnapshot(`[OverloadedError: 100 reads are already queued]`);
+    expect(rejected).toMatchInlineSnapshot(`[OverloadedError: 100 reads are already queued]`);
     const settled = await fixture.until(Promise.allSettled(reads));
     const failures = settled.filter(({ status }) => status === "rejected");
     // The engine is slow, so these are long reads, and only ten of them may run.

@@ -122,7 +122,7 @@ export class CoreLoop {
     try {
       const now = clock.now();
       for (const input of inputs) this.#raft.step(now, input);
-      const proposals = this.#group.take(now, this.#raft.hasInflightEntries);
+      const proposals = this.#group.take(now, this.#raft.hasInFlightEntries);
       if (proposals.length > 0) this.#raft.step(now, { kind: "propose", proposals });
       if (now >= this.#raft.nextDeadline()) this.#raft.step(now, { kind: "tick" });
       const effects = this.#raft.takeEffects();
@@ -140,7 +140,7 @@ export class CoreLoop {
   #nextTick(now: Millis): Millis {
     const { heartbeatMs, electionTimeoutMs } = this.#context.options.raft;
     const at = this.#raft.nextDeadline();
-    const isIdle = now - this.#writtenAt > electionTimeoutMs && !this.#raft.hasInflightEntries;
+    const isIdle = now - this.#writtenAt > electionTimeoutMs && !this.#raft.hasInFlightEntries;
     if (!this.isLeader || !isIdle) return at;
     const shared = Math.ceil(at / TICK_MS) * TICK_MS;
     const gapMs = Math.floor(heartbeatMs + shared - at);

@@ -14,8 +14,8 @@ function afterFirstProposal(bytes = 10): GroupCommit {
   return group;
 }
 
-function tokensOf(group: GroupCommit, now: number, hasInflightEntries: boolean): number[] {
-  return group.take(now, hasInflightEntries).map(({ token }) => token);
+function tokensOf(group: GroupCommit, now: number, hasInFlightEntries: boolean): number[] {
+  return group.take(now, hasInFlightEntries).map(({ token }) => token);
 }
 
 test("an idle leader does not wait", () => {

@@ -32,8 +32,8 @@ export class GroupCommit {
   }
 
   /** Removes and returns the proposals, unless they wait for the entries that are in flight. */
-  take(now: Millis, hasInflightEntries: boolean): readonly Proposal[] {
-    const waits = hasInflightEntries && now < this.deadline && this.#bytes < GROUP_BYTES_MAX;
+  take(now: Millis, hasInFlightEntries: boolean): readonly Proposal[] {
+    const waits = hasInFlightEntries && now < this.deadline && this.#bytes < GROUP_BYTES_MAX;
     if (waits || this.#proposals.length === 0) return NO_PROPOSALS;
     const proposals = this.#proposals;
     this.#proposals = [];

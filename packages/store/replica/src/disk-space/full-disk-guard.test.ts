@@ -113,7 +113,7 @@ test("a leader waits for new reports before the transfer, because the other disk
   await time.advance(SETTLE_MS);
 
   expect({ policy: watch.proposalPolicy, transferTargets }).toEqual({
-    policy: "refuse",
+    policy: "reject",
     transferTargets: [],
   });
 });
@@ -123,7 +123,7 @@ test("if no voter has disk space, the leader rejects proposals until it has spac
   setFullReason("full");
   await time.advance(SETTLE_MS);
   expect({ policy: watch.proposalPolicy, transferTargets }).toEqual({
-    policy: "refuse",
+    policy: "reject",
     transferTargets: [],
   });
 
@@ -148,7 +148,7 @@ test("if a voter does not take over, the leader tries the next one", async () =>
   await time.advance(REPORT_EVERY_MS);
 
   expect({ policy: watch.proposalPolicy, transferTargets }).toEqual({
-    policy: "refuse",
+    policy: "reject",
     transferTargets: [THIRD, SECOND],
   });
 });
@@ -180,7 +180,7 @@ test("old reports, and reports to a former leader, do not count", async () => {
   await time.advance(SETTLE_MS + REPORT_EVERY_MS);
 
   expect({ policy: watch.proposalPolicy, transferTargets }).toEqual({
-    policy: "refuse",
+    policy: "reject",
     transferTargets: [],
   });
 });
@@ -192,7 +192,7 @@ test("a leader with disk space rejects puts only if every quorum needs a full di
 
   watch.reported(THIRD, false);
 
-  expect([watch.proposalPolicy, watch.fullVoter]).toEqual(["refuse", SECOND]);
+  expect([watch.proposalPolicy, watch.fullVoter]).toEqual(["reject", SECOND]);
 });
 
 test("a leader that is low on space does not transfer to a voter that awaits a snapshot", async () => {

@@ -163,7 +163,7 @@ export class FullDiskGuard {
 
   /** A voter whose full disk makes this leader reject puts. */
   get fullVoter(): MemberId | undefined {
-    if (this.proposalPolicy !== "refuse") return undefined;
+    if (this.proposalPolicy !== "reject") return undefined;
     return this.diskFullReason === undefined ? this.#fullFollower() : this.#deps.self;
   }
 
@@ -171,7 +171,7 @@ export class FullDiskGuard {
   get proposalPolicy(): ProposalPolicy {
     if (!this.#isLeader) return "accept";
     if (this.diskFullReason === undefined)
-      return this.#fullFollower() === undefined ? "accept" : "refuse";
+      return this.#fullFollower() === undefined ? "accept" : "reject";
     return this.#isTransferring ? "hold" : policyOnFullDisk(this.#voterDisks(), this.#isSettling);
   }
 

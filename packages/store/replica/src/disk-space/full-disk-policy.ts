@@ -7,7 +7,7 @@ import { SPACE_LEVELS } from "./space-policy.ts";
  * What a leader does with proposals: it accepts them, holds them while it transfers leadership to a
  * voter with disk space, or rejects those that need space.
  */
-export type ProposalPolicy = "accept" | "hold" | "refuse";
+export type ProposalPolicy = "accept" | "hold" | "reject";
 
 /** What the leader knows about another voter. */
 export interface VoterDisk {
@@ -37,7 +37,7 @@ export function policyOnFullDisk(
   voters: readonly VoterDisk[],
   isSettling: boolean,
 ): ProposalPolicy {
-  return voters.some(isSettling ? mayHaveSpace : canTakeOver) ? "hold" : "refuse";
+  return voters.some(isSettling ? mayHaveSpace : canTakeOver) ? "hold" : "reject";
 }
 
 /**

@@ -291,7 +291,7 @@ export class LeaseKeeper implements LeaseObserver {
   }
 
   #expire(term: Term, now: Millis): void {
-    if (this.#state.machine.alarms.refusal(ANY_EXPIRY) !== undefined) return;
+    if (this.#state.machine.alarms.rejection(ANY_EXPIRY) !== undefined) return;
     while (this.#inFlight < EXPIRIES_IN_FLIGHT_MAX) {
       const id =
         this.#deadlines.takeDue(now) ?? this.#datedDeadlines.takeDue(this.#context.clock.now());

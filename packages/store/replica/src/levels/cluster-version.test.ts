@@ -20,7 +20,7 @@ function leader(
 ) {
   const time = new ManualTime();
   const proposed: MembershipTarget[] = [];
-  const responses = ["membership-refused", "membership-done"];
+  const responses = ["membership-rejected", "membership-done"];
   const profiles = [1, 2, 3].map((id) => ({ id, storeId: `store-${id}` }));
   const membership = { ...NO_MEMBERSHIP, voters: [1, 2, 3], profiles, ...given };
   const version = new ClusterVersion(

@@ -28,7 +28,7 @@ export class MemberLevels {
    * The error for an operation that needs a higher cluster version; `undefined` if members may
    * write it.
    */
-  refusal({ kind }: Operation): ClusterVersionError | undefined {
+  rejection({ kind }: Operation): ClusterVersionError | undefined {
     const needed = this.#build.operations[kind];
     if (needed === undefined || needed <= this.#clusterVersion) return undefined;
     const { membership } = this.#core.status();
@@ -39,14 +39,14 @@ export class MemberLevels {
   }
 
   /**
-   * The first {@link refusal} of the operations in a valid batch. It decodes the batch only during
-   * an upgrade.
+   * The first {@link rejection} of the operations in a valid batch. It decodes the batch only
+   * during an upgrade.
    */
-  refusalOfBatch(bytes: Uint8Array): ClusterVersionError | undefined {
+  rejectionOfBatch(bytes: Uint8Array): ClusterVersionError | undefined {
     const levels = Object.values(this.#build.operations);
     if (levels.every((level) => level <= this.#clusterVersion)) return undefined;
     for (const operation of decodeBatch(bytes).operations) {
-      const rejection = this.refusal(operation);
+      const rejection = this.rejection(operation);
       if (rejection !== undefined) return rejection;
     }
     return undefined;

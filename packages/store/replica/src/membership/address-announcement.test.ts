@@ -11,8 +11,8 @@ const SELF = { id: ID, peerAddress: "new:2380", clientAddress: "new:2379" };
 const PAUSE_MS = 1000;
 
 /**
- * A member with the addresses `recorded` in the membership. Its leader rejects the first `refusals`
- * requests.
+ * A member with the addresses `recorded` in the membership. Its leader rejects the first
+ * `rejections` requests.
  */
 function announcing(recorded: Partial<typeof SELF>, rejections = 0) {
   const time = new ManualTime();

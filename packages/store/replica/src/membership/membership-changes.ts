@@ -78,7 +78,7 @@ export class MembershipChanges {
   async replaceCatalogue(basedOn: number, catalogue: string): Promise<boolean> {
     const outcome = await this.propose(basedOn, { ...this.#core.status().membership, catalogue });
     if (outcome?.kind === "membership-done") return true;
-    if (outcome?.kind === "membership-refused") return false;
+    if (outcome?.kind === "membership-rejected") return false;
     throw unknownOutcome("the change may be in the log, but this member is no longer the leader");
   }
 
@@ -130,7 +130,7 @@ export class MembershipChanges {
     switch (outcome?.kind) {
       case "membership-done":
         return member;
-      case "membership-refused":
+      case "membership-rejected":
         if (outcome.reason === "not-leader") throw new NoLeaderError(NOT_LEADER);
         return "busy";
       case undefined:

@@ -50,7 +50,7 @@ interface Answer extends PeerIdentity {
  * - Its data directory is that of another cluster (decision 28).
  */
 export class MembershipMonitor {
-  readonly #parts: MembershipMonitorDeps;
+  readonly #deps: MembershipMonitorDeps;
   readonly #task: RepeatedTask;
   #isStopped = false;
   /** Whether a member of this cluster has responded, or was the leader, since the start. */
@@ -60,14 +60,12 @@ export class MembershipMonitor {
   /** Resolves when a member of this cluster has responded, or all first requests have ended. */
   readonly settled: Promise<void>;
 
-  constructor(parts: MembershipMonitorDeps) {
-    this.#parts = parts;
-    this.#task = new RepeatedTask(parts.clock, async () => {
+  constructor(deps: MembershipMonitorDeps) {
+    this.#deps = deps;
+    this.#task = new RepeatedTask(deps.clock, async () => {
       await this.#review();
       this.#settle();
-      return parts.core.leader === undefined || !this.#hasReachedCluster
-        ? parts.everyMs
-        : undefined;
+      return deps.core.leader === undefined || !this.#hasReachedCluster ? deps.everyMs : undefined;
     });
     this.settled = new Promise((resolve) => {
       this.#settle = resolve;
@@ -85,7 +83,7 @@ export class MembershipMonitor {
 
   /** Call this after each change of the role or the leader. */
   roleChanged(): void {
-    this.#task.wake(this.#parts.everyMs);
+    this.#task.wake(this.#deps.everyMs);
   }
 
   stop(): void {
@@ -95,17 +93,17 @@ export class MembershipMonitor {
   }
 
   async #review(): Promise<void> {
-    const { core, own } = this.#parts;
+    const { core, own } = this.#deps;
     const membership = own.membershipToAsk(core.status().membership);
     const responses = core.leader === undefined ? await this.#ask(membership) : [];
     if (this.#isStopped) return;
     if (core.leader !== undefined) this.#reachedCluster();
-    else if (this.#isRemoved(membership, responses)) this.#parts.removed();
+    else if (this.#isRemoved(membership, responses)) this.#deps.removed();
     else if (!this.#hasReachedCluster) this.#noteForeign(responses);
   }
 
   async #ask({ profiles }: Membership): Promise<readonly Answer[]> {
-    const { self, network, nodes, everyMs, clusterId } = this.#parts;
+    const { self, network, nodes, everyMs, clusterId } = this.#deps;
     const places = profiles
       .filter(({ id }) => id !== self)
       .flatMap((profile) =>
@@ -136,12 +134,12 @@ export class MembershipMonitor {
     // member's removal.
     if (without.some(({ membershipConfirmed }) => membershipConfirmed)) return true;
     const voters = without.filter(({ expected, memberId }) => expected === memberId);
-    return isQuorum(membership, this.#parts.self, new Set(voters.map(({ memberId }) => memberId)));
+    return isQuorum(membership, this.#deps.self, new Set(voters.map(({ memberId }) => memberId)));
   }
 
   #isWithoutSelf({ clusterId, membership, membershipCommitted }: PeerIdentity): boolean {
-    const { self } = this.#parts;
-    if (clusterId !== this.#parts.clusterId || !membershipCommitted) return false;
+    const { self } = this.#deps;
+    if (clusterId !== this.#deps.clusterId || !membershipCommitted) return false;
     return membership?.profiles.every(({ id }) => id !== self) ?? false;
   }
 
@@ -152,7 +150,7 @@ export class MembershipMonitor {
     // Without a response nothing is known, so the former finding remains.
     if (found.length === 0) return;
     this.#setForeignReason(
-      `this node belongs to cluster ${hexId(this.#parts.clusterId)} and has reached only members of other clusters (${found.join(", ")}): ` +
+      `this node belongs to cluster ${hexId(this.#deps.clusterId)} and has reached only members of other clusters (${found.join(", ")}): ` +
         "a node has the data directory of another cluster. Stop that node, move the directory aside, and give the node its own or a new one",
     );
   }
@@ -160,11 +158,11 @@ export class MembershipMonitor {
   #setForeignReason(reason: string | undefined): void {
     if (reason === this.#foreignReason) return;
     this.#foreignReason = reason;
-    const { logger } = this.#parts;
+    const { logger } = this.#deps;
     if (reason !== undefined)
       logger.warn({ code: "this-node-not-serving", reason }, "this node is not serving requests");
     else logger.info({}, "this node has reached a member of its cluster, and is serving requests");
-    this.#parts.changed();
+    this.#deps.changed();
   }
 }
 

@@ -121,7 +121,7 @@ function planAdd(
       "a store without a cluster file has no peer port, so members cannot be added: open it with a config that lists its node, n1";
     throw new MembershipRejectedError("TOO_MANY_MEMBERS", message);
   }
-  refuseTaken(current, undefined, request);
+  rejectTaken(current, undefined, request);
   if (current.profiles.length >= MEMBERS_MAX) {
     const message = `a cluster can have at most ${MEMBERS_MAX} members`;
     throw new MembershipRejectedError("TOO_MANY_MEMBERS", message);
@@ -225,7 +225,7 @@ function planUpdate(
   const profile = profileOf(current, id);
   // Two nodes may have exchanged their addresses. Then the other member's profile is outdated.
   const isThere = view.isAt(id, request.peerAddress);
-  if (!isThere) refuseTaken(current, id, { ...request, name: "" });
+  if (!isThere) rejectTaken(current, id, { ...request, name: "" });
   const updated: MemberProfile = {
     ...profile,
     peerAddress: request.peerAddress === "" ? profile.peerAddress : request.peerAddress,
@@ -246,7 +246,7 @@ function profileOf(current: Membership, id: MemberId): MemberProfile {
   throw new MembershipRejectedError("MEMBER_NOT_FOUND", `member ${hexId(id)} not found`);
 }
 
-function refuseTaken(
+function rejectTaken(
   current: Membership,
   self: MemberId | undefined,
   wanted: { readonly name: string; readonly peerAddress: string },

@@ -14,10 +14,10 @@ const MEMBERSHIP: Membership = {
 test("the problem of a member is known until it is connected again", () => {
   const presence = new PeerPresence(new ManualTime());
 
-  expect(presence.reportedProblem(PEER, "damaged")).toBe(true);
-  expect(presence.reportedProblem(PEER, "damaged")).toBe(false);
+  expect(presence.reportedProblem(PEER, "corrupt")).toBe(true);
+  expect(presence.reportedProblem(PEER, "corrupt")).toBe(false);
   expect(presence.problemsOf(MEMBERSHIP)).toEqual([
-    { code: "peer-not-serving", peer: "n2", reason: "damaged" },
+    { code: "peer-not-serving", peer: "n2", reason: "corrupt" },
   ]);
 
   presence.connected(PEER, 1, "b:1");

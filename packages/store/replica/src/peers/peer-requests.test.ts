@@ -112,10 +112,10 @@ test("the sender gets the error of a handler, and the receiver logs an unexpecte
 
 test("an unknown type, an invalid request and an invalid response fail at once", async () => {
   const { ask, logged } = createFixture(() => 0.5);
-  const refused = { code: "NOT_SERVED", outcome: "not-applied" };
+  const rejected = { code: "NOT_SERVED", outcome: "not-applied" };
 
-  expect(await ask(1, { ...DOUBLE, name: "newer" })).toMatchObject(refused);
-  expect([await ask(-1), await ask(-2)]).toMatchObject([refused, refused]);
+  expect(await ask(1, { ...DOUBLE, name: "newer" })).toMatchObject(rejected);
+  expect([await ask(-1), await ask(-2)]).toMatchObject([rejected, rejected]);
   expect(await ask(1)).toMatchObject({ outcome: "unknown" });
   expect(logged).toHaveLength(1);
 });

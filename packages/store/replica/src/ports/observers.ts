@@ -34,6 +34,6 @@ export interface SnapshotProgress
 /** Receives measurements of snapshot transfers. */
 export interface SnapshotObserver {
   /** Called when the number of current transfers has changed. */
-  snapshotsUnderWay(direction: "sent" | "received", count: number): void;
+  snapshotsInFlight(direction: "sent" | "received", count: number): void;
   snapshotEnded(transfer: SnapshotTransfer): void;
 }

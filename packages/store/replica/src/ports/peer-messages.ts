@@ -17,7 +17,7 @@ export type PeerMessage =
       readonly isUrgent?: boolean | undefined;
     }
   | {
-      readonly kind: "forward-refused";
+      readonly kind: "forward-rejected";
       readonly from: MemberId;
       readonly session: Uint8Array;
       readonly firstSequence: number;

@@ -63,7 +63,7 @@ export interface PeerEvents {
   snapshotRequested(request: SnapshotRequest): Promise<SnapshotReply>;
 }
 
-/** The identity of a node. Nodes refuse connections to themselves and to other clusters. */
+/** The identity of a node. Nodes reject connections to themselves and to other clusters. */
 export interface PeerIdentity {
   readonly name: string;
   readonly storeId: StoreId;

@@ -68,16 +68,16 @@ describe("the session of a node", () => {
     const { time, state, log, session, apply, opened } = createFixture();
     state.clusterVersion = 1;
     await opened();
-    const refused = session.propose(GRANT, { deadline: 5_000 }).catch((e) => e);
+    const rejected = session.propose(GRANT, { deadline: 5_000 }).catch((e) => e);
     const written = session.propose(put("a"), { deadline: 5_000 });
     await time.runDeferred();
 
-    expect(await refused).toMatchObject({
+    expect(await rejected).toMatchObject({
       code: "CLUSTER_VERSION",
       outcome: "not-applied",
       retryable: true,
     });
-    expect(await refused).toMatchInlineSnapshot(
+    expect(await rejected).toMatchInlineSnapshot(
       `[ClusterVersionError: this requires cluster version 2, but the cluster is at 1: upgrade or start n2]`,
     );
     expect(log.map(({ bytes }) => keysOf(bytes))).toEqual([["a"]]);
@@ -196,7 +196,7 @@ describe("the session of a node", () => {
     state.leader = OTHER;
     session.propose(put("a"), { deadline: 10_000 }).catch(() => undefined);
     let openings = 0;
-    const refuse = async (): Promise<void> => {
+    const reject = async (): Promise<void> => {
       await time.runDeferred();
       for (const bytes of forwarded.splice(0)) {
         openings++;
@@ -205,12 +205,12 @@ describe("the session of a node", () => {
       }
     };
 
-    for (let round = 0; round < 100; round++) await refuse();
+    for (let round = 0; round < 100; round++) await reject();
     expect(openings).toBe(1);
 
     for (let ms = 0; ms < 1_000; ms++) {
       await time.advance(1);
-      await refuse();
+      await reject();
     }
     expect(openings).toBe(11);
   });
@@ -294,9 +294,9 @@ describe("a batch without a result", () => {
 
     // The batch is in no log only if both copies were rejected.
     const [first, second] = log;
-    first?.settle({ kind: "refused", token: 0, reason: "busy" });
+    first?.settle({ kind: "rejected", token: 0, reason: "busy" });
     expect(failures).toHaveLength(1);
-    second?.settle({ kind: "refused", token: 0, reason: "busy" });
+    second?.settle({ kind: "rejected", token: 0, reason: "busy" });
     expect(failures[1]).toMatchObject({ code: "OVERLOADED", outcome: "not-applied" });
   });
 });
@@ -305,7 +305,7 @@ describe("a leader whose disk is nearly full", () => {
   test("rejects writes at once, and accepts them again when there is disk space", async () => {
     const { time, state, session, log, opened, apply } = createFixture();
     await opened();
-    state.policy = "refuse";
+    state.policy = "reject";
     await expect(session.propose(put("a"), { deadline: 60_000 })).rejects.toMatchObject({
       code: "NO_SPACE",
       outcome: "not-applied",
@@ -343,7 +343,7 @@ describe("a leader whose disk is nearly full", () => {
     const write = session.propose(put("a"), { deadline: 60_000 }).catch((failure) => failure);
     await time.runDeferred();
 
-    state.policy = "refuse";
+    state.policy = "reject";
     await time.advance(1_200);
 
     expect(await write).toMatchObject({ code: "NO_SPACE", outcome: "not-applied" });

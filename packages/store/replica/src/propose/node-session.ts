@@ -84,7 +84,7 @@ export class NodeSession {
   readonly #context: MemberContext;
   readonly #proposer: Proposer;
   readonly #state: Pick<ActiveState, "applied">;
-  readonly #levels: Pick<MemberLevels, "refusal">;
+  readonly #levels: Pick<MemberLevels, "rejection">;
   readonly #isUrgent: boolean;
   readonly #open = new RenewedSet<Caller>();
   /** The size of the operations without a result. */
@@ -100,7 +100,7 @@ export class NodeSession {
     context: MemberContext,
     proposer: Proposer,
     state: Pick<ActiveState, "applied">,
-    levels: Pick<MemberLevels, "refusal">,
+    levels: Pick<MemberLevels, "rejection">,
     lane: "normal" | "urgent" = "normal",
   ) {
     this.#isUrgent = lane === "urgent";
@@ -266,7 +266,7 @@ export class NodeSession {
 
   /** Whether every member can read the operation. Rejects the caller if not. */
   #checkWritable(caller: Caller): boolean {
-    const rejection = this.#levels.refusal(caller.operation);
+    const rejection = this.#levels.rejection(caller.operation);
     if (rejection !== undefined) this.#reject(caller, rejection);
     return rejection === undefined;
   }

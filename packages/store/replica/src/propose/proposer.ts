@@ -37,7 +37,7 @@ export interface ProposerDeps {
   readonly core: Pick<CoreLoop, "leader" | "status" | "request">;
   readonly network: Pick<PeerNetwork, "send">;
   readonly diskSpace: Pick<FullDiskGuard, "proposalPolicy" | "diskFullReason">;
-  readonly levels: Pick<MemberLevels, "refusalOfBatch">;
+  readonly levels: Pick<MemberLevels, "rejectionOfBatch">;
   readonly clock: Clock;
   readonly options: Pick<ReplicaOptions, "pendingOperationsMax" | "pendingBytesMax">;
   /** The time after which a forwarded batch without a result is sent again, in ms. */
@@ -140,7 +140,7 @@ export class Proposer {
    * The error for an operation that needs space, while this member leads and the disks are full.
    */
   diskFullErrorOf(operation: Operation): NoSpaceError | undefined {
-    const isRejected = this.#deps.diskSpace.proposalPolicy === "refuse" && needsSpace(operation);
+    const isRejected = this.#deps.diskSpace.proposalPolicy === "reject" && needsSpace(operation);
     return isRejected ? this.#diskFullError : undefined;
   }
 
@@ -237,11 +237,11 @@ export class Proposer {
   forwarded(peer: MemberId, header: BatchHeader, bytes: Uint8Array): void {
     const proposalPolicy = this.#policyFor(bytes);
     if (proposalPolicy !== "accept") {
-      this.#reject(peer, header, proposalPolicy === "refuse" ? "no-space" : "not-leader");
+      this.#reject(peer, header, proposalPolicy === "reject" ? "no-space" : "not-leader");
     } else if (this.isBehind && !this.#isUrgent(bytes)) this.#reject(peer, header, "overloaded");
     else {
       this.#propose(bytes, (outcome) => {
-        if (outcome.kind === "refused") this.#reject(peer, header, forwardRejection(outcome));
+        if (outcome.kind === "rejected") this.#reject(peer, header, forwardRejection(outcome));
       });
     }
   }
@@ -280,8 +280,8 @@ export class Proposer {
     if (call.requireLeader === true && !this.hasLeader) {
       return new NoLeaderError("no leader is known");
     }
-    if (this.#policyFor(bytes) === "refuse") return this.#diskFullError;
-    return this.#deps.levels.refusalOfBatch(bytes);
+    if (this.#policyFor(bytes) === "reject") return this.#diskFullError;
+    return this.#deps.levels.rejectionOfBatch(bytes);
   }
 
   /**
@@ -291,7 +291,7 @@ export class Proposer {
   #policyFor(batch: Uint8Array): ProposalPolicy {
     const policy = this.#deps.diskSpace.proposalPolicy;
     if (policy === "hold" && this.#isUrgent(batch)) return "accept";
-    return policy === "refuse" && !onlyNeedsSpace(batch) ? "accept" : policy;
+    return policy === "reject" && !onlyNeedsSpace(batch) ? "accept" : policy;
   }
 
   /** The leader classifies a batch itself, because forwarded batches carry no priority. */
@@ -308,7 +308,7 @@ export class Proposer {
    * (decision 20).
    */
   #sendIfReadable(key: string, batch: PendingBatch): void {
-    if (this.#deps.levels.refusalOfBatch(batch.bytes) === undefined) this.#send(key, batch);
+    if (this.#deps.levels.rejectionOfBatch(batch.bytes) === undefined) this.#send(key, batch);
   }
 
   #send(key: string, batch: PendingBatch): void {
@@ -318,7 +318,7 @@ export class Proposer {
     batch.sentAt = clock.now();
     batch.acceptedInTerm = undefined;
     const policy = to === self ? this.#policyFor(batch.bytes) : "accept";
-    if (policy === "refuse") this.#failIfInNoLog(key, batch, this.#diskFullError);
+    if (policy === "reject") this.#failIfInNoLog(key, batch, this.#diskFullError);
     if (policy !== "accept") return;
     batch.timesSent++;
     if (to !== self) {
@@ -328,7 +328,7 @@ export class Proposer {
       return;
     }
     this.#propose(batch.bytes, (outcome) => {
-      if (outcome.kind === "refused") this.#rejected(key, forwardRejection(outcome));
+      if (outcome.kind === "rejected") this.#rejected(key, forwardRejection(outcome));
       else if (outcome.kind === "accepted") this.#accepted(key, outcome.id.term);
     });
   }
@@ -375,7 +375,7 @@ export class Proposer {
   #reject(peer: MemberId, header: BatchHeader, reason: ForwardRejection): void {
     const { self: from, network } = this.#deps;
     const { session, firstSequence } = header;
-    network.send(peer, [{ kind: "forward-refused", from, session, firstSequence, reason }]);
+    network.send(peer, [{ kind: "forward-rejected", from, session, firstSequence, reason }]);
   }
 
   /** Fails a batch if all attempts were rejected. Otherwise a copy may be in a log. */
@@ -442,6 +442,6 @@ function batchKey(session: ByteString, firstSequence: number): string {
  */
 function forwardRejection({
   reason,
-}: Extract<Outcome, { readonly kind: "refused" }>): ForwardRejection {
+}: Extract<Outcome, { readonly kind: "rejected" }>): ForwardRejection {
   return reason === "busy" ? "overloaded" : "not-leader";
 }

@@ -83,7 +83,7 @@ export class SnapshotFetcher {
       chunksMax: this.#hasFailed ? CHUNKS_MIN : this.#deps.chunksMax,
     });
     this.#transfer = transfer;
-    this.#deps.observe.snapshotsUnderWay("received", 1);
+    this.#deps.observe.snapshotsInFlight("received", 1);
     this.#work = this.#work.then(() => this.#run(transfer));
   }
 
@@ -151,7 +151,7 @@ export class SnapshotFetcher {
     observe.snapshotEnded({ direction: "received", isComplete, bytes: transfer.bytes, seconds });
     const isCurrent = this.#transfer === transfer;
     if (isCurrent) this.#transfer = undefined;
-    observe.snapshotsUnderWay("received", this.#transfer === undefined ? 0 : 1);
+    observe.snapshotsInFlight("received", this.#transfer === undefined ? 0 : 1);
     if (!isCurrent) {
       // The transfer was given up after it had received everything.
       if (isComplete) this.#removeStaged(keyOf(meta), directory);

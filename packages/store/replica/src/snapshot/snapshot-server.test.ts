@@ -39,7 +39,7 @@ test("no snapshot is opened while the engine is being reopened", async () => {
     chunksMax: 4,
     options: { snapshotBytesPerSecond: 0 },
     pace: { checkpoints: new RateLimiter(time, 1), rows: new RateLimiter(time, 1) },
-    observe: { snapshotsUnderWay: () => undefined, snapshotEnded: () => undefined },
+    observe: { snapshotsInFlight: () => undefined, snapshotEnded: () => undefined },
     engine: () => engine,
     flush: () => undefined,
     nameOf: String,

@@ -365,7 +365,7 @@ export class SnapshotServer {
   }
 
   #observeCount(): void {
-    this.#deps.observe.snapshotsUnderWay("sent", this.#transfers.size);
+    this.#deps.observe.snapshotsInFlight("sent", this.#transfers.size);
   }
 
   #checkLater(): void {

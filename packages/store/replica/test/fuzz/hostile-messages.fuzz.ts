@@ -82,7 +82,7 @@ function messageFor(random: Random, replica: Replica): PeerMessage {
     case 1: {
       const session = pick(random, [OWN, randomBytes(random, below(random, 20))]);
       const reason = pick(random, ["not-leader", "overloaded", "no-space"] as const);
-      return { kind: "forward-refused", from, session, firstSequence: number(random), reason };
+      return { kind: "forward-rejected", from, session, firstSequence: number(random), reason };
     }
     case 2:
       return { kind: "disk-space", from, hasSpace: below(random, 2) === 0 };

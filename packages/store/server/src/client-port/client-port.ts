@@ -90,7 +90,7 @@ const FLUSH_MS = 500;
  * One port for gRPC and HTTP/1.1. The first bytes of each connection show its protocol
  * (decision 33).
  *
- * States: constructed, listening, draining, stopped. A drain refuses new connections and gRPC
+ * States: constructed, listening, draining, stopped. A drain rejects new connections and gRPC
  * calls, and waits for the calls in flight. `stop` waits only if a drain is in progress.
  */
 export class ClientPort {
@@ -159,7 +159,7 @@ export class ClientPort {
   /**
    * The number of connections rejected because {@link ClientPortOptions.connectionsMax} were open.
    */
-  get connectionsRefused(): number {
+  get connectionsRejected(): number {
     return this.#rejected;
   }
 

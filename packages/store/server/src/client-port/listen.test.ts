@@ -25,18 +25,18 @@ test("a taken port is rejected with the port, the process and its command", asyn
   skip(process.platform !== "linux", "needs Linux");
   const { port } = await listenOn(`${HOST}:0`);
 
-  const refused = await listenOn(`${HOST}:${port}`).catch((failure: unknown) => failure);
+  const rejected = await listenOn(`${HOST}:${port}`).catch((failure: unknown) => failure);
 
-  expect(refused).toBeInstanceOf(PortTakenError);
-  expect((refused as PortTakenError).holder?.pid).toBe(process.pid);
-  for (const number of [port, process.pid]) expect(String(refused)).toContain(`${number}`);
+  expect(rejected).toBeInstanceOf(PortTakenError);
+  expect((rejected as PortTakenError).holder?.pid).toBe(process.pid);
+  for (const number of [port, process.pid]) expect(String(rejected)).toContain(`${number}`);
 });
 
 test("an address of another machine is rejected with what to check", async () => {
-  const refused = await listenOn("192.0.2.1:0").catch((failure: unknown) => failure);
+  const rejected = await listenOn("192.0.2.1:0").catch((failure: unknown) => failure);
 
-  expect(refused).toBeInstanceOf(ListenError);
-  expect((refused as ListenError).message).toContain("listen.client");
+  expect(rejected).toBeInstanceOf(ListenError);
+  expect((rejected as ListenError).message).toContain("listen.client");
 });
 
 test("a free port has no holder", async () => {

@@ -4,7 +4,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { TOO_MANY_REQUESTS } from "../grpc/too-many-requests.ts";
 import { GATEWAY_PATHS, type GatewayMethods } from "./gateway-methods.ts";
 import { serveStream } from "./gateway-stream.ts";
-import { refuse, serveUnary } from "./gateway-unary.ts";
+import { reject, serveUnary } from "./gateway-unary.ts";
 import { wholeBody } from "./whole-body.ts";
 
 /**
@@ -15,13 +15,13 @@ export async function gatewayRoutes(
   { methods }: { readonly methods: GatewayMethods },
 ): Promise<void> {
   app.setErrorHandler((failure, _request, reply) => {
-    if (failure instanceof OverloadedError) return refuse(reply, TOO_MANY_REQUESTS);
+    if (failure instanceof OverloadedError) return reject(reply, TOO_MANY_REQUESTS);
     const { statusCode = 500, message } = failure as Error & { readonly statusCode?: number };
     const code = statusCode === 413 ? status.RESOURCE_EXHAUSTED : status.INTERNAL;
-    return refuse(reply, { code, details: message }, statusCode);
+    return reject(reply, { code, details: message }, statusCode);
   });
   app.setNotFoundHandler((_request, reply) =>
-    refuse(reply, { code: status.NOT_FOUND, details: "Not Found" }),
+    reject(reply, { code: status.NOT_FOUND, details: "Not Found" }),
   );
   const serve = async (
     path: string,
@@ -30,7 +30,7 @@ export async function gatewayRoutes(
   ): Promise<FastifyReply> => {
     const served = methods.get(path);
     if (served?.handler === undefined) {
-      return refuse(reply, { code: status.UNIMPLEMENTED, details: `unknown method ${path}` });
+      return reject(reply, { code: status.UNIMPLEMENTED, details: `unknown method ${path}` });
     }
     const { definition: method, handler } = served;
     const { requestStream, responseStream } = method;
@@ -66,7 +66,7 @@ export async function gatewayRoutes(
       url: "/*",
       handler: (request, reply) => {
         if (!paths.has(`/${request.params["*"]}`)) return reply.callNotFound();
-        return refuse(reply, { code: status.UNIMPLEMENTED, details: "Method Not Allowed" });
+        return reject(reply, { code: status.UNIMPLEMENTED, details: "Method Not Allowed" });
       },
     });
     done();

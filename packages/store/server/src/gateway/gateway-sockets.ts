@@ -45,9 +45,9 @@ export function gatewaySocketServer(
   let loading: Promise<WebSocketServer> | undefined;
   server.on("upgrade", (request, connection, head) => {
     const rejection = access.checkOrigin(request) ?? access.checkHost(request);
-    if (rejection !== undefined) return refuse(connection, "403 Forbidden", rejection);
+    if (rejection !== undefined) return reject(connection, "403 Forbidden", rejection);
     const path = requestedMethod(request, methods);
-    if (path === undefined) return refuse(connection);
+    if (path === undefined) return reject(connection);
     loading ??= socketServer(methods.requestBytesMax);
     accept(path, { request, connection, head, methods, loading }).catch(() => connection.destroy());
   });
@@ -55,7 +55,7 @@ export function gatewaySocketServer(
 }
 
 /** Destroys the connection after the response. Unread data would keep it open. */
-function refuse(connection: Duplex, status = "404 Not Found", text = ""): void {
+function reject(connection: Duplex, status = "404 Not Found", text = ""): void {
   const head = `HTTP/1.1 ${status}\r\nConnection: close\r\nContent-Length: ${text.length}`;
   connection.end(`${head}\r\n\r\n${text}`, () => connection.destroy());
 }
@@ -86,7 +86,7 @@ async function accept(
   { request, connection, head, methods, loading }: Upgrade,
 ): Promise<void> {
   const served = methods.get(path);
-  if (served?.handler === undefined) return refuse(connection);
+  if (served?.handler === undefined) return reject(connection);
   const { handler, definition } = served;
   const codec = methods.codecOf(definition);
   const server = await loading;

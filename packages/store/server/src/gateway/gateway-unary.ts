@@ -52,7 +52,7 @@ export async function serveUnary(
     const connection = describeConnection(request.socket);
     call = new UnaryCall(decoded, { metadata, connection });
   } catch (error) {
-    return refuse(reply, statusOfUnread(error));
+    return reject(reply, statusOfUnread(error));
   }
   const abort = (): void => void request.socket.destroy();
   const unread = call.connection.budget.open(shared.responses.open(abort));
@@ -67,22 +67,22 @@ export async function serveUnary(
     const response = await answerOf(handler as unknown as Handler, call, { ended, abort });
     return await send(reply, codec.response(response, unread.resize));
   } catch (error) {
-    if (error instanceof CallFailure) return refuse(reply, error.status);
-    return refuse(reply, statusOfError(error) ?? unexpectedStatus(error));
+    if (error instanceof CallFailure) return reject(reply, error.status);
+    return reject(reply, statusOfError(error) ?? unexpectedStatus(error));
   }
 }
 
 export const JSON_TYPE = "application/json";
 
-export function refuse(
+export function reject(
   reply: FastifyReply,
-  refused: WireStatus,
-  httpStatus: number = httpStatusOf(refused.code),
+  rejected: WireStatus,
+  httpStatus: number = httpStatusOf(rejected.code),
 ): FastifyReply {
   return reply
     .code(httpStatus)
     .type(JSON_TYPE)
-    .send(JSON.stringify(failureBody(refused)));
+    .send(JSON.stringify(failureBody(rejected)));
 }
 
 /**

@@ -20,9 +20,9 @@ export interface StreamMethod<Request, Response> {
 export class RejectedCallError extends Error {
   readonly status: WireStatus;
 
-  constructor(refused: WireStatus) {
-    super(refused.details);
-    this.status = refused;
+  constructor(rejected: WireStatus) {
+    super(rejected.details);
+    this.status = rejected;
   }
 }
 

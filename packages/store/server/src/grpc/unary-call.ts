@@ -36,7 +36,7 @@ export interface UnaryMethod<Request, Served, Response> {
    */
   serve(request: Request, context: CallContext, signal: () => AbortSignal): Served;
   /** Returns the status of a result that is a rejection; otherwise `undefined`. */
-  refusal?(result: NoInfer<Awaited<Served>>): WireStatus | undefined;
+  rejection?(result: NoInfer<Awaited<Served>>): WireStatus | undefined;
   encode(result: Awaited<Served>): Response;
   /** Maps an error to a status of its own. Without this function the client gets etcd's status. */
   failed?(failure: HoldfastError, usualStatus: WireStatus): Partial<StatusObject>;
@@ -191,9 +191,9 @@ function answer<Request, Served, Response>(
 ): void {
   let response: Response;
   try {
-    const refused = method.refusal?.(result);
-    if (refused !== undefined) {
-      refuse(method, callback, refused, caller);
+    const rejected = method.rejection?.(result);
+    if (rejected !== undefined) {
+      reject(method, callback, rejected, caller);
       return;
     }
     response = method.encode(result);
@@ -217,23 +217,23 @@ function fail<Request, Served, Response>(
     known !== undefined && failure instanceof HoldfastError
       ? (method.failed?.(failure, known) ?? retryHint(failure, known))
       : undefined;
-  refuse(method, callback, known ?? method.calls.unexpected(failure), caller, sent);
+  reject(method, callback, known ?? method.calls.unexpected(failure), caller, sent);
 }
 
 function retryHint(failure: HoldfastError, known: WireStatus): Partial<StatusObject> {
   return failure instanceof OverloadedError ? TOO_MANY_REQUESTS : known;
 }
 
-function refuse<Request, Served, Response>(
+function reject<Request, Served, Response>(
   method: UnaryMethod<Request, Served, Response>,
   callback: sendUnaryData<Response>,
-  refused: WireStatus,
+  rejected: WireStatus,
   caller: GrpcCaller,
-  sent: Partial<StatusObject> = refused,
+  sent: Partial<StatusObject> = rejected,
 ): void {
   callback(sent);
   caller.responded();
-  method.calls.ended(refused.code, caller, refused.details);
+  method.calls.ended(rejected.code, caller, rejected.details);
 }
 
 /** Returns the priority that a client has set for a call. */

@@ -100,8 +100,8 @@ export async function createHttpServers(deps: HttpDeps): Promise<HttpServers> {
     rewriteUrl: ({ url = "/" }) => currentPath(url),
   });
   closeLateUpgrades(app);
-  refuseForeignPages(app, deps.access);
-  refuseUnknownPaths(app, deps);
+  rejectForeignPages(app, deps.access);
+  rejectUnknownPaths(app, deps);
   app.setErrorHandler((failure, request, reply) => {
     const { statusCode } = failure as { readonly statusCode?: number };
     if (statusCode !== undefined && statusCode < 500) {
@@ -158,7 +158,7 @@ function withoutSchemas(): never {
  * Rejects foreign web pages. Other pages get the CORS headers, and answers to their preflight
  * requests.
  */
-function refuseForeignPages(app: FastifyInstance, access: WebAccess): void {
+function rejectForeignPages(app: FastifyInstance, access: WebAccess): void {
   app.addHook("onRequest", async ({ raw, url, method, headers, is404 }, reply) => {
     const isForAnyHost = is404 || ROUTES_FOR_ANY_HOST.test(url);
     const details = access.checkOrigin(raw) ?? (isForAnyHost ? undefined : access.checkHost(raw));
@@ -180,7 +180,7 @@ function refuseForeignPages(app: FastifyInstance, access: WebAccess): void {
  * A not-found handler would run too late: fastify first parses the body, and reports its errors as
  * JSON.
  */
-function refuseUnknownPaths(app: FastifyInstance, { logger, isKeyspacePort }: HttpDeps): void {
+function rejectUnknownPaths(app: FastifyInstance, { logger, isKeyspacePort }: HttpDeps): void {
   let hasWarned = false;
   app.addHook("onRequest", ({ is404, url, socket }, reply, next) => {
     const isHidden = isKeyspacePort(socket.localPort) && !ROUTES_OF_A_KEYSPACE.test(url);

@@ -12,8 +12,8 @@ export function requirePermission(
   app.addHook("onRequest", async ({ headers, socket }, reply) => {
     const connection = describeConnection(socket);
     const call = { metadata: metadataOf(headers), connection, identity: undefined };
-    const refused = await authorize(path, call);
-    if (refused === undefined) return undefined;
-    return reply.code(httpStatusOf(refused.code)).send({ error: refused.details });
+    const rejected = await authorize(path, call);
+    if (rejected === undefined) return undefined;
+    return reply.code(httpStatusOf(rejected.code)).send({ error: rejected.details });
   });
 }

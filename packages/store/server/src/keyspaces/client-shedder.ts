@@ -2,7 +2,7 @@ import { status } from "@grpc/grpc-js";
 import { type CallConnection, type CallStatus, StreamCall } from "@holdfast/grpc-http2";
 import type { Node, OpenReplica } from "@holdfast/replica-host";
 import { contextOf } from "../grpc/unary-call.ts";
-import { isSerializable, NO_LEADER, type Respond, type RoutedCall, refuse } from "./routed-call.ts";
+import { isSerializable, NO_LEADER, type Respond, type RoutedCall, reject } from "./routed-call.ts";
 import type { ServedKeyspaces } from "./served-keyspaces.ts";
 
 /**
@@ -83,7 +83,7 @@ export class ClientShedder {
     this.#goaways.set(connection, sent);
     // GOAWAY goes first. Otherwise round robin could pick this connection for the retry.
     void sent.then(() =>
-      refuse(call, respond, contextOf(call).requireLeader ? NO_LEADER : NO_CONNECTION),
+      reject(call, respond, contextOf(call).requireLeader ? NO_LEADER : NO_CONNECTION),
     );
     return true;
   }

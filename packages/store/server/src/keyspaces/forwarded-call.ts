@@ -14,7 +14,7 @@ import type { Attempt, Hop } from "@holdfast/replica-host";
 import { TOO_MANY_REQUESTS } from "../grpc/too-many-requests.ts";
 import { CONNECTION_LOST, ForwardingAttempt } from "./forwarding-attempt.ts";
 import { FORWARDING_WINDOW_BYTES } from "./forwarding-link.ts";
-import { bytesOf, type Respond, type RoutedCall, refuse, STOPPED } from "./routed-call.ts";
+import { bytesOf, type Respond, type RoutedCall, reject, STOPPED } from "./routed-call.ts";
 import { sessionRevision } from "./session-revision.ts";
 
 /**
@@ -108,7 +108,7 @@ export class ForwardedCall {
 
   fail(failure: CallStatus): void {
     // The server recognizes this object, and then reads less often from the client.
-    refuse(
+    reject(
       this.call,
       this.respond,
       failure.details === TOO_MANY_REQUESTS.details ? TOO_MANY_REQUESTS : failure,

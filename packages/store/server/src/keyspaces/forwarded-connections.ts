@@ -14,7 +14,7 @@ import {
   type Respond,
   type RoutedCall,
   type RoutedMethod,
-  refuse,
+  reject,
   routedMethod,
   scopeOf,
   withHandler,
@@ -99,7 +99,7 @@ export class ForwardedConnections {
         scopeOf(method, call),
         origin.minRevision,
       );
-    if (origin === undefined || open === undefined) return refuse(call, respond, NOT_HERE);
+    if (origin === undefined || open === undefined) return reject(call, respond, NOT_HERE);
     const { peer, certificateName, keyspacePort, takesParts, isInternal } = origin;
     const connection = { peer, certificateName, budget: call.connection.budget };
     if (call instanceof UnaryCall) call.takesStreamedResponse = takesParts;

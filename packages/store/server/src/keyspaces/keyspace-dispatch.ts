@@ -29,7 +29,7 @@ import {
   type Respond,
   type RoutedCall,
   type RoutedMethod,
-  refuse,
+  reject,
   routedMethod,
   STOPPED,
   scopeOf,
@@ -123,12 +123,12 @@ export class KeyspaceDispatch implements Overload {
     return this.#ports.has(port);
   }
 
-  refuses(path: string, peer: string, metadata: Metadata, connection: CallConnection): boolean {
+  rejects(path: string, peer: string, metadata: Metadata, connection: CallConnection): boolean {
     const choice = this.#choose({ metadata, connection });
     // Calls that wait in an isolated replica may fill its queue, but shedding comes first.
     if (typeof choice !== "string" || this.#node.router.isIsolated(choice)) return false;
     const open = this.#node.router.local(choice, "quorum");
-    return open !== undefined && this.#served.of(open).overload.refuses(path, peer, metadata);
+    return open !== undefined && this.#served.of(open).overload.rejects(path, peer, metadata);
   }
 
   #choose(call: Caller): Choice {
@@ -155,12 +155,12 @@ export class KeyspaceDispatch implements Overload {
       return (call, respond) => this.#serve(this.#choose(call), method, call, respond);
     return (call, respond) =>
       this.isKeyspacePort(call.connection.localPort)
-        ? refuse(call, respond, OF_THE_CLUSTER)
+        ? reject(call, respond, OF_THE_CLUSTER)
         : this.#serve(DEFAULT_KEYSPACE, method, call, respond);
   }
 
   #serve(choice: Choice, method: RoutedMethod, call: RoutedCall, respond: Respond): void {
-    if (typeof choice !== "string") return refuse(call, respond, unservedStatus(choice));
+    if (typeof choice !== "string") return reject(call, respond, unservedStatus(choice));
     if (this.shedder.shed(choice, method.path, call, respond)) return;
     const { router } = this.#node;
     const port = this.#ports.get(call.connection.localPort);
@@ -228,7 +228,7 @@ export class KeyspaceDispatch implements Overload {
       if (!isOff || hasNoBindings) return finish();
       keyspaces
         .refresh(calls.call({ timeoutMs: LOOK_UP_MS, requireLeader: false }))
-        .then(finish, (cause: unknown) => refuse(call, respond, unservedStatus(cause)));
+        .then(finish, (cause: unknown) => reject(call, respond, unservedStatus(cause)));
     });
   }
 

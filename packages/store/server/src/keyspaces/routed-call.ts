@@ -41,7 +41,7 @@ export function withHandler(method: ServedMethod, handler: Handler): ServedMetho
   return { ...method, handler: handler as unknown as ServedMethod["handler"] };
 }
 
-export function refuse(call: RoutedCall, respond: Respond, failure: CallStatus): void {
+export function reject(call: RoutedCall, respond: Respond, failure: CallStatus): void {
   if (call instanceof StreamCall) call.fail(failure);
   else respond?.(failure);
 }

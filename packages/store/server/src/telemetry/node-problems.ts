@@ -14,7 +14,7 @@ export function nodeProblems(services: ClientServices): NodeProblems {
   return {
     problems: maintenance.status().problems,
     warnings: [...certificates.warnings(), ...nameProblems()],
-    restartProblems: certificates.refusals(),
+    restartProblems: certificates.rejections(),
     putsRejection: maintenance.putsRejection(),
     forcedCompactions: replicas.flatMap((open) => forcedCompaction(open.services, known)),
     isHealingPaused: replica.status().membership.healingPaused === true,

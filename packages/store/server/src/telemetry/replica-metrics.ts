@@ -23,7 +23,7 @@ export class ReplicaMetrics {
       logWritten: (seconds) => this.logWrites.add(seconds),
       stateWritten: (seconds) => this.stateWrites.add(seconds),
       appliedSlowly: () => void this.slowApplies++,
-      snapshotsUnderWay: (direction, count) => this.#snapshots.underWay(direction, count),
+      snapshotsInFlight: (direction, count) => this.#snapshots.inFlight(direction, count),
       snapshotEnded: (transfer) => this.#snapshots.ended(transfer),
     };
   }

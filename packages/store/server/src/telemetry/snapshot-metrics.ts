@@ -19,8 +19,8 @@ export class SnapshotMetrics {
     };
   }
 
-  underWay(...[direction, count]: Parameters<SnapshotObserver["snapshotsUnderWay"]>): void {
-    this.#byDirection[direction].underWay.set(count);
+  inFlight(...[direction, count]: Parameters<SnapshotObserver["snapshotsInFlight"]>): void {
+    this.#byDirection[direction].inFlight.set(count);
   }
 
   ended({ direction, isComplete, bytes, seconds }: SnapshotTransfer): void {
@@ -38,7 +38,7 @@ export class SnapshotMetrics {
 interface DirectionMetrics {
   readonly success: Counter;
   readonly failures: Counter;
-  readonly underWay: Gauge;
+  readonly inFlight: Gauge;
   readonly duration: Histogram;
   readonly bytesTotal: Counter;
 }
@@ -57,7 +57,7 @@ function directionMetrics(
       help: `Snapshots not completely ${what}.`,
       registers,
     }),
-    underWay: new Gauge({
+    inFlight: new Gauge({
       name: `${name}_inflights_total`,
       help: `Snapshots being ${what}.`,
       registers,

@@ -152,8 +152,8 @@ test("a client that offers HTTP/2 gets its response over HTTP/1.1", async () => 
 
 test("a connection is closed after a rejected upgrade, even if the client sends more data", async () => {
   const { target, url, edge } = await openEdge({ connectionsMax: 5 });
-  const refused = Array.from({ length: 5 }, () => new RawWebSocket(target, "/v3/nothing"));
-  for (const one of refused) {
+  const rejected = Array.from({ length: 5 }, () => new RawWebSocket(target, "/v3/nothing"));
+  for (const one of rejected) {
     await one.waitFor("404 Not Found");
     one.socket.end("x");
     await once(one.socket, "close");

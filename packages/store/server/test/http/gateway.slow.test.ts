@@ -78,7 +78,7 @@ test("a transaction may have its field names in snake case or camel case", async
   });
 });
 
-const REFUSED = [
+const REJECTED = [
   ["no key", "/v3/kv/range", {}, 400, 3, "etcdserver: key is not provided"],
   ["no body", "/v3/kv/put", undefined, 400, 3, "etcdserver: key is not provided"],
   ["a revision to come", "/v3/kv/range", { key: KEY, revision: 9 }, 400, 11, "future revision"],
@@ -95,11 +95,11 @@ const REFUSED = [
 test("a rejected request returns the gRPC code and the HTTP status", async () => {
   const { post } = await opened();
 
-  for (const [what, path, body, status, code, ofEtcd] of REFUSED) {
-    const refused = await post(path, body);
-    expect.soft(refused, what).toMatchObject({ status, json: { code, details: [] } });
-    if (ofEtcd === undefined) expect(refused.json.message).toMatchSnapshot(what);
-    else expect.soft(refused.json.message, what).toContain(ofEtcd);
+  for (const [what, path, body, status, code, ofEtcd] of REJECTED) {
+    const rejected = await post(path, body);
+    expect.soft(rejected, what).toMatchObject({ status, json: { code, details: [] } });
+    if (ofEtcd === undefined) expect(rejected.json.message).toMatchSnapshot(what);
+    else expect.soft(rejected.json.message, what).toContain(ofEtcd);
   }
 });
 
@@ -116,7 +116,7 @@ test("a call that requires a leader fails without one, and a call that waits for
   const { post, replica, url, edge } = await opened();
   replica.loseLeader();
 
-  const refused = await post("/v3/kv/put", { key: KEY }, { "Grpc-Metadata-hasleader": "true" });
+  const rejected = await post("/v3/kv/put", { key: KEY }, { "Grpc-Metadata-hasleader": "true" });
   const client = new AbortController();
   const waiting = fetch(`${url}/v3/kv/put`, {
     method: "POST",
@@ -125,7 +125,7 @@ test("a call that requires a leader fails without one, and a call that waits for
   });
   client.abort();
 
-  expect(refused).toMatchObject({
+  expect(rejected).toMatchObject({
     status: 503,
     json: { code: 14, message: "etcdserver: no leader" },
   });
@@ -145,9 +145,9 @@ test("the paths of older clients work too", async () => {
 test("a body above the size limit is rejected", async () => {
   const { post } = await opened();
 
-  const refused = await post("/v3/kv/put", { key: KEY, value: "A".repeat(2_100_000) });
+  const rejected = await post("/v3/kv/put", { key: KEY, value: "A".repeat(2_100_000) });
 
-  expect(refused).toMatchObject({ status: 413, json: { code: 8 } });
+  expect(rejected).toMatchObject({ status: 413, json: { code: 8 } });
 });
 
 test("ids above 2^53 are not rounded when they are JSON numbers", async () => {
@@ -155,8 +155,8 @@ test("ids above 2^53 are not rounded when they are JSON numbers", async () => {
   const lease = "7587848390000000001";
 
   for (const ID of [lease, `"${lease}"`]) {
-    const refused = await post("/v3/kv/put", `{"key":"${KEY}","value":"${VALUE}","lease":${ID}}`);
-    expect(refused.json).toMatchObject({ code: 5, message: expect.stringContaining("lease") });
+    const rejected = await post("/v3/kv/put", `{"key":"${KEY}","value":"${VALUE}","lease":${ID}}`);
+    expect(rejected.json).toMatchObject({ code: 5, message: expect.stringContaining("lease") });
   }
 });
 
@@ -378,9 +378,9 @@ test("an observer receives the leader and the next leader", async () => {
 test("a malformed request ends a stream with the reason", async () => {
   const { post } = await opened();
 
-  const refused = await post("/v3/watch", '{"create_request":{"key":1}}');
+  const rejected = await post("/v3/watch", '{"create_request":{"key":1}}');
   const late = await post("/v3/lease/keepalive", '{"ID":"12"}{"ID":');
 
-  expect(refused).toMatchObject({ status: 400, json: { error: { code: 3 } } });
+  expect(rejected).toMatchObject({ status: 400, json: { error: { code: 3 } } });
   expect(late.text).toContain('"error":{"code":3');
 });

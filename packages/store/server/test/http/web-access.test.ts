@@ -54,7 +54,7 @@ async function opened(http = "{}") {
   return { ...edge, send, statuses, warnings };
 }
 const SERVED = [200, 101];
-const REFUSED = [403, 403];
+const REJECTED = [403, 403];
 
 test("a page of another origin can use no route, and changes nothing", async () => {
   const { send, kv, warnings } = await opened();
@@ -96,7 +96,7 @@ test("only the consoles of the cluster and the listed origins are served", async
     "http://app.example",
     "https://app.example.other.example",
   ]) {
-    expect(await statuses({ origin }), origin).toEqual(REFUSED);
+    expect(await statuses({ origin }), origin).toEqual(REJECTED);
   }
 });
 
@@ -134,7 +134,7 @@ test("a node knows addresses, the names of the nodes and the listed names", asyn
     expect(await ofPage(host), host).toEqual(SERVED);
   }
   for (const host of ["other.example:2379", "127.0.0.1.other.example", "a.db.example", "db"]) {
-    expect(await ofPage(host), host).toEqual(REFUSED);
+    expect(await ofPage(host), host).toEqual(REJECTED);
   }
 });
 
@@ -143,9 +143,9 @@ test("a star ends only the check of its own list", async () => {
   const origins = await opened('{ allowedOrigins: ["*"] }');
 
   expect(await hosts.statuses({ host: "other.example" })).toEqual(SERVED);
-  expect(await hosts.statuses({ origin: "http://other.example:2379" })).toEqual(REFUSED);
+  expect(await hosts.statuses({ origin: "http://other.example:2379" })).toEqual(REJECTED);
   expect(await origins.statuses({ origin: FOREIGN })).toEqual(SERVED);
-  expect(await origins.statuses({ host: "other.example" })).toEqual(REFUSED);
+  expect(await origins.statuses({ host: "other.example" })).toEqual(REJECTED);
 });
 
 test("with authentication, a node accepts every host name, but not every origin", async () => {
@@ -157,7 +157,7 @@ test("with authentication, a node accepts every host name, but not every origin"
   const { token: authorization } = await auth("Authenticate", { name: "root", password: "pw" });
 
   expect(await statuses({ authorization, host: "other.example" })).toEqual(SERVED);
-  expect(await statuses({ authorization, origin: FOREIGN })).toEqual(REFUSED);
+  expect(await statuses({ authorization, origin: FOREIGN })).toEqual(REJECTED);
 });
 
 test("a client of API v2 gets etcd's plain text, and the node logs it once", async () => {

@@ -4,10 +4,10 @@ import { expect, test } from "vitest";
 import { bytes, openEdge } from "../open-edge.ts";
 
 const DAY_MS = 86_400_000;
-const LIMITS = { ...ADMISSION_LIMITS, underWayMax: 1, waitingMax: 1 };
+const LIMITS = { ...ADMISSION_LIMITS, inFlightMax: 1, waitingMax: 1 };
 
 /**
- * A node that serves one request at a time and lets one wait. A client takes both places until
+ * A node that serves one request at a time and lets one wait. A client takes both slots until
  * there is a leader.
  */
 async function fullNode() {
@@ -17,19 +17,19 @@ async function fullNode() {
   node.replica.loseLeader();
   const taken = [put("served"), put("waits")];
   // The node receives the calls of one connection in order.
-  await expect(put("refused")).rejects.toMatchObject({ code: status.RESOURCE_EXHAUSTED });
+  await expect(put("rejected")).rejects.toMatchObject({ code: status.RESOURCE_EXHAUSTED });
   return { ...node, put, taken };
 }
 
 test("a request beyond the limit is rejected with a delay for the retry, and has no effect", async () => {
   const { kv, put, replica, taken } = await fullNode();
 
-  const refused = await put("refused").catch((failure: unknown) => failure);
-  expect(refused).toMatchObject({
+  const rejected = await put("rejected").catch((failure: unknown) => failure);
+  expect(rejected).toMatchObject({
     code: status.RESOURCE_EXHAUSTED,
     details: "etcdserver: too many requests",
   });
-  const { metadata } = refused as { readonly metadata: { get(name: string): unknown[] } };
+  const { metadata } = rejected as { readonly metadata: { get(name: string): unknown[] } };
   expect(metadata.get("grpc-retry-pushback-ms")).toEqual([String(ADMISSION_LIMITS.waitMs)]);
 
   replica.regainLeader();
@@ -45,14 +45,14 @@ test("a request beyond the limit is rejected with a delay for the retry, and has
 test("a JSON request may have a priority, and is rejected in the same way", async () => {
   const { url, replica, taken } = await fullNode();
 
-  const refused = await fetch(`${url}/v3/kv/put`, {
+  const rejected = await fetch(`${url}/v3/kv/put`, {
     method: "POST",
     headers: { "Grpc-Metadata-Holdfast-Priority": "background" },
     body: '{"key":"YQ=="}',
   });
 
-  expect(refused.status).toBe(429);
-  expect(await refused.json()).toMatchObject({ message: "etcdserver: too many requests" });
+  expect(rejected.status).toBe(429);
+  expect(await rejected.json()).toMatchObject({ message: "etcdserver: too many requests" });
   replica.regainLeader();
   await Promise.all(taken);
 });
@@ -69,7 +69,7 @@ test("a node serves critical requests while it rejects others, and reports its d
     { key: bytes("urgent") },
     { metadata: { "holdfast-priority": "critical" } },
   );
-  await expect(put("refused")).rejects.toMatchObject({ code: status.RESOURCE_EXHAUSTED });
+  await expect(put("rejected")).rejects.toMatchObject({ code: status.RESOURCE_EXHAUSTED });
   expect(await level()).toEqual([2, 2]);
 
   replica.regainLeader();
@@ -87,11 +87,11 @@ test("a put whose client left while it waited is never applied", async () => {
   const served = put("served");
   const controller = new AbortController();
   const givenUp = put("gone", controller.signal);
-  await expect(put("refused")).rejects.toMatchObject({ code: status.RESOURCE_EXHAUSTED });
+  await expect(put("rejected")).rejects.toMatchObject({ code: status.RESOURCE_EXHAUSTED });
   controller.abort();
   await expect(givenUp).rejects.toMatchObject({ code: status.CANCELLED });
   // When the node has answered a later request, it has received the cancellation.
-  await expect(put("refused")).rejects.toMatchObject({ code: status.RESOURCE_EXHAUSTED });
+  await expect(put("rejected")).rejects.toMatchObject({ code: status.RESOURCE_EXHAUSTED });
 
   replica.regainLeader();
   await served;

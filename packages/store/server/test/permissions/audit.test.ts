@@ -137,8 +137,8 @@ test("every method that needs a user writes a line when it rejects a client with
     await expect(node.call(method, {}, "-"), method).rejects.toThrow("user name is empty");
   }
 
-  const refused = (await lines()).filter(({ user }) => user === undefined).slice(-methods.length);
-  expect(refused.map(({ method }) => method)).toEqual(methods);
+  const rejected = (await lines()).filter(({ user }) => user === undefined).slice(-methods.length);
+  expect(rejected.map(({ method }) => method)).toEqual(methods);
 });
 
 test("a stream that renews leases writes a line for a rejection after other renewals", async () => {

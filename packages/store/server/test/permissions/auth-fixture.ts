@@ -39,8 +39,8 @@ export class SecuredNode {
     this.edge = edge;
   }
 
-  static async open(ports: Parameters<typeof openEdge>[1] = {}): Promise<SecuredNode> {
-    const node = new SecuredNode(await openEdge({}, ports));
+  static async open(deps: Parameters<typeof openEdge>[1] = {}): Promise<SecuredNode> {
+    const node = new SecuredNode(await openEdge({}, deps));
     const { auth } = node.edge;
     for (const name of CALLERS.filter((caller) => caller !== "-")) {
       await auth("UserAdd", { name, password: name });

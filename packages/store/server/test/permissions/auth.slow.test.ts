@@ -47,9 +47,9 @@ test.each([
 ])("without users, %s is rejected with etcd's status", async (method, request, details) => {
   const { auth } = await openEdge();
 
-  const refused = auth(method, request);
+  const rejected = auth(method, request);
 
-  await expect(refused).rejects.toMatchObject({ code: status.FAILED_PRECONDITION, details });
+  await expect(rejected).rejects.toMatchObject({ code: status.FAILED_PRECONDITION, details });
 });
 
 test.each([
@@ -68,15 +68,15 @@ test.each([
 ])("%s checks the request", async (method, request, details) => {
   const { auth } = await openEdge();
 
-  const refused = auth(method, request);
+  const rejected = auth(method, request);
 
-  await expect(refused).rejects.toMatchObject({ code: status.INVALID_ARGUMENT, details });
+  await expect(rejected).rejects.toMatchObject({ code: status.INVALID_ARGUMENT, details });
 });
 
 test("a login fails without the right password, and for users without one", async () => {
   const node = await SecuredNode.open();
   const { auth } = node.edge;
-  const refused = "etcdserver: authentication failed, invalid user ID or password";
+  const rejected = "etcdserver: authentication failed, invalid user ID or password";
 
   for (const [name, password] of [
     ["READ", "wrong"],
@@ -86,7 +86,7 @@ test("a login fails without the right password, and for users without one", asyn
     const response = auth("Authenticate", { name, password });
     await expect(response).rejects.toMatchObject({
       code: status.INVALID_ARGUMENT,
-      details: refused,
+      details: rejected,
     });
   }
   await node.call(

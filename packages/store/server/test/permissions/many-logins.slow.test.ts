@@ -60,8 +60,8 @@ test("the node computes no hashes for callers that have left", async () => {
 
   callers.abort();
 
-  const refused = (await ended).filter(({ status }) => status === "rejected");
-  expect(refused.length).toBeGreaterThan(25);
+  const rejected = (await ended).filter(({ status }) => status === "rejected");
+  expect(rejected.length).toBeGreaterThan(25);
 });
 
 test("a new password does not wait for the logins", async () => {

@@ -45,7 +45,7 @@ describe("a session", () => {
     });
   });
 
-  test("of a node is refused to clients", async () => {
+  test("of a node cannot be used by clients", async () => {
     const stream = new SessionCall(client);
 
     stream.send({ start: { protocol: 1, session_id: newNodeSessionId(new SeededRandom(1)) } });

@@ -71,7 +71,7 @@ async function openWatch() {
   return { ...edge, open, put };
 }
 
-const REFUSED = {
+const REJECTED = {
   created: true,
   canceled: true,
   watch_id: "-1",
@@ -153,7 +153,7 @@ test("watch ids are the lowest free ones or the client's, and a used one is reje
     "9223372036854775807",
   ]);
   expect(responses[3]).toMatchObject({
-    ...REFUSED,
+    ...REJECTED,
     cancel_reason: "mvcc: duplicate watch ID provided on the WatchStream",
   });
 });
@@ -165,11 +165,11 @@ test("a watch of an empty range or a negative revision is rejected", async () =>
   stream.create({ key: bytes("b"), start_revision: "-1" });
 
   expect(await stream.answer(0)).toMatchObject({
-    ...REFUSED,
+    ...REJECTED,
     cancel_reason: "mvcc: watcher range is empty",
   });
   expect(await stream.answer(1)).toMatchObject({
-    ...REFUSED,
+    ...REJECTED,
     cancel_reason: "etcdserver: mvcc: required revision has been compacted",
   });
 });

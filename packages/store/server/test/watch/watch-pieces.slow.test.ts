@@ -77,7 +77,7 @@ test("later changes are sent after the last part", async () => {
   open.stream.create(watch("z"));
   replica.readsLeft = 2;
   await deleteAll(fixture);
-  await expect.poll(() => replica.refused).toBeGreaterThan(0);
+  await expect.poll(() => replica.rejected).toBeGreaterThan(0);
   expect(answersOf(open).map(({ isPart }) => isPart)).toEqual([true, true]);
 
   await fixture.put("z");

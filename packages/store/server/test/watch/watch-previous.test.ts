@@ -16,7 +16,7 @@ test("a rejected read of previous pairs is repeated, and later changes wait for 
   const [{ client, stream }] = clients as [(typeof clients)[number]];
   await fixture.put("a");
   await fixture.put("a");
-  await expect.poll(() => replica.refused).toBeGreaterThan(1);
+  await expect.poll(() => replica.rejected).toBeGreaterThan(1);
   await fixture.put("a");
   stream.progress();
   await settle(clients);
@@ -39,7 +39,7 @@ test("the previous pairs of a change are read once for all watches", async () =>
   await fixture.put("a");
   await settle(clients);
 
-  expect(replica.refused).toBe(0);
+  expect(replica.rejected).toBe(0);
   expect(replica.counts.reads).toBe(1);
   for (const { client } of clients) {
     expect(client.received(0n).flat()).toEqual(["2 put a v1 -", "3 put a v2 v1"]);
@@ -97,7 +97,7 @@ test("at most 16 streams read previous pairs at a time, and all of them make pro
   await replica.propose(deletion, { deadline: Number.POSITIVE_INFINITY });
   await settle(clients);
 
-  expect(replica.refused).toBe(0);
+  expect(replica.rejected).toBe(0);
   for (const [at, { client }] of clients.entries()) {
     expect(client.received(0n)).toEqual([[`${fixture.revision} delete k${at}  v${at + 1}`]]);
   }

@@ -81,7 +81,7 @@ export class AlarmTable {
   }
 
   /** Why an alarm blocks an operation; `undefined` if none does. */
-  refusal(operation: Operation): ApplyFailure | undefined {
+  rejection(operation: Operation): ApplyFailure | undefined {
     if (this.#alarms.size === 0) return undefined;
     const kinds = new Set(Array.from(this.#alarms.values(), ({ kind }) => kind));
     return alarmFailure(kinds, operation);

@@ -296,7 +296,7 @@ export class AuthTable {
    *
    * @param user the user of a read. An operation that is being applied names its user.
    */
-  *refusal(request: Operation | Read, user?: UserName): Steps<Failure | undefined> {
+  *rejection(request: Operation | Read, user?: UserName): Steps<Failure | undefined> {
     const name = user ?? ("user" in request ? request.user : undefined);
     if (name === undefined) {
       const isOwn = "kind" in request && needsNoUser(request);

@@ -263,9 +263,9 @@ test("a state without page rows gets them from its keys", () => {
 });
 
 test("a count that contradicts the keys is corruption", () => {
-  const damaged = filled();
-  damaged.rows.published.delete(damaged.rowsOf("current")[0]?.key ?? "");
-  const store = damaged.restarted();
+  const corrupted = filled();
+  corrupted.rows.published.delete(corrupted.rowsOf("current")[0]?.key ?? "");
+  const store = corrupted.restarted();
 
   store.range(ALL);
 

@@ -82,7 +82,7 @@ export class MemoryDemand {
     // A forbidden operation fails without any work, and must not reveal the size of foreign data.
     const permitted: Operation[] = [];
     for (const one of this.#operations) {
-      if (!auth.isEnabled || (yield* auth.refusal(one, one.user)) === undefined)
+      if (!auth.isEnabled || (yield* auth.rejection(one, one.user)) === undefined)
         permitted.push(one);
     }
     return yield* new MemoryDemand(permitted, this.#machine, this.#keysMax).#measure(point, limits);

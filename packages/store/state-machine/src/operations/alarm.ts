@@ -4,7 +4,7 @@ export const ALARM: OperationRules<"alarm"> = {
   keys: none,
   access: rootOnly,
   needsNoUser: ({ action }) => action === "leader-raise" || action === "leader-clear",
-  refusedBy: () => [],
+  rejectedBy: () => [],
   apply(operation, { writer, alarms }) {
     const found = alarms.apply(operation);
     if (typeof found !== "boolean") return writer.failed(found);

@@ -4,7 +4,7 @@ export const AUTH: OperationRules<"auth"> = {
   keys: none,
   access: rootOnly,
   needsNoUser: () => false,
-  refusedBy: () => [],
+  rejectedBy: () => [],
   apply({ change }, { writer, auth }) {
     const failure = auth.apply(change);
     if (failure !== undefined) return writer.failed(failure);

@@ -5,7 +5,7 @@ export const COMPACT: OperationRules<"compact"> = {
   keys: none,
   access: rootOnly,
   needsNoUser: () => true,
-  refusedBy: () => ["corrupt"],
+  rejectedBy: () => ["corrupt"],
   apply({ revision }, { writer }) {
     const { compactRevision } = writer;
     if (revision <= compactRevision) return writer.failed({ reason: "compacted", compactRevision });

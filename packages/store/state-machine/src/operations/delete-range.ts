@@ -30,7 +30,7 @@ export const DELETE_RANGE: OperationRules<"delete-range"> = {
     if (operation.prevKv) access.reads.push(keyRange(operation));
   },
   needsNoUser: () => false,
-  refusedBy: () => ["corrupt"],
+  rejectedBy: () => ["corrupt"],
   *apply(operation, { writer }) {
     if (yield* exceedsDeletionLimit([operation], writer)) {
       return writer.failed({ reason: "too-many-deletions" });

@@ -5,7 +5,7 @@ export const LEASE_CHECKPOINT: OperationRules<"lease-checkpoint"> = {
   keys: none,
   access: rootOnly,
   needsNoUser: () => true,
-  refusedBy: () => [],
+  rejectedBy: () => [],
   *apply({ leases }, { writer }) {
     for (const seen of leases) {
       writer.leases.checkpoint(seen);

@@ -4,12 +4,12 @@ export const LEASE_GRANT: OperationRules<"lease-grant"> = {
   keys: none,
   access: none,
   needsNoUser: () => false,
-  refusedBy: () => ["corrupt", "nospace"],
+  rejectedBy: () => ["corrupt", "nospace"],
   apply(grant, { writer, entry, alarms }) {
     const { id, ttlSeconds } = grant;
     const { leases } = writer;
     if (leases.find(id) !== undefined) return writer.failed({ reason: "lease-exists" });
-    const failure = alarms.refusal(grant) ?? leases.limitFailure();
+    const failure = alarms.rejection(grant) ?? leases.limitFailure();
     if (failure !== undefined && !leases.isReserved(grant)) return writer.failed(failure);
     leases.grant(id, ttlSeconds, entry.index, failure !== undefined);
     return { kind: "lease-grant", revision: writer.revision };

@@ -5,7 +5,7 @@ export const LEASE_RENEW: OperationRules<"lease-renew"> = {
   keys: none,
   access: ({ ids }, access) => access.writtenLeases.push(...ids),
   needsNoUser: () => true,
-  refusedBy: () => [],
+  rejectedBy: () => [],
   *apply({ ids }, { writer, entry }) {
     const ttls: number[] = [];
     for (const id of ids) {

@@ -20,7 +20,7 @@ export const LEASE_REVOKE: OperationRules<"lease-revoke"> = {
   keys: none,
   access: ({ id }, access) => access.writtenLeases.push(id),
   needsNoUser: ({ expiry }) => expiry !== undefined,
-  refusedBy: () => ["corrupt"],
+  rejectedBy: () => ["corrupt"],
   *apply({ id, expiry }, { writer, entry }) {
     const lease = writer.leases.find(id);
     if (lease === undefined) return writer.failed({ reason: "lease-not-found" });

@@ -21,7 +21,7 @@ export const PUT: OperationRules<"put"> = {
     if (put.lease !== 0n) access.writtenLeases.push(put.lease);
   },
   needsNoUser: () => false,
-  refusedBy: () => ["corrupt", "nospace"],
+  rejectedBy: () => ["corrupt", "nospace"],
   *apply(put, { writer }) {
     const failure =
       leaseFailure(put, writer) ??

@@ -4,7 +4,7 @@ export const RAISE_REVISION: OperationRules<"raise-revision"> = {
   keys: none,
   access: rootOnly,
   needsNoUser: () => false,
-  refusedBy: () => ["corrupt"],
+  rejectedBy: () => ["corrupt"],
   apply({ revision }, { writer }) {
     writer.raiseTo(revision);
     return { kind: "raise-revision", revision: writer.revision };

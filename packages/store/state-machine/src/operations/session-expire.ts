@@ -4,7 +4,7 @@ export const SESSION_EXPIRE: OperationRules<"session-expire"> = {
   keys: none,
   access: rootOnly,
   needsNoUser: () => true,
-  refusedBy: () => [],
+  rejectedBy: () => [],
   *apply(operation, { writer, sessions, session }) {
     yield* sessions.expire(operation, session);
     return { kind: "session-expire", revision: writer.revision };

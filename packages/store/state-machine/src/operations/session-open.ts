@@ -5,6 +5,6 @@ export const SESSION_OPEN: OperationRules<"session-open"> = {
   keys: none,
   access: none,
   needsNoUser: () => true,
-  refusedBy: () => [],
+  rejectedBy: () => [],
   apply: (_, { writer }) => ({ kind: "session-open", revision: writer.revision }),
 };

@@ -5,7 +5,7 @@ export const SET_LIMITS: OperationRules<"set-limits"> = {
   keys: none,
   access: rootOnly,
   needsNoUser: () => true,
-  refusedBy: () => [],
+  rejectedBy: () => [],
   *apply(limits, { writer }) {
     const isFirst = writer.limits.current === undefined;
     writer.limits.set(limits);

@@ -34,7 +34,7 @@ export const TXN: OperationRules<"txn"> = {
     for (const inner of failure) needsOf(inner).access(inner, access);
   },
   needsNoUser: () => false,
-  refusedBy: ({ success, failure }) =>
+  rejectedBy: ({ success, failure }) =>
     success.some(needsSpace) || failure.some(needsSpace) ? ["corrupt", "nospace"] : ["corrupt"],
   apply: (txn, { writer }) => applyTxn(txn, writer),
 };
@@ -42,7 +42,7 @@ export const TXN: OperationRules<"txn"> = {
 const RANGE: Needs<RangeOperation> = {
   keys: none,
   access: ({ query }, access) => access.reads.push(keyRange(query)),
-  refusedBy: () => [],
+  rejectedBy: () => [],
 };
 
 const BRANCH_NEEDS: { readonly [One in TxnBranchOperation as One["kind"]]: Needs<One> } = {
@@ -57,7 +57,7 @@ function needsOf({ kind }: TxnBranchOperation): Needs<TxnBranchOperation> {
 }
 
 function needsSpace(operation: TxnBranchOperation): boolean {
-  return needsOf(operation).refusedBy(operation).includes("nospace");
+  return needsOf(operation).rejectedBy(operation).includes("nospace");
 }
 
 /** A transaction after its comparisons were evaluated, with the operations of the chosen branch. */
@@ -96,8 +96,8 @@ function* applyTxn(txn: TxnOperation, writer: RevisionWriter): Steps<TxnResult |
   if (failure !== undefined) return writer.failed(failure);
   for (const operation of operations) {
     if (operation.kind !== "put" || operation.amount === undefined) continue;
-    const refused = yield* additionFailure(operation, writer);
-    if (refused !== undefined) return writer.failed(refused);
+    const rejected = yield* additionFailure(operation, writer);
+    if (rejected !== undefined) return writer.failed(rejected);
   }
   const deletions = operations.filter((operation) => operation.kind === "delete-range");
   if (yield* exceedsDeletionLimit(deletions, writer)) {

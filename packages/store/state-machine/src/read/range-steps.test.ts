@@ -206,7 +206,7 @@ test("a read-only transaction fails if one range cannot be read", () => {
     readOnlyTxnSteps(reading, store.machine.point, store.machine.layout),
   );
 
-  expect(result).toMatchObject({ kind: "refusal", reason: "future-revision" });
+  expect(result).toMatchObject({ kind: "rejection", reason: "future-revision" });
 });
 
 test("a read-only transaction treats a negative revision as compacted after the first compaction", () => {
@@ -221,7 +221,7 @@ test("a read-only transaction treats a negative revision as compacted after the 
   store.do({ kind: "compact", revision: 2 });
 
   expect(before).toMatchObject({ kind: "txn", succeeded: true });
-  expect(answer()).toMatchObject({ kind: "refusal", reason: "compacted" });
+  expect(answer()).toMatchObject({ kind: "rejection", reason: "compacted" });
   expect(store.range({ from: "a", revision: -1 })).toMatchObject({ count: 1 });
 });
 

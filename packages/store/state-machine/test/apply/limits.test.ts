@@ -17,7 +17,7 @@ const NOSPACE: Operation = {
   alarm: { member: 1n, kind: "nospace" },
 };
 
-const refused = (reason: string) => ({ kind: "failed", failure: { reason } });
+const rejected = (reason: string) => ({ kind: "failed", failure: { reason } });
 const grant = (id: bigint): Operation => ({ kind: "lease-grant", id, ttlSeconds: 60 });
 const revoke = (id: bigint): Operation => ({ kind: "lease-revoke", id, expiry: undefined });
 const keysIn = (store: TestStore) => store.range({ from: "\0", to: "\0", countOnly: true });
@@ -35,9 +35,9 @@ function limited(before: readonly Operation[] = []): TestStore {
 describe("a deletion", () => {
   test.each([
     [KEYS_MAX, 0, { deleted: KEYS_MAX }],
-    [KEYS_MAX + 1, 0, refused("too-many-deletions")],
+    [KEYS_MAX + 1, 0, rejected("too-many-deletions")],
     [2, LONG, { deleted: 2 }],
-    [3, LONG, refused("too-many-deletions")],
+    [3, LONG, rejected("too-many-deletions")],
     [1, 100_000, { deleted: 1 }],
   ])("of %i keys of %i bytes has the result %o", (count, length, result) => {
     expect(limited(puts(count, length)).do(del("k", "l"))).toMatchObject(result);
@@ -46,7 +46,7 @@ describe("a deletion", () => {
   test("counts all ranges of a transaction together", () => {
     const deletion = txn([], [del("k0", "k2"), del("k2", "k3")]);
 
-    expect(limited(puts(3, LONG)).do(deletion)).toMatchObject(refused("too-many-deletions"));
+    expect(limited(puts(3, LONG)).do(deletion)).toMatchObject(rejected("too-many-deletions"));
   });
 
   test("has its old result in a log from before the first limits", () => {
@@ -88,7 +88,7 @@ test("a transaction copies no more than half of the limit", () => {
     );
 
   expect(store.do(copy("a", "b"))).toMatchObject({ kind: "txn" });
-  expect(store.do(copy("a", "b", "c"))).toMatchObject(refused("too-many-copies"));
+  expect(store.do(copy("a", "b", "c"))).toMatchObject(rejected("too-many-copies"));
 });
 
 test("a write that would sort more than half of the limit is applied without a result", () => {
@@ -110,7 +110,7 @@ describe("a lease", () => {
 
     const results = store.send(puts(3, LONG, { lease: 1n }));
 
-    expect(results).toMatchObject([{ kind: "put" }, { kind: "put" }, refused("lease-full")]);
+    expect(results).toMatchObject([{ kind: "put" }, { kind: "put" }, rejected("lease-full")]);
     expect(store.restarted().machine.leases.find(1n)).toMatchObject({ longKeyBytes: 5_120 });
     expect(store.do(revoke(1n))).toMatchObject({ deleted: 2 });
   });
@@ -118,7 +118,7 @@ describe("a lease", () => {
   test("counts the earlier puts of a transaction", () => {
     const store = limited([grant(1n)]);
 
-    expect(store.do(txn([], puts(3, LONG, { lease: 1n })))).toMatchObject(refused("lease-full"));
+    expect(store.do(txn([], puts(3, LONG, { lease: 1n })))).toMatchObject(rejected("lease-full"));
   });
 
   test("that is above lowered limits expires in several revisions, and cannot be renewed meanwhile", () => {
@@ -127,11 +127,11 @@ describe("a lease", () => {
       const { renewedIndex = 0 } = store.machine.leases.find(1n) ?? {};
       return store.do({ kind: "lease-revoke", id: 1n, expiry: { renewedIndex, term: 1 } });
     };
-    expect(store.do(revoke(1n))).toMatchObject(refused("too-many-deletions"));
+    expect(store.do(revoke(1n))).toMatchObject(rejected("too-many-deletions"));
 
     expect(expire()).toMatchObject({ deleted: KEYS_MAX });
     expect(store.do({ kind: "lease-renew", ids: [1n] })).toMatchObject({ ttls: [0] });
-    expect(store.do(put("late", "", { lease: 1n }))).toMatchObject(refused("lease-not-found"));
+    expect(store.do(put("late", "", { lease: 1n }))).toMatchObject(rejected("lease-not-found"));
     expect(expire()).toMatchObject({ deleted: 3 });
 
     expect([store.machine.leases.count, keysIn(store)]).toMatchObject([0, { count: 0 }]);
@@ -169,11 +169,11 @@ test("leases and sessions stop at the limit", () => {
 
   expect(store.send([1n, 2n, 3n, 4n, 5n].map(grant)).slice(3)).toMatchObject([
     { kind: "lease-grant" },
-    refused("too-many-leases"),
+    rejected("too-many-leases"),
   ]);
   expect([2, 3, 4, 5].map(open).slice(2)).toMatchObject([
     { kind: "session-open" },
-    refused("too-many-sessions"),
+    rejected("too-many-sessions"),
   ]);
 });
 
@@ -186,7 +186,7 @@ test("a node can open its session after the limit has fallen far below the numbe
   for (let id = 1; id <= NODES_SESSIONS_MAX + 10; id++) open(id, 1);
   store.do(LIMITS);
 
-  expect(open(1e6, 1)).toMatchObject(refused("too-many-sessions"));
+  expect(open(1e6, 1)).toMatchObject(rejected("too-many-sessions"));
   expect(open(1e6, 0)).toMatchObject({ kind: "session-open" });
 });
 
@@ -205,7 +205,7 @@ test("claims have a reserve beyond the limit of leases and the alarm", () => {
     put("second", "", { lease }),
   ]);
 
-  const noSpace = refused("no-space");
+  const noSpace = rejected("no-space");
   expect(results).toMatchObject([{ kind: "lease-grant" }, noSpace, { kind: "put" }, noSpace]);
   expect(store.send(others.map(grant)).slice(-2)).toMatchObject([{ kind: "lease-grant" }, noSpace]);
 });

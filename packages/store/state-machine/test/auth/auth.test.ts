@@ -56,11 +56,11 @@ function permissionFor(key: string, rangeEnd: string): Permission {
 }
 
 /** Which user may not write all keys of which lease. */
-function refusedRenewals({ rows, machine }: TestStore): readonly string[] {
+function rejectedRenewals({ rows, machine }: TestStore): readonly string[] {
   return ["alice 1", "alice 2", "bob 1", "bob 2"].filter((names) => {
     const [user = "", id = ""] = names.split(" ");
     const renewal = as(user, { kind: "lease-renew", ids: [BigInt(id)] });
-    return rows.drive(machine.auth.refusal(renewal)) !== undefined;
+    return rows.drive(machine.auth.rejection(renewal)) !== undefined;
   });
 }
 
@@ -184,8 +184,8 @@ describe("while authentication is on", () => {
       const random = new SeededRandom(seed);
       for (let step = 0; step < 25; step++) {
         store.send(Array.from({ length: 1 + below(random, 4) }, () => randomOperation(random)));
-        const expected = refusedRenewals(store.restarted());
-        expect(refusedRenewals(store), `seed ${seed}, step ${step}`).toEqual(expected);
+        const expected = rejectedRenewals(store.restarted());
+        expect(rejectedRenewals(store), `seed ${seed}, step ${step}`).toEqual(expected);
       }
     }
   });

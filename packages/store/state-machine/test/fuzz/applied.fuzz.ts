@@ -43,9 +43,9 @@ function applyWhatever(random: Random): void {
 function workOnCorruptRows(random: Random): void {
   const sound = soundRows.all();
   const rows = new SortedRows();
-  const damaged = below(random, sound.length);
+  const corrupted = below(random, sound.length);
   for (const [at, { key, value }] of sound.entries()) {
-    if (at !== damaged) rows.put(key, value);
+    if (at !== corrupted) rows.put(key, value);
     else if (below(random, 4) > 0) rows.put(key, mutateBytes(random, [value]));
     else if (below(random, 2) === 0) rows.put(otherKey(random, key), value);
   }
@@ -83,5 +83,5 @@ function madeRows(): SortedRows {
 
 export const APPLIED_TARGETS: readonly FuzzTarget[] = [
   scenarioTarget({ name: "applied-entries", inputCount: 100, runScenario: applyWhatever }),
-  scenarioTarget({ name: "damaged-rows", inputCount: 60, runScenario: workOnCorruptRows }),
+  scenarioTarget({ name: "corrupted-rows", inputCount: 60, runScenario: workOnCorruptRows }),
 ];

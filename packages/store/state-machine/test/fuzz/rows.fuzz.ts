@@ -22,7 +22,7 @@ import { decodeSessionHead, encodeSessionHead } from "../../src/rows/session-row
 import { LISTS_LOG, LOG } from "../golden-samples.ts";
 import { TestStore } from "../test-store.ts";
 
-const refusals = [CorruptRowError];
+const rejections = [CorruptRowError];
 const inputCount = 1_500;
 const BLOCK = { blockRevision: 2, blockSub: 0 };
 const EVENTS_READ_MAX = 1_000;
@@ -52,7 +52,7 @@ export const ROW_TARGETS: readonly FuzzTarget[] = [
   bytesTarget({
     name: "current-row",
     inputCount,
-    refusals,
+    rejections,
     examples: rowsOf(layout.currentPrefix),
     read: decodeCurrent,
     write: (row) => encodeCurrent(encoder, row),
@@ -60,7 +60,7 @@ export const ROW_TARGETS: readonly FuzzTarget[] = [
   bytesTarget({
     name: "page-row",
     inputCount,
-    refusals,
+    rejections,
     examples: rowsOf(layout.pagePrefix),
     read: decodePage,
     write: (count) => encodePage(encoder, count),
@@ -68,28 +68,28 @@ export const ROW_TARGETS: readonly FuzzTarget[] = [
   bytesTarget({
     name: "history-row",
     inputCount,
-    refusals,
+    rejections,
     examples: rowsOf(layout.historyPrefix),
     read: (row) => decodeHistory(row, 5),
   }),
   bytesTarget({
     name: "earlier-versions",
     inputCount,
-    refusals,
+    rejections,
     examples: rowsOf(layout.historyPrefix).map((row) => decodeHistory(row, 5).earlier),
     read: decodeEarlierVersions,
   }),
   bytesTarget({
     name: "block-row",
     inputCount,
-    refusals,
+    rejections,
     examples: rowsOf(layout.blockPrefix),
     read: readBlock,
   }),
   bytesTarget({
     name: "session-row",
     inputCount,
-    refusals,
+    rejections,
     examples: rowsOf(layout.sessionPrefix),
     read: decodeSessionHead,
     write: (head) => encodeSessionHead(encoder, head),
@@ -97,7 +97,7 @@ export const ROW_TARGETS: readonly FuzzTarget[] = [
   bytesTarget({
     name: "lease-row",
     inputCount,
-    refusals,
+    rejections,
     examples: [
       encodeLease(encoder, { ttlSeconds: 60, remainingSeconds: 5, renewedIndex: 700, keys: 3 }),
       encodeLease(encoder, {
@@ -126,7 +126,7 @@ export const ROW_TARGETS: readonly FuzzTarget[] = [
   bytesTarget({
     name: "limits-row",
     inputCount,
-    refusals,
+    rejections,
     examples: [undefined, { poolBytes: 2 ** 33, leases: 70_000, sessions: 3 }].map((shares) =>
       encodeLimits({ revisionBytes: 2 ** 24, items: 300, shares }),
     ),
@@ -136,14 +136,14 @@ export const ROW_TARGETS: readonly FuzzTarget[] = [
   bytesTarget({
     name: "alarm-row",
     inputCount,
-    refusals,
+    rejections,
     examples: [Uint8Array.of(0, 0, 0, 0, 0, 0, 0, 9, 2)],
     read: (bytes) => alarmOfKey(layout, layout.alarmPrefix + toByteString(bytes)).member,
   }),
   bytesTarget({
     name: "meta-row",
     inputCount,
-    refusals: [CorruptRowError, NewerStateError],
+    rejections: [CorruptRowError, NewerStateError],
     examples: rowsOf(layout.metaKey),
     read: decodeMeta,
     write: (meta) => encodeMeta(encoder, meta),
@@ -151,7 +151,7 @@ export const ROW_TARGETS: readonly FuzzTarget[] = [
   bytesTarget({
     name: "collection-row",
     inputCount,
-    refusals,
+    rejections,
     examples: [
       encodeCollection(encoder, {
         collected: 3,

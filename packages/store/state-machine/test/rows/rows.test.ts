@@ -154,10 +154,10 @@ test("detects any corruption to a row", () => {
 
   fc.assert(
     fc.property(fc.nat(), fc.nat({ max: 255 }), fc.nat(), (at, value, cut) => {
-      const damaged = Uint8Array.from(block);
-      damaged[at % damaged.length] = value;
+      const corrupted = Uint8Array.from(block);
+      corrupted[at % corrupted.length] = value;
       try {
-        const event = readBlockEvent(id, damaged.subarray(0, 1 + (cut % damaged.length)), 0);
+        const event = readBlockEvent(id, corrupted.subarray(0, 1 + (cut % corrupted.length)), 0);
         expect(event.key.length).toBeLessThanOrEqual(block.length);
       } catch (error) {
         expect(error).toBeInstanceOf(CorruptRowError);

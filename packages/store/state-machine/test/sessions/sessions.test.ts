@@ -140,10 +140,10 @@ describe("a session", () => {
     }
 
     const open = [{ kind: "session-open" }] as const;
-    const [refused] = store.send(open, { session: sessionId(255), firstSequence: 1 });
+    const [rejected] = store.send(open, { session: sessionId(255), firstSequence: 1 });
     const [known] = store.send(open, { session: new Uint8Array(16), firstSequence: 1 });
 
-    expect(refused).toMatchObject({ failure: { reason: "too-many-sessions" } });
+    expect(rejected).toMatchObject({ failure: { reason: "too-many-sessions" } });
     expect(known).toMatchObject({ kind: "session-open" });
     expect(store.restarted().machine.sessionCount).toBe(100_000);
     // A node can still open a session, to serve its callers and to expire sessions.

@@ -4,7 +4,7 @@ import { below, type Random } from "@holdfast/base";
 import type { NodeProcess } from "@holdfast/testkit";
 
 const FLIPPED = 20;
-const DAMAGED_STORE = "damaged/";
+const CORRUPT_STORE = "damaged/";
 const STEP_BYTES = 1024 * 1024;
 
 /**
@@ -16,7 +16,7 @@ export async function filesOf(node: NodeProcess): Promise<readonly string[]> {
   return found
     .filter((entry) => entry.isFile())
     .map((entry) => join(entry.parentPath, entry.name).slice(node.data.length + 1))
-    .filter((path) => !path.startsWith(DAMAGED_STORE))
+    .filter((path) => !path.startsWith(CORRUPT_STORE))
     .sort();
 }
 

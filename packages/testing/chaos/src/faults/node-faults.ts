@@ -42,7 +42,7 @@ async function cause(node: TargetNode, step: NodeFault): Promise<void> {
   else {
     await local.kill();
     if (step === "wipe") await local.wipe();
-    if (step === "damage") await damage(local);
+    if (step === "damage") await corrupt(local);
   }
 }
 
@@ -68,7 +68,7 @@ async function setFaults(node: TargetNode, faults: object): Promise<void> {
 }
 
 /** Flips bytes in a random file of the log or of the applied state. */
-async function damage(node: NodeProcess): Promise<void> {
+async function corrupt(node: NodeProcess): Promise<void> {
   const random = new SystemRandom();
   const files = (await filesOf(node)).filter((path) => /\.(wal|ldb)$/.test(path));
   const path = files[below(random, files.length)];

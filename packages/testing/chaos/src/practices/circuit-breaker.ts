@@ -5,7 +5,7 @@ import { nodeFault } from "../faults/node-faults.ts";
 import { count, type Shown } from "../practice.ts";
 
 const CALLS = 500;
-const REFUSED_MS_MAX = 50;
+const REJECTED_MS_MAX = 50;
 const RECOVERY_MS_MAX = 8000;
 const WAIT_MS_MAX = 60_000;
 
@@ -59,7 +59,7 @@ export async function showCircuitBreaker(print: (line: string) => void): Promise
     found: `${count(CALLS - unclear)} of ${count(CALLS)} writes failed immediately and did not take effect; writes succeed again`,
     isCorrect: unclear === 0,
     budgets: [
-      { what: "slowest rejection", ms: slowestMs, limitMs: REFUSED_MS_MAX },
+      { what: "slowest rejection", ms: slowestMs, limitMs: REJECTED_MS_MAX },
       { what: "write recovery after restart", ms: recoveryMs, limitMs: RECOVERY_MS_MAX },
     ],
     outcomes: [],

@@ -51,11 +51,11 @@ export async function showOverload(print: (line: string) => void): Promise<Shown
     await pause(READ_PAUSE_MS);
   }
   const isAlive = !lease.lost.aborted;
-  const { answered, refused } = await flooding;
+  const { answered, rejected } = await flooding;
   return {
     did: `flood a slow cluster with background writes from ${count(FLOOD_IN_FLIGHT)} clients`,
-    found: `${count(answered)} writes served, ${count(refused)} rejected; ${failures} of ${times.length + failures} critical reads failed; a lease of ${TTL_SECONDS} s ${isAlive ? "lived" : "ended"}`,
-    isCorrect: failures === 0 && isAlive && refused > 0,
+    found: `${count(answered)} writes served, ${count(rejected)} rejected; ${failures} of ${times.length + failures} critical reads failed; a lease of ${TTL_SECONDS} s ${isAlive ? "lived" : "ended"}`,
+    isCorrect: failures === 0 && isAlive && rejected > 0,
     budgets: [{ what: "critical read p99", ms: percentile(times, 99), limitMs: P99_MS_MAX }],
     outcomes: [],
   };
@@ -67,7 +67,7 @@ export async function showOverload(print: (line: string) => void): Promise<Shown
  */
 async function flood(address: string, endsAt: number) {
   using endpoint = new EtcdEndpoint(address);
-  const result = { answered: 0, refused: 0 };
+  const result = { answered: 0, rejected: 0 };
   const write = async (at: number): Promise<void> => {
     while (performance.now() < endsAt) {
       try {
@@ -75,7 +75,7 @@ async function flood(address: string, endsAt: number) {
         result.answered += 1;
       } catch (error) {
         if (!(error instanceof RequestError)) throw error;
-        result.refused += 1;
+        result.rejected += 1;
         await pause(REJECTED_PAUSE_MS);
       }
     }

@@ -29,26 +29,26 @@ export async function showScrubbing(print: (line: string) => void): Promise<Show
   await victim.start();
   await untilCaughtUp(victim, cluster, LIMIT_MS);
 
-  const damaged = new Set<string>();
-  let damagedAt = 0;
+  const corrupted = new Set<string>();
+  let corruptedAt = 0;
   await eventually(
     async () => {
       // A compaction may replace a corrupted table before the node verifies it, and the old file
       // may stay.
       const tables = (await filesOf(victim)).filter((path) => TABLE_OF_STATE.test(path));
       if (await hasFoundCorruption(victim)) return true;
-      for (const table of tables.filter((path) => !damaged.has(path))) {
+      for (const table of tables.filter((path) => !corrupted.has(path))) {
         const flipped = await flipBytes(join(victim.data, table), new SystemRandom());
         if (flipped.length === 0) continue;
         print(`corrupt ${table} on ${victim.id}`);
-        damaged.add(table);
-        damagedAt = performance.now();
+        corrupted.add(table);
+        corruptedAt = performance.now();
       }
       return false;
     },
     { within: LIMIT_MS, what: `${victim.id} finds the corruption` },
   );
-  const foundMs = performance.now() - damagedAt;
+  const foundMs = performance.now() - corruptedAt;
   print(`${victim.id} has found the corruption`);
   // LevelDB may have ended the process. A supervisor would start it again.
   await victim.start();

@@ -1,4 +1,4 @@
-import { type Model, REFUSED } from "../model.ts";
+import { type Model, REJECTED } from "../model.ts";
 import {
   changeMade,
   describeKey,
@@ -39,12 +39,12 @@ export const keyValueModel: Model<KeyState, KeyValueInput, KeyValueOutput> = {
   initial: () => ({ present: undefined, reached: 0 }),
   step(state, input, output) {
     const seen = output?.before === undefined ? state : observe(state, output.before);
-    if (seen === undefined) return REFUSED;
+    if (seen === undefined) return REJECTED;
     if (input.kind !== "txn") return changed(seen, input, output);
     const { hasSucceeded } = output ?? {};
     return [
-      ...(hasSucceeded === false ? REFUSED : afterSuccess(seen, input, output)),
-      ...(hasSucceeded === true ? REFUSED : afterFailure(seen, input, output)),
+      ...(hasSucceeded === false ? REJECTED : afterSuccess(seen, input, output)),
+      ...(hasSucceeded === true ? REJECTED : afterFailure(seen, input, output)),
     ];
   },
   isRead: (input, output) => changeMade(input, output) === "none",
@@ -106,7 +106,7 @@ function afterSuccess(
   for (const comparison of compare) {
     if (held !== undefined) held = assume(held, comparison);
   }
-  return held === undefined ? REFUSED : changed(held, then, output);
+  return held === undefined ? REJECTED : changed(held, then, output);
 }
 
 function afterFailure(
@@ -118,7 +118,7 @@ function afterFailure(
     const number = operandOf(state, comparison);
     return number === undefined || number !== comparison.is;
   });
-  return mayFail ? changed(state, otherwise, output) : REFUSED;
+  return mayFail ? changed(state, otherwise, output) : REJECTED;
 }
 
 /**
@@ -152,11 +152,11 @@ function changed(
   const { revision, hasDeleted } = output ?? {};
   const isDelete = action.kind === "delete";
   if (isDelete && hasDeleted !== undefined && hasDeleted !== (present !== undefined))
-    return REFUSED;
+    return REJECTED;
   if (action.kind === "get" || (isDelete && present === undefined)) {
-    return revision !== undefined && revision < reached ? REFUSED : [{ present, reached }];
+    return revision !== undefined && revision < reached ? REJECTED : [{ present, reached }];
   }
-  if (revision !== undefined && revision <= reached) return REFUSED;
+  if (revision !== undefined && revision <= reached) return REJECTED;
   const next = { reached: revision ?? reached };
   if (action.kind === "delete") return [{ ...next, present: undefined }];
   const version = (present?.version ?? 0) + 1;

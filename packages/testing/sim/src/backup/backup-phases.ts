@@ -164,7 +164,7 @@ export class BackupPhases {
   async #work(): Promise<void> {
     const dice = this.#dice;
     const { target, clocks } = this.#backups;
-    if (dice.chance(0.3)) target.refuse("everything", dice.logarithmic(1_000, 20_000));
+    if (dice.chance(0.3)) target.startOutage("everything", dice.logarithmic(1_000, 20_000));
     for (let left = dice.between(3, 30); left > 0; left--) {
       await this.#run.run(dice.logarithmic(20, 2_000));
       for (const cluster of this.#running) {
@@ -181,7 +181,7 @@ export class BackupPhases {
     const dice = this.#dice;
     const { target, checker } = this.#backups;
     target.heal();
-    if (dice.chance(0.3)) target.refuse("snapshots", Number.POSITIVE_INFINITY);
+    if (dice.chance(0.3)) target.startOutage("snapshots", Number.POSITIVE_INFINITY);
     if (dice.chance(0.2)) target.lose(target.names.filter(() => dice.chance(0.5)));
     await this.#run.run(QUIET_MS);
     const unhealthy = clusters.filter((cluster) => !isHealthy(cluster));

@@ -60,7 +60,7 @@ export class SimulatedTarget {
   }
 
   /** Replaces an earlier outage. */
-  refuse(of: Outage, forMs: Millis): void {
+  startOutage(of: Outage, forMs: Millis): void {
     this.#outage = { of, until: this.#timeline.now + forMs };
   }
 
@@ -169,20 +169,20 @@ export class SimulatedTarget {
       if (fault === "delayed" || fault === "repeated")
         this.#timeline.after(dice.logarithmic(10, LATE_MS_MAX), store);
       if (fault === "torn") this.#tear(name, pieces, observer);
-      if (fault === "delayed" || fault === "refused" || fault === "torn")
+      if (fault === "delayed" || fault === "rejected" || fault === "torn")
         throw new BackupTargetError(`the write is ${fault}`);
       if (fault !== "lost") store();
     });
   }
 
-  #drawFault(name: string): "refused" | "delayed" | "repeated" | "lost" | "torn" | undefined {
+  #drawFault(name: string): "rejected" | "delayed" | "repeated" | "lost" | "torn" | undefined {
     const dice = this.#dice;
-    if (this.#refuses("writes") || (this.#refuses("snapshots") && name.includes("/snapshots/")))
-      return "refused";
+    if (this.#hasOutage("writes") || (this.#hasOutage("snapshots") && name.includes("/snapshots/")))
+      return "rejected";
     if (!this.isFaulty) return undefined;
     if (dice.chance(this.#plan.lossProbability)) return dice.pick(["lost", "torn"] as const);
     return dice.chance(this.#plan.faultProbability)
-      ? dice.pick(["refused", "delayed", "repeated"] as const)
+      ? dice.pick(["rejected", "delayed", "repeated"] as const)
       : undefined;
   }
 
@@ -200,14 +200,14 @@ export class SimulatedTarget {
     const isSlow = this.isFaulty && this.#dice.chance(faultProbability / 4);
     await this.#timeline.pause(this.#dice.fraction() * (isSlow ? LATE_MS_MAX : 2 * latencyMs));
     try {
-      if (this.#refuses("everything")) throw new BackupTargetError("the target is unreachable");
+      if (this.#hasOutage("everything")) throw new BackupTargetError("the target is unreachable");
       return serve();
     } finally {
       await new Promise<void>((resume) => time.run(resume));
     }
   }
 
-  #refuses(what: Outage): boolean {
+  #hasOutage(what: Outage): boolean {
     return this.#outage?.of === what && this.#timeline.now < this.#outage.until;
   }
 }

@@ -78,13 +78,13 @@ export class WatchClients {
   #watch(from: Revision): Watch {
     const { watchWire, addresses } = this.#workload;
     const { random } = this.#dice;
-    const ports = { transport: watchWire, clock: this.#time, random };
+    const deps = { transport: watchWire, clock: this.#time, random };
     const book = new AddressBook(addresses, {
       max: CLIENT_LIMITS.addressesMax,
       start: this.#dice.below(addresses.length),
     });
     return new Watch(
-      ports,
+      deps,
       { prefix: "" },
       {
         options: { from },

@@ -62,6 +62,6 @@ export function connectClient(
     if (!(failure instanceof HoldfastError && failure.code === "CLOSED")) failed(failure);
   });
   const admin = { status: () => Promise.reject(new Error("the simulation does not use it")) };
-  const watching = { ports: { transport: watchWire, clock: time, random }, limits };
+  const watching = { deps: { transport: watchWire, clock: time, random }, limits };
   return new Holdfast(session, admin, { timeoutMs, watching });
 }

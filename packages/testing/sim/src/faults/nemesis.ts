@@ -91,12 +91,12 @@ export class Nemesis {
     const operator = new KeyspaceOperator(this.#cluster, keyspaces);
     this.#every("keyspaceRequest", () => operator.changeAny());
     this.#every("drain", () => operator.drainAny());
-    this.#every("keyspaceDamage", (dice) => this.#damageKeyspace(keyspaces, dice));
+    this.#every("keyspaceDamage", (dice) => this.#corruptKeyspace(keyspaces, dice));
     this.#every("lostReports", (dice) => this.#loseReports(dice));
     this.#every("death", (dice) => this.#destroy(dice));
   }
 
-  #damageKeyspace({ harmed }: SimulatedKeyspaces, dice: Dice): void {
+  #corruptKeyspace({ harmed }: SimulatedKeyspaces, dice: Dice): void {
     const cluster = this.#cluster;
     const machine = this.#drawTarget(dice);
     const store = dice.pick(storesOn(machine));
@@ -149,7 +149,7 @@ export class Nemesis {
       "backupTarget",
       `the backup target rejects ${outage} for ${formatMs(forMs)}`,
     );
-    target.refuse(outage, forMs);
+    target.startOutage(outage, forMs);
   }
 
   async #restoreMeanwhile({ checker, clocks }: SimulatedBackups): Promise<void> {
@@ -334,15 +334,15 @@ export class Nemesis {
     const machine = dice.pick(members) as Machine;
     cluster.marks.hit("log corrupted");
     cluster.recordFault("damage", `a byte of the log of node ${machine.slot} changes`);
-    cluster.damage(machine, "its log is corrupted", (disk) => disk.flipByte("wal"));
+    cluster.corrupt(machine, "its log is corrupted", (disk) => disk.flipByte("wal"));
   }
 
   #corruptSender(dice: Dice): void {
     const cluster = this.#cluster;
     const leader = leaderOf(cluster.machines);
     const path = leader && dice.pick(valueFilesOn(leader));
-    const isSoleDamage = !cluster.machines.some(({ isDamaged }) => isDamaged);
-    if (leader === undefined || path === undefined || !this.#canLoseStore() || !isSoleDamage)
+    const isOnlyCorruptNode = !cluster.machines.some(({ isCorrupt }) => isCorrupt);
+    if (leader === undefined || path === undefined || !this.#canLoseStore() || !isOnlyCorruptNode)
       return;
     const follower = dice.pick(
       votersOf(cluster.machines).filter((one) => one !== leader),
@@ -355,13 +355,13 @@ export class Nemesis {
     cluster.wipe(follower);
     // Cancels its restart.
     follower.lives++;
-    leader.isDamaged = true;
+    leader.isCorrupt = true;
     // A leader that has not noticed the loss yet would stop at once, and leave no quorum.
     cluster.timeline.after(cluster.plan.raft.electionTimeoutMs, () => {
       const { disk } = leader;
       const position = this.#active ? disk.flipByte(path) : undefined;
       this.#repairSender = () => {
-        if (position !== undefined && leader.isDamaged) disk.flipByte(path, position);
+        if (position !== undefined && leader.isCorrupt) disk.flipByte(path, position);
       };
       cluster.start(follower);
       this.#expectIntactSnapshot(follower);
@@ -398,7 +398,9 @@ export class Nemesis {
     machine.copy = undefined;
     cluster.marks.hit("older disk copy used");
     cluster.recordFault("goBack", `the disk of node ${slot} is replaced by an older copy`);
-    cluster.damage(machine, "an older copy of its disk is used", (disk) => disk.putBack(copy.disk));
+    cluster.corrupt(machine, "an older copy of its disk is used", (disk) =>
+      disk.putBack(copy.disk),
+    );
     for (const { storeId } of storesOn(machine)) cluster.keyspaces?.harmed.add(storeId);
   }
 

@@ -45,7 +45,7 @@ export class PermissionChecker {
       const expected = rights.every((right, at) => includes(right, needs[at]?.type));
       ensure(isPermitted === expected, "I30", () => {
         const what = needs.map(({ type, key }, at) => `${type} ${key} (${rights[at]?.type})`);
-        return `${user} was ${isPermitted ? "permitted" : "refused"} to ${what.join(", ")}`;
+        return `${user} was ${isPermitted ? "permitted" : "rejected"} to ${what.join(", ")}`;
       });
     };
   }

@@ -215,12 +215,12 @@ export class KeyspacePhases {
    */
   async #requireVoteOfCorruptNode(
     tenant: Present,
-    [damaged, ...others]: readonly Machine[],
+    [corrupted, ...others]: readonly Machine[],
   ): Promise<void> {
     const cluster = this.#cluster;
-    if (damaged === undefined || votersOf(cluster.machines).length < 3) return;
+    if (corrupted === undefined || votersOf(cluster.machines).length < 3) return;
     for (const machine of others.slice(others.length / 2)) cluster.turnOff(machine, true);
-    cluster.damage(damaged, "it loses its log", (disk) => disk.remove("wal"));
+    cluster.corrupt(corrupted, "it loses its log", (disk) => disk.remove("wal"));
     await this.requireData("I51", [tenant]);
     cluster.marks.hit("keyspace served by a corrupted node");
     cluster.startAll();

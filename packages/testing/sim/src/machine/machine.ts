@@ -68,7 +68,7 @@ export interface Machine extends MachineStore {
   /** A crash during one of the next writes. */
   plannedCrash: PlannedCrash | undefined;
   /** Whether its disk was corrupted or replaced by an older copy. Then the process may stop. */
-  isDamaged: boolean;
+  isCorrupt: boolean;
   /** An older copy of its disk. */
   copy: OldCopy | undefined;
   /** Whether a write of its current process fails or has failed. Then the process may stop. */
@@ -116,7 +116,7 @@ export function newMachine(
     isDead: false,
     reportsLostUntil: 0,
     plannedCrash: undefined,
-    isDamaged: false,
+    isCorrupt: false,
     copy: undefined,
     diskFailed: false,
   };
@@ -189,7 +189,7 @@ export class Process {
   constructor(deps: ProcessDeps) {
     const { machine, nodes, logger } = deps;
     const { name, peerAddress, clientAddress, zone, region, dice } = machine;
-    const { underWayMax, watchLimits, closeDelayMs } = deps.plan;
+    const { inFlightMax, watchLimits, closeDelayMs } = deps.plan;
     const time = new ProcessTime(deps.timeline, machine.clock);
     const storage = bootStorage(machine, time, dice, deps.plan);
     const isStandby = nodes.find((node) => node.name === name)?.isStandby;
@@ -213,7 +213,7 @@ export class Process {
       replicaOptions: deps.options,
       serviceOptions: {
         slowRequestMs: Number.POSITIVE_INFINITY,
-        admissionLimits: { ...ADMISSION_LIMITS, underWayMax, waitingMax: 2 * underWayMax },
+        admissionLimits: { ...ADMISSION_LIMITS, inFlightMax, waitingMax: 2 * inFlightMax },
         sessionLimits: { ...SESSION_LIMITS, closeDelayMs },
         watchLimits,
       },

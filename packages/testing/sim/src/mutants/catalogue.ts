@@ -16,7 +16,7 @@ const MOVING: Mutant["focus"] = { nodes: 3, faults: { move: 5_000 } };
 /** Clients that send more requests at a time than a node accepts. */
 const CROWDED: Mutant["focus"] = {
   nodes: 1,
-  underWayMax: 1,
+  inFlightMax: 1,
   workload: { etcdClients: 12, thinkMs: 100 },
 };
 
@@ -210,7 +210,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
     focus: { nodes: 3, workload: { etcdClients: 4, thinkMs: 500, readShare: 0.2 } },
   },
   {
-    name: "a-refused-request-is-served",
+    name: "a-rejected-request-is-served",
     from: "etcd#9253",
     file: "store/api/dist/admission/admission.js",
     code: "next.reject(TOO_LITTLE_TIME);",
@@ -219,7 +219,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
     seeds: 200,
     focus: {
       nodes: 3,
-      underWayMax: 1,
+      inFlightMax: 1,
       workload: { etcdClients: 4, thinkMs: 500, readShare: 0.2 },
     },
   },
@@ -230,7 +230,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
     instead: "response.then(ended, () => undefined);",
     seenBy: ["I18", "liveness", "I23"],
     seeds: 60,
-    focus: { nodes: 3, underWayMax: 1, workload: { etcdClients: 4, thinkMs: 500 } },
+    focus: { nodes: 3, inFlightMax: 1, workload: { etcdClients: 4, thinkMs: 500 } },
   },
   {
     name: "priorities-do-not-protect-waiting-requests",
@@ -243,7 +243,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
     focus: CROWDED,
   },
   {
-    name: "critical-requests-find-no-place",
+    name: "critical-requests-find-no-slot",
     from: "decision 22",
     file: "store/api/dist/admission/admission.js",
     code: "return isFair || queue.mayReplaceLast(client);",
@@ -403,7 +403,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
     focus: MOVING,
   },
   {
-    name: "a-former-address-of-another-member-is-refused",
+    name: "a-former-address-of-another-member-is-rejected",
     file: "store/replica/dist/membership/plan-change.js",
     code: "if (!isThere)",
     instead: "if (true)",

@@ -204,7 +204,7 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
     focus: { ...only({}), backup: { isOn: true } },
   },
   {
-    name: "keyspaces-lose-the-vote-of-a-node-with-a-damaged-default",
+    name: "keyspaces-lose-the-vote-of-a-node-with-a-corrupted-default",
     file: "store/replica-host/dist/default-keyspace.js",
     code: "this.#system.connectAs(former)",
     instead: "undefined",

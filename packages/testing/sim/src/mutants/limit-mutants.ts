@@ -19,7 +19,7 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
     seenBy: ["I62"],
   },
   {
-    name: "limits-of-a-full-disk-refuse-deletions",
+    name: "limits-of-a-full-disk-reject-deletions",
     file: "store/replica/dist/propose/proposer.js",
     code: "!onlyNeedsSpace(batch)",
     instead: "false",

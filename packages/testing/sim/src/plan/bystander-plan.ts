@@ -34,7 +34,7 @@ export function withBystander(plan: Plan, dice: Dice): Plan {
   return {
     ...plan,
     ...{ nodes: dice.pick([needsSpareVoter ? 3 : 1, 3, 3, 5]), standbys: 0, spares: 1 },
-    ...{ hasLeaderZone: false, addsFormats: false, rowsMs: 0, underWayMax: 100 },
+    ...{ hasLeaderZone: false, addsFormats: false, rowsMs: 0, inFlightMax: 100 },
     pressures: pressures.join(" "),
     diskBytes: 20 * MIB,
     segmentBytes: 256 * KIB,

@@ -9,7 +9,7 @@ export function withGrayFailure(plan: Plan, dice: Dice): Plan {
   return {
     ...plan,
     ...{ nodes: dice.pick([3, 3, 5]), standbys: 0, spares: 0, keyspaces: dice.pick([0, 3]) },
-    ...{ hasLeaderZone: false, addsFormats: false, rowsMs: 0, underWayMax: 100 },
+    ...{ hasLeaderZone: false, addsFormats: false, rowsMs: 0, inFlightMax: 100 },
     grayFault: dice.pick([...Object.keys(GRAY_FAULTS), LEASE_RACES]) as string,
     clockDrift: 0.0005,
     deadAfterMs: 600_000,

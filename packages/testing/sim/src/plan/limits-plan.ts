@@ -40,7 +40,7 @@ export function withLimits(plan: Plan, dice: Dice): Plan {
     // The margin above the reserve is a quarter of the volume.
     diskBytes: Math.ceil(((logBytes + dataBytes + RESERVE_BYTES) * 4) / 3),
     segmentBytes: SEGMENT_BYTES,
-    underWayMax: 100,
+    inFlightMax: 100,
     raft: { ...raft, heartbeatMs, trailingBytes: 20_000, retainBytesMax: 80_000 },
     backup: { ...backup, isOn: false },
     faults: {

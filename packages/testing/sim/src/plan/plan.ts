@@ -119,7 +119,7 @@ export interface Plan {
     "streamBytesMax" | "recentEventsMax" | "pageEvents" | "sliceEvents"
   >;
   /** The limit for concurrent requests of a node. */
-  readonly underWayMax: number;
+  readonly inFlightMax: number;
   /** How much faster or slower a node's clock may run, as a share. */
   readonly clockDrift: number;
   readonly network: NetworkPlan;
@@ -174,7 +174,7 @@ export function drawPlan(dice: Dice, faultsMs: Millis): Plan {
       sliceEvents: dice.pick([1, 2, 1_000]),
     },
     closeDelayMs: dice.pick([50, 1_000, SESSION_LIMITS.closeDelayMs]),
-    underWayMax: dice.pick([1, 2, ADMISSION_LIMITS.underWayMax, ADMISSION_LIMITS.underWayMax]),
+    inFlightMax: dice.pick([1, 2, ADMISSION_LIMITS.inFlightMax, ADMISSION_LIMITS.inFlightMax]),
   };
   // Kinds of faults that were added later are drawn last, so that a seed keeps its other options.
   const every = faultInterval(dice, raft.electionTimeoutMs);
@@ -264,7 +264,7 @@ function drawRaft(dice: Dice): RaftOptions {
     heartbeatMs: Math.floor(electionTimeoutMs / dice.pick([3, 4, 6, 8, 10])),
     pauseThresholdMs: Math.round(electionTimeoutMs / 4),
     appendBytesMax: dice.pick([500, 8 * KIB, MIB]),
-    inflightMessagesMax: dice.pick([2, 8, 64]),
+    inFlightMessagesMax: dice.pick([2, 8, 64]),
     cacheBytesMax: dice.pick([1, 2_000, 16 * MIB]),
     trailingEntries: dice.pick([0, 20, 10_000]),
     trailingBytes,
@@ -331,7 +331,7 @@ export interface PlanFocus {
   readonly spares?: number;
   readonly deadAfterMs?: Millis;
   readonly hasLeaderZone?: boolean;
-  readonly underWayMax?: number;
+  readonly inFlightMax?: number;
   readonly sessionIdleMs?: Millis;
   readonly raft?: Partial<RaftOptions>;
   readonly faults?: Partial<FaultPlan>;
@@ -342,12 +342,12 @@ export interface PlanFocus {
 }
 
 export function focused(plan: Plan, focus: PlanFocus): Plan {
-  const { nodes = plan.nodes, underWayMax = plan.underWayMax, faults, workload, builds } = focus;
+  const { nodes = plan.nodes, inFlightMax = plan.inFlightMax, faults, workload, builds } = focus;
   const { standbys = plan.standbys, deadAfterMs = plan.deadAfterMs } = focus;
   const { hasLeaderZone = plan.hasLeaderZone, sessionIdleMs = plan.sessionIdleMs } = focus;
   const changed = {
     ...plan,
-    ...{ nodes, standbys, deadAfterMs, hasLeaderZone, underWayMax, sessionIdleMs },
+    ...{ nodes, standbys, deadAfterMs, hasLeaderZone, inFlightMax, sessionIdleMs },
     spares: focus.spares ?? plan.spares,
     procedures: focus.procedures ?? plan.procedures,
     pressures: focus.pressures ?? plan.pressures,

@@ -45,8 +45,8 @@ export function parsePlanFile(text: string): Candidate {
   if (plan.workload.thinkMs < INTERVAL_MS_LEAST) fail("plan.workload.thinkMs is too short");
   try {
     resolveRaftOptions(plan.raft);
-  } catch (refused) {
-    fail(`plan.raft: ${messageOf(refused)}`);
+  } catch (rejected) {
+    fail(`plan.raft: ${messageOf(rejected)}`);
   }
   return { seed, plan };
 }

@@ -112,7 +112,7 @@ export const SIMPLIFICATIONS: readonly Simplification[] = [
     apply: raft({ trailingEntries: 10_000, trailingBytes: 32 * MIB, retainBytesMax: 32 * MIB }),
   },
   { name: "a large log cache", apply: raft({ cacheBytesMax: 16 * MIB }) },
-  { name: "large appends", apply: raft({ appendBytesMax: MIB, inflightMessagesMax: 64 }) },
+  { name: "large appends", apply: raft({ appendBytesMax: MIB, inFlightMessagesMax: 64 }) },
   { name: "a long snapshot timeout", apply: raft({ snapshotTimeoutMs: 60_000 }) },
   { name: "large watch limits", apply: largeWatchLimits },
 ];

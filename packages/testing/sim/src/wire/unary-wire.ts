@@ -79,7 +79,7 @@ interface OpenCall extends Routing {
   readonly timeoutMs: Millis;
   readonly signal: AbortSignal;
   run(open: OpenReplica, server: Machine): Promise<Served>;
-  refusal(failure: unknown): Response;
+  rejection(failure: unknown): Response;
 }
 
 interface UnaryWireDeps {
@@ -175,8 +175,8 @@ export class UnaryWire {
             return { response, failure };
           },
         );
-      const refusal = (failure: unknown) => () => reject(failure);
-      const call = { ...routing, timeoutMs, signal: gone.signal, run, refusal };
+      const rejection = (failure: unknown) => () => reject(failure);
+      const call = { ...routing, timeoutMs, signal: gone.signal, run, rejection };
       this.#network.carry(this.#clientSlot, slot, {
         arrive: () => this.#serve(machine, call, respond),
       });
@@ -187,9 +187,9 @@ export class UnaryWire {
     const { process } = machine;
     const node = process?.node;
     if (process === undefined || node === undefined)
-      return respond(call.refusal(new CallLostError("connection refused", "not-applied")));
+      return respond(call.rejection(new CallLostError("connection refused", "not-applied")));
     const lose = (powerLost: boolean): void => {
-      if (!powerLost) respond(call.refusal(new CallLostError("connection reset", "unknown")));
+      if (!powerLost) respond(call.rejection(new CallLostError("connection reset", "unknown")));
     };
     const calls = this.#callsOf(process).add(lose);
     process.time.run(() =>
@@ -211,7 +211,8 @@ export class UnaryWire {
     let isHere = false;
     const runHere = (open: OpenReplica): boolean => {
       // The clients of a dropped keyspace must not enter the history of a new one with its name.
-      if (open.services.keyspace?.().id !== keyspace?.id) respond(call.refusal(droppedError(name)));
+      if (open.services.keyspace?.().id !== keyspace?.id)
+        respond(call.rejection(droppedError(name)));
       else void call.run(open, machine).then(({ response }) => respond(response));
       isHere = true;
       return true;
@@ -236,8 +237,8 @@ export class UnaryWire {
       })
       .then(
         (why = "lost") =>
-          isHere || respond(call.refusal(new CallLostError(`the call is ${why}`, "unknown"))),
-        (failure: unknown) => respond(call.refusal(failure)),
+          isHere || respond(call.rejection(new CallLostError(`the call is ${why}`, "unknown"))),
+        (failure: unknown) => respond(call.rejection(failure)),
       );
   }
 

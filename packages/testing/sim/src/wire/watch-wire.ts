@@ -141,8 +141,8 @@ function pass(
   switch (answer.kind) {
     case "created":
       return listener.created(answer.revision);
-    case "refused":
-      return listener.refused(answer.reason);
+    case "rejected":
+      return listener.rejected(answer.reason);
     case "full":
       return listener.overloaded(answer.reason);
     case "compacted":
@@ -160,9 +160,9 @@ function pass(
     }
     case "not-permitted":
     case "canceled":
-      if (answer.refusal === undefined) return undefined;
+      if (answer.rejection === undefined) return undefined;
       // The client logs in again.
-      if (answer.refusal.code === "INVALID_TOKEN") return listener.ended("invalid token");
-      return listener.refused(answer.refusal.message);
+      if (answer.rejection.code === "INVALID_TOKEN") return listener.ended("invalid token");
+      return listener.rejected(answer.rejection.message);
   }
 }

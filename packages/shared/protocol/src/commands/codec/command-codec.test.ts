@@ -57,8 +57,8 @@ test("keeps all 64 bits of leases and operands", () => {
 test("decodes any bytes or throws a MalformedCommandError", () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
-      refusedOrDecoded(Uint8Array.of(1, ...bytes));
-      refusedOrDecoded(bytes);
+      rejectedOrDecoded(Uint8Array.of(1, ...bytes));
+      rejectedOrDecoded(bytes);
     }),
     { numRuns: 1000 },
   );
@@ -73,9 +73,9 @@ test("decodes a batch with changed, missing or extra bytes or throws a Malformed
       (batch, changes, cut) => {
         const bytes = encodeBatch(batch);
         for (const [at, value] of changes) bytes[at % bytes.length] = value;
-        refusedOrDecoded(bytes);
-        refusedOrDecoded(bytes.subarray(0, cut % bytes.length));
-        refusedOrDecoded(Uint8Array.of(...bytes, 0));
+        rejectedOrDecoded(bytes);
+        rejectedOrDecoded(bytes.subarray(0, cut % bytes.length));
+        rejectedOrDecoded(Uint8Array.of(...bytes, 0));
       },
     ),
     { numRuns: 500 },
@@ -153,7 +153,7 @@ function complaintOf(bytes: Uint8Array): MalformedCommandError | undefined {
   }
 }
 
-function refusedOrDecoded(bytes: Uint8Array): void {
+function rejectedOrDecoded(bytes: Uint8Array): void {
   const complaint = complaintOf(bytes);
   if (complaint === undefined) expect(decodeBatch(bytes).session).toHaveLength(16);
   else expect(complaint.message).not.toBe("");

@@ -27,7 +27,7 @@ function many<Item>(count: number, make: (at: number) => Item): Item[] {
   return Array.from({ length: count }, (_, at) => make(at));
 }
 
-const refused: readonly (readonly [string, Operation, string])[] = [
+const rejected: readonly (readonly [string, Operation, string])[] = [
   ["a put without a key", put(""), NO_KEY],
   ["a deletion without a key", del("", "\0"), NO_KEY],
   ["a range without a key", txn([], [range({ from: "" })]), NO_KEY],
@@ -129,9 +129,9 @@ const accepted: readonly (readonly [string, Operation])[] = [
 ];
 
 describe("a client's operation", () => {
-  test.each(refused)("%s is rejected", (_, operation, message) => {
+  test.each(rejected)("%s is rejected", (_, operation, message) => {
     expect(validateOperation(operation, LIMITS)).toMatchObject({
-      kind: "refusal",
+      kind: "rejection",
       code: "INVALID_ARGUMENT",
       message,
     });

@@ -203,7 +203,7 @@ class AuthMethods {
     return unaryCall({
       calls: rpcMetrics.method({ service: "etcdserverpb.Auth", method, type: "unary" }),
       serve: (request: Request, context) => serve(request, context),
-      refusal: (answer: Answer<Response>) => {
+      rejection: (answer: Answer<Response>) => {
         if ("details" in answer) return answer as WireStatus;
         return "kind" in answer ? statusOfResult(answer as OperationResult) : undefined;
       },

@@ -34,7 +34,7 @@ export function lockHandlers(
         resultOrRejection(
           locks.lock({ name, lease: BigInt(lease) }, { ...context, signal: signal() }),
         ),
-      refusal: statusOfRejected,
+      rejection: statusOfRejected,
       encode: (held) => {
         assert(!(held instanceof RecipeRejectedError), "rejections must be handled earlier");
         return { header: encodeHeader(headers.at(held.revision)), key: held.key };
@@ -43,7 +43,7 @@ export function lockHandlers(
     Unlock: unaryCall({
       calls: lockMethod(rpcMetrics, "Unlock"),
       serve: ({ key }, context) => resultOrRejection(locks.unlock(key, context)),
-      refusal: statusOfRejected,
+      rejection: statusOfRejected,
       encode: (revision) => {
         assert(typeof revision === "number", "rejections must be handled earlier");
         return { header: encodeHeader(headers.at(revision)) };
@@ -73,7 +73,7 @@ export function electionHandlers(
             { ...context, signal: signal() },
           ),
         ),
-      refusal: statusOfRejected,
+      rejection: statusOfRejected,
       encode: (won) => {
         assert(!(won instanceof RecipeRejectedError), "rejections must be handled earlier");
         const { name, key, revision, lease } = won.claim;
@@ -87,7 +87,7 @@ export function electionHandlers(
         leader === null
           ? LEADER_MISSING
           : resultOrRejection(elections.proclaim(claimOf(leader), value, context)),
-      refusal: statusOfRejected,
+      rejection: statusOfRejected,
       encode: (revision) => {
         assert(typeof revision === "number", "rejections must be handled earlier");
         return { header: header(revision) };
@@ -99,7 +99,7 @@ export function electionHandlers(
         leader === null
           ? LEADER_MISSING
           : resultOrRejection(elections.resign(claimOf(leader), context)),
-      refusal: statusOfRejected,
+      rejection: statusOfRejected,
       encode: (revision) => {
         assert(typeof revision === "number", "rejections must be handled earlier");
         return { header: header(revision) };
@@ -108,7 +108,7 @@ export function electionHandlers(
     Leader: unaryCall({
       calls: electionMethod(rpcMetrics, "Leader"),
       serve: ({ name }, context) => resultOrRejection(elections.leader(name, context)),
-      refusal: statusOfRejected,
+      rejection: statusOfRejected,
       encode: (found) => {
         assert(!(found instanceof RecipeRejectedError), "rejections must be handled earlier");
         return leaderResponse(found);
@@ -160,8 +160,8 @@ function statusOfRejected(result: unknown): WireStatus | undefined {
   return result instanceof RecipeRejectedError ? wireStatusOf(result) : undefined;
 }
 
-function wireStatusOf(refused: RecipeRejectedError): WireStatus {
-  return { code: status[refused.status], details: refused.message };
+function wireStatusOf(rejected: RecipeRejectedError): WireStatus {
+  return { code: status[rejected.status], details: rejected.message };
 }
 
 function lockMethod(rpcMetrics: RpcMetrics, method: string): MethodCalls {

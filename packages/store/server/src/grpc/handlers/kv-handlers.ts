@@ -68,7 +68,7 @@ export function kvHandlers(
     Put: unaryCall({
       calls: kvMethod(rpcMetrics, "Put"),
       serve: (request, context) => kv.put(decodePut(request), context),
-      refusal: statusOfResult,
+      rejection: statusOfResult,
       encode: (result) => {
         assert(result.kind === "put", "the result of a put is a put");
         return encodePut(header(result.revision), result);
@@ -82,7 +82,7 @@ export function kvHandlers(
           ? result.then<OperationResult | Buffer>(encodeResultIfLarge)
           : result;
       },
-      refusal: (result) => (Buffer.isBuffer(result) ? undefined : statusOfResult(result)),
+      rejection: (result) => (Buffer.isBuffer(result) ? undefined : statusOfResult(result)),
       encode: (result) => {
         if (Buffer.isBuffer(result)) return result as unknown as DeleteRangeResponse;
         assert(result.kind === "delete-range", "the result of a deletion is a deletion");
@@ -100,7 +100,7 @@ export function kvHandlers(
           ? result.then<OperationResult | ReadRejection | Buffer>(encode)
           : result;
       },
-      refusal: (result) => (Buffer.isBuffer(result) ? undefined : statusOfResult(result)),
+      rejection: (result) => (Buffer.isBuffer(result) ? undefined : statusOfResult(result)),
       encode: (result) => {
         if (Buffer.isBuffer(result)) return result as unknown as TxnResponse;
         assert(result.kind === "txn", "the result of a transaction is a transaction");
@@ -113,7 +113,7 @@ export function kvHandlers(
         const { physical } = request;
         return kv.compact(decodeCompaction(request), { ...context, physical });
       },
-      refusal: statusOfResult,
+      rejection: statusOfResult,
       encode: (result) => {
         assert(result.kind === "compact", "the result of a compaction is a compaction");
         return { header: header(result.revision) };
@@ -146,7 +146,7 @@ function rangeCall(services: ClientServices, service: ServiceDefinition): Served
         (failure) => streamed.insteadOf(failure, query, read),
       );
     },
-    refusal: (range) => (isEncoded(range) ? undefined : statusOfResult(range)),
+    rejection: (range) => (isEncoded(range) ? undefined : statusOfResult(range)),
     encode: (range) => {
       if (isEncoded(range)) return range as unknown as RangeResponse;
       assert(!("kind" in range), "the result of a range is a range");

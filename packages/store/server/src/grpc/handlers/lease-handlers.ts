@@ -39,7 +39,7 @@ export function leaseHandlers(
     LeaseGrant: unaryCall({
       calls: leaseMethod(rpcMetrics, "LeaseGrant"),
       serve: (request, context) => lease.grant(decodeLeaseGrant(request), context),
-      refusal: (result) => (result.kind === "granted" ? undefined : statusOfResult(result)),
+      rejection: (result) => (result.kind === "granted" ? undefined : statusOfResult(result)),
       encode: (granted) => {
         assert(granted.kind === "granted", "rejections must be handled earlier");
         return encodeLeaseGrant(header(granted.revision), granted);
@@ -48,7 +48,7 @@ export function leaseHandlers(
     LeaseRevoke: unaryCall({
       calls: leaseMethod(rpcMetrics, "LeaseRevoke"),
       serve: (request, context) => lease.revoke(decodeLeaseId(request), context),
-      refusal: statusOfResult,
+      rejection: statusOfResult,
       encode: (result) => {
         assert(result.kind === "lease-revoke", "rejections must be handled earlier");
         return { header: header(result.revision) };

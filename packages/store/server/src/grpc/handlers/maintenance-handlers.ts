@@ -91,7 +91,7 @@ export function maintenanceHandlers(
     HashKV: unaryCall({
       calls: maintenanceMethod(rpcMetrics, "HashKV"),
       serve: (request, context) => maintenance.hashKv(decodeHashKv(request), context),
-      refusal: (found) => ("kind" in found ? statusOfRejection(found) : undefined),
+      rejection: (found) => ("kind" in found ? statusOfRejection(found) : undefined),
       encode: (found) => {
         assert(!("kind" in found), "rejections must be handled earlier");
         return encodeHashKv(encodeHeader(headers.at(found.storeRevision)), found);
@@ -100,7 +100,7 @@ export function maintenanceHandlers(
     MoveLeader: unaryCall({
       calls: maintenanceMethod(rpcMetrics, "MoveLeader"),
       serve: ({ targetID }, context) => maintenance.moveLeader(transferTarget(targetID), context),
-      refusal: (leader) => (leader === undefined ? NOT_LEADER : undefined),
+      rejection: (leader) => (leader === undefined ? NOT_LEADER : undefined),
       failed: ({ code }, usualStatus) =>
         code === "REQUEST_TIMED_OUT" ? TRANSFER_TOO_SLOW : usualStatus,
       // etcd's response has no header either.
@@ -115,7 +115,7 @@ export function maintenanceHandlers(
     Downgrade: unaryCall({
       calls: maintenanceMethod(rpcMetrics, "Downgrade"),
       serve: (request) => request,
-      refusal: downgradeRejection,
+      rejection: downgradeRejection,
       encode: () => ({
         header: encodeHeader(headers.at(headers.replicaStatus().revision)),
         version: `${MAJOR}.${MINOR}`,
@@ -151,7 +151,7 @@ function alarmCall({
       }
       return response;
     },
-    refusal: (response) => (response.kind === "alarms" ? undefined : statusOfResult(response)),
+    rejection: (response) => (response.kind === "alarms" ? undefined : statusOfResult(response)),
     encode: (response) => {
       assert(response.kind === "alarms", "rejections must be handled earlier");
       const { revision } = headers.replicaStatus();

@@ -15,7 +15,7 @@ const TRIM_AT = 32;
  * Unacknowledged appends to one peer, limited in number and bytes. The last message may exceed the
  * byte limit; otherwise a larger entry could never be sent.
  */
-export class InflightWindow {
+export class InFlightWindow {
   readonly #messagesMax: number;
   readonly #bytesMax: number;
   #sent: Sent[] = [];
