@@ -514,6 +514,9 @@ importers:
       '@holdfast/protocol':
         specifier: workspace:*
         version: link:../../shared/protocol
+      '@holdfast/raft':
+        specifier: workspace:*
+        version: link:../../raft
       '@holdfast/replica':
         specifier: workspace:*
         version: link:../replica
@@ -523,6 +526,10 @@ importers:
       zod:
         specifier: 'catalog:'
         version: 4.6.7
+    devDependencies:
+      '@holdfast/transport':
+        specifier: workspace:*
+        version: link:../../transport
 
   packages/store/auth:
     dependencies:
@@ -642,6 +649,9 @@ importers:
       '@holdfast/storage':
         specifier: workspace:*
         version: link:../../storage
+      '@holdfast/transport':
+        specifier: workspace:*
+        version: link:../../transport
       zod:
         specifier: 'catalog:'
         version: 4.6.7
@@ -663,6 +673,9 @@ importers:
       '@holdfast/storage':
         specifier: workspace:*
         version: link:../../storage
+      '@holdfast/transport':
+        specifier: workspace:*
+        version: link:../../transport
       zod:
         specifier: 'catalog:'
         version: 4.6.7
@@ -696,6 +709,9 @@ importers:
       '@holdfast/storage':
         specifier: workspace:*
         version: link:../../storage
+      '@holdfast/transport':
+        specifier: workspace:*
+        version: link:../../transport
 
   packages/store/server:
     dependencies:
@@ -915,9 +931,9 @@ importers:
       '@holdfast/raft':
         specifier: workspace:*
         version: link:../raft
-      '@holdfast/replica':
+      '@holdfast/storage':
         specifier: workspace:*
-        version: link:../store/replica
+        version: link:../storage
       msgpackr:
         specifier: 'catalog:'
         version: 2.1.3

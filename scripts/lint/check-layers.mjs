@@ -15,10 +15,10 @@ const MAY_IMPORT = {
   "state-machine": ["base", "protocol"],
   storage: ["base", "raft"],
   "grpc-http2": ["base"],
-  replica: ["base", "raft", "protocol", "state-machine", "storage"],
-  api: ["base", "protocol", "state-machine", "storage", "replica"],
-  keyspaces: ["base", "raft", "storage", "replica"],
-  transport: ["base", "certificates", "raft", "state-machine", "protocol", "grpc-http2", "replica"],
+  transport: ["base", "certificates", "raft", "protocol", "storage", "grpc-http2"],
+  replica: ["base", "raft", "protocol", "state-machine", "storage", "transport"],
+  api: ["base", "raft", "protocol", "state-machine", "storage", "replica"],
+  keyspaces: ["base", "raft", "storage", "transport", "replica"],
   config: ["base"],
   backup: [
     "base",
@@ -38,6 +38,7 @@ const MAY_IMPORT = {
     "protocol",
     "state-machine",
     "storage",
+    "transport",
     "replica",
     "api",
     "keyspaces",
@@ -101,8 +102,14 @@ const MAY_IMPORT = {
 // commands.
 const FOR_TESTS = ["@holdfast/storage/faults", "@holdfast/base/fuzz", "@holdfast/protocol/samples"];
 
-// These packages run without Node's modules. Of `protocol`, only the commands do so too.
+// These packages must not depend on `store/`, not even through another package.
+const CORE = ["raft", "storage", "transport", "client"];
+
+// These packages run without Node's modules.
 const PURE = ["state-machine", "replica", "api", "keyspaces", "replica-host"];
+
+// The only entry points of these packages that run without Node's modules too.
+const PURE_ENTRY_POINTS = ["@holdfast/protocol/commands", "@holdfast/transport/interface"];
 
 const VAGUE_NAME = /\b(utils?|helpers?|common|types|misc|manager)(\.test)?\.ts$/;
 
@@ -115,7 +122,6 @@ const problems = [...directories]
 for (const [row, name] of rows.entries()) {
   const directory = directories.get(name);
   const { dependencies, devDependencies, exports } = readJson(`${directory}/package.json`);
-  const { references = [] } = readJson(`${directory}/tsconfig.json`);
   const allowed = MAY_IMPORT[name];
   const inSource = new Set();
   const inTests = new Set();
@@ -133,9 +139,7 @@ for (const [row, name] of rows.entries()) {
   }
   const lower = [...rows.slice(0, row), "testkit"];
   const declared = packagesIn(dependencies);
-  const referenced = references
-    .filter(({ path }) => path.startsWith("../"))
-    .map(({ path }) => basename(path.replace(/\/tsconfig[^/]*$/, "")));
+  const referenced = referencesOf(directory, "tsconfig.json");
   problems.push(
     ...readmeProblems(`${directory}/README.md`),
     ...missingEntryPoints(directory, exports),
@@ -157,11 +161,37 @@ for (const [row, name] of rows.entries()) {
   );
 }
 
+for (const name of CORE) {
+  for (const one of dependenciesOf(name))
+    if (directories.get(one).startsWith("packages/store/"))
+      problems.push(`the core package ${name} must not depend on ${directories.get(one)}`);
+}
+
 if (problems.length > 0) {
   console.error(`check-layers: ${problems.length} problems\n  ${problems.join("\n  ")}`);
   process.exit(1);
 }
 console.log(`check-layers: ${rows.length} packages import only lower ones`);
+
+/** The packages that a package depends on, directly or not. Excludes development dependencies. */
+function dependenciesOf(name) {
+  const found = new Set([name]);
+  for (const one of found) {
+    const { dependencies } = readJson(`${directories.get(one)}/package.json`);
+    for (const next of packagesIn(dependencies)) found.add(next);
+  }
+  return found;
+}
+
+/** The packages that a TypeScript project references, directly or through its subprojects. */
+function referencesOf(directory, project) {
+  const { references = [] } = readJson(`${directory}/${project}`);
+  return references.flatMap(({ path }) =>
+    path.startsWith("../")
+      ? basename(path.replace(/\/tsconfig[^/]*$/, ""))
+      : referencesOf(directory, path),
+  );
+}
 
 /**
  * The packages of this repository that a file imports: the whole text of the import, and the name
@@ -205,8 +235,8 @@ function readmeProblems(path) {
 }
 
 function mayImport(name, target) {
-  if (PURE.includes(name) && target.startsWith("@holdfast/protocol")) {
-    return target === "@holdfast/protocol/commands";
+  if (PURE.includes(name) && /^@holdfast\/(protocol|transport)\b/.test(target)) {
+    return PURE_ENTRY_POINTS.includes(target);
   }
   if (target === "@holdfast/protocol/runtime") return name === "client";
   return name === "sim" || !FOR_TESTS.includes(target);

@@ -28,6 +28,7 @@ export {
 export type { Input, Proposal, Token } from "./types/input.ts";
 export type { MembershipCodec } from "./types/membership.ts";
 export {
+  isReserved,
   isVoter,
   type MemberProfile,
   type Membership,
@@ -35,6 +36,7 @@ export {
   membersOf,
   NO_MEMBERSHIP,
   type Promotion,
+  RESERVED_STORE,
 } from "./types/membership.ts";
 export type {
   AppendRequest,

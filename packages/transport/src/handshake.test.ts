@@ -1,9 +1,9 @@
 import type { ClusterId, FeatureLevel, MemberId } from "@holdfast/base";
 import { NO_MEMBERSHIP } from "@holdfast/raft";
-import type { PeerIdentity } from "@holdfast/replica";
 import { describe, expect, test } from "vitest";
 import { newIdentity } from "../test/conformance/peer-cluster.ts";
 import { type ExpectedPeer, rejectionOfCaller, rejectionOfResponse } from "./handshake.ts";
+import type { PeerIdentity } from "./interface/peer-network.ts";
 
 test("a node that reaches itself does not report a copied data directory", () => {
   const own = newIdentity(1, 1);

@@ -1,6 +1,7 @@
 import { hexId, type MemberId, newerBuildMessage, type StoreId } from "@holdfast/base";
-import type { MemberProfile } from "@holdfast/raft";
-import { isReserved, type PeerIdentity, type PeerMessage } from "@holdfast/replica";
+import { isReserved, type MemberProfile } from "@holdfast/raft";
+import type { PeerMessage } from "./interface/peer-messages.ts";
+import type { PeerIdentity } from "./interface/peer-network.ts";
 
 /** Version of the peer protocol, sent with every identity. */
 export const PEER_PROTOCOL = 1;

@@ -1,5 +1,5 @@
 import { type Endpoint, parseEndpoint } from "@holdfast/base";
-import type { PeerTarget } from "@holdfast/replica";
+import type { PeerTarget } from "./interface/peer-network.ts";
 import { PeerAddressError } from "./peer-errors.ts";
 
 /**

@@ -1,11 +1,11 @@
 import { type MemberId, toHex } from "@holdfast/base";
 import { NO_MEMBERSHIP } from "@holdfast/raft";
-import type { PeerMessage } from "@holdfast/replica";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { PEER_MESSAGES } from "../test/fuzz/peer-examples.ts";
 import { packPeerData } from "./codec/peer-data.ts";
 import { MalformedPeerDataError } from "./codec/peer-fields.ts";
+import type { PeerMessage } from "./interface/peer-messages.ts";
 import { decodePeerFrame, encodePeerFrame, peerMessageBytes } from "./peer-codec.ts";
 
 const from = 1_000 as MemberId;

@@ -1,6 +1,5 @@
 import { type ClusterId, FIRST_GROUP, type GroupId, type Outcome } from "@holdfast/base";
 import { ENTRY_OVERHEAD_BYTES, entryBytes } from "@holdfast/raft";
-import type { ForwardRejection, PeerMessage, RequestFailure } from "@holdfast/replica";
 import { packPeerData, packPeerDataInParts, unpackPeerData } from "./codec/peer-data.ts";
 import {
   bytesAt,
@@ -13,6 +12,7 @@ import {
   textAt,
 } from "./codec/peer-fields.ts";
 import { decodeMessage, encodeMessage } from "./codec/raft-message-codec.ts";
+import type { ForwardRejection, PeerMessage, RequestFailure } from "./interface/peer-messages.ts";
 
 /** The first byte of every frame. */
 const PEER_FORMAT_VERSION = 1;

@@ -1,10 +1,10 @@
 import { once } from "node:events";
 import { status } from "@grpc/grpc-js";
 import type { ClusterId, MemberId, StoreId } from "@holdfast/base";
-import type { PeerIdentity } from "@holdfast/replica";
 import { expect, test } from "vitest";
 import { encodeIdentity } from "../src/grpc/identity-codec.ts";
 import type { WireFrame, WireIdentity } from "../src/grpc/peer-wire.ts";
+import type { PeerIdentity } from "../src/interface/peer-network.ts";
 import { encodePeerFrame } from "../src/peer-codec.ts";
 import { PeerAddressError, PeerPortTakenError } from "../src/peer-errors.ts";
 import {

@@ -8,13 +8,13 @@ import {
 import type { AddressInfo } from "node:net";
 import { Server, ServerCredentials } from "@grpc/grpc-js";
 import type { MemberProfile } from "@holdfast/raft";
-import type { PeerMessage } from "@holdfast/replica";
 import { expect, onTestFinished, test } from "vitest";
 import type { GrpcPeerNetwork } from "../src/grpc/grpc-peer-network.ts";
 import { encodeIdentity } from "../src/grpc/identity-codec.ts";
 import type { ServerStream } from "../src/grpc/incoming-stream.ts";
 import { PeerClient } from "../src/grpc/peer-client.ts";
 import { PEER_SERVICE } from "../src/grpc/peer-wire.ts";
+import type { PeerMessage } from "../src/interface/peer-messages.ts";
 import { type PeerLimits, resolvePeerLimits } from "../src/peer-limits.ts";
 import type { PeerProcess } from "./conformance/peer-cluster.ts";
 import { clusterOf, networkOf, pair } from "./support/peer-port-fixture.ts";

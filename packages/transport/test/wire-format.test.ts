@@ -1,11 +1,12 @@
 import { type BootId, type ClusterId, type MemberId, type StoreId, toHex } from "@holdfast/base";
-import type { PeerIdentity, PeerMessage } from "@holdfast/replica";
 import { expect, test } from "vitest";
 import { encodeMembership } from "../src/codec/membership-codec.ts";
 import { encodeIdentity } from "../src/grpc/identity-codec.ts";
 import { FORWARDING_PREFACE } from "../src/grpc/peer-server.ts";
 import { encodeWireFrame, PEER_SERVICE } from "../src/grpc/peer-wire.ts";
 import { encodeSnapshotChunk, encodeSnapshotRequest } from "../src/grpc/snapshot-codec.ts";
+import type { PeerMessage } from "../src/interface/peer-messages.ts";
+import type { PeerIdentity } from "../src/interface/peer-network.ts";
 import { encodePeerFrame } from "../src/peer-codec.ts";
 import { MEMBERSHIP } from "./peer-examples.ts";
 

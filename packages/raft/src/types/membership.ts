@@ -14,6 +14,14 @@ export interface MemberProfile {
   readonly clientAddress: string;
 }
 
+/** The store id in the profile of a member that was added and has not joined yet (decision 8). */
+export const RESERVED_STORE: StoreId = "0".repeat(32) as StoreId;
+
+/** Whether the member was added and has not joined yet. */
+export function isReserved({ storeId }: MemberProfile): boolean {
+  return storeId === RESERVED_STORE;
+}
+
 /**
  * A learner that becomes a voter as soon as it has caught up. Replicated, so that a later leader
  * continues it (decision 8).

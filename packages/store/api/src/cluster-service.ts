@@ -5,9 +5,9 @@ import {
   mainAddress,
   type Outcome,
 } from "@holdfast/base";
+import { isReserved } from "@holdfast/raft";
 import {
   isCritical,
-  isReserved,
   type MembershipRequest,
   NoLeaderError,
   type ReplicaApi,

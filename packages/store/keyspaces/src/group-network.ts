@@ -1,15 +1,12 @@
 import type { ClusterId, MemberId, Millis } from "@holdfast/base";
-import {
-  COUNT,
-  type KeyspaceMessage,
-  MEMBER_ID,
-  type PeerIdentity,
-  type PeerMessage,
-  type PeerNetwork,
-  type PeerRequest,
-  type Replica,
-  type SnapshotSource,
-} from "@holdfast/replica";
+import { COUNT, MEMBER_ID, type PeerRequest, type Replica } from "@holdfast/replica";
+import type {
+  KeyspaceMessage,
+  PeerIdentity,
+  PeerMessage,
+  PeerNetwork,
+  SnapshotSource,
+} from "@holdfast/transport/interface";
 import { z } from "zod";
 import { KEYSPACE_ID, STORE_ID } from "./catalogue.ts";
 import type { KeyspaceHost } from "./keyspace-host.ts";

@@ -8,9 +8,8 @@ import {
   type Millis,
   randomWireId,
 } from "@holdfast/base";
-import type { Membership } from "@holdfast/raft";
+import { isReserved, type Membership } from "@holdfast/raft";
 import {
-  isReserved,
   NO_PEER_ADDRESS,
   NoLeaderError,
   type ReplicaCall,

@@ -7,16 +7,14 @@ import {
   type Millis,
   SECOND_LEVEL,
 } from "@holdfast/base";
+import { isReserved } from "@holdfast/raft";
 import {
   type ConfiguredNode,
-  isReserved,
   NoLeaderError,
-  type PeerMessage,
-  type PeerProcess,
   type PeerRequest,
   PeerRequests,
-  type SnapshotSource,
 } from "@holdfast/replica";
+import type { PeerMessage, PeerProcess, SnapshotSource } from "@holdfast/transport/interface";
 import type { KeyspaceHost } from "./keyspace-host.ts";
 import {
   AUTH_ENABLED,

@@ -6,13 +6,8 @@ import {
   RepeatedTask,
   SECOND_LEVEL,
 } from "@holdfast/base";
-import {
-  type HealingView,
-  isReserved,
-  NoLeaderError,
-  type Replica,
-  stableMs,
-} from "@holdfast/replica";
+import { isReserved } from "@holdfast/raft";
+import { type HealingView, NoLeaderError, type Replica, stableMs } from "@holdfast/replica";
 import { type Catalogue, encodeCatalogue, withKeyspace } from "./catalogue.ts";
 import {
   type CatalogueRequest,

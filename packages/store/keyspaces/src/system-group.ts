@@ -6,18 +6,15 @@ import {
   randomBytes,
   toHex,
 } from "@holdfast/base";
-import type { Membership } from "@holdfast/raft";
-import {
-  isReserved,
-  type NodeNetwork,
-  otherAddressesOf,
-  type PeerEvents,
-  type PeerIdentity,
-  type PeerNetwork,
-  type PeerTarget,
-  type Replica,
-  ReplicaStoppedError,
-} from "@holdfast/replica";
+import { isReserved, type Membership } from "@holdfast/raft";
+import { otherAddressesOf, type Replica, ReplicaStoppedError } from "@holdfast/replica";
+import type {
+  NodeNetwork,
+  PeerEvents,
+  PeerIdentity,
+  PeerNetwork,
+  PeerTarget,
+} from "@holdfast/transport/interface";
 import type { KeyspaceHost } from "./keyspace-host.ts";
 import { KnownGeneration } from "./recovery/known-generation.ts";
 

@@ -8,15 +8,9 @@ import {
   replaces,
   type SystemGroup,
 } from "@holdfast/keyspaces";
-import type { Membership } from "@holdfast/raft";
-import {
-  isReserved,
-  majority,
-  type NodeNetwork,
-  NoLeaderError,
-  otherAddressesOf,
-  type PeerIdentity,
-} from "@holdfast/replica";
+import { isReserved, type Membership } from "@holdfast/raft";
+import { majority, NoLeaderError, otherAddressesOf } from "@holdfast/replica";
+import type { NodeNetwork, PeerIdentity } from "@holdfast/transport/interface";
 import type { NodeDeps } from "./node-parts.ts";
 
 /** The interval and the timeout of the requests to disconnected members, in ms. */

@@ -7,12 +7,8 @@ import {
   RepeatedTask,
 } from "@holdfast/base";
 import { KeyspaceFiles, type KeyspaceHost, type SurveyedReplica } from "@holdfast/keyspaces";
-import {
-  type ForcedQuorum,
-  forceQuorum,
-  type PeerNetwork,
-  type ReplicaOptions,
-} from "@holdfast/replica";
+import { type ForcedQuorum, forceQuorum, type ReplicaOptions } from "@holdfast/replica";
+import type { PeerNetwork } from "@holdfast/transport/interface";
 import type { OpenReplica } from "./open-replica.ts";
 import { nextStoreState, type StoreEvent, type StoreState, USABLE } from "./store-state.ts";
 

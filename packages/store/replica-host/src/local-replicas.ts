@@ -1,14 +1,9 @@
 import { RateLimit, serveForwarded } from "@holdfast/api";
 import { assert, type BootId, type Millis, randomBytes, toHex } from "@holdfast/base";
 import { DEFAULT_KEYSPACE, type Keyspace, type Keyspaces } from "@holdfast/keyspaces";
-import {
-  NodeBudgets,
-  type PeerNetwork,
-  Replica,
-  type ReplicaDeps,
-  type ReplicaOptions,
-} from "@holdfast/replica";
+import { NodeBudgets, Replica, type ReplicaDeps, type ReplicaOptions } from "@holdfast/replica";
 import type { ReplicaDisk } from "@holdfast/storage";
+import type { PeerNetwork } from "@holdfast/transport/interface";
 import { NodeServices } from "./keyspace-services.ts";
 import type { Joining, NodeDeps } from "./node-parts.ts";
 import { OpenReplica } from "./open-replica.ts";

@@ -8,12 +8,8 @@ import {
   SystemGroup,
 } from "@holdfast/keyspaces";
 import { NO_MEMBERSHIP } from "@holdfast/raft";
-import {
-  loggedMemberships,
-  type NodeNetwork,
-  type PeerEndpoint,
-  type ReplicaOptions,
-} from "@holdfast/replica";
+import { loggedMemberships, type ReplicaOptions } from "@holdfast/replica";
+import type { NodeNetwork, PeerEndpoint } from "@holdfast/transport/interface";
 import { DefaultKeyspace } from "./default-keyspace.ts";
 import { GenerationMonitor } from "./generation-monitor.ts";
 import {

@@ -2,8 +2,9 @@ import type { KeyspaceBackup } from "@holdfast/backup";
 import { FIRST_GROUP, messageOf } from "@holdfast/base";
 import { DEFAULT_KEYSPACE, type Keyspaces, type SurveyedMember } from "@holdfast/keyspaces";
 import type { MembershipCodec } from "@holdfast/raft";
-import type { PeerNetwork, Replica } from "@holdfast/replica";
+import type { Replica } from "@holdfast/replica";
 import type { ReplicaDisk } from "@holdfast/storage";
+import type { PeerNetwork } from "@holdfast/transport/interface";
 import { endStreams, type KeyspaceServices } from "./keyspace-services.ts";
 
 interface OpenReplicaDeps<Network> {

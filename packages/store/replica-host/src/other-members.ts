@@ -1,7 +1,8 @@
 import type { Millis } from "@holdfast/base";
 import type { FormerMember, KeyspaceHost, SystemGroup } from "@holdfast/keyspaces";
-import type { MemberProfile } from "@holdfast/raft";
-import { isReserved, majority, type PeerIdentity, rebuildMajority } from "@holdfast/replica";
+import { isReserved, type MemberProfile } from "@holdfast/raft";
+import { majority, rebuildMajority } from "@holdfast/replica";
+import type { PeerIdentity } from "@holdfast/transport/interface";
 
 const HELLO_TIMEOUT_MS = 1_000;
 

@@ -1,5 +1,5 @@
 import type { NodeLinks, SystemGroup } from "@holdfast/keyspaces";
-import type { PeerEvents } from "@holdfast/replica";
+import type { PeerEvents } from "@holdfast/transport/interface";
 import type { GenerationMonitor } from "./generation-monitor.ts";
 import type { NamedKeyspaces } from "./named-keyspaces.ts";
 import type { OutlierDetector } from "./outliers/outlier-detector.ts";

@@ -10,7 +10,8 @@ import {
   START_PROGRESS,
   type SystemGroup,
 } from "@holdfast/keyspaces";
-import { isReserved, isStandby, type Replica, type ReplicaStatus } from "@holdfast/replica";
+import { isReserved } from "@holdfast/raft";
+import { isStandby, type Replica, type ReplicaStatus } from "@holdfast/replica";
 import type { NamedKeyspaces } from "./named-keyspaces.ts";
 
 /** The interval at which a starting node reviews its replicas, in ms. */

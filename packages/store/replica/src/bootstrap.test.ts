@@ -8,10 +8,11 @@ import {
   silentLogger,
 } from "@holdfast/base";
 import { NO_MEMBERSHIP } from "@holdfast/raft";
+import type { PeerIdentity, PeerNetwork } from "@holdfast/transport/interface";
 import { expect, test } from "vitest";
 import { ManualTime } from "../test/manual-time.ts";
 import { Bootstrap, type JoinedCluster } from "./bootstrap.ts";
-import type { ConfiguredNode, PeerIdentity, PeerNetwork } from "./ports/peer-network.ts";
+import type { ConfiguredNode } from "./peers/configured-node.ts";
 
 /** Nodes that only bootstrap a cluster. Each responds with its current identity. */
 class Nodes {

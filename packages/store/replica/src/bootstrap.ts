@@ -15,7 +15,8 @@ import {
   type StoreId,
 } from "@holdfast/base";
 import type { MemberProfile, Membership } from "@holdfast/raft";
-import type { ConfiguredNode, PeerIdentity, PeerNetwork } from "./ports/peer-network.ts";
+import type { PeerIdentity, PeerNetwork } from "@holdfast/transport/interface";
+import type { ConfiguredNode } from "./peers/configured-node.ts";
 
 /** A store that is a member of a cluster from the beginning. */
 export interface Founder {

@@ -11,10 +11,11 @@ export type { LimitName, LimitUsage } from "./limits/limit-usage.ts";
 export { isCritical } from "./membership/critical-node.ts";
 export { type ForcedQuorum, forceQuorum } from "./membership/force-quorum.ts";
 export type { MembershipRequest } from "./membership/leader-request.ts";
-export { isReserved, majority, NO_PEER_ADDRESS } from "./membership/plan-change.ts";
+export { majority, NO_PEER_ADDRESS } from "./membership/plan-change.ts";
 export { rebuildMajority } from "./membership/rebuild-majority.ts";
 export { loggedMemberships } from "./membership/removal.ts";
 export { NodeBudgets } from "./node-budgets.ts";
+export { type ConfiguredNode, otherAddressesOf } from "./peers/configured-node.ts";
 export { PeerRequests } from "./peers/peer-requests.ts";
 export {
   COUNT,
@@ -23,26 +24,6 @@ export {
   type PeerRequest,
 } from "./peers/request-declaration.ts";
 export type { SnapshotObserver, SnapshotProgress, SnapshotTransfer } from "./ports/observers.ts";
-export type {
-  ForwardRejection,
-  KeyspaceMessage,
-  PeerMessage,
-  RequestFailure,
-  SnapshotReply,
-  SnapshotRequest,
-} from "./ports/peer-messages.ts";
-export type {
-  ConfiguredNode,
-  NodeNetwork,
-  PeerEndpoint,
-  PeerEvents,
-  PeerIdentity,
-  PeerNetwork,
-  PeerProcess,
-  PeerTarget,
-  SnapshotSource,
-} from "./ports/peer-network.ts";
-export { otherAddressesOf } from "./ports/peer-network.ts";
 export type { RequestPhases } from "./propose/request-phases.ts";
 export { areUrgent, isUrgent } from "./propose/urgent-operations.ts";
 export { Replica } from "./replica.ts";

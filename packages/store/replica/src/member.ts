@@ -9,6 +9,12 @@ import type {
 import { decodeBatchHeader } from "@holdfast/protocol/commands";
 import type { Effects, Entry, Membership, Message, SnapshotMeta, Transition } from "@holdfast/raft";
 import type { Engine, StateDirectories, WriteAheadLog } from "@holdfast/storage";
+import type {
+  PeerMessage,
+  PeerNetwork,
+  SnapshotReply,
+  SnapshotRequest,
+} from "@holdfast/transport/interface";
 import { ActiveState } from "./apply/applied-state.ts";
 import { StateAge } from "./apply/state-age.ts";
 import { ClusterClock } from "./cluster-clock.ts";
@@ -30,6 +36,7 @@ import type { MemberContext } from "./member-context.ts";
 import { MembershipAdmin } from "./membership/membership-admin.ts";
 import { OwnMembership } from "./membership/removal.ts";
 import type { NodeBudgets, ReplicaMemory } from "./node-budgets.ts";
+import type { ConfiguredNode } from "./peers/configured-node.ts";
 import { MemberReports } from "./peers/member-reports.ts";
 import type { NodeLocalities } from "./peers/node-localities.ts";
 import type { PeerPresence } from "./peers/peer-presence.ts";
@@ -37,8 +44,6 @@ import type { PeerRequests } from "./peers/peer-requests.ts";
 import { PeerSet } from "./peers/peer-set.ts";
 import { type DiskSpace, isDiskTight } from "./ports/disk-space.ts";
 import type { DiskObserver, SnapshotObserver, SnapshotProgress } from "./ports/observers.ts";
-import type { PeerMessage, SnapshotReply, SnapshotRequest } from "./ports/peer-messages.ts";
-import type { ConfiguredNode, PeerNetwork } from "./ports/peer-network.ts";
 import { ProposalLanes } from "./propose/proposal-lanes.ts";
 import { Proposer } from "./propose/proposer.ts";
 import { PhaseTimes } from "./propose/request-phases.ts";

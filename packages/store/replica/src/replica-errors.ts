@@ -1,6 +1,6 @@
 import { type FeatureLevel, HoldfastError, newerBuildMessage, type Outcome } from "@holdfast/base";
 import { type AuthFailure, describeFailure } from "@holdfast/protocol/commands";
-import type { RequestFailure } from "./ports/peer-messages.ts";
+import type { RequestFailure } from "@holdfast/transport/interface";
 
 /** A call ended without a result. `outcome` says whether it may have taken effect. */
 abstract class UnansweredError extends HoldfastError {

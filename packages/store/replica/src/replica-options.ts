@@ -11,10 +11,10 @@ import {
   type WalRecovered,
   type WriteAheadLog,
 } from "@holdfast/storage";
+import type { PeerMessage } from "@holdfast/transport/interface";
+import type { ConfiguredNode } from "./peers/configured-node.ts";
 import type { DiskSpace } from "./ports/disk-space.ts";
 import type { DiskObserver, SnapshotObserver } from "./ports/observers.ts";
-import type { PeerMessage } from "./ports/peer-messages.ts";
-import type { ConfiguredNode } from "./ports/peer-network.ts";
 
 /** Everything that a replica needs from its node. */
 export interface ReplicaDeps {

@@ -1,10 +1,10 @@
 import { FIRST_GROUP, type Problem } from "@holdfast/base";
 import { isVoter, NO_MEMBERSHIP, type RaftStatus } from "@holdfast/raft";
+import type { PeerIdentity } from "@holdfast/transport/interface";
 import { isStandby, nameOf } from "./healing/review-healing.ts";
 import type { Lifecycle } from "./lifecycle.ts";
 import type { Member } from "./member.ts";
 import { findMemberId, loggedMemberships } from "./membership/removal.ts";
-import type { PeerIdentity } from "./ports/peer-network.ts";
 import type { ReplicaRole, ReplicaStatus } from "./replica-api.ts";
 import type { ReplicaDeps } from "./replica-options.ts";
 

@@ -12,6 +12,7 @@ import type { Operation, OperationResult } from "@holdfast/protocol/commands";
 import type { Entry, Transition } from "@holdfast/raft";
 import type { Auth, PublishedRevisions } from "@holdfast/state-machine";
 import { type Engine, StateCorruptError, type WalRecovered } from "@holdfast/storage";
+import type { PeerEvents, PeerIdentity, PeerNetwork } from "@holdfast/transport/interface";
 import { permittedSteps, untilUsersKnown } from "./apply/permitted-steps.ts";
 import { Bootstrap, type JoinedCluster } from "./bootstrap.ts";
 import { StateSize } from "./disk-space/state-size.ts";
@@ -32,7 +33,6 @@ import { peerEventsOf } from "./peers/peer-events.ts";
 import { PeerPresence } from "./peers/peer-presence.ts";
 import { PeerRequests } from "./peers/peer-requests.ts";
 import type { SnapshotProgress } from "./ports/observers.ts";
-import type { PeerEvents, PeerIdentity, PeerNetwork } from "./ports/peer-network.ts";
 import {
   type ArchivePoint,
   NO_LEASES,

@@ -1,6 +1,6 @@
 import { type BootId, type Logger, type MemberId, silentLogger } from "@holdfast/base";
+import type { PeerMessage, RequestMessage } from "@holdfast/transport/interface";
 import { PeerRequests } from "../src/peers/peer-requests.ts";
-import type { PeerMessage, RequestMessage } from "../src/ports/peer-messages.ts";
 import { ManualTime } from "./manual-time.ts";
 
 /** The {@link PeerRequests} of several members, on a network that the test controls. */

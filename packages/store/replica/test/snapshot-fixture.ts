@@ -1,10 +1,9 @@
 import { type MemberId, RateLimiter, silentLogger } from "@holdfast/base";
 import { type Input, NO_MEMBERSHIP, type SnapshotFetch, type SnapshotMeta } from "@holdfast/raft";
 import { StateDirectories } from "@holdfast/storage";
+import type { SnapshotReply, SnapshotRequest, SnapshotSource } from "@holdfast/transport/interface";
 import type { OpenState } from "../src/apply/applied-state.ts";
 import type { SnapshotTransfer } from "../src/ports/observers.ts";
-import type { SnapshotReply, SnapshotRequest } from "../src/ports/peer-messages.ts";
-import type { SnapshotSource } from "../src/ports/peer-network.ts";
 import { SnapshotFetcher } from "../src/snapshot/snapshot-fetcher.ts";
 import { SnapshotServer } from "../src/snapshot/snapshot-server.ts";
 import { madeState, putEntries } from "./made-state.ts";

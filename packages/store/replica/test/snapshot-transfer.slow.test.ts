@@ -1,8 +1,8 @@
 import type { MemberId } from "@holdfast/base";
 import { SNAPSHOT_LIMITS } from "@holdfast/storage";
+import type { SnapshotReply } from "@holdfast/transport/interface";
 import { expect, test } from "vitest";
 import { type OpenState, openState } from "../src/apply/applied-state.ts";
-import type { SnapshotReply } from "../src/ports/peer-messages.ts";
 import { FETCH_IDLE_TIMEOUT_MS, REFETCH_MS } from "../src/snapshot/snapshot-fetcher.ts";
 import { SERVED_IDLE_MS, SERVED_MAX, SERVED_YIELDS_MS } from "../src/snapshot/snapshot-server.ts";
 import { corruptSnapshots } from "./corrupt-snapshots.ts";

@@ -3,9 +3,9 @@ import { type BootId, messageOf, NEWEST_LEVEL, silentLogger } from "@holdfast/ba
 import { SystemClock, SystemRandom } from "@holdfast/base/node";
 import type { ClusterConfig, NodeConfig, ResolvedNodeConfig } from "@holdfast/config";
 import { NO_CLUSTER } from "@holdfast/keyspaces";
-import type { PeerIdentity } from "@holdfast/replica";
 import { newStoreId } from "@holdfast/storage";
 import { dialWithTls, resolvePeerLimits, sendHello } from "@holdfast/transport";
+import type { PeerIdentity } from "@holdfast/transport/interface";
 import { openPeerTls } from "./node-certificates.ts";
 
 /** The timeout of a request to another node, and the pause between two rounds, in ms. */

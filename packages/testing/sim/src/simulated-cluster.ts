@@ -3,7 +3,6 @@ import { DEFAULT_KEYSPACE } from "@holdfast/keyspaces";
 import {
   BuildTooOldError,
   type ConfiguredNode,
-  type PeerMessage,
   type Replica,
   type ReplicaStatus,
   resolveReplicaOptions,
@@ -11,6 +10,7 @@ import {
 import type { NodeDeps, OpenReplica } from "@holdfast/replica-host";
 import { KEY_INDEX_LIMITS, type KeyIndexLimits } from "@holdfast/state-machine";
 import { type NodeStorage, newStoreId, STATE_LIMITS } from "@holdfast/storage";
+import type { PeerMessage } from "@holdfast/transport/interface";
 import { MemoryPeerHub } from "@holdfast/transport/memory";
 import { SimulatedBackups } from "./backup/simulated-backups.ts";
 import { Clients } from "./clients/clients.ts";

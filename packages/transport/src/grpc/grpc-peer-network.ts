@@ -2,15 +2,15 @@ import { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import type { Clock, Logger, MemberId, Random } from "@holdfast/base";
 import type { ClientSocket } from "@holdfast/grpc-http2";
+import type { LinkFaults } from "../faults/link-faults.ts";
+import type { PeerMessage } from "../interface/peer-messages.ts";
 import type {
   NodeNetwork,
   PeerEndpoint,
   PeerIdentity,
-  PeerMessage,
   PeerTarget,
   SnapshotSource,
-} from "@holdfast/replica";
-import type { LinkFaults } from "../faults/link-faults.ts";
+} from "../interface/peer-network.ts";
 import { parsePeerAddress } from "../peer-address.ts";
 import { type PeerLimits, resolvePeerLimits } from "../peer-limits.ts";
 import type { PeerStats } from "../peer-stats.ts";

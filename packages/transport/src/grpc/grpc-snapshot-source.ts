@@ -1,12 +1,8 @@
 import { status } from "@grpc/grpc-js";
 import type { Clock } from "@holdfast/base";
 import { hexId, type Millis, messageOf } from "@holdfast/base";
-import type {
-  PeerIdentity,
-  SnapshotReply,
-  SnapshotRequest,
-  SnapshotSource,
-} from "@holdfast/replica";
+import type { SnapshotReply, SnapshotRequest } from "../interface/peer-messages.ts";
+import type { PeerIdentity, SnapshotSource } from "../interface/peer-network.ts";
 import { PeerUnresponsiveError } from "../peer-errors.ts";
 import type { PeerLimits } from "../peer-limits.ts";
 import { PeerCallError, PeerClient } from "./peer-client.ts";

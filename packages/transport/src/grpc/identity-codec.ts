@@ -8,10 +8,10 @@ import {
   type MemberId,
   type StoreId,
 } from "@holdfast/base";
-import type { PeerIdentity } from "@holdfast/replica";
 import { decodeMembership, encodeMembership } from "../codec/membership-codec.ts";
 import { MalformedPeerDataError } from "../codec/peer-fields.ts";
 import { PEER_PROTOCOL } from "../handshake.ts";
+import type { PeerIdentity } from "../interface/peer-network.ts";
 import type { WireIdentity } from "./peer-wire.ts";
 
 const NAME_LENGTH_MAX = 253;

@@ -1,7 +1,7 @@
 import { type ServerDuplexStream, status } from "@grpc/grpc-js";
 import type { Cancel, Clock, Logger } from "@holdfast/base";
-import type { PeerIdentity } from "@holdfast/replica";
 import { MalformedPeerDataError } from "../codec/peer-fields.ts";
+import type { PeerIdentity } from "../interface/peer-network.ts";
 import { decodePeerFrame } from "../peer-codec.ts";
 import type { PeerLimits } from "../peer-limits.ts";
 import type { ConnectionActivity } from "./connection-activity.ts";

@@ -1,7 +1,8 @@
 import { status } from "@grpc/grpc-js";
 import { type BootId, type Cancel, type Clock, type Logger, messageOf } from "@holdfast/base";
 import type { CallStatus, OpenCall } from "@holdfast/grpc-http2";
-import type { PeerIdentity, PeerMessage } from "@holdfast/replica";
+import type { PeerMessage } from "../interface/peer-messages.ts";
+import type { PeerIdentity } from "../interface/peer-network.ts";
 import type { PeerLimits } from "../peer-limits.ts";
 import type { PeerCounters } from "../peer-stats.ts";
 import { decodeIdentity } from "./identity-codec.ts";

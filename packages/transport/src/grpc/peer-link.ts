@@ -8,8 +8,9 @@ import {
   type Random,
 } from "@holdfast/base";
 import type { MemberProfile } from "@holdfast/raft";
-import type { PeerEvents, PeerIdentity, PeerMessage, PeerTarget } from "@holdfast/replica";
 import { rejectionOfResponse, sameTimings } from "../handshake.ts";
+import type { PeerMessage } from "../interface/peer-messages.ts";
+import type { PeerEvents, PeerIdentity, PeerTarget } from "../interface/peer-network.ts";
 import { isPeerAddress, PeerAddresses } from "../peer-address.ts";
 import type { PeerLimits } from "../peer-limits.ts";
 import { newPeerCounters, type PeerCounters, type PeerStats } from "../peer-stats.ts";

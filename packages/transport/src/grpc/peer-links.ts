@@ -1,6 +1,6 @@
 import { type MemberId, messageOf } from "@holdfast/base";
-import type { PeerIdentity, PeerTarget } from "@holdfast/replica";
 import { profileOfCaller, UNKNOWN_PEERS_MAX } from "../handshake.ts";
+import type { PeerIdentity, PeerTarget } from "../interface/peer-network.ts";
 import { parsePeerAddress } from "../peer-address.ts";
 import { PeerLink, type PeerLinkDeps } from "./peer-link.ts";
 

@@ -1,6 +1,7 @@
 import type { Clock, Logger, MemberId } from "@holdfast/base";
-import type { PeerEndpoint, PeerIdentity, PeerMessage } from "@holdfast/replica";
 import { isAboutToJoin, isAddressed, rejectionOfCaller, wantsResponse } from "../handshake.ts";
+import type { PeerMessage } from "../interface/peer-messages.ts";
+import type { PeerEndpoint, PeerIdentity } from "../interface/peer-network.ts";
 import { decodeIdentity } from "./identity-codec.ts";
 import type { PeerLinks } from "./peer-links.ts";
 import type { WireIdentity } from "./peer-wire.ts";

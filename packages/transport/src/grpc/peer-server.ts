@@ -15,11 +15,11 @@ import {
   NEVER_OVERLOADED,
   ServedMethods,
 } from "@holdfast/grpc-http2";
-import type { PeerEvents, PeerIdentity } from "@holdfast/replica";
 import { MalformedPeerDataError } from "../codec/peer-fields.ts";
 import { HeldSocket } from "../faults/held-socket.ts";
 import type { LinkFaults } from "../faults/link-faults.ts";
 import { rejectionOfSnapshot } from "../handshake.ts";
+import type { PeerEvents, PeerIdentity } from "../interface/peer-network.ts";
 import { parsePeerAddress } from "../peer-address.ts";
 import { PeerAddressError, PeerPortTakenError } from "../peer-errors.ts";
 import type { PeerLimits } from "../peer-limits.ts";

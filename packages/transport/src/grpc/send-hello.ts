@@ -1,5 +1,5 @@
 import { type Clock, EarlierBuildError, messageOf } from "@holdfast/base";
-import type { PeerIdentity } from "@holdfast/replica";
+import type { PeerIdentity } from "../interface/peer-network.ts";
 import { PeerUnresponsiveError } from "../peer-errors.ts";
 import type { PeerLimits } from "../peer-limits.ts";
 import { decodeIdentity, encodeIdentity } from "./identity-codec.ts";

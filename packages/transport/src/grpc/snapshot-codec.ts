@@ -1,7 +1,8 @@
 import { type ClusterId, FIRST_GROUP, isWireId, type MemberId } from "@holdfast/base";
-import type { PeerIdentity, SnapshotReply, SnapshotRequest } from "@holdfast/replica";
 import { MalformedPeerDataError } from "../codec/peer-fields.ts";
 import type { SnapshotCaller } from "../handshake.ts";
+import type { SnapshotReply, SnapshotRequest } from "../interface/peer-messages.ts";
+import type { PeerIdentity } from "../interface/peer-network.ts";
 import type { WireSnapshotChunk, WireSnapshotRequest } from "./peer-wire.ts";
 
 type SnapshotChunk = Extract<SnapshotReply, { readonly kind: "chunk" }>["chunk"];

@@ -1,6 +1,6 @@
 import { type MemberId, silentLogger } from "@holdfast/base";
-import type { PeerMessage } from "@holdfast/replica";
 import { expect, test } from "vitest";
+import type { PeerMessage } from "../interface/peer-messages.ts";
 import { decodePeerFrame, peerMessageBytes } from "../peer-codec.ts";
 import { type PeerLimits, resolvePeerLimits } from "../peer-limits.ts";
 import { newPeerCounters } from "../peer-stats.ts";

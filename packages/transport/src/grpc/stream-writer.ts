@@ -1,5 +1,5 @@
 import { FIRST_GROUP, type Logger } from "@holdfast/base";
-import type { PeerMessage } from "@holdfast/replica";
+import type { PeerMessage } from "../interface/peer-messages.ts";
 import { encodePeerFrameInParts, peerMessageBytes } from "../peer-codec.ts";
 import { FRAME_OVERHEAD_BYTES, type PeerLimits } from "../peer-limits.ts";
 import type { PeerCounters } from "../peer-stats.ts";

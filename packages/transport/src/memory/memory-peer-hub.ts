@@ -6,8 +6,9 @@ import {
   hexId,
   type MemberId,
 } from "@holdfast/base";
-import type { PeerIdentity, PeerMessage, SnapshotReply, SnapshotRequest } from "@holdfast/replica";
 import { rejectionOfCaller, rejectionOfResponse, rejectionOfSnapshot } from "../handshake.ts";
+import type { PeerMessage, SnapshotReply, SnapshotRequest } from "../interface/peer-messages.ts";
+import type { PeerIdentity } from "../interface/peer-network.ts";
 import { decodePeerFrame, encodePeerFrame } from "../peer-codec.ts";
 import { PeerUnresponsiveError } from "../peer-errors.ts";
 import {

@@ -1,16 +1,14 @@
 import type { BootId, MemberId } from "@holdfast/base";
+import { isAddressed, profileOfCaller, UNKNOWN_PEERS_MAX, wantsResponse } from "../handshake.ts";
+import type { PeerMessage, SnapshotReply, SnapshotRequest } from "../interface/peer-messages.ts";
 import type {
   NodeNetwork,
   PeerEndpoint,
   PeerEvents,
   PeerIdentity,
-  PeerMessage,
   PeerTarget,
-  SnapshotReply,
-  SnapshotRequest,
   SnapshotSource,
-} from "@holdfast/replica";
-import { isAddressed, profileOfCaller, UNKNOWN_PEERS_MAX, wantsResponse } from "../handshake.ts";
+} from "../interface/peer-network.ts";
 import { PeerAddresses } from "../peer-address.ts";
 
 /** One process on a {@link MemoryPeerHub}. */

@@ -7,13 +7,11 @@ import {
 } from "@holdfast/base";
 import { type MemberProfile, type Membership, NO_MEMBERSHIP } from "@holdfast/raft";
 import type {
-  PeerEvents,
-  PeerIdentity,
   PeerMessage,
-  PeerNetwork,
   SnapshotReply,
   SnapshotRequest,
-} from "@holdfast/replica";
+} from "../../src/interface/peer-messages.ts";
+import type { PeerEvents, PeerIdentity, PeerNetwork } from "../../src/interface/peer-network.ts";
 
 /** A network under test. */
 export interface OpenNetwork {

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { ClusterId, FeatureLevel, MemberId, StoreId } from "@holdfast/base";
 import { NO_MEMBERSHIP } from "@holdfast/raft";
-import type { PeerMessage } from "@holdfast/replica";
+import type { PeerMessage } from "../../src/interface/peer-messages.ts";
 import {
   isConnected,
   membershipOf,

@@ -1,5 +1,6 @@
 import type { ClusterId, MemberId, StoreId } from "@holdfast/base";
-import type { SnapshotReply, SnapshotRequest, SnapshotSource } from "@holdfast/replica";
+import type { SnapshotReply, SnapshotRequest } from "../../src/interface/peer-messages.ts";
+import type { SnapshotSource } from "../../src/interface/peer-network.ts";
 import { isConnected, type PeerCluster, type PeerProcess } from "./peer-cluster.ts";
 import type { PeerNetworkProperty } from "./peer-network-properties.ts";
 

@@ -1,5 +1,5 @@
 import type { ClusterId, MemberId } from "@holdfast/base";
-import type { PeerMessage } from "@holdfast/replica";
+import type { PeerMessage } from "../../src/interface/peer-messages.ts";
 
 const from = 1_000 as MemberId;
 const to = 2_000 as MemberId;

@@ -1,8 +1,8 @@
 import { below, FIRST_GROUP, type Random } from "@holdfast/base";
 import { bytesTarget, editValue, type FuzzTarget, mutateBytes, pick } from "@holdfast/base/fuzz";
-import type { PeerMessage } from "@holdfast/replica";
 import { packPeerData, unpackPeerData } from "../../src/codec/peer-data.ts";
 import { MalformedPeerDataError } from "../../src/codec/peer-fields.ts";
+import type { PeerMessage } from "../../src/interface/peer-messages.ts";
 import { decodePeerFrame, encodePeerFrame, peerMessageBytes } from "../../src/peer-codec.ts";
 import { PEER_MESSAGES } from "./peer-examples.ts";
 

@@ -11,7 +11,6 @@ import {
 } from "@holdfast/base";
 import { bytesTarget, type FuzzTarget, mutateBytes, pick } from "@holdfast/base/fuzz";
 import { NO_MEMBERSHIP } from "@holdfast/raft";
-import type { PeerIdentity } from "@holdfast/replica";
 import { encodeMembership } from "../../src/codec/membership-codec.ts";
 import { MalformedPeerDataError } from "../../src/codec/peer-fields.ts";
 import { decodeIdentity, encodeIdentity } from "../../src/grpc/identity-codec.ts";
@@ -27,6 +26,7 @@ import {
   rejectionOfResponse,
   rejectionOfSnapshot,
 } from "../../src/handshake.ts";
+import type { PeerIdentity } from "../../src/interface/peer-network.ts";
 
 const IDENTITY: PeerIdentity = {
   name: "n1",

@@ -1,7 +1,7 @@
 import { type ChildProcess, fork } from "node:child_process";
 import { fileURLToPath } from "node:url";
-import type { PeerIdentity } from "@holdfast/replica";
 import { onTestFinished } from "vitest";
+import type { PeerIdentity } from "../../src/interface/peer-network.ts";
 import { until } from "./real-time.ts";
 
 const SCRIPT = fileURLToPath(new URL("./peer-process.mjs", import.meta.url));

@@ -7,11 +7,11 @@ import {
   type StatusObject,
 } from "@grpc/grpc-js";
 import { SeededRandom } from "@holdfast/base";
-import type { PeerIdentity } from "@holdfast/replica";
 import { expect, onTestFinished } from "vitest";
 import { GrpcPeerNetwork } from "../../src/grpc/grpc-peer-network.ts";
 import type { PeerTls } from "../../src/grpc/peer-tls.ts";
 import { PEER_SERVICE, type WireFrame } from "../../src/grpc/peer-wire.ts";
+import type { PeerIdentity } from "../../src/interface/peer-network.ts";
 import { parsePeerAddress } from "../../src/peer-address.ts";
 import type { PeerLimits } from "../../src/peer-limits.ts";
 import { PeerCluster, type PeerProcess } from "../conformance/peer-cluster.ts";

@@ -1,5 +1,6 @@
 import { type BootId, type MemberId, silentLogger } from "@holdfast/base";
-import { type PeerMessage, PeerRequests, type ReplicaStatus } from "@holdfast/replica";
+import { PeerRequests, type ReplicaStatus } from "@holdfast/replica";
+import type { PeerMessage } from "@holdfast/transport/interface";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { Admission } from "./admission.ts";
 import { ADMISSION_LIMITS } from "./admission-limits.ts";

@@ -1,5 +1,6 @@
 import { type Clock, type Millis, mainAddress, RepeatedTask } from "@holdfast/base";
-import { isReserved, type ReplicaApi } from "@holdfast/replica";
+import { isReserved } from "@holdfast/raft";
+import type { ReplicaApi } from "@holdfast/replica";
 import type { Admission } from "../admission/admission.ts";
 import type { AddressesOf } from "../cluster-service.ts";
 import { degradationLevel } from "../degradation-level.ts";

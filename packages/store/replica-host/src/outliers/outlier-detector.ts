@@ -1,8 +1,8 @@
 import { type MemberId, type Millis, pauseDeadline, RepeatedTask } from "@holdfast/base";
 import type { KeyspaceHost, NodeLinks, SystemGroup } from "@holdfast/keyspaces";
 import { PROBE, type Probe, type Vitals } from "@holdfast/keyspaces";
-import type { Membership } from "@holdfast/raft";
-import { isReserved, type ReplicaStatus } from "@holdfast/replica";
+import { isReserved, type Membership } from "@holdfast/raft";
+import type { ReplicaStatus } from "@holdfast/replica";
 import type { LocalReplicas } from "../local-replicas.ts";
 import type { OpenReplica } from "../open-replica.ts";
 import { EvictionBackoff } from "./eviction-backoff.ts";

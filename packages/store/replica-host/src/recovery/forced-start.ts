@@ -1,6 +1,5 @@
 import { encodeGeneration, KeyspaceFiles, type SystemGroup } from "@holdfast/keyspaces";
-import { type Membership, quorumValue } from "@holdfast/raft";
-import { isReserved } from "@holdfast/replica";
+import { isReserved, type Membership, quorumValue } from "@holdfast/raft";
 import type { NodeDeps } from "../node-parts.ts";
 import { reachMembers } from "../other-members.ts";
 import { RecoveryError } from "./survivors.ts";

@@ -18,8 +18,8 @@ import {
   type RecoveryAction,
   type Round,
 } from "@holdfast/keyspaces";
-import type { MemberProfile, Membership } from "@holdfast/raft";
-import { isReserved, otherAddressesOf } from "@holdfast/replica";
+import { isReserved, type MemberProfile, type Membership } from "@holdfast/raft";
+import { otherAddressesOf } from "@holdfast/replica";
 import type { NodeDeps } from "../node-parts.ts";
 import { checkForcedStart } from "./forced-start.ts";
 import {

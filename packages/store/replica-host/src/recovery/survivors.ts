@@ -22,8 +22,7 @@ import {
   type Survivor,
   type SystemGroup,
 } from "@holdfast/keyspaces";
-import type { MemberProfile } from "@holdfast/raft";
-import { isReserved } from "@holdfast/replica";
+import { isReserved, type MemberProfile } from "@holdfast/raft";
 import type { DefaultKeyspace } from "../default-keyspace.ts";
 import type { NamedKeyspaces } from "../named-keyspaces.ts";
 

@@ -1,8 +1,8 @@
 import { type MemberId, silentLogger } from "@holdfast/base";
 import { NO_MEMBERSHIP, type RaftStatus } from "@holdfast/raft";
+import type { PeerMessage } from "@holdfast/transport/interface";
 import { expect, test } from "vitest";
 import { ManualTime } from "../../test/manual-time.ts";
-import type { PeerMessage } from "../ports/peer-messages.ts";
 import { FullDiskGuard, REPORT_EVERY_MS, SETTLE_MS } from "./full-disk-guard.ts";
 
 const [SELF, SECOND, THIRD, LEARNER] = [1, 2, 3, 4] as MemberId[] as [

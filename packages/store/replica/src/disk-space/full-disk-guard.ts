@@ -7,6 +7,7 @@ import {
   type Revision,
   THIRD_LEVEL,
 } from "@holdfast/base";
+import type { PeerNetwork } from "@holdfast/transport/interface";
 import { z } from "zod";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { MembershipAdmin } from "../membership/membership-admin.ts";
@@ -15,7 +16,6 @@ import type { PeerPresence } from "../peers/peer-presence.ts";
 import type { PeerRequests } from "../peers/peer-requests.ts";
 import type { PeerNotification } from "../peers/request-declaration.ts";
 import type { DiskSpace } from "../ports/disk-space.ts";
-import type { PeerNetwork } from "../ports/peer-network.ts";
 import {
   fullFollower,
   type ProposalPolicy,

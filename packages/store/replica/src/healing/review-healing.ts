@@ -1,6 +1,6 @@
 import { hexId, type MemberId, type Millis } from "@holdfast/base";
-import type { Membership, MembershipTarget } from "@holdfast/raft";
-import { isReserved, majority } from "../membership/plan-change.ts";
+import { isReserved, type Membership, type MembershipTarget } from "@holdfast/raft";
+import { majority } from "../membership/plan-change.ts";
 
 /**
  * A standby must have been healthy for this time, in ms, and there is at least this time between

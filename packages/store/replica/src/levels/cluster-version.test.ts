@@ -4,11 +4,11 @@ import {
   type MembershipTarget,
   NO_MEMBERSHIP,
   type RaftStatus,
+  RESERVED_STORE,
 } from "@holdfast/raft";
 import { expect, test } from "vitest";
 import { ManualTime } from "../../test/manual-time.ts";
 import { testContext } from "../../test/test-context.ts";
-import { RESERVED_STORE } from "../membership/plan-change.ts";
 import { ClusterVersion } from "./cluster-version.ts";
 
 const SELF = 1 as MemberId;

@@ -1,8 +1,8 @@
 import type { Cancel, FeatureLevel } from "@holdfast/base";
+import { isReserved } from "@holdfast/raft";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { MemberContext } from "../member-context.ts";
 import type { MembershipChanges } from "../membership/membership-changes.ts";
-import { isReserved } from "../membership/plan-change.ts";
 import type { PeerPresence } from "../peers/peer-presence.ts";
 
 /**

@@ -1,10 +1,9 @@
 import type { FeatureLevel, MemberId } from "@holdfast/base";
 import { decodeBatch, type Operation } from "@holdfast/protocol/commands";
+import { isReserved } from "@holdfast/raft";
+import type { PeerMessage, PeerNetwork } from "@holdfast/transport/interface";
 import type { CoreLoop } from "../consensus/core-loop.ts";
-import { isReserved } from "../membership/plan-change.ts";
 import type { PeerPresence } from "../peers/peer-presence.ts";
-import type { PeerMessage } from "../ports/peer-messages.ts";
-import type { PeerNetwork } from "../ports/peer-network.ts";
 import { ClusterVersionError } from "../replica-errors.ts";
 import type { BuildLevels } from "../replica-options.ts";
 

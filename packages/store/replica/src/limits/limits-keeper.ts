@@ -1,10 +1,10 @@
 import { type Cancel, FOURTH_LEVEL, type Millis, messageOf, THIRD_LEVEL } from "@holdfast/base";
 import type { KeyspaceLimits } from "@holdfast/protocol/commands";
+import { isReserved } from "@holdfast/raft";
 import { ITEM_BYTES, LEASES_MAX } from "@holdfast/state-machine";
 import type { ActiveState } from "../apply/applied-state.ts";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { MemberContext } from "../member-context.ts";
-import { isReserved } from "../membership/plan-change.ts";
 import type { MemberReports } from "../peers/member-reports.ts";
 import type { NodeSession } from "../propose/node-session.ts";
 import { type Holdings, lowerOf, offerOf } from "./node-shares.ts";

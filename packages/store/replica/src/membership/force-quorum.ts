@@ -6,11 +6,10 @@ import {
   encodeBatch,
   type Operation,
 } from "@holdfast/protocol/commands";
-import { type MemberProfile, type Membership, NO_MEMBERSHIP } from "@holdfast/raft";
+import { isReserved, type MemberProfile, type Membership, NO_MEMBERSHIP } from "@holdfast/raft";
 import { newNodeSessionId } from "@holdfast/state-machine";
 import type { ReplicaStatus } from "../replica-api.ts";
 import type { ReplicaDeps } from "../replica-options.ts";
-import { isReserved } from "./plan-change.ts";
 import { loggedMemberships } from "./removal.ts";
 
 /** A forced replica reads this much of its log at a time, in bytes. */

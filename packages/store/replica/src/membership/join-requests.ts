@@ -5,12 +5,17 @@ import {
   randomWireId,
   type StoreId,
 } from "@holdfast/base";
-import type { MemberProfile, Membership, MembershipTarget } from "@holdfast/raft";
+import {
+  isReserved,
+  type MemberProfile,
+  type Membership,
+  type MembershipTarget,
+} from "@holdfast/raft";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { MemberContext } from "../member-context.ts";
 import type { PeerPresence } from "../peers/peer-presence.ts";
 import type { MembershipChanges } from "./membership-changes.ts";
-import { isReserved, withProfile } from "./plan-change.ts";
+import { withProfile } from "./plan-change.ts";
 
 /** What an uninitialized node sends to join the cluster (decision 8). */
 export interface JoinRequest {

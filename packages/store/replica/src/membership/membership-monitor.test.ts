@@ -1,8 +1,9 @@
 import { type ClusterId, type MemberId, silentLogger } from "@holdfast/base";
 import { type Membership, NO_MEMBERSHIP, type RaftStatus } from "@holdfast/raft";
+import type { PeerIdentity } from "@holdfast/transport/interface";
 import { expect, test } from "vitest";
 import { ManualTime } from "../../test/manual-time.ts";
-import type { ConfiguredNode, PeerIdentity } from "../ports/peer-network.ts";
+import type { ConfiguredNode } from "../peers/configured-node.ts";
 import { MembershipMonitor } from "./membership-monitor.ts";
 
 const SELF = 1 as MemberId;

@@ -8,13 +8,9 @@ import {
   RepeatedTask,
 } from "@holdfast/base";
 import type { Membership } from "@holdfast/raft";
+import type { PeerIdentity, PeerNetwork } from "@holdfast/transport/interface";
 import type { CoreLoop } from "../consensus/core-loop.ts";
-import {
-  type ConfiguredNode,
-  otherAddressesOf,
-  type PeerIdentity,
-  type PeerNetwork,
-} from "../ports/peer-network.ts";
+import { type ConfiguredNode, otherAddressesOf } from "../peers/configured-node.ts";
 import { majority } from "./plan-change.ts";
 import type { OwnMembership } from "./removal.ts";
 

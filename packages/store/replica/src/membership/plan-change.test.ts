@@ -1,8 +1,8 @@
 import type { MemberId, StoreId } from "@holdfast/base";
 import { LEARNERS_MAX } from "@holdfast/base";
-import { type Membership, NO_MEMBERSHIP } from "@holdfast/raft";
+import { type Membership, NO_MEMBERSHIP, RESERVED_STORE } from "@holdfast/raft";
 import { describe, expect, test } from "vitest";
-import { type ClusterView, MEMBERS_MAX, planChange, RESERVED_STORE } from "./plan-change.ts";
+import { type ClusterView, MEMBERS_MAX, planChange } from "./plan-change.ts";
 
 const NEW = 99 as MemberId;
 const add = {

@@ -1,5 +1,11 @@
-import { HoldfastError, hexId, LEARNERS_MAX, type MemberId, type StoreId } from "@holdfast/base";
-import type { MemberProfile, Membership, MembershipTarget } from "@holdfast/raft";
+import { HoldfastError, hexId, LEARNERS_MAX, type MemberId } from "@holdfast/base";
+import {
+  isReserved,
+  type MemberProfile,
+  type Membership,
+  type MembershipTarget,
+  RESERVED_STORE,
+} from "@holdfast/raft";
 import type { MembershipRequest } from "./leader-request.ts";
 
 /**
@@ -10,13 +16,6 @@ export const MEMBERS_MAX = 31;
 
 /** The peer address of a member that has no peer port. Nothing can listen on port 0. */
 export const NO_PEER_ADDRESS = "localhost:0";
-
-/** The store id in the profile of a member that was added and has not joined yet (decision 8). */
-export const RESERVED_STORE: StoreId = "0".repeat(32) as StoreId;
-
-export function isReserved({ storeId }: MemberProfile): boolean {
-  return storeId === RESERVED_STORE;
-}
 
 /** Why a membership change was rejected. Programs may depend on these names. */
 export type MembershipRejectedCode =

@@ -1,8 +1,8 @@
 import type { LogIndex, MemberId, StoreId } from "@holdfast/base";
 import { isVoter, type Membership, type MembershipCodec } from "@holdfast/raft";
 import type { WalRecovered } from "@holdfast/storage";
+import type { PeerIdentity } from "@holdfast/transport/interface";
 import { isFounder } from "../bootstrap.ts";
-import type { PeerIdentity } from "../ports/peer-network.ts";
 
 /** A membership with the index of the log entry that contains it. */
 export interface IndexedMembership {

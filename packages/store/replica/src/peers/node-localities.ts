@@ -1,5 +1,5 @@
 import type { Membership } from "@holdfast/raft";
-import type { ConfiguredNode } from "../ports/peer-network.ts";
+import type { ConfiguredNode } from "./configured-node.ts";
 
 type Place = Pick<ConfiguredNode, "name" | "zone" | "region">;
 

@@ -1,6 +1,6 @@
+import type { PeerEvents, PeerIdentity } from "@holdfast/transport/interface";
 import type { Member } from "../member.ts";
 import { confirmMembership } from "../membership/removal.ts";
-import type { PeerEvents, PeerIdentity } from "../ports/peer-network.ts";
 import type { ReplicaApi } from "../replica-api.ts";
 import type { ReplicaDeps } from "../replica-options.ts";
 import type { NodeLocalities } from "./node-localities.ts";

@@ -9,8 +9,8 @@ import {
   type Millis,
   messageOf,
 } from "@holdfast/base";
+import type { PeerMessage, RequestMessage, ResponseMessage } from "@holdfast/transport/interface";
 import { z } from "zod";
-import type { PeerMessage, RequestMessage, ResponseMessage } from "../ports/peer-messages.ts";
 import {
   OverloadedError,
   PeerRequestError,

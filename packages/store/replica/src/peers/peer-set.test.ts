@@ -1,9 +1,8 @@
 import type { MemberId } from "@holdfast/base";
-import { type Membership, NO_MEMBERSHIP } from "@holdfast/raft";
+import { type Membership, NO_MEMBERSHIP, RESERVED_STORE } from "@holdfast/raft";
 import { expect, test } from "vitest";
 import { ManualTime } from "../../test/manual-time.ts";
 import { testContext } from "../../test/test-context.ts";
-import { RESERVED_STORE } from "../membership/plan-change.ts";
 import { PeerSet } from "./peer-set.ts";
 
 const SELF = 1 as MemberId;

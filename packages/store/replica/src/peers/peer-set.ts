@@ -1,9 +1,9 @@
 import type { Cancel, LogIndex } from "@holdfast/base";
-import type { MemberProfile } from "@holdfast/raft";
+import { isReserved, type MemberProfile } from "@holdfast/raft";
+import type { PeerNetwork } from "@holdfast/transport/interface";
 import type { MemberContext } from "../member-context.ts";
-import { isReserved } from "../membership/plan-change.ts";
 import type { IndexedMembership } from "../membership/removal.ts";
-import { type ConfiguredNode, otherAddressesOf, type PeerNetwork } from "../ports/peer-network.ts";
+import { type ConfiguredNode, otherAddressesOf } from "./configured-node.ts";
 
 interface RemovedPeer {
   readonly profile: MemberProfile;

@@ -13,13 +13,12 @@ import {
 import type { Operation, OperationResult, UserName } from "@holdfast/protocol/commands";
 import type { Outcome } from "@holdfast/raft";
 import { needsSpace, onlyNeedsSpace } from "@holdfast/state-machine";
+import type { ForwardRejection, PeerNetwork } from "@holdfast/transport/interface";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { FullDiskGuard } from "../disk-space/full-disk-guard.ts";
 import type { ProposalPolicy } from "../disk-space/full-disk-policy.ts";
 import type { MemberLevels } from "../levels/member-levels.ts";
 import { firstSweepMs, SWEEP_MS } from "../member-context.ts";
-import type { ForwardRejection } from "../ports/peer-messages.ts";
-import type { PeerNetwork } from "../ports/peer-network.ts";
 import type { ReplicaCall, ReplicaLeases, SessionBatch } from "../replica-api.ts";
 import {
   CallAbortedError,

@@ -22,11 +22,15 @@ import {
   StagedState,
   type StateDirectories,
 } from "@holdfast/storage";
+import type {
+  PeerNetwork,
+  SnapshotReply,
+  SnapshotRequest,
+  SnapshotSource,
+} from "@holdfast/transport/interface";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import { separateValues } from "../levels/value-separation.ts";
 import type { SnapshotObserver, SnapshotProgress } from "../ports/observers.ts";
-import type { SnapshotReply, SnapshotRequest } from "../ports/peer-messages.ts";
-import type { PeerNetwork, SnapshotSource } from "../ports/peer-network.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
 import { readApplied } from "./state-meta.ts";
 

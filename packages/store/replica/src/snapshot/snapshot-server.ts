@@ -13,11 +13,11 @@ import {
 } from "@holdfast/base";
 import { type EntryId, isVoter, type RaftStatus, type SnapshotWanted } from "@holdfast/raft";
 import type { Checkpoint, Engine, EngineSnapshot } from "@holdfast/storage";
+import type { SnapshotReply, SnapshotRequest } from "@holdfast/transport/interface";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { AbortScope } from "../disk-space/space-remedies.ts";
 import { isCritical } from "../membership/critical-node.ts";
 import type { SnapshotObserver, SnapshotProgress } from "../ports/observers.ts";
-import type { SnapshotReply, SnapshotRequest } from "../ports/peer-messages.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
 import { ServedSnapshot, type ServedSnapshotDeps } from "./served-snapshot.ts";
 import { loadApplied, readApplied } from "./state-meta.ts";

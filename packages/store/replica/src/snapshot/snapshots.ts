@@ -1,12 +1,11 @@
 import { assert, type Clock, type EventLoop, type Logger, type MemberId } from "@holdfast/base";
 import type { Effects, SnapshotMeta } from "@holdfast/raft";
 import type { Engine, StateDirectories } from "@holdfast/storage";
+import type { PeerNetwork, SnapshotReply, SnapshotRequest } from "@holdfast/transport/interface";
 import type { ActiveState } from "../apply/applied-state.ts";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { AbortScope } from "../disk-space/space-remedies.ts";
 import type { SnapshotObserver, SnapshotProgress } from "../ports/observers.ts";
-import type { SnapshotReply, SnapshotRequest } from "../ports/peer-messages.ts";
-import type { PeerNetwork } from "../ports/peer-network.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
 import { SnapshotFetcher } from "./snapshot-fetcher.ts";
 import { SnapshotServer, type SnapshotServerDeps } from "./snapshot-server.ts";

@@ -2,11 +2,11 @@ import { below, InvariantViolation, type MemberId, type Random, randomBytes } fr
 import { editValue, type FuzzTarget, mutateBytes, pick, scenarioTarget } from "@holdfast/base/fuzz";
 import { type CommandBatch, encodeBatch, MalformedCommandError } from "@holdfast/protocol/commands";
 import { LogRegressedError, NO_MEMBERSHIP } from "@holdfast/raft";
+import type { PeerMessage } from "@holdfast/transport/interface";
 import { HASHES } from "../../src/corruption-check.ts";
 import { RENEW_LEASES } from "../../src/leases/leader-renewals.ts";
 import { LEASE_TIMES } from "../../src/leases/ttl-requests.ts";
 import { LEADER_REQUEST, type LeaderRequest } from "../../src/membership/leader-request.ts";
-import type { PeerMessage } from "../../src/ports/peer-messages.ts";
 import type { Replica } from "../../src/replica.ts";
 import { replicaOn } from "../lone-replica.ts";
 import { ManualTime } from "../manual-time.ts";

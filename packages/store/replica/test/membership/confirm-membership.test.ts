@@ -1,7 +1,7 @@
 import type { ClusterId, MemberId } from "@holdfast/base";
+import type { PeerIdentity } from "@holdfast/transport/interface";
 import { expect, test } from "vitest";
 import { confirmMembership } from "../../src/membership/removal.ts";
-import type { PeerIdentity } from "../../src/ports/peer-network.ts";
 
 const HERE = identity({ memberId: 1, members: [1, 2, 3] });
 

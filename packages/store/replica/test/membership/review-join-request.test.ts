@@ -1,12 +1,11 @@
 import type { MemberId, StoreId } from "@holdfast/base";
-import { type Membership, NO_MEMBERSHIP } from "@holdfast/raft";
+import { type Membership, NO_MEMBERSHIP, RESERVED_STORE } from "@holdfast/raft";
 import { expect, test } from "vitest";
 import {
   type JoinRequest,
   type JoinView,
   reviewJoinRequest,
 } from "../../src/membership/join-requests.ts";
-import { RESERVED_STORE } from "../../src/membership/plan-change.ts";
 
 const NEW = 99 as MemberId;
 

@@ -1,6 +1,7 @@
 import { type BootId, type MemberId, silentLogger } from "@holdfast/base";
 import { SystemClock } from "@holdfast/base/node";
-import { type PeerMessage, PeerRequests } from "@holdfast/replica";
+import { PeerRequests } from "@holdfast/replica";
+import type { PeerMessage } from "@holdfast/transport/interface";
 import { expect, test } from "vitest";
 import { EventExchange } from "./event-exchange.ts";
 import { EventLog } from "./event-log.ts";

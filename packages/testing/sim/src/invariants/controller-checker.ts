@@ -1,7 +1,8 @@
 import type { ClusterId, MemberId, Millis } from "@holdfast/base";
 import type { Keyspace } from "@holdfast/keyspaces";
-import type { Membership } from "@holdfast/raft";
-import { isReserved, type PeerMessage, type Replica, type ReplicaStatus } from "@holdfast/replica";
+import { isReserved, type Membership } from "@holdfast/raft";
+import type { Replica, ReplicaStatus } from "@holdfast/replica";
+import type { PeerMessage } from "@holdfast/transport/interface";
 import { votingNodes } from "../keyspaces/group-record.ts";
 import { catalogueIn } from "../keyspaces/logged-catalogue.ts";
 import type { Marks } from "../marks.ts";

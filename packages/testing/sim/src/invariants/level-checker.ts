@@ -1,8 +1,9 @@
 import { type FeatureLevel, FIRST_LEVEL } from "@holdfast/base";
 import { decodeBatch } from "@holdfast/protocol/commands";
 import type { Membership, Message } from "@holdfast/raft";
-import type { BuildLevels, PeerMessage, ReplicaStatus } from "@holdfast/replica";
+import type { BuildLevels, ReplicaStatus } from "@holdfast/replica";
 import { decodeMembership } from "@holdfast/transport";
+import type { PeerMessage } from "@holdfast/transport/interface";
 import type { Machine } from "../machine/machine.ts";
 import { ensure } from "../violation.ts";
 

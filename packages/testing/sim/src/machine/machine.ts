@@ -9,13 +9,7 @@ import {
 } from "@holdfast/base";
 import type { Keyspaces } from "@holdfast/keyspaces";
 import type { UserName } from "@holdfast/protocol/commands";
-import type {
-  ConfiguredNode,
-  NodeNetwork,
-  PeerMessage,
-  Replica,
-  ReplicaOptions,
-} from "@holdfast/replica";
+import type { ConfiguredNode, Replica, ReplicaOptions } from "@holdfast/replica";
 import {
   type KeyspaceServices,
   Node,
@@ -25,6 +19,7 @@ import {
 import { type NodeStorage, newStoreId } from "@holdfast/storage";
 import type { DiskCopy } from "@holdfast/storage/faults";
 import { MEMBERSHIP_CODEC } from "@holdfast/transport";
+import type { NodeNetwork, PeerMessage } from "@holdfast/transport/interface";
 import type { MemoryPeerHub } from "@holdfast/transport/memory";
 import type { Dice } from "../dice.ts";
 import { regionOf } from "../plan/operator-plan.ts";

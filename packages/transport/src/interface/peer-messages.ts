@@ -51,7 +51,7 @@ export interface KeyspaceMessage {
 }
 
 /**
- * Carries a request of any type, so a new type needs no new kind of message. See `PeerRequests`.
+ * Carries a request of any type, so a new type needs no new kind of message.
  */
 export interface RequestMessage {
   readonly kind: "request";

@@ -6,9 +6,6 @@ import type { PeerMessage, SnapshotReply, SnapshotRequest } from "./peer-message
  * Sends messages to peers. It may lose them, but never blocks and never throws, because Raft does
  * not distinguish lost messages from slow ones. Each peer has a bounded queue; messages that do not
  * fit are dropped and counted.
- *
- * `SystemGroup.attach` returns the one of `default`, and named keyspaces have a `GroupNetwork`.
- * Both send through `GrpcPeerNetwork`. On the other node, `peerEvents` finds the receiver.
  */
 export interface PeerNetwork {
   /** Chooses the peers to connect to. */
@@ -131,32 +128,4 @@ export interface SnapshotSource {
   request(request: SnapshotRequest, timeoutMs: Millis): Promise<SnapshotReply>;
   /** Makes the current request fail. May be repeated. */
   close(): void;
-}
-
-/** A node of the cluster file. */
-export interface ConfiguredNode {
-  readonly name: string;
-  readonly peerAddress: string;
-  /** Empty if only that node knows it. */
-  readonly clientAddress: string;
-  /** Its failure domain. */
-  readonly zone?: string | undefined;
-  readonly region?: string | undefined;
-  /** Whether a new cluster begins with this node as a learner. Otherwise it votes (decision 37). */
-  readonly isStandby?: boolean | undefined;
-  /** Whether the node must never vote. */
-  readonly isReadReplica?: boolean | undefined;
-}
-
-/**
- * The addresses that the cluster file gives to a member besides the one in the membership. The file
- * is newer than the membership if nodes have moved.
- */
-export function otherAddressesOf(
-  { name, peerAddress }: MemberProfile,
-  nodes: readonly ConfiguredNode[],
-): readonly string[] {
-  return nodes
-    .filter((node) => node.name === name && node.peerAddress !== peerAddress)
-    .map((node) => node.peerAddress);
 }
