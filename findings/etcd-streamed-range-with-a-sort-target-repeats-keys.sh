@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # etcd 3.7.4: RangeStream with a sort target, but without a sort order, returns other pairs than Range.
 #
-# RangeStream refuses sorted ranges, and Range treats a missing order as ascending. So one would expect an error, or the pairs
+# RangeStream rejects sorted ranges, and Range treats a missing order as ascending. So one would expect an error, or the pairs
 # of Range. But the check looks only at the order. etcd then sorts each chunk, and continues after the key of its last pair,
 # which is no longer the highest. The first chunk has ten pairs, so smaller ranges are right.
 #

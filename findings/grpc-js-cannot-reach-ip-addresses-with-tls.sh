@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # @grpc/grpc-js 1.14.7 on Node.js 26.15.1: a client cannot connect to an IP address with TLS.
 #
-# grpc-js passes the address as the server name, which this version of Node.js refuses. The certificate is valid for the
+# grpc-js passes the address as the server name, which this version of Node.js rejects. The certificate is valid for the
 # address. The same call works with another server name.
 #
 # Seen:

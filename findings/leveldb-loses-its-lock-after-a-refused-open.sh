@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # classic-level 3.0.0: a process loses the lock of its open database when it tries to open that database again.
 #
-# LevelDB refuses the second attempt, as documented, and closes the descriptor of the file LOCK that it has just opened. POSIX
+# LevelDB rejects the second attempt, as documented, and closes the descriptor of the file LOCK that it has just opened. POSIX
 # then releases all locks of the process on that file. From then on, another process can open the database beside the first.
 #
 # Seen on Node 20.20 on Linux:

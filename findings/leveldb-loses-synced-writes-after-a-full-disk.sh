@@ -8,7 +8,7 @@
 # A limit on the size of files stands in for the full disk (both are errors of write(2)); it is lifted before the later writes.
 #
 # Seen on Node 20.20, Linux x64:
-#   refused by the full disk: LEVEL_IO_ERROR
+#   rejected by the full disk: LEVEL_IO_ERROR
 #   acknowledged afterwards: 100 of 100, readable while open: 100
 #   after closing and opening again: 0 of 100
 #
@@ -37,8 +37,8 @@ await db.open();
 await db.put("first", "x".repeat(5_000), { sync: true });
 const log = readdirSync("db").find((name) => name.endsWith(".log"));
 limitFiles(statSync(`db/${log}`).size + 700);
-const refusal = await db.put("too-large", "y".repeat(5_000), { sync: true }).then(() => undefined, ({ code }) => code);
-console.log("refused by the full disk:", refusal);
+const rejection = await db.put("too-large", "y".repeat(5_000), { sync: true }).then(() => undefined, ({ code }) => code);
+console.log("rejected by the full disk:", rejection);
 
 limitFiles("unlimited");
 let acknowledged = 0;
@@ -52,6 +52,6 @@ await db.open();
 const kept = await count(db);
 console.log(`after closing and opening again: ${kept} of ${COUNT}`);
 await db.close();
-process.exit(refusal === "LEVEL_IO_ERROR" && acknowledged === COUNT && readable === COUNT && kept === 0 ? 0 : 1);
+process.exit(rejection === "LEVEL_IO_ERROR" && acknowledged === COUNT && readable === COUNT && kept === 0 ? 0 : 1);
 JS
 node check.mjs

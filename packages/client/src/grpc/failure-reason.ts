@@ -44,7 +44,7 @@ function reasonOf(error: ServiceError): string {
   const last =
     /^No connection established\. Last error: (?:Error: )?(.*?)(?: \(\d[^)]*Z\))?\. /.exec(said);
   if (last === null) return said;
-  // grpc-js gives no reason if a proxy refuses or does not reply.
+  // grpc-js gives no reason if a proxy rejects the connection or does not reply.
   return last[1] === "undefined" ? "no connection" : `no connection: ${last[1]}`;
 }
 

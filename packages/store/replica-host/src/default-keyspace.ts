@@ -14,7 +14,7 @@ import { finishRebuild } from "./finish-rebuild.ts";
 import { HostedKeyspace } from "./hosted-keyspace.ts";
 import type { LocalReplicas } from "./local-replicas.ts";
 import type { NamedKeyspaces } from "./named-keyspaces.ts";
-import type { NodeDeps } from "./node-parts.ts";
+import type { NodeDeps } from "./node-deps.ts";
 import type { OpenReplica } from "./open-replica.ts";
 import { queryOtherMembers } from "./other-members.ts";
 
@@ -53,7 +53,7 @@ export class DefaultKeyspace extends HostedKeyspace {
   readonly #keyspaces: Keyspaces;
   readonly #replicas: LocalReplicas;
   readonly #named: NamedKeyspaces;
-  readonly #parts: NodeDeps;
+  readonly #deps: NodeDeps;
   readonly #listeners: (() => void)[] = [];
   /** The last entry that the current store has known to be committed. */
   #committed: LogIndex = 0;
@@ -63,15 +63,15 @@ export class DefaultKeyspace extends HostedKeyspace {
 
   constructor(
     { system, catalogue, keyspaces, replicas, named }: DefaultKeyspaceDeps,
-    parts: NodeDeps,
+    deps: NodeDeps,
   ) {
-    super("default", parts.clock, parts);
+    super("default", deps.clock, deps);
     this.#system = system;
     this.#catalogue = catalogue;
     this.#keyspaces = keyspaces;
     this.#replicas = replicas;
     this.#named = named;
-    this.#parts = parts;
+    this.#deps = deps;
   }
 
   get isRemoved(): boolean {
@@ -87,7 +87,7 @@ export class DefaultKeyspace extends HostedKeyspace {
    * Opens the log, so that the node has an identity for its network. Rejects with a fatal failure.
    */
   async prepare(): Promise<void> {
-    const { storage, joining, clock, random } = this.#parts;
+    const { storage, joining, clock, random } = this.#deps;
     try {
       this.open = await this.#openIn(storage);
     } catch (error) {
@@ -115,7 +115,7 @@ export class DefaultKeyspace extends HostedKeyspace {
   }
 
   protected async setAside(cause: unknown): Promise<boolean> {
-    const { storage, logger } = this.#parts;
+    const { storage, logger } = this.#deps;
     const obstacle = await this.#askOthers();
     const corruption = corruptionIn(cause);
     if (corruption === undefined) {
@@ -145,8 +145,8 @@ export class DefaultKeyspace extends HostedKeyspace {
   }
 
   protected async deleteUnusedStores(): Promise<boolean> {
-    const { storage, logger } = this.#parts;
-    if (this.isRemoved) return this.#parts.joining.rejoin === true && !(await this.#rejoin());
+    const { storage, logger } = this.#deps;
+    if (this.isRemoved) return this.#deps.joining.rejoin === true && !(await this.#rejoin());
     if (this.#system.isAbsent && !this.isCorrupt) await this.#askOthers();
     if (this.#isRebuilding && this.open !== undefined) {
       this.#isRebuilding = !(await finishRebuild(
@@ -160,7 +160,7 @@ export class DefaultKeyspace extends HostedKeyspace {
   }
 
   protected async openStore(): Promise<OpenReplica | undefined> {
-    return this.isRemoved || this.fatal ? undefined : this.#openIn(this.#parts.storage);
+    return this.isRemoved || this.fatal ? undefined : this.#openIn(this.#deps.storage);
   }
 
   protected reportFailure(cause: unknown, isNew: boolean): void {
@@ -175,13 +175,13 @@ export class DefaultKeyspace extends HostedKeyspace {
 
   /** Replaces the store of a removed node if its cluster waits for it. Returns whether it ends. */
   async #rejoin(): Promise<boolean> {
-    const { isAddedAgain } = await queryOtherMembers(this.#system, this.#parts);
+    const { isAddedAgain } = await queryOtherMembers(this.#system, this.#deps);
     if (!isAddedAgain || this.isStopped) return false;
     try {
       await Promise.all([this.close(), this.#named.stop()]);
       const { committed } = this.#system.replica.status();
       const why = "it belongs to a removed member";
-      await this.#parts.storage.replaceDefault({ why, committed, isIntact: false });
+      await this.#deps.storage.replaceDefault({ why, committed, isIntact: false });
       await this.#system.generation.save();
       this.#end(
         new AddedAgainError(
@@ -195,11 +195,11 @@ export class DefaultKeyspace extends HostedKeyspace {
   }
 
   async #openIn(storage: NodeStorage): Promise<OpenReplica> {
-    const { nodes, joining, clock, logger } = this.#parts;
+    const { nodes, joining, clock, logger } = this.#deps;
     const identity = storage.identity();
     const { storeId, rebuild } = identity;
 
-    const self = { ...this.#parts.self, storeId };
+    const self = { ...this.#deps.self, storeId };
     const disk = await storage.openStore("", logger);
     try {
       const { log } = disk;
@@ -250,7 +250,7 @@ export class DefaultKeyspace extends HostedKeyspace {
   #isFatal(cause: unknown): boolean {
     if (cause instanceof BuildTooOldError || cause instanceof LogVersionError) return true;
     if (cause instanceof LastCopyError || !this.#named.isEmpty) return false;
-    return corruptionIn(cause) === undefined || this.#parts.nodes.length === 1;
+    return corruptionIn(cause) === undefined || this.#deps.nodes.length === 1;
   }
 
   #end(cause: unknown): void {
@@ -264,7 +264,7 @@ export class DefaultKeyspace extends HostedKeyspace {
     const {
       logger,
       storage: { path },
-    } = this.#parts;
+    } = this.#deps;
     if (cause instanceof LastCopyError) {
       // A repair is impossible, because the other members have written different entries since.
       const what = "the other members have lost committed entries that this node has";
@@ -294,7 +294,7 @@ export class DefaultKeyspace extends HostedKeyspace {
     const {
       logger,
       storage: { path },
-    } = this.#parts;
+    } = this.#deps;
     const before = this.waitReason;
     this.waitReason =
       obstacle &&
@@ -312,9 +312,9 @@ export class DefaultKeyspace extends HostedKeyspace {
    * if they cannot.
    */
   async #askOthers(): Promise<string | undefined> {
-    const { obstacle, former, catalogues } = await queryOtherMembers(this.#system, this.#parts);
+    const { obstacle, former, catalogues } = await queryOtherMembers(this.#system, this.#deps);
     for (const text of catalogues) this.#catalogue.learn(text);
-    const now = this.#parts.clock.now();
+    const now = this.#deps.clock.now();
     const isAdmissible = obstacle === undefined && this.open?.replica.identity().isRebuilt === true;
     this.#admissibleSince = isAdmissible ? (this.#admissibleSince ?? now) : undefined;
     const limitMs = ADMISSION_TIMEOUTS_MAX * this.#replicas.options.raft.electionTimeoutMs;

@@ -11,7 +11,7 @@ import {
 import { isReserved, type Membership } from "@holdfast/raft";
 import { majority, NoLeaderError, otherAddressesOf } from "@holdfast/replica";
 import type { NodeNetwork, PeerIdentity } from "@holdfast/transport/interface";
-import type { NodeDeps } from "./node-parts.ts";
+import type { NodeDeps } from "./node-deps.ts";
 
 /** The interval and the timeout of the requests to disconnected members, in ms. */
 const ASK_MS: Millis = 1_000;

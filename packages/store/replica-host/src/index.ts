@@ -2,7 +2,7 @@ export { type HealthCheck, type HealthChecks, READINESS_CHECKS } from "./health-
 export { endStreams, type KeyspaceServices, type ServiceOptions } from "./keyspace-services.ts";
 export { type LimitInUse, limitsInUse, WARNING_SHARE } from "./limits-in-use.ts";
 export { Node } from "./node.ts";
-export type { Joining, NodeDeps } from "./node-parts.ts";
+export type { Joining, NodeDeps } from "./node-deps.ts";
 export type { NodeStatus } from "./node-status.ts";
 export type { OpenReplica } from "./open-replica.ts";
 export type { DegradedNode } from "./outliers/find-outliers.ts";

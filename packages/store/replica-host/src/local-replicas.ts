@@ -5,7 +5,7 @@ import { NodeBudgets, Replica, type ReplicaDeps, type ReplicaOptions } from "@ho
 import type { ReplicaDisk } from "@holdfast/storage";
 import type { PeerNetwork } from "@holdfast/transport/interface";
 import { NodeServices } from "./keyspace-services.ts";
-import type { Joining, NodeDeps } from "./node-parts.ts";
+import type { Joining, NodeDeps } from "./node-deps.ts";
 import { OpenReplica } from "./open-replica.ts";
 
 /** What differs between the replicas of a node. */

@@ -21,7 +21,7 @@ import {
 import type { KeyspaceServices } from "./keyspace-services.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 import { NamedKeyspaces } from "./named-keyspaces.ts";
-import type { NodeDeps } from "./node-parts.ts";
+import type { NodeDeps } from "./node-deps.ts";
 import { type NodeStatus, statusOf } from "./node-status.ts";
 import type { DegradedNode } from "./outliers/find-outliers.ts";
 import { LeaderEviction } from "./outliers/leader-eviction.ts";

@@ -115,7 +115,7 @@ interface RouterDeps {
  * receiver never forwards a call again, so there are no loops.
  */
 export class Router {
-  readonly #parts: RouterDeps;
+  readonly #deps: RouterDeps;
   readonly #host: KeyspaceHost;
   /** The replicas that join, leave or only vote, while other nodes serve their clients. */
   readonly #moving = new WeakSet<OpenReplica>();
@@ -130,17 +130,17 @@ export class Router {
   #isDraining = false;
   #drainReason: string | undefined;
 
-  constructor(parts: RouterDeps, host: KeyspaceHost) {
-    this.#parts = parts;
+  constructor(deps: RouterDeps, host: KeyspaceHost) {
+    this.#deps = deps;
     this.#host = host;
-    parts.links.onChange(() => this.#routes.clear());
-    parts.keyspaces.onChange(() => {
+    deps.links.onChange(() => this.#routes.clear());
+    deps.keyspaces.onChange(() => {
       this.#routes.clear();
-      for (const open of parts.replicas.all) this.#review(open);
+      for (const open of deps.replicas.all) this.#review(open);
     });
-    parts.replicas.onOpen((open) => open.replica.onChange(() => this.#review(open)));
-    parts.outliers.onChange(() => this.#routes.clear());
-    parts.outliers.onReview((statuses) => {
+    deps.replicas.onOpen((open) => open.replica.onChange(() => this.#review(open)));
+    deps.outliers.onChange(() => this.#routes.clear());
+    deps.outliers.onReview((statuses) => {
       for (const [open, status] of statuses) {
         this.#reviewMode(open, status);
         this.#directServices(open, status);
@@ -153,7 +153,7 @@ export class Router {
    * {@link forward} it.
    */
   local(name: string, scope: CallScope): OpenReplica | undefined {
-    const { replicas } = this.#parts;
+    const { replicas } = this.#deps;
     const open = name === DEFAULT_KEYSPACE ? replicas.default : this.#serving(name);
     if (open === undefined || scope === "member") return open;
     return this.#prefersPeer(open, scope) ? undefined : this.#ifUsable(open);
@@ -161,7 +161,7 @@ export class Router {
 
   /** Returns a replica unless it cannot serve clients at all, however slowly. */
   #ifUsable(open: OpenReplica): OpenReplica | undefined {
-    const { system, keyspaces, replicas } = this.#parts;
+    const { system, keyspaces, replicas } = this.#deps;
     if (this.#moving.has(open)) return undefined;
     if (!system.isRecovering) return open;
     // A node that knows no former member cannot connect. Its replica gives the client the reason.
@@ -251,9 +251,9 @@ export class Router {
   }
 
   #serving(name: string): OpenReplica | undefined {
-    const keyspace = this.#parts.keyspaces.find(name);
+    const keyspace = this.#deps.keyspaces.find(name);
     if (keyspace === undefined || keyspace.isRestoring || this.#isDraining) return undefined;
-    const open = this.#parts.named.get(keyspace.id);
+    const open = this.#deps.named.get(keyspace.id);
     if (!open?.replica.isServing) return undefined;
     return this.#moving.has(open) && !isPlacedOn(keyspace, this.#host.self.name) ? undefined : open;
   }
@@ -264,7 +264,7 @@ export class Router {
    */
   #review(open: OpenReplica): void {
     if (open.replica.isVotingOnly) return this.#moving.has(open) ? undefined : this.#move(open);
-    const nodes = this.#parts.keyspaces.find(open.name)?.nodes;
+    const nodes = this.#deps.keyspaces.find(open.name)?.nodes;
     if (nodes === undefined) return;
     const { name: self, memberId, role, membership } = open.replica.status();
     const isLeaving =
@@ -316,7 +316,7 @@ export class Router {
     services.calls.admission.setStalled(
       staleness > 1 && (leader === undefined || walPendingMs > electionTimeoutMs),
     );
-    const { outliers } = this.#parts;
+    const { outliers } = this.#deps;
     const silent = membership.profiles.filter(({ name }) => outliers.hasGoneSilent(name)).length;
     if (silent !== (this.#silent.get(open) ?? 0) || mode === "isolated")
       services.watches.hub.expectResumes();
@@ -324,7 +324,7 @@ export class Router {
   }
 
   #nextMode(current: ServingMode, name: string, status: ReplicaStatus): ServingMode {
-    const { outliers } = this.#parts;
+    const { outliers } = this.#deps;
     const { membership, leader, role } = status;
     const { cause, peer } = outliers.own ?? {};
     const staleness = stalenessOf(status);
@@ -344,7 +344,7 @@ export class Router {
 
   /** The peers that serve a keyspace faster than a degraded or stale local replica. */
   #targets(name: string): readonly string[] {
-    const { outliers } = this.#parts;
+    const { outliers } = this.#deps;
     return this.#route(name).filter(
       (node) => node !== outliers.own?.peer && outliers.servesPromptly(node, name),
     );
@@ -352,7 +352,7 @@ export class Router {
 
   /** The other nodes that can serve a keyspace: its leader first, and degraded nodes last. */
   #route(name: string): readonly string[] {
-    const { links, keyspaces, outliers, system } = this.#parts;
+    const { links, keyspaces, outliers, system } = this.#deps;
     let route = this.#routes.get(name);
     if (route === undefined) {
       const { leader } = system.replica.status();
@@ -372,7 +372,7 @@ export class Router {
   }
 
   async #find(name: string, call: ClientCall): Promise<Destination> {
-    const { system, keyspaces, replicas } = this.#parts;
+    const { system, keyspaces, replicas } = this.#deps;
     if (name !== DEFAULT_KEYSPACE)
       return keyspaces.require(name, replicas.default.services.calls.call(call.context()));
     const { clusterId: id } = system.identity();
@@ -382,7 +382,7 @@ export class Router {
 
   /** Offers a call to the replicas until one starts it. */
   async #runOnce(keyspace: Destination, call: ClientCall): Promise<"ended" | Interruption> {
-    const { keyspaces, replicas } = this.#parts;
+    const { keyspaces, replicas } = this.#deps;
     const { clock } = this.#host;
     const { name, id } = keyspace;
     const { timeoutMs, requireLeader } = call.context();
@@ -408,7 +408,7 @@ export class Router {
   #unserved(name: string): NoLeaderError {
     if (this.#drainReason !== undefined) return new NoLeaderError(this.#drainReason);
     // The caller is not authenticated yet, so the details stay in the log.
-    const own = this.#parts.system.isRecovering
+    const own = this.#deps.system.isRecovering
       ? ", and the default replica on this node has failed: see its log"
       : "";
     return new NoLeaderError(`no node is serving the keyspace "${name}"${own}`);
@@ -440,7 +440,7 @@ export class Router {
 
   /** A replica that only votes serves nothing, but has shown revisions to this node's clients. */
   #floorOf(keyspace: Destination): RevisionFloor | undefined {
-    const { replicas, named } = this.#parts;
+    const { replicas, named } = this.#deps;
     const own = keyspace.name === DEFAULT_KEYSPACE ? replicas.default : named.get(keyspace.id);
     const open = own?.replica.isVotingOnly ? own : this.#replicaOf(keyspace, "member");
     return open?.services.calls.floor;

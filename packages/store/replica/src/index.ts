@@ -15,6 +15,7 @@ export { majority, NO_PEER_ADDRESS } from "./membership/plan-change.ts";
 export { rebuildMajority } from "./membership/rebuild-majority.ts";
 export { loggedMemberships } from "./membership/removal.ts";
 export { NodeBudgets } from "./node-budgets.ts";
+export type { SnapshotObserver, SnapshotProgress, SnapshotTransfer } from "./observers.ts";
 export { type ConfiguredNode, otherAddressesOf } from "./peers/configured-node.ts";
 export { PeerRequests } from "./peers/peer-requests.ts";
 export {
@@ -23,7 +24,6 @@ export {
   type PeerNotification,
   type PeerRequest,
 } from "./peers/request-declaration.ts";
-export type { SnapshotObserver, SnapshotProgress, SnapshotTransfer } from "./ports/observers.ts";
 export type { RequestPhases } from "./propose/request-phases.ts";
 export { areUrgent, isUrgent } from "./propose/urgent-operations.ts";
 export { Replica } from "./replica.ts";

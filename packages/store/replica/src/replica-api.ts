@@ -18,7 +18,7 @@ import type { ClusterClock } from "./cluster-clock.ts";
 import type { ReplicaState } from "./lifecycle.ts";
 import type { LimitUsage } from "./limits/limit-usage.ts";
 import type { MembershipRequest } from "./membership/leader-request.ts";
-import type { SnapshotProgress } from "./ports/observers.ts";
+import type { SnapshotProgress } from "./observers.ts";
 import type { RequestPhases } from "./propose/request-phases.ts";
 import type { ClientSnapshot } from "./snapshot/client-snapshots.ts";
 
@@ -285,7 +285,7 @@ export interface ReplicaStatus {
    * other members.
    */
   readonly rebuildReason: string | undefined;
-  /** See {@link import("./ports/disk-space.ts").DiskSpace.diskFullReason}. */
+  /** See {@link import("./disk-space/disk-space.ts").DiskSpace.diskFullReason}. */
   readonly diskFullReason: string | undefined;
   /** Whether its disk is too full to take over leadership (decision 16). */
   readonly isDiskLow?: boolean;

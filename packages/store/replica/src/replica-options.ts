@@ -12,9 +12,9 @@ import {
   type WriteAheadLog,
 } from "@holdfast/storage";
 import type { PeerMessage } from "@holdfast/transport/interface";
+import type { DiskSpace } from "./disk-space/disk-space.ts";
+import type { DiskObserver, SnapshotObserver } from "./observers.ts";
 import type { ConfiguredNode } from "./peers/configured-node.ts";
-import type { DiskSpace } from "./ports/disk-space.ts";
-import type { DiskObserver, SnapshotObserver } from "./ports/observers.ts";
 
 /** Everything that a replica needs from its node. */
 export interface ReplicaDeps {

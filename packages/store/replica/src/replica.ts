@@ -28,11 +28,11 @@ import type { MembershipRequest } from "./membership/leader-request.ts";
 import { MembershipMonitor } from "./membership/membership-monitor.ts";
 import { findMemberId, loggedMemberships, REMOVED_REASON } from "./membership/removal.ts";
 import { NodeBudgets } from "./node-budgets.ts";
+import type { SnapshotProgress } from "./observers.ts";
 import { NodeLocalities } from "./peers/node-localities.ts";
 import { peerEventsOf } from "./peers/peer-events.ts";
 import { PeerPresence } from "./peers/peer-presence.ts";
 import { PeerRequests } from "./peers/peer-requests.ts";
-import type { SnapshotProgress } from "./ports/observers.ts";
 import {
   type ArchivePoint,
   NO_LEASES,

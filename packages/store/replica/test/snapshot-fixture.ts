@@ -3,7 +3,7 @@ import { type Input, NO_MEMBERSHIP, type SnapshotFetch, type SnapshotMeta } from
 import { StateDirectories } from "@holdfast/storage";
 import type { SnapshotReply, SnapshotRequest, SnapshotSource } from "@holdfast/transport/interface";
 import type { OpenState } from "../src/apply/applied-state.ts";
-import type { SnapshotTransfer } from "../src/ports/observers.ts";
+import type { SnapshotTransfer } from "../src/observers.ts";
 import { SnapshotFetcher } from "../src/snapshot/snapshot-fetcher.ts";
 import { SnapshotServer } from "../src/snapshot/snapshot-server.ts";
 import { madeState, putEntries } from "./made-state.ts";

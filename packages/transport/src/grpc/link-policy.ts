@@ -10,7 +10,7 @@ export interface ProbeObservation {
 
 export type ProbeAction = "none" | "probe-again" | "dial-new-address" | "connect" | "back-off";
 
-/** The step after a TCP probe. A refused probe has already closed any connection. */
+/** The step after a TCP probe. The response `refused` has already closed any connection. */
 export function actionAfterProbe({
   response,
   state,

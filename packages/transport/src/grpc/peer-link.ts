@@ -50,8 +50,8 @@ const DROP_LOG_MS = 1_000;
  * 1. At most one of these exists: a connection, an attempt to connect, a timer for the next dial.
  * 2. Each `connected` is followed by one `disconnected`, which comes before a `gone`.
  * 3. `gone` is reported at most once between two connections, and only for a process whose boot id
- * is known: its address refuses a dial, or another boot id identifies itself as the same member. A
- * missing response proves nothing.
+ * is known: its address refuses a connection, or another boot id identifies itself as the same
+ * member. A missing response proves nothing.
  * 4. After a failed dial the link tries the member's next address. It starts with the one that
  * responded last.
  *

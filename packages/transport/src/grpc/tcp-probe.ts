@@ -32,7 +32,7 @@ export function probeTimeoutReason(address: string): string {
 /**
  * Opens and closes a TCP connection to an address.
  *
- * A name with several addresses counts as refused if all of them refuse.
+ * A name with several addresses counts as `refused` if each of them refuses the connection.
  */
 export function probe({ address, timeoutMs, clock, dial }: ProbeOptions): Promise<ProbeResponse> {
   return new Promise((resolve) => {

@@ -48,7 +48,7 @@ export class OutlierDetector {
   degraded: readonly DegradedNode[] = [];
   cluster: ClusterVitals = new Map();
   readonly evictions: EvictionBackoff = new EvictionBackoff();
-  readonly #parts: OutlierDetectorDeps;
+  readonly #deps: OutlierDetectorDeps;
   readonly #host: KeyspaceHost;
   readonly #task: RepeatedTask;
   readonly #meter = new NodeMeter();
@@ -67,9 +67,9 @@ export class OutlierDetector {
   #suspiciousUntil: Millis = 0;
   #fastUntil: Millis = 0;
 
-  constructor(parts: OutlierDetectorDeps, host: KeyspaceHost) {
-    const { links, replicas, system } = parts;
-    this.#parts = parts;
+  constructor(deps: OutlierDetectorDeps, host: KeyspaceHost) {
+    const { links, replicas, system } = deps;
+    this.#deps = deps;
     this.#host = host;
     this.#task = new RepeatedTask(host.clock, () => this.#tick());
     replicas.walWritten = (tookMs, bytes) =>
@@ -101,7 +101,7 @@ export class OutlierDetector {
 
   /** Whether this node has lost a peer whose process may still be running. */
   hasGoneSilent(node: string): boolean {
-    return this.#peers.has(node) && !this.#exited.has(node) && !this.#parts.links.named(node);
+    return this.#peers.has(node) && !this.#exited.has(node) && !this.#deps.links.named(node);
   }
 
   /** Whether a peer is connected, and reports that its replica of a keyspace is up to date. */
@@ -109,7 +109,7 @@ export class OutlierDetector {
     // With these causes the peer forwards too, and would reject a forwarded call.
     const { cause } = this.degraded.find(({ name }) => name === node) ?? {};
     if (cause === "disk" || cause === "apply" || cause === "link") return false;
-    const isConnected = this.#parts.links.named(node) !== undefined;
+    const isConnected = this.#deps.links.named(node) !== undefined;
     return isConnected && this.cluster.get(node)?.stale.includes(keyspace) === false;
   }
 
@@ -137,8 +137,8 @@ export class OutlierDetector {
   }
 
   peerExited(peer: MemberId): void {
-    for (const name of namesOf([peer], this.#parts.system.membership)) {
-      if (this.#parts.links.named(name) === undefined) this.#exited.add(name);
+    for (const name of namesOf([peer], this.#deps.system.membership)) {
+      if (this.#deps.links.named(name) === undefined) this.#exited.add(name);
       this.#verdicts.forget(name);
     }
   }
@@ -153,7 +153,7 @@ export class OutlierDetector {
   }
 
   #probeReceived(probe: Probe, from: MemberId): void {
-    const { system } = this.#parts;
+    const { system } = this.#deps;
     const [name] = namesOf([from], system.membership);
     if (name === undefined || name === this.#host.self.name) return;
     const now = this.#host.clock.now();
@@ -174,7 +174,7 @@ export class OutlierDetector {
 
   #probeFastUntil(until: Millis): void {
     this.#fastUntil = Math.max(this.#fastUntil, until);
-    const { heartbeatMs } = this.#parts.replicas.options.raft;
+    const { heartbeatMs } = this.#deps.replicas.options.raft;
     const intervalMs = Math.max(PROBE_MS.fast * Math.max(1, this.#peers.size / 4), heartbeatMs);
     // At exactly 100 ms, the timer would lock onto the period of a CPU quota and never be late.
     this.#schedule(Math.round(1.17 * intervalMs));
@@ -193,7 +193,7 @@ export class OutlierDetector {
     if (this.#meter.timerFired(lateMs, eventLoop.cpuMs?.() ?? 0, now) > ANOMALY_MS) this.#suspect();
     const statuses = new Map<OpenReplica, ReplicaStatus>();
     let hasStale = false;
-    for (const open of this.#parts.replicas.all) {
+    for (const open of this.#deps.replicas.all) {
       const status = open.replica.status();
       statuses.set(open, status);
       this.#meter.sampleReplica(open.replica, status, now);
@@ -205,13 +205,13 @@ export class OutlierDetector {
     const isUnsettled = hasStale || this.degraded.length > 0 || this.#ownStale > 0;
     if (isFast || isDue || isUnsettled) this.#review(statuses, now);
     if (isFast) this.#probeFastUntil(now);
-    else if (isUnsettled || this.#parts.links.addresses.length > 1) this.#schedule(SAMPLE_MS);
+    else if (isUnsettled || this.#deps.links.addresses.length > 1) this.#schedule(SAMPLE_MS);
   }
 
   #probeDiskIfIdle(now: Millis): void {
     const hasSlowDisk = this.#outliers.some(({ cause }) => cause === "disk");
     if (this.#peers.size === 0 || !this.#meter.needsDiskProbe(hasSlowDisk, now)) return;
-    this.#parts.replicas.default.replica.probeDisk();
+    this.#deps.replicas.default.replica.probeDisk();
     this.#suspect();
   }
 
@@ -220,7 +220,7 @@ export class OutlierDetector {
   }
 
   #review(statuses: ReplicaStatuses, now: Millis): void {
-    const { membership } = this.#parts.system;
+    const { membership } = this.#deps.system;
     const members = membership.profiles.filter((profile) => !isReserved(profile));
     const all = [...new Set(members.map(({ name }) => name))];
     const vitals = this.#measure(all, statuses, now);
@@ -251,7 +251,7 @@ export class OutlierDetector {
   }
 
   #measure(members: readonly string[], statuses: ReplicaStatuses, now: Millis): Vitals {
-    const { links, replicas } = this.#parts;
+    const { links, replicas } = this.#deps;
     const unreachable = members.filter(
       (name) => name !== this.#host.self.name && links.named(name) === undefined,
     );
@@ -273,7 +273,7 @@ export class OutlierDetector {
   }
 
   #sendProbes(vitals: Vitals, now: Millis): void {
-    const { links, system } = this.#parts;
+    const { links, system } = this.#deps;
     this.#frames = 0;
     this.#probedAt = now;
     for (const { id, name } of links.nodes) {

@@ -1,6 +1,6 @@
 import { encodeGeneration, KeyspaceFiles, type SystemGroup } from "@holdfast/keyspaces";
 import { isReserved, type Membership, quorumValue } from "@holdfast/raft";
-import type { NodeDeps } from "../node-parts.ts";
+import type { NodeDeps } from "../node-deps.ts";
 import { reachMembers } from "../other-members.ts";
 import { RecoveryError } from "./survivors.ts";
 

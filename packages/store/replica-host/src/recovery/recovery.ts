@@ -20,7 +20,7 @@ import {
 } from "@holdfast/keyspaces";
 import { isReserved, type MemberProfile, type Membership } from "@holdfast/raft";
 import { otherAddressesOf } from "@holdfast/replica";
-import type { NodeDeps } from "../node-parts.ts";
+import type { NodeDeps } from "../node-deps.ts";
 import { checkForcedStart } from "./forced-start.ts";
 import {
   assertAllResponded,

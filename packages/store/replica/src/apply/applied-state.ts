@@ -27,9 +27,9 @@ import {
 } from "@holdfast/storage";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { LogReader } from "../consensus/log-reader.ts";
+import { type DiskSpace, isDiskTight } from "../disk-space/disk-space.ts";
 import { NodeBudgets } from "../node-budgets.ts";
-import { type DiskSpace, isDiskTight } from "../ports/disk-space.ts";
-import type { DiskObserver } from "../ports/observers.ts";
+import type { DiskObserver } from "../observers.ts";
 import type { Proposer } from "../propose/proposer.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
 import { type ClientSnapshot, ClientSnapshots } from "../snapshot/client-snapshots.ts";

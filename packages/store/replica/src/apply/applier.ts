@@ -8,7 +8,7 @@ import type { Entry } from "@holdfast/raft";
 import type { PreparedBatch, StateMachine } from "@holdfast/state-machine";
 import type { StateStore } from "@holdfast/storage";
 import type { LogReader } from "../consensus/log-reader.ts";
-import { type DiskObserver, SLOW_APPLY_MS } from "../ports/observers.ts";
+import { type DiskObserver, SLOW_APPLY_MS } from "../observers.ts";
 import type { Proposer } from "../propose/proposer.ts";
 import type { Prefetch, PrefetchedRows } from "./prefetched-rows.ts";
 import { runSteps } from "./run-steps.ts";

@@ -10,7 +10,7 @@ import type {
 } from "@holdfast/raft";
 import type { WalWrite, WriteAheadLog } from "@holdfast/storage";
 import type { DiskStallDetector } from "../disk-space/disk-stall-detector.ts";
-import type { DiskObserver } from "../ports/observers.ts";
+import type { DiskObserver } from "../observers.ts";
 import type { CoreLoop } from "./core-loop.ts";
 
 const MIB = 1024 * 1024;

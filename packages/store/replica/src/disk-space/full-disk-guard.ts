@@ -15,7 +15,7 @@ import { majority } from "../membership/plan-change.ts";
 import type { PeerPresence } from "../peers/peer-presence.ts";
 import type { PeerRequests } from "../peers/peer-requests.ts";
 import type { PeerNotification } from "../peers/request-declaration.ts";
-import type { DiskSpace } from "../ports/disk-space.ts";
+import type { DiskSpace } from "./disk-space.ts";
 import {
   fullFollower,
   type ProposalPolicy,

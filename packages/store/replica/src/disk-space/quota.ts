@@ -11,9 +11,9 @@ import {
 import type { Alarm, AlarmOperation, CompactOperation } from "@holdfast/protocol/commands";
 import type { CompactionEstimate, StateMachine } from "@holdfast/state-machine";
 import type { CoreLoop } from "../consensus/core-loop.ts";
-import type { DiskSpace } from "../ports/disk-space.ts";
 import type { NodeSession } from "../propose/node-session.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
+import type { DiskSpace } from "./disk-space.ts";
 import type { FullDiskGuard } from "./full-disk-guard.ts";
 import { diskShare, isWorthCompacting, SPACE_LEVELS, shareToFree } from "./space-policy.ts";
 import { SpaceReclaimer, type SpaceReclaimerDeps } from "./space-reclaimer.ts";

@@ -48,26 +48,26 @@ const TIMEOUT_MS: Millis = 5_000;
 
 /** The latest reports of the connected members, so that no member decides alone (decision 81). */
 export class MemberReports {
-  readonly #parts: MemberReportsDeps;
+  readonly #deps: MemberReportsDeps;
   readonly #reports = new Map<MemberId, MemberReport>();
   /** The members that have not responded yet, and whether this node must ask each one again. */
   readonly #asked = new Map<MemberId, boolean>();
   readonly #task: RepeatedTask;
   #isRunning = false;
 
-  constructor(parts: MemberReportsDeps) {
-    this.#parts = parts;
-    this.#task = new RepeatedTask(parts.clock, () => {
+  constructor(deps: MemberReportsDeps) {
+    this.#deps = deps;
+    this.#task = new RepeatedTask(deps.clock, () => {
       this.askAll();
       return ASK_MS;
     });
-    parts.requests.handle(MEMBER_REPORT, (_, { from }) => {
+    deps.requests.handle(MEMBER_REPORT, (_, { from }) => {
       // The sender could not respond yet when it connected. Without its clock, puts get no date.
       if (!this.#reports.has(from)) {
-        if (this.#asked.has(from)) parts.requests.repeatNow(from, MEMBER_REPORT);
+        if (this.#asked.has(from)) deps.requests.repeatNow(from, MEMBER_REPORT);
         else this.ask(from);
       }
-      return { ...parts.ownLimits(), wallMs: Math.max(0, Math.round(parts.wallClock())) };
+      return { ...deps.ownLimits(), wallMs: Math.max(0, Math.round(deps.wallClock())) };
     });
   }
 
@@ -91,11 +91,11 @@ export class MemberReports {
   }
 
   askAll(): void {
-    for (const { id } of this.#parts.core.status().membership.profiles) this.ask(id);
+    for (const { id } of this.#deps.core.status().membership.profiles) this.ask(id);
   }
 
   ask(member: MemberId): void {
-    const { presence, clock, requests, received } = this.#parts;
+    const { presence, clock, requests, received } = this.#deps;
     if (!this.#isRunning || !presence.isConnected(member)) return;
     const isWaiting = this.#asked.has(member);
     this.#asked.set(member, isWaiting);

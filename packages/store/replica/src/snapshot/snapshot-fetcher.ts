@@ -30,7 +30,7 @@ import type {
 } from "@holdfast/transport/interface";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import { separateValues } from "../levels/value-separation.ts";
-import type { SnapshotObserver, SnapshotProgress } from "../ports/observers.ts";
+import type { SnapshotObserver, SnapshotProgress } from "../observers.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
 import { readApplied } from "./state-meta.ts";
 

@@ -17,7 +17,7 @@ import type { SnapshotReply, SnapshotRequest } from "@holdfast/transport/interfa
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { AbortScope } from "../disk-space/space-remedies.ts";
 import { isCritical } from "../membership/critical-node.ts";
-import type { SnapshotObserver, SnapshotProgress } from "../ports/observers.ts";
+import type { SnapshotObserver, SnapshotProgress } from "../observers.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
 import { ServedSnapshot, type ServedSnapshotDeps } from "./served-snapshot.ts";
 import { loadApplied, readApplied } from "./state-meta.ts";

@@ -5,7 +5,7 @@ import type { PeerNetwork, SnapshotReply, SnapshotRequest } from "@holdfast/tran
 import type { ActiveState } from "../apply/applied-state.ts";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { AbortScope } from "../disk-space/space-remedies.ts";
-import type { SnapshotObserver, SnapshotProgress } from "../ports/observers.ts";
+import type { SnapshotObserver, SnapshotProgress } from "../observers.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
 import { SnapshotFetcher } from "./snapshot-fetcher.ts";
 import { SnapshotServer, type SnapshotServerDeps } from "./snapshot-server.ts";
