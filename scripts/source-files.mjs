@@ -1,4 +1,5 @@
 // Lists the hand-written source files for the check scripts.
+import { execFileSync } from "node:child_process";
 import { existsSync, readdirSync } from "node:fs";
 import { join, sep } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -25,6 +26,14 @@ export function sourceFiles(directory) {
       return /\.(ts|tsx|mts|mjs|js)$/.test(entry.name) ? [path] : [];
     })
     .sort();
+}
+
+/** The paths of all files that Git tracks or would add, relative to the root. */
+export function repositoryFiles() {
+  const flags = ["--cached", "--others", "--exclude-standard"];
+  return execFileSync("git", ["ls-files", ...flags], { cwd: root, encoding: "utf8" })
+    .split("\n")
+    .filter((path) => path !== "" && existsSync(join(root, path)));
 }
 
 /** Bundlers and `readdir` return backslashes on Windows. */

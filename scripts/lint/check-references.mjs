@@ -1,9 +1,8 @@
 // Checks that references in comments and documents resolve: to pages, headings, decisions, rules of
-// docs/design/raft.md and invariants. rumdl checks the links of Markdown pages.
-import { execFileSync } from "node:child_process";
+// docs/design/raft.md, invariants, and the paths in code spans. rumdl checks Markdown links.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
-import { root } from "../source-files.mjs";
+import { dirname, join, posix } from "node:path";
+import { repositoryFiles, root } from "../source-files.mjs";
 
 const decisions = new Set(
   readdirSync(join(root, "docs/design/decisions")).map((file) => Number.parseInt(file, 10)),
@@ -11,15 +10,21 @@ const decisions = new Set(
 const rules = idsOf("docs/design/raft.md", /^\| ([GF]\d+(?:\/F\d+)?) \|/gm);
 const invariants = idsOf("docs/design/testing.md", /\bI\d+(?:–I\d+)?/g);
 
-const files = execFileSync("git", ["ls-files", "--cached", "--others", "--exclude-standard"], {
-  cwd: root,
-  encoding: "utf8",
-})
-  .split("\n")
-  .filter(
-    (path) =>
-      /\.(tsx?|mjs|md|proto|txt|yaml|sh|service)$/.test(path) && existsSync(join(root, path)),
-  )
+/** Every file and directory of the repository. */
+const entries = [
+  ...new Set(
+    repositoryFiles().flatMap((path) =>
+      path.split("/").map((_, at, names) => names.slice(0, at + 1).join("/")),
+    ),
+  ),
+];
+const SOURCE_FILE = /[\w*]\.(tsx?|mjs|md|proto|txt|sh|go|grit)$/;
+const IN_A_PACKAGE = /\/(src|test)(\/|$)/;
+/** What the build and the benchmark write. */
+const OUTPUT = /(^|\/)(node_modules|dist|bundle|generated|tables\.md)(\/|$)/;
+
+const files = repositoryFiles()
+  .filter((path) => /\.(tsx?|mjs|md|proto|txt|yaml|sh|service)$/.test(path))
   .filter((path) => !/(^|\/)(generated|golden|vectors)\//.test(path));
 
 const dangling = files.flatMap((path) =>
@@ -57,7 +62,7 @@ function problemsOf(path, line) {
       (id) => invariants.has(id),
       "docs/design/testing.md has no invariant",
     ),
-    ...(path.endsWith(".md") ? [] : brokenPaths(line)),
+    ...(path.endsWith(".md") ? brokenSpans(path, line) : brokenPaths(line)),
     ...(path === "docs/reference/failures.md" ? missingTest(path, line) : []),
   ];
 }
@@ -106,6 +111,52 @@ function brokenPaths(line) {
   return [...line.matchAll(/(?<![\w/.-])(\w[\w./-]*\.md(?:#[\w-]+)?)\b/g)]
     .map(([, target]) => target)
     .filter((target) => !resolves(target));
+}
+
+/** Returns the paths in a line's code spans that match nothing in the repository. */
+function brokenSpans(page, line) {
+  // The changelog names files of earlier releases.
+  if (page === "CHANGELOG.md") return [];
+  // rumdl checks the target of a link, whose text may be an abbreviation.
+  return [...line.replace(/\[`[^`]+`\]\(/g, "").matchAll(/`([^`]+)`/g)]
+    .flatMap(([, span]) => span.split(" "))
+    .filter(isRepositoryPath)
+    .flatMap(withoutBraces)
+    .filter((pattern) => !matchesEntry(page, pattern))
+    .map((pattern) => `no file or directory matches ${pattern}`);
+}
+
+/** Tells paths of the repository from keys, package names and the files of a data directory. */
+function isRepositoryPath(word) {
+  if (!/^[\w.*{][\w.*{},/-]*$/.test(word) || OUTPUT.test(word)) return false;
+  const isFromRoot = word.includes("/") && entries.includes(word.split("/")[0]);
+  return isFromRoot || SOURCE_FILE.test(word) || IN_A_PACKAGE.test(word);
+}
+
+/** Expands `a/{b,c}` to `a/b` and `a/c`. */
+function withoutBraces(pattern) {
+  const [braces, choices] = /\{([^{}]*)\}/.exec(pattern) ?? [];
+  if (braces === undefined) return [pattern];
+  return choices.split(",").flatMap((choice) => withoutBraces(pattern.replace(braces, choice)));
+}
+
+/**
+ * A path that names a package starts at the root, at `packages` or at the page. Any other path may
+ * start in any directory, as `put.ts` does. `*` and `**` are wildcards.
+ */
+function matchesEntry(page, pattern) {
+  const starts = IN_A_PACKAGE.test(pattern) ? [".", "packages"] : ["**"];
+  return [...starts, posix.dirname(page)].some((start) => {
+    const source = posix
+      .join(start, pattern)
+      .replace(/\/$/, "")
+      .replace(
+        /\*\*\/|\*|[.{}]/g,
+        (found) => ({ "**/": "(.+/)?", "*": "[^/]*" })[found] ?? `\\${found}`,
+      );
+    const expression = new RegExp(`^${source}$`);
+    return entries.some((entry) => expression.test(entry));
+  });
 }
 
 /** Returns the ids that a page defines. "I3–I5" includes I4. */
