@@ -110,6 +110,9 @@ export const OPERATOR_SITUATIONS = [
   "forced start rejected",
   "forced start beside a quorum",
   "cluster restored beside old nodes",
+  "corrupted store kept without a majority",
+  "states compared",
+  "history checked completely",
 ] as const;
 
 /** Situations of the runs with limits. */

@@ -460,8 +460,12 @@ function completed<Value>(cluster: SimulatedCluster, promise: Promise<Value>): P
   return cluster.runUntilResolved(promise, 4 * patience(cluster));
 }
 
-function checkHistory({ marks }: SimulatedCluster, history: HistoryRecorder): void {
-  const { kind, text } = checkKeyValueHistory(history.history, { stepsMax: STEPS_MAX });
+/** @throws Violation if the history is not linearizable (I14) */
+export function checkHistory(
+  { marks }: SimulatedCluster,
+  { history }: Pick<HistoryRecorder, "history">,
+): void {
+  const { kind, text } = checkKeyValueHistory(history, { stepsMax: STEPS_MAX });
   if (kind === "illegal") throw new Violation("I14", text);
   // "unknown": the check reached its limit.
   if (kind === "legal") marks.hit("history checked completely");

@@ -105,7 +105,8 @@ export async function runSeed(settings: RunSettings): Promise<RunResult> {
   const plan = settings.adjust?.(drawn) ?? drawn;
   const cluster = new SimulatedCluster({ seed, plan, settle, listener, eventsMax });
   const violation = await runUntilViolation(cluster);
-  const { timeline, trace, marks, agreement, clients } = cluster;
+  const { timeline, trace, marks, clients } = cluster;
+  const agreement = cluster.hasOperator ? cluster.generations : cluster.agreement;
   const { uniqueWrites, history } = clients;
   return {
     seed,

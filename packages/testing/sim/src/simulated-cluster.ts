@@ -19,6 +19,7 @@ import type { Dice } from "./dice.ts";
 import { RandomStreams } from "./dice.ts";
 import { AgreementChecker } from "./invariants/agreement-checker.ts";
 import { isReport } from "./invariants/controller-checker.ts";
+import { GenerationChecker } from "./invariants/generation-checker.ts";
 import { HealingChecker } from "./invariants/healing-checker.ts";
 import { LevelChecker } from "./invariants/level-checker.ts";
 import { checkReceivedFiles } from "./invariants/received-files.ts";
@@ -101,6 +102,8 @@ export class SimulatedCluster {
   /** When the faults began. */
   faultsFrom: Millis | undefined;
   readonly agreement: AgreementChecker = new AgreementChecker();
+  /** Takes the place of {@link agreement} in runs with an operator. */
+  readonly generations: GenerationChecker = new GenerationChecker();
   readonly levels: LevelChecker;
   readonly healing: HealingChecker;
   readonly #settle: Settle;
@@ -170,9 +173,7 @@ export class SimulatedCluster {
         : undefined;
   }
 
-  /**
-   * Its recoveries and restores begin new histories, so the checkers of a single history are off.
-   */
+  /** Its recoveries and restores begin new generations, which are checked separately. */
   get hasOperator(): boolean {
     return this.plan.procedures !== "";
   }
@@ -369,7 +370,7 @@ export class SimulatedCluster {
 
   /** Checks the status and the applied entries of all nodes. */
   check(): void {
-    if (this.hasOperator) return;
+    if (this.hasOperator) return this.#catchViolation(() => this.generations.observeAll());
     this.healing.observe(this.timeline.now);
     this.#catchViolation(() => this.keyspaces?.observe());
     for (const { name, process, slot } of this.machines) {
@@ -502,8 +503,11 @@ export class SimulatedCluster {
 
   #opened(machine: Machine, open: OpenReplica, time: ProcessTime): void {
     const { replica } = open;
-    if (this.hasOperator)
+    if (this.hasOperator) {
+      this.generations.add(machine, open);
+      replica.onChange(() => this.#catchViolation(() => this.generations.observe(open)));
       return replica.onFailure((failure) => time.hasEnded || this.#stopped(machine, failure));
+    }
     this.keyspaces?.opened(machine, open);
     this.backups?.record(this.backups.first, open, time);
     if (open.name !== DEFAULT_KEYSPACE) return;

@@ -51,10 +51,15 @@ export class EtcdClients {
   }
 
   async #act(number: number, name: string): Promise<void> {
-    const { plan, history } = this.#workload;
+    const { plan } = this.#workload;
     const timeoutMs = this.#loops.drawTimeout(0.3);
     if (this.#loops.drawIsUnique(0.5)) return this.putUnique(number, timeoutMs);
-    const key = sharedKey(this.#dice.below(plan.keys));
+    return this.getOrPut(name, sharedKey(this.#dice.below(plan.keys)), timeoutMs);
+  }
+
+  /** Reads or writes a shared key on any node, and records the call under the client's name. */
+  async getOrPut(name: string, key: string, timeoutMs: Millis): Promise<void> {
+    const { plan, history } = this.#workload;
     if (this.#dice.chance(plan.readShare)) return this.#get(name, key, timeoutMs);
     const value = this.#value();
     await history.record(

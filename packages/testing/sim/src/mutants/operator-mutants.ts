@@ -1,6 +1,7 @@
 import type { Mutant } from "./mutant.ts";
 
 const RECOVERY = "store/replica-host/dist/recovery/recovery.js";
+const TWO_REGIONS = { nodes: 3, standbys: 3, spares: 0 };
 
 const BUGS: readonly Omit<Mutant, "seeds">[] = [
   {
@@ -52,10 +53,46 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
     seenBy: ["I55"],
     focus: { procedures: "recover" },
   },
+  {
+    name: "operator-recovers-with-a-second-leader",
+    file: RECOVERY,
+    code: "await links.request(source.node, FORCE, { round, keyspace: id, forced }, REQUEST_MS);",
+    instead:
+      "await Promise.all(survivors.map(({ node }) => links.request(node, FORCE, { round, keyspace: id, forced }, REQUEST_MS)));",
+    seenBy: ["I1"],
+    focus: { procedures: "recover" },
+  },
+  {
+    name: "operator-switches-regions-and-reads-are-stale",
+    from: "decision 30",
+    file: "store/replica/dist/consensus/read-index.js",
+    code: "const { index } = outcome;",
+    instead: "const index = 0;",
+    seenBy: ["I14"],
+    focus: { ...TWO_REGIONS, procedures: "switch" },
+  },
+  {
+    name: "operator-replaces-a-disk-and-states-differ",
+    from: "openraft dba24036",
+    file: "store/state-machine/dist/state-machine.js",
+    code: "yield* this.#sessions.load(this.#meta.sessionsEndedUpTo, grown);",
+    instead: "",
+    seenBy: ["I17"],
+    focus: { procedures: "recover" },
+  },
+  {
+    name: "operator-sees-a-rebuild-without-a-majority",
+    from: "decision 21",
+    file: "store/replica-host/dist/other-members.js",
+    code: "found >= needed",
+    instead: "found + 1 >= needed",
+    seenBy: ["I70"],
+    focus: { procedures: "corrupt" },
+  },
 ];
 
 export const OPERATOR_MUTANTS: readonly Mutant[] = BUGS.map((bug) => ({
-  ...bug,
   from: "decisions 72 and 73",
+  ...bug,
   seeds: 40,
 }));

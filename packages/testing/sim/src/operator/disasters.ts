@@ -9,6 +9,7 @@ import { ensure } from "../violation.ts";
 import { Ledger } from "./ledger.ts";
 import { applyMembers } from "./maintenance.ts";
 import type { OperatedCluster } from "./operated-cluster.ts";
+import { SharedKeys } from "./shared-keys.ts";
 
 /** Without faults, old nodes must have met the new cluster after this time, in ms. */
 const MEETING_MS = 10_000;
@@ -36,6 +37,7 @@ export async function recover(operated: OperatedCluster): Promise<void> {
     (process?.node?.replicas.all ?? []).map(({ name, replica }) => ({ ...replica.status(), name })),
   );
   operated.cutOff(lost);
+  for (const ledger of operated.ledgers) ledger.lose(lost);
   if (dice.chance(0.5)) operated.turnOff(lost);
   operated.members = survivors;
 
@@ -61,6 +63,7 @@ export async function recover(operated: OperatedCluster): Promise<void> {
   await operated.checkData("I54");
   await requireOldNodesStop(operated, lost, operated.ledgers);
   returnedAt = timeline.now;
+  for (const ledger of operated.ledgers) ledger.regain(lost);
   await applyMembers(operated, before);
 }
 
@@ -96,11 +99,13 @@ export async function restore(operated: OperatedCluster): Promise<void> {
   }
   operated.members = founders;
   for (const machine of founders) await operated.untilReady(machine);
+  const shared = new SharedKeys(cluster, founders);
   await requireOldNodesStop(
     operated,
     members.filter((machine) => !founders.includes(machine)),
     ledgers,
   );
+  shared.finish();
   operated.ledgers = [new Ledger(cluster)];
   cluster.marks.hit("cluster restored beside old nodes");
 }

@@ -4,6 +4,7 @@ import type { Destination } from "@holdfast/replica-host";
 import type { Machine } from "../machine/machine.ts";
 import type { SimulatedCluster } from "../simulated-cluster.ts";
 import { ensure, Violation } from "../violation.ts";
+import { SharedKeys } from "./shared-keys.ts";
 
 const CALL_MS = 3_000;
 const CALL = { timeoutMs: CALL_MS, requireLeader: false };
@@ -17,13 +18,19 @@ export interface AcknowledgedWrite {
   readonly sentAt: Millis;
 }
 
-/** Writes new keys to one keyspace through all machines, and remembers the acknowledged ones. */
+/**
+ * Writes new keys to one keyspace through all machines, and remembers the acknowledged ones. It also
+ * runs the keyspace's {@link SharedKeys}.
+ */
 export class Ledger {
   readonly name: string;
   readonly writes: AcknowledgedWrite[] = [];
   readonly #cluster: SimulatedCluster;
   readonly #keyspace: Destination | undefined;
   readonly #excuses: ((write: AcknowledgedWrite) => boolean)[] = [];
+  #shared: SharedKeys;
+  /** The history that the lost machines continue during a recovery. */
+  #sharedByLost: SharedKeys | undefined;
   #sent = 0;
   #isStopped = false;
 
@@ -32,11 +39,28 @@ export class Ledger {
     this.name = keyspace?.name ?? "default";
     this.#cluster = cluster;
     this.#keyspace = keyspace;
+    this.#shared = new SharedKeys(cluster, cluster.machines, keyspace);
     this.#writeLater();
   }
 
+  /** Stops all clients, and checks their histories. */
   stop(): void {
     this.#isStopped = true;
+    this.#sharedByLost?.finish();
+    this.#shared.finish();
+  }
+
+  /** Begins a new history without these machines, which have just been cut off. */
+  lose(lost: readonly Machine[]): void {
+    this.#sharedByLost = this.#shared;
+    this.#shared = this.#shared.split(lost);
+  }
+
+  /** Checks the history of the lost machines. Call this just before they get empty disks. */
+  regain(lost: readonly Machine[]): void {
+    this.#sharedByLost?.finish();
+    this.#sharedByLost = undefined;
+    this.#shared.add(lost);
   }
 
   /** Lets a declared disaster lose these writes. */

@@ -1,12 +1,16 @@
 import type { MemberId } from "@holdfast/base";
 import { nextMemberStep, type WantedNode } from "@holdfast/client/core";
-import type { ReplicaCall } from "@holdfast/replica";
+import { majority, type ReplicaCall } from "@holdfast/replica";
 import type { Node } from "@holdfast/replica-host";
+import { leaderOf, statusOf, votersOf } from "../cluster-status.ts";
 import type { Machine } from "../machine/machine.ts";
 import { NEXT_LEVEL } from "../plan/plan.ts";
+import { ensure } from "../violation.ts";
 import type { OperatedCluster } from "./operated-cluster.ts";
 
 const CONTEXT = { timeoutMs: 5_000, requireLeader: true };
+/** A node with a corrupted store has asked the others many times after this time, in ms. */
+const ASKING_MS = 15_000;
 
 /** Gives each member an empty disk, as soon as the one before it is ready. */
 export async function replaceDisks(operated: OperatedCluster): Promise<void> {
@@ -15,6 +19,45 @@ export async function replaceDisks(operated: OperatedCluster): Promise<void> {
     await operated.untilReady(machine, "I53");
   }
   operated.cluster.marks.hit("all disks replaced");
+}
+
+/**
+ * Corrupts a voter's store of `default` while the other running voters are one short of a majority.
+ * The node must keep that store until the absent voters return (I70), and is then rebuilt.
+ */
+export async function corrupt(operated: OperatedCluster): Promise<void> {
+  const { cluster, dice } = operated;
+  // The end of the faults starts all machines, so it must come first.
+  operated.stopFaults();
+  await operated.until("the members agree on the voters", async () => whyVotersMayChange(operated));
+  const [machine, ...others] = dice.shuffled(votersOf(cluster.machines));
+  // One other voter is never a majority.
+  if (machine !== undefined && others.length > 1) {
+    const { storeId } = machine;
+    const absent = others.slice(majority(1 + others.length) - 1);
+    operated.turnOff(absent);
+    cluster.damage(machine, "its log disappears", (disk) => disk.remove("wal"));
+    await cluster.timeline.pause(ASKING_MS);
+    ensure(machine.storeId === storeId, "I70", () => {
+      const names = absent.map(({ name }) => name).join(" and ");
+      return `${machine.name} gives up its corrupted store, although without ${names} the other voters are no majority`;
+    });
+    cluster.marks.hit("corrupted store kept without a majority");
+    operated.turnOn(absent);
+    operated.startFaults();
+    await operated.untilReady(machine, "I53");
+  }
+  operated.startFaults();
+}
+
+function whyVotersMayChange({ cluster, members }: OperatedCluster): string | undefined {
+  const leader = leaderOf(cluster.machines);
+  const status = leader && statusOf(leader);
+  if (status === undefined) return "there is no leader";
+  const { membership, membershipIndex } = status;
+  if (membership.outgoing.length + membership.promotions.length > 0) return "they are changing";
+  const lagging = members.find((one) => (statusOf(one)?.committed ?? 0) < membershipIndex);
+  return lagging && `${lagging.name} lags`;
 }
 
 /** Drains a node, and empties its disk as soon as it says that it can stop. */

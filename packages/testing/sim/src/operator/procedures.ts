@@ -1,7 +1,7 @@
 import type { SimulatedCluster } from "../simulated-cluster.ts";
 import { recover, restore } from "./disasters.ts";
 import { Ledger } from "./ledger.ts";
-import { drain, rejoin, replaceDisks, scale, switchRegions, upgrade } from "./maintenance.ts";
+import { corrupt, drain, rejoin, replaceDisks, scale, switchRegions, upgrade } from "./maintenance.ts";
 import { OperatedCluster } from "./operated-cluster.ts";
 
 const PROCEDURES: Readonly<Record<string, (operated: OperatedCluster) => Promise<void>>> = {
@@ -10,6 +10,7 @@ const PROCEDURES: Readonly<Record<string, (operated: OperatedCluster) => Promise
   drain,
   scale,
   rejoin,
+  corrupt,
   upgrade,
   recover,
   restore,
@@ -17,13 +18,28 @@ const PROCEDURES: Readonly<Record<string, (operated: OperatedCluster) => Promise
 
 /** Each step has its own time limit, so this one is only a last resort, in ms. */
 const RUN_MS_MAX = 86_400_000;
+/** The interval at which all replicas hash their states, in ms. */
+const COMPARE_MS = 3_000;
 
 /**
  * Lets an operator execute the procedures of the plan while clients write and faults continue.
  * The operator takes each step as soon as the signals of the nodes allow it (I53 to I56).
+ * I1, I14 and I17 hold within each generation.
  */
 export function runProcedures(cluster: SimulatedCluster): Promise<void> {
+  cluster.startChecks();
+  compareStatesLater(cluster);
   return cluster.runUntilResolved(operate(new OperatedCluster(cluster)), RUN_MS_MAX);
+}
+
+function compareStatesLater(cluster: SimulatedCluster): void {
+  cluster.timeline.after(COMPARE_MS, () => {
+    cluster.generations.compareStates(
+      () => cluster.marks.hit("states compared"),
+      (violation) => cluster.fail(violation),
+    );
+    compareStatesLater(cluster);
+  });
 }
 
 async function operate(operated: OperatedCluster): Promise<void> {
@@ -43,6 +59,7 @@ async function operate(operated: OperatedCluster): Promise<void> {
     await procedure(operated);
     await operated.checkData("I53");
   }
+  for (const ledger of operated.ledgers) ledger.stop();
 }
 
 function create(operated: OperatedCluster, name: string): Promise<void> {

@@ -12,6 +12,8 @@ const FAULTS: readonly FaultKind[] = [
   "transfer",
 ];
 const MACHINES = 5;
+/** The clients of each keyspace. With few keys, a read often follows a recent write of its key. */
+const SHARED_KEYS = { etcdClients: 3, keys: 2, thinkMs: 700, readShare: 0.6 };
 
 /** Gives a plan five machines or two regions, named keyspaces, and procedures for an operator. */
 export function withOperator(drawn: Plan, dice: Dice): Plan {
@@ -32,13 +34,14 @@ export function withOperator(drawn: Plan, dice: Dice): Plan {
     procedures: dice.shuffled(["switch", beside]).join(" "),
   };
   const off = FAULT_KINDS.filter((kind) => !FAULTS.includes(kind)).map((kind) => [kind, undefined]);
+  const layout = dice.chance(0.25)
+    ? regions
+    : { nodes, standbys, spares: MACHINES - nodes - standbys, procedures: procedures.join(" ") };
   return {
     ...plan,
-    nodes,
-    standbys,
-    spares: MACHINES - nodes - standbys,
-    procedures: procedures.join(" "),
-    ...(dice.chance(0.25) && regions),
+    ...layout,
+    procedures: dice.chance(0.2) ? `${layout.procedures} corrupt` : layout.procedures,
+    workload: { ...plan.workload, ...SHARED_KEYS },
     addsFormats: false,
     backup: { ...plan.backup, isOn: false },
     faults: { ...plan.faults, ...Object.fromEntries(off) },
