@@ -8,6 +8,7 @@ test.for([
   [3, "recover recover restore", "keyspace forced"],
   [4, "switch recover", "regions switched"],
   [5, "rejoin", "removed node joined again"],
+  [6, "corrupt recover corrupt", "corrupted store kept without a majority"],
 ] as const)(
   "seed %i: the procedures '%s' violate no invariant",
   async ([seed, procedures, mark]) => {
@@ -19,6 +20,9 @@ test.for([
     const run = await runSeed({ seed, hasOperator: true, faultsMs: 20_000, adjust, settle });
 
     expect(run.violation, violationReport(run)).toBeUndefined();
-    expect([...run.marks.keys()]).toContain(mark);
+    expect([...run.marks.keys()]).toEqual(
+      expect.arrayContaining([mark, "states compared", "history checked completely"]),
+    );
+    expect(run.elections).toBeGreaterThan(run.plan.keyspaces);
   },
 );

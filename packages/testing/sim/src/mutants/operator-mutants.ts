@@ -42,7 +42,7 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
     file: "store/replica-host/dist/recovery/survivors.js",
     code: "source: mostUpToDate(survivors)",
     instead: "source: survivors.toSorted((a, b) => a.lastIndex - b.lastIndex)[0]",
-    seenBy: ["I54", "stop"],
+    seenBy: ["I54", "I17", "stop"],
     focus: { procedures: "recover" },
   },
   {
@@ -54,13 +54,23 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
     focus: { procedures: "recover" },
   },
   {
-    name: "operator-recovers-with-a-second-leader",
+    name: "operator-recovers-and-forces-every-survivor",
     file: RECOVERY,
     code: "await links.request(source.node, FORCE, { round, keyspace: id, forced }, REQUEST_MS);",
     instead:
       "await Promise.all(survivors.map(({ node }) => links.request(node, FORCE, { round, keyspace: id, forced }, REQUEST_MS)));",
-    seenBy: ["I1"],
+    seenBy: ["I1", "I17"],
     focus: { procedures: "recover" },
+  },
+  {
+    name: "operator-switches-regions-with-a-second-leader",
+    from: "Raft dissertation, section 3.10",
+    file: "raft/dist/election/campaign.js",
+    code: 'startElection(state, "leadership transfer", { transfer: true });',
+    instead: 'state.role = { kind: "candidate", votes: new Map() }; becomeLeader(state);',
+    seenBy: ["I1"],
+    focus: { ...TWO_REGIONS, procedures: "switch" },
+    quick: true,
   },
   {
     name: "operator-switches-regions-and-reads-are-stale",
@@ -72,7 +82,7 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
     focus: { ...TWO_REGIONS, procedures: "switch" },
   },
   {
-    name: "operator-replaces-a-disk-and-states-differ",
+    name: "operator-recovers-and-states-differ",
     from: "openraft dba24036",
     file: "store/state-machine/dist/state-machine.js",
     code: "yield* this.#sessions.load(this.#meta.sessionsEndedUpTo, grown);",

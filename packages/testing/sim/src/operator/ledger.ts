@@ -19,8 +19,8 @@ export interface AcknowledgedWrite {
 }
 
 /**
- * Writes new keys to one keyspace through all machines, and remembers the acknowledged ones. It also
- * runs the keyspace's {@link SharedKeys}.
+ * Writes new keys to one keyspace through all machines, and remembers the acknowledged ones. It
+ * also runs the keyspace's {@link SharedKeys}.
  */
 export class Ledger {
   readonly name: string;

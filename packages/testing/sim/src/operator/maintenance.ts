@@ -36,7 +36,7 @@ export async function corrupt(operated: OperatedCluster): Promise<void> {
     const { storeId } = machine;
     const absent = others.slice(majority(1 + others.length) - 1);
     operated.turnOff(absent);
-    cluster.damage(machine, "its log disappears", (disk) => disk.remove("wal"));
+    cluster.corrupt(machine, "its log disappears", (disk) => disk.remove("wal"));
     await cluster.timeline.pause(ASKING_MS);
     ensure(machine.storeId === storeId, "I70", () => {
       const names = absent.map(({ name }) => name).join(" and ");

@@ -1,7 +1,15 @@
 import type { SimulatedCluster } from "../simulated-cluster.ts";
 import { recover, restore } from "./disasters.ts";
 import { Ledger } from "./ledger.ts";
-import { corrupt, drain, rejoin, replaceDisks, scale, switchRegions, upgrade } from "./maintenance.ts";
+import {
+  corrupt,
+  drain,
+  rejoin,
+  replaceDisks,
+  scale,
+  switchRegions,
+  upgrade,
+} from "./maintenance.ts";
 import { OperatedCluster } from "./operated-cluster.ts";
 
 const PROCEDURES: Readonly<Record<string, (operated: OperatedCluster) => Promise<void>>> = {
