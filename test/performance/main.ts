@@ -15,7 +15,9 @@ import { measureResumes } from "./pauses/pause-nodes.ts";
 import { measureRequests } from "./pauses/request-pauses.ts";
 import { publish } from "./publish.ts";
 import { type Row, report, show } from "./report.ts";
+import { measureSharedReads } from "./shared-reads.ts";
 import { baselineOf, measureStore, WARM_UP_SECONDS } from "./store.ts";
+import { measureSustainedLoad } from "./sustained-load.ts";
 import { CATCH_UP_BASELINE, measureCatchUp } from "./watch-catch-up.ts";
 
 interface Benchmark {
@@ -92,6 +94,17 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
         { seconds: Number(seconds), warmUpSeconds: WARM_UP_SECONDS },
         [10_000, 100_000, 1_000_000],
       ),
+  },
+  sustained: {
+    about: "event-loop delay and memory in a minute with 1,024 puts in flight",
+    options: ["seconds"],
+    run: measureSustainedLoad,
+  },
+  transactions: {
+    about: "the latency of the SDK's transactions that share a read, versus a plain retry loop",
+    options: ["seconds"],
+    baseline: () => "retry loop",
+    run: measureSharedReads,
   },
   core: {
     about: "commit throughput of three Raft cores, without disk or network",

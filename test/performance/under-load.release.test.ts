@@ -7,7 +7,6 @@ import {
 } from "../support/collected-memory.ts";
 import { sharedCluster } from "../support/shared-cluster.ts";
 import { show } from "../support/show.ts";
-import { eventLoopDelays, PROBE_FLAGS } from "./event-loop-delays.ts";
 import { type LoadReport, loadCluster, type NodeReport } from "./loaded-cluster.ts";
 
 const MIB = 1024 * 1024;
@@ -27,26 +26,7 @@ const GROWN_MIB_MAX = 8;
  */
 const MEASURED_UNITS = 3;
 const PHASE_MS = 8_000;
-/** A measurement with fewer timers is one of an idle node. */
-const TIMERS_MIN = 200;
-/**
- * What a node may hold under this load, in MiB. docs/reference/limits.md has the limits of the
- * caches.
- */
-const RESIDENT_MIB = {
-  overlay: 64,
-  recentRows: 32,
-  freeChunks: 32,
-  logEntries: 16,
-  levelDbCacheWriteBuffersAndBatch: 96,
-  /** The young generation, and three times the live objects. */
-  heap: 120,
-  /** V8 collects buffers only after this much growth. */
-  unreachableBuffers: 64,
-  /** The program, and the tables that LevelDB maps while it compacts them. */
-  mappedFiles: 80,
-};
-const cluster = sharedCluster({ nodeFlags: [...COLLECTOR_FLAGS, ...PROBE_FLAGS] });
+const cluster = sharedCluster({ nodeFlags: COLLECTOR_FLAGS });
 
 interface Phase {
   readonly report: LoadReport;
@@ -69,16 +49,6 @@ test("1,024 puts in flight are all acknowledged", () => {
   reportFigure("puts in the slowest phase of 8 s", fewest, { above: 10_000 });
 });
 
-test("measures the delay of each node's event loop", async () => {
-  for (const node of cluster().nodes) {
-    // Only the last phase counts, because V8 still compiles code in the first.
-    const delay = (await eventLoopDelays(node)).findLast(
-      ({ timers }) => timers >= TIMERS_MIN,
-    )?.p99Ms;
-    reportFigure("p99 delay under load, ms", delay ?? Number.NaN, { below: 30 });
-  }
-});
-
 test("there is no election", () => {
   for (const { terms } of nodes()) expect(terms[1]).toBe(terms[0]);
 });
@@ -92,12 +62,6 @@ test("live memory does not grow with the amount of written data", () => {
     const grown = inMib(measured.at(-1)?.memory[at]) - inMib(filling.at(-1)?.memory[at]);
     expect(grown / units).toBeLessThan(GROWN_MIB_MAX);
   }
-});
-
-test("measures the resident memory against the sum of its limits", () => {
-  const sum = Object.values(RESIDENT_MIB).reduce((before, mib) => before + mib);
-  const most = Math.max(...nodes().flatMap(({ residentBytes }) => residentBytes));
-  reportFigure("resident memory under load, MiB", most / MIB, { below: sum });
 });
 
 /** Runs phases until the nodes have acknowledged at least `puts` puts. */
