@@ -13,7 +13,7 @@ import { type BenchFlags, checkNumbers, OPTIONS, parse, UsageError } from "./opt
 import { measureOverload } from "./overload/measure-overload.ts";
 import { measureResumes } from "./pauses/pause-nodes.ts";
 import { measureRequests } from "./pauses/request-pauses.ts";
-import { publish } from "./publish.ts";
+import { publish } from "./publish/publish.ts";
 import { type Row, report, show } from "./report.ts";
 import { measureSharedReads } from "./shared-reads.ts";
 import { baselineOf, measureStore, WARM_UP_SECONDS } from "./store.ts";
@@ -52,8 +52,8 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
     run: measureControlPlane,
   },
   publish: {
-    about: "runs everyday and store versus etcd; updates the README and the performance page",
-    options: ["rounds", "seconds"],
+    about: "the figures of the README and the performance page; --only selects sections",
+    options: ["only", "rounds", "seconds", "keys"],
     baseline: () => "etcd",
     run: publish,
   },

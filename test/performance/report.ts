@@ -41,7 +41,7 @@ export function tableOf(head: readonly string[], body: readonly (readonly string
 }
 
 /** The ratio to the baseline in each round. */
-export function ratiosOf({ measured, against }: Row): readonly number[] | undefined {
+function ratiosOf({ measured, against }: Row): readonly number[] | undefined {
   return against?.map((figure, round) => (measured[round] ?? Number.NaN) / figure);
 }
 

@@ -44,14 +44,16 @@ export const FAULT_FREE: Fault = {
   inject: async () => undefined,
 };
 
+export const SLOW_LEADER: Fault = {
+  name: "leader-delay",
+  about: "50 ms delay each way",
+  beatsEtcd: true,
+  inject: (scene) => impairNode(scene, DELAY),
+};
+
 export const FAULTS: readonly Fault[] = [
   FAULT_FREE,
-  {
-    name: "leader-delay",
-    about: "50 ms delay each way",
-    beatsEtcd: true,
-    inject: (scene) => impairNode(scene, DELAY),
-  },
+  SLOW_LEADER,
   {
     name: "leader-loss",
     about: "10% packet loss",

@@ -107,21 +107,31 @@ export async function measureLargeStores(given: BenchFlags): Promise<readonly Ro
   const [keys, rounds] = [Number(given.keys ?? KEYS_DEFAULT), Number(given.rounds ?? 3)];
   const baselineSeconds = Number(given.seconds ?? BASELINE_SECONDS);
   await buildEtcdTools();
-  await using program = await goProgram();
   show(`Node.js ${process.version}, three members, ${tls ? "mutual" : "no"} TLS
 ${keys} values of 2 KiB, or ${SMALL_KEYS_FACTOR * keys} small values of 100 bytes; half of each is random
 restarts and replacements: median (lowest–highest) of up to ${rounds} rounds`);
+  const all = await measureStores(stores, { only, keys, rounds, baselineSeconds, tls });
+  show(`\n${sideBySide(all)}`);
+  return requiredRows(all);
+}
+
+/** Measures one store after the other. Resolves with their figures by name. */
+export async function measureStores(
+  stores: readonly string[],
+  options: Omit<Run, "store" | "program" | "results">,
+): Promise<ReadonlyMap<string, Results>> {
+  const { only } = options;
+  await using program = await goProgram();
   const all = new Map<string, Results>();
   for (const name of stores) {
     show(name);
     const [store, results] = [name === "etcd" ? name : checkoutOf(name), new Results()];
-    const run = { store, program, only, keys, rounds, baselineSeconds, tls, results };
+    const run = { ...options, store, program, results };
     if (only.some((one) => one !== "replace-idle")) await measureValues(run);
     if (only.includes("replace-idle")) await measureSmallValues(run);
     all.set(name, results);
   }
-  show(`\n${sideBySide(all)}`);
-  return requiredRows(all);
+  return all;
 }
 
 async function measureValues(run: Run): Promise<void> {
