@@ -75,12 +75,12 @@ test("a denied call names its user and keys", async () => {
 
 test.for([
   ["", "status"],
-  ["bob", "tolerance"],
+  ["bob", "cluster tolerance"],
   ["", "doctor"],
 ] as const)(
   "with the user '%s', %s does not report working nodes as down",
   async ([user, command]) => {
-    expect(await as(user, command)).toMatchObject({
+    expect(await as(user, ...command.split(" "))).toMatchObject({
       code: 1,
       stdout: "",
       stderr: expect.stringContaining("NOT_AUTHENTICATED"),

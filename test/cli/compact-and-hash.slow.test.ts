@@ -19,7 +19,7 @@ test("compact removes the history, and reads of it exit with 3", async () => {
   const first = await lastRevision();
   const revision = await lastRevision();
 
-  const { code, stdout } = await run("compact", String(revision));
+  const { code, stdout } = await run("cluster", "compact", String(revision));
   expect(code).toBe(0);
   expect(stdout.replace(`${revision}`, "REVISION")).toMatchInlineSnapshot(`
     "compacted revision REVISION
@@ -27,7 +27,7 @@ test("compact removes the history, and reads of it exit with 3", async () => {
   `);
 
   const past = await run("get", "key", "--rev", String(first));
-  const again = await run("compact", String(revision));
+  const again = await run("cluster", "compact", String(revision));
   expect(past).toMatchObject({ code: 3, stderr: expect.stringContaining("COMPACTED") });
   expect(again).toMatchObject({ code: 3, stderr: expect.stringContaining("COMPACTED") });
 });
@@ -35,7 +35,7 @@ test("compact removes the history, and reads of it exit with 3", async () => {
 test("compact --physical waits for the disk space, and -o json has etcd's header", async () => {
   const revision = await lastRevision();
 
-  const done = await run("compact", String(revision), "--physical", "-o", "json");
+  const done = await run("cluster", "compact", String(revision), "--physical", "-o", "json");
 
   expect(done).toMatchObject({ code: 0, stderr: "" });
   expect(JSON.parse(done.stdout)).toEqual({ header: { revision: String(revision) } });
@@ -57,7 +57,7 @@ test("after a compaction, deleted data no longer counts as in use, although the 
     what: "the values in the files",
   });
 
-  await run("compact", String(await lastRevision()), "--physical");
+  await run("cluster", "compact", String(await lastRevision()), "--physical");
 
   await eventually(
     async () =>
@@ -68,8 +68,8 @@ test("after a compaction, deleted data no longer counts as in use, although the 
 });
 
 test("compact rejects text that is not a revision, and a future revision", async () => {
-  expect(await run("compact", "latest")).toMatchObject({ code: 1 });
-  expect(await run("compact", "100000")).toMatchObject({
+  expect(await run("cluster", "compact", "latest")).toMatchObject({ code: 1 });
+  expect(await run("cluster", "compact", "100000")).toMatchObject({
     code: 3,
     stderr: expect.stringContaining("FUTURE_REVISION"),
   });
@@ -79,7 +79,7 @@ test("hash shows each node and that all have the same data", async () => {
   const revision = await lastRevision();
   await untilAllCaughtUp(cluster());
 
-  const { code, stdout } = await run("hash");
+  const { code, stdout } = await run("cluster", "hash");
 
   expect(code).toBe(0);
   const [verdict, , , ...rows] = stdout.trimEnd().split("\n");
@@ -97,7 +97,7 @@ test("hash exits with 4 if a node does not respond", async () => {
   const [node] = cluster().others(leader);
   await node?.kill();
 
-  const { code, stdout } = await run("hash", "--timeout", "2000");
+  const { code, stdout } = await run("cluster", "hash", "--timeout", "2000");
   await node?.start();
 
   expect(code).toBe(4);

@@ -65,7 +65,8 @@ test("an event names a stalled disk while the write waits", { timeout: TEST_MS }
 
   await holdfast([...endpoints(), "put", "stalled", "1"]);
 
-  const events = async () => (await holdfast([...endpoints(), "events", "--json"])).stdout;
+  const events = async () =>
+    (await holdfast([...endpoints(), "cluster", "events", "--json"])).stdout;
   await expect.poll(events, { timeout: WITHIN_MS }).toMatch(/"node":"n1".*"code":"disk-stall"/);
 });
 
@@ -87,7 +88,7 @@ test("healing-paused", { timeout: TEST_MS }, async () => {
   const heal = (action: string) =>
     eventually(
       async () => {
-        const { code } = await holdfast([...endpoints(), "heal", action]);
+        const { code } = await holdfast([...endpoints(), "cluster", "heal", action]);
         return code === 0;
       },
       { within: WITHIN_MS, what: `holdfast cluster heal ${action}` },

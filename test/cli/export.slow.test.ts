@@ -54,7 +54,7 @@ test("etcd continues at the revision of a restored cluster, although no change h
     holdfast(["--endpoints", endpoint, "snapshot", "save", file]);
   expect(await save(at("first"), cluster().endpoints[0])).toMatchObject({ code: 0 });
   const { path, config } = await writeClusterFile(directory.path, { nodes: 1 });
-  const restored = await holdfast(["snapshot", "restore", at("first"), "--config", path]);
+  const restored = await holdfast(["backup", "restore-cluster", at("first"), "--config", path]);
   expect(restored).toMatchObject({ code: 0 });
   await using up = new RunningCommand(["up", path]);
   await up.prints(/Ctrl-C/);

@@ -39,6 +39,7 @@ function importArgs(from: Nodes, to: Nodes, ...options: readonly string[]): stri
   return [
     "--endpoints",
     to.endpoints.join(),
+    "cluster",
     "import",
     `etcd://${from.endpoints.join()}`,
     ...options,

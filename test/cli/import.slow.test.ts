@@ -31,6 +31,7 @@ beforeEach(async (context) => {
 const command = (...options: readonly string[]): string[] => [
   "--endpoints",
   target().endpoints.join(","),
+  "cluster",
   "import",
   `etcd://${etcd.endpoints.join(",")}`,
   ...options,
@@ -149,7 +150,7 @@ test("an etcd with authentication is copied with --source-user", async () => {
     expect(await etcdctl(guarded, step.split(" "))).toMatchObject({ code: 0 });
   }
   const source = `etcd://${guarded.endpoints.join(",")}`;
-  const args = ["--endpoints", target().endpoints.join(","), "import", source];
+  const args = ["--endpoints", target().endpoints.join(","), "cluster", "import", source];
 
   expect(await holdfast(args)).toMatchObject({
     code: 1,
@@ -164,7 +165,7 @@ test("an etcd with authentication is copied with --source-user", async () => {
 });
 
 test("a wrong address and a wrong scheme are rejected with a next step", async () => {
-  const args = ["--endpoints", target().endpoints.join(","), "import"];
+  const args = ["--endpoints", target().endpoints.join(","), "cluster", "import"];
 
   const unreachable = await holdfast([...args, "etcd://127.0.0.1:1"]);
 

@@ -15,7 +15,17 @@ test("join adds a node without changes on the others, and starts it again after 
   const [client, peer] = (await freePorts(2)).map((port) => `127.0.0.1:${port}`);
   const [address = ""] = cluster().endpoints;
   const data = join(directory.path, "n4");
-  const command = ["join", address, "--name", "n4", "--client", `${client}`, "--peer", `${peer}`];
+  const command = [
+    "member",
+    "join",
+    address,
+    "--name",
+    "n4",
+    "--client",
+    `${client}`,
+    "--peer",
+    `${peer}`,
+  ];
   const votes = async () => (await voterNames(cluster())).includes("n4");
   await using store = await connect(address);
   await store.put("before", "n4");
@@ -55,6 +65,7 @@ test("join rejects a name that another node has", async () => {
   const place = ["--data", join(directory.path, "n1")];
 
   const { code, stderr } = await holdfast([
+    "member",
     "join",
     address,
     "--name",

@@ -53,7 +53,7 @@ test.for([
   ["keyspace create blog --replicas 5", 3, /TOO_FEW_NODES/],
   ["keyspace create blog --quota much", 1, /--quota/],
   ["keyspace drop shop", 1, /--yes/],
-  ["drain n1", 3, /TOO_FEW_NODES/],
+  ["member drain n1", 3, /TOO_FEW_NODES/],
   ["member remove n1 --keyspace shop", 1, /--keyspace/],
   ["put stray 1 --keyspace=", 1, /--keyspace/],
 ] as const)("%s is rejected, and changes nothing", async ([line, code, text]) => {
@@ -71,7 +71,7 @@ test("the variable chooses a keyspace, and is never ignored", async () => {
 
   expect((await store.keyspace("shop").get("greeting"))?.text()).toBe("hello");
   expect(await store.get("greeting")).toBeUndefined();
-  expect(await run("heal pause", env)).toMatchObject(failure(1, /HOLDFAST_KEYSPACE/));
+  expect(await run("cluster heal pause", env)).toMatchObject(failure(1, /HOLDFAST_KEYSPACE/));
 });
 
 test("the status of a keyspace shows its own nodes, and nothing of other keyspaces", async () => {
@@ -93,11 +93,11 @@ test("a node that only a keyspace needs is neither stopped nor removed", LONG, a
   const doctor = run("doctor --json");
 
   expect((await run("status")).stdout).toMatch(/^shop +degraded .*n1 \(unreachable\), n2, n3/m);
-  expect(JSON.parse((await run("tolerance -o json")).stdout).keyspaces).toMatchObject([
+  expect(JSON.parse((await run("cluster tolerance -o json")).stdout).keyspaces).toMatchObject([
     { name: "shop", nodes: 0, criticalNodes: ["n2", "n3"] },
   ]);
-  expect((await run("heal explain")).stdout).toMatch(lineWith("shop", "n1"));
-  expect(await run("drain n2 --keep-replicas")).toMatchObject(
+  expect((await run("cluster heal explain")).stdout).toMatch(lineWith("shop", "n1"));
+  expect(await run("member drain n2 --keep-replicas")).toMatchObject(
     failure(3, lineWith("NODE_CRITICAL", "shop")),
   );
   expect(await run("member remove n2")).toMatchObject(
@@ -115,12 +115,12 @@ test("a node that only a keyspace needs is neither stopped nor removed", LONG, a
 
 test("drain empties a node", LONG, async () => {
   await cluster.restart("n1");
-  expect((await run("drain n4 --undo")).stdout).toMatchInlineSnapshot(`
+  expect((await run("member drain n4 --undo")).stdout).toMatchInlineSnapshot(`
     "n4 is accepting replicas again
     "
   `);
 
-  const { stdout } = await run("drain n2 -o json");
+  const { stdout } = await run("member drain n2 -o json");
 
   expect(JSON.parse(stdout)).toEqual({ node: "n2", safeToStop: true });
   await untilShopIs("healthy");

@@ -93,7 +93,9 @@ test("move-leader transfers leadership to the given node, and succeeds if it alr
   if (target === undefined) throw new Error("there is no other node");
 
   const move = async (...args: string[]) =>
-    (await prints("move-leader", ...args)).replace(before.id, "OLD").replace(target.id, "NEW");
+    (await prints("member", "move-leader", ...args))
+      .replace(before.id, "OLD")
+      .replace(target.id, "NEW");
 
   const moved = await move(target.id);
 

@@ -13,7 +13,7 @@ test("the keys with a prefix are restored as new writes, and other keys stay", a
   onTestFinished(() => directory.remove());
   const file = join(directory.path, "saved.db");
   const run = (...args: readonly string[]) =>
-    holdfast(["--endpoints", cluster().endpoints.join(","), "snapshot", ...args]);
+    holdfast(["--endpoints", cluster().endpoints.join(","), ...args]);
   await using store = await connect(cluster().endpoints);
   await using lease = await store.lease({ ttlSeconds: 600 });
   await store.put("cart/deleted", "first");
@@ -24,12 +24,12 @@ test("the keys with a prefix are restored as new writes, and other keys stay", a
   await store.delete("cart/gone");
   await store.put("cart/session", "1", { lease: lease.id });
   await store.put("user/1", "old");
-  expect(await run("save", file)).toMatchObject({ code: 0 });
+  expect(await run("snapshot", "save", file)).toMatchObject({ code: 0 });
   await store.delete({ prefix: "cart/d" });
   await store.put("cart/changed", "new");
   await store.put("cart/later", "new");
   const { revision } = await store.put("user/1", "new");
-  const restore = ["restore", file, "--prefix", "cart/"];
+  const restore = ["backup", "restore-keys", file, "--prefix", "cart/"];
 
   const shown = await run(...restore, "--dry-run");
 
@@ -76,16 +76,16 @@ test("a key with a TTL is restored with the rest of that time", async () => {
   onTestFinished(() => directory.remove());
   const file = join(directory.path, "saved.db");
   const run = (...args: readonly string[]) =>
-    holdfast(["--endpoints", cluster().endpoints.join(","), "snapshot", ...args]);
+    holdfast(["--endpoints", cluster().endpoints.join(","), ...args]);
   await using store = await connect(cluster().endpoints);
   await store.put("visit/long", "1", { ttlSeconds: 600 });
   await store.put("visit/short", "1", { ttlSeconds: 1 });
-  await run("save", file);
+  await run("snapshot", "save", file);
   await store.delete("visit/long");
   await expect.poll(() => store.get("visit/short"), { timeout: 10_000 }).toBeUndefined();
 
-  const shown = await run("restore", file, "--prefix", "", "--dry-run");
-  await run("restore", file, "--prefix", "visit/");
+  const shown = await run("backup", "restore-keys", file, "--prefix", "", "--dry-run");
+  await run("backup", "restore-keys", file, "--prefix", "visit/");
 
   expect(shown.stdout).toContain("created\tvisit/long");
   const { entries } = await store.range({ prefix: "visit/" });
@@ -93,13 +93,9 @@ test("a key with a TTL is restored with the rest of that time", async () => {
   expect(entries[0]?.lease).toBeGreaterThan(0n);
 });
 
-test("options that are mutually exclusive are rejected", async () => {
-  for (const options of [
-    [],
-    ["--into", "a/", "--config", "c.yaml"],
-    ["--prefix", "a/", "--config", "c"],
-  ]) {
-    expect(await holdfast(["snapshot", "restore", "saved.db", ...options])).toMatchObject({
+test("the keys are selected by exactly one option", async () => {
+  for (const options of [[], ["--prefix", "a/", "--only", "a"]]) {
+    expect(await holdfast(["backup", "restore-keys", "saved.db", ...options])).toMatchObject({
       code: 1,
       stderr: expect.stringContaining("error USAGE"),
     });

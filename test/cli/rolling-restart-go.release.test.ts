@@ -12,7 +12,7 @@ test("a rolling restart fails no request of etcd's Go client, and its watches lo
   await using program = await goProgram();
   let isOver = false;
   const restart = cluster()
-    .run("rolling-restart")
+    .run("cluster", "rolling-restart")
     .finally(() => {
       isOver = true;
     });

@@ -19,7 +19,7 @@ test("a rolling restart fails no request of SDK clients, and watches lose or rep
   await writes.addSdk(cluster(), 4);
   await writes.untilMore(50);
 
-  const { code, stdout, stderr } = await cluster().run("rolling-restart");
+  const { code, stdout, stderr } = await cluster().run("cluster", "rolling-restart");
 
   await writes.untilMore(50);
   await writes.stop();
@@ -47,7 +47,7 @@ test("drain moves leadership away, and says when the node is safe to stop", asyn
   const { stdout: members } = await cluster().run("member", "list");
   const leader = /(n\d) .* leader$/m.exec(members)?.[1] ?? "";
 
-  const { code, stdout } = await cluster().run("drain", leader);
+  const { code, stdout } = await cluster().run("member", "drain", leader);
 
   expect(code).toBe(0);
   expect(masked(stdout.replaceAll(leader, "OLD"), NODE_NAMES)).toMatchInlineSnapshot(`

@@ -74,7 +74,15 @@ test("a cluster from a snapshot has all its data, and reuses no revision", async
   expect(saved).toMatchObject({ code: 0 });
   const { path, config } = await writeClusterFile(await subdirectory("new"), { nodes: 3 });
 
-  const restored = await holdfast(["snapshot", "restore", file, "--config", path, "-o", "json"]);
+  const restored = await holdfast([
+    "backup",
+    "restore-cluster",
+    file,
+    "--config",
+    path,
+    "-o",
+    "json",
+  ]);
 
   expect(restored).toMatchObject({ code: 0, stderr: "" });
   const { revision } = JSON.parse(restored.stdout);
@@ -90,7 +98,7 @@ test("a cluster from a snapshot has all its data, and reuses no revision", async
   expect(await store.get("k0")).toBeUndefined();
   expect(await store.put("new", "1")).toMatchObject({ revision: revision + 1 });
   const endpoints = ["--endpoints", config.nodes.map(({ client }) => client).join(",")];
-  const hashes = await holdfast([...endpoints, "hash", "-o", "json"]);
+  const hashes = await holdfast([...endpoints, "cluster", "hash", "-o", "json"]);
   expect([hashes.code, JSON.parse(hashes.stdout).length]).toEqual([0, 3]);
   expect(await holdfast([...endpoints, "get", "k1", "--rev", String(KEYS + 2)])).toMatchObject({
     code: 3,
@@ -119,15 +127,15 @@ test("an incomplete snapshot and a directory with data are rejected, and nothing
   await writeFile(half, whole.subarray(0, whole.length - 512));
   const { path, config } = await writeClusterFile(await subdirectory("corrupt"), { nodes: 2 });
 
-  const rejected = await holdfast(["snapshot", "restore", half, "--config", path]);
+  const rejected = await holdfast(["backup", "restore-cluster", half, "--config", path]);
 
   expect(rejected).toMatchObject({ code: 3, stderr: expect.stringContaining("SNAPSHOT_DAMAGED") });
   expect((await readdir(join(directory.path, "corrupt"))).sort()).toEqual(["cluster.yaml"]);
-  expect(await holdfast(["snapshot", "restore", file, "--config", path])).toMatchObject({
+  expect(await holdfast(["backup", "restore-cluster", file, "--config", path])).toMatchObject({
     code: 0,
   });
   const before = await readdir(config.nodes[1]?.data ?? "");
-  expect(await holdfast(["snapshot", "restore", file, "--config", path])).toMatchObject({
+  expect(await holdfast(["backup", "restore-cluster", file, "--config", path])).toMatchObject({
     code: 3,
     stderr: expect.stringContaining("DIRECTORY_NOT_EMPTY"),
   });

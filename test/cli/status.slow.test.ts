@@ -21,7 +21,7 @@ test("status shows the zone of each node", async () => {
 });
 
 test("tolerance names what can fail, and warns of two voters of three in one zone", async () => {
-  const { code, stdout } = await run(cluster().endpoints[0] ?? "", "tolerance");
+  const { code, stdout } = await run(cluster().endpoints[0] ?? "", "cluster", "tolerance");
 
   expect(code).toBe(0);
   expect(stdout).toMatchInlineSnapshot(`
@@ -54,7 +54,7 @@ test("while a node is down, tolerance names the critical nodes, and drain reject
   if (first === undefined) throw new Error("there are no nodes");
   await first.kill();
 
-  const command = ["tolerance", "-o", "json"];
+  const command = ["cluster", "tolerance", "-o", "json"];
   await eventually(
     async () => {
       const { stdout } = await run(others.map(({ client }) => client).join(","), ...command);
@@ -68,7 +68,7 @@ test("while a node is down, tolerance names the critical nodes, and drain reject
     },
     { within: 10_000, what: "the critical nodes" },
   );
-  const rejected = await run(others[0]?.client ?? "", "drain", others[0]?.id ?? "");
+  const rejected = await run(others[0]?.client ?? "", "member", "drain", others[0]?.id ?? "");
   await repair(cluster());
 
   expect(rejected.code).toBe(3);

@@ -32,7 +32,7 @@ test("top shows the rates of all nodes and the most requested keys, of etcd's cl
     while (!isOver) await Promise.allSettled(requests.map((request) => request()));
   };
   const top = async (...args: readonly string[]): Promise<string> => {
-    const result = await holdfast(["--endpoints", address, "top", ...args]);
+    const result = await holdfast(["--endpoints", address, "cluster", "top", ...args]);
     expect(result).toMatchObject({ code: 0, stderr: "" });
     return result.stdout;
   };
@@ -101,7 +101,14 @@ test.each(["", "two words", "ü", "a".repeat(65)])(
 );
 
 test("top says why a node does not respond, and ends with status 4 if none does", async () => {
-  const { code, stdout } = await holdfast(["--endpoints", "127.0.0.1:1", "top", "--interval", "1"]);
+  const { code, stdout } = await holdfast([
+    "--endpoints",
+    "127.0.0.1:1",
+    "cluster",
+    "top",
+    "--interval",
+    "1",
+  ]);
 
   expect(code).toBe(4);
   expect(stdout).toMatchInlineSnapshot(`

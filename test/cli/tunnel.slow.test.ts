@@ -21,13 +21,13 @@ afterAll(() => cluster.stop());
 
 test.each([
   [1, "status --keyspace shop", 0, /HEALTHY/],
-  [1, "tolerance -o json", 0, /"acceptsWrites":true.*?"nodes":1,/],
+  [1, "cluster tolerance -o json", 0, /"acceptsWrites":true.*?"nodes":1,/],
   [1, "put a b --keyspace shop", 0, /OK/],
   [1, "doctor --json", 0, /"code":"client-address"/],
-  [1, "hash", 4, /UNCLEAR/],
-  [3, "hash", 0, /AGREE/],
-  [1, "top --interval 1", 0, /^n1 +(leader|follower)/m],
-  [3, "heal explain -o json", 0, /"decisions":\[./],
+  [1, "cluster hash", 4, /UNCLEAR/],
+  [3, "cluster hash", 0, /AGREE/],
+  [1, "cluster top --interval 1", 0, /^n1 +(leader|follower)/m],
+  [3, "cluster heal explain -o json", 0, /"decisions":\[./],
 ])("through %d tunnels, %s gives a true answer", async (tunnels, line, code, expected) => {
   const stdout = expect.stringMatching(expected);
 
@@ -36,7 +36,7 @@ test.each([
 
 test("status and rolling-restart say that the other nodes are out of reach, not down", async () => {
   const status = await through(1, "status");
-  const restart = await through(1, "rolling-restart");
+  const restart = await through(1, "cluster rolling-restart");
 
   expect([status.code, restart.code]).toEqual([0, 4]);
   const firstLines = [status.stdout, restart.stderr].map((text) => text.split("\n")[0]).join("\n");

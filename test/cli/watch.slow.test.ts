@@ -79,7 +79,7 @@ test("a watch waits for changes", async () => {
 test("a watch of a compacted revision exits with 3 and prints the reason", async () => {
   await put("old", "1");
   const revision = await put("old", "2");
-  await run("compact", `${revision}`);
+  await run("cluster", "compact", `${revision}`);
 
   const { code, stderr } = await run("watch", "old", "--rev", "1");
 

@@ -83,7 +83,12 @@ test("commands do not take a node of another cluster for a member", async () => 
 
   const status = await other().node("n1").status();
   const foreignId = status.kind === "up" ? status.clusterId.toString(16) : "none";
-  for (const command of [["status"], ["hash"], ["top"], ["rolling-restart", "--force"]]) {
+  for (const command of [
+    ["status"],
+    ["cluster", "hash"],
+    ["cluster", "top"],
+    ["cluster", "rolling-restart", "--force"],
+  ]) {
     const { stdout, stderr } = await holdfast(["--endpoints", given, ...command]);
     expect(stdout + stderr, command[0]).toContain(foreignId);
   }

@@ -1,10 +1,8 @@
-import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
 import { cached } from "../support/cache.ts";
 import { CHART, NODES, Release, VALUES } from "./release.ts";
-import { ROOT, run } from "./tools.ts";
 
-const FORMER_CHART = cached("holdfast-0.2.0/packed/holdfast-chart-0.2.0.tgz");
+const FORMER_CHART = cached("holdfast-0.4.0/packed/holdfast-chart-0.4.0.tgz");
 
 test("the cluster scales from 1 node to 3, 5, 3, and 5 with the old volumes", async () => {
   const release = await Release.prepare("scale");
@@ -118,7 +116,7 @@ test("kubectl applies the rendered chart with 3 nodes, 1 and 3, and then with TL
 });
 
 test.each(["true", "false"])(
-  "a release of 0.2.0 upgrades; --server-side=%s",
+  "a release of 0.4.0 upgrades; --server-side=%s",
   async (isServerSide) => {
     const release = await Release.prepare("former");
     const values = `${await release.secure()},image.tag=former`;
@@ -137,20 +135,16 @@ test.each(["true", "false"])(
   },
 );
 
-test("kubectl upgrades the rendered chart 0.2.0, after the commands of the guide", async () => {
+test("kubectl upgrades the rendered chart 0.4.0", async () => {
   const release = await Release.prepare("former-rendered");
   const apply = async (chart: string, tag: string) =>
     release.apply(
       await release.helm(`template holdfast --no-hooks --set ${VALUES},image.tag=${tag}`, chart),
     );
   await apply(FORMER_CHART, "former");
-  await release.kubectl("wait sts/holdfast --for jsonpath={.status.readyReplicas}=3 --timeout 5m");
+  await release.kubectl("rollout status deployment holdfast-controller --timeout 5m");
   await release.write("default", "shop");
 
-  await expect(apply(CHART, "first")).rejects.toThrow("updateStrategy");
-  const guide = await readFile(`${ROOT}docs/guides/helm.md`, "utf8");
-  for (const [line] of guide.matchAll(/^kubectl (annotate|patch) .*/gm))
-    await run("sh -c", `${line} --namespace ${release.namespace}`);
   await apply(CHART, "first");
 
   await release.untilState(3, "first");

@@ -128,7 +128,7 @@ test("a store without a cluster file rejects a new member, and its snapshot rest
     'cluster: embedded\nnodes: [{ id: n1, client: "127.0.0.1:2379", peer: "127.0.0.1:2380", data: ./restored }]',
   );
   await run("snapshot save state.snap");
-  await run("snapshot restore state.snap --config restore.yaml");
+  await run("backup restore-cluster state.snap --config restore.yaml");
   await using restored = await open({ data: join(directory.path, "restored") });
   expect((await restored.get("a"))?.text()).toBe("1");
 });

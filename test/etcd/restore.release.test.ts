@@ -44,13 +44,13 @@ test.for(["the pinned release", "Debian"])(
     const { path, config } = await writeClusterFile(directory.path, { nodes: 1 });
     await writeFile(`${file}.cut`, (await readFile(file)).subarray(0, -4096));
 
-    const rejected = await holdfast(["snapshot", "restore", `${file}.cut`, "--config", path]);
+    const rejected = await holdfast(["backup", "restore-cluster", `${file}.cut`, "--config", path]);
     expect(rejected).toMatchObject({
       code: 3,
       stderr: expect.stringContaining("SNAPSHOT_DAMAGED"),
     });
     expect(config.nodes.filter(({ data }) => existsSync(data))).toEqual([]);
-    const restored = await holdfast(["snapshot", "restore", file, "--config", path]);
+    const restored = await holdfast(["backup", "restore-cluster", file, "--config", path]);
     expect(restored).toMatchObject({ code: 0, stderr: "" });
 
     await using up = new RunningCommand(["up", path]);

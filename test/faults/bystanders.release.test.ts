@@ -89,7 +89,7 @@ test("leadership leaves a gradually filling disk, and history stays", LONG, asyn
   const { revision } = await store.put("config", "old");
   await store.put("config", "new");
   await putMegabytes(store, 200, 20);
-  await operate(cluster, "move-leader", "n1");
+  await operate(cluster, "member", "move-leader", "n1");
 
   await pace(40, 500, async (at) => {
     await disk.fill({ leaving: Math.max(170, 400 - 10 * at) * MIB });

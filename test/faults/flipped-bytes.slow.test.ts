@@ -67,7 +67,7 @@ test.for(IS_RELEASE ? CASES : CASES.slice(0, 1))(
       // Continue only when this node votes again: two of three nodes must always run.
       await untilVoter(cluster(), node);
       // A node finds a corrupted value only when it reads it, and the hash reads all.
-      await holdfast(["hash", `--endpoints=${cluster().endpoints}`]);
+      await holdfast(["cluster", "hash", `--endpoints=${cluster().endpoints}`]);
       await answersCorrectly(node);
       await untilVoter(cluster(), node);
       expect(known.wrong, `after ${path} of ${node.id} was corrupted`).toEqual([]);

@@ -64,7 +64,14 @@ test("doctor names the keyspaces that a backup job of etcd leaves out", async ()
   using node = new EtcdEndpoint(cluster().node("n1").client);
   const content = Readable.from(node.snapshot()).map(({ bytes }) => bytes);
   await writeFile(join(cluster().directory, "job.db"), content);
-  const restore = await run("snapshot", "restore", "job.db", "--keyspace", "shop", "--replace");
+  const restore = await run(
+    "backup",
+    "restore-keyspace",
+    "job.db",
+    "--keyspace",
+    "shop",
+    "--replace",
+  );
   expect(masked(restore.stderr)).toMatchInlineSnapshot(`
     "error USAGE: job.db contains only the keyspace default: use a backup of shop, or copy this data with --into shop
       next: run the command with --help to see its arguments and options"

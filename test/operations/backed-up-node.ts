@@ -94,7 +94,7 @@ export class BackedUpNode {
   /** Waits until `holdfast cluster events` shows an event with this code. */
   async untilEvent(code: string): Promise<void> {
     const isThere = async (): Promise<boolean> =>
-      (await this.run("events", "-o", "json")).stdout.includes(`"code":"${code}"`);
+      (await this.run("cluster", "events", "-o", "json")).stdout.includes(`"code":"${code}"`);
     await eventually(isThere, { within: WITHIN_MS, what: `the event ${code}` });
   }
 
@@ -111,7 +111,7 @@ export class BackedUpNode {
       { nodes: 1 },
     );
     return {
-      ...(await holdfast(["snapshot", "restore", this.target, "--config", path, ...options])),
+      ...(await holdfast(["backup", "restore-cluster", this.target, "--config", path, ...options])),
       path,
       config,
     };

@@ -173,7 +173,7 @@ test("a cluster is not healthy while its restore lacks a keyspace", SLOW, async 
   expect(printed).toMatch(/\bshop\b/);
   await expectAliceRejected();
   expect((await guided.run("status")).stdout).toMatch(/DEGRADED.*\bshop\b/);
-  await guided.operate("snapshot", "restore", "backup.db", "--keyspace", "shop");
+  await guided.operate("backup", "restore-keyspace", "backup.db", "--keyspace", "shop");
   await expectEverything();
   await expect.poll(async () => (await guided.run("status")).stdout, POLL).toContain("HEALTHY");
 });

@@ -91,8 +91,8 @@ test(
     await mkdir(join(disk.path, "lost+found"));
 
     const restored = await node.run(
-      "snapshot",
-      "restore",
+      "backup",
+      "restore-cluster",
       node.target,
       "--config",
       node.cluster.configPath,
@@ -125,7 +125,7 @@ test(
     const { path, config } = await node.restore();
     const data = config.nodes[0]?.data ?? "";
     await rm(data, { recursive: true });
-    const restore = (...args: readonly string[]) => ["restore", ...args, "--config", path];
+    const restore = (...args: readonly string[]) => ["restore-cluster", ...args, "--config", path];
     const times = ["2999-01-01T00:00:00Z", "2020-01-01T10:00:00.123", "2020-02-30T10:00:00Z", "5"];
     const mistakes: readonly (readonly string[])[] = [
       ...[...times, "2020-01-01 10:00+02:00"].map((time) => restore(target, "--at", time)),
@@ -138,7 +138,6 @@ test(
       restore(`file://${file}`),
       restore(`${file}s`),
       restore(path),
-      ["restore", file, "--prefix", "a", "--bump-revision", "0"],
       ["export", file, file],
       ["export", file, `${file}.link`],
       ["export", file, file.replace(/\.part$/, "")],
@@ -149,7 +148,10 @@ test(
 
     const printed: string[] = [];
     for (const args of mistakes) {
-      const { code, stderr } = await node.run("snapshot", ...args);
+      const { code, stderr } = await node.run(
+        args[0] === "export" ? "snapshot" : "backup",
+        ...args,
+      );
       printed.push(`$ ${args.join(" ")}\n${stderr}`);
       expect.soft(stderr, args.join(" ")).not.toMatch(/SNAPSHOT_DAMAGED|INTERNAL/);
       expect.soft(code, args.join(" ")).not.toBe(0);
@@ -212,23 +214,16 @@ test(
   },
 );
 
-test(
-  "a restore does not overlook a backup of an earlier build, and a drill asks for a login",
-  LONG,
-  async (context) => {
-    const node = await BackedUpNode.start(context);
-    const old = `abc/snapshots/${"0000000000000001-".repeat(3)}2026-12-24T150300.123Z`;
-    await openBackupStore(node.target).write(old, []);
-    const post = (path: string, body: object) =>
-      fetch(`http://${node.process.client}/v3/auth/${path}`, {
-        method: "POST",
-        body: JSON.stringify(body),
-      });
-    await post("user/add", { name: "root", password: "password" });
-    await post("user/grant", { user: "root", role: "root" });
-    await post("enable", {});
+test("a drill asks for a login", LONG, async (context) => {
+  const node = await BackedUpNode.start(context);
+  const post = (path: string, body: object) =>
+    fetch(`http://${node.process.client}/v3/auth/${path}`, {
+      method: "POST",
+      body: JSON.stringify(body),
+    });
+  await post("user/add", { name: "root", password: "password" });
+  await post("user/grant", { user: "root", role: "root" });
+  await post("enable", {});
 
-    expect((await node.restore()).stderr).toContain("(abc.0)");
-    expect((await node.run("backup", "drill", node.target)).stderr).toContain("NOT_AUTHENTICATED");
-  },
-);
+  expect((await node.run("backup", "drill", node.target)).stderr).toContain("NOT_AUTHENTICATED");
+});

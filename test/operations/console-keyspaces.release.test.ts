@@ -29,7 +29,7 @@ test("the console shows keyspaces once they exist: their keys, their login and t
   const shop = store.keyspace("shop");
   for (const value of ["1", "2", "3", "4"]) await shop.put("of-shop", value);
   for (const line of [
-    "compact 3",
+    "cluster compact 3",
     "user add root:example",
     "user grant-role root root",
     "auth enable",

@@ -53,14 +53,14 @@ test(
       await untilArchived(target, revision);
       await store.delete({ prefix: "k39" });
       const endpoints = ["--endpoints", cluster.endpoints.join(",")];
-      const some = ["snapshot", "restore", target, "--revision", String(revision)];
+      const some = ["backup", "restore-keys", target, "--revision", String(revision)];
       const found = await holdfast([...endpoints, ...some, "--prefix", "k39", "-o", "json"]);
       expect(JSON.parse(found.stdout)).toMatchObject({ created: 11, replaced: 0, equal: 0 });
     }
     await Promise.all(cluster.nodes.map((node) => node.kill()));
     await Promise.all(cluster.nodes.map((node) => node.wipe()));
 
-    const restore = ["snapshot", "restore", target, "--config", cluster.configPath];
+    const restore = ["backup", "restore-cluster", target, "--config", cluster.configPath];
     const restored = await holdfast([
       ...restore,
       "--revision",
@@ -92,6 +92,7 @@ test(
           const { stdout } = await holdfast([
             "--endpoints",
             cluster.endpoints.join(),
+            "cluster",
             "events",
             "--json",
           ]);

@@ -1,5 +1,5 @@
-// Operators may still follow the guides of version 0.1.0, under which each of these procedures lost
-// a keyspace or failed. So the tests use only the commands of that version.
+// Under the guides of version 0.1.0, each of these procedures lost a keyspace or failed. Operators
+// may still follow their steps.
 
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -40,7 +40,7 @@ async function startShop(nodes: number) {
       join(cluster.directory, "new.yaml"),
       formatClusterConfig({ ...cluster.config, nodes: listed }),
     );
-    await operate("snapshot restore all.db --config new.yaml");
+    await operate("backup restore-cluster all.db --config new.yaml");
     await Promise.all(chosen.map(startUntilReady));
   };
   const holders = cluster.nodes.filter(({ id }) => placed.includes(id));
@@ -108,7 +108,7 @@ test("a keyspace keeps its settings through a save, a drop and a restore", async
 
   await operate("snapshot save shop.db --keyspace shop");
   await operate("keyspace drop shop --yes");
-  await operate("snapshot restore shop.db --keyspace shop");
+  await operate("backup restore-keyspace shop.db --keyspace shop");
 
   await using client = await cluster.connect();
   expect(await client.keyspaces.describe("shop")).toMatchObject(SETTINGS);

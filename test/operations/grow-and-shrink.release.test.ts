@@ -33,7 +33,7 @@ test(
     const grown = performance.now();
 
     const first = cluster().node("n1");
-    await operate(cluster(), "move-leader", "n1");
+    await operate(cluster(), "member", "move-leader", "n1");
     for (const node of [first, five]) {
       await operate(cluster(), "member", "remove", node.id);
       await untilRemoved(node, ELECTION_TIMEOUT_MS);

@@ -91,7 +91,7 @@ describe("three nodes", { timeout: 180_000 }, () => {
       expect(await voterNames(cluster)).toEqual(["n1", "n2", "n3", "n4", "n5"]);
       await guided.follow("keyspaces.md", "Stop or remove a node");
 
-      await guided.operate("move-leader", "n3");
+      await guided.operate("member", "move-leader", "n3");
       await writeNodes(cluster.config.nodes.filter(({ id }) => id !== "n2" && id !== "n3"));
       const replace = { apply: "apply --endpoints 10.0.0.3:2379" };
       expect(await guided.follow("members.md", "Change the members", { replace })).toContain(
@@ -197,7 +197,7 @@ describe("regions.md", { timeout: 180_000 }, () => {
 
     expect(status).toContain("HEALTHY");
     expect(status.match(/west +standby .* \(\d+\.\d s\)/g)).toHaveLength(3);
-    expect(await guided.operate("hash", "--timeout", "30000")).toContain("AGREE");
+    expect(await guided.operate("cluster", "hash", "--timeout", "30000")).toContain("AGREE");
   });
 
   test("a switch and the way back lose nothing", async () => {

@@ -111,7 +111,7 @@ test("a bound user does not get default while the keyspace has authentication of
 test("the commands that complete a restore name the history", async () => {
   const nodes = [{ id: "n1", client: "127.0.0.1:3000", peer: "127.0.0.1:3001", data: at("lone") }];
   await writeFile(at("lone.yaml"), JSON.stringify({ cluster: "lone", nodes }));
-  const restore = `snapshot restore ${target} --config ${at("lone.yaml")}`;
+  const restore = `backup restore-cluster ${target} --config ${at("lone.yaml")}`;
   const { id } = await store.keyspaces.describe("shop");
 
   expect(masked(await run(restore, 3))).toMatchInlineSnapshot(
@@ -135,10 +135,10 @@ test("a corrupted file, a broken transfer and a name in use leave nothing behind
   }
   const options = { replicas: 3, bumpRevision: 0, highestRevision: 0, history: "" };
 
-  expect(await run(`snapshot restore ${at("corrupted.db")} --keyspace copy`, 3)).toContain(
+  expect(await run(`backup restore-keyspace ${at("corrupted.db")} --keyspace copy`, 3)).toContain(
     "SNAPSHOT_DAMAGED",
   );
-  expect(await run(`snapshot restore ${at("shop.db")} --keyspace shop`, 3)).toContain(
+  expect(await run(`backup restore-keyspace ${at("shop.db")} --keyspace shop`, 3)).toContain(
     "KEYSPACE_EXISTS",
   );
   await expect(
@@ -150,13 +150,13 @@ test("a corrupted file, a broken transfer and a name in use leave nothing behind
 });
 
 test("a restore does not guess its source keyspace", async () => {
-  const restore = `snapshot restore ${target}`;
-  for (const goal of ["--into copy", "--prefix price"])
-    expect(await run(`${restore} ${goal}`, 1)).toMatch(/USAGE: .*--keyspace .*, shop\)/);
-  expect(await run(`${restore} --prefix price --dry-run --keyspace shop`)).toContain("shop");
+  const keys = `backup restore-keys ${target} --prefix price`;
+  for (const restore of [`backup restore-keyspace ${target} --into copy`, keys])
+    expect(await run(restore, 1)).toMatch(/USAGE: .*--keyspace .*, shop\)/);
+  expect(await run(`${keys} --dry-run --keyspace shop`)).toContain("shop");
 
   const env = { HOLDFAST_KEYSPACE: "shop" };
-  const { stderr } = await holdfast(["snapshot", "restore", target, "--config", "new.yaml"], {
+  const { stderr } = await holdfast(["backup", "restore-cluster", target, "--config", "new.yaml"], {
     env,
   });
   expect(stderr).toContain("HOLDFAST_KEYSPACE");
@@ -164,7 +164,7 @@ test("a restore does not guess its source keyspace", async () => {
 
 test("an earlier state becomes a keyspace beside its source", async () => {
   await run(
-    `snapshot restore ${target} --keyspace shop --revision 2 --into copy --bump-revision 0`,
+    `backup restore-keyspace ${target} --keyspace shop --revision 2 --into copy --bump-revision 0`,
   );
 
   expect(await entriesOf("copy")).toMatchObject([{ key: "price", modRevision: 2 }]);
@@ -191,7 +191,7 @@ test("a dropped keyspace stays restorable, apart from the next one of its name",
   await store.keyspaces.create("copy");
   await untilArchived("copy", 1);
   await store.keyspaces.drop("copy");
-  const restore = `snapshot restore ${target} --keyspace copy --into old`;
+  const restore = `backup restore-keyspace ${target} --keyspace copy --into old`;
 
   expect(await run(restore, 3)).toContain("CLUSTER_NOT_CHOSEN");
   await run(`${restore} --cluster ${id.toString(16)}`);
@@ -203,7 +203,7 @@ test("a snapshot of etcd becomes a keyspace", async () => {
   await writeFile(at("etcd.db"), gunzipSync(await readFile(ETCD_SNAPSHOT)));
 
   const { revision, restored } = JSON.parse(
-    await run(`snapshot restore ${at("etcd.db")} --keyspace etcd -o json`),
+    await run(`backup restore-keyspace ${at("etcd.db")} --keyspace etcd -o json`),
   );
 
   expect(restored.keys).toBeGreaterThan(0);
@@ -247,9 +247,11 @@ test("after the loss of all nodes, the backup and the last replica bring back ke
   await saveFromLastReplica();
   await Promise.all(cluster.nodes.map((node) => node.wipe()));
 
-  const printed = await run(`snapshot restore ${target} --config ${cluster.configPath} -o json`);
+  const printed = await run(
+    `backup restore-cluster ${target} --config ${cluster.configPath} -o json`,
+  );
   await cluster.start();
-  await run(`snapshot restore ${at("last.db")} --keyspace saved`);
+  await run(`backup restore-keyspace ${at("last.db")} --keyspace saved`);
 
   expect(JSON.parse(printed.split("\n")[0] ?? "").keyspaces).toMatchObject([
     { keyspace: "shop" },

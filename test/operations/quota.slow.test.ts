@@ -95,16 +95,16 @@ test("holdfast cluster alarm lists and disarms alarms, with the names of their m
   const message = Uint8Array.of(0x08, 1, 0x10, ...varint(id), 0x18, 1);
   await grpcCall(address, { path: "/etcdserverpb.Maintenance/Alarm", message });
 
-  expect(await command("alarm", "list")).toBe(
+  expect(await command("cluster", "alarm", "list")).toBe(
     `ALARM    MEMBER  ID\nNOSPACE  n1      ${id.toString(16)}\n`,
   );
-  const json = JSON.parse(await command("alarm", "disarm", "-o", "json"));
+  const json = JSON.parse(await command("cluster", "alarm", "disarm", "-o", "json"));
   expect(json).toEqual({ alarms: [{ memberID: String(id), alarm: "NOSPACE" }] });
-  expect(await command("alarm", "list")).toMatchInlineSnapshot(`
+  expect(await command("cluster", "alarm", "list")).toMatchInlineSnapshot(`
     "no alarms
     "
   `);
-  expect(await command("alarm", "disarm")).toMatchInlineSnapshot(`
+  expect(await command("cluster", "alarm", "disarm")).toMatchInlineSnapshot(`
     "no alarms to disarm
     "
   `);
@@ -125,7 +125,7 @@ test("an alarm that a client has raised stays until etcdctl alarm disarm", async
     expect(code).not.toBe(0);
     expect(`${stdout}${stderr}`).toContain("etcdserver: corrupt cluster");
   }
-  expect(await command("alarm", "list")).toMatch(/^ALARM +MEMBER +ID\nCORRUPT +- +7\n$/);
+  expect(await command("cluster", "alarm", "list")).toMatch(/^ALARM +MEMBER +ID\nCORRUPT +- +7\n$/);
   expect(await succeeds("alarm", "disarm")).toMatch(/^memberID:7 +alarm:CORRUPT *\n$/);
   expect(await succeeds("alarm", "list")).toBe("");
   expect(await succeeds("put", "key", "value")).toBe("OK\n");

@@ -70,10 +70,10 @@ test(
       }
     });
     await expectWrites();
-    expect((await guided.operate("hash")).split("\n")[0]).toMatchInlineSnapshot(
+    expect((await guided.operate("cluster", "hash")).split("\n")[0]).toMatchInlineSnapshot(
       `"AGREE: the replicas of each of the 6 keyspaces have identical data"`,
     );
-    expect(await guided.operate("events", "--json")).toMatch(
+    expect(await guided.operate("cluster", "events", "--json")).toMatch(
       lineWith('"node":"n5"', "rejoin-finished"),
     );
     const surviving = (await keyspacesOf(guided))
@@ -86,14 +86,19 @@ test(
     const lost = cluster.nodes.slice(2);
     await Promise.all(lost.map((node) => node.kill()));
     await expect
-      .poll(async () => JSON.parse((await guided.run("tolerance", "-o", "json")).stdout), POLL)
+      .poll(
+        async () => JSON.parse((await guided.run("cluster", "tolerance", "-o", "json")).stdout),
+        POLL,
+      )
       .toMatchObject({ acceptsWrites: false, missing: 1 });
     const rejection = async (names: string) =>
-      (await guided.run("recover", "--lost", names, "--yes")).stderr;
+      (await guided.run("cluster", "recover", "--lost", names, "--yes")).stderr;
     expect(await rejection("n3,n4,n9")).toMatch(lineWith("MEMBER_NOT_FOUND", "n9"));
     expect(await rejection("n3,n4")).toMatch(lineWith("SURVIVOR_UNREACHABLE", "n5"));
     expect(await rejection("n2,n3,n4,n5")).toMatch(lineWith("NODE_NOT_LOST", "n2"));
-    expect((await guided.run("recover", "--lost", "n3,n4,n5")).stderr).toContain("--yes");
+    expect((await guided.run("cluster", "recover", "--lost", "n3,n4,n5")).stderr).toContain(
+      "--yes",
+    );
     const since = performance.now();
     const output = await guided.follow("recover.md", "Lost quorum");
     await guided.expectData(["default", ...surviving]);
@@ -107,7 +112,7 @@ test(
     expect((await store.put("after", "")).revision).toBeGreaterThan(1e12);
     await expect(watch.next()).rejects.toMatchObject({ code: "COMPACTED" });
     expect(await store.keyspaces.describe("shop")).toMatchObject(guided.settings);
-    const again = await guided.operate("recover", "--lost", "n3,n4,n5", "-o", "json");
+    const again = await guided.operate("cluster", "recover", "--lost", "n3,n4,n5", "-o", "json");
     const actions = JSON.parse(again).keyspaces.map(({ action }: { action: string }) => action);
     expect(actions).toContain("keep");
     expect(actions).not.toContain("force");
@@ -135,7 +140,7 @@ test("no command gives up the last copy of a keyspace, and old nodes stop after 
 }, async () => {
   await using guided = await start({ nodes: 5 });
   const { cluster } = guided;
-  await guided.operate("heal", "pause");
+  await guided.operate("cluster", "heal", "pause");
   await guided.operate("snapshot", "save", "all.db");
   const hosts = (await keyspacesOf(guided)).find(({ name }) => name === "shop")?.members ?? [];
   const [last = "", ...old] = hosts.map(({ node }) => node);
@@ -148,14 +153,16 @@ test("no command gives up the last copy of a keyspace, and old nodes stop after 
       code: 4,
       stdout: expect.stringMatching(lineWith(last, "shop")),
     });
-  expect((await guided.run("drain", last, "--keep-replicas")).stderr).toContain("NODE_CRITICAL");
+  expect((await guided.run("member", "drain", last, "--keep-replicas")).stderr).toContain(
+    "NODE_CRITICAL",
+  );
   expect((await guided.run("member", "remove", old[0] ?? "")).stderr).toMatch(
     lineWith("QUORUM_NOT_CONNECTED", "shop"),
   );
   await expect
-    .poll(() => guided.operate("events", "--json"), POLL)
+    .poll(() => guided.operate("cluster", "events", "--json"), POLL)
     .toMatch(lineWith("quorum-lost", "shop"));
-  expect((await guided.run("hash")).stdout).toContain("UNCLEAR");
+  expect((await guided.run("cluster", "hash")).stdout).toContain("UNCLEAR");
   await cluster.node(last).stop();
   await cluster.node(last).start();
   await guided.untilReady(last);
@@ -178,7 +185,7 @@ test("no command gives up the last copy of a keyspace, and old nodes stop after 
     join(cluster.directory, "three.yaml"),
     formatClusterConfig({ ...cluster.config, nodes }),
   );
-  await guided.operate("snapshot", "restore", "all.db", "--config", "three.yaml");
+  await guided.operate("backup", "restore-cluster", "all.db", "--config", "three.yaml");
   await Promise.all(restored.map((node) => node.start()));
   await Promise.all(restored.map((node) => guided.untilReady(node)));
   await Promise.all(old.map((id) => cluster.node(id).start()));
@@ -234,8 +241,8 @@ test("the backup restores the states before and after a recovery that has lost w
   };
   const restored = (...point: string[]) =>
     guided.operate(
-      "snapshot",
-      "restore",
+      "backup",
+      "restore-keys",
       target,
       "--keyspace",
       "shop",
@@ -255,7 +262,10 @@ test("the backup restores the states before and after a recovery that has lost w
   await cluster.node("n1").start();
 
   await expect
-    .poll(() => guided.operate("recover", "--lost", "n2,n3", "--yes", "-o", "json"), POLL)
+    .poll(
+      () => guided.operate("cluster", "recover", "--lost", "n2,n3", "--yes", "-o", "json"),
+      POLL,
+    )
     .toContain('"recovered":true');
   await archive("x/later");
 

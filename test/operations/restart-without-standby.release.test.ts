@@ -18,9 +18,11 @@ test("a rolling restart skips and names the dead nodes that do not vote", async 
   };
   for (const node of nodes.slice(0, 3)) void supervise(node);
 
-  const output = await operate(cluster(), "rolling-restart", "-o", "json").finally(() => {
-    isSupervised = false;
-  });
+  const output = await operate(cluster(), "cluster", "rolling-restart", "-o", "json").finally(
+    () => {
+      isSupervised = false;
+    },
+  );
 
   const { restarted, skipped } = JSON.parse(output);
   expect(restarted.map(({ node }: { node: string }) => node).sort()).toEqual(["n1", "n2", "n3"]);
@@ -35,6 +37,7 @@ test("a dead voter stops a rolling restart before the first node, even with --fo
   const { stdout, stderr } = await holdfast([
     "--endpoints",
     endpoints,
+    "cluster",
     "rolling-restart",
     "--force",
   ]);

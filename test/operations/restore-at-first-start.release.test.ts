@@ -25,7 +25,7 @@ test("a first start restores only when all other nodes respond that they are emp
     expect(code, stderr).toBe(0);
     return stdout + stderr;
   };
-  const restore = "snapshot restore all.db --config cluster.yaml --first-start";
+  const restore = "backup restore-cluster all.db --config cluster.yaml --first-start";
   const empty = async (...ids: string[]): Promise<void> => {
     for (const id of ids) await cluster.kill(id).then(() => cluster.node(id).wipe());
   };

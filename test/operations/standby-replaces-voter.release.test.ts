@@ -19,7 +19,9 @@ const cluster = sharedCluster({
 /** Waits until the leader explains a decision about the node. */
 async function decisionAbout({ id }: NodeProcess): Promise<string> {
   const find = async () =>
-    (await operate(cluster(), "heal", "explain")).split("\n").find((line) => line.includes(id));
+    (await operate(cluster(), "cluster", "heal", "explain"))
+      .split("\n")
+      .find((line) => line.includes(id));
   return (await eventually(find, { within: REPLACED_WITHIN_MS })).replace(id, "NODE");
 }
 
@@ -39,12 +41,12 @@ test("a standby replaces a killed voter, which returns as a standby, and a read 
   const leader = await cluster().leader();
   const killed = cluster().nodes.find((node) => node !== leader && node.id !== "n1") as NodeProcess;
 
-  await operate(cluster(), "heal", "pause");
+  await operate(cluster(), "cluster", "heal", "pause");
   await killed.kill();
   expect(await decisionAbout(killed)).toMatchInlineSnapshot(
     `"NODE is not being replaced: healing is paused"`,
   );
-  await operate(cluster(), "heal", "resume");
+  await operate(cluster(), "cluster", "heal", "resume");
   const isReplaced = async (): Promise<boolean> =>
     !(await voterNames(cluster())).includes(killed.id);
   await eventually(isReplaced, { within: REPLACED_WITHIN_MS, what: `${killed.id} is replaced` });

@@ -13,7 +13,7 @@ test("a member that was down follows a leader that was added in the meantime", a
   if (away === undefined) throw new Error("there are no others");
   await away.kill();
   const added = await join(cluster());
-  await operate(cluster(), "move-leader", added.id);
+  await operate(cluster(), "member", "move-leader", added.id);
   const { memberId } = await statusOf(added);
 
   await away.start();

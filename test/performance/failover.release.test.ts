@@ -7,7 +7,7 @@ const ROUNDS = 20;
 const MEDIAN_MS_MAX = 300;
 
 test("20 kills of the leader lose no write", async () => {
-  const args = ["bench", "failover", "--rounds", String(ROUNDS), "-o", "json"];
+  const args = ["cluster", "bench", "failover", "--rounds", String(ROUNDS), "-o", "json"];
 
   const { code, stdout, stderr } = await holdfast(args);
 

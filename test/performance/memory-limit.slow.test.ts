@@ -229,7 +229,7 @@ test("a restore rejects a deletion in the backup that needs more than its memory
   const bytes = 256 * 1024 * 1024;
   using container = new MemoryGroup(bytes);
   const restore = (...flags: string[]) =>
-    holdfast(["snapshot", "restore", target, `--config=${at("cluster.yaml")}`, ...flags], {
+    holdfast(["backup", "restore-cluster", target, `--config=${at("cluster.yaml")}`, ...flags], {
       enter: container.prefix,
     });
   const rejection = /TOO_LITTLE_MEMORY: .* 48 MiB.* 49 MiB/;

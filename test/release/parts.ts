@@ -26,7 +26,7 @@ export const VITEST = "node_modules/.bin/vitest run --config test/vitest.config.
 const ETCD = ["etcd", "etcdctl"];
 const KERNEL = ["netns", "iptables", "faketime"];
 const KUBERNETES = ["podman", "netns", "iptables"];
-const CHART = [...KUBERNETES, "promtool", "rclone", "holdfast-0.2.0"];
+const CHART = [...KUBERNETES, "promtool", "rclone", "holdfast-0.4.0"];
 const SUITES = { tools: ["pinned-etcd", "netns", "curl"] };
 const CLUSTER = /^packages\/(raft|transport|store\/(replica|replica-host|keyspaces))\//;
 
@@ -70,7 +70,7 @@ export const PARTS: readonly Part[] = [
   {
     name: "upgrades",
     files: /operations\/(releases\/|former-procedures)/,
-    tools: ["holdfast-0.4.0", "holdfast-0.3.0", "holdfast-0.2.0", "holdfast-0.1.0"],
+    tools: ["holdfast-0.4.0"],
     setupSeconds: 40,
     watches: /golden\/|feature-level/,
   },

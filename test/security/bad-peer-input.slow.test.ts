@@ -158,7 +158,7 @@ async function otherCluster(directory: string): Promise<string> {
   await writeFile(config, formatClusterConfig({ ...cluster().config, nodes }));
   const endpoint = ["--endpoints", leader.client];
   expect(await holdfast([...endpoint, "snapshot", "save", backup])).toMatchObject({ code: 0 });
-  expect(await holdfast(["snapshot", "restore", backup, "--config", config])).toMatchObject({
+  expect(await holdfast(["backup", "restore-cluster", backup, "--config", config])).toMatchObject({
     code: 0,
   });
   return directory;

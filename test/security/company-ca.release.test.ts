@@ -29,7 +29,7 @@ test("peers, the SDK and the command trust an intermediate CA", async () => {
   await store.put("key", "stored");
 
   expect((await run("get", "key")).stdout).toContain("stored");
-  expect(await run("events")).toMatchObject({ code: 0 });
+  expect(await run("cluster", "events")).toMatchObject({ code: 0 });
 });
 
 test("the check and the metric count the days until the CA ends", async () => {
@@ -51,7 +51,12 @@ test("join adds no member whose host the certificates lack", async () => {
   const addresses = ["--client", "127.0.0.5:1", "--peer", "127.0.0.5:2"];
   const node = ["--name", "n4", ...addresses, "--data", `${directory.path}/n4`];
 
-  const { code, stderr } = await holdfast(["join", cluster().endpoints[0] ?? "", ...node]);
+  const { code, stderr } = await holdfast([
+    "member",
+    "join",
+    cluster().endpoints[0] ?? "",
+    ...node,
+  ]);
 
   expect(stderr.replaceAll(certificates.directory, "DIR")).toMatchInlineSnapshot(`
     "error CERTIFICATE: tls.client: the certificate does not contain the advertised host 127.0.0.5
@@ -66,12 +71,16 @@ test("join adds no member whose host the certificates lack", async () => {
 test("the commands report a renewed certificate with which a node could not return", async () => {
   await certificates.issue("peer", { usages: ["serverAuth"] });
 
-  for (const rejected of [await run("drain", "n1"), await run("rolling-restart"), await check()]) {
+  for (const rejected of [
+    await run("member", "drain", "n1"),
+    await run("cluster", "rolling-restart"),
+    await check(),
+  ]) {
     expect(rejected.stderr).toContain("clientAuth");
     expect(rejected.code).not.toBe(0);
   }
   expect((await run("doctor")).stdout).toContain("clientAuth");
 
   await certificates.issue("peer");
-  expect(await run("drain", "n1")).toMatchObject({ code: 0 });
+  expect(await run("member", "drain", "n1")).toMatchObject({ code: 0 });
 });

@@ -52,9 +52,9 @@ test("secure-three-nodes.yaml starts with new certificates, and rejects everybod
     code: 4,
   });
 
-  expect((await holdfast(["cert", "cluster.yaml", "--client", "alice"], { cwd })).stdout).toContain(
-    ".data/secure/alice.crt",
-  );
+  expect(
+    (await holdfast(["cluster", "cert", "cluster.yaml", "--client", "alice"], { cwd })).stdout,
+  ).toContain(".data/secure/alice.crt");
   const alice = join(".data/secure", "alice");
   const asAlice = ["--cacert", cacert, "--cert", `${alice}.crt`, "--key", `${alice}.key`];
   expect(await run(...asAlice, "get", "greeting")).toMatchObject({ stdout: "hello\n" });
@@ -63,7 +63,7 @@ test("secure-three-nodes.yaml starts with new certificates, and rejects everybod
   await writeFile(join(cwd, "moved.yaml"), text.replaceAll("127.0.0.1", "127.0.0.5"));
   await writeFile(join(cwd, "no-ca.yaml"), text.replace("/ca.crt", "/lost.crt"));
   const complaint = async (...args: readonly string[]) =>
-    (await holdfast(["cert", ...args], { cwd })).stderr.replaceAll(cwd, "DIR");
+    (await holdfast(["cluster", "cert", ...args], { cwd })).stderr.replaceAll(cwd, "DIR");
   expect(await complaint("cluster.yaml", "--client", "alice")).toMatchInlineSnapshot(`
     "error USAGE: .data/secure/alice.crt exists, but .data/secure/alice.key does not: restore it, or move the other file aside
       next: run the command with --help to see its arguments and options
@@ -78,7 +78,10 @@ test("secure-three-nodes.yaml starts with new certificates, and rejects everybod
     "warning: .data/secure/node.crt exists, but its CA .data/secure/lost.crt does not: restore the CA. Otherwise move it and its key aside, then rerun this command
     "
   `);
-  expect(await holdfast(["cert", "cluster.yaml"], { cwd })).toMatchObject({ code: 0, stderr: "" });
+  expect(await holdfast(["cluster", "cert", "cluster.yaml"], { cwd })).toMatchObject({
+    code: 0,
+    stderr: "",
+  });
 
   // 21 begins a TLS alert.
   for (const { client, peer } of nodes) {

@@ -26,7 +26,7 @@ export const COMMAND_PATH: string = fileURLToPath(
 
 /** These commands start nodes or other programs, or report on the bundle. */
 const NEEDS_A_PROCESS =
-  /^(up|serve|join|etcd|etcdutl|lock|chaos|resilience|demo|bench|drill|-V|--version)$/;
+  /^(up|serve|join|etcd|etcdutl|lock|chaos|resilience|bench|drill|-V|--version)$/;
 /** The command passes these options to its clients through the variables of its process. */
 const SETS_VARIABLES = /^--(keyspace|user|cacert|cert|key)(=|$)/;
 

@@ -1,4 +1,4 @@
-import { type LogIndex, type MemberId, SECOND_LEVEL, type Term } from "@holdfast/base";
+import type { LogIndex, MemberId, Term } from "@holdfast/base";
 import type { LeaderRole } from "./leader/leader-role.ts";
 import type { ReadOrigin } from "./leader/pending-reads.ts";
 import { areQuorum } from "./quorum.ts";
@@ -53,16 +53,13 @@ export function failForwardedReads(state: RaftState): void {
  * commit index yet, but its first entry follows all committed ones (Raft, section 8).
  */
 export function addRead(state: RaftState, role: LeaderRole, origin: ReadOrigin): void {
-  const readable = readableIndex(state, role);
   // A follower may have committed, and acknowledged, what this leader has announced as durable.
-  const index = Math.max(readable, role.announcedDurable);
+  const index = Math.max(readableIndex(state, role), role.announcedDurable);
   // The request itself shows that its sender followed this leader after the read began.
   const isConfirmed =
     origin.kind === "peer" && areQuorum(state.memberships.effective, [state.id, origin.peer]);
   // That follower commits the announced entries itself, and reads only after it has applied them.
-  // A follower of version 0.1.0 would still wait for them after an election has dropped them.
-  const mayWait = state.memberships.effective.clusterVersion >= SECOND_LEVEL;
-  if (isConfirmed && (mayWait || index === readable)) serveRead(state, origin, index);
+  if (isConfirmed) serveRead(state, origin, index);
   else if (role.reads.count >= state.options.pendingReadsMax) serveRead(state, origin, undefined);
   else role.reads.add({ origin, index });
 }

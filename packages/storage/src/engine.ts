@@ -24,8 +24,8 @@ export interface Engine extends EngineReads {
    */
   writeDurably(changes: Iterable<RowChange>): Promise<void>;
   /**
-   * Allows value files for the large rows with this prefix (decision 84). Versions before 0.3.0
-   * cannot read the state afterwards. The keys of these rows have at most 255 bytes, and none of
+   * Allows value files for the large rows with this prefix (decision 84).
+   * The keys of these rows have at most 255 bytes, and none of
    * their earlier values begins with the byte 255. Absent if the engine has no value files.
    */
   separateValues?(prefix: ByteString): void;

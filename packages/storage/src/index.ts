@@ -8,7 +8,7 @@ export {
   RESTORING,
   storedIdentity,
 } from "./directory/data-directory.ts";
-export { WrongDirectoryError } from "./directory/directory-format.ts";
+export { checkDirectoryFormat, WrongDirectoryError } from "./directory/directory-format.ts";
 export { DirectoryInUseError, lockDirectory } from "./directory/directory-lock.ts";
 export { DirectoryStorage } from "./directory/directory-storage.ts";
 export { loadNativeCrc32c } from "./directory/native-crc32c.ts";
@@ -76,6 +76,7 @@ export {
 } from "./storage-errors.ts";
 export { ValueEngine } from "./values/value-engine.ts";
 export { VALUE_LIMITS, type ValueLimits } from "./values/value-options.ts";
+export { readMemberships } from "./wal/read-memberships.ts";
 export {
   LogCompactedError,
   LogCorruptError,

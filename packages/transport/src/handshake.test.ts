@@ -1,4 +1,10 @@
-import type { ClusterId, FeatureLevel, MemberId } from "@holdfast/base";
+import {
+  type ClusterId,
+  type FeatureLevel,
+  type MemberId,
+  NEWEST_LEVEL,
+  OLDEST_LEVEL,
+} from "@holdfast/base";
 import { NO_MEMBERSHIP } from "@holdfast/raft";
 import { describe, expect, test } from "vitest";
 import { newIdentity } from "../test/conformance/peer-cluster.ts";
@@ -18,7 +24,7 @@ test("a node that reaches itself does not report a copied data directory", () =>
 });
 
 describe("a node that responds with an unexpected store", () => {
-  const levels = { readsLevel: 1, clusterVersion: 1 };
+  const levels = { readsLevel: NEWEST_LEVEL, clusterVersion: NEWEST_LEVEL };
   const own = memberIdentity(1, levels);
   const former = memberIdentity(2, levels);
   const other = { ...former, memberId: 9 as MemberId, storeId: newIdentity(9, 9).storeId };
@@ -37,15 +43,15 @@ describe("a node that responds with an unexpected store", () => {
 });
 
 describe("a member whose build cannot read the cluster version", () => {
-  const VERSION = 2;
+  const VERSION = 5;
   const newer = memberIdentity(1, { readsLevel: VERSION, clusterVersion: VERSION });
 
   test("both sides reject the connection", () => {
-    const older = memberIdentity(2, { readsLevel: 1, clusterVersion: 1 });
+    const older = memberIdentity(2, { readsLevel: 4, clusterVersion: 4 });
     const rejection = rejectionOfCaller(newer, older);
 
     expect(rejection).toMatchInlineSnapshot(
-      `"node n2: this build supports cluster versions up to 1, but the cluster is at 2: run a newer build"`,
+      `"node n2: this build supports cluster versions up to 4, but the cluster is at 5: run a newer build"`,
     );
     expect(rejectionOfCaller(older, newer)).toBe(rejection);
     expect(rejectionOfResponse(newer, expected(older), older)).toBe(rejection);
@@ -53,10 +59,36 @@ describe("a member whose build cannot read the cluster version", () => {
   });
 
   test("is accepted again with a newer build", () => {
-    const upgraded = memberIdentity(2, { readsLevel: VERSION, clusterVersion: 1 });
+    const upgraded = memberIdentity(2, { readsLevel: VERSION, clusterVersion: 4 });
 
     expect(rejectionOfCaller(newer, upgraded)).toBeUndefined();
     expect(rejectionOfResponse(newer, expected(upgraded), upgraded)).toBeUndefined();
+  });
+});
+
+describe("below the version of the previous release", () => {
+  const BELOW = OLDEST_LEVEL - 1;
+  const member = (number: 1 | 2, clusterVersion: FeatureLevel, membershipCommitted: boolean) => ({
+    ...memberIdentity(number, { readsLevel: NEWEST_LEVEL, clusterVersion }),
+    membershipCommitted,
+  });
+  const rejections = (own: PeerIdentity, peer: PeerIdentity) => [
+    ...new Set([rejectionOfCaller(own, peer), rejectionOfResponse(own, expected(peer), peer)]),
+  ];
+
+  test("an older build is rejected, even by a node that is replaying old memberships", () => {
+    const older = { ...member(2, BELOW, false), readsLevel: BELOW };
+
+    expect(rejections(member(1, BELOW, false), older)).toMatchInlineSnapshot();
+  });
+
+  test("a cluster is rejected, because it may have older members", () => {
+    expect(rejections(member(1, BELOW, false), member(2, BELOW, true))).toMatchInlineSnapshot();
+  });
+
+  test("a member of an upgraded cluster connects while it catches up or opens its state", () => {
+    expect(rejections(member(1, OLDEST_LEVEL, true), member(2, BELOW, true))).toEqual([undefined]);
+    expect(rejections(member(1, BELOW, false), member(2, BELOW, false))).toEqual([undefined]);
   });
 });
 

@@ -1,4 +1,4 @@
-import { hexId, type MemberId, newerBuildMessage, type StoreId } from "@holdfast/base";
+import { type FeatureLevel, OLDEST_LEVEL, skippedReleaseMessage, hexId, type MemberId, newerBuildMessage, type StoreId } from "@holdfast/base";
 import { isReserved, type MemberProfile } from "@holdfast/raft";
 import type { PeerMessage } from "./interface/peer-messages.ts";
 import type { PeerIdentity } from "./interface/peer-network.ts";
@@ -70,9 +70,18 @@ function ownStoreReason({ name, storeId, bootId }: PeerIdentity, caller: PeerIde
 
 /** Why `reader` may not receive data of `writer`'s cluster; `undefined` if it may. */
 function versionProblem(writer: PeerIdentity, reader: PeerIdentity): string | undefined {
-  const written = writer.membership?.clusterVersion ?? 0;
+  const written = Math.max(versionOf(writer), versionOf(reader));
+  const needed = Math.max(OLDEST_LEVEL, versionOf(writer));
   const reads = reader.readsLevel;
-  return written > reads ? `node ${reader.name}: ${newerBuildMessage(reads, written)}` : undefined;
+  if (needed > reads) return `node ${reader.name}: ${newerBuildMessage(reads, needed)}`;
+  // Such a cluster may have older members. A node that is opening its state reports its oldest
+  // membership, but not as committed.
+  const isTooOld = written < OLDEST_LEVEL && writer.membershipCommitted;
+  return isTooOld ? skippedReleaseMessage("the cluster", written) : undefined;
+}
+
+function versionOf({ membership }: PeerIdentity): FeatureLevel {
+  return membership?.clusterVersion ?? 0;
 }
 
 /** Whether the first identity's membership contains the second one with its store. */

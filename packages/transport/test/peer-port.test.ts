@@ -31,7 +31,10 @@ test.each<{
   readonly who: string;
   readonly changeIdentity: (wire: WireIdentity, called: PeerIdentity) => WireIdentity;
 }>([
-  { who: "an earlier build", changeIdentity: (wire) => ({ ...wire, protocol: 0 }) },
+  {
+    who: "a caller without a protocol version",
+    changeIdentity: (wire) => ({ ...wire, protocol: 0 }),
+  },
   { who: "another protocol", changeIdentity: (wire) => ({ ...wire, protocol: 2 }) },
   { who: "another cluster", changeIdentity: (wire) => ({ ...wire, cluster_id: "99" }) },
   {

@@ -39,7 +39,7 @@ async function startStores() {
     target,
     flags,
     member,
-    args: ["import", `etcd://${kine}`, "--endpoints", target],
+    args: ["cluster", "import", `etcd://${kine}`, "--endpoints", target],
   };
 }
 

@@ -5,12 +5,14 @@ import { startCluster, temporaryDirectory } from "@holdfast/testkit";
 import { describe, expect, test } from "vitest";
 import { holdfast } from "../../support/run-command.ts";
 import { FIXTURE, KEYSPACE, keysOf, unpackFixture } from "./fixture.ts";
-import { RELEASES } from "./releases.ts";
+import { PREVIOUS_RELEASE, RELEASES } from "./releases.ts";
 
 const KEYSPACES = ["default", KEYSPACE];
 
 describe.for(RELEASES)("version $version", (release) => {
-  test.for(["directories", "snapshot", "backup"] as const)(
+  const kinds = ["snapshot", "backup", "directories"] as const;
+  // `skipped-release.slow.test.ts` has the directories of the other releases.
+  test.for(release === PREVIOUS_RELEASE ? kinds : kinds.slice(0, 2))(
     "a cluster serves the keys, leases, users and keyspaces of its %s",
     async (kind) => {
       await using files = await temporaryDirectory();
@@ -24,8 +26,8 @@ describe.for(RELEASES)("version $version", (release) => {
       } else {
         const from = kind === "backup" ? pathToFileURL(path).href : path;
         const restored = await holdfast([
-          "snapshot",
-          "restore",
+          "backup",
+          "restore-cluster",
           from,
           "--config",
           cluster.configPath,

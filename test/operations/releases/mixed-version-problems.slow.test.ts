@@ -7,10 +7,8 @@ import { requireTool } from "../../support/require-tool.ts";
 import { COMMAND_PATH, holdfast } from "../../support/run-command.ts";
 import { untilAllCaughtUp } from "../../support/shared-cluster.ts";
 import { operate } from "../operator.ts";
-import { commandOf, RELEASES, type Release, toolNameOf } from "./releases.ts";
+import { commandOf, PREVIOUS_RELEASE as OLD, toolNameOf } from "./releases.ts";
 
-/** The last release that reports only text. */
-const OLD = RELEASES.find(({ version }) => version === "0.4.0") as Release;
 const POLL = { timeout: 30_000 };
 
 test("during an upgrade, both releases see each other's events and full disks", {

@@ -4,10 +4,7 @@ import { requireTool } from "../../support/require-tool.ts";
 import { holdfast } from "../../support/run-command.ts";
 import { fillForSnapshot, SLOW_SNAPSHOTS } from "../../support/slow-snapshot.ts";
 import { operate } from "../operator.ts";
-import { commandOf, RELEASES, type Release, toolNameOf } from "./releases.ts";
-
-/** The last release that reports no snapshot transfers. */
-const OLD = RELEASES.find(({ version }) => version === "0.4.0") as Release;
+import { commandOf, PREVIOUS_RELEASE as OLD, toolNameOf } from "./releases.ts";
 
 test("status shows a snapshot from a 0.4.0 leader without a total, and that of 0.4.0 still works", async (context) => {
   requireTool(toolNameOf(OLD), context);

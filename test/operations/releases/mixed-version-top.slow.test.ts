@@ -2,10 +2,7 @@ import { startCluster } from "@holdfast/testkit";
 import { expect, test } from "vitest";
 import { requireTool } from "../../support/require-tool.ts";
 import { holdfast } from "../../support/run-command.ts";
-import { commandOf, RELEASES, type Release, toolNameOf } from "./releases.ts";
-
-/** The last release that does not rank its clients. */
-const OLD = RELEASES.find(({ version }) => version === "0.4.0") as Release;
+import { commandOf, PREVIOUS_RELEASE as OLD, toolNameOf } from "./releases.ts";
 
 test("during an upgrade, top shows all nodes, and the clients of the new ones", async (context) => {
   requireTool(toolNameOf(OLD), context);

@@ -6,10 +6,7 @@ import { COMMAND_PATH } from "../../support/run-command.ts";
 import { untilAllCaughtUp } from "../../support/shared-cluster.ts";
 import { fillForSnapshot } from "../../support/slow-snapshot.ts";
 import { operate, untilVoter } from "../operator.ts";
-import { commandOf, RELEASES, type Release, toolNameOf } from "./releases.ts";
-
-/** The last release that sends and receives only rows. */
-const OLD = RELEASES.find(({ version }) => version === "0.4.0") as Release;
+import { commandOf, PREVIOUS_RELEASE as OLD, toolNameOf } from "./releases.ts";
 
 test("snapshots travel in both directions during an upgrade, and as files after it", async (context) => {
   requireTool(toolNameOf(OLD), context);

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { cached } from "../../support/cache.ts";
 
-/** A published version, whose directories, backups and clients must keep working. */
+/** A published version, whose snapshot files and backups must stay restorable. */
 export interface Release {
   readonly version: string;
   readonly commit: string;
@@ -19,6 +19,9 @@ export const RELEASES: readonly [Release, ...Release[]] = [
   { version: "0.2.0", commit: "9ebd6d6efc9e9137ce82987fde310ce316abd65a", level: 2 },
   { version: "0.1.0", commit: "366476d9b3ea77dd1f9eaf4a28efc96a5aae650b", level: 1 },
 ];
+
+/** The only release whose directories, peers and clients work with this build (decision 20). */
+export const PREVIOUS_RELEASE: Release = RELEASES[0];
 
 const REPOSITORY = fileURLToPath(new URL("../../../", import.meta.url));
 

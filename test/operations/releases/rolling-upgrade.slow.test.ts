@@ -1,5 +1,5 @@
 import { randomBytes, randomUUID } from "node:crypto";
-import { NEWEST_LEVEL, THIRD_LEVEL } from "@holdfast/base";
+import { NEWEST_LEVEL } from "@holdfast/base";
 import { filesOf } from "@holdfast/chaos";
 import { connectAdmin } from "@holdfast/client";
 import { type Cluster, eventually, type NodeProcess, startCluster } from "@holdfast/testkit";
@@ -8,7 +8,7 @@ import { expect, test } from "vitest";
 import { CheckedLoad, caughtUp } from "../../faults/checked-load.ts";
 import { requireTool } from "../../support/require-tool.ts";
 import { COMMAND_PATH, holdfast } from "../../support/run-command.ts";
-import { commandOf, RELEASES, toolNameOf } from "./releases.ts";
+import { commandOf, PREVIOUS_RELEASE, toolNameOf } from "./releases.ts";
 import { WatchedWrites } from "./watched-writes.ts";
 
 /** Long enough for six restarts of nodes on a busy machine. */
@@ -17,7 +17,7 @@ const UPGRADED_WITHIN_MS = 240_000;
 const CALL = { timeoutMs: 20_000 };
 
 const ORDERS = ["n2 n3 n1", "n1 n2 n3", "n1 n3 n2", "n2 n1 n3", "n3 n1 n2", "n3 n2 n1"];
-const UPGRADES = RELEASES.flatMap((release) => ORDERS.map((order) => ({ ...release, order })));
+const UPGRADES = ORDERS.map((order) => ({ ...PREVIOUS_RELEASE, order }));
 
 test.for(process.env["TESTS"] === "release" ? UPGRADES : UPGRADES.slice(0, 1))(
   "a rolling upgrade from $version in the order $order, with one downgrade, causes no errors and no failed writes",
@@ -47,7 +47,6 @@ test.for(process.env["TESTS"] === "release" ? UPGRADES : UPGRADES.slice(0, 1))(
     await restartWith(cluster, second, COMMAND_PATH);
     await commitTransactions(cluster);
     await changeMembers(cluster);
-    if (release.level < THIRD_LEVEL) expect(await hasValueFiles(first)).toBe(false);
     await restartWith(cluster, third, COMMAND_PATH);
     await load.writes.untilMore(20);
 
@@ -72,7 +71,7 @@ test.for(process.env["TESTS"] === "release" ? UPGRADES : UPGRADES.slice(0, 1))(
     await first.start();
     await eventually(() => !first.isRunning, { within: 60_000, what: "the older build ends" });
     expect(await first.logs()).toMatch(
-      new RegExp(`up to ${release.level}, but the cluster (uses|is at) ${NEWEST_LEVEL}: `),
+      new RegExp(`up to ${release.level}, but the cluster is at ${NEWEST_LEVEL}: `),
     );
   },
 );

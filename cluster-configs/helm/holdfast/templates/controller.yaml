@@ -20,7 +20,7 @@ rules:
   - apiGroups: [apps]
     resources: [statefulsets]
     resourceNames: [{{ $name }}]
-    verbs: [get{{ if include "holdfast.formerFields" . | contains "RollingUpdate" }}, patch{{ end }}]
+    verbs: [get]
   - { apiGroups: [apps], resources: [statefulsets/scale, statefulsets/status], resourceNames: [{{ $name }}], verbs: [patch] }
   - { apiGroups: [""], resources: [pods], verbs: [list] }
   - { apiGroups: [""], resources: [pods], resourceNames: {{ include "holdfast.nodeNames" . }}, verbs: [delete] }
@@ -33,7 +33,7 @@ rules:
   - { apiGroups: [""], resources: [secrets], resourceNames: [{{ $name }}-peers], verbs: [get, patch] }
   - apiGroups: [""]
     resources: [secrets]
-    resourceNames: [{{ .Values.tls.peer.secretName | default (print $name "-peer") | quote }}]
+    resourceNames: [{{ .Values.tls.peer.secretName | default (print $name "-peers") | quote }}]
     verbs: [get]
   - { apiGroups: [""], resources: [events], verbs: [create] }
 ---

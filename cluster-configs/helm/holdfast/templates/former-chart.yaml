@@ -1,6 +1,6 @@
-{{- /* Supports upgrades from chart 0.2.0. No other template looks up the running release. */ -}}
+{{- /* Supports releases that were installed with chart 0.2.0. No other template looks up the running release. */ -}}
 
-{{- /* With --reuse-values, Helm uses the previous chart's defaults, which include this value. */ -}}
+{{- /* With --reuse-values, Helm uses the defaults of chart 0.2.0 in all later revisions. They include this value. */ -}}
 {{- define "holdfast.addNewDefaults" }}
 {{- if hasKey .Values "restartWhileDegraded" }}
 {{- $_ := pick (.Files.Get "files/defaults.yaml" | fromYaml) "podSecurityContext" "securityContext" "controller" "tests" | merge .Values }}
@@ -8,7 +8,7 @@
 {{- end }}
 
 {{- /*
-Holds the pods until the controller has adopted them. If `replicas` leaves the manifest, Helm resets it to 1, unless
+Keeps `replicas` in a manifest that has had it. If `replicas` leaves the manifest, Helm resets it to 1, unless
 Helm uses server-side apply and the controller owns the field too.
 */ -}}
 {{- define "holdfast.formerFields" }}
@@ -18,28 +18,10 @@ Helm uses server-side apply and the controller owns the field too.
 {{- if and (eq .operation "Apply") (not .subresource) }}{{ $isServerSide = true }}{{ end }}
 {{- end }}
 {{- if ne .spec.updateStrategy.type "OnDelete" -}}
-replicas: {{ .spec.replicas }}
-updateStrategy: { type: RollingUpdate, rollingUpdate: { partition: 7 } }
+{{- fail "this release does not use the controller yet: upgrade it to chart 0.4.0 first" }}
 {{- else if and (hasKey .metadata.annotations "holdfast/has-replicas") (not $isServerSide) -}}
 replicas: {{ .spec.replicas }}
 updateStrategy: { type: OnDelete }
-{{- end }}
-{{- end }}
-{{- end }}
-
-{{- if include "holdfast.formerFields" . | contains "RollingUpdate" }}
-{{- $name := include "holdfast.name" . }}
-{{- range $kind, $object := dict "Secret" (print $name "-peer") "ConfigMap" $name }}
-{{- with lookup "v1" $kind $.Release.Namespace $object }}
-{{- if eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" .) $.Release.Name }}
----
-# The old pods mount this object.
-{{ pick . "apiVersion" "kind" "type" "data" | toYaml }}
-metadata:
-  name: {{ $object }}
-  labels: {{- include "holdfast.labels" $ | nindent 4 }}
-  annotations: {{ include "holdfast.kept" $ }}
-{{- end }}
 {{- end }}
 {{- end }}
 {{- end }}

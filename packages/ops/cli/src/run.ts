@@ -1,7 +1,6 @@
 import { CommanderError } from "commander";
 import { describeFailure } from "./describe-failure.ts";
 import { EXIT, exitCodeOf } from "./exit-codes.ts";
-import { withCurrentNames } from "./program/deprecated-aliases.ts";
 import { withNestedHelp } from "./program/nested-help.ts";
 import { synonymError } from "./program/suggestions.ts";
 import { makeProgram } from "./program.ts";
@@ -24,9 +23,7 @@ export async function run(given: readonly string[], terminal: Terminal): Promise
     : makeProgram(terminal, (code) => {
         exitCode = code;
       });
-  const args = isEtcdutl
-    ? given.slice(1)
-    : withNestedHelp(program, withCurrentNames(program, given));
+  const args = isEtcdutl ? given.slice(1) : withNestedHelp(program, given);
   const unknown = isEtcdutl ? undefined : synonymError(program, args);
   if (unknown !== undefined) {
     await write(terminal.err, unknown);

@@ -66,17 +66,11 @@ test("the help lists all commands on one screen, and that of get shows examples"
 });
 
 test.each([
-  ["hash --help", "cluster hash"],
-  ["--user top -o json drain --help", "member drain"],
-  ["help top", "cluster top"],
+  ["--user top -o json member drain --help", "member drain"],
   ["help cluster top", "cluster top"],
   ["-o json help cluster bench put", "cluster bench put"],
   ["cluster help bench put", "cluster bench put"],
-  ["help bench put", "cluster bench put"],
-  ["help snapshot restore", "snapshot restore"],
-  ["demo --help", "chaos run"],
   ["get hash --help", "get"],
-  ["snapshot restore --help", "snapshot restore"],
 ])("%s shows the help of %s", async (line, command) => {
   expect((await holdfast(line.split(" "))).out).toContain(`Usage: holdfast ${command} `);
 });
@@ -97,6 +91,8 @@ test.each(
     ["set", "k", "v"],
     ["--timeout", "2s", "ls"],
     ["import", "keys.jsonl"],
+    ["rolling-restart"],
+    ["cluster", "import", "keys.jsonl"],
     ["kv", "import", "no-such.jsonl"],
     ["kv", "export", "."],
     ["put", "", "v"],
@@ -114,7 +110,7 @@ test.each(
     ["member", "add", "n4", "--peer", "10.0.0.4"],
     ["member", "update", "n4"],
     ["member", "remove"],
-    ["bench", "failover", "--rounds", "x"],
+    ["cluster", "bench", "failover", "--rounds", "x"],
     ["up", "no-such.yaml"],
     ["up", "--log-level", "loud"],
   ].map((given) => [given]),

@@ -69,7 +69,6 @@ export class Controller {
     // Until then, the status shows the previous template's revision.
     if (set.status.observedGeneration !== set.metadata.generation)
       return waiting("Kubernetes has not processed the StatefulSet yet");
-    if (set.spec.updateStrategy.type !== "OnDelete") return adopt(set);
     const file = set.spec.template.metadata.annotations?.["holdfast/cluster-file"] ?? "";
     const { nodes } = parseClusterConfig(file, "the chart's cluster file");
     const pods = allPods.filter(({ metadata }) => nodes.some(({ id }) => id === metadata.name));
@@ -165,15 +164,6 @@ function scale({ metadata }: StatefulSet, replicas: number): Promise<unknown> {
     metadata: { name, resourceVersion },
     spec: { replicas },
   });
-}
-
-/** Adopts a StatefulSet from chart 0.2.0. Kubernetes keeps `replicas` while it has an owner. */
-async function adopt(set: StatefulSet): Promise<Progress> {
-  await scale(set, set.spec.replicas);
-  await kubernetes("merge", `statefulsets/${set.metadata.name}`, {
-    spec: { updateStrategy: { type: "OnDelete", rollingUpdate: null } },
-  });
-  return { reason: "Step", message: "adopt the previous chart's pods" };
 }
 
 function declarationOf({ metadata }: Pod | StatefulSet): string | undefined {

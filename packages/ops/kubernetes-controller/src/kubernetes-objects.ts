@@ -49,7 +49,6 @@ export interface StatefulSet {
   readonly metadata: Metadata;
   readonly spec: {
     readonly replicas: number;
-    readonly updateStrategy: { readonly type: string };
     readonly template: PodTemplate;
   };
   readonly status: {

@@ -1,24 +1,23 @@
 import { connect } from "node:http2";
 import { lookUpName } from "@holdfast/base/node";
 import { createAuthority, issueCertificate } from "@holdfast/certificates/create";
-import { findObject, kubernetes } from "./kubernetes-api.ts";
+import { kubernetes } from "./kubernetes-api.ts";
 import type { DataObject } from "./kubernetes-objects.ts";
 import { CALL } from "./node-client.ts";
 
 const VALID_MS = 3650 * 86_400_000;
 
 /**
- * Fills the empty secret `NAME-peers` with chart 0.2.0's certificate, or a new one for `hosts`.
+ * Fills the empty secret `NAME-peers` with a new certificate for `hosts`.
  * The CA key is discarded, so nobody can issue another peer certificate.
  */
 export async function fillPeerSecret(name: string, hosts: readonly string[]): Promise<void> {
   const path = `secrets/${name}-peers`;
   const { metadata, data } = await kubernetes<DataObject>("get", path);
   if (data !== undefined) return;
-  const former = await findObject<DataObject>(`secrets/${name}-peer`);
-  const content = former ? { data: former.data } : { stringData: await createFiles(name, hosts) };
+  const stringData = await createFiles(name, hosts);
   const { resourceVersion } = metadata;
-  await kubernetes("merge", path, { metadata: { resourceVersion }, ...content });
+  await kubernetes("merge", path, { metadata: { resourceVersion }, stringData });
 }
 
 async function createFiles(name: string, hosts: readonly string[]): Promise<object> {

@@ -84,13 +84,3 @@ test("a follower gets a read index with the announced entries without a further 
 
   expect(run("deliver read-index-response n1->n2")).toContain("n2 r ready at 2");
 });
-
-test("a follower that may run version 0.1.0 gets only a committed read index", () => {
-  const run = newCommandRunner();
-  for (const command of ["cluster n1 n2 n3 level=1", "elect n1", "propose n1 x", "read n2 r"])
-    run(command);
-  run("deliver read-index-request n2->n1");
-
-  expect(() => run("deliver read-index-response n1->n2")).toThrow("no such message");
-  expect(run("settle")).toContain("n2 r ready at 2");
-});

@@ -14,13 +14,13 @@ import type { Command, ScenarioCluster } from "./scenario-cluster.ts";
 export const SETUP_COMMANDS: Readonly<Record<string, Command>> = {
   // cluster n1 n2 n3 learners=n4 electionTimeoutMs=1000: starts members with empty logs
   cluster(cluster, { plain, named }) {
-    const { learners, level, ...options } = Object.fromEntries(named);
+    const { learners, ...options } = Object.fromEntries(named);
     const numbers = Object.entries(options).map(([name, word]) => [name, numberOf(word)]);
     cluster.options = resolveRaftOptions(Object.fromEntries(numbers));
     const voters = membersIn(plain.join(","));
     const membership = {
       ...NO_MEMBERSHIP,
-      clusterVersion: level === undefined ? NEWEST_LEVEL : numberOf(level),
+      clusterVersion: NEWEST_LEVEL,
       voters,
       learners: membersIn(learners),
     };

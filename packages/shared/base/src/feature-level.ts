@@ -1,5 +1,3 @@
-import { HoldfastError } from "./error.ts";
-
 /**
  * Identifies the set of formats in which the nodes of a cluster write data. A build that reads
  * level N also reads all lower ones (decision 20). A format that older builds cannot read needs a
@@ -7,14 +5,15 @@ import { HoldfastError } from "./error.ts";
  */
 export type FeatureLevel = number;
 
-/** The level that every build reads. */
+/** The level of the formats of version 0.1.0. */
 export const FIRST_LEVEL: FeatureLevel = 1;
-/** The level of all formats that are new in version 0.2.0. */
-export const SECOND_LEVEL: FeatureLevel = 2;
-/** The level of all formats that are new in version 0.3.0. */
-export const THIRD_LEVEL: FeatureLevel = 3;
-/** The level of all formats that are new in version 0.4.0. */
-export const FOURTH_LEVEL: FeatureLevel = 4;
+/**
+ * The lowest cluster version at which this build runs: that of the previous minor version. All its
+ * peers read this level, so it writes the formats up to here without a check.
+ */
+export const OLDEST_LEVEL: FeatureLevel = 4;
+/** The release whose newest level is {@link OLDEST_LEVEL}. */
+const PREVIOUS_RELEASE = "0.4.0";
 /** The level of all formats that are new in version 0.5.0. */
 export const FIFTH_LEVEL: FeatureLevel = 5;
 /** The highest level that this build reads. */
@@ -25,23 +24,11 @@ export function newerBuildMessage(reads: FeatureLevel, written: FeatureLevel): s
   return `this build supports cluster versions up to ${reads}, but the cluster is at ${written}: run a newer build`;
 }
 
-/**
- * Data or a peer has the formats from before the first level. Nothing is corrupted, so nothing may
- * be repaired or removed.
- */
-export class EarlierBuildError extends HoldfastError {
-  readonly code = "EARLIER_BUILD";
-  readonly outcome = "not-applied";
-
-  /**
-   * @param firstStep how an operator gets a running cluster of that build, such as "restore it with
-   * that build"
-   */
-  constructor(what: string, firstStep: string) {
-    super(
-      `${what} is from an earlier build of Holdfast, whose formats this build cannot read. ` +
-        `To migrate the data, ${firstStep}, start a new cluster with empty directories and different ports, ` +
-        "and copy the keys with holdfast cluster import etcd://HOST:PORT",
-    );
-  }
+/** Tells an operator that `what`, such as "the cluster", is below {@link OLDEST_LEVEL}. */
+export function skippedReleaseMessage(what: string, level: FeatureLevel): string {
+  return (
+    `${what} is at cluster version ${level}, but this build requires ${OLDEST_LEVEL} or higher. ` +
+    `Run Holdfast ${PREVIOUS_RELEASE} on every node, including this one, and remove the members that are lost. ` +
+    `Upgrade again after each node has logged "cluster version in effect" with clusterVersion ${OLDEST_LEVEL}`
+  );
 }

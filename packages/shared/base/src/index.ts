@@ -37,15 +37,13 @@ export {
   type Outcome,
 } from "./error.ts";
 export {
-  EarlierBuildError,
   type FeatureLevel,
   FIFTH_LEVEL,
   FIRST_LEVEL,
-  FOURTH_LEVEL,
   NEWEST_LEVEL,
   newerBuildMessage,
-  SECOND_LEVEL,
-  THIRD_LEVEL,
+  OLDEST_LEVEL,
+  skippedReleaseMessage,
 } from "./feature-level.ts";
 export { alternatives, byteCount, countOf, type TransferProgress, transferText } from "./format.ts";
 export {

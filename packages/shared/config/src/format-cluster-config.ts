@@ -12,7 +12,7 @@ export function formatClusterConfig(config: ClusterConfig): string {
 export function writtenConfig({ compaction, backup, ...others }: ClusterConfig): object {
   return {
     ...others,
-    // Version 0.1.0 rejects these defaults, and reads the file when it joins or after a rollback.
+    // 0 is the default of both, and means that the node chooses.
     limits: {
       ...others.limits,
       snapshotBytesPerSecond: others.limits.snapshotBytesPerSecond || undefined,

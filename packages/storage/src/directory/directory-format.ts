@@ -1,6 +1,6 @@
 import { readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { codeOf, EarlierBuildError, HoldfastError } from "@holdfast/base";
+import { codeOf, HoldfastError } from "@holdfast/base";
 import { explainIfUnusable } from "../files/files-unusable.ts";
 import { nodeFiles } from "../files/node-files.ts";
 import { spaceLimitOf } from "../storage-errors.ts";
@@ -13,9 +13,6 @@ const FORMAT_FILE = "format-1";
  */
 const ETCD_MEMBER = "member";
 const STORE_PARTS = /^(store|wal|damaged|state\.\d+)$/;
-
-/** File names that indicate LevelDB or a WAL. */
-const STORE_FILE = /^CURRENT$|\.wal$/;
 
 /**
  * The directory belongs to another node, cluster or program, or this version cannot read its
@@ -33,10 +30,10 @@ class EtcdDirectoryError extends HoldfastError {
 }
 
 /**
- * Rejects a data directory that belongs to etcd, an earlier build or another program. It only lists
+ * Rejects a data directory that belongs to etcd or another program. It only lists
  * names, because LevelDB changes the files that it opens.
  *
- * @throws EtcdDirectoryError, EarlierBuildError, WrongDirectoryError
+ * @throws EtcdDirectoryError, WrongDirectoryError
  */
 export async function checkDirectoryFormat(path: string): Promise<void> {
   const names = await namesIn(path);
@@ -55,22 +52,13 @@ export async function checkDirectoryFormat(path: string): Promise<void> {
     );
   }
   if (names.includes(FORMAT_FILE)) return;
-  let foreign: string | undefined;
   for (const part of names.filter((name) => STORE_PARTS.test(name))) {
-    const files = await namesIn(join(path, part));
-    if (files.some((name) => STORE_FILE.test(name))) {
-      throw new EarlierBuildError(
-        `the directory ${path} has no file ${FORMAT_FILE}, so it`,
-        "run its cluster with that build",
-      );
-    }
     // An operator may have prepared the directory as a mount point.
-    if (files.some((name) => name !== "lost+found")) foreign = join(path, part);
-  }
-  if (foreign !== undefined)
+    if ((await namesIn(join(path, part))).every((name) => name === "lost+found")) continue;
     throw new WrongDirectoryError(
-      `${foreign} contains other files: give the node a directory of its own`,
+      `${join(path, part)} contains files, but ${path} has no file ${FORMAT_FILE}, and was left untouched: give the node a directory of its own`,
     );
+  }
 }
 
 /**

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { DirectoryInUseError } from "./directory-lock.ts";
 
 /**
- * Detects a second writer that no lock has kept out. Each writer, including one of version 0.1.0,
+ * Detects a second writer that no lock has kept out. Each writer
  * first opens the LevelDB with the identity, and LevelDB then replaces its file `CURRENT`.
  */
 export class WriterCheck {

@@ -218,7 +218,7 @@ export function indexWrite(
   }
 }
 
-function isMembership(entry: WalEntry): boolean {
+export function isMembership(entry: WalEntry): boolean {
   return entry.kind === "membership";
 }
 

@@ -59,6 +59,11 @@ const ROOM_RETRY_MS = 250;
 const TRY_PAUSE_MS_MAX = 5_000;
 const MIB = 1024 * 1024;
 
+/** The number of the segment with this file name; `undefined` for other files. */
+export function segmentNumberOf(name: string): number | undefined {
+  return /^[0-9a-f]{16}\.wal$/.test(name) ? Number.parseInt(name, 16) : undefined;
+}
+
 /**
  * The WAL files. Preallocates spares, renames them to segments, and recycles retired
  * segments as spares.
@@ -111,10 +116,10 @@ export class SegmentFiles {
     const { files, directory, logger } = this.#options;
     const numbers: number[] = [];
     for (const name of await files.list(directory)) {
-      const segment = /^([0-9a-f]{16})\.wal$/.exec(name);
+      const segment = segmentNumberOf(name);
       const spare = /^spare-([0-9a-f]{16})\.wal$/.exec(name);
       const path = `${directory}/${name}`;
-      if (segment !== null) numbers.push(Number.parseInt(segment[1] ?? "", 16));
+      if (segment !== undefined) numbers.push(segment);
       else if (spare !== null)
         await this.#keepOrRemove({ path, segmentNumber: Number.parseInt(spare[1] ?? "", 16) });
       else if (/^spare-.*\.tmp$/.test(name)) await files.unlink(path);

@@ -1,11 +1,4 @@
-import {
-  FIRST_GROUP,
-  type Millis,
-  messageOf,
-  needRows,
-  type Steps,
-  THIRD_LEVEL,
-} from "@holdfast/base";
+import { FIRST_GROUP, type Millis, messageOf, needRows, type Steps } from "@holdfast/base";
 import type { ArchivePoint, Replica } from "@holdfast/replica";
 import { decodeMeta, hashStateSteps, rowLayout, type StatePoint } from "@holdfast/state-machine";
 import { encodeBlock } from "./archive/archive-blocks.ts";
@@ -223,13 +216,8 @@ export class ArchiveMaintenance {
    * are there twice.
    */
   async #merge(history: History): Promise<void> {
-    const { membership, membershipIndex, committed } = this.#replica.status();
-    const hasUploadNames = membership.clusterVersion >= THIRD_LEVEL;
-    // The cluster may still return to a version that cannot read such names.
-    if (hasUploadNames && membershipIndex > committed) return;
     await this.#removeMergedParts();
-    // Version 0.2.0 ignores such names. Only a later object shows it that it lacks entries.
-    for (const run of history.intact.recentRuns({ keepsNewest: hasUploadNames })) {
+    for (const run of history.intact.recentRuns()) {
       const { first, hashBefore } = run[0] as ArchiveObject;
       const last = run.at(-1) as ArchiveObject;
       // The parts of an earlier merge stay in an append-only target.
@@ -237,8 +225,8 @@ export class ArchiveMaintenance {
         each.first <= first && each.last >= last.last;
       if (this.#host.store.isAppendOnly && history.intact.all("log").some(hasRun)) continue;
       // The removal of a failed upload may arrive late, and must not delete the next one.
-      const unique = hasUploadNames && { upload: Math.abs(this.#host.wallTime()).toFixed(0) };
-      const merged = nameOf({ ...last, kind: "log", first, hashBefore, ...unique });
+      const upload = Math.abs(this.#host.wallTime()).toFixed(0);
+      const merged = nameOf({ ...last, kind: "log", first, hashBefore, upload });
       // A former leader may still merge the same objects. The check of the history finds real
       // losses.
       await unlessRemoved(

@@ -2,7 +2,6 @@ export { startRevision } from "@holdfast/base";
 export { appendOnlyStore } from "./archive/append-only-store.ts";
 export {
   type ArchiveObject,
-  earlierHistoriesOf,
   historyOf,
   objectOf,
 } from "./archive/archive-objects.ts";

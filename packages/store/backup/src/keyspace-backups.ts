@@ -1,11 +1,4 @@
-import {
-  type ClusterId,
-  hexId,
-  type Logger,
-  RepeatedTask,
-  type Revision,
-  SECOND_LEVEL,
-} from "@holdfast/base";
+import { type ClusterId, hexId, type Logger, RepeatedTask, type Revision } from "@holdfast/base";
 import { decodeCatalogue, type Keyspace, SETTINGS } from "@holdfast/keyspaces";
 import type { Replica } from "@holdfast/replica";
 import { writeInventory } from "./archive/archived-inventory.ts";
@@ -135,9 +128,7 @@ export class KeyspaceBackups {
     const saving = new RepeatedTask(host.clock, async () => {
       const { role, clusterId = 0, membership, membershipIndex, committed } = replica.status();
       const text = membership.catalogue;
-      // A leader of an older build would not continue the inventories.
-      if (role !== "leader" || text === undefined || membership.clusterVersion < SECOND_LEVEL)
-        seen = undefined;
+      if (role !== "leader" || text === undefined) seen = undefined;
       else if (text !== seen?.text && membershipIndex <= committed)
         seen = { text, time: host.wallTime() };
       if (!seen || (seen.isSaved && seen.period === this.#period)) return SETTINGS_EVERY_MS;

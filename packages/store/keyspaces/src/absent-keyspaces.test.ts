@@ -1,4 +1,4 @@
-import { type ClusterId, FIRST_LEVEL, SECOND_LEVEL, type StoreId } from "@holdfast/base";
+import type { ClusterId, StoreId } from "@holdfast/base";
 import { expect, test } from "vitest";
 import { ABSENT_MAX } from "./absent-keyspaces.ts";
 import { type Catalogue, type KeyspaceUpdate, NO_CATALOGUE } from "./catalogue.ts";
@@ -27,10 +27,7 @@ function restore(id: number, name: string, more: KeyspaceUpdate = {}) {
 }
 
 function after(start: Catalogue, ...requests: readonly CatalogueRequest[]): Catalogue {
-  return requests.reduce(
-    (now, request) => changeCatalogue(now, request, NODES, SECOND_LEVEL),
-    start,
-  );
+  return requests.reduce((now, request) => changeCatalogue(now, request, NODES), start);
 }
 
 const SHOP = after(NO_CATALOGUE, restore(1, "shop", SETTINGS));
@@ -51,9 +48,6 @@ test("forget and a new binding release a user", () => {
 test("a drop is rejected if the catalogue cannot keep the bound users", () => {
   const absent = Array(ABSENT_MAX).fill({ name: "old", replicas: 3, reason: "not-restored" });
 
-  expect(() => changeCatalogue(SHOP, DROP, NODES, FIRST_LEVEL)).toThrowErrorMatchingInlineSnapshot(
-    `[KeyspaceError: the users of "shop" would fall back to "default", because the cluster version is 1: finish the upgrade, or unbind them first]`,
-  );
   expect(() => after({ ...SHOP, absent }, DROP)).toThrowErrorMatchingInlineSnapshot(
     `[KeyspaceError: the cluster already holds user bindings for 256 absent keyspaces: release some with holdfast keyspace forget NAME]`,
   );
@@ -79,9 +73,7 @@ test("a replacement is rejected while an unreachable member may have a replica",
   const nodes = NODES.map((node) => ({ ...node, missingMs: 1 }));
   const request = { ...restore(2, "shop"), replaces: DROP.id };
 
-  expect(() =>
-    changeCatalogue(SHOP, request, nodes, SECOND_LEVEL),
-  ).toThrowErrorMatchingInlineSnapshot(
+  expect(() => changeCatalogue(SHOP, request, nodes)).toThrowErrorMatchingInlineSnapshot(
     `[KeyspaceError: n1 is unreachable, and may have a replica of "shop": start it. Only if its disk is lost permanently, run holdfast cluster recover --lost n1]`,
   );
 });

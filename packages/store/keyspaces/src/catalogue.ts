@@ -86,7 +86,6 @@ export interface Catalogue {
   readonly dropped: readonly ClusterId[];
   /** The nodes that should have no replicas. */
   readonly drained: readonly string[];
-  /** Needs `SECOND_LEVEL`. */
   readonly absent?: readonly AbsentKeyspace[] | undefined;
 }
 

@@ -1,10 +1,4 @@
-import {
-  type ClusterId,
-  type FeatureLevel,
-  FIRST_LEVEL,
-  keyspaceNameProblem,
-  SECOND_LEVEL,
-} from "@holdfast/base";
+import { type ClusterId, keyspaceNameProblem } from "@holdfast/base";
 import { COUNT, type PeerRequest } from "@holdfast/replica";
 import { z } from "zod";
 import { forget, rememberDropped, withoutClaimed } from "./absent-keyspaces.ts";
@@ -130,37 +124,23 @@ export function changeCatalogue(
   catalogue: Catalogue,
   request: CatalogueRequest,
   nodes: readonly NodeView[],
-  clusterVersion: FeatureLevel = FIRST_LEVEL,
 ): Catalogue {
   if (request.kind === "drain") return drain(catalogue, request, nodes);
   if (request.kind === "forget") return forget(catalogue, request.name);
   const { keyspaces, dropped } = catalogue;
   const found = keyspaces.find(({ id }) => id === request.id);
-  if (request.kind === "drop") return drop(catalogue, found, clusterVersion);
+  if (request.kind === "drop")
+    return found ? withDropped(rememberDropped(catalogue, found), found.id) : catalogue;
   const isUnknown = found === undefined && !dropped.includes(request.id);
   if (request.kind === "abandon") return isUnknown ? withDropped(catalogue, request.id) : catalogue;
   if (request.kind === "create" && isUnknown)
-    return create(withoutLost(catalogue, request.replaces, nodes, clusterVersion), request, nodes);
+    return create(withoutLost(catalogue, request.replaces, nodes), request, nodes);
   if (found === undefined)
     throw new KeyspaceError("KEYSPACE_NOT_FOUND", "the keyspace was just dropped");
   if (request.kind === "create") return catalogue;
   return withoutClaimed(
     withKeyspace(catalogue, updated(catalogue, found, request.settings, nodes)),
   );
-}
-
-function drop(
-  catalogue: Catalogue,
-  keyspace: Keyspace | undefined,
-  clusterVersion: FeatureLevel,
-): Catalogue {
-  if (keyspace === undefined) return catalogue;
-  if (keyspace.users !== undefined && clusterVersion < SECOND_LEVEL) {
-    throw invalid(
-      `the users of "${keyspace.name}" would fall back to "default", because the cluster version is ${clusterVersion}: finish the upgrade, or unbind them first`,
-    );
-  }
-  return withDropped(rememberDropped(catalogue, keyspace), keyspace.id);
 }
 
 function withDropped(catalogue: Catalogue, id: ClusterId): Catalogue {
@@ -176,15 +156,10 @@ function withoutLost(
   catalogue: Catalogue,
   id: ClusterId | undefined,
   nodes: readonly NodeView[],
-  clusterVersion: FeatureLevel,
 ): Catalogue {
   const { keyspaces, absent = [] } = catalogue;
   const lost = keyspaces.find((each) => each.id === id);
   if (lost === undefined) return catalogue;
-  if (clusterVersion < SECOND_LEVEL)
-    throw invalid(
-      `a replacement requires cluster version ${SECOND_LEVEL}: finish the upgrade first`,
-    );
   const { replicas } = new GroupView(lost.id, nodes);
   const holder = nodes.find(({ name, missingMs, report }) =>
     report === undefined ? missingMs === undefined : replicas.get(name)?.member?.hasJoined,

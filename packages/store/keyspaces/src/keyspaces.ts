@@ -3,7 +3,6 @@ import {
   type ClusterId,
   type ClusterSafety,
   clusterSafety,
-  FIRST_LEVEL,
   HoldfastError,
   type Millis,
   randomWireId,
@@ -378,7 +377,7 @@ export class Keyspaces {
   #creation(settings: KeyspaceSettings): Creation {
     this.#checkHasCluster();
     checkSettings(settings);
-    const level = Math.max(FIRST_LEVEL, this.#links.committedVersion);
+    const level = this.#links.committedVersion;
     return { kind: "create", id: randomWireId(this.#host.random) as ClusterId, settings, level };
   }
 
@@ -397,12 +396,7 @@ export class Keyspaces {
         report: this.#links.recentReport(node.name),
       };
     });
-    changeCatalogue(
-      this.#catalogue.current,
-      request,
-      nodes,
-      this.#system.membership.clusterVersion,
-    );
+    changeCatalogue(this.#catalogue.current, request, nodes);
   }
 
   /** Repeats a request until the leader of the system group carries it out or rejects it. */

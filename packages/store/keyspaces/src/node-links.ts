@@ -1,11 +1,10 @@
 import {
   type ClusterId,
   type FeatureLevel,
-  FIRST_LEVEL,
   type LogIndex,
   type MemberId,
   type Millis,
-  SECOND_LEVEL,
+  OLDEST_LEVEL,
 } from "@holdfast/base";
 import { isReserved } from "@holdfast/raft";
 import {
@@ -116,7 +115,7 @@ export class NodeLinks {
    */
   get committedVersion(): FeatureLevel {
     const { membership, membershipIndex, committed } = this.#system.replica.status();
-    return membershipIndex <= committed ? membership.clusterVersion : FIRST_LEVEL;
+    return Math.max(OLDEST_LEVEL, membershipIndex <= committed ? membership.clusterVersion : 0);
   }
 
   get hasMissedAuth(): boolean {
@@ -136,8 +135,7 @@ export class NodeLinks {
     const node = this.named(name);
     if (node === undefined) return undefined;
     const start = this.#starts.get(node.id);
-    if (start?.bootId === node.bootId) return start.waitsFor;
-    return node.readsLevel < SECOND_LEVEL ? [] : undefined;
+    return start?.bootId === node.bootId ? start.waitsFor : undefined;
   }
 
   recentReport(name: string): NodeReport | undefined {

@@ -4,7 +4,6 @@ import {
   type Millis,
   messageOf,
   RepeatedTask,
-  SECOND_LEVEL,
 } from "@holdfast/base";
 import { isReserved } from "@holdfast/raft";
 import { type HealingView, NoLeaderError, type Replica, stableMs } from "@holdfast/replica";
@@ -96,8 +95,7 @@ export class PlacementController {
     await this.#system.barrier({ deadline });
     const view = this.#catalogue.follow() ? this.#view(false) : undefined;
     if (view === undefined) throw busy();
-    const { clusterVersion } = this.#system.status().membership;
-    const changed = changeCatalogue(view.catalogue, request, view.nodes, clusterVersion);
+    const changed = changeCatalogue(view.catalogue, request, view.nodes);
     if (changed !== view.catalogue) {
       await this.#commit(changed);
       const subject = subjectOf(request, view.catalogue);
@@ -251,7 +249,6 @@ export class PlacementController {
     return {
       catalogue: this.#catalogue.current,
       nodes: [...nodes.values()].sort((a, b) => (a.name < b.name ? -1 : 1)),
-      allowsStandbys: this.#links.committedVersion >= SECOND_LEVEL,
       isPaused: membership.healingPaused === true,
       deadAfterMs: healing.deadAfterMs,
       justPlaced: new Set(

@@ -19,7 +19,7 @@ export interface NodeReport {
   readonly sequence: number;
   /** False while the node stops, or while its disk is full. */
   readonly takesWork: boolean;
-  /** See `KeyspaceHost.replicasMax`. Version 0.1.0 sends none. */
+  /** See `KeyspaceHost.replicasMax`. */
   readonly replicasMax?: number | undefined;
   readonly replicas: readonly ReplicaReport[];
 }
@@ -32,7 +32,7 @@ export interface ReplicaReport {
   readonly member?: MemberReport | undefined;
   /**
    * False once the node knows that the replica must leave, and all its writes have their results.
-   * Versions before 0.3.0 send none.
+   * Absent while the replica is not open.
    */
   readonly isInUse?: boolean | undefined;
   /** Why the replica does not run, and for how long it has not. */
@@ -52,7 +52,7 @@ export interface MemberReport {
   readonly revision: number;
   readonly stateBytes: number;
   readonly alarms: readonly string[];
-  /** Set while its disk is too full to take over leadership. New in version 0.4.0. */
+  /** Set while its disk is too full to take over leadership. */
   readonly isDiskLow?: boolean | undefined;
 }
 

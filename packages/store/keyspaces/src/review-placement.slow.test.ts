@@ -13,7 +13,6 @@ class Model {
   catalogue: Catalogue = NO_CATALOGUE;
   zones: string;
   isPaused = false;
-  allowsStandbys = true;
   /** The nodes that have left the cluster. */
   gone: readonly string[] = [];
   readonly changes: Record<string, Partial<NodeView>> = {};
@@ -119,7 +118,6 @@ class Model {
       catalogue,
       nodes,
       isPaused,
-      allowsStandbys: this.allowsStandbys,
       deadAfterMs: DEAD_MS,
       justTransferred: new Set(),
       justPlaced: this.justPlaced,
@@ -320,11 +318,9 @@ test("a replica does not wait for a target whose disk has become full", () => {
   expect(model.replicaCounts).toEqual([0, 1, 1, 0, 1]);
 });
 
-test("the other region gets standbys when all nodes can read them, and never a voter", () => {
+test("the other region gets standbys, and never a voter", () => {
   const model = new Model("abcDEF", 5);
-  model.allowsStandbys = false;
-  expect(model.settled()).toBe("n1,n2,n3 /");
-  model.allowsStandbys = true;
+  model.settle();
   model.kill("n1");
   expect(model.settled()).toBe("n1,n2,n3 / n4,n5,n6");
   model.drain("n6");

@@ -18,8 +18,6 @@ export interface PlacementView {
   /** Sorted by name. */
   readonly nodes: readonly NodeView[];
   readonly isPaused: boolean;
-  /** Whether all nodes can read a catalogue with standbys. */
-  readonly allowsStandbys: boolean;
   readonly deadAfterMs: Millis;
   /** The keyspaces whose leadership the controller has transferred a short time ago. */
   readonly justTransferred: ReadonlySet<ClusterId>;
@@ -132,7 +130,7 @@ class Review {
   /** Chooses which nodes vote and which are standbys. Returns whether the catalogue changes. */
   #assign(keyspace: Keyspace, group: GroupView, isStopped: boolean): boolean {
     if (group.leader?.isChanging !== false || keyspace.isRestoring) return false;
-    const { nodes, allowsStandbys } = this.#view;
+    const { nodes } = this.#view;
     const situation = { keyspace, group, nodes, catalogue: this.#catalogue };
     // The adoption moves nothing, so it also happens while healing has stopped.
     let next = adoptVoters(situation);
@@ -141,7 +139,7 @@ class Review {
       next = addVoter(situation);
       if (next !== undefined) this.#moving++;
     }
-    if (!isStopped && allowsStandbys) next ??= chooseStandbys(situation);
+    if (!isStopped) next ??= chooseStandbys(situation);
     if (next !== undefined) this.#place(next.placed, next.what);
     return next !== undefined;
   }

@@ -1,11 +1,4 @@
-import {
-  corruptionIn,
-  FIRST_GROUP,
-  HoldfastError,
-  type LogIndex,
-  type Millis,
-  messageOf,
-} from "@holdfast/base";
+import { corruptionIn, FIRST_GROUP, HoldfastError, type LogIndex, messageOf } from "@holdfast/base";
 import type { Keyspaces, KnownCatalogue, SystemGroup } from "@holdfast/keyspaces";
 import { LastCopyError } from "@holdfast/raft";
 import { BuildTooOldError, type ReplicaOptions, StateDivergedError } from "@holdfast/replica";
@@ -18,11 +11,6 @@ import type { NodeDeps } from "./node-deps.ts";
 import type { OpenReplica } from "./open-replica.ts";
 import { queryOtherMembers } from "./other-members.ts";
 
-/**
- * A leader of version 0.1.0 admits no store while the former member is connected. So the node
- * disconnects if a majority has not admitted it for this many election timeouts.
- */
-const ADMISSION_TIMEOUTS_MAX = 10;
 const SAVE_LAST_COPY =
   "Copy its directory now. To save the data, start the copy where it cannot reach the other members, and run holdfast snapshot save there";
 
@@ -58,8 +46,6 @@ export class DefaultKeyspace extends HostedKeyspace {
   /** The last entry that the current store has known to be committed. */
   #committed: LogIndex = 0;
   #isRebuilding = false;
-  /** Since then, a majority could have admitted the empty store. */
-  #admissibleSince: Millis | undefined;
 
   constructor(
     { system, catalogue, keyspaces, replicas, named }: DefaultKeyspaceDeps,
@@ -314,12 +300,7 @@ export class DefaultKeyspace extends HostedKeyspace {
   async #askOthers(): Promise<string | undefined> {
     const { obstacle, former, catalogues } = await queryOtherMembers(this.#system, this.#deps);
     for (const text of catalogues) this.#catalogue.learn(text);
-    const now = this.#deps.clock.now();
-    const isAdmissible = obstacle === undefined && this.open?.replica.identity().isRebuilt === true;
-    this.#admissibleSince = isAdmissible ? (this.#admissibleSince ?? now) : undefined;
-    const limitMs = ADMISSION_TIMEOUTS_MAX * this.#replicas.options.raft.electionTimeoutMs;
-    if (now - (this.#admissibleSince ?? now) > limitMs) this.#system.connectAs(undefined);
-    else if (former !== undefined) this.#system.connectAs(former);
+    if (former !== undefined) this.#system.connectAs(former);
     return obstacle;
   }
 }

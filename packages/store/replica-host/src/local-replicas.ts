@@ -1,5 +1,5 @@
 import { RateLimit, serveForwarded } from "@holdfast/api";
-import { assert, type BootId, type Millis, randomBytes, toHex } from "@holdfast/base";
+import { assert, type BootId, type Millis, OLDEST_LEVEL, randomBytes, toHex } from "@holdfast/base";
 import { DEFAULT_KEYSPACE, type Keyspace, type Keyspaces } from "@holdfast/keyspaces";
 import { NodeBudgets, Replica, type ReplicaDeps, type ReplicaOptions } from "@holdfast/replica";
 import type { ReplicaDisk } from "@holdfast/storage";
@@ -83,6 +83,8 @@ export class LocalReplicas {
         nodes: plan.nodes,
         bootstrap: joining.bootstrap,
         mustJoin: joining.mustJoin,
+        // A named keyspace may be at a lower version than `default`, which keeps older builds out.
+        clusterVersionMin: keyspace === undefined ? OLDEST_LEVEL : undefined,
         keepsPeerAddress: joining.keepsPeerAddress,
         rebuildReason: plan.rebuildReason,
         isMovable: keyspace !== undefined,

@@ -1,4 +1,4 @@
-import { type MemberId, type Millis, RepeatedTask, SECOND_LEVEL } from "@holdfast/base";
+import { type MemberId, type Millis, RepeatedTask } from "@holdfast/base";
 import {
   DEFAULT_KEYSPACE,
   isChanging,
@@ -190,9 +190,7 @@ export class Readiness {
     const { links, system } = this.#deps;
     const sequence = this.#sequence;
     const progress = { bootId: system.bootId, sequence, waitsFor: [...this.#waiting.keys()] };
-    const uninformed = links.nodes.filter(
-      ({ id, readsLevel }) => readsLevel >= SECOND_LEVEL && this.#announced.get(id) !== sequence,
-    );
+    const uninformed = links.nodes.filter(({ id }) => this.#announced.get(id) !== sequence);
     for (const { id } of uninformed) {
       links.requests.request(id, START_PROGRESS, progress, CATCH_UP_MS).then(
         () => this.#announced.set(id, sequence),

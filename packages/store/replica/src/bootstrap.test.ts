@@ -1,8 +1,9 @@
 import {
   type BootId,
   type ClusterId,
-  EarlierBuildError,
   type FeatureLevel,
+  NEWEST_LEVEL,
+  OLDEST_LEVEL,
   SeededRandom,
   type StoreId,
   silentLogger,
@@ -21,8 +22,7 @@ class Nodes {
   readonly waiting = new Map<string, string>();
   /** Addresses that got a `Hello`. */
   readonly requested = new Set<string>();
-  /** The nodes that run an earlier build. */
-  readonly earlier = new Set<string>();
+  clusterVersionMin: FeatureLevel | undefined;
   /** The announced feature levels; by default 1. */
   readonly levels = new Map<string, FeatureLevel>();
   readonly standbys = new Set<string>();
@@ -60,6 +60,7 @@ class Nodes {
       random: new SeededRandom(name.charCodeAt(1)),
       logger: silentLogger,
       bootstrap: options.bootstrap ?? false,
+      clusterVersionMin: this.clusterVersionMin,
       isRebuilt: options.isRebuilt ?? false,
       waiting: (reason) => this.waiting.set(name, reason),
     });
@@ -99,7 +100,6 @@ class Nodes {
   #hello(address: string): Promise<PeerIdentity> {
     this.requested.add(address);
     const name = address.slice(0, address.indexOf(":"));
-    if (this.earlier.has(name)) return Promise.reject(new EarlierBuildError(name, "run it"));
     const storeId = this.#stores.get(name);
     if (storeId === undefined) return Promise.reject(new Error("connection refused"));
     const cluster = this.joined.get(name);
@@ -307,14 +307,31 @@ test("a node can join although another node has the address of a member that the
   expect(nodes.joined.get("n3")?.clusterId).toBe(cluster.clusterId);
 });
 
-test("a node names a peer of an earlier build, and forms no cluster", async () => {
+test("a node forms no cluster with a build before the previous release", async () => {
   const nodes = new Nodes(names);
-  nodes.earlier.add("n3");
-  for (const name of ["n1", "n2"]) nodes.start(name);
+  nodes.clusterVersionMin = OLDEST_LEVEL;
+  nodes.levels
+    .set("n1", NEWEST_LEVEL)
+    .set("n2", OLDEST_LEVEL)
+    .set("n3", OLDEST_LEVEL - 1);
+  for (const name of names) nodes.start(name);
   await nodes.time.advance(500);
 
   expect(nodes.joined.size).toBe(0);
-  expect(nodes.waiting.get("n1")).toMatchInlineSnapshot(
-    `"n3 is from an earlier build of Holdfast, whose formats this build cannot read. To migrate the data, run it, start a new cluster with empty directories and different ports, and copy the keys with holdfast cluster import etcd://HOST:PORT"`,
-  );
+  expect(nodes.waiting.get("n1")).toMatchInlineSnapshot();
+});
+
+test("a node does not join a cluster below the version of the previous release", async () => {
+  const nodes = new Nodes(names);
+  nodes.levels
+    .set("n1", OLDEST_LEVEL - 1)
+    .set("n2", OLDEST_LEVEL)
+    .set("n3", NEWEST_LEVEL);
+  for (const name of ["n1", "n2"]) nodes.start(name);
+  nodes.clusterVersionMin = OLDEST_LEVEL;
+  nodes.start("n3");
+  await nodes.time.advance(500);
+
+  expect([...nodes.joined.keys()]).toEqual(["n1", "n2"]);
+  expect(nodes.waiting.get("n3")).toMatchInlineSnapshot();
 });

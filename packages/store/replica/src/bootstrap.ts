@@ -3,7 +3,6 @@ import {
   type Clock,
   type ClusterId,
   crc32c,
-  EarlierBuildError,
   type FeatureLevel,
   hexId,
   isWireId,
@@ -13,6 +12,7 @@ import {
   type Random,
   randomWireId,
   type StoreId,
+  skippedReleaseMessage,
 } from "@holdfast/base";
 import type { MemberProfile, Membership } from "@holdfast/raft";
 import type { PeerIdentity, PeerNetwork } from "@holdfast/transport/interface";
@@ -94,6 +94,8 @@ export interface BootstrapDeps {
   readonly bootstrap: boolean;
   /** Whether the cluster exists already, so that this node must never create one. */
   readonly mustJoin?: boolean | undefined;
+  /** The node neither creates nor joins a cluster below this version. Default: no minimum. */
+  readonly clusterVersionMin?: FeatureLevel | undefined;
   /**
    * The former store of this node was corrupted. Its cluster must not be replaced by an empty one.
    */
@@ -116,7 +118,6 @@ interface Answer {
   readonly node: ConfiguredNode;
   /** `undefined` if the node did not respond. */
   readonly identity: PeerIdentity | undefined;
-  readonly failure?: unknown;
 }
 
 /**
@@ -160,7 +161,7 @@ export class Bootstrap {
       others.map((node) =>
         network.hello(node.peerAddress, HELLO_TIMEOUT_MS).then(
           (identity): Answer => ({ node, identity }),
-          (failure: unknown): Answer => ({ node, identity: undefined, failure }),
+          (): Answer => ({ node, identity: undefined }),
         ),
       ),
     );
@@ -181,9 +182,6 @@ export class Bootstrap {
       identity?.clusterId === undefined ? [] : [identity],
     );
     if (members.length > 0) return this.#join(members);
-    for (const { failure } of responses) {
-      if (failure instanceof EarlierBuildError) return this.#keepWaiting(failure.message);
-    }
     if (this.#deps.mustJoin) {
       return this.#keepWaiting("no member of the existing cluster is responding");
     }
@@ -206,7 +204,7 @@ export class Bootstrap {
   }
 
   #join(members: readonly PeerIdentity[]): JoinedCluster | undefined {
-    const { self } = this.#deps;
+    const { self, clusterVersionMin = 0 } = this.#deps;
     const clusters = new Set(members.map(({ clusterId }) => clusterId));
     if (clusters.size > 1) {
       const found = members
@@ -224,6 +222,8 @@ export class Bootstrap {
     const written = Math.max(...members.map(({ membership }) => membership?.clusterVersion ?? 0));
     const { readsLevel } = self;
     if (written > readsLevel) return this.#keepWaiting(newerBuildMessage(readsLevel, written));
+    if (written < clusterVersionMin)
+      return this.#keepWaiting(skippedReleaseMessage("the cluster", written));
     this.#otherMembers = this.#notInFile(members);
     this.#cluster = first.clusterId;
     const { name, storeId } = self;
@@ -258,7 +258,7 @@ export class Bootstrap {
 
   /** Call this when all nodes that have answered are uninitialized. */
   #create(responses: readonly Answer[], isIncomplete: boolean): JoinedCluster | undefined {
-    const { self, random, logger, isRebuilt } = this.#deps;
+    const { self, random, logger, isRebuilt, clusterVersionMin = 0 } = this.#deps;
     const former = isRebuilt
       ? self.name
       : responses.find(({ identity }) => identity?.isRebuilt)?.node.name;
@@ -282,6 +282,12 @@ export class Bootstrap {
     );
     const founders = [self, ...others].sort((a, b) => (a.name < b.name ? -1 : 1));
     const [first] = founders;
+    const old = founders.find(({ readsLevel }) => readsLevel < clusterVersionMin);
+    if (old !== undefined) {
+      return this.#keepWaiting(
+        `node ${old.name}: ${newerBuildMessage(old.readsLevel, clusterVersionMin)}`,
+      );
+    }
     if (founders.every(({ isStandby }) => isStandby === true)) {
       return this.#keepWaiting("only standbys are responding, but a cluster requires a voter");
     }

@@ -1,11 +1,11 @@
 export { permittedSteps, untilUsersKnown } from "./apply/permitted-steps.ts";
 export { ReplayedState } from "./apply/replayed-state.ts";
+export { separateValues } from "./apply/value-separation.ts";
 export { bootstrapMembership } from "./bootstrap.ts";
 export { StateDivergedError } from "./corruption-check.ts";
 export { quotaWarning } from "./disk-space/state-size.ts";
 export { type HealingView, isStandby, seconds, stableMs } from "./healing/review-healing.ts";
 export { LeaderMonitor } from "./leader-monitor.ts";
-export { separateValues } from "./levels/value-separation.ts";
 export type { ReplicaState } from "./lifecycle.ts";
 export type { LimitName, LimitUsage } from "./limits/limit-usage.ts";
 export { isCritical } from "./membership/critical-node.ts";

@@ -30,7 +30,6 @@ import { FullDiskGuard } from "./disk-space/full-disk-guard.ts";
 import type { AbortScope } from "./disk-space/space-remedies.ts";
 import { MemberLeases } from "./leases/member-leases.ts";
 import { MemberLevels } from "./levels/member-levels.ts";
-import { separateValues } from "./levels/value-separation.ts";
 import { LimitsKeeper } from "./limits/limits-keeper.ts";
 import type { Holdings } from "./limits/node-shares.ts";
 import type { MemberContext } from "./member-context.ts";
@@ -126,8 +125,6 @@ export class Member {
   readonly #deps: MemberDeps;
   readonly #reports: MemberReports;
   readonly #limits: LimitsKeeper;
-  /** The last engine that was allowed to use value files. */
-  #separating: Engine | undefined;
   readonly #network: PeerNetwork;
   readonly #logReader: LogReader;
   readonly #logWriter: LogWriter;
@@ -542,16 +539,9 @@ export class Member {
     this.readIndex.appliedTo(index);
     this.#peers.appliedTo(index);
     this.#limits.advanced(applied.term);
-    if (this.#separating !== this.state.files.engine) this.#separateValues(index);
     if (!this.ownMembership.isRemovedAt(index)) return;
     this.admin.removed();
     this.#deps.removed();
-  }
-
-  #separateValues(applied: LogIndex): void {
-    const { engine } = this.state.files;
-    const { membership, membershipIndex } = this.core.status();
-    if (membershipIndex <= applied && separateValues(engine, membership)) this.#separating = engine;
   }
 
   /** The log now continues from the snapshot. */

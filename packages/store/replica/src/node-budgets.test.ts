@@ -13,7 +13,7 @@ import {
   NodeBudgets,
   type ReplicaMemory,
 } from "./node-budgets.ts";
-import { BUILD_LEVELS, type ReplicaOptions, resolveReplicaOptions } from "./replica-options.ts";
+import { type ReplicaOptions, resolveReplicaOptions } from "./replica-options.ts";
 
 const CALL = { deadline: Number.POSITIVE_INFINITY };
 const BUDGET = 256 * 1024;
@@ -129,26 +129,6 @@ describe("four replicas on a node with memory for 320 leases or deleted keys", (
     await time.advance(1_000);
     expect(budgets.largeWrites.isIdle).toBe(true);
   });
-});
-
-test("at cluster version 2, a node rejects what it could not apply before proposing it", async () => {
-  const time = new ManualTime();
-  const options = resolveReplicaOptions({
-    raft: resolveRaftOptions(),
-    levels: { ...BUILD_LEVELS, newest: 2 },
-    writeBytesMax: 10 * ITEM_BYTES,
-    heldBytesMax: 20 * ITEM_BYTES,
-  });
-  const { propose, submit } = await start(time, new NodeBudgets(time, options), options);
-  await propose([...grants(10), ...times(21, (at) => put(`k${at}`, ""))]);
-  await propose(times(10, (at) => put(`m${at}`.padEnd(200), "", { lease: 1n })));
-  const tooMany = { code: "TOO_MANY_KEYS", outcome: "not-applied" };
-
-  await expect(propose([del("k", "l")])).rejects.toMatchObject(tooMany);
-  await expect(time.until(submit(1, txn([], [del("m", "n")])))).rejects.toMatchObject(tooMany);
-  await expect(propose([put("n", "", { lease: 1n })])).rejects.toMatchObject(tooMany);
-  await expect(propose(grants(11).slice(10))).rejects.toMatchObject({ code: "NO_MEMORY" });
-  expect(await propose([del("k3", "l")])).toMatchObject([{ deleted: 7 }]);
 });
 
 test("the uncommitted entries of a leader count against the budget of its node", async () => {

@@ -26,6 +26,8 @@ export interface ReplicaDeps {
   readonly bootstrap: boolean;
   /** See {@link import("./bootstrap.ts").BootstrapDeps.mustJoin}. */
   readonly mustJoin?: boolean | undefined;
+  /** See {@link import("./bootstrap.ts").BootstrapDeps.clusterVersionMin}. */
+  readonly clusterVersionMin?: FeatureLevel | undefined;
   /**
    * Whether the peer address of `self` counts only until the node is a member. Then only an
    * operator changes it.
@@ -258,9 +260,9 @@ export function resolveReplicaOptions(
 export interface BuildLevels {
   /** The newest level that the build reads. */
   readonly newest: FeatureLevel;
-  /** The level that added a kind of operation. Kinds of the first level are not listed. */
+  /** The level that added a kind of operation. Only levels above `OLDEST_LEVEL` are listed. */
   readonly operations: Readonly<Partial<Record<Operation["kind"], FeatureLevel>>>;
-  /** The level that added a kind of message. Kinds of the first level are not listed. */
+  /** The level that added a kind of message. Only levels above `OLDEST_LEVEL` are listed. */
   readonly messages: Readonly<Partial<Record<PeerMessage["kind"], FeatureLevel>>>;
 }
 

@@ -14,13 +14,13 @@ import type { Auth, PublishedRevisions } from "@holdfast/state-machine";
 import { type Engine, StateCorruptError, type WalRecovered } from "@holdfast/storage";
 import type { PeerEvents, PeerIdentity, PeerNetwork } from "@holdfast/transport/interface";
 import { permittedSteps, untilUsersKnown } from "./apply/permitted-steps.ts";
+import { separateValues } from "./apply/value-separation.ts";
 import { Bootstrap, type JoinedCluster } from "./bootstrap.ts";
 import { StateSize } from "./disk-space/state-size.ts";
 import { DeferredRebuild } from "./healing/deferred-rebuild.ts";
 import type { HealingView } from "./healing/review-healing.ts";
 import { Lifecycle, type ReplicaEnd } from "./lifecycle.ts";
 import { type LimitUsage, usageOf } from "./limits/limit-usage.ts";
-import { checkMemory } from "./limits/memory-check.ts";
 import { Maintenance } from "./maintenance/maintenance.ts";
 import { Member } from "./member.ts";
 import { AddressAnnouncement } from "./membership/address-announcement.ts";
@@ -183,13 +183,11 @@ export class Replica implements ReplicaApi {
   }
 
   propose(operation: Operation, call: ReplicaCall): Promise<OperationResult> {
-    const propose = () => this.#serving()?.session.propose(operation, call) ?? this.#notServing();
-    return checkMemory(this.#serving(), this.budgets, operation, call)?.then(propose) ?? propose();
+    return this.#serving()?.session.propose(operation, call) ?? this.#notServing();
   }
 
   submit(batch: SessionBatch, call: ReplicaCall): Promise<readonly OperationResult[]> {
-    const submit = () => this.#serving()?.proposer.submit(batch, call) ?? this.#notServing();
-    return checkMemory(this.#serving(), this.budgets, batch, call)?.then(submit) ?? submit();
+    return this.#serving()?.proposer.submit(batch, call) ?? this.#notServing();
   }
 
   async read<Result>(
@@ -513,6 +511,7 @@ export class Replica implements ReplicaApi {
   async #openEngine(directory: string): Promise<Engine> {
     const { clock, options } = this.#deps;
     const engine = await this.#deps.openEngine(directory);
+    separateValues(engine);
     this.#stateSize?.stop();
     if (this.#life.hasEnded) return engine;
     this.#stateSize = new StateSize(engine, clock, options);

@@ -16,6 +16,7 @@ import type { ConfiguredNode } from "@holdfast/replica";
 import { type Joining, Node } from "@holdfast/replica-host";
 import { DirectoryStorage } from "@holdfast/storage";
 import { GrpcPeerNetwork, MEMBERSHIP_CODEC } from "@holdfast/transport";
+import { checkDirectory } from "./check-directory.ts";
 import { ClientEdge, type ClientEdgeOptions } from "./client-edge.ts";
 import { CLIENT_PORT_DEFAULTS } from "./client-port/client-port.ts";
 import { clusterFile } from "./cluster-file.ts";
@@ -240,6 +241,7 @@ async function openMachine(
   const diskFaults = start.enableFaults ? new DiskFaults(clock) : undefined;
   const place = { path: self.data, name: self.id, cluster: config.cluster };
   const reserveBytes = config.limits.diskReserveBytes;
+  await checkDirectory(place.path);
   const storage = resources.add(
     await DirectoryStorage.open({
       place,

@@ -17,7 +17,6 @@ export {
   type Lease,
   type LeaseObserver,
 } from "./leases/lease-table.ts";
-export { type Excess, MemoryDemand } from "./limits/memory-demand.ts";
 export { ITEM_BYTES } from "./limits/revision-memory.ts";
 export { accessOf, alarmFailure, needsNoUser, needsSpace } from "./operation-table.ts";
 export { type HistoryPage, historyPageSteps } from "./read/history-page.ts";

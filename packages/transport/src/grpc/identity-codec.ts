@@ -1,7 +1,6 @@
 import {
   type BootId,
   type ClusterId,
-  EarlierBuildError,
   ENDPOINTS_LENGTH_MAX,
   emptyBytes,
   isWireId,
@@ -48,10 +47,6 @@ export function encodeIdentity(identity: PeerIdentity): WireIdentity {
 /** @throws MalformedPeerDataError if the protocol version is unknown or a field is invalid. */
 export function decodeIdentity(wire: WireIdentity): PeerIdentity {
   const node = `node ${JSON.stringify(wire.name.slice(0, NAME_LENGTH_MAX))}`;
-  if (wire.protocol === 0) {
-    const cause = new EarlierBuildError(node, "run its cluster with that build");
-    throw new MalformedPeerDataError(cause.message, { cause });
-  }
   if (wire.protocol !== PEER_PROTOCOL) {
     throw new MalformedPeerDataError(
       `${node} uses peer protocol ${wire.protocol}, this build uses ${PEER_PROTOCOL}`,

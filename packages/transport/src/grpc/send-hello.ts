@@ -1,4 +1,4 @@
-import { type Clock, EarlierBuildError, messageOf } from "@holdfast/base";
+import { type Clock, messageOf } from "@holdfast/base";
 import type { PeerIdentity } from "../interface/peer-network.ts";
 import { PeerUnresponsiveError } from "../peer-errors.ts";
 import type { PeerLimits } from "../peer-limits.ts";
@@ -16,7 +16,7 @@ interface HelloDeps {
 /**
  * Calls `Hello` at all addresses of a node, separated by commas. Returns the first response.
  *
- * @throws PeerUnresponsiveError, EarlierBuildError
+ * @throws PeerUnresponsiveError
  */
 export function sendHello(
   addresses: string,
@@ -30,7 +30,6 @@ export function sendHello(
     try {
       return decodeIdentity(await client.hello(request, timeoutMs));
     } catch (cause) {
-      if (cause instanceof Error && cause.cause instanceof EarlierBuildError) throw cause.cause;
       throw new PeerUnresponsiveError(`no response from peer ${address}: ${messageOf(cause)}`, {
         cause,
       });

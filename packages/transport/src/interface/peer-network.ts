@@ -13,7 +13,7 @@ export interface PeerNetwork {
   send(to: MemberId, messages: readonly PeerMessage[]): void;
   /**
    * Requests the identity of the node at an address. Rejects if it does not respond within
-   * `timeoutMs`, and with an `EarlierBuildError` if it runs such a build.
+   * `timeoutMs`.
    */
   hello(address: string, timeoutMs: number): Promise<PeerIdentity>;
   /** Connects to a peer that has offered a snapshot. The caller closes the connection. */
@@ -121,8 +121,8 @@ export interface PeerTarget extends MemberProfile {
 /** A connection for one snapshot, separate from all other traffic (decision 32). */
 export interface SnapshotSource {
   /**
-   * Rejects with a retryable error if there is no connection, or no response within `timeoutMs`,
-   * and with an `EarlierBuildError` if it runs such a build. Rejects immediately after
+   * Rejects with a retryable error if there is no connection, or no response within `timeoutMs`.
+   * Rejects immediately after
    * {@link close}.
    */
   request(request: SnapshotRequest, timeoutMs: Millis): Promise<SnapshotReply>;

@@ -11,6 +11,7 @@ import {
   type TranslatedFlags,
   translateFlags,
 } from "@holdfast/config/etcd";
+import { checkDirectory } from "@holdfast/server/check-directory";
 import { storedIdentity } from "@holdfast/storage";
 import { describeFailure } from "../describe-failure.ts";
 import { EXIT } from "../exit-codes.ts";
@@ -48,6 +49,7 @@ async function serve(
   report: (failure: unknown) => Promise<void>,
 ): Promise<number> {
   const flags = await readFlags();
+  await checkDirectory(dataDirectoryOf(flags));
   const identity = await storedIdentity(dataDirectoryOf(flags));
   const isUnnamed = identity?.name === "default" && identity.restoredFrom !== undefined;
   let machine: Machine = { isMember: identity?.born === true, isUnnamed, ...ownNetwork() };

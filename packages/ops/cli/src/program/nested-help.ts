@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import { commandIndex } from "./deprecated-aliases.ts";
+import { commandIndex } from "./suggestions.ts";
 
 /**
  * Turns `help cluster top` into `cluster top --help`, because commander's `help` reads only one

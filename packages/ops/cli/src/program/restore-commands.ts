@@ -1,7 +1,6 @@
 import { type Command, Option } from "commander";
 import type { RestoreOptions } from "../restore/restore-options.ts";
 import type { Terminal } from "../terminal.ts";
-import { UsageError } from "../usage-error.ts";
 import { type Context, examples, GLOBAL_OPTIONS_HELP } from "./context.ts";
 import { addSettings } from "./keyspace-commands.ts";
 
@@ -72,52 +71,6 @@ export function addRestoreCommands(backup: Command, { action }: Context): void {
       ).conflicts("dryRun"),
     );
   addNewStoreOptions(ofCluster);
-}
-
-/** Adds `snapshot restore` of version 0.2.0, whose options choose one of the three commands. */
-export function addDeprecatedRestore(snapshot: Command, { action }: Context): void {
-  const command = snapshot
-    .command("restore", { hidden: true })
-    .description("see holdfast backup --help");
-  for (const flags of [
-    "--config <file>",
-    "--first-start <id>",
-    "--prefix <prefix>",
-    "--into <name>",
-    "--replace",
-  ])
-    command.option(flags);
-  const restore: Restore = (terminal, from, options) => chosenBy(options)(terminal, from, options);
-  addSettings(addNewStoreOptions(addSourceOptions(command))).action(action(restore));
-}
-
-function chosenBy(options: RestoreOptions): Restore {
-  const { config, prefix, into } = options;
-  if (options.firstStart !== undefined && config === undefined)
-    throw new UsageError("--first-start needs --config");
-  if ((config ?? prefix) === undefined && (into ?? options.keyspace) !== undefined) return keyspace;
-  if ((config === undefined) === (prefix === undefined)) {
-    throw new UsageError(
-      "specify --config for a new cluster, --prefix for the running cluster, or --keyspace for a new keyspace in it",
-    );
-  }
-  rejectOtherOptions(options);
-  return config === undefined ? keys : cluster;
-}
-
-function rejectOtherOptions(options: RestoreOptions): void {
-  const { config, prefix, into, quota, leaderZone, rateLimit, users, replicas } = options;
-  if (options.replace === true)
-    throw new UsageError(
-      "--replace applies to a single keyspace: omit it, or omit --config and --prefix",
-    );
-  if ((quota ?? leaderZone ?? rateLimit ?? users) !== undefined || (replicas && !config))
-    throw new UsageError(
-      "settings apply only to a new keyspace: omit them, or omit --config and --prefix",
-    );
-  if (prefix !== undefined && options.bumpRevision !== undefined)
-    throw new UsageError("--bump-revision needs --config");
-  if (config !== undefined && into !== undefined) throw new UsageError("--into needs --prefix");
 }
 
 function addSourceOptions(command: Command): Command {

@@ -2,7 +2,6 @@ import type { Command } from "commander";
 import { importFrom } from "../commands/cluster/import.ts";
 import { snapshotExport, snapshotSave, snapshotStatus } from "../commands/snapshot.ts";
 import { type Context, examples, GLOBAL_OPTIONS_HELP } from "./context.ts";
-import { addDeprecatedRestore } from "./restore-commands.ts";
 
 const OUTPUT_ONLY = "\nThe option -o is also accepted; see holdfast --help.\n";
 
@@ -13,7 +12,6 @@ export function addSnapshotCommands(context: Context): void {
     .description("save all data to a file, or verify a file; restore with holdfast backup");
   addSave(snapshot, context);
   addStatus(snapshot, context);
-  addDeprecatedRestore(snapshot, context);
   addExport(snapshot, context);
   addImport(context);
 }

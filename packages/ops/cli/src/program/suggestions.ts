@@ -1,5 +1,4 @@
 import type { Command } from "commander";
-import { commandIndex } from "./deprecated-aliases.ts";
 
 /** Our command for what other stores and shells call by these names. */
 const SYNONYMS: Readonly<Record<string, readonly string[]>> = {
@@ -13,11 +12,25 @@ const SYNONYMS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * Returns an error message if the command is a known synonym. Commander suggests by edit distance,
- * so it would offer `get` for `set`.
+ * Returns an error message if the command is a known synonym, or a subcommand without its parent.
+ * Commander suggests by edit distance, so it would offer `get` for `set`.
  */
 export function synonymError(program: Command, args: readonly string[]): string | undefined {
   const name = args[commandIndex(program, args)] ?? "";
-  const ours = Object.keys(SYNONYMS).find((command) => SYNONYMS[command]?.includes(name));
+  const has = (parent: Command): boolean => parent.commands.some((one) => one.name() === name);
+  if (name === "help" || has(program)) return undefined;
+  const nested = program.commands.filter(has).map((parent) => `${parent.name()} ${name}`);
+  const ours =
+    Object.keys(SYNONYMS).find((command) => SYNONYMS[command]?.includes(name)) ??
+    (nested.length > 0 ? nested.join(" or holdfast ") : undefined);
   return ours && `error USAGE: unknown command '${name}'\n  next: use holdfast ${ours}\n`;
+}
+
+/** The position of the command's name among the global options; -1 if there is none. */
+export function commandIndex(program: Command, args: readonly string[]): number {
+  const takesValue = (flag?: string): boolean =>
+    program.options.some(
+      ({ long, short, required }) => required && [long, short].includes(flag ?? ""),
+    );
+  return args.findIndex((arg, index) => !arg.startsWith("-") && !takesValue(args[index - 1]));
 }

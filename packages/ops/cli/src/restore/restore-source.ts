@@ -1,6 +1,5 @@
 import { existsSync, statSync } from "node:fs";
 import {
-  ClusterNotChosenError,
   chooseHistory,
   type History,
   type Inventory,
@@ -75,15 +74,9 @@ export async function findArchivedState(
       `--revision, --at and --cluster require a continuous backup, such as file:///var/backups/holdfast, not the path ${from}`,
     );
   }
-  const { store, histories, earlier, keyspaces } = await readTarget(from, options);
+  const { store, histories, keyspaces } = await readTarget(from, options);
   const keyspace = sourceKeyspace(from, keyspaces, options);
   if (histories.length === 0) throw new NotRestorableError(noBackupAt(from, options.keyspace));
-  // The operator may mean the earlier data, and must not get other data instead.
-  if (earlier.length > 0 && options.cluster === undefined) {
-    throw new ClusterNotChosenError(
-      `the target also contains data from an earlier build (${earlier.join(", ")}), which requires that build and holdfast cluster import. This build can restore:\n${listHistories(histories)}`,
-    );
-  }
   const history = chooseHistory(histories, options.cluster, point);
   const others = listHistories(histories.filter((each) => each !== history));
   try {

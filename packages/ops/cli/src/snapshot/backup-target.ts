@@ -3,14 +3,13 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import {
   archivedKeyspaces,
   type BackupStore,
-  earlierHistoriesOf,
   type History,
   keyspaceStore,
   objectOf,
   openBackupStore,
   readHistories,
 } from "@holdfast/backup";
-import { EarlierBuildError, messageOf } from "@holdfast/base";
+import { messageOf } from "@holdfast/base";
 import { UsageError } from "../usage-error.ts";
 
 /**
@@ -18,35 +17,22 @@ import { UsageError } from "../usage-error.ts";
  * has none.
  *
  * @throws UsageError if the argument is malformed or close to a real target, BackupTargetError
- * @throws EarlierBuildError if an earlier build wrote all backups, or that of `cluster`
  */
 export async function readTarget(
   target: string,
-  {
-    cluster,
-    keyspace,
-  }: { readonly cluster?: string | undefined; readonly keyspace?: string | undefined },
+  { keyspace }: { readonly keyspace?: string | undefined },
 ): Promise<{
   readonly store: BackupStore;
   readonly histories: readonly History[];
-  /** The ids of the backups that earlier builds wrote. */
-  readonly earlier: readonly string[];
   /** Without `keyspace`: the named keyspaces of which the target has backups too. */
   readonly keyspaces: readonly string[];
 }> {
   const store = keyspace === undefined ? opened(target) : keyspaceStore(opened(target), keyspace);
   const histories = await readHistories(store);
   const names = await store.list("");
-  const earlier = earlierHistoriesOf(names);
-  const meant = earlier.find(
-    (id) => histories.length === 0 || [id, id.split(".")[0]].includes(cluster?.toLowerCase()),
-  );
-  if (meant !== undefined) {
-    throw new EarlierBuildError(`the backup ${meant} in ${target}`, "restore it with that build");
-  }
   const keyspaces = archivedKeyspaces(names);
   if (histories.length === 0 && keyspaces.length === 0) rejectNearMiss(target, names);
-  return { store, histories, earlier, keyspaces };
+  return { store, histories, keyspaces };
 }
 
 export function noBackupAt(target: string, keyspace: string | undefined): string {

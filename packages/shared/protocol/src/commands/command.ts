@@ -1,4 +1,4 @@
-import { type FeatureLevel, FIRST_LEVEL } from "@holdfast/base";
+import { type FeatureLevel, OLDEST_LEVEL } from "@holdfast/base";
 import type { FailedResult } from "./failure.ts";
 import type { Formats, OperationFormat, RevisionResult } from "./operation-format.ts";
 import { ALARM, type AlarmOperation, type AlarmResult } from "./operations/alarm.ts";
@@ -133,6 +133,6 @@ export function operationBytes(operation: AnyOperation): number {
 
 /** The feature level of each operation that the first level lacks. */
 export function laterOperations(): Partial<Record<Operation["kind"], FeatureLevel>> {
-  const later = Object.entries(FORMATS).filter(([, { level }]) => level > FIRST_LEVEL);
+  const later = Object.entries(FORMATS).filter(([, { level }]) => level > OLDEST_LEVEL);
   return Object.fromEntries(later.map(([kind, { level }]) => [kind, level]));
 }

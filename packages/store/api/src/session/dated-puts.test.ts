@@ -9,6 +9,5 @@ test("a node dates nested puts with a TTL, and rejects a date from a client", ()
 
   expect([nested({}), dated].map(hasTtl)).toEqual([false, true]);
   expect(withTime(nested({ ttlSeconds: 5 }), 7)).toEqual(dated);
-  // A member of version 0.1.0 would skip such an entry as malformed.
   expect(validateOperation(dated, DEFAULT_OPERATION_LIMITS)?.reason).toBe("time-provided");
 });

@@ -4,7 +4,6 @@ import {
   HoldfastError,
   type Logger,
   messageOf,
-  SECOND_LEVEL,
   toHex,
 } from "@holdfast/base";
 import {
@@ -302,10 +301,8 @@ export class SessionStream {
   #completed(batch: CommandBatch, user: UserName | undefined, bytes: Uint8Array): Uint8Array {
     const { identity } = this.#owner;
     const { replica } = this.#deps;
-    const mayDate =
-      batch.operations.some(hasTtl) && replica.status().membership.clusterVersion >= SECOND_LEVEL;
     // Without the clocks of a majority, the keys follow the rules of leases.
-    const wallMs = mayDate ? replica.clusterClock?.latest() : undefined;
+    const wallMs = batch.operations.some(hasTtl) ? replica.clusterClock?.latest() : undefined;
     const isDated = wallMs !== undefined;
     if (identity === undefined && !isDated && !batch.operations.some(needsNoUser)) return bytes;
     const operations = batch.operations.map((operation) => ({

@@ -44,8 +44,6 @@ const DIGITS = 16;
 const DIRECTORY = /^([0-9a-f]{1,14})(\.[0-9a-f]{8})?\//;
 const NAME =
   /^[^/]+\/(snapshots|log|recent|hashes|drills)\/(\d{16})-(\d{16})-(\d{16})-([0-9a-f]{8})-([0-9a-f]{8})-(\d{4}-\d\d-\d\dT\d\d)(\d\d)(\d\d\.\d{3}Z)(?:-(\d{1,16}))?\.v1$/;
-/** Earlier builds ended a name with the time. */
-const EARLIER_NAME = /^[^/]+\/[a-z]+\/\d{16}-[^/]+Z$/;
 
 /**
  * Returns the prefix of all names of a history. Most clusters have only one, whose directory is the
@@ -59,15 +57,6 @@ export function directoryOf(history: string): string {
 export function historyOf(name: string): string | undefined {
   const [, cluster, suffix = FIRST_HISTORY] = DIRECTORY.exec(name) ?? [];
   return cluster && `${cluster}${suffix}`;
-}
-
-/**
- * Returns the ids of the histories that earlier builds wrote. This build neither reads nor changes
- * them.
- */
-export function earlierHistoriesOf(names: readonly string[]): readonly string[] {
-  const earlier = names.filter((name) => EARLIER_NAME.test(name));
-  return [...new Set(earlier.flatMap((name) => historyOf(name) ?? []))];
 }
 
 export function nameOf(object: ArchiveObject): string {

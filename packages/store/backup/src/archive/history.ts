@@ -190,11 +190,7 @@ export class History {
    * Returns lists of recent objects that can be merged: each object continues the one before, and
    * one clock has dated them. The name of a merged object keeps only the last date.
    */
-  recentRuns({
-    keepsNewest = false,
-  }: {
-    readonly keepsNewest?: boolean;
-  } = {}): readonly (readonly ArchiveObject[])[] {
+  recentRuns(): readonly (readonly ArchiveObject[])[] {
     const marked = new Set(this.marks.map(({ last }) => last));
     const continues = (before: ArchiveObject, next: ArchiveObject): boolean =>
       endKey(before) === startKey(next) &&
@@ -202,7 +198,8 @@ export class History {
       next.time >= before.time - JUMP_MS_MIN;
     const runs: ArchiveObject[][] = [];
     const recent = this.#chains.flat().filter(({ kind }) => kind === "recent");
-    for (const object of keepsNewest ? recent.slice(0, -1) : recent) {
+    // The newest stays. Version 0.2.0 ignores merged objects, and must see a gap when it restores.
+    for (const object of recent.slice(0, -1)) {
       const before = runs.at(-1)?.at(-1);
       if (before !== undefined && continues(before, object)) runs.at(-1)?.push(object);
       else runs.push([object]);

@@ -3,7 +3,6 @@ import { BackupObjectMissingError, type BackupStore } from "../store/backup-stor
 import {
   type ArchiveObject,
   directoryOf,
-  earlierHistoriesOf,
   historyOf,
   nameOf,
   objectsOf,
@@ -19,18 +18,16 @@ export function originName(history: string): string {
 
 /**
  * Lists the histories in a store, the oldest first. `prefix` is the id of a cluster, or a
- * directory. Leaves out those of earlier builds.
+ * directory.
  *
  * @throws BackupTargetError
  */
 export async function readHistories(store: BackupStore, prefix = ""): Promise<readonly History[]> {
   const names = await listWhole(store, prefix);
   const objects = objectsOf(names);
-  const earlier = earlierHistoriesOf(names);
   const histories: History[] = [];
   for (const id of new Set(names.flatMap((name) => historyOf(name) ?? []))) {
     const own = objects.filter(({ history }) => history === id);
-    if (own.length === 0 && earlier.includes(id)) continue;
     const origin = await readOrigin(store, id);
     const marks = marksOf(names.filter((name) => name.startsWith(directoryOf(id))));
     if (own.length > 0 || origin !== undefined) histories.push(new History(id, own, origin, marks));

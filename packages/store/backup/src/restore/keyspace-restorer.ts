@@ -1,13 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
-import {
-  type AbortSignalLike,
-  assert,
-  type FeatureLevel,
-  hexId,
-  type Logger,
-  type Revision,
-} from "@holdfast/base";
+import { type AbortSignalLike, assert, hexId, type Logger, type Revision } from "@holdfast/base";
 import type { KeyspaceSettings, Keyspaces } from "@holdfast/keyspaces";
 import { OverloadedError } from "@holdfast/replica";
 import { encodeMembership } from "@holdfast/transport";
@@ -79,9 +72,7 @@ export class KeyspaceRestorer {
           throw new OverloadedError(`${RESTORES_MAX} snapshot restores are already in progress`);
         this.#receiving++;
         const group = { clusterId, membership: encodeMembership(membership) };
-        restored = await this.#write(directory, group, membership.clusterVersion, request).finally(
-          () => this.#receiving--,
-        );
+        restored = await this.#write(directory, group, request).finally(() => this.#receiving--);
         this.#backups?.sources.set(
           clusterId,
           request.history ?? hexId(restored.snapshot.clusterId),
@@ -97,14 +88,9 @@ export class KeyspaceRestorer {
   async #write(
     directory: string,
     group: RestoredGroup,
-    clusterVersion: FeatureLevel,
     { content, startAfter }: KeyspaceRestore,
   ): Promise<RestoredRows> {
-    const replica = await ReplicaRestorer.open(
-      join(this.#path, directory),
-      clusterVersion,
-      this.#logger,
-    );
+    const replica = await ReplicaRestorer.open(join(this.#path, directory), this.#logger);
     try {
       const read = (rows: RowListener) => decodeSnapshotFile("the snapshot", content, rows);
       // The source may still run. With its secret, the root of the copy could sign tokens for it.

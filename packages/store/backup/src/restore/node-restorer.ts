@@ -1,4 +1,4 @@
-import { type Logger, NEWEST_LEVEL, type Random } from "@holdfast/base";
+import type { Logger, Random } from "@holdfast/base";
 import { encodeGeneration, KeyspaceFiles, restoredGeneration } from "@holdfast/keyspaces";
 import { DataDirectory, type NodePlace, nodeFiles } from "@holdfast/storage";
 import type { SnapshotFileHeader } from "../snapshot-file/snapshot-format.ts";
@@ -18,10 +18,7 @@ export class NodeRestorer {
   static async open(place: NodePlace, random: Random, logger: Logger): Promise<NodeRestorer> {
     const directory = await DataDirectory.open(place, random);
     try {
-      return new NodeRestorer(
-        directory,
-        await ReplicaRestorer.open(place.path, NEWEST_LEVEL, logger),
-      );
+      return new NodeRestorer(directory, await ReplicaRestorer.open(place.path, logger));
     } catch (error) {
       await directory.close();
       throw error;

@@ -1,11 +1,4 @@
-import {
-  type ClusterId,
-  type FeatureLevel,
-  FIRST_GROUP,
-  type Logger,
-  type Revision,
-  type Row,
-} from "@holdfast/base";
+import { type ClusterId, FIRST_GROUP, type Logger, type Revision, type Row } from "@holdfast/base";
 import { SystemClock } from "@holdfast/base/node";
 import { separateValues } from "@holdfast/replica";
 import { restoredRow, rowLayout } from "@holdfast/state-machine";
@@ -46,21 +39,13 @@ export class ReplicaRestorer {
     this.#batches = new RowBatches(engine, BATCH_BYTES);
   }
 
-  /**
-   * @param clusterVersion that of the membership for {@link initialize}. It determines the format
-   * of the state, and keeps builds that cannot read this format from opening it.
-   */
-  static async open(
-    path: string,
-    clusterVersion: FeatureLevel,
-    logger: Logger,
-  ): Promise<ReplicaRestorer> {
+  static async open(path: string, logger: Logger): Promise<ReplicaRestorer> {
     const disk = await StoreDisk.open({ path, reserveBytes: 0, clock: new SystemClock(), logger });
     try {
       const state = disk.log.head(FIRST_GROUP).stateDirectory;
       await disk.directories.keepOnly(state);
       const engine = await disk.openStagingEngine(state);
-      separateValues(engine, { clusterVersion });
+      separateValues(engine);
       return new ReplicaRestorer(disk, state, engine);
     } catch (error) {
       await disk.close();

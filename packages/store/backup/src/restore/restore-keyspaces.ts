@@ -102,7 +102,7 @@ export function placeKeyspaces({
         settings: { name, replicas },
         level: NEWEST_LEVEL,
       } as const;
-      catalogue = changeCatalogue(catalogue, request, nodes, NEWEST_LEVEL);
+      catalogue = changeCatalogue(catalogue, request, nodes);
     }
   } catch (error) {
     if (!(error instanceof KeyspaceError)) throw error;
@@ -150,9 +150,7 @@ export async function restoreKeyspaces(
         if (directory === undefined) continue;
         const store = { keyspace: keyspace.id, storeId };
         await new KeyspaceFiles(nodeFiles(directory)).create(store, async () => undefined);
-        replicas.push(
-          await ReplicaRestorer.open(join(directory, pathOf(store)), keyspace.level, logger),
-        );
+        replicas.push(await ReplicaRestorer.open(join(directory, pathOf(store)), logger));
       }
       const secret = randomBytes(random, SECRET_BYTES);
       const restored = await restoreRows(

@@ -1,13 +1,6 @@
 import { createHash, type Hash } from "node:crypto";
 import { type FileHandle, open } from "node:fs/promises";
-import {
-  crc32c,
-  EarlierBuildError,
-  FIRST_GROUP,
-  messageOf,
-  type Revision,
-  type Row,
-} from "@holdfast/base";
+import { crc32c, FIRST_GROUP, messageOf, type Revision, type Row } from "@holdfast/base";
 import { decodeMeta, rowLayout } from "@holdfast/state-machine";
 import {
   loadNativeCrc32c,
@@ -21,7 +14,6 @@ import {
   decodeEnd,
   decodeHead,
   HASH_BYTES,
-  isEarlierHead,
   looksLikeSnapshot,
   NotASnapshotError,
   paddingBytes,
@@ -66,7 +58,7 @@ const TAIL_BYTES_MAX: number = BLOCK_BYTES + END_BYTES;
  * Reads and checks a snapshot file. `listener` receives rows before the check is complete, so they
  * may still turn out to be corrupted.
  *
- * @throws SnapshotFileCorruptError, NotASnapshotError, EarlierBuildError
+ * @throws SnapshotFileCorruptError, NotASnapshotError
  */
 export async function readSnapshotFile(
   path: string,
@@ -213,9 +205,6 @@ class SnapshotFileDecoder {
   }
 
   #headOf(bytes: Buffer): SnapshotFileHeader {
-    if (isEarlierHead(bytes)) {
-      throw new EarlierBuildError(`the snapshot ${this.#name}`, "restore it with that build");
-    }
     const head = decodeHead(bytes);
     if (head === undefined) throw this.#corrupted("its first block is not a snapshot header");
     if (typeof head !== "number") return head;

@@ -57,7 +57,6 @@ export interface SnapshotFileFooter {
 }
 
 const HEAD_MAGIC = Buffer.from("\x89HFHEAD\n", "latin1");
-const EARLIER_HEAD_MAGIC = Buffer.from("\x89HFSNAP\n", "latin1");
 const END_MAGIC = Buffer.from("\x89HFSEND\n", "latin1");
 const NUMBERS_AT = 16;
 const CRC_AT = BLOCK_BYTES - 4;
@@ -83,11 +82,6 @@ export function decodeHead(bytes: Buffer): SnapshotFileHeader | number | undefin
     compactRevision: numberAt(bytes, 5) - 1,
     otherKeyspaces: numberAt(bytes, 6),
   };
-}
-
-/** Whether an earlier build wrote this first block. Its other format had the version 1 too. */
-export function isEarlierHead(bytes: Buffer): boolean {
-  return versionOf(bytes, EARLIER_HEAD_MAGIC) !== undefined;
 }
 
 /**

@@ -14,8 +14,6 @@ import {
 const UNFINISHED = ".part";
 /** Other programs may have files with the same suffix in the directory. */
 const UNFINISHED_NAME = /\.[0-9a-f-]{36}\.part$/;
-/** The names of earlier builds end with a time. Their backups must stay as they are. */
-const EARLIER_UNFINISHED_NAME = /Z\.[0-9a-f-]{36}\.part$/;
 const NAME_PART = /^[a-z\d][\w.-]*$/i;
 /** A process that has not written to its unfinished file for this time has ended, in ms. */
 const ABANDONED_MS = 24 * 3_600_000;
@@ -146,7 +144,7 @@ export class DirectoryBackupStore implements BackupStore {
       if (!name.startsWith(prefix) || !NAME_PART.test(entry.name)) continue;
       if (entry.isDirectory()) await this.#collect(`${name}/`, prefix, names);
       else if (!UNFINISHED_NAME.test(name)) names.push(name);
-      else if (!EARLIER_UNFINISHED_NAME.test(name)) await removeIfAbandoned(join(this.#root, name));
+      else await removeIfAbandoned(join(this.#root, name));
     }
   }
 }

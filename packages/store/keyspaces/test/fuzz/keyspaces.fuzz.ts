@@ -121,7 +121,6 @@ function use(catalogue: Catalogue, views: readonly NodeView[]): void {
     catalogue,
     nodes: views,
     isPaused: false,
-    allowsStandbys: true,
     deadAfterMs: 3,
     justPlaced: new Set(catalogue.keyspaces.map(({ id }) => id)),
     justTransferred: new Set(),

@@ -5,7 +5,6 @@ import {
   type Millis,
   RepeatedTask,
   type Revision,
-  THIRD_LEVEL,
 } from "@holdfast/base";
 import type { PeerNetwork } from "@holdfast/transport/interface";
 import { z } from "zod";
@@ -99,7 +98,7 @@ export class FullDiskGuard {
     this.#deps = deps;
     this.#task = new RepeatedTask(deps.clock, () => {
       this.#check();
-      return !this.isLow && this.#reportsOnlyFullDisks ? undefined : REPORT_EVERY_MS;
+      return this.isLow ? REPORT_EVERY_MS : undefined;
     });
     deps.diskSpace.onChange(() => void this.#task.runNow());
     deps.requests.listen(DISK_USAGE, (usage, from) => {
@@ -202,14 +201,9 @@ export class FullDiskGuard {
   #usageOf(id: MemberId): DiskUsage {
     const usage = this.#usages.get(id);
     if (usage !== undefined && this.#deps.clock.now() - usage.at <= REPORT_VALID_MS) return usage;
-    // Members before version 0.4.0 report only a full disk.
+    // The two reports are separate messages, and either may be lost.
     const isFull = this.#hasSpace(id) === false;
     return { share: isFull ? SPACE_LEVELS.full : 0 };
-  }
-
-  /** Whether only a full disk is reported again. Leaders before version 0.3.0 need all reports. */
-  get #reportsOnlyFullDisks(): boolean {
-    return this.#deps.core.status().membership.clusterVersion >= THIRD_LEVEL;
   }
 
   get #isLeader(): boolean {
@@ -265,7 +259,7 @@ export class FullDiskGuard {
     if (report === undefined || this.#deps.clock.now() - report.at > REPORT_VALID_MS) {
       const { peers } = this.#deps.core.status();
       const isLive = peers.some((peer) => peer.id === id && peer.isLive);
-      return this.#reportsOnlyFullDisks && isLive ? true : undefined;
+      return isLive ? true : undefined;
     }
     return report.hasSpace;
   }

@@ -168,7 +168,7 @@ export class LeaseKeeper implements LeaseObserver {
     );
   }
 
-  /** Whether the clocks of a majority may soon shorten a lease. Version 0.2.0 sends no clock. */
+  /** Whether the clocks of a majority may soon shorten a lease. */
   #lacksDate(id: bigint): boolean {
     const { clock, electionTimeoutMs } = this.#context;
     const lease = this.#state.machine.leases.find(id);

@@ -12,14 +12,13 @@ const LARGE = 80_000 * ITEM_BYTES;
 const SMALL = 8_000 * ITEM_BYTES;
 
 interface Situation {
-  readonly clusterVersion?: number;
   readonly current?: KeyspaceLimits;
   readonly report?: KeyspaceLimits;
   readonly others?: readonly Holdings[];
 }
 
 /** The limits that a large leader with one follower ends up with. */
-function decide({ clusterVersion = 4, current, report, others = [] }: Situation) {
+function decide({ current, report, others = [] }: Situation) {
   let decided = current;
   const profiles = [1, 2].map((id) => ({ id, storeId: String(id).repeat(32) }));
   new LimitsKeeper({
@@ -27,7 +26,7 @@ function decide({ clusterVersion = 4, current, report, others = [] }: Situation)
     clock: new ManualTime(),
     logger: silentLogger,
     options: resolveReplicaOptions({ raft: resolveRaftOptions(), writeBytesMax: LARGE }),
-    core: { isLeader: true, status: () => ({ term: 1, membership: { clusterVersion, profiles } }) },
+    core: { isLeader: true, status: () => ({ term: 1, membership: { profiles } }) },
     state: {
       machine: { applied: { term: 1 }, limits: current, leases: { count: 0 }, sessionCount: 0 },
     },
@@ -47,12 +46,9 @@ function neighbor(leases: number, poolBytes: number): Holdings {
   return { leases, sessions: 0, longKeyBytes: 0, poolBytes };
 }
 
-test.each([3, 4])(
-  "a missing report does not lower the first limits at cluster version %i",
-  (clusterVersion) => {
-    expect(decide({ clusterVersion })).toMatchObject({ revisionBytes: LARGE, items: 80_000 });
-  },
-);
+test("a missing report does not lower the first limits", () => {
+  expect(decide({})).toMatchObject({ revisionBytes: LARGE, items: 80_000 });
+});
 
 test("a missing report leaves the current limits unchanged", () => {
   const current = offerOf(SMALL, []);
@@ -60,8 +56,11 @@ test("a missing report leaves the current limits unchanged", () => {
   expect(decide({ current })).toBe(current);
 });
 
-test("no shares are proposed at cluster version 3", () => {
-  expect(decide({ clusterVersion: 3, report: offerOf(SMALL, []) })).not.toHaveProperty("shares");
+test("limits from an older log get their shares when all members have reported", () => {
+  const current = { revisionBytes: SMALL, items: 8_000 };
+
+  expect(decide({ current })).toBe(current);
+  expect(decide({ current, report: offerOf(SMALL, []) })?.shares?.poolBytes).toBe(SMALL);
 });
 
 test("keyspaces cannot outgrow a small member while it is down", () => {

@@ -1,4 +1,4 @@
-import { type Cancel, FOURTH_LEVEL, type Millis, messageOf, THIRD_LEVEL } from "@holdfast/base";
+import { type Cancel, type Millis, messageOf } from "@holdfast/base";
 import type { KeyspaceLimits } from "@holdfast/protocol/commands";
 import { isReserved } from "@holdfast/raft";
 import { ITEM_BYTES, LEASES_MAX } from "@holdfast/state-machine";
@@ -63,13 +63,14 @@ export class LimitsKeeper {
     const { core, state } = this.#deps;
     this.#checkAt = Number.POSITIVE_INFINITY;
     if (!core.isLeader || this.#isProposing || this.#isStopped) return;
-    const { term, membership } = core.status();
+    const { term } = core.status();
     const { applied, limits: current } = state.machine;
     // Until then, the leader may not know the latest limits.
-    if (applied.term !== term || membership.clusterVersion < THIRD_LEVEL) return;
+    if (applied.term !== term) return;
     const smallest = this.#smallest(current);
     const { revisionBytes, items, shares } = smallest;
-    if (shares === undefined || membership.clusterVersion < FOURTH_LEVEL) {
+    // The limits are from an older log or backup, and a member has not reported yet.
+    if (shares === undefined) {
       if (items !== current?.items || hasMoved(current.revisionBytes, revisionBytes))
         void this.#propose({ revisionBytes, items });
       return;

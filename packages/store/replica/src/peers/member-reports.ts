@@ -103,7 +103,6 @@ export class MemberReports {
     const askedAt = clock.now();
     void requests
       .request(member, MEMBER_REPORT, undefined, TIMEOUT_MS)
-      // Version 0.2.0 does not serve the request.
       .catch(() => undefined)
       .then((body) => {
         const isRepeated = this.#asked.get(member);

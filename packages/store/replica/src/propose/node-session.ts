@@ -300,7 +300,7 @@ export class NodeSession {
         this.#schedule();
       },
       fail: (failure) => {
-        // A leader of version 0.2.0 would reject the next attempt too.
+        // The next attempt would find the disks full too.
         if (failure instanceof NoSpaceError) return this.#openFailed(session, failure);
         // The next sweep tries again, because an overloaded leader would reject an immediate
         // attempt.

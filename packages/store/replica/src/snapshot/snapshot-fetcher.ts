@@ -29,7 +29,7 @@ import type {
   SnapshotSource,
 } from "@holdfast/transport/interface";
 import type { CoreLoop } from "../consensus/core-loop.ts";
-import { separateValues } from "../levels/value-separation.ts";
+import { separateValues } from "../apply/value-separation.ts";
 import type { SnapshotObserver, SnapshotProgress } from "../observers.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
 import { readApplied } from "./state-meta.ts";
@@ -54,7 +54,7 @@ export interface SnapshotFetcherDeps {
 
 /** The pause after a failed fetch before the core may request another one, in ms. */
 export const REFETCH_MS = 1_000;
-/** Every sender keeps this many chunks, also one of version 0.1.0. */
+/** Every sender keeps this many chunks. */
 const CHUNKS_MIN = 4;
 
 /**
@@ -332,7 +332,7 @@ class Transfer {
     const { openEngine, eventLoop, chunksMax } = this.#deps;
     const engine = await openEngine(directory);
     try {
-      separateValues(engine, this.wanted.meta.membership);
+      separateValues(engine);
       // Each batch costs a sync, so it is as large as the memory allows.
       const batchBytes = Math.max(
         SNAPSHOT_LIMITS.batchBytes,

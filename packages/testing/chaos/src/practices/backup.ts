@@ -40,7 +40,7 @@ export async function showBackup(print: (line: string) => void): Promise<Shown> 
   const stopped = writes.stop();
   await Promise.all(cluster.nodes.map((node) => node.wipe()));
   print("restore the cluster from its continuous backup");
-  await holdfast(first, "snapshot", "restore", target, "--config", cluster.configPath);
+  await holdfast(first, "backup", "restore-cluster", target, "--config", cluster.configPath);
   await Promise.all(cluster.nodes.map((node) => node.start()));
   await cluster.leader({ within: LIMIT_MS });
   await using client = await cluster.connect({ callTimeoutMs: LIMIT_MS });

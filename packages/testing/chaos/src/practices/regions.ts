@@ -39,6 +39,7 @@ export async function showRegions(print: (line: string) => void): Promise<Shown>
   const endpoints = west.map(({ client }) => client).join(",");
   await holdfast(
     cluster.node("n4"),
+    "cluster",
     "recover",
     "--lost",
     "n1,n2,n3",

@@ -1,11 +1,4 @@
-import {
-  type ClusterId,
-  corruptionIn,
-  hexId,
-  messageOf,
-  SECOND_LEVEL,
-  type StoreId,
-} from "@holdfast/base";
+import { type ClusterId, corruptionIn, hexId, messageOf, type StoreId } from "@holdfast/base";
 import type { Keyspace } from "@holdfast/keyspaces";
 import { type Membership, NO_MEMBERSHIP } from "@holdfast/raft";
 import { BuildTooOldError } from "@holdfast/replica";
@@ -106,7 +99,7 @@ export class SimulatedKeyspaces {
 
   /** The operator names the users only once, so a later keyspace must inherit them. */
   mayBind(name: string): boolean {
-    return this.#system.membership.clusterVersion >= SECOND_LEVEL && !this.#bound.has(name);
+    return !this.#bound.has(name);
   }
 
   stopClients(): void {

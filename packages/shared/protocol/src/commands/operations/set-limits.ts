@@ -1,4 +1,3 @@
-import { THIRD_LEVEL } from "@holdfast/base";
 import { wholeNumber } from "../codec/message-codec.ts";
 import { countAt, fieldsOf } from "../codec/message-fields.ts";
 import { type OperationFormat, type RevisionResult, revisionResult } from "../operation-format.ts";
@@ -27,7 +26,7 @@ export interface SetLimitsOperation extends KeyspaceLimits {
 }
 
 export const SET_LIMITS: OperationFormat<SetLimitsOperation, RevisionResult<"set-limits">> = {
-  level: THIRD_LEVEL,
+  level: 3,
   tag: 15,
   encode(tag, { revisionBytes, items, shares }) {
     const more = shares === undefined ? [] : [shares.poolBytes, shares.leases, shares.sessions];
