@@ -1,4 +1,12 @@
-import { type FeatureLevel, OLDEST_LEVEL, skippedReleaseMessage, hexId, type MemberId, newerBuildMessage, type StoreId } from "@holdfast/base";
+import {
+  type FeatureLevel,
+  hexId,
+  type MemberId,
+  newerBuildMessage,
+  OLDEST_LEVEL,
+  type StoreId,
+  skippedReleaseMessage,
+} from "@holdfast/base";
 import { isReserved, type MemberProfile } from "@holdfast/raft";
 import type { PeerMessage } from "./interface/peer-messages.ts";
 import type { PeerIdentity } from "./interface/peer-network.ts";

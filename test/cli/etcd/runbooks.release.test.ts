@@ -61,7 +61,7 @@ test("the same restore on each machine gives one cluster, from snapshots of both
   const stopSecond = await restoreAll("all.db");
 
   expect(await run(1, "get c --keyspace shop")).toContain("3");
-  expect(await run(2, "cluster", "hash")).toContain("AGREE");
+  expect(await run(2, "cluster hash")).toContain("AGREE");
   await stopSecond();
 
   // The runbook of Kubernetes names no member.

@@ -49,7 +49,7 @@ test.for(SKIPPED)(
 
     await runUntil(cluster.nodes, commandOf(PREVIOUS_RELEASE), OLDEST_LEVEL);
     // The logs still have the old entries, and the named keyspace may have its old version.
-    await Promise.all(cluster.nodes.map((node) => node.kill()));
+    await Promise.all(cluster.nodes.map((node) => node.stop()));
     await runUntil(cluster.nodes, COMMAND_PATH, NEWEST_LEVEL);
 
     await expectContent(cluster, written);
@@ -105,7 +105,7 @@ async function startWith(nodes: readonly NodeProcess[], command: string): Promis
 }
 
 async function untilVersion(nodes: readonly NodeProcess[], clusterVersion: number): Promise<void> {
-  await Promise.all(nodes.map((node) => node.untilLogged({ clusterVersion })));
+  await Promise.all(nodes.map((node) => node.untilLogged({ clusterVersion, keyspace: undefined })));
 }
 
 async function runUntil(nodes: readonly NodeProcess[], command: string, version: number) {

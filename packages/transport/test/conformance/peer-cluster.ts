@@ -207,7 +207,12 @@ export function isConnected(process: PeerProcess, peer: PeerProcess): boolean {
 /** A membership with the given processes as voters. */
 export function membershipOf(processes: readonly PeerProcess[]): Membership {
   const profiles = processes.map(profileOf).sort((a, b) => a.id - b.id);
-  return { ...NO_MEMBERSHIP, clusterVersion: NEWEST_LEVEL, voters: profiles.map(({ id }) => id), profiles };
+  return {
+    ...NO_MEMBERSHIP,
+    clusterVersion: NEWEST_LEVEL,
+    voters: profiles.map(({ id }) => id),
+    profiles,
+  };
 }
 
 export function profileOf({ id, identity, address }: PeerProcess): MemberProfile {

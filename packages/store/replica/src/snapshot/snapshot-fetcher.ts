@@ -28,8 +28,8 @@ import type {
   SnapshotRequest,
   SnapshotSource,
 } from "@holdfast/transport/interface";
-import type { CoreLoop } from "../consensus/core-loop.ts";
 import { separateValues } from "../apply/value-separation.ts";
+import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { SnapshotObserver, SnapshotProgress } from "../observers.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
 import { readApplied } from "./state-meta.ts";
