@@ -53,8 +53,9 @@ export function failForwardedReads(state: RaftState): void {
  * commit index yet, but its first entry follows all committed ones (Raft, section 8).
  */
 export function addRead(state: RaftState, role: LeaderRole, origin: ReadOrigin): void {
+  const readable = readableIndex(state, role);
   // A follower may have committed, and acknowledged, what this leader has announced as durable.
-  const index = Math.max(readableIndex(state, role), role.announcedDurable);
+  const index = Math.max(readable, role.announcedDurable);
   // The request itself shows that its sender followed this leader after the read began.
   const isConfirmed =
     origin.kind === "peer" && areQuorum(state.memberships.effective, [state.id, origin.peer]);

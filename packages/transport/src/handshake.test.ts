@@ -79,11 +79,19 @@ describe("below the version of the previous release", () => {
   test("an older build is rejected, even by a node that is replaying old memberships", () => {
     const older = { ...member(2, BELOW, false), readsLevel: BELOW };
 
-    expect(rejections(member(1, BELOW, false), older)).toMatchInlineSnapshot();
+    expect(rejections(member(1, BELOW, false), older)).toMatchInlineSnapshot(`
+      [
+        "node n2: this build supports cluster versions up to 3, but the cluster is at 4: run a newer build",
+      ]
+    `);
   });
 
   test("a cluster is rejected, because it may have older members", () => {
-    expect(rejections(member(1, BELOW, false), member(2, BELOW, true))).toMatchInlineSnapshot();
+    expect(rejections(member(1, BELOW, false), member(2, BELOW, true))).toMatchInlineSnapshot(`
+      [
+        "the cluster is at cluster version 3, but this build requires 4 or higher. Run Holdfast 0.4.0 on every node, including this one, and remove the members that are lost. Upgrade again after each node has logged "cluster version in effect" with clusterVersion 4",
+      ]
+    `);
   });
 
   test("a member of an upgraded cluster connects while it catches up or opens its state", () => {

@@ -134,7 +134,7 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
   {
     name: "keyspaces-send-the-users-of-a-dropped-keyspace-to-default",
     file: "store/keyspaces/dist/change-catalogue.js",
-    code: "rememberDropped(catalogue, keyspace)",
+    code: "rememberDropped(catalogue, found)",
     instead: "catalogue",
     seenBy: ["I52"],
     focus: only({ keyspaceRequest: 500 }),
