@@ -75,7 +75,7 @@ export class MemoryCluster implements SessionTransport {
   window = 8192;
   inFlightBytesMax = 0;
   degradationLevel = 0;
-  /** The nodes reject a larger deletion before they propose it, as those of version 0.2.0 do. */
+  /** The nodes reject a deletion of more keys. */
   deletionsMax: number | undefined;
 
   constructor(

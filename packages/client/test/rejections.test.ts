@@ -81,9 +81,6 @@ test("a batched delete shrinks its batches to the limit that rejects an atomic o
 
     const failure = await client.delete({ prefix: "p/" }).catch((thrown: unknown) => thrown);
     expect(failure).toMatchObject({ code: "TOO_MANY_KEYS" });
-    expect(failure).toMatchInlineSnapshot(
-      `[RequestError: the operation exceeds the per-revision deletion limit; delete the keys in batches with the delete option { atomic: false }]`,
-    );
     expect((await client.delete({ prefix: "p/" }, { atomic: false })).deleted).toBe(100);
   }));
 

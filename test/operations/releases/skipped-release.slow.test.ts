@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { readdir, readFile, rename, stat } from "node:fs/promises";
+import { cp, readdir, readFile, rename, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { NEWEST_LEVEL, OLDEST_LEVEL } from "@holdfast/base";
 import {
@@ -48,7 +48,7 @@ test.for(SKIPPED)(
     const { cluster, written } = await clusterOf(release);
 
     await runUntil(cluster.nodes, commandOf(PREVIOUS_RELEASE), OLDEST_LEVEL);
-    // The logs still have the old entries, and the named keyspace may have its old version.
+    // The logs still have the old entries.
     await Promise.all(cluster.nodes.map((node) => node.stop()));
     await runUntil(cluster.nodes, COMMAND_PATH, NEWEST_LEVEL);
 
@@ -86,6 +86,43 @@ test(
     await expectContent(cluster, written);
   },
 );
+
+test("a named keyspace that has kept its old version still runs", LONG, async (context) => {
+  requireTool(toolNameOf(PREVIOUS_RELEASE), context);
+  const { cluster, written } = await clusterOf(RELEASES.at(-1) as Release);
+  const places = cluster.nodes.map(({ data }) => [join(data, "keyspaces"), `${data}.old`] as const);
+  for (const [path, copy] of places) await cp(path, copy, { recursive: true });
+  await runUntil(cluster.nodes, commandOf(PREVIOUS_RELEASE), OLDEST_LEVEL);
+  await Promise.all(cluster.nodes.map((node) => node.stop()));
+  // As if the nodes had stopped before the keyspace had a leader.
+  for (const [path, copy] of places)
+    await rm(path, { recursive: true }).then(() => rename(copy, path));
+
+  // Without n3, the version of the keyspace cannot rise.
+  await startWith(cluster.nodes.slice(0, 2), COMMAND_PATH);
+  await expectContent(cluster, written);
+  await startWith(cluster.nodes.slice(2), commandOf(PREVIOUS_RELEASE));
+
+  await cluster.node("n3").untilLogged({ keyspace: KEYSPACE, clusterVersion: OLDEST_LEVEL });
+  await using client = await cluster.connect({ callTimeoutMs: 30_000 });
+  expect((await client.keyspace(KEYSPACE).get("new"))?.text()).toBe("1");
+});
+
+test("an empty node does not join before the previous release has", LONG, async (context) => {
+  requireTool(toolNameOf(PREVIOUS_RELEASE), context);
+  const { cluster, written } = await clusterOf(SKIPPED[0] as Release);
+  const empty = cluster.node("n3");
+  await empty.wipe();
+  await startWith(cluster.nodes.slice(0, 2), commandOf(PREVIOUS_RELEASE));
+
+  await empty.start();
+  await empty.untilLogged(/"code":"uninitialized-waiting".*Holdfast 0\.4\.0/);
+  await empty.stop();
+
+  await startWith([empty], commandOf(PREVIOUS_RELEASE));
+  await untilVersion(cluster.nodes, OLDEST_LEVEL);
+  await expectContent(cluster, written);
+});
 
 /** Returns a stopped cluster with the directories of a release, and the keys that they contain. */
 async function clusterOf(release: Release) {

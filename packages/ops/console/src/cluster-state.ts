@@ -118,10 +118,11 @@ function viewOf(cluster: ClusterState): ClusterView {
   const members = cluster.nodes.flatMap((node) =>
     node.member ? { ...node.member, clientAddress: node.name, isConnected: isWorking(node) } : [],
   );
-  const keyspaces = keyspacesOf(cluster).map((one) => {
-    // Nodes of version 0.1.0 report no quorum.
-    return { id: 0, replicas: one.nodes.length, quorum: (one.nodes.length >> 1) + 1, ...one };
-  });
+  const keyspaces = keyspacesOf(cluster).map((one) => ({
+    id: 0,
+    replicas: one.nodes.length,
+    ...one,
+  }));
   return {
     nodes: cluster.nodes.map(statusOf),
     known: { members, isConfirmed: false },

@@ -5,6 +5,7 @@ import type { ReportedKeyspace } from "./node-report.ts";
 const MOVING: ReportedKeyspace = {
   name: "shop",
   health: "moving",
+  quorum: 2,
   leader: "n1",
   revision: 1,
   stateBytes: 0,

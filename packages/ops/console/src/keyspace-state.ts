@@ -31,10 +31,7 @@ export function keyspacesSummary(keyspaces: readonly ReportedKeyspace[]): {
   });
   const counts = found.map(({ text }) => text).join(", ");
   const serving = keyspaces.filter(({ health }) => health !== "creating");
-  // Nodes of version 0.1.0 report no quorum.
-  const safety = clusterSafety(
-    serving.map((one) => ({ quorum: (one.nodes.length >> 1) + 1, ...one })),
-  );
+  const safety = clusterSafety(serving);
   const copies = lastCopies(safety)
     .map((sentence) => ` ${sentence}.`)
     .join("");

@@ -60,9 +60,17 @@ export type ReportedMember = ClusterMember;
 /** A named keyspace, without its settings. */
 export type ReportedKeyspace = Pick<
   KeyspaceDescription,
-  "name" | "health" | "leader" | "revision" | "stateBytes" | "alarms" | "nodes" | "members"
+  | "name"
+  | "health"
+  | "leader"
+  | "revision"
+  | "stateBytes"
+  | "alarms"
+  | "nodes"
+  | "members"
+  | "quorum"
 > &
-  Partial<Pick<KeyspaceDescription, "quorum" | "standbys">>;
+  Partial<Pick<KeyspaceDescription, "standbys">>;
 
 /** The load of one second. Durations are in ms. */
 export type LoadSample = readonly [

@@ -59,7 +59,7 @@ export interface Probe {
 
 const MS = z.number().min(0);
 
-/** Exchanged between all pairs of nodes (decision 86). Nodes before version 0.4.0 ignore it. */
+/** Exchanged between all pairs of nodes (decision 86). */
 export const PROBE: PeerNotification<Probe> = {
   name: "probe",
   request: z.object({

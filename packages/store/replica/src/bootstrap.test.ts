@@ -318,7 +318,9 @@ test("a node forms no cluster with a build before the previous release", async (
   await nodes.time.advance(500);
 
   expect(nodes.joined.size).toBe(0);
-  expect(nodes.waiting.get("n1")).toMatchInlineSnapshot(`"node n3: this build supports cluster versions up to 3, but the cluster is at 4: run a newer build"`);
+  expect(nodes.waiting.get("n1")).toMatchInlineSnapshot(
+    `"node n3: this build supports cluster versions up to 3, but the cluster is at 4: run a newer build"`,
+  );
 });
 
 test("a node does not join a cluster below the version of the previous release", async () => {
@@ -333,5 +335,7 @@ test("a node does not join a cluster below the version of the previous release",
   await nodes.time.advance(500);
 
   expect([...nodes.joined.keys()]).toEqual(["n1", "n2"]);
-  expect(nodes.waiting.get("n3")).toMatchInlineSnapshot(`"the cluster is at cluster version 3, but this build requires 4 or higher. Run Holdfast 0.4.0 on every node, including this one, and remove the members that are lost. Upgrade again after each node has logged "cluster version in effect" with clusterVersion 4"`);
+  expect(nodes.waiting.get("n3")).toMatchInlineSnapshot(
+    `"the cluster is at cluster version 3, but this build requires 4 or higher. Run Holdfast 0.4.0 on every node, including this one, and remove the members that are lost. Upgrade again after each node has logged "cluster version in effect" with clusterVersion 4"`,
+  );
 });

@@ -4,7 +4,7 @@ import type { DeleteOptions } from "../call-options.ts";
 import { detailsOf, hasCode, invalidArgument, RequestError } from "../request-error.ts";
 import { same } from "../session/call.ts";
 import { type KeySelector, type KeySpan, rangeOf, selectorOf, spanOf } from "./key-selector.ts";
-import { type DeleteResponse, deleteResponse, failureError } from "./operation-response.ts";
+import { type DeleteResponse, deleteResponse } from "./operation-response.ts";
 import { toDelete } from "./operations.ts";
 import type { PrefixedKeys } from "./prefixed-keys.ts";
 import { FIRST_PAGE_KEYS, keysAfterPage } from "./snapshot.ts";
@@ -17,13 +17,7 @@ export async function deleteAtomically(
   selector: KeySelector,
   options: DeleteOptions,
 ): Promise<DeleteResponse> {
-  try {
-    return await keys.write(toDelete(selector, options.previous ?? false), options, deleteResponse);
-  } catch (error) {
-    // An older node's message does not name the option.
-    const isTooLarge = hasCode(error, "TOO_MANY_KEYS");
-    throw isTooLarge ? failureError({ reason: "too-many-deletions" }) : error;
-  }
+  return await keys.write(toDelete(selector, options.previous ?? false), options, deleteResponse);
 }
 
 /**

@@ -97,9 +97,7 @@ export class NodeProbe {
 
   #received(reply: SessionReply): void {
     if (reply.kind === "started") {
-      // Servers before 0.4.0 would charge probes to the keyspace's rate limit.
-      const isCharged = Boolean(reply.inFlightMax) && !reply.inFlightBytesMax;
-      if (isCharged || reply.clusterId !== this.#deps.cluster.id) return this.close();
+      if (reply.clusterId !== this.#deps.cluster.id) return this.close();
       if (!this.#isStarted && this.#done !== undefined) this.#send();
       this.#isStarted = true;
     } else if (reply.kind === "results" || reply.readId === 0) {

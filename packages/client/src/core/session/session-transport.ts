@@ -61,7 +61,7 @@ export interface StartedReply {
   readonly zones: readonly string[];
   /** The endpoint of the latest leader; empty if the node has known none. */
   readonly leaderEndpoint: string;
-  /** The endpoints of degraded nodes. Servers before 0.4.0 report none. */
+  /** The endpoints of degraded nodes. */
   readonly degradedEndpoints?: readonly string[];
   /** What the node rejects (docs/reference/diagnostics.md#degradation-level). */
   readonly degradationLevel: number;

@@ -47,7 +47,7 @@ export class LeaderRenewals {
     deps.requests.handle(RENEW_LEASES, (request, { from }) => this.#serve(request, from));
   }
 
-  /** Never rejects. After any failure, such as a leader before version 0.4.0, use the log. */
+  /** Never rejects. After any failure, use the log. */
   renew(ids: readonly bigint[]): Promise<Ttls> {
     const { self, core, requests, electionTimeoutMs } = this.#deps;
     const { leader, term } = core;

@@ -363,7 +363,7 @@ export class Proposer {
       case "not-leader":
         return;
       case "overloaded":
-        // The sweep resends it. Leaders before version 0.4.0 shed urgent batches too.
+        // The sweep resends it.
         if (batch.isUrgent) return;
         return this.#failIfInNoLog(key, batch, new OverloadedError(LEADER_OVERLOADED));
       case "no-space":
