@@ -62,7 +62,7 @@ const GROUPS: readonly Group[] = [
     name: "simulator",
     include: [
       "packages/testing/sim/test/*.{slow,release}.test.ts",
-      "packages/raft/test/mutants/*.test.ts",
+      "packages/raft/test/{explorer,mutants}/*.test.ts",
     ],
     maxWorkers: WORKERS,
     testTimeout: 1_800_000,

@@ -31,6 +31,7 @@ const SUITES = { tools: ["pinned-etcd", "netns", "curl"] };
 const CLUSTER = /^packages\/(raft|transport|store\/(replica|replica-host|keyspaces))\//;
 
 export const PARTS: readonly Part[] = [
+  { name: "explorer", files: /^packages\/raft\/test\/explorer\// },
   {
     name: "simulator",
     files: /^packages\/(testing\/sim|raft)\//,

@@ -7,10 +7,12 @@ const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 
 /** Replaces one line of a source file. A test gives it as JSON in the path of an import. */
 interface Mutation {
-  /** Relative to the root of the repository. */
-  readonly file: string;
+  /** Relative to the root of the repository. Without it, no line is replaced. */
+  readonly file?: string;
   readonly line: string;
   readonly instead: string;
+  /** In the files below this directory, each private `#field` becomes a public `_field`. */
+  readonly exposes?: string;
 }
 
 /**
@@ -32,13 +34,23 @@ export function mutantPlugin(): Plugin {
       const mark = id.indexOf(MARK);
       if (mark < 0) return undefined;
       const json = decodeURIComponent(id.slice(mark + MARK.length));
-      const { file, line, instead }: Mutation = JSON.parse(json);
-      if (relative(ROOT, id.slice(0, mark)) !== normalize(file)) return undefined;
-      const [before, after, ...more] = code.split(line);
-      if (before === undefined || after === undefined || more.length > 0) {
-        throw new Error(`${file} does not have exactly one "${line}"`);
+      const mutation: Mutation = JSON.parse(json);
+      const { file, exposes } = mutation;
+      const path = relative(ROOT, id.slice(0, mark));
+      let changed = code;
+      if (file !== undefined && path === normalize(file)) changed = replaceLine(changed, mutation);
+      if (exposes !== undefined && path.startsWith(normalize(exposes))) {
+        changed = changed.replaceAll(/(?<=[\s.])#(?=[a-z])/g, "_");
       }
-      return { code: before + instead + after, map: null };
+      return changed === code ? undefined : { code: changed, map: null };
     },
   };
+}
+
+function replaceLine(code: string, { file, line, instead }: Mutation): string {
+  const [before, after, ...more] = code.split(line);
+  if (before === undefined || after === undefined || more.length > 0) {
+    throw new Error(`${file} does not have exactly one "${line}"`);
+  }
+  return before + instead + after;
 }

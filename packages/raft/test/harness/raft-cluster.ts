@@ -55,6 +55,8 @@ export class Node {
   /** The snapshot that the core wants to fetch. */
   snapshotFetch: SnapshotFetch | undefined;
   lives = 0;
+  /** How far this member's clock is ahead of the cluster's, in ms. */
+  clockSkewMs = 0;
 
   constructor(id: MemberId, membership: Membership) {
     this.id = id;
@@ -92,6 +94,19 @@ interface Change {
 }
 
 const ROUNDS_MAX = 10_000;
+
+/** A class with a public field, so that the explorer can compare and copy it. */
+class FixedRandom implements Random {
+  readonly value: number;
+
+  constructor(value: number) {
+    this.value = value;
+  }
+
+  uint32(): number {
+    return this.value;
+  }
+}
 
 /**
  * Raft cores with simulated network, disks and clock. Nothing happens until the test calls for it.
@@ -177,7 +192,7 @@ export class RaftCluster {
         random: this.#randomOf(node),
         membershipCodec,
         restored: node.disk.restore(),
-        now: this.now,
+        now: this.now + node.clockSkewMs,
       });
       node.committed = node.core.status().commit;
     });
@@ -202,7 +217,7 @@ export class RaftCluster {
         if (node.up && input.kind === "state-durable") {
           node.disk.stateIndex = Math.max(node.disk.stateIndex, input.index);
         }
-        node.core?.step(this.now, input);
+        node.core?.step(this.now + node.clockSkewMs, input);
       }
       this.#collect(node);
     });
@@ -283,8 +298,8 @@ export class RaftCluster {
 
   /** Passes the time to all members whose deadline has passed. */
   tick(): void {
-    for (const { id, core, asleep } of this.nodes) {
-      const isDue = core !== undefined && !asleep && this.now >= core.nextDeadline();
+    for (const { id, core, asleep, clockSkewMs } of this.nodes) {
+      const isDue = core !== undefined && !asleep && this.now + clockSkewMs >= core.nextDeadline();
       if (isDue) this.step(id, { kind: "tick" });
     }
   }
@@ -363,8 +378,7 @@ export class RaftCluster {
   #randomOf({ id, lives }: Node): Random {
     if (this.#seed > 0) return new SeededRandom(this.#seed * 1000 + id + (lives - 1) * 7919);
     // Request ids differ after each restart.
-    const chance = Math.ceil(((id - 1) / 10) * 2 ** 32) + (lives << 12);
-    return { uint32: () => chance };
+    return new FixedRandom(Math.ceil(((id - 1) / 10) * 2 ** 32) + (lives << 12));
   }
 
   #guarded(node: Node, work: () => void): void {

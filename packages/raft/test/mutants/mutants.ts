@@ -1,5 +1,8 @@
+import type { CONFIGURATIONS } from "../explorer/configurations.ts";
+import type { Property } from "../harness/safety.ts";
+
 /** A mutant: a change in one place of the core. */
-interface Mutant {
+export interface Mutant {
   /** Where the bug occurred first. */
   readonly from?: string;
   /** Below `packages/raft/src`. */
@@ -9,6 +12,11 @@ interface Mutant {
   readonly instead: string;
   /** Below `scenarios`: fails with this bug. */
   readonly scenario: string;
+  /**
+   * A configuration in which the explorer finds this bug, and the violated property.
+   * docs/design/raft-deviations.md explains each mutant that has none.
+   */
+  readonly explored?: readonly [keyof typeof CONFIGURATIONS, Property];
 }
 
 /** Bugs that implementations of Raft have had. */
@@ -19,6 +27,7 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
     line: "Math.min(leaderCommit, verified)",
     instead: "Math.min(leaderCommit, state.log.last.index)",
     scenario: "replication/commit-is-bounded-by-what-was-verified.txt",
+    explored: ["divergent follower", "leader completeness"],
   },
   "a leader commits entries of earlier terms by counting replicas": {
     from: "Raft, figure 8",
@@ -26,6 +35,7 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
     line: " || state.log.termAt(held) !== state.term",
     instead: "",
     scenario: "replication/figure-8.txt",
+    explored: ["figure 8", "leader completeness"],
   },
   "a voter compares logs by their length only": {
     from: "dotNext#298",
@@ -33,6 +43,7 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
     line: "return compareEntryIds(last, voter.last) >= 0;",
     instead: "return last.index >= voter.last.index;",
     scenario: "votes/up-to-date-is-lexicographic.txt",
+    explored: ["longer log", "leader completeness"],
   },
   "a member forgets its vote when it steps down": {
     from: "CCF#5891",
@@ -40,6 +51,7 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
     line: "const before = state.role;",
     instead: "const before = state.role; state.vote = undefined;",
     scenario: "votes/same-term-keeps-vote.txt",
+    explored: ["split vote", "election safety"],
   },
   "a member votes twice in a term": {
     from: "Raft, section 5.2",
@@ -47,12 +59,14 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
     line: "const free = voter.vote === undefined || voter.vote === request.from;",
     instead: "const free = true;",
     scenario: "votes/vote-then-crash-then-vote.txt",
+    explored: ["election of three", "election safety"],
   },
   "a vote is sent before it is durable": {
     file: "election/voting.ts",
     line: 'state.outbox.hold({\n    kind: "vote-response",',
     instead: 'state.outbox.messages.push({\n    kind: "vote-response",',
     scenario: "votes/vote-then-crash-then-vote.txt",
+    explored: ["election of three", "election safety"],
   },
   "a follower acknowledges entries before they are durable": {
     from: "etcd#14370",
@@ -60,6 +74,7 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
     line: 'state.outbox.hold({ kind: "append-accepted"',
     instead: 'state.outbox.messages.push({ kind: "append-accepted"',
     scenario: "disk/pipelined-writes.txt",
+    explored: ["two voters", "durability"],
   },
   "a leader counts itself before its entries are durable": {
     from: "etcd#14370",
@@ -67,18 +82,21 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
     line: "state.log.durable",
     instead: "state.log.last.index",
     scenario: "replication/single-voter-commits-by-its-disk.txt",
+    explored: ["two voters", "durability"],
   },
   "a candidate requests votes before its log is durable": {
     file: "election/campaign.ts",
     line: 'state.outbox.hold({\n      kind: "vote-request",',
     instead: 'state.outbox.messages.push({\n      kind: "vote-request",',
     scenario: "votes/vote-request-waits-for-disk.txt",
+    explored: ["late timeout-now", "leader completeness"],
   },
   "a write of replaced entries makes the new ones durable": {
     file: "persist-queue.ts",
     line: "pending.lastIndex = Math.min(pending.lastIndex, from - 1)",
     instead: "void pending",
     scenario: "disk/aba.txt",
+    explored: ["replaced write", "state machine safety"],
   },
   "a follower truncates entries that match": {
     from: "openraft 9540c904",
@@ -86,6 +104,7 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
     line: "if (known === undefined || known === entry.term)",
     instead: "if (known === undefined)",
     scenario: "replication/late-append-truncates-nothing.txt",
+    explored: ["pipelined appends", "assertions"],
   },
   "a follower acknowledges its whole log": {
     from: "raft#86",
@@ -93,6 +112,7 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
     line: "const match = Math.max(verified, log.commit);",
     instead: "const match = log.last.index;",
     scenario: "replication/match-is-the-verified-index.txt",
+    explored: ["divergent follower", "assertions"],
   },
   "a late response decreases the match index": {
     from: "raft.tla#18",
@@ -107,6 +127,7 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
     line: "(descending[at - 1] as number) < value",
     instead: "false",
     scenario: "reads/before-own-term-commit.txt",
+    explored: ["two voters", "durability"],
   },
   "half of the voters commit an entry": {
     from: "openraft d60f1e85",
@@ -114,12 +135,14 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
     line: "descending[voters.length >> 1]",
     instead: "descending[(voters.length - 1) >> 1]",
     scenario: "membership/one-at-a-time.txt",
+    explored: ["two voters", "durability"],
   },
   "half of the votes win an election": {
     file: "quorum.ts",
     line: "(voters.length >> 1) + 1",
     instead: "(voters.length + 1) >> 1",
     scenario: "replication/match-never-falls.txt",
+    explored: ["election of two", "election safety"],
   },
   "in a joint configuration the new voters alone commit": {
     from: "openraft 2896b98e",
@@ -127,6 +150,7 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
     line: "majorityValue(membership.outgoing, reachedBy)",
     instead: "majorityValue(membership.voters, reachedBy)",
     scenario: "membership/new-half-commits-nothing.txt",
+    explored: ["truncated change", "durability"],
   },
   "in a joint configuration the new voters alone elect": {
     from: "openraft 2896b98e",
@@ -134,6 +158,7 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
     line: 'incoming === "won" && outgoing === "won"',
     instead: 'incoming === "won"',
     scenario: "membership/new-half-elects-nobody.txt",
+    explored: ["joint election", "election safety"],
   },
   "a truncated membership stays in force": {
     from: "NuRaft#67, camunda#60086",
@@ -141,6 +166,7 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
     line: "state.memberships.truncate(from)",
     instead: "false",
     scenario: "membership/removal-rolled-back.txt",
+    explored: ["after a truncated change", "leader completeness"],
   },
   "learners count for the quorum": {
     file: "leader/commit.ts",
@@ -148,6 +174,7 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
     instead:
       "quorumValue({ ...state.memberships.effective, voters: [...state.memberships.effective.voters, ...state.memberships.effective.learners] },",
     scenario: "membership/learner-promoted.txt",
+    explored: ["learner", "durability"],
   },
   "a new leader serves reads before it has committed an entry": {
     from: "etcd#7331",
@@ -155,6 +182,7 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
     line: "Math.max(log.commit, noopIndex)",
     instead: "log.commit",
     scenario: "reads/before-own-term-commit.txt",
+    explored: ["fast failover", "renewal confirmation"],
   },
   "an earlier heartbeat round confirms a read": {
     from: "etcd#20418",
@@ -162,12 +190,14 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
     line: "round <= confirmed &&",
     instead: "round <= confirmed + 1 &&",
     scenario: "reads/late-responses-to-an-earlier-round.txt",
+    explored: ["fast failover", "read freshness"],
   },
   "the request of any follower confirms its read": {
     file: "read-index.ts",
     line: "areQuorum(state.memberships.effective, [state.id, origin.peer])",
     instead: "true",
     scenario: "reads/follower-of-five.txt",
+    explored: ["five voters", "read freshness"],
   },
   "a response confirms all heartbeat rounds that were sent": {
     from: "etcd#20418",
@@ -175,6 +205,7 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
     line: "peer.ackedRound = round;",
     instead: "peer.ackedRound = role.rounds.latest;",
     scenario: "reads/late-responses-to-an-earlier-round.txt",
+    explored: ["deposed leader", "read freshness"],
   },
   "a rejected pre-vote does not carry the voter's term": {
     from: "openraft#1796",
@@ -249,6 +280,7 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
     line: "return Math.min(this.#commit, this.#durable);",
     instead: "return this.#commit;",
     scenario: "disk/applies-what-is-durable.txt",
+    explored: ["replication", "assertions"],
   },
   "a removed member receives entries after its removal": {
     file: "leader/replicate.ts",
@@ -262,6 +294,7 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
     line: "if (held > log.commit && log.termAt(held) === term)",
     instead: "if (held > log.commit)",
     scenario: "replication/follower-commits-entries-of-this-term.txt",
+    explored: ["figure 8", "leader completeness"],
   },
   "a follower commits with its leader although the two are no quorum": {
     file: "early-commit.ts",
@@ -274,5 +307,20 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
     line: "Math.max(readable, role.announcedDurable)",
     instead: "readable",
     scenario: "reads/entries-that-a-follower-has-committed.txt",
+    explored: ["two voters", "read freshness"],
+  },
+  "a lease renewal misses an entry that a follower has committed with the leader": {
+    file: "read-index.ts",
+    line: "Math.max(readableIndex(state, role), role.announcedDurable)",
+    instead: "readableIndex(state, role)",
+    scenario: "reads/entries-that-a-follower-has-committed.txt",
+    explored: ["two voters", "renewal confirmation"],
+  },
+  "the request of any follower confirms its lease renewal": {
+    file: "read-index.ts",
+    line: "!areQuorum(memberships.effective, [id, sender])",
+    instead: "false",
+    scenario: "reads/follower-of-five.txt",
+    explored: ["five voters", "renewal confirmation"],
   },
 };

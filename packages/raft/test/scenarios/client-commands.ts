@@ -22,7 +22,10 @@ export const CLIENT_COMMANDS: Readonly<Record<string, Command>> = {
     const reads = labels.map(
       (label) => ({ kind: "read-index", token: cluster.token(label) }) as const,
     );
-    cluster.step(memberOf(at), ...reads);
+    const node = cluster.node(memberOf(at));
+    for (const { token } of reads)
+      cluster.historyOf(node).beginRead(node, token, cluster.progress());
+    cluster.step(node.id, ...reads);
   },
 
   // change n1 c1 voters=n1,n2 learners=n4 promote=n4:n2 [based=3]: n4 replaces n2

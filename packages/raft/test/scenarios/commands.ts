@@ -16,9 +16,10 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   ...INSPECT_COMMANDS,
 };
 
-/** Returns a function that runs command lines on a new cluster and returns their output. */
-export function newCommandRunner(): (line: string) => readonly string[] {
-  const cluster = new ScenarioCluster();
+/** Returns a function that runs command lines on the cluster and returns their output. */
+export function newCommandRunner(
+  cluster = new ScenarioCluster(),
+): (line: string) => readonly string[] {
   return (line) => {
     const words = parseCommandLine(line);
     const command = Object.hasOwn(COMMANDS, words.command) ? COMMANDS[words.command] : undefined;

@@ -1,4 +1,5 @@
 import { describeEntry, describeId, describeMembership, nameOf } from "../harness/describe.ts";
+import { violationIn } from "../harness/safety.ts";
 import { describeIds, memberOf } from "./command-line.ts";
 import type { Command, ScenarioCluster } from "./scenario-cluster.ts";
 
@@ -52,6 +53,12 @@ export const INSPECT_COMMANDS: Readonly<Record<string, Command>> = {
   network(cluster) {
     for (const message of cluster.network) cluster.print(`in flight: ${cluster.describe(message)}`);
     if (cluster.network.length === 0) cluster.print("no messages in flight");
+  },
+
+  // check-safety: fails the test if the members violate a safety property now
+  "check-safety"(cluster) {
+    const violation = violationIn(cluster.nodes.map((node) => cluster.historyOf(node).view(node)));
+    if (violation !== undefined) throw new Error(`${violation.property}: ${violation.detail}`);
   },
 
   // expect n1 role=leader commit=3: fails the test if a value differs, whatever the file records

@@ -10,8 +10,8 @@ import {
 import type { Command, ScenarioCluster } from "./scenario-cluster.ts";
 
 export const NETWORK_COMMANDS: Readonly<Record<string, Command>> = {
-  // deliver [kind …] [n1->n2 | n1->* | *->n2] [first | last]: delivers the matching messages one by
-  // one
+  // deliver [kind …] [n1->n2 | n1->* | *->n2] [first | last | 2]: delivers the matching messages one
+  // by one
   deliver(cluster, { plain }) {
     for (const message of take(cluster, plain)) cluster.receive(message);
   },
@@ -89,7 +89,7 @@ function take(cluster: ScenarioCluster, pattern: readonly string[]): readonly Me
   return taken;
 }
 
-/** The matching messages: all, the first or the last. Throws if there are none. */
+/** The matching messages: all, the first, the last or the nth. Throws if there are none. */
 function find(cluster: ScenarioCluster, pattern: readonly string[]): readonly Message[] {
   const kinds = pattern.filter((word) => /^[a-z-]+$/.test(word) && !/^(first|last)$/.test(word));
   const links = pattern.filter((word) => word.includes("->"));
@@ -98,8 +98,9 @@ function find(cluster: ScenarioCluster, pattern: readonly string[]): readonly Me
       (kinds.length === 0 || kinds.includes(message.kind)) &&
       (links.length === 0 || links.some((link) => onLink(message, link))),
   );
-  const first = pattern.includes("first") ? matching.slice(0, 1) : matching;
-  const found = pattern.includes("last") ? matching.slice(-1) : first;
+  const nth = pattern.includes("first") ? 1 : Number(pattern.find((word) => /^\d+$/.test(word)));
+  const selected = Number.isNaN(nth) ? matching : matching.slice(nth - 1, nth);
+  const found = pattern.includes("last") ? matching.slice(-1) : selected;
   if (found.length === 0) throw new Error("no such message is in flight");
   return found;
 }

@@ -1,5 +1,5 @@
 import type { MemberId } from "@holdfast/base";
-import type { Effects, Entry, Message } from "../../src/index.ts";
+import type { Effects, Entry, Input, Message } from "../../src/index.ts";
 import {
   describeEntry,
   describeId,
@@ -9,6 +9,7 @@ import {
   nameOf,
 } from "../harness/describe.ts";
 import type { Write } from "../harness/disk.ts";
+import { MemberHistory, type Progress, progressOf } from "../harness/member-history.ts";
 import { type Node, RaftCluster } from "../harness/raft-cluster.ts";
 import type { CommandLine } from "./command-line.ts";
 
@@ -20,8 +21,8 @@ export class ScenarioCluster extends RaftCluster {
   /** While true, messages, writes and disk reads are not printed. */
   quiet = false;
   showEpochs = false;
+  readonly histories = new Map<MemberId, MemberHistory>();
   readonly #labels = new Map<string, number>();
-  #tokens = 0;
   readonly #requests = new Map<string, string>();
   #lines: string[] = [];
 
@@ -45,11 +46,30 @@ export class ScenarioCluster extends RaftCluster {
     return lines;
   }
 
-  /** Creates the token for a label of the scenario. */
+  /** The token for a label of the scenario. */
   token(label: string): number {
-    this.#tokens++;
-    this.#labels.set(label, this.#tokens);
-    return this.#tokens;
+    const token = this.#labels.get(label) ?? this.#labels.size + 1;
+    this.#labels.set(label, token);
+    return token;
+  }
+
+  /** The member's history, including its current state. */
+  historyOf(node: Node): MemberHistory {
+    const history = this.histories.get(node.id) ?? new MemberHistory();
+    this.histories.set(node.id, history);
+    history.observe(node);
+    return history;
+  }
+
+  /** What a read that begins now must see. */
+  progress(): Progress {
+    return progressOf(this.nodes.map((node) => this.historyOf(node).view(node)));
+  }
+
+  override step(id: number, ...inputs: readonly Input[]): void {
+    this.historyOf(this.node(id));
+    super.step(id, ...inputs);
+    this.historyOf(this.node(id));
   }
 
   override receive(message: Message): void {
@@ -69,8 +89,9 @@ export class ScenarioCluster extends RaftCluster {
     });
   }
 
-  protected override onEffects({ id, writesAtOnce }: Node, effects: Effects): void {
-    const name = nameOf(id);
+  protected override onEffects(node: Node, effects: Effects): void {
+    this.historyOf(node).endReads(effects.outcomes);
+    const name = nameOf(node.id);
     for (const transition of effects.transitions) {
       this.print(`${name} ${describeTransition(transition)}`);
     }
@@ -82,7 +103,7 @@ export class ScenarioCluster extends RaftCluster {
       const label = [...this.#labels].find(([, token]) => token === outcome.token)?.[0];
       this.print(`${name} ${describeOutcome(outcome, label ?? `token ${outcome.token}`)}`);
     }
-    if (effects.persist !== undefined) this.#printWrite(name, effects.persist, writesAtOnce);
+    if (effects.persist !== undefined) this.#printWrite(name, effects.persist, node.writesAtOnce);
   }
 
   protected override onApplied({ id }: Node, entries: readonly Entry[]): void {
@@ -108,9 +129,10 @@ export class ScenarioCluster extends RaftCluster {
   }
 
   /** The member stops, as in production. */
-  protected override onStop({ id }: Node, failure: Error): void {
-    this.crash(id);
-    this.print(`${nameOf(id)} stops: ${failure.message}`);
+  protected override onStop(node: Node, failure: Error): void {
+    this.crash(node.id);
+    this.historyOf(node).stoppedBy = failure.message;
+    this.print(`${nameOf(node.id)} stops: ${failure.message}`);
   }
 
   #printWrite(name: string, write: Write, isDurableAtOnce: boolean): void {

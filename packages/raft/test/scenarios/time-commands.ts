@@ -33,6 +33,14 @@ export const TIME_COMMANDS: Readonly<Record<string, Command>> = {
     for (const word of plain) cluster.step(memberOf(word), { kind: "tick" });
   },
 
+  // timeout n1 [1000]: advances only the clock of n1, to its next deadline or by 1000 ms, and ticks
+  timeout(cluster, { plain: [at, ms] }) {
+    const node = cluster.node(memberOf(at));
+    const untilDeadline = node.raft.nextDeadline() - cluster.now - node.clockSkewMs;
+    node.clockSkewMs += ms === undefined ? Math.max(0, untilDeadline) : numberOf(ms);
+    cluster.step(node.id, { kind: "tick" });
+  },
+
   // run 500: advances the clock step by step, with all ticks, messages and writes
   run(cluster, { plain }) {
     quietly(cluster, () => {
@@ -57,11 +65,11 @@ export const TIME_COMMANDS: Readonly<Record<string, Command>> = {
 
 function campaign(cluster: ScenarioCluster, word: string | undefined): void {
   const id = memberOf(word);
-  const raft = cluster.node(id).raft;
+  const { raft, clockSkewMs } = cluster.node(id);
   if (raft.status().role === "leader") throw new Error(`${word} already leads`);
   const { term } = raft.status();
   for (let round = 0; round < ROUNDS_MAX; round++) {
-    cluster.now = Math.max(cluster.now, raft.nextDeadline());
+    cluster.now = Math.max(cluster.now, raft.nextDeadline() - clockSkewMs);
     cluster.step(id, { kind: "tick" });
     const { role, term: after } = raft.status();
     if (role !== "follower" || after !== term) return;
