@@ -37,7 +37,7 @@ test("join adds a node without changes on the others, and starts it again after 
   first.signal("SIGTERM");
   expect(await first.exited).toBe(0);
   // The node at this address is not needed any more.
-  await using second = new RunningCommand([...command.with(1, "127.0.0.1:1"), "--data", data]);
+  await using second = new RunningCommand([...command.with(2, "127.0.0.1:1"), "--data", data]);
   const read = async () => {
     await using joined = await connect(`${client}`);
     return (await joined.get("before"))?.text();

@@ -100,6 +100,7 @@ test("a named keyspace that has kept its old version still runs", LONG, async (c
 
   // Without n3, the version of the keyspace cannot rise.
   await startWith(cluster.nodes.slice(0, 2), COMMAND_PATH);
+  await cluster.node("n1").untilLogged({ code: "ready-to-serve-client" });
   await expectContent(cluster, written);
   await startWith(cluster.nodes.slice(2), commandOf(PREVIOUS_RELEASE));
 
