@@ -134,7 +134,7 @@ export class MemberStates {
         view: numberIn(this.views, this.#viewNumbers, this.#values.add(view), () => view),
         copy,
         results: new Map(),
-        successors: new Set(),
+        successors: new Set<MemberState>(),
       };
     });
     return this.states[number] as MemberState;

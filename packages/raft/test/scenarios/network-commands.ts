@@ -10,8 +10,8 @@ import {
 import type { Command, ScenarioCluster } from "./scenario-cluster.ts";
 
 export const NETWORK_COMMANDS: Readonly<Record<string, Command>> = {
-  // deliver [kind …] [n1->n2 | n1->* | *->n2] [first | last | 2]: delivers the matching messages one
-  // by one
+  // deliver [kind …] [n1->n2 | n1->* | *->n2] [first | last | 2]: delivers the matching messages
+  // one by one
   deliver(cluster, { plain }) {
     for (const message of take(cluster, plain)) cluster.receive(message);
   },
