@@ -89,7 +89,7 @@ describe("below the version of the previous release", () => {
   test("a cluster is rejected, because it may have older members", () => {
     expect(rejections(member(1, BELOW, false), member(2, BELOW, true))).toMatchInlineSnapshot(`
       [
-        "the cluster is at cluster version 3, but this build requires 4 or higher. Run Holdfast 0.4.0 on every node, including this one, and remove the members that are lost. Upgrade again after each node has logged "cluster version in effect" with clusterVersion 4",
+        "the cluster is at cluster version 3, but this build requires 4 or higher. Run Holdfast 0.4.0 on every node, including this one, and remove the members that are lost. Upgrade again after each node has logged "cluster version in effect" with clusterVersion 4, or an embedded store has been open for a few seconds",
       ]
     `);
   });

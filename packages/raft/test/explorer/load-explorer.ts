@@ -1,10 +1,15 @@
 import type { Mutant } from "../mutants/mutants.ts";
+import type { newCommandRunner } from "../scenarios/commands.ts";
+import type { ScenarioCluster } from "../scenarios/scenario-cluster.ts";
+import type { explore } from "./explore.ts";
 
 const CORE = "packages/raft/src";
 
-type Modules = typeof import("./explore.ts") &
-  typeof import("../scenarios/commands.ts") &
-  typeof import("../scenarios/scenario-cluster.ts");
+interface Modules {
+  readonly explore: typeof explore;
+  readonly newCommandRunner: typeof newCommandRunner;
+  readonly ScenarioCluster: typeof ScenarioCluster;
+}
 
 /**
  * Loads the explorer and the scenario harness with a copy of the core whose private fields are

@@ -29,6 +29,7 @@ export function skippedReleaseMessage(what: string, level: FeatureLevel): string
   return (
     `${what} is at cluster version ${level}, but this build requires ${OLDEST_LEVEL} or higher. ` +
     `Run Holdfast ${PREVIOUS_RELEASE} on every node, including this one, and remove the members that are lost. ` +
-    `Upgrade again after each node has logged "cluster version in effect" with clusterVersion ${OLDEST_LEVEL}`
+    `Upgrade again after each node has logged "cluster version in effect" with clusterVersion ${OLDEST_LEVEL}, ` +
+    "or an embedded store has been open for a few seconds"
   );
 }

@@ -336,6 +336,6 @@ test("a node does not join a cluster below the version of the previous release",
 
   expect([...nodes.joined.keys()]).toEqual(["n1", "n2"]);
   expect(nodes.waiting.get("n3")).toMatchInlineSnapshot(
-    `"the cluster is at cluster version 3, but this build requires 4 or higher. Run Holdfast 0.4.0 on every node, including this one, and remove the members that are lost. Upgrade again after each node has logged "cluster version in effect" with clusterVersion 4"`,
+    `"the cluster is at cluster version 3, but this build requires 4 or higher. Run Holdfast 0.4.0 on every node, including this one, and remove the members that are lost. Upgrade again after each node has logged "cluster version in effect" with clusterVersion 4, or an embedded store has been open for a few seconds"`,
   );
 });

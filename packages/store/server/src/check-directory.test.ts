@@ -49,7 +49,7 @@ test("a directory that has not seen the version of the previous release is rejec
 
   expect(failure).toMatchObject({ code: "EARLIER_BUILD" });
   expect(messageOf(failure).replace(path, "PATH")).toMatchInlineSnapshot(
-    `"the directory PATH was left untouched: it is at cluster version 3, but this build requires 4 or higher. Run Holdfast 0.4.0 on every node, including this one, and remove the members that are lost. Upgrade again after each node has logged "cluster version in effect" with clusterVersion 4"`,
+    `"the directory PATH was left untouched: it is at cluster version 3, but this build requires 4 or higher. Run Holdfast 0.4.0 on every node, including this one, and remove the members that are lost. Upgrade again after each node has logged "cluster version in effect" with clusterVersion 4, or an embedded store has been open for a few seconds"`,
   );
 });
 

@@ -9,6 +9,8 @@ const SYNONYMS: Readonly<Record<string, readonly string[]>> = {
   "kv export FILE": ["export", "dump"],
   "member list": ["members", "nodes"],
   status: ["health", "endpoint", "info"],
+  "chaos run": ["demo"],
+  "backup restore-cluster, restore-keyspace or restore-keys": ["snapshot restore"],
 };
 
 /**
@@ -16,7 +18,9 @@ const SYNONYMS: Readonly<Record<string, readonly string[]>> = {
  * Commander suggests by edit distance, so it would offer `get` for `set`.
  */
 export function synonymError(program: Command, args: readonly string[]): string | undefined {
-  const name = args[commandIndex(program, args)] ?? "";
+  const at = commandIndex(program, args);
+  const words = args.slice(at, at + 2).join(" ");
+  const name = Object.values(SYNONYMS).flat().includes(words) ? words : (args[at] ?? "");
   const has = (parent: Command): boolean => parent.commands.some((one) => one.name() === name);
   if (name === "help" || has(program)) return undefined;
   const nested = program.commands.filter(has).map((parent) => `${parent.name()} ${name}`);
