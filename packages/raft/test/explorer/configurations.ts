@@ -58,6 +58,29 @@ export const CONFIGURATIONS = {
       [1, "duplicate"],
     ],
   },
+  // With a long round trip, the leader announces durable entries while it writes further ones.
+  "distant follower": {
+    setup: [
+      "cluster n1 n2",
+      "campaign n1",
+      "deliver pre-vote-request",
+      "deliver pre-vote-response",
+      "deliver vote-request",
+      "deliver vote-response",
+      "wait 10",
+      "settle",
+      "timeout n1",
+      "wait 10",
+      "settle",
+      "hold-writes n1 n2",
+    ],
+    budgets: [
+      [1, "propose n1 x"],
+      [1, "propose n1 y"],
+      [1, "read * r"],
+      [1, "crash *", "disconnected n1 n2", "disconnected n2 n1"],
+    ],
+  },
   "single voter": {
     setup: ["cluster n1 learners=n2", "elect n1", "hold-writes n1 n2"],
     budgets: [
@@ -203,6 +226,23 @@ export const CONFIGURATIONS = {
       [1, "read * r"],
     ],
   },
+  "added voter": {
+    setup: ["cluster n1 n2 learners=n3", "elect n1"],
+    budgets: [
+      [1, "change n1 c voters=n1,n2,n3"],
+      [1, "propose n1 x"],
+      [1, "read * r"],
+      [1, "crash n2"],
+    ],
+  },
+  // As after a rebuild, n4 replaces the stopped n3.
+  replacement: {
+    setup: ["cluster n1 n2 n3 learners=n4", "elect n1", "cut n3"],
+    budgets: [
+      [1, "change n1 c promote=n4:n3"],
+      [1, "propose n1 x", "read n2 r", "crash n1", "timeout n2"],
+    ],
+  },
   promotion: {
     setup: ["cluster n1 n2 learners=n3", "elect n1"],
     budgets: [
@@ -217,6 +257,22 @@ export const CONFIGURATIONS = {
     budgets: [
       [1, "timeout n2"],
       [1, "gone n3 n1"],
+    ],
+  },
+  "change behind a proposal": {
+    setup: [
+      "cluster n1 n2 n3",
+      "elect n1",
+      "propose n1 x",
+      "deliver append-request",
+      "cut n1->n3",
+      "change n1 c voters=n1 learners=n2,n3",
+      "drop leader-durable",
+      "gone n3 n1",
+    ],
+    budgets: [
+      [1, "timeout n2"],
+      [1, "read n1 r"],
     ],
   },
   "joint election": {
@@ -248,6 +304,22 @@ export const CONFIGURATIONS = {
     budgets: [
       [1, "timeout n2"],
       [1, "gone n3 n1"],
+    ],
+  },
+  // n2 knows the term of both candidates already, so its vote needs a write of its own.
+  "vote in a known term": {
+    setup: [
+      "cluster n1 n2 n3",
+      "campaign n1",
+      "campaign n3",
+      "deliver pre-vote-request",
+      "deliver pre-vote-response",
+      "disk n2 term=1",
+      "hold-writes n2",
+    ],
+    budgets: [
+      [1, "crash n2"],
+      [1, "duplicate"],
     ],
   },
   // n1 and n3 are candidates in the same term.

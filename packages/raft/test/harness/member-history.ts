@@ -35,8 +35,14 @@ export interface MemberView {
   readonly disk: readonly Pick<Commit, "entry" | "term">[];
   readonly commit: LogIndex;
   readonly applied: LogIndex;
-  /** `Raft.confirmedReadIndex` for a request of the current term, by sender. */
-  readonly confirmations: readonly { readonly sender: MemberId; readonly index: LogIndex }[];
+  /**
+   * The results of `Raft.confirmedReadIndex` for each sender, in its term and the adjacent ones.
+   */
+  readonly confirmations: readonly {
+    readonly sender: MemberId;
+    readonly term: Term;
+    readonly index: LogIndex;
+  }[];
   readonly history: Pick<
     MemberHistory,
     "ledTerms" | "commits" | "reads" | "staleRead" | "stoppedBy"
@@ -89,6 +95,7 @@ export class MemberHistory {
     const log = Array.from({ length: status?.lastIndex ?? 0 }, (_, at) => entryAt(node, at + 1));
     const named = (entry: Entry) => ({ entry: describeEntry(entry), term: entry.term });
     const senders = status === undefined ? [] : membersOf(status.membership);
+    const terms = status === undefined ? [] : [status.term - 1, status.term, status.term + 1];
     return {
       id,
       leads: status?.role === "leader" ? status.term : undefined,
@@ -96,10 +103,12 @@ export class MemberHistory {
       disk: disk.entries.map(named),
       commit: status?.commit ?? 0,
       applied,
-      confirmations: senders.flatMap((sender) => {
-        const index = core?.confirmedReadIndex(sender, core.term);
-        return index === undefined ? [] : [{ sender, index }];
-      }),
+      confirmations: senders.flatMap((sender) =>
+        terms.flatMap((term) => {
+          const index = core?.confirmedReadIndex(sender, term);
+          return index === undefined ? [] : [{ sender, term, index }];
+        }),
+      ),
       history: this,
     };
   }

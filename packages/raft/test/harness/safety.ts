@@ -84,11 +84,12 @@ const PROPERTIES = {
    */
   *"renewal confirmation"(members: Members) {
     for (const [leader, { id, history }] of pairsOf(members)) {
-      const index = leader.confirmations.find(({ sender }) => sender === id)?.index;
       for (const { term, after } of history.reads) {
-        if (index === undefined || term !== leader.leads) continue;
-        if (index >= after.commit && term >= after.ledTerm) continue;
-        yield `${nameOf(leader.id)} confirms a renewal of ${nameOf(id)} at index ${index} in term ${term}, after commit ${after.commit} and a leader of term ${after.ledTerm}`;
+        const { index } =
+          leader.confirmations.find((one) => one.sender === id && one.term === term) ?? {};
+        if (index === undefined) continue;
+        if (index >= after.commit && (leader.leads ?? 0) >= after.ledTerm) continue;
+        yield `${nameOf(leader.id)} confirms a renewal of ${nameOf(id)} at index ${index} in term ${leader.leads}, after commit ${after.commit} and a leader of term ${after.ledTerm}`;
       }
     }
   },

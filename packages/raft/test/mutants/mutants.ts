@@ -323,4 +323,47 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
     scenario: "reads/follower-of-five.txt",
     explored: ["five voters", "renewal confirmation"],
   },
+  "a leader confirms a lease renewal of a later term": {
+    file: "read-index.ts",
+    line: "senderTerm !== term",
+    instead: "false",
+    scenario: "reads/renewal-of-a-later-term.txt",
+    explored: ["deposed leader", "renewal confirmation"],
+  },
+  "a vote is only written together with a new term": {
+    file: "election/voting.ts",
+    line: "state.outbox.hardStateDirty = true;",
+    instead: "",
+    scenario: "votes/vote-in-a-known-term.txt",
+    explored: ["vote in a known term", "election safety"],
+  },
+  "a distant leader announces entries that it is still writing": {
+    file: "early-commit.ts",
+    line: "Math.min(log.durable, peer.next - 1)",
+    instead:
+      "role.rounds.roundTripMs < NEAR_MS ? Math.min(log.durable, peer.next - 1) : peer.next - 1",
+    scenario: "replication/distant-leader-announces-what-is-durable.txt",
+    explored: ["distant follower", "durability"],
+  },
+  "a leader leaves a joint configuration before it is committed": {
+    file: "leader/change-membership.ts",
+    line: "log.commit < effectiveIndex",
+    instead: "(!isJoint(effective) && log.commit < effectiveIndex)",
+    scenario: "membership/new-half-commits-nothing.txt",
+    explored: ["change behind a proposal", "leader completeness"],
+  },
+  "in a joint configuration the new voters alone confirm a request": {
+    file: "quorum.ts",
+    line: "quorumValue(membership, (id) => (members.includes(id) ? 1 : 0))",
+    instead: "majorityValue(membership.voters, (id) => (members.includes(id) ? 1 : 0))",
+    scenario: "membership/new-half-commits-nothing.txt",
+    explored: ["change behind a proposal", "renewal confirmation"],
+  },
+  "a leader changes the membership before it has committed an entry": {
+    from: "Raft dissertation, errata of 2015",
+    file: "leader/change-membership.ts",
+    line: " && role.noopIndex <= log.commit",
+    instead: "",
+    scenario: "membership/own-term-first.txt",
+  },
 };
