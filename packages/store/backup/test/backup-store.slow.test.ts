@@ -77,7 +77,10 @@ describe.each(process.env["TESTS"] === "release" ? KINDS : KINDS.slice(0, 1))(
         for (let at = 0; at < names.length; at += 10)
           await Promise.all(names.slice(at, at + 10).map((name) => store.write(name, pieces("1"))));
 
-        expect(await store.list("", () => "abc/recent/2009")).toEqual(names.toSpliced(1000, 10));
+        const listed = await store.list("", () => "abc/recent/201");
+
+        // This server ignores a StartAfter that is no key.
+        expect(listed).toEqual(kind === "rclone" ? names : names.toSpliced(1000, 10));
       });
 
     test("passes the test of a new target", async (context) => {

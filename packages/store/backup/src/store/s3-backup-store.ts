@@ -107,20 +107,21 @@ export class S3BackupStore implements BackupStore {
     const { bucket: Bucket, prefix: root } = this.#target;
     const names: string[] = [];
     let position: { ContinuationToken?: string; StartAfter?: string } = {};
-    let skipped = "";
     for (;;) {
       const query = { Bucket, Prefix: `${root}${prefix}`, ...position };
       const { Contents = [], NextContinuationToken: token } = await this.#send(
         "ListBucket",
         (client, sdk) => client.send(new sdk.ListObjectsV2Command(query)),
       );
-      for (const { Key = "" } of Contents) names.push(Key.slice(root.length));
+      const page = Contents.map(({ Key = "" }) => Key.slice(root.length));
+      // A server that ignores StartAfter begins again with the first page.
+      if (position.StartAfter !== undefined && page[0] === names[0]) return this.list(prefix);
+      names.push(...page);
       if (!token) return names.sort();
-      // A server that ignores StartAfter would loop forever.
       const next = skipTo?.(names) ?? "";
-      const isAhead = next > (names.at(-1) ?? "") && root + next > skipped;
-      if (isAhead) skipped = root + next;
-      position = isAhead ? { StartAfter: skipped } : { ContinuationToken: token };
+      // After an empty page, only the token makes progress.
+      const isAhead = next > (page.at(-1) ?? next);
+      position = isAhead ? { StartAfter: root + next } : { ContinuationToken: token };
     }
   }
 
