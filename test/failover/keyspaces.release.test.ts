@@ -171,7 +171,8 @@ test(
       },
       () => undefined,
     );
-    await expect.poll(() => watched, { timeout: 30_000 }).toContain("no leader");
+    // Not "no leader", after which etcd's clients would never resume the watch (decision 86).
+    await expect.poll(() => watched, { timeout: 30_000 }).toContain("etcdserver: server stopped");
     await eventually(async () => (await fetch(`http://${stale.client}/health`, { headers })).ok);
     expect(await putThrough(stale)).toBe(false);
   },
