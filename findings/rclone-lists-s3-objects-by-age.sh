@@ -31,7 +31,7 @@ env/bin/rclone serve s3 data --addr "127.0.0.1:$port" 2>server.log &
 server=$!
 
 list() {
-  curl --silent --fail --retry 10 --retry-connrefused --retry-delay 1 "http://127.0.0.1:$port/bucket?list-type=2$1" |
+  curl --silent --fail --retry 10 --retry-all-errors --retry-delay 1 "http://127.0.0.1:$port/bucket?list-type=2$1" |
     grep -o '<Key>[^<]*' | cut -c6- | xargs
 }
 seen="no start-after: $(list "")

@@ -1,5 +1,5 @@
 import type { Change, Namespace } from "@holdfast/client";
-import { startCluster } from "@holdfast/testkit";
+import { eventually, startCluster } from "@holdfast/testkit";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 
@@ -76,6 +76,8 @@ test("a watch that stops after any change and resumes from its cursor sees each 
 
         const seen = await reading;
         await leader.start();
+        // The next run kills another node, and then needs this one for a quorum.
+        await eventually(async () => (await fetch(`http://${leader.client}/health`)).ok);
         expect(seen.map(({ revision, kind, key }) => `${revision} ${kind} ${key}`)).toEqual(
           written,
         );
