@@ -30,8 +30,9 @@ export interface BackupStore {
    */
   read(name: string): AsyncIterable<Uint8Array>;
   /**
-   * Returns the names of all objects that begin with `prefix`, sorted. Objects that come or go
-   * meanwhile may be missing. If `prefix` is the name of a directory, it needs its final slash.
+   * Returns the names of all objects that begin with `prefix`, sorted and without duplicates.
+   * Objects that come or go meanwhile may be missing. If `prefix` is the name of a directory, it
+   * needs its final slash.
    *
    * @param skipTo saves requests in a store that lists in pages. Others ignore it.
    */

@@ -107,6 +107,7 @@ export class S3BackupStore implements BackupStore {
     const { bucket: Bucket, prefix: root } = this.#target;
     const names: string[] = [];
     let position: { ContinuationToken?: string; StartAfter?: string } = {};
+    let canSkip = true;
     for (;;) {
       const query = { Bucket, Prefix: `${root}${prefix}`, ...position };
       const { Contents = [], NextContinuationToken: token } = await this.#send(
@@ -114,11 +115,12 @@ export class S3BackupStore implements BackupStore {
         (client, sdk) => client.send(new sdk.ListObjectsV2Command(query)),
       );
       const page = Contents.map(({ Key = "" }) => Key.slice(root.length));
-      // A server that ignores StartAfter begins again with the first page.
-      if (position.StartAfter !== undefined && page[0] === names[0]) return this.list(prefix);
       names.push(...page);
-      if (!token) return names.sort();
-      const next = skipTo?.(names) ?? "";
+      // `rclone serve s3` starts over if the key after which it should continue does not exist.
+      if (!token) return [...new Set(names)].sort();
+      const { StartAfter = "" } = position;
+      canSkip &&= page.every((name) => root + name > StartAfter);
+      const next = canSkip ? (skipTo?.(names) ?? "") : "";
       // After an empty page, only the token makes progress.
       const isAhead = next > (page.at(-1) ?? next);
       position = isAhead ? { StartAfter: root + next } : { ContinuationToken: token };
