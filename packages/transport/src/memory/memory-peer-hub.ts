@@ -179,7 +179,7 @@ export class MemoryPeerHub implements MemoryWire {
       const silent = (): void =>
         reject(new PeerUnresponsiveError(`member ${hexId(request.to)} sent no snapshot`));
       if (closed.aborted) return silent();
-      const cancel = this.#clock.timer(timeoutMs, () => from.run(silent));
+      const cancel = this.#clock.timer(timeoutMs, () => from.run(closing));
       const answer = (told: SnapshotReply | undefined): void => {
         cancel();
         closed.removeEventListener("abort", closing);

@@ -1,3 +1,4 @@
+import { setMaxListeners } from "node:events";
 import type { BootId, MemberId } from "@holdfast/base";
 import { isAddressed, profileOfCaller, UNKNOWN_PEERS_MAX, wantsResponse } from "../handshake.ts";
 import type { PeerMessage, SnapshotReply, SnapshotRequest } from "../interface/peer-messages.ts";
@@ -225,6 +226,8 @@ export class MemoryPeerNetwork implements NodeNetwork {
   snapshotSource(from: MemberId): SnapshotSource {
     let address = "nowhere";
     const closing = new AbortController();
+    // Each pipelined request has a listener. The fetcher limits their number.
+    setMaxListeners(0, closing.signal);
     return {
       request: (request, timeoutMs) => {
         address = this.#links.get(from)?.addresses.current ?? address;
