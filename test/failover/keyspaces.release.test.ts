@@ -171,7 +171,7 @@ test(
       },
       () => undefined,
     );
-    // Not "no leader", after which etcd's clients would never resume the watch (decision 86).
+    // Not "no leader", after which etcd's clients would never resume the watch.
     await expect.poll(() => watched, { timeout: 30_000 }).toContain("etcdserver: server stopped");
     await eventually(async () => (await fetch(`http://${stale.client}/health`, { headers })).ok);
     expect(await putThrough(stale)).toBe(false);
