@@ -29,6 +29,7 @@ async function openBucket(keys: readonly string[], expiring: string): Promise<Ba
   await once(server.listen(0, "127.0.0.1"), "listening");
   vi.stubEnv("AWS_ACCESS_KEY_ID", "id");
   vi.stubEnv("AWS_SECRET_ACCESS_KEY", "secret");
+  vi.stubEnv("AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED", "true");
   onTestFinished(() => {
     vi.unstubAllEnvs();
     server.close().closeAllConnections();
