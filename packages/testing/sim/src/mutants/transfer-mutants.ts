@@ -5,7 +5,8 @@ import type { Mutant } from "./mutant.ts";
 const NO_FAULTS = Object.fromEntries(FAULT_KINDS.map((kind) => [kind, undefined]));
 
 function only(faults: Partial<FaultPlan>): PlanFocus {
-  const builds = { addsFormats: false, everyMs: 1e9 };
+  // The final upgrade would restart a stopped sender, and so hide the loss of the quorum.
+  const builds = { addsFormats: false };
   // Stores are lost only while all members have applied everything, so the load is light.
   const workload = {
     ...{ clients: 1, etcdClients: 1, concurrency: 1, thinkMs: 300, readShare: 0.2 },

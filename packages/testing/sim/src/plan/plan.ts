@@ -337,8 +337,8 @@ export interface PlanFocus {
   readonly faults?: Partial<FaultPlan>;
   readonly workload?: Partial<WorkloadPlan>;
   readonly backup?: Partial<BackupPlan>;
-  /** Whether the newer build adds formats, and the mean time between changes of builds. */
-  readonly builds?: { readonly addsFormats: boolean; readonly everyMs: Millis };
+  /** Whether the newer build adds formats, and the mean time between changes of builds, if any. */
+  readonly builds?: { readonly addsFormats: boolean; readonly everyMs?: Millis };
 }
 
 export function focused(plan: Plan, focus: PlanFocus): Plan {
