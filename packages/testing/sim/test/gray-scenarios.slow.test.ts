@@ -1,3 +1,4 @@
+import { WATCH_LIMITS } from "@holdfast/api";
 import { describe, expect, test } from "vitest";
 import { statusOf } from "../src/cluster-status.ts";
 import { GRAY_FAULTS } from "../src/gray/gray-faults.ts";
@@ -17,6 +18,25 @@ test.each([
 
     expect(run.violation, violationReport(run)).toBeUndefined();
     expect([...run.marks.keys()]).toContain("routed around a gray failure");
+  },
+);
+
+test.each([
+  { recentEventsMax: WATCH_LIMITS.recentEventsMax, isFed: true },
+  { recentEventsMax: 0, isFed: false },
+])(
+  "a watch on a frozen disk survives compactions if peers keep $recentEventsMax events",
+  async ({ recentEventsMax, isFed }) => {
+    const workload = { compactMs: 1_000, bankClients: 3, thinkMs: 300 };
+    const adjust = (plan: Plan) => ({
+      ...focused(plan, { grayFault: "frozen-disk", nodes: 3, workload }),
+      keyspaces: 0,
+      watchLimits: { ...plan.watchLimits, recentEventsMax, pageEvents: 1 },
+    });
+    const run = await runSeed({ seed: 1, hasGrayFailure: true, adjust, settle });
+
+    expect(run.violation, violationReport(run)).toBeUndefined();
+    expect(run.marks.has("watch fed by a peer")).toBe(isFed);
   },
 );
 
