@@ -11,7 +11,8 @@ const REQUESTS_MAX = 20;
 
 /**
  * Opens a bucket that pages as `rclone serve s3` does: if the key after which it should continue
- * does not exist, it returns the first page. `expiring` is deleted after the first request.
+ * does not exist, it returns the first page. `keys` are in the order of their modification times.
+ * `expiring` is deleted after the first request.
  */
 async function openBucket(keys: readonly string[], expiring: string): Promise<BackupStore> {
   let requests = 0;
@@ -50,6 +51,12 @@ test("a list ends if the server cannot skip, and its first key is deleted meanwh
   const store = await openBucket(KEYS, "a");
 
   expect(await store.list("", () => "f0")).toEqual(KEYS);
+});
+
+test("a list ends if the server cannot skip, and its oldest keys have the last names", async () => {
+  const store = await openBucket([..."xyzabcde"], "");
+
+  expect(await store.list("", () => "d0")).toEqual([..."abcdexyz"]);
 });
 
 test("a list skips the keys that its caller does not need", async () => {

@@ -105,7 +105,7 @@ export class S3BackupStore implements BackupStore {
 
   async list(prefix: string, skipTo?: SkipTo): Promise<readonly string[]> {
     const { bucket: Bucket, prefix: root } = this.#target;
-    const names: string[] = [];
+    const names = new Set<string>();
     let position: { ContinuationToken?: string; StartAfter?: string } = {};
     let canSkip = true;
     for (;;) {
@@ -115,12 +115,11 @@ export class S3BackupStore implements BackupStore {
         (client, sdk) => client.send(new sdk.ListObjectsV2Command(query)),
       );
       const page = Contents.map(({ Key = "" }) => Key.slice(root.length));
-      names.push(...page);
       // `rclone serve s3` starts over if the key after which it should continue does not exist.
-      if (!token) return [...new Set(names)].sort();
-      const { StartAfter = "" } = position;
-      canSkip &&= page.every((name) => root + name > StartAfter);
-      const next = canSkip ? (skipTo?.(names) ?? "") : "";
+      canSkip &&= !page.some((name) => names.has(name));
+      for (const name of page) names.add(name);
+      if (!token) return [...names].sort();
+      const next = canSkip ? (skipTo?.([...names]) ?? "") : "";
       // After an empty page, only the token makes progress.
       const isAhead = next > (page.at(-1) ?? next);
       position = isAhead ? { StartAfter: root + next } : { ContinuationToken: token };

@@ -1,4 +1,3 @@
-import { WATCH_LIMITS } from "@holdfast/api";
 import { fromByteString, type Millis, messageOf, type Revision } from "@holdfast/base";
 import type { Keyspace } from "@holdfast/keyspaces";
 import { pointQuery } from "@holdfast/protocol/commands";
@@ -66,12 +65,7 @@ export class GrayPhases {
     if (degree >= 1) this.#requireVerdict(victim, healthy);
     const peer = dice.pick(healthy) as Machine;
     await waiting.handOver(peer);
-    // With fewer events in memory, a peer's feed reads from disk, where a compaction can block it
-    // and small pages throttle it. The calls then wait for the local replica.
-    const isFedFromMemory =
-      cluster.plan.watchLimits.recentEventsMax === WATCH_LIMITS.recentEventsMax;
-    if (degree >= 1 && fault.isMasked && isFedFromMemory)
-      await waiting.requireCurrent(peer, "promptly");
+    if (degree >= 1 && fault.isMasked) await waiting.requireCurrent(peer, "promptly");
     const dead = dice.chance(0.5) ? dice.pick(healthy) : undefined;
     if (dead !== undefined) {
       cluster.turnOff(dead, dice.chance(0.5));

@@ -1,4 +1,3 @@
-import { WATCH_LIMITS } from "@holdfast/api";
 import { resolveRaftOptions } from "@holdfast/raft";
 import type { Dice } from "../dice.ts";
 import { GRAY_FAULTS } from "../gray/gray-faults.ts";
@@ -24,9 +23,5 @@ export function withGrayFailure(plan: Plan, dice: Dice): Plan {
     faults: { ...plan.faults, build: undefined },
     workload: { ...plan.workload, users: 0, etcdClients: 2, thinkMs: dice.logarithmic(300, 2_000) },
     backup: { ...plan.backup, isOn: false },
-    // I65 covers watches only with the default. The other runs exercise a blocked feed.
-    watchLimits: dice.chance(0.7)
-      ? { ...plan.watchLimits, recentEventsMax: WATCH_LIMITS.recentEventsMax }
-      : plan.watchLimits,
   };
 }
