@@ -160,7 +160,9 @@ test("a receiver whose own disk corrupts a file does not get the sender rebuilt"
 });
 
 test.for([1, 2, 3, 4, 5, 6])("clients notice no corrupted sender in seed %i", async (seed) => {
-  const adjust = (plan: Plan) => focused(plan, CORRUPT_SENDER);
+  // Adds the periodic hash check and the final upgrade, but no change of builds before it.
+  const builds = { addsFormats: false, everyMs: 1e9 };
+  const adjust = (plan: Plan) => focused(plan, { ...CORRUPT_SENDER, builds });
   const run = await runSeed({ seed, faultsMs: 20_000, hasValueFiles: true, adjust, settle });
 
   expect(run.violation, violationReport(run)).toBeUndefined();
