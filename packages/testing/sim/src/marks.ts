@@ -141,6 +141,7 @@ export const GRAY_SITUATIONS = [
   "routed around a gray failure",
   "gray failure began gradually",
   "watch fed by a peer",
+  "watch feed blocked by a compaction",
   "healthy node died beside a degraded one",
 ] as const;
 

@@ -22,21 +22,21 @@ test.each([
 );
 
 test.each([
-  { recentEventsMax: WATCH_LIMITS.recentEventsMax, isFed: true },
-  { recentEventsMax: 0, isFed: false },
+  { recentEventsMax: WATCH_LIMITS.recentEventsMax, mark: "watch fed by a peer" },
+  { recentEventsMax: 0, mark: "watch feed blocked by a compaction" },
 ])(
-  "a watch on a frozen disk survives compactions if peers keep $recentEventsMax events",
-  async ({ recentEventsMax, isFed }) => {
+  "calls on a frozen disk survive frequent compactions: $mark",
+  async ({ recentEventsMax, mark }) => {
     const workload = { compactMs: 1_000, bankClients: 3, thinkMs: 300 };
     const adjust = (plan: Plan) => ({
       ...focused(plan, { grayFault: "frozen-disk", nodes: 3, workload }),
       keyspaces: 0,
-      watchLimits: { ...plan.watchLimits, recentEventsMax, pageEvents: 1 },
+      watchLimits: { ...plan.watchLimits, recentEventsMax },
     });
     const run = await runSeed({ seed: 1, hasGrayFailure: true, adjust, settle });
 
     expect(run.violation, violationReport(run)).toBeUndefined();
-    expect(run.marks.has("watch fed by a peer")).toBe(isFed);
+    expect([...run.marks.keys()]).toContain(mark);
   },
 );
 

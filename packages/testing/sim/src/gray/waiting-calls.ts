@@ -1,4 +1,10 @@
-import type { CallContext, WatchedEvent, WatchOutput, WatchSink } from "@holdfast/api";
+import {
+  type CallContext,
+  WATCH_LIMITS,
+  type WatchedEvent,
+  type WatchOutput,
+  type WatchSink,
+} from "@holdfast/api";
 import {
   fromByteString,
   type Millis,
@@ -94,17 +100,19 @@ export class WaitingCalls {
         (error: unknown) => this.#ended("a renewal", error),
       ),
     );
+    const isPrompt = when === "promptly";
     const late = (): string[] =>
       Object.entries({
-        watch: (this.#revision ?? revision) >= revision,
+        watch: (this.#revision ?? revision) >= revision || (isPrompt && this.#isFeedLost(peer)),
         renewal: ttlSeconds > 0,
         candidate: this.#winners.at(-1) === leader,
         observer: this.#observed.at(-1) === leader,
       }).flatMap(([call, isCurrent]) => (isCurrent ? [] : call));
-    const isPrompt = when === "promptly";
     await this.#cluster.run(isPrompt ? PROMPT_MS : PATIENT_MS, () => late().length === 0);
     ensure(late().length === 0, isPrompt ? "I65" : "I67", () => `still waiting: ${late()}`);
-    if (this.#services.watches.hub.revision > this.#services.calls.floor.applied)
+    if (isPrompt && this.#isFeedLost(peer))
+      this.#cluster.marks.hit("watch feed blocked by a compaction");
+    else if (this.#services.watches.hub.revision > this.#services.calls.floor.applied)
       this.#cluster.marks.hit("watch fed by a peer");
   }
 
@@ -112,6 +120,19 @@ export class WaitingCalls {
   async stop(): Promise<void> {
     this.#stop.abort();
     for (const id of this.#leases) await this.#call(() => this.#services.lease.revoke(id, CALL));
+  }
+
+  /**
+   * Whether a compaction has blocked the feed, in a plan whose peers keep too few events to bridge
+   * it. The watch then waits for the local replica, but the other calls do not (decision 86).
+   */
+  #isFeedLost({ process }: Machine): boolean {
+    const { hub, feed } = this.#services.watches;
+    return (
+      this.#cluster.plan.watchLimits.recentEventsMax < WATCH_LIMITS.recentEventsMax &&
+      feed.isBlocked &&
+      hub.revision < (process?.replica?.status().compactRevision ?? 0)
+    );
   }
 
   #watch(

@@ -1,3 +1,4 @@
+import { WATCH_LIMITS } from "@holdfast/api";
 import { resolveRaftOptions } from "@holdfast/raft";
 import type { Dice } from "../dice.ts";
 import { GRAY_FAULTS } from "../gray/gray-faults.ts";
@@ -23,5 +24,7 @@ export function withGrayFailure(plan: Plan, dice: Dice): Plan {
     faults: { ...plan.faults, build: undefined },
     workload: { ...plan.workload, users: 0, etcdClients: 2, thinkMs: dice.logarithmic(300, 2_000) },
     backup: { ...plan.backup, isOn: false },
+    // Small pages would make a peer's feed slower than the writers.
+    watchLimits: { ...plan.watchLimits, pageEvents: WATCH_LIMITS.pageEvents },
   };
 }
