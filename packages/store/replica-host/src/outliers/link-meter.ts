@@ -21,11 +21,14 @@ export class LinkMeter {
   /** The peer's latest probe. */
   probe: Probe;
   receivedAt: Millis;
+  readonly #self: string;
   readonly #roundTrips = new SampleWindow(EXPIRY_MS);
   #echo: Probe["echo"];
   #baseline = { ms: Number.POSITIVE_INFINITY, confirmedAt: 0 };
 
-  constructor(first: Probe, now: Millis) {
+  /** @param self The name of this node. */
+  constructor(self: string, first: Probe, now: Millis) {
+    this.#self = self;
     this.probe = first;
     this.receivedAt = now;
   }
@@ -57,7 +60,12 @@ export class LinkMeter {
     const rttMs = this.#roundTrips.sustained("min", now);
     if (rttMs === undefined) return { peer, silentMs };
     const baseline = this.#baseline;
-    if (rttMs < baseline.ms || now - baseline.confirmedAt > BASELINE_MS) baseline.ms = rttMs;
+    // Clock drift between a probe and its echo lowers one end's samples, and raises the other's.
+    // A baseline that is too low would make the link look slow, so both ends must confirm it.
+    const reverse = this.probe.vitals.links.find((link) => link.peer === this.#self);
+    const confirmedMs = Math.max(rttMs, reverse?.rttMs ?? Number.POSITIVE_INFINITY);
+    if (confirmedMs < baseline.ms || now - baseline.confirmedAt > BASELINE_MS)
+      baseline.ms = confirmedMs;
     const normalMs = JITTER_FACTOR * baseline.ms;
     if (rttMs <= normalMs) baseline.confirmedAt = now;
     const slowMs = isBusy ? rttMs : (this.#roundTrips.sustained("max", now) ?? rttMs);

@@ -157,7 +157,7 @@ export class OutlierDetector {
     const [name] = namesOf([from], system.membership);
     if (name === undefined || name === this.#host.self.name) return;
     const now = this.#host.clock.now();
-    const peer = this.#peers.get(name) ?? new LinkMeter(probe, now);
+    const peer = this.#peers.get(name) ?? new LinkMeter(this.#host.self.name, probe, now);
     this.#peers.set(name, peer);
     this.#exited.delete(name);
     const { delayMs, rttMs } = peer.received(probe, system.bootId, now);
