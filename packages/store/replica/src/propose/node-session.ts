@@ -340,14 +340,14 @@ export class NodeSession {
   }
 
   /**
-   * Call this when the cluster has ended the session because it was idle. A batch that was sent
-   * once was not applied: its operations go into the next session. If a batch was sent more than
-   * once, an earlier copy may have been applied before the session ended, so its callers get an
-   * unknown outcome.
+   * Call this when the cluster has ended the session because it was idle. If no other copy of the
+   * batch can be in a log, it was not applied: its operations go into the next session. Otherwise
+   * an earlier copy may have been applied before the session ended, so its callers get an unknown
+   * outcome.
    */
   #expired(session: Session, batch: PendingBatch, callers: readonly Caller[]): void {
     this.#replace(session);
-    if (batch.timesSent <= 1) {
+    if (batch.timesSent - batch.timesRejected <= 1) {
       const again = callers.filter((caller) => this.#open.has(caller));
       for (const caller of again) caller.batch = undefined;
       this.#waiting = new RenewedSet([...again, ...this.#waiting]);

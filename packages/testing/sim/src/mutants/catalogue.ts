@@ -358,7 +358,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
     name: "a-node-keeps-its-ended-session",
     file: "store/replica/dist/propose/node-session.js",
     // The repetition goes too: it would fill the log for the whole run, and take many minutes.
-    code: "this.#replace(session);\n        if (batch.timesSent <= 1)",
+    code: "this.#replace(session);\n        if (batch.timesSent - batch.timesRejected <= 1)",
     instead: "if (false)",
     seenBy: ["liveness"],
     // Sessions end between the requests of clients.
