@@ -5,7 +5,8 @@ import type { PeerMessage, SnapshotReply, SnapshotRequest } from "./peer-message
 /**
  * Sends messages to peers. It may lose them, but never blocks and never throws, because Raft does
  * not distinguish lost messages from slow ones. Each peer has a bounded queue; messages that do not
- * fit are dropped and counted.
+ * fit are dropped and counted. It never duplicates a message: a proposer counts the copies of a
+ * batch and their rejections to know whether the batch may be in a log.
  */
 export interface PeerNetwork {
   /** Chooses the peers to connect to. */

@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { LinkMeter } from "./link-meter.ts";
 
 const VITALS = { lagMs: 0, peakLagMs: 0, unreachable: [], stale: [], isDiskLow: false };
+const DISTANT: LinkVitals = { peer: "third", silentMs: 0, rttMs: 500 };
 
 /** One end of a link, whose clock runs at `rate` times the real speed. */
 class End {
@@ -22,7 +23,7 @@ class End {
     this.link = this.#meter?.measure(peer.#name, false, sentAt);
     const probe: Probe = {
       ...{ bootId: this.#name, sentAt, echo: this.#meter?.takeEcho(), isSuspicious: false },
-      vitals: { ...VITALS, links: this.link === undefined ? [] : [this.link] },
+      vitals: { ...VITALS, links: this.link === undefined ? [] : [DISTANT, this.link] },
     };
     const arrival = (at + transitMs) * peer.#rate;
     peer.#meter ??= new LinkMeter(peer.#name, probe, arrival);
@@ -53,6 +54,21 @@ test.for([0.95, 1.05])("a clock that runs at %d times the speed is no slow link"
 
   expect(run({ ...FAST, rttMs: 100 })).toBe(0);
   expect(run({ ...FAST, rttMs: 240 })).toBeGreaterThan(30);
+});
+
+test("the baseline waits for the peer's first measurement", () => {
+  const run = linkWithDrift(1.05);
+  run({ ...IDLE, rttMs: 100 });
+
+  expect(run({ ...FAST, rttMs: 100 })).toBe(0);
+});
+
+test("a link that stays slower for an hour gets a higher baseline", () => {
+  const run = linkWithDrift(1);
+  run({ ...FAST, rttMs: 10 });
+
+  expect(run({ ...IDLE, forMs: 3_500_000, rttMs: 100 })).toBe(80);
+  expect(run({ ...IDLE, forMs: 200_000, rttMs: 100 })).toBe(0);
 });
 
 test("a link that becomes faster gets a lower baseline", () => {

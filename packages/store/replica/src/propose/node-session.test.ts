@@ -206,6 +206,20 @@ describe("the session of a node", () => {
     expect(await write).toMatchObject({ kind: "put" });
   });
 
+  test("reports 'unknown' if it ended and only one of two earlier copies was rejected", async () => {
+    const { time, log, proposer, session, apply, opened } = createFixture();
+    await opened();
+    const write = session.propose(put("a"), { deadline: 60_000 }).catch((e) => e);
+    await time.runDeferred();
+    log.pop()?.settle({ kind: "rejected", token: 0, reason: "not-leader" });
+    proposer.sendAgain();
+    proposer.sendAgain();
+
+    await apply("session-expired");
+
+    expect(await write).toMatchObject({ outcome: "unknown" });
+  });
+
   test("is not opened again at once if the leader is overloaded", async () => {
     const { time, state, forwarded, proposer, session } = createFixture();
     state.leader = OTHER;
