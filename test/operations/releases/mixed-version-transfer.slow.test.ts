@@ -1,3 +1,4 @@
+import { NEWEST_LEVEL } from "@holdfast/base";
 import { connect } from "@holdfast/client";
 import { type NodeProcess, startCluster } from "@holdfast/testkit";
 import { expect, test } from "vitest";
@@ -45,6 +46,6 @@ test("snapshots travel in both directions during an upgrade, and as files after 
     await node.start();
     await untilAllCaughtUp(cluster);
   }
-  await n1.untilLogged({ clusterVersion: 5 });
+  await n1.untilLogged({ clusterVersion: NEWEST_LEVEL });
   expect(await replace(n1, n3)).toBe(true);
 });

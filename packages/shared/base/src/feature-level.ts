@@ -17,7 +17,7 @@ const PREVIOUS_RELEASE = "0.4.0";
 /** The level of all formats that are new in version 0.5.0. */
 export const FIFTH_LEVEL: FeatureLevel = 5;
 /** The highest level that this build reads. */
-export const NEWEST_LEVEL: FeatureLevel = 5;
+export const NEWEST_LEVEL: FeatureLevel = 6;
 
 /** Tells an operator that a build is too old for the formats of its cluster. */
 export function newerBuildMessage(reads: FeatureLevel, written: FeatureLevel): string {
