@@ -43,14 +43,14 @@ export type {
 export { Collection } from "./core/collections/collection.ts";
 export { CollectionMirror } from "./core/collections/collection-mirror.ts";
 export { type CollectionChange, CollectionWatch } from "./core/collections/collection-watch.ts";
-export {
-  type CollectionEntry,
-  type CollectionOptions,
-  type CollectionRange,
-  InvalidValueError,
-  type Update,
+export { InvalidValueError } from "./core/collections/invalid-value-error.ts";
+export type {
+  CollectionEntry,
+  CollectionOptions,
+  CollectionRange,
 } from "./core/collections/record-format.ts";
 export { TransactionCollection } from "./core/collections/transaction-collection.ts";
+export type { Update } from "./core/collections/value-codec.ts";
 export type { ErrorCode } from "./core/error-codes.ts";
 export { Holdfast, type KeyspaceOptions } from "./core/holdfast.ts";
 export { Entry } from "./core/keys/entry.ts";

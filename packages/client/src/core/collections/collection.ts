@@ -21,8 +21,8 @@ import {
   type CollectionEntry,
   type CollectionRange,
   type RecordFormat,
-  type Update,
 } from "./record-format.ts";
+import type { Update } from "./value-codec.ts";
 
 /** The part of `Namespace` that a collection uses. */
 interface CollectionStore {

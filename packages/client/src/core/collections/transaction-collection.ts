@@ -15,8 +15,8 @@ import {
   type CollectionEntry,
   type CollectionRange,
   type RecordFormat,
-  type Update,
 } from "./record-format.ts";
+import type { Update } from "./value-codec.ts";
 
 /** The part of `Transaction` that a collection uses. */
 interface TransactionKeys {
