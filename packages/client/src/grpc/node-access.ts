@@ -17,7 +17,7 @@ import { KEYSPACE_HEADER } from "./keyspace-metadata.ts";
 import { Login, type LoginOptions } from "./login.ts";
 import { systemCas } from "./system-cas.ts";
 
-/** Certificates and keys as PEM. */
+/** Certificates and keys as PEM: the contents of the files, not their paths. */
 export interface ClientTls {
   /**
    * The CAs that the client trusts. An intermediate CA counts without its root.
@@ -202,7 +202,19 @@ function create(tls: TlsSource): SecureContext | undefined {
   const { ca, key, cert } = given;
   if ((cert === undefined) !== (key === undefined))
     throw new Error("specify both cert and key, or neither");
+  checkPem("ca", ca, "CERTIFICATE");
+  checkPem("cert", cert, "CERTIFICATE");
+  checkPem("key", key, "PRIVATE KEY");
   return createSecureContext(tlsOptions({ ca, key, cert }));
+}
+
+/** Node.js ignores a `ca` that is not PEM. The error omits the text, which may be a key. */
+function checkPem(field: keyof ClientTls, pem: ClientTls["ca"], label: string): void {
+  const begin = new RegExp(`-----BEGIN [A-Z\\d ]*${label}-----[ \\t\\r]*\\n`);
+  if (pem === undefined || begin.test(Buffer.from(pem).toString())) return;
+  throw new Error(
+    `${field} is not in PEM format: it has no line "-----BEGIN ${label}-----"; the tls option takes a file's content, such as readFileSync(path), not its path`,
+  );
 }
 
 function tlsOptions(tls: ClientTls): SecureContextOptions {
