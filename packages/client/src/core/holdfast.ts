@@ -1,6 +1,7 @@
 import type { Priority } from "@holdfast/protocol/runtime";
 import type { LoginOptions } from "../grpc/login.ts";
 import type { AccessOptions } from "../grpc/node-access.ts";
+import { linkSignals } from "./abort-signals.ts";
 import { CALL_FIELDS, type CallOptions } from "./call-options.ts";
 import type { EndpointStatus, StatusSource } from "./cluster/cluster-status.ts";
 import {
@@ -243,10 +244,8 @@ export class Holdfast extends Namespace implements AsyncDisposable {
       throw invalidArgument("saveSnapshot requires a file path");
     if (this.#statusSource.saveSnapshot === undefined)
       throw invalidArgument("this client has no snapshot transport");
-    const signal = AbortSignal.any([
-      this.#closed.signal,
-      ...(options.signal ? [options.signal] : []),
-    ]);
+    using either = linkSignals(this.#closed.signal, options.signal);
+    const { signal } = either;
     try {
       signal.throwIfAborted();
       // A node has applied all acknowledged writes after a linearizable read. Another address might

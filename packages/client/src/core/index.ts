@@ -7,6 +7,7 @@ export {
   startClient,
   type Transports,
 } from "../start-client.ts";
+export { linkSignals, onAbort } from "./abort-signals.ts";
 export { isLocalClaimId } from "./claims/claim-key.ts";
 export type { Lock } from "./claims/lock.ts";
 export { CLIENT_LIMITS, type ClientLimits } from "./client-limits.ts";

@@ -1,4 +1,5 @@
 import type { Clock, Millis } from "@holdfast/protocol/runtime";
+import { onAbort } from "./abort-signals.ts";
 import type { CallOptions } from "./call-options.ts";
 import { abortedError, timeoutError } from "./request-error.ts";
 
@@ -12,11 +13,11 @@ export function within(
   return new Promise((resolve) => {
     const end = (): void => {
       cancel?.();
-      signal?.removeEventListener("abort", end);
+      stopListening();
       resolve();
     };
     const cancel = Number.isFinite(ms) ? clock.timer(Math.max(0, ms), end) : undefined;
-    signal?.addEventListener("abort", end);
+    const stopListening = onAbort(signal, end);
     if (signal?.aborted === true) end();
     void work?.then(end);
   });

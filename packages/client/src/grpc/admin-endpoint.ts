@@ -17,6 +17,7 @@ import {
   type WireNodeProblems,
 } from "@holdfast/protocol";
 import type { Outcome } from "@holdfast/protocol/runtime";
+import { onAbort } from "../core/abort-signals.ts";
 import type {
   AdminNode,
   ClusterMember,
@@ -182,20 +183,19 @@ export class AdminEndpoint implements AdminNode {
     const { prefix = "", depth = 0, limit = 0, signal } = options;
     const request = { prefix: toBytes(prefix), depth, limit };
     if (signal?.aborted) throw abortedError("not-applied", signal.reason);
-    let cancel = (): void => undefined;
+    let stopListening = (): void => undefined;
     try {
       const reply = await this.#ask<MeasurePrefixesReply__Output>((settle) => {
         const deadline = deadlineOf(options);
         const call = this.#client.MeasurePrefixes(request, new Metadata(), deadline, settle);
-        cancel = () => endLater(() => call.cancel());
-        signal?.addEventListener("abort", cancel);
+        stopListening = onAbort(signal, () => endLater(() => call.cancel()));
       });
       return prefixSizesOf(reply);
     } catch (error) {
       if (signal?.aborted) throw abortedError("not-applied", signal.reason);
       throw isUnimplemented(error) ? cannotMeasure(this.address, error) : error;
     } finally {
-      signal?.removeEventListener("abort", cancel);
+      stopListening();
     }
   }
 

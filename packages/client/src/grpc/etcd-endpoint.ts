@@ -1,6 +1,7 @@
 import { Metadata, type ServiceError } from "@grpc/grpc-js";
 import { type EtcdProtocol, endLater } from "@holdfast/protocol";
 import { type Outcome, type Priority, problemOfStatusError } from "@holdfast/protocol/runtime";
+import { onAbort } from "../core/abort-signals.ts";
 import { CALL_FIELDS } from "../core/call-options.ts";
 import type { EndpointStatus } from "../core/cluster/cluster-status.ts";
 import type { ErrorCode } from "../core/error-codes.ts";
@@ -231,7 +232,7 @@ export class EtcdEndpoint {
   async *snapshot(signal?: AbortSignal): AsyncGenerator<SnapshotPart> {
     const call = this.#maintenance.Snapshot({});
     const cancel = (): void => endLater(() => call.cancel());
-    signal?.addEventListener("abort", cancel);
+    const stopListening = onAbort(signal, cancel);
     try {
       for await (const message of call as AsyncIterable<WireSnapshot>) {
         yield { bytes: message.blob, remainingBytes: Number(message.remaining_bytes) };
@@ -239,7 +240,7 @@ export class EtcdEndpoint {
     } catch (error) {
       throw requestErrorOf(this.address, error as ServiceError, this.#user);
     } finally {
-      signal?.removeEventListener("abort", cancel);
+      stopListening();
       cancel();
     }
   }

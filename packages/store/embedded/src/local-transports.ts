@@ -11,7 +11,7 @@ import type {
   WatchListener,
   WatchRequest,
 } from "@holdfast/client/core";
-import { RequestError, within } from "@holdfast/client/core";
+import { onAbort, RequestError, within } from "@holdfast/client/core";
 import {
   type CallReply,
   type FromStream,
@@ -75,9 +75,8 @@ export class LocalTransports implements Transports {
     signal?: AbortSignal,
   ): Promise<Awaited<ReturnType<MemberCalls[Name]>>> {
     return new Promise((resolve, reject) => {
-      const cancel = (): void => send({ kind: "cancel" });
       const received = (reply: CallReply): void => {
-        signal?.removeEventListener("abort", cancel);
+        stopListening();
         close();
         if ("value" in reply) resolve(reply.value as never);
         else reject(new RequestError({ ...reply.failure, outcome: "not-applied" }));
@@ -86,7 +85,7 @@ export class LocalTransports implements Transports {
         { kind: "call", name, argument },
         { received, ended: reject, failed: reject },
       );
-      signal?.addEventListener("abort", cancel);
+      const stopListening = onAbort(signal, () => send({ kind: "cancel" }));
     });
   }
 

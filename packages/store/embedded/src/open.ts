@@ -4,6 +4,7 @@ import { assertRuntimeRunsNodes, SystemClock } from "@holdfast/base/node";
 import {
   abortedError,
   type Holdfast,
+  linkSignals,
   RequestError,
   startClient,
   TIMEOUT_MS_MAX,
@@ -51,7 +52,8 @@ export async function open(options: OpenOptions = {}): Promise<EmbeddedStore> {
   const { data, listen, config, tuneMemory, signal: given, timeoutMs = OPEN_MS } = options;
   const clock = new SystemClock();
   const late = new AbortController();
-  const signal = given === undefined ? late.signal : AbortSignal.any([given, late.signal]);
+  using either = linkSignals(given, late.signal);
+  const { signal } = either;
   const deadline = clock.now() + timeoutMs;
   const cancel = clock.timer(timeoutMs, () => late.abort());
   let shared: SharedMember | undefined;

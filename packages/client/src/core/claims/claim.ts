@@ -1,4 +1,5 @@
 import type { Revision } from "@holdfast/protocol/runtime";
+import { linkSignals, onAbort } from "../abort-signals.ts";
 import type { CallOptions, PutOptions, RangeOptions } from "../call-options.ts";
 import { type Fields, INTEGER, SIGNAL } from "../fields.ts";
 import type { Entry } from "../keys/entry.ts";
@@ -96,7 +97,7 @@ export async function claim(
   const options = signal === undefined ? {} : { signal };
   const lease = await asked.grant(ttlSeconds === undefined ? options : { ...options, ttlSeconds });
   const lose = (): void => lease.lose("the enclosing lock or leadership is no longer held");
-  asked.outerLost?.addEventListener("abort", lose);
+  const stopListening = onAbort(asked.outerLost, lose);
   try {
     const key = queue.keyOf(lease.id);
     const { revision } = await client.put(key, value, { ...options, lease: lease.id });
@@ -113,7 +114,7 @@ export async function claim(
     );
     throw error;
   } finally {
-    asked.outerLost?.removeEventListener("abort", lose);
+    stopListening();
   }
 }
 
@@ -174,8 +175,8 @@ async function waitUntilFirst(
   own: QueuedClaim,
   { signal, isTry }: ClaimRequest,
 ): Promise<KnownRevision> {
-  const signals = signal === undefined ? [own.lease.lost] : [own.lease.lost, signal];
-  const either = AbortSignal.any(signals);
+  using linked = linkSignals(own.lease.lost, signal);
+  const either = linked.signal;
   const backoff = new Backoff(deps, "the lock wait");
   const read = () => previousClaim(client, own, either);
   const check = isTry ? read : () => backoff.outlast(read, either);

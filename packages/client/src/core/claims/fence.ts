@@ -5,6 +5,7 @@ import type {
   TxnBranchOperation,
 } from "@holdfast/protocol/commands";
 import { type ByteString, toByteString } from "@holdfast/protocol/runtime";
+import { linkSignals } from "../abort-signals.ts";
 import { textOf } from "../keys/entry.ts";
 import type { KeyPrefix } from "../keys/key-prefix.ts";
 import { contains, spanOf } from "../keys/key-selector.ts";
@@ -45,7 +46,7 @@ export class Fence {
     this.#key = prefix?.key(claim.key) ?? claim.key;
     this.#compares = outer === undefined ? compares : [...outer.#compares, ...compares];
     this.lost =
-      outer === undefined ? claim.lease.lost : AbortSignal.any([outer.lost, claim.lease.lost]);
+      outer === undefined ? claim.lease.lost : linkSignals(outer.lost, claim.lease.lost).signal;
   }
 
   /** The number of transaction operations that the fence uses. */

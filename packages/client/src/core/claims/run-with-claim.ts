@@ -1,3 +1,4 @@
+import { linkSignals } from "../abort-signals.ts";
 import type { PrefixedKeys } from "../keys/prefixed-keys.ts";
 import { hasCode, isTemporary, RequestError } from "../request-error.ts";
 import { Backoff } from "../resilience/backoff.ts";
@@ -47,9 +48,9 @@ export async function limitWait(
   if (waitMs === undefined) return wait(options);
   const late = new AbortController();
   const cancel = connection.deps.clock.timer(waitMs, () => late.abort());
-  const signal = AbortSignal.any([late.signal, options.signal ?? []].flat());
+  using either = linkSignals(late.signal, options.signal);
   try {
-    return await wait({ ...options, signal });
+    return await wait({ ...options, signal: either.signal });
   } catch (error) {
     if (!hasCode(error, "ABORTED") || options.signal?.aborted === true) throw error;
     const message = `the lock was not acquired within ${waitMs} ms; retry later, or raise waitMs`;
@@ -113,18 +114,12 @@ async function runWith<Result>(
   { keys, options: { signal }, run }: ClaimedWork<Result>,
 ): Promise<Result> {
   const fenced = keys.fencedBy(claim);
-  // `AbortSignal.any` would leave a reference in the caller's signal, which may be long-lived.
-  const stop = new AbortController();
-  const sources = [fenced.fence?.lost, signal].filter((source) => source !== undefined);
-  const abort = (): void => stop.abort(sources.find(({ aborted }) => aborted)?.reason);
-  for (const source of sources) source.addEventListener("abort", abort);
-  if (sources.some(({ aborted }) => aborted)) abort();
+  using stop = linkSignals(fenced.fence?.lost, signal);
   try {
     return await run(fenced, stop.signal, claim);
   } finally {
     // If the revocation fails, the lease expires. That must not hide the outcome of the work.
     await claim.lease.revoke().catch(() => undefined);
-    for (const source of sources) source.removeEventListener("abort", abort);
   }
 }
 

@@ -1,4 +1,5 @@
 import type { AbortSignalLike, Cancel, Clock, Millis, Priority } from "@holdfast/protocol/runtime";
+import { onAbort } from "../abort-signals.ts";
 import { type Rule, rule } from "../fields.ts";
 import { invalidArgument, type RequestError } from "../request-error.ts";
 
@@ -91,8 +92,7 @@ export class Call<Kind extends string, Request, Answer> {
 
   /** Calls `aborted` if `signal` fires before the call is settled. */
   onAbort(signal: CallSignal, aborted: () => void): void {
-    signal.addEventListener("abort", aborted);
-    this.#stopListening = () => signal.removeEventListener("abort", aborted);
+    this.#stopListening = onAbort(signal, aborted);
   }
 
   answer(response: Answer): void {

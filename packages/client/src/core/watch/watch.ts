@@ -1,4 +1,5 @@
 import { below, type Cancel, type Revision } from "@holdfast/protocol/runtime";
+import { onAbort } from "../abort-signals.ts";
 import type { ClientLimits } from "../client-limits.ts";
 import { BOOLEAN, COUNT, type Fields, oneOf, SIGNAL, TEXT } from "../fields.ts";
 import { type KeySelector, toKeyRange } from "../keys/key-selector.ts";
@@ -136,14 +137,13 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   #after: WatchPosition | undefined;
   /** The cursor before the first change. */
   #startCursor: string | undefined;
-  readonly #signal: AbortSignal | undefined;
   readonly #request: Omit<WatchRequest, "startRevision">;
   readonly #retry: RetryTimer;
   readonly #backoff: Backoff;
   readonly #closed: (watch: Watch) => void;
   readonly #acceptsCluster: (address: string, clusterId: number) => boolean;
   readonly #sink: ChangeSink | undefined;
-  readonly #abort: () => void;
+  readonly #stopListening: Cancel;
   /** The first revision not received yet; 0 before the first node has replied. */
   #nextRevision: Revision;
   readonly #queue = new DeliveryQueue<Change>();
@@ -203,7 +203,6 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     this.#backoff = new Backoff(deps, "a watch");
     this.#sink = parts.sink;
     this.#monitor = parts.monitor;
-    this.#signal = options.signal;
     this.#addresses = addresses;
     this.#knownAddresses = () => parts.knownAddresses();
     this.#preferredAddresses = parts.preferredAddresses;
@@ -225,7 +224,6 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     this.#retry = new RetryTimer(deps.clock, new RetryBudget(deps.clock, deps.random, limits), () =>
       this.#open(),
     );
-    this.#abort = () => this.fail(abortedError("not-applied", this.#signal?.reason));
     this.#startRevision = new Promise((resolve, reject) => {
       this.#started = resolve;
       this.#notStarted = reject;
@@ -234,8 +232,10 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     this.#startRevision.catch(() => undefined);
     this.#chooseFirstAddress();
     this.#monitor?.connecting(this);
-    options.signal?.addEventListener("abort", this.#abort);
-    if (options.signal?.aborted === true) this.#abort();
+    const { signal } = options;
+    const abort = (): void => this.fail(abortedError("not-applied", signal?.reason));
+    this.#stopListening = onAbort(signal, abort);
+    if (signal?.aborted === true) abort();
     else if (this.#nextRevision > 0 || parts.revisionNow === undefined) this.#open();
     else this.#openAfter(parts.revisionNow(this.#request.key, this.#ended.signal));
   }
@@ -290,7 +290,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     if (this.#isOver) return;
     this.#ended.abort("the watch was closed");
     this.#retry.stop();
-    this.#signal?.removeEventListener("abort", this.#abort);
+    this.#stopListening();
     this.#stream?.close();
     this.#stopMonitoring();
     this.#monitor?.connected(this);
