@@ -71,8 +71,8 @@ export const PARTS: readonly Part[] = [
   {
     name: "upgrades",
     files: /operations\/(releases\/|former-procedures)/,
-    tools: ["holdfast-0.4.0"],
-    setupSeconds: 40,
+    tools: ["holdfast-0.4.0", "holdfast-0.5.0"],
+    setupSeconds: 80,
     watches: /golden\/|feature-level/,
   },
   {

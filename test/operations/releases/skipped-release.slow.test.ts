@@ -15,7 +15,7 @@ import { COMMAND_PATH, holdfast } from "../../support/run-command.ts";
 import { FIXTURE, KEYSPACE, keysOf, unpackFixture } from "./fixture.ts";
 import { commandOf, PREVIOUS_RELEASE, RELEASES, type Release, toolNameOf } from "./releases.ts";
 
-const SKIPPED = RELEASES.slice(1);
+const SKIPPED = RELEASES.filter(({ level }) => level < OLDEST_LEVEL);
 const LONG = { timeout: 180_000 };
 
 test.for(SKIPPED)("a directory of $version is rejected, and stays unchanged", async (release) => {

@@ -13,7 +13,7 @@ import { FIXTURE, fixturePath, KEYSPACE, keysOf } from "./fixture.ts";
 import { commandOf, RELEASES, toolNameOf } from "./releases.ts";
 
 const DAY_MS = 86_400_000;
-/** The lease must outlive the fixture. */
+/** The lease and the key with a TTL must outlive the fixture. */
 const TTL_SECONDS = 100 * 365 * 86_400;
 
 export async function main([version]: readonly string[]): Promise<number> {
@@ -41,6 +41,7 @@ export async function main([version]: readonly string[]): Promise<number> {
   const lease = await client.lease({ ttlSeconds: TTL_SECONDS });
   await client.put("leased", "yes", { lease: lease.id });
   lease.abandon();
+  await client.put("expiring", "yes", { ttlSeconds: TTL_SECONDS });
   await write(client, "in a table");
   // LevelDB writes its first table at the next start.
   await Promise.all(cluster.nodes.map((node) => node.stop()));
