@@ -105,9 +105,15 @@ catalogs:
     reflect-metadata:
       specifier: 0.2.2
       version: 0.2.2
+    rolldown:
+      specifier: 1.2.19
+      version: 1.2.19
     uplot:
       specifier: 1.6.32
       version: 1.6.32
+    vitest:
+      specifier: 4.1.12
+      version: 4.1.12
     ws:
       specifier: 8.23.0
       version: 8.23.0
@@ -121,143 +127,25 @@ catalogs:
 overrides:
   '@keyv/test-suite>sqlite3': '-'
   '@keyv/test-suite>@vitest/coverage-v8': '-'
+  holdfast>@opentelemetry/api: 1.9.1
 
 importers:
 
   .:
-    devDependencies:
-      '@arethetypeswrong/cli':
-        specifier: 0.18.5
-        version: 0.18.5
-      '@biomejs/biome':
-        specifier: 2.6.8
-        version: 2.6.8
-      '@bufbuild/buf':
-        specifier: 1.76.0
-        version: 1.76.0
-      '@bufbuild/protobuf':
-        specifier: 'catalog:'
-        version: 2.17.0
-      '@grpc/grpc-js':
-        specifier: 'catalog:'
-        version: 1.14.7
-      '@grpc/proto-loader':
-        specifier: 'catalog:'
-        version: 0.8.1
-      '@holdfast/backup':
-        specifier: workspace:*
-        version: link:packages/store/backup
-      '@holdfast/base':
-        specifier: workspace:*
-        version: link:packages/shared/base
-      '@holdfast/certificates':
-        specifier: workspace:*
-        version: link:packages/shared/certificates
-      '@holdfast/chaos':
-        specifier: workspace:*
-        version: link:packages/testing/chaos
-      '@holdfast/checker':
-        specifier: workspace:*
-        version: link:packages/testing/checker
-      '@holdfast/cli':
-        specifier: workspace:*
-        version: link:packages/ops/cli
-      '@holdfast/client':
-        specifier: workspace:*
-        version: link:packages/client
-      '@holdfast/config':
-        specifier: workspace:*
-        version: link:packages/shared/config
-      '@holdfast/protocol':
-        specifier: workspace:*
-        version: link:packages/shared/protocol
-      '@holdfast/sim':
-        specifier: workspace:*
-        version: link:packages/testing/sim
-      '@holdfast/state-machine':
-        specifier: workspace:*
-        version: link:packages/store/state-machine
-      '@holdfast/storage':
-        specifier: workspace:*
-        version: link:packages/storage
-      '@holdfast/testkit':
-        specifier: workspace:*
-        version: link:packages/testing/testkit
-      '@keyv/test-suite':
-        specifier: 2.1.2
-        version: 2.1.2(@opentelemetry/api@1.9.1)(@types/node@20.19.43)(keyv@5.6.0)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+    dependencies:
       '@opentelemetry/api':
-        specifier: 'catalog:'
+        specifier: 1.9.1
         version: 1.9.1
-      '@opentelemetry/sdk-trace-node':
-        specifier: 'catalog:'
-        version: 2.12.2(@opentelemetry/api@1.9.1)
-      '@types/node':
-        specifier: 20.19.43
-        version: 20.19.43
-      cross-env:
-        specifier: 10.1.0
-        version: 10.1.0
-      cross-spawn:
-        specifier: 'catalog:'
-        version: 7.0.6
-      etcd3:
-        specifier: 1.1.2
-        version: 1.1.2
-      fast-check:
-        specifier: 4.10.2
-        version: 4.10.2
-      holdfast:
-        specifier: workspace:*
-        version: link:packages/holdfast
-      keyv:
-        specifier: 5.6.0
-        version: 5.6.0
-      keyv-6:
-        specifier: npm:keyv@6.2.0
-        version: keyv@6.2.0
-      knip:
-        specifier: 6.44.2
-        version: 6.44.2
-      pino:
-        specifier: 'catalog:'
-        version: 10.4.0
-      playwright-core:
-        specifier: 1.66.1
-        version: 1.66.1
-      protobufjs:
-        specifier: 'catalog:'
-        version: 7.6.6
-      publint:
-        specifier: 0.3.25
-        version: 0.3.25
-      rolldown:
-        specifier: 1.2.19
-        version: 1.2.19
-      rolldown-plugin-dts:
-        specifier: 0.22.5
-        version: 0.22.5(oxc-resolver@11.24.2)(rolldown@1.2.19)(typescript@7.0.2)
-      rumdl:
-        specifier: 0.2.75
-        version: 0.2.75
-      typescript:
-        specifier: 7.0.2
-        version: 7.0.2
-      unstorage:
-        specifier: 1.17.6
-        version: 1.17.6
-      valibot:
-        specifier: 1.2.0
-        version: 1.2.0(typescript@7.0.2)
-      vite:
-        specifier: 8.3.8
-        version: 8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1)
-      vitest:
-        specifier: 4.1.12
-        version: 4.1.12(@opentelemetry/api@1.9.1)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
-      zod:
-        specifier: 'catalog:'
-        version: 4.6.7
+    optionalDependencies:
+      '@node-rs/crc32':
+        specifier: 1.10.8
+        version: 1.10.8
+      koffi:
+        specifier: 3.3.6
+        version: 3.3.6
+      msgpackr-extract:
+        specifier: 3.0.7
+        version: 3.0.7
 
   packages/client:
     dependencies:
@@ -295,16 +183,6 @@ importers:
       '@holdfast/testkit':
         specifier: workspace:*
         version: link:../testing/testkit
-    optionalDependencies:
-      '@node-rs/crc32':
-        specifier: 1.10.8
-        version: 1.10.8
-      koffi:
-        specifier: 3.3.6
-        version: 3.3.6
-      msgpackr-extract:
-        specifier: 3.0.7
-        version: 3.0.7
 
   packages/ops/cli:
     dependencies:
@@ -941,6 +819,159 @@ importers:
       '@holdfast/testkit':
         specifier: workspace:*
         version: link:../testing/testkit
+
+  scripts:
+    devDependencies:
+      '@biomejs/biome':
+        specifier: 2.6.8
+        version: 2.6.8
+      '@bufbuild/buf':
+        specifier: 1.76.0
+        version: 1.76.0
+      '@bufbuild/protobuf':
+        specifier: 'catalog:'
+        version: 2.17.0
+      '@grpc/proto-loader':
+        specifier: 'catalog:'
+        version: 0.8.1
+      '@opentelemetry/api':
+        specifier: 'catalog:'
+        version: 1.9.1
+      '@types/node':
+        specifier: 20.19.43
+        version: 20.19.43
+      cross-env:
+        specifier: 10.1.0
+        version: 10.1.0
+      cross-spawn:
+        specifier: 'catalog:'
+        version: 7.0.6
+      knip:
+        specifier: 6.44.2
+        version: 6.44.2
+      protobufjs:
+        specifier: 'catalog:'
+        version: 7.6.6
+      rolldown:
+        specifier: 'catalog:'
+        version: 1.2.19
+      rolldown-plugin-dts:
+        specifier: 0.22.5
+        version: 0.22.5(oxc-resolver@11.24.2)(rolldown@1.2.19)(typescript@7.0.2)
+      rumdl:
+        specifier: 0.2.75
+        version: 0.2.75
+      typescript:
+        specifier: 7.0.2
+        version: 7.0.2
+      vite:
+        specifier: 8.3.8
+        version: 8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1)
+      vitest:
+        specifier: 'catalog:'
+        version: 4.1.12(@opentelemetry/api@1.9.1)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+
+  test:
+    devDependencies:
+      '@arethetypeswrong/cli':
+        specifier: 0.18.5
+        version: 0.18.5
+      '@bufbuild/protobuf':
+        specifier: 'catalog:'
+        version: 2.17.0
+      '@grpc/grpc-js':
+        specifier: 'catalog:'
+        version: 1.14.7
+      '@grpc/proto-loader':
+        specifier: 'catalog:'
+        version: 0.8.1
+      '@holdfast/backup':
+        specifier: workspace:*
+        version: link:../packages/store/backup
+      '@holdfast/base':
+        specifier: workspace:*
+        version: link:../packages/shared/base
+      '@holdfast/certificates':
+        specifier: workspace:*
+        version: link:../packages/shared/certificates
+      '@holdfast/chaos':
+        specifier: workspace:*
+        version: link:../packages/testing/chaos
+      '@holdfast/checker':
+        specifier: workspace:*
+        version: link:../packages/testing/checker
+      '@holdfast/cli':
+        specifier: workspace:*
+        version: link:../packages/ops/cli
+      '@holdfast/client':
+        specifier: workspace:*
+        version: link:../packages/client
+      '@holdfast/config':
+        specifier: workspace:*
+        version: link:../packages/shared/config
+      '@holdfast/protocol':
+        specifier: workspace:*
+        version: link:../packages/shared/protocol
+      '@holdfast/sim':
+        specifier: workspace:*
+        version: link:../packages/testing/sim
+      '@holdfast/state-machine':
+        specifier: workspace:*
+        version: link:../packages/store/state-machine
+      '@holdfast/storage':
+        specifier: workspace:*
+        version: link:../packages/storage
+      '@holdfast/testkit':
+        specifier: workspace:*
+        version: link:../packages/testing/testkit
+      '@keyv/test-suite':
+        specifier: 2.1.2
+        version: 2.1.2(@opentelemetry/api@1.9.1)(@types/node@20.19.43)(keyv@5.6.0)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+      '@opentelemetry/api':
+        specifier: 'catalog:'
+        version: 1.9.1
+      '@opentelemetry/sdk-trace-node':
+        specifier: 'catalog:'
+        version: 2.12.2(@opentelemetry/api@1.9.1)
+      etcd3:
+        specifier: 1.1.2
+        version: 1.1.2
+      fast-check:
+        specifier: 4.10.2
+        version: 4.10.2
+      holdfast:
+        specifier: link:../packages/holdfast
+        version: link:../packages/holdfast
+      keyv:
+        specifier: 5.6.0
+        version: 5.6.0
+      keyv-6:
+        specifier: npm:keyv@6.2.0
+        version: keyv@6.2.0
+      pino:
+        specifier: 'catalog:'
+        version: 10.4.0
+      playwright-core:
+        specifier: 1.66.1
+        version: 1.66.1
+      publint:
+        specifier: 0.3.25
+        version: 0.3.25
+      rolldown:
+        specifier: 'catalog:'
+        version: 1.2.19
+      unstorage:
+        specifier: 1.17.6
+        version: 1.17.6
+      valibot:
+        specifier: 1.2.0
+        version: 1.2.0(typescript@7.0.2)
+      vitest:
+        specifier: 'catalog:'
+        version: 4.1.12(@opentelemetry/api@1.9.1)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+      zod:
+        specifier: 'catalog:'
+        version: 4.6.7
 
 packages:
 

@@ -1,4 +1,38 @@
-packages: ["packages/*", "packages/{ops,shared,store,testing}/*"]
+packages: ["packages/*", "packages/{ops,shared,store,testing}/*", "scripts", "test"]
+# npm reads the root manifest, so the development dependencies are in `scripts` and `test`. These
+# links in the root give them to the npm scripts, to `npx`, and to the tests inside the packages.
+publicHoistPattern:
+  - "@arethetypeswrong/cli"
+  - "@biomejs/biome"
+  - "@bufbuild/buf"
+  - "@bufbuild/protobuf"
+  - "@grpc/grpc-js"
+  - "@grpc/proto-loader"
+  - "@holdfast/*"
+  - "@keyv/test-suite"
+  - "@opentelemetry/api"
+  - "@opentelemetry/sdk-trace-node"
+  - "@types/node"
+  - cross-env
+  - cross-spawn
+  - etcd3
+  - fast-check
+  - holdfast
+  - keyv
+  - keyv-6
+  - knip
+  - pino
+  - playwright-core
+  - publint
+  - rolldown
+  - rolldown-plugin-dts
+  - rumdl
+  - typescript
+  - unstorage
+  - valibot
+  - vite
+  - vitest
+  - zod
 catalog:
   "@aws-sdk/client-s3": 3.1193.0
   "@bufbuild/protobuf": 2.17.0
@@ -34,7 +68,9 @@ catalog:
   prom-client: 15.1.3
   protobufjs: 7.6.6
   reflect-metadata: 0.2.2
+  rolldown: 1.2.19
   uplot: 1.6.32
+  vitest: 4.1.12
   ws: 8.23.0
   yaml: 2.9.1
   zod: 4.6.7
@@ -52,5 +88,9 @@ confirmModulesPurge: false # without a terminal pnpm 10 otherwise stops and asks
 verifyDepsBeforeRun: false
 # rolldown-plugin-dts only bundles declarations here, without the TypeScript compiler.
 peerDependencyRules: { allowedVersions: { typescript: "7" } }
-# Keyv's test suite lists these, but imports neither.
-overrides: { "@keyv/test-suite>sqlite3": "-", "@keyv/test-suite>@vitest/coverage-v8": "-" }
+overrides:
+  # Keyv's test suite lists these, but imports neither.
+  "@keyv/test-suite>sqlite3": "-"
+  "@keyv/test-suite>@vitest/coverage-v8": "-"
+  # The root manifest accepts any version from an application. The tests need a single one.
+  "holdfast>@opentelemetry/api": "catalog:"

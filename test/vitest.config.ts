@@ -111,6 +111,15 @@ const GROUPS: readonly Group[] = [
     sequence: { groupOrder: 2 },
   },
   {
+    // These tests download packages.
+    name: "npm",
+    include: ["test/operations/npm-install.*test.ts"],
+    maxWorkers: WORKERS,
+    isolate: true,
+    env: FOR_DOWNLOADS,
+    sequence: { groupOrder: 1 },
+  },
+  {
     name: "unit",
     include: ["packages/**/*.test.ts"],
     maxWorkers: WORKERS,

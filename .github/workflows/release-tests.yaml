@@ -13,7 +13,7 @@ jobs:
     outputs: { names: "${{ steps.list.outputs.names }}" }
     steps:
       - uses: actions/checkout@v5
-      - run: npx --yes "$(node -p 'require("./package.json").packageManager')" install --frozen-lockfile
+      - run: node scripts/build/install.mjs
       - id: list
         run: echo "names=$(npm run --silent test:release -- --list)" >>"$GITHUB_OUTPUT"
 
@@ -43,5 +43,5 @@ jobs:
         uses: dtolnay/rust-toolchain@stable
       - if: startsWith(matrix.part, 'client')
         run: apt-get update -qq && apt-get install -y -qq default-jdk-headless maven python3-pip
-      - run: npx --yes "$(node -p 'require("./package.json").packageManager')" install --frozen-lockfile
+      - run: node scripts/build/install.mjs
       - run: npm run test:release -- ${{ matrix.part }}

@@ -128,7 +128,7 @@ function checkToolsAreApart(chunks) {
     );
 }
 
-const { version } = JSON.parse(readFileSync(at("package.json"), "utf8"));
+const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
 const build = { version, commit: findCommit(root) };
 
 const bundle = await rolldown({

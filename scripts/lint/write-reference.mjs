@@ -4,7 +4,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseSync } from "rolldown/utils";
-import { bundleTypes } from "../release/bundle-types.mjs";
+import { bundleTypes } from "../build/bundle-types.mjs";
 import { root } from "../source-files.mjs";
 
 const PAGE = "docs/reference/api.md";

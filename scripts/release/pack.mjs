@@ -4,16 +4,16 @@
 
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join, posix, resolve } from "node:path";
+import { join, resolve } from "node:path";
 import spawn from "cross-spawn";
 import { rolldown } from "rolldown";
+import { writeTypes } from "../build/bundle-types.mjs";
 import { bundlerCheck } from "../build/bundler-check.mjs";
 import { licensesOf, packagesOf } from "../build/licenses-of.mjs";
-import { dependencyDirectory, root, withSlashes } from "../source-files.mjs";
-import { bundleTypes } from "./bundle-types.mjs";
+import { dependencyDirectory, root } from "../source-files.mjs";
 
 const read = (path) => JSON.parse(readFileSync(resolve(root, path), "utf8"));
-const { engines, license } = read("package.json");
+const { engines, license, version: chartVersion } = read("package.json");
 
 /**
  * Application code may pass objects of these packages to the SDK, register its own traces with
@@ -32,44 +32,19 @@ const OTEL_API_RANGE = "^1.0.0";
 
 /** Entry points of the SDK that only packages of this repository use. */
 const INTERNAL_ENTRIES = ["./api", "./connection-string", "./core", "./etcd-texts", "./tolerance"];
-
-const COMMAND_FILES = [
-  "packages/holdfast/bin",
-  "packages/holdfast/bundle",
-  "cluster-configs",
-  "docs",
-  "examples",
-  "proto",
-];
+const CLIENT_ENTRIES = Object.keys(read("packages/client/package.json").exports)
+  .filter((path) => !INTERNAL_ENTRIES.includes(path))
+  .map((path) => path.slice("./".length) || "index");
 
 /**
- * Fills `directory` with the files of the package `holdfast`, at the same paths as in the
- * repository: the command finds them there.
+ * Fills `directory` with the files of the package `holdfast`: those that npm takes from a clone
+ * when it installs from Git.
  */
-async function writeCommand(directory) {
-  for (const path of COMMAND_FILES.filter((path) => !path.startsWith("!"))) {
-    // Running an example leaves its data behind.
-    const filter = (file) => !/\/(\.data|\.next|node_modules)$/.test(withSlashes(file));
-    cpSync(join(root, path), join(directory, path), { recursive: true, dereference: true, filter });
-  }
-  const entries = await writeTypes("holdfast", directory, "./packages/holdfast/bundle");
-  const readme = readFileSync(join(root, "packages/holdfast/npm-readme.md"), "utf8");
-  writeFileSync(join(directory, "README.md"), readme.replaceAll("](../../", "]("));
-  const { version, type, bin, optionalDependencies } = read("packages/holdfast/package.json");
-  return {
-    name: "holdfast",
-    version,
-    description: read("package.json").description,
-    type,
-    bin: Object.fromEntries(
-      Object.entries(bin).map(([name, path]) => [name, posix.join("packages/holdfast", path)]),
-    ),
-    ...entries,
-    files: COMMAND_FILES,
-    optionalDependencies,
-    peerDependencies: { [OTEL_API]: OTEL_API_RANGE },
-    peerDependenciesMeta: { [OTEL_API]: { optional: true } },
-  };
+function writeCommand(directory) {
+  for (const { path } of npmPack(root, "--dry-run").files)
+    cpSync(join(root, path), join(directory, path));
+  // Only a clone needs these, and npm would ask each user of the tarball to approve `prepare`.
+  return { ...read("package.json"), scripts: undefined, packageManager: undefined };
 }
 
 /** Fills `directory` with the files of the package `@holdfast/client`. */
@@ -77,7 +52,7 @@ async function writeClient(directory) {
   const from = join(root, "packages/client");
   const { name, version, description, sideEffects } = read("packages/client/package.json");
   const output = await bundle(
-    entriesOf("client").map((entry) => join(from, `dist/${entry}.js`)),
+    CLIENT_ENTRIES.map((entry) => join(from, `dist/${entry}.js`)),
     directory,
   );
   cpSync(join(root, "proto"), join(directory, "proto"), { recursive: true });
@@ -94,7 +69,7 @@ async function writeClient(directory) {
     // One copy then serves both `import` and `require`.
     type: "commonjs",
     sideEffects,
-    ...(await writeTypes("client", directory, ".")),
+    ...(await writeClientTypes(directory)),
     files: ["*.js", "*.d.ts", "proto", "THIRD-PARTY-LICENSES.txt"],
     dependencies: Object.fromEntries(installed),
   };
@@ -124,26 +99,14 @@ function writeChart(directory) {
     dereference: true,
     filter: () => true,
   });
-  return { name: "holdfast-chart", version: read("packages/holdfast/package.json").version };
+  return { name: "holdfast-chart", version: chartVersion };
 }
 
-/** The names of the public entry points of a package of the workspace. */
-function entriesOf(source) {
-  return Object.keys(read(`packages/${source}/package.json`).exports)
-    .filter((path) => !INTERNAL_ENTRIES.includes(path))
-    .map((path) => path.slice("./".length) || "index");
-}
-
-/**
- * Writes the types of a package's entry points beside their code in `folder`. Returns the fields of
- * the manifest that name both.
- */
-async function writeTypes(source, directory, folder) {
-  const names = entriesOf(source);
-  const files = await bundleTypes(names.map((name) => `packages/${source}/dist/${name}.d.ts`));
-  for (const { fileName, code } of files) writeFileSync(join(directory, folder, fileName), code);
-  const entry = (name) => ({ types: `${folder}/${name}.d.ts`, default: `${folder}/${name}.js` });
-  const others = names.filter((name) => name !== "index");
+/** Writes the SDK's types beside its code. Returns the fields of the manifest that name both. */
+async function writeClientTypes(directory) {
+  await writeTypes("client", CLIENT_ENTRIES, directory);
+  const entry = (name) => ({ types: `./${name}.d.ts`, default: `./${name}.js` });
+  const others = CLIENT_ENTRIES.filter((name) => name !== "index");
   return {
     exports: {
       ".": entry("index"),
@@ -171,6 +134,17 @@ async function bundle(input, directory) {
   return output;
 }
 
+/** Runs `npm pack` in `directory`, and returns its report. */
+function npmPack(directory, ...flags) {
+  const args = ["pack", "--json", "--silent", "--ignore-scripts", ...flags];
+  const { status, stdout, stderr, error } = spawn.sync("npm", args, {
+    cwd: directory,
+    encoding: "utf8",
+  });
+  if (status !== 0) throw new Error(`npm pack failed: ${error ?? stdout + stderr}`);
+  return Object.values(JSON.parse(stdout))[0];
+}
+
 const target = resolve(process.argv[2] ?? join(root, "packed"));
 const work = mkdtempSync(join(tmpdir(), "holdfast-pack-"));
 mkdirSync(target, { recursive: true });
@@ -181,13 +155,7 @@ try {
     const manifest = { ...(await write(directory)), license, engines };
     writeFileSync(join(directory, "package.json"), `${JSON.stringify(manifest, undefined, 2)}\n`);
     cpSync(join(root, "LICENSE"), join(directory, "LICENSE"));
-    const args = ["pack", "--silent", "--pack-destination", target];
-    const { status, stdout, stderr, error } = spawn.sync("npm", args, {
-      cwd: directory,
-      encoding: "utf8",
-    });
-    if (status !== 0) throw new Error(`npm pack failed: ${error ?? stderr}`);
-    console.log(join(target, stdout.trim()));
+    console.log(join(target, npmPack(directory, "--pack-destination", target).filename));
   }
 } finally {
   rmSync(work, { recursive: true, force: true });

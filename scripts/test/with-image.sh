@@ -56,7 +56,7 @@ ln -s /npm/bin/npm-cli.js "$base/usr/bin/npm"
 tar -C "$base" -cf "$base.tar" .
 podman import --quiet --change 'ENV PATH=/usr/local/bin:/usr/bin' --change 'ENV npm_config_offline=true' "$base.tar" base
 podman build --quiet --format docker --network none --pull-never --layers=false --build-arg BASE=localhost/base \
-  --tag holdfast:latest --tag "holdfast:$(node -p 'require("./packages/holdfast/package.json").version')" \
+  --tag holdfast:latest --tag "holdfast:$(node -p 'require("./package.json").version')" \
   --file cluster-configs/container/Containerfile packed
 
 "$@"

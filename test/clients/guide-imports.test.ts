@@ -6,8 +6,8 @@ const ROOT = new URL("../../", import.meta.url);
 const read = (path: string) => readFileSync(new URL(path, ROOT), "utf8");
 
 const GUIDES = readdirSync(new URL("docs/guides", ROOT)).map((name) => `docs/guides/${name}`);
-const ENTRY_POINTS = Object.keys(JSON.parse(read("packages/holdfast/package.json")).exports).map(
-  (path) => path.replace(".", "holdfast"),
+const ENTRY_POINTS = Object.keys(JSON.parse(read("package.json")).exports).map((path) =>
+  path.replace(".", "holdfast"),
 );
 
 test("the README, the tutorial and the guides import only what `holdfast` exports", () => {

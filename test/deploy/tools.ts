@@ -3,9 +3,7 @@ import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
 export const ROOT: string = fileURLToPath(new URL("../../", import.meta.url));
-export const VERSION: string = JSON.parse(
-  readFileSync(`${ROOT}packages/holdfast/package.json`, "utf8"),
-).version;
+export const VERSION: string = JSON.parse(readFileSync(`${ROOT}package.json`, "utf8")).version;
 /** Long enough for busy machines. */
 export const WITHIN_MS = 300_000;
 

@@ -58,8 +58,9 @@ export const PARTS: readonly Part[] = [
   },
   {
     name: "npm",
-    files: /operations\/(packages|install-instructions)|redis-guide|^test\/embedded\//,
-    watches: /^(examples|scripts)\/|^packages\/(holdfast|store\/embedded)\/|^README|guides\/redis/,
+    files: /operations\/(packages|npm-install|install-instructions)|redis-guide|^test\/embedded\//,
+    watches:
+      /^(examples|scripts)\/|^packages\/(holdfast|store\/embedded)\/|^README|^package\.json|guides\/redis/,
   },
   {
     name: "platforms",

@@ -1,3 +1,5 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { rolldown } from "rolldown";
 import { dts } from "rolldown-plugin-dts";
 import { root } from "../source-files.mjs";
@@ -23,4 +25,10 @@ export async function bundleTypes(input) {
   const { output } = await build.generate({ format: "es" });
   await build.close();
   return output.map(({ fileName, code }) => ({ fileName, code: code.replace(HIDDEN_MEMBER, "") }));
+}
+
+/** Writes the bundled declarations of entry points of `packages/<source>` into `directory`. */
+export async function writeTypes(source, entries, directory) {
+  const files = await bundleTypes(entries.map((name) => `packages/${source}/dist/${name}.d.ts`));
+  for (const { fileName, code } of files) writeFileSync(join(directory, fileName), code);
 }

@@ -1,0 +1,4 @@
+// Installs the dependencies of all packages in the workspace.
+import { install } from "./checkout.mjs";
+
+install();
