@@ -15,7 +15,7 @@ if (name === undefined || declaration === undefined) {
 const controller = new Controller(name, declaration);
 createServer((_request, response) => {
   response.writeHead(controller.isComplete ? 200 : 503).end();
-}).listen(PROBE_PORT);
+}).listen({ port: PROBE_PORT, exclusive: true });
 // PID 1 ignores signals that have no handler.
 process.on("SIGTERM", () => process.exit(0));
 new RepeatedTask(new SystemClock(), () => controller.round()).wake();

@@ -65,7 +65,7 @@ export class GrpcServer {
 
   /** Returns the port, which the operating system chooses for port 0. */
   async listen(port: number, host: string = "127.0.0.1"): Promise<number> {
-    this.#server.listen(port, host);
+    this.#server.listen({ port, host, exclusive: true });
     await once(this.#server, "listening");
     return (this.#server.address() as AddressInfo).port;
   }

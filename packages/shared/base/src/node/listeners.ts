@@ -48,7 +48,9 @@ export class Listeners {
       accept(socket);
     });
     if ("path" in endpoint) await removeAbandonedSocket(endpoint.path);
-    await once(server.listen(endpoint), "listening");
+    // Without `exclusive`, the workers of `node:cluster` would share the port, so that its clients
+    // would reach different stores.
+    await once(server.listen({ ...endpoint, exclusive: true }), "listening");
     server.on("error", (failure) =>
       this.#logger.error({ reason: messageOf(failure) }, "failed to accept a connection"),
     );
