@@ -23,7 +23,7 @@ import {
 } from "@holdfast/config";
 import { Cleaner } from "./cleaner.ts";
 import { eventually } from "./eventually.ts";
-import { freePorts } from "./free-ports.ts";
+import { freePorts, releasePorts } from "./free-ports.ts";
 import { LOOPBACK_HOST, type NodeHost, NodeProcess } from "./node-process.ts";
 import type { Launch } from "./subprocess.ts";
 import { type TemporaryDirectory, temporaryDirectory } from "./temporary-directory.ts";
@@ -357,6 +357,7 @@ export class Cluster implements AsyncDisposable {
   async stop(): Promise<void> {
     await Promise.all(this.nodes.map((node) => node.kill()));
     process.removeListener("exit", this.#killAll);
+    await releasePorts(this.config.nodes.flatMap(portsOf));
     await this.#temporary?.remove();
     await this.#cleaner.close();
   }
@@ -437,6 +438,10 @@ async function clusterConfig(directory: string, options: ClusterOptions): Promis
     backup: options.backup,
     nodes,
   };
+}
+
+function portsOf({ client, peer }: NodeConfig): number[] {
+  return [client, peer].map((address) => Number(address.split(":").at(-1)));
 }
 
 function hostOf(hosts: readonly NodeHost[], number: number): NodeHost {

@@ -1,0 +1,26 @@
+// `holdfast/testing` as the test runners of applications use it.
+import { readFile } from "node:fs/promises";
+import { expect, test } from "vitest";
+import { runProgram } from "../embedded/run-program.ts";
+
+test("the first example of the failover guide runs as JavaScript", async () => {
+  const guide = await readFile(new URL("../../docs/guides/test-failover.md", import.meta.url));
+  const [, example = ""] = /```[jt]s\n(.*?)```/s.exec(guide.toString()) ?? [];
+
+  expect(await runProgram(example)).toBe("works\n");
+});
+
+test("threads of one process start their own clusters at the same time", async () => {
+  const thread = `
+    import { startCluster } from "holdfast/testing";
+    const cluster = await startCluster({ nodes: 1 });
+    const store = await cluster.connect();
+    console.log((await store.add("threads", 1)).value);
+    await store.close();
+    await cluster.stop();`;
+  const program = `
+    import { Worker } from "node:worker_threads";
+    for (const _ of [1, 2, 3]) new Worker(process.argv[1], { eval: true });`;
+
+  expect(await runProgram(program, thread)).toBe("1\n1\n1\n");
+});
