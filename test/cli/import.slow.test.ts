@@ -25,7 +25,7 @@ beforeEach(async (context) => {
   requireTool("etcdctl", context);
   await etcdctl(etcd, ["del", "", "--prefix"]);
   await using store = await connect(target().endpoints);
-  await store.delete({ prefix: "" });
+  await store.delete({ all: true });
 });
 
 const command = (...options: readonly string[]): string[] => [

@@ -16,7 +16,7 @@ let store: Holdfast;
 beforeAll(async () => {
   store = await cluster().connect({ callTimeoutMs: 30_000 });
 });
-beforeEach(async () => void (await store.delete({ prefix: "" })));
+beforeEach(async () => void (await store.delete({ all: true })));
 afterEach(() => void vi.useRealTimers());
 afterAll(() => store.close());
 

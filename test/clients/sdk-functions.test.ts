@@ -6,6 +6,7 @@ import { afterAll, describe, expect, test } from "vitest";
 import { z } from "zod";
 import { lineWith } from "../support/line-with.ts";
 import { masked, NUMBERS } from "../support/masked.ts";
+import { outside } from "../support/outside.ts";
 
 const client = await open({ callTimeoutMs: 60_000 });
 afterAll(() => client.close());
@@ -52,7 +53,7 @@ describe("withLock", () => {
     const { revision } = await store.put("k", "1");
 
     const held = store.withLock("l", async (holder) => {
-      void store.delete({ prefix: "l/" });
+      void outside(() => store.delete({ prefix: "l/" }));
       await expect(write(holder.store)).rejects.toMatchObject({
         code: "LEASE_LOST",
         outcome: "not-applied",
@@ -69,7 +70,9 @@ describe("withLock", () => {
   test("fails if the lock was lost and no write followed", async () => {
     const store = fresh();
 
-    await expect(store.withLock("l", () => store.delete({ prefix: "l/" }))).rejects.toMatchObject({
+    await expect(
+      store.withLock("l", () => outside(() => store.delete({ prefix: "l/" }))),
+    ).rejects.toMatchObject({
       code: "LEASE_LOST",
     });
   });
@@ -90,12 +93,12 @@ describe("withLock", () => {
     await expect(
       store.withLock("l", () => inner(store)),
     ).rejects.toThrowErrorMatchingInlineSnapshot(
-      `[RequestError: this call would deadlock: it runs inside a function that already holds the same lock; pass the function's store to the inner code, and acquire the lock only once]`,
+      `[RequestError: this call would deadlock: it runs inside a function that already holds the same lock; acquire the lock only once]`,
     );
     await expect(
       store.lead("l", (own) => inner(own.store)),
     ).rejects.toThrowErrorMatchingInlineSnapshot(
-      `[RequestError: this call would deadlock: it runs inside a function that already holds the same lock; pass the function's store to the inner code, and acquire the lock only once]`,
+      `[RequestError: this call would deadlock: it runs inside a function that already holds the same lock; acquire the lock only once]`,
     );
     expect(await store.withLock("l", () => inner(store.namespace("n/")))).toBe("inner");
   });
@@ -137,7 +140,7 @@ describe("lead", () => {
     let runs = 0;
     const job = async (holder: Holder) => {
       if (++runs === 3) return (await store.leader("job"))?.text();
-      await store.delete({ prefix: "job/" });
+      await outside(() => store.delete({ prefix: "job/" }));
       await stopped(holder);
       if (runs === 1) throw new Error("after the loss");
       return "after the loss";
@@ -167,7 +170,7 @@ describe("lead", () => {
     const store = fresh();
     let runs = 0;
     const locked = async (holder: Holder) => {
-      if (++runs === 1) await store.delete({ prefix: "l/" });
+      if (++runs === 1) await outside(() => store.delete({ prefix: "l/" }));
       return (await holder.store.add("k", runs)).value;
     };
 
@@ -183,7 +186,7 @@ describe("lead", () => {
     await queue.next();
     await store.put("after the read of the queue", "");
 
-    await store.delete({ prefix: "job/" });
+    await outside(() => store.delete({ prefix: "job/" }));
 
     expect(await led).toBe(true);
   });
@@ -209,10 +212,10 @@ describe("lead", () => {
     let second: Promise<unknown> | undefined;
     const job = async (holder: Holder) => {
       if (order.push("begins") === 1) {
-        await store.delete({ prefix: "job/" });
+        await outside(() => store.delete({ prefix: "job/" }));
         await stopped(holder);
-        second = store.lead("job", job);
-        for (let write = 0; write < 50; write++) await store.add("slow", 1);
+        second = outside(() => store.lead("job", job));
+        for (let write = 0; write < 50; write++) await outside(() => store.add("slow", 1));
       }
       order.push("ends");
     };
@@ -399,7 +402,7 @@ describe("a transaction", () => {
       store.transaction(async (tx) => {
         const [, entry] = await Promise.all([tx.get("settings"), tx.get(key)]);
         if (entry !== undefined) order.push("begins");
-        await store.put(entry === undefined ? key : "elsewhere", "");
+        await outside(() => store.put(entry === undefined ? key : "elsewhere", ""));
         if (entry !== undefined) order.push("ends");
         tx.put(key, "");
       });

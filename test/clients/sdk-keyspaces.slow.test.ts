@@ -15,6 +15,7 @@ import { open } from "holdfast";
 import { Keyv } from "keyv";
 import { createStorage } from "unstorage";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { outside } from "../support/outside.ts";
 import { holdfast } from "../support/run-command.ts";
 
 const LONG = { timeout: 60_000 };
@@ -188,7 +189,7 @@ test(
         await eventually(() => lease.lost.aborted);
         await store.keyspaces.create("app");
         // The key gets its former revision, so a comparison cannot tell the two apart.
-        await app.put("stock", "new");
+        await outside(() => app.put("stock", "new"));
       }
       tx.put("copy", stock);
     });

@@ -45,7 +45,12 @@ const keys: fc.Arbitrary<KeySelector> = fc.oneof(
 const previous = fc.boolean();
 const put = fc.record({ kind: fc.constant("put"), key, value, previous });
 const add = fc.record({ kind: fc.constant("add"), key: fc.constant("an"), amount: fc.integer() });
-const deletion = fc.record({ kind: fc.constant("delete"), keys, previous });
+const deleted = keys.map((selector) =>
+  ["00", "ff".repeat(9)].every((key) => selects(selector, key))
+    ? ({ all: true } as const)
+    : selector,
+);
+const deletion = fc.record({ kind: fc.constant("delete"), keys: deleted, previous });
 const get = fc.record({ kind: fc.constant("get"), key });
 const range = fc.record(
   {
@@ -90,14 +95,14 @@ test.each([
   "generated calls and a watch in the namespace $prefixes give the results of a model, although the caller reuses its buffers",
   async ({ prefixes, outside }) => {
     await using client = await cluster().connect();
-    await client.delete({ prefix: "" });
+    await client.delete({ all: true });
     for (const hex of outside) await client.put(Buffer.from(hex, "hex"), "outside");
     const others = (await client.range({ prefix: "" })).entries.flatMap(rowsOf);
     let store: Namespace = client;
     for (const hex of prefixes)
       store = lend(Buffer.from(hex, "hex"), (lent) => store.namespace(lent));
     const property = fc.asyncProperty(calls, keys, async (sequence, watched) => {
-      const model = new StoreModel((await store.delete({ prefix: "" })).revision);
+      const model = new StoreModel((await store.delete({ all: true })).revision);
       await using watch = lend(watched, (lent) => store.watch(lent));
 
       // The last put shows that the watch has reported everything.
@@ -117,7 +122,7 @@ test.each([
 
     await fc.assert(property, { numRuns: prefixes.length === 0 ? 80 : 30 });
 
-    await store.delete({ prefix: "" });
+    await store.delete({ all: true });
     expect((await client.range({ prefix: "" })).entries.flatMap(rowsOf)).toEqual(others);
   },
 );
@@ -129,7 +134,7 @@ test("fenced calls, pages and expiries give the results of the model", async () 
     fc.assert(
       fc.asyncProperty(calls, keys, paging, key, async (sequence, paged, options, expiring) => {
         const store = fenced.namespace("fenced/");
-        const model = new StoreModel((await store.delete({ prefix: "" })).revision);
+        const model = new StoreModel((await store.delete({ all: true })).revision);
         for (const call of sequence)
           expect(await lend(call, (lent) => run(store, lent))).toEqual(model.call(call));
         const order = options.reverse ? "descend" : "ascend";
@@ -232,9 +237,13 @@ async function run(store: Namespace, call: TxnRequestOperation): Promise<Answer>
       const { kind: _, ...request } = call;
       return answerOf(await store.txn(request));
     }
-    default: {
-      const { kind, keys, ...options } = call;
-      return answerOf(await store[kind](keys, options));
+    case "delete": {
+      const { kind: _, keys, ...options } = call;
+      return answerOf(await store.delete(keys, options));
+    }
+    case "range": {
+      const { kind: _, keys, ...options } = call;
+      return answerOf(await store.range(keys, options));
     }
   }
 }

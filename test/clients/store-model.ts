@@ -64,7 +64,8 @@ export class StoreModel {
         return { sum };
       }
       case "delete": {
-        const rows = this.#select(call.keys);
+        const isAll = typeof call.keys === "object" && "all" in call.keys;
+        const rows = this.#select(isAll ? { prefix: "" } : (call.keys as KeySelector));
         this.#delete(rows);
         return { rows: call.previous ? rows : [], count: rows.length };
       }

@@ -21,7 +21,7 @@ async function write(
   const changes: string[] = [];
   for (const keys of transactions) {
     if (keys === "delete") {
-      const { previous, revision } = await store.delete({ prefix: "" }, { previous: true });
+      const { previous, revision } = await store.delete({ all: true }, { previous: true });
       changes.push(...previous.map(({ key }) => `${revision} delete ${key}`));
       continue;
     }

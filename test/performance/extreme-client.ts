@@ -79,7 +79,7 @@ export class ExtremeClient {
 
   /** Deletes all keys and leases. May be repeated after a failure. */
   async cleanUp(): Promise<void> {
-    await this.#store.delete({ prefix: "" }, { atomic: false });
+    await this.#store.delete({ all: true }, { atomic: false });
     while (this.#leases.size > 0) {
       const revoke = async (id: bigint): Promise<void> => {
         await this.#store.revokeLease(id).catch((failure: unknown) => {

@@ -76,7 +76,7 @@ test(
     }
 
     const leaks = await Promise.allSettled(tenants.map((tenant) => leak(tenant, 26_000)));
-    const deletes = await Promise.all(tenants.map((tenant) => tenant.delete({ prefix: "" })));
+    const deletes = await Promise.all(tenants.map((tenant) => tenant.delete({ all: true })));
 
     expect(leaks).toMatchObject(names.map(() => ({ reason: { code: "OVERLOADED" } })));
     expect(deletes).toMatchObject(names.map(() => ({ deleted: 24_000 })));

@@ -113,7 +113,7 @@ test.for([
     await store.get("ready");
     const { stdout } = await holdfast(["status", "-o", "json", `--endpoints=${cluster.endpoints}`]);
     expect(stdout).toContain('"long-keys"');
-    await store.delete({ prefix: "" }, { atomic: false });
+    await store.delete({ all: true }, { atomic: false });
 
     await eventually(() => store.put(keyOf(0), ""), { within: 60_000, what: "a put" });
   },
@@ -222,7 +222,7 @@ test("a restore rejects a deletion in the backup that needs more than its memory
     .toContain("to revision");
   for (let part = 0; part < 80; part++)
     await Promise.all(Array.from({ length: 1000 }, (_, key) => store.put(`${part}/${key}`, "")));
-  const { revision } = await store.delete({ prefix: "" }, { timeoutMs });
+  const { revision } = await store.delete({ all: true }, { timeoutMs });
   await store.close();
   const node = { id: "n1", client: "127.0.0.1:1", peer: "127.0.0.1:2", data: at("restored") };
   await writeFile(at("cluster.yaml"), JSON.stringify({ cluster: "restored", nodes: [node] }));

@@ -54,7 +54,7 @@ export type { Update } from "./core/collections/value-codec.ts";
 export type { ErrorCode } from "./core/error-codes.ts";
 export { Holdfast, type KeyspaceOptions } from "./core/holdfast.ts";
 export { Entry } from "./core/keys/entry.ts";
-export type { BytesLike, KeySelector } from "./core/keys/key-selector.ts";
+export type { BytesLike, DeleteSelector, KeySelector } from "./core/keys/key-selector.ts";
 export { type Holder, type LeadOptions, Namespace } from "./core/keys/namespace.ts";
 export type {
   AddResponse,

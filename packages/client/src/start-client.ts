@@ -14,7 +14,7 @@ import { SessionClient } from "./core/session/session-client.ts";
 import type { KeyspaceRoute } from "./core/session/session-link.ts";
 import type { SessionTransport } from "./core/session/session-transport.ts";
 import type { WatchTransport } from "./core/watch/watch-transport.ts";
-import { HOLDERS } from "./holder-context.ts";
+import { FUNCTION_TRACKER } from "./function-tracker.ts";
 
 /** Client settings that apply to both remote and embedded stores. */
 export interface ClientOptions {
@@ -117,7 +117,7 @@ export function createClient(
       keyspace: transports.keyspace,
       address: () => (transports.isLocal ? undefined : (session.address ?? addresses[0])),
     }),
-    holders: HOLDERS,
+    functions: FUNCTION_TRACKER,
   };
   const keyspaces = transports.keyspaces?.(session);
   return { client: new Holdfast(session, transports.status, settings, keyspaces), session };

@@ -24,7 +24,7 @@ import { saveUser, usersIn } from "./users.js";
 const SECRET = "a secret with at least 32 characters";
 const LIMIT = { timeout: 120_000 };
 
-beforeEach(() => store.delete({ prefix: "" }));
+beforeEach(() => store.delete({ all: true }));
 after(() => store.close());
 
 const times = (length, run) => Promise.all(Array.from({ length }, (_, at) => run(at)));

@@ -186,7 +186,11 @@ export class Holdfast extends Namespace implements AsyncDisposable {
    */
   async revokeLease(id: bigint, options: CallOptions = {}): Promise<void> {
     checkFields("the revokeLease options", options, CALL_FIELDS);
-    const revoked = await this.#connection.write(toRevoke(id), options, same);
+    const revocation = toRevoke(id);
+    this.#connection.checkWrite();
+    // No transaction can contain a revocation, so an empty one checks the fences just before it.
+    if (this.#connection.enclosing().length > 0) await this.txn({}, options);
+    const revoked = await this.#connection.write(revocation, options, same);
     if (revoked.kind !== "lease-revoke") throw resultError(revoked, "lease-revoke");
   }
 

@@ -36,6 +36,8 @@ export const LEASE_FIELDS: Fields<LeaseOptions> = {
 export interface LeaseDeps {
   readonly clock: Clock;
   write(operation: Operation, timeoutMs: Millis): Promise<OperationResult>;
+  /** Throws if the caller must not write. */
+  checkWrite(): void;
   /** Called when the lease stops sending automatic requests. */
   closed(lease: Lease): void;
 }
@@ -45,6 +47,7 @@ export const LEASE_TTL_SECONDS = 10;
 const RENEWALS_PER_TTL = 3;
 /** The backoff after a failed renewal, in ms. */
 const RETRY_MS = 250;
+const REVOKE_TIMEOUT_MS = 5000;
 
 /**
  * A lease that is renewed until it is revoked. When it ends, the cluster deletes the keys attached
@@ -91,10 +94,14 @@ export class Lease implements AsyncDisposable {
    */
   async revoke(options: { readonly timeoutMs?: number | undefined } = {}): Promise<void> {
     checkFields("the revoke options", options, { timeoutMs: TIMEOUT });
-    const { timeoutMs = 5000 } = options;
+    this.#deps.checkWrite();
+    await this.#revokeOnce("the lease was revoked", options.timeoutMs);
+  }
+
+  async #revokeOnce(why: string, timeoutMs: Millis = REVOKE_TIMEOUT_MS): Promise<void> {
     if (!this.#isOver) {
       this.#isToRevoke = true;
-      this.#end("the lease was revoked");
+      this.#end(why);
     }
     if (!this.#isToRevoke) return;
     this.#revoking ??= this.#revoke(timeoutMs).finally(() => {
@@ -110,11 +117,8 @@ export class Lease implements AsyncDisposable {
    * @internal
    */
   lose(why: string): void {
-    if (this.#isOver) return;
-    this.#isToRevoke = true;
-    this.#end(why);
     // If the revocation fails, the lease expires.
-    this.revoke().catch(() => undefined);
+    if (!this.#isOver) this.#revokeOnce(why).catch(() => undefined);
   }
 
   /**

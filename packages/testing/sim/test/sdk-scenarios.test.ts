@@ -26,7 +26,7 @@ async function startBeforeRecovery() {
 
 test.for<[string, (tx: Transaction) => Promise<unknown>]>([
   ["a range", (tx) => tx.range({ prefix: "bal" })],
-  ["a list of a collection", (tx) => tx.collection("bal").list().next()],
+  ["a list of a collection", (tx) => tx.collection("").list({ prefix: "bal" }).next()],
   ["a missing key", (tx) => tx.get("missing")],
 ])("a transaction that has read %s before a recovery runs again", async ([, read]) => {
   const { cluster, client, loseLaterWrites, recover } = await startBeforeRecovery();

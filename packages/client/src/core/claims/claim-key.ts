@@ -1,3 +1,4 @@
+import { isClaimId, type KeyValue } from "@holdfast/protocol/commands";
 import { type Random, toByteString } from "@holdfast/protocol/runtime";
 
 const SLASH = 0x2f;
@@ -16,6 +17,14 @@ export function isClaimKey(key: Uint8Array, lease: bigint): boolean {
   const ids = [lease.toString(16), BigInt.asUintN(64, lease).toString(16), lease.toString()];
   const suffix = toByteString(key.subarray(key.lastIndexOf(SLASH) + 1));
   return ids.includes(suffix.toLowerCase().replace(/^0+/, ""));
+}
+
+/**
+ * False for the key of a lock or an election of this SDK. The mark in the lease id tells such a key
+ * from a service registration, which may be named after its lease too.
+ */
+export function isData({ key, lease }: Pick<KeyValue, "key" | "lease">): boolean {
+  return lease === 0n || !(isClaimId(lease) && isClaimKey(key, lease));
 }
 
 /**

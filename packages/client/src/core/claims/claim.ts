@@ -1,4 +1,4 @@
-import type { Revision } from "@holdfast/protocol/runtime";
+import type { ByteString, Revision } from "@holdfast/protocol/runtime";
 import { linkSignals, onAbort } from "../abort-signals.ts";
 import type { CallOptions, PutOptions, RangeOptions } from "../call-options.ts";
 import { type Fields, INTEGER, SIGNAL } from "../fields.ts";
@@ -56,14 +56,17 @@ export interface Claim {
   /** The key's create revision. It increases with each new holder. */
   readonly revision: Revision;
   readonly known: KnownRevision;
+  /** The prefix of the namespace to which the key is relative. */
+  readonly prefix: ByteString;
 }
 
 /** A claim that is still waiting in the queue. */
-type QueuedClaim = Omit<Claim, "known"> & { readonly queue: ClaimQueue };
+type QueuedClaim = Omit<Claim, "known" | "prefix"> & { readonly queue: ClaimQueue };
 
 interface ClaimRequest extends ClaimOptions {
   readonly name: BytesLike;
   readonly value: BytesLike;
+  readonly prefix: ByteString;
   /** Fails with `LOCK_HELD` if there is an earlier claim. */
   readonly isTry?: boolean | undefined;
   /** Ends the wait when the claim of an enclosing function is lost. */
@@ -102,7 +105,7 @@ export async function claim(
     const key = queue.keyOf(lease.id);
     const { revision } = await client.put(key, value, { ...options, lease: lease.id });
     const known = await waitUntilFirst(client, deps, { lease, key, revision, queue }, asked);
-    const own = { lease, key, revision, known };
+    const own = { lease, key, revision, known, prefix: asked.prefix };
     void loseWithKey(client, deps, own);
     return own;
   } catch (error) {
@@ -119,7 +122,7 @@ export async function claim(
 }
 
 /** Returns a comparison that matches as long as the claim exists. */
-export function guardOf({ key, revision, lease }: Omit<Claim, "known">): Comparison {
+export function guardOf({ key, revision, lease }: Omit<Claim, "known" | "prefix">): Comparison {
   return { key: Uint8Array.from(key), createRevision: revision, lease: lease.id };
 }
 

@@ -1,5 +1,5 @@
 import type { Revision } from "@holdfast/protocol/runtime";
-import type { Comparison } from "../keys/operations.ts";
+import { type Comparison, onlyBelow } from "../keys/operations.ts";
 import { type Claim, guardOf } from "./claim.ts";
 
 /** The claim at the head of a queue: the base class of {@link Lock} and `Leadership`. */
@@ -28,9 +28,9 @@ export abstract class HeldClaim implements AsyncDisposable {
     return this.claim.lease.lost;
   }
 
-  /** A comparison for transactions that fails once the claim is lost. */
+  /** A comparison for `txn` in the claim's namespace, which fails once the claim is lost. */
   get guard(): Comparison {
-    return guardOf(this.claim);
+    return onlyBelow(this.claim.prefix, guardOf(this.claim));
   }
 
   /** Stops renewing the lease without revoking it, as if this process had died. */

@@ -22,11 +22,9 @@ const CAUSES_MAX = 8;
 /** Runs the work once, and always releases the claim. */
 export async function runWithLock<Result>(work: ClaimedWork<Result>): Promise<Result> {
   const { keys, options } = work;
-  const { holders } = keys.connection;
   const run: typeof work.run = async (fenced, signal, claim) => {
-    const fence = fenced.fence as Fence;
-    const start = () => work.run(fenced, signal, claim);
-    const result = await (holders === undefined ? start() : holders.run(fence, start));
+    const fence = fenced.fences.at(-1) as Fence;
+    const result = await work.run(fenced, signal, claim);
     const isHeld = (): boolean => !fence.lost.aborted;
     // Without a response, the holder's own clock has decided.
     if (isHeld() && (await work.confirm(claim).then(isHeld, () => true))) return result;
@@ -64,12 +62,12 @@ export async function limitWait(
  * Runs the work whenever it leads, until it finishes on its own or the caller stops (decision 77).
  */
 export async function runAsLeader<Result>(work: ClaimedWork<Result>): Promise<Result | undefined> {
-  const { connection, fence } = work.keys;
+  const { connection } = work.keys;
   const { signal } = work.options;
   const isStopped = (): boolean => connection.isClosed || signal?.aborted === true;
   const backoff = new Backoff(connection.deps, "lead");
   while (!isStopped()) {
-    fence?.lost.throwIfAborted();
+    lostOuter(work)?.throwIfAborted();
     try {
       const claim = await untilFirst(work, work.options);
       return await runWith(claim, { ...work, run: (...given) => unlessStopped(work, ...given) });
@@ -103,10 +101,15 @@ async function untilFirst(work: ClaimedWork<unknown>, options: ClaimOptions): Pr
     try {
       return await work.claim(options);
     } catch (error) {
-      if (!hasCode(error, "LEASE_LOST", "LEASE_NOT_FOUND") || work.keys.fence?.lost.aborted)
+      if (!hasCode(error, "LEASE_LOST", "LEASE_NOT_FOUND") || lostOuter(work) !== undefined)
         throw error;
     }
   }
+}
+
+/** The signal of a lost claim that fences this call, so that another attempt would fail too. */
+function lostOuter({ keys }: ClaimedWork<unknown>): AbortSignal | undefined {
+  return keys.pinned().fences.find(({ lost }) => lost.aborted)?.lost;
 }
 
 async function runWith<Result>(
@@ -114,7 +117,7 @@ async function runWith<Result>(
   { keys, options: { signal }, run }: ClaimedWork<Result>,
 ): Promise<Result> {
   const fenced = keys.fencedBy(claim);
-  using stop = linkSignals(fenced.fence?.lost, signal);
+  using stop = linkSignals(fenced.fences.at(-1)?.lost, signal);
   try {
     return await run(fenced, stop.signal, claim);
   } finally {

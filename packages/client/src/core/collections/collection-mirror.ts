@@ -1,13 +1,14 @@
-import type { Revision } from "@holdfast/protocol/runtime";
+import { type Revision, toByteString } from "@holdfast/protocol/runtime";
 import type { CallOptions } from "../call-options.ts";
-import { invalidArgument } from "../request-error.ts";
+import type { FunctionTracker } from "../running-function.ts";
 import type { Change } from "../watch/change.ts";
+import { Listeners } from "../watch/listeners.ts";
 import type { Mirror } from "../watch/mirror.ts";
 import type { CollectionChange } from "./collection-watch.ts";
 import type { RecordFormat } from "./record-format.ts";
 
 type Listener<Value> = (changes: readonly CollectionChange<Value>[]) => void;
-type Unchecked = Pick<Change, "entry" | "revision">;
+type Unchecked = Pick<Change, "keyBytes" | "entry" | "revision">;
 
 /**
  * A {@link Mirror} with the values of a collection. Do not mutate them. If a value becomes invalid
@@ -17,7 +18,7 @@ export class CollectionMirror<Value> implements Iterable<[string, Value]>, Async
   readonly #mirror: Mirror;
   readonly #format: RecordFormat<unknown, Value>;
   readonly #values = new Map<string, { readonly value: Value } | { readonly failure: unknown }>();
-  readonly #listeners = new Set<Listener<Value>>();
+  readonly #listeners: Listeners<CollectionChange<Value>>;
   /** The latest change of each key that the schema, which may be asynchronous, has not seen. */
   #unchecked = new Map<string, Unchecked>();
   #checking: Promise<void>;
@@ -25,15 +26,22 @@ export class CollectionMirror<Value> implements Iterable<[string, Value]>, Async
   /** After the latest change. */
   #cursor = "";
 
-  private constructor(mirror: Mirror, format: RecordFormat<unknown, Value>) {
+  private constructor(
+    mirror: Mirror,
+    format: RecordFormat<unknown, Value>,
+    functions: FunctionTracker,
+  ) {
+    this.#listeners = new Listeners(functions);
     this.#mirror = mirror;
     this.#format = format;
-    for (const [key, entry] of mirror)
-      this.#unchecked.set(key, { entry, revision: entry.modRevision });
+    for (const entry of mirror.values()) {
+      const { keyBytes, modRevision: revision } = entry;
+      this.#unchecked.set(toByteString(keyBytes), { keyBytes, entry, revision });
+    }
     this.#checking = this.#check();
     mirror.onChange((changes) => {
       if (this.#unchecked.size === 0) this.#checking = this.#checking.then(() => this.#check());
-      for (const change of changes) this.#unchecked.set(change.key, change);
+      for (const change of changes) this.#unchecked.set(toByteString(change.keyBytes), change);
       this.#cursor = changes.at(-1)?.cursor ?? this.#cursor;
     });
   }
@@ -42,8 +50,9 @@ export class CollectionMirror<Value> implements Iterable<[string, Value]>, Async
   static async open<Value>(
     mirror: Mirror,
     format: RecordFormat<unknown, Value>,
+    functions: FunctionTracker,
   ): Promise<CollectionMirror<Value>> {
-    const opened = new CollectionMirror(mirror, format);
+    const opened = new CollectionMirror(mirror, format, functions);
     await opened.#checking;
     const invalid = [...opened.#values.values()].find((one) => "failure" in one);
     if (invalid === undefined) return opened;
@@ -107,9 +116,7 @@ export class CollectionMirror<Value> implements Iterable<[string, Value]>, Async
    * changes of one call share the cursor of the latest.
    */
   onChange(listener: Listener<Value>): () => void {
-    if (typeof listener !== "function") throw invalidArgument("onChange requires a function");
-    this.#listeners.add(listener);
-    return () => void this.#listeners.delete(listener);
+    return this.#listeners.add(listener);
   }
 
   /** Waits until the mirror has all writes that completed before this call. */
@@ -133,10 +140,12 @@ export class CollectionMirror<Value> implements Iterable<[string, Value]>, Async
     this.#unchecked = new Map();
     const checked = [];
     const cursor = this.#cursor;
-    for (const [whole, { entry, revision }] of unchecked) {
+    for (const { keyBytes, entry, revision } of unchecked.values()) {
       const found =
         entry && (await this.#format.record(entry).catch((failure: unknown) => ({ failure })));
-      checked.push({ key: whole.slice(this.#format.prefix.length), found, revision });
+      // A key that is not UTF-8 gets a name that no other key can have.
+      const key = this.#format.ownKey(keyBytes) ?? `\ud800${toByteString(keyBytes)}`;
+      checked.push({ key, found, revision });
     }
     this.#revision = upTo;
     const changes = checked.flatMap(({ key, found, revision }): CollectionChange<Value>[] => {
@@ -147,7 +156,6 @@ export class CollectionMirror<Value> implements Iterable<[string, Value]>, Async
       this.#values.set(key, found);
       return "value" in found ? [{ kind: "put", key, value: found.value, revision, cursor }] : [];
     });
-    if (changes.length > 0)
-      for (const listener of [...this.#listeners]) void (async () => listener(changes))();
+    this.#listeners.notify(changes);
   }
 }

@@ -77,14 +77,14 @@ export class CollectionWatch<Value>
 }
 
 async function decodeChange<Value>(
-  { key, revision, cursor, entry, previous }: Change,
+  { keyBytes, revision, cursor, entry, previous }: Change,
   format: RecordFormat<unknown, Value>,
 ): Promise<CollectionChange<Value> | undefined> {
   if (entry !== undefined) {
     const record = await format.record(entry);
     return record && { kind: "put", ...record, revision, cursor };
   }
-  if (previous !== undefined && (await format.isForeign(previous))) return undefined;
-  const own = key.slice(format.prefix.length);
-  return { kind: "delete", key: own, value: undefined, revision, cursor };
+  const key = format.ownKey(keyBytes);
+  if (key === undefined || (previous !== undefined && format.isForeign(previous))) return undefined;
+  return { kind: "delete", key, value: undefined, revision, cursor };
 }

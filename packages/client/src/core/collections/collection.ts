@@ -10,6 +10,8 @@ import type { Entry } from "../keys/entry.ts";
 import type { KeySelector } from "../keys/key-selector.ts";
 import { LIFETIME_FIELDS, type Lifetime } from "../keys/operations.ts";
 import { PAGE_FIELDS, type Page, type PageOptions, readPage } from "../keys/page.ts";
+import type { PrefixedKeys } from "../keys/prefixed-keys.ts";
+import { HANDLES } from "../transactions/handles.ts";
 import { TRANSACTION_FIELDS, type TransactionOptions } from "../transactions/run-transaction.ts";
 import type { Transaction } from "../transactions/transaction.ts";
 import type { Mirror, MirrorOptions } from "../watch/mirror.ts";
@@ -44,13 +46,22 @@ interface CollectionStore {
  * listed.
  */
 export class Collection<Input, Output = Input> {
+  readonly #prefixed: PrefixedKeys;
+  readonly #storeOf: (keys: PrefixedKeys) => CollectionStore;
   readonly #store: CollectionStore;
   readonly #format: RecordFormat<Input, Output>;
   readonly #keys: KeySelector;
 
   /** @internal */
-  constructor(store: CollectionStore, format: RecordFormat<Input, Output>) {
-    this.#store = store;
+  constructor(
+    keys: PrefixedKeys,
+    storeOf: (keys: PrefixedKeys) => CollectionStore,
+    format: RecordFormat<Input, Output>,
+  ) {
+    HANDLES.set(this, { keys, format });
+    this.#prefixed = keys;
+    this.#storeOf = storeOf;
+    this.#store = storeOf(keys);
     this.#format = format;
     this.#keys = { prefix: format.prefix };
   }
@@ -101,8 +112,10 @@ export class Collection<Input, Output = Input> {
    */
   put(key: string, value: Input, options?: Lifetime & CallOptions): Promise<void>;
   async put(key: string, value: Input, options?: Lifetime & CallOptions): Promise<unknown> {
+    const pinned = this.#prefixed.pinned();
+    const store = pinned === this.#prefixed ? this.#store : this.#storeOf(pinned);
     const json = await this.#format.encode(key, value);
-    const response = await this.#store.put(this.#format.keyOf(key), json, options);
+    const response = await store.put(this.#format.keyOf(key), json, options);
     return "succeeded" in response ? response.succeeded : undefined;
   }
 
@@ -124,9 +137,8 @@ export class Collection<Input, Output = Input> {
     checkFields("the update options", options, { ...LIFETIME_FIELDS, ...TRANSACTION_FIELDS });
     const { lease, keepLease, ttlSeconds, ...others } = options;
     const lifetime = { lease, keepLease, ttlSeconds } as Lifetime;
-    const { prefix, schema } = this.#format;
     return this.#store.transaction(
-      (tx) => tx.collection(prefix, schema).update(key, update, lifetime),
+      (tx) => tx.collection<Input, Output>(this).update(key, update, lifetime),
       others,
     );
   }
@@ -149,6 +161,7 @@ export class Collection<Input, Output = Input> {
 
   /** Copies all values into memory, as {@link Namespace.mirror} does. */
   async mirror(options?: MirrorOptions): Promise<CollectionMirror<Output>> {
-    return CollectionMirror.open(await this.#store.mirror(this.#keys, options), this.#format);
+    const mirror = await this.#store.mirror(this.#keys, options);
+    return CollectionMirror.open(mirror, this.#format, this.#prefixed.connection.functions);
   }
 }

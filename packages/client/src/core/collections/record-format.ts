@@ -1,8 +1,8 @@
 import type { StandardSchemaV1 } from "@standard-schema/spec";
-import { isClaimKey } from "../claims/claim-key.ts";
+import { isClaimKey, isData } from "../claims/claim-key.ts";
 import { checkFields, type Fields, FUNCTION, TEXT } from "../fields.ts";
-import type { Entry } from "../keys/entry.ts";
-import { type KeySelector, toKeyRange } from "../keys/key-selector.ts";
+import { type Entry, readable } from "../keys/entry.ts";
+import { type KeySelector, toKeyRange, toPrefix } from "../keys/key-selector.ts";
 import { invalidArgument } from "../request-error.ts";
 import { InvalidValueError } from "./invalid-value-error.ts";
 import { type Update, ValueCodec } from "./value-codec.ts";
@@ -44,6 +44,7 @@ export class RecordFormat<Input, Output> {
   readonly prefix: string;
   readonly schema: StandardSchemaV1<Input, Output> | undefined;
   readonly #values: ValueCodec<Input, Output>;
+  readonly #prefixBytes: number;
   readonly #onInvalid: CollectionOptions["onInvalid"];
 
   constructor(
@@ -58,6 +59,7 @@ export class RecordFormat<Input, Output> {
       );
     checkFields("the collection options", options, { onInvalid: FUNCTION });
     this.prefix = prefix;
+    this.#prefixBytes = toPrefix(prefix).length;
     this.schema = schema;
     this.#values = new ValueCodec(schema);
     this.#onInvalid = options.onInvalid;
@@ -108,24 +110,27 @@ export class RecordFormat<Input, Output> {
     return this.#values.decode(entry);
   }
 
+  /** Returns a key without the prefix; `undefined` if it is not UTF-8. */
+  ownKey(keyBytes: Uint8Array): string | undefined {
+    const key = readable(keyBytes);
+    return typeof key === "string" ? key.slice(this.prefix.length) : undefined;
+  }
+
   /** Whether a key below the prefix belongs to a lock or an election, or is the prefix itself. */
-  async isForeign(entry: Entry): Promise<boolean> {
-    if (entry.key === this.prefix) return true;
-    // Service registries also name their records after leases.
-    return (
-      isClaimKey(entry.keyBytes, entry.lease) &&
-      (await this.decode(entry).then(
-        () => false,
-        () => true,
-      ))
-    );
+  isForeign({ keyBytes: key, value, lease }: Entry): boolean {
+    if (key.length === this.#prefixBytes || !isData({ key, lease })) return true;
+    // The locks of etcd's clients have no mark, but no record is empty.
+    return value.length === 0 && isClaimKey(key, lease);
   }
 
   /** Returns `undefined` for a key that lists skip. */
   async record(entry: Entry): Promise<CollectionEntry<Output> | undefined> {
-    if (await this.isForeign(entry)) return undefined;
+    if (this.isForeign(entry)) return undefined;
     try {
-      return { key: entry.key.slice(this.prefix.length), value: await this.decode(entry) };
+      const key = this.ownKey(entry.keyBytes);
+      if (key === undefined)
+        throw new InvalidValueError(entry.key, "the key", [{ message: "it is not UTF-8" }]);
+      return { key, value: await this.decode(entry) };
     } catch (error) {
       if (this.#onInvalid === undefined || !(error instanceof InvalidValueError)) throw error;
       this.#onInvalid(error);

@@ -1,3 +1,4 @@
+import { type ByteString, toByteString } from "@holdfast/protocol/runtime";
 import {
   CALL_FIELDS,
   type CallOptions,
@@ -6,7 +7,7 @@ import {
 } from "../call-options.ts";
 import { checkFields } from "../fields.ts";
 import type { Entry } from "../keys/entry.ts";
-import type { KeySelector } from "../keys/key-selector.ts";
+import { type KeySelector, toKey } from "../keys/key-selector.ts";
 import { LIFETIME_FIELDS, type Lifetime } from "../keys/operations.ts";
 import { invalidArgument } from "../request-error.ts";
 import type { OpenCalls } from "../transactions/open-calls.ts";
@@ -34,9 +35,17 @@ export class TransactionCollection<Input, Output = Input> {
   readonly #tx: TransactionKeys;
   readonly #calls: OpenCalls;
   readonly #format: RecordFormat<Input, Output>;
+  /** The prefix that `tx` adds to each key. */
+  readonly #namespace: ByteString;
 
   /** @internal */
-  constructor(tx: TransactionKeys, calls: OpenCalls, format: RecordFormat<Input, Output>) {
+  constructor(
+    tx: TransactionKeys,
+    calls: OpenCalls,
+    format: RecordFormat<Input, Output>,
+    namespace: ByteString,
+  ) {
+    this.#namespace = namespace;
     this.#tx = tx;
     this.#calls = calls;
     this.#format = format;
@@ -85,7 +94,8 @@ export class TransactionCollection<Input, Output = Input> {
         throw invalidArgument(
           "update requires a function that returns the new value; use put to write a value",
         );
-      return this.#calls.updateAlone(this.#format.keyOf(key), async () => {
+      const whole = this.#namespace + toByteString(toKey(this.#format.keyOf(key)));
+      return this.#calls.updateAlone(whole, async () => {
         const current = await this.#tx.get(this.#format.keyOf(key));
         const keepLease = options.keepLease ?? (options.ttlSeconds ?? options.lease) === undefined;
         const lifetime = { ...options, keepLease: keepLease && current !== undefined } as Lifetime;

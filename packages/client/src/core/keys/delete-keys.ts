@@ -1,9 +1,10 @@
 import { type KeyValue, pointQuery } from "@holdfast/protocol/commands";
 import { type Revision, toByteString } from "@holdfast/protocol/runtime";
 import type { DeleteOptions } from "../call-options.ts";
+import { checkDeletions } from "../claims/fence.ts";
 import { detailsOf, hasCode, invalidArgument, RequestError } from "../request-error.ts";
 import { same } from "../session/call.ts";
-import { type KeySelector, type KeySpan, rangeOf, selectorOf, spanOf } from "./key-selector.ts";
+import { type DeleteSelector, type KeySpan, rangeOf, selectorOf, spanOf } from "./key-selector.ts";
 import { type DeleteResponse, deleteResponse } from "./operation-response.ts";
 import { toDelete } from "./operations.ts";
 import type { PrefixedKeys } from "./prefixed-keys.ts";
@@ -14,10 +15,11 @@ const STEP_GROWTH = 1.25;
 
 export async function deleteAtomically(
   keys: PrefixedKeys,
-  selector: KeySelector,
+  selector: DeleteSelector,
   options: DeleteOptions,
 ): Promise<DeleteResponse> {
-  return await keys.write(toDelete(selector, options.previous ?? false), options, deleteResponse);
+  const deletion = toDelete(selector, options.previous ?? false, keys.prefixText);
+  return await keys.write(deletion, options, deleteResponse);
 }
 
 /**
@@ -26,13 +28,13 @@ export async function deleteAtomically(
  */
 export async function deleteInBatches(
   keys: PrefixedKeys,
-  selector: KeySelector,
+  selector: DeleteSelector,
   options: DeleteOptions,
 ): Promise<DeleteResponse> {
   if (options.previous === true)
     throw invalidArgument("a batched deletion cannot return the entries; list them first");
-  const whole = toDelete(selector, false);
-  keys.fence?.checkDeletions(keys.prefix?.operation(whole) ?? whole);
+  const whole = toDelete(selector, false, keys.prefixText);
+  checkDeletions(keys.fences, keys.prefix?.operation(whole) ?? whole);
   let rest = spanOf(whole);
   let [deleted, revision, startRevision, limit] = [0, 0, 0, FIRST_PAGE_KEYS];
   while (rest.from < rest.to) {

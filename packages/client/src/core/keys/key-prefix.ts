@@ -31,6 +31,10 @@ export class KeyPrefix implements Prefix {
     this.#end = prefixRange(Uint8Array.from(fromByteString(text))).rangeEnd;
   }
 
+  static below(outer: KeyPrefix | undefined, prefix: Uint8Array): KeyPrefix {
+    return new KeyPrefix((outer?.text ?? "") + toByteString(prefix));
+  }
+
   key(key: Uint8Array): Uint8Array {
     return fromByteString(this.text + toByteString(key));
   }

@@ -9,8 +9,8 @@ import { BYTES, checkFields, type Fields, isBytes, isRecord, type Rule, rule } f
 import { invalidArgument } from "../request-error.ts";
 
 /**
- * Strings are encoded as UTF-8. The client copies bytes, so the caller may reuse them as soon as a
- * method returns.
+ * Strings are encoded as UTF-8, and must be well formed. The client copies bytes, so the caller may
+ * reuse them as soon as a method returns.
  */
 export type BytesLike = string | Uint8Array;
 
@@ -22,6 +22,12 @@ export type KeySelector =
   | BytesLike
   | { readonly prefix: BytesLike; readonly from?: never; readonly to?: never }
   | { readonly from: BytesLike; readonly to?: BytesLike; readonly prefix?: never };
+
+/**
+ * The keys of a deletion. Outside a namespace, only `{ all: true }` may select all keys, because an
+ * empty prefix may come from an unset variable.
+ */
+export type DeleteSelector = KeySelector | { readonly all: true };
 
 type RangeSelector = Exclude<KeySelector, BytesLike>;
 const SELECTOR_FIELDS: Fields<RangeSelector> = { prefix: BYTES, from: BYTES, to: BYTES };
@@ -62,6 +68,11 @@ export function toBytes(given: BytesLike): Uint8Array {
 }
 
 function encode(text: string): Uint8Array {
+  // UTF-8 would turn each unpaired surrogate into U+FFFD, so different keys would become one.
+  if (!text.isWellFormed())
+    throw invalidArgument(
+      "a key or value contains an unpaired surrogate, which UTF-8 cannot encode; do not cut a string inside a character such as an emoji, or pass bytes",
+    );
   if (text.length > SLAB_ITEM_MAX) return encoder.encode(text);
   const start = reserve(text.length * UTF8_BYTES_MAX);
   slabUsed += encoder.encodeInto(text, slab.subarray(start)).written;
@@ -119,6 +130,51 @@ export function toKeyRange(selector: KeySelector): KeyRange {
   if (compareBytes(rangeEnd, key) <= 0)
     throw invalidArgument("a range's `to` must be greater than its `from`");
   return { key, rangeEnd };
+}
+
+/**
+ * Like {@link toKeyRange}, for calls that seldom take one key.
+ *
+ * @throws RequestError `INVALID_ARGUMENT` also for a string that looks like a prefix or a pattern
+ */
+export function toListedRange(selector: KeySelector): KeyRange {
+  if (typeof selector !== "string" || !/[/:.|#*]$/.test(selector)) return toKeyRange(selector);
+  const [key, prefix] = [JSON.stringify(selector), JSON.stringify(selector.replace(/\*$/, ""))];
+  throw invalidArgument(
+    `the string ${key} selects only that key; write { prefix: ${prefix} } for all keys that begin with it, or Buffer.from(${key}) for the one key`,
+  );
+}
+
+/** @throws RequestError `INVALID_ARGUMENT`, also for a range that would empty the whole store */
+export function toDeletedRange(selector: DeleteSelector, prefix: ByteString): KeyRange {
+  if (isRecord(selector) && "all" in selector) {
+    if (selector.all === true && Object.keys(selector).length === 1)
+      return prefixRange(emptyBytes());
+    throw invalidArgument("`all` must be true, and cannot be combined with other fields");
+  }
+  const range = toKeyRange(selector as KeySelector);
+  const isAll = [range.key, range.rangeEnd].every((end) => compareBytes(end, ZERO_BYTE) === 0);
+  if (!isAll || prefix !== "") return range;
+  throw invalidArgument(
+    "this would delete every key in the store; check the prefix, or write { all: true } if you mean that",
+  );
+}
+
+/** @throws RequestError `INVALID_ARGUMENT` for a string that would match longer names too */
+export function toPrefix(prefix: BytesLike): Uint8Array {
+  const bytes = toBytes(prefix);
+  if (typeof prefix !== "string" || !/[\p{L}\p{M}\p{N}]$/u.test(prefix)) return bytes;
+  const [given, longer, ended] = ["", "0", "/"].map((end) => JSON.stringify(prefix + end));
+  throw invalidArgument(
+    `the prefix ${given} would also include the keys of ${longer}; end it with a separator, as in ${ended}, or use namespace(Buffer.from(${given})) for existing keys without one`,
+  );
+}
+
+/** @throws RequestError `INVALID_ARGUMENT` */
+export function toNamespacePrefix(prefix: BytesLike): Uint8Array {
+  const bytes = toPrefix(prefix);
+  if (bytes.length === 0) throw invalidArgument("a namespace prefix must not be empty");
+  return bytes;
 }
 
 /** The inverse of {@link toKeyRange}. */

@@ -29,7 +29,6 @@ import {
 } from "../claims/claim.ts";
 import { ClaimQueue } from "../claims/claim-queue.ts";
 import { Leadership, leaderOf, observeLeaders } from "../claims/election.ts";
-import type { Fence } from "../claims/fence.ts";
 import { Lock } from "../claims/lock.ts";
 import {
   type ClaimedWork,
@@ -46,6 +45,7 @@ import { hasCode, invalidArgument } from "../request-error.ts";
 import { Backoff } from "../resilience/backoff.ts";
 import { same } from "../session/call.ts";
 import { NO_OPTIONS } from "../session/connection.ts";
+import { HANDLES } from "../transactions/handles.ts";
 import {
   runTransaction,
   TRANSACTION_FIELDS,
@@ -58,11 +58,13 @@ import { deleteAtomically, deleteInBatches } from "./delete-keys.ts";
 import { Entry } from "./entry.ts";
 import {
   type BytesLike,
+  type DeleteSelector,
   type KeySelector,
   spanOf,
   toBytes,
   toKey,
-  toKeyRange,
+  toListedRange,
+  toNamespacePrefix,
 } from "./key-selector.ts";
 import {
   type AddResponse,
@@ -121,6 +123,7 @@ export class Namespace {
 
   constructor(keys: PrefixedKeys) {
     this.#keys = keys;
+    HANDLES.set(this, { keys });
   }
 
   /** Reads one key. */
@@ -134,8 +137,8 @@ export class Namespace {
   }
 
   /**
-   * Reads several keys at one revision. The whole result arrives in one message: use {@link list}
-   * for large ranges.
+   * Reads several keys at one revision, including those of locks. The whole result arrives in one
+   * message: use {@link list} for large ranges.
    */
   async range(keys: KeySelector, options: RangeOptions = {}): Promise<RangeResponse> {
     checkFields("the range options", options, RANGE_FIELDS);
@@ -143,8 +146,9 @@ export class Namespace {
   }
 
   /**
-   * Reads any number of keys at one revision, page by page, in byte order. The
-   * iteration fails with `COMPACTED` if the cluster compacts that revision before the last page.
+   * Reads any number of keys at one revision, page by page, in byte order. It omits the keys of the
+   * SDK's locks and elections. The iteration fails with `COMPACTED` if the cluster compacts that
+   * revision before the last page.
    *
    * ```ts
    * for await (const entry of client.list({ prefix: "users/" })) console.log(entry.key);
@@ -154,14 +158,16 @@ export class Namespace {
     checkFields("the list options", options, LIST_FIELDS);
     const given = { ...options };
     const snapshot = new Snapshot(this.#keys, () => given, given.revision);
-    return entriesOf(snapshot.pages(spanOf(toKeyRange(keys)), given));
+    return entriesOf(snapshot.pages(spanOf(toListedRange(keys)), given));
   }
 
   /**
-   * Reads one page of keys. Its cursor can be sent to a browser: it survives compactions, and
-   * cannot reach outside `keys`. It reveals the page's last key. Each page has the latest data.
+   * Reads one page of the keys that {@link list} would return. Its cursor can be sent to a browser:
+   * it survives compactions, and cannot reach outside `keys`. It reveals the page's last key. Each
+   * page has the latest data.
    *
-   * @throws RequestError `INVALID_ARGUMENT` for a cursor from other keys
+   * @throws RequestError `INVALID_ARGUMENT` for a cursor from other keys, or for the other
+   * direction
    */
   page(keys: KeySelector, options: PageOptions = {}): Promise<Page<Entry>> {
     return readPage<Entry>(this, keys, options, same);
@@ -235,10 +241,10 @@ export class Namespace {
    * @throws RequestError `TOO_MANY_KEYS` if one revision cannot delete them all; see the `atomic`
    * option
    */
-  async delete(keys: KeySelector, options: DeleteOptions = {}): Promise<DeleteResponse> {
+  async delete(keys: DeleteSelector, options: DeleteOptions = {}): Promise<DeleteResponse> {
     checkFields("the delete options", options, DELETE_FIELDS);
     return (options.atomic === false ? deleteInBatches : deleteAtomically)(
-      this.#keys,
+      this.#keys.pinned(),
       keys,
       options,
     );
@@ -254,14 +260,15 @@ export class Namespace {
   ): Promise<TypedTxnResponse<Then, Else>>;
   async txn(request: TxnRequest, options: CallOptions = {}): Promise<TxnResponse> {
     checkFields("the txn options", options, CALL_FIELDS);
-    const operation = toTxn(request);
+    const operation = toTxn(request, this.#keys.prefixText);
     return this.#keys.write(operation, options, txnResponse);
   }
 
   /**
    * Runs a function as a serializable transaction, and returns its result. If another write changes
    * what the function has read, the function runs again, so it should have no side effects. If it
-   * throws, nothing is written.
+   * throws, nothing is written. While it runs, its writes through other handles of this client fail
+   * with `INVALID_ARGUMENT`.
    *
    * ```ts
    * await client.transaction(async (tx) => {
@@ -283,7 +290,7 @@ export class Namespace {
         "transaction requires a function; use txn for comparisons and operations",
       );
     return this.#keys.connection.traced("transaction", () =>
-      runTransaction(this.#keys, run, options),
+      runTransaction(this.#keys.pinned(), run, options),
     );
   }
 
@@ -321,25 +328,26 @@ export class Namespace {
 
   /**
    * Returns the keys below a prefix, which its calls add to all keys and remove from all results.
-   * End the prefix with a separator: the namespace `a` contains the namespace `ab`. A namespace
-   * shares its client's connection, and cannot access keys outside its prefix.
+   * A namespace shares its client's connection, and cannot access keys outside its prefix.
+   *
+   * @throws RequestError `INVALID_ARGUMENT` for a string that ends in a letter or a digit
    */
   namespace(prefix: BytesLike): Namespace {
-    const bytes = toBytes(prefix);
-    if (bytes.length === 0) throw invalidArgument("a namespace prefix must not be empty");
-    return new Namespace(this.#keys.below(bytes));
+    return namespaceOf(this.#keys.below(toNamespacePrefix(prefix)));
   }
 
   /**
    * Returns the keys below a prefix as JSON values. A Standard Schema, if given, validates them
    * on each read and write.
+   *
+   * @throws RequestError `INVALID_ARGUMENT` for a prefix that ends in a letter or a digit
    */
   collection<Input = unknown, Output = Input>(
     prefix: string,
     schema?: StandardSchemaV1<Input, Output>,
     options?: CollectionOptions,
   ): Collection<Input, Output> {
-    return new Collection(this, new RecordFormat(prefix, schema, options));
+    return new Collection(this.#keys, namespaceOf, new RecordFormat(prefix, schema, options));
   }
 
   /**
@@ -385,7 +393,8 @@ export class Namespace {
 
   /**
    * Waits for a lock, runs a function once, releases the lock, and returns the function's result.
-   * The cluster rejects writes through the function's `store` once the lock is lost.
+   * Once the lock is lost, the cluster rejects the function's writes through any handle of this
+   * client.
    *
    * ```ts
    * await client.withLock("settle", ({ store }) => store.put("settled", "yes"));
@@ -446,8 +455,11 @@ export class Namespace {
       options,
       claim: (own) => this.#claim(ownName, ownValue, own),
       confirm: (held) => confirmClaim(this, held, {}),
-      run: (fenced, signal, { revision: token }) =>
-        run({ signal, store: new Namespace(fenced), token }),
+      run: (fenced, signal, { revision: token }) => {
+        const { connection, fences } = fenced;
+        const holder = { signal, store: namespaceOf(fenced), token };
+        return connection.functions.run({ kind: "holder", connection, fences }, () => run(holder));
+      },
     };
   }
 
@@ -466,7 +478,7 @@ export class Namespace {
   }
 
   #wholeName(name: BytesLike): string {
-    return (this.#keys.prefix?.text ?? "") + toByteString(toBytes(name));
+    return this.#keys.prefixText + toByteString(toBytes(name));
   }
 
   async #claim(
@@ -474,16 +486,21 @@ export class Namespace {
     value: BytesLike,
     options: ClaimOptions & { readonly isTry?: boolean },
   ): Promise<Claim> {
-    const { connection, fence } = this.#keys;
-    const enclosing = [fence ?? [], connection.holders?.current() ?? []].flat();
-    const isOwn = (held: Fence): boolean =>
-      !held.lost.aborted && held.holds(connection.clusterId, this.#wholeName(name));
-    if (options.isTry !== true && enclosing.some(isOwn))
+    const { connection, fences, prefixText: prefix } = this.#keys;
+    connection.checkWrite();
+    // A lock that another client holds around this call would block it too.
+    const enclosing = connection.functions
+      .enclosing()
+      .flatMap((running) => (running.kind === "holder" ? running.fences : []));
+    const isHeld = [...fences, ...enclosing].some((fence) =>
+      fence.holds(connection.clusterId, this.#wholeName(name)),
+    );
+    if (options.isTry !== true && isHeld)
       throw invalidArgument(
-        "this call would deadlock: it runs inside a function that already holds the same lock; pass the function's store to the inner code, and acquire the lock only once",
+        "this call would deadlock: it runs inside a function that already holds the same lock; acquire the lock only once",
       );
     const grant = (asked: LeaseOptions) => connection.grant(asked, "revoke");
-    const request = { name, value, grant, outerLost: fence?.lost, ...options };
+    const request = { name, value, prefix, grant, outerLost: fences.at(-1)?.lost, ...options };
     return connection.traced("lock", () => claim(this, connection.deps, request));
   }
 
@@ -505,6 +522,10 @@ export class Namespace {
     const backoff = new Backoff(this.#keys.connection.deps, "observe");
     return observeLeaders(this, new ClaimQueue(name), backoff, options.signal);
   }
+}
+
+function namespaceOf(keys: PrefixedKeys): Namespace {
+  return new Namespace(keys);
 }
 
 async function* entriesOf(pages: AsyncIterable<readonly KeyValue[]>): AsyncGenerator<Entry, void> {

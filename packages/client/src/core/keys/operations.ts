@@ -3,6 +3,7 @@ import {
   type Compare,
   type CompareResult,
   type DeleteRangeOperation,
+  duplicateKeyOf,
   type Operation,
   type PointQuery,
   type PutOperation,
@@ -13,7 +14,7 @@ import {
   type TxnOperation,
   validateOperation,
 } from "@holdfast/protocol/commands";
-import { emptyBytes } from "@holdfast/protocol/runtime";
+import { type ByteString, emptyBytes, fromByteString } from "@holdfast/protocol/runtime";
 import {
   ARRAY,
   BIGINT,
@@ -30,11 +31,14 @@ import {
 } from "../fields.ts";
 import { toLeaseId, toTtlSeconds } from "../lease.ts";
 import { invalidArgument } from "../request-error.ts";
+import { textOf } from "./entry.ts";
 import {
   type BytesLike,
+  type DeleteSelector,
   type KeySelector,
   SELECTOR,
   toBytes,
+  toDeletedRange,
   toKey,
   toKeyRange,
 } from "./key-selector.ts";
@@ -116,7 +120,7 @@ export type Comparison = {
 export type TxnRequestOperation =
   | ({ readonly kind: "put"; readonly key: BytesLike; readonly value: BytesLike } & PutSettings)
   | ({ readonly kind: "add"; readonly key: BytesLike; readonly amount: number } & AddSettings)
-  | { readonly kind: "delete"; readonly keys: KeySelector; readonly previous?: boolean }
+  | { readonly kind: "delete"; readonly keys: DeleteSelector; readonly previous?: boolean }
   | { readonly kind: "get"; readonly key: BytesLike }
   | ({ readonly kind: "range"; readonly keys: KeySelector } & RangeSelection)
   | ({ readonly kind: "txn" } & TxnRequest);
@@ -219,8 +223,12 @@ export function toAdd(key: BytesLike, amount: number, settings: AddSettings): Pu
 }
 
 /** @throws RequestError `INVALID_ARGUMENT` */
-export function toDelete(keys: KeySelector, previous: boolean): DeleteRangeOperation {
-  return { kind: "delete-range", ...toKeyRange(keys), prevKv: previous };
+export function toDelete(
+  keys: DeleteSelector,
+  previous: boolean,
+  prefix: ByteString,
+): DeleteRangeOperation {
+  return { kind: "delete-range", ...toDeletedRange(keys, prefix), prevKv: previous };
 }
 
 /** @throws RequestError `INVALID_ARGUMENT` */
@@ -279,27 +287,54 @@ export function revisionCheck(key: Uint8Array, revision: number): TxnBranchOpera
   return { kind: "range", query };
 }
 
-/** @throws RequestError `INVALID_ARGUMENT`, including when a branch changes one key twice. */
-export function toTxn(request: TxnRequest): TxnOperation {
-  checkFields("a transaction", request, TXN_FIELDS);
-  const txn = toNestedTxn(request, 1);
-  const rejection = validateOperation(txn, NODE_DECIDES);
-  if (rejection !== undefined) throw invalidArgument(rejection.message);
-  return txn;
+/** For the key of each guard, the prefix of its claim's namespace. */
+const GUARD_PREFIXES = new WeakMap<object, ByteString>();
+
+/** Makes `txn` reject a guard in other namespaces, where its key would be another one. */
+export function onlyBelow(prefix: ByteString, guard: Comparison): Comparison {
+  GUARD_PREFIXES.set(guard.key as Uint8Array, prefix);
+  return guard;
 }
 
-function toNestedTxn(request: TxnRequest, depth: number): TxnOperation {
+/**
+ * @param prefix that of the namespace, which the caller adds
+ * @throws RequestError `INVALID_ARGUMENT`, including when a branch changes one key twice.
+ */
+export function toTxn(request: TxnRequest, prefix: ByteString): TxnOperation {
+  checkFields("a transaction", request, TXN_FIELDS);
+  const txn = toNestedTxn(request, 1, prefix);
+  const rejection = validateOperation(txn, NODE_DECIDES);
+  if (rejection === undefined) return txn;
+  const duplicate = duplicateKeyOf(txn);
+  if (duplicate === undefined) throw invalidArgument(rejection.message);
+  throw invalidArgument(
+    `the txn would write ${JSON.stringify(textOf(fromByteString(duplicate)))} twice; keep one write for each key, or use transaction, which merges them`,
+  );
+}
+
+function toNestedTxn(request: TxnRequest, depth: number, prefix: ByteString): TxnOperation {
   if (depth > TXN_DEPTH_MAX)
     throw invalidArgument(`transactions can be nested at most ${TXN_DEPTH_MAX} levels deep`);
+  const comparisons = Array.from(request.compare ?? []);
+  const compares = comparisons.flatMap(toCompares);
+  if (comparisons.some(({ key }) => (GUARD_PREFIXES.get(key as object) ?? prefix) !== prefix))
+    throw invalidArgument(
+      "the guard belongs to a lock in another namespace; call txn on the namespace that acquired the lock, or use withLock, which fences all namespaces",
+    );
+  const toBranch = (operation: TxnRequestOperation) => toBranchOperation(operation, depth, prefix);
   return {
     kind: "txn",
-    compares: (request.compare ?? []).flatMap(toCompares),
-    success: Array.from(request.then ?? [], (operation) => toBranchOperation(operation, depth)),
-    failure: Array.from(request.else ?? [], (operation) => toBranchOperation(operation, depth)),
+    compares,
+    success: Array.from(request.then ?? [], toBranch),
+    failure: Array.from(request.else ?? [], toBranch),
   };
 }
 
-function toBranchOperation(operation: TxnRequestOperation, depth: number): TxnBranchOperation {
+function toBranchOperation(
+  operation: TxnRequestOperation,
+  depth: number,
+  prefix: ByteString,
+): TxnBranchOperation {
   checkKind("a transaction operation", operation, OPERATION_FIELDS);
   switch (operation.kind) {
     case "put":
@@ -307,17 +342,18 @@ function toBranchOperation(operation: TxnRequestOperation, depth: number): TxnBr
     case "add":
       return toAdd(operation.key, operation.amount, operation);
     case "delete":
-      return toDelete(operation.keys, operation.previous ?? false);
+      return toDelete(operation.keys, operation.previous ?? false, prefix);
     case "get":
       return { kind: "range", query: pointQuery(toKey(operation.key)) };
     case "range":
       return { kind: "range", query: toQuery(operation.keys, operation) };
     case "txn":
-      return toNestedTxn(operation, depth + 1);
+      return toNestedTxn(operation, depth + 1, prefix);
   }
 }
 
-function toCompares(comparison: Comparison): readonly Compare[] {
+/** @throws RequestError `INVALID_ARGUMENT` */
+export function toCompares(comparison: Comparison): readonly Compare[] {
   checkFields("a comparison", comparison, COMPARISON_FIELDS);
   // Without this, `modRevision: entry?.modRevision` would drop the condition for a missing key.
   const unset = OPERANDS.find((name) => name in comparison && comparison[name] === undefined);

@@ -11,7 +11,7 @@ import {
   rangeOf,
   selectorOf,
   spanOf,
-  toKeyRange,
+  toListedRange,
 } from "./key-selector.ts";
 
 export interface PageOptions extends CallOptions {
@@ -26,7 +26,7 @@ export interface PageOptions extends CallOptions {
   /**
    * Starts from the highest key.
    *
-   * @default false
+   * @default the direction of the cursor, or false
    */
   readonly reverse?: boolean | undefined;
 }
@@ -58,10 +58,11 @@ export async function readPage<Item>(
   itemOf: (entry: Entry) => Item | Promise<Item | undefined>,
 ): Promise<Page<Item>> {
   checkFields("the page options", options, PAGE_FIELDS);
-  const { limit = PAGE_ENTRIES, cursor, reverse = false, ...call } = options;
-  const span = spanOf(toKeyRange(keys));
+  const { limit = PAGE_ENTRIES, cursor, reverse: given, ...call } = options;
+  const span = spanOf(toListedRange(keys));
   const entries: Item[] = [];
-  let last = cursor ? keyIn(span, cursor) : undefined;
+  const { key, reverse = false } = positionIn(span, cursor, given);
+  let last = key;
   let isComplete = false;
   while (!isComplete) {
     const rest = last === undefined ? span : divide(span, last, reverse).rest;
@@ -73,7 +74,8 @@ export async function readPage<Item>(
       reverse,
       limit: left,
     })) {
-      if (entries.length === limit) return { entries, cursor: cursorOf(last as ByteString) };
+      if (entries.length === limit)
+        return { entries, cursor: `${reverse ? "r" : "f"}.${cursorOf(last as ByteString)}` };
       last = toByteString(entry.keyBytes);
       left--;
       entries.push(...[await itemOf(entry)].filter((item) => item !== undefined));
@@ -83,15 +85,28 @@ export async function readPage<Item>(
   return { entries, cursor: undefined };
 }
 
-/** A cursor is a key in base64url. It names no revision, so it survives compactions. */
+/** Encodes a key in base64url. */
 export function cursorOf(key: ByteString): string {
   return btoa(key).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
 
-function keyIn(span: KeySpan, cursor: string): ByteString {
-  if (/^[\w-]+$/.test(cursor) && cursor.length % 4 !== 1) {
-    const key = atob(cursor.replaceAll("-", "+").replaceAll("_", "/"));
-    if (contains(span, key)) return key;
-  }
-  throw invalidArgument("the cursor does not belong to this key range; restart without a cursor");
+/**
+ * A cursor is a direction and a key. It names no revision, so it survives compactions. The cursors
+ * of 0.5.0 never expire, and have no direction.
+ */
+function positionIn(
+  span: KeySpan,
+  cursor: PageOptions["cursor"],
+  given: boolean | undefined,
+): { readonly key?: ByteString; readonly reverse: boolean | undefined } {
+  if (!cursor) return { reverse: given };
+  const [, direction, text = ""] = /^(?:([fr])\.)?([\w-]+)$/.exec(cursor) ?? [];
+  const key = text.length % 4 === 1 ? "" : atob(text.replaceAll("-", "+").replaceAll("_", "/"));
+  if (!contains(span, key))
+    throw invalidArgument("the cursor does not belong to this key range; restart without a cursor");
+  const reverse = direction === undefined ? given : direction === "r";
+  if (given === undefined || given === reverse) return { key, reverse };
+  throw invalidArgument(
+    "the cursor continues in the other direction; omit `reverse`, or restart without a cursor",
+  );
 }

@@ -3,17 +3,29 @@ import type {
   OperationResult,
   PointQuery,
   RangeQuery,
+  TxnBranchOperation,
 } from "@holdfast/protocol/commands";
-import { toByteString } from "@holdfast/protocol/runtime";
+import type { ByteString } from "@holdfast/protocol/runtime";
 import type { CallOptions, ReadOptions } from "../call-options.ts";
 import type { Claim } from "../claims/claim.ts";
-import { Fence } from "../claims/fence.ts";
+import { allFences, Fence, writeFenced } from "../claims/fence.ts";
+import { outsideTransactionError } from "../running-function.ts";
 import { same } from "../session/call.ts";
 import { type Connection, callNameOf } from "../session/connection.ts";
 import type { ReadResponse } from "../session/read-queue.ts";
+import type { OuterReads } from "../transactions/outer-reads.ts";
 import type { ChangeSink, Watch, WatchOptions } from "../watch/watch.ts";
 import { KeyPrefix } from "./key-prefix.ts";
-import type { KeySelector } from "./key-selector.ts";
+import { type KeySelector, type KeySpan, spanOf } from "./key-selector.ts";
+
+/** The functions to which the writes of a handle belong. */
+interface Owners {
+  readonly fences: readonly Fence[];
+  /** Set for a call that began inside a transaction function, which must not write. */
+  readonly isInTransaction: boolean;
+}
+
+const NO_OWNERS: Owners = { fences: [], isInTransaction: false };
 
 /**
  * The keys below a prefix, or all keys. Every namespace request with a key passes
@@ -22,57 +34,112 @@ import type { KeySelector } from "./key-selector.ts";
 export class PrefixedKeys {
   readonly connection: Connection;
   readonly prefix: KeyPrefix | undefined;
-  readonly fence: Fence | undefined;
+  readonly #owners: Owners;
 
-  constructor(connection: Connection, prefix?: KeyPrefix, fence?: Fence) {
-    this.fence = fence;
+  constructor(connection: Connection, prefix?: KeyPrefix, owners: Owners = NO_OWNERS) {
     this.connection = connection;
     this.prefix = prefix;
+    this.#owners = owners;
+  }
+
+  /** Empty outside a namespace. */
+  get prefixText(): ByteString {
+    return this.prefix?.text ?? "";
+  }
+
+  /** The claims that fence each write through this handle, with the newest last. */
+  get fences(): readonly Fence[] {
+    return this.#owners.fences;
+  }
+
+  /** All keys, with the same fences. */
+  get root(): PrefixedKeys {
+    if (this.prefix === undefined) return this;
+    return new PrefixedKeys(this.connection, undefined, this.#owners);
   }
 
   below(prefix: Uint8Array): PrefixedKeys {
-    const text = (this.prefix?.text ?? "") + toByteString(prefix);
-    return new PrefixedKeys(this.connection, new KeyPrefix(text), this.fence);
+    return new PrefixedKeys(this.connection, KeyPrefix.below(this.prefix, prefix), this.#owners);
   }
 
   fencedBy(claim: Claim): PrefixedKeys {
-    return new PrefixedKeys(
-      this.connection,
-      this.prefix,
-      new Fence(claim, this.connection.clusterId, this.prefix, this.fence),
-    );
+    const { connection, prefix, fences } = this;
+    return this.withFences([new Fence(claim, connection.clusterId, prefix, fences.at(-1))]);
   }
 
+  withFences(added: readonly Fence[]): PrefixedKeys {
+    if (added.length === 0) return this;
+    const fences = allFences(this.fences, added);
+    return new PrefixedKeys(this.connection, this.prefix, { ...this.#owners, fences });
+  }
+
+  /**
+   * Returns a handle whose writes belong to the functions that enclose the caller. A call that
+   * writes after an `await` takes this first, because the functions may have ended by then.
+   */
+  pinned(): PrefixedKeys {
+    const enclosing = this.connection.enclosing();
+    if (enclosing.length === 0) return this;
+    const held = enclosing.map((running) => (running.kind === "holder" ? running.fences : []));
+    return new PrefixedKeys(this.connection, this.prefix, {
+      fences: allFences(this.fences, ...held),
+      isInTransaction:
+        this.#owners.isInTransaction || enclosing.some(({ kind }) => kind === "transaction"),
+    });
+  }
+
+  /** @throws RequestError `INVALID_ARGUMENT` inside a transaction function */
   write<Result>(
     operation: Operation,
     options: CallOptions,
     toResult: (result: OperationResult) => Result,
     name: string = callNameOf(operation),
   ): Promise<Result> {
-    const { connection, prefix, fence } = this;
-    if (prefix === undefined && fence === undefined)
+    const { connection, prefix } = this;
+    const { fences, isInTransaction } = this.pinned().#owners;
+    if (isInTransaction && changesKeys(operation)) throw outsideTransactionError();
+    if (prefix === undefined && fences.length === 0)
       return connection.write(operation, options, toResult, name);
     const whole = prefix?.operation(operation) ?? operation;
     const toOwn = (result: OperationResult): Result => toResult(prefix?.result(result) ?? result);
-    if (fence === undefined) return connection.write(whole, options, toOwn, name);
-    return fence
-      .write(whole, (guarded) => connection.write(guarded, options, same, name))
-      .then(toOwn);
+    if (fences.length === 0) return connection.write(whole, options, toOwn, name);
+    const send = (guarded: Operation) => connection.write(guarded, options, same, name);
+    return writeFenced(fences, whole, send).then(toOwn);
   }
 
+  /** @param own the transaction function, if this is a read through its `tx` */
   read<Result>(
     query: PointQuery | RangeQuery,
     options: ReadOptions,
     toResult: (response: ReadResponse) => Result,
+    own?: OuterReads,
   ): Promise<Result> {
     const { connection, prefix } = this;
-    if (prefix === undefined) return connection.read(query, options, toResult);
-    return connection.read(prefix.query(query), options, (response) =>
-      toResult(prefix.rangeResult(response)),
-    );
+    const enclosing = connection.enclosing();
+    if (prefix === undefined && enclosing.length === 0)
+      return connection.read(query, options, toResult);
+    const whole = prefix?.query(query) ?? query;
+    // A read of a given revision has the same result in every attempt.
+    const isCurrent = typeof whole === "string" || whole.revision === 0;
+    return connection.read(whole, options, (response) => {
+      for (const running of enclosing) {
+        if (isCurrent && running.kind === "transaction" && running.outerReads !== own)
+          running.outerReads.add(spanOfQuery(whole), response.revision);
+      }
+      return toResult(prefix?.rangeResult(response) ?? response);
+    });
   }
 
   watch(keys: KeySelector, options: WatchOptions, sink?: ChangeSink): Watch {
     return this.connection.watch(keys, options, this.prefix, sink);
   }
+}
+
+function changesKeys(operation: Operation | TxnBranchOperation): boolean {
+  if (operation.kind !== "txn") return operation.kind !== "range";
+  return operation.success.some(changesKeys) || operation.failure.some(changesKeys);
+}
+
+function spanOfQuery(query: PointQuery | RangeQuery): KeySpan {
+  return typeof query === "string" ? { from: query, to: `${query}\0` } : spanOf(query);
 }

@@ -6,6 +6,7 @@ import {
 } from "@holdfast/protocol/commands";
 import { type Revision, toByteString } from "@holdfast/protocol/runtime";
 import type { CallOptions, ListOptions } from "../call-options.ts";
+import { isData } from "../claims/claim-key.ts";
 import { hasCode, RequestError, rejected } from "../request-error.ts";
 import { same } from "../session/call.ts";
 import { divide, type KeySpan, rangeOf } from "./key-selector.ts";
@@ -20,9 +21,11 @@ const PAGE_KEYS_MAX = 2000;
 /** The target page size, estimated from the previous page. */
 const PAGE_BYTES: number = 1024 * 1024;
 
+type SnapshotSource = Pick<PrefixedKeys, "connection" | "read">;
+
 /** Reads at a single revision in a single cluster. */
 export class Snapshot {
-  readonly #keys: PrefixedKeys;
+  readonly #keys: SnapshotSource;
   readonly #options: () => CallOptions;
   #clusterChange: RequestError | undefined;
   #revision: Revision;
@@ -32,7 +35,7 @@ export class Snapshot {
    * @param options returns the options of the next read
    * @param revision 0: that of the first response
    */
-  constructor(keys: PrefixedKeys, options: () => CallOptions, revision: Revision = 0) {
+  constructor(keys: SnapshotSource, options: () => CallOptions, revision: Revision = 0) {
     this.#keys = keys;
     this.#options = options;
     this.#revision = revision;
@@ -65,9 +68,11 @@ export class Snapshot {
     return revision > 0 || range.revision === this.#revision ? range : this.read(query);
   }
 
+  /** @param isListed the other keys are omitted, and do not count towards the limit */
   async *pages(
     span: KeySpan,
     { reverse = false, limit = 0, keysOnly = false }: ListOptions,
+    isListed: (kv: KeyValue) => boolean = isData,
   ): AsyncGenerator<readonly KeyValue[], void> {
     const settings = {
       sortOrder: reverse ? "descend" : "none",
@@ -85,9 +90,10 @@ export class Snapshot {
       if (last === undefined) return;
       // Before the `yield`, because the caller may change the bytes.
       rest = divide(rest, toByteString(last.key), reverse).rest;
-      yield kvs;
+      const listed = kvs.filter(isListed);
+      yield listed;
       if (!more) return;
-      left -= kvs.length;
+      left -= listed.length;
       pageKeys = keysAfterPage(kvs);
     }
   }

@@ -8,7 +8,6 @@ import {
 import { type Priority, randomWireId } from "@holdfast/protocol/runtime";
 import type { CallOptions, ReadOptions } from "../call-options.ts";
 import { localClaimId } from "../claims/claim-key.ts";
-import type { HolderContext } from "../claims/fence.ts";
 import type { ClientLimits } from "../client-limits.ts";
 import type { StatusSource } from "../cluster/cluster-status.ts";
 import type { KeyPrefix } from "../keys/key-prefix.ts";
@@ -26,6 +25,12 @@ import type { RequestError } from "../request-error.ts";
 import { closedError, invalidArgument } from "../request-error.ts";
 import type { BackoffDeps } from "../resilience/backoff.ts";
 import { ReadBalancer } from "../resilience/read-balancer.ts";
+import {
+  type FunctionTracker,
+  NO_TRACKER,
+  outsideTransactionError,
+  type RunningFunction,
+} from "../running-function.ts";
 import { RetryQueue } from "../transactions/retry-queue.ts";
 import type { ChangeSink } from "../watch/watch.ts";
 import { Watch, type WatchDeps, type WatchOptions } from "../watch/watch.ts";
@@ -63,8 +68,8 @@ export interface HoldfastOptions {
   readonly watching?: { readonly deps: WatchDeps; readonly limits: ClientLimits } | undefined;
   /** Default: no call has a span. */
   readonly tracer?: CallTracer | undefined;
-  /** Without it, a lock inside itself is detected only on the `store` of the function. */
-  readonly holders?: HolderContext | undefined;
+  /** Without it, only the handle that a function receives belongs to its transaction or lock. */
+  readonly functions?: FunctionTracker | undefined;
 }
 
 /** The name of the method that sends an operation. */
@@ -84,7 +89,7 @@ export class Connection {
   readonly deps: BackoffDeps;
   readonly reads: ReadBalancer;
   readonly retries: RetryQueue;
-  readonly holders: HolderContext | undefined;
+  readonly functions: FunctionTracker;
   readonly mirrors: Set<{ close(): void }> = new Set();
   /**
    * The error of the latest move to another cluster. Revisions from before it mean nothing after
@@ -107,7 +112,7 @@ export class Connection {
 
   constructor(session: SessionClient, nodes: StatusSource, options: HoldfastOptions) {
     this.#nodes = nodes;
-    this.holders = options.holders;
+    this.functions = options.functions ?? NO_TRACKER;
     this.#isLocal = options.isLocal ?? false;
     this.#session = session;
     this.retries = new RetryQueue(session.deps.clock);
@@ -157,6 +162,18 @@ export class Connection {
         this.#session.write(operation, { ...terms, traceParent }, toResult),
       ) ?? this.#session.write(operation, terms, toResult)
     );
+  }
+
+  /** The functions of this client that enclose the caller. */
+  enclosing(): readonly RunningFunction[] {
+    const all = this.functions.enclosing();
+    return all.length === 0 ? all : all.filter(({ connection }) => connection === this);
+  }
+
+  /** @throws RequestError `INVALID_ARGUMENT` inside a transaction function */
+  checkWrite(): void {
+    if (this.enclosing().some(({ kind }) => kind === "transaction"))
+      throw outsideTransactionError();
   }
 
   /** Runs a call that consists of other calls in a span of its own. */
@@ -234,6 +251,7 @@ export class Connection {
         // Renewals continue after the trace in which the lease was granted, so they have no spans.
         write: (operation, timeoutMs) =>
           session.write(operation, this.#terms({ timeoutMs, priority: "critical" }), same),
+        checkWrite: () => this.checkWrite(),
         closed: (ended) => void this.#leases.delete(ended),
       },
     );

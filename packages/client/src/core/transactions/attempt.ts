@@ -5,11 +5,14 @@ import {
   type Revision,
   toByteString,
 } from "@holdfast/protocol/runtime";
-import type { ListSettings } from "../call-options.ts";
-import { Entry } from "../keys/entry.ts";
+import type { CallOptions, ListSettings } from "../call-options.ts";
+import { isData } from "../claims/claim-key.ts";
 import { contains, divide, type KeySpan, rangeOf } from "../keys/key-selector.ts";
-import type { Snapshot } from "../keys/snapshot.ts";
+import type { PrefixedKeys } from "../keys/prefixed-keys.ts";
+import { Snapshot } from "../keys/snapshot.ts";
+import { invalidArgument } from "../request-error.ts";
 import { OpenCalls } from "./open-calls.ts";
+import { OuterReads } from "./outer-reads.ts";
 import { WriteSet } from "./write-set.ts";
 
 /** The part of a range that the function has seen, and how many keys the cluster had in it. */
@@ -20,19 +23,38 @@ interface SeenRange {
   versions: number;
 }
 
-/** One run of a transaction function: what it has read, and what it wants to write. */
+/**
+ * One run of a transaction function: what it has read, and what it wants to write. Its keys include
+ * their namespace's prefix.
+ */
 export class Attempt {
   readonly snapshot: Snapshot;
   readonly writes: WriteSet = new WriteSet();
   readonly calls: OpenCalls = new OpenCalls();
+  readonly outerReads: OuterReads = new OuterReads();
   hasEnded = false;
+  /** All keys, with the fences of each handle that the function has used. */
+  root: PrefixedKeys;
   /** The mod revision of each key that was read; 0 if it was missing. */
   readonly #keys = new Map<ByteString, Revision>();
   readonly #versions = new Map<ByteString, number>();
   readonly #ranges = new Set<SeenRange>();
 
-  constructor(snapshot: Snapshot) {
-    this.snapshot = snapshot;
+  /** @param options returns the options of the next read */
+  constructor(root: PrefixedKeys, options: () => CallOptions) {
+    this.root = root;
+    const read: PrefixedKeys["read"] = (query, terms, toResult) =>
+      root.read(query, terms, toResult, this.outerReads);
+    this.snapshot = new Snapshot({ connection: root.connection, read }, options);
+  }
+
+  /** @throws RequestError `INVALID_ARGUMENT` for a handle of another client */
+  include({ connection, fences }: PrefixedKeys): void {
+    if (connection !== this.root.connection)
+      throw invalidArgument(
+        "the collection or namespace belongs to another client or keyspace; create it from the client that runs the transaction",
+      );
+    this.root = this.root.withFences(fences);
   }
 
   get hasRead(): boolean {
@@ -48,17 +70,15 @@ export class Attempt {
   /**
    * For each key that was read, whether it is written too. A range is represented by its first key.
    */
-  uses(prefix: ByteString): ReadonlyMap<ByteString, "read" | "write"> {
+  uses(): ReadonlyMap<ByteString, "read" | "write"> {
     const spans = [
       ...Array.from(this.#keys.keys(), (key) => ({ from: key, to: `${key}\0` })),
       ...Array.from(this.#ranges, ({ span }) => span),
     ];
-    return new Map(
-      spans.map((span) => [prefix + span.from, this.writes.touches(span) ? "write" : "read"]),
-    );
+    return new Map(spans.map((span) => [span.from, this.writes.touches(span) ? "write" : "read"]));
   }
 
-  async get(key: ByteString): Promise<Entry | undefined> {
+  async get(key: ByteString): Promise<KeyValue | undefined> {
     // A read must not see the writes that follow it while it waits.
     const writes = new WriteSet(this.writes);
     let stored: KeyValue | undefined;
@@ -67,18 +87,18 @@ export class Attempt {
       this.#keys.set(key, stored?.modRevision ?? 0);
       this.#versions.set(key, stored?.version ?? 0);
     }
-    const kv = writes.over(key, stored);
-    return kv && new Entry(kv);
+    return writes.over(key, stored);
   }
 
   async *list(
     span: KeySpan,
     { reverse = false, limit = 0 }: ListSettings,
-  ): AsyncGenerator<Entry, void> {
+  ): AsyncGenerator<KeyValue, void> {
     const writes = new WriteSet(this.writes);
     const seen: SeenRange = { span, count: 0, versions: 0 };
     let yielded = 0;
-    const pages = this.snapshot.pages(span, { reverse });
+    // The commit compares the number of all keys, including those of locks.
+    const pages = this.snapshot.pages(span, { reverse }, () => true);
     for await (const [key, stored] of merged(pages, writes.putsIn(span), reverse)) {
       // The function may stop here, and then depends on no later key.
       seen.span = divide(span, key, reverse).passed;
@@ -86,8 +106,8 @@ export class Attempt {
       seen.versions += stored?.version ?? 0;
       this.#ranges.add(seen);
       const kv = writes.over(key, stored);
-      if (kv === undefined) continue;
-      yield new Entry(kv);
+      if (kv === undefined || !isData(kv)) continue;
+      yield kv;
       if (++yielded === limit) return;
     }
     seen.span = span;
@@ -95,7 +115,7 @@ export class Attempt {
   }
 
   /** Returns comparisons that match as long as all reads would give the same results. */
-  compares(): readonly Compare[] {
+  compares(): Compare[] {
     const ranges = [...this.#ranges];
     const next = BigInt(this.snapshot.revision + 1);
     const compares: Compare[] = [];

@@ -1,3 +1,5 @@
+import { type ByteString, fromByteString } from "@holdfast/protocol/runtime";
+import { textOf } from "../keys/entry.ts";
 import { invalidArgument } from "../request-error.ts";
 
 /** Tracks whether it is awaited: `await` calls `then` of a promise of another class. */
@@ -18,7 +20,7 @@ export class OpenCalls {
   #running = 0;
   #isChecked = false;
   readonly #failures = new Map<{ readonly isObserved: boolean }, unknown>();
-  readonly #updating = new Set<string>();
+  readonly #updating = new Set<ByteString>();
 
   track<Value>(call: Promise<Value>): Promise<Value> {
     // After the end, only the call itself can report its failure.
@@ -44,10 +46,10 @@ export class OpenCalls {
   }
 
   /** Two concurrent updates of a key would read the same value, and one of them would be lost. */
-  async updateAlone<Value>(key: string, update: () => Promise<Value>): Promise<Value> {
+  async updateAlone<Value>(key: ByteString, update: () => Promise<Value>): Promise<Value> {
     if (this.#updating.has(key))
       throw invalidArgument(
-        `two concurrent updates of ${JSON.stringify(key)} in one transaction; await one before the next`,
+        `two concurrent updates of ${JSON.stringify(textOf(fromByteString(key)))} in one transaction; await one before the next`,
       );
     this.#updating.add(key);
     return update().finally(() => this.#updating.delete(key));

@@ -1,14 +1,15 @@
-import type { OperationResult, TxnOperation } from "@holdfast/protocol/commands";
+import type { OperationResult, RangeQuery, TxnOperation } from "@holdfast/protocol/commands";
 import { backoffMs, below } from "@holdfast/protocol/runtime";
 import { CALL_FIELDS, type CallOptions } from "../call-options.ts";
 import { type Fields, POSITIVE } from "../fields.ts";
 import { txnResponse } from "../keys/operation-response.ts";
 import { revisionCheck } from "../keys/operations.ts";
 import type { PrefixedKeys } from "../keys/prefixed-keys.ts";
-import { Snapshot } from "../keys/snapshot.ts";
 import { detailsOf, hasCode, RequestError, rejected } from "../request-error.ts";
+import { same } from "../session/call.ts";
 import { Deadline } from "../waiting.ts";
 import { Attempt } from "./attempt.ts";
+import { unchangedSince } from "./outer-reads.ts";
 import type { Turn } from "./retry-queue.ts";
 import { Starvation } from "./starvation.ts";
 import { Transaction } from "./transaction.ts";
@@ -46,28 +47,27 @@ export async function runTransaction<Result>(
 ): Promise<Result> {
   const { deps, retries } = keys.connection;
   const deadline = new Deadline(deps.clock, options);
-  const prefix = keys.prefix?.text ?? "";
+  const { root } = keys;
   const attemptsMax = givenMax ?? ATTEMPTS_MAX;
   const starvation = (givenMax ?? options.timeoutMs) === undefined ? new Starvation() : undefined;
   let turn: Turn | undefined;
   try {
     for (let attempts = 1; ; attempts++) {
-      const attempt = new Attempt(new Snapshot(keys, () => deadline.remaining()));
+      const attempt = new Attempt(root, () => deadline.remaining());
       const startedAt = deps.clock.now();
-      const ran = await runOnce(attempt, run);
+      const ran = await runOnce(attempt, () => run(new Transaction(attempt, keys.prefix)));
       const ranMs = deps.clock.now() - startedAt;
       // New transactions would otherwise overtake the waiting ones repeatedly.
       const givesWay =
         turn === undefined &&
         attempts < attemptsMax &&
         attempt.hasRead &&
-        attempt.writes.keys.some((key) => retries.isTaken(prefix + key));
-      if (ran !== undefined && !givesWay && (await commit(keys, attempt, deadline)))
-        return ran.result;
+        attempt.writes.keys.some((key) => retries.isTaken(key));
+      if (ran !== undefined && !givesWay && (await commit(attempt, deadline))) return ran.result;
       const why = starvation?.conflict(attempt.versions, { startedAt, ranMs });
       throwIfLast({ attempts, attemptsMax, why }, attempt.snapshot.loss);
       if (turn === undefined) {
-        turn = retries.take(attempt.uses(prefix));
+        turn = retries.take(attempt.uses());
         await deadline.wait(Number.POSITIVE_INFINITY, turn.begun);
       } else await deadline.wait(below(deps.random, backoffMs(attempts, 1, PAUSE_MS_MAX)));
     }
@@ -79,10 +79,15 @@ export async function runTransaction<Result>(
 /** Returns `undefined` if the function has lost its revision, even if it has caught that error. */
 async function runOnce<Result>(
   attempt: Attempt,
-  run: (tx: Transaction) => Result | Promise<Result>,
+  start: () => Result | Promise<Result>,
 ): Promise<{ readonly result: Result } | undefined> {
+  const { root, outerReads } = attempt;
+  const { connection } = root;
   try {
-    const result = await run(new Transaction(attempt));
+    const result = await connection.functions.run(
+      { kind: "transaction", connection, outerReads },
+      start,
+    );
     attempt.calls.check();
     if (attempt.snapshot.loss === undefined) return { result };
   } catch (error) {
@@ -94,7 +99,7 @@ async function runOnce<Result>(
 }
 
 /** Returns false after a conflict. */
-async function commit(keys: PrefixedKeys, attempt: Attempt, deadline: Deadline): Promise<boolean> {
+async function commit(attempt: Attempt, deadline: Deadline): Promise<boolean> {
   const writes = attempt.writes.operations();
   // Without writes, the transaction took effect at the revision of its reads.
   if (writes.length === 0) return true;
@@ -103,14 +108,25 @@ async function commit(keys: PrefixedKeys, attempt: Attempt, deadline: Deadline):
   const check = compares
     .slice(0, 1)
     .map(({ key }) => revisionCheck(key, attempt.snapshot.revision));
-  const txn: TxnOperation = { kind: "txn", compares, success: [...writes, ...check], failure: [] };
+  const { root } = attempt;
   try {
-    return await keys.write(txn, deadline.remaining(), hasSucceeded);
+    const read = (query: RangeQuery) => root.read(query, deadline.remaining(), same);
+    const outer = attempt.outerReads.among(attempt.writes.keys);
+    if (outer.length > 0)
+      compares.push(...(await Promise.all(outer.map((one) => unchangedSince(one, read)))));
+    const txn: TxnOperation = {
+      kind: "txn",
+      compares,
+      success: [...writes, ...check],
+      failure: [],
+    };
+    return await root.write(txn, deadline.remaining(), hasSucceeded);
   } catch (error) {
     if (hasCode(error, "COMPACTED", "FUTURE_REVISION")) return false;
     if (!hasCode(error, "TOO_MANY_OPERATIONS")) throw error;
     const details = detailsOf(error as RequestError);
-    const fence = keys.fence === undefined ? "" : `, and its locks add ${keys.fence.operations}`;
+    const added = root.fences.flatMap((fence) => fence.compares).length;
+    const fence = added === 0 ? "" : `, and its locks add ${added}`;
     const message = `the function has ${compares.length} reads (a range counts twice) and ${writes.length} writes${fence}: ${details.message}`;
     throw new RequestError({ ...details, message });
   }

@@ -1,16 +1,24 @@
-import { toByteString } from "@holdfast/protocol/runtime";
+import type { KeyValue, PutOperation } from "@holdfast/protocol/commands";
+import { type ByteString, toByteString } from "@holdfast/protocol/runtime";
 import type { StandardSchemaV1 } from "@standard-schema/spec";
 import { LIST_SETTINGS_FIELDS, type ListSettings } from "../call-options.ts";
 import { type CollectionOptions, RecordFormat } from "../collections/record-format.ts";
 import { TransactionCollection } from "../collections/transaction-collection.ts";
 import { checkFields } from "../fields.ts";
-import type { Entry } from "../keys/entry.ts";
+import { Entry } from "../keys/entry.ts";
+import { KeyPrefix } from "../keys/key-prefix.ts";
 import {
   type BytesLike,
+  type DeleteSelector,
+  type KeyRange,
   type KeySelector,
+  type KeySpan,
   spanOf,
+  toDeletedRange,
   toKey,
   toKeyRange,
+  toListedRange,
+  toNamespacePrefix,
 } from "../keys/key-selector.ts";
 import {
   ADD_SETTINGS_FIELDS,
@@ -24,6 +32,12 @@ import {
 } from "../keys/operations.ts";
 import { invalidArgument } from "../request-error.ts";
 import type { Attempt } from "./attempt.ts";
+import {
+  type CollectionHandle,
+  HANDLES,
+  type HandleParts,
+  type NamespaceHandle,
+} from "./handles.ts";
 
 const RANGE_FIELDS = { limit: SELECTION_FIELDS.limit, order: SELECTION_FIELDS.order };
 
@@ -34,24 +48,31 @@ const RANGE_FIELDS = { limit: SELECTION_FIELDS.limit, order: SELECTION_FIELDS.or
  */
 export class Transaction {
   readonly #attempt: Attempt;
+  readonly #prefix: KeyPrefix | undefined;
 
-  constructor(attempt: Attempt) {
+  constructor(attempt: Attempt, prefix: KeyPrefix | undefined) {
     this.#attempt = attempt;
+    this.#prefix = prefix;
   }
 
   /** Reads one key. */
   get(key: BytesLike): Promise<Entry | undefined> {
-    const read = async () => this.#running.get(toByteString(toKey(key)));
+    const read = async () => {
+      const kv = await this.#running.get(this.#prefixText + toByteString(toKey(key)));
+      return kv && this.#entryOf(kv);
+    };
     return this.#attempt.calls.track(read());
   }
 
   /**
-   * Reads keys in order. A new, changed or deleted key is a conflict, up to the key at which the
-   * caller stops.
+   * Reads keys in order, without those of locks. A new, changed or deleted key is a conflict, up to
+   * the key at which the caller stops.
    */
   list(keys: KeySelector, options: ListSettings = {}): AsyncGenerator<Entry, void> {
     checkFields("the list options in a transaction", options, LIST_SETTINGS_FIELDS);
-    return this.#attempt.calls.trackSteps(this.#running.list(spanOf(toKeyRange(keys)), options));
+    return this.#attempt.calls.trackSteps(
+      this.#entriesOf(this.#running.list(this.#spanOf(toListedRange(keys)), options)),
+    );
   }
 
   /** Like {@link list}, but returns all entries at once. */
@@ -63,7 +84,8 @@ export class Transaction {
       checkFields("the range options in a transaction", options, RANGE_FIELDS);
       const settings = { limit: options.limit ?? 0, reverse: options.order === "descend" };
       const entries: Entry[] = [];
-      for await (const entry of this.list(keys, settings)) entries.push(entry);
+      for await (const kv of this.#running.list(this.#spanOf(toKeyRange(keys)), settings))
+        entries.push(this.#entryOf(kv));
       return { entries };
     };
     return this.#attempt.calls.track(read());
@@ -72,7 +94,7 @@ export class Transaction {
   /** Writes one key. */
   put(key: BytesLike, value: BytesLike, options: Lifetime = {}): void {
     checkFields("the put options in a transaction", options, LIFETIME_FIELDS);
-    this.#running.writes.put(toPut(key, value, options));
+    this.#running.writes.put(this.#whole(toPut(key, value, options)));
   }
 
   /**
@@ -81,28 +103,80 @@ export class Transaction {
    */
   add(key: BytesLike, amount: number, options: AddSettings = {}): void {
     checkFields("the add options in a transaction", options, ADD_SETTINGS_FIELDS);
-    this.#running.writes.add(toAdd(key, amount, options));
+    this.#running.writes.add(this.#whole(toAdd(key, amount, options)));
   }
 
   /** Deletes one key, or all selected keys. */
-  delete(keys: KeySelector): void {
-    this.#running.writes.delete(spanOf(toKeyRange(keys)));
+  delete(keys: DeleteSelector): void {
+    this.#running.writes.delete(this.#spanOf(toDeletedRange(keys, this.#prefixText)));
   }
 
   /**
-   * Returns a collection whose calls belong to this transaction. Await its writes too: a schema may
-   * be asynchronous.
+   * Returns a handle of this transaction for the keys below a prefix, or for those of an existing
+   * namespace of the same client.
    */
+  namespace(prefix: BytesLike | NamespaceHandle): Transaction {
+    const existing = HANDLES.get(prefix as object);
+    if (existing !== undefined && existing.format === undefined) return this.#including(existing);
+    const bytes = toNamespacePrefix(prefix as BytesLike);
+    return new Transaction(this.#attempt, KeyPrefix.below(this.#prefix, bytes));
+  }
+
+  /**
+   * Returns an existing collection of the same client as a part of this transaction. Await its
+   * writes too: a schema may be asynchronous.
+   *
+   * ```ts
+   * await client.transaction((tx) => tx.collection(users).put("ann", { name: "Ann" }));
+   * ```
+   */
+  collection<Input, Output>(
+    collection: CollectionHandle<Input, Output>,
+  ): TransactionCollection<Input, Output>;
+  /** Defines a collection whose calls belong to this transaction. */
   collection<Input = unknown, Output = Input>(
     prefix: string,
     schema?: StandardSchemaV1<Input, Output>,
     options?: CollectionOptions,
-  ): TransactionCollection<Input, Output> {
-    return new TransactionCollection(
-      this,
-      this.#attempt.calls,
-      new RecordFormat(prefix, schema, options),
-    );
+  ): TransactionCollection<Input, Output>;
+  collection(
+    prefix: string | object,
+    schema?: StandardSchemaV1,
+    options?: CollectionOptions,
+  ): TransactionCollection<unknown> {
+    const existing = HANDLES.get(prefix as object);
+    if (existing?.format !== undefined && (schema ?? options) === undefined)
+      return this.#including(existing).#collectionOf(existing.format);
+    return this.#collectionOf(new RecordFormat(prefix as string, schema, options));
+  }
+
+  #collectionOf(format: RecordFormat<unknown, unknown>): TransactionCollection<unknown> {
+    return new TransactionCollection(this, this.#attempt.calls, format, this.#prefixText);
+  }
+
+  get #prefixText(): ByteString {
+    return this.#prefix?.text ?? "";
+  }
+
+  #including({ keys }: HandleParts): Transaction {
+    this.#attempt.include(keys);
+    return new Transaction(this.#attempt, keys.prefix);
+  }
+
+  #whole(put: PutOperation): PutOperation {
+    return this.#prefix?.operation(put) ?? put;
+  }
+
+  #spanOf(range: KeyRange): KeySpan {
+    return spanOf(this.#prefix?.range(range) ?? range);
+  }
+
+  #entryOf(kv: KeyValue): Entry {
+    return new Entry(this.#prefix?.pair(kv) ?? kv);
+  }
+
+  async *#entriesOf(kvs: AsyncIterable<KeyValue>): AsyncGenerator<Entry, void> {
+    for await (const kv of kvs) yield this.#entryOf(kv);
   }
 
   get #running(): Attempt {

@@ -8,7 +8,7 @@ import {
   toByteString,
 } from "@holdfast/protocol/runtime";
 import { CALL_FIELDS, type CallOptions } from "../call-options.ts";
-import { isClaimKey } from "../claims/claim-key.ts";
+import { isData } from "../claims/claim-key.ts";
 import { checkFields, type Fields, POSITIVE } from "../fields.ts";
 import { Entry } from "../keys/entry.ts";
 import {
@@ -18,16 +18,17 @@ import {
   selectorOf,
   spanOf,
   toBytes,
-  toKeyRange,
+  toListedRange,
 } from "../keys/key-selector.ts";
 import type { PrefixedKeys } from "../keys/prefixed-keys.ts";
 import { Snapshot } from "../keys/snapshot.ts";
-import { hasCode, invalidArgument, RequestError, rejected } from "../request-error.ts";
+import { hasCode, RequestError, rejected } from "../request-error.ts";
 import { Backoff } from "../resilience/backoff.ts";
 import { jitteredBackoffMs } from "../resilience/retry-budget.ts";
 import { same, TIMEOUT } from "../session/call.ts";
 import { Deadline, within } from "../waiting.ts";
 import { type Change, toChanges, toDifferences } from "./change.ts";
+import { Listeners } from "./listeners.ts";
 import type { Watch } from "./watch.ts";
 import type { ReportedChange } from "./watch-transport.ts";
 
@@ -63,8 +64,8 @@ const PROGRESS_MS = { backoffMs: { min: 10, max: 500 } };
 /**
  * An in-memory copy of keys that follows the cluster. It always shows the keys as they were at
  * {@link revision}, and never a partial transaction. In an outage it keeps that state. After a
- * compaction, a recovery or a restore it reads the keys again. It omits lock keys. It
- * iterates in no particular order.
+ * compaction, a recovery or a restore it reads the keys again. Like `list`, it omits the keys of
+ * the SDK's locks and elections. It iterates in no particular order.
  */
 export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
   readonly #keys: PrefixedKeys;
@@ -72,7 +73,7 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
   readonly #clock: Clock;
   readonly #staleAfterMs: Millis;
   readonly #bytesMax: number;
-  readonly #listeners = new Set<(changes: readonly Change[]) => void>();
+  readonly #listeners: Listeners<Change>;
   /** Callers of `sync` that wait for the next revision. */
   readonly #waiting = new Set<() => void>();
   readonly #ended = new AbortController();
@@ -87,7 +88,8 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
 
   private constructor(keys: PrefixedKeys, selector: KeySelector, options: MirrorOptions) {
     this.#keys = keys;
-    this.#range = toKeyRange(selector);
+    this.#range = toListedRange(selector);
+    this.#listeners = new Listeners(keys.connection.functions);
     this.#clock = keys.connection.deps.clock;
     this.#staleAfterMs = options.staleAfterMs ?? STALE_AFTER_MS;
     this.#bytesMax = options.bytesMax ?? MIRROR_BYTES_MAX;
@@ -173,9 +175,7 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
    * @returns a function that removes the listener
    */
   onChange(listener: (changes: readonly Change[]) => void): () => void {
-    if (typeof listener !== "function") throw invalidArgument("onChange requires a function");
-    this.#listeners.add(listener);
-    return () => void this.#listeners.delete(listener);
+    return this.#listeners.add(listener);
   }
 
   /** Waits until the mirror has all writes, from any client, that completed before this call. */
@@ -273,7 +273,7 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
     const pairs = new Map<ByteString, KeyValue>();
     let bytes = 0;
     for await (const page of snapshot.pages(spanOf(this.#range), {})) {
-      for (const kv of page.filter((one) => !isLock(one))) {
+      for (const kv of page) {
         pairs.set(toByteString(kv.key), kv);
         bytes += bytesOf(kv);
       }
@@ -300,7 +300,7 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
     // A node that is behind returns a stale revision for each progress request.
     if (revision === this.#revision) return;
     const applied = changes.flatMap(({ kind: reported, kv }) => {
-      const kind = isLock(kv) ? "delete" : reported;
+      const kind = isData(kv) ? reported : "delete";
       const key = toByteString(kv.key);
       const previous = this.#pairs.get(key);
       if (kind === "delete" && previous === undefined) return [];
@@ -322,9 +322,7 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
   #publish(changes: readonly Change[], revision: Revision): void {
     this.#revision = revision;
     for (const wake of this.#waiting) wake();
-    if (changes.length === 0) return;
-    // The async function keeps an exception from the transport and from the other listeners.
-    for (const listener of [...this.#listeners]) void (async () => listener(changes))();
+    this.#listeners.notify(changes);
   }
 
   #end(reason: RequestError): void {
@@ -354,10 +352,6 @@ function differences(
       changes.push({ kind: "delete", kv: { ...previous, modRevision }, previous });
   }
   return changes;
-}
-
-function isLock({ key, value, lease }: KeyValue): boolean {
-  return value.length === 0 && isClaimKey(key, lease);
 }
 
 function bytesOf(kv: KeyValue | undefined): number {

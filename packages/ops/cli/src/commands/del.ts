@@ -24,6 +24,7 @@ export async function del(terminal: Terminal, key: string, options: DelOptions):
       "an empty KEY starts the range at the first key, so this may delete all keys; add --yes to confirm",
     );
   }
+  const isAll = key === "" && options.range === undefined;
   const { prevKv: previous = false, atomic = true } = options;
   if (previous && !atomic)
     throw new UsageError("--no-atomic cannot be used with --prev-kv: run holdfast get first");
@@ -31,7 +32,7 @@ export async function del(terminal: Terminal, key: string, options: DelOptions):
   const { response, before } = await withStore(terminal, options, async (store) => {
     // Each batch has its own revision.
     const start = atomic ? undefined : await store.range(keys, { limit: 1, keysOnly: true });
-    const response = await store.delete(keys, { previous, atomic });
+    const response = await store.delete(isAll ? { all: true } : keys, { previous, atomic });
     return { response, before: start?.revision ?? response.revision - 1 };
   });
 

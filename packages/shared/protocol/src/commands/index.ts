@@ -85,6 +85,7 @@ export {
   type RejectionCode,
   type RequestRejection,
 } from "./rejection.ts";
+export { duplicateKeyOf } from "./validate/duplicate-keys.ts";
 export {
   AUTH_NAME_BYTES_MAX,
   AUTH_NAMES_MAX,

@@ -19,7 +19,7 @@ import {
   RESULT_OVERHEAD_BYTES,
 } from "../operation-format.ts";
 import type { RequestRejectionReason } from "../rejection.ts";
-import { hasDuplicateKeys } from "../validate/duplicate-keys.ts";
+import { duplicateKeyOf } from "../validate/duplicate-keys.ts";
 import {
   OPERATION_OVERHEAD_BYTES,
   type OperationLimits,
@@ -96,7 +96,7 @@ export const TXN: OperationFormat<TxnOperation, TxnResult> = {
   },
   validate: (txn, limits) =>
     txnRejection(txn, limits, limits.txnOperationsMax) ??
-    (hasDuplicateKeys(txn) ? "duplicate-key" : undefined),
+    (duplicateKeyOf(txn) === undefined ? undefined : "duplicate-key"),
   bytes({ compares, success, failure }) {
     let bytes = OPERATION_OVERHEAD_BYTES * (compares.length + success.length + failure.length);
     for (const { key, rangeEnd, operand } of compares) {

@@ -27,48 +27,52 @@ interface Touched {
 }
 
 /**
- * Whether a transaction could put a key twice, or put a key that the same branch deletes. The two
+ * Returns a key that a transaction could put twice, or put and delete in the same branch. The two
  * branches of a transaction may put and delete the same keys.
  *
  * As in etcd, a deletion whose range end is `\0` (no end) counts as empty. A put in a nested
  * transaction also conflicts with deletions in the branch around it and in earlier nested
  * transactions.
  */
-export function hasDuplicateKeys(txn: Txn): boolean {
-  return touchedBy(txn.success) === undefined || touchedBy(txn.failure) === undefined;
+export function duplicateKeyOf(txn: Txn): ByteString | undefined {
+  const [success, failure] = [touchedBy(txn.success), touchedBy(txn.failure)];
+  if (typeof success === "string") return success;
+  return typeof failure === "string" ? failure : undefined;
 }
 
-/** The keys that `operations` change; `undefined` if there is a conflict. */
-function touchedBy(operations: Branch): Touched | undefined {
+/** The keys that `operations` change, or the first key with a conflict. */
+function touchedBy(operations: Branch): Touched | ByteString {
   const ranges = deletedRanges(operations);
   const touched: Touched = { puts: new Set(), deletes: ranges.length > 0 ? [ranges] : [] };
   for (const operation of operations) {
-    if (operation.kind === "txn" && !addNested(touched, operation)) return undefined;
+    const duplicate = operation.kind === "txn" ? addNested(touched, operation) : undefined;
+    if (duplicate !== undefined) return duplicate;
   }
   for (const operation of operations) {
     if (operation.kind !== "put") continue;
     const key = toByteString(operation.key);
-    if (touched.puts.has(key) || isDeleted(touched, key)) return undefined;
+    if (touched.puts.has(key) || isDeleted(touched, key)) return key;
     touched.puts.add(key);
   }
   return touched;
 }
 
-/** Adds the keys of a nested transaction; returns false on a conflict. */
-function addNested(touched: Touched, txn: Txn): boolean {
+/** Adds the keys of a nested transaction; returns a key with a conflict, if there is one. */
+function addNested(touched: Touched, txn: Txn): ByteString | undefined {
   const success = touchedBy(txn.success);
   const failure = touchedBy(txn.failure);
-  if (success === undefined || failure === undefined) return false;
+  if (typeof success === "string") return success;
+  if (typeof failure === "string") return failure;
   const puts = merged(success.puts, failure.puts);
   if (touched.deletes.length > 0) {
-    for (const key of puts) if (isDeleted(touched, key)) return false;
+    for (const key of puts) if (isDeleted(touched, key)) return key;
   }
-  const count = touched.puts.size + puts.size;
-  touched.puts = merged(touched.puts, puts);
-  if (touched.puts.size < count) return false;
+  const [fewer, more] = puts.size < touched.puts.size ? [puts, touched.puts] : [touched.puts, puts];
+  for (const key of fewer) if (more.has(key)) return key;
+  touched.puts = merged(more, fewer);
   const deletes = [...success.deletes, ...failure.deletes];
   if (deletes.length > 0) touched.deletes = fewLists([...touched.deletes, ...deletes]);
-  return true;
+  return undefined;
 }
 
 /**
