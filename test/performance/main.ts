@@ -18,6 +18,7 @@ import { type Row, report, show } from "./report.ts";
 import { measureSharedReads } from "./shared-reads.ts";
 import { baselineOf, measureStore, WARM_UP_SECONDS } from "./store.ts";
 import { measureSustainedLoad } from "./sustained-load.ts";
+import { measureTracking, UNTRACKED_RELEASE } from "./tracking.ts";
 import { CATCH_UP_BASELINE, measureCatchUp } from "./watch-catch-up.ts";
 
 interface Benchmark {
@@ -105,6 +106,12 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
     options: ["seconds"],
     baseline: () => "retry loop",
     run: measureSharedReads,
+  },
+  tracking: {
+    about: "what it costs the SDK to track transaction and lock functions, versus 0.5.0",
+    options: ["rounds", "node"],
+    baseline: () => UNTRACKED_RELEASE,
+    run: measureTracking,
   },
   core: {
     about: "commit throughput of three Raft cores, without disk or network",

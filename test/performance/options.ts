@@ -36,7 +36,11 @@ export const OPTIONS = {
     help: "the load, as a multiple of the capacity (default 5)",
   },
   clients: { type: "string", value: "N", help: "the number of clients (default 200)" },
-  node: { type: "string", value: "FILE", help: "the Node.js binary that runs the nodes" },
+  node: {
+    type: "string",
+    value: "FILE",
+    help: "the Node.js binary that runs the measured program",
+  },
   seed: { type: "string", value: "N", help: "replay an earlier run's random choices" },
   "without-etcd": { type: "boolean", help: "measure only the two checkouts" },
   "without-auth": { type: "boolean", help: "leave authentication off" },
