@@ -58,6 +58,7 @@ export class ReadQueue {
   #waitingBytes = 0;
   /** The number of open calls in flight. */
   #inFlight = 0;
+  #inFlightBytes = 0;
 
   constructor(limits: ClientLimits) {
     this.#limits = limits;
@@ -86,7 +87,7 @@ export class ReadQueue {
    * allow. The group is in flight from then on.
    */
   take(kind: "linearizable" | "serializable"): ReadGroup | undefined {
-    const { batchOperationsMax, batchBytesMax, window } = this.#limits;
+    const { batchOperationsMax, batchBytesMax, window, inFlightBytesMax } = this.#limits;
     const waiting = this.#waiting[kind];
     const room = Math.min(batchOperationsMax, Math.min(window, this.inFlightMax) - this.#inFlight);
     const calls: ReadCall[] = [];
@@ -94,6 +95,8 @@ export class ReadQueue {
     for (const call of waiting) {
       if (calls.length >= room) break;
       if (calls.length > 0 && bytes + call.bytes > batchBytesMax) break;
+      const inFlightBytes = this.#inFlightBytes + bytes;
+      if (inFlightBytes > 0 && inFlightBytes + call.bytes > inFlightBytesMax) break;
       waiting.delete(call);
       this.#waitingBytes -= call.bytes;
       calls.push(call);
@@ -115,6 +118,7 @@ export class ReadQueue {
   remove(group: ReadGroup): void {
     if (!this.#groups.delete(group.readId)) return;
     this.#inFlight -= group.openCallCount;
+    this.#inFlightBytes -= group.bytes.length;
     for (const call of group.calls) call.group = undefined;
   }
 
@@ -162,6 +166,7 @@ export class ReadQueue {
     this.#nextReadId += 1;
     this.#groups.set(group.readId, group);
     this.#inFlight += calls.length;
+    this.#inFlightBytes += group.bytes.length;
     for (const call of calls) call.group = group;
     return group;
   }
