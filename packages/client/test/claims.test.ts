@@ -176,8 +176,6 @@ async function watching(): Promise<
 > {
   const fixture = await connectedWithSession();
   const silent: OpenWatch = {
-    pause: () => {},
-    resume: () => {},
     requestProgress: () => {},
     close: () => {},
   };

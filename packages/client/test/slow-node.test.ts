@@ -161,7 +161,7 @@ function watchingClient({ session }: Awaited<ReturnType<typeof onLeader>>) {
       const stream = { address, from: startRevision, listener, isOpen: true };
       opened.push(stream);
       const close = () => Object.assign(stream, { isOpen: false });
-      return { pause: ignore, resume: ignore, requestProgress: ignore, close };
+      return { requestProgress: ignore, close };
     },
     close: ignore,
   };

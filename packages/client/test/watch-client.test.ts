@@ -15,8 +15,6 @@ class WatchedNodes implements WatchTransport {
     this.opened.push(address);
     this.listeners.add(listener);
     return {
-      pause: () => undefined,
-      resume: () => undefined,
       requestProgress: () => void this.progressRequests++,
       close: () => void this.listeners.delete(listener),
     };

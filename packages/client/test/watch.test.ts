@@ -13,8 +13,6 @@ function opened() {
     open: (_address, _request, newListener) => {
       listener = newListener;
       return {
-        pause: () => undefined,
-        resume: () => undefined,
         requestProgress: () => undefined,
         close: () => undefined,
       };
@@ -78,9 +76,12 @@ test("all pending next() calls resolve when the watch is closed", async () => {
 test("300,000 changes in one revision are consumed in linear time", async () => {
   const { watch, tell } = opened();
   const keys = Array.from({ length: 300_000 }, (_, n) => String(n));
+  // A revision that exceeds the budget is kept only for a waiting consumer.
+  const first = watch.next();
   tell(2, keys);
+  expect((await first).value?.key).toBe("0");
 
-  let next = 0;
+  let next = 1;
   while (next < keys.length) {
     const { value } = await watch.next();
     if (value?.key !== keys[next]) throw new Error(`${value?.key} instead of ${keys[next]}`);

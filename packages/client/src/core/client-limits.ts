@@ -5,7 +5,7 @@ import { invalidArgument } from "./request-error.ts";
 export interface ClientLimits {
   /** Maximum number of operations in flight (decision 29). A node may set a lower limit. */
   readonly window: number;
-  /** Maximum size of the encoded batches in flight. */
+  /** Maximum size of the writes in flight, and of the reads in flight. */
   readonly inFlightBytesMax: number;
   /** Maximum number of queued writes, and of queued reads; further ones fail with `OVERLOADED`. */
   readonly queueOperationsMax: number;
@@ -26,6 +26,11 @@ export interface ClientLimits {
    * learns the node's limit, which is usually lower.
    */
   readonly operationBytesMax: number;
+  /**
+   * Maximum memory of the unread changes of all watches, besides the response that each consumer
+   * has started. Watches fetch further changes when their consumers get to them.
+   */
+  readonly watchBytesMax: number;
   /** Maximum number of known addresses. */
   readonly addressesMax: number;
   /** Timeout for opening a stream, in ms. */
@@ -59,6 +64,7 @@ export const CLIENT_LIMITS: ClientLimits = Object.freeze({
   batchOperationsMax: 1024,
   batchBytesMax: 512 * 1024,
   operationBytesMax: 63 * 1024 * 1024,
+  watchBytesMax: 16 * 1024 * 1024,
   addressesMax: 64,
   openMs: 1500,
   stallMs: 1500,

@@ -6,6 +6,7 @@ import {
   type ServiceError,
 } from "@grpc/grpc-js";
 import { type EtcdProtocol, endLater, isNodeFull } from "@holdfast/protocol";
+import type { KeyValue } from "@holdfast/protocol/commands";
 import { type Cancel, type Revision, SystemClock } from "@holdfast/protocol/runtime";
 import type {
   OpenWatch,
@@ -152,14 +153,6 @@ class GrpcWatch implements OpenWatch {
     });
   }
 
-  pause(): void {
-    this.#call.pause();
-  }
-
-  resume(): void {
-    this.#call.resume();
-  }
-
   requestProgress(): void {
     if (!this.#isOver) this.#call.write({ progress_request: {} });
   }
@@ -167,6 +160,7 @@ class GrpcWatch implements OpenWatch {
   close(): void {
     if (this.#isOver) return;
     this.#isOver = true;
+    this.#incomplete = [];
     this.#cancelCheck?.();
     endLater(() => this.#call.cancel());
   }
@@ -241,7 +235,19 @@ class GrpcWatch implements OpenWatch {
 function changeOf({ type, kv, prev_kv }: WireWatchResponse["events"][number]): ReportedChange {
   return {
     kind: type === "DELETE" ? "delete" : "put",
-    kv: decodeKeyValue(kv),
-    previous: prev_kv === null ? undefined : decodeKeyValue(prev_kv),
+    kv: copyOf(kv),
+    previous: prev_kv === null ? undefined : copyOf(prev_kv),
   };
+}
+
+/** The decoder returns views, each of which would keep the whole response in memory. */
+function copyOf(wire: WireKeyValue): KeyValue {
+  return decodeKeyValue({ ...wire, key: unpooled(wire.key), value: unpooled(wire.value) });
+}
+
+/** `Buffer.from` would return a view of Node's shared pool. */
+function unpooled(bytes: Uint8Array): Uint8Array {
+  const copy = Buffer.alloc(bytes.length);
+  copy.set(bytes);
+  return copy;
 }

@@ -126,14 +126,6 @@ export class LocalTransports implements Transports {
 
   #watch(request: WatchRequest, listener: WatchListener): OpenWatch {
     let parts: (readonly ReportedChange[])[] = [];
-    let isPaused = false;
-    let bytes = 0;
-    // The member stops sending while too many bytes are not confirmed.
-    const confirm = (): void => {
-      if (isPaused || bytes === 0) return;
-      send({ kind: "taken", bytes });
-      bytes = 0;
-    };
     const received = (reply: WatchReply): void => {
       if (reply.kind === "created") return listener.created(reply.revision);
       if (reply.kind === "progress") return listener.changed([], reply.revision);
@@ -143,27 +135,17 @@ export class LocalTransports implements Transports {
           ? listener[reply.kind](reply.reason)
           : listener.compacted(reply.revision);
       }
-      bytes += reply.bytes;
+      // The member stops sending while too many bytes are not confirmed.
+      send({ kind: "taken", bytes: reply.bytes });
       parts.push(reply.changes);
       if (!reply.isPart) {
         listener.changed(parts.flat(), reply.revision);
         parts = [];
       }
-      confirm();
     };
     const { ended, rejected: failed } = listener;
     const { send, close } = this.#open({ kind: "watch", request }, { received, ended, failed });
-    return {
-      requestProgress: () => send({ kind: "progress" }),
-      pause: () => {
-        isPaused = true;
-      },
-      resume: () => {
-        isPaused = false;
-        confirm();
-      },
-      close,
-    };
+    return { requestProgress: () => send({ kind: "progress" }), close };
   }
 
   async #status(endpoint: string, timeoutMs: number): Promise<EndpointStatus> {

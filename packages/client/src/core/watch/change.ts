@@ -1,4 +1,4 @@
-import type { Revision } from "@holdfast/protocol/runtime";
+import { type ByteString, type Revision, toByteString } from "@holdfast/protocol/runtime";
 import { Entry, logAsJson, readable, textOf } from "../keys/entry.ts";
 import { cursorAt } from "./watch-cursor.ts";
 import type { ReportedChange } from "./watch-transport.ts";
@@ -40,9 +40,13 @@ class AnyChange implements ChangeFields {
   readonly previous: Entry | undefined;
   readonly #clusterId: number;
   readonly #completes: Revision | undefined;
+  readonly #count: number;
 
-  /** @param completes The revision up to which nothing follows this change, if there is one. */
-  constructor({ kind, kv, previous }: ReportedChange, clusterId: number, completes?: Revision) {
+  /**
+   * @param completes The revision up to which nothing follows this change, if there is one.
+   * @param count See `WatchPosition.count`.
+   */
+  constructor({ kind, kv, previous }: ReportedChange, clusterId: number, completes: Revision | undefined, count = 1) {
     this.kind = kind;
     this.keyBytes = kv.key;
     this.revision = kv.modRevision;
@@ -50,6 +54,7 @@ class AnyChange implements ChangeFields {
     this.previous = previous === undefined ? undefined : new Entry(previous);
     this.#clusterId = clusterId;
     this.#completes = completes;
+    this.#count = count;
   }
 
   get key(): string {
@@ -58,7 +63,7 @@ class AnyChange implements ChangeFields {
 
   get cursor(): string {
     if (this.#completes !== undefined) return cursorAt(this.#clusterId, this.#completes);
-    return cursorAt(this.#clusterId, this.revision, this.keyBytes);
+    return cursorAt(this.#clusterId, this.revision, this.keyBytes, this.#count);
   }
 
   toJSON(): Record<string, unknown> {
@@ -72,10 +77,18 @@ export const Change: abstract new (...never: never[]) => Change = AnyChange as n
 
 /** Converts the changes of whole revisions, in order. */
 export function toChanges(reported: readonly ReportedChange[], clusterId: number): Change[] {
+  let counts: Map<ByteString, number> | undefined;
   return reported.map((change, at) => {
     const { modRevision } = change.kv;
-    const isLast = reported[at + 1]?.kv.modRevision !== modRevision;
-    return new AnyChange(change, clusterId, isLast ? modRevision : undefined) as Change;
+    if (reported[at + 1]?.kv.modRevision !== modRevision) {
+      counts = undefined;
+      return new AnyChange(change, clusterId, modRevision) as Change;
+    }
+    const key = toByteString(change.kv.key);
+    counts ??= new Map();
+    const count = (counts.get(key) ?? 0) + 1;
+    counts.set(key, count);
+    return new AnyChange(change, clusterId, undefined, count) as Change;
   });
 }
 

@@ -13,7 +13,7 @@ export interface WatchRequest {
   readonly deletions: boolean;
 }
 
-/** A change as a node reports it. */
+/** A change as a node reports it. Its bytes share no buffer with other changes. */
 export interface ReportedChange {
   readonly kind: "put" | "delete";
   /** A deletion has only key and revision. */
@@ -56,9 +56,6 @@ export interface WatchListener {
 
 /** A watch on one node. */
 export interface OpenWatch {
-  /** Stops reading from the node until `resume`. */
-  pause(): void;
-  resume(): void;
   /**
    * Asks the node to report its revision through `changed`, once it has sent all changes up to it.
    */

@@ -22,10 +22,11 @@ import type { NetworkPaths } from "../session/network-paths.ts";
 import { type Change, toChanges } from "./change.ts";
 import { DeliveryQueue } from "./delivery-queue.ts";
 import { openSuccessor } from "./successor-stream.ts";
+import { WatchBudget } from "./watch-budget.ts";
 import {
+  countBefore,
   cursorAt,
   foreignCursorError,
-  keyInCursor,
   parseCursor,
   type WatchPosition,
 } from "./watch-cursor.ts";
@@ -109,8 +110,6 @@ export interface WatchDeps extends BackoffDeps {
  */
 export type ChangeSink = (changes: readonly ReportedChange[], revision: Revision) => void;
 
-/** The watch stops reading from the node while this many changes are queued. */
-const QUEUED_CHANGES_MAX = 1024;
 /** How long a watch waits for a progress notification before it leaves a slow node, in ms. */
 const PROGRESS_WAIT_MS = 500;
 
@@ -123,6 +122,9 @@ const PROGRESS_WAIT_MS = 500;
  * `PERMISSION_DENIED` and `NOT_AUTHENTICATED` because of its user), if another cluster has replaced
  * its own (`CLUSTER_CHANGED`), if its keyspace is gone (`KEYSPACE_NOT_FOUND`), or by its signal
  * (`ABORTED`).
+ *
+ * Unread changes wait in memory up to {@link ClientLimits.watchBytesMax}. The watch fetches the
+ * rest from the cluster's history when you get to them.
  */
 export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   readonly #deps: WatchDeps;
@@ -133,10 +135,9 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   readonly #currentClusterId: () => number;
   /** The cluster that has first accepted the watch. The client may move to another one. */
   #clusterId: number | undefined;
-  /** The position of the `after` option, until the watch has passed it. */
-  #after: WatchPosition | undefined;
-  /** The cursor before the first change. */
-  #startCursor: string | undefined;
+  /** The `after` option, and its position. */
+  readonly #startCursor: string | undefined;
+  readonly #after: WatchPosition | undefined;
   readonly #request: Omit<WatchRequest, "startRevision">;
   readonly #retry: RetryTimer;
   readonly #backoff: Backoff;
@@ -146,7 +147,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   readonly #stopListening: Cancel;
   /** The first revision not received yet; 0 before the first node has replied. */
   #nextRevision: Revision;
-  readonly #queue = new DeliveryQueue<Change>();
+  readonly #queue: DeliveryQueue;
   #stream: OpenWatch | undefined;
   readonly #monitor: WatchMonitor | undefined;
   #monitored: MonitoredWatch | undefined;
@@ -154,8 +155,10 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   #cancelMove: Cancel | undefined;
   /** Nodes that rejected the watch for lack of capacity or of a login, in this round. */
   #rejections = 0;
+  #cancelBackoff: Cancel | undefined;
   #firstClusterId: number | undefined;
-  #isPaused = false;
+  /** Set from an eviction until a consumer needs the evicted changes. There is no stream then. */
+  #isSuspended = false;
   readonly #ended = new AbortController();
   /** The result of `revisionNow`. */
   #createdAt: Revision | undefined;
@@ -195,6 +198,8 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
       readonly sink?: ChangeSink | undefined;
       /** Default: the watch leaves only a node that fails. */
       readonly monitor?: WatchMonitor;
+      /** Default: the watch has `limits.watchBytesMax` to itself. */
+      readonly budget?: WatchBudget;
       closed(watch: Watch): void;
     },
   ) {
@@ -202,6 +207,8 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     this.#deps = deps;
     this.#backoff = new Backoff(deps, "a watch");
     this.#sink = parts.sink;
+    const budget = parts.budget ?? new WatchBudget(limits.watchBytesMax);
+    this.#queue = new DeliveryQueue(budget, (from) => this.#suspend(from));
     this.#monitor = parts.monitor;
     this.#addresses = addresses;
     this.#knownAddresses = () => parts.knownAddresses();
@@ -255,15 +262,21 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
    * {@link startRevision} has resolved, unless the watch has the `after` option.
    */
   get cursor(): string | undefined {
-    if (this.#clusterId !== undefined && this.#after === undefined && !this.#queue.hasUndelivered)
-      return cursorAt(this.#clusterId, this.#nextRevision - 1);
-    return this.#queue.delivered?.cursor ?? this.#startCursor;
+    const { lastDelivered, nextRevision = this.#nextRevision } = this.#queue;
+    if (lastDelivered !== undefined) return lastDelivered.cursor;
+    if (this.#clusterId === undefined || nextRevision === this.#after?.revision)
+      return this.#startCursor;
+    return cursorAt(this.#clusterId, nextRevision - 1);
   }
 
   /** May be called again before it has resolved. Changes go to the callers in order. */
   next(): Promise<IteratorResult<Change, undefined>> {
     const next = this.#queue.next();
-    this.#updateFlow();
+    if (this.#isSuspended && this.#queue.hasConsumers) {
+      this.#isSuspended = false;
+      this.#monitor?.connecting(this);
+      this.#open();
+    }
     return next;
   }
 
@@ -289,14 +302,30 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   #end(error: RequestError | undefined): void {
     if (this.#isOver) return;
     this.#ended.abort("the watch was closed");
-    this.#retry.stop();
     this.#stopListening();
-    this.#stream?.close();
-    this.#stopMonitoring();
-    this.#monitor?.connected(this);
+    this.#disconnect();
     this.#closed(this);
     this.#notStarted(error ?? closedError("not-applied"));
     this.#queue.end(error);
+  }
+
+  /**
+   * Closes the stream instead of pausing it, because a paused stream still fills the buffers of
+   * gRPC, HTTP/2 and the node.
+   */
+  #suspend(from: Revision): void {
+    this.#nextRevision = from;
+    this.#isSuspended = true;
+    this.#disconnect();
+  }
+
+  #disconnect(): void {
+    this.#retry.stop();
+    this.#cancelBackoff?.();
+    this.#stream?.close();
+    this.#stream = undefined;
+    this.#stopMonitoring();
+    this.#monitor?.connected(this);
   }
 
   [Symbol.asyncIterator](): this {
@@ -319,7 +348,6 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   }
 
   #open(): void {
-    this.#isPaused = false;
     const address = this.#addresses.current;
     this.#addresses.noteTried();
     this.#monitored = this.#monitor?.add(address, { move: () => this.#move() });
@@ -374,7 +402,6 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     if (this.#after !== undefined && this.#after.clusterId !== clusterId)
       return this.fail(foreignCursorError());
     if (this.#nextRevision === 0) this.#nextRevision = revision + 1;
-    this.#startCursor ??= cursorAt(clusterId, this.#nextRevision - 1);
     // A proxy may end each quiet stream before its first progress notification. Only a session's
     // watch asks: etcd before 3.5.13 may report progress ahead of the events.
     if (this.#clusterId !== undefined && this.#monitor !== undefined) this.requestProgress();
@@ -418,8 +445,6 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     this.requestProgress();
     this.#cancelMove = this.#deps.clock.timer(PROGRESS_WAIT_MS, () => {
       this.#cancelMove = undefined;
-      // The consumer is the bottleneck, and the stream may buffer changes that are compacted.
-      if (this.#isPaused) return;
       this.#chooseNextAddress();
       if (this.#nextRevision > 0) return this.#openSuccessor(this.#addresses.current);
       this.#stream?.close();
@@ -480,8 +505,14 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     this.#rejections = (this.#rejections + 1) % this.#addresses.size;
     if (this.#rejections > 0) this.#retryOnNextNode();
     else if (!isTemporary(rejection)) this.fail(rejection);
-    else
-      void this.#backoff.after(rejection, this.#ended.signal).then(() => this.#retryOnNextNode());
+    else void this.#backOff(rejection);
+  }
+
+  async #backOff(rejection: RequestError): Promise<void> {
+    const canceled = new AbortController();
+    this.#cancelBackoff = () => canceled.abort();
+    await this.#backoff.after(rejection, canceled.signal);
+    if (!canceled.signal.aborted) this.#retryOnNextNode();
   }
 
   #retryOnNextNode(): void {
@@ -498,39 +529,16 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     this.#monitored?.received();
     // A proxy may end a stream that has worked, and accept the next one.
     this.#addresses.startRound();
-    if (this.#sink === undefined)
-      for (const change of toChanges(this.#skipReported(changes), this.#clusterId ?? 0))
-        this.#queue.add(change);
     const last = reported.at(-1)?.kv.modRevision ?? revision;
     this.#nextRevision = Math.max(this.#nextRevision, last + 1);
-    if (this.#after !== undefined && this.#nextRevision > this.#after.revision)
-      this.#after = undefined;
-    this.#sink?.(changes, this.#nextRevision - 1);
-    this.#updateFlow();
-  }
-
-  /** Drops the part of a revision that precedes the `after` option. */
-  #skipReported(changes: readonly ReportedChange[]): readonly ReportedChange[] {
-    const { revision, key } = this.#after ?? {};
-    if (key === undefined) return changes;
-    const at = changes.findIndex(
-      ({ kv }) => kv.modRevision === revision && keyInCursor(kv.key) === key,
-    );
-    return changes.slice(at + 1);
+    if (this.#sink !== undefined) return this.#sink(changes, this.#nextRevision - 1);
+    const seen = this.#after === undefined ? 0 : countBefore(changes, this.#after);
+    this.#queue.add(toChanges(changes, this.#clusterId ?? 0).slice(seen));
   }
 
   /** Ends the watch. Callers get the queued changes first, and then the failure. */
   fail(failure: RequestError): void {
     this.#end(failure);
-  }
-
-  #updateFlow(): void {
-    const isFull = this.#queue.size >= QUEUED_CHANGES_MAX;
-    if (isFull === this.#isPaused || this.#isOver) return;
-    this.#isPaused = isFull;
-    if (!isFull) return this.#stream?.resume();
-    this.#stopMove();
-    this.#stream?.pause();
   }
 }
 

@@ -53,8 +53,6 @@ export class WatchWire
     });
     stream?.send(createOf(request));
     return {
-      pause: () => undefined,
-      resume: () => undefined,
       requestProgress: () => {
         if (!isOver) stream?.send("progress");
       },
