@@ -24,7 +24,9 @@ beforeAll(async () => {
   const watch = client.watch({ prefix: "n/" });
   from = (await watch.startRevision) + 1;
   const etcd = new Etcd3({ hosts: [...cluster().endpoints] });
-  const put = (key: string) => ({ request_put: { key: Buffer.from(key), value: Buffer.from("1") } });
+  const put = (key: string) => ({
+    request_put: { key: Buffer.from(key), value: Buffer.from("1") },
+  });
   const clear = { request_delete_range: { key: Buffer.from("n/"), range_end: Buffer.of(0) } };
   await etcd.kv.txn({ success: [clear, put("n/a"), put("n/b"), clear] });
   etcd.close();

@@ -54,6 +54,8 @@ describe.for<[string, () => Promise<Holdfast>]>([
   const fresh = (): Namespace => client.namespace(`${++namespaces}/`);
   beforeAll(async () => {
     client = await connect();
+    // The first large writes cost a few megabytes once, which no test should count.
+    await putLarge(fresh(), 3);
     return () => client.close();
   });
 
@@ -151,7 +153,7 @@ describe.for<[string, () => Promise<Holdfast>]>([
 
     await grewLessThan(4).finally(proceed);
     await mirror.sync();
-    expect([...mirror.keys()]).toEqual(["c/last"]);
+    expect([...mirror.keys()]).toEqual(["last"]);
   });
 
   test("a mirror's small entries do not keep the pages that they were read with", async () => {

@@ -29,14 +29,18 @@ class HistoryNode implements WatchTransport {
   watch(options: WatchOptions = { from: 1 }): Watch {
     const addresses = new AddressBook(["node"], { max: 1, start: 0 });
     const deps = { transport: this, clock: this.time.clock, random: new SeededRandom(1) };
-    return new Watch(deps, { prefix: "" }, {
-      options,
-      addresses,
-      limits: CLIENT_LIMITS,
-      budget: this.#budget,
-      knownAddresses: () => addresses.all,
-      closed: () => undefined,
-    });
+    return new Watch(
+      deps,
+      { prefix: "" },
+      {
+        options,
+        addresses,
+        limits: CLIENT_LIMITS,
+        budget: this.#budget,
+        knownAddresses: () => addresses.all,
+        closed: () => undefined,
+      },
+    );
   }
 
   /** Adds a revision. Each change has its position in the history as its version. */
@@ -56,7 +60,9 @@ class HistoryNode implements WatchTransport {
       stream.isCreated = true;
       const [from, to] = [stream.next, Math.min(this.#revision, stream.next + revisions - 1)];
       stream.next = to + 1;
-      const changes = this.history.filter(({ kv }) => kv.modRevision >= from && kv.modRevision <= to);
+      const changes = this.history.filter(
+        ({ kv }) => kv.modRevision >= from && kv.modRevision <= to,
+      );
       stream.listener.changed(changes, to);
     }
   }
@@ -136,39 +142,60 @@ test("a watch whose dropped changes are compacted delivers the others, and then 
   await expect(second).rejects.toMatchObject({ code: "COMPACTED" });
 });
 
-test("each change arrives once, whatever the order of evictions, failures and resumptions", async () => {
-  for (let seed = 1; seed <= 100; seed++) {
-    const random = new SeededRandom(seed);
-    const pick = (count: number) => below(random, count);
-    const node = new HistoryNode((1 + pick(20)) * KB);
-    const readers = [0, 1, 2].map(() => ({ watch: node.watch(), seen: [] as unknown[] }));
-    const read = (reader: (typeof readers)[number]) =>
-      void reader.watch.next().then(({ value }) => value && reader.seen.push(value.entry?.version));
-    for (let step = 0; step < 200; step++) {
-      const reader = readers[pick(3)] as (typeof readers)[number];
-      const action = pick(12);
-      if (action < 2) node.write(Array.from({ length: 1 + pick(5) }, () => `${pick(2)}`), pick(2 * KB));
-      else if (action < 5) node.send(1 + pick(3));
-      else if (action < 10) read(reader);
-      else if (action === 10) {
-        reader.watch.close();
-        const after = reader.watch.cursor;
-        reader.watch = node.watch(after === undefined ? { from: 1 } : { after });
-      } else {
-        const [stream] = node.streams;
-        if (stream === undefined || !node.streams.delete(stream)) continue;
-        if (pick(2) === 0) stream.listener.ended("connection lost");
-        else stream.listener.overloaded("too many watches");
-      }
-      await node.time.pass(pick(100));
-      expect(node.streams.size).toBeLessThanOrEqual(readers.length);
-    }
+/** A consumer that records the history positions of its changes. */
+class Reader {
+  readonly seen: unknown[] = [];
+  readonly #node: HistoryNode;
+  #watch: Watch;
 
-    for (const reader of readers) for (const _ of node.history) read(reader);
-    await node.time.pass(10_000);
-    node.send(node.history.length);
-    await node.time.settle();
-
-    for (const { seen } of readers) expect(seen, `seed ${seed}`).toEqual([...node.history.keys()]);
+  constructor(node: HistoryNode) {
+    this.#node = node;
+    this.#watch = node.watch();
   }
+
+  read(): void {
+    void this.#watch.next().then(({ value }) => value && this.seen.push(value.entry?.version));
+  }
+
+  restart(): void {
+    this.#watch.close();
+    const after = this.#watch.cursor;
+    this.#watch = this.#node.watch(after === undefined ? { from: 1 } : { after });
+  }
+}
+
+function takeRandomStep(node: HistoryNode, reader: Reader, pick: (count: number) => number): void {
+  const action = pick(12);
+  const keys = Array.from({ length: 1 + pick(5) }, () => `${pick(2)}`);
+  if (action < 2) return node.write(keys, pick(2 * KB));
+  if (action < 5) return node.send(1 + pick(3));
+  if (action < 10) return reader.read();
+  if (action === 10) return reader.restart();
+  const [stream] = node.streams;
+  if (stream === undefined) return;
+  node.streams.delete(stream);
+  stream.listener[pick(2) === 0 ? "ended" : "overloaded"]("a fault");
+}
+
+async function runRandomly(seed: number): Promise<void> {
+  const random = new SeededRandom(seed);
+  const pick = (count: number) => below(random, count);
+  const node = new HistoryNode((1 + pick(20)) * KB);
+  const readers = [0, 1, 2].map(() => new Reader(node));
+  for (let step = 0; step < 200; step++) {
+    takeRandomStep(node, readers[pick(3)] as Reader, pick);
+    await node.time.pass(pick(100));
+    expect(node.streams.size).toBeLessThanOrEqual(readers.length);
+  }
+
+  for (const reader of readers) for (const _ of node.history) reader.read();
+  await node.time.pass(10_000);
+  node.send(node.history.length);
+  await node.time.settle();
+
+  for (const { seen } of readers) expect(seen, `seed ${seed}`).toEqual([...node.history.keys()]);
+}
+
+test("each change arrives once, whatever the order of evictions, failures and resumptions", async () => {
+  for (let seed = 1; seed <= 100; seed++) await runRandomly(seed);
 });

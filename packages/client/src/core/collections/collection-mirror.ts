@@ -8,7 +8,11 @@ import type { CollectionChange } from "./collection-watch.ts";
 import type { RecordFormat } from "./record-format.ts";
 
 type Listener<Value> = (changes: readonly CollectionChange<Value>[]) => void;
-type Unchecked = Pick<Change, "keyBytes" | "entry" | "revision">;
+
+interface Unchecked extends Pick<Change, "keyBytes" | "entry" | "revision"> {
+  /** Whether the key did not exist when the last check began. */
+  readonly isNew: boolean;
+}
 
 /**
  * A {@link Mirror} with the values of a collection. Do not mutate them. If a value becomes invalid
@@ -22,6 +26,7 @@ export class CollectionMirror<Value> implements Iterable<[string, Value]>, Async
   /** The latest change of each key that the schema, which may be asynchronous, has not seen. */
   #unchecked = new Map<string, Unchecked>();
   #checking: Promise<void>;
+  #isCheckQueued = false;
   #revision: Revision = 0;
   /** After the latest change. */
   #cursor = "";
@@ -36,12 +41,13 @@ export class CollectionMirror<Value> implements Iterable<[string, Value]>, Async
     this.#format = format;
     for (const entry of mirror.values()) {
       const { keyBytes, modRevision: revision } = entry;
-      this.#unchecked.set(toByteString(keyBytes), { keyBytes, entry, revision });
+      this.#unchecked.set(toByteString(keyBytes), { keyBytes, entry, revision, isNew: true });
     }
     this.#checking = this.#check();
     mirror.onChange((changes) => {
-      if (this.#unchecked.size === 0) this.#checking = this.#checking.then(() => this.#check());
-      for (const change of changes) this.#unchecked.set(toByteString(change.keyBytes), change);
+      if (!this.#isCheckQueued) this.#checking = this.#checking.then(() => this.#check());
+      this.#isCheckQueued = true;
+      for (const change of changes) this.#note(change);
       this.#cursor = changes.at(-1)?.cursor ?? this.#cursor;
     });
   }
@@ -134,10 +140,19 @@ export class CollectionMirror<Value> implements Iterable<[string, Value]>, Async
     this.close();
   }
 
+  /** Forgets a key that came and went, so that the mirror's `bytesMax` limits the backlog too. */
+  #note({ keyBytes, entry, revision, previous }: Change): void {
+    const key = toByteString(keyBytes);
+    const isNew = this.#unchecked.get(key)?.isNew ?? previous === undefined;
+    if (isNew && entry === undefined) this.#unchecked.delete(key);
+    else this.#unchecked.set(key, { keyBytes, entry, revision, isNew });
+  }
+
   /** Publishes all changes atomically, so that no reader sees a partial transaction. */
   async #check(): Promise<void> {
     const [unchecked, upTo] = [this.#unchecked, this.#mirror.revision];
     this.#unchecked = new Map();
+    this.#isCheckQueued = false;
     const checked = [];
     const cursor = this.#cursor;
     for (const { keyBytes, entry, revision } of unchecked.values()) {

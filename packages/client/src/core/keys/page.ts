@@ -16,7 +16,8 @@ import {
 
 export interface PageOptions extends CallOptions {
   /**
-   * The number of entries, from 1 to 10,000.
+   * The number of entries, from 1 to 10,000. A page ends early when its keys and values reach
+   * 64 MiB.
    *
    * @default 100
    */
@@ -39,6 +40,7 @@ export interface Page<Item> {
 
 const PAGE_ENTRIES = 100;
 const PAGE_ENTRIES_MAX = 10_000;
+const PAGE_BYTES_MAX: number = 64 * 1024 * 1024;
 
 export const PAGE_FIELDS: Fields<PageOptions> = {
   limit: rule(
@@ -63,6 +65,8 @@ export async function readPage<Item>(
   const entries: Item[] = [];
   const { key, reverse = false } = positionIn(span, cursor, given);
   let last = key;
+  let bytes = 0;
+  const isFull = (): boolean => entries.length === limit || bytes >= PAGE_BYTES_MAX;
   let isComplete = false;
   while (!isComplete) {
     const rest = last === undefined ? span : divide(span, last, reverse).rest;
@@ -74,15 +78,21 @@ export async function readPage<Item>(
       reverse,
       limit: left,
     })) {
-      if (entries.length === limit)
-        return { entries, cursor: `${reverse ? "r" : "f"}.${cursorOf(last as ByteString)}` };
+      if (isFull()) return { entries, cursor: cursorAfter(last as ByteString, reverse) };
       last = toByteString(entry.keyBytes);
       left--;
-      entries.push(...[await itemOf(entry)].filter((item) => item !== undefined));
+      const item = await itemOf(entry);
+      if (item === undefined) continue;
+      entries.push(item);
+      bytes += entry.keyBytes.length + entry.value.length;
     }
     isComplete = left > 0;
   }
   return { entries, cursor: undefined };
+}
+
+function cursorAfter(key: ByteString, reverse: boolean): string {
+  return `${reverse ? "r" : "f"}.${cursorOf(key)}`;
 }
 
 /** Encodes a key in base64url. */

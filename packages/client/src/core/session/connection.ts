@@ -34,6 +34,7 @@ import {
 import { RetryQueue } from "../transactions/retry-queue.ts";
 import type { ChangeSink } from "../watch/watch.ts";
 import { Watch, type WatchDeps, type WatchOptions } from "../watch/watch.ts";
+import { WatchBudget } from "../watch/watch-budget.ts";
 import { AddressBook } from "./address-book.ts";
 import { type CallConstraints, same } from "./call.ts";
 import type { ReadResponse } from "./read-queue.ts";
@@ -106,6 +107,7 @@ export class Connection {
   readonly #watching: HoldfastOptions["watching"];
   readonly #tracer: CallTracer | undefined;
   readonly #watches = new Set<Watch>();
+  #watchBudget: WatchBudget | undefined;
   /** Each with the action that {@link close} runs. */
   readonly #leases = new Map<Lease, "abandon" | "revoke">();
   #isClosed = false;
@@ -210,12 +212,14 @@ export class Connection {
       max: limits.addressesMax,
       start: deps.random.uint32(),
     });
+    this.#watchBudget ??= new WatchBudget(limits.watchBytesMax);
     const transport = prefix?.watches(deps.transport) ?? deps.transport;
     const watch = new Watch({ ...deps, transport, warn: this.deps.warn }, keys, {
       options,
       addresses,
       limits,
       sink,
+      budget: this.#watchBudget,
       paths: this.#session.paths,
       clusterId: () => this.clusterId,
       monitor: this.#session.watchMonitor,

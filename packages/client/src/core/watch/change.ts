@@ -46,7 +46,12 @@ class AnyChange implements ChangeFields {
    * @param completes The revision up to which nothing follows this change, if there is one.
    * @param count See `WatchPosition.count`.
    */
-  constructor({ kind, kv, previous }: ReportedChange, clusterId: number, completes: Revision | undefined, count = 1) {
+  constructor(
+    { kind, kv, previous }: ReportedChange,
+    clusterId: number,
+    completes: Revision | undefined,
+    count = 1,
+  ) {
     this.kind = kind;
     this.keyBytes = kv.key;
     this.revision = kv.modRevision;

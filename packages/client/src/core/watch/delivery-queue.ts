@@ -115,7 +115,9 @@ export class DeliveryQueue {
 }
 
 function bytesOf({ keyBytes, entry, previous }: Change): number {
-  return CHANGE_OVERHEAD_BYTES + keyBytes.length + (entry?.value.length ?? 0) + previousBytes(previous);
+  return (
+    CHANGE_OVERHEAD_BYTES + keyBytes.length + (entry?.value.length ?? 0) + previousBytes(previous)
+  );
 }
 
 function previousBytes(previous: Entry | undefined): number {

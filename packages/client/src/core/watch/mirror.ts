@@ -274,7 +274,7 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
     let bytes = 0;
     for await (const page of snapshot.pages(spanOf(this.#range), {})) {
       for (const kv of page) {
-        pairs.set(toByteString(kv.key), kv);
+        pairs.set(toByteString(kv.key), copyOf(kv));
         bytes += bytesOf(kv);
       }
       if (bytes > this.#bytesMax) throw tooLargeError(this.#bytesMax);
@@ -305,13 +305,7 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
       const previous = this.#pairs.get(key);
       if (kind === "delete" && previous === undefined) return [];
       if (kind === "delete") this.#pairs.delete(key);
-      // A view would keep the whole message in memory.
-      else
-        this.#pairs.set(key, {
-          ...kv,
-          key: new Uint8Array(kv.key),
-          value: new Uint8Array(kv.value),
-        });
+      else this.#pairs.set(key, copyOf(kv));
       this.#bytes += bytesOf(this.#pairs.get(key)) - bytesOf(previous);
       return { kind, kv, previous };
     });
@@ -352,6 +346,11 @@ function differences(
       changes.push({ kind: "delete", kv: { ...previous, modRevision }, previous });
   }
   return changes;
+}
+
+/** A view would keep a whole page in memory, or share its bytes with the listeners. */
+function copyOf(kv: KeyValue): KeyValue {
+  return { ...kv, key: new Uint8Array(kv.key), value: new Uint8Array(kv.value) };
 }
 
 function bytesOf(kv: KeyValue | undefined): number {

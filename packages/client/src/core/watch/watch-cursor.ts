@@ -20,7 +20,12 @@ export interface WatchPosition {
 }
 
 /** @param keyBytes Absent at the end of the revision. */
-export function cursorAt(clusterId: number, revision: Revision, keyBytes?: Uint8Array, count = 1): string {
+export function cursorAt(
+  clusterId: number,
+  revision: Revision,
+  keyBytes?: Uint8Array,
+  count = 1,
+): string {
   const end = `${BigInt(clusterId).toString(16)}.${revision}`;
   if (keyBytes === undefined) return end;
   return `${end}.${keyInCursor(keyBytes)}${count === 1 ? "" : `.${count}`}`;
