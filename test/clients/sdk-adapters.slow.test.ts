@@ -10,6 +10,7 @@ import { workerCluster } from "../support/shared-cluster.ts";
 
 const { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } = vitest;
 const cluster = workerCluster({ nodes: 1 });
+const INVALID = { code: "INVALID_ARGUMENT" };
 const NAMES = ["user", "users", "user/b", "user:b"];
 
 let store: Holdfast;
@@ -26,7 +27,13 @@ const countKeys = async () => (await store.range({ prefix: "" })).count;
 // can miss.
 describe("Keyv's test suite", { retry: 3 }, () => {
   keyvTestSuite(vitest, Keyv, () => new KeyvHoldfast(store));
-  keyvIteratorTests(vitest, Keyv, () => new KeyvHoldfast(store));
+  // One of these tests gives two namespaces the same adapter, which is rejected.
+  class WithOwnAdapter extends Keyv {
+    constructor(options: object) {
+      super({ ...options, store: new KeyvHoldfast(store) });
+    }
+  }
+  keyvIteratorTests(vitest, WithOwnAdapter as typeof Keyv, () => new KeyvHoldfast(store));
 });
 
 describe.each([
@@ -59,6 +66,105 @@ describe.each([
   });
 });
 
+describe("Keyv 5", () => {
+  test("rejects an adapter that another namespace uses, and leaves that one intact", async () => {
+    const adapter = new KeyvHoldfast(store);
+    const first = new Keyv(adapter, { namespace: "a" });
+    await first.set("k", 1);
+
+    expect(() => new Keyv(adapter, { namespace: "b" })).toThrow(expect.objectContaining(INVALID));
+
+    expect(await first.get("k")).toBe(1);
+    expect(await new Keyv(adapter, { namespace: "a" }).get("k")).toBe(1);
+  });
+
+  test("rejects a new namespace while it shares its adapter", () => {
+    const adapter = new KeyvHoldfast(store);
+    const [first] = [new Keyv(adapter), new Keyv(adapter)];
+
+    expect(() => Object.assign(first, { namespace: "a" })).toThrow(
+      expect.objectContaining(INVALID),
+    );
+  });
+
+  test("may change its namespace, also if the adapter has another listener", async () => {
+    const cache = new Keyv(new KeyvHoldfast(store).on());
+    cache.namespace = "later";
+
+    await cache.set("k", 1);
+
+    expect(await store.get("keyv/later/later:k")).toBeDefined();
+  });
+
+  test("rejects a serializer's bytes that it could not return", async () => {
+    const serialize = () => Uint8Array.of(255) as never;
+    const cache = new Keyv(new KeyvHoldfast(store), { serialize, throwOnErrors: true });
+
+    await expect(cache.set("k", 1)).rejects.toMatchObject(INVALID);
+  });
+});
+
+describe("Keyv 6", () => {
+  const keysOf = async (cache: Keyv6) => {
+    const keys: string[] = [];
+    for await (const [key] of cache.iterator()) keys.push(key);
+    return keys;
+  };
+
+  test("without a namespace lists and clears only its own keys", async () => {
+    const plain = new Keyv6(new KeyvHoldfast(store));
+    const other = new Keyv(new KeyvHoldfast(store));
+    const keys = Array.from({ length: 100 }, (_, at) => `a:${at}`).sort();
+    await Promise.all([other.set("k", 1), ...keys.map((key) => plain.set(key, 2))]);
+    expect(await keysOf(plain)).toEqual(keys);
+
+    await plain.clear();
+
+    expect([await other.get("k"), await countKeys()]).toEqual([1, 1]);
+  });
+
+  test("without a namespace rejects clear and iterator if a key may belong to one", async () => {
+    const plain = new Keyv6(new KeyvHoldfast(store));
+    await plain.set("a", 1);
+    await new Keyv6(new KeyvHoldfast(store), { namespace: "m" }).set("k", 1);
+
+    await expect(plain.clear()).rejects.toMatchObject(INVALID);
+    await expect(keysOf(plain)).rejects.toMatchObject(INVALID);
+
+    expect(await countKeys()).toBe(2);
+  });
+
+  test("keeps two namespaces apart on one adapter", async () => {
+    const adapter = new KeyvHoldfast(store);
+    const a = new Keyv6(adapter, { namespace: "a" });
+    const b = new Keyv6(adapter, { namespace: "b" });
+    await Promise.all([a.set("::1", 1), b.set("k", 2)]);
+
+    await a.clear();
+
+    expect([await keysOf(a), await keysOf(b)]).toEqual([[], ["k"]]);
+  });
+
+  test("does not lose its keys to a Keyv 5 on the same adapter", async () => {
+    const adapter = new KeyvHoldfast(store);
+    await new Keyv6(adapter, { namespace: "a" }).set("k", 1);
+
+    expect(() => new Keyv(adapter)).toThrow(expect.objectContaining(INVALID));
+  });
+});
+
+test("the adapters read the keys that earlier releases wrote", async () => {
+  for (const key of ["keyv/a%2Fb/a/b:k", "keyv//a/b::k", "keyv//k", "unstorage/a%2Fb/k"])
+    await store.put(key, '{"value":1}');
+
+  expect([
+    await new Keyv(new KeyvHoldfast(store), { namespace: "a/b" }).get("k"),
+    await new Keyv6(new KeyvHoldfast(store), { namespace: "a/b" }).get("k"),
+    await new Keyv6(new KeyvHoldfast(store)).get("k"),
+    await createStorage({ driver: holdfastDriver(store, { base: "a/b" }) }).getItem("k"),
+  ]).toEqual([1, 1, 1, { value: 1 }]);
+});
+
 describe("unstorage", () => {
   const open = (base: string) => createStorage({ driver: holdfastDriver(store, { base }) });
 
@@ -82,6 +188,16 @@ describe("unstorage", () => {
     };
 
     expect(await play(open("app"))).toEqual(await play(createStorage()));
+  });
+
+  test("returns bytes that are not text as they are", async () => {
+    await open("app").setItemRaw("k", Uint8Array.of(0, 255));
+
+    expect([...((await open("app").getItem("k")) as Uint8Array)]).toEqual([0, 255]);
+  });
+
+  test.for([-1, Number.NaN, "0"])("rejects the TTL %j", async (ttl) => {
+    await expect(open("app").setItem("k", 1, { ttl })).rejects.toMatchObject(INVALID);
   });
 
   test("clears only its own base", async () => {

@@ -1,24 +1,48 @@
 import { folderOf, lifetimeOf } from "./adapter-keys.ts";
+import { isBytes } from "./core/fields.ts";
+import { type Entry, readable } from "./core/keys/entry.ts";
 import type { Namespace } from "./core/keys/namespace.ts";
+import { invalidArgument } from "./core/request-error.ts";
+
+/** Keyv 6 joins its namespace and each key with this, and gives the store only the result. */
+const SEPARATOR = "::";
+const CONCURRENT_DELETIONS_MAX = 64;
 
 /**
- * A store for Keyv 5 and 6, below the prefix `keyv/`. Give each Keyv its own instance. It does not
- * close the client.
+ * A store for Keyv 5 and 6, below the prefix `keyv/`. It does not close the client.
  *
  * ```ts
  * const cache = new Keyv({ store: new KeyvHoldfast(client), namespace: "sessions" });
  * ```
  */
 export class KeyvHoldfast {
-  /** Keyv 5 sets this. Keyv 6 puts its namespace into the keys. */
-  namespace: string | undefined;
   /** Keyv 5 iterates only over the kinds of stores that it knows. */
   readonly opts = { dialect: "etcd" } as const;
   readonly #store: Namespace;
+  #namespace: string | undefined;
+  #keyvCount = 0;
+  /** Keyv 5 calls `on` right before it first sets the namespace. */
+  #isNewKeyv = false;
 
   // There is no `has`: without it, Keyv reads the value and checks its expiry to the millisecond.
   constructor(store: Namespace) {
     this.#store = store.namespace("keyv/");
+  }
+
+  /** Keyv 5 sets this, so a second Keyv with another namespace is rejected. */
+  get namespace(): string | undefined {
+    return this.#namespace;
+  }
+
+  set namespace(name: string | undefined) {
+    const keyvCount = this.#keyvCount + Number(this.#isNewKeyv);
+    this.#isNewKeyv = false;
+    if (keyvCount > 1 && name !== this.#namespace)
+      throw invalidArgument(
+        "another Keyv uses this KeyvHoldfast, and both would share one namespace; create a KeyvHoldfast for each Keyv",
+      );
+    this.#keyvCount = keyvCount;
+    this.#namespace = name;
   }
 
   async get<Value>(key: string): Promise<Value | undefined> {
@@ -27,7 +51,11 @@ export class KeyvHoldfast {
 
   /** The TTL is rounded up to whole seconds. */
   async set(key: string, value: string, ttlMs?: number): Promise<boolean> {
+    if (isBytes(value) && typeof readable(value) !== "string")
+      throw invalidArgument("Keyv's serializer must return text; encode its bytes as base64");
     await this.#keys.put(key, value, lifetimeOf((ttlMs ?? 0) / 1000));
+    // Keyv 6 never sets the namespace.
+    this.#keyvCount ||= 1;
     return true;
   }
 
@@ -35,20 +63,46 @@ export class KeyvHoldfast {
     return (await this.#keys.delete(key)).deleted > 0;
   }
 
+  /**
+   * @throws RequestError `INVALID_ARGUMENT` without a namespace if a key has `::`, because that key
+   * may belong to a namespace of Keyv 6. Nothing is deleted then.
+   */
   async clear(): Promise<void> {
-    await this.#keys.delete({ prefix: "" }, { atomic: false });
+    if (this.#namespace) return void (await this.#keys.delete({ prefix: "" }, { atomic: false }));
+    // The first pass only checks the keys.
+    for await (const _ of this.#withoutNamespace(true));
+    const batch: string[] = [];
+    const flush = () => Promise.all(batch.splice(0).map((key) => this.delete(key)));
+    for await (const { key } of this.#withoutNamespace(true))
+      if (batch.push(key) === CONCURRENT_DELETIONS_MAX) await flush();
+    await flush();
   }
 
-  async *iterator(): AsyncGenerator<[string, string], void> {
-    for await (const entry of this.#keys.list({ prefix: "" })) yield [entry.key, entry.text()];
+  /** Keyv 6 also uses this to clear a namespace. */
+  async *iterator(namespace?: string): AsyncGenerator<[string, string], void> {
+    const prefix = this.#namespace ? "" : namespace || undefined;
+    const entries =
+      prefix === undefined ? this.#withoutNamespace(false) : this.#keys.list({ prefix });
+    for await (const entry of entries) yield [entry.key, entry.text()];
   }
 
   /** Keyv's types require this. There are no events: each call rejects with its own error. */
   on(): this {
+    this.#isNewKeyv = true;
     return this;
   }
 
+  async *#withoutNamespace(keysOnly: boolean): AsyncGenerator<Entry, void> {
+    for await (const entry of this.#keys.list({ prefix: "" }, { keysOnly })) {
+      if (entry.key.includes(SEPARATOR))
+        throw invalidArgument(
+          `a Keyv without a namespace cannot tell whether the keys with "${SEPARATOR}" are its own or another Keyv's; give each Keyv a namespace`,
+        );
+      yield entry;
+    }
+  }
+
   get #keys(): Namespace {
-    return folderOf(this.#store, this.namespace ?? "");
+    return folderOf(this.#store, this.#namespace ?? "");
   }
 }

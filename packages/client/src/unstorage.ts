@@ -1,5 +1,6 @@
 import { folderOf, lifetimeOf } from "./adapter-keys.ts";
 import { checkFields, type Fields, rule, TEXT } from "./core/fields.ts";
+import { readable } from "./core/keys/entry.ts";
 import type { Namespace } from "./core/keys/namespace.ts";
 import type { Mirror } from "./core/watch/mirror.ts";
 
@@ -28,7 +29,8 @@ export interface HoldfastDriver {
   readonly name: string;
   readonly flags: { readonly ttl: true };
   hasItem(key: string): Promise<boolean>;
-  getItem(key: string): Promise<string | null>;
+  /** Returns bytes if the item is not text. */
+  getItem(key: string): Promise<string | Uint8Array | null>;
   getItemRaw(key: string): Promise<Uint8Array | null>;
   setItem(key: string, value: string | Uint8Array, options?: { ttl?: number }): Promise<void>;
   setItemRaw: HoldfastDriver["setItem"];
@@ -61,13 +63,20 @@ export function holdfastDriver(
     mirrors.delete(mirror);
   };
   const setItem: HoldfastDriver["setItem"] = async (key, value, own) => {
+    // Other drivers take a negative TTL for "expired" or for "never".
+    checkFields("the setItem options", { ttl: own?.ttl ?? ttl }, DRIVER_FIELDS);
     await items.put(key, value, lifetimeOf(own?.ttl ?? ttl));
   };
   return {
     name: "holdfast",
     flags: { ttl: true },
     hasItem: async (key) => (await items.range(key, { countOnly: true })).count > 0,
-    getItem: async (key) => (await items.get(key))?.text() ?? null,
+    async getItem(key) {
+      const entry = await items.get(key);
+      if (entry === undefined) return null;
+      const text = readable(entry.value);
+      return typeof text === "string" ? text : entry.value;
+    },
     getItemRaw: async (key) => (await items.get(key))?.value ?? null,
     setItem,
     setItemRaw: setItem,
