@@ -349,7 +349,7 @@ describe("a collection", () => {
     const unstable = store.collection("i/", z.object({ id: id.transform(String) }));
     const { message } = await unstable.put("b", {}).catch((failure) => failure);
     expect(masked(message, NUMBERS)).toMatchInlineSnapshot(
-      `""i/b": the value is invalid: each read would return a different value; store dates and bytes as strings, and provide the fields that the schema fills with random values or the time"`,
+      `""i/b": the value is invalid: id: each read would return a different value; provide the fields that the schema fills with random values or the time"`,
     );
   });
 });

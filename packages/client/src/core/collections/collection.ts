@@ -108,7 +108,8 @@ export class Collection<Input, Output = Input> {
    * the schema transforms a field, this writes the field as it was given.
    *
    * @throws InvalidValueError including when {@link get} could not return the same value, as with a
-   * `Date` that JSON turns into a string.
+   * promise, a class instance, or a `Date` that the schema does not restore. A field that is
+   * `undefined` is omitted.
    */
   put(key: string, value: Input, options?: Lifetime & CallOptions): Promise<void>;
   async put(key: string, value: Input, options?: Lifetime & CallOptions): Promise<unknown> {
@@ -123,11 +124,12 @@ export class Collection<Input, Output = Input> {
    * Changes or creates one value in a transaction, and returns the new value. The function may run
    * several times. The key keeps its TTL, unless the options override it.
    *
-   * Stored fields that the schema does not know are kept, and the function's argument has them too.
-   * To remove one, use {@link put}.
+   * What the function returns unchanged stays as it is stored. The value, and each object that the
+   * function changes in place or copies with `{ ...object }`, keeps the stored fields that the
+   * schema does not know. To remove one, use {@link put}.
    *
-   * @throws InvalidValueError if such a field cannot be kept, as when the function rebuilds an
-   * array element without spreading it
+   * @throws InvalidValueError if stored data could be lost, as when the function builds a nested
+   * object with such fields from scratch. With a loose schema, the function gets all fields.
    */
   async update(
     key: string,

@@ -1,11 +1,22 @@
 import { isRecord } from "../fields.ts";
+import {
+  fingerprint,
+  isObject,
+  isPlain,
+  type Members,
+  namesOf,
+  notJson,
+  type Path,
+  stringify,
+  Unstorable,
+  valueAt,
+} from "./json-value.ts";
 
 /** If a schema needs some of the fields that it removes, this many are tried one by one. */
-export const TRIED_FIELDS_MAX = 64;
+const TRIED_FIELDS_MAX = 64;
 
 /** Returns the result of reading a JSON string; `undefined` if the schema rejects it. */
 type Read = (json: string) => Promise<{ readonly value: unknown } | undefined>;
-type Fields = Record<string, unknown>;
 
 /**
  * Finds the JSON that a read turns into `output` again; `undefined` if there is none. That is the
@@ -13,28 +24,49 @@ type Fields = Record<string, unknown>;
  * and without the fields that the schema removes.
  *
  * @param form `input` always keeps the structure of the input.
+ * @throws Unstorable
  */
 export async function storedJson(
   input: unknown,
   output: unknown,
   read: Read,
-  form: "output" | "input" = "output",
+  form: "output" | "input",
 ): Promise<string | undefined> {
   const wanted = fingerprint(output);
-  const isStable = async (value: unknown): Promise<boolean> => {
-    const json = jsonOf(value);
-    const again = json === undefined ? undefined : await read(json);
-    return again !== undefined && fingerprint(again.value) === wanted;
+  const stableJson = async (value: unknown): Promise<string | undefined> => {
+    try {
+      const json = stringify(value);
+      const again = await read(json);
+      return again !== undefined && fingerprint(again.value) === wanted ? json : undefined;
+    } catch {
+      // A transformation may return what JSON cannot hold, or throw when it gets its own output.
+      return undefined;
+    }
   };
-  if (form === "output" && (await isStable(output))) return jsonOf(output);
-  const given = jsonOf(input);
-  if (given === undefined) return undefined;
+  const json = form === "output" ? await stableJson(output) : undefined;
+  if (json !== undefined) return json;
+  const given = stringify(input);
   for (const value of [withDefaults(JSON.parse(given), output), JSON.parse(given)]) {
-    if (!(await isStable(value))) continue;
-    await removeSurplus(value, output, isStable);
-    return jsonOf(value);
+    if ((await stableJson(value)) === undefined) continue;
+    await removeSurplus(value, output, stableJson);
+    return stringify(value);
   }
   return undefined;
+}
+
+/** Explains where and why a read returns `again` instead of `output`. */
+export function unstablePart(output: unknown, again: unknown, path: Path = []): Unstorable {
+  for (const name of isPlain(output) && isPlain(again) ? namesOf(output) : []) {
+    const [one, other] = [valueAt(output, [name]), valueAt(again, [name])];
+    if (fingerprint(one) !== fingerprint(other)) return unstablePart(one, other, [...path, name]);
+  }
+  const isRestored = isObject(again) && !isPlain(again);
+  if ((isObject(output) || typeof output === "function") && !isRestored)
+    return notJson(path, output);
+  return new Unstorable(
+    path,
+    "each read would return a different value; provide the fields that the schema fills with random values or the time",
+  );
 }
 
 function withDefaults(value: unknown, output: unknown): unknown {
@@ -47,7 +79,7 @@ function withDefaults(value: unknown, output: unknown): unknown {
 async function removeSurplus(
   value: unknown,
   output: unknown,
-  isStable: (value: unknown) => Promise<boolean>,
+  stableJson: (value: unknown) => Promise<string | undefined>,
 ): Promise<void> {
   const surplus = pairsOf(value, output).flatMap(([stored, read]) =>
     Object.entries(stored)
@@ -56,14 +88,14 @@ async function removeSurplus(
   );
   for (const fields of [surplus, ...surplus.slice(0, TRIED_FIELDS_MAX).map((one) => [one])]) {
     for (const { stored, name } of fields) stored[name] = undefined;
-    if (!(await isStable(value)))
+    if ((await stableJson(value)) === undefined)
       for (const { stored, name, field } of fields) stored[name] = field;
     else if (fields === surplus) return;
   }
 }
 
 /** Pairs the objects that are at the same place in both values. */
-function pairsOf(stored: unknown, read: unknown): (readonly [Fields, Fields])[] {
+function pairsOf(stored: unknown, read: unknown): (readonly [Members, Members])[] {
   if (Array.isArray(stored) && Array.isArray(read))
     return stored.flatMap((item, at) => pairsOf(item, read[at]));
   if (!isRecord(stored) || !isRecord(read) || stored === read) return [];
@@ -71,40 +103,4 @@ function pairsOf(stored: unknown, read: unknown): (readonly [Fields, Fields])[] 
     [stored, read],
     ...Object.keys(stored).flatMap((name) => pairsOf(stored[name], read[name])),
   ];
-}
-
-/** Like JSON, but it tells apart what JSON cannot hold. */
-export function fingerprint(value: unknown): string | undefined {
-  try {
-    return JSON.stringify(value, function (this: Fields, name, inner: unknown) {
-      // `inner` is the result of `toJSON`.
-      const given = this[name];
-      if (given instanceof Date || ArrayBuffer.isView(given))
-        return `not JSON: ${JSON.stringify(inner)}`;
-      if (inner instanceof Map || inner instanceof Set) return [...inner];
-      return typeof inner === "bigint" ? `${inner}n` : inner;
-    });
-  } catch {
-    return undefined;
-  }
-}
-
-/**
- * `undefined` if JSON cannot hold the value, as with a bigint or a cycle. It would write a map or a
- * set as `{}`, and NaN as `null`.
- */
-export function jsonOf(value: unknown): string | undefined {
-  let isLossy = false;
-  try {
-    const json = JSON.stringify(value, (_, inner: unknown) => {
-      isLossy ||=
-        inner instanceof Map ||
-        inner instanceof Set ||
-        (typeof inner === "number" && !Number.isFinite(inner));
-      return inner;
-    });
-    return isLossy ? undefined : json;
-  } catch {
-    return undefined;
-  }
 }
