@@ -30,6 +30,9 @@ const ALWAYS_READ = [
 if (!isUpToDate()) await buildConsole();
 
 async function buildConsole() {
+  // An installation from Git inherits the application's NODE_ENV. With any other value, Vite makes
+  // a development build, which contains the paths of this machine.
+  process.env.NODE_ENV = "production";
   const { build } = await import("vite");
   const { output } = await build({
     configFile: false,
