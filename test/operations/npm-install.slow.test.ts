@@ -57,7 +57,7 @@ describe("with a Git repository", { tags: "release", timeout: BUILDS_WITHIN_MS }
     await commitWorkingTree(at("origin"));
     await run(directory.path, "git", "clone", "origin", "clone");
     await run(at("clone"), "npm", "install");
-    await install(at("from-git"), [`git+${pathToFileURL(at("origin"))}`]);
+    await install(at("from-git"), ["--allow-git=root", `git+${pathToFileURL(at("origin"))}`]);
   }, 2 * BUILDS_WITHIN_MS);
 
   test("`npm install` makes a clone usable, can be repeated, and changes no tracked file", async () => {
