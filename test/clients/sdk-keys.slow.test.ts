@@ -40,19 +40,6 @@ describe("a TTL", () => {
 
     await expect.poll(hit).toBe(1);
   });
-
-  test("shares its lease with 10,000 keys", async () => {
-    await Promise.all(
-      Array.from({ length: 10_001 }, (_, at) =>
-        store.put(`many/${at}`, "", { ttlSeconds: 86_400 }),
-      ),
-    );
-
-    const keys = new Map<bigint, number>();
-    for await (const { lease } of store.list({ prefix: "many/" }))
-      keys.set(lease, (keys.get(lease) ?? 0) + 1);
-    expect([...keys.values()].sort()).toEqual([1, 10_000]);
-  });
 });
 
 test("a list continues if small values are followed by more large ones than a response holds", async () => {

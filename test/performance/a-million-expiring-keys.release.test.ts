@@ -5,18 +5,16 @@ const KEYS = 1_000_000;
 const AT_ONCE = 5000;
 const cluster = sharedCluster({ nodes: 1 });
 
-test("a million keys with different TTLs share few leases, and all end", async () => {
+test("a million keys with different TTLs take no leases, and all expire", async () => {
   await using store = await cluster().connect({ callTimeoutMs: 120_000 });
-  const counted = async (name: string) =>
-    (await cluster().node("n1").metrics()).get(`etcd_debugging_lease_${name}_total`);
 
   for (let first = 0; first < KEYS; first += AT_ONCE) {
     const put = (at: number) => store.put(`k/${first + at}`, "v", { ttlSeconds: 100 + (at % 20) });
     await Promise.all(Array.from({ length: AT_ONCE }, (_, at) => put(at)));
   }
 
-  const leases = await counted("granted");
-  expect(leases).toBeLessThan(5000);
-  await expect.poll(() => counted("revoked"), { interval: 2000, timeout: 500_000 }).toBe(leases);
-  expect((await store.range({ prefix: "k/" }, { countOnly: true })).count).toBe(0);
+  const metrics = await cluster().node("n1").metrics();
+  expect(metrics.get("etcd_debugging_lease_granted_total")).toBe(0);
+  const count = async () => (await store.range({ prefix: "k/" }, { countOnly: true })).count;
+  await expect.poll(count, { interval: 2000, timeout: 500_000 }).toBe(0);
 });

@@ -1,11 +1,12 @@
 import { readFile, rename } from "node:fs/promises";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import type { Holdfast } from "@holdfast/client";
 import { startCluster, temporaryDirectory } from "@holdfast/testkit";
 import { describe, expect, test } from "vitest";
 import { holdfast } from "../../support/run-command.ts";
 import { FIXTURE, KEYSPACE, keysOf, unpackFixture } from "./fixture.ts";
-import { COMPATIBLE_RELEASES, RELEASES } from "./releases.ts";
+import { COMPATIBLE_RELEASES, RELEASES, type Release } from "./releases.ts";
 
 const KEYSPACES = ["default", KEYSPACE];
 
@@ -48,8 +49,17 @@ describe.for(RELEASES)("version $version", (release) => {
         expect((await client.keyspaces.describe(KEYSPACE)).quotaBytes).toBe(written.quotaBytes);
       const leased = await client.get("leased");
       expect(await client.renewLease(leased?.lease ?? 0n)).toBe(100 * 365 * 86_400);
+      await expectKeyWithTtl(client, release);
       const user = await holdfast(["user", "get", "ann", "--endpoints", cluster.endpoints.join()]);
       expect(user.stdout).toContain("reader");
     },
   );
 });
+
+/** The fixtures have such a key from version 0.5.0 on. */
+async function expectKeyWithTtl(client: Holdfast, { level }: Release): Promise<void> {
+  if (level < 5) return;
+  const lease = (await client.get("expiring"))?.lease ?? 0n;
+  expect(await client.timeToLive("expiring")).toBeGreaterThan(50 * 365 * 86_400);
+  await expect(client.revokeLease(lease)).rejects.toMatchObject({ code: "INVALID_ARGUMENT" });
+}

@@ -8,7 +8,8 @@ import { expect, test } from "vitest";
 import { CheckedLoad, caughtUp } from "../../faults/checked-load.ts";
 import { requireTool } from "../../support/require-tool.ts";
 import { COMMAND_PATH, holdfast } from "../../support/run-command.ts";
-import { commandOf, PREVIOUS_RELEASE, toolNameOf } from "./releases.ts";
+import { ExpiringKeys } from "./expiring-keys.ts";
+import { COMPATIBLE_RELEASES, commandOf, toolNameOf } from "./releases.ts";
 import { WatchedWrites } from "./watched-writes.ts";
 
 /** Long enough for six restarts of nodes on a busy machine. */
@@ -17,7 +18,9 @@ const UPGRADED_WITHIN_MS = 240_000;
 const CALL = { timeoutMs: 20_000 };
 
 const ORDERS = ["n2 n3 n1", "n1 n2 n3", "n1 n3 n2", "n2 n1 n3", "n3 n1 n2", "n3 n2 n1"];
-const UPGRADES = ORDERS.map((order) => ({ ...PREVIOUS_RELEASE, order }));
+const UPGRADES = ORDERS.flatMap((order) =>
+  COMPATIBLE_RELEASES.map((release) => ({ ...release, order })),
+);
 
 test.for(process.env["TESTS"] === "release" ? UPGRADES : UPGRADES.slice(0, 1))(
   "a rolling upgrade from $version in the order $order, with one downgrade, causes no errors and no failed writes",
@@ -35,8 +38,13 @@ test.for(process.env["TESTS"] === "release" ? UPGRADES : UPGRADES.slice(0, 1))(
       NodeProcess,
     ];
     expect(await first.logs()).toContain(release.commit.slice(0, 12));
+    await using expiring = new ExpiringKeys(
+      await cluster.connect({ callTimeoutMs: CALL.timeoutMs }),
+    );
+    await expiring.write(cluster.nodes);
 
     await restartWith(cluster, first, COMMAND_PATH);
+    await expiring.write(cluster.nodes);
     await commitTransactions(cluster);
     await restartWith(cluster, first, oldBuild);
     await commitTransactions(cluster);
@@ -47,6 +55,7 @@ test.for(process.env["TESTS"] === "release" ? UPGRADES : UPGRADES.slice(0, 1))(
     await restartWith(cluster, second, COMMAND_PATH);
     await commitTransactions(cluster);
     await changeMembers(cluster);
+    await expiring.write(cluster.nodes);
     await restartWith(cluster, third, COMMAND_PATH);
     await load.writes.untilMore(20);
 
@@ -54,6 +63,8 @@ test.for(process.env["TESTS"] === "release" ? UPGRADES : UPGRADES.slice(0, 1))(
     if (raisesLevel) await first.untilLogged({ clusterVersion: NEWEST_LEVEL });
     await commitTransactions(cluster);
     await changeMembers(cluster);
+    await expiring.write(cluster.nodes);
+    await expiring.untilExpired();
     await eventually(() => hasValueFiles(first), { what: "a value file" });
     expect(cluster.nodes.every((node) => node.isRunning)).toBe(true);
     expect(load.sdkFailures).toEqual([]);
@@ -64,6 +75,9 @@ test.for(process.env["TESTS"] === "release" ? UPGRADES : UPGRADES.slice(0, 1))(
       holdfast([...args, "--endpoints", cluster.endpoints.join()], { program: oldBuild });
     expect(await oldClient("put", "old", "client")).toMatchObject({ code: 0 });
     expect(await oldClient("get", "old")).toMatchObject({ stdout: "client\n" });
+    for (const lease of await expiring.lastingLeases())
+      expect(await oldClient("lease", "revoke", lease.toString(16))).not.toMatchObject({ code: 0 });
+    await expiring.untilExpired();
 
     if (!raisesLevel) return await restartWith(cluster, first, oldBuild);
     await first.stop();

@@ -20,7 +20,7 @@ import {
 } from "./keys/operation-response.ts";
 import { toCompact, toRaiseRevision } from "./keys/operations.ts";
 import { PrefixedKeys } from "./keys/prefixed-keys.ts";
-import { toLeaseId, toRevoke } from "./lease.ts";
+import { toRevoke, toUnsharedLeaseId } from "./lease.ts";
 import { recognizeCopies } from "./recognize-copies.ts";
 import {
   abortedError,
@@ -180,13 +180,13 @@ export class Holdfast extends Namespace implements AsyncDisposable {
   }
 
   /**
-   * Revokes any lease by its id, and deletes the keys attached to it.
+   * Revokes a granted lease by its id, and deletes the keys attached to it.
    *
-   * @throws RequestError `LEASE_NOT_FOUND`
+   * @throws RequestError `LEASE_NOT_FOUND`, or `INVALID_ARGUMENT` for the lease of a key with a TTL
    */
   async revokeLease(id: bigint, options: CallOptions = {}): Promise<void> {
     checkFields("the revokeLease options", options, CALL_FIELDS);
-    const revocation = toRevoke(id);
+    const revocation = toRevoke(toUnsharedLeaseId(id, "revoke"));
     this.#connection.checkWrite();
     // No transaction can contain a revocation, so an empty one checks the fences just before it.
     if (this.#connection.enclosing().length > 0) await this.txn({}, options);
@@ -195,13 +195,13 @@ export class Holdfast extends Namespace implements AsyncDisposable {
   }
 
   /**
-   * Renews any lease by its id; returns its TTL in seconds.
+   * Renews a granted lease by its id; returns its TTL in seconds.
    *
-   * @throws RequestError `LEASE_NOT_FOUND`
+   * @throws RequestError `LEASE_NOT_FOUND`, or `INVALID_ARGUMENT` for the lease of a key with a TTL
    */
   async renewLease(id: bigint, options: CallOptions = {}): Promise<number> {
     checkFields("the renewLease options", options, CALL_FIELDS);
-    const renewal = { kind: "lease-renew", ids: [toLeaseId(id)] } as const;
+    const renewal = { kind: "lease-renew", ids: [toUnsharedLeaseId(id, "renew")] } as const;
     const renewed = await this.#connection.write(
       renewal,
       { ...options, priority: options.priority ?? "critical" },

@@ -1,9 +1,16 @@
 import {
+  isSharedLeaseId,
   LEASE_TTL_SECONDS_MAX,
   type Operation,
   type OperationResult,
 } from "@holdfast/protocol/commands";
-import type { Cancel, Clock, Millis } from "@holdfast/protocol/runtime";
+import {
+  type Cancel,
+  type Clock,
+  type Millis,
+  type Random,
+  randomWireId,
+} from "@holdfast/protocol/runtime";
 import { BIGINT, checkFields, type Fields, INTEGER, SIGNAL } from "./fields.ts";
 import { failureError } from "./keys/operation-response.ts";
 import { invalidArgument, RequestError } from "./request-error.ts";
@@ -17,7 +24,8 @@ export interface LeaseOptions {
    */
   readonly ttlSeconds?: number | undefined;
   /**
-   * The lease id. The call fails with `LEASE_EXISTS` if it is taken.
+   * The lease id. The call fails with `LEASE_EXISTS` if it is taken, and with `INVALID_ARGUMENT`
+   * if it is reserved for keys with a TTL.
    *
    * @default a random number
    */
@@ -212,6 +220,30 @@ const ID_BITS = 64;
 export function toLeaseId(id: bigint): bigint {
   if (typeof id === "bigint" && BigInt.asIntN(ID_BITS, id) === id) return id;
   throw invalidArgument(`a lease ID must be a ${ID_BITS}-bit bigint, got ${id}`);
+}
+
+export function randomLeaseId(random: Random): bigint {
+  const id = BigInt(randomWireId(random));
+  return isSharedLeaseId(id) ? id >> 1n : id;
+}
+
+const SHARED_LEASE_REMEDIES = {
+  grant: "choose another ID, or omit it",
+  renew: "to extend one key, call `expire`, or put it again with a TTL",
+  revoke: "delete the key instead",
+} as const;
+
+/**
+ * Like {@link toLeaseId}, for an action that would affect all keys of the lease. Nodes before
+ * feature level 6 would perform it on a shared lease.
+ *
+ * @throws RequestError `INVALID_ARGUMENT`
+ */
+export function toUnsharedLeaseId(id: bigint, action: keyof typeof SHARED_LEASE_REMEDIES): bigint {
+  if (!isSharedLeaseId(toLeaseId(id))) return id;
+  throw invalidArgument(
+    `cannot ${action} lease ${id.toString(16).padStart(16, "0")}: keys with a TTL share this ID, including those of other clients; ${SHARED_LEASE_REMEDIES[action]}`,
+  );
 }
 
 /** @throws RequestError `INVALID_ARGUMENT` */

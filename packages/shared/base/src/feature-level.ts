@@ -16,6 +16,8 @@ export const OLDEST_LEVEL: FeatureLevel = 4;
 const PREVIOUS_RELEASE = "0.4.0";
 /** The level of all formats that are new in version 0.5.0. */
 export const FIFTH_LEVEL: FeatureLevel = 5;
+/** The level of all formats that are new in version 0.6.0. */
+export const SIXTH_LEVEL: FeatureLevel = 6;
 /** The highest level that this build reads. */
 export const NEWEST_LEVEL: FeatureLevel = 6;
 

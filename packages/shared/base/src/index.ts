@@ -43,6 +43,7 @@ export {
   NEWEST_LEVEL,
   newerBuildMessage,
   OLDEST_LEVEL,
+  SIXTH_LEVEL,
   skippedReleaseMessage,
 } from "./feature-level.ts";
 export { alternatives, byteCount, countOf, type TransferProgress, transferText } from "./format.ts";

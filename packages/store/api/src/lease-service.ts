@@ -2,6 +2,8 @@ import type { Millis, Random, Steps } from "@holdfast/base";
 import {
   type FailedResult,
   isClaimId,
+  isDeadlineId,
+  isSharedLeaseId,
   type Operation,
   type OperationLimits,
   type OperationResult,
@@ -121,12 +123,14 @@ export class LeaseService {
     await this.#replica.barrier(call);
     if (request.keys) await this.#checkPermission({ kind: "lease-keys", ids: [id] }, context);
     const lease = leases.find(id);
-    if (lease === undefined) return NO_LEASE;
+    if (lease === undefined && !isDeadlineId(id)) return NO_LEASE;
     const remainingMs: Millis | undefined = await leases.remainingMs(id, call);
     if (remainingMs === undefined) return NO_LEASE;
     const keys = request.keys ? await this.#keysOf(id, context) : [];
-    const grantedSeconds = lease.ttlSeconds;
-    return { remainingSeconds: Math.floor(remainingMs / 1000), grantedSeconds, keys };
+    const remainingSeconds = Math.floor(remainingMs / 1000);
+    // The keys of a deadline may have had different TTLs. A copy with this one does not end early.
+    const grantedSeconds = lease?.ttlSeconds ?? remainingSeconds + 1;
+    return { remainingSeconds, grantedSeconds, keys };
   }
 
   /** See {@link import("@holdfast/replica").ReplicaLeases.all}. */
@@ -159,9 +163,9 @@ export class LeaseService {
 
 function* noSteps(): Steps<void> {}
 
-/** etcd's clients expect a positive 63-bit number. It must not have the mark of a claim. */
+/** etcd's clients expect a positive 63-bit number. It must not be in a reserved range. */
 function randomLeaseId(random: Random): bigint {
   const high = BigInt(random.uint32() >>> 1);
   const id = (high << 32n) | BigInt(random.uint32()) || 1n;
-  return isClaimId(id) ? id >> 1n : id;
+  return isClaimId(id) || isSharedLeaseId(id) ? id >> 1n : id;
 }

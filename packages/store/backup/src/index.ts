@@ -1,4 +1,5 @@
 export { startRevision } from "@holdfast/base";
+export { deadlineId, deadlineOf, isDeadlineId, isSharedLeaseId } from "@holdfast/protocol/commands";
 export { appendOnlyStore } from "./archive/append-only-store.ts";
 export {
   type ArchiveObject,

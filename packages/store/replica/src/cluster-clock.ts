@@ -45,6 +45,14 @@ export class ClusterClock {
     return this.#ofMajority("askedAt", (a, b) => a - b);
   }
 
+  /**
+   * Whether this machine's wall clock has jumped after that time, as it does after a suspension.
+   */
+  hasJumpedSince(at: Millis): boolean {
+    this.#noticeJump(this.#context.clock.now(), this.#context.wallClock());
+    return at < this.#jumpedAt;
+  }
+
   /** By how much this node's wall clock is certainly ahead of the majority; negative if behind. */
   offsetMs(): number {
     const own = this.#context.wallClock();

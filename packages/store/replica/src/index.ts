@@ -30,6 +30,7 @@ export { Replica } from "./replica.ts";
 export type {
   ArchivePoint,
   LeaseCounts,
+  PutTime,
   ReadCall,
   ReadPoint,
   ReplicaApi,

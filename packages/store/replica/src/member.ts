@@ -38,7 +38,7 @@ import { OwnMembership } from "./membership/removal.ts";
 import type { NodeBudgets, ReplicaMemory } from "./node-budgets.ts";
 import type { DiskObserver, SnapshotObserver, SnapshotProgress } from "./observers.ts";
 import type { ConfiguredNode } from "./peers/configured-node.ts";
-import { MemberReports } from "./peers/member-reports.ts";
+import { type MemberReport, MemberReports } from "./peers/member-reports.ts";
 import type { NodeLocalities } from "./peers/node-localities.ts";
 import type { PeerPresence } from "./peers/peer-presence.ts";
 import type { PeerRequests } from "./peers/peer-requests.ts";
@@ -204,13 +204,14 @@ export class Member {
     this.#reports = new MemberReports({
       ...working,
       ownLimits: () => this.#limits.offer(),
-      received: () => this.#limits.check(),
+      ttlTime: () => this.leases.ttlClock.ofLeader(),
+      received: (report) => this.#reported(report),
     });
     const sources = { reports: this.#reports, others: () => deps.budgets.holdings(this) };
     this.#limits = new LimitsKeeper({ ...working, ...sources, session: this.session });
     this.clusterClock = new ClusterClock(context, this.core, this.#reports);
     const { session, clusterClock, readIndex } = this;
-    this.leases = new MemberLeases({ ...working, session, clusterClock, readIndex });
+    this.leases = new MemberLeases({ ...working, ...sources, session, clusterClock, readIndex });
     this.#corruptionCheck = new CorruptionCheck({
       ...working,
       session: this.session,
@@ -539,6 +540,7 @@ export class Member {
     this.readIndex.appliedTo(index);
     this.#peers.appliedTo(index);
     this.#limits.advanced(applied.term);
+    this.leases.advanced();
     if (!this.ownMembership.isRemovedAt(index)) return;
     this.admin.removed();
     this.#deps.removed();
@@ -558,5 +560,10 @@ export class Member {
     this.#deps.published({ ...this.state.machine.point, events: undefined, isAuthChanged: true });
     this.#advanced(this.state.applied);
     this.proposer.sendAgain();
+  }
+
+  #reported(report: MemberReport | undefined): void {
+    this.#limits.check();
+    if (report !== undefined) this.leases.received(report);
   }
 }

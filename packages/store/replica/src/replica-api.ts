@@ -62,6 +62,12 @@ export interface SessionBatch {
    * The encoded {@link import("@holdfast/state-machine").CommandBatch}. It is not encoded again.
    */
   readonly bytes: Uint8Array;
+  /**
+   * Encodes a batch with TTLs again, so that they do not run while it waits for a leader.
+   *
+   * @throws NoLeaderError see {@link ReplicaLeases.putTime}
+   */
+  readonly redate?: (() => Uint8Array) | undefined;
   /** The session's id. */
   readonly session: Uint8Array;
   readonly firstSequence: number;
@@ -90,6 +96,12 @@ export const NO_LEASES: LeaseCounts = Object.freeze({
   expired: 0,
 });
 
+/** The fields of `PutOperation` that a node adds to a put with a TTL. */
+export interface PutTime {
+  readonly writtenAtMs: number;
+  readonly clockOffsetMs?: number;
+}
+
 /**
  * Access to leases, on any node. Granting and revoking are operations for
  * {@link ReplicaApi.propose}.
@@ -112,6 +124,12 @@ export interface ReplicaLeases {
    * exist.
    */
   remainingMs(id: bigint, call: ReplicaCall): Promise<Millis | undefined>;
+  /**
+   * The time to add to a put with a TTL, if any (decision 76).
+   *
+   * @throws NoLeaderError if the put needs a time that this node does not know yet
+   */
+  putTime(): PutTime | undefined;
   /**
    * Grants, revocations and renewals count since this node started or last installed a snapshot.
    */
@@ -183,7 +201,7 @@ export interface ReplicaApi {
   /** Returns the snapshots that this replica is sending to peers or receiving from them. */
   snapshotProgress(): readonly SnapshotProgress[];
   /** `undefined` while the replica does not serve. */
-  readonly clusterClock: Pick<ClusterClock, "latest" | "offsetMs"> | undefined;
+  readonly clusterClock: Pick<ClusterClock, "offsetMs"> | undefined;
   /**
    * Opens a snapshot for a backup. It contains at least everything that is applied here.
    *

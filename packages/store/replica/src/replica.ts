@@ -277,6 +277,7 @@ export class Replica implements ReplicaApi {
     renew: (id, call) => this.#serving()?.leases.renewals.renew(id, call) ?? this.#notServing(),
     remainingMs: (id, call) =>
       this.#serving()?.leases.timeToLive.remainingMs(id, call) ?? this.#notServing(),
+    putTime: () => this.#serving()?.leases.putTime(),
     counts: () => this.#serving()?.leases.counts() ?? NO_LEASES,
     topOwner: () => this.#serving()?.state.machine.leases.topOwner?.user,
   };

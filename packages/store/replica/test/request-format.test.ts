@@ -29,11 +29,11 @@ test("the names and fields of the requests between members never change", async 
   );
 
   // Each later file has the shapes that have gained optional fields or variants.
-  const released = [1, 2].map((at) =>
+  const released = [1, 2, 3].map((at) =>
     readFileSync(new URL(`golden/requests-${at}.txt`, import.meta.url), "utf8"),
   );
   const extended = lines.filter((line) => !released.join("").includes(line));
-  await expect(extended.join("")).toMatchFileSnapshot("golden/requests-3.txt");
+  await expect(extended.join("")).toMatchFileSnapshot("golden/requests-4.txt");
   for (const text of released) expect(shapesOf(lines.join(""))).toMatchObject(shapesOf(text));
 });
 

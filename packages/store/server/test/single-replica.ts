@@ -180,6 +180,7 @@ export class SingleReplica implements ReplicaApi {
   /** Leases never expire in this replica. */
   readonly leases: ReplicaLeases = {
     find: (id) => this.#machine.leases.find(id),
+    putTime: () => undefined,
     all: () => Array.from(this.#machine.leases.all(), ({ id }) => id),
     renew: async (id, call) => {
       const result = await this.propose({ kind: "lease-renew", ids: [id] }, call);

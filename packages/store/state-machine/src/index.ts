@@ -12,7 +12,6 @@ export {
   attachedKeysSteps,
   attachWindowMs,
   endBytes,
-  FIRST_SHARED_ID,
   LEASES_MAX,
   type Lease,
   type LeaseObserver,
@@ -27,7 +26,7 @@ export { isReadOnlyTxn, readOnlyTxnSteps } from "./read/read-only-txn.ts";
 export { REPLY_BYTES_MAX, ResponseBudget, ResponseTooLargeError } from "./read/response-budget.ts";
 export type { StatePoint } from "./read/state-point.ts";
 export type { BlockEvent } from "./rows/block.ts";
-export { exportedRow } from "./rows/exported-row.ts";
+export { type ExportedRow, exportedRow } from "./rows/exported-row.ts";
 export { decodeMeta, type StateMeta } from "./rows/meta-row.ts";
 export { restoredRow } from "./rows/restored-row.ts";
 export { CorruptRowError } from "./rows/row-decoder.ts";
@@ -38,6 +37,7 @@ export {
   type RowLayout,
   rowLayout,
 } from "./rows/row-layout.ts";
+export { resumeTtlClock, type TtlTime } from "./rows/ttl-clock-row.ts";
 export { storedResult } from "./sessions/entry-results.ts";
 export { isNodeSession, newNodeSessionId } from "./sessions/node-session-id.ts";
 export { SESSIONS_MAX } from "./sessions/session-table.ts";

@@ -6,6 +6,7 @@ import { ALARM } from "./operations/alarm.ts";
 import { AUTH } from "./operations/auth.ts";
 import { COMPACT } from "./operations/compact.ts";
 import { DELETE_RANGE } from "./operations/delete-range.ts";
+import { EXPIRE_KEYS } from "./operations/expire-keys.ts";
 import { LEASE_CHECKPOINT } from "./operations/lease-checkpoint.ts";
 import { LEASE_GRANT } from "./operations/lease-grant.ts";
 import { LEASE_RENEW } from "./operations/lease-renew.ts";
@@ -33,6 +34,7 @@ const RULES: { readonly [Kind in Operation["kind"]]: OperationRules<Kind> } = {
   alarm: ALARM,
   auth: AUTH,
   "set-limits": SET_LIMITS,
+  "expire-keys": EXPIRE_KEYS,
 };
 
 export function rulesOf({ kind }: Operation): OperationRules<Operation["kind"]> {

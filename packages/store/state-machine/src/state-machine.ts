@@ -33,6 +33,7 @@ import { type CollectionPart, GarbageCollection } from "./collect/collection.ts"
 import { nextRollingHash, RecentHashes } from "./hash/rolling-hash.ts";
 import { KeyIndex } from "./key-index/key-index.ts";
 import { KEY_INDEX_LIMITS } from "./key-index/key-index-limits.ts";
+import type { DeadlineIndex } from "./leases/deadline-index.ts";
 import { LeaseTable } from "./leases/lease-table.ts";
 import { LimitsTable } from "./limits/limits-table.ts";
 import type { ApplyContext } from "./operation-rules.ts";
@@ -157,9 +158,13 @@ export class StateMachine {
   /** Includes the changes that the current entry has made so far. */
   get leases(): Pick<
     LeaseTable,
-    "count" | "counts" | "find" | "countMax" | "all" | "observe" | "sharedFor" | "topOwner"
+    "count" | "counts" | "find" | "countMax" | "all" | "observe" | "sharedCount" | "topOwner"
   > {
     return this.#leases;
+  }
+
+  get deadlines(): Pick<DeadlineIndex, "clock" | "nextMs"> {
+    return this.#leases.deadlines;
   }
 
   get alarms(): Pick<AlarmTable, "all" | "automatic" | "count" | "rejection"> {

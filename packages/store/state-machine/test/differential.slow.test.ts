@@ -27,6 +27,7 @@ import { drive, type SortedRows } from "./memory-rows.ts";
 import { attachedTo } from "./naive-leases.ts";
 import { NaiveStore } from "./naive-store.ts";
 import {
+  deadlineActions,
   deletionLimits,
   fills,
   inlineLimits,
@@ -98,7 +99,7 @@ class Pair {
       case "checkpoint":
         this.#sendAsLeader(action);
         break;
-      case "alarm":
+      case "unchecked":
         this.#sendNew(1, [action.operation]);
         break;
       case "read":
@@ -284,28 +285,35 @@ function rowsWithoutInlineValues({ rows, machine }: TestStore): readonly Row[] {
   });
 }
 
-test("the state machine returns the same results as the naive model", () => {
-  fc.assert(
-    fc.property(
-      fc.array(randomActions, { minLength: 1, maxLength: 40 }),
-      inlineLimits,
-      deletionLimits,
-      partLimits,
-      listSizes,
-      (list, inlineBytesMax, revisionDeletionsMax, partDeletions, earlierBytesMax) => {
-        const pair = new Pair({
-          inlineBytesMax,
-          revisionDeletionsMax,
-          partDeletions,
-          earlierBytesMax,
-        });
-        for (const action of list) pair.perform(action);
-        pair.compareEverything();
-      },
-    ),
-    { numRuns: RUNS, seed },
-  );
-}, 120_000);
+test.each([
+  ["all operations", randomActions],
+  ["deadlines", fc.oneof({ weight: 4, arbitrary: deadlineActions }, randomActions)],
+])(
+  "the state machine returns the same results as the naive model: %s",
+  (_, actions) => {
+    fc.assert(
+      fc.property(
+        fc.array(actions, { minLength: 1, maxLength: 40, size: "medium" }),
+        inlineLimits,
+        deletionLimits,
+        partLimits,
+        listSizes,
+        (list, inlineBytesMax, revisionDeletionsMax, partDeletions, earlierBytesMax) => {
+          const pair = new Pair({
+            inlineBytesMax,
+            revisionDeletionsMax,
+            partDeletions,
+            earlierBytesMax,
+          });
+          for (const action of list) pair.perform(action);
+          pair.compareEverything();
+        },
+      ),
+      { numRuns: RUNS, seed },
+    );
+  },
+  120_000,
+);
 
 test("the results are also the same with operations on many keys and a low limit of deletions", () => {
   const next = { kind: "batch", session: 1, shift: 0, acknowledges: 0 } as const;

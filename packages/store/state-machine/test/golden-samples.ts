@@ -81,3 +81,19 @@ export const TTL_LOG: readonly CommandBatch[] = [
   batch(0, 0, [{ kind: "session-open" }]),
   batch(1, 0, [put("a", "1", { ttlSeconds: 60 }), put("n", "", { amount: -7, ttlSeconds: 60 })]),
 ].map((each) => ({ ...each, user: "alice" }));
+
+/** A log with deadlines: one key expires, and one gets its TTL from an addition. */
+export const DEADLINE_LOG: readonly CommandBatch[] = [
+  batch(0, 0, [{ kind: "session-open" }]),
+  batch(1, 0, [
+    put("a", "1", { ttlSeconds: 1, writtenAtMs: 1_800_000_000_001, clockOffsetMs: 0 }),
+    put("n", "1"),
+    put("n", "", {
+      amount: 1,
+      ttlSeconds: 60,
+      writtenAtMs: 1_800_000_000_001,
+      clockOffsetMs: -300,
+    }),
+    { kind: "expire-keys", timeMs: 1_800_000_001_250, offsetMs: -300, term: 3 },
+  ]),
+];

@@ -9,6 +9,7 @@ import { RowEncoder } from "../src/rows/row-encoder.ts";
 import {
   ALARM_LOG,
   COMPACTION,
+  DEADLINE_LOG,
   LEASE_LOG,
   LISTS_LOG,
   LOG,
@@ -82,6 +83,12 @@ test("the rows of a lease with an owner and of limits with shares never change",
 
 test("the rows of a log with TTLs never change", () => {
   expect(inHex(applied(TTL_LOG).rows.published.all())).toEqual(goldenRows("ttl-rows.hex"));
+});
+
+test("the rows of a log with deadlines never change", () => {
+  const rows = inHex(applied(DEADLINE_LOG).rows.published.all());
+
+  expect(rows).toEqual(goldenRows("deadline-rows.hex"));
 });
 
 test("the rows of a log with alarms never change", () => {

@@ -4,6 +4,7 @@ import type {
   KeyValue,
   LeaseOperation,
   OperationResult,
+  PutOperation,
 } from "@holdfast/protocol/commands";
 
 /**
@@ -21,6 +22,9 @@ interface NaiveState {
   revision: number;
   readonly index: number;
   readonly leases: Map<bigint, NaiveLease>;
+  /** The time of the last expiry; `undefined` before the first operation with a deadline. */
+  clockMs: number | undefined;
+  readonly deletionsMax: number;
   stateAt(revision: number): ReadonlyMap<ByteString, KeyValue>;
   write(changes: readonly { readonly key: ByteString; readonly pair: undefined }[]): void;
 }
@@ -36,19 +40,17 @@ export function applyToLeases(store: NaiveState, operation: LeaseOperation): Ope
   switch (operation.kind) {
     case "lease-grant": {
       const { id, ttlSeconds } = operation;
-      if (leases.has(id)) return failed({ reason: "lease-exists" });
+      if (leases.has(id) || deadlineIn(store, id) !== undefined)
+        return failed({ reason: "lease-exists" });
       leases.set(id, { ttlSeconds, remainingSeconds: ttlSeconds, renewedIndex: index });
       return { kind: "lease-grant", revision: store.revision };
     }
     case "lease-revoke": {
-      const { id, expiry } = operation;
-      const lease = leases.get(id);
-      if (lease === undefined) return failed({ reason: "lease-not-found" });
-      const isCurrent = expiry?.renewedIndex === lease.renewedIndex && expiry.term === TERM;
-      if (expiry !== undefined && !isCurrent) return failed({ reason: "expiry-overtaken" });
-      const keys = attachedTo(store.stateAt(store.revision), id);
+      const failure = revocationFailure(store, operation);
+      if (failure !== undefined) return failed(failure);
+      const keys = attachedTo(store.stateAt(store.revision), operation.id);
       store.write(keys.map((key) => ({ key, pair: undefined })));
-      leases.delete(id);
+      leases.delete(operation.id);
       return { kind: "lease-revoke", revision: store.revision, deleted: keys.length };
     }
     case "lease-renew": {
@@ -72,8 +74,58 @@ export function applyToLeases(store: NaiveState, operation: LeaseOperation): Ope
   }
 }
 
-/** The lease for a put with a TTL. No test with this model fills one. */
-export function sharedLease(
+function revocationFailure(
+  store: NaiveState,
+  { id, expiry }: Extract<LeaseOperation, { kind: "lease-revoke" }>,
+): ApplyFailure | undefined {
+  if (expiry === undefined && isPending(store, id)) return { reason: "permission-denied" };
+  const lease = store.leases.get(id);
+  if (lease === undefined) return { reason: "lease-not-found" };
+  const isCurrent = expiry?.renewedIndex === lease.renewedIndex && expiry.term === TERM;
+  return expiry === undefined || isCurrent ? undefined : { reason: "expiry-overtaken" };
+}
+
+const FIRST_DEADLINE = 0x7474_6c00_0000_0000n;
+
+/** The deadline in ms for which a lease id stands, if it does. */
+function deadlineIn(store: NaiveState, id: bigint): number | undefined {
+  const step = id - FIRST_DEADLINE;
+  const isDeadline = store.clockMs !== undefined && step >= 0 && step < 2 ** 36;
+  return isDeadline && !store.leases.has(id) ? Number(step) * 250 : undefined;
+}
+
+export function isPending(store: NaiveState, id: bigint): boolean {
+  return (deadlineIn(store, id) ?? 0) > (store.clockMs ?? 0);
+}
+
+export function expireKeys(store: NaiveState, timeMs: number, term: number): OperationResult {
+  if (term !== TERM)
+    return { kind: "failed", revision: store.revision, failure: { reason: "expiry-overtaken" } };
+  const nowMs = Math.max(store.clockMs ?? 0, timeMs);
+  store.clockMs = nowMs;
+  const state = store.stateAt(store.revision);
+  const keys = [...new Set(Array.from(state.values(), ({ lease }) => lease))]
+    .filter((id) => (deadlineIn(store, id) ?? Number.POSITIVE_INFINITY) <= nowMs)
+    .sort((a, b) => Number(a - b))
+    .flatMap((id) => attachedTo(state, id));
+  store.write(keys.slice(0, store.deletionsMax).map((key) => ({ key, pair: undefined })));
+  return { kind: "expire-keys", revision: store.revision };
+}
+
+/** The lease that a put gives its key. */
+export function leaseFor(store: NaiveState, put: PutOperation, revision: number): bigint {
+  const { ttlSeconds = 0, writtenAtMs = 0 } = put;
+  if (put.clockOffsetMs === undefined)
+    return sharedLease(store, put.ttlSeconds, revision) ?? put.lease;
+  store.clockMs ??= 0;
+  const deadlineMs = Math.max(writtenAtMs, store.clockMs) + ttlSeconds * 1000;
+  let id = FIRST_DEADLINE + BigInt(Math.ceil(deadlineMs / 250));
+  while (store.leases.has(id)) id++;
+  return id;
+}
+
+/** The lease for a put with a TTL before feature level 6. No test with this model fills one. */
+function sharedLease(
   store: NaiveState,
   asked: number | undefined,
   revision: number,

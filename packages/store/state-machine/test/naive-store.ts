@@ -17,7 +17,14 @@ import type {
   TxnResult,
 } from "@holdfast/protocol/commands";
 import { applyToAlarms, type NaiveAlarms, rejectedByAlarm } from "./naive-alarms.ts";
-import { applyToLeases, attachedTo, type NaiveLease, sharedLease } from "./naive-leases.ts";
+import {
+  applyToLeases,
+  attachedTo,
+  expireKeys,
+  isPending,
+  leaseFor,
+  type NaiveLease,
+} from "./naive-leases.ts";
 
 interface Version {
   readonly key: ByteString;
@@ -42,6 +49,7 @@ export class NaiveStore {
   revision = 1;
   index = 0;
   compacted = -1;
+  clockMs: number | undefined;
   readonly versions: Version[] = [];
   readonly sessions = new Map<ByteString, NaiveSession>();
   readonly leases = new Map<bigint, NaiveLease>();
@@ -142,6 +150,7 @@ export class NaiveStore {
       this.revision = Math.max(this.revision, operation.revision);
       return { kind: "raise-revision", revision: this.revision } as const;
     }
+    if (operation.kind === "expire-keys") return expireKeys(this, operation.timeMs, operation.term);
     if (isOfLeases(operation)) return applyToLeases(this, operation);
     const trial = new Trial(this);
     const result = trial.run(operation);
@@ -226,7 +235,7 @@ class Trial {
   }
 
   #checkLease({ key, lease }: PutOperation): ApplyFailure | undefined {
-    if (lease === 0n) return undefined;
+    if (lease === 0n || isPending(this.#store, lease)) return undefined;
     if (!this.#store.leases.has(lease)) return { reason: "lease-not-found" };
     if (attachedTo(this.#before, lease).length < this.#store.deletionsMax) return undefined;
     const current = this.#before.get(toByteString(key))?.lease;
@@ -301,7 +310,8 @@ class Trial {
     const sum = added(old, amount);
     if (typeof sum !== "number") return { kind: "put", revision: this.#now, prevKv: undefined };
     const value = fromByteString(`${sum}`);
-    return { ...this.#put({ ...put, value, ignoreLease: old !== undefined }), sum };
+    const ignoreLease = put.clockOffsetMs === undefined ? old !== undefined : Boolean(old?.lease);
+    return { ...this.#put({ ...put, value, ignoreLease }), sum };
   }
 
   #put(put: PutOperation): PutResult {
@@ -313,9 +323,7 @@ class Trial {
       createRevision: old?.createRevision ?? this.#store.revision + 1,
       modRevision: this.#store.revision + 1,
       version: (old?.version ?? 0) + 1,
-      lease: put.ignoreLease
-        ? (old?.lease ?? 0n)
-        : (sharedLease(this.#store, put.ttlSeconds, this.#now) ?? put.lease),
+      lease: put.ignoreLease ? (old?.lease ?? 0n) : leaseFor(this.#store, put, this.#now),
     };
     this.#state.set(key, pair);
     this.writes.push({ key, pair });

@@ -1,6 +1,11 @@
 import type { ByteString } from "@holdfast/base";
-import type { AlarmOperation, Operation, RangeQuery } from "@holdfast/protocol/commands";
-import { keys, leaseIds, operations, queries } from "@holdfast/protocol/samples";
+import {
+  type AlarmOperation,
+  deadlineId,
+  type Operation,
+  type RangeQuery,
+} from "@holdfast/protocol/commands";
+import { keys, leaseIds, operations, put, queries } from "@holdfast/protocol/samples";
 import fc from "fast-check";
 
 /** The next step for both stores. */
@@ -20,7 +25,8 @@ export type RandomAction =
   /** A leader has found that the lease has expired. */
   | { readonly kind: "expire-lease"; readonly lease: bigint }
   | { readonly kind: "checkpoint"; readonly lease: bigint; readonly remainingSeconds: number }
-  | { readonly kind: "alarm"; readonly operation: AlarmOperation }
+  /** An operation that only a node may send, or that it would reject. */
+  | { readonly kind: "unchecked"; readonly operation: Operation }
   | { readonly kind: "read"; readonly query: RangeQuery }
   | { readonly kind: "compact"; readonly back: number }
   | { readonly kind: "collect"; readonly parts: number; readonly here: boolean }
@@ -69,7 +75,41 @@ const alarms: fc.Arbitrary<AlarmOperation> = fc.record({
   }),
 });
 
+const times = fc.constantFrom(0, 1, 250, 1_000, 1_250, 2_500, 70_000);
+const deadlineIds = times.map(deadlineId);
+const dates = fc.record({
+  ttlSeconds: fc.constantFrom(1, 1, 2, 64, 9_000_000_000),
+  writtenAtMs: times,
+  clockOffsetMs: fc.constantFrom(0, -5, 5),
+});
+
+/** Few times, so that keys, granted leases and expiries meet at the same deadline. */
+export const deadlineActions: fc.Arbitrary<RandomAction> = fc
+  .oneof(
+    { weight: 4, arbitrary: fc.tuple(keys, dates).map(([key, date]) => put(key, "1", date)) },
+    {
+      weight: 2,
+      arbitrary: fc.tuple(keys, dates).map(([key, date]) => put(key, "", { ...date, amount: 1 })),
+    },
+    fc.tuple(keys, deadlineIds).map(([key, lease]) => put(key, "2", { lease })),
+    keys.map((key) => put(key, "3")),
+    deadlineIds.map((id): Operation => ({ kind: "lease-grant", id, ttlSeconds: 60 })),
+    deadlineIds.map((id): Operation => ({ kind: "lease-revoke", id, expiry: undefined })),
+    deadlineIds.map((id): Operation => ({ kind: "lease-renew", ids: [id] })),
+    {
+      weight: 2,
+      arbitrary: fc.record({
+        kind: fc.constant("expire-keys" as const),
+        timeMs: times,
+        offsetMs: fc.constantFrom(0, -5, 5),
+        term: fc.constantFrom(1, 1, 1, 2),
+      }),
+    },
+  )
+  .map((operation) => ({ kind: "unchecked", operation }));
+
 export const randomActions: fc.Arbitrary<RandomAction> = fc.oneof(
+  { weight: 4, arbitrary: deadlineActions },
   {
     weight: 12,
     arbitrary: fc.record({
@@ -112,7 +152,7 @@ export const randomActions: fc.Arbitrary<RandomAction> = fc.oneof(
   },
   {
     weight: 2,
-    arbitrary: alarms.map((operation) => ({ kind: "alarm" as const, operation })),
+    arbitrary: alarms.map((operation) => ({ kind: "unchecked" as const, operation })),
   },
   { weight: 6, arbitrary: queries.map((query) => ({ kind: "read" as const, query })) },
   {

@@ -41,6 +41,7 @@ export const SITUATIONS = [
   "lease revoked",
   "bank used",
   "mirror stale",
+  "key expired",
   "lock held",
   "lock lost",
   "write without the lock rejected",

@@ -70,8 +70,8 @@ export type Lifetime = {
   /** Keeps the key's lease or TTL. The key must exist. Incompatible with `lease`. */
   readonly keepLease?: boolean | undefined;
   /**
-   * Deletes the key this many whole seconds after this write: never earlier, and normally at most
-   * 5% plus a second later. The next put replaces the TTL. Incompatible with `lease` and
+   * Deletes the key this many whole seconds after this write: never earlier, and within 5 s
+   * while the cluster has a leader. The next put replaces the TTL. Incompatible with `lease` and
    * `keepLease`.
    */
   readonly ttlSeconds?: number | undefined;
@@ -88,8 +88,8 @@ export type PutSettings = Lifetime & {
 
 export interface AddSettings {
   /**
-   * The TTL, in whole seconds, if the addition creates the key. An existing key keeps
-   * its TTL.
+   * The TTL, in whole seconds, for a key that is missing or has neither a TTL nor a lease. Any
+   * other key keeps what it has.
    */
   readonly ttlSeconds?: number | undefined;
 }

@@ -5,7 +5,7 @@ import {
   type PointQuery,
   type RangeQuery,
 } from "@holdfast/protocol/commands";
-import { type Priority, randomWireId } from "@holdfast/protocol/runtime";
+import type { Priority } from "@holdfast/protocol/runtime";
 import type { CallOptions, ReadOptions } from "../call-options.ts";
 import { localClaimId } from "../claims/claim-key.ts";
 import type { ClientLimits } from "../client-limits.ts";
@@ -17,9 +17,10 @@ import {
   LEASE_TTL_SECONDS,
   Lease,
   type LeaseOptions,
-  toLeaseId,
+  randomLeaseId,
   toRevoke,
   toTtlSeconds,
+  toUnsharedLeaseId,
 } from "../lease.ts";
 import type { RequestError } from "../request-error.ts";
 import { closedError, invalidArgument } from "../request-error.ts";
@@ -237,9 +238,10 @@ export class Connection {
     const { clock, random } = this.deps;
     const newClaimId = this.#isLocal ? localClaimId : claimId;
     const ttlSeconds = toTtlSeconds(options.ttlSeconds ?? LEASE_TTL_SECONDS);
-    const id = toLeaseId(
-      options.id ?? (atClose === "revoke" ? newClaimId(random) : BigInt(randomWireId(random))),
-    );
+    const id =
+      options.id === undefined
+        ? (atClose === "revoke" ? newClaimId : randomLeaseId)(random)
+        : toUnsharedLeaseId(options.id, "grant");
     const requestedAt = clock.now();
     const { signal } = options;
     const terms = signal === undefined ? {} : { signal };

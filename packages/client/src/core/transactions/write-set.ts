@@ -8,9 +8,10 @@ import { type ByteString, emptyBytes, toByteString } from "@holdfast/protocol/ru
 import { contains, type KeySpan, rangeOf, toBytes } from "../keys/key-selector.ts";
 import { failureError } from "../keys/operation-response.ts";
 
+/** With `ignoreLease`, its `ttlSeconds` is from an addition, for a key that has no lease. */
 interface Put extends PutOperation {
-  /** The addition before this put with `keepLease`. It creates the key if that is missing. */
-  readonly creator?: PutOperation;
+  /** Set if an addition precedes this put with `keepLease`, so that the key may be missing. */
+  readonly mayCreate?: true;
 }
 
 /**
@@ -36,8 +37,7 @@ export class WriteSet {
     const key = toByteString(put.key);
     const earlier = this.#puts.get(key);
     if (put.ignoreLease && earlier?.amount !== undefined) {
-      const { amount: _, ...creator } = earlier;
-      this.#puts.set(key, { ...put, creator });
+      this.#puts.set(key, { ...withTtlOf(put, earlier), mayCreate: true });
     } else if (put.ignoreLease && !this.needsStored(key)) {
       if (earlier === undefined) throw failureError({ reason: "key-not-found" });
       this.#puts.set(key, { ...earlier, value: put.value });
@@ -48,11 +48,12 @@ export class WriteSet {
     const { amount = 0, ...put } = addition;
     const key = toByteString(put.key);
     const earlier = this.#puts.get(key);
+    const merged = earlier === undefined ? put : withTtlOf(earlier, put);
     if (this.needsStored(key)) {
       const total = (earlier?.amount ?? 0) + amount;
       if (!Number.isSafeInteger(total)) throw failureError({ reason: "overflow" });
-      this.#puts.set(key, { ...(earlier ?? put), amount: total });
-    } else this.#puts.set(key, { ...(earlier ?? put), value: added(earlier?.value, amount) });
+      this.#puts.set(key, { ...merged, amount: total });
+    } else this.#puts.set(key, { ...merged, value: added(earlier?.value, amount) });
   }
 
   delete(span: KeySpan): void {
@@ -116,20 +117,23 @@ export class WriteSet {
   }
 }
 
-function operationOf({ creator, ...put }: Put): TxnBranchOperation {
-  if (creator === undefined) return put;
-  const exists = {
-    key: put.key,
-    rangeEnd: emptyBytes(),
-    target: "version",
-    result: "greater",
-    operand: 0n,
-  } as const;
+/** Gives a write the TTL of an addition, unless it has a TTL or a lease. */
+function withTtlOf(put: Put, { ttlSeconds }: PutOperation): Put {
+  const hasLifetime = put.ttlSeconds !== undefined || put.lease !== 0n;
+  return hasLifetime || ttlSeconds === undefined ? put : { ...put, ttlSeconds };
+}
+
+function operationOf({ mayCreate, ...put }: Put): TxnBranchOperation {
+  const { ttlSeconds, ...keeping } = put;
+  if (!put.ignoreLease || (!mayCreate && ttlSeconds === undefined)) return put;
+  const ofKey = { key: put.key, rangeEnd: emptyBytes(), operand: 0n } as const;
+  const hasNoLease = { ...ofKey, target: "lease", result: "equal" } as const;
+  const exists = { ...ofKey, target: "version", result: "greater" } as const;
   return {
     kind: "txn",
-    compares: [exists],
-    success: [put],
-    failure: [{ ...creator, value: put.value }],
+    compares: mayCreate ? [hasNoLease] : [hasNoLease, exists],
+    success: [{ ...put, ignoreLease: false }],
+    failure: [keeping],
   };
 }
 

@@ -5,6 +5,7 @@ import { ALARM, type AlarmOperation, type AlarmResult } from "./operations/alarm
 import { AUTH, type AuthOperation, type UserName } from "./operations/auth.ts";
 import { COMPACT, type CompactOperation } from "./operations/compact.ts";
 import type { DeleteRangeOperation, DeleteRangeResult } from "./operations/delete-range.ts";
+import { EXPIRE_KEYS, type ExpireKeysOperation } from "./operations/expire-keys.ts";
 import { LEASE_CHECKPOINT, type LeaseCheckpointOperation } from "./operations/lease-checkpoint.ts";
 import { LEASE_GRANT, type LeaseGrantOperation } from "./operations/lease-grant.ts";
 import {
@@ -47,6 +48,7 @@ export type Operation = { readonly user?: UserName | undefined } & (
   | AlarmOperation
   | AuthOperation
   | SetLimitsOperation
+  | ExpireKeysOperation
 );
 
 /**
@@ -68,6 +70,7 @@ export type OperationResult =
   | AlarmResult
   | RevisionResult<"auth">
   | RevisionResult<"set-limits">
+  | RevisionResult<"expire-keys">
   | FailedResult
   | ResponseGoneResult;
 
@@ -88,6 +91,7 @@ export const FORMATS: Formats<AnyOperation, AnyResult> = {
   alarm: ALARM,
   auth: AUTH,
   "set-limits": SET_LIMITS,
+  "expire-keys": EXPIRE_KEYS,
 };
 
 /** The formats of the operations that a batch may have. */

@@ -85,6 +85,16 @@ export {
   type RejectionCode,
   type RequestRejection,
 } from "./rejection.ts";
+export {
+  DEADLINE_IDS_END,
+  DEADLINE_STEP_MS,
+  deadlineId,
+  deadlineOf,
+  FIRST_DEADLINE_ID,
+  FIRST_LEGACY_SHARED_ID,
+  isDeadlineId,
+  isSharedLeaseId,
+} from "./shared-lease-ids.ts";
 export { duplicateKeyOf } from "./validate/duplicate-keys.ts";
 export {
   AUTH_NAME_BYTES_MAX,

@@ -39,6 +39,7 @@ export type RequestRejectionReason =
   | "sequence-beyond-window"
   | "lease-ttl"
   | "lease-operation"
+  | "reserved-lease-id"
   | "alarm-operation"
   | "auth-operation"
   | "limits-operation";
@@ -79,6 +80,8 @@ const REQUEST_TEXTS: Readonly<Record<RequestRejectionReason, string>> = {
   "session-id": "holdfast: a session id must be 16 bytes",
   "sequence-beyond-window": "holdfast: the batch exceeds its session's window",
   "lease-ttl": "etcdserver: too large lease TTL",
+  "reserved-lease-id":
+    "holdfast: this lease ID is reserved for keys with a TTL: choose another, or omit the ID",
   "alarm-operation": "holdfast: use Maintenance.Alarm to change alarms",
   "auth-operation": "holdfast: use etcdserverpb.Auth to change users and roles",
   "limits-operation": "holdfast: only the leader may change the limits",

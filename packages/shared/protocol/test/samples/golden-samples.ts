@@ -125,6 +125,11 @@ export const BATCHES: Readonly<Record<string, CommandBatch>> = {
       shares: { poolBytes: 5_000_000_000, leases: 100_000, sessions: 273 },
     },
   ]),
+  deadlines: batch(4, 3, [
+    put("k", "v", { ttlSeconds: 300, writtenAtMs: 1_800_000_000_000, clockOffsetMs: 0 }),
+    put("n", "", { amount: 1, ttlSeconds: 60, writtenAtMs: 7, clockOffsetMs: -5_000_000_000 }),
+    { kind: "expire-keys", timeMs: 1_800_000_000_000, offsetMs: -7, term: 2 },
+  ]),
 };
 
 export const QUERIES: Readonly<Record<string, readonly RangeQuery[]>> = {
@@ -259,6 +264,7 @@ export const RESULTS: Readonly<Record<string, readonly OperationResult[]>> = {
     { kind: "failed", revision: 4, failure: { reason: "overflow" } },
     { kind: "failed", revision: 4, failure: { reason: "too-many-copies" } },
   ],
+  deadlines: [{ kind: "expire-keys", revision: 4 }],
 };
 
 export const RANGE_RESULTS: Readonly<Record<string, readonly RangeOutcome[]>> = {

@@ -8,6 +8,6 @@ test("a node dates nested puts with a TTL, and rejects a date from a client", ()
   const dated = nested({ ttlSeconds: 5, writtenAtMs: 7 });
 
   expect([nested({}), dated].map(hasTtl)).toEqual([false, true]);
-  expect(withTime(nested({ ttlSeconds: 5 }), 7)).toEqual(dated);
+  expect(withTime(nested({ ttlSeconds: 5 }), { writtenAtMs: 7 })).toEqual(dated);
   expect(validateOperation(dated, DEFAULT_OPERATION_LIMITS)?.reason).toBe("time-provided");
 });

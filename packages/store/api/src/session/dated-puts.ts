@@ -1,4 +1,5 @@
 import type { Operation, TxnBranchOperation } from "@holdfast/protocol/commands";
+import type { PutTime } from "@holdfast/replica";
 
 type AnyOperation = Operation | TxnBranchOperation;
 
@@ -10,13 +11,13 @@ export function hasTtl(operation: AnyOperation): boolean {
 }
 
 /** Adds the time to these puts, so that it is as durable as their keys (decision 76). */
-export function withTime<Kind extends AnyOperation>(operation: Kind, writtenAtMs: number): Kind;
-export function withTime(operation: AnyOperation, writtenAtMs: number): AnyOperation {
-  if (operation.kind === "put" && hasTtl(operation)) return { ...operation, writtenAtMs };
+export function withTime<Kind extends AnyOperation>(operation: Kind, time: PutTime): Kind;
+export function withTime(operation: AnyOperation, time: PutTime): AnyOperation {
+  if (operation.kind === "put" && hasTtl(operation)) return { ...operation, ...time };
   if (operation.kind !== "txn") return operation;
   return {
     ...operation,
-    success: operation.success.map((inner) => withTime(inner, writtenAtMs)),
-    failure: operation.failure.map((inner) => withTime(inner, writtenAtMs)),
+    success: operation.success.map((inner) => withTime(inner, time)),
+    failure: operation.failure.map((inner) => withTime(inner, time)),
   };
 }

@@ -257,9 +257,8 @@ export class SessionStream {
       const count = batch.operations.length;
       const opens = firstSequence === OPENING_SEQUENCE;
       const user = this.#owner.identity?.name;
-      const bytes = opens
-        ? this.#fencedOpening(batch, user)
-        : this.#completed(batch, user, request.commands);
+      const complete = (): Uint8Array => this.#completed(batch, user, request.commands);
+      const bytes = opens ? this.#fencedOpening(batch, user) : complete();
       const audited = this.#owner.audit?.(batch.operations);
       const caller = this.#callerOf(request, request.commandTraces);
       const describeBatch = describerOf(batch, request.commands, this.#owner.client);
@@ -274,6 +273,7 @@ export class SessionStream {
       const { leases } = this.#deps.replica;
       const proposed = {
         bytes,
+        redate: batch.operations.some(hasTtl) ? complete : undefined,
         session: this.#session,
         firstSequence,
         count,
@@ -301,12 +301,11 @@ export class SessionStream {
   #completed(batch: CommandBatch, user: UserName | undefined, bytes: Uint8Array): Uint8Array {
     const { identity } = this.#owner;
     const { replica } = this.#deps;
-    // Without the clocks of a majority, the keys follow the rules of leases.
-    const wallMs = batch.operations.some(hasTtl) ? replica.clusterClock?.latest() : undefined;
-    const isDated = wallMs !== undefined;
+    const time = batch.operations.some(hasTtl) ? replica.leases.putTime() : undefined;
+    const isDated = time !== undefined;
     if (identity === undefined && !isDated && !batch.operations.some(needsNoUser)) return bytes;
     const operations = batch.operations.map((operation) => ({
-      ...(isDated ? withTime(operation, Math.max(0, Math.ceil(wallMs))) : operation),
+      ...(isDated ? withTime(operation, time) : operation),
       user: userInLog(operation, identity),
     }));
     return encodeBatch({ ...batch, user, operations });

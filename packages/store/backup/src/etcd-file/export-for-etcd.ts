@@ -2,12 +2,20 @@ import { type FileHandle, open, rm } from "node:fs/promises";
 import { FIRST_GROUP, type Revision, type Row } from "@holdfast/base";
 import { renameDurably } from "@holdfast/base/node";
 import { encodeStoredEvent, encodeStoredLease } from "@holdfast/protocol";
-import { type BlockEvent, exportedRow, rowLayout } from "@holdfast/state-machine";
+import { isDeadlineId, LEASE_TTL_SECONDS_MAX } from "@holdfast/protocol/commands";
+import {
+  type BlockEvent,
+  type ExportedRow,
+  exportedRow,
+  rowLayout,
+  type TtlTime,
+} from "@holdfast/state-machine";
 import {
   readSnapshotFile,
   type SnapshotListener,
   type SnapshotSummary,
 } from "../snapshot-file/read-snapshot-file.ts";
+import { remainingTtlSeconds } from "../snapshot-file/remaining-ttl.ts";
 import { BoltFile } from "./bolt-file.ts";
 
 /** The suffix of the file until it is complete. */
@@ -51,25 +59,33 @@ async function writeDatabase(
 ): Promise<SnapshotSummary> {
   const database = new BoltFile(file);
   const layout = rowLayout(FIRST_GROUP);
-  // All leases come before the first event.
-  const leases: [key: Buffer, value: Uint8Array][] = [];
+  const ttls = new Map<bigint, number>();
+  let clock: TtlTime | undefined;
   const events = database.bucket("key");
+  // In etcd, each deadline is a lease with the time that remains.
+  const addDeadline = (id: bigint): void => {
+    if (clock === undefined || !isDeadlineId(id) || ttls.has(id)) return;
+    ttls.set(id, Math.min(Math.max(1, remainingTtlSeconds(id, clock)), LEASE_TTL_SECONDS_MAX));
+  };
+  const add = async (exported: ExportedRow | undefined): Promise<void> => {
+    if (exported?.kind === "lease") ttls.set(exported.id, exported.ttlSeconds);
+    if (exported?.kind === "ttl-clock") clock = exported.clock;
+    if (exported?.kind === "current") addDeadline(exported.lease);
+    if (exported?.kind !== "events") return;
+    for (const event of exported.events)
+      await events.add(eventKey(event), encodeStoredEvent(event));
+  };
   const rows = async (given: readonly Row[]): Promise<void> => {
-    for (const row of given) {
-      const exported = exportedRow(row, layout);
-      if (exported?.kind === "lease") {
-        const { id, ttlSeconds } = exported;
-        leases.push([leaseKey(id), encodeStoredLease(id, ttlSeconds)]);
-      } else if (exported?.kind === "events") {
-        for (const event of exported.events)
-          await events.add(eventKey(event), encodeStoredEvent(event));
-      }
-    }
+    for (const row of given) await add(exportedRow(row, layout));
   };
   const summary = await readSnapshotFile(source, { ...listener, rows });
   await events.end();
   const leaseBucket = database.bucket("lease");
-  for (const [key, value] of leases) await leaseBucket.add(key, value);
+  // The keys of a bucket are ordered like unsigned numbers.
+  for (const unsigned of BigUint64Array.from(ttls.keys()).sort()) {
+    const id = BigInt.asIntN(64, unsigned);
+    await leaseBucket.add(leaseKey(id), encodeStoredLease(id, ttls.get(id) ?? 0));
+  }
   await leaseBucket.end();
   const meta = database.bucket("meta");
   const { compactRevision } = summary;

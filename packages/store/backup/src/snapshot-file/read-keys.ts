@@ -5,13 +5,15 @@ import {
   type Row,
   toByteString,
 } from "@holdfast/base";
-import { type BlockEvent, exportedRow, FIRST_SHARED_ID, rowLayout } from "@holdfast/state-machine";
+import { FIRST_LEGACY_SHARED_ID, isDeadlineId } from "@holdfast/protocol/commands";
+import { type BlockEvent, exportedRow, rowLayout, type TtlTime } from "@holdfast/state-machine";
 import { readSnapshot } from "../etcd-file/read-snapshot.ts";
 import type { SnapshotListener } from "./read-snapshot-file.ts";
+import { remainingTtlSeconds } from "./remaining-ttl.ts";
 
 /** The latest entry of a key. */
 export interface FoundKey extends BlockEvent {
-  /** Set if the key was written with a TTL. Version 0.1.0 recorded no date. */
+  /** Set if the key was written with a TTL. Without a date, the TTL counts from now. */
   readonly lifetime?: { readonly ttlSeconds: number; readonly writtenAtMs?: number | undefined };
 }
 
@@ -38,18 +40,21 @@ export async function readKeys(
   const start = toByteString(prefix);
   const revisions = new Map<ByteString, Revision>();
   const leases = new Map<bigint, NonNullable<FoundKey["lifetime"]>>();
+  let clock: TtlTime | undefined;
   const withLifetime = (event: BlockEvent): FoundKey => {
     const lifetime = leases.get(event.lease);
+    if (lifetime === undefined && clock !== undefined && isDeadlineId(event.lease))
+      return { ...event, lifetime: { ttlSeconds: remainingTtlSeconds(event.lease, clock) } };
     const isShared = lifetime?.writtenAtMs !== undefined || hasSharedLease(event);
     return lifetime && isShared ? { ...event, lifetime } : event;
   };
   const reportHalf = (half: number) => (bytes: number, ofBytes: number) =>
     progress?.(half * ofBytes + bytes, 2 * ofBytes);
   const collect = async (rows: readonly Row[]): Promise<void> => {
-    for (const row of rows) {
-      if (row.key >= layout.blockPrefix && row.key < layout.blockEnd) continue;
+    for (const row of rows.filter(({ key }) => key < layout.blockPrefix)) {
       const exported = exportedRow(row, layout);
       if (exported?.kind === "lease") leases.set(exported.id, exported);
+      if (exported?.kind === "ttl-clock") clock = exported.clock;
       if (exported?.kind !== "current" || !exported.key.startsWith(start)) continue;
       revisions.set(exported.key, exported.modRevision);
     }
@@ -71,10 +76,10 @@ export async function readKeys(
 }
 
 /**
- * Whether a key was written with a TTL, and not with the lease of a client. The id of a shared
- * lease follows from the revision of its first key (decision 60).
+ * Whether a key was written with a TTL, and not with the lease of a client. The id of a legacy
+ * shared lease follows from the revision of its first key (decision 60).
  */
 export function hasSharedLease(key: Pick<BlockEvent, "lease" | "modRevision">): boolean {
-  const first = key.lease - FIRST_SHARED_ID;
-  return first >= 0 && first <= key.modRevision;
+  const first = key.lease - FIRST_LEGACY_SHARED_ID;
+  return isDeadlineId(key.lease) || (first >= 0 && first <= key.modRevision);
 }

@@ -42,8 +42,8 @@ const ANY_EXPIRY: LeaseRevokeOperation = { kind: "lease-revoke", id: 0n, expiry:
  * moment when the operation is applied here, or from {@link extend}. The leader ends an expired
  * lease with a proposal, which has no effect if a renewal precedes it in the log.
  *
- * Nobody renews keys with a TTL. So their time also runs during a stall, and a new leader
- * takes it from the wall clocks of a majority (decision 76).
+ * Nobody renews the legacy shared leases of keys with a TTL (decision 60). So their time also runs
+ * during a stall, and a new leader takes it from the wall clocks of a majority.
  *
  * `lease-policy.ts` decides how a lease is renewed, and when it is checkpointed.
  */

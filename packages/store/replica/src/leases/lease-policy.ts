@@ -21,10 +21,11 @@ export function renewalAction(
     ttlSeconds,
     remainingSeconds,
     writtenAtMs,
-  }: Pick<Lease, "ttlSeconds" | "remainingSeconds" | "writtenAtMs">,
+    isShared,
+  }: Pick<Lease, "ttlSeconds" | "remainingSeconds" | "writtenAtMs" | "isShared">,
   { isInherited, hasProposal }: RenewalObservation,
 ): "extend" | "log" | "extend-and-log" {
-  if (writtenAtMs !== undefined || ttlSeconds === 0) return "log";
+  if (isShared || writtenAtMs !== undefined || ttlSeconds === 0) return "log";
   // A former leader's checkpoint may still be in flight.
   if (isInherited || hasProposal) return "extend-and-log";
   return remainingSeconds === ttlSeconds ? "extend" : "extend-and-log";

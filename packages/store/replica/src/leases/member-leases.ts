@@ -1,20 +1,26 @@
-import type { HoldfastError, Millis } from "@holdfast/base";
-import type { Lease } from "@holdfast/state-machine";
+import { type HoldfastError, type Millis, SIXTH_LEVEL } from "@holdfast/base";
+import { deadlineId, deadlineOf, isDeadlineId } from "@holdfast/protocol/commands";
+import { type Lease, resumeTtlClock } from "@holdfast/state-machine";
 import type { ActiveState } from "../apply/applied-state.ts";
 import type { ClusterClock } from "../cluster-clock.ts";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { MemberContext } from "../member-context.ts";
+import type { MemberReport, MemberReports } from "../peers/member-reports.ts";
 import type { NodeSession } from "../propose/node-session.ts";
-import type { LeaseCounts } from "../replica-api.ts";
+import type { LeaseCounts, PutTime } from "../replica-api.ts";
+import { NoLeaderError } from "../replica-errors.ts";
+import { KeyExpiry } from "./key-expiry.ts";
 import { LeaderRenewals, type LeaderRenewalsDeps } from "./leader-renewals.ts";
 import { LeaseKeeper } from "./lease-keeper.ts";
 import { wallRemainingMs } from "./lease-policy.ts";
 import { LeaseRenewals } from "./lease-renewals.ts";
+import { TtlClock } from "./ttl-clock.ts";
 import { TtlRequests } from "./ttl-requests.ts";
 
 export interface MemberLeasesDeps extends LeaderRenewalsDeps {
   readonly clusterClock: ClusterClock;
   readonly session: Pick<NodeSession, "propose">;
+  readonly reports: Pick<MemberReports, "ask">;
 }
 
 /** Sorting more leases would block the event loop too long. */
@@ -25,15 +31,19 @@ const POLL_MS = 5;
 
 /**
  * A member's work on leases: it renews and queries them for its clients. The leader also revokes
- * expired ones.
+ * expired ones, and deletes the keys whose TTL is over.
  */
 export class MemberLeases {
   readonly renewals: LeaseRenewals;
   readonly timeToLive: TtlRequests;
+  readonly ttlClock: TtlClock;
   readonly #keeper: LeaseKeeper;
+  readonly #expiry: KeyExpiry;
+  readonly #clusterClock: ClusterClock;
   readonly #leaderRenewals: LeaderRenewals;
   readonly #context: MemberContext;
   #isStopped = false;
+  #isLevelCommitted = false;
   readonly #core: CoreLoop;
   readonly #state: ActiveState;
 
@@ -42,11 +52,14 @@ export class MemberLeases {
     this.#core = deps.core;
     this.#state = deps.state;
     this.#keeper = new LeaseKeeper(deps, deps.core, deps.state, deps.session);
+    this.#clusterClock = deps.clusterClock;
+    this.ttlClock = new TtlClock(deps);
+    this.#expiry = new KeyExpiry({ ...deps, ttlClock: this.ttlClock });
     this.#leaderRenewals = new LeaderRenewals(deps, this.#keeper);
     this.renewals = new LeaseRenewals(deps, deps.core, deps.session, this.#leaderRenewals);
     this.timeToLive = new TtlRequests({
       ...deps,
-      keeper: this.#keeper,
+      keeper: { remainingMs: (id) => this.#remainingMs(id) },
       answerMs: deps.electionTimeoutMs,
       exists: (id) => this.#state.machine.leases.find(id) !== undefined,
     });
@@ -56,6 +69,40 @@ export class MemberLeases {
     if (this.#core.isLeader) this.#keeper.start();
     else this.#keeper.stop();
     this.#leaderRenewals.abandon();
+    this.ttlClock.leaderChanged();
+    this.#expiry.check();
+  }
+
+  /** Call this with each report of another member. */
+  received(report: MemberReport): void {
+    this.ttlClock.received(report);
+    this.#expiry.check();
+  }
+
+  /** Call this when entries have been applied. */
+  advanced(): void {
+    this.#expiry.advanced();
+  }
+
+  /** See {@link import("../replica-api.ts").ReplicaLeases.putTime}. */
+  putTime(): PutTime | undefined {
+    const { membership, membershipIndex, commit } = this.#core.status();
+    if (membership.clusterVersion < SIXTH_LEVEL) {
+      // Without the clocks of a majority, the keys follow the rules of leases.
+      const wallMs = this.#clusterClock.latest();
+      return wallMs === undefined ? undefined : { writtenAtMs: Math.max(0, Math.ceil(wallMs)) };
+    }
+    // An older build may still return while the entry that raises the version can be truncated.
+    this.#isLevelCommitted ||= membershipIndex <= commit;
+    const time = this.#isLevelCommitted ? this.ttlClock.latest() : undefined;
+    if (time === undefined)
+      throw new NoLeaderError("this node is waiting for the leader's clock, which a TTL needs");
+    return { writtenAtMs: time.timeMs, clockOffsetMs: time.offsetMs };
+  }
+
+  #remainingMs(id: bigint): Millis | undefined {
+    const isDeadline = isDeadlineId(id) && this.#state.machine.leases.find(id) === undefined;
+    return isDeadline ? this.#expiry.remainingMs(id) : this.#keeper.remainingMs(id);
   }
 
   /** Waits until the keys whose TTL is over by this member's wall clock are deleted. */
@@ -63,24 +110,32 @@ export class MemberLeases {
     const { clock, wallClock } = this.#context;
     const now = wallClock();
     this.#keeper.followWallClock();
+    this.ttlClock.followWallClock();
+    this.#expiry.check();
+    const dueMs = deadlineOf(
+      deadlineId(resumeTtlClock(this.#state.machine.deadlines.clock, now).timeMs),
+    );
+    const hasDueKeys = (): boolean => this.#state.machine.deadlines.nextMs <= dueMs;
     // The next put would renew the keys of an open lease.
     const isDue = (lease: Lease | undefined): boolean =>
       lease !== undefined &&
       (wallRemainingMs(lease, now) <= 0 || (lease.isOpen === true && this.#core.isLeader));
     let due = [...this.#state.machine.leases.all()].filter(isDue);
     let deadline = clock.now() + EXPIRY_WAIT_MS;
-    while (due.length > 0 && clock.now() < deadline && !this.#isStopped) {
+    while ((due.length > 0 || hasDueKeys()) && clock.now() < deadline && !this.#isStopped) {
+      const [before, logged] = [due.length, this.#state.machine.deadlines.clock];
       await new Promise<void>((resume) => clock.timer(POLL_MS, resume));
-      const before = due.length;
       due = due.filter(({ id }) => isDue(this.#state.machine.leases.find(id)));
       // The leader knows that all of them will end, however many they are.
-      if (due.length < before && this.#core.isLeader) deadline = clock.now() + EXPIRY_WAIT_MS;
+      const hasProgressed = due.length < before || this.#state.machine.deadlines.clock !== logged;
+      if (hasProgressed && this.#core.isLeader) deadline = clock.now() + EXPIRY_WAIT_MS;
     }
   }
 
   stop(): void {
     this.#isStopped = true;
     this.#keeper.stop();
+    this.#expiry.stop();
   }
 
   /**

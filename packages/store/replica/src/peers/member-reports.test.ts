@@ -30,6 +30,7 @@ test("a member gets the report of a peer that learns of their connection later",
       core: { status: () => ({ membership: { profiles: [] } }) },
       presence: { isConnected: () => connected.has(self) },
       ownLimits: () => ({ revisionBytes: 1, items: 1 }),
+      ttlTime: () => undefined,
       received: () => undefined,
     } as unknown as MemberReportsDeps);
     reports.start();

@@ -1,5 +1,6 @@
-import { type MemberId, type Millis, RepeatedTask } from "@holdfast/base";
+import { type MemberId, type Millis, RepeatedTask, type Term } from "@holdfast/base";
 import type { KeyspaceLimits } from "@holdfast/protocol/commands";
+import type { TtlTime } from "@holdfast/state-machine";
 import { z } from "zod";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { MemberContext } from "../member-context.ts";
@@ -10,14 +11,17 @@ import { COUNT, type PeerRequest } from "./request-declaration.ts";
 interface ReportBody extends KeyspaceLimits {
   /** In ms since 1970. */
   readonly wallMs: number;
+  /** Only from the leader of that term. */
+  readonly ttlTime?: (TtlTime & { readonly term: Term }) | undefined;
 }
 
-/** Asks a member for its wall clock, and for the limits that its memory allows. */
+/** Asks a member for its clocks, and for the limits that its memory allows. */
 export const MEMBER_REPORT: PeerRequest<undefined, ReportBody> = {
   name: "member-report",
   request: z.undefined(),
   response: z.object({
     wallMs: COUNT,
+    ttlTime: z.object({ timeMs: COUNT, offsetMs: z.int(), term: COUNT }).optional(),
     revisionBytes: COUNT,
     items: COUNT,
     shares: z.object({ poolBytes: COUNT, leases: COUNT, sessions: COUNT }).optional(),
@@ -38,8 +42,9 @@ export interface MemberReportsDeps extends MemberContext {
   readonly requests: PeerRequests;
   readonly presence: Pick<PeerPresence, "isConnected">;
   ownLimits(): KeyspaceLimits;
-  /** Called after each new report. */
-  received(): void;
+  ttlTime(): ReportBody["ttlTime"];
+  /** Called after each response or failure. */
+  received(report: MemberReport | undefined): void;
 }
 
 /** The interval at which a member asks all others, in ms. */
@@ -67,7 +72,9 @@ export class MemberReports {
         if (this.#asked.has(from)) deps.requests.repeatNow(from, MEMBER_REPORT);
         else this.ask(from);
       }
-      return { ...deps.ownLimits(), wallMs: Math.max(0, Math.round(deps.wallClock())) };
+      const wallMs = Math.max(0, Math.round(deps.wallClock()));
+      const ttlTime = deps.ttlTime();
+      return { ...deps.ownLimits(), wallMs, ...(ttlTime && { ttlTime }) };
     });
   }
 
@@ -110,7 +117,7 @@ export class MemberReports {
         if (body === undefined) this.#reports.delete(member);
         else this.#reports.set(member, { ...body, askedAt, receivedAt: clock.now() });
         if (isRepeated) this.ask(member);
-        if (this.#isRunning) received();
+        if (this.#isRunning) received(this.of(member));
       });
   }
 }

@@ -54,7 +54,8 @@ export interface PendingBatch {
   readonly count: number;
   /** See `CommandBatch.user`. */
   readonly user?: UserName | undefined;
-  readonly bytes: Uint8Array;
+  bytes: Uint8Array;
+  readonly redate?: SessionBatch["redate"];
   /** Whether it bypasses backpressure (decision 22). */
   readonly isUrgent?: boolean | undefined;
   /** The latest deadline of its callers. */
@@ -165,7 +166,7 @@ export class Proposer {
   submit(batch: SessionBatch, call: ReplicaCall): Promise<readonly OperationResult[]> {
     const rejection = this.#rejection(batch, call);
     if (rejection !== undefined) return Promise.reject(rejection);
-    const { bytes, session, firstSequence, count, user, isUrgent } = batch;
+    const { bytes, redate, session, firstSequence, count, user, isUrgent } = batch;
     return new Promise((resolve, reject) => {
       const abort = (): void => {
         reject(new CallAbortedError("the batch was cancelled", "unknown"));
@@ -178,6 +179,7 @@ export class Proposer {
         count,
         user,
         bytes,
+        redate,
         isUrgent,
         deadline: call.deadline,
         timesSent: 0,
@@ -307,7 +309,20 @@ export class Proposer {
    * (decision 20).
    */
   #sendIfReadable(key: string, batch: PendingBatch): void {
-    if (this.#deps.levels.rejectionOfBatch(batch.bytes) === undefined) this.#send(key, batch);
+    if (this.#deps.levels.rejectionOfBatch(batch.bytes) !== undefined) return;
+    this.#redate(batch);
+    this.#send(key, batch);
+  }
+
+  #redate(batch: PendingBatch): void {
+    try {
+      const bytes = batch.redate?.() ?? batch.bytes;
+      this.#bytes += bytes.length - batch.bytes.length;
+      batch.bytes = bytes;
+    } catch (error) {
+      // The first date is still valid, only older.
+      if (!(error instanceof NoLeaderError)) throw error;
+    }
   }
 
   #send(key: string, batch: PendingBatch): void {

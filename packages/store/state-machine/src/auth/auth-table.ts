@@ -333,7 +333,9 @@ export class AuthTable {
   }
 
   *#mayWriteKeysOf(lease: bigint, writes: KeySet, isApplied: boolean): Steps<boolean> {
-    const { checks } = this.#leases;
+    const { checks, deadlines } = this.#leases;
+    // Nothing that a user does with a deadline affects its other keys.
+    if (deadlines.isDeadline(lease)) return true;
     const known = checks.find(lease, writes);
     if (known !== undefined) return known.foreignKey === undefined;
     const foreignKey = yield* this.#foreignKey(lease, writes);

@@ -193,8 +193,8 @@ const PAGE_ROWS = 1000;
 
 /**
  * Hashes all replicated state: {@link hashKvSteps} at the latest revision, then the sessions with
- * their results, the leases with their keys, the alarms, the users and roles, and the limits.
- * Members that applied the same entries have equal hashes.
+ * their results, the leases with their keys, the alarms, the users and roles, the limits and the
+ * TTL clock. Members that applied the same entries have equal hashes.
  */
 export function* hashStateSteps(
   point: StatePoint,
@@ -210,7 +210,7 @@ export function* hashStateSteps(
   hash = yield* hashRows(leases, hash);
   hash = yield* hashRows(alarms, hash);
   hash = yield* hashRows({ from: layout.authPrefix, to: layout.authEnd }, hash);
-  hash = yield* hashRows({ from: layout.limitsKey, to: `${layout.limitsKey}\0` }, hash);
+  hash = yield* hashRows({ from: layout.limitsKey, to: `${layout.ttlClockKey}\0` }, hash);
   return { hash, storeRevision: kv.storeRevision };
 }
 

@@ -10,6 +10,7 @@ import {
 } from "@holdfast/base";
 import {
   type ApplyFailure,
+  FIRST_LEGACY_SHARED_ID,
   isClaimId,
   type Operation,
   REVISION_DELETIONS_MAX,
@@ -33,18 +34,17 @@ import {
 import { RowEncoder } from "../rows/row-encoder.ts";
 import type { RowLayout } from "../rows/row-layout.ts";
 import { isClaim, RESERVED_CLAIMS_MAX } from "./claims.ts";
+import { DeadlineIndex } from "./deadline-index.ts";
 import { LeaseChecks } from "./lease-checks.ts";
 import { LeaseOwners } from "./lease-owners.ts";
 
 /** Maximum number of leases, however much memory the members have. */
 export const LEASES_MAX = 100_000;
 
-/** Keys of one shared lease. No other write is applied while a member deletes them. */
+/** Keys of one legacy shared lease. No other write is applied while a member deletes them. */
 export const SHARED_KEYS_MAX = 10_000;
 /** From this share of the leases on, a shared lease takes far more keys, so that leases remain. */
 const MANY_LEASES = 1 / 4;
-/** Far from the small ids that people choose. */
-export const FIRST_SHARED_ID: bigint = 2n ** 52n;
 
 const ATTACH_WINDOW_MS_MIN = 200;
 const PAGE_ROWS = 1000;
@@ -71,6 +71,9 @@ type MutableLease = { -readonly [Field in keyof Lease]: Lease[Field] };
 
 /**
  * All leases, in memory. The keys attached to them are in rows, and also in memory if they are few.
+ *
+ * Keys with a TTL have no lease here, but a place in {@link deadlines}. Only puts from before
+ * feature level 6 get the shared leases of this table (decision 60).
  *
  * {@link write} stores the leases that an entry has changed.
  */
@@ -101,12 +104,28 @@ export class LeaseTable {
     renewed: 0,
   };
   readonly checks: LeaseChecks = new LeaseChecks();
+  readonly deadlines: DeadlineIndex;
+  #sharedCount = 0;
   #observer: LeaseObserver | undefined;
 
   constructor(rows: RowWriter, layout: RowLayout, limits: LimitsTable) {
     this.#limits = limits;
     this.#rows = rows;
     this.#layout = layout;
+    this.deadlines = new DeadlineIndex(rows, layout, (id) => this.#leases.has(id));
+  }
+
+  /** The number of legacy shared leases. */
+  get sharedCount(): number {
+    return this.#sharedCount;
+  }
+
+  /**
+   * Whether clients may neither revoke nor renew a lease, because its keys are not theirs alone.
+   */
+  isProtected(id: bigint): boolean {
+    const { deadlines } = this;
+    return deadlines.isPending(id) || (deadlines.clock !== undefined && !!this.find(id)?.isShared);
   }
 
   get count(): number {
@@ -175,7 +194,7 @@ export class LeaseTable {
         if (lease.isOpen) this.#open.set(ttlClass(lease.ttlSeconds), lease);
       }
       grown?.();
-      if (rows.length < PAGE_ROWS) return;
+      if (rows.length < PAGE_ROWS) return yield* this.deadlines.load();
       from = `${rows.at(-1)?.key}\0`;
       yield* pause();
     }
@@ -197,8 +216,8 @@ export class LeaseTable {
   }
 
   /**
-   * Returns a lease for one more key, which lives at least `ttlSeconds` from this entry on
-   * (decision 60).
+   * Returns a legacy shared lease for one more key, which lives at least `ttlSeconds` from this
+   * entry on.
    *
    * @param revision the store's revision, from which a new lease gets its id
    */
@@ -206,7 +225,7 @@ export class LeaseTable {
     let lease = this.#open.get(ttlClass(ttlSeconds));
     if (lease === undefined || !this.#hasRoom(lease) || this.#isOutdated(lease, writtenAtMs)) {
       if (lease !== undefined) this.#close(lease);
-      let id = FIRST_SHARED_ID + BigInt(revision);
+      let id = FIRST_LEGACY_SHARED_ID + BigInt(revision);
       while (this.#leases.has(id)) id++;
       lease = { id, ttlSeconds: 0, remainingSeconds: 0, renewedIndex: 0, keys: 0, isOpen: true };
       if (this.#limits.current !== undefined) lease.isShared = true;
@@ -241,10 +260,10 @@ export class LeaseTable {
     this.#observer?.begun(lease);
   }
 
-  /** Restarts the TTL of a lease and returns it; 0 if the lease does not exist. */
+  /** Restarts the TTL of a lease and returns it; 0 if it does not exist or is protected. */
   renew(id: bigint, index: LogIndex): number {
     const lease = this.#leases.get(id);
-    if (lease === undefined || this.isEnding(lease)) return 0;
+    if (lease === undefined || this.isEnding(lease) || this.isProtected(id)) return 0;
     this.counts.renewed++;
     // A lease that a client renews must not depend on a wall clock.
     if (lease.writtenAtMs !== undefined) delete lease.writtenAtMs;
@@ -288,6 +307,7 @@ export class LeaseTable {
     for (const lease of this.#leases.values()) {
       if (work.spend()) yield* pause();
       if (lease.writtenAtMs === undefined && !lease.isOpen) continue;
+      if (!lease.isShared) this.#sharedCount++;
       lease.isShared = true;
       if (lease.keys === 0) this.end(lease.id);
       else this.#changed.add(lease);
@@ -328,6 +348,7 @@ export class LeaseTable {
       this.#rows.put(attachmentKey(this.#layout, to, key), ATTACHED);
       this.#count(to, key, 1);
       this.checks.attached(to, key);
+      this.deadlines.attached(to);
     }
   }
 
@@ -347,7 +368,8 @@ export class LeaseTable {
     this.counts.granted++;
   }
 
-  #account({ id, owner, isReserved }: Lease, by: 1 | -1): void {
+  #account({ id, owner, isReserved, isShared }: Lease, by: 1 | -1): void {
+    if (isShared) this.#sharedCount += by;
     if (isClaimId(id)) this.#claims += by;
     (isReserved ? this.#reserve : this.#owners).add(owner, by);
   }

@@ -9,7 +9,7 @@ import { type AttachedKeys, attachedPage } from "../rows/lease-row.ts";
  * For the {@link WorkMeter}: 4 units for the deletion, 1 for the row that attaches the key to the
  * lease.
  */
-const UNITS_PER_KEY = 5;
+export const UNITS_PER_KEY = 5;
 
 /**
  * Ends a lease and deletes its keys in one revision, in key order. A lease can be too large for
@@ -22,6 +22,9 @@ export const LEASE_REVOKE: OperationRules<"lease-revoke"> = {
   needsNoUser: ({ expiry }) => expiry !== undefined,
   rejectedBy: () => ["corrupt"],
   *apply({ id, expiry }, { writer, entry }) {
+    // "Not found" would tell the client that the keys are gone.
+    if (expiry === undefined && writer.leases.isProtected(id))
+      return writer.failed({ reason: "permission-denied" });
     const lease = writer.leases.find(id);
     if (lease === undefined) return writer.failed({ reason: "lease-not-found" });
     const isRenewed = expiry?.renewedIndex !== lease.renewedIndex;

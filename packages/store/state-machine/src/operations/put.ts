@@ -95,7 +95,7 @@ function* writeSum(put: PutOperation, writer: RevisionWriter): Steps<PutResult> 
   const sum = yield* readSum(put, writer);
   // Only a transaction that puts the key twice gets here without a sum, and nodes propose none.
   if (typeof sum !== "number") return { kind: "put", revision: writer.revision, prevKv: undefined };
-  const lease = writer.find(key) === undefined ? newLease(put, writer) : "keep";
+  const lease = keepsLease(put, writer) ? "keep" : newLease(put, writer);
   writer.put(key, { key: put.key, value: fromByteString(String(sum)), lease, copiedBytes: 0 });
   return { kind: "put", revision: writer.revision, prevKv: undefined, sum };
 }
@@ -104,13 +104,19 @@ function* readSum(put: PutOperation, writer: RevisionWriter): Steps<ReturnType<t
   return sumOf((yield* writer.read(toByteString(put.key)))?.value, put.amount ?? 0);
 }
 
-function newLease(
-  { lease, ttlSeconds, writtenAtMs }: PutOperation,
-  writer: RevisionWriter,
-): bigint {
-  return ttlSeconds === undefined
-    ? lease
-    : writer.leases.share(ttlSeconds, writer.revision, writtenAtMs);
+/** Whether a put is an addition that leaves the key's lease as it is. */
+function keepsLease(put: PutOperation, writer: RevisionWriter): boolean {
+  const before = put.amount === undefined ? undefined : writer.find(toByteString(put.key));
+  // Before feature level 6, only an addition that created its key set the TTL.
+  return before !== undefined && (before.lease !== 0n || put.clockOffsetMs === undefined);
+}
+
+function newLease(put: PutOperation, { leases, revision }: RevisionWriter): bigint {
+  const { lease, ttlSeconds, writtenAtMs, clockOffsetMs } = put;
+  if (ttlSeconds === undefined) return lease;
+  if (writtenAtMs === undefined || clockOffsetMs === undefined)
+    return leases.share(ttlSeconds, revision, writtenAtMs);
+  return leases.deadlines.idFor(ttlSeconds, { timeMs: writtenAtMs, offsetMs: clockOffsetMs });
 }
 
 function keyFailure(put: PutOperation, writer: RevisionWriter): ApplyFailure | undefined {
@@ -119,11 +125,11 @@ function keyFailure(put: PutOperation, writer: RevisionWriter): ApplyFailure | u
   return { reason: "key-not-found" };
 }
 
-/** Why a put with a TTL cannot get a shared lease. */
+/** Why a put with a TTL cannot get a legacy shared lease. */
 function ttlFailure(put: PutOperation, writer: RevisionWriter): ApplyFailure | undefined {
-  if (put.ttlSeconds === undefined || writer.leases.sharedFor(put.ttlSeconds)) return undefined;
-  const keepsLease = put.amount !== undefined && writer.find(toByteString(put.key)) !== undefined;
-  return keepsLease ? undefined : writer.leases.limitFailure();
+  if (put.ttlSeconds === undefined || put.clockOffsetMs !== undefined) return undefined;
+  const hasLease = writer.leases.sharedFor(put.ttlSeconds) !== undefined || keepsLease(put, writer);
+  return hasLease ? undefined : writer.leases.limitFailure();
 }
 
 /**
@@ -137,7 +143,8 @@ function leaseFailure(
 ): ApplyFailure | undefined {
   const failure = ttlFailure(put, writer);
   if (failure !== undefined) return failure;
-  if (put.lease === 0n) return undefined;
+  // One more key with a deadline does not affect the others.
+  if (put.lease === 0n || writer.leases.deadlines.isPending(put.lease)) return undefined;
   const lease = writer.leases.find(put.lease);
   if (lease === undefined || writer.leases.isEnding(lease)) return { reason: "lease-not-found" };
   if (writer.find(toByteString(put.key))?.lease === put.lease) return undefined;

@@ -3,6 +3,7 @@ import { type BlockEvent, BlockTable, readBlockEvent } from "./block.ts";
 import { decodeCurrent } from "./current-row.ts";
 import { decodeLease, idOfLease } from "./lease-row.ts";
 import { blockOf, keyOfCurrent, type RowLayout } from "./row-layout.ts";
+import { decodeTtlClock, type TtlTime } from "./ttl-clock-row.ts";
 
 /** The data of a row that another store can import. */
 export type ExportedRow =
@@ -12,14 +13,21 @@ export type ExportedRow =
       readonly ttlSeconds: number;
       readonly writtenAtMs?: number | undefined;
     }
+  /** It precedes the keys. */
+  | { readonly kind: "ttl-clock"; readonly clock: TtlTime }
   /** A key that exists, and the revision of the event with its value. */
-  | { readonly kind: "current"; readonly key: ByteString; readonly modRevision: Revision }
+  | {
+      readonly kind: "current";
+      readonly key: ByteString;
+      readonly modRevision: Revision;
+      readonly lease: bigint;
+    }
   /** Changes in the order of their revisions, some of which may be compacted already. */
   | { readonly kind: "events"; readonly events: readonly BlockEvent[] };
 
 /**
- * Returns the data of a lease, a key or a block; `undefined` for all other rows, which only refer
- * to blocks or belong to this cluster.
+ * Returns the data of a lease, the TTL clock, a key or a block; `undefined` for all other rows,
+ * which only refer to blocks or belong to this cluster.
  *
  * @throws CorruptRowError
  */
@@ -28,9 +36,10 @@ export function exportedRow({ key, value }: Row, layout: RowLayout): ExportedRow
     const { ttlSeconds, writtenAtMs } = decodeLease(value);
     return { kind: "lease", id: idOfLease(layout, key), ttlSeconds, writtenAtMs };
   }
+  if (key === layout.ttlClockKey) return { kind: "ttl-clock", clock: decodeTtlClock(value) };
   if (key >= layout.currentPrefix && key < layout.currentEnd) {
-    const { modRevision } = decodeCurrent(value);
-    return { kind: "current", key: keyOfCurrent(layout, key), modRevision };
+    const { modRevision, lease } = decodeCurrent(value);
+    return { kind: "current", key: keyOfCurrent(layout, key), modRevision, lease };
   }
   if (key < layout.blockPrefix || key >= layout.blockEnd) return undefined;
   const id = blockOf(layout, key);

@@ -27,7 +27,7 @@ export interface LeaseRecord {
   readonly renewedIndex: LogIndex;
   /** The number of attached keys. */
   readonly keys: number;
-  /** Set while a shared lease takes further keys with a time to live (decision 60). */
+  /** Set while a legacy shared lease takes further keys with a time to live (decision 60). */
   readonly isOpen?: true;
   /** When the last key of a shared lease was written, in ms since 1970 (decision 76). */
   readonly writtenAtMs?: number;
@@ -105,11 +105,28 @@ export function leaseKey(layout: RowLayout, id: bigint): ByteString {
 }
 
 export function idOfLease(layout: RowLayout, rowKey: ByteString): bigint {
-  let id = 0n;
-  for (let at = 0; at < ID_BYTES; at++) {
-    id = (id << 8n) | BigInt(rowKey.charCodeAt(layout.leasePrefix.length + at));
-  }
-  return BigInt.asIntN(64, id);
+  return idAt(rowKey, layout.leasePrefix.length);
+}
+
+/** A key and its lease. */
+export interface Attachment {
+  readonly id: bigint;
+  readonly key: ByteString;
+}
+
+/** Reads some attachments from `from` on, of positive lease ids below `endId`. */
+export function* attachmentsPage(
+  layout: RowLayout,
+  from: Attachment,
+  endId: bigint,
+): Steps<readonly Attachment[]> {
+  const rows = yield* needScan({
+    from: attachmentKey(layout, from.id, from.key),
+    to: attachmentKey(layout, endId, ""),
+    ...{ limit: ATTACHMENT_ROWS, bytesMax: KEY_SCAN_BYTES, keysOnly: true },
+  });
+  const at = layout.attachmentPrefix.length;
+  return rows.map(({ key }) => ({ id: idAt(key, at), key: key.slice(at + ID_BYTES) }));
 }
 
 /** Sorts by lease, then by key. */
@@ -139,6 +156,15 @@ export function* attachedPage(
   const rows = yield* needScan(scan);
   const keys = rows.map(({ key }) => key.slice(layout.attachmentPrefix.length + ID_BYTES));
   return { keys, more: isFullScan(scan, rows) };
+}
+
+function idAt(rowKey: ByteString, start: number): bigint {
+  const half = (at: number): number =>
+    (rowKey.charCodeAt(at) << 24) |
+    (rowKey.charCodeAt(at + 1) << 16) |
+    (rowKey.charCodeAt(at + 2) << 8) |
+    rowKey.charCodeAt(at + 3);
+  return (BigInt(half(start)) << 32n) | BigInt(half(start + 4) >>> 0);
 }
 
 /** Eight bytes in two's complement, big-endian. */

@@ -26,6 +26,8 @@ export interface RowLayout {
   readonly authEnd: ByteString;
   /** The single row with the replicated limits. */
   readonly limitsKey: ByteString;
+  /** The single row with the TTL clock. */
+  readonly ttlClockKey: ByteString;
   /** The counts of the key index. */
   readonly pagePrefix: ByteString;
   readonly pageEnd: ByteString;
@@ -68,6 +70,7 @@ const ATTACHMENT = 0x06;
 const ALARM = 0x07;
 const AUTH = 0x08;
 const LIMITS = 0x09;
+const TTL_CLOCK = 0x0a;
 const PAGE = 0x0f;
 const CURRENT = 0x10;
 const HISTORY = 0x20;
@@ -101,6 +104,7 @@ export function rowLayout(group: GroupId): RowLayout {
     authPrefix: prefix(AUTH),
     authEnd: prefix(AUTH + 1),
     limitsKey: prefix(LIMITS),
+    ttlClockKey: prefix(TTL_CLOCK),
     pagePrefix: prefix(PAGE),
     pageEnd: prefix(PAGE + 1),
     currentPrefix: prefix(CURRENT),

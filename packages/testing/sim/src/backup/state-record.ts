@@ -5,7 +5,12 @@ import {
   type Revision,
   toByteString,
 } from "@holdfast/base";
-import { type KeyValue, pointQuery, type RangeResult } from "@holdfast/protocol/commands";
+import {
+  isDeadlineId,
+  type KeyValue,
+  pointQuery,
+  type RangeResult,
+} from "@holdfast/protocol/commands";
 import type { ReplayedState, Replica } from "@holdfast/replica";
 import { type Auth, type PublishedRevisions, rangeSteps, rowLayout } from "@holdfast/state-machine";
 
@@ -108,7 +113,10 @@ export class StateRecord {
     const last = this.at(point.revision + 1)?.index ?? Number.POSITIVE_INFINITY;
     if (applied < first || applied > last)
       return `its last entry is ${applied}, not from ${first} to ${last}`;
-    const orphan = kvs.find(({ lease }) => lease !== 0n && tables.leases.find(lease) === undefined);
+    const orphan = kvs.find(
+      ({ lease }) =>
+        lease !== 0n && !isDeadlineId(lease) && tables.leases.find(lease) === undefined,
+    );
     if (orphan !== undefined) return `it lacks the lease ${orphan.lease} of a key`;
     const restored = describeTables([...tables.leases.all()], tables.auth);
     // Running nodes publish no state inside an entry.

@@ -1,4 +1,4 @@
-import type { Holdfast, Mirror, Namespace } from "@holdfast/client/core";
+import type { Holdfast, Mirror } from "@holdfast/client/core";
 import type { Dice } from "../dice.ts";
 import { Bank } from "../invariants/bank.ts";
 import { ProcessTime } from "../machine/process-time.ts";
@@ -8,9 +8,8 @@ import { connectClient, type Workload } from "./workload.ts";
 
 const PREFIX = "bank/";
 const EXPIRING = "expiring/";
-const TTL_SECONDS = 5;
-/** The clocks of the machines begin at most this far apart, in ms. */
-const OFFSET_MS = 1_001;
+/** The keys with a TTL are gone after this time, in ms, even with clocks that drift. */
+const EXPIRED_MS = 20_000;
 const CALL_MS = 10_000;
 const LAST_CALL = { timeoutMs: 60_000 };
 /** Calls that begin together, so that they conflict. */
@@ -24,13 +23,9 @@ export class BankClients {
   readonly #dice: Dice;
   readonly #loops: CallLoops;
   readonly #bank: Bank;
-  readonly #clockDrift: number;
-  /** Keys that nobody writes again, and until when they must exist if all clocks agree. */
-  #expiring: { readonly key: string; readonly until: number }[] = [];
   readonly #clients: Holdfast[] = [];
 
-  constructor(workload: Workload, dice: Dice, clockDrift: number) {
-    this.#clockDrift = clockDrift;
+  constructor(workload: Workload, dice: Dice) {
     this.#workload = workload;
     this.#dice = dice;
     this.#loops = new CallLoops(workload, dice);
@@ -49,36 +44,15 @@ export class BankClients {
     this.#loops.stop();
   }
 
-  /** Call this when all leases have ended. It closes the clients. */
+  /** Call this after the faults. It closes the clients. */
   async check(): Promise<void> {
     const store = this.#clients[0]?.namespace(PREFIX);
     if (store === undefined) return;
     await this.#bank.check(store, LAST_CALL);
+    await this.#workload.timeline.pause(EXPIRED_MS);
     const { count } = await store.range({ prefix: EXPIRING }, LAST_CALL);
     ensure(count === 0, "I22", () => `${count} keys have outlived their TTL`);
     await Promise.all(this.#clients.map((client) => client.close()));
-  }
-
-  /** A key ends early by no more than the clocks of two nodes differ (I21). */
-  async #checkExpiry(
-    store: Namespace,
-    number: number,
-    options: { timeoutMs: number },
-  ): Promise<void> {
-    const { timeline } = this.#workload;
-    const own = {
-      key: `${EXPIRING}${number}/${timeline.now}`,
-      until: timeline.now + TTL_SECONDS * 1000,
-    };
-    await store.put(own.key, "", { ttlSeconds: TTL_SECONDS, ...options });
-    const written = [...this.#expiring.filter(({ until }) => until > timeline.now), own];
-    this.#expiring = written;
-    const { entries } = await store.range({ prefix: EXPIRING }, options);
-    const latest = timeline.now * (1 + 2 * this.#clockDrift) + OFFSET_MS;
-    const early = written.find(
-      ({ key, until }) => until > latest && entries.every((one) => one.key !== key),
-    );
-    ensure(early === undefined, "I21", () => `${early?.key} must live until ${early?.until}`);
   }
 
   #begin(number: number): void {
@@ -97,7 +71,6 @@ export class BankClients {
           ...Array.from({ length: CALLS_AT_ONCE }, () => this.#bank.act(store, options)),
           this.#bank.checkMirror(store, mirror, options),
           store.put(`${EXPIRING}${this.#dice.below(3)}`, "", expiring),
-          this.#checkExpiry(store, number, options),
         ]);
         if (mirror.isStale) marks.hit("mirror stale");
         const failures = results.flatMap((one) => (one.status === "rejected" ? [one.reason] : []));

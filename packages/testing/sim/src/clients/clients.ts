@@ -9,6 +9,7 @@ import type { Plan } from "../plan/plan.ts";
 import { BankClients } from "./bank-clients.ts";
 import { Compactor } from "./compactor.ts";
 import { EtcdClients } from "./etcd-clients.ts";
+import { ExpiryClient } from "./expiry-client.ts";
 import { FinalRequests } from "./final-requests.ts";
 import { LeaseClients } from "./lease-clients.ts";
 import { LockClients } from "./lock-clients.ts";
@@ -31,6 +32,7 @@ export class Clients {
   readonly lockChecker: LockChecker = new LockChecker();
   readonly #etcdClients: EtcdClients;
   readonly #lockClients: LockClients;
+  readonly #expiryClient: ExpiryClient;
   readonly #compactor: Compactor;
 
   /** @param streams gives each kind of client its own random numbers */
@@ -54,7 +56,8 @@ export class Clients {
     this.#lockClients = new LockClients(workload, streams.stream("locks"), this.lockChecker);
     this.finalRequests = new FinalRequests(workload, streams.stream("owed"));
     this.userClients = new UserClients(workload, streams.stream("users"), new PermissionChecker());
-    this.bankClients = new BankClients(workload, streams.stream("bank"), clockDrift);
+    this.bankClients = new BankClients(workload, streams.stream("bank"));
+    this.#expiryClient = new ExpiryClient(workload, streams.stream("expiry"), clockDrift);
     this.#compactor = new Compactor(workload, streams.stream("compactions"));
     this.watchClients = new WatchClients(workload, streams.stream("followers"), new WatchChecker());
   }
@@ -85,6 +88,7 @@ export class Clients {
       this.#lockClients,
       userClients,
       bankClients,
+      this.#expiryClient,
     ];
   }
 }

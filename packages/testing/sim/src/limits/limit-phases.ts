@@ -17,7 +17,6 @@ const DAY_MS = 86_400_000;
 const REPORTS_MS: Millis = 12_000;
 /** The deletions take this many times as long as a cluster may need to settle. */
 const CLEAN_UP_FACTOR = 4;
-/** Keys with the same TTL share a lease, and a right date would hide a wrong one. */
 const LASTING = { prefix: "lasting/", days: [4, 8, 16], everyMs: 8_000 };
 
 /**

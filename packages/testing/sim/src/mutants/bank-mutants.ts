@@ -20,12 +20,30 @@ const BUSY_BANK = {
 /** Bugs in transactions as functions, additions, mirrors, fences and TTLs. */
 export const BANK_MUTANTS: readonly Mutant[] = [
   {
-    name: "a-new-leader-ends-keys-at-their-date",
-    from: "decision 76",
-    file: "store/replica/dist/leases/lease-policy.js",
-    code: "+ ttlSeconds * 1000 - wallNow",
-    instead: "- wallNow",
+    name: "an-expiry-deletes-keys-that-are-not-due",
+    from: "decision 60",
+    file: "store/state-machine/dist/operations/expire-keys.js",
+    code: "deadlineOf(id) > nowMs",
+    instead: "false",
     seenBy: ["I21"],
+    ...BUSY_BANK,
+  },
+  {
+    name: "an-expiry-waits-for-the-next-checkpoint",
+    from: "decision 60",
+    file: "store/replica/dist/leases/key-expiry.js",
+    code: "Math.min(this.#awaitedMs, ",
+    instead: "Math.min(",
+    seenBy: ["I71"],
+    ...BUSY_BANK,
+  },
+  {
+    name: "an-addition-gives-no-ttl-to-an-existing-key",
+    from: "decision 60",
+    file: "store/state-machine/dist/operations/put.js",
+    code: "before.lease !== 0n",
+    instead: "true",
+    seenBy: ["I71"],
     ...BUSY_BANK,
   },
   {

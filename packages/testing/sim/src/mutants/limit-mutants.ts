@@ -27,16 +27,16 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
   },
   {
     name: "limits-a-leader-ends-keys-by-its-own-clock",
-    file: "store/replica/dist/leases/lease-keeper.js",
-    code: "this.#context.clusterClock.earliest(this.#elected.at)",
-    instead: "this.#context.wallClock()",
+    file: "store/replica/dist/leases/ttl-clock.js",
+    code: "clusterClock.earliest(this.#electedAt)",
+    instead: "this.#deps.wallClock()",
     seenBy: ["I63"],
   },
   {
     name: "limits-a-node-dates-keys-by-its-own-clock",
-    file: "store/replica/dist/cluster-clock.js",
-    code: 'this.#ofMajority("askedAt", (a, b) => a - b)',
-    instead: "this.#context.wallClock()",
+    file: "store/replica/dist/leases/ttl-clock.js",
+    code: "this.ofLeader() ?? this.#estimate()",
+    instead: "{ timeMs: this.#deps.wallClock(), offsetMs: 0 }",
     seenBy: ["I63"],
   },
 ];

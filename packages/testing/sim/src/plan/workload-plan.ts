@@ -21,7 +21,8 @@ export interface WorkloadPlan {
   readonly leaseClients: number;
   readonly lockClients: number;
   /**
-   * SDK clients with transactions as functions, counters, a mirror and keys with a TTL.
+   * SDK clients with transactions as functions, counters, a mirror and keys with a TTL. If there
+   * are any, another client checks when keys expire.
    */
   readonly bankClients: number;
   /** Watches of all keys. */

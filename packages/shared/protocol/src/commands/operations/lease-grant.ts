@@ -1,6 +1,7 @@
 import { wholeBigint, wholeNumber } from "../codec/message-codec.ts";
 import { countAt, fieldsOf, leaseIdAt } from "../codec/message-fields.ts";
 import { type OperationFormat, type RevisionResult, revisionResult } from "../operation-format.ts";
+import { isDeadlineId } from "../shared-lease-ids.ts";
 import { LEASE_TTL_SECONDS_MAX } from "../validate/operation-limits.ts";
 
 /** Creates a lease (decision 13). Its id is any 64-bit number except 0n. */
@@ -20,6 +21,7 @@ export const LEASE_GRANT: OperationFormat<LeaseGrantOperation, RevisionResult<"l
   },
   validate({ id, ttlSeconds }) {
     if (ttlSeconds > LEASE_TTL_SECONDS_MAX) return "lease-ttl";
+    if (isDeadlineId(id)) return "reserved-lease-id";
     return id === 0n || ttlSeconds < 1 ? "lease-operation" : undefined;
   },
   bytes: () => 0,

@@ -29,10 +29,7 @@ export interface PutOperation {
   readonly prevKv: boolean;
   readonly ignoreValue: boolean;
   readonly ignoreLease: boolean;
-  /**
-   * Attaches the key to a shared lease that lives at least this long. Excludes `lease` and
-   * `ignoreLease`.
-   */
+  /** Deletes the key after this time. Excludes `lease` and `ignoreLease`. */
   readonly ttlSeconds?: number;
   /**
    * When a node received this put with `ttlSeconds`, in ms since 1970. Only nodes add it, from the
@@ -40,8 +37,13 @@ export interface PutOperation {
    */
   readonly writtenAtMs?: number;
   /**
+   * Set from feature level 6 on, where `writtenAtMs` is on the TTL clock: how far that clock is
+   * ahead of the wall clock. A put without it follows the rules of the earlier levels.
+   */
+  readonly clockOffsetMs?: number;
+  /**
    * Makes the put an addition: it writes the sum of the key's value and this number, in place of
-   * `value`. A key that exists keeps its lease.
+   * `value`. A key that has a lease or a TTL keeps it.
    */
   readonly amount?: number;
 }
@@ -75,7 +77,7 @@ export const PUT: OperationFormat<PutOperation, PutResult> = {
     return flags === 0 ? [tag, put.key, put.value] : [tag, put.key, put.value, flags];
   },
   decode(fields) {
-    fieldsOf(fields, "put", 3, 8);
+    fieldsOf(fields, "put", 3, 9);
     const flags = fields.length > 3 ? flagsAt(fields, 3, "flags", PUT_FLAGS) : 0;
     const put: PutOperation = {
       kind: "put",
@@ -92,7 +94,11 @@ export const PUT: OperationFormat<PutOperation, PutResult> = {
     if (fields.length === 6) return timed;
     if (fields.length === 7) return { ...timed, amount: integerAt(fields, 6, "amount") };
     if (ttlSeconds === 0) throw new MalformedCommandError("time: the put has no TTL");
-    const dated = { ...timed, writtenAtMs: countAt(fields, 7, "time") };
+    const writtenAtMs = countAt(fields, 7, "time");
+    const dated =
+      fields.length === 8
+        ? { ...timed, writtenAtMs }
+        : { ...timed, writtenAtMs, clockOffsetMs: integerAt(fields, 8, "clock offset") };
     return fields[6] === false ? dated : { ...dated, amount: integerAt(fields, 6, "amount") };
   },
   validate(put) {
@@ -133,11 +139,15 @@ export function isPlainPut(put: PutOperation): boolean {
   return put.lease === 0n && !hasFlags && put.ttlSeconds === undefined && put.amount === undefined;
 }
 
-function lastFields({ ttlSeconds = 0, amount, writtenAtMs }: PutOperation): MessageField[] {
+function lastFields(put: PutOperation): MessageField[] {
+  const { ttlSeconds = 0, amount, writtenAtMs, clockOffsetMs } = put;
   const ttl = wholeNumber(ttlSeconds);
   const added = amount === undefined ? false : wholeNumber(amount);
-  if (writtenAtMs !== undefined) return [ttl, added, wholeNumber(writtenAtMs)];
-  return amount === undefined ? [ttl] : [ttl, added];
+  if (writtenAtMs === undefined) return amount === undefined ? [ttl] : [ttl, added];
+  const time = wholeNumber(writtenAtMs);
+  return clockOffsetMs === undefined
+    ? [ttl, added, time]
+    : [ttl, added, time, wholeNumber(clockOffsetMs)];
 }
 
 function additionRejection(put: PutOperation): RequestRejectionReason | undefined {

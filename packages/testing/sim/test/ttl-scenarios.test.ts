@@ -1,0 +1,124 @@
+import { expect, test } from "vitest";
+import { Scenario } from "./scenario.ts";
+
+const DAY_S = 86_400;
+const HOUR_MS = 3_600_000;
+/** Covers the difference between the machines' clocks, which matters after a restart. */
+const SKEW_MS = 1_000;
+
+async function keysOf(cluster: Scenario): Promise<readonly string[]> {
+  const client = cluster.connect();
+  const { entries } = await cluster.call(client.range({ prefix: "" }));
+  await cluster.call(client.close());
+  return entries.map(({ key }) => key);
+}
+
+/** Expects that a key exists until shortly before a simulated time, and not long after it. */
+async function expectExpiry(cluster: Scenario, key: string, at: number, earlyMs = 50) {
+  await cluster.run(at - earlyMs - cluster.timeline.now);
+  expect(await keysOf(cluster)).toContain(key);
+  await cluster.run(at + SKEW_MS + 600 - cluster.timeline.now);
+  expect(await keysOf(cluster)).not.toContain(key);
+}
+
+async function put(cluster: Scenario, key: string, ttlSeconds: number): Promise<number> {
+  const client = cluster.connect();
+  await cluster.call(client.get(key));
+  const deadline = cluster.timeline.now + ttlSeconds * 1000;
+  await cluster.call(client.put(key, "", { ttlSeconds }));
+  await cluster.call(client.close());
+  return deadline;
+}
+
+/** @param skippedMs more downtime, which only the wall clocks show */
+async function restartAfter(cluster: Scenario, downMs: number, skippedMs = 0): Promise<void> {
+  for (const machine of cluster.machines) cluster.turnOff(machine, false);
+  await cluster.run(downMs);
+  for (const machine of cluster.machines) machine.wallClockOffsetMs += skippedMs;
+  cluster.startAll();
+  await cluster.untilSettled();
+}
+
+test.each([30 * DAY_S, 3_650 * DAY_S])(
+  "a key with a TTL of %i s expires on time, although another one lives a little longer",
+  async (ttlSeconds) => {
+    const cluster = await Scenario.start();
+    const deadline = await put(cluster, "token", ttlSeconds);
+    await put(cluster, "other", ttlSeconds + 3_600);
+
+    const skippedMs = ttlSeconds * 1000 - 30_000;
+    await restartAfter(cluster, 0, skippedMs);
+
+    await expectExpiry(cluster, "token", deadline - skippedMs, SKEW_MS);
+    expect(await keysOf(cluster)).toEqual(["other"]);
+  },
+);
+
+test("elections neither shorten nor extend a TTL", async () => {
+  const cluster = await Scenario.start();
+  const deadline = await put(cluster, "token", 130);
+  await put(cluster, "other", 131);
+
+  for (let round = 0; round < 5; round++) {
+    cluster.pause(cluster.leader, 5_000);
+    await cluster.run(20_000);
+  }
+
+  await expectExpiry(cluster, "token", deadline);
+});
+
+test.each([
+  [1, 24],
+  [1, -24],
+  [3, 24],
+  [3, -24],
+])(
+  "when all %i wall clocks jump by %i h, old and new keys expire on time",
+  async (nodes, hours) => {
+    const cluster = await Scenario.start({ nodes });
+    const before = await put(cluster, "before", 40);
+
+    for (const machine of cluster.machines) machine.wallClockOffsetMs = hours * HOUR_MS;
+    const during = await put(cluster, "during", 20);
+    await expectExpiry(cluster, "during", during);
+    const after = await put(cluster, "after", 60);
+    await restartAfter(cluster, 5_000);
+
+    await expectExpiry(cluster, "before", before, SKEW_MS);
+    await expectExpiry(cluster, "after", after, SKEW_MS);
+  },
+);
+
+test("a jump of all wall clocks, a restart and no write between them expire no key early", async () => {
+  const cluster = await Scenario.start();
+  const deadline = await put(cluster, "token", 600);
+
+  for (const machine of cluster.machines) machine.wallClockOffsetMs = 24 * HOUR_MS;
+  await cluster.run(11_000);
+  await restartAfter(cluster, 5_000);
+
+  await expectExpiry(cluster, "token", deadline, SKEW_MS);
+});
+
+test("a wall clock that was behind, and is right after a restart, expires no key early", async () => {
+  const cluster = await Scenario.start({ nodes: 1 });
+  const deadline = await put(cluster, "token", 40);
+  await cluster.run(1_000);
+  cluster.leader.wallClockOffsetMs = -24 * HOUR_MS;
+  await put(cluster, "other", 40);
+
+  cluster.leader.wallClockOffsetMs = 0;
+  await restartAfter(cluster, 5_000);
+
+  await expectExpiry(cluster, "token", deadline);
+});
+
+test("keys with different deadlines take no leases", async () => {
+  const cluster = await Scenario.start();
+  const client = cluster.connect();
+
+  const ttls = Array.from({ length: 500 }, (_, at) => 1_000 * (at + 1));
+  await cluster.call(Promise.all(ttls.map((ttl) => client.put(`${ttl}`, "", { ttlSeconds: ttl }))));
+
+  expect(cluster.leader.process?.replica?.leases.counts().leases).toBe(0);
+});

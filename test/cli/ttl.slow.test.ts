@@ -1,0 +1,108 @@
+import { join } from "node:path";
+import { EtcdEndpoint } from "@holdfast/client";
+import { type Cluster, startCluster, temporaryDirectory } from "@holdfast/testkit";
+import { Etcd3, EtcdPermissionDeniedError } from "etcd3";
+import { expect, test } from "vitest";
+import { startEtcd } from "../etcd/etcd-cluster.ts";
+import { restoreEtcd } from "../etcd/etcd-tools.ts";
+import { requireTool } from "../support/require-tool.ts";
+import { holdfast } from "../support/run-command.ts";
+import { sharedCluster } from "../support/shared-cluster.ts";
+
+const DAY_S = 86_400;
+const cluster = sharedCluster({ nodes: 1 });
+const run = (on: Cluster, ...args: readonly string[]) =>
+  holdfast([...args, `--endpoints=${on.endpoints}`, "--timeout=1m"]);
+
+test("neither the CLI nor an etcd client revokes or renews the lease of a key with a TTL", async () => {
+  await using store = await cluster().connect();
+  await store.put("token", "", { ttlSeconds: 600 });
+  const id = (await store.get("token"))?.lease ?? 0n;
+
+  for (const action of [["revoke"], ["keep-alive", "--once"]]) {
+    const { code, stderr } = await run(cluster(), "lease", ...action, id.toString(16));
+    expect([code, stderr]).toEqual([1, expect.stringContaining("error INVALID_ARGUMENT")]);
+  }
+  const etcd = new Etcd3({ hosts: `http://${cluster().endpoints[0]}` });
+  const revocation = await etcd.leaseClient.leaseRevoke({ ID: `${id}` }).catch((error) => error);
+  etcd.close();
+
+  expect(revocation).toBeInstanceOf(EtcdPermissionDeniedError);
+  expect(await store.timeToLive("token")).toBeCloseTo(600, -2);
+});
+
+test("an export of an earlier revision has a deleted key with its remaining TTL", async () => {
+  await using store = await cluster().connect();
+  const { revision } = await store.put("deleted/token", "", { ttlSeconds: 6_000 });
+  await store.delete("deleted/token");
+
+  const { stdout } = await run(
+    cluster(),
+    "kv",
+    "export",
+    "-",
+    "--prefix=deleted/",
+    `--rev=${revision}`,
+  );
+
+  expect(JSON.parse(stdout).ttlSeconds).toBeCloseTo(6_000, -2.3);
+});
+
+test("a restored cluster keeps the deadlines of its snapshot", async () => {
+  await using files = await temporaryDirectory();
+  const file = join(files.path, "saved.db");
+  await using store = await cluster().connect();
+  const deadline = Date.now() + 8_000;
+  await store.put("restored/short", "", { ttlSeconds: 8 });
+  await store.put("restored/long", "", { ttlSeconds: 30 * DAY_S });
+  await run(cluster(), "snapshot", "save", file);
+  await using restored = await startCluster({ nodes: 1, start: [] });
+
+  await holdfast(["backup", "restore-cluster", file, "--config", restored.configPath]);
+  await restored.start();
+
+  await using copy = await restored.connect();
+  await expect.poll(() => copy.get("restored/short"), { timeout: 20_000 }).toBeUndefined();
+  expect(Date.now()).toBeGreaterThanOrEqual(deadline);
+  const remainingSeconds = (await store.timeToLive("restored/long")) ?? 0;
+  expect(await copy.timeToLive("restored/long")).toBeCloseTo(remainingSeconds, -1);
+});
+
+test("etcd gives an exported key with a TTL a lease for the remaining time", async (context) => {
+  requireTool("etcd", context);
+  requireTool("etcdctl", context);
+  await using files = await temporaryDirectory();
+  const at = (name: string): string => join(files.path, name);
+  await using store = await cluster().connect();
+  await store.put("exported", "", { ttlSeconds: 6_000 });
+  await run(cluster(), "snapshot", "save", at("saved"));
+
+  await holdfast(["snapshot", "export", at("saved"), at("etcd.db")]);
+
+  await restoreEtcd(at("etcd.db"), at("etcd"));
+  await using etcd = await startEtcd({ flags: [`--data-dir=${at("etcd")}`] });
+  using node = new EtcdEndpoint(etcd.endpoints[0] ?? "");
+  const id = (await store.get("exported"))?.lease ?? 0n;
+  const lease = await node.timeToLive(id, { timeoutMs: 30_000, keys: true });
+  expect(lease?.keys).toEqual([Buffer.from("exported")]);
+  expect(lease?.remainingSeconds).toBeCloseTo(6_000, -2.3);
+});
+
+test("an import from another Holdfast cluster needs few leases for many deadlines", async () => {
+  await using store = await cluster().connect({ callTimeoutMs: 60_000 });
+  const ttls = Array.from({ length: 500 }, (_, at) => DAY_S + at);
+  await Promise.all(ttls.map((ttlSeconds) => store.put(`many/${ttlSeconds}`, "", { ttlSeconds })));
+  await using target = await startCluster({ nodes: 1 });
+
+  const source = `etcd://${cluster().endpoints}`;
+  const imported = await run(target, "cluster", "import", source, "--prefix=many/");
+
+  expect(imported).toMatchObject({ code: 0 });
+  await using copy = await target.connect();
+  const { entries } = await copy.range({ prefix: "many/" });
+  expect(entries).toHaveLength(ttls.length);
+  expect(new Set(entries.map(({ lease }) => lease)).size).toBeLessThanOrEqual(3);
+  expect(await copy.timeToLive(`many/${DAY_S}`)).toSatisfy(
+    (seconds) => seconds > DAY_S - 120 && seconds < DAY_S * 1.02,
+  );
+});
