@@ -161,6 +161,20 @@ test("nothing of a dropped keyspace reaches a new one with its name", LONG, asyn
   expect([mirror.get("old"), mirror.get("new")?.text()]).toEqual([undefined, "2"]);
 });
 
+test("a client's own keyspace is no way out of its transaction", LONG, async () => {
+  await using root = await connect(addressOf("n1"), PATIENT);
+  const wallets = root.keyspace("default").collection("wallets/");
+  const write = () => root.transaction(() => wallets.put("ann", 1));
+
+  await expect(write()).rejects.toMatchObject({ code: "INVALID_ARGUMENT" });
+  expect(await wallets.get("ann")).toBeUndefined();
+  await expect(write()).rejects.toMatchObject({ code: "INVALID_ARGUMENT" });
+
+  await root.transaction((tx) => tx.collection(wallets).put("ann", 2));
+  expect(await wallets.get("ann")).toBe(2);
+  await wallets.delete("ann");
+});
+
 test(
   "claims end with a drop, while transactions and adapters continue in the new keyspace",
   LONG,

@@ -74,7 +74,7 @@ describe("inside a transaction function", () => {
     await expect(
       client.transaction(() => client.put("k", "")),
     ).rejects.toThrowErrorMatchingInlineSnapshot(
-      `[RequestError: this write is inside a transaction function, but does not use its tx, so it would take effect at once, and again in each retry; write through tx, tx.collection(collection) or tx.namespace(namespace), or before or after the transaction]`,
+      `[RequestError: this write is inside a transaction function, but does not use its tx, so it would take effect at once, and again in each retry; write through tx, tx.collection(collection) or tx.namespace(namespace), or before or after the transaction. If a shared queue runs this write, wrap its tasks in AsyncResource.bind]`,
     );
   });
 
@@ -143,6 +143,11 @@ describe("inside a transaction function", () => {
     ["get", async (store) => (await store.get("n"))?.json()],
     ["list", async (store) => (await store.list({ prefix: "" }).next()).value?.json()],
     ["a collection", (store) => store.collection<number>("").get("n")],
+    [
+      "txn",
+      async (store) =>
+        (await store.txn({ then: [{ kind: "get", key: "n" }] })).answers[0]?.entries[0]?.json(),
+    ],
     ["a transaction", async (store) => (await store.transaction((tx) => tx.get("n")))?.json()],
   ])("no update is lost if the key was read by %s through the client", async ([, read]) => {
     const { store } = fresh();
@@ -152,6 +157,48 @@ describe("inside a transaction function", () => {
     await Promise.all(Array.from({ length: 5 }, increment));
 
     expect(await contentOf(store)).toEqual({ n: "5" });
+  });
+
+  test("a range deletion conflicts with a change of a key that was read through the client", async () => {
+    const { store, other } = fresh();
+    await store.put("q/1", "old");
+
+    await store.transaction(async (tx) => {
+      const item = (await store.get("q/1"))?.text() ?? "";
+      if (item === "old") await other.put("q/1", "new");
+      tx.delete({ prefix: "q/" });
+      tx.put("taken", item);
+    });
+
+    expect(await contentOf(store)).toEqual({ taken: "new" });
+  });
+
+  test.for<[string, (store: Namespace) => Promise<unknown>]>([
+    ["get", (store) => store.get("k")],
+    ["range", (store) => store.range({ prefix: "" })],
+    ["txn", (store) => store.txn({ compare: [{ key: "k", version: 0 }] })],
+  ])("%s through the client is rejected if it would miss a write", async ([, read]) => {
+    const { store } = fresh();
+
+    const transaction = store.transaction((tx) => {
+      tx.put("k", "1");
+      return read(store);
+    });
+
+    await expect(transaction).rejects.toThrow(/would miss what the transaction has written/);
+  });
+
+  test("a key that both tx and the client have read counts once", async () => {
+    const { store } = fresh();
+    const keys = Array.from({ length: 100 }, (_, at) => `${at}`);
+    await Promise.all(keys.map((key) => store.put(key, "old")));
+
+    await store.transaction(async (tx) => {
+      await Promise.all(keys.flatMap((key) => [store.get(key), tx.get(key)]));
+      for (const key of keys) tx.put(key, "new");
+    });
+
+    expect(new Set(Object.values(await contentOf(store)))).toEqual(new Set(["new"]));
   });
 
   test("a read of an old revision through the client is no conflict", async () => {
@@ -239,6 +286,23 @@ describe.for(["withLock", "lead"] as const)("inside a %s function", (method) => 
       outcome: "LEASE_LOST not-applied",
       content: { k: "1" },
     });
+  });
+
+  test("a listener of its signal is fenced", async () => {
+    const { store, other } = fresh();
+    let outcome: Promise<string> | undefined;
+    const run = async ({ signal }: { signal: AbortSignal }) => {
+      if (outcome !== undefined) return;
+      outcome = new Promise((resolve) =>
+        signal.addEventListener("abort", () => resolve(outcomeOf(store.put("k", "stale")))),
+      );
+      await other.delete({ prefix: "l/" });
+      await outcome;
+    };
+
+    await store[method]("l", run).catch(() => undefined);
+
+    expect(await outcome).toBe("LEASE_LOST not-applied");
   });
 
   test("a former holder revokes no lease", async () => {

@@ -113,6 +113,7 @@ export function createClient(
     zone,
     watching,
     isLocal: transports.isLocal,
+    keyspace: transports.keyspace,
     tracer: callTracer({
       keyspace: transports.keyspace,
       address: () => (transports.isLocal ? undefined : (session.address ?? addresses[0])),

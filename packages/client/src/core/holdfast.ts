@@ -128,6 +128,7 @@ export class Holdfast extends Namespace implements AsyncDisposable {
     }
     const child = this.#deps.open(name, options ?? {});
     this.#children.set(key, child);
+    if (options === undefined) child.#connection.origin = this.#connection.origin;
     child.#leaveParent = () => this.#children.delete(key);
     return child;
   }

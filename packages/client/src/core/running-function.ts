@@ -2,10 +2,26 @@ import type { Fence } from "./claims/fence.ts";
 import { invalidArgument, type RequestError } from "./request-error.ts";
 import type { OuterReads } from "./transactions/outer-reads.ts";
 
+interface ClientIdentity {
+  /** A client shares this with the clients that its `keyspace` method returns without options. */
+  readonly origin: object;
+  readonly keyspace: string;
+  /** 0 until the client has connected. */
+  readonly clusterId: number;
+}
+
+/** `client.keyspace(name)` has a connection of its own, even for the keyspace of `client`. */
+export function isSameClient(one: ClientIdentity, other: ClientIdentity): boolean {
+  if (one.origin !== other.origin) return false;
+  // Only the ID reveals the keyspace to which a user is bound.
+  const areKnown = one.clusterId !== 0 && other.clusterId !== 0;
+  return areKnown ? one.clusterId === other.clusterId : one.keyspace === other.keyspace;
+}
+
 /** The function of a `transaction`, `withLock` or `lead` call, while it runs (decision 77). */
 export type RunningFunction = {
   /** The connection of its client. Calls through other clients are side effects like any other. */
-  readonly connection: object;
+  readonly connection: ClientIdentity;
 } & (
   | { readonly kind: "transaction"; readonly outerReads: OuterReads }
   | { readonly kind: "holder"; readonly fences: readonly Fence[] }
@@ -32,6 +48,6 @@ export const NO_TRACKER: FunctionTracker = {
 
 export function outsideTransactionError(): RequestError {
   return invalidArgument(
-    "this write is inside a transaction function, but does not use its tx, so it would take effect at once, and again in each retry; write through tx, tx.collection(collection) or tx.namespace(namespace), or before or after the transaction",
+    "this write is inside a transaction function, but does not use its tx, so it would take effect at once, and again in each retry; write through tx, tx.collection(collection) or tx.namespace(namespace), or before or after the transaction. If a shared queue runs this write, wrap its tasks in AsyncResource.bind",
   );
 }

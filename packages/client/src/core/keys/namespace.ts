@@ -1,6 +1,7 @@
 import type { KeyValue } from "@holdfast/protocol/commands";
 import { type Revision, toByteString } from "@holdfast/protocol/runtime";
 import type { StandardSchemaV1 } from "@standard-schema/spec";
+import { onAbort } from "../abort-signals.ts";
 import {
   ADD_FIELDS,
   type AddOptions,
@@ -457,8 +458,15 @@ export class Namespace {
       confirm: (held) => confirmClaim(this, held, {}),
       run: (fenced, signal, { revision: token }) => {
         const { connection, fences } = fenced;
-        const holder = { signal, store: namespaceOf(fenced), token };
-        return connection.functions.run({ kind: "holder", connection, fences }, () => run(holder));
+        const { functions } = connection;
+        return functions.run({ kind: "holder", connection, fences }, () => {
+          // Listeners run in the context of the abort, and their writes must be fenced too.
+          const inside = new AbortController();
+          const abort = functions.bind((reason) => inside.abort(reason));
+          if (signal.aborted) abort(signal.reason);
+          onAbort(signal, () => abort(signal.reason));
+          return run({ signal: inside.signal, store: namespaceOf(fenced), token });
+        });
       },
     };
   }

@@ -5,7 +5,7 @@ import type {
   RangeQuery,
   TxnBranchOperation,
 } from "@holdfast/protocol/commands";
-import type { ByteString } from "@holdfast/protocol/runtime";
+import type { ByteString, Revision } from "@holdfast/protocol/runtime";
 import type { CallOptions, ReadOptions } from "../call-options.ts";
 import type { Claim } from "../claims/claim.ts";
 import { allFences, Fence, writeFenced } from "../claims/fence.ts";
@@ -97,11 +97,14 @@ export class PrefixedKeys {
   ): Promise<Result> {
     const { connection, prefix } = this;
     const { fences, isInTransaction } = this.pinned().#owners;
-    if (isInTransaction && changesKeys(operation)) throw outsideTransactionError();
-    if (prefix === undefined && fences.length === 0)
+    if (prefix === undefined && fences.length === 0 && !isInTransaction)
       return connection.write(operation, options, toResult, name);
     const whole = prefix?.operation(operation) ?? operation;
-    const toOwn = (result: OperationResult): Result => toResult(prefix?.result(result) ?? result);
+    const wasRead = isInTransaction ? this.#trackReads(readsOf(whole)) : undefined;
+    const toOwn = (result: OperationResult): Result => {
+      if (result.kind === "txn") wasRead?.(result.revision);
+      return toResult(prefix?.result(result) ?? result);
+    };
     if (fences.length === 0) return connection.write(whole, options, toOwn, name);
     const send = (guarded: Operation) => connection.write(guarded, options, same, name);
     return writeFenced(fences, whole, send).then(toOwn);
@@ -115,17 +118,12 @@ export class PrefixedKeys {
     own?: OuterReads,
   ): Promise<Result> {
     const { connection, prefix } = this;
-    const enclosing = connection.enclosing();
-    if (prefix === undefined && enclosing.length === 0)
+    if (prefix === undefined && connection.enclosing().length === 0)
       return connection.read(query, options, toResult);
     const whole = prefix?.query(query) ?? query;
-    // A read of a given revision has the same result in every attempt.
-    const isCurrent = typeof whole === "string" || whole.revision === 0;
+    const wasRead = this.#trackReads(currentSpansOf(whole), own);
     return connection.read(whole, options, (response) => {
-      for (const running of enclosing) {
-        if (isCurrent && running.kind === "transaction" && running.outerReads !== own)
-          running.outerReads.add(spanOfQuery(whole), response.revision);
-      }
+      wasRead?.(response.revision);
       return toResult(prefix?.rangeResult(response) ?? response);
     });
   }
@@ -133,13 +131,40 @@ export class PrefixedKeys {
   watch(keys: KeySelector, options: WatchOptions, sink?: ChangeSink): Watch {
     return this.connection.watch(keys, options, this.prefix, sink);
   }
+
+  /**
+   * Reports a read to the enclosing transactions that do not make it themselves. Call the result
+   * with the revision of the response.
+   */
+  #trackReads(spans: readonly KeySpan[], own?: OuterReads): ((at: Revision) => void) | undefined {
+    const pairs = this.connection
+      .enclosing()
+      .flatMap((one) =>
+        one.kind === "transaction" && one.outerReads !== own ? one.outerReads : [],
+      )
+      .flatMap((reads) => spans.map((span) => ({ reads, span })));
+    if (pairs.length === 0) return undefined;
+    for (const { reads, span } of pairs) reads.check(span);
+    return (revision) => {
+      for (const { reads, span } of pairs) reads.add(span, revision);
+    };
+  }
 }
 
-function changesKeys(operation: Operation | TxnBranchOperation): boolean {
-  if (operation.kind !== "txn") return operation.kind !== "range";
-  return operation.success.some(changesKeys) || operation.failure.some(changesKeys);
+/**
+ * The keys that a request inside a transaction function reads.
+ *
+ * @throws RequestError `INVALID_ARGUMENT` if it could write
+ */
+function readsOf(operation: Operation | TxnBranchOperation): readonly KeySpan[] {
+  if (operation.kind === "range") return currentSpansOf(operation.query);
+  if (operation.kind !== "txn") throw outsideTransactionError();
+  const { compares, success, failure } = operation;
+  return [...compares.map(spanOf), ...[...success, ...failure].flatMap(readsOf)];
 }
 
-function spanOfQuery(query: PointQuery | RangeQuery): KeySpan {
-  return typeof query === "string" ? { from: query, to: `${query}\0` } : spanOf(query);
+/** A read of a given revision has the same result in every attempt, so it has no span. */
+function currentSpansOf(query: PointQuery | RangeQuery): readonly KeySpan[] {
+  if (typeof query === "string") return [{ from: query, to: `${query}\0` }];
+  return query.revision === 0 ? [spanOf(query)] : [];
 }

@@ -28,6 +28,7 @@ import type { BackoffDeps } from "../resilience/backoff.ts";
 import { ReadBalancer } from "../resilience/read-balancer.ts";
 import {
   type FunctionTracker,
+  isSameClient,
   NO_TRACKER,
   outsideTransactionError,
   type RunningFunction,
@@ -56,6 +57,8 @@ export interface CallTracer {
 export interface HoldfastOptions {
   /** Whether this process runs the only member of the store. */
   readonly isLocal?: boolean | undefined;
+  /** Default: `default`, or the one to which the user is bound. */
+  readonly keyspace?: string | undefined;
   /** The default call timeout, in ms. */
   readonly timeoutMs: number;
   /**
@@ -98,6 +101,8 @@ export class Connection {
    * it.
    */
   lastClusterChange: RequestError | undefined;
+  origin: object = this;
+  readonly keyspace: string;
   readonly #session: SessionClient;
   readonly #nodes: StatusSource;
   readonly #isLocal: boolean;
@@ -115,6 +120,7 @@ export class Connection {
 
   constructor(session: SessionClient, nodes: StatusSource, options: HoldfastOptions) {
     this.#nodes = nodes;
+    this.keyspace = options.keyspace ?? "default";
     this.functions = options.functions ?? NO_TRACKER;
     this.#isLocal = options.isLocal ?? false;
     this.#session = session;
@@ -170,7 +176,7 @@ export class Connection {
   /** The functions of this client that enclose the caller. */
   enclosing(): readonly RunningFunction[] {
     const all = this.functions.enclosing();
-    return all.length === 0 ? all : all.filter(({ connection }) => connection === this);
+    return all.length === 0 ? all : all.filter(({ connection }) => isSameClient(this, connection));
   }
 
   /** @throws RequestError `INVALID_ARGUMENT` inside a transaction function */

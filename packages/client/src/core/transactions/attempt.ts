@@ -7,12 +7,13 @@ import {
 } from "@holdfast/protocol/runtime";
 import type { CallOptions, ListSettings } from "../call-options.ts";
 import { isData } from "../claims/claim-key.ts";
-import { contains, divide, type KeySpan, rangeOf } from "../keys/key-selector.ts";
+import { contains, divide, type KeySpan } from "../keys/key-selector.ts";
 import type { PrefixedKeys } from "../keys/prefixed-keys.ts";
 import { Snapshot } from "../keys/snapshot.ts";
 import { invalidArgument } from "../request-error.ts";
+import { isSameClient } from "../running-function.ts";
 import { OpenCalls } from "./open-calls.ts";
-import { OuterReads } from "./outer-reads.ts";
+import { OuterReads, unchangedKey, unchangedRange } from "./outer-reads.ts";
 import { WriteSet } from "./write-set.ts";
 
 /** The part of a range that the function has seen, and how many keys the cluster had in it. */
@@ -31,7 +32,7 @@ export class Attempt {
   readonly snapshot: Snapshot;
   readonly writes: WriteSet = new WriteSet();
   readonly calls: OpenCalls = new OpenCalls();
-  readonly outerReads: OuterReads = new OuterReads();
+  readonly outerReads: OuterReads = new OuterReads(this.writes);
   hasEnded = false;
   /** All keys, with the fences of each handle that the function has used. */
   root: PrefixedKeys;
@@ -50,7 +51,7 @@ export class Attempt {
 
   /** @throws RequestError `INVALID_ARGUMENT` for a handle of another client */
   include({ connection, fences }: PrefixedKeys): void {
-    if (connection !== this.root.connection)
+    if (!isSameClient(connection, this.root.connection))
       throw invalidArgument(
         "the collection or namespace belongs to another client or keyspace; create it from the client that runs the transaction",
       );
@@ -114,22 +115,25 @@ export class Attempt {
     this.#ranges.add(seen);
   }
 
+  /**
+   * Whether the comparison of a key that `tx` has read also covers its read at another revision.
+   */
+  covers({ from, to }: KeySpan, revision: Revision): boolean {
+    const modRevision = to === `${from}\0` ? this.#keys.get(from) : undefined;
+    if (modRevision === undefined) return false;
+    return revision >= (modRevision || this.snapshot.revision);
+  }
+
   /** Returns comparisons that match as long as all reads would give the same results. */
   compares(): Compare[] {
     const ranges = [...this.#ranges];
-    const next = BigInt(this.snapshot.revision + 1);
     const compares: Compare[] = [];
     for (const [key, revision] of this.#keys) {
       if (ranges.some(({ span }) => contains(span, key))) continue;
-      const range = rangeOf({ from: key, to: `${key}\0` });
-      compares.push({ ...range, target: "mod", result: "equal", operand: BigInt(revision) });
+      compares.push(unchangedKey({ from: key, to: `${key}\0` }, revision));
     }
-    for (const { span, count } of ranges) {
-      // If no key is new or changed, the same count means that none was deleted.
-      const range = rangeOf(span);
-      compares.push({ ...range, target: "count", result: "equal", operand: BigInt(count) });
-      compares.push({ ...range, target: "mod", result: "less", operand: next });
-    }
+    for (const { span, count } of ranges)
+      compares.push(...unchangedRange(span, count, this.snapshot.revision));
     return compares;
   }
 }

@@ -1,11 +1,14 @@
-import {
-  type Compare,
-  pointQuery,
-  type RangeQuery,
-  type RangeResult,
-} from "@holdfast/protocol/commands";
-import { type ByteString, fromByteString, type Revision } from "@holdfast/protocol/runtime";
-import { contains, type KeySpan } from "../keys/key-selector.ts";
+import type { Compare, RangeQuery, RangeResult } from "@holdfast/protocol/commands";
+import { pointQuery } from "@holdfast/protocol/commands";
+import type { Revision } from "@holdfast/protocol/runtime";
+import { type KeySpan, rangeOf } from "../keys/key-selector.ts";
+import { invalidArgument } from "../request-error.ts";
+import type { WriteSet } from "./write-set.ts";
+
+interface OuterRead {
+  readonly span: KeySpan;
+  readonly revision: Revision;
+}
 
 /**
  * What a transaction function has read through its client instead of `tx`. If the transaction
@@ -13,28 +16,58 @@ import { contains, type KeySpan } from "../keys/key-selector.ts";
  * lost.
  */
 export class OuterReads {
-  readonly #reads: { readonly span: KeySpan; readonly revision: Revision }[] = [];
+  readonly #writes: WriteSet;
+  readonly #reads: OuterRead[] = [];
+
+  constructor(writes: WriteSet) {
+    this.#writes = writes;
+  }
+
+  /** @throws RequestError `INVALID_ARGUMENT` if the read would miss a write of the transaction */
+  check(span: KeySpan): void {
+    if (!this.#writes.touches(span)) return;
+    throw invalidArgument(
+      "this read is inside a transaction function, but does not use its tx, so it would miss what the transaction has written; read through tx, tx.collection(collection) or tx.namespace(namespace)",
+    );
+  }
 
   add(span: KeySpan, revision: Revision): void {
     this.#reads.push({ span, revision });
   }
 
-  /** The written keys that were read, each with the revision of its first read. */
-  among(written: readonly ByteString[]): (readonly [ByteString, Revision])[] {
-    return written.flatMap((key) => {
-      const first = this.#reads.find(({ span }) => contains(span, key));
-      return first === undefined ? [] : [[key, first.revision] as const];
+  /** Each written key or deleted range that was read, with the revision of its first read. */
+  get written(): readonly OuterRead[] {
+    if (this.#reads.length === 0) return [];
+    return this.#writes.spans.flatMap((span) => {
+      const first = this.#reads.find((one) => one.span.from < span.to && span.from < one.span.to);
+      return first === undefined ? [] : { span, revision: first.revision };
     });
   }
 }
 
-/** Returns a comparison that matches as long as a key is as it was at a revision. */
+/** Returns comparisons that match as long as some keys are as they were at a revision. */
 export async function unchangedSince(
-  [text, revision]: readonly [ByteString, Revision],
+  { span, revision }: OuterRead,
   read: (query: RangeQuery) => Promise<RangeResult>,
-): Promise<Compare> {
-  const query = pointQuery(fromByteString(text));
-  const [kv] = (await read({ ...query, revision, keysOnly: true })).kvs;
-  const { key, rangeEnd } = query;
-  return { key, rangeEnd, target: "mod", result: "equal", operand: BigInt(kv?.modRevision ?? 0) };
+): Promise<readonly Compare[]> {
+  const range = rangeOf(span);
+  const isKey = range.rangeEnd.length === 0;
+  const query = { ...pointQuery(range.key), ...range, revision, keysOnly: true, countOnly: !isKey };
+  const { kvs, count } = await read(query);
+  return isKey
+    ? [unchangedKey(span, kvs[0]?.modRevision ?? 0)]
+    : unchangedRange(span, count, revision);
+}
+
+export function unchangedKey(span: KeySpan, modRevision: Revision): Compare {
+  return { ...rangeOf(span), target: "mod", result: "equal", operand: BigInt(modRevision) };
+}
+
+/** If no key is new or changed, the same count means that none was deleted. */
+export function unchangedRange(span: KeySpan, count: number, revision: Revision): Compare[] {
+  const range = rangeOf(span);
+  return [
+    { ...range, target: "count", result: "equal", operand: BigInt(count) },
+    { ...range, target: "mod", result: "less", operand: BigInt(revision + 1) },
+  ];
 }

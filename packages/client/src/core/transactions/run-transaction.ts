@@ -111,9 +111,11 @@ async function commit(attempt: Attempt, deadline: Deadline): Promise<boolean> {
   const { root } = attempt;
   try {
     const read = (query: RangeQuery) => root.read(query, deadline.remaining(), same);
-    const outer = attempt.outerReads.among(attempt.writes.keys);
+    const outer = attempt.outerReads.written.filter(
+      ({ span, revision }) => !attempt.covers(span, revision),
+    );
     if (outer.length > 0)
-      compares.push(...(await Promise.all(outer.map((one) => unchangedSince(one, read)))));
+      compares.push(...(await Promise.all(outer.map((one) => unchangedSince(one, read)))).flat());
     const txn: TxnOperation = {
       kind: "txn",
       compares,

@@ -75,7 +75,7 @@ export class Transaction {
     );
   }
 
-  /** Like {@link list}, but returns all entries at once. */
+  /** Returns the entries of a key or a range at once, with the same conflicts as {@link list}. */
   range(
     keys: KeySelector,
     options: Pick<RangeSelection, "limit" | "order"> = {},

@@ -33,6 +33,12 @@ export class WriteSet {
     return [...this.#puts.keys(), ...this.#deletions.map(({ from }) => from)];
   }
 
+  /** Each put's key, and each deletion. */
+  get spans(): readonly KeySpan[] {
+    const puts = Array.from(this.#puts.keys(), (key) => ({ from: key, to: `${key}\0` }));
+    return [...puts, ...this.#deletions];
+  }
+
   put(put: PutOperation): void {
     const key = toByteString(put.key);
     const earlier = this.#puts.get(key);
