@@ -151,6 +151,19 @@ describe("Keyv 6", () => {
 
     expect(() => new Keyv(adapter)).toThrow(expect.objectContaining(INVALID));
   });
+
+  test.for([
+    ["before", Keyv6, Keyv],
+    ["after", Keyv, Keyv6],
+  ] as const)("shares no unused adapter if it comes %s a Keyv 5", async ([, First, Second]) => {
+    const adapter = new KeyvHoldfast(store);
+    const first = new First(adapter, { namespace: "a" }) as Keyv;
+
+    expect(() => new Second(adapter, { namespace: "b" })).toThrow(expect.objectContaining(INVALID));
+
+    await first.set("k", 1);
+    expect(await first.get("k")).toBe(1);
+  });
 });
 
 test("the adapters read the keys that earlier releases wrote", async () => {

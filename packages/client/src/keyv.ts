@@ -7,6 +7,8 @@ import { invalidArgument } from "./core/request-error.ts";
 /** Keyv 6 joins its namespace and each key with this, and gives the store only the result. */
 const SEPARATOR = "::";
 const CONCURRENT_DELETIONS_MAX = 64;
+const SHARED =
+  "another Keyv uses this KeyvHoldfast, and both would share one namespace; create a KeyvHoldfast for each Keyv";
 
 /**
  * A store for Keyv 5 and 6, below the prefix `keyv/`. It does not close the client.
@@ -37,12 +39,21 @@ export class KeyvHoldfast {
   set namespace(name: string | undefined) {
     const keyvCount = this.#keyvCount + Number(this.#isNewKeyv);
     this.#isNewKeyv = false;
-    if (keyvCount > 1 && name !== this.#namespace)
-      throw invalidArgument(
-        "another Keyv uses this KeyvHoldfast, and both would share one namespace; create a KeyvHoldfast for each Keyv",
-      );
+    if (keyvCount > 1 && name !== this.#namespace) throw invalidArgument(SHARED);
     this.#keyvCount = keyvCount;
     this.#namespace = name;
+  }
+
+  /**
+   * Keyv 6 reads this when it takes the adapter, and never sets the namespace. So this rejects an
+   * adapter that has the namespace of a Keyv 5.
+   *
+   * @internal
+   */
+  get capabilities(): undefined {
+    if (this.#namespace) throw invalidArgument(SHARED);
+    this.#keyvCount ||= 1;
+    return undefined;
   }
 
   async get<Value>(key: string): Promise<Value | undefined> {
@@ -54,8 +65,6 @@ export class KeyvHoldfast {
     if (isBytes(value) && typeof readable(value) !== "string")
       throw invalidArgument("Keyv's serializer must return text; encode its bytes as base64");
     await this.#keys.put(key, value, lifetimeOf((ttlMs ?? 0) / 1000));
-    // Keyv 6 never sets the namespace.
-    this.#keyvCount ||= 1;
     return true;
   }
 
