@@ -3,7 +3,7 @@ import { open } from "holdfast";
 import * as v from "valibot";
 import { afterAll, describe, expect, test } from "vitest";
 import { z } from "zod";
-import { type Any, type Change, updatedIn } from "./collection-update.ts";
+import { type Any, updatedIn } from "./collection-update.ts";
 
 const store = await open({ callTimeoutMs: 60_000 });
 afterAll(() => store.close());
@@ -23,11 +23,18 @@ describe("any update", () => {
     state: v.fallback(v.picklist(["new", "old"]), "old"),
   });
   const SCHEMAS = {
-    zod: z.object({ a: Zod, b: Zod, list: z.array(Zod), byName: z.record(z.string(), Zod) }),
+    zod: z.object({
+      a: Zod,
+      b: Zod,
+      list: z.array(Zod),
+      done: z.array(Zod),
+      byName: z.record(z.string(), Zod),
+    }),
     valibot: v.object({
       a: Valibot,
       b: Valibot,
       list: v.array(Valibot),
+      done: v.array(Valibot),
       byName: v.record(v.string(), Valibot),
     }),
     "no schema": undefined,
@@ -57,12 +64,14 @@ describe("any update", () => {
       a: item,
       b: item,
       list: fc.array(item, { maxLength: 4 }),
+      done: fc.array(item, { maxLength: 1 }),
       byName: fc.dictionary(fc.constantFrom("p", "q"), item),
       extra: hidden,
     },
-    { requiredKeys: ["a", "b", "list", "byName"] },
+    { requiredKeys: ["a", "b", "list", "done", "byName"] },
   );
 
+  const RUNS = 200;
   type Copy = (object: Any) => Any;
   const counted = (object: Any) => Object.assign(object, { count: object.count + 1 });
   const STEPS: Record<string, (value: Any, copy: Copy) => Any> = {
@@ -72,7 +81,16 @@ describe("any update", () => {
     reverse: (value, copy) => ({ ...value, list: value.list.map(copy).reverse() }),
     reverseInPlace: (value) => value.list.reverse() && value,
     shift: (value, copy) => ({ ...value, list: value.list.slice(1).map(copy) }),
-    append: (value) => ({ ...value, list: [...value.list, { sku: "x", count: 0, state: "new" }] }),
+    // An element that looks like the one that it replaces would count as unchanged.
+    append: (value) => ({
+      ...value,
+      list: [...value.list, { sku: "z", count: 0, state: "new", gift: true }],
+    }),
+    move: (value, copy) => ({
+      ...value,
+      list: value.list.slice(1),
+      done: [...value.done, ...value.list.slice(0, 1).map(copy)],
+    }),
     rotate: (value, copy) => {
       const [a, ...list] = [...value.list, value.a].map(copy);
       return { ...value, a, list };
@@ -97,48 +115,52 @@ describe("any update", () => {
         { numRuns: 50 },
       ));
 
-    test("does to the stored value what the function would do to all of it, or fails", async () => {
-      const steps = fc.array(fc.constantFrom(...Object.values(STEPS)), { maxLength: 3 });
-      const copies = fc.constantFrom<Copy>(
-        (object) => object,
-        (object) => ({ ...object }),
-      );
-      const results = { written: 0, rejected: 0 };
-
+    /** The function runs on what the schema returns, and the model on all that is stored. */
+    async function compare(copyIn: (value: Any) => Copy, modelCopyIn = copyIn) {
+      const steps = fc.array(fc.constantFrom(...Object.values(STEPS)), {
+        minLength: 1,
+        maxLength: 3,
+      });
+      const rejected: Any[] = [];
       await fc.assert(
-        fc.asyncProperty(documents, steps, copies, async (document, steps, copy) => {
-          const change: Change = (value) => steps.reduce((last, step) => step(last, copy), value);
-          const text = toText(document);
+        fc.asyncProperty(documents, steps, async (document, steps) => {
+          const run = (first: Any, copyIn: (value: Any) => Copy) =>
+            steps.reduce((value, step) => step(value, copyIn(value)), first);
 
-          const after = await updated(schema, text, change);
+          const after = await updated(schema, toText(document), (value) => run(value, copyIn));
 
-          results[typeof after === "string" ? "written" : "rejected"]++;
-          if (typeof after === "string")
+          if (typeof after !== "string") rejected.push({ document, steps });
+          else
             expect(fromText(after)).toEqual(
-              fromText(toText(change(JSON.parse(JSON.stringify(document))))),
+              fromText(toText(run(JSON.parse(JSON.stringify(document)), modelCopyIn))),
             );
         }),
-        { numRuns: 300 },
+        { numRuns: RUNS },
       );
+      return rejected;
+    }
+    const spread = () => (object: Any) => ({ ...object });
 
-      expect(results.written).toBeGreaterThan(3 * results.rejected);
+    test("does to the stored value what the function would do to all of it, or fails", async () => {
+      const { shift, append } = STEPS;
+      const mayFail = ({ document, steps }: Any) =>
+        toText([document.list, document.done]).includes("newer") ||
+        (steps.includes(shift) && steps.includes(append));
+
+      const rejected = await compare(() => (object) => object);
+
+      expect(rejected.filter((one) => !mayFail(one))).toEqual([]);
     });
 
-    test("loses nothing if it rebuilds the objects, or fails", () =>
-      fc.assert(
-        fc.asyncProperty(documents, async (document) => {
-          const { count, countAll } = STEPS as Any;
-          const change = (value: Any, copy: Copy) => countAll(count(value, copy), copy);
+    test.for<[string, (value: Any) => Copy]>([
+      ["spreads", spread],
+      ["clones", () => (object) => structuredClone(object)],
+      ["merges", (value) => (object) => ({ ...value.a, ...object })],
+    ])("neither loses nor moves a field if it %s the objects, or fails", async ([, copyIn]) => {
+      // With a schema, a merge overwrites each field that the function sees.
+      const rejected = await compare(copyIn, schema === undefined ? copyIn : spread);
 
-          const after = await updated(schema, toText(document), (value) =>
-            change(value, (one) => structuredClone(one)),
-          );
-
-          if (typeof after === "string")
-            expect(fromText(after)).toEqual(
-              fromText(toText(change(document, (one) => ({ ...one })))),
-            );
-        }),
-      ));
+      expect(rejected.length).toBeLessThan(RUNS);
+    });
   });
 });

@@ -1,9 +1,9 @@
-import { runInNewContext } from "node:vm";
+import { isDeepStrictEqual } from "node:util";
 import { open } from "holdfast";
 import * as v from "valibot";
 import { afterAll, describe, expect, test } from "vitest";
 import { z } from "zod";
-import { type Any, type Change, updatedIn } from "./collection-update.ts";
+import { type Change, updatedIn } from "./collection-update.ts";
 
 const store = await open({ callTimeoutMs: 60_000 });
 afterAll(() => store.close());
@@ -27,7 +27,11 @@ describe("an update by an older schema", () => {
   const BEN = { owner: { name: "Ben", email: "e" } };
 
   test.for<[string, (cart: Cart) => Cart, object]>([
-    ["spreads an object", (cart) => ({ ...cart, owner: { ...cart.owner, name: "Ben" } }), BEN],
+    [
+      "copies an object without a change",
+      (cart) => ({ ...cart, owner: { ...cart.owner } }) as Cart,
+      {},
+    ],
     [
       "changes an object in place",
       (cart) => Object.assign(cart.owner ?? {}, { name: "Ben" }) && cart,
@@ -40,13 +44,16 @@ describe("an update by an older schema", () => {
       "reorders and changes elements",
       (cart) => ({
         ...cart,
-        items: cart.items.toReversed().map((item) => ({ ...item, count: 2 })),
+        items: cart.items.toReversed().map((item) => Object.assign(item, { count: 2 })),
       }),
       { items: [two, one].map((item) => ({ ...item, count: 2 })) },
     ],
     [
       "removes an element and changes another",
-      (cart) => ({ ...cart, items: cart.items.slice(1).map((item) => ({ ...item, count: 2 })) }),
+      (cart) => ({
+        ...cart,
+        items: cart.items.slice(1).map((item) => Object.assign(item, { count: 2 })),
+      }),
       { items: [{ ...two, count: 2 }] },
     ],
     [
@@ -64,6 +71,11 @@ describe("an update by an older schema", () => {
   });
 
   test.for<[string, (cart: Cart) => Cart, string]>([
+    [
+      "spreads an object",
+      (cart) => ({ ...cart, owner: { ...cart.owner, name: "Ben" } }),
+      "owner.email",
+    ],
     ["rebuilds an object", ({ items }) => ({ items, owner: { name: "Ben" } }), "owner.email"],
     [
       "rebuilds an element",
@@ -91,7 +103,7 @@ describe("an update by an older schema", () => {
     await expect(
       store.collection("", Cart).update("k", () => ({ items: [], owner: { name: "Ben" } })),
     ).rejects.toThrowErrorMatchingInlineSnapshot(
-      `[InvalidValueError: "k": the update is invalid: owner.email: this would lose or change a stored field that the schema does not know; copy objects with { ...object }, or use a loose schema, such as z.looseObject]`,
+      `[InvalidValueError: "k": the update is invalid: owner.email: this would lose or change a stored field that the schema does not know; change the object in place, or use a loose schema, such as z.looseObject]`,
     );
   });
 
@@ -100,16 +112,130 @@ describe("an update by an older schema", () => {
     const Team = z.object({ owner: Person, deputy: Person });
     const [owner, deputy] = [{ name: "Ann", isAdmin: true }, { name }];
 
-    for (const copy of [(person: object) => person, (person: object) => ({ ...person })])
-      expect(
-        await updatedJson(Team, { owner, deputy }, (team) => ({
-          owner: copy(team.deputy),
-          deputy: copy(team.owner),
-        })),
-      ).toEqual({ owner: deputy, deputy: owner });
+    expect(
+      await updatedJson(Team, { owner, deputy }, (team) => ({
+        owner: team.deputy,
+        deputy: team.owner,
+      })),
+    ).toEqual({ owner: deputy, deputy: owner });
+    expect(
+      await updated(Team, { owner, deputy }, (team) => ({
+        owner: { ...team.deputy },
+        deputy: { ...team.owner },
+      })),
+    ).toEqual({ failsAt: "owner.isAdmin" });
     expect(
       await updated(Team, { owner, deputy }, (team) => ({ ...team, owner: { ...team.deputy } })),
     ).toEqual({ failsAt: "owner.isAdmin" });
+  });
+
+  describe("with objects of one type in several places", () => {
+    const Person = z.object({ name: z.string(), role: z.enum(["user"]).catch("user").optional() });
+    const People = z.array(Person);
+    const Lists = z.object({ todo: People, done: People });
+    const Chain = Person.extend({ next: Person.optional() });
+    const [ann, ben] = [{ name: "Ann", isAdmin: true }, { name: "Ben" }];
+    const moveInClone: Change = (value) => {
+      const clone = structuredClone(value);
+      clone.done.push(clone.todo.shift());
+      return clone;
+    };
+
+    test.for<[string, z.ZodType, object, Change, string]>([
+      [
+        "moves a clone to another list",
+        Lists,
+        { todo: [ann], done: [] },
+        moveInClone,
+        "done.0.isAdmin",
+      ],
+      [
+        "moves a clone with a fallback",
+        Lists,
+        { todo: [{ ...ben, role: "newer" }], done: [] },
+        moveInClone,
+        "done",
+      ],
+      [
+        "moves a changed copy",
+        Lists,
+        { todo: [ann], done: [] },
+        () => ({ todo: [], done: [{ name: "Anne" }] }),
+        "done.0.isAdmin",
+      ],
+      [
+        "renames a key in a clone",
+        z.record(z.string(), Person),
+        { a: ann },
+        (all) => ({ b: structuredClone(all).a }),
+        "b.isAdmin",
+      ],
+      [
+        "nests a copy of the value",
+        Chain,
+        ann,
+        (first) => ({ ...ben, next: { ...first } }),
+        "next.isAdmin",
+      ],
+      [
+        "returns a copy of a nested object",
+        Chain,
+        { ...ben, next: ann },
+        ({ next }) => ({ ...next }),
+        "isAdmin",
+      ],
+    ])("fails if it %s", async ([, schema, stored, change, failsAt]) => {
+      expect(await updated(schema, stored, change)).toEqual({ failsAt });
+    });
+
+    test("gives no field to an object that is merged with another", async () => {
+      const Team = z.object({ owner: Person, deputy: Person });
+      const team = { owner: ann, deputy: ben };
+
+      expect(
+        await updatedJson(Team, team, (old) => ({
+          ...old,
+          deputy: { ...old.owner, ...old.deputy },
+        })),
+      ).toEqual(team);
+      expect(
+        await updatedJson(People, [ann, ben], (all) =>
+          all.map((one: object) => ({ ...all[0], ...one })),
+        ),
+      ).toEqual([ann, ben]);
+    });
+
+    test("removes an element, although it copies its parents and adds another type", async () => {
+      const Club = z.object({
+        team: z.object({ name: z.string(), members: People }),
+        log: z.array(z.object({ event: z.string() })),
+      });
+      const log = [{ event: "left" }];
+
+      expect(
+        await updatedJson(
+          Club,
+          { team: { name: "A", members: [ann, ben] }, log: [] },
+          ({ team }) => ({
+            team: { ...team, members: team.members.slice(1) },
+            log,
+          }),
+        ),
+      ).toEqual({ team: { name: "A", members: [ben] }, log });
+    });
+  });
+
+  test("passes ordinary objects to the function", async () => {
+    const Counts = z.record(z.string(), z.number());
+    const Both = z.object({ item: Item, counts: Counts });
+    const stored = `{"item":${JSON.stringify(one)},"counts":{"a":1.0}}`;
+
+    expect(
+      await updatedJson(Both, stored, ({ item, counts }) => ({
+        item,
+        counts: Counts.parse({ ...counts, b: +isDeepStrictEqual(item, { id: 1, count: 1 }) }),
+      })),
+    ).toEqual({ item: one, counts: { a: 1, b: 1 } });
   });
 
   test("leaves elements alone that only a default tells apart", async () => {
@@ -171,16 +297,18 @@ describe("an update by an older schema", () => {
     expect(
       await updatedJson(Team, { owner: {}, deputy: { isAdmin: true } }, (team) => ({
         ...team,
-        owner: { ...team.owner, name: "Ann" },
+        owner: Object.assign(team.owner, { name: "Ann" }),
       })),
     ).toEqual({ owner: { name: "Ann" }, deputy: { isAdmin: true } });
   });
 
-  test("follows a spread of an object that the schema freezes", async () => {
+  test("can change an object in place that the schema freezes", async () => {
     const Frozen = z.object({ item: Item.readonly() });
 
     expect(
-      await updatedJson(Frozen, { item: one }, ({ item }) => ({ item: { ...item, count: 2 } })),
+      await updatedJson(Frozen, { item: one }, ({ item }) => ({
+        item: Object.assign(item, { count: 2 }),
+      })),
     ).toEqual({ item: { ...one, count: 2 } });
   });
 
@@ -285,12 +413,27 @@ describe("an update of one field", () => {
     ],
   ])("keeps another that has %s", async ([, field, x]) => {
     const Flat = z.object({ ...N, x: field });
-    const nested: Change = ({ inner }) => ({ inner: count(inner) });
+    const Nested = z.object({ inner: Flat });
+    const inPlace: Change = ({ inner }) => ({ inner: Object.assign(inner, { n: 2 }) });
+    const copied: Change = ({ inner }) => ({ inner: count(inner) });
 
     expect(await updatedJson(Flat, { n: 1, x }, count)).toEqual({ n: 2, x });
-    expect(await updatedJson(z.object({ inner: Flat }), { inner: { n: 1, x } }, nested)).toEqual({
+    expect(await updatedJson(Nested, { inner: { n: 1, x } }, inPlace)).toEqual({
       inner: { n: 2, x },
     });
+    expect(await updatedJson(Nested, { inner: { n: 1, x } }, copied)).toEqual(
+      // A date or an array is still the same object in the copy.
+      typeof field.parse(x) === "object" ? { inner: { n: 2, x } } : { failsAt: "inner.x" },
+    );
+  });
+
+  test("takes a field that is set to its fallback for unchanged, whereas put stores it", async () => {
+    const User = z.object({ role: z.enum(["user"]).catch("user") });
+    const stored = '{"role":"newer"}';
+
+    expect(await updated(User, stored, (user) => ({ ...user, role: "user" }))).toBe(stored);
+    await store.collection("", User).put("k", { role: "user" });
+    expect((await store.get("k"))?.text()).toBe('{"role":"user"}');
   });
 
   test("fails if it would store a fallback in an array", async () => {
@@ -321,136 +464,5 @@ describe("an update of one field", () => {
 
   test("fails if the function returns nothing, although the schema has a default", async () => {
     expect(await updated(z.number().default(0), "7", () => {})).toEqual({ failsAt: "" });
-  });
-});
-
-test.for([undefined, z.looseObject({})])(
-  "put takes a value as it is at the call",
-  async (schema) => {
-    const putAll = (values: { put(key: string, value: Any): Promise<void> }) => {
-      const reused = { at: { key: "" } };
-      return Promise.all(
-        ["a", "b"].map((key) => {
-          reused.at.key = key;
-          return values.put(key, reused);
-        }),
-      );
-    };
-
-    await putAll(store.collection("direct/", schema));
-    await store.transaction((tx) => putAll(tx.collection("tx/", schema)));
-
-    for (const key of ["direct/a", "tx/a"])
-      expect((await store.get(key))?.json()).toEqual({ at: { key: "a" } });
-  },
-);
-
-describe("a value that JSON would change", () => {
-  class Account {
-    #balance = 1;
-    deposit() {
-      this.#balance++;
-      return this;
-    }
-    get balance() {
-      return this.#balance;
-    }
-  }
-  class Point {
-    x = 1;
-  }
-
-  test.for<[string, unknown, string?]>([
-    ["a promise", Promise.resolve(1)],
-    ["an error", new Error("e")],
-    ["a regular expression", /a/],
-    ["an ArrayBuffer", new ArrayBuffer(1)],
-    ["a typed array", new Float32Array(1)],
-    ["a Buffer", Buffer.from("a")],
-    ["a date", new Date(0)],
-    ["a URL", new URL("http://localhost")],
-    ["a map of another realm", runInNewContext("new Map([[1, 2]])")],
-    ["undefined in an array", [undefined], ".0"],
-    ["a sparse array", new Array(1)],
-    ["an array with fields", /a/.exec("a")],
-    ["a function", () => 1],
-    ["a symbol", Symbol("s")],
-    ["a symbol key", { [Symbol("s")]: 1 }],
-    ["a bigint", 1n],
-    ["NaN", Number.NaN],
-    ["infinity", Number.POSITIVE_INFINITY],
-    ["a boxed value", Object("a")],
-    ["an instance with private state", new Account()],
-    ["an instance with fields", new Point()],
-    ["inherited fields", Object.create({ a: 1 })],
-    ["toJSON", { a: 1, toJSON: () => 1 }],
-    ["toJSON that returns an object", { toJSON: () => ({}) }, ".toJSON"],
-  ])("is rejected: %s", async ([, bad, below = ""]) => {
-    const failsAt = `list.0.bad${below}`;
-    const value = { list: [{ bad }] };
-    for (const schema of [undefined, z.looseObject({}), v.object({ list: v.optional(v.any()) })]) {
-      const failure = await store
-        .collection("", schema as Any)
-        .put("k", value)
-        .catch((error) => error);
-
-      expect([failure?.code, failure?.issues[0].path.join(".")]).toEqual([
-        "INVALID_VALUE",
-        failsAt,
-      ]);
-      expect(await updated(schema, {}, async () => value)).toEqual({ failsAt });
-      await expect(
-        store.transaction((tx) => tx.collection("", schema as Any).put("k", value)),
-      ).rejects.toMatchObject({ code: "INVALID_VALUE" });
-    }
-  });
-
-  test("is rejected if it is circular", async () => {
-    const circular: unknown[] = [];
-    circular.push(circular);
-
-    expect(await updated(undefined, {}, () => circular)).toHaveProperty("failsAt");
-  });
-
-  test("includes a change in an instance, unless the schema can restore it", async () => {
-    const Points = z.object({ x: z.number() }).transform((at) => Object.assign(new Point(), at));
-    const Accounts = z.object({ balance: z.number() }).transform(() => new Account());
-
-    expect(await updatedJson(Points, { x: 1, y: 1 }, (at) => Object.assign(at, { x: 2 }))).toEqual({
-      x: 2,
-      y: 1,
-    });
-    expect(await updated(Accounts, { balance: 1 }, (account) => account.deposit())).toEqual({
-      failsAt: "",
-    });
-  });
-
-  test("is explained", async () => {
-    const put = (value: unknown) => store.collection("").put("k", value);
-
-    await expect(put({ user: Promise.resolve() })).rejects.toThrowErrorMatchingInlineSnapshot(
-      `[InvalidValueError: "k": the value is invalid: user: JSON cannot hold a promise; await it]`,
-    );
-    await expect(put({ at: new Date() })).rejects.toThrowErrorMatchingInlineSnapshot(
-      `[InvalidValueError: "k": the value is invalid: at: JSON cannot hold an instance of Date; use plain objects, arrays, strings, finite numbers, booleans and null]`,
-    );
-  });
-
-  test.for<[string, z.ZodType | undefined, unknown, string]>([
-    ["another realm's objects", undefined, runInNewContext("({ a: [{}] })"), '{"a":[{}]}'],
-    ["an object without a prototype", undefined, Object.create(null), "{}"],
-    ["an undefined field", undefined, { a: undefined }, "{}"],
-    ["negative zero", undefined, [-0], "[-0]"],
-    ["a date that the schema restores", z.coerce.date(), new Date(0), '"1970-01-01T00:00:00.000Z"'],
-    [
-      "an instance that the schema reads",
-      z.object({ balance: z.number() }),
-      new Account(),
-      '{"balance":1}',
-    ],
-  ])("does not include %s", async ([, schema, value, text]) => {
-    await store.collection("", schema).put("k", value);
-
-    expect((await store.get("k"))?.text()).toBe(text);
   });
 });

@@ -125,11 +125,12 @@ export class Collection<Input, Output = Input> {
    * several times. The key keeps its TTL, unless the options override it.
    *
    * What the function returns unchanged stays as it is stored. The value, and each object that the
-   * function changes in place or copies with `{ ...object }`, keeps the stored fields that the
-   * schema does not know. To remove one, use {@link put}.
+   * function moves or changes in place, keeps the stored fields that the schema does not know. To
+   * remove one, or to store the default or fallback that the schema already returns, use
+   * {@link put}.
    *
-   * @throws InvalidValueError if stored data could be lost, as when the function builds a nested
-   * object with such fields from scratch. With a loose schema, the function gets all fields.
+   * @throws InvalidValueError if stored data could be lost, as when the function changes a copy of
+   * a nested object with such fields. With a loose schema, the function gets all fields.
    */
   async update(
     key: string,

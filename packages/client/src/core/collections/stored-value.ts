@@ -6,7 +6,6 @@ import {
   isOpaque,
   isPlain,
   namesOf,
-  ORIGIN,
   RawJson,
   valueAt,
 } from "./json-value.ts";
@@ -27,13 +26,11 @@ export interface Part {
   readonly isAltered: boolean;
 }
 
-/** Tells which stored object each object in the result of an update function comes from. */
+/** Tells which stored object each object in the result of an update function is. */
 export class StoredValue {
   readonly root: Part;
-  /** By the object itself, and by the mark that a spread copies from it. */
-  readonly #origins = new Map<unknown, Part>();
-  /** The parts whose output may come from other JSON than that at their path. */
-  readonly #uncertain = new Set<Part>();
+  /** `undefined` for an object that may come from other JSON than that at its path. */
+  readonly #origins = new Map<unknown, Part | undefined>();
   /** The stored texts that have each fingerprint. */
   readonly #texts = new Map<string, Set<string | undefined>>();
 
@@ -44,15 +41,8 @@ export class StoredValue {
     this.#track(this.root, true);
   }
 
-  /** The part that the value is, or is a spread of. Only its place is reliable. */
-  partOf(value: unknown): Part | undefined {
-    if (!isObject(value)) return undefined;
-    return this.#origins.get(value) ?? this.#origins.get(Reflect.get(value, ORIGIN));
-  }
-
   originOf(value: unknown): Part | undefined {
-    const part = this.partOf(value);
-    return part && this.#uncertain.has(part) ? undefined : part;
+    return this.#origins.get(value);
   }
 
   isUnchanged(value: unknown, part: Part): boolean {
@@ -72,26 +62,14 @@ export class StoredValue {
   }
 
   #track(part: Part, isCertain: boolean): void {
-    const { json, output, children, unknown, isAltered } = part;
+    const { json, output, children, isAltered } = part;
     if (json === undefined || !isObject(output)) return;
     // A schema may return one instance in several places, as with a fallback.
-    if (!isCertain || this.#origins.has(output)) this.#uncertain.add(part);
-    this.#origins.set(output, part);
+    this.#origins.set(output, isCertain && !this.#origins.has(output) ? part : undefined);
     // The schema may have sorted or filtered such an array, so its indexes identify nothing.
     const isOrdered = !(isAltered && Array.isArray(output));
     for (const child of children.values()) this.#track(child, isCertain && isOrdered);
-    // Other code may trip over a symbol, so an object only gets one if its origin matters.
-    const matters = unknown.length > 0 || [...children.values()].some(needsParent);
-    if (!matters || part === this.root || !isRecord(output)) return;
-    const mark = Symbol();
-    if (Reflect.set(output, ORIGIN, mark)) this.#origins.set(mark, part);
   }
-}
-
-/** Whether the part differs from its JSON, and has no identity by which to find that. */
-function needsParent({ json, output, isAltered }: Part): boolean {
-  if (json === undefined || isObject(output)) return json === undefined;
-  return isAltered || (typeof output === "number" && json.text !== `${output}`);
 }
 
 export function placeOf(parent: string, name: string | number): string {

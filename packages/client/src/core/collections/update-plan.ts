@@ -1,6 +1,7 @@
 import { isRecord } from "../fields.ts";
 import {
   fingerprint,
+  isObject,
   isPlain,
   namesOf,
   type Path,
@@ -12,9 +13,9 @@ import {
 import { type Part, partsOf, placeOf, type StoredValue } from "./stored-value.ts";
 
 const UNKNOWN =
-  "this would lose or change a stored field that the schema does not know; copy objects with { ...object }, or use a loose schema, such as z.looseObject";
+  "this would lose or change a stored field that the schema does not know; change the object in place, or use a loose schema, such as z.looseObject";
 const ALTERED =
-  "this would replace the stored value with what the schema has made of it; use a loose schema without transformations, or replace the whole value with put";
+  "this would replace the stored value with what the schema has made of it; change objects in place, use a loose schema without transformations, or replace the whole value with put";
 const MOVED =
   "the schema would read this part differently in its new place; build it there from scratch";
 const ROUNDED =
@@ -37,13 +38,13 @@ export class UpdatePlan {
   readonly unknown: Patch[] = [];
   /** The paths of unchanged parts that the schema has added. */
   readonly defaults: Path[] = [];
-  /** Unchanged parts that the schema has altered, and that now have another place. */
-  readonly moved: (readonly [Path, Part])[] = [];
+  /** What the schema has made, and must read the same at its new path, with the error if not. */
+  readonly moved: { path: Path; seen: string; message: string }[] = [];
   readonly #stored: StoredValue;
   /** The parts that the new value keeps whole, or takes the unknown fields from. */
   readonly #used = new Set<Part>();
-  /** Each new part, and the place of the stored parts that it may replace. */
-  readonly #written: { path: Path; value: unknown; place: string | undefined }[] = [];
+  /** The parts of the result that are no stored part, although they may be copies of one. */
+  readonly #written: { path: Path; value: unknown; place: string }[] = [];
   /** The unknown fields that would be lost unless the schema writes them. */
   readonly #required: Path[] = [];
 
@@ -52,11 +53,10 @@ export class UpdatePlan {
     const parts = partsOf(stored.root);
     if (parts.some(({ json }) => json?.repeatsName)) throw new Unstorable([], REPEATED);
     this.#stored = stored;
-    this.input = this.#divide(updated, stored.root, "", [], []);
-    const rounded = new Set(parts.filter(isRounded).map(({ output }) => output));
-    for (const { path, value } of this.#written)
-      if (rounded.has(value)) throw new Unstorable(path, ROUNDED);
-    this.#compareWith(parts.filter((part) => !this.#used.has(part)));
+    this.input = this.#divide(updated, stored.root, [], []);
+    const dropped = parts.filter((part) => !this.#used.has(part));
+    this.#checkCopiedValues(parts, dropped);
+    this.#checkCopiedObjects(parts, dropped);
   }
 
   /** @throws Unstorable if this encoding of {@link input} would lose a stored field */
@@ -67,15 +67,14 @@ export class UpdatePlan {
 
   /** @throws Unstorable if the schema reads a moved part differently in its new place */
   checkRead(output: unknown): void {
-    for (const [path, { seen }] of this.moved)
-      if (fingerprint(valueAt(output, path)) !== seen) throw new Unstorable(path, MOVED);
+    for (const { path, seen, message } of this.moved)
+      if (fingerprint(valueAt(output, path)) !== seen) throw new Unstorable(path, message);
   }
 
   /** @param named the part that has this name in the origin of the parent */
   #divide(
     value: unknown,
     named: Part | undefined,
-    newPlace: string,
     path: Path,
     parents: readonly unknown[],
   ): unknown {
@@ -83,16 +82,17 @@ export class UpdatePlan {
     const kept = [named, origin].find((part) => part && this.#stored.isUnchanged(value, part));
     if (kept !== undefined && !leavesDefaults(kept, path)) return this.#keep(kept, path);
     const isArray = Array.isArray(value);
-    const place = this.#stored.partOf(value)?.place ?? newPlace;
-    // An object that merges two others has only the last as its origin.
-    this.#written.push({ path, value, place: origin && !isArray ? named?.place : place });
+    if (isArray || origin === undefined || origin.output !== value)
+      this.#written.push({ path, value, place: origin?.place ?? path.reduce(placeOf, "") });
     if (!(isRecord(value) || isPlain(value)) || parents.includes(value)) return value;
     if (!isArray && isRecord(origin?.output)) this.#keepUnknown(origin, path, value);
     const members = namesOf(value).map((name) => {
       // An index identifies no element in an array that has changed.
       const child = isArray ? undefined : origin?.children.get(`${name}`);
-      const [at, inside] = [placeOf(place, name), [...parents, value]];
-      return [name, this.#divide(value[name], child, at, [...path, name], inside)] as const;
+      return [
+        name,
+        this.#divide(value[name], child, [...path, name], [...parents, value]),
+      ] as const;
     });
     // The schema, or else the encoding, decides about an instance.
     if (!isPlain(value)) return value;
@@ -106,7 +106,8 @@ export class UpdatePlan {
       this.defaults.push(path);
       return part.output;
     }
-    if (part.isAltered && hasMoved(part, path)) this.moved.push([path, part]);
+    if (part.isAltered && hasMoved(part, path))
+      this.moved.push({ path, seen: part.seen, message: MOVED });
     // The encoding rejects infinity. The patch restores a stored `1e400`.
     const stored: unknown = JSON.parse(part.json.text, (_, inner: unknown) =>
       typeof inner === "number" && !Number.isFinite(inner)
@@ -125,23 +126,81 @@ export class UpdatePlan {
       else this.#required.push([...path, name]);
   }
 
-  /** A function may remove a part. But a new part in its place may be a copy that lacks data. */
-  #compareWith(dropped: readonly Part[]): void {
-    const unknownAt = new Map<string | undefined, Set<string>>();
-    for (const { place, unknown } of dropped)
-      for (const [name] of unknown)
-        unknownAt.set(place, (unknownAt.get(place) ?? new Set()).add(name));
-    const altered = new Set(
-      dropped.filter((part) => part.isAltered).map(({ place, seen }) => `${place} ${seen}`),
-    );
+  /** A copy has only what the function has seen of a stored value. */
+  #checkCopiedValues(parts: readonly Part[], dropped: readonly Part[]): void {
+    const rounded = new Set(parts.filter(isRounded).map(({ output }) => output));
+    const altered = new Set(dropped.filter((part) => part.isAltered).map(({ seen }) => seen));
+    const filtered = new Set(dropped.filter(hasUnknown).map(({ place }) => place));
+    const defaults = new Set<string>();
+    for (const [name, { json, seen }] of dropped.flatMap(({ children }) => [...children]))
+      if (json === undefined) defaults.add(`${name} ${seen}`);
     for (const { path, value, place } of this.#written) {
-      const unknown = [...(unknownAt.get(place) ?? [])];
-      const losesElements = Array.isArray(value) && value.length > 0 && unknown.length > 0;
-      if (losesElements || altered.has(`${place} ${fingerprint(value)}`))
-        throw new Unstorable(path, ALTERED);
-      if (isRecord(value)) for (const name of unknown) this.#required.push([...path, name]);
+      if (rounded.has(value)) throw new Unstorable(path, ROUNDED);
+      const seen = fingerprint(value);
+      const losesElements = Array.isArray(value) && value.length > 0 && filtered.has(place);
+      if (losesElements || altered.has(seen)) throw new Unstorable(path, ALTERED);
+      if (defaults.has(`${path.at(-1)} ${seen}`)) this.moved.push({ path, seen, message: ALTERED });
     }
   }
+
+  /**
+   * A function may remove an object with unknown fields. But a new object in its place, or with a
+   * field of the same name, may be a copy of it, and must then have those fields too.
+   */
+  #checkCopiedObjects(parts: readonly Part[], dropped: readonly Part[]): void {
+    const { root } = this.#stored;
+    const isRootNew = this.#written[0]?.path.length === 0;
+    const stored = new Set(parts.map(({ place, seen }) => `${place} ${seen}`));
+    const resembling = indexOf(dropped.filter(hasUnknown));
+    for (const { path, value, place } of this.#written) {
+      if (!isRecord(value)) continue;
+      const originals = resembling(value, place).filter((part) => {
+        const isParent = part.place !== place && part.place.startsWith(place);
+        return !isParent || takesOver(value, place, part, stored);
+      });
+      // The top level keeps its unknown fields, so a nested copy of it would lack them.
+      if (isRootNew && path.length > 0 && isCopyOf(value, root)) originals.push(root);
+      for (const [name] of originals.flatMap(({ unknown }) => unknown)) {
+        if (valueAt(value, [name]) === undefined) throw new Unstorable([...path, name], UNKNOWN);
+        this.#required.push([...path, name]);
+      }
+    }
+  }
+}
+
+/** Finds the parts at a place, those with a field name of the value, and those without fields. */
+function indexOf(parts: readonly Part[]): (value: object, place: string) => Part[] {
+  const index = new Map<string, Part[]>();
+  const keysOf = (place: string, names: Path) => [place, ...names.map((name) => `.${name}`)];
+  for (const part of parts.filter(({ output }) => !Array.isArray(output)))
+    for (const key of keysOf(part.place, part.children.size > 0 ? [...part.children.keys()] : [""]))
+      if (index.has(key)) index.get(key)?.push(part);
+      else index.set(key, [part]);
+  return (value, place) =>
+    keysOf(place, ["", ...namesOf(value)]).flatMap((key) => index.get(key) ?? []);
+}
+
+function hasUnknown(part: Part): boolean {
+  return part.unknown.length > 0;
+}
+
+function isCopyOf(value: object, { children, output }: Part): boolean {
+  const hasField = ([name, { seen }]: [string, Part]) =>
+    fingerprint(valueAt(value, [name])) === seen;
+  return isRecord(output) && children.size > 0 && [...children].every(hasField);
+}
+
+/**
+ * Functions copy the parents of what they remove. So a parent only counts as a copy of the removed
+ * object if it has all its fields, and one of them has changed to that object's value.
+ */
+function takesOver(parent: object, place: string, removed: Part, stored: Set<string>): boolean {
+  const fields = [...removed.children];
+  const isTaken = ([name, { output, seen }]: [string, Part]) =>
+    !isObject(output) &&
+    valueAt(parent, [name]) === output &&
+    !stored.has(`${placeOf(place, name)} ${seen}`);
+  return fields.every(([name]) => Object.hasOwn(parent, name)) && fields.some(isTaken);
 }
 
 function hasMoved(part: Part, path: Path): boolean {
