@@ -4,8 +4,8 @@ export type Members = Record<string, unknown>;
 /** A number is an index in an array. */
 export type Path = readonly (string | number)[];
 
-/** The key under which `StoredValue` marks objects. It is no part of the value. */
-export const ORIGIN: unique symbol = Symbol.for("holdfast.origin");
+/** Deeper values may be circular, which only the slower functions detect. */
+const QUICK_DEPTH_MAX = 64;
 
 /** The part of a value that cannot be stored, and why. */
 export class Unstorable extends Error {
@@ -54,6 +54,7 @@ export class RawJson {
  * @throws Unstorable
  */
 export function stringify(root: unknown): string {
+  if (isJson(root)) return JSON.stringify(root);
   const [path, parents]: [(string | number)[], unknown[]] = [[], []];
   const write = (given: unknown): string => {
     if (given instanceof RawJson) return given.text;
@@ -77,15 +78,28 @@ export function stringify(root: unknown): string {
 
 /** Whether the value is nothing but JSON, and is written as exactly this text. */
 export function isExactly(value: unknown, json: string): boolean {
-  try {
-    return JSON.stringify(value) === json && isJson(value);
-  } catch {
-    return false;
-  }
+  return isJson(value) && JSON.stringify(value) === json;
 }
 
-function isJson(value: unknown): boolean {
-  return isPlain(value) ? Object.values(value).every(isJson) : isScalar(value);
+/** Whether `JSON.stringify` writes the value faithfully. `false` may also mean that it is deep. */
+export function isJson(value: unknown, depth = 0): boolean {
+  if (!isObject(value)) return isScalar(value) && !Object.is(value, -0);
+  if (depth > QUICK_DEPTH_MAX || !isPlain(value) || hasToJson(value)) return false;
+  for (const member of Array.isArray(value) ? value : Object.values(value))
+    if (!isJson(member, depth + 1)) return false;
+  return true;
+}
+
+/** Like comparing the fingerprints, but quick for plain data. */
+export function isSame(one: unknown, other: unknown, depth = 0): boolean {
+  if (Object.is(one, other)) return true;
+  if (depth > QUICK_DEPTH_MAX || !isPlain(one) || !isPlain(other))
+    return fingerprint(one) === fingerprint(other);
+  if (Array.isArray(one) !== Array.isArray(other)) return false;
+  const names = namesOf(one);
+  const isSameAt = (name: string | number) =>
+    Object.hasOwn(other, name) && isSame(one[name], other[name], depth + 1);
+  return names.length === namesOf(other).length && names.every(isSameAt);
 }
 
 function textOf(scalar: unknown): string {
@@ -93,7 +107,8 @@ function textOf(scalar: unknown): string {
 }
 
 function isScalar(value: unknown): boolean {
-  return value === null || Number.isFinite(value) || ["string", "boolean"].includes(typeof value);
+  const type = typeof value;
+  return type === "string" || type === "boolean" || value === null || Number.isFinite(value);
 }
 
 /** The message has the type and not the value, which may be a secret. */
@@ -108,15 +123,27 @@ export function notJson(path: Path, value: unknown): Unstorable {
   return new Unstorable(path, `JSON cannot hold ${what}; ${remedy}`);
 }
 
-/** A deep copy of the plain objects and arrays. Anything else is shared. */
-export function copyOf(value: unknown, parents: readonly unknown[] = []): unknown {
-  if (!isPlain(value) || parents.includes(value)) return value;
-  const inside = [...parents, value];
-  if (Array.isArray(value)) return value.map((item) => copyOf(item, inside));
-  const copy = Object.fromEntries(
-    Object.entries(value).map(([name, field]) => [name, copyOf(field, inside)]),
-  );
-  return Object.getPrototypeOf(value) === null ? Object.setPrototypeOf(copy, null) : copy;
+/**
+ * A deep copy of the plain objects and arrays. Anything else is shared.
+ *
+ * @param finish is called with each object and array of the copy
+ */
+export function copyOf<Value>(root: Value, finish?: (copy: object) => void): Value {
+  const parents: unknown[] = [];
+  const visit = (value: unknown): unknown => {
+    if (!isPlain(value) || parents.includes(value)) return value;
+    parents.push(value);
+    const copy = Array.isArray(value) ? value.map(visit) : visitFields({ ...value });
+    parents.pop();
+    if (Object.getPrototypeOf(value) === null) Object.setPrototypeOf(copy, null);
+    finish?.(copy);
+    return copy;
+  };
+  const visitFields = (fields: Members): Members => {
+    for (const name of Object.keys(fields)) fields[name] = visit(fields[name]);
+    return fields;
+  };
+  return visit(root) as Value;
 }
 
 /** Equal for equal values, including those that a schema makes and that JSON cannot hold. */
@@ -143,10 +170,9 @@ export function isPlain(value: unknown): value is Members {
   if (!isObject(value)) return false;
   const prototype: object | null = Object.getPrototypeOf(value);
   const isLiteral = Array.isArray(value)
-    ? Array.isArray(prototype) && Object.keys(value).length === value.length
-    : isRecord(value) && (prototype === null || isRootPrototype(prototype));
-  const isData = (key: symbol) =>
-    key !== ORIGIN && Object.prototype.propertyIsEnumerable.call(value, key);
+    ? Array.isArray(prototype) && Object.values(value).length === value.length
+    : isRecord(value) && isRootPrototype(prototype);
+  const isData = (key: symbol) => Object.prototype.propertyIsEnumerable.call(value, key);
   return isLiteral && !Object.getOwnPropertySymbols(value).some(isData);
 }
 
@@ -155,7 +181,8 @@ export function isOpaque(value: unknown): boolean {
   return isRecord(value) && !isPlain(value) && !hasToJson(value) && namesOf(value).length === 0;
 }
 
-function isRootPrototype(prototype: object): boolean {
+function isRootPrototype(prototype: object | null): boolean {
+  if (prototype === Object.prototype || prototype === null) return true;
   return Object.getPrototypeOf(prototype) === null && Object.keys(prototype).length === 0;
 }
 

@@ -1,8 +1,8 @@
 import { isRecord } from "../fields.ts";
 import {
-  fingerprint,
   isObject,
   isPlain,
+  isSame,
   type Members,
   namesOf,
   notJson,
@@ -32,12 +32,11 @@ export async function storedJson(
   read: Read,
   form: "output" | "input",
 ): Promise<string | undefined> {
-  const wanted = fingerprint(output);
   const stableJson = async (value: unknown): Promise<string | undefined> => {
     try {
       const json = stringify(value);
       const again = await read(json);
-      return again !== undefined && fingerprint(again.value) === wanted ? json : undefined;
+      return again !== undefined && isSame(again.value, output) ? json : undefined;
     } catch {
       // A transformation may return what JSON cannot hold, or throw when it gets its own output.
       return undefined;
@@ -58,7 +57,7 @@ export async function storedJson(
 export function unstablePart(output: unknown, again: unknown, path: Path = []): Unstorable {
   for (const name of isPlain(output) && isPlain(again) ? namesOf(output) : []) {
     const [one, other] = [valueAt(output, [name]), valueAt(again, [name])];
-    if (fingerprint(one) !== fingerprint(other)) return unstablePart(one, other, [...path, name]);
+    if (!isSame(one, other)) return unstablePart(one, other, [...path, name]);
   }
   const isRestored = isObject(again) && !isPlain(again);
   if ((isObject(output) || typeof output === "function") && !isRestored)

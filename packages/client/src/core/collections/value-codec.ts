@@ -3,9 +3,10 @@ import { type Entry, readable } from "../keys/entry.ts";
 import { InvalidValueError } from "./invalid-value-error.ts";
 import {
   copyOf,
-  fingerprint,
   isExactly,
+  isJson,
   isObject,
+  isSame,
   type Members,
   type Path,
   stringify,
@@ -33,9 +34,11 @@ export class ValueCodec<Input, Output> {
   }
 
   /** @throws InvalidValueError including when a read would fail, or return a different value */
-  encode(key: string, value: Input): Promise<string> {
+  async encode(key: string, value: Input): Promise<string> {
+    const json = isJson(value) ? JSON.stringify(value) : undefined;
+    if (json !== undefined && this.#schema === undefined) return json;
     // The caller may change the value while the schema runs.
-    return naming(key, "the value", this.#encode(key, copyOf(value), "output"));
+    return naming(key, "the value", this.#encode(key, copyOf(value), "output", json));
   }
 
   /**
@@ -49,12 +52,13 @@ export class ValueCodec<Input, Output> {
     entry: Entry | undefined,
     update: Update<Input, Output>,
   ): Promise<string> {
+    const decoded = entry && (await this.decode(entry));
     // The schema may have frozen its output, or share a default in it with other values.
-    const current = entry && copyOf(await this.decode(entry));
+    const current = this.#schema === undefined ? decoded : copyOf(decoded);
     // Tracking is slow, and needless if the function gets exactly what is stored.
     const isTracked = entry !== undefined && !isExactly(current, entry.text());
     const stored = isTracked ? new StoredValue(entry.text(), current) : undefined;
-    const updated = await update(current as Output | undefined);
+    const updated = await update(current);
     // A schema with a default would accept this, and reset the value.
     if (updated === undefined)
       throw new InvalidValueError(key, "the update", [{ message: NO_RESULT }]);
@@ -72,8 +76,16 @@ export class ValueCodec<Input, Output> {
     throw new InvalidValueError(entry.key, "the stored value", [{ message }]);
   }
 
-  async #encode(key: string, value: unknown, form: "output" | "input"): Promise<string> {
+  /** @param given the value's text, if it is nothing but JSON */
+  async #encode(
+    key: string,
+    value: unknown,
+    form: "output" | "input",
+    given?: string,
+  ): Promise<string> {
     const output = valid(key, "the value", await this.#validate(value));
+    // A read would give the schema the same input.
+    if (given !== undefined && isExactly(output, given)) return given;
     const json = await storedJson(value, output, (text) => this.#read(text), form);
     if (json !== undefined) return json;
     const again = valid(key, "the value as JSON", await this.#parse(stringify(value)));
@@ -92,7 +104,7 @@ export class ValueCodec<Input, Output> {
     if (plan.moved.length > 0) plan.checkRead((await this.#read(json))?.value);
     if (plan.unknown.length > 0) {
       const [wanted, found] = [await this.#read(json), await this.#read(patch(json, plan.unknown))];
-      if (fingerprint(found) !== fingerprint(wanted)) throw new Unstorable([], CONFLICTING_FIELDS);
+      if (!isSame(found, wanted)) throw new Unstorable([], CONFLICTING_FIELDS);
     }
     return patch(json, patches);
   }
@@ -103,7 +115,7 @@ export class ValueCodec<Input, Output> {
     const result = await this.#validate(input).catch(() => undefined);
     const output = result?.issues === undefined ? result?.value : undefined;
     for (const path of defaults)
-      if (fingerprint(valueAt(output, path)) !== fingerprint(valueAt(input, path)))
+      if (!isSame(valueAt(output, path), valueAt(input, path)))
         delete (valueAt(input, path.slice(0, -1)) as Members)[path.at(-1) as string];
   }
 
