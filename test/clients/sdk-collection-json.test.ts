@@ -35,6 +35,19 @@ test.for([undefined, z.looseObject({})])(
   },
 );
 
+test("a mirror freezes its values, but not the objects that the schema shares", async () => {
+  const shared = { tags: ["a"] };
+  const Tagged = z.object({ list: z.array(z.object({})), more: z.any().default(() => shared) });
+  await store.put("frozen/k", '{"list":[{}]}');
+  const mirror = await store.collection("frozen/", Tagged).mirror();
+  const value: Any = mirror.get("k");
+  mirror.close();
+
+  for (const part of [value, value.list, value.list[0], value.more.tags])
+    expect(() => Object.assign(part, { 0: 1 })).toThrow(TypeError);
+  expect(Object.isFrozen(shared.tags)).toBe(false);
+});
+
 describe("a value that JSON would change", () => {
   class Account {
     #balance = 1;

@@ -1,10 +1,12 @@
 import { type Revision, toByteString } from "@holdfast/protocol/runtime";
 import type { CallOptions } from "../call-options.ts";
+import type { Entry } from "../keys/entry.ts";
 import type { FunctionTracker } from "../running-function.ts";
 import type { Change } from "../watch/change.ts";
 import { Listeners } from "../watch/listeners.ts";
 import type { Mirror } from "../watch/mirror.ts";
 import type { CollectionChange } from "./collection-watch.ts";
+import { copyOf } from "./json-value.ts";
 import type { RecordFormat } from "./record-format.ts";
 
 type Listener<Value> = (changes: readonly CollectionChange<Value>[]) => void;
@@ -15,8 +17,9 @@ interface Unchecked extends Pick<Change, "keyBytes" | "entry" | "revision"> {
 }
 
 /**
- * A {@link Mirror} with the values of a collection. Do not mutate them. If a value becomes invalid
- * and the collection has no `onInvalid`, reads of that value throw until it is repaired.
+ * A {@link Mirror} with the values of a collection. Their plain objects and arrays are frozen. If a
+ * value becomes invalid and the collection has no `onInvalid`, reads of that value throw until it
+ * is repaired.
  */
 export class CollectionMirror<Value> implements Iterable<[string, Value]>, AsyncDisposable {
   readonly #mirror: Mirror;
@@ -148,6 +151,12 @@ export class CollectionMirror<Value> implements Iterable<[string, Value]>, Async
     else this.#unchecked.set(key, { keyBytes, entry, revision, isNew });
   }
 
+  /** Freezes a copy, because the schema may return objects of the application, such as defaults. */
+  async #read(entry: Entry): Promise<{ readonly value: Value } | undefined> {
+    const record = await this.#format.record(entry);
+    return record && { value: copyOf(record.value, Object.freeze) };
+  }
+
   /** Publishes all changes atomically, so that no reader sees a partial transaction. */
   async #check(): Promise<void> {
     const [unchecked, upTo] = [this.#unchecked, this.#mirror.revision];
@@ -156,8 +165,7 @@ export class CollectionMirror<Value> implements Iterable<[string, Value]>, Async
     const checked = [];
     const cursor = this.#cursor;
     for (const { keyBytes, entry, revision } of unchecked.values()) {
-      const found =
-        entry && (await this.#format.record(entry).catch((failure: unknown) => ({ failure })));
+      const found = entry && (await this.#read(entry).catch((failure: unknown) => ({ failure })));
       // A key that is not UTF-8 gets a name that no other key can have.
       const key = this.#format.ownKey(keyBytes) ?? `\ud800${toByteString(keyBytes)}`;
       checked.push({ key, found, revision });
