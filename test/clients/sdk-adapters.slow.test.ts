@@ -152,12 +152,12 @@ describe("Keyv 6", () => {
     expect(() => new Keyv(adapter)).toThrow(expect.objectContaining(INVALID));
   });
 
-  test.for([
-    ["before", Keyv6, Keyv],
-    ["after", Keyv, Keyv6],
-  ] as const)("shares no unused adapter if it comes %s a Keyv 5", async ([, First, Second]) => {
+  test.for<[string, typeof Keyv, typeof Keyv]>([
+    ["before", Keyv6 as never, Keyv],
+    ["after", Keyv, Keyv6 as never],
+  ])("shares no unused adapter if it comes %s a Keyv 5", async ([, First, Second]) => {
     const adapter = new KeyvHoldfast(store);
-    const first = new First(adapter, { namespace: "a" }) as Keyv;
+    const first = new First(adapter, { namespace: "a" });
 
     expect(() => new Second(adapter, { namespace: "b" })).toThrow(expect.objectContaining(INVALID));
 

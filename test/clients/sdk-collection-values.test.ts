@@ -154,7 +154,7 @@ describe("an update by an older schema", () => {
         Lists,
         { todo: [{ ...ben, role: "newer" }], done: [] },
         moveInClone,
-        "done",
+        "done.0.role",
       ],
       [
         "moves a changed copy",
@@ -181,6 +181,14 @@ describe("an update by an older schema", () => {
         "returns a copy of a nested object",
         Chain,
         { ...ben, next: ann },
+        ({ next }) => ({ ...next }),
+        "isAdmin",
+      ],
+      ["nests the value in a new one", Chain, ann, (next) => ({ ...ben, next }), "isAdmin"],
+      [
+        "replaces the value with a copy of a nested object",
+        Chain,
+        { ...ann, next: ben },
         ({ next }) => ({ ...next }),
         "isAdmin",
       ],

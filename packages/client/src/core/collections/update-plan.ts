@@ -47,6 +47,7 @@ export class UpdatePlan {
   readonly #written: { path: Path; value: unknown; place: string }[] = [];
   /** The unknown fields that would be lost unless the schema writes them. */
   readonly #required: Path[] = [];
+  #nestsRoot = false;
 
   /** @throws Unstorable */
   constructor(stored: StoredValue, updated: unknown) {
@@ -56,7 +57,10 @@ export class UpdatePlan {
     this.input = this.#divide(updated, stored.root, [], []);
     const dropped = parts.filter((part) => !this.#used.has(part));
     this.#checkCopiedValues(parts, dropped);
-    this.#checkCopiedObjects(parts, dropped);
+    const fields = new Set(parts.map(({ place, seen }) => `${place} ${seen}`));
+    this.#checkCopiedObjects(dropped, fields);
+    if (isRecord(updated) && stored.originOf(updated) === undefined)
+      this.#checkNewRoot(updated, dropped, fields);
   }
 
   /** @throws Unstorable if this encoding of {@link input} would lose a stored field */
@@ -79,6 +83,7 @@ export class UpdatePlan {
     parents: readonly unknown[],
   ): unknown {
     const origin = this.#stored.originOf(value) ?? (path.length === 0 ? named : undefined);
+    this.#nestsRoot ||= path.length > 0 && origin === this.#stored.root;
     const kept = [named, origin].find((part) => part && this.#stored.isUnchanged(value, part));
     if (kept !== undefined && !leavesDefaults(kept, path)) return this.#keep(kept, path);
     const isArray = Array.isArray(value);
@@ -129,7 +134,7 @@ export class UpdatePlan {
   /** A copy has only what the function has seen of a stored value. */
   #checkCopiedValues(parts: readonly Part[], dropped: readonly Part[]): void {
     const rounded = new Set(parts.filter(isRounded).map(({ output }) => output));
-    const altered = new Set(dropped.filter((part) => part.isAltered).map(({ seen }) => seen));
+    const altered = new Set(dropped.filter(isAlteredItself).map(({ seen }) => seen));
     const filtered = new Set(dropped.filter(hasUnknown).map(({ place }) => place));
     const defaults = new Set<string>();
     for (const [name, { json, seen }] of dropped.flatMap(({ children }) => [...children]))
@@ -147,10 +152,7 @@ export class UpdatePlan {
    * A function may remove an object with unknown fields. But a new object in its place, or with a
    * field of the same name, may be a copy of it, and must then have those fields too.
    */
-  #checkCopiedObjects(parts: readonly Part[], dropped: readonly Part[]): void {
-    const { root } = this.#stored;
-    const isRootNew = this.#written[0]?.path.length === 0;
-    const stored = new Set(parts.map(({ place, seen }) => `${place} ${seen}`));
+  #checkCopiedObjects(dropped: readonly Part[], stored: Set<string>): void {
     const resembling = indexOf(dropped.filter(hasUnknown));
     for (const { path, value, place } of this.#written) {
       if (!isRecord(value)) continue;
@@ -158,13 +160,23 @@ export class UpdatePlan {
         const isParent = part.place !== place && part.place.startsWith(place);
         return !isParent || takesOver(value, place, part, stored);
       });
-      // The top level keeps its unknown fields, so a nested copy of it would lack them.
-      if (isRootNew && path.length > 0 && isCopyOf(value, root)) originals.push(root);
       for (const [name] of originals.flatMap(({ unknown }) => unknown)) {
         if (valueAt(value, [name]) === undefined) throw new Unstorable([...path, name], UNKNOWN);
         this.#required.push([...path, name]);
       }
     }
+  }
+
+  /** A new top level gets the unknown fields, unless it seems to stand for another object. */
+  #checkNewRoot(updated: object, dropped: readonly Part[], stored: Set<string>): void {
+    const { root } = this.#stored;
+    const [name] = root.unknown[0] ?? [];
+    if (name === undefined) return;
+    for (const { path, value } of this.#written)
+      if (path.length > 0 && isRecord(value) && isCopyOf(value, root))
+        throw new Unstorable([...path, name], UNKNOWN);
+    if (this.#nestsRoot || dropped.some((part) => takesOver(updated, "", part, stored)))
+      throw new Unstorable([name], UNKNOWN);
   }
 }
 
@@ -178,6 +190,10 @@ function indexOf(parts: readonly Part[]): (value: object, place: string) => Part
       else index.set(key, [part]);
   return (value, place) =>
     keysOf(place, ["", ...namesOf(value)]).flatMap((key) => index.get(key) ?? []);
+}
+
+function isAlteredItself({ isAltered, children }: Part): boolean {
+  return isAltered && ![...children.values()].some((child) => child.isAltered);
 }
 
 function hasUnknown(part: Part): boolean {
