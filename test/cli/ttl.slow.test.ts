@@ -88,7 +88,7 @@ test("etcd gives an exported key with a TTL a lease for the remaining time", asy
   expect(lease?.remainingSeconds).toBeCloseTo(6_000, -2.3);
 });
 
-test("an import from another Holdfast cluster needs few leases for many deadlines", async () => {
+test("an import from another Holdfast cluster keeps each deadline, and protects it", async () => {
   await using store = await cluster().connect({ callTimeoutMs: 60_000 });
   const ttls = Array.from({ length: 500 }, (_, at) => DAY_S + at);
   await Promise.all(ttls.map((ttlSeconds) => store.put(`many/${ttlSeconds}`, "", { ttlSeconds })));
@@ -101,8 +101,30 @@ test("an import from another Holdfast cluster needs few leases for many deadline
   await using copy = await target.connect();
   const { entries } = await copy.range({ prefix: "many/" });
   expect(entries).toHaveLength(ttls.length);
-  expect(new Set(entries.map(({ lease }) => lease)).size).toBeLessThanOrEqual(3);
-  expect(await copy.timeToLive(`many/${DAY_S}`)).toSatisfy(
-    (seconds) => seconds > DAY_S - 120 && seconds < DAY_S * 1.02,
-  );
+  for (const key of [`many/${DAY_S}`, `many/${DAY_S + 499}`]) {
+    const [original, copied] = await Promise.all([store.timeToLive(key), copy.timeToLive(key)]);
+    expect(copied).toBeCloseTo(original ?? 0, -1.3);
+  }
+  await expect(copy.revokeLease(entries[0]?.lease ?? 0n)).rejects.toMatchObject({
+    code: "INVALID_ARGUMENT",
+  });
+});
+
+test("an import succeeds although keys expire meanwhile", async () => {
+  await using store = await cluster().connect({ callTimeoutMs: 60_000 });
+  await using target = await startCluster({ nodes: 1 });
+  let isImporting = true;
+  const writing = (async () => {
+    for (let at = 0; isImporting; at++) await store.put(`brief/${at}`, "", { ttlSeconds: 1 });
+  })();
+
+  const source = `etcd://${cluster().endpoints}`;
+  const imported = await run(target, "cluster", "import", source, "--prefix=brief/");
+  isImporting = false;
+  await writing;
+
+  expect(imported).toMatchObject({ code: 0 });
+  await using copy = await target.connect();
+  const count = async () => (await copy.range({ prefix: "brief/" })).count;
+  await expect.poll(count, { timeout: 20_000 }).toBe(0);
 });

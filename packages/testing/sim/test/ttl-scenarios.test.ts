@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import type { Machine } from "../src/machine/machine.ts";
 import { Scenario } from "./scenario.ts";
 
 const DAY_S = 86_400;
@@ -111,6 +112,23 @@ test("a wall clock that was behind, and is right after a restart, expires no key
   await restartAfter(cluster, 5_000);
 
   await expectExpiry(cluster, "token", deadline);
+});
+
+test("a key does not expire early when a right clock replaces one that is behind", async () => {
+  const cluster = await Scenario.start();
+  const [behind, right, absent] = cluster.machines as [Machine, Machine, Machine];
+  for (const machine of cluster.machines) cluster.turnOff(machine, false);
+  for (const machine of cluster.machines) machine.wallClockOffsetMs += 2 * HOUR_MS;
+  behind.wallClockOffsetMs -= HOUR_MS;
+  for (const machine of [behind, right]) cluster.start(machine);
+  await cluster.run(20_000);
+  const deadline = await put(cluster, "token", 90);
+
+  cluster.turnOff(behind, false);
+  await cluster.run(5_000);
+  cluster.start(absent);
+
+  await expectExpiry(cluster, "token", deadline, SKEW_MS);
 });
 
 test("keys with different deadlines take no leases", async () => {

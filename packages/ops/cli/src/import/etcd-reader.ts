@@ -114,6 +114,11 @@ export class EtcdReader implements Disposable {
     return lease?.grantedSeconds;
   }
 
+  /** Returns `undefined` if the lease does not exist. */
+  async remainingSeconds(id: bigint): Promise<number | undefined> {
+    return (await this.#ask((node, call) => node.timeToLive(id, call)))?.remainingSeconds;
+  }
+
   /** The only write, for discovery. The cluster may apply it twice. */
   async put(key: string, value: string): Promise<void> {
     await this.#ask((node, call) => node.put(key, value, call));

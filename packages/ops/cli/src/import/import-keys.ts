@@ -17,6 +17,7 @@ import { KeySorter } from "./key-sorter.ts";
 import { LeaseCopies } from "./lease-copies.ts";
 import { OrderedWriter } from "./ordered-writer.ts";
 import { SourceChanges } from "./source-changes.ts";
+import { SourceDeadlines } from "./source-deadlines.ts";
 
 /** Timeout of a write, in ms. An import continues after a short outage of the cluster. */
 const WRITE_MS = 60_000;
@@ -62,7 +63,7 @@ export async function importKeys(
   // The writer needs its client for itself.
   await using leaseStore = await connect(target.addresses, options);
   await using leases = new LeaseCopies(from, leaseStore);
-  const copier = new KeyCopier(new OrderedWriter(store), leases);
+  const copier = new KeyCopier(new OrderedWriter(store), leases, new SourceDeadlines(from));
 
   // A lease without keys belongs to no prefix.
   if (prefix === "") await leases.copyAll();

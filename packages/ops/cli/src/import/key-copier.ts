@@ -1,9 +1,12 @@
+import { isSharedLeaseId } from "@holdfast/backup";
 import type { Change, RangeResponse } from "@holdfast/client";
 import type { EtcdReader } from "./etcd-reader.ts";
 import { KeyDigest, type KeysAt } from "./key-digest.ts";
 import type { KeySorter } from "./key-sorter.ts";
 import type { LeaseCopies } from "./lease-copies.ts";
 import type { OrderedWriter } from "./ordered-writer.ts";
+import type { SourceDeadlines } from "./source-deadlines.ts";
+import type { CopiedChange } from "./write-changes.ts";
 
 type Progress = (keys: number, ofKeys: number) => void;
 
@@ -11,9 +14,11 @@ type Progress = (keys: number, ofKeys: number) => void;
 export class KeyCopier {
   readonly #writer: OrderedWriter;
   readonly #leases: LeaseCopies;
+  readonly #deadlines: SourceDeadlines;
   #revision = 0;
 
-  constructor(writer: OrderedWriter, leases: LeaseCopies) {
+  constructor(writer: OrderedWriter, leases: LeaseCopies, deadlines: SourceDeadlines) {
+    this.#deadlines = deadlines;
     this.#writer = writer;
     this.#leases = leases;
   }
@@ -42,7 +47,7 @@ export class KeyCopier {
         }),
       );
       sorter.add(keys);
-      for (const { key, value } of keys) digest.add(key, value);
+      for (const { key, value, lease } of keys) digest.add(key, value, lease);
       progress(digest.keys, first.count);
     }
     this.#revision = first?.revision ?? 0;
@@ -50,7 +55,7 @@ export class KeyCopier {
   }
 
   copySorted(sorter: KeySorter, progress: Progress): Promise<void> {
-    return this.#writer.write(sorter.puts(progress));
+    return this.#writer.write(this.#withTtls(sorter.puts(progress)));
   }
 
   /** Copies groups of changes until they end. Each group must consist of whole revisions. */
@@ -61,8 +66,16 @@ export class KeyCopier {
         .map(({ keyBytes: key, revision, entry }) => {
           return { key, revision, value: entry?.value, lease: entry?.lease ?? 0n };
         });
-      await this.#writer.write(await this.#withLeases(changes));
+      await this.#writer.write(this.#withTtls(await this.#withLeases(changes)));
       this.#revision = changes.at(-1)?.revision ?? this.#revision;
+    }
+  }
+
+  /** Computes each TTL only when the writer takes the change, so that it is current. */
+  *#withTtls(changes: Iterable<CopiedChange>): Generator<CopiedChange> {
+    for (const change of changes) {
+      if (!isSharedLeaseId(change.lease)) yield change;
+      else yield { ...change, lease: 0n, ttlSeconds: this.#deadlines.ttlSecondsOf(change.lease) };
     }
   }
 
@@ -71,6 +84,8 @@ export class KeyCopier {
     keys: readonly Key[],
   ): Promise<Key[]> {
     const leases = await Promise.all(keys.map((key) => this.#leases.leaseFor(key)));
+    const shared = [...new Set(leases)].filter((id) => isSharedLeaseId(id ?? 0n)) as bigint[];
+    await Promise.all(shared.map((id) => this.#deadlines.learn(id)));
     return keys.flatMap((key, at) => {
       const lease = leases[at];
       return lease === undefined ? [] : [{ ...key, lease }];

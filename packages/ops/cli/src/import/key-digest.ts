@@ -1,10 +1,11 @@
 import { createHash } from "node:crypto";
+import { isSharedLeaseId } from "@holdfast/backup";
 import type { RangeResponse } from "@holdfast/client";
 import type { EtcdReader } from "./etcd-reader.ts";
 
 /**
  * Counts and hashes keys and values. Equal digests mean that two clusters have the same keys and
- * values.
+ * values, apart from keys with a TTL: those expire during an import, so they are only counted.
  */
 export class KeyDigest {
   readonly #sha256 = createHash("sha256");
@@ -12,12 +13,13 @@ export class KeyDigest {
   #hex: string | undefined;
 
   /** The keys must be added in their order. */
-  add(key: Uint8Array, value: Uint8Array = new Uint8Array()): void {
+  add(key: Uint8Array, value: Uint8Array = new Uint8Array(), lease = 0n): void {
+    this.#keys += 1;
+    if (isSharedLeaseId(lease)) return;
     const lengths = Buffer.alloc(8);
     lengths.writeUInt32LE(key.length, 0);
     lengths.writeUInt32LE(value.length, 4);
     this.#sha256.update(lengths).update(key).update(value);
-    this.#keys += 1;
   }
 
   get keys(): number {
@@ -31,7 +33,7 @@ export class KeyDigest {
   }
 
   equals(other: KeyDigest): boolean {
-    return this.keys === other.keys && this.hash === other.hash;
+    return this.hash === other.hash;
   }
 }
 
@@ -51,8 +53,8 @@ export async function digestOf(
   const digest = new KeyDigest();
   let first: RangeResponse | undefined;
   for await (const page of reader.pages(prefix)) {
-    for (const { keyBytes, value, modRevision } of page.entries) {
-      digest.add(keyBytes, value);
+    for (const { keyBytes, value, lease, modRevision } of page.entries) {
+      digest.add(keyBytes, value, lease);
       lastPut = Math.max(lastPut, modRevision);
     }
     first ??= page;

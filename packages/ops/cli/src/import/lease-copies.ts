@@ -1,4 +1,4 @@
-import { deadlineId, deadlineOf, isDeadlineId, isSharedLeaseId } from "@holdfast/backup";
+import { isSharedLeaseId } from "@holdfast/backup";
 import type { Holdfast } from "@holdfast/client";
 import type { EtcdReader } from "./etcd-reader.ts";
 import { hasCode } from "./import-errors.ts";
@@ -8,8 +8,6 @@ const LOOK_MS = 250;
 const RENEWALS_PER_TTL = 3;
 /** Leases that are copied, renewed or revoked at the same time. */
 const LEASES_AT_ONCE = 1000;
-/** A copy of a key with a TTL may live longer by this fraction of its remaining time. */
-const DEADLINE_SLACK = 1 / 64;
 
 interface LeaseCopy {
   readonly ttlMs: number;
@@ -50,6 +48,7 @@ export class LeaseCopies implements AsyncDisposable {
   /**
    * Returns the lease for the copy of a key; 0n for none. If the lease has ended since the key was
    * read, returns the present lease of the key, or `undefined` if the source has deleted the key.
+   * The shared lease of a key with a TTL is not copied.
    */
   async leaseFor({
     key,
@@ -58,15 +57,16 @@ export class LeaseCopies implements AsyncDisposable {
     readonly key: Uint8Array;
     readonly lease: bigint;
   }): Promise<bigint | undefined> {
-    for (const id of new Set([roundedDeadline(lease), lease]))
-      if (await this.#has(id)) return targetId(id);
+    const isUsable = async (id: bigint) => isSharedLeaseId(id) || (await this.#has(id));
+    if (await isUsable(lease)) return lease;
     const present = await this.#source.leaseOf(key);
-    return present !== undefined && (await this.#has(present)) ? targetId(present) : undefined;
+    return present !== undefined && (await isUsable(present)) ? present : undefined;
   }
 
   /** Copies all leases of the source, also those without keys. */
   async copyAll(): Promise<void> {
-    await inGroups(await this.#source.leases(), (id) => this.#has(id));
+    const owned = (await this.#source.leases()).filter((id) => !isSharedLeaseId(id));
+    await inGroups(owned, (id) => this.#has(id));
   }
 
   /**
@@ -100,7 +100,7 @@ export class LeaseCopies implements AsyncDisposable {
    */
   async revokeEnded(): Promise<void> {
     await inGroups([...this.#ended.keys()], (id) =>
-      this.#target.revokeLease(targetId(id)).catch((failure: unknown) => {
+      this.#target.revokeLease(id).catch((failure: unknown) => {
         if (!hasCode(failure, "LEASE_NOT_FOUND")) throw failure;
       }),
     );
@@ -127,13 +127,13 @@ export class LeaseCopies implements AsyncDisposable {
     let isNew = this.#ended.delete(id);
     const renewedAt = performance.now();
     try {
-      const lease = await this.#target.lease({ id: targetId(id), ttlSeconds });
+      const lease = await this.#target.lease({ id, ttlSeconds });
       lease.abandon();
       isNew = true;
     } catch (error) {
       // An earlier import may have granted it, for other keys.
       if (!hasCode(error, "LEASE_EXISTS")) throw error;
-      await this.#target.renewLease(targetId(id));
+      await this.#target.renewLease(id);
     }
     this.#copies.set(id, { ttlMs: ttlSeconds * 1000, isNew, renewedAt });
     return true;
@@ -160,32 +160,13 @@ export class LeaseCopies implements AsyncDisposable {
       const copy = this.#copies.get(id);
       if (copy === undefined) return;
       const renewedAt = performance.now();
-      await this.#target.renewLease(targetId(id));
+      await this.#target.renewLease(id);
       copy.renewedAt = renewedAt;
     };
     // A failed renewal is repeated. If a lease ends nevertheless, the comparison of the clusters
     // finds the missing keys.
     await inGroups(ids, (id) => renew(id).catch(() => undefined));
   }
-}
-
-/**
- * A Holdfast source may have more deadlines than the target allows leases. It reports the remaining
- * time of any deadline, so neighbors can share the copy of a later one.
- */
-function roundedDeadline(id: bigint): bigint {
-  if (!isDeadlineId(id)) return id;
-  const slackMs = Math.max(1, (deadlineOf(id) - Date.now()) * DEADLINE_SLACK);
-  const stepMs = 2 ** Math.floor(Math.log2(slackMs));
-  return deadlineId(Math.ceil(deadlineOf(id) / stepMs) * stepMs);
-}
-
-/**
- * The id of a copy. The target reserves the ids of shared leases for its own keys with a TTL, and
- * such a lease has no owner who needs its id.
- */
-function targetId(id: bigint): bigint {
-  return isSharedLeaseId(id) ? id ^ (1n << 61n) : id;
 }
 
 async function inGroups(

@@ -93,27 +93,32 @@ export class TtlClock {
     const { timeMs, offsetMs } = this.#byWallClock(wallMs);
     const before = this.#reading;
     const continued = before === undefined ? 0 : before.lowMs + this.#ageMs(before);
-    this.#set(Math.max(timeMs, continued), offsetMs);
+    this.#set(this.#deps.clock.now(), Math.max(timeMs, continued), offsetMs);
   }
 
   /** Slewing corrects the drift of the monotonic clock, which adds up to minutes in a year. */
   #advance(reading: Reading): TtlTime {
-    const { clusterClock } = this.#deps;
-    const elapsedMs = this.#ageMs(reading);
+    const { clock, clusterClock } = this.#deps;
+    // With a second reading of the clock, each call would lose the time in between.
+    const now = clock.now();
+    const elapsedMs = now - reading.at;
     const timeMs = reading.lowMs + elapsedMs;
     const [earliest, latest] = [clusterClock.earliest(), clusterClock.latest()];
-    if (earliest === undefined || latest === undefined) return this.#set(timeMs, reading.offsetMs);
+    if (earliest === undefined || latest === undefined)
+      return this.#set(now, timeMs, reading.offsetMs);
     const wallMs = timeMs - reading.offsetMs;
-    const errorMs = Math.min(Math.max(wallMs, earliest), latest) - wallMs;
-    if (Math.abs(errorMs) > CLOCK_TOLERANCE_MS)
-      return this.#set(timeMs, Math.floor(timeMs - latest));
+    // A stall since `now` is no jump of the wall clocks.
+    const stallMs = clock.now() - now;
+    const errorMs = Math.min(Math.max(wallMs, earliest - stallMs), latest) - wallMs;
+    // If the clocks disagree, a successor may follow the latest, and must not jump ahead then.
+    if (Math.abs(errorMs) > CLOCK_TOLERANCE_MS || latest - stallMs - wallMs > UNCERTAINTY_MS_MAX)
+      return this.#set(now, timeMs, Math.floor(timeMs - latest));
     const slewMs = Math.sign(errorMs) * Math.min(Math.abs(errorMs), SLEW_RATE * elapsedMs);
-    return this.#set(timeMs + slewMs, reading.offsetMs);
+    return this.#set(now, timeMs + slewMs, reading.offsetMs);
   }
 
-  #set(timeMs: number, offsetMs: number): TtlTime {
-    const { core, clock } = this.#deps;
-    this.#reading = { term: core.term, at: clock.now(), lowMs: timeMs, highMs: timeMs, offsetMs };
+  #set(at: Millis, timeMs: number, offsetMs: number): TtlTime {
+    this.#reading = { term: this.#deps.core.term, at, lowMs: timeMs, highMs: timeMs, offsetMs };
     return { timeMs, offsetMs };
   }
 

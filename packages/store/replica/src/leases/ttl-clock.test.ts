@@ -1,0 +1,19 @@
+import { expect, test } from "vitest";
+import { TtlClock, type TtlClockDeps } from "./ttl-clock.ts";
+
+test("the leader's clock loses no time while it is being read", () => {
+  let timeMs = 0;
+  // Unlike in the simulator, time passes within a call.
+  const now = () => ++timeMs;
+  const wallMs = () => 1_000_000 + now();
+  const clock = new TtlClock({
+    clock: { now },
+    core: { isLeader: true, term: 1 },
+    state: { machine: { applied: { term: 1 }, deadlines: {} } },
+    clusterClock: { earliest: wallMs, latest: wallMs },
+  } as unknown as TtlClockDeps);
+
+  for (let read = 0; read < 10_000; read++) clock.ofLeader();
+
+  expect(clock.ofLeader()).toMatchObject({ timeMs: expect.closeTo(wallMs(), -2), offsetMs: 0 });
+});
