@@ -113,7 +113,9 @@ async function importAllExports(): Promise<string> {
   const [, ...sections] = (await read("docs/reference/api.md")).split(/^## Exports of /m);
   expect(sections).not.toEqual([]);
   const lines = sections.map((section, at) => {
-    const names = [...section.matchAll(/^### (\w+)$/gm)].map(([, one]) => `${one} as ${one}${at}`);
+    // Two types may have the same name, if only one of them is exported.
+    const headings = new Set(section.match(/(?<=^### )\w+$/gm));
+    const names = Array.from(headings, (one) => `${one} as ${one}${at}`);
     return `import { ${names.join(", ")} } from "${section.split("\n")[0]}";\n`;
   });
   return lines.join("");
