@@ -66,7 +66,7 @@ export const BANK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: "a-transaction-ignores-deletions-in-a-range",
-    file: "client/dist/core/transactions/attempt.js",
+    file: "client/dist/core/transactions/outer-reads.js",
     code: 'result: "equal", operand: BigInt(count)',
     instead: 'result: "less", operand: BigInt(count + 1)',
     seenBy: ["I36"],
@@ -75,8 +75,8 @@ export const BANK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: "a-transaction-ignores-changes-in-a-range",
-    file: "client/dist/core/transactions/attempt.js",
-    code: 'result: "less", operand: next',
+    file: "client/dist/core/transactions/outer-reads.js",
+    code: 'result: "less", operand: BigInt(revision + 1)',
     instead: 'result: "greater", operand: -1n',
     seenBy: ["I36"],
     ...BUSY_BANK,
