@@ -1,10 +1,11 @@
 import { once } from "node:events";
-import { cp, rename, truncate } from "node:fs/promises";
+import { cp, rename, truncate, writeFile } from "node:fs/promises";
 import { createServer, type IncomingMessage, request } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { objectOf, openBackupStore } from "@holdfast/backup";
+import { objectOf, openBackupStore, readHistories } from "@holdfast/backup";
+import { formatClusterConfig } from "@holdfast/config";
 import { hasS3Server, type S3Server, startS3Server } from "@holdfast/testkit";
 import { afterAll, beforeAll, describe, expect, type TestContext, test } from "vitest";
 import { BackedUpNode, untilArchived, WITHIN_MS } from "./backed-up-node.ts";
@@ -77,7 +78,14 @@ describe.each(KINDS)("a backup in %s", { timeout: TEST_MS }, (kind) => {
     const node = await BackedUpNode.start(context, newTarget(kind, context));
     await node.putAndArchive("a", "b");
 
-    await node.restart(() => node.process.wipe());
+    const [abandonCluster] = (await readHistories(openBackupStore(node.target))).map((one) => one.cluster);
+
+    await node.restart(async () => {
+      await node.process.wipe();
+      const { config, configPath } = node.cluster;
+      const backup = config.backup && { ...config.backup, abandonCluster };
+      await writeFile(configPath, formatClusterConfig({ ...config, backup }));
+    });
 
     await expect.poll(() => namesWith("/snapshots/", node), POLL).toHaveLength(2);
     const [old = "", ...others] = await offeredClusters(node);

@@ -55,6 +55,7 @@ test("a node that restarts at another address rejoins, and clients learn the add
 
 test("a cluster whose nodes have all moved elects a leader and records the new addresses", async () => {
   await move(cluster().nodes);
+  for (const node of cluster().nodes) node.flags = ["--moved"];
   await repair(cluster());
 
   await untilAddressesAreRecorded(cluster());

@@ -6,6 +6,7 @@ export {
   DataDirectory,
   makeDirectory,
   RESTORING,
+  hasNeverJoined,
   storedIdentity,
 } from "./directory/data-directory.ts";
 export { checkDirectoryFormat, WrongDirectoryError } from "./directory/directory-format.ts";

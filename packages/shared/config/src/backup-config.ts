@@ -16,6 +16,8 @@ export interface BackupConfig {
    * cluster.
    */
   readonly drillEveryMs: number;
+  /** The ID of the former cluster whose backup does not keep a new one from starting empty. */
+  readonly abandonCluster?: string | undefined;
 }
 
 /** The fields in a cluster file. Times are texts such as `24h`. */
@@ -24,6 +26,7 @@ export interface WrittenBackup {
   readonly snapshotEvery?: string | undefined;
   readonly retention?: string | undefined;
   readonly drillEvery?: string | undefined;
+  readonly abandonCluster?: string | undefined;
 }
 
 const HOUR_MS = 3_600_000;
@@ -36,6 +39,7 @@ const DRILL_EVERY_MS = 24 * HOUR_MS;
 const RETENTION_MS = 7 * 24 * HOUR_MS;
 
 const TARGET_EXPECTED = "file:///PATH for a directory shared by all nodes, or s3://BUCKET/PREFIX";
+const CLUSTER_EXPECTED = 'a cluster ID in quotes, such as "1c0ffee5eed42"';
 
 export const backupSchema: z.ZodType<WrittenBackup> = z.strictObject({
   target: z
@@ -46,26 +50,32 @@ export const backupSchema: z.ZodType<WrittenBackup> = z.strictObject({
   snapshotEvery: time(BACKUP_EVERY_MS_MAX, "30 days").optional(),
   retention: time(BACKUP_RETENTION_MS_MAX, "3660 days").optional(),
   drillEvery: time(BACKUP_EVERY_MS_MAX, "30 days").optional(),
+  abandonCluster: z
+    .string({ error: CLUSTER_EXPECTED })
+    .regex(/^[0-9a-f]{1,16}$/, { error: CLUSTER_EXPECTED })
+    .optional(),
 });
 
 export function readBackupConfig(written: WrittenBackup): BackupConfig {
-  const { target, snapshotEvery = "", retention = "", drillEvery = "" } = written;
+  const { target, snapshotEvery = "", retention = "", drillEvery = "", abandonCluster } = written;
   return Object.freeze({
     target,
     snapshotEveryMs: durationMs(snapshotEvery) ?? SNAPSHOT_EVERY_MS,
     retentionMs: durationMs(retention) ?? RETENTION_MS,
     drillEveryMs: durationMs(drillEvery) ?? DRILL_EVERY_MS,
+    ...(abandonCluster !== undefined && { abandonCluster }),
   });
 }
 
 /** The inverse of {@link readBackupConfig}. */
 export function writtenBackup(config: BackupConfig): WrittenBackup {
-  const { target, snapshotEveryMs, retentionMs, drillEveryMs } = config;
+  const { target, snapshotEveryMs, retentionMs, drillEveryMs, ...others } = config;
   return {
     target,
     snapshotEvery: `${snapshotEveryMs}ms`,
     retention: `${retentionMs}ms`,
     drillEvery: `${drillEveryMs}ms`,
+    ...others,
   };
 }
 

@@ -114,7 +114,7 @@ export class DataDirectory {
   }
 
   /** Resolves when the record is durable. */
-  record(facts: Pick<StoreIdentity, "restoredFrom" | "backupDirectory">): Promise<void> {
+  record(facts: Pick<StoreIdentity, "restoredFrom" | "backupDirectory" | "formerAddresses">): Promise<void> {
     return this.#update(facts);
   }
 
@@ -194,6 +194,21 @@ export async function storedIdentity(path: string): Promise<StoreIdentity | unde
   } finally {
     await store?.close();
   }
+}
+
+/** The files of a node that has waited for its cluster. Only a member has an applied state. */
+const BEFORE_JOINING = /^(format-\d+|member|holdfast\.pid|store|wal|ballast|events\.json)$/;
+
+/**
+ * Whether these entries of a directory belong to a node that never was a member, and so hold no
+ * data.
+ *
+ * @throws DirectoryInUseError, and the errors of {@link checkDirectoryFormat}
+ */
+export async function hasNeverJoined(path: string, names: readonly string[]): Promise<boolean> {
+  if (!names.includes("store") || !names.every((name) => BEFORE_JOINING.test(name))) return false;
+  const identity = await storedIdentity(path);
+  return identity !== undefined && identity.born !== true && identity.rebuild === undefined;
 }
 
 const OWNER_ONLY = 0o700;

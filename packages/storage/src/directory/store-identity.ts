@@ -49,6 +49,8 @@ export interface StoreIdentity {
   readonly restoredFrom?: string | undefined;
   /** The backup directory that this node has used. The node does not create it again. */
   readonly backupDirectory?: { readonly target: string; readonly isMountPoint: boolean };
+  /** The peer addresses from which all nodes have moved at once. The node does not dial them. */
+  readonly formerAddresses?: readonly string[];
 }
 
 /** A directory, and the node whose store belongs there. */

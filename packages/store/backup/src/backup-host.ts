@@ -37,4 +37,5 @@ export interface BackupSettings {
   readonly snapshotEveryMs: number;
   readonly retentionMs: number;
   readonly drillEveryMs: number;
+  readonly abandonCluster?: string | undefined;
 }

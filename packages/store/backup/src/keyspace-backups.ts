@@ -1,19 +1,25 @@
-import { type ClusterId, hexId, type Logger, RepeatedTask, type Revision } from "@holdfast/base";
+import { type ClusterId, HoldfastError, hexId, type Logger, messageOf, RepeatedTask, type Revision } from "@holdfast/base";
 import { decodeCatalogue, type Keyspace, SETTINGS } from "@holdfast/keyspaces";
 import type { Replica } from "@holdfast/replica";
 import { writeInventory } from "./archive/archived-inventory.ts";
 import { keyspaceStore, writeSettings } from "./archive/keyspace-archive.ts";
-import { readOwnHistories } from "./archive/read-histories.ts";
+import { readHistories, readOwnHistories } from "./archive/read-histories.ts";
 import type { BackupHost, BackupSettings } from "./backup-host.ts";
 import { type BackupHealth, ContinuousBackup } from "./continuous-backup.ts";
 import { inventoryOf } from "./inventory.ts";
-import type { BackupStore } from "./store/backup-store.ts";
+import { type BackupStore, BackupTargetError } from "./store/backup-store.ts";
 
 /**
  * The interval at which a leader checks whether the backup has the current settings of its
  * keyspace, in ms.
  */
 const SETTINGS_EVERY_MS = 1_000;
+
+/** All nodes are empty, but their backup is not. */
+class BackupExistsError extends HoldfastError {
+  readonly code = "BACKUP_EXISTS";
+  readonly outcome = "not-applied";
+}
 
 /** The continuous backup of one replica. */
 export interface KeyspaceBackup {
@@ -105,6 +111,28 @@ export class KeyspaceBackups {
       .sort((a, b) => b.revision - a.revision);
     return end && { target: this.#settings().target, history: end.history, revision: end.revision };
   }
+
+  /**
+   * Checks that a new cluster would not replace one that has lost its disks. Returns why that is
+   * not known yet, if the target fails.
+   *
+   * @throws BackupExistsError
+   */
+  readonly checkBootstrap = async (): Promise<string | undefined> => {
+    const { target, clusterName, abandonCluster } = this.#settings();
+    try {
+      const former = (await readHistories(this.#host.store)).findLast(
+        ({ origin, newest }) => newest && (origin?.clusterName ?? clusterName) === clusterName,
+      );
+      if (former === undefined || former.cluster === abandonCluster) return undefined;
+      throw new BackupExistsError(
+        `refusing to start ${clusterName} empty, because ${target} has its backup: ${former.describe()}. If its volumes are not mounted, mount them. If they are lost, restore the backup with holdfast backup restore-cluster, the option restoreFrom of open(), or the chart's restore.from. To start without this data, set backup.abandonCluster to "${former.cluster}"`,
+      );
+    } catch (error) {
+      if (!(error instanceof BackupTargetError)) throw error;
+      return `a new cluster starts only after it has checked ${target} for its backup: ${messageOf(error)}`;
+    }
+  };
 
   /**
    * Changes when the settings and the inventory must be written again. The lifecycle rule of an

@@ -14,6 +14,7 @@ import type { StandaloneOptions } from "@holdfast/server/standalone";
 export type ClusterPlan = ResolvedNodeConfig & {
   readonly enableFaults: boolean;
   readonly mustJoin: boolean;
+  readonly moved: boolean;
   readonly tuneMemory?: boolean;
 };
 export type NodePlan = StandaloneOptions | ClusterPlan;

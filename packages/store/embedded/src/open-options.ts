@@ -55,6 +55,11 @@ export interface MemberOptions {
    */
   readonly join?: string | readonly string[] | undefined;
   /**
+   * Confirms that all members have new peer addresses. The member never dials the former ones
+   * again. Without it, `open` takes such a directory for a copy, and fails with `COPIED_DIRECTORY`.
+   */
+  readonly moved?: boolean | undefined;
+  /**
    * A snapshot file, or a continuous backup target, whose latest state the store starts
    * from. The directory must be empty, and the store must have one member. Others can then `join`
    * it.
@@ -108,6 +113,7 @@ const MEMBER_FIELDS = {
     "one or more client addresses",
     (value) => [value].flat().length > 0 && [value].flat().every(NAME.accepts),
   ),
+  moved: BOOLEAN,
   restoreFrom: NAME,
   waitForDirectory: BOOLEAN,
   tuneMemory: BOOLEAN,
@@ -164,6 +170,7 @@ function checkLoneOptions(options: OpenOptions): void {
   const ofCluster = [
     "node",
     "join",
+    "moved",
     "user",
     "password",
     "token",

@@ -10,7 +10,7 @@ const ANY_NODE = { id: "n1", client: "127.0.0.1:1", peer: "127.0.0.1:2" };
 /** Reads and checks the settings of one member. `data` replaces the directory of its node. */
 export async function readConfig(
   given: string | MemberConfig,
-  { node: nodeId, data, listen, join }: MemberOptions,
+  { node: nodeId, data, listen, join, moved = false }: MemberOptions,
 ): Promise<NodePlan> {
   const config =
     typeof given === "string"
@@ -30,6 +30,7 @@ export async function readConfig(
     ...resolveNodeConfig({ config, nodeId, flags }),
     enableFaults,
     mustJoin: join !== undefined,
+    moved,
   };
 }
 

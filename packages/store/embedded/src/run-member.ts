@@ -57,16 +57,23 @@ export async function runMember(plan: MemberPlan, port: MessagePort): Promise<vo
     const isLone = !("config" in plan.node);
     if (isLone) streams = new ServedStreams(node.services, memberCalls(node, time), post);
     running.onStatus((status) => post({ kind: "status", status }));
+    // A new member joins its cluster in the background, so its start can still fail here.
+    let isReady = false;
+    let startFailure: unknown;
+    void node.failed.then((failure) => (startFailure = isReady ? undefined : failure));
     const problem = await new Promise<string | undefined>((resolve) => {
       void pause(Number.POSITIVE_INFINITY, run).then(() => resolve(undefined));
       if ("removed" in running)
         void running.removed.then(() => resolve("its cluster has removed it"));
       void running.stopped.then(({ message }) => resolve(message ?? "an operator stopped it"));
-      becomeReady(node, isLone, run).catch((failure: unknown) => resolve(messageOf(failure)));
+      becomeReady(node, isLone, run).then(
+        () => (isReady = true),
+        (failure: unknown) => resolve(messageOf(failure)),
+      );
     });
     stopping.abort();
     await running.stop().finally(() => {
-      if (problem !== undefined) throw new Error(`the member has stopped: ${problem}`);
+      if (problem !== undefined) throw startFailure ?? new Error(`the member has stopped: ${problem}`);
     });
     post({ kind: "stopped" });
   } catch (error) {

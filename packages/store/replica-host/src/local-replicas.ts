@@ -83,6 +83,7 @@ export class LocalReplicas {
         nodes: plan.nodes,
         bootstrap: joining.bootstrap,
         mustJoin: joining.mustJoin,
+        checkBootstrap: joining.checkBootstrap,
         // A named keyspace may be at a lower version than `default`, which keeps older builds out.
         clusterVersionMin: keyspace === undefined ? OLDEST_LEVEL : undefined,
         keepsPeerAddress: joining.keepsPeerAddress,

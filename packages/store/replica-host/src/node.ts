@@ -7,7 +7,7 @@ import {
   NodeLinks,
   SystemGroup,
 } from "@holdfast/keyspaces";
-import { NO_MEMBERSHIP } from "@holdfast/raft";
+import { type Membership, NO_MEMBERSHIP } from "@holdfast/raft";
 import { loggedMemberships, type ReplicaOptions } from "@holdfast/replica";
 import type { NodeNetwork, PeerEndpoint } from "@holdfast/transport/interface";
 import { DefaultKeyspace } from "./default-keyspace.ts";
@@ -133,9 +133,8 @@ export class Node {
    * @param listen Lets the network accept peers. No store runs before it has resolved.
    */
   async start(network: NodeNetwork, listen?: () => Promise<void>): Promise<void> {
-    const { joining, membershipCodec } = this.#deps;
-    const outline = this.replicas.default.log.outline(FIRST_GROUP);
-    const membership = loggedMemberships(outline, membershipCodec).at(-1) ?? NO_MEMBERSHIP;
+    const { joining } = this.#deps;
+    const membership = this.loggedMembership;
     this.#system.start(this.#generations.guard(network));
     if (this.#closeIfSuperseded()) return listen?.();
     const finishRecovery = joining.forceNewCluster
@@ -150,6 +149,12 @@ export class Node {
       this.#default.start(),
     ]);
     await finishRecovery?.();
+  }
+
+  /** The last membership in the log of `default`. It is known before {@link start}. */
+  get loggedMembership(): Membership {
+    const outline = this.replicas.default.log.outline(FIRST_GROUP);
+    return loggedMemberships(outline, this.#deps.membershipCodec).at(-1) ?? NO_MEMBERSHIP;
   }
 
   /** Why the node serves no keyspace, if a recovery or restore has continued without it. */

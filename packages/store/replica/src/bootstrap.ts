@@ -94,6 +94,11 @@ export interface BootstrapDeps {
   readonly bootstrap: boolean;
   /** Whether the cluster exists already, so that this node must never create one. */
   readonly mustJoin?: boolean | undefined;
+  /**
+   * Runs before this node creates a cluster. Resolves with a reason to wait, if there is one, and
+   * rejects if the cluster must not start empty.
+   */
+  readonly checkBootstrap?: (() => Promise<string | undefined>) | undefined;
   /** The node neither creates nor joins a cluster below this version. Default: no minimum. */
   readonly clusterVersionMin?: FeatureLevel | undefined;
   /**
@@ -113,6 +118,7 @@ export interface JoinedCluster {
 
 const HELLO_TIMEOUT_MS = 1000;
 const ROUND_MS = 100;
+const CHECK_AGAIN_MS = 1000;
 
 interface Answer {
   readonly node: ConfiguredNode;
@@ -134,9 +140,12 @@ export class Bootstrap {
   /** Members of the cluster at addresses that the cluster file does not contain. */
   #otherMembers: readonly ConfiguredNode[] = [];
   #cluster: ClusterId | undefined;
+  /** The state of {@link BootstrapDeps.checkBootstrap}. */
+  #check: "pending" | "due" | "passed";
 
   constructor(deps: BootstrapDeps) {
     this.#deps = deps;
+    this.#check = deps.checkBootstrap === undefined ? "passed" : "pending";
   }
 
   /** Resolves when this node belongs to a cluster, or with `undefined` when stopped. */
@@ -144,13 +153,22 @@ export class Bootstrap {
     while (!this.#isStopped) {
       const joined = this.#review(await this.#sendHellos());
       if (joined !== undefined) return joined;
-      await this.#pause();
+      // The check may be slow, so another round of responses follows it.
+      await (this.#check === "due" ? this.#runCheck() : this.#pause(ROUND_MS));
     }
     return undefined;
   }
 
   stop(): void {
     this.#isStopped = true;
+  }
+
+  async #runCheck(): Promise<void> {
+    const reason = await this.#deps.checkBootstrap?.();
+    this.#check = reason === undefined ? "passed" : "pending";
+    if (reason === undefined || this.#isStopped) return;
+    this.#keepWaiting(reason);
+    await this.#pause(CHECK_AGAIN_MS);
   }
 
   #sendHellos(): Promise<readonly Answer[]> {
@@ -295,6 +313,10 @@ export class Bootstrap {
     if (first !== undefined && first.name !== self.name && !isIncomplete) {
       return this.#keepWaiting(`${first.name} is bootstrapping the cluster`);
     }
+    if (this.#check !== "passed") {
+      this.#check = "due";
+      return undefined;
+    }
     const clusterId = randomWireId(random) as ClusterId;
     const membership = bootstrapMembership(clusterId, founders);
     logger.info(
@@ -311,9 +333,9 @@ export class Bootstrap {
     this.#deps.waiting(reason);
   }
 
-  #pause(): Promise<void> {
+  #pause(ms: number): Promise<void> {
     return new Promise((resume) => {
-      this.#deps.clock.timer(ROUND_MS, resume);
+      this.#deps.clock.timer(ms, resume);
     });
   }
 }

@@ -26,6 +26,8 @@ export interface ReplicaDeps {
   readonly bootstrap: boolean;
   /** See {@link import("./bootstrap.ts").BootstrapDeps.mustJoin}. */
   readonly mustJoin?: boolean | undefined;
+  /** See {@link import("./bootstrap.ts").BootstrapDeps.checkBootstrap}. */
+  readonly checkBootstrap?: (() => Promise<string | undefined>) | undefined;
   /** See {@link import("./bootstrap.ts").BootstrapDeps.clusterVersionMin}. */
   readonly clusterVersionMin?: FeatureLevel | undefined;
   /**

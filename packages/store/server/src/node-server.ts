@@ -17,6 +17,7 @@ import { type Joining, Node } from "@holdfast/replica-host";
 import { DirectoryStorage } from "@holdfast/storage";
 import { GrpcPeerNetwork, MEMBERSHIP_CODEC } from "@holdfast/transport";
 import { checkDirectory } from "./check-directory.ts";
+import { abandonedAddresses, checkMove } from "./check-move.ts";
 import { ClientEdge, type ClientEdgeOptions } from "./client-edge.ts";
 import { CLIENT_PORT_DEFAULTS } from "./client-port/client-port.ts";
 import { clusterFile } from "./cluster-file.ts";
@@ -45,6 +46,8 @@ export interface StartOptions extends Joining {
    * time. Default: only if the cluster file has one node.
    */
   readonly waitsForQuorum?: boolean;
+  /** Whether the operator says that all nodes have new addresses. */
+  readonly moved?: boolean | undefined;
   /** Whether the node shares its process with an application. */
   readonly isEmbedded?: boolean;
   /** Whether the application allows the {@link GarbageLimit}. */
@@ -87,6 +90,7 @@ export class NodeServer {
   readonly node: Node;
   readonly memory: MemoryBudget;
   readonly #network: GrpcPeerNetwork;
+  readonly #checkMove: () => Promise<void>;
   readonly #edge: ClientEdge;
   readonly #faults: FaultService | undefined;
   readonly #resources: Resources;
@@ -111,7 +115,9 @@ export class NodeServer {
     const faults =
       diskFaults && new FaultService({ clock, random, logger, members, supervisor }, diskFaults);
     const connections = checkedConnectionLimits(machine.memory, logger);
+    const nodes = settings().nodes.map(configured);
     const network = new GrpcPeerNetwork({
+      abandonedAddresses: () => abandonedAddresses({ storage, nodes }),
       identity: node.endpoint.identity,
       helloIdentity: node.endpoint.helloIdentity,
       events: node.endpoint.events,
@@ -165,6 +171,8 @@ export class NodeServer {
     this.node = node;
     this.memory = machine.memory;
     this.#network = network;
+    this.#checkMove = () =>
+      checkMove(node.loggedMembership, { self: configured(self), nodes, start: deps.start, storage, network });
     this.#edge = edge;
     this.#faults = faults;
     this.#resources = resources;
@@ -181,6 +189,7 @@ export class NodeServer {
   async start(peerAddress: string, waitsForQuorum = false): Promise<void> {
     const edge = this.#edge;
     try {
+      await this.#checkMove();
       const opened = this.node.start(this.#network, () =>
         this.#network.listen(peerAddress, (socket) => edge.serveForwarded(socket)),
       );
@@ -296,7 +305,7 @@ function openNode(
     membershipCodec: MEMBERSHIP_CODEC,
     self: configured(self),
     nodes: config.nodes.map(configured),
-    joining: start,
+    joining: { ...start, checkBootstrap: backups?.checkBootstrap },
     wallClock: Date.now,
     replicasMax: machine.memory.replicasMax,
     replicaOptions: replicaOptions(config, machine.memory),

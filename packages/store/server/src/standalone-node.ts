@@ -141,7 +141,7 @@ async function startNode(
     self,
     membershipCodec: MEMBERSHIP_CODEC,
     nodes: [self],
-    joining: { bootstrap: false },
+    joining: { bootstrap: false, checkBootstrap: backups?.checkBootstrap },
     replicaOptions: replicaOptions(settings, memory),
     serviceOptions: {
       ...serviceOptions(settings, memory),

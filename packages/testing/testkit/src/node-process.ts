@@ -73,6 +73,8 @@ export class NodeProcess {
   readonly #options: NodeProcessOptions;
   /** The `holdfast` command for the next start. Default: this build's. */
   command: string = COMMAND_PATH;
+  /** Further flags of `holdfast serve` for the next start. */
+  flags: readonly string[] = [];
   /** The current or last process. */
   #process: Subprocess | undefined;
   #isPaused = false;
@@ -129,7 +131,7 @@ export class NodeProcess {
     const { program = process.execPath, nodeFlags = [], ...options } = this.#options;
     const { app, configPath, enableFaults } = options;
     const serve = [this.command, "serve", "--config", configPath, "--node", this.id];
-    if (enableFaults) serve.push("--enable-faults");
+    serve.push(...this.flags, ...(enableFaults ? ["--enable-faults"] : []));
     const args = app === undefined ? serve : [app, configPath, this.id];
     const faults = app !== undefined && enableFaults ? { HOLDFAST_ENABLE_FAULTS: "true" } : {};
     return {

@@ -12,6 +12,7 @@ import type {
   SnapshotSource,
 } from "../interface/peer-network.ts";
 import { parsePeerAddress } from "../peer-address.ts";
+import { PeerAddressError } from "../peer-errors.ts";
 import { type PeerLimits, resolvePeerLimits } from "../peer-limits.ts";
 import type { PeerStats } from "../peer-stats.ts";
 import { GrpcSnapshotSource } from "./grpc-snapshot-source.ts";
@@ -33,6 +34,8 @@ export interface GrpcPeerNetworkDeps extends PeerEndpoint {
   readonly linkFaults?: LinkFaults | undefined;
   /** Without it, the peers are not authenticated. */
   readonly tls?: PeerTls | undefined;
+  /** Returns the addresses that the node dials only if a caller announces them. */
+  readonly abandonedAddresses?: () => readonly string[];
 }
 
 /**
@@ -90,7 +93,14 @@ export class GrpcPeerNetwork implements NodeNetwork {
   }
 
   setPeers(peers: readonly PeerTarget[]): void {
-    this.#links.setPeers(peers);
+    this.#links.setPeers(
+      peers.flatMap((peer) => {
+        const [peerAddress, ...otherAddresses] = [peer.peerAddress, ...(peer.otherAddresses ?? [])]
+          .map((list) => this.#dialable(list))
+          .filter((list) => list !== "");
+        return peerAddress === undefined ? [] : { ...peer, peerAddress, otherAddresses };
+      }),
+    );
   }
 
   send(to: MemberId, messages: readonly PeerMessage[]): void {
@@ -99,7 +109,9 @@ export class GrpcPeerNetwork implements NodeNetwork {
 
   async hello(addresses: string, timeoutMs: number): Promise<PeerIdentity> {
     const { clock, identity, helloIdentity = identity } = this.#deps;
-    return sendHello(addresses, helloIdentity(), timeoutMs, {
+    const dialable = this.#dialable(addresses);
+    if (dialable === "") throw new PeerAddressError(`no node has the address "${addresses}"`);
+    return sendHello(dialable, helloIdentity(), timeoutMs, {
       clock,
       limits: this.#limits,
       connect: this.#connect,
@@ -139,6 +151,14 @@ export class GrpcPeerNetwork implements NodeNetwork {
 
   stats(): readonly PeerStats[] {
     return this.#links.all.map((link) => link.stats());
+  }
+
+  #dialable(list: string): string {
+    const abandoned = this.#deps.abandonedAddresses?.() ?? [];
+    return list
+      .split(",")
+      .filter((address) => !abandoned.includes(address))
+      .join(",");
   }
 
   async #stopAll(): Promise<void> {

@@ -168,6 +168,16 @@ export class PeerLink {
   }
 
   /**
+   * Why a caller with the peer's identity is rejected; `undefined` if it is not. A copy of the
+   * peer's directory must not displace the connected process. If that process has exited, its
+   * connection soon breaks or misses a ping, and the caller's next attempt succeeds.
+   */
+  rejectionOfRival({ name, bootId }: PeerIdentity): string | undefined {
+    if (this.#handshake === undefined || this.#handshake.peer.bootId === bootId) return undefined;
+    return `another process of ${name} is still connected at ${this.address}: if that lasts, two nodes are using copies of the same data directory`;
+  }
+
+  /**
    * Call this when the peer has opened a stream and identified itself. It is alive, so a waiting
    * dial starts immediately.
    */

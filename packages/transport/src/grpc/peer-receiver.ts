@@ -37,7 +37,8 @@ export class PeerReceiver {
   rejectionOf(caller: PeerIdentity): string | undefined {
     const own = this.#deps.identity();
     this.#ownId = own.memberId;
-    const rejection = rejectionOfCaller(own, caller);
+    const rejection =
+      rejectionOfCaller(own, caller) ?? this.#links.get(caller.memberId)?.rejectionOfRival(caller);
     if (rejection !== undefined && !isAboutToJoin(own, caller))
       this.#logRejection(caller, rejection);
     return rejection;

@@ -16,6 +16,7 @@ export interface ServeOptions extends NodeFlags {
   readonly bootstrap?: boolean | undefined;
   readonly enableFaults?: boolean | undefined;
   readonly forceNewCluster?: boolean | undefined;
+  readonly moved?: boolean | undefined;
   readonly rejoin?: boolean | undefined;
   readonly check?: boolean | undefined;
 }
@@ -40,11 +41,12 @@ export async function serve(terminal: Terminal, options: ServeOptions): Promise<
     const resolved = await readConfig();
     if (check) return await reportCheck(terminal, resolved);
     ending = { node: options.node, logLevel: resolved.logLevel };
-    const { bootstrap = false, enableFaults, forceNewCluster, rejoin } = options;
+    const { bootstrap = false, enableFaults, forceNewCluster, moved, rejoin } = options;
     return await serveNode(resolved, {
       bootstrap,
       enableFaults,
       forceNewCluster,
+      moved,
       rejoin,
       readConfig,
       report,

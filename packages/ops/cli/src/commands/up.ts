@@ -126,7 +126,8 @@ function defaultFile(): string {
 function launchOf(path: string, env: NodeJS.ProcessEnv, options: UpOptions): Launch {
   const { logLevel, enableFaults = false } = options;
   const level = logLevel === undefined ? [] : ["--log-level", logLevel];
-  const more = enableFaults ? [...level, "--enable-faults"] : level;
+  // All nodes start together here, so a file with other ports moves the whole cluster.
+  const more = ["--moved", ...level, ...(enableFaults ? ["--enable-faults"] : [])];
   return {
     command: process.execPath,
     argumentsOf: (nodeId) => [COMMAND_PATH, "serve", "--config", path, "--node", nodeId, ...more],

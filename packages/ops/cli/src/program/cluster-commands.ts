@@ -165,6 +165,7 @@ function addServe({ program, terminal, action }: Context): void {
       "bootstrap the cluster without waiting for all nodes in the cluster file",
     )
     .option("--force-new-cluster", "after quorum loss: drop all other members, and keep the data")
+    .option("--moved", "all nodes have new addresses: never dial the former ones again")
     .option("--rejoin", "if this node was removed and re-added: replace its store, and exit")
     .option("--client <address>", "advertised client address; overrides the file")
     .option("--peer <address>", "advertised peer address; overrides the file")

@@ -129,6 +129,7 @@ export const ETCD_FLAGS: readonly EtcdFlag[] = [
   mapped("holdfast-backup-retention", "text", "Backup retention period.", to("backup.retention")),
   mapped("holdfast-backup-snapshot-every", "text", "Interval between backup snapshots.", to("backup.snapshotEvery")),
   mapped("holdfast-backup-drill-every", "text", "Interval between restore drills.", to("backup.drillEvery")),
+  mapped("holdfast-backup-abandon-cluster", "text", "Start empty, although this cluster has a backup.", to("backup.abandonCluster")),
   mapped("log-level", "text", "Log level: debug, info, warn, error, panic or fatal.", to("logLevel", { default: "info", convert: logLevel })),
   mapped("debug", "boolean", "Enable debug-level logging.", to("logLevel", { convert: (isOn: boolean) => (isOn ? "debug" : "") })),
   mapped("log-outputs", "list", "List of log outputs: stderr, stdout or file paths.", { default: "default" }),

@@ -3,6 +3,7 @@ import { join, resolve } from "node:path";
 import { codeOf, HoldfastError } from "@holdfast/base";
 import {
   explainIfUnusable,
+  hasNeverJoined,
   lockDirectory,
   makeDirectory,
   nodeFiles,
@@ -37,14 +38,19 @@ export class StagedDirectory {
     this.staging = join(this.#path, RESTORING);
   }
 
-  /** @throws DirectoryNotEmptyError, FilesUnusableError */
-  async checkIsEmpty(): Promise<void> {
+  /**
+   * Returns the files of a node that has started without data. A restore replaces them.
+   *
+   * @throws DirectoryNotEmptyError, DirectoryInUseError, FilesUnusableError
+   */
+  async checkIsEmpty(): Promise<readonly string[]> {
     const names = await readdir(this.#path).catch((failure: unknown) => {
       if (codeOf(failure) !== "ENOENT") throw explainIfUnusable(failure, this.#path);
       this.#existed = false;
       return [];
     });
-    if (names.every((name) => NO_DATA.includes(name))) return;
+    const others = names.filter((name) => !NO_DATA.includes(name));
+    if (others.length === 0 || (await hasNeverJoined(this.#path, others))) return others;
     throw new DirectoryNotEmptyError(
       `${this.#path} is not empty: a snapshot can be restored only to nodes without data. Choose another directory, or move its files aside and keep them: they may be newer than the snapshot`,
     );
@@ -59,7 +65,7 @@ export class StagedDirectory {
 
   /** Moves the new files to their places, durably. */
   async fill(): Promise<void> {
-    await this.checkIsEmpty();
+    for (const name of await this.checkIsEmpty()) await remove(join(this.#path, name));
     for (const name of await readdir(this.staging)) {
       await rename(join(this.staging, name), join(this.#path, name));
       this.#moved.push(name);
