@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
-import { totalmem } from "node:os";
 import { TooLittleMemoryError } from "../memory-user.ts";
+import { availableBytes } from "./memory-limit.ts";
 
 const MIB = 1024 * 1024;
 /** The smallest budget that a node accepts. */
@@ -116,12 +116,4 @@ export class MemoryBudget {
 
 function writeBytesOf(dataBytes: number): number {
   return Math.floor(Math.max(1 / 8, Math.min(1, dataBytes / AMPLE_BYTES) / 2) * dataBytes);
-}
-
-/**
- * Without a limit, `constrainedMemory` returns 0, `undefined` or a huge number, depending on the
- * system.
- */
-function availableBytes(): number {
-  return Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY);
 }
