@@ -1,9 +1,6 @@
-import { once } from "node:events";
-import { createServer } from "node:http";
-import type { AddressInfo } from "node:net";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import type { BackupStore } from "../src/store/backup-store.ts";
-import { openBackupStore } from "../src/store/open-backup-store.ts";
+import { openStandInBucket } from "./stand-in-bucket.ts";
 
 const PAGE_KEYS = 3;
 /** The server rejects further requests, so that an endless list fails. */
@@ -14,11 +11,10 @@ const REQUESTS_MAX = 20;
  * does not exist, it returns the first page. `keys` are in the order of their modification times.
  * `expiring` is deleted after the first request.
  */
-async function openBucket(keys: readonly string[], expiring: string): Promise<BackupStore> {
+function openBucket(keys: readonly string[], expiring: string): Promise<BackupStore> {
   let requests = 0;
-  const server = createServer(({ url = "" }, response) => {
+  return openStandInBucket(({ query }, response) => {
     if (++requests > REQUESTS_MAX) return void response.writeHead(403).end();
-    const query = new URL(url, "http://bucket").searchParams;
     const stored = keys.filter((key) => requests === 1 || key !== expiring);
     const first = stored.indexOf(query.get("continuation-token") ?? query.get("start-after") ?? "");
     const page = stored.slice(first + 1).slice(0, PAGE_KEYS);
@@ -27,16 +23,6 @@ async function openBucket(keys: readonly string[], expiring: string): Promise<Ba
       fields.push(`<NextContinuationToken>${page.at(-1)}</NextContinuationToken>`);
     response.end(`<ListBucketResult>${fields.join("")}</ListBucketResult>`);
   });
-  await once(server.listen(0, "127.0.0.1"), "listening");
-  vi.stubEnv("AWS_ACCESS_KEY_ID", "id");
-  vi.stubEnv("AWS_SECRET_ACCESS_KEY", "secret");
-  vi.stubEnv("AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED", "true");
-  onTestFinished(() => {
-    vi.unstubAllEnvs();
-    server.close().closeAllConnections();
-  });
-  const { port } = server.address() as AddressInfo;
-  return openBackupStore(`s3://bucket?endpoint=http://127.0.0.1:${port}&path-style=true`);
 }
 
 const KEYS = [..."abcdefgh"];

@@ -1,7 +1,6 @@
-import type { Readable } from "node:stream";
+import { createHash } from "node:crypto";
 import type { CompletedPart, S3Client, S3ClientConfig } from "@aws-sdk/client-s3";
 import { Semaphore } from "@holdfast/base";
-import { lookUpName } from "@holdfast/base/node";
 import {
   BackupObjectMissingError,
   type BackupStore,
@@ -11,6 +10,8 @@ import {
 } from "./backup-store.ts";
 import { ObjectParts } from "./object-parts.ts";
 import { S3Clients, type Sdk } from "./s3-clients.ts";
+import { connectionPools } from "./s3-connections.ts";
+import { download } from "./s3-download.ts";
 import type { S3Target } from "./s3-target.ts";
 
 /**
@@ -22,11 +23,10 @@ const PART_BYTES: number = 8 * 1024 * 1024;
 const PARTS_AT_ONCE: number = 16;
 /** An object up to this size does not wait for that memory, in bytes. */
 const SMALL_OBJECT_BYTES: number = 256 * 1024;
-/** Attempts of each request. */
+/** Attempts of each request, and of a download that makes no progress. */
 const ATTEMPTS_MAX: number = 5;
-const CONNECT_MS: number = 10_000;
-/** A connection fails if it is silent for this time, in ms. */
-const SILENCE_MS: number = 60_000;
+/** An upload that is unfinished after this time has lost its process, in ms. */
+const ABANDONED_MS: number = 7 * 24 * 3_600_000;
 
 const MISSING_SETTINGS: readonly (readonly [pattern: RegExp, next: string])[] = [
   [/^Could not load credentials/, "; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY"],
@@ -71,12 +71,7 @@ export class S3BackupStore implements BackupStore {
       // Garage labels the checksum of an upload in parts wrongly. Each object has its own
       // checksums.
       responseChecksumValidation: "WHEN_REQUIRED",
-      requestHandler: {
-        connectionTimeout: CONNECT_MS,
-        socketTimeout: SILENCE_MS,
-        httpAgent: { lookup: lookUpName },
-        httpsAgent: { lookup: lookUpName },
-      },
+      ...connectionPools(),
       ...(endpoint === undefined ? {} : serverConfig(endpoint, isPathStyle)),
     });
   }
@@ -93,10 +88,7 @@ export class S3BackupStore implements BackupStore {
 
   async *read(name: string): AsyncGenerator<Uint8Array> {
     try {
-      const { Body } = await this.#clients.send((client, sdk) =>
-        client.send(new sdk.GetObjectCommand(this.#place(name))),
-      );
-      yield* Body as Readable;
+      yield* download(this.#clients, this.#place(name), ATTEMPTS_MAX);
     } catch (error) {
       if ((error as Error).name !== "NoSuchKey") throw this.#explained("GetObject", error);
       throw new BackupObjectMissingError(this.#target.title, name, { cause: error });
@@ -127,13 +119,19 @@ export class S3BackupStore implements BackupStore {
   }
 
   async remove(name: string): Promise<void> {
-    await this.#send("DeleteObject", (client, sdk) =>
-      client.send(new sdk.DeleteObjectCommand(this.#place(name))),
-    );
+    try {
+      await this.#clients.send((client, sdk) =>
+        client.send(new sdk.DeleteObjectCommand(this.#place(name))),
+      );
+    } catch (error) {
+      // Unlike S3, Google Cloud Storage reports a missing object
+      // (cloud.google.com/storage/docs/xml-api/delete-object).
+      if ((error as Error).name !== "NoSuchKey") throw this.#explained("DeleteObject", error);
+    }
   }
 
   async #put(name: string, Body: Buffer): Promise<void> {
-    const object = { ...this.#place(name), ...this.#target.encryption, Body };
+    const object = { ...this.#place(name), ...this.#target.encryption, ...this.#content(Body) };
     await this.#send("PutObject", (client, sdk) => client.send(new sdk.PutObjectCommand(object)));
   }
 
@@ -150,8 +148,9 @@ export class S3BackupStore implements BackupStore {
       if (Parts.length === 0 && !(await parts.exceeds(0))) return this.#put(name, Body);
       UploadId ??= await this.#beginUpload(name);
       const PartNumber = Parts.length + 1;
+      const part = { ...place, UploadId, PartNumber, ...this.#content(Body) };
       const { ETag, ChecksumCRC32 } = await this.#send("PutObject", (client, sdk) =>
-        client.send(new sdk.UploadPartCommand({ ...place, UploadId, PartNumber, Body })),
+        client.send(new sdk.UploadPartCommand(part)),
       );
       Parts.push({ PartNumber, ETag, ChecksumCRC32 });
     };
@@ -159,26 +158,55 @@ export class S3BackupStore implements BackupStore {
       await this.#firstParts.run(sendPart);
       if (Parts.length === 0) return;
       while (await parts.exceeds(0)) await this.#laterParts.run(sendPart);
+      // Without the permission for this, the backup must still work.
+      await this.#abortAbandoned(name).catch(() => undefined);
       const whole = { ...place, UploadId, MultipartUpload: { Parts } };
       await this.#send("PutObject", (client, sdk) =>
         client.send(new sdk.CompleteMultipartUploadCommand(whole)),
       );
     } catch (error) {
       // This removes the parts. If it fails too, the first failure says more.
-      if (UploadId !== undefined)
-        await this.#clients
-          .send((client, sdk) =>
-            client.send(new sdk.AbortMultipartUploadCommand({ ...place, UploadId })),
-          )
-          .catch(() => undefined);
+      if (UploadId !== undefined) await this.#abort(place.Key, UploadId).catch(() => undefined);
       throw error;
     }
   }
 
+  /**
+   * Removes the parts that killed processes have left. S3 keeps and bills them until their upload
+   * is aborted (Amazon S3 User Guide, "Aborting a multipart upload"). Call this during the upload
+   * of `name`, whose start then shows the server's time.
+   */
+  async #abortAbandoned(name: string): Promise<void> {
+    // Other programs may use the rest of the bucket.
+    const { Bucket, Key: Prefix } = this.#place(name.replace(/\/.*/, "/"));
+    const { Uploads = [] } = await this.#clients.send((client, sdk) =>
+      client.send(new sdk.ListMultipartUploadsCommand({ Bucket, Prefix })),
+    );
+    const now = Math.max(...Uploads.map(({ Initiated }) => Number(Initiated)));
+    for (const { Key, UploadId, Initiated } of Uploads) {
+      if (now - Number(Initiated) > ABANDONED_MS) await this.#abort(Key, UploadId);
+    }
+  }
+
+  async #abort(Key: string | undefined, UploadId: string | undefined): Promise<void> {
+    const upload = { Bucket: this.#target.bucket, Key, UploadId };
+    await this.#clients.send((client, sdk) =>
+      client.send(new sdk.AbortMultipartUploadCommand(upload)),
+    );
+  }
+
+  /**
+   * A bucket with Object Lock requires some checksum (Amazon S3 API Reference, PutObject). Where
+   * {@link serverConfig} turns the SDK's off, the original one of S3 takes its place.
+   */
+  #content(Body: Buffer): { readonly Body: Buffer; readonly ContentMD5?: string } {
+    if (this.#target.endpoint === undefined) return { Body };
+    return { Body, ContentMD5: createHash("md5").update(Body).digest("base64") };
+  }
+
   #beginUpload(name: string): Promise<string | undefined> {
     return this.#send("PutObject", async (client, sdk) => {
-      // S3 must know of the checksums that the SDK adds to each part, unless the user has turned
-      // them off.
+      // S3 must know of the checksums that the SDK adds to each part, unless they are off.
       const hasChecksums = (await client.config.requestChecksumCalculation()) === "WHEN_SUPPORTED";
       const command = new sdk.CreateMultipartUploadCommand({
         ...this.#place(name),
@@ -214,8 +242,11 @@ export class S3BackupStore implements BackupStore {
   }
 }
 
-/** The SDK needs a region for its signatures. Most other servers than AWS accept any. */
+/** The settings for other servers than AWS. */
 function serverConfig(endpoint: string, forcePathStyle: boolean): S3ClientConfig {
+  // The SDK needs a region for its signatures. Most servers accept any.
   const { AWS_REGION: region = "us-east-1" } = process.env;
-  return { endpoint, forcePathStyle, region };
+  // Google Cloud Storage, Backblaze and others have rejected the checksum headers that the SDK
+  // sends by default (aws/aws-sdk-js-v3#6810, aws/aws-sdk-java-v2#5987).
+  return { endpoint, forcePathStyle, region, requestChecksumCalculation: "WHEN_REQUIRED" };
 }
