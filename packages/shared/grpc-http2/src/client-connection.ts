@@ -8,6 +8,7 @@ import {
   encodeStatus,
   encodeUnimplemented,
   GrpcStream,
+  NOT_POST,
   type StreamConnection,
 } from "./grpc-stream.ts";
 import {
@@ -104,6 +105,8 @@ export class ClientConnection implements StreamConnection {
   readonly #unserved: UnservedRequests;
   readonly #preface = new Preface();
   #lastStreamId = 0;
+  /** The last stream in the first GOAWAY. A later one must not name a higher one (section 6.8). */
+  #goawayStreamId: number | undefined;
   /**
    * Whether the client has enlarged a window or reset a stream, so that waiting data or waiting
    * calls may continue.
@@ -163,7 +166,7 @@ export class ClientConnection implements StreamConnection {
   drain(): void {
     if (this.#isDraining || this.#isEnded) return;
     this.#isDraining = true;
-    this.write(encodeGoaway(this.#lastStreamId, NO_ERROR));
+    this.#sendGoaway(NO_ERROR);
     this.#endIfIdle();
   }
 
@@ -408,6 +411,10 @@ export class ClientConnection implements StreamConnection {
       this.#add(new ForeignStream(streamId, request.contentLength, this), ends);
       return;
     }
+    if (request.method !== "POST") {
+      this.budget.waste(WORK_BYTES.message);
+      return this.#reject(streamId, NOT_POST, ends);
+    }
     if (this.#deps.overload.rejects(path, this.peer, metadata, this)) {
       return this.#reject(streamId, this.#overloaded(), ends);
     }
@@ -567,11 +574,16 @@ export class ClientConnection implements StreamConnection {
 
   #fail(failure: unknown): void {
     const code = goawayCodeOf(failure);
-    this.write(encodeGoaway(this.#lastStreamId, code));
+    this.#sendGoaway(code);
     this.#end();
     if (code === INTERNAL_ERROR) {
       this.#deps.logger.error({ failure, peer: this.peer }, "a connection failed unexpectedly");
     }
+  }
+
+  #sendGoaway(code: number): void {
+    this.#goawayStreamId ??= this.#lastStreamId;
+    this.write(encodeGoaway(this.#goawayStreamId, code));
   }
 
   #endIfIdle(): void {

@@ -1,4 +1,6 @@
 import { type StatusObject, type sendUnaryData, status } from "@grpc/grpc-js";
+import type { Cancel } from "@holdfast/base";
+import { SystemClock } from "@holdfast/base/node";
 import {
   type CallConnection,
   type CallStatus,
@@ -46,9 +48,19 @@ const UNREAD: CallStatus = {
   details:
     "too many unread responses on this client connection; if this was a write, it has taken effect",
 };
+const EXPIRED: CallStatus = { code: status.DEADLINE_EXCEEDED, details: "Deadline exceeded" };
+const CLOCK = new SystemClock();
 const RESPONSE_HEADERS: HeaderList = [":status", "200", "content-type", "application/grpc+proto"];
 const OPENING: Buffer = encodeHeaders(RESPONSE_HEADERS);
 const OK_TRAILERS: Buffer = encodeHeaders(["grpc-status", "0"]);
+/**
+ * gRPC allows only POST ("gRPC over HTTP2", Requests). The two statuses are those of grpc-go,
+ * which etcd uses.
+ */
+export const NOT_POST: Buffer = encodeHeaders([
+  ...[":status", "405", "allow", "POST", "content-type", "application/grpc"],
+  ...["grpc-status", String(status.INTERNAL), "grpc-message", "gRPC requires the method POST"],
+]);
 
 /** The methods of the connection that a stream uses. */
 export interface StreamConnection extends StreamOutput, CallConnection {
@@ -91,6 +103,7 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
   #call: UnaryCall | StreamCall | undefined;
   #hasOpened = false;
   #isOver = false;
+  #cancelDeadline: Cancel | undefined;
 
   constructor(
     id: number,
@@ -118,7 +131,13 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
   }
 
   start(): void {
-    if (this.#method.definition.requestStream) this.#run();
+    const { requestStream, responseStream } = this.#method.definition;
+    const { deadline } = this.headers;
+    // The server must cancel a call at its deadline (grpc.io/docs/guides/deadlines), because the
+    // client's reset may never arrive. Unary handlers do that themselves, and so save a timer.
+    if (responseStream && Number.isFinite(deadline))
+      this.#cancelDeadline = CLOCK.timer(deadline - Date.now(), () => this.reject(EXPIRED));
+    if (requestStream) this.#run();
   }
 
   receive(data: Buffer, bytes: number): number {
@@ -186,7 +205,7 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
   }
 
   cancel(): void {
-    this.#isOver = true;
+    this.#finish();
     this.#call?.cancel();
   }
 
@@ -214,7 +233,7 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
   end(failure: CallStatus | undefined): void {
     if (failure !== undefined) this.#fail(failure);
     else if (!this.#isOver) {
-      this.#isOver = true;
+      this.#finish();
       this.#open();
       this.#connection.end(this, encodeTrailers(this.id));
     }
@@ -295,7 +314,7 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
       this.#call = undefined;
       this.#connection.end(this, encodeTrailers(this.id));
     }
-    this.#isOver = true;
+    this.#finish();
   }
 
   async #stream({ bytes, parts }: StreamedResponse): Promise<void> {
@@ -338,7 +357,7 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
 
   #fail(failure: Partial<StatusObject>): void {
     if (this.#isOver) return;
-    this.#isOver = true;
+    this.#finish();
     // The status may have to wait behind responses that the client does not read.
     this.#reader.clear();
     if (this.#call instanceof StreamCall) this.#call.discardRequests();
@@ -346,6 +365,11 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
     const block = rejection ?? encodeStatus(failure, this.#hasOpened);
     const frame = { streamId: this.id, flags: END_STREAM };
     this.#connection.end(this, encodeHeaderFrames(block, frame));
+  }
+
+  #finish(): void {
+    this.#isOver = true;
+    this.#cancelDeadline?.();
   }
 
   #open(): void {

@@ -1,5 +1,5 @@
 import { gunzipSync, inflateSync } from "node:zlib";
-import { status } from "@grpc/grpc-js";
+import { Metadata, status } from "@grpc/grpc-js";
 import type { CallStatus } from "./calls.ts";
 import { excerpt } from "./client-text.ts";
 import type { TransferBudget } from "./limits/transfer-budget.ts";
@@ -16,9 +16,9 @@ const DECOMPRESSION_OVERHEAD_BYTES = 8 * 1024;
 export class MessageError extends Error {
   readonly status: CallStatus;
 
-  constructor(code: status, details: string) {
+  constructor(code: status, details: string, metadata?: Metadata) {
     super(details);
-    this.status = { code, details };
+    this.status = { code, details, ...(metadata && { metadata }) };
   }
 }
 
@@ -26,6 +26,11 @@ const DECOMPRESSIONS: ReadonlyMap<string, typeof gunzipSync> = new Map([
   ["gzip", gunzipSync],
   ["deflate", inflateSync],
 ]);
+
+/** The rejection of an encoding must list the supported ones (the "gRPC Compression" spec). */
+const ENCODINGS: Metadata = Metadata.fromHttp2Headers({
+  "grpc-accept-encoding": ["identity", ...DECOMPRESSIONS.keys()].join(","),
+});
 
 type Take = (message: Buffer, wasCompressed: boolean) => void;
 
@@ -161,6 +166,7 @@ export class MessageReader {
       throw new MessageError(
         status.UNIMPLEMENTED,
         `Received message compressed with unsupported encoding "${excerpt(this.#encoding)}"`,
+        ENCODINGS,
       );
     }
     // An attempt that fails may have produced this much.

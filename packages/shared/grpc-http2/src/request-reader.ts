@@ -5,6 +5,7 @@ import type { ConnectionBudget } from "./limits/connection-budget.ts";
 
 /** The headers of a request that the server uses. */
 export interface RequestHeaders {
+  readonly method: string;
   readonly path: string;
   /** `content-type` */
   readonly type: string;
@@ -95,6 +96,7 @@ export class RequestReader {
   /** Returns `undefined` if the headers break the rules of HTTP/2 (section 8.3). */
   read(headers: readonly HeaderField[]): RequestHeaders | undefined {
     const request = {
+      method: "",
       path: "",
       type: "",
       encoding: "identity",
@@ -114,10 +116,10 @@ export class RequestReader {
       else take(field, request);
     }
     if ((found & REQUIRED) !== REQUIRED) return undefined;
-    const { path, type, encoding, timeout, length } = request;
+    const { method, path, type, encoding, timeout, length } = request;
     const contentLength = length === "" ? Number.NaN : Number(length);
     const deadline = timeout === "" ? Number.POSITIVE_INFINITY : deadlineOf(timeout);
-    return { path, type, encoding, contentLength, deadline, custom: this.#shared(custom) };
+    return { method, path, type, encoding, contentLength, deadline, custom: this.#shared(custom) };
   }
 
   #shared(custom: readonly HeaderField[]): CustomHeaders {
@@ -132,9 +134,10 @@ export class RequestReader {
 
 function take(
   { role, value }: HeaderField,
-  request: Record<"path" | "type" | "encoding" | "timeout" | "length", string>,
+  request: Record<"method" | "path" | "type" | "encoding" | "timeout" | "length", string>,
 ): void {
   if (role === PATH) request.path = value;
+  else if (role === METHOD) request.method = value;
   else if (role === TYPE) request.type = value;
   else if (role === TIMEOUT) request.timeout = value;
   else if (role === ENCODING) request.encoding = value;

@@ -176,6 +176,15 @@ describe("deadlines and cancellation", () => {
       await call("KV/Put", { key }, { timeoutMs: 3_600_000 });
       await open("Lease/LeaseKeepAlive", { timeoutMs: 100 }).ended;
     }));
+
+  test("if a client ignores its own deadline, a stream ends and a write times out", () =>
+    expectSame("DEADLINE_EXCEEDED", async ({ open, kv, replica }) => {
+      const metadata = { "grpc-timeout": "100m" };
+      await open("Lease/LeaseKeepAlive", { metadata }).ended;
+      replica.loseLeader();
+      await expect(kv("Put", { key }, { metadata })).rejects.toThrow("request timed out");
+      replica.regainLeader();
+    }));
 });
 
 describe("sizes", () => {
@@ -220,21 +229,6 @@ test.each<{ what: string; scenario: Scenario; own: object; reference: object }>(
     scenario: ({ call }) => call("Health/Check", { service: "x".repeat(20_000) }),
     own: { code: "INVALID_ARGUMENT" },
     reference: { code: "NOT_FOUND" },
-  },
-  {
-    what: "if a client ignores its own deadline, a write times out, but a stream stays open",
-    scenario: async ({ open, kv, replica }) => {
-      const stream = open("Lease/LeaseKeepAlive", { metadata: { "grpc-timeout": "1m" } });
-      // The second call shares the connection, so the first one has arrived when it ends.
-      await open("Health/Check").send({}).finish();
-      replica.loseLeader();
-      const write = kv("Put", { key }, { metadata: { "grpc-timeout": "100m" } });
-      await expect(write).rejects.toThrow("request timed out");
-      replica.regainLeader();
-      await stream.finish();
-    },
-    own: { code: "OK" },
-    reference: { code: "DEADLINE_EXCEEDED" },
   },
 ])("known difference: $what", async ({ scenario, own, reference }) => {
   const firstCalls = (await observeBoth(scenario)).map(([first]) => first);

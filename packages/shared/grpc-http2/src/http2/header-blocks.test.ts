@@ -49,7 +49,7 @@ describe("examples of RFC 7541", () => {
 test("the decoder forgets the oldest entries of a full table", () => {
   const decoder = new HeaderDecoder();
   const indexed = (value: string): Buffer =>
-    Buffer.concat([Buffer.from([0x40]), encodeHeaders(["name", value]).subarray(1)]);
+    Buffer.concat([Buffer.from([0x40]), encodeHeaders(["name", value]).subarray(2)]);
 
   decoder.decode(indexed("first"));
   for (let count = 0; count < 60; count++) decoder.decode(indexed("x".repeat(90)));
@@ -59,7 +59,7 @@ test("the decoder forgets the oldest entries of a full table", () => {
   expect(() => decoder.decode(Buffer.from([0x80 + 61 + 33]))).toThrow(HeaderBlockError);
 });
 
-test("the encoder's headers leave the receiver's table as it is", () => {
+test("the encoder's headers add nothing to the receiver's table", () => {
   const decoder = new HeaderDecoder();
   const list = [":path", "/etcdserverpb.KV/Put", "long", "y".repeat(700), "empty", ""];
 
@@ -85,7 +85,7 @@ test.each([
 test("a small block cannot grow into a large list", () => {
   const decoder = new HeaderDecoder();
   const entry = encodeHeaders(["name", "z".repeat(4_000)]);
-  decoder.decode(Buffer.concat([Buffer.from([0x40]), entry.subarray(1)]));
+  decoder.decode(Buffer.concat([Buffer.from([0x40]), entry.subarray(2)]));
 
   expect(() => decoder.decode(Buffer.alloc(1_000, 0x80 + 62))).toThrowErrorMatchingInlineSnapshot(
     `[Error: the headers exceed 65536 bytes]`,

@@ -219,16 +219,22 @@ export class HeaderDecoder {
 }
 
 /**
- * Encodes headers as literals without indexing, which leave the receiver's dynamic table unchanged.
+ * Encodes a header block. The headers are literals without indexing, so they need no dynamic table.
  */
 export function encodeHeaders(list: HeaderList): Buffer {
-  const parts: Buffer[] = [];
+  const parts: Buffer[] = [NO_TABLE];
   for (let at = 0; at < list.length; at += 2) {
     parts.push(NOT_INDEXED, encodeText(list[at] ?? ""), encodeText(list[at + 1] ?? ""));
   }
   return Buffer.concat(parts);
 }
 
+/**
+ * Sets the size of the dynamic table to 0. After the receiver has lowered its
+ * SETTINGS_HEADER_TABLE_SIZE, the next block must begin with such an update (RFC 9113, section
+ * 4.3.1). Any block may (RFC 7541, section 4.2), so all do, and connections can share them.
+ */
+const NO_TABLE = Buffer.from([0x20]);
 const NOT_INDEXED = Buffer.from([0]);
 
 function encodeText(text: string): Buffer {
