@@ -92,6 +92,23 @@ test("a node rejects a peer whose certificate lacks the dialed address", async (
   await expect(dialler(own).hello(address, 1_000)).rejects.toThrow("not in the cert's list");
 });
 
+test.each([
+  ["no host", []],
+  ["another address", ["192.0.2.9"]],
+])("a member's host as the CommonName of a certificate for %s is no proof", async (_, hosts) => {
+  const memberAddresses = () => ["n2.example:2380"];
+  const { address, lines } = await listening({ ...own, memberAddresses });
+  const client = await certificatesOf("n2.example", { hosts });
+  const member = await certificatesOf("n2", { hosts: ["n2.example"] });
+
+  await expect(dialler(client).hello(address, 1_000)).rejects.toMatchObject({
+    code: "PEER_SILENT",
+  });
+
+  expect(lines).toMatchObject([{ fields: { code: "connections-rejected" } }]);
+  await expect(dialler(member).hello(address, 5_000)).resolves.toMatchObject({ name: "n1" });
+});
+
 test("a node without TLS does not reach a peer with TLS, and vice versa", async () => {
   const secure = await listening();
   const plain = networkOf(newIdentity(3, 1), []);

@@ -7,6 +7,12 @@ import type { CertificateFiles } from "@holdfast/certificates";
 
 /** The maximum number of host names in a certificate that the node looks up. */
 const LOOKED_UP_MAX = 16;
+/**
+ * By default, `checkHost` takes the CommonName of a certificate without DNS names for a host
+ * (`x509.checkHost` in the documentation of Node.js). In a client's certificate, that is a user's
+ * name. Go's `VerifyHostname` ignores it, and accepts a wildcard only as a whole label.
+ */
+const AS_IN_ETCD = { subject: "never", partialWildcards: false } as const;
 
 /**
  * Returns why a certificate from a trusted CA does not identify a peer. The same CA may issue
@@ -26,7 +32,7 @@ export async function whyNoPeer(
   const source = socket.remoteAddress?.replace(/^::ffff:|%.*/g, "") ?? "127.0.0.1";
   const certificate = new X509Certificate(socket.getPeerCertificate().raw);
   const names = (host: string) =>
-    isIP(host) ? certificate.checkIP(host) : certificate.checkHost(host);
+    isIP(host) ? certificate.checkIP(host) : certificate.checkHost(host, AS_IN_ETCD);
   const hosts = addresses.flatMap(endpointsOf).flatMap((one) => ("host" in one ? one.host : []));
   if ([source, ...hosts].some(names)) return undefined;
   if (!hasHosts(certificate)) {
