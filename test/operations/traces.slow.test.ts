@@ -1,5 +1,6 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
+import { connect } from "node:http2";
 import type { AddressInfo } from "node:net";
 import { json } from "node:stream/consumers";
 import { eventually, Subprocess } from "@holdfast/testkit";
@@ -9,7 +10,7 @@ import {
   NodeTracerProvider,
   SimpleSpanProcessor,
 } from "@opentelemetry/sdk-trace-node";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { grpcCall } from "../support/grpc-call.ts";
 import { sharedCluster } from "../support/shared-cluster.ts";
 
@@ -18,6 +19,7 @@ interface Span {
   readonly traceId: string;
   readonly spanId: string;
   readonly parentSpanId?: string;
+  readonly traceState?: string;
   readonly kind: number;
   readonly startTimeUnixNano: string;
   readonly endTimeUnixNano: string;
@@ -103,6 +105,24 @@ test("a request of an etcd client becomes a child of the client's span, with a s
       { key: "service.instance.id", value: { stringValue: leader.id } },
     ]),
   );
+});
+
+test("the spans of a request keep its tracestate, also if that has several headers", async () => {
+  const traceId = "e".repeat(32);
+  const session = connect(`http://${(await cluster().leader()).client}`);
+  onTestFinished(() => session.destroy());
+  const call = session.request({
+    ":method": "POST",
+    ":path": "/etcdserverpb.KV/Range",
+    "content-type": "application/grpc",
+    traceparent: `00-${traceId}-${"b".repeat(16)}-01`,
+    tracestate: ["ot=th:8", "vendor=1"],
+  });
+
+  call.end("\0\0\0\0\u0003\n\u0001a");
+
+  const span = await eventually(() => spansOf(traceId).find(({ kind }) => kind === 2), WITHIN);
+  expect(span.traceState).toBe("ot=th:8,vendor=1");
 });
 
 test("a call of the SDK is a child of the application's span, and the parent of the node's spans", async () => {

@@ -13,6 +13,8 @@ export interface RequestTimes extends RequestProgress {
    * `traceparent`.
    */
   readonly traceParents?: readonly string[] | undefined;
+  /** The header `tracestate` that came with them. */
+  readonly traceState?: string | undefined;
 }
 
 /** One part of the time that a request took. */

@@ -111,6 +111,10 @@ class GrpcCaller implements Caller, MeasuredCall, AbortSignalLike {
     return this.#call.metadata.get("traceparent").slice(0, 1).map(String);
   }
 
+  get traceState(): string {
+    return this.#call.metadata.get("tracestate").join(",");
+  }
+
   get client(): string {
     return this.#call.getPeer();
   }

@@ -11,7 +11,7 @@ import type { RoutedCall } from "./routed-call.ts";
 const ORIGIN_HEADER = "holdfast-origin";
 /** The metadata that handlers read. The JSON gateway also accepts names that HTTP/2 reserves. */
 const FORWARDED_NAME =
-  /^(token|authorization|origin|hasleader|client-api-version|traceparent|holdfast-.*)$/;
+  /^(token|authorization|origin|hasleader|client-api-version|traceparent|tracestate|holdfast-.*)$/;
 /**
  * The trailer of a call that the receiver has not started, because it does not serve the keyspace.
  */
@@ -71,7 +71,7 @@ export function forwardedHeaders(
   const headers = [ORIGIN_HEADER, Buffer.from(JSON.stringify(origin)).toString("base64url")];
   for (const [key, value] of Object.entries(call.metadata.getMap())) {
     if (FORWARDED_NAME.test(key) && key !== ORIGIN_HEADER && typeof value === "string")
-      headers.push(key, value);
+      headers.push(key, key === "tracestate" ? call.metadata.get(key).join(",") : value);
   }
   return headerBytes(headers) > FORWARDED_METADATA_BYTES_MAX ? undefined : headers;
 }

@@ -11,7 +11,7 @@ import {
   type Tracer,
   trace,
 } from "@opentelemetry/api";
-import { parseTraceParent } from "@opentelemetry/core";
+import { parseTraceParent, TraceState } from "@opentelemetry/core";
 import { OTLPTraceExporter } from "@opentelemetry/exporter-trace-otlp-http";
 import {
   defaultResource,
@@ -66,7 +66,7 @@ export class RequestTraces {
 
   readonly record: TraceRequest = (times, now, failure, describe) => {
     const { traceParents = [] } = times;
-    const contexts = traceParents.flatMap((parent) => contextOf(parent) ?? []);
+    const contexts = traceParents.flatMap((parent) => contextOf(parent, times.traceState) ?? []);
     if (contexts.length === 0 && this.#beginsTraces) contexts.push(ROOT_CONTEXT);
     if (contexts.length === 0) return;
     // The clock of the node counts from its start, and the spans of all machines need the same one.
@@ -112,11 +112,12 @@ export class RequestTraces {
   }
 }
 
-function contextOf(traceParent: string): Context | undefined {
+/** A span inherits its parent's `tracestate` (W3C Trace Context, section 3.3). */
+function contextOf(traceParent: string, state: string | undefined): Context | undefined {
   const parent = parseTraceParent(traceParent);
-  return parent === null
-    ? undefined
-    : trace.setSpanContext(ROOT_CONTEXT, { ...parent, isRemote: true });
+  if (parent === null) return undefined;
+  const inherited = state ? { traceState: new TraceState(state) } : {};
+  return trace.setSpanContext(ROOT_CONTEXT, { ...parent, ...inherited, isRemote: true });
 }
 
 function createExporter(): OTLPTraceExporter {
