@@ -1,4 +1,3 @@
-import { statfs } from "node:fs/promises";
 import { join } from "node:path";
 import {
   type Clock,
@@ -10,6 +9,7 @@ import {
 } from "@holdfast/base";
 import { DiskSpaceMonitor } from "../disk-space/disk-space-monitor.ts";
 import { nodeFiles } from "../files/node-files.ts";
+import { Volume } from "../files/volume.ts";
 import type { Files } from "../files.ts";
 import { LEVEL_SIZES, OPEN_FILES_MAX } from "../level/level-engine.ts";
 import type { NodeStorage } from "../node-storage.ts";
@@ -38,7 +38,7 @@ export interface DirectoryStorageDeps {
   readonly memoryScale?: number;
 }
 
-interface Volume {
+interface WithVolume {
   readonly volumeBytes: number | undefined;
 }
 
@@ -57,7 +57,7 @@ export class DirectoryStorage implements NodeStorage {
   readonly path: string;
   readonly files: Files;
   readonly space: DiskSpaceMonitor;
-  readonly #deps: DirectoryStorageDeps & Volume;
+  readonly #deps: DirectoryStorageDeps & WithVolume;
   readonly #shared: SharedDisk;
   readonly #release: () => Promise<void>;
   #directory: DataDirectory | CorruptStoreError;
@@ -76,9 +76,9 @@ export class DirectoryStorage implements NodeStorage {
     try {
       directory = await lock(deps);
       const files = faults?.wrap(nodeFiles(place.path)) ?? nodeFiles(place.path);
-      const volume = await statfs(place.path).catch(() => undefined);
+      const volume = await new Volume(place.path).size();
       const storage = new DirectoryStorage(
-        { ...deps, volumeBytes: volume && volume.blocks * volume.bsize },
+        { ...deps, volumeBytes: volume?.totalBytes },
         { directory, release },
         files,
         await openSharedDisk(files, logger),
@@ -93,7 +93,7 @@ export class DirectoryStorage implements NodeStorage {
   }
 
   private constructor(
-    deps: DirectoryStorageDeps & Volume,
+    deps: DirectoryStorageDeps & WithVolume,
     {
       directory,
       release,

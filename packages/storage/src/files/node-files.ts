@@ -1,5 +1,5 @@
 import * as fs from "node:fs";
-import { mkdir, readdir, rename, rm, statfs, unlink } from "node:fs/promises";
+import { mkdir, readdir, rename, rm, unlink } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { codeOf } from "@holdfast/base";
 import { PLATFORM } from "@holdfast/base/node";
@@ -8,14 +8,7 @@ import { DiskFullError, StateCorruptError, spaceLimitOf } from "../storage-error
 import { CorruptFileError } from "./corrupt-file-error.ts";
 import type { DescriptorCache } from "./descriptor-cache.ts";
 import { explainIfUnusable } from "./files-unusable.ts";
-
-/**
- * ext4, XFS, tmpfs and overlayfs, whose free space Linux has in memory. The thread pool would cost
- * two wake-ups for each check. Other file systems need it, because their server may hang.
- */
-const LOCAL_FILE_SYSTEMS: ReadonlySet<number> = new Set([
-  0xef53, 0x58465342, 0x01021994, 0x794c7630,
-]);
+import { Volume } from "./volume.ts";
 
 /**
  * The real file system below `rootDirectory`.
@@ -32,7 +25,7 @@ export function nodeFiles(
   cache?: DescriptorCache,
 ): Files {
   const at = (path: string): string => join(rootDirectory, path);
-  let isLocal = false;
+  const volume = new Volume(rootDirectory);
   return {
     durability:
       PLATFORM.writeThroughFlag === 0
@@ -50,17 +43,7 @@ export function nodeFiles(
     removeDirectory: (directory) =>
       rm(at(directory), { recursive: true, force: true, maxRetries: 5 }),
     syncDirectory: (directory) => syncDirectory(at(directory)),
-    freeBytes: async () => {
-      try {
-        const { type, bavail, bsize } = isLocal
-          ? fs.statfsSync(rootDirectory)
-          : await statfs(rootDirectory);
-        isLocal = LOCAL_FILE_SYSTEMS.has(type);
-        return bavail * bsize;
-      } catch {
-        return undefined;
-      }
-    },
+    freeBytes: async () => (await volume.size())?.freeBytes,
   };
 }
 
