@@ -181,6 +181,9 @@ class LevelEngine implements Engine {
         await gate.run(() => batch.write({ sync: true }));
         this.#batches++;
       });
+      // Any batch may be the first in a new log, and LevelDB syncs its directory only with the
+      // manifest (`SyncDirIfManifest` in util/env_posix.cc). A power cut could lose that log.
+      await gate.run(() => syncParentDirectory(join(directory, "CURRENT")));
       await gate.run(() => tables.written());
     } catch (error) {
       this.#failure = toStorageError(error, directory);
