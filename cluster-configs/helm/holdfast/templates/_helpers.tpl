@@ -78,7 +78,7 @@ nodes:
   - id: {{ $id }}
     client: {{ $id }}.{{ include "holdfast.domain" $ }}:2379
     peer: {{ $id }}.{{ include "holdfast.domain" $ }}:2380
-    listen: { client: "0.0.0.0:2379", peer: "0.0.0.0:2380", metrics: "0.0.0.0:2381" }
+    listen: { client: "[::]:2379", peer: "[::]:2380", metrics: "[::]:2381" }
     data: /data/{{ $id }}
     {{- if lt $at (len $.Values.zones) }}
     zone: {{ index $.Values.zones $at | quote }}

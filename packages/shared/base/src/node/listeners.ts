@@ -48,9 +48,13 @@ export class Listeners {
       accept(socket);
     });
     if ("path" in endpoint) await removeAbandonedSocket(endpoint.path);
+    // Without a host, Node.js listens on `::`, or on `0.0.0.0` if the kernel has no IPv6
+    // (`server.listen` in its documentation).
+    const address =
+      "host" in endpoint && endpoint.host === "::" ? { port: endpoint.port } : endpoint;
     // Without `exclusive`, the workers of `node:cluster` would share the port, so that its clients
     // would reach different stores.
-    await once(server.listen({ ...endpoint, exclusive: true }), "listening");
+    await once(server.listen({ ...address, exclusive: true }), "listening");
     server.on("error", (failure) =>
       this.#logger.error({ reason: messageOf(failure) }, "failed to accept a connection"),
     );
