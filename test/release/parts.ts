@@ -48,7 +48,7 @@ export const PARTS: readonly Part[] = [
     setupSeconds: 30,
     watches: /^packages\/store\/backup\/|^packages\/ops\/cli\/src\/snapshot\//,
   },
-  { name: "packages", files: /^packages\//, watches: /^packages\// },
+  { name: "packages", files: /^packages\//, tools: ["strace"], watches: /^packages\// },
   {
     name: "console",
     files: /console|foreign-page/,
@@ -85,7 +85,7 @@ export const PARTS: readonly Part[] = [
   {
     name: "operations",
     files: /^test\/operations\//,
-    tools: [...ETCD, "promtool"],
+    tools: [...ETCD, "promtool", "systemd-notify"],
     setupSeconds: 15,
     watches: CLUSTER,
   },
