@@ -129,7 +129,7 @@ test("root saves the data of a survivor without a quorum", async () => {
   for (const node of holders.slice(1)) await node.stop();
 
   const { code, stderr } = await run(
-    "snapshot save last.db --user root:secret",
+    "snapshot save last.db --serializable --user root:secret",
     holders.slice(0, 1),
   );
 

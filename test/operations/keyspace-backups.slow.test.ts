@@ -217,7 +217,8 @@ async function saveFromLastReplica(): Promise<void> {
   await expect
     .poll(() => keyspaces.describe("shop"), POLL)
     .toMatchObject({ health: "unavailable", revision: 5 });
-  const save = (file: string) => `snapshot save ${at(file)} --keyspace shop --user root`;
+  const save = (file: string) =>
+    `snapshot save ${at(file)} --serializable --keyspace shop --user root`;
   const [rejection] = await Promise.all([
     run(`${save("rejected.db")}:wrong`, 1),
     run(`${save("last.db")}:example`),

@@ -13,6 +13,7 @@ const ENDINGS = {
   /** Each change of users or roles invalidates etcd's JWTs. */
   "old-token": "etcdserver: revision of auth store is old",
   "permission-denied": "etcdserver: permission denied",
+  "no-leader": "etcdserver: no leader",
   compacted: "has been compacted",
   "too-many-requests": "too many requests",
   /** Only kine, which serves a part of etcd's API from a database, sends this. */

@@ -225,12 +225,18 @@ export class EtcdEndpoint {
   }
 
   /**
-   * Streams a snapshot of the node as the chunks of a file. The caller may stop early.
+   * Streams a snapshot of the node as the chunks of a file. The caller may stop early. Unless it
+   * is `serializable`, the node first applies all acknowledged writes, which needs a quorum.
    *
    * @throws RequestError with the node's rejection.
    */
-  async *snapshot(signal?: AbortSignal): AsyncGenerator<SnapshotPart> {
-    const call = this.#maintenance.Snapshot({});
+  async *snapshot(
+    signal?: AbortSignal,
+    { serializable = false }: { readonly serializable?: boolean | undefined } = {},
+  ): AsyncGenerator<SnapshotPart> {
+    const metadata = new Metadata();
+    if (!serializable) metadata.set("hasleader", "true");
+    const call = this.#maintenance.Snapshot({}, metadata);
     const cancel = (): void => endLater(() => call.cancel());
     const stopListening = onAbort(signal, cancel);
     try {

@@ -1,6 +1,8 @@
+import { setTimeout as pause } from "node:timers/promises";
 import { hexId } from "@holdfast/protocol/runtime";
 import { CLUSTER_MAGIC, encodeIndex } from "@holdfast/protocol/snapshot-index";
 import type { KeyspaceSettings } from "../core/cluster/keyspaces.ts";
+import { isEtcdError } from "../core/etcd-texts.ts";
 import { RequestError } from "../core/request-error.ts";
 import type { SnapshotFileWriter } from "../snapshot-file-writer.ts";
 import { EtcdEndpoint } from "./etcd-endpoint.ts";
@@ -8,11 +10,18 @@ import type { Placement } from "./grpc-keyspaces.ts";
 import { inKeyspace, type Scope } from "./keyspace-scope.ts";
 import type { NodeAccess } from "./node-access.ts";
 
+/** The pause before the nodes are asked again during an election, in ms. */
+const ROUND_MS = 100;
+
 interface Fetch {
   readonly file: SnapshotFileWriter;
   readonly endpoints: readonly string[];
   readonly scope: Scope;
   readonly signal?: AbortSignal;
+  /** How long to wait for each keyspace to elect a leader, in ms. */
+  readonly timeoutMs: number;
+  /** Accepts the state of a replica that may lack acknowledged writes. */
+  readonly serializable?: boolean | undefined;
   /**
    * Called when a node begins to send a snapshot. `total` is the node's estimate, if it has one.
    */
@@ -69,22 +78,28 @@ function settingsOf(keyspace: Settings): Required<Settings> {
  * one that responded if all fail. If the local file fails, tries no other node.
  */
 async function fetchOne(fetch: Fetch, keyspace: string | undefined): Promise<number> {
-  const failures: RequestError[] = [];
-  for (const endpoint of fetch.endpoints) {
-    try {
-      return await inKeyspace(keyspace, fetch.scope, endpoint, (access) =>
-        fetch.file.appendSnapshot(partsFrom(fetch, endpoint, access)),
-      );
-    } catch (error) {
-      if (!isOfNode(error)) throw error;
-      failures.push(error);
+  const deadline = performance.now() + fetch.timeoutMs;
+  for (;;) {
+    const failures: RequestError[] = [];
+    for (const endpoint of fetch.endpoints) {
+      try {
+        return await inKeyspace(keyspace, fetch.scope, endpoint, (access) =>
+          fetch.file.appendSnapshot(partsFrom(fetch, endpoint, access)),
+        );
+      } catch (error) {
+        if (!isOfNode(error)) throw error;
+        failures.push(error);
+      }
     }
+    const noLeader = failures.find(({ message }) => isEtcdError(message, "no-leader"));
+    if (noLeader === undefined || performance.now() >= deadline)
+      throw failures.find(({ code }) => code !== "UNAVAILABLE") ?? noLeader ?? failures.at(-1);
+    await pause(ROUND_MS);
   }
-  throw failures.find(({ code }) => code !== "UNAVAILABLE") ?? failures.at(-1);
 }
 
 async function* partsFrom(
-  { signal, progress }: Fetch,
+  { signal, progress, serializable }: Fetch,
   endpoint: string,
   access: NodeAccess,
 ): AsyncGenerator<Uint8Array> {
@@ -93,7 +108,7 @@ async function* partsFrom(
   const bar = progress?.(`saving ${access.keyspace ? `${access.keyspace} ` : ""}from ${endpoint}`);
   try {
     let bytes = 0;
-    for await (const part of node.snapshot(signal)) {
+    for await (const part of node.snapshot(signal, { serializable })) {
       yield part.bytes;
       bytes += part.bytes.length;
       // A node that has sent more than it estimated reports one remaining byte.

@@ -53,14 +53,11 @@ export class GrpcStatusSource implements StatusSource {
     path: string,
     signal: AbortSignal,
   ): Promise<void> {
-    const scope = await findScope(
-      endpoints,
-      this.#options.callTimeoutMs ?? CALL_TIMEOUT_MS,
-      this.#options,
-    );
+    const timeoutMs = this.#options.callTimeoutMs ?? CALL_TIMEOUT_MS;
+    const scope = await findScope(endpoints, timeoutMs, this.#options);
     if (scope.failure !== undefined) throw scope.failure;
     await saveFile(path, async (file) => {
-      const lacking = await fetchSnapshots({ file, endpoints, scope, signal });
+      const lacking = await fetchSnapshots({ file, endpoints, scope, signal, timeoutMs });
       if (lacking.length === 0) return;
       const message = `${path} is unchanged, because no node sent ${lacking.join("; ")}; retry later, or save each of the other keyspaces through its own client`;
       throw new RequestError({ ...rejected("UNAVAILABLE", message), retryable: true });

@@ -50,7 +50,7 @@ function lastCopy(keyspace: KeyspaceDescription): Finding | undefined {
     severity: "error",
     problem,
     cause: "no other running node has a copy of this keyspace",
-    next: `keep that directory, and run holdfast snapshot save FILE --keyspace ${keyspace.name}`,
+    next: `keep that directory, and run holdfast snapshot save FILE --serializable --keyspace ${keyspace.name}`,
   };
 }
 

@@ -120,9 +120,14 @@ export class MaintenanceService {
     return this.#replica.defragment(this.#calls.withoutLimit(context));
   }
 
-  /** Opens a snapshot for a backup. The caller closes it. */
+  /**
+   * Opens a snapshot for a backup. The caller closes it. With `requireLeader` it has all
+   * acknowledged writes. Otherwise it has what this member has applied, as in etcd.
+   */
   async openClientSnapshot(context: CallContext): Promise<ClientSnapshot> {
-    const backup = await this.#replica.openClientSnapshot(this.#calls.call(context));
+    const call = this.#calls.call(context);
+    if (context.requireLeader) await this.#replica.barrier(call);
+    const backup = await this.#replica.openClientSnapshot(call);
     // The snapshot may be of a newer state than the one on which the call was permitted.
     const problem = rootProblem(this.#replica.auth, context.identity);
     if (problem === undefined || context.identity?.isClusterRoot) return backup;

@@ -12,7 +12,7 @@ import type { OpenReplica } from "./open-replica.ts";
 import { queryOtherMembers } from "./other-members.ts";
 
 const SAVE_LAST_COPY =
-  "Copy its directory now. To save the data, start the copy where it cannot reach the other members, and run holdfast snapshot save there";
+  "Copy its directory now. To save the data, start the copy where it cannot reach the other members, and run holdfast snapshot save --serializable there";
 
 /** A removed node has stopped all its parts, so only its next process can join. */
 class AddedAgainError extends HoldfastError {

@@ -1,7 +1,8 @@
 import { rm } from "node:fs/promises";
+import { codeOf } from "@holdfast/base";
 import { renameDurably } from "@holdfast/base/node";
 import { EXIT } from "../exit-codes.ts";
-import { endpointsOf, type GlobalOptions } from "../global-options.ts";
+import { endpointsOf, type GlobalOptions, timeoutOf } from "../global-options.ts";
 import type { ScopeOptions } from "../snapshot/keyspace-access.ts";
 import { onDisk } from "../snapshot/local-file.ts";
 import { transferProgress } from "../snapshot/progress-bar.ts";
@@ -20,21 +21,33 @@ const UNFINISHED = ".part";
 /** A file that lacks a keyspace must not replace the last one that has it. */
 const INCOMPLETE = ".incomplete";
 
+const RESCUE =
+  "if the quorum is lost, add --serializable to save a surviving replica, which may lack the latest writes\n";
+
 /** Saves all keyspaces or the chosen one to a file, and checks the file. */
 export async function snapshotSave(
   terminal: Terminal,
   path: string,
-  options: ScopeOptions,
+  options: ScopeOptions & { readonly serializable?: boolean | undefined },
 ): Promise<number> {
   const { queryScope } = await import("../snapshot/keyspace-access.ts");
   const { fetchSnapshots, SnapshotFileWriter } = await import("@holdfast/client");
   const unfinished = `${path}${UNFINISHED}`;
   const scope = await queryScope(terminal, options);
+  const { serializable = false } = options;
+  const rescue = serializable ? "" : RESCUE;
   try {
     const endpoints = endpointsOf(options, terminal);
     const progress = (label: string) => transferProgress(terminal, label);
     const failures = await SnapshotFileWriter.write(unfinished, (file) =>
-      fetchSnapshots({ file, endpoints, scope, progress }),
+      fetchSnapshots({
+        file,
+        endpoints,
+        scope,
+        progress,
+        serializable,
+        timeoutMs: timeoutOf(options),
+      }),
     );
     const checked = await checkFile(terminal, unfinished);
     const isComplete = scope.chosen !== undefined || missingKeyspaces(checked) === undefined;
@@ -50,11 +63,12 @@ export async function snapshotSave(
     const reasons = failures.map((line) => `error: could not save ${line}\n`).join("");
     await write(
       terminal.err,
-      `${reasons}${path} is unchanged, and ${file} contains the other keyspaces: check holdfast status, then retry\n`,
+      `${reasons}${path} is unchanged, and ${file} contains the other keyspaces: check holdfast status, then retry\n${rescue}`,
     );
     return EXIT.unavailable;
   } catch (error) {
     await rm(unfinished, { force: true });
+    if (["UNAVAILABLE", "TIMEOUT"].includes(codeOf(error))) await write(terminal.err, rescue);
     throw error;
   }
 }

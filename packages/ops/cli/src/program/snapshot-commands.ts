@@ -20,11 +20,18 @@ function addSave(snapshot: Command, { action }: Context): void {
   snapshot
     .command("save <file>")
     .description("save all keyspaces with their settings, and verify the file")
+    .option("--serializable", "save possibly stale data from one node; works without a quorum")
     .addHelpText(
       "after",
       examples(
-        ["holdfast snapshot save backup.db", "the cluster keeps serving reads and writes"],
-        ["holdfast --endpoints 127.0.0.1:22379 snapshot save backup.db", "from this node"],
+        [
+          "holdfast snapshot save backup.db",
+          "has every acknowledged write; the cluster keeps serving",
+        ],
+        [
+          "holdfast snapshot save last.db --serializable --endpoints 10.0.0.2:2379",
+          "rescues the data of a lone replica",
+        ],
         ["holdfast snapshot save shop.db --keyspace shop", "only this keyspace"],
       ),
     )
