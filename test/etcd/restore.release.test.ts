@@ -50,7 +50,8 @@ test.for(["the pinned release", "Debian"])(
       stderr: expect.stringContaining("SNAPSHOT_DAMAGED"),
     });
     expect(config.nodes.filter(({ data }) => existsSync(data))).toEqual([]);
-    const restored = await holdfast(["backup", "restore-cluster", file, "--config", path]);
+    const withHistory = ["--config", path, "--bump-revision", "0"];
+    const restored = await holdfast(["backup", "restore-cluster", file, ...withHistory]);
     expect(restored).toMatchObject({ code: 0, stderr: "" });
 
     await using up = new RunningCommand(["up", path]);

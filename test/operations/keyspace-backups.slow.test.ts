@@ -207,7 +207,7 @@ test("a snapshot of etcd becomes a keyspace", async () => {
   );
 
   expect(restored.keys).toBeGreaterThan(0);
-  expect(revision).toBe(restored.revision);
+  expect(revision).toBeGreaterThan(restored.revision + 1_000_000_000);
 });
 
 /** The last replica of a keyspace can be saved without a quorum. */

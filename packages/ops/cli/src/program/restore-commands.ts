@@ -89,7 +89,7 @@ function addNewStoreOptions(command: Command): Command {
   return command
     .option(
       "--bump-revision <n>",
-      "bump the snapshot's revision by this amount, and compact all earlier revisions; safe only if no client has seen a later one (default: derived from the clock; 0 for an etcd snapshot)",
+      "start this far above the snapshot's revision; 0 keeps the history (default: above all revisions that clients have seen)",
     )
     .addOption(
       new Option(

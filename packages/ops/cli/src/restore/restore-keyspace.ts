@@ -37,7 +37,7 @@ export async function restoreKeyspace(
     ...(kept === undefined ? ofBackup : { replicas: kept.replicas }),
     ...settingsFromFlags(options),
     replace: options.replace,
-    bumpRevision: await bumpOf(from, options),
+    bumpRevision: bumpOf(options),
     highestRevision: archived?.highestRevision ?? 0,
     history: archived?.history.id ?? "",
   };

@@ -31,7 +31,7 @@ export async function restoreNodes(
     );
   }
   if (!(await isNeeded(terminal, options))) return EXIT.ok;
-  const bump = await bumpOf(from, options);
+  const bump = bumpOf(options);
   const config = await loadClusterConfig(options.config ?? "");
   const plan = await planRestore(terminal, from, options);
   const readers = new Map<string, StateReader>();

@@ -1,4 +1,3 @@
-import { isEtcdSnapshot } from "@holdfast/backup";
 import { type SettingsOptions, settingsOf } from "../commands/keyspace.ts";
 import { wholeNumber } from "../global-options.ts";
 import type { SourceOptions } from "./restore-source.ts";
@@ -18,13 +17,9 @@ export interface RestoreOptions extends SettingsOptions, SourceOptions {
 }
 
 /** Returns what to add to the restored revision; `undefined` if the clock decides. */
-export async function bumpOf(
-  from: string,
-  { bumpRevision }: RestoreOptions,
-): Promise<number | undefined> {
-  if (bumpRevision !== undefined) return wholeNumber("--bump-revision", bumpRevision, 0, BUMP_MAX);
-  // After a move from etcd, watches must resume at their revisions.
-  return (await isEtcdSnapshot(from)) ? 0 : undefined;
+export function bumpOf({ bumpRevision }: RestoreOptions): number | undefined {
+  if (bumpRevision === undefined) return undefined;
+  return wholeNumber("--bump-revision", bumpRevision, 0, BUMP_MAX);
 }
 
 /** Returns only those settings of a keyspace that the command line has. */
