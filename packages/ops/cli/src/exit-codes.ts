@@ -1,3 +1,4 @@
+import { constants } from "node:os";
 import { HoldfastError } from "@holdfast/base";
 
 export const EXIT: {
@@ -13,6 +14,11 @@ export const EXIT: {
   /** `doctor` has found an error, or with `--strict` a warning. */
   readonly unhealthy: 5;
 } = Object.freeze({ ok: 0, usage: 1, notFound: 2, conflict: 3, unavailable: 4, unhealthy: 5 });
+
+/** The exit status that a shell reports for a command that this signal has ended. */
+export function statusAfterSignal(signal: NodeJS.Signals): number {
+  return 128 + constants.signals[signal];
+}
 
 const USAGE_CODES = new Set([
   "USAGE",

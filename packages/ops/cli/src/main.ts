@@ -6,7 +6,8 @@ const EXIT_MS = 500;
 
 // Makes all new files readable by this user only, because they may contain keys and values. LevelDB
 // has no option for that.
-process.umask(0o077);
+const umask = process.umask(0o077);
+const caller = { env: { ...process.env }, umask };
 // The SDK for S3 would warn on standard error of the end of its support for Node.js 20.
 process.env["AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED"] ??= "true";
 
@@ -15,7 +16,7 @@ process.env["AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED"] ??= "true";
 for (const stream of [process.stdout, process.stderr]) stream.on("error", () => {});
 
 // The bundle is CommonJS, which has no top-level `await`.
-void run(process.argv.slice(2), processTerminal()).then((exitCode) => {
+void run(process.argv.slice(2), { ...processTerminal(), caller }).then((exitCode) => {
   process.exitCode = exitCode;
   setTimeout(() => process.exit(), EXIT_MS).unref();
 });

@@ -1,5 +1,6 @@
 import { isatty } from "node:tty";
 import { STOP_MESSAGE } from "@holdfast/base/node";
+import { statusAfterSignal } from "./exit-codes.ts";
 
 /**
  * npm forwards a signal that this process has already received. The copy arrives within this time,
@@ -68,6 +69,8 @@ export interface StopWait {
   readonly signal: AbortSignal;
   /** Waits for a signal; resolves with false after `ms`. */
   within(ms: number): Promise<boolean>;
+  /** The exit status of a command that the signal has kept from doing its work. */
+  exitStatus(): number;
   /** Stops listening to the signals. */
   remove(): void;
 }
@@ -75,13 +78,18 @@ export interface StopWait {
 export function listenForStopSignal(): StopWait {
   const controller = new AbortController();
   const { signal } = controller;
+  let received: NodeJS.Signals = "SIGTERM";
   const remove = watchStopSignals({
-    stop: () => controller.abort(),
+    stop: (name) => {
+      received = name as NodeJS.Signals;
+      controller.abort();
+    },
     force: () => process.exit(1),
   });
   return {
     signal,
     remove,
+    exitStatus: () => statusAfterSignal(received),
     within: (ms) =>
       new Promise((resolve) => {
         if (signal.aborted) return resolve(true);

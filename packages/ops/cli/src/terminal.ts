@@ -5,12 +5,20 @@ import { UsageError } from "./usage-error.ts";
 
 type Colours = ReturnType<typeof picocolors.createColors>;
 
+/** What this process has inherited, and a program that it runs for the user inherits in turn. */
+export interface Caller {
+  readonly env: NodeJS.ProcessEnv;
+  readonly umask?: number;
+}
+
 /** The input and output of a command. The log of a node bypasses it. */
 export interface Terminal {
   readonly out: NodeJS.WritableStream;
   readonly err: NodeJS.WritableStream;
   readonly input: NodeJS.ReadableStream & { readonly isTTY?: boolean };
   readonly env: NodeJS.ProcessEnv;
+  /** Default: `env`, and the present umask. */
+  readonly caller?: Caller;
   /** Whether `out` is a terminal. */
   readonly isInteractive: boolean;
   readonly colours: Colours;

@@ -37,7 +37,7 @@ export function elect(
         return await observe(terminal, store, { name, options, signal: stop.signal });
       return await campaign(terminal, store, { name, value, options, signal: stop.signal });
     } catch (error) {
-      if (stop.signal.aborted) return EXIT.ok;
+      if (stop.signal.aborted) return listen ? EXIT.ok : stop.exitStatus();
       throw error;
     } finally {
       stop.remove();

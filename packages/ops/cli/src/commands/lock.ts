@@ -1,15 +1,11 @@
-import { constants } from "node:os";
 import { messageOf, toHex } from "@holdfast/base";
-import { signalChild } from "@holdfast/base/node";
 import type { Lock } from "@holdfast/client";
-// Unlike Node's own, it starts `.cmd` scripts such as `npm` on Windows.
-import spawn from "cross-spawn";
 import { EXIT } from "../exit-codes.ts";
 import { type GlobalOptions, wholeNumber } from "../global-options.ts";
+import { ProcessGroup } from "../lock/process-group.ts";
 import { printable } from "../output/printable.ts";
-import { listenForStopSignal } from "../stop-signals.ts";
+import { listenForStopSignal, type StopWait } from "../stop-signals.ts";
 import { type Terminal, write } from "../terminal.ts";
-import { UsageError } from "../usage-error.ts";
 import { withStore } from "../with-client.ts";
 
 export interface LockOptions extends GlobalOptions {
@@ -18,11 +14,16 @@ export interface LockOptions extends GlobalOptions {
 
 /** One day. */
 const TTL_SECONDS_MAX = 86_400;
+/** The time between SIGTERM and SIGKILL while the lock is held, in ms. */
+const STOP_GRACE_MS = 5_000;
+/** The same after its loss. It only lets a program such as sudo or docker pass the signal on. */
+const LOST_GRACE_MS = 100;
 
 /**
  * Waits for a lock and holds it while a command runs, or until a stop signal.
  *
- * @returns the exit status of the command, 0 without a command, or 4 if the lock was lost
+ * @returns the exit status of the command, 0 without a command, 4 if the lock was lost, or 128 plus
+ * the number of a signal that ended the wait
  */
 export function lock(
   terminal: Terminal,
@@ -36,7 +37,7 @@ export function lock(
     try {
       const held = await store.lock(name, { ttlSeconds, signal: stop.signal });
       try {
-        return await hold(terminal, held, { command, stop: stop.signal });
+        return await hold(terminal, held, { command, stop });
       } finally {
         await held.release().catch((failure: unknown) => {
           terminal.err.write(
@@ -45,7 +46,7 @@ export function lock(
         });
       }
     } catch (error) {
-      if (stop.signal.aborted) return EXIT.ok;
+      if (stop.signal.aborted) return stop.exitStatus();
       throw error;
     } finally {
       stop.remove();
@@ -56,20 +57,44 @@ export function lock(
 async function hold(
   terminal: Terminal,
   held: Lock,
-  { command, stop }: { readonly command: readonly string[]; readonly stop: AbortSignal },
+  { command, stop }: { readonly command: readonly string[]; readonly stop: StopWait },
 ): Promise<number> {
-  const either = AbortSignal.any([held.lost, stop]);
+  if (stop.signal.aborted) return stop.exitStatus();
+  const interrupted = aborted(held.lost, stop.signal);
+  let status: number = EXIT.ok;
   if (command.length > 0) {
-    const code = await runWhile(terminal, command, either, {
-      HOLDFAST_LOCK_KEY: printable(held.key),
-      HOLDFAST_LOCK_KEY_HEX: toHex(held.key),
-      HOLDFAST_LOCK_TOKEN: String(held.token),
-    });
-    return held.lost.aborted ? reportLost(terminal) : code;
+    status = await runCommand(terminal, command, held, interrupted);
+  } else {
+    await write(terminal.out, `${printable(held.key)}\n`);
+    await interrupted;
   }
-  await write(terminal.out, `${printable(held.key)}\n`);
-  await aborted(either);
-  return held.lost.aborted ? reportLost(terminal) : EXIT.ok;
+  return held.lost.aborted ? reportLost(terminal) : status;
+}
+
+/** Resolves with the command's exit status. An interrupted command leaves no process behind. */
+async function runCommand(
+  terminal: Terminal,
+  command: readonly string[],
+  { key, token, lost }: Lock,
+  interrupted: Promise<void>,
+): Promise<number> {
+  const caller = terminal.caller ?? { env: terminal.env };
+  const env = {
+    ...caller.env,
+    HOLDFAST_LOCK_KEY: printable(key),
+    HOLDFAST_LOCK_KEY_HEX: toHex(key),
+    HOLDFAST_LOCK_TOKEN: String(token),
+  };
+  using group = await ProcessGroup.start(command, { ...caller, env });
+  await Promise.race([group.exited, interrupted]);
+  // A command that finishes by itself may have started a daemon on purpose.
+  if (lost.aborted || !group.hasFinished) {
+    const since = performance.now();
+    await group.end(
+      () => performance.now() - since >= (lost.aborted ? LOST_GRACE_MS : STOP_GRACE_MS),
+    );
+  }
+  return await group.exited;
 }
 
 async function reportLost(terminal: Terminal): Promise<number> {
@@ -77,47 +102,12 @@ async function reportLost(terminal: Terminal): Promise<number> {
   return EXIT.unavailable;
 }
 
-function aborted(signal: AbortSignal): Promise<void> {
-  if (signal.aborted) return Promise.resolve();
+/** Resolves when one of the signals is aborted. */
+function aborted(...signals: readonly AbortSignal[]): Promise<void> {
   return new Promise((resolve) => {
-    signal.addEventListener("abort", () => resolve(), { once: true });
-  });
-}
-
-/** The time between SIGTERM and SIGKILL, in ms. */
-const KILL_AFTER_MS = 5_000;
-/** Shells report this plus the number of the signal that ended a command. */
-const ENDED_BY_SIGNAL = 128;
-
-/**
- * Runs a command with additional environment variables, and ends it when the signal is aborted.
- * Resolves with its exit status.
- */
-function runWhile(
-  { env }: Pick<Terminal, "env">,
-  [program = "", ...args]: readonly string[],
-  signal: AbortSignal,
-  variables: Readonly<Record<string, string>>,
-): Promise<number> {
-  return new Promise((resolve, reject) => {
-    const child = spawn(program, args, { stdio: "inherit", env: { ...env, ...variables } });
-    let kill: NodeJS.Timeout | undefined;
-    const end = (): void => {
-      signalChild(child, "SIGTERM");
-      kill = setTimeout(() => signalChild(child, "SIGKILL"), KILL_AFTER_MS);
-    };
-    signal.addEventListener("abort", end, { once: true });
-    const settle = (): void => {
-      clearTimeout(kill);
-      signal.removeEventListener("abort", end);
-    };
-    child.once("error", (failure) => {
-      settle();
-      reject(new UsageError(`cannot start the command: ${failure.message}`));
-    });
-    child.once("exit", (code, endedBy) => {
-      settle();
-      resolve(code ?? ENDED_BY_SIGNAL + constants.signals[endedBy ?? "SIGTERM"]);
-    });
+    for (const signal of signals) {
+      if (signal.aborted) resolve();
+      else signal.addEventListener("abort", () => resolve(), { once: true });
+    }
   });
 }

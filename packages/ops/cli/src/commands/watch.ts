@@ -25,18 +25,18 @@ export async function watch(
   const count = wholeNumber("--count", options.count ?? "0", 0, Number.MAX_SAFE_INTEGER);
   const settings = { from, previous: options.prevKv ?? false };
 
-  await withStore(terminal, options, async (store) => {
+  return withStore(terminal, options, async (store) => {
     const changes = store.watch(keys, settings);
     const stop = listenForStopSignal();
     stop.signal.addEventListener("abort", () => changes.close());
     try {
       await announce(terminal, changes, options);
-      await print(terminal, changes, { ...options, limit: count });
+      const printed = await print(terminal, changes, { ...options, limit: count });
+      return printed < count ? stop.exitStatus() : EXIT.ok;
     } finally {
       stop.remove();
     }
   });
-  return EXIT.ok;
 }
 
 /** Shows in a terminal that the watch has started. */
@@ -47,17 +47,19 @@ async function announce(terminal: Terminal, changes: Watch, { output }: GlobalOp
   await write(terminal.err, `watching from revision ${revision + 1}; press Ctrl-C to stop\n`);
 }
 
+/** Returns the number of printed changes. */
 async function print(
   terminal: Terminal,
   changes: AsyncIterable<Change>,
   { output, limit }: GlobalOptions & { readonly limit: number },
-): Promise<void> {
+): Promise<number> {
   let printed = 0;
   for await (const change of changes) {
     const line =
       output === "json" ? JSON.stringify(changeJson(change)) : changeLine(terminal, change);
     await write(terminal.out, `${line}\n`);
     printed += 1;
-    if (printed === limit) return;
+    if (printed === limit) break;
   }
+  return printed;
 }
