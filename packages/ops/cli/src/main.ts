@@ -1,8 +1,14 @@
+import { hidePasswords } from "./hide-passwords.ts";
 import { run } from "./run.ts";
 import { processTerminal } from "./terminal.ts";
 
 /** How long a library may keep the process alive after the command has finished, in ms. */
 const EXIT_MS = 500;
+
+const args = process.argv.slice(2);
+const shown = hidePasswords(args).join(" ");
+// The title overwrites the command line, which all users of this machine can read.
+if (shown !== args.join(" ")) process.title = `holdfast ${shown}`;
 
 // Makes all new files readable by this user only, because they may contain keys and values. LevelDB
 // has no option for that.
@@ -16,7 +22,7 @@ process.env["AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED"] ??= "true";
 for (const stream of [process.stdout, process.stderr]) stream.on("error", () => {});
 
 // The bundle is CommonJS, which has no top-level `await`.
-void run(process.argv.slice(2), { ...processTerminal(), caller }).then((exitCode) => {
+void run(args, { ...processTerminal(), caller }).then((exitCode) => {
   process.exitCode = exitCode;
   setTimeout(() => process.exit(), EXIT_MS).unref();
 });
