@@ -11,19 +11,19 @@ test("the log names the client and says that the disk made its write slow, for e
   await client.put("before", "");
   await leader.injectFaults({ disk: { delayMs: DISK_DELAY_MS } });
 
-  const key = Buffer.from("of etcd ü").toString("base64");
+  const key = Buffer.from("of etcd ü/1").toString("base64");
   await fetch(`http://${leader.client}/v3/kv/put`, {
     method: "POST",
     headers: { "Grpc-Metadata-Holdfast-Client-Name": "nightly job" },
     body: JSON.stringify({ key, value: key }),
   });
-  await client.put("of the SDK", "");
+  await client.put("of the SDK/1", "");
   await leader.endFaults();
 
-  const lineOf = async (key: string) =>
-    JSON.parse(await leader.untilLogged({ code: "slow-request", key }));
-  const ofEtcd = await lineOf("of etcd ü");
-  const ofSdk = await lineOf("of the SDK");
+  const lineOf = async (prefix: string) =>
+    JSON.parse(await leader.untilLogged({ code: "slow-request", prefix }));
+  const ofEtcd = await lineOf("of etcd ü/");
+  const ofSdk = await lineOf("of the SDK/");
   expect(ofEtcd).toMatchObject({
     level: "warn",
     method: "etcdserverpb.KV/Put",

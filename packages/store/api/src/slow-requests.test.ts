@@ -5,7 +5,7 @@ import { SlowRequests } from "./slow-requests.ts";
 
 const LIMIT_MS = 300;
 const CLIENT = { name: "billing", user: "ann", host: "10.0.0.1", port: 4000 };
-const PUT = { method: "etcdserverpb.KV/Put", client: CLIENT, keyOf: () => "a" };
+const PUT = { method: "etcdserverpb.KV/Put", client: CLIENT, keyOf: () => "a/1" };
 
 function createFixture() {
   const time = { now: 0 };
@@ -22,7 +22,7 @@ function createFixture() {
   return { slow, lines, end };
 }
 
-test("a slow request is logged with its client, its key and the time of each phase", () => {
+test("a slow request is logged with its client, its key's prefix and the time of each phase", () => {
   const { slow, lines, end } = createFixture();
   const phases = { committedAt: 250, appliedAt: 380, diskMs: 90 };
 
@@ -32,7 +32,7 @@ test("a slow request is logged with its client, its key and the time of each pha
   const common = {
     code: "slow-request",
     method: "etcdserverpb.KV/Put",
-    key: "a",
+    prefix: "a/",
     client: "billing",
     user: "ann",
     from: "10.0.0.1",
@@ -56,6 +56,22 @@ test("a slow request is logged with its client, its key and the time of each pha
     },
   ]);
   expect(slow.count).toBe(2);
+});
+
+test.for([
+  ["sessions/4f9c", "sessions/"],
+  ["app:sess:4f9c", "app:sess:"],
+  ["sessions/4f9c/", "sessions/"],
+  ["sessions/0123456789abcdef/cart", "sessions/"],
+  ["/registry/pods/kube-system/dns", "/registry/pods/kube-system/"],
+  ["4f9c", undefined],
+] as const)("the key %s is logged as %s", ([key, prefix]) => {
+  const { slow, lines } = createFixture();
+
+  slow.ended({ since: 0 }, undefined, () => ({ ...PUT, keyOf: () => key }));
+
+  expect(lines[0]?.["prefix"]).toBe(prefix);
+  expect(Object.values(lines[0] ?? {})).not.toContain(key);
 });
 
 test("a repeated request whose write was already committed has no negative times", () => {

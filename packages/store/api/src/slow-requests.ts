@@ -1,4 +1,4 @@
-import type { Clock, Logger, Millis } from "@holdfast/base";
+import type { ByteString, Clock, Logger, Millis } from "@holdfast/base";
 import { phasesOf, type RequestDescription, type RequestTimes } from "./measured-request.ts";
 
 /**
@@ -6,8 +6,10 @@ import { phasesOf, type RequestDescription, type RequestTimes } from "./measured
  * out.
  */
 const LINES_PER_SECOND = 5;
-/** The log has only the beginning of a longer key, in bytes. */
-const KEY_BYTES_MAX = 256;
+/** The log has only the beginning of a longer prefix, in bytes. */
+const PREFIX_BYTES_MAX = 256;
+/** The leading parts of a key that are too short for a secret. */
+const SHORT_PARTS = /^(?:[^/:]{0,15}[/:])+/;
 
 /** Logs requests that take long, with the time of each phase (docs/guides/troubleshoot.md). */
 export class SlowRequests {
@@ -64,7 +66,7 @@ export class SlowRequests {
         code: "slow-request",
         method,
         operations,
-        key: keyOf(0)?.slice(0, KEY_BYTES_MAX),
+        prefix: prefixOf(keyOf(0) ?? ""),
         client: client.name || undefined,
         user: client.user || undefined,
         from: client.host,
@@ -77,6 +79,11 @@ export class SlowRequests {
     );
     this.#omitted = 0;
   }
+}
+
+/** Omits the last part of a key, which may be a secret such as a session ID. */
+function prefixOf(key: ByteString): ByteString | undefined {
+  return SHORT_PARTS.exec(key.slice(0, Math.min(key.length - 1, PREFIX_BYTES_MAX)))?.[0];
 }
 
 /** Returns the duration of the request and of each phase that it has ended, in whole ms. */

@@ -40,7 +40,7 @@ export function pinoLogger(minimum: () => LogLevel, destination?: DestinationStr
       level: (label: string) => ({ level: label }),
       log: withHexIds,
     },
-    serializers: { failure: pino.stdSerializers.err, key: readableText },
+    serializers: { failure: pino.stdSerializers.err, prefix: readableText },
   };
   return pino(options, destination ?? logTo());
 }
