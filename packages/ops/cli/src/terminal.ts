@@ -1,5 +1,6 @@
 import { createInterface } from "node:readline";
 import { Writable } from "node:stream";
+import { escapeControls } from "@holdfast/base/node";
 import picocolors from "picocolors";
 import { UsageError } from "./usage-error.ts";
 
@@ -41,14 +42,26 @@ export function processTerminal(): Terminal {
   };
 }
 
+/** The sequences with which `colours` makes text bold, dim or colored. */
+// biome-ignore lint/suspicious/noControlCharactersInRegex: these sequences start with ESC
+const COLOUR = /(\u001b\[(?:1|2|22|3\d)m)/;
+
 /**
- * Writes to a stream. Resolves after the write, so that the process does not end before a pipe has
- * all data.
+ * Writes bytes unchanged, and text without control characters other than colors, because any text
+ * may quote a user's data. Resolves after the write, so that the process does not end before a pipe
+ * has all data.
  */
 export function write(stream: NodeJS.WritableStream, content: string | Uint8Array): Promise<void> {
+  const safe =
+    typeof content === "string"
+      ? content
+          .split(COLOUR)
+          .map((part, at) => (at % 2 === 0 ? escapeControls(part) : part))
+          .join("")
+      : content;
   return new Promise((resolve) => {
     // A closed pipe, such as after `head`, is not an error.
-    stream.write(content, () => resolve());
+    stream.write(safe, () => resolve());
   });
 }
 

@@ -1,7 +1,7 @@
 import { type Metadata, type sendUnaryData, status, type UntypedHandleCall } from "@grpc/grpc-js";
 import type { Identity, RequestAudit, WatchRejection } from "@holdfast/api";
 import { type Logger, toByteString } from "@holdfast/base";
-import { readableText } from "@holdfast/base/node";
+import { escapeControls, readableText } from "@holdfast/base/node";
 import type { AuditConfig } from "@holdfast/config";
 import {
   type AuthorizedCall,
@@ -229,10 +229,10 @@ export class AuditLog {
 
   #line(fields: object): string {
     const all = { time: new Date().toISOString(), node: this.#node, ...fields };
-    let line = JSON.stringify(all);
+    let line = jsonOf(all);
     for (const charactersMax of TEXT_CHARACTERS_MAX) {
       if (line.length <= LINE_CHARACTERS_MAX) break;
-      line = JSON.stringify(all, (_, value: unknown) =>
+      line = jsonOf(all, (_, value) =>
         typeof value === "string" && value.length > charactersMax
           ? `${value.slice(0, charactersMax)}…`
           : value,
@@ -332,4 +332,8 @@ function shownValue(value: unknown): unknown {
 function onEnd(call: Call, note: (failure: Partial<CallStatus> | null) => void): void {
   call.on("finish", () => note(null));
   call.on("cancelled", () => note({ code: status.CANCELLED }));
+}
+
+function jsonOf(fields: object, replacer?: (name: string, value: unknown) => unknown): string {
+  return escapeControls(JSON.stringify(fields, replacer));
 }

@@ -1,10 +1,11 @@
+import { escapeControls } from "@holdfast/base/node";
 import type { RangeResponse } from "@holdfast/client";
 import { EXIT } from "../exit-codes.ts";
 import { type GlobalOptions, wholeNumber } from "../global-options.ts";
 import { isSingleKey, type KeyOptions, selectKeys } from "../key-arguments.ts";
 import { entryLines, entryTable } from "../output/entries.ts";
 import { rangeJson } from "../output/etcd-json.ts";
-import { printable } from "../output/printable.ts";
+import { asText, printable } from "../output/printable.ts";
 import { type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
 import { withStore } from "../with-client.ts";
@@ -70,9 +71,10 @@ function formatted(
   if (output === "table") return entryTable(terminal, response);
   const [first] = response.entries;
   if (isSingleKey(options) && !keysOnly) {
-    // Without escapes, so that other programs can read it.
     if (first === undefined) return "";
-    return options.raw === true ? first.value : Buffer.concat([first.value, Buffer.from("\n")]);
+    const end = options.raw === true ? "" : "\n";
+    if (!terminal.isInteractive) return Buffer.concat([first.value, Buffer.from(end)]);
+    return escapeControls(asText(first.value) ?? printable(first.value)) + end;
   }
   const isTable = output === undefined && terminal.isInteractive && !keysOnly;
   return isTable ? entryTable(terminal, response) : entryLines(response.entries, { keysOnly });

@@ -52,7 +52,7 @@ export async function up(
   await createCertificates(terminal, config);
 
   const show = (line: string) =>
-    terminal.out.write(`${terminal.colours.dim(timeOfDay())} ${line}\n`);
+    void write(terminal.out, `${terminal.colours.dim(timeOfDay())} ${line}\n`);
   const supervisor = new Supervisor(config, launchOf(path, terminal.env, options), show);
   const stopping = new Promise<readonly string[]>((settle) => {
     const stop = () => {

@@ -1,4 +1,5 @@
 import { messageOf } from "@holdfast/base";
+import { escapeControls } from "@holdfast/base/node";
 import { asText } from "../output/printable.ts";
 
 /** One line of a key export: docs/reference/formats/key-export.md. */
@@ -20,7 +21,8 @@ const FIELDS = ["key", "value", "ttlSeconds"];
 
 /** Returns one line of JSON, including its newline. */
 export function formatRecord({ key, value, ttlSeconds }: KeyRecord): string {
-  return `${JSON.stringify({ key: formatBytes(key), value: formatBytes(value), ttlSeconds })}\n`;
+  const fields = { key: formatBytes(key), value: formatBytes(value), ttlSeconds };
+  return `${escapeControls(JSON.stringify(fields))}\n`;
 }
 
 /**

@@ -29,13 +29,10 @@ function addGet({ program, action }: Context): void {
     .option("--limit <n>", "maximum number of keys; 0: unlimited")
     .option("--rev <n>", "read at this revision")
     .addOption(
-      new Option("--raw", "print the exact bytes of the value, without a newline").conflicts([
-        "prefix",
-        "range",
-        "fromKey",
-        "keysOnly",
-        "countOnly",
-      ]),
+      new Option(
+        "--raw",
+        "print only the value, without a newline; exact bytes in a pipe",
+      ).conflicts(["prefix", "range", "fromKey", "keysOnly", "countOnly"]),
     )
     .option("--keys-only", "omit the values")
     .option("--count-only", "print only the key count")

@@ -115,6 +115,17 @@ export class SystemRandom implements Random {
   }
 }
 
+/**
+ * Escapes the characters that a terminal acts on, except tabs and line ends. `JSON.stringify`
+ * leaves some of them, and its output decodes to the same value afterwards.
+ */
+export function escapeControls(text: string): string {
+  return text.replace(
+    /[^\P{Cc}\t\n\r]|\r(?!\n)|[\u202a-\u202e\u2066-\u2069]/gu,
+    (control) => `\\u${control.charCodeAt(0).toString(16).padStart(4, "0")}`,
+  );
+}
+
 /** Returns UTF-8 as text, and other bytes in hexadecimal, like `holdfast get`. */
 export function readableText(bytes: ByteString): string {
   if (/^[ -~]*$/.test(bytes)) return bytes;

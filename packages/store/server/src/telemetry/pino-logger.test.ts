@@ -25,6 +25,17 @@ test("a line is JSON with level, time, message and the fields of the parent logg
   ]);
 });
 
+test("a line has no control characters", () => {
+  const written: string[] = [];
+  const logger = pinoLogger(() => "info", { write: (text: string) => void written.push(text) });
+
+  logger.info({ user: "\u009b2J" }, "\u007f");
+
+  const [line = ""] = written;
+  expect(line).toMatch(/^[ -~]+\n$/);
+  expect(JSON.parse(line)).toMatchObject({ user: "\u009b2J", msg: "\u007f" });
+});
+
 test("lines below the level are not written", () => {
   const { destination, read } = lines();
   const logger = pinoLogger(() => "warn", destination);

@@ -1,5 +1,5 @@
 import { hexId, type Logger } from "@holdfast/base";
-import { readableText } from "@holdfast/base/node";
+import { escapeControls, readableText } from "@holdfast/base/node";
 import type { LogLevel } from "@holdfast/config";
 import { type DestinationStream, type LoggerOptions, pino } from "pino";
 import { logTo } from "./log-output.ts";
@@ -32,6 +32,7 @@ export function pinoLogger(minimum: () => LogLevel, destination?: DestinationStr
     base: null,
     timestamp: pino.stdTimeFunctions.isoTime,
     hooks: {
+      streamWrite: escapeControls,
       logMethod(line, write, level) {
         if (level >= (values[minimum()] ?? Number.POSITIVE_INFINITY)) write.apply(this, line);
       },

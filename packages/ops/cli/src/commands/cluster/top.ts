@@ -79,7 +79,8 @@ export async function top(terminal: Terminal, options: TopOptions): Promise<numb
     while (!(await stop.within(seconds * 1000))) {
       measured = await nodes.measure();
       const text = options.output === "json" ? json(measured) : screen(terminal, measured);
-      await write(terminal.out, isLive ? `${CLEAR}${text}\npress Ctrl-C to exit\n` : text);
+      if (isLive) terminal.out.write(CLEAR);
+      await write(terminal.out, isLive ? `${text}\npress Ctrl-C to exit\n` : text);
       if (!isLive) break;
     }
     return measured.some(({ load }) => load !== undefined) ? EXIT.ok : EXIT.unavailable;
