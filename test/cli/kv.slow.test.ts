@@ -115,7 +115,7 @@ test("a malformed file writes nothing, and the last duplicate of a key wins", as
   expect(rejected.code).toBe(1);
   expect(masked(rejected.stderr + dryRun.stdout)).toMatchInlineSnapshot(`
     "error MALFORMED_FILE: line 2001: invalid JSON: Unexpected end of JSON input
-      next: fix that line and import again; see docs/reference/formats/key-export.md
+      next: fix the file and import again; see docs/reference/formats/key-export.md
     would import 2000 keys"
   `);
   expect((await store.range({ prefix: "twice/" })).count).toBe(0);

@@ -45,7 +45,7 @@ const NEXT_STEPS: Readonly<Record<string, string>> = {
     "save a snapshot with holdfast snapshot save, and start a new backup with another backup.target",
   NOT_A_SNAPSHOT:
     "specify a file written by holdfast snapshot save; for a continuous backup, such as file:///PATH, use holdfast backup",
-  MALFORMED_FILE: "fix that line and import again; see docs/reference/formats/key-export.md",
+  MALFORMED_FILE: "fix the file and import again; see docs/reference/formats/key-export.md",
   CLUSTER_NOT_CHOSEN: "rerun the command with one of these options",
   NOT_RESTORABLE: "run holdfast backup status TARGET to see what can be restored",
   BACKUP_TARGET_UNUSABLE:

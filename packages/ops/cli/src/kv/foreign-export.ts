@@ -1,10 +1,12 @@
-// The output of `consul kv export`, `etcdctl get -w json` and `holdfast get -o json`.
+// The output of `consul kv export`, `etcdctl get -w json` and `holdfast get -o json`, and arrays of
+// the objects in a key export.
 import {
   isObject,
   type KeyRecord,
   MalformedRecordError,
   parseBase64,
   parseBytes,
+  parseFields,
   parseJson,
   rejectUnknown,
 } from "./key-record.ts";
@@ -23,7 +25,7 @@ export function isForeignExport(start: string): boolean {
  */
 export function parseForeignExport(text: string): readonly (() => KeyRecord)[] {
   const document = parseJson(text);
-  if (Array.isArray(document)) return document.map((entry) => () => fromConsul(fieldsOf(entry)));
+  if (Array.isArray(document)) return parseArray(document);
   rejectUnknown(fieldsOf(document), ["header", "kvs", "more", "count"]);
   const { header, kvs = [], more, count = 0 } = fieldsOf(document);
   if (!isObject(header) || !Array.isArray(kvs))
@@ -42,6 +44,21 @@ export function parseForeignExport(text: string): readonly (() => KeyRecord)[] {
   // Only etcd's form has a cluster ID, and only it encodes all keys and values.
   const parse = "cluster_id" in header ? fromEtcd : fromGet;
   return kvs.map((entry) => () => parse(fieldsOf(entry)));
+}
+
+/**
+ * Text such as `true` is also valid base64, so the values do not show their encoding. Consul writes
+ * `flags` in every entry, even if they are 0.
+ */
+function parseArray(entries: readonly unknown[]): readonly (() => KeyRecord)[] {
+  const hasFlags = entries.map((entry) => isObject(entry) && "flags" in entry);
+  const [ofConsul, plain] = [hasFlags.indexOf(true), hasFlags.indexOf(false)];
+  if (ofConsul >= 0 && plain >= 0)
+    throw new MalformedRecordError(
+      `entry ${ofConsul + 1} has Consul's "flags" and entry ${plain + 1} does not, so the values may be base64 or text; give "flags" to all entries for base64, or to none for text`,
+    );
+  const parse = ofConsul >= 0 ? fromConsul : parseFields;
+  return entries.map((entry) => () => parse(fieldsOf(entry)));
 }
 
 function fromConsul(entry: Fields): KeyRecord {

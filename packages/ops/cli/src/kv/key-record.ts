@@ -34,7 +34,11 @@ export function parseRecord(line: Uint8Array): KeyRecord | undefined {
   const text = asText(line)?.trim();
   if (text === undefined) throw new MalformedRecordError("not UTF-8");
   if (text === "") return undefined;
-  const fields = parseObject(text);
+  return parseFields(parseObject(text));
+}
+
+/** @throws MalformedRecordError */
+export function parseFields(fields: Readonly<Record<string, unknown>>): KeyRecord {
   rejectUnknown(fields, FIELDS);
   return {
     key: parseBytes("key", fields["key"]),

@@ -20,6 +20,22 @@ test("accepts a BOM, CRLF, blank lines and a missing final newline", async () =>
   ]);
 });
 
+test("the values in an array are base64 only if it has Consul's flags", async () => {
+  const plain = await read('\ufeff[\r\n{"key":"a","value":"5432"},{"key":"b","value":"true"}]\r\n');
+  const consul = await read('[{"key":"a","flags":0,"value":"MQ=="}]');
+
+  expect(plain.map(({ value }) => Buffer.from(value).toString())).toEqual(["5432", "true"]);
+  expect(consul).toMatchObject([{ value: [0x31] }]);
+});
+
+test.for(["", "\ufeff\r\n", '[{"key":"a","flags":0,"value":"MQ=="},{"key":"b","value":"true"}]'])(
+  "rejects the empty or ambiguous file %j",
+  async (text) => {
+    await expect(read(text)).rejects.toMatchObject({ code: "MALFORMED_FILE" });
+    expect(await rejectionOf(text)).toMatchSnapshot();
+  },
+);
+
 /** Omits the words of `JSON.parse`, which differ between versions of Node.js. */
 const rejectionOf = (...pieces: readonly (string | Buffer)[]) =>
   read(...pieces).catch((failure) => String(failure).replace(/(?<=JSON): .*/, ""));
@@ -40,8 +56,8 @@ test.for([
 });
 
 test.for([
-  '[{"key":"a","flags":0,"value":"MQ=="},{"key":"b","value":"x"}]',
-  '[{"key":"a","value":"","namespace":"n"}]',
+  '[{"key":"a","flags":0,"value":"MQ=="},{"key":"b","flags":0,"value":"x"}]',
+  '[{"key":"a","flags":0,"value":"","namespace":"n"}]',
   '{"header":{"cluster_id":1},"kvs":[{"key":"","value":"MQ=="}]}',
   '{"header":{},"kvs":[{"key":"a","value":"1"}],"more":true}',
   '{"header":{},"kvs":[{"key":"a","value":""}]}',

@@ -41,7 +41,13 @@ export async function* readRecords(chunks: Chunks): AsyncGenerator<NumberedRecor
     start = Buffer.concat([start, value]);
   }
   const isForeign = isForeignExport(Buffer.from(start.subarray(0, START_BYTES)).toString());
-  yield* (isForeign ? readDocument : readLines)(concat([start], rest));
+  let isEmpty = !isForeign;
+  for await (const record of (isForeign ? readDocument : readLines)(concat([start], rest))) {
+    isEmpty = false;
+    yield record;
+  }
+  if (isEmpty)
+    throw new MalformedFileError("the file", "empty; the export has failed, or matched no key");
 }
 
 async function* concat(...parts: readonly Chunks[]): AsyncGenerator<Uint8Array, undefined> {

@@ -23,6 +23,7 @@ export const KEY_EXPORT_TARGETS: readonly FuzzTarget[] = [
         if (error instanceof HoldfastError && error.code === "MALFORMED_FILE") return [];
         throw error;
       });
+      if (lines.length === 0) return;
       const bytes = Array.from(Buffer.from(lines.join("")), (byte) => Uint8Array.of(byte));
       deepStrictEqual(await linesOf(bytes), lines);
     },
