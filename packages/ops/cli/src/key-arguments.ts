@@ -9,6 +9,41 @@ export interface KeyOptions {
   readonly fromKey?: boolean | undefined;
 }
 
+/** The options of a command that may act on all keys. */
+export interface Confirmation {
+  readonly yes?: boolean | undefined;
+  readonly dryRun?: boolean | undefined;
+}
+
+/**
+ * An unset variable in a script becomes an empty argument, which selects all keys.
+ *
+ * @param start the first key or the prefix; `undefined` if the command line has none
+ * @param effect such as "restore all keys"
+ * @throws UsageError
+ */
+export function confirmAllKeys(
+  start: string | undefined,
+  { yes, dryRun }: Confirmation,
+  effect: string,
+): void {
+  if (start !== "" || yes === true || dryRun === true) return;
+  throw new UsageError(
+    `an empty key or prefix starts at the first key, so this may ${effect}; add --yes to confirm`,
+  );
+}
+
+/** Like {@link confirmAllKeys}, for a command that writes keys under another prefix. */
+export function confirmPrefixes(
+  options: Confirmation & {
+    readonly prefix?: string | undefined;
+    readonly into?: string | undefined;
+  },
+): void {
+  confirmAllKeys(options.prefix, options, "write all keys of the file");
+  confirmAllKeys(options.into, options, "overwrite any key");
+}
+
 export function isSingleKey({ prefix, range, fromKey }: KeyOptions): boolean {
   return prefix !== true && fromKey !== true && range === undefined;
 }

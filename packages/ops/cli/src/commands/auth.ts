@@ -1,7 +1,12 @@
 import type { AuthEndpoint, PermissionType, RolePermission } from "@holdfast/client";
 import { EXIT } from "../exit-codes.ts";
 import { endpointsOf, type GlobalOptions, splitUser, timeoutOf } from "../global-options.ts";
-import { type KeyOptions, selectKeys } from "../key-arguments.ts";
+import {
+  type Confirmation,
+  confirmAllKeys,
+  type KeyOptions,
+  selectKeys,
+} from "../key-arguments.ts";
 import { printable as printableBytes } from "../output/printable.ts";
 import { promptNewPassword, type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
@@ -120,12 +125,13 @@ export function roleGrantPermission(
   type: string,
   key: string,
   end: string | undefined,
-  options: GlobalOptions & KeyOptions,
+  options: GlobalOptions & KeyOptions & Confirmation,
 ): Promise<number> {
   if (!PERMISSION_TYPES.includes(type)) {
     throw new UsageError(`permission must be read, write or readwrite, found "${type}"`);
   }
   const keys = selectKeys(key, { ...options, range: options.range ?? end });
+  confirmAllKeys(key, options, "grant access to all keys");
   return withAuth(terminal, options, async (auth, call) => {
     await auth.grantPermission(role, { type: type as PermissionType, keys }, call);
     return `permission granted to role ${printable(role)}`;
@@ -137,9 +143,10 @@ export function roleRevokePermission(
   role: string,
   key: string,
   end: string | undefined,
-  options: GlobalOptions & KeyOptions,
+  options: GlobalOptions & KeyOptions & Confirmation,
 ): Promise<number> {
   const keys = selectKeys(key, { ...options, range: options.range ?? end });
+  confirmAllKeys(key, options, "revoke access to all keys");
   return withAuth(terminal, options, async (auth, call) => {
     await auth.revokePermission(role, keys, call);
     return `permission revoked from role ${printable(role)}`;

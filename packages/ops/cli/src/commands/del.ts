@@ -1,6 +1,6 @@
 import { EXIT } from "../exit-codes.ts";
 import type { GlobalOptions } from "../global-options.ts";
-import { type KeyOptions, selectKeys } from "../key-arguments.ts";
+import { confirmAllKeys, type KeyOptions, selectKeys } from "../key-arguments.ts";
 import { entryLines } from "../output/entries.ts";
 import { deleteJson } from "../output/etcd-json.ts";
 import { type Terminal, write } from "../terminal.ts";
@@ -19,11 +19,7 @@ export interface DelOptions extends KeyOptions, GlobalOptions {
  */
 export async function del(terminal: Terminal, key: string, options: DelOptions): Promise<number> {
   const keys = selectKeys(key, options);
-  if (key === "" && options.yes !== true) {
-    throw new UsageError(
-      "an empty KEY starts the range at the first key, so this may delete all keys; add --yes to confirm",
-    );
-  }
+  confirmAllKeys(key, options, "delete all keys");
   const isAll = key === "" && options.range === undefined;
   const { prevKv: previous = false, atomic = true } = options;
   if (previous && !atomic)

@@ -5,6 +5,7 @@ import { renameDurably } from "@holdfast/base/node";
 import { type Entry, EtcdEndpoint, type Holdfast } from "@holdfast/client";
 import { EXIT } from "../exit-codes.ts";
 import { type GlobalOptions, timeoutOf, wholeNumber } from "../global-options.ts";
+import { type Confirmation, confirmAllKeys } from "../key-arguments.ts";
 import { onDisk } from "../snapshot/local-file.ts";
 import { keyProgress } from "../snapshot/progress-bar.ts";
 import { type Terminal, write } from "../terminal.ts";
@@ -13,7 +14,7 @@ import { withStore } from "../with-client.ts";
 import { batchesOf } from "./batches.ts";
 import { formatRecord } from "./key-record.ts";
 
-export interface ExportOptions extends GlobalOptions {
+export interface ExportOptions extends GlobalOptions, Confirmation {
   readonly prefix?: string | undefined;
   readonly rev?: string | undefined;
   readonly skipLeased?: boolean | undefined;
@@ -36,6 +37,7 @@ export async function exportKeys(
   path: string,
   options: ExportOptions,
 ): Promise<number> {
+  confirmAllKeys(options.prefix, options, "export all keys");
   const isStdout = path === "-";
   // The progress bar must not overwrite exported lines.
   const screen = isStdout ? { ...terminal, isInteractive: !terminal.isInteractive } : terminal;

@@ -7,6 +7,7 @@ import type { Holdfast } from "@holdfast/client";
 import { EXIT } from "../exit-codes.ts";
 import type { GlobalOptions } from "../global-options.ts";
 import { transactionsOf, writeIfAbsent, writeTransaction } from "../import/write-changes.ts";
+import { type Confirmation, confirmPrefixes } from "../key-arguments.ts";
 import { onDisk } from "../snapshot/local-file.ts";
 import { keyProgress } from "../snapshot/progress-bar.ts";
 import { type Terminal, write } from "../terminal.ts";
@@ -15,8 +16,7 @@ import { withStore } from "../with-client.ts";
 import { batchesOf } from "./batches.ts";
 import { type NumberedRecord, readRecords } from "./read-records.ts";
 
-export interface ImportFileOptions extends GlobalOptions {
-  readonly dryRun?: boolean | undefined;
+export interface ImportFileOptions extends GlobalOptions, Confirmation {
   readonly ifAbsent?: boolean | undefined;
   readonly prefix?: string | undefined;
   readonly into?: string | undefined;
@@ -40,6 +40,7 @@ export async function importFile(
 ): Promise<number> {
   if (path === "-" && terminal.input.isTTY === true)
     throw new UsageError("- reads standard input: pipe an export into this command");
+  confirmPrefixes(options);
   const counts: Counts = { keys: 0 };
   await withSeekable(terminal, path, async (file) => {
     const records = () => selected(readRecords(chunksOf(file, path)), options);

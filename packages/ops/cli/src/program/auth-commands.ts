@@ -145,5 +145,6 @@ function add(parent: Command, usage: string, description: string): Command {
 function addKeyOptions(command: Command): Command {
   return command
     .option("--prefix", "all keys that start with KEY")
-    .option("--from-key", "KEY and all keys after it");
+    .option("--from-key", "KEY and all keys after it")
+    .option("--yes", "confirm an empty KEY, which starts at the first key");
 }

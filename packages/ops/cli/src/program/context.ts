@@ -25,6 +25,10 @@ export function enableFaultsOption(): Option {
   );
 }
 
+export function confirmPrefixOption(): Option {
+  return new Option("--yes", "confirm an empty prefix, which stands for all keys");
+}
+
 export function logLevelOption(): Option {
   return new Option("--log-level <level>", `one of ${LOG_LEVELS.join(", ")} (default: info)`);
 }

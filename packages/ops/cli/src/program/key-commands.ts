@@ -7,7 +7,7 @@ import { watch } from "../commands/watch.ts";
 import type { DuOptions } from "../kv/du.ts";
 import type { ExportOptions } from "../kv/export-keys.ts";
 import type { ImportFileOptions } from "../kv/import-file.ts";
-import { type Context, examples, GLOBAL_OPTIONS_HELP } from "./context.ts";
+import { type Context, confirmPrefixOption, examples, GLOBAL_OPTIONS_HELP } from "./context.ts";
 
 /** Adds the commands that read and write keys. */
 export function addKeyCommands(context: Context): void {
@@ -167,6 +167,7 @@ function addKv({ program, action }: Context): void {
   kv.command("export <file>")
     .description("export the keys at one revision as JSON Lines; - is standard output")
     .option("--prefix <prefix>", "only keys that start with PREFIX")
+    .addOption(confirmPrefixOption())
     .option("--rev <n>", "an earlier revision that is not compacted yet (default: the latest)")
     .option("--skip-leased", "omit keys with a lease or TTL (default: export their remaining TTL)")
     .addHelpText(
@@ -194,6 +195,7 @@ function addKv({ program, action }: Context): void {
     .option("--if-absent", "keep existing keys (default: overwrite them)")
     .option("--prefix <prefix>", "only keys that start with PREFIX")
     .option("--into <text>", "replace PREFIX in the written keys, or put TEXT before them")
+    .addOption(confirmPrefixOption())
     .option("--dry-run", "only validate the file")
     .addHelpText(
       "after",

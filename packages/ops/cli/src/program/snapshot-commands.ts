@@ -1,7 +1,7 @@
 import type { Command } from "commander";
 import { importFrom } from "../commands/cluster/import.ts";
 import { snapshotExport, snapshotSave, snapshotStatus } from "../commands/snapshot.ts";
-import { type Context, examples, GLOBAL_OPTIONS_HELP } from "./context.ts";
+import { type Context, confirmPrefixOption, examples, GLOBAL_OPTIONS_HELP } from "./context.ts";
 
 const OUTPUT_ONLY = "\nThe option -o is also accepted; see holdfast --help.\n";
 
@@ -77,6 +77,7 @@ function addImport({ cluster, action }: Context): void {
     )
     .usage("etcd://HOST:PORT[,HOST:PORT...] [OPTIONS]")
     .option("--prefix <prefix>", "only keys that start with PREFIX")
+    .addOption(confirmPrefixOption())
     .option("--follow", "also copy later changes, until Ctrl-C")
     .option("--source-user <name>", "log in to etcd as NAME or NAME:PASSWORD")
     .option("--source-password <text>", "source password (default: prompt)")

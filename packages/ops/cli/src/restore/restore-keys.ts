@@ -1,4 +1,5 @@
 import { EXIT } from "../exit-codes.ts";
+import { confirmPrefixes } from "../key-arguments.ts";
 import { printable } from "../output/printable.ts";
 import { type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
@@ -18,6 +19,8 @@ export async function restoreKeys(
   const prefix = options.only ?? options.prefix;
   if (prefix === undefined)
     throw new UsageError("select the keys: specify --only KEY or --prefix PREFIX");
+  if (options.only === "") throw new UsageError("a key must not be empty");
+  confirmPrefixes(options);
   const isOneKey = options.only !== undefined;
   const { into = prefix, dryRun: isDryRun = false, ifAbsent = false, output } = options;
   const { keyspace } = await chooseInFile(from, options);

@@ -11,6 +11,7 @@ export interface RestoreOptions extends SettingsOptions, SourceOptions {
   readonly prefix?: string | undefined;
   readonly into?: string | undefined;
   readonly ifAbsent?: boolean | undefined;
+  readonly yes?: boolean | undefined;
   readonly dryRun?: boolean | undefined;
   readonly replace?: boolean | undefined;
   readonly firstStart?: string | undefined;

@@ -10,10 +10,11 @@ import {
   withoutCredentials,
 } from "../../global-options.ts";
 import type { KeysAt } from "../../import/key-digest.ts";
+import { type Confirmation, confirmAllKeys } from "../../key-arguments.ts";
 import { promptPassword, type Terminal, write } from "../../terminal.ts";
 import { UsageError } from "../../usage-error.ts";
 
-export interface ImportOptions extends GlobalOptions {
+export interface ImportOptions extends GlobalOptions, Confirmation {
   readonly prefix?: string | undefined;
   readonly follow?: boolean | undefined;
   readonly sourceUser?: string | undefined;
@@ -30,6 +31,7 @@ export async function importFrom(
   options: ImportOptions,
 ): Promise<number> {
   const { prefix = "", follow = false } = options;
+  confirmAllKeys(options.prefix, options, "import all keys");
   const addresses = sourceAddresses(source);
   const access = await sourceAccess(terminal, options);
   // Loaded here, because other commands start faster without it.
