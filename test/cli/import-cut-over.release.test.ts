@@ -212,8 +212,9 @@ test.each([
     const [source, target] = await Promise.all([start(), newCluster()]);
     await secure(source);
     const copiedKeys = async () => (await stateOf(target)).keys.map(({ key }) => key);
+    const login = ["--source-user", "mover:pw", "--allow-anonymous"];
 
-    await follow(importArgs(source, target, "--source-user", "mover:pw"), async () => {
+    await follow(importArgs(source, target, ...login), async () => {
       await asRoot(source, "put a 1");
       await eventually(async () => (await copiedKeys()).length > 0, SOON);
       await asRoot(source, ...steps);

@@ -151,12 +151,13 @@ test("an etcd with authentication is copied with --source-user", async () => {
   }
   const source = `etcd://${guarded.endpoints.join(",")}`;
   const args = ["--endpoints", target().endpoints.join(","), "cluster", "import", source];
+  const login = ["--source-user", "root", "--allow-anonymous"];
 
   expect(await holdfast(args)).toMatchObject({
     code: 1,
     stderr: expect.stringMatching(/SOURCE_REFUSED.*--source-user/s),
   });
-  const copied = await holdfast([...args, "--source-user", "root"], { input: "pw\n" });
+  const copied = await holdfast([...args, ...login], { input: "pw\n" });
 
   expect(copied.code).toBe(0);
   expect(masked(copied.stdout)).toMatchInlineSnapshot(

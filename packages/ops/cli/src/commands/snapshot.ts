@@ -3,6 +3,7 @@ import { codeOf } from "@holdfast/base";
 import { renameDurably } from "@holdfast/base/node";
 import { EXIT } from "../exit-codes.ts";
 import { endpointsOf, type GlobalOptions, timeoutOf } from "../global-options.ts";
+import type { AnonymousOption } from "../secured-data.ts";
 import type { ScopeOptions } from "../snapshot/keyspace-access.ts";
 import { onDisk } from "../snapshot/local-file.ts";
 import { transferProgress } from "../snapshot/progress-bar.ts";
@@ -121,9 +122,9 @@ export async function snapshotExport(
   terminal: Terminal,
   file: string,
   etcdFile: string,
-  options: ScopeOptions,
+  options: ScopeOptions & AnonymousOption,
 ): Promise<number> {
-  const { exportForEtcd, isSnapshotFile } = await import("@holdfast/backup");
+  const { exportForEtcd, isSnapshotFile, readSnapshot } = await import("@holdfast/backup");
   // This also protects the input, under any name.
   for (const written of [etcdFile, `${etcdFile}${UNFINISHED}`]) {
     if (!(await isSnapshotFile(written))) continue;
@@ -135,16 +136,14 @@ export async function snapshotExport(
   const { keyspace } = await chooseInFile(file, options);
   const bar = transferProgress(terminal, "converting");
   try {
-    const convert = () =>
-      exportForEtcd(file, etcdFile, { keyspace, progress: (...at) => bar.update(...at) });
-    const summary = await onDisk(etcdFile, convert);
-    bar.stop();
-    if (summary.hasAuth) {
-      await write(
-        terminal.err,
-        "warning: the export contains no users or roles, so etcd will accept any client: create them and enable authentication before clients can connect\n",
+    const listener = { keyspace, progress: (...at: [number, number]) => bar.update(...at) };
+    if (options.allowAnonymous !== true && (await readSnapshot(file, listener)).hasAuth) {
+      throw new UsageError(
+        "the snapshot is from a store that had users, but an export has none, so etcd would accept any client; add --allow-anonymous, and enable authentication in etcd before clients can reach it",
       );
     }
+    const summary = await onDisk(etcdFile, () => exportForEtcd(file, etcdFile, listener));
+    bar.stop();
     await write(
       terminal.out,
       summaryText(terminal, { ...summary, file: etcdFile }, options.output),

@@ -29,6 +29,10 @@ export function confirmPrefixOption(): Option {
   return new Option("--yes", "confirm an empty prefix, which stands for all keys");
 }
 
+export function allowAnonymousOption(): Option {
+  return new Option("--allow-anonymous", "copy secured keys to a store without authentication");
+}
+
 export function logLevelOption(): Option {
   return new Option("--log-level <level>", `one of ${LOG_LEVELS.join(", ")} (default: info)`);
 }

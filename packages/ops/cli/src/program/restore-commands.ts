@@ -1,7 +1,13 @@
 import { type Command, Option } from "commander";
 import type { RestoreOptions } from "../restore/restore-options.ts";
 import type { Terminal } from "../terminal.ts";
-import { type Context, confirmPrefixOption, examples, GLOBAL_OPTIONS_HELP } from "./context.ts";
+import {
+  allowAnonymousOption,
+  type Context,
+  confirmPrefixOption,
+  examples,
+  GLOBAL_OPTIONS_HELP,
+} from "./context.ts";
 import { addSettings } from "./keyspace-commands.ts";
 
 type Restore = (terminal: Terminal, from: string, options: RestoreOptions) => Promise<number>;
@@ -34,7 +40,8 @@ export function addRestoreCommands(backup: Command, { action }: Context): void {
     .option("--prefix <prefix>", "all keys that start with PREFIX")
     .option("--if-absent", "keep existing keys (default: overwrite them)")
     .option("--into <text>", "replace KEY or PREFIX in the written keys")
-    .addOption(confirmPrefixOption());
+    .addOption(confirmPrefixOption())
+    .addOption(allowAnonymousOption());
   const ofKeyspace = add(
     "restore-keyspace",
     keyspace,

@@ -1,7 +1,13 @@
 import type { Command } from "commander";
 import { importFrom } from "../commands/cluster/import.ts";
 import { snapshotExport, snapshotSave, snapshotStatus } from "../commands/snapshot.ts";
-import { type Context, confirmPrefixOption, examples, GLOBAL_OPTIONS_HELP } from "./context.ts";
+import {
+  allowAnonymousOption,
+  type Context,
+  confirmPrefixOption,
+  examples,
+  GLOBAL_OPTIONS_HELP,
+} from "./context.ts";
 
 const OUTPUT_ONLY = "\nThe option -o is also accepted; see holdfast --help.\n";
 
@@ -55,6 +61,7 @@ function addExport(snapshot: Command, { action }: Context): void {
   snapshot
     .command("export <file> <etcd-file>")
     .description("convert a snapshot file to etcd's format, without users and roles")
+    .addOption(allowAnonymousOption())
     .addHelpText(
       "after",
       examples([
@@ -84,6 +91,7 @@ function addImport({ cluster, action }: Context): void {
     .option("--source-cacert <file>", "connect to etcd with TLS, and trust the CAs in this file")
     .option("--source-cert <file>", "client certificate for etcd")
     .option("--source-key <file>", "client certificate key for etcd")
+    .addOption(allowAnonymousOption())
     .addHelpText(
       "after",
       examples(

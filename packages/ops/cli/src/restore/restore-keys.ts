@@ -1,6 +1,8 @@
+import { readSnapshot } from "@holdfast/backup";
 import { EXIT } from "../exit-codes.ts";
 import { confirmPrefixes } from "../key-arguments.ts";
 import { printable } from "../output/printable.ts";
+import { hasAuthentication, openClusterError } from "../secured-data.ts";
 import { type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
 import { withStore } from "../with-client.ts";
@@ -29,8 +31,12 @@ export async function restoreKeys(
   const restored = async (key: Uint8Array, as: string): Promise<void> => {
     if (isDryRun && output !== "json") await write(terminal.out, `${as}\t${printable(key)}\n`);
   };
-  const keys = await reader.withFile((file, listener) =>
-    withStore(terminal, options, (store) =>
+  const keys = await reader.withFile(async (file, listener) => {
+    const mayExpose =
+      options.allowAnonymous !== true && !(await hasAuthentication(terminal, options));
+    if (mayExpose && (await readSnapshot(file, listener)).hasAuth)
+      throw openClusterError("the backup is from a store that had users");
+    return withStore(terminal, options, (store) =>
       restorePrefix({
         ...listener,
         store,
@@ -42,8 +48,8 @@ export async function restoreKeys(
         isDryRun,
         restored,
       }),
-    ),
-  );
+    );
+  });
   const text =
     output === "json"
       ? `${JSON.stringify({ ...keys, restored: reader.source })}\n`

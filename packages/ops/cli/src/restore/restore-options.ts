@@ -1,11 +1,12 @@
 import { type SettingsOptions, settingsOf } from "../commands/keyspace.ts";
 import { wholeNumber } from "../global-options.ts";
+import type { AnonymousOption } from "../secured-data.ts";
 import type { SourceOptions } from "./restore-source.ts";
 
 /** Keeps the revisions of several restores in a row below 2^53. */
 export const BUMP_MAX = 1_000_000_000_000_000;
 
-export interface RestoreOptions extends SettingsOptions, SourceOptions {
+export interface RestoreOptions extends SettingsOptions, SourceOptions, AnonymousOption {
   readonly bumpRevision?: string | undefined;
   readonly only?: string | undefined;
   readonly prefix?: string | undefined;

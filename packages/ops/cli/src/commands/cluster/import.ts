@@ -11,10 +11,11 @@ import {
 } from "../../global-options.ts";
 import type { KeysAt } from "../../import/key-digest.ts";
 import { type Confirmation, confirmAllKeys } from "../../key-arguments.ts";
+import { type AnonymousOption, hasAuthentication, openClusterError } from "../../secured-data.ts";
 import { promptPassword, type Terminal, write } from "../../terminal.ts";
 import { UsageError } from "../../usage-error.ts";
 
-export interface ImportOptions extends GlobalOptions, Confirmation {
+export interface ImportOptions extends GlobalOptions, Confirmation, AnonymousOption {
   readonly prefix?: string | undefined;
   readonly follow?: boolean | undefined;
   readonly sourceUser?: string | undefined;
@@ -34,6 +35,7 @@ export async function importFrom(
   confirmAllKeys(options.prefix, options, "import all keys");
   const addresses = sourceAddresses(source);
   const access = await sourceAccess(terminal, options);
+  await checkProtection(terminal, options);
   // Loaded here, because other commands start faster without it.
   const { importKeys } = await import("../../import/import-keys.ts");
   await importKeys(terminal, {
@@ -44,6 +46,15 @@ export async function importFrom(
     copied: (keys) => write(terminal.out, copiedText(keys, options)),
   });
   return EXIT.ok;
+}
+
+/** @throws UsageError if the source needs a kind of credentials that this cluster does not */
+async function checkProtection(terminal: Terminal, options: ImportOptions): Promise<void> {
+  const { sourceUser, sourceCert, allowAnonymous } = options;
+  const hasCertificate = Boolean(options.cert ?? terminal.env["HOLDFAST_CERT"]);
+  const isStricter = sourceUser !== undefined || (sourceCert !== undefined && !hasCertificate);
+  if (isStricter && allowAnonymous !== true && !(await hasAuthentication(terminal, options)))
+    throw openClusterError("the source requires credentials");
 }
 
 function copiedText({ digest, revision }: KeysAt, { output }: GlobalOptions): string {
