@@ -1,6 +1,7 @@
 import type { RowListener } from "@holdfast/backup";
 import {
   checkRestore,
+  hasOtherKeyspaces,
   isEmptyDirectory,
   restoreCluster,
   type SnapshotSummary,
@@ -34,6 +35,15 @@ export async function restoreNodes(
   const bump = bumpOf(options);
   const config = await loadClusterConfig(options.config ?? "");
   const plan = await planRestore(terminal, from, options);
+  if (
+    plan.absent === undefined &&
+    options.keyspaceFrom === undefined &&
+    (await hasOtherKeyspaces(from))
+  ) {
+    throw new UsageError(
+      `${from} has only the default keyspace, and does not record the users of the others, so their requests would go to default; restore a file from holdfast snapshot save, or add --keyspace default, and restore each other keyspace with --users before its clients connect`,
+    );
+  }
   const readers = new Map<string, StateReader>();
   const sourceOf = (name: string, state: PlannedState) => {
     const reader = new StateReader(terminal, from, state);
