@@ -35,6 +35,12 @@ export async function snapshotSave(
   const { fetchSnapshots, SnapshotFileWriter } = await import("@holdfast/client");
   const unfinished = `${path}${UNFINISHED}`;
   const scope = await queryScope(terminal, options);
+  const isImplied = options.keyspaceFrom === "environment" && options.keyspace === undefined;
+  if (isImplied && scope.placement?.keyspaces.length) {
+    throw new UsageError(
+      "HOLDFAST_KEYSPACE or the URL selects default, so the snapshot would lack the other keyspaces: remove that to save all of them, or add --keyspace default",
+    );
+  }
   const { serializable = false } = options;
   const rescue = serializable ? "" : RESCUE;
   try {

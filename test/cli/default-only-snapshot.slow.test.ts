@@ -4,17 +4,28 @@ import { join } from "node:path";
 import { Readable } from "node:stream";
 import { EtcdEndpoint } from "@holdfast/client";
 import { temporaryDirectory } from "@holdfast/testkit";
-import { expect, test } from "vitest";
+import { beforeAll, expect, test } from "vitest";
 import { holdfast } from "../support/run-command.ts";
 import { sharedCluster } from "../support/shared-cluster.ts";
 import { writeClusterFile } from "./cluster-file.ts";
 
 const cluster = sharedCluster();
 
+beforeAll(async () => {
+  const create = ["keyspace", "create", "shop", `--endpoints=${cluster().endpoints}`];
+  expect(await holdfast(create)).toMatchObject({ code: 0 });
+});
+
+test("a variable does not limit a snapshot to the default keyspace", async () => {
+  const file = join(cluster().directory, "all.db");
+  const env = { HOLDFAST_KEYSPACE: "default", HOLDFAST_ENDPOINTS: cluster().endpoints.join() };
+
+  expect(await holdfast(["snapshot", "save", file], { env })).toMatchObject({ code: 1 });
+  expect(existsSync(file)).toBe(false);
+});
+
 test("a snapshot that knows nothing of the other keyspaces is restored only on request", async () => {
   const endpoint = cluster().node("n1").client;
-  const created = await holdfast(["keyspace", "create", "shop", "--endpoints", endpoint]);
-  expect(created).toMatchObject({ code: 0 });
   await using directory = await temporaryDirectory();
   const file = join(directory.path, "default.db");
   using node = new EtcdEndpoint(endpoint);
