@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { connect } from "@holdfast/client";
-import { temporaryDirectory } from "@holdfast/testkit";
+import { startCluster, temporaryDirectory } from "@holdfast/testkit";
 import { expect, onTestFinished, test } from "vitest";
 import { holdfast } from "../support/run-command.ts";
 import { workerCluster } from "../support/shared-cluster.ts";
@@ -91,6 +91,39 @@ test("a key with a TTL is restored with the rest of that time", async () => {
   const { entries } = await store.range({ prefix: "visit/" });
   expect(entries.map(({ key }) => key)).toEqual(["visit/long"]);
   expect(entries[0]?.lease).toBeGreaterThan(0n);
+});
+
+test("--lost-after restores the lost writes, and keeps the changes since the recovery", async () => {
+  await using directory = await temporaryDirectory();
+  const file = join(directory.path, "saved.db");
+  const old = ["untouched", "updated", "rewritten", "deleted"];
+  await using lost = await startCluster({ nodes: 1 });
+  await using before = await lost.connect();
+  await using after = await cluster().connect();
+  await after.delete({ all: true });
+  for (const key of old) await after.put(key, "old");
+  const { revision } = await after.range("untouched");
+  for (const key of old) await before.put(key, "old");
+  await before.raiseRevision(revision + 1);
+  for (const key of ["created", ...old.slice(1)]) await before.put(key, "lost");
+  await before.saveSnapshot(file);
+  await after.raiseRevision(revision + 100);
+  await after.put("rewritten", "later");
+  for (const key of ["untouched", "deleted"]) await after.delete(key);
+
+  const { stdout } = await holdfast(
+    `backup restore-keys ${file} --lost-after ${revision} --prefix= --yes -o json --endpoints ${cluster().endpoints}`.split(
+      " ",
+    ),
+  );
+
+  expect(JSON.parse(stdout)).toMatchObject({ created: 1, replaced: 1, kept: 2 });
+  const { entries } = await after.range({ prefix: "" });
+  expect(Object.fromEntries(entries.map((entry) => [entry.key, entry.text()]))).toEqual({
+    created: "lost",
+    rewritten: "later",
+    updated: "lost",
+  });
 });
 
 test("the keys are selected by exactly one option", async () => {

@@ -47,7 +47,7 @@ export {
   readIndex,
   type SnapshotFileIndex,
 } from "./snapshot-file/cluster-snapshot.ts";
-export { hasSharedLease, readKeys } from "./snapshot-file/read-keys.ts";
+export { type FoundKey, hasSharedLease, readKeys } from "./snapshot-file/read-keys.ts";
 export {
   decodeSnapshotFile,
   hasOtherKeyspaces,

@@ -27,20 +27,32 @@ export async function writeChanges(
   await Promise.all(Array.from(transactionsOf(changes), (part) => writeTransaction(target, part)));
 }
 
-/** Writes each key that is missing, and returns which were. The keys must differ. */
-export function writeIfAbsent(
+/** A put that depends on the present state of its key. */
+export interface ConditionalPut extends CopiedChange {
+  readonly value: Uint8Array;
+  /** The key's `modRevision` in the target. Default: 0, which means that the key is missing. */
+  readonly replaces?: number | undefined;
+}
+
+/** Writes each key that is in the expected state, and returns which were. The keys must differ. */
+export function writeIfUnchanged(
   target: Holdfast,
-  puts: readonly (CopiedChange & { readonly value: Uint8Array })[],
+  puts: readonly ConditionalPut[],
 ): Promise<boolean[]> {
   return Promise.all(
-    puts.map(({ key, value, ttlSeconds }) =>
-      target.put(key, value, { ifAbsent: true, ttlSeconds }).then(
-        ({ succeeded }) => succeeded,
-        (error: RequestError) =>
-          Promise.reject(
-            error.code === "REQUEST_TOO_LARGE" ? new KeyTooLargeError(key, error) : error,
-          ),
-      ),
+    puts.map(({ key, value, ttlSeconds, replaces = 0 }) =>
+      target
+        .txn({
+          compare: [{ key, modRevision: replaces }],
+          then: [{ kind: "put", key, value, ttlSeconds }],
+        })
+        .then(
+          ({ succeeded }) => succeeded,
+          (error: RequestError) =>
+            Promise.reject(
+              error.code === "REQUEST_TOO_LARGE" ? new KeyTooLargeError(key, error) : error,
+            ),
+        ),
     ),
   );
 }

@@ -6,7 +6,7 @@ import { countOf, equalBytes } from "@holdfast/base";
 import type { Holdfast } from "@holdfast/client";
 import { EXIT } from "../exit-codes.ts";
 import type { GlobalOptions } from "../global-options.ts";
-import { transactionsOf, writeIfAbsent, writeTransaction } from "../import/write-changes.ts";
+import { transactionsOf, writeIfUnchanged, writeTransaction } from "../import/write-changes.ts";
 import { type Confirmation, confirmPrefixes } from "../key-arguments.ts";
 import { onDisk } from "../snapshot/local-file.ts";
 import { keyProgress } from "../snapshot/progress-bar.ts";
@@ -111,7 +111,7 @@ async function writeRecords(
       // One transaction at a time, so that the last line of a duplicate key wins.
       for (const transaction of transactionsOf(puts)) {
         if (ifAbsent === true)
-          existing += (await writeIfAbsent(store, transaction)).filter((isNew) => !isNew).length;
+          existing += (await writeIfUnchanged(store, transaction)).filter((isNew) => !isNew).length;
         else await writeTransaction(store, transaction);
         written += transaction.length;
         line = transaction.at(-1)?.revision ?? line;

@@ -39,6 +39,12 @@ export function addRestoreCommands(backup: Command, { action }: Context): void {
     .addOption(new Option("--only <key>", "only this key; or use --prefix").conflicts("prefix"))
     .option("--prefix <prefix>", "all keys that start with PREFIX")
     .option("--if-absent", "keep existing keys (default: overwrite them)")
+    .addOption(
+      new Option(
+        "--lost-after <revision>",
+        "after cluster recover: only the writes after this revision; keeps later changes",
+      ).conflicts("into"),
+    )
     .option("--into <text>", "replace KEY or PREFIX in the written keys")
     .addOption(confirmPrefixOption())
     .addOption(allowAnonymousOption());

@@ -1,5 +1,6 @@
 import { readSnapshot } from "@holdfast/backup";
 import { EXIT } from "../exit-codes.ts";
+import { wholeNumber } from "../global-options.ts";
 import { confirmPrefixes } from "../key-arguments.ts";
 import { printable } from "../output/printable.ts";
 import { hasAuthentication, openClusterError } from "../secured-data.ts";
@@ -18,6 +19,10 @@ export async function restoreKeys(
   from: string,
   options: RestoreOptions,
 ): Promise<number> {
+  const lostAfter =
+    options.lostAfter === undefined
+      ? undefined
+      : wholeNumber("--lost-after", options.lostAfter, 0, Number.MAX_SAFE_INTEGER);
   const prefix = options.only ?? options.prefix;
   if (prefix === undefined)
     throw new UsageError("select the keys: specify --only KEY or --prefix PREFIX");
@@ -45,6 +50,7 @@ export async function restoreKeys(
         isOneKey,
         into,
         ifAbsent,
+        lostAfter,
         isDryRun,
         restored,
       }),
@@ -53,19 +59,17 @@ export async function restoreKeys(
   const text =
     output === "json"
       ? `${JSON.stringify({ ...keys, restored: reader.source })}\n`
-      : reader.sourceLine +
-        summary(keys, `${isOneKey ? "is named" : "starts with"} ${prefix}`, isDryRun);
+      : reader.sourceLine + summary(keys, isDryRun);
   await write(terminal.out, text);
   return EXIT.ok;
 }
 
 function summary(
   { created, replaced, equal, kept, leased, expired }: RestoredKeys,
-  selection: string,
   isDryRun: boolean,
 ): string {
   if (created + replaced + equal + kept + leased + expired === 0) {
-    return `no key ${selection} in this snapshot; nothing to restore\n`;
+    return "this snapshot has none of the selected keys; nothing to restore\n";
   }
   const would = isDryRun ? "would be " : "";
   const left = leased === 0 ? "" : `; ${leased} with a lease left out`;

@@ -12,6 +12,7 @@ export interface RestoreOptions extends SettingsOptions, SourceOptions, Anonymou
   readonly prefix?: string | undefined;
   readonly into?: string | undefined;
   readonly ifAbsent?: boolean | undefined;
+  readonly lostAfter?: string | undefined;
   readonly yes?: boolean | undefined;
   readonly dryRun?: boolean | undefined;
   readonly replace?: boolean | undefined;

@@ -1,7 +1,7 @@
-import { readKeys } from "@holdfast/backup";
+import { type FoundKey, readKeys } from "@holdfast/backup";
 import { equalBytes } from "@holdfast/base";
-import type { Holdfast } from "@holdfast/client";
-import { type CopiedChange, writeChanges, writeIfAbsent } from "../import/write-changes.ts";
+import type { Entry, Holdfast } from "@holdfast/client";
+import { type ConditionalPut, writeChanges, writeIfUnchanged } from "../import/write-changes.ts";
 
 /** What a restore does with a key. */
 export type RestoredAs = "created" | "replaced";
@@ -19,6 +19,8 @@ export interface PrefixRestore {
   readonly into: string;
   /** Replaces no key. */
   readonly ifAbsent: boolean;
+  /** Selects the writes after this revision, and keeps the keys that have changed since them. */
+  readonly lostAfter: number | undefined;
   /** Writes nothing. */
   readonly isDryRun: boolean;
   progress(bytes: number, ofBytes: number): void;
@@ -31,7 +33,7 @@ export interface RestoredKeys {
   readonly replaced: number;
   /** Keys that already have the value of the snapshot. */
   readonly equal: number;
-  /** Keys with another value, which `ifAbsent` has left alone. */
+  /** Keys with another value, which `ifAbsent` or `lostAfter` has left alone. */
   readonly kept: number;
   /**
    * Keys that had a lease of a client. They are left out, because their owners have lost them.
@@ -41,42 +43,40 @@ export interface RestoredKeys {
   readonly expired: number;
 }
 
+type Counts = Record<keyof RestoredKeys, number>;
+
 /**
  * Writes the keys with a prefix in a snapshot to a running cluster, unless they have the same
  * values. Deletes no keys. A key with a TTL gets the rest of that time.
  */
 export async function restorePrefix(request: PrefixRestore): Promise<RestoredKeys> {
-  const { store, file, prefix, into, progress, restored } = request;
-  const oldPrefix = Buffer.from(prefix);
-  const newPrefix = Buffer.from(into);
-  const counts = { created: 0, replaced: 0, equal: 0, kept: 0, leased: 0, expired: 0 };
+  const { store, file, keyspace, isOneKey, lostAfter = 0, progress, restored } = request;
+  const oldPrefix = Buffer.from(request.prefix);
+  const newPrefix = Buffer.from(request.into);
+  const counts: Counts = { created: 0, replaced: 0, equal: 0, kept: 0, leased: 0, expired: 0 };
+  const isSelected = ({ key, modRevision }: FoundKey): boolean =>
+    modRevision > lostAfter && (!isOneKey || key.length === oldPrefix.length);
+  /** Returns the put for a key, or counts why it has none. */
+  const putOf = async (found: FoundKey): Promise<ConditionalPut | undefined> => {
+    const key = Buffer.concat([newPrefix, found.key.subarray(oldPrefix.length)]);
+    const present = await store.get(key);
+    const ttlSeconds = remainingSeconds(found);
+    const reason = reasonToSkip(request, found, { present, ttlSeconds });
+    if (reason !== undefined) return void counts[reason]++;
+    const { value, modRevision: revision } = found;
+    return { key, value, revision, lease: 0n, ttlSeconds, replaces: present?.modRevision };
+  };
   await readKeys(file, oldPrefix, {
-    keyspace: request.keyspace,
+    keyspace,
     progress,
     found: async (all) => {
-      const entries = all.filter(({ key }) => !request.isOneKey || key.length === oldPrefix.length);
-      const unowned = entries.filter(({ lease, lifetime }) => lease === 0n || lifetime);
-      counts.leased += entries.length - unowned.length;
-      const now = Date.now();
-      const wanted = unowned.flatMap(({ key, value, modRevision: revision, lifetime }) => {
-        const ageSeconds = Math.floor(Math.max(0, now - (lifetime?.writtenAtMs ?? now)) / 1000);
-        const ttlSeconds = lifetime && lifetime.ttlSeconds - ageSeconds;
-        if (ttlSeconds !== undefined && ttlSeconds <= 0) return [];
-        const newKey = Buffer.concat([newPrefix, key.subarray(oldPrefix.length)]);
-        return { key: newKey, value, revision, lease: 0n, ttlSeconds };
-      });
-      counts.expired += unowned.length - wanted.length;
-      const present = await Promise.all(wanted.map(({ key }) => store.get(key)));
-      const changes = wanted.flatMap((change, at) => {
-        const entry = present[at];
-        if (entry !== undefined && equalBytes(entry.value, change.value)) return [];
-        const as: RestoredAs = entry === undefined ? "created" : "replaced";
-        return [{ ...change, as }];
-      });
-      counts.equal += wanted.length - changes.length;
-      const written = await writeAll(request, changes);
-      counts.kept += changes.length - written.length;
-      for (const { key, as } of written) {
+      const puts = (await Promise.all(all.filter(isSelected).map(putOf))).flatMap(
+        (put) => put ?? [],
+      );
+      const written = await writeAll(request, puts);
+      counts.kept += puts.length - written.length;
+      for (const { key, replaces } of written) {
+        const as = replaces === undefined ? "created" : "replaced";
         counts[as] += 1;
         await restored(key, as);
       }
@@ -85,15 +85,35 @@ export async function restorePrefix(request: PrefixRestore): Promise<RestoredKey
   return counts;
 }
 
-/** Returns the changes that were written, or would be. */
-async function writeAll<Change extends CopiedChange & { value: Uint8Array; as: RestoredAs }>(
-  { store, ifAbsent, isDryRun }: PrefixRestore,
-  changes: readonly Change[],
-): Promise<readonly Change[]> {
-  const wanted = changes.filter(({ as }) => !ifAbsent || as === "created");
-  if (isDryRun) return wanted;
-  if (!ifAbsent) return writeChanges(store, wanted).then(() => wanted);
-  // A client may have created a key since it was read.
-  const areNew = await writeIfAbsent(store, wanted);
-  return wanted.filter((_, at) => areNew[at]);
+function remainingSeconds({ lifetime }: FoundKey): number | undefined {
+  if (lifetime === undefined) return undefined;
+  const now = Date.now();
+  return lifetime.ttlSeconds - Math.floor(Math.max(0, now - (lifetime.writtenAtMs ?? now)) / 1000);
+}
+
+function reasonToSkip(
+  { ifAbsent, lostAfter }: PrefixRestore,
+  found: FoundKey,
+  { present, ttlSeconds }: { present: Entry | undefined; ttlSeconds: number | undefined },
+): keyof Counts | undefined {
+  if (found.lease !== 0n && ttlSeconds === undefined) return "leased";
+  if (ttlSeconds !== undefined && ttlSeconds <= 0) return "expired";
+  // A missing key that is older than the lost writes has been deleted since the recovery.
+  if (present === undefined) return found.createRevision <= (lostAfter ?? 0) ? "kept" : undefined;
+  if (equalBytes(present.value, found.value)) return "equal";
+  // A recovery continues above the revisions of the lost writes.
+  const isLater = lostAfter !== undefined && present.modRevision > found.modRevision;
+  return ifAbsent || isLater ? "kept" : undefined;
+}
+
+/** Returns the puts that were written, or would be. */
+async function writeAll(
+  { store, ifAbsent, lostAfter, isDryRun }: PrefixRestore,
+  puts: readonly ConditionalPut[],
+): Promise<readonly ConditionalPut[]> {
+  if (isDryRun) return puts;
+  if (!ifAbsent && lostAfter === undefined) return writeChanges(store, puts).then(() => puts);
+  // A client may have written a key since it was read.
+  const areWritten = await writeIfUnchanged(store, puts);
+  return puts.filter((_, at) => areWritten[at]);
 }

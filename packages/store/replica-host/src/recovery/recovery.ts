@@ -22,6 +22,7 @@ import { isReserved, type MemberProfile, type Membership } from "@holdfast/raft"
 import { otherAddressesOf } from "@holdfast/replica";
 import type { NodeDeps } from "../node-deps.ts";
 import { checkForcedStart } from "./forced-start.ts";
+import { restoreCommand } from "./restore-command.ts";
 import {
   assertAllResponded,
   type Findings,
@@ -181,10 +182,11 @@ export class Recovery {
     ];
     const comparing = backups.newest(id === undefined ? undefined : name, cluster).then(
       (newest) => {
-        if (newest === undefined || newest.revision <= revisionOf(survivors)) return [];
-        const { target, history, revision } = newest;
+        const after = revisionOf(survivors);
+        if (newest === undefined || newest.revision <= after) return [];
+        const command = restoreCommand({ ...newest, keyspace: name, after });
         return [
-          `the backup contains later writes, up to revision ${revision}. After the recovery, run this to list the keys that differ, and omit --dry-run to write them: holdfast backup restore-keys '${target}' --keyspace ${name} --cluster ${history} --revision ${revision} --prefix '' --dry-run`,
+          `the backup contains later writes, up to revision ${newest.revision}. After the recovery, run this to list them, and omit --dry-run to restore those whose keys have not changed since: ${command}`,
         ];
       },
       (failure: unknown) => unknown(messageOf(failure)),
