@@ -102,6 +102,20 @@ test("leased keys keep their remaining TTL, or are skipped", async () => {
   expect(await store.timeToLive("ttl/timed")).toBeCloseTo(6_000, -3);
 });
 
+test("a key that has expired since its export is not imported", async () => {
+  await using store = await cluster().connect();
+  await store.put("code/once", "", { ttlSeconds: 3 });
+  const { stdout } = await holdfast(on("kv", "export", "-", "--prefix=code/"));
+  await expect.poll(() => store.get("code/once"), { timeout: 20_000 }).toBeUndefined();
+  const input = `${stdout}{"key":"code/relative","value":"","ttlSeconds":600}`;
+
+  const imported = await holdfast(on("kv", "import", "-", "-o", "json"), { input });
+
+  expect(await store.get("code/once")).toBeUndefined();
+  expect(await store.timeToLive("code/relative")).toBeCloseTo(600, -2.3);
+  expect(JSON.parse(imported.stdout)).toEqual({ keys: 1, expired: 1 });
+});
+
 test("a malformed file writes nothing, and the last duplicate of a key wins", async () => {
   await using store = await cluster().connect();
   const input = Array.from(

@@ -31,7 +31,7 @@ test("neither the CLI nor an etcd client revokes or renews the lease of a key wi
   expect(await store.timeToLive("token")).toBeCloseTo(600, -2);
 });
 
-test("an export of an earlier revision has a deleted key with its remaining TTL", async () => {
+test("an export of an earlier revision has a deleted key with its deadline", async () => {
   await using store = await cluster().connect();
   const { revision } = await store.put("deleted/token", "", { ttlSeconds: 6_000 });
   await store.delete("deleted/token");
@@ -45,7 +45,8 @@ test("an export of an earlier revision has a deleted key with its remaining TTL"
     `--rev=${revision}`,
   );
 
-  expect(JSON.parse(stdout).ttlSeconds).toBeCloseTo(6_000, -2.3);
+  const remainingMs = Date.parse(JSON.parse(stdout).expiresAt) - Date.now();
+  expect(remainingMs / 1000).toBeCloseTo(6_000, -2.3);
 });
 
 test("a restored cluster keeps the deadlines of its snapshot", async () => {

@@ -64,20 +64,20 @@ async function streamKeys(
   });
   const revision = wanted || latest;
   const summary = { revision, keys: 0, withTtl: 0, skipped: 0 };
-  using leases = new LeaseTtls(store, timeoutOf(options));
+  using leases = new LeaseDeadlines(store, timeoutOf(options));
   const bar = keyProgress(screen, "exporting");
   try {
     for await (const entries of batchesOf(
       store.list(keys, { revision }),
       (entry) => entry.keyBytes,
     )) {
-      const ttls = options.skipLeased ? new Map<bigint, number>() : await leases.of(entries);
+      const deadlines = options.skipLeased ? new Map<bigint, number>() : await leases.of(entries);
       // A lock or a registration from the past must not return without its owner.
       const isLive = (entry: Entry) =>
-        ttls.has(entry.lease) && (wanted === 0 || hasSharedLease(entry));
+        deadlines.has(entry.lease) && (wanted === 0 || hasSharedLease(entry));
       const kept = entries.filter((entry) => entry.lease === 0n || isLive(entry));
       const lines = kept.map(({ keyBytes: key, value, lease }) =>
-        formatRecord({ key, value, ttlSeconds: ttls.get(lease) }),
+        formatRecord({ key, value, expiresAt: deadlines.get(lease) }),
       );
       await sink(lines.join(""));
       summary.keys += kept.length;
@@ -92,7 +92,7 @@ async function streamKeys(
 }
 
 /** Asks by lease ID, because a key may have been rewritten since the exported revision. */
-class LeaseTtls implements Disposable {
+class LeaseDeadlines implements Disposable {
   readonly #store: Holdfast;
   readonly #timeoutMs: number;
   readonly #nodes = new Map<string, EtcdEndpoint>();
@@ -103,22 +103,22 @@ class LeaseTtls implements Disposable {
     this.#timeoutMs = timeoutMs;
   }
 
-  /** The remaining seconds of the entries' leases. An expired lease is absent. */
+  /** When the entries' leases expire, in ms since 1970. An expired lease is absent. */
   async of(entries: readonly Entry[]): Promise<ReadonlyMap<bigint, number>> {
     const leased = new Map(
       entries.filter(({ lease }) => lease !== 0n).map((one) => [one.lease, one]),
     );
-    const ttls = new Map<bigint, number>();
+    const deadlines = new Map<bigint, number>();
     const lookUp = async ({ lease, keyBytes }: Entry): Promise<void> => {
       const found = await this.#request(lease).catch(async () => {
         // This read waits until the SDK has failed over.
         await this.#store.get(keyBytes);
         return this.#request(lease);
       });
-      if (found !== undefined) ttls.set(lease, Math.max(1, found.remainingSeconds));
+      if (found !== undefined) deadlines.set(lease, Date.now() + found.remainingSeconds * 1000);
     };
     await Promise.all([...leased.values()].map((entry) => this.#requests.run(() => lookUp(entry))));
-    return ttls;
+    return deadlines;
   }
 
   [Symbol.dispose](): void {

@@ -26,8 +26,15 @@ export interface ImportFileOptions extends GlobalOptions, Confirmation {
 interface Counts {
   keys: number;
   existing?: number;
+  expired?: number;
   leased?: number;
   withFlags?: number;
+}
+
+/** The keys that were not written, by the reason. */
+interface LeftOut {
+  existing: number;
+  expired: number;
 }
 
 const CHUNK_BYTES = 64 * 1024;
@@ -44,16 +51,20 @@ export async function importFile(
   const counts: Counts = { keys: 0 };
   await withSeekable(terminal, path, async (file) => {
     const records = () => selected(readRecords(chunksOf(file, path)), options);
-    for await (const { isLeased, hadFlags } of records()) {
-      add(counts, isLeased ? "leased" : "keys", 1);
-      add(counts, "withFlags", hadFlags ? 1 : 0);
+    let left: LeftOut = { existing: 0, expired: 0 };
+    for await (const record of records()) {
+      add(counts, record.isLeased ? "leased" : "keys", 1);
+      add(counts, "withFlags", record.hadFlags ? 1 : 0);
+      if (hasExpired(withTtl(record))) left.expired += 1;
     }
-    if (options.dryRun === true) return;
-    const existing = await withStore(terminal, options, (store) =>
-      writeRecords(terminal, store, records(), { ...options, total: counts.keys }),
-    );
-    add(counts, "existing", existing);
-    counts.keys -= existing;
+    if (options.dryRun !== true) {
+      left = await withStore(terminal, options, (store) =>
+        writeRecords(terminal, store, records(), { ...options, total: counts.keys }),
+      );
+    }
+    add(counts, "existing", left.existing);
+    add(counts, "expired", left.expired);
+    counts.keys -= left.existing + left.expired;
   });
   const text = options.output === "json" ? JSON.stringify(counts) : describe(counts, options);
   await write(terminal.out, `${text}\n`);
@@ -65,12 +76,13 @@ function add(counts: Counts, name: keyof Counts, amount: number): void {
 }
 
 function describe(
-  { keys, existing, leased, withFlags }: Counts,
+  { keys, existing, expired, leased, withFlags }: Counts,
   { dryRun, ifAbsent }: ImportFileOptions,
 ): string {
   return [
     `${dryRun === true ? `would import${ifAbsent === true ? " up to" : ""}` : "imported"} ${countOf(keys, "key")}`,
     existing && `kept ${countOf(existing, "existing key")}`,
+    expired && `skipped ${countOf(expired, "expired key")}`,
     leased && `skipped ${countOf(leased, "leased key")} with an unknown TTL`,
     withFlags && `dropped the Consul flags of ${countOf(withFlags, "key")}`,
   ]
@@ -93,20 +105,31 @@ async function* selected(
   }
 }
 
-/** Returns the number of keys that `ifAbsent` has left alone. */
+/** Converts a deadline into the TTL that remains now. */
+function withTtl(record: NumberedRecord): NumberedRecord {
+  if (record.expiresAt === undefined) return record;
+  return { ...record, ttlSeconds: Math.ceil((record.expiresAt - Date.now()) / 1000) };
+}
+
+function hasExpired({ ttlSeconds }: NumberedRecord): boolean {
+  return ttlSeconds !== undefined && ttlSeconds <= 0;
+}
+
 async function writeRecords(
   terminal: Terminal,
   store: Holdfast,
   records: AsyncIterable<NumberedRecord>,
   { total, ifAbsent }: ImportFileOptions & { readonly total: number },
-): Promise<number> {
+): Promise<LeftOut> {
   const bar = keyProgress(terminal, "importing");
-  let [written, line, existing] = [0, 0, 0];
+  let [written, line, existing, expired] = [0, 0, 0, 0];
   try {
     for await (const batch of batchesOf(records, ({ key }) => key)) {
       // Without its lease, a lock or a service registration would never end.
-      const puts = batch
-        .filter(({ isLeased }) => !isLeased)
+      const timed = batch.filter(({ isLeased }) => !isLeased).map(withTtl);
+      expired += timed.filter(hasExpired).length;
+      const puts = timed
+        .filter((record) => !hasExpired(record))
         .map((record) => ({ ...record, revision: record.line, lease: 0n }));
       // One transaction at a time, so that the last line of a duplicate key wins.
       for (const transaction of transactionsOf(puts)) {
@@ -115,13 +138,13 @@ async function writeRecords(
         else await writeTransaction(store, transaction);
         written += transaction.length;
         line = transaction.at(-1)?.revision ?? line;
-        bar.update(written, total);
+        bar.update(written + expired, total);
       }
     }
-    return existing;
+    return { existing, expired };
   } finally {
     bar.stop();
-    if (written > 0 && written < total)
+    if (written > 0 && written + expired < total)
       await write(
         terminal.err,
         `imported ${written} of ${total} keys, up to line ${line}; the import is safe to retry\n`,

@@ -6,7 +6,10 @@ import { asText } from "../output/printable.ts";
 export interface KeyRecord {
   readonly key: Uint8Array;
   readonly value: Uint8Array;
+  /** Counts from the import. */
   readonly ttlSeconds?: number | undefined;
+  /** In ms since 1970. */
+  readonly expiresAt?: number | undefined;
   /** Only from other tools: the key had a lease, whose TTL they do not report. */
   readonly isLeased?: boolean;
   /** Only from Consul: the key had flags, which have no equivalent. */
@@ -17,11 +20,18 @@ export class MalformedRecordError extends Error {}
 
 /** etcd's maximum lease TTL. */
 const TTL_SECONDS_MAX = 9_000_000_000;
-const FIELDS = ["key", "value", "ttlSeconds"];
+const FIELDS = ["key", "value", "ttlSeconds", "expiresAt"];
+/** RFC 3339. `Date.parse` alone guesses a missing time zone, and takes `5` for a day in 2001. */
+const TIME = /^(\d{4}-\d\d-\d\d)T\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$/;
 
 /** Returns one line of JSON, including its newline. */
-export function formatRecord({ key, value, ttlSeconds }: KeyRecord): string {
-  const fields = { key: formatBytes(key), value: formatBytes(value), ttlSeconds };
+export function formatRecord({ key, value, ttlSeconds, expiresAt }: KeyRecord): string {
+  const fields = {
+    key: formatBytes(key),
+    value: formatBytes(value),
+    ttlSeconds,
+    expiresAt: expiresAt === undefined ? undefined : new Date(expiresAt),
+  };
   return `${escapeControls(JSON.stringify(fields))}\n`;
 }
 
@@ -40,10 +50,13 @@ export function parseRecord(line: Uint8Array): KeyRecord | undefined {
 /** @throws MalformedRecordError */
 export function parseFields(fields: Readonly<Record<string, unknown>>): KeyRecord {
   rejectUnknown(fields, FIELDS);
+  if ("ttlSeconds" in fields && "expiresAt" in fields)
+    throw new MalformedRecordError('specify either "ttlSeconds" or "expiresAt"');
   return {
     key: parseBytes("key", fields["key"]),
     value: parseBytes("value", fields["value"]),
     ttlSeconds: parseTtl(fields["ttlSeconds"]),
+    expiresAt: parseTime(fields["expiresAt"]),
   };
 }
 
@@ -105,6 +118,18 @@ function parseTtl(field: unknown): number | undefined {
   )
     return field;
   throw new MalformedRecordError(`"ttlSeconds" must be an integer from 1 to ${TTL_SECONDS_MAX}`);
+}
+
+function parseTime(field: unknown): number | undefined {
+  if (field === undefined) return undefined;
+  const [text = "", day = ""] = (typeof field === "string" && TIME.exec(field)) || [];
+  const time = Date.parse(text);
+  // `Date.parse` moves 30 February to March.
+  const isValid = time >= 0 && new Date(day).toISOString().startsWith(day);
+  if (!isValid)
+    throw new MalformedRecordError('"expiresAt" must be a time such as 2026-12-24T15:00:00Z');
+  if (time <= Date.now() + TTL_SECONDS_MAX * 1000) return time;
+  throw new MalformedRecordError(`"expiresAt" must be within ${TTL_SECONDS_MAX} s from now`);
 }
 
 export function isObject(value: unknown): value is Readonly<Record<string, unknown>> {

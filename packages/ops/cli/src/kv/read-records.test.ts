@@ -51,6 +51,9 @@ test.for([
   '{"key":"a","value":{"base64":"a b"}}',
   '{"key":"\\ud800","value":""}',
   Buffer.from("\ufeff{}", "utf16le"),
+  '{"key":"a","value":"1","expiresAt":"2026-12-24T15:00:00"}',
+  '{"key":"a","value":"1","expiresAt":"2026-02-30T15:00:00Z"}',
+  '{"key":"a","value":"1","expiresAt":"2026-12-24T15:00:00Z","ttlSeconds":5}',
 ])("rejects line %# with its number", async (line) => {
   expect(await rejectionOf('{"key":"a","value":"1"}\n', line)).toMatchSnapshot();
 });

@@ -169,7 +169,7 @@ function addKv({ program, action }: Context): void {
     .option("--prefix <prefix>", "only keys that start with PREFIX")
     .addOption(confirmPrefixOption())
     .option("--rev <n>", "an earlier revision that is not compacted yet (default: the latest)")
-    .option("--skip-leased", "omit keys with a lease or TTL (default: export their remaining TTL)")
+    .option("--skip-leased", "omit keys with a lease or TTL (default: export when they expire)")
     .addHelpText(
       "after",
       examples(
@@ -202,7 +202,7 @@ function addKv({ program, action }: Context): void {
       examples(
         [
           "holdfast kv import config.jsonl",
-          "overwrites the listed keys and deletes none; each TTL restarts",
+          "overwrites the listed keys and deletes none; skips expired keys",
         ],
         [
           "consul kv export | holdfast kv import - --into consul/",

@@ -7,6 +7,7 @@ import { readRecords } from "../../src/kv/read-records.ts";
 const EXAMPLES = [
   '{"key":"a","value":"1"}\n{"key":"b","value":"","ttlSeconds":60}\r\n',
   '\n{"key":{"base64":"/wA="},"value":"\\u0000\\ud83d\\ude00"}',
+  '[{"key":"a","value":"1","expiresAt":"2026-12-24T15:00:00.5+01:00"}]',
   '[{"key":"a","flags":1,"value":"MQ=="}]',
   '{"header":{"cluster_id":1},"kvs":[{"key":"YQ==","value":"MQ==","lease":7}],"count":1}',
   '{"header":{"revision":"2"},"kvs":[{"key":"a","value_base64":"/w==","lease":"0"}]}',
