@@ -1,5 +1,5 @@
 import { type Holdfast, RequestError } from "@holdfast/client";
-import { KeyTooLargeError } from "./import-errors.ts";
+import { hasCode, KeyTooLargeError } from "./import-errors.ts";
 
 /** Maximum number of changes in a transaction; the default limit of a cluster. */
 const OPERATIONS_MAX: number = 128;
@@ -40,21 +40,39 @@ export function writeIfUnchanged(
   puts: readonly ConditionalPut[],
 ): Promise<boolean[]> {
   return Promise.all(
-    puts.map(({ key, value, ttlSeconds, replaces = 0 }) =>
-      target
-        .txn({
-          compare: [{ key, modRevision: replaces }],
-          then: [{ kind: "put", key, value, ttlSeconds }],
-        })
-        .then(
-          ({ succeeded }) => succeeded,
-          (error: RequestError) =>
-            Promise.reject(
-              error.code === "REQUEST_TOO_LARGE" ? new KeyTooLargeError(key, error) : error,
-            ),
-        ),
-    ),
+    puts.map(async (put) => {
+      const { key, value, ttlSeconds, replaces = 0 } = put;
+      const compare = [{ key, modRevision: replaces }];
+      try {
+        return (await target.txn({ compare, then: [{ kind: "put", key, value, ttlSeconds }] }))
+          .succeeded;
+      } catch (error) {
+        if (!hasCode(error, "REQUEST_TOO_LARGE")) throw error;
+        return putLarge(target, put).catch(namingKey(key));
+      }
+    }),
   );
+}
+
+/**
+ * For a value that leaves no room for a comparison in its request. If another client writes the key
+ * between the read and the put, its value is put back.
+ */
+async function putLarge(
+  target: Holdfast,
+  { key, value, ttlSeconds, replaces = 0 }: ConditionalPut,
+): Promise<boolean> {
+  if (((await target.get(key))?.modRevision ?? 0) !== replaces) return false;
+  const { previous } = await target.put(key, value, { ttlSeconds, previous: true });
+  if (previous === undefined || previous.modRevision === replaces) return true;
+  await target.put(key, previous.value, { lease: previous.lease });
+  return false;
+}
+
+function namingKey(key: Uint8Array): (error: unknown) => never {
+  return (error) => {
+    throw hasCode(error, "REQUEST_TOO_LARGE") ? new KeyTooLargeError(key, error) : error;
+  };
 }
 
 /** Divides changes into transactions, in order. */
@@ -68,27 +86,47 @@ export function* transactionsOf<Change extends CopiedChange>(
   }
 }
 
-/** Returns the target's revision after the transaction; `undefined` if it is unknown. */
+/**
+ * Writes changes in one transaction, or one by one if that exceeds a limit of the target. A put
+ * alone may have a larger value. Returns the target's revision afterwards; `undefined` if it is
+ * unknown.
+ */
 export async function writeTransaction(
   target: Holdfast,
   changes: readonly CopiedChange[],
 ): Promise<number | undefined> {
-  const then = changes.map(({ key, value, lease, ttlSeconds }) =>
+  const then = changes.map(({ key, value, ...rest }) =>
     value === undefined
       ? ({ kind: "delete", keys: key } as const)
-      : ({ kind: "put", key, value, ...(ttlSeconds ? { ttlSeconds } : { lease }) } as const),
+      : ({ kind: "put", key, value, ...lifetimeOf(rest) } as const),
   );
   try {
-    return (await target.txn({ then })).revision;
+    return await revisionAfter(target.txn({ then }));
   } catch (error) {
-    if (!(error instanceof RequestError)) throw error;
-    const [first] = changes;
-    if (error.code === "REQUEST_TOO_LARGE" && first !== undefined) {
-      throw new KeyTooLargeError(first.key, error);
-    }
+    if (!hasCode(error, "REQUEST_TOO_LARGE") && !hasCode(error, "TOO_MANY_OPERATIONS")) throw error;
+  }
+  let revision: number | undefined;
+  for (const { key, value, ...rest } of changes) {
+    const write =
+      value === undefined ? target.delete(key) : target.put(key, value, lifetimeOf(rest));
+    revision = await revisionAfter(write).catch(namingKey(key));
+  }
+  return revision;
+}
+
+function lifetimeOf({ lease, ttlSeconds }: Pick<CopiedChange, "lease" | "ttlSeconds">) {
+  return ttlSeconds ? { ttlSeconds } : { lease };
+}
+
+async function revisionAfter(
+  write: Promise<{ readonly revision: number }>,
+): Promise<number | undefined> {
+  try {
+    return (await write).revision;
+  } catch (error) {
     // It has taken effect, and only its result is gone.
-    if (error.outcome !== "applied") throw error;
-    return undefined;
+    if (error instanceof RequestError && error.outcome === "applied") return undefined;
+    throw error;
   }
 }
 
