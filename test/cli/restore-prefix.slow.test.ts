@@ -38,7 +38,7 @@ test("the keys with a prefix are restored as new writes, and other keys stay", a
     [
       "",
       "created	cart/deleted",
-      "keys would be created: 1, would be replaced: 1, already equal: 1; 1 with a lease left out",
+      "keys would be created: 1, would be replaced: 1, already equal: 2",
       "replaced	cart/changed",
     ]
   `);
@@ -49,9 +49,9 @@ test("the keys with a prefix are restored as new writes, and other keys stay", a
   expect(JSON.parse(restored.stdout)).toEqual({
     created: 1,
     replaced: 1,
-    equal: 1,
+    equal: 2,
     kept: 0,
-    leased: 1,
+    leased: 0,
     expired: 0,
   });
   const { entries } = await store.range({ prefix: "" });

@@ -1,4 +1,5 @@
 import { execFile } from "node:child_process";
+import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
@@ -26,8 +27,7 @@ test.for([[[]], [["--no-atomic"]]])(
   async ([flags = []]) => {
     await using store = await cluster().connect();
     for (const [key, value] of Object.entries(VALUES)) await store.put(`cart/${key}`, value);
-    await using lease = await store.lease();
-    await store.put("cart/lock", "", { lease: lease.id });
+    await store.put("cart/timed", "", { ttlSeconds: 6_000 });
     const { stderr } = await run(["del", "cart/", "--prefix", ...flags]);
     await store.put("cart/text", "newer");
     const guide = await readFile(new URL("../../docs/guides/restore.md", import.meta.url), "utf8");
@@ -40,9 +40,35 @@ test.for([[[]], [["--no-atomic"]]])(
       expect(await run(own.split(" "))).toMatchObject({ code: 0 });
     }
 
-    expect(await contents(store, "cart/")).toEqual({ ...VALUES, text: Buffer.from("newer") });
+    expect(await contents(store, "cart/")).toEqual({
+      ...VALUES,
+      text: Buffer.from("newer"),
+      timed: Buffer.of(),
+    });
+    expect(await store.timeToLive("cart/timed")).toBeCloseTo(6_000, -2.3);
   },
 );
+
+test("an undo that cannot bring back a leased key fails, and offers the other keys", async () => {
+  await using store = await cluster().connect();
+  await using lease = await store.lease();
+  await store.put("job/owner", "", { lease: lease.id });
+  const { revision } = await store.put("job/state", "");
+  const [file, snapshot] = [join(cluster().directory, "job"), join(cluster().directory, "job.db")];
+  await store.saveSnapshot(snapshot);
+  await store.delete({ prefix: "job/" });
+  const exporting = ["kv", "export", file, "--prefix=job/", `--rev=${revision}`];
+  const restoring = ["backup", "restore-keys", snapshot, "--prefix=job/"];
+
+  expect(await run(exporting)).toMatchObject({ code: 3 });
+  expect(existsSync(file)).toBe(false);
+  expect(await readFile(`${file}.incomplete`, "utf8")).toBe('{"key":"job/state","value":""}\n');
+  expect(await run(restoring)).toMatchObject({ code: 3 });
+  expect(await contents(store, "job/")).toEqual({ state: Buffer.of() });
+
+  for (const args of [exporting, restoring])
+    expect(await run([...args, "--skip-leased"])).toMatchObject({ code: 0 });
+});
 
 test("restore-keys --if-absent keeps a rewritten key", async () => {
   await using store = await cluster().connect();
@@ -78,10 +104,11 @@ test.for(["holdfast", "etcdctl"])(
       ? etcdctl(cluster(), [...get, "-w", "json"])
       : run([...get, "-o", "json"]));
 
-    const imported = await run(
-      ["kv", "import", "-", "--prefix=source/", `--into=${tool}/`, "-o", "json"],
-      stdout,
-    );
+    const args = ["kv", "import", "-", "--prefix=source/", `--into=${tool}/`, "-o", "json"];
+    expect(await run(args, stdout)).toMatchObject({ code: 1 });
+    expect(await contents(store, `${tool}/`)).toEqual({});
+
+    const imported = await run([...args, "--skip-leased"], stdout);
 
     expect(JSON.parse(imported.stdout)).toEqual({ keys: 3, leased: 1 });
     expect(await contents(store, `${tool}/`)).toEqual(VALUES);

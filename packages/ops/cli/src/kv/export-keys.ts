@@ -1,5 +1,5 @@
 import { lstat, open, rm } from "node:fs/promises";
-import { hasSharedLease } from "@holdfast/backup";
+import { hasSharedLease, isDeadlineId } from "@holdfast/backup";
 import { countOf, Semaphore } from "@holdfast/base";
 import { renameDurably } from "@holdfast/base/node";
 import { type Entry, EtcdEndpoint, type Holdfast } from "@holdfast/client";
@@ -25,11 +25,15 @@ interface Summary {
   keys: number;
   withTtl: number;
   skipped: number;
+  /** Skipped keys that have not expired by their TTL, and that the user has not excluded. */
+  missing: number;
 }
 
 type Sink = (lines: string) => Promise<void>;
 
 const TTL_REQUESTS_MAX = 32;
+/** A file that lacks keys must not pass for the requested one. */
+const INCOMPLETE = ".incomplete";
 
 /** Streams the keys of one revision to a file, or to standard output for `-`. */
 export async function exportKeys(
@@ -46,7 +50,13 @@ export async function exportKeys(
   const summary = await (isStdout ? run(toStream(terminal.out)) : toFile(path, run));
   const text = options.output === "json" ? JSON.stringify(summary) : describe(summary);
   await write(isStdout ? terminal.err : terminal.out, `${text}\n`);
-  return EXIT.ok;
+  if (summary.missing === 0) return EXIT.ok;
+  const others = isStdout ? "the output" : `${path}${INCOMPLETE}`;
+  await write(
+    terminal.err,
+    `error: the export lacks ${countOf(summary.missing, "leased key")}, which only their owners can put again; ${others} has all other keys\n`,
+  );
+  return EXIT.conflict;
 }
 
 async function streamKeys(
@@ -63,7 +73,7 @@ async function streamKeys(
     revision: wanted,
   });
   const revision = wanted || latest;
-  const summary = { revision, keys: 0, withTtl: 0, skipped: 0 };
+  const summary = { revision, keys: 0, withTtl: 0, skipped: 0, missing: 0 };
   using leases = new LeaseDeadlines(store, timeoutOf(options));
   const bar = keyProgress(screen, "exporting");
   try {
@@ -83,6 +93,10 @@ async function streamKeys(
       summary.keys += kept.length;
       summary.withTtl += kept.filter(({ lease }) => lease !== 0n).length;
       summary.skipped += entries.length - kept.length;
+      if (wanted !== 0 && !options.skipLeased)
+        summary.missing += entries.filter(
+          (entry) => entry.lease !== 0n && !isLive(entry) && !isDeadlineId(entry.lease),
+        ).length;
       bar.update(summary.keys + summary.skipped, count);
     }
     return summary;
@@ -158,7 +172,7 @@ async function toFile(path: string, run: (sink: Sink) => Promise<Summary>): Prom
     await onDisk(path, async () => {
       await file.sync();
       await file.close();
-      await renameDurably(partial, path);
+      await renameDurably(partial, summary.missing > 0 ? `${path}${INCOMPLETE}` : path);
     });
     return summary;
   } catch (error) {

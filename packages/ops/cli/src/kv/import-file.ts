@@ -18,6 +18,7 @@ import { type NumberedRecord, readRecords } from "./read-records.ts";
 
 export interface ImportFileOptions extends GlobalOptions, Confirmation {
   readonly ifAbsent?: boolean | undefined;
+  readonly skipLeased?: boolean | undefined;
   readonly prefix?: string | undefined;
   readonly into?: string | undefined;
 }
@@ -57,6 +58,7 @@ export async function importFile(
       add(counts, "withFlags", record.hadFlags ? 1 : 0);
       if (hasExpired(withTtl(record))) left.expired += 1;
     }
+    checkLeased(counts, options);
     if (options.dryRun !== true) {
       left = await withStore(terminal, options, (store) =>
         writeRecords(terminal, store, records(), { ...options, total: counts.keys }),
@@ -69,6 +71,13 @@ export async function importFile(
   const text = options.output === "json" ? JSON.stringify(counts) : describe(counts, options);
   await write(terminal.out, `${text}\n`);
   return EXIT.ok;
+}
+
+function checkLeased({ leased }: Counts, { skipLeased }: ImportFileOptions): void {
+  if (leased === undefined || skipLeased === true) return;
+  throw new UsageError(
+    `the file has ${countOf(leased, "leased key")} with an unknown TTL; use holdfast kv export or cluster import, which keep TTLs, or add --skip-leased to import the others`,
+  );
 }
 
 function add(counts: Counts, name: keyof Counts, amount: number): void {

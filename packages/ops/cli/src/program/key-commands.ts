@@ -196,6 +196,7 @@ function addKv({ program, action }: Context): void {
     .option("--prefix <prefix>", "only keys that start with PREFIX")
     .option("--into <text>", "replace PREFIX in the written keys, or put TEXT before them")
     .addOption(confirmPrefixOption())
+    .option("--skip-leased", "omit leased keys whose TTL the file lacks (default: reject the file)")
     .option("--dry-run", "only validate the file")
     .addHelpText(
       "after",

@@ -45,6 +45,7 @@ export function addRestoreCommands(backup: Command, { action }: Context): void {
         "after cluster recover: only the writes after this revision; keeps later changes",
       ).conflicts("into"),
     )
+    .option("--skip-leased", "succeed although keys with a client's lease cannot be restored")
     .option("--into <text>", "replace KEY or PREFIX in the written keys")
     .addOption(confirmPrefixOption())
     .addOption(allowAnonymousOption());

@@ -1,4 +1,5 @@
 import { readSnapshot } from "@holdfast/backup";
+import { countOf } from "@holdfast/base";
 import { EXIT } from "../exit-codes.ts";
 import { wholeNumber } from "../global-options.ts";
 import { confirmPrefixes } from "../key-arguments.ts";
@@ -61,7 +62,12 @@ export async function restoreKeys(
       ? `${JSON.stringify({ ...keys, restored: reader.source })}\n`
       : reader.sourceLine + summary(keys, isDryRun);
   await write(terminal.out, text);
-  return EXIT.ok;
+  if (keys.leased === 0 || options.skipLeased === true) return EXIT.ok;
+  await write(
+    terminal.err,
+    `error: the restore omits ${countOf(keys.leased, "leased key")}, which only their owners can put again; add --skip-leased to accept that\n`,
+  );
+  return EXIT.conflict;
 }
 
 function summary(

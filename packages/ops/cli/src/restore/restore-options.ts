@@ -13,6 +13,7 @@ export interface RestoreOptions extends SettingsOptions, SourceOptions, Anonymou
   readonly into?: string | undefined;
   readonly ifAbsent?: boolean | undefined;
   readonly lostAfter?: string | undefined;
+  readonly skipLeased?: boolean | undefined;
   readonly yes?: boolean | undefined;
   readonly dryRun?: boolean | undefined;
   readonly replace?: boolean | undefined;

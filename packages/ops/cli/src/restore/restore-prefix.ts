@@ -36,7 +36,7 @@ export interface RestoredKeys {
   /** Keys with another value, which `ifAbsent` or `lostAfter` has left alone. */
   readonly kept: number;
   /**
-   * Keys that had a lease of a client. They are left out, because their owners have lost them.
+   * Keys that differ, but had a lease of a client. A lock must not return without its owner.
    */
   readonly leased: number;
   /** Keys whose TTL has ended. They are left out. */
@@ -96,14 +96,18 @@ function reasonToSkip(
   found: FoundKey,
   { present, ttlSeconds }: { present: Entry | undefined; ttlSeconds: number | undefined },
 ): keyof Counts | undefined {
-  if (found.lease !== 0n && ttlSeconds === undefined) return "leased";
+  const isLeased = found.lease !== 0n && ttlSeconds === undefined;
   if (ttlSeconds !== undefined && ttlSeconds <= 0) return "expired";
-  // A missing key that is older than the lost writes has been deleted since the recovery.
-  if (present === undefined) return found.createRevision <= (lostAfter ?? 0) ? "kept" : undefined;
-  if (equalBytes(present.value, found.value)) return "equal";
-  // A recovery continues above the revisions of the lost writes.
-  const isLater = lostAfter !== undefined && present.modRevision > found.modRevision;
-  return ifAbsent || isLater ? "kept" : undefined;
+  if (present === undefined) {
+    // A key that is older than the lost writes has been deleted since the recovery.
+    if (found.createRevision <= (lostAfter ?? 0)) return "kept";
+  } else {
+    if (equalBytes(present.value, found.value)) return "equal";
+    // A recovery continues above the revisions of the lost writes.
+    const isLater = lostAfter !== undefined && present.modRevision > found.modRevision;
+    if (ifAbsent || isLater) return "kept";
+  }
+  return isLeased ? "leased" : undefined;
 }
 
 /** Returns the puts that were written, or would be. */
