@@ -54,3 +54,8 @@ export function countOf(count: number, what: string): string {
 export function alternatives(names: readonly string[]): string {
   return new Intl.ListFormat("en-GB", { type: "disjunction" }).format(names);
 }
+
+/** Quotes text as one word for a POSIX shell, in a command that a message suggests. */
+export function shellWord(text: string): string {
+  return `'${text.replaceAll("'", "'\\''")}'`;
+}

@@ -46,7 +46,7 @@ export {
   SIXTH_LEVEL,
   skippedReleaseMessage,
 } from "./feature-level.ts";
-export { alternatives, byteCount, countOf, type TransferProgress, transferText } from "./format.ts";
+export { alternatives, byteCount, countOf, shellWord, type TransferProgress, transferText } from "./format.ts";
 export {
   type BootId,
   type ClusterId,

@@ -1,5 +1,5 @@
 import type { Inventory } from "@holdfast/backup";
-import { codeOf, messageOf } from "@holdfast/base";
+import { codeOf, messageOf, shellWord } from "@holdfast/base";
 import type { Terminal } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
 import {
@@ -90,8 +90,8 @@ export function absentText(
   const lines = (plan.absent ?? []).map(({ name, id, reason, problem }) => {
     if (reason === "dropped") return `keyspace ${name} had been dropped, and was not restored\n`;
     const cluster = id ?? plan.archived?.history.origin?.clusterName ?? "ID";
-    const time = at === undefined || problem !== undefined ? "" : ` --at '${at}'`;
-    const source = plan.archived ? `'${from}' --cluster ${cluster}${time}` : "FILE";
+    const time = at === undefined || problem !== undefined ? "" : ` --at ${shellWord(at)}`;
+    const source = plan.archived ? `${shellWord(from)} --cluster ${cluster}${time}` : "FILE";
     const why = problem === undefined ? "" : `: ${problem}`;
     return `warning: the new cluster is missing the keyspace ${name}, and will reject its users${why}\nstart the cluster, then run:\n  holdfast backup restore-keyspace ${source} --keyspace ${name}\n`;
   });

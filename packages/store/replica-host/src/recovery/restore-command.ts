@@ -1,4 +1,4 @@
-import type { Revision } from "@holdfast/base";
+import { type Revision, shellWord } from "@holdfast/base";
 
 /** The writes that a backup has, and the survivors of a keyspace lack. */
 export interface LostWrites {
@@ -13,6 +13,5 @@ export interface LostWrites {
 
 /** Returns the command that lists the lost writes, for a POSIX shell. */
 export function restoreCommand({ target, keyspace, history, after, revision }: LostWrites): string {
-  const quoted = `'${target.replaceAll("'", "'\\''")}'`;
-  return `holdfast backup restore-keys ${quoted} --keyspace ${keyspace} --cluster ${history} --revision ${revision} --lost-after ${after} --prefix '' --yes --dry-run`;
+  return `holdfast backup restore-keys ${shellWord(target)} --keyspace ${keyspace} --cluster ${history} --revision ${revision} --lost-after ${after} --prefix '' --yes --dry-run`;
 }
