@@ -25,7 +25,7 @@ const keysFile = join(certificates.directory, "identity-provider.pem");
 writeFileSync(keysFile, identityProvider.publicKey.export({ type: "spki", format: "pem" }));
 
 const cluster = sharedCluster({
-  jwt: { keysFile },
+  jwt: { keysFile, audience: "*" },
   tls: { client: { ...node, trustedCaFile: caFile, clientCertAuth: true } },
 });
 

@@ -170,6 +170,8 @@ const tlsFields = {
 
 const CLAIM_EXPECTED = "the required value of this claim";
 const claim = z.string({ error: CLAIM_EXPECTED }).min(1, { error: CLAIM_EXPECTED });
+const AUDIENCE_EXPECTED = `the "aud" claim of tokens for this cluster, or "*" if the keys sign for no other application`;
+const audience = z.string({ error: AUDIENCE_EXPECTED }).min(1, { error: AUDIENCE_EXPECTED });
 
 /**
  * Checks each field of a cluster file. `checkClusterConfig` checks the rules that involve several
@@ -237,7 +239,7 @@ export const clusterConfigSchema: z.ZodType<WrittenConfig> = z.strictObject({
     .strictObject({ file, include: keyPatterns.optional(), exclude: keyPatterns.optional() })
     .optional(),
   jwt: z
-    .strictObject({ keysFile: file, issuer: claim.optional(), audience: claim.optional() })
+    .strictObject({ keysFile: file, issuer: claim.optional(), audience })
     .optional(),
   backup: backupSchema.optional(),
   nodes: z

@@ -269,8 +269,8 @@ export interface JwtConfig {
   readonly keysFile: string;
   /** The issuer that tokens must name. Default: any. */
   readonly issuer?: string | undefined;
-  /** The audience that tokens must name. Default: any. */
-  readonly audience?: string | undefined;
+  /** The audience that tokens must name. `*` accepts all tokens that the keys have signed. */
+  readonly audience: string;
 }
 
 /**

@@ -257,3 +257,14 @@ test("all nodes have a region, or none has", () => {
     `"demo.yaml:2: nodes[1]: expected a region, because other nodes have one, found none"`,
   );
 });
+
+test("an identity provider needs an audience", () => {
+  const node = '{ id: n1, client: "127.0.0.1:1", peer: "127.0.0.1:2", data: n1 }';
+  const parse = (jwt: string) =>
+    parseClusterConfig(`cluster: c\njwt: ${jwt}\nnodes: [${node}]\n`, "cluster.yaml");
+
+  expect(() => parse("{ keysFile: keys }")).toThrowErrorMatchingInlineSnapshot(
+    `[ConfigError: cluster.yaml:2: jwt.audience: expected the "aud" claim of tokens for this cluster, or "*" if the keys sign for no other application, found nothing]`,
+  );
+  expect(parse("{ keysFile: keys, audience: holdfast }").jwt?.audience).toBe("holdfast");
+});

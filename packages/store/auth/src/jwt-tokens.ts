@@ -67,7 +67,7 @@ export class JwtTokens {
     this.#options = {
       requiredClaims: ["exp"],
       ...(issuer !== undefined && { issuer }),
-      ...(audience !== undefined && { audience }),
+      ...(audience !== "*" && { audience }),
     };
     this.#logger = parts.logger;
     this.#checkMs = parts.checkMs;

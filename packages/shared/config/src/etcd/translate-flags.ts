@@ -255,7 +255,9 @@ class ClusterFile {
       );
     }
     this.#fields.set("clients.tokenMs", tokenMs);
-    if (option("pub-key")) this.#fields.set("jwt.keysFile", option("pub-key"));
+    // etcd's tokens have no audience.
+    if (option("pub-key"))
+      this.#fields.set("jwt.keysFile", option("pub-key")).set("jwt.audience", "*");
     this.warnings.push(
       "--auth-token: only pub-key and ttl have an effect. The cluster signs login tokens with its own key.",
     );

@@ -17,7 +17,7 @@ const issue = (name: string) =>
 const issued: Record<string, typeof authority> = {};
 for (const name of ["guest", "root", "alice", "bob"]) issued[name] = await issue(name);
 const provider = generateKeyPairSync("ed25519");
-const jwt = await new SignJWT({ username: "alice" })
+const jwt = await new SignJWT({ username: "alice", aud: "holdfast" })
   .setProtectedHeader({ alg: "EdDSA" })
   .setExpirationTime("1h")
   .sign(provider.privateKey);
@@ -37,6 +37,7 @@ const cluster = await startFourNodes(async (directory) => {
     tls: { peer, client: { ...peer, clientCertAuth: true } },
     jwt: {
       keysFile: await write("keys", provider.publicKey.export({ type: "spki", format: "pem" })),
+      audience: "holdfast",
     },
     audit: { file: join(directory, "audit.log") },
   };
