@@ -11,6 +11,10 @@ export interface Identity {
    * Missing for certificates.
    */
   readonly since?: number;
+  /** When the token expires, in seconds since the epoch. Missing for certificates. */
+  readonly expires?: number;
+  /** Whether an outside identity provider has issued the token. */
+  readonly isExternal?: boolean;
   /** The node has admitted the root of `default` to this call of a named keyspace (decision 75). */
   readonly isClusterRoot?: boolean;
 }

@@ -188,12 +188,12 @@ export class Authenticator {
       if (user === undefined) return undefined;
       return this.#isBoundElsewhere(user) ? NO_USER : { name: nameOf(user) };
     }
-    const jwtUser = this.#jwt?.userOf(token);
-    if (jwtUser !== undefined) {
-      if (this.#isBoundElsewhere(jwtUser)) return NO_USER;
-      const name = nameOf(jwtUser);
-      const since = auth.user(name)?.since;
-      return since === undefined ? { name } : { name, since };
+    const jwt = this.#jwt?.userOf(token);
+    if (jwt !== undefined) {
+      if (this.#isBoundElsewhere(jwt.user)) return NO_USER;
+      const identity = { name: nameOf(jwt.user), expires: jwt.expiresAt / 1000, isExternal: true };
+      const since = auth.user(identity.name)?.since;
+      return since === undefined ? identity : { ...identity, since };
     }
     return this.#tokens.verify(token, auth.secret) ?? INVALID_TOKEN;
   }

@@ -75,10 +75,10 @@ export class JwtTokens {
     this.#keys = keySetOf(parts.text);
   }
 
-  /** The user of a token that {@link verify} has accepted. */
-  userOf(token: string): string | undefined {
+  /** The user and the expiry of a token that {@link verify} has accepted. */
+  userOf(token: string): Pick<Verified, "user" | "expiresAt"> | undefined {
     const known = this.#verified.get(token);
-    return known !== undefined && Date.now() < known.expiresAt ? known.user : undefined;
+    return known !== undefined && Date.now() < known.expiresAt ? known : undefined;
   }
 
   /** The user that a token names, whether or not it is valid. */

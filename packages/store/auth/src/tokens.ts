@@ -1,14 +1,13 @@
 import { createHmac, timingSafeEqual } from "node:crypto";
 import type { Identity } from "@holdfast/api";
 
-/** How long a token is valid by default. Streams that were opened with it continue after that. */
+/** How long a token is valid by default. */
 const TOKEN_SECONDS = 3_600;
 /** Verified tokens that are remembered, so that not every request costs an HMAC. */
 const REMEMBERED_MAX = 10_000;
 
 interface Claims extends Identity {
   readonly since: number;
-  /** Seconds since the epoch. */
   readonly expires: number;
 }
 

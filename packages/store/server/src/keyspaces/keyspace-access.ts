@@ -111,7 +111,7 @@ export class KeyspaceAccess {
     const identity = authenticator.identify(call);
     // For the audit log. No user has this revision, so the client must log in again when the
     // keyspace has its own users.
-    call.identity = identity && { name: identity.name, since: -1 };
+    call.identity = identity && { ...identity, since: -1 };
     return statusOfError(rootProblem(replica.auth, identity));
   }
 

@@ -4,6 +4,7 @@ import type { ClientServices } from "../client-services.ts";
 import { createGrpcServices } from "../grpc/grpc-server.ts";
 import { HAND_OVER } from "../grpc/handlers/watch-handlers.ts";
 import { OverloadedMethods } from "../grpc/overloaded-methods.ts";
+import { endingWithTokens } from "./expiring-streams.ts";
 import { type KeyspaceAccess, whileRunning } from "./keyspace-access.ts";
 import { showKeyspacePorts } from "./keyspace-ports.ts";
 import { handlerOf, type Respond, type RoutedCall, STOPPED } from "./routed-call.ts";
@@ -21,9 +22,8 @@ export class ServedKeyspace {
   constructor(services: ClientServices, access: KeyspaceAccess | undefined) {
     this.services = services;
     this.#access = access;
-    this.methods = createGrpcServices(
-      services,
-      (own) => access?.restrict(own) ?? whileRunning(services, own),
+    this.methods = createGrpcServices(services, (own) =>
+      endingWithTokens(access?.restrict(own) ?? whileRunning(services, own), services.edge.clock),
     );
     this.overload = new OverloadedMethods(services.calls.admission, services.rpcMetrics);
   }
