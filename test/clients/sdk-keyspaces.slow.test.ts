@@ -15,6 +15,7 @@ import { open } from "holdfast";
 import { Keyv } from "keyv";
 import { createStorage } from "unstorage";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { enableAuthOnlyIn } from "../support/keyspace-auth.ts";
 import { outside } from "../support/outside.ts";
 import { holdfast } from "../support/run-command.ts";
 
@@ -83,7 +84,7 @@ test(
       await auth.addUser(user, user === "ann" ? ann.password : undefined, call);
       await auth.grantRole(user, "root", call);
     }
-    await auth.enable(call);
+    await enableAuthOnlyIn("blog", addressOf("n1"));
     await store.keyspaces.update("blog", { users: ["ann"] });
     await using chosen = store.keyspace("blog", ann);
     await using bound = await connect(addressOf("n1"), { ...PATIENT, ...ann });

@@ -1,4 +1,5 @@
 import { beforeEach, expect, test } from "vitest";
+import { enableAuthOnlyIn } from "../support/keyspace-auth.ts";
 import { requireTool, whyMissing } from "../support/require-tool.ts";
 import { compareRequests } from "./compare-requests.ts";
 import { compareUsers } from "./compare-users.ts";
@@ -56,8 +57,8 @@ test("a forwarded keyspace responds like etcd, and etcdctl reaches it as a bound
     `user add ${name}:secret`,
     `user grant-role ${name} root`,
   ]);
-  for (const line of ["put bound yes", ...users, "auth enable"])
-    await etcdctl(pair, line.split(" "));
+  for (const line of ["put bound yes", ...users]) await etcdctl(pair, line.split(" "));
+  await enableAuthOnlyIn("compared", pair.clusters.holdfast.node("n1").client);
   await using store = await pair.clusters.holdfast.connect();
   await store.keyspaces.update("compared", { users: ["alice"] });
   const sharedPort = { endpoints: pair.clusters.holdfast.endpoints.slice(-1) };

@@ -1,5 +1,6 @@
 import { startCluster } from "@holdfast/testkit";
 import { expect, test } from "vitest";
+import { enableAuthOnlyIn } from "../support/keyspace-auth.ts";
 import { requireTool } from "../support/require-tool.ts";
 import { holdfast } from "../support/run-command.ts";
 import { openBrowser, openConsole } from "./open-browser.ts";
@@ -28,12 +29,7 @@ test("the console shows keyspaces once they exist: their keys, their login and t
   await store.keyspaces.create("shop");
   const shop = store.keyspace("shop");
   for (const value of ["1", "2", "3", "4"]) await shop.put("of-shop", value);
-  for (const line of [
-    "cluster compact 3",
-    "user add root:example",
-    "user grant-role root root",
-    "auth enable",
-  ]) {
+  for (const line of ["cluster compact 3", "user add root:example", "user grant-role root root"]) {
     const options = [
       "--keyspace",
       "shop",
@@ -44,6 +40,7 @@ test("the console shows keyspaces once they exist: their keys, their login and t
     ];
     expect(await holdfast([...line.split(" "), ...options])).toMatchObject({ code: 0 });
   }
+  await enableAuthOnlyIn("shop", cluster.node("n1").client);
   await page.getByLabel("Keyspace").selectOption("shop");
   await page.getByLabel("User").fill("root");
   await page.getByLabel("Password").fill("example");

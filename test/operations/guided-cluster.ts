@@ -95,10 +95,10 @@ export class GuidedCluster implements AsyncDisposable {
         await Promise.all(seededKeys().map((key) => store.put(key, name)));
       }
     }
-    if (tenant !== undefined)
-      await this.#enableAuth(tenant, [{ user: "root", password: "tenant-secret" }, ALICE]);
     await this.#enableAuth("default", [ROOT]);
     vi.stubEnv("HOLDFAST_USER", ROOT.user).stubEnv("HOLDFAST_PASSWORD", ROOT.password);
+    if (tenant !== undefined)
+      await this.#enableAuth(tenant, [{ user: "root", password: "tenant-secret" }, ALICE]);
   }
 
   async #enableAuth(keyspace: string, users: readonly (typeof ROOT)[]): Promise<void> {

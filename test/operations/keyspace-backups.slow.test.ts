@@ -6,6 +6,7 @@ import { keyspaceStore, openBackupStore, readHistories, readSettings } from "@ho
 import { connectKeyspaces, type Holdfast } from "@holdfast/client";
 import { type Cluster, eventually, startCluster, temporaryDirectory } from "@holdfast/testkit";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { enableAuthOnlyIn } from "../support/keyspace-auth.ts";
 import { masked } from "../support/masked.ts";
 import { holdfast, RunningCommand } from "../support/run-command.ts";
 
@@ -231,8 +232,9 @@ test("after the loss of all nodes, the backup and the last replica bring back ke
   timeout: 300_000,
 }, async () => {
   const root = { user: "root", password: "example" };
-  for (const line of ["user add root:example", "user grant-role root root", "auth enable"])
+  for (const line of ["user add root:example", "user grant-role root root"])
     await run(`${line} --keyspace shop`);
+  await enableAuthOnlyIn("shop", cluster.node("n1").client);
   {
     await using shop = await cluster.connect({ ...PATIENT, ...root, keyspace: "shop" });
     await untilArchived("shop", (await shop.put("last", "")).revision);

@@ -1,6 +1,7 @@
 import { type Command, Option } from "commander";
 import {
   authCommand,
+  authDisable,
   authEnable,
   describePermission,
   printable,
@@ -33,11 +34,9 @@ function addSwitches({ program, action }: Context): void {
   add(auth, "enable", "require authentication for all requests")
     .option("--add-root", "if auth is disabled, first add root with the given password")
     .action(action(authEnable));
-  const disable = authCommand(async (node, call) => {
-    await node.disable(call);
-    return "authentication is disabled";
-  });
-  add(auth, "disable", "permit all requests, and invalidate all tokens").action(action(disable));
+  add(auth, "disable", "permit all requests, and invalidate all tokens").action(
+    action(authDisable),
+  );
   const status = authCommand(async (node, call) => {
     const { enabled, authRevision } = await node.status(call);
     return `authentication is ${enabled ? "on" : "off"}, auth revision ${authRevision}`;

@@ -11,18 +11,23 @@ const cluster = await startFourNodes(async (directory) => ({
 }));
 await cluster.create("shop");
 
-async function logIn(address: string, keyspace: string, name: string) {
+async function tokenFor(address: string, keyspace: string, name: string): Promise<string> {
   const anonymous = clientAt(address, choose(keyspace));
-  const { token } = await anonymous.call("Auth/Authenticate", { name, password: "secret" });
-  return clientAt(address, { ...choose(keyspace), token });
+  return (await anonymous.call("Auth/Authenticate", { name, password: "secret" })).token;
 }
 
-test.each(["shop", "default"])(
+async function logIn(address: string, keyspace: string, name: string) {
+  return clientAt(address, { ...choose(keyspace), token: await tokenFor(address, keyspace, name) });
+}
+
+// A keyspace can enable authentication only after `default`.
+test.each(["default", "shop"])(
   "a node with a hung disk forwards the calls, and keeps the streams, of %s, with authentication",
   async (keyspace) => {
     const [sick = "", healthy = ""] = cluster.config.nodes.map(({ client }) => client);
     const router = cluster.nodes[0]?.node.router;
-    const admin = clientAt(healthy, choose(keyspace));
+    const asRoot = keyspace !== "default" && { token: await tokenFor(healthy, "default", "root") };
+    const admin = clientAt(healthy, { ...choose(keyspace), ...asRoot });
     await eventually(() => router?.local(keyspace, "quorum"), { within: 60_000 });
     for (const name of ["root", "guest"])
       await admin.call("Auth/UserAdd", { name, password: "secret" });
@@ -45,15 +50,12 @@ test.each(["shop", "default"])(
     const claims = { key: bytes("lock/"), range_end: bytes("lock0") };
     await eventually(async () => (await client.call("KV/Range", claims)).kvs.length === 2);
 
-    const { token = "" } =
-      keyspace === "default"
-        ? await admin.call("Auth/Authenticate", { name: "root", password: "secret" })
-        : {};
+    const token = await tokenFor(healthy, "default", "root");
     const inject = (faults: object) =>
       fetch(`http://${sick}/faults`, {
         method: "PUT",
         body: JSON.stringify(faults),
-        headers: token ? { authorization: token } : {},
+        headers: { authorization: token },
       });
     expect((await inject({ disk: { stalled: true } })).status).toBe(200);
     onTestFinished(async () => void (await inject({})));
@@ -98,7 +100,9 @@ test.each(["shop", "default"])(
     const intruder = clientAt(sick, { ...choose(keyspace), token: "invalid" });
     await expect(intruder.get("audited")).rejects.toThrow("invalid auth token");
     const audit = () => readFile(join(cluster.directory, "audit.log"), "utf8");
-    await expect.poll(audit).toMatch(new RegExp(`(audited[^]*){${keyspace === "shop" ? 1 : 2}}`));
+    await expect
+      .poll(audit)
+      .toMatch(new RegExp(`(audited[^]*){${keyspace === "default" ? 1 : 2}}`));
     expect(await audit()).not.toContain("MemberList");
     // A verdict that arrived during the next case would forward its watch from the start.
     await eventually(() => cluster.nodes[0]?.node.outliers.own?.cause === "disk");

@@ -26,6 +26,12 @@ import { unaryCall } from "../unary-call.ts";
 const PASSWORD_BYTES_MAX = 1_024;
 const SECRET_BYTES = 32;
 
+const OPEN_CLUSTER: WireStatus = {
+  code: status.FAILED_PRECONDITION,
+  details:
+    "holdfast: enable authentication in the keyspace default first: until then, any client can drop this keyspace",
+};
+
 /** The response of a call, or why there is none. */
 type Answer<Response> = Response | WireStatus | OperationResult;
 
@@ -50,10 +56,11 @@ export function authHandlers(
         if (failure === null) (call as unknown as AuthorizedCall).connection.budget.logIn();
         respond(failure, response);
       }),
-    AuthEnable: methods.change("AuthEnable", () => ({
-      action: "enable",
-      secret: randomBytes(SECRET_BYTES),
-    })),
+    AuthEnable: methods.change("AuthEnable", async () =>
+      (await isInOpenCluster(services))
+        ? OPEN_CLUSTER
+        : { action: "enable", secret: randomBytes(SECRET_BYTES) },
+    ),
     AuthDisable: methods.change("AuthDisable", () => ({ action: "disable" })),
     AuthStatus: methods.read("AuthStatus", ({ isEnabled, revision }) => ({
       enabled: isEnabled,
@@ -62,6 +69,16 @@ export function authHandlers(
     ...userHandlers(methods),
     ...roleHandlers(methods),
   };
+}
+
+/** Whether this is a named keyspace without authentication, and `default` has none either. */
+async function isInOpenCluster({ keyspace, replica, edge }: ClientServices): Promise<boolean> {
+  if (keyspace === undefined || replica.auth?.isEnabled) return false;
+  const { replica: ofDefault, calls } = edge.node.services;
+  // This node may not have applied the latest change yet.
+  if (!ofDefault.auth?.isEnabled)
+    await ofDefault.barrier(calls.call({ timeoutMs: Number.POSITIVE_INFINITY, requireLeader: false }));
+  return !ofDefault.auth?.isEnabled;
 }
 
 function userHandlers(methods: AuthMethods) {
