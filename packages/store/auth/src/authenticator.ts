@@ -4,13 +4,13 @@ import type { CallContext, Identity, ReplicaCalls } from "@holdfast/api";
 import { type Clock, type Logger, silentLogger, toByteString } from "@holdfast/base";
 import type { AuthorizedCall } from "@holdfast/grpc-http2";
 import { invalid, precondition, type WireStatus } from "@holdfast/protocol";
-import { AUTH_NAME_BYTES_MAX, type UserName } from "@holdfast/protocol/commands";
+import { AUTH_NAME_BYTES_MAX, TOKEN_KEYS_LEVEL, type UserName } from "@holdfast/protocol/commands";
 import type { ReplicaApi } from "@holdfast/replica";
-import type { User } from "@holdfast/state-machine";
+import type { Auth, User } from "@holdfast/state-machine";
 import type { JwtTokens } from "./jwt-tokens.ts";
 import { LoginThrottle } from "./login-throttle.ts";
 import { compareDummyHash, matchesHash } from "./passwords.ts";
-import { keyspaceOfToken, Tokens } from "./tokens.ts";
+import { keyspaceOfToken, type TokenKeys, Tokens } from "./tokens.ts";
 
 const NOT_ENABLED = precondition("authentication is not enabled");
 const FAILED = invalid("authentication failed, invalid user ID or password");
@@ -32,6 +32,8 @@ const NO_USER: Identity = { name: "" };
 
 /** Users whose last password is remembered. */
 const REMEMBERED_MAX = 10_000;
+/** How long a login waits until the other nodes can verify its token, in ms. */
+const ANNOUNCE_MS = 2_000;
 
 export interface AuthenticatorOptions {
   /** Reports throttled logins. Default: none. */
@@ -72,6 +74,8 @@ export class Authenticator {
    */
   readonly #known = new Map<UserName, { readonly user: User; readonly mac: Buffer }>();
   readonly #key: Buffer = randomBytes(32);
+  #announcing: Promise<void> | undefined;
+  #signsWithSecret = true;
 
   constructor(
     replica: ReplicaApi,
@@ -110,11 +114,41 @@ export class Authenticator {
     if (outcome === "throttled") return THROTTLED;
     if (user?.password.length === 0) return NO_PASSWORD;
     if (user === undefined || outcome === "wrong") return FAILED;
+    await this.announceKey();
     return this.#tokens.sign(
       { name: userName, since: user.since },
-      auth.secret,
+      this.#keysOf(auth),
       this.#options.tokenMs,
     );
+  }
+
+  /**
+   * Adds this node's public key to the replicated state if it is missing. Never rejects: without a
+   * quorum, this node's tokens are valid only here, and a client logs in again on another node.
+   */
+  async announceKey(): Promise<void> {
+    const { auth } = this.#replica;
+    const { publicKey } = this.#tokens;
+    if (!auth?.isEnabled || auth.hasTokenKey(publicKey)) return;
+    if (this.#keysOf(auth).signsWithSecret || this.#replica.status().lacksQuorum) return;
+    this.#announcing ??= Promise.allSettled([
+      this.#replica.propose(
+        { kind: "auth", change: { action: "token-key", publicKey } },
+        this.#calls.call({ timeoutMs: ANNOUNCE_MS, requireLeader: true }),
+      ),
+    ]).then(() => {
+      this.#announcing = undefined;
+    });
+    await this.#announcing;
+  }
+
+  #keysOf(auth: Auth): TokenKeys {
+    this.#signsWithSecret &&= this.#replica.status().membership.clusterVersion < TOKEN_KEYS_LEVEL;
+    return {
+      secret: auth.secret,
+      signsWithSecret: this.#signsWithSecret,
+      hasTokenKey: (publicKey) => auth.hasTokenKey(publicKey),
+    };
   }
 
   /**
@@ -195,7 +229,7 @@ export class Authenticator {
       const since = auth.user(identity.name)?.since;
       return since === undefined ? identity : { ...identity, since };
     }
-    return this.#tokens.verify(token, auth.secret) ?? INVALID_TOKEN;
+    return this.#tokens.verify(token, this.#keysOf(auth)) ?? INVALID_TOKEN;
   }
 
   #certificateUser({ metadata, connection }: Omit<AuthorizedCall, "identity">): string | undefined {

@@ -4,4 +4,4 @@ export { authorization, logins, RULES, type Rule } from "./authorization.ts";
 export { JwtTokens } from "./jwt-tokens.ts";
 export { hashPassword } from "./passwords.ts";
 export { requestedOperation } from "./requested-keys.ts";
-export { keyspaceOfToken, Tokens } from "./tokens.ts";
+export { keyspaceOfToken } from "./tokens.ts";

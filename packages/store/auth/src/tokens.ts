@@ -1,70 +1,118 @@
-import { createHmac, timingSafeEqual } from "node:crypto";
+import {
+  createHmac,
+  createPublicKey,
+  generateKeyPairSync,
+  sign,
+  timingSafeEqual,
+  verify,
+} from "node:crypto";
 import type { Identity } from "@holdfast/api";
 
 /** How long a token is valid by default. */
 const TOKEN_SECONDS = 3_600;
-/** Verified tokens that are remembered, so that not every request costs an HMAC. */
+/** Verified tokens that are remembered, so that not every request costs a signature check. */
 const REMEMBERED_MAX = 10_000;
+const PUBLIC_KEY_BYTES = 32;
+const SIGNATURE_BYTES = 64;
 
 interface Claims extends Identity {
   readonly since: number;
   readonly expires: number;
 }
 
+/** What the replicated state says about tokens. */
+export interface TokenKeys {
+  readonly secret: Uint8Array;
+  /**
+   * Whether the cluster version is so low that the secret itself signs tokens, with HMAC-SHA256.
+   */
+  readonly signsWithSecret: boolean;
+  hasTokenKey(publicKey: Uint8Array): boolean;
+}
+
 /**
- * Tokens that every node can verify, because the key is part of the replicated state (decision 41):
- * the claims as JSON, a dot, and an HMAC-SHA256 of the claims, both in base64url. In a named
- * keyspace, the signed text begins with `NAME~ID~`: the name leads the client's calls there, and
- * the id keeps the token out of a restored copy.
+ * Signs and verifies tokens (decision 41): the claims as JSON, a dot, and an Ed25519 public key
+ * with its signature of the secret and the claims, both in base64url. The private key exists only
+ * in this object, so no file and no backup can sign a token.
+ *
+ * In a named keyspace, the signed text begins with `NAME~ID~`: the name leads the client's calls
+ * there, and the id keeps the token out of a restored copy.
  */
 export class Tokens {
+  /** The other nodes accept this object's tokens once this key is in the replicated state. */
+  readonly publicKey: Buffer;
+  readonly #pair = generateKeyPairSync("ed25519");
   readonly #now: () => number;
   readonly #prefix: string;
   readonly #verified = new Map<string, Claims>();
-  #secret: Uint8Array = new Uint8Array(0);
+  #keys: TokenKeys | undefined;
 
   /** @param now the wall-clock time in ms since the epoch */
   constructor(now: () => number, keyspace?: { readonly name: string; readonly id: number }) {
     this.#prefix = keyspace === undefined ? "" : `${keyspace.name}~${keyspace.id}~`;
     this.#now = now;
+    const encoded = this.#pair.publicKey.export({ type: "spki", format: "der" });
+    this.publicKey = encoded.subarray(-PUBLIC_KEY_BYTES);
   }
 
   sign(
     { name, since }: Required<Pick<Identity, "name" | "since">>,
-    secret: Uint8Array,
+    { secret, signsWithSecret }: TokenKeys,
     lifeMs: number = TOKEN_SECONDS * 1000,
   ): string {
     const claims: Claims = { name, since, expires: (this.#now() + lifeMs) / 1000 };
-    const text = Buffer.from(JSON.stringify(claims)).toString("base64url");
-    return signed(this.#prefix + text, secret);
+    const text = this.#prefix + Buffer.from(JSON.stringify(claims)).toString("base64url");
+    const proof = signsWithSecret
+      ? hmacOf(text, secret)
+      : Buffer.concat([
+          this.publicKey,
+          sign(null, signedBytes(text, secret), this.#pair.privateKey),
+        ]);
+    return `${text}.${proof.toString("base64url")}`;
   }
 
   /**
    * Returns the user of a token; `undefined` if the token is malformed, has expired, or has another
    * signature.
    */
-  verify(token: string, secret: Uint8Array): Identity | undefined {
-    if (this.#secret !== secret) {
-      this.#secret = secret;
+  verify(token: string, keys: TokenKeys): Identity | undefined {
+    if (this.#keys?.secret !== keys.secret || this.#keys.signsWithSecret !== keys.signsWithSecret) {
+      this.#keys = keys;
       this.#verified.clear();
     }
-    const claims = this.#verified.get(token) ?? this.#check(token, secret);
+    const claims = this.#verified.get(token) ?? this.#check(token, keys);
     return claims === undefined || claims.expires <= this.#seconds() ? undefined : claims;
   }
 
-  #check(token: string, secret: Uint8Array): Claims | undefined {
-    const [text = ""] = token.slice(token.lastIndexOf("~") + 1).split(".", 1);
+  #check(token: string, keys: TokenKeys): Claims | undefined {
+    const [json = "", written = ""] = token.slice(token.lastIndexOf("~") + 1).split(".", 2);
+    const [text, proof] = [this.#prefix + json, Buffer.from(written, "base64url")];
     // Compares the whole token. Otherwise a user could add text to it, and the node would remember
     // each variant.
-    const given = Buffer.from(token);
-    const expected = Buffer.from(signed(this.#prefix + text, secret));
-    if (given.length !== expected.length || !timingSafeEqual(given, expected)) return undefined;
-    const claims = JSON.parse(Buffer.from(text, "base64url").toString()) as Claims;
+    if (token !== `${text}.${proof.toString("base64url")}` || !this.#proves(proof, text, keys))
+      return undefined;
+    const claims = JSON.parse(Buffer.from(json, "base64url").toString()) as Claims;
     const [oldest] = this.#verified.keys();
     if (this.#verified.size >= REMEMBERED_MAX && oldest !== undefined)
       this.#verified.delete(oldest);
     this.#verified.set(token, claims);
     return claims;
+  }
+
+  #proves(proof: Buffer, text: string, keys: TokenKeys): boolean {
+    const hmac = hmacOf(text, keys.secret);
+    if (proof.length === hmac.length) return keys.signsWithSecret && timingSafeEqual(proof, hmac);
+    if (proof.length !== PUBLIC_KEY_BYTES + SIGNATURE_BYTES) return false;
+    const signer = proof.subarray(0, PUBLIC_KEY_BYTES);
+    if (!signer.equals(this.publicKey) && !keys.hasTokenKey(signer)) return false;
+    const key = { kty: "OKP", crv: "Ed25519", x: signer.toString("base64url") };
+    const publicKey = createPublicKey({ key, format: "jwk" });
+    return verify(
+      null,
+      signedBytes(text, keys.secret),
+      publicKey,
+      proof.subarray(PUBLIC_KEY_BYTES),
+    );
   }
 
   #seconds(): number {
@@ -77,6 +125,10 @@ export function keyspaceOfToken(token: string): string | undefined {
   return token.includes("~") ? /^([^~]+)~\d+~/.exec(token)?.[1] : undefined;
 }
 
-function signed(text: string, secret: Uint8Array): string {
-  return `${text}.${createHmac("sha256", secret).update(text).digest("base64url")}`;
+function hmacOf(text: string, secret: Uint8Array): Buffer {
+  return createHmac("sha256", secret).update(text).digest();
+}
+
+function signedBytes(text: string, secret: Uint8Array): Buffer {
+  return Buffer.concat([secret, Buffer.from(text)]);
 }

@@ -4,8 +4,9 @@ import { matchesHash } from "../src/passwords.ts";
 import { Tokens } from "../src/tokens.ts";
 
 test("tokens never change, because nodes of two versions must accept each other's", async () => {
+  const keys = { secret: Buffer.from("example"), signsWithSecret: true, hasTokenKey: () => false };
   const tokens = [undefined, { name: "shop", id: 5 }].map((keyspace) =>
-    new Tokens(() => 1_000, keyspace).sign({ name: "alice", since: 7 }, Buffer.from("example")),
+    new Tokens(() => 1_000, keyspace).sign({ name: "alice", since: 7 }, keys),
   );
 
   await expect(tokens.join("\n")).toMatchFileSnapshot("./golden/token-1.txt");

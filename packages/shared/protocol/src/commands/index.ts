@@ -47,6 +47,7 @@ export {
   permissionFields,
   type RoleName,
   readPermission,
+  TOKEN_KEYS_LEVEL,
   type UserName,
 } from "./operations/auth.ts";
 export type { CompactOperation } from "./operations/compact.ts";

@@ -130,6 +130,9 @@ export const BATCHES: Readonly<Record<string, CommandBatch>> = {
     put("n", "", { amount: 1, ttlSeconds: 60, writtenAtMs: 7, clockOffsetMs: -5_000_000_000 }),
     { kind: "expire-keys", timeMs: 1_800_000_000_000, offsetMs: -7, term: 2 },
   ]),
+  "token-key": batch(4, 3, [
+    { kind: "auth", change: { action: "token-key", publicKey: bytes("public") } },
+  ]),
 };
 
 export const QUERIES: Readonly<Record<string, readonly RangeQuery[]>> = {

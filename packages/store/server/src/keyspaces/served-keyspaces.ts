@@ -43,8 +43,18 @@ export class ServedKeyspaces {
     const checkStreams = (): void => {
       for (const served of this.all) served.checkStreams();
     };
+    // A node that is later cut off must already know the keys, so this does not wait for a login.
+    const announceKey = (open: OpenReplica): void =>
+      queueMicrotask(() => {
+        if (open.replica.auth?.isEnabled) void this.of(open).services.authenticator.announceKey();
+      });
+    edge.node.onStatus(() => replicas.all.forEach(announceKey));
     replicas.onOpen((open) => {
-      open.replica.onRevisions(({ isAuthChanged }) => isAuthChanged && checkStreams());
+      open.replica.onRevisions(({ isAuthChanged }) => {
+        if (!isAuthChanged) return;
+        checkStreams();
+        announceKey(open);
+      });
       open.onClose(() =>
         this.#served
           .get(open)

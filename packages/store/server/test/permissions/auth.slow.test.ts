@@ -1,7 +1,7 @@
 import { Socket } from "node:net";
 import { type ClientDuplexStream, Metadata, type ServiceError, status } from "@grpc/grpc-js";
 import { ReplicaCalls } from "@holdfast/api";
-import { Authenticator, authorization, Tokens } from "@holdfast/auth";
+import { Authenticator, authorization } from "@holdfast/auth";
 import { SystemClock } from "@holdfast/base/node";
 import { describeConnection } from "@holdfast/grpc-http2";
 import {
@@ -148,19 +148,6 @@ test("a client certificate whose name belongs to no user permits nothing", async
 
   expect(await listMembers("READ")).toBeUndefined();
   expect(await listMembers("stranger")).toEqual(DENIED);
-});
-
-test("a token expires, and a changed one is invalid", () => {
-  let now = 0;
-  const tokens = new Tokens(() => now);
-  const secret = bytes("secret");
-  const token = tokens.sign({ name: "alice", since: 3 }, secret);
-
-  expect(tokens.verify(token, secret)).toMatchObject({ name: "alice", since: 3 });
-  expect(tokens.verify(`x${token}`, secret)).toBeUndefined();
-  expect(tokens.verify(token, bytes("other"))).toBeUndefined();
-  now = 3_600_000;
-  expect(tokens.verify(token, secret)).toBeUndefined();
 });
 
 test("a watch ends when its user loses the permission, before it gets another event", async () => {

@@ -64,6 +64,8 @@ const STATE_ROW = "\0";
 const USER_ROW = "\x01";
 const ROLE_ROW = "\x02";
 const PAGE_ROWS = 1000;
+/** Each start of a node adds a key. A running node whose key was dropped adds it again. */
+const TOKEN_KEYS_MAX = 128;
 
 interface KeySets {
   readonly reads: KeySet;
@@ -86,6 +88,7 @@ export class AuthTable {
   #isEnabled = false;
   #revision = FIRST_AUTH_REVISION;
   #secret: Uint8Array = new Uint8Array(0);
+  #tokenKeys: readonly Uint8Array[] = [];
 
   constructor(rows: RowWriter, layout: RowLayout, leases: LeaseTable) {
     this.#rows = rows;
@@ -97,14 +100,19 @@ export class AuthTable {
     return this.#isEnabled;
   }
 
-  /** Increases with every change, except the one that turns authentication on. */
+  /** Increases with every change, except turning authentication on and adding a token key. */
   get revision(): number {
     return this.#revision;
   }
 
-  /** Signs the tokens. */
+  /** Every token's signature covers it, and it changes when authentication is enabled. */
   get secret(): Uint8Array {
     return this.#secret;
+  }
+
+  /** Whether a node has announced this public key for its tokens. */
+  hasTokenKey(publicKey: Uint8Array): boolean {
+    return this.#tokenKeys.some((known) => equalBytes(known, publicKey));
   }
 
   user(name: UserName): User | undefined {
@@ -149,6 +157,8 @@ export class AuthTable {
       this.#isEnabled = booleanAt(fields, 0, "enabled");
       this.#revision = countAt(fields, 1, "revision");
       this.#secret = bytesAt(fields, 2, "secret");
+      const keys = fields.slice(3);
+      this.#tokenKeys = keys.map((_, at) => bytesAt(keys, at, "token key"));
     } else if (place.startsWith(USER_ROW)) {
       const roles = listOf(fields[2], "roles");
       this.#users.set(name, {
@@ -183,6 +193,11 @@ export class AuthTable {
         return this.#enable(change.secret);
       case "disable":
         if (this.#isEnabled) this.#changed(false);
+        return undefined;
+      case "token-key":
+        if (this.hasTokenKey(change.publicKey)) return undefined;
+        this.#tokenKeys = [...this.#tokenKeys, change.publicKey.slice()].slice(-TOKEN_KEYS_MAX);
+        this.#writeState();
         return undefined;
       case "user-add":
       case "user-password":
@@ -402,7 +417,8 @@ export class AuthTable {
 
   #writeState(): void {
     this.#isChanged = true;
-    const row = encodeMessage([this.#isEnabled, wholeNumber(this.#revision), this.#secret]);
+    const state = [this.#isEnabled, wholeNumber(this.#revision), this.#secret];
+    const row = encodeMessage([...state, ...this.#tokenKeys]);
     this.#rows.put(this.#layout.authPrefix + STATE_ROW, row);
   }
 
@@ -439,7 +455,7 @@ function byRange(a: Range, b: Range): number {
   return compareBytes(a.key, b.key) || compareBytes(a.rangeEnd, b.rangeEnd);
 }
 
-/** Replaces the key that signs tokens, if this row has it. */
+/** Replaces the secret and drops the nodes' keys, if this row has them. That ends all tokens. */
 export function withSecret(row: Row, layout: RowLayout, secret: Uint8Array): Row {
   if (row.key !== layout.authPrefix + STATE_ROW) return row;
   const fields = decodeMessage(row.value);

@@ -3,7 +3,7 @@ import { none, type OperationRules, rootOnly } from "../operation-rules.ts";
 export const AUTH: OperationRules<"auth"> = {
   keys: none,
   access: rootOnly,
-  needsNoUser: () => false,
+  needsNoUser: ({ change }) => change.action === "token-key",
   rejectedBy: () => [],
   apply({ change }, { writer, auth }) {
     const failure = auth.apply(change);

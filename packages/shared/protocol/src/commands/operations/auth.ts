@@ -1,4 +1,4 @@
-import { type ByteString, fromByteString, toByteString } from "@holdfast/base";
+import { type ByteString, type FeatureLevel, fromByteString, toByteString } from "@holdfast/base";
 import type { MessageField } from "../codec/message-codec.ts";
 import { bytesAt, choiceAt, type Fields, fieldsOf } from "../codec/message-fields.ts";
 import { type OperationFormat, type RevisionResult, revisionResult } from "../operation-format.ts";
@@ -23,7 +23,7 @@ export interface AuthOperation {
 }
 
 export type AuthChange =
-  /** `secret` signs the tokens until authentication is disabled. */
+  /** Tokens are bound to `secret`, so they end when authentication is disabled. */
   | { readonly action: "enable"; readonly secret: Uint8Array }
   | { readonly action: "disable" }
   /** `password` is a hash. Empty: the user has no password and cannot log in. */
@@ -39,7 +39,12 @@ export type AuthChange =
       readonly action: "role-revoke";
       readonly role: RoleName;
       readonly range: Pick<Permission, "key" | "rangeEnd">;
-    };
+    }
+  /** A node announces the public key of its tokens. Only from {@link TOKEN_KEYS_LEVEL} on. */
+  | { readonly action: "token-key"; readonly publicKey: Uint8Array };
+
+/** From this cluster version on, each node signs tokens with its own key, not with the secret. */
+export const TOKEN_KEYS_LEVEL: FeatureLevel = 6;
 
 /**
  * The encoded fields of each action. An action is encoded as its position here, so new ones are
@@ -57,8 +62,9 @@ const FIELDS: Readonly<Record<AuthChange["action"], readonly FieldName[]>> = {
   "role-delete": ["role"],
   "role-grant": ["role", "permission"],
   "role-revoke": ["role", "range"],
+  "token-key": ["publicKey"],
 };
-type FieldName = "secret" | "user" | "password" | "role" | "permission" | "range";
+type FieldName = "secret" | "user" | "password" | "role" | "permission" | "range" | "publicKey";
 type Field = string | Uint8Array | Permission | Omit<Permission, "type">;
 
 const ACTIONS = Object.keys(FIELDS) as readonly AuthChange["action"][];
