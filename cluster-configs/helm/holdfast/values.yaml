@@ -35,7 +35,7 @@ backup:
   target: "" # s3://BUCKET/PREFIX
   secretName: "" # with AWS_REGION, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; also for `restore`
 
-# Applies only when all volumes are empty.
+# Applies only when all volumes are empty, and only once: a later loss restores the latest state of backup.target.
 restore:
   from: "" # a backup target
   at: "" # default: the latest state

@@ -114,7 +114,9 @@ export class DataDirectory {
   }
 
   /** Resolves when the record is durable. */
-  record(facts: Pick<StoreIdentity, "restoredFrom" | "backupDirectory" | "formerAddresses">): Promise<void> {
+  record(
+    facts: Pick<StoreIdentity, "restoredFrom" | "restoreId" | "backupDirectory" | "formerAddresses">,
+  ): Promise<void> {
     return this.#update(facts);
   }
 

@@ -47,6 +47,8 @@ export interface StoreIdentity {
   readonly rebuild?: Rebuild | undefined;
   /** The backup history's id, or of the cluster, from which this store was restored. */
   readonly restoredFrom?: string | undefined;
+  /** Identifies the arguments of that restore, if it runs before each start of the node. */
+  readonly restoreId?: string | undefined;
   /** The backup directory that this node has used. The node does not create it again. */
   readonly backupDirectory?: { readonly target: string; readonly isMountPoint: boolean };
   /** The peer addresses from which all nodes have moved at once. The node does not dial them. */

@@ -17,7 +17,7 @@ import {
 } from "../../src/directory/store-identity.ts";
 import { DataDirectory, MemoryEngine, StoreDisk } from "../../src/index.ts";
 
-const IDENTITY: Required<StoreIdentity> = {
+const IDENTITY: Required<Omit<StoreIdentity, "restoreId">> = {
   name: "n1",
   storeId: "a".repeat(32) as StoreId,
   cluster: "shop",
@@ -37,6 +37,17 @@ test("the store identity format never changes", async () => {
     "identity-1.txt",
   );
   expect(readIdentity(engine)).toMatchObject(IDENTITY);
+});
+
+test("the identity of a store from a first-start restore never changes", async () => {
+  const engine = new MemoryEngine();
+  const { name, storeId, cluster } = IDENTITY;
+
+  await writeIdentity(engine, { name, storeId, cluster, restoreId: "1f" });
+
+  expect(toByteString(engine.getSync("identity") ?? new Uint8Array())).toMatch(
+    /,"restoreId":"1f"}$/,
+  );
 });
 
 test("the file names in a data directory never change", async () => {

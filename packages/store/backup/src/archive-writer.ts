@@ -346,7 +346,13 @@ export class ArchiveWriter {
 
   async #begin(cluster: string, earlier: readonly History[]): Promise<History> {
     const { store, logger, random } = this.#host;
-    const { clusterName, restoredFrom, hasUsedTarget, recoveredAt = 0 } = this.#settings();
+    const {
+      clusterName,
+      restoredFrom,
+      restoreId,
+      hasUsedTarget,
+      recoveredAt = 0,
+    } = this.#settings();
     const others = (await readHistories(store)).filter((each) => each.cluster !== cluster);
     // Random, because two copies of a cluster may begin a history at the same time.
     const id = cluster + (earlier.length === 0 ? FIRST_HISTORY : `.${hex32(random.uint32())}`);
@@ -357,7 +363,7 @@ export class ArchiveWriter {
       recoveredAt > (before?.beganAt ?? recoveredAt) &&
       this.#replica.status().compactRevision > (before?.newest?.revision ?? 0);
     const follows = relation === "unknown" || isRecovered ? before?.id : undefined;
-    const origin = { clusterName, time: this.#host.wallTime(), restoredFrom, follows };
+    const origin = { clusterName, time: this.#host.wallTime(), restoredFrom, restoreId, follows };
     await writeRecord(store, originName(id), origin);
     if (isRecovered) {
       logger.warn(

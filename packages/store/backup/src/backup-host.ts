@@ -30,6 +30,8 @@ export interface BackupSettings {
   readonly target: string;
   /** The id of the history or cluster from which this cluster was restored. */
   readonly restoredFrom: string | undefined;
+  /** Identifies the arguments of that restore. Default: unknown. */
+  readonly restoreId?: string | undefined;
   /** Whether an earlier process of this node has used the same target. Default: unknown. */
   readonly hasUsedTarget?: boolean;
   /** The time of the last recovery, in ms since 1970. Default: there was none. */

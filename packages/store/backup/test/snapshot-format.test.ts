@@ -6,7 +6,7 @@ import { corruptionMarkOf, nameOf } from "../src/archive/archive-objects.ts";
 import { writeRecord } from "../src/archive/archive-records.ts";
 import type { Origin } from "../src/archive/history.ts";
 import { writeSettings } from "../src/archive/keyspace-archive.ts";
-import { originName } from "../src/archive/read-histories.ts";
+import { originName, readHistories } from "../src/archive/read-histories.ts";
 import {
   type ArchivedSettings,
   drillWithoutCluster,
@@ -18,7 +18,7 @@ import { HISTORY, objectFor, revisionAt, stateAfter, TestArchive } from "./archi
 
 /** One line for each object: its name, and its content in hexadecimal digits. */
 const GOLDEN = "golden/backup-1.txt";
-const ORIGIN: Required<Origin> = {
+const ORIGIN: Required<Omit<Origin, "restoreId">> = {
   clusterName: "c",
   time: 1,
   restoredFrom: "12.0",
@@ -52,6 +52,14 @@ test("the objects of a backup never change", async () => {
     async (name) => `${name} ${(await buffer(store.read(name))).toString("hex")}\n`,
   );
   await expect((await Promise.all(lines)).join("")).toMatchFileSnapshot(GOLDEN);
+});
+
+test("the origin of a first-start restore never changes", async () => {
+  const { store } = await TestArchive.create();
+
+  await writeRecord(store, originName(HISTORY), { ...ORIGIN, restoreId: "1f" });
+
+  expect((await readHistories(store))[0]?.origin).toEqual({ ...ORIGIN, restoreId: "1f" });
 });
 
 test("a backup of version 1 passes a drill", async () => {

@@ -36,6 +36,7 @@ export function nodeBackups(
       ...(settings().backup ?? backup),
       clusterName,
       restoredFrom: stored()?.restoredFrom,
+      restoreId: stored()?.restoreId,
       hasUsedTarget,
     }),
   );

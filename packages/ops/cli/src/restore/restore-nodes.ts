@@ -9,12 +9,13 @@ import {
 } from "@holdfast/backup";
 import { hexId } from "@holdfast/base";
 import { SystemRandom } from "@holdfast/base/node";
-import { loadClusterConfig, resolveNodeConfig } from "@holdfast/config";
+import { type ClusterConfig, loadClusterConfig, resolveNodeConfig } from "@holdfast/config";
 import { awaitBootstrap, pinoLogger } from "@holdfast/server";
 import { EXIT } from "../exit-codes.ts";
 import { table } from "../output/table.ts";
 import { type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
+import { type Restore, restoreOnce } from "./restore-once.ts";
 import { bumpOf, type RestoreOptions, settingsFromFlags } from "./restore-options.ts";
 import type { PlannedState } from "./restore-plan.ts";
 import { absentText, planRestore } from "./restore-plan.ts";
@@ -32,8 +33,16 @@ export async function restoreNodes(
     );
   }
   if (!(await isNeeded(terminal, options))) return EXIT.ok;
-  const bump = bumpOf(options);
   const config = await loadClusterConfig(options.config ?? "");
+  return restore(terminal, config, await restoreOnce(terminal, config, { from, options }));
+}
+
+async function restore(
+  terminal: Terminal,
+  config: ClusterConfig,
+  { from, options, restoreId }: Restore,
+): Promise<number> {
+  const bump = bumpOf(options);
   const plan = await planRestore(terminal, from, options);
   if (
     plan.absent === undefined &&
@@ -53,6 +62,7 @@ export async function restoreNodes(
   const request = {
     config,
     founder: options.firstStart,
+    restoreId,
     ...sourceOf("default", plan),
     keyspaces: plan.keyspaces.map((each) => ({
       ...sourceOf(each.settings.name, each),

@@ -10,6 +10,8 @@ export interface Origin {
   readonly time: number;
   /** The id of the history or cluster from which the cluster was restored. */
   readonly restoredFrom?: string | undefined;
+  /** Identifies the arguments of that restore, if it had `--first-start`. */
+  readonly restoreId?: string | undefined;
   /**
    * The cluster ID's history before an outage, if that was so long that the leader could not
    * compare the two.

@@ -93,12 +93,16 @@ async function listWhole(store: BackupStore, prefix: string): Promise<readonly s
 async function readOrigin(store: BackupStore, id: string): Promise<Origin | undefined> {
   const name = originName(id);
   try {
-    const { clusterName, time, restoredFrom, follows } = await decodeRecord(name, store.read(name));
+    const { clusterName, time, restoredFrom, restoreId, follows } = await decodeRecord(
+      name,
+      store.read(name),
+    );
     if (typeof clusterName !== "string" || typeof time !== "number") return undefined;
     return {
       clusterName,
       time,
       ...(typeof restoredFrom === "string" && { restoredFrom }),
+      ...(typeof restoreId === "string" && { restoreId }),
       ...(typeof follows === "string" && { follows }),
     };
   } catch (error) {

@@ -1,6 +1,7 @@
 import type { Logger, Random } from "@holdfast/base";
 import { encodeGeneration, KeyspaceFiles, restoredGeneration } from "@holdfast/keyspaces";
 import { DataDirectory, type NodePlace, nodeFiles } from "@holdfast/storage";
+import type { Origin } from "../archive/history.ts";
 import type { SnapshotFileHeader } from "../snapshot-file/snapshot-format.ts";
 import { ReplicaRestorer, type RestoredGroup } from "./replica-restorer.ts";
 
@@ -29,7 +30,7 @@ export class NodeRestorer {
   async initialize(
     group: RestoredGroup,
     snapshot: SnapshotFileHeader,
-    restoredFrom: string,
+    source: Pick<Origin, "restoredFrom" | "restoreId">,
     restoredAt: number,
   ): Promise<void> {
     await this.replica.initialize(group, snapshot);
@@ -38,7 +39,7 @@ export class NodeRestorer {
       "generation",
       encodeGeneration(generation),
     );
-    await this.#directory.record({ restoredFrom });
+    await this.#directory.record(source);
     await this.#directory.recordMember(group.clusterId);
   }
 

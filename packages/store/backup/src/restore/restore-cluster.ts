@@ -30,6 +30,8 @@ export type RestoreRequest = RestoreSource &
      * other replicas when the other nodes are added.
      */
     readonly founder?: string | undefined;
+    /** The new cluster's backup records it, so that a repeated restore can recognize itself. */
+    readonly restoreId?: string | undefined;
   };
 
 export interface RestoredCluster extends RestoredRows, RestoredKeyspaces {
@@ -126,11 +128,12 @@ async function restoreInto(
     await new KeyspaceFiles(nodeFiles(path)).writeCatalogue(catalogue);
   // All nodes need the same generation, and separate restores have no common time.
   const restoredAt = onlyNode === undefined ? Date.now() : 0;
-  const restoredFrom = history ?? hexId(snapshot.clusterId);
+  const source = {
+    restoredFrom: history ?? hexId(snapshot.clusterId),
+    restoreId: request.restoreId,
+  };
   await Promise.all(
-    nodes.map((node) =>
-      node.initialize({ clusterId, membership }, snapshot, restoredFrom, restoredAt),
-    ),
+    nodes.map((node) => node.initialize({ clusterId, membership }, snapshot, source, restoredAt)),
   );
   return { clusterId, ...restored, ...named, catalogue };
 }

@@ -1,0 +1,50 @@
+import { createHash } from "node:crypto";
+import type { ClusterConfig } from "@holdfast/config";
+import { readTarget } from "../snapshot/backup-target.ts";
+import { type Terminal, write } from "../terminal.ts";
+import type { RestoreOptions } from "./restore-options.ts";
+
+export interface Restore {
+  readonly from: string;
+  readonly options: RestoreOptions;
+  readonly restoreId?: string;
+}
+
+/**
+ * Returns what to restore. The arguments of `--first-start` stay in a deployment long after their
+ * restore. If the cluster's backup shows that they have been applied, repeating them would discard
+ * all later writes, so the latest state of that cluster takes their place.
+ */
+export async function restoreOnce(
+  terminal: Terminal,
+  { cluster: name, backup }: ClusterConfig,
+  { from, options }: Restore,
+): Promise<Restore> {
+  const { firstStart, at, revision, cluster } = options;
+  if (firstStart === undefined || backup === undefined) return { from, options };
+  // These arguments already mean the latest state.
+  if (from === backup.target && (at ?? revision ?? cluster) === undefined) return { from, options };
+  const given = JSON.stringify([from, at, revision, cluster, options.keyspace]);
+  const restoreId = createHash("sha256").update(given).digest("hex");
+  const { histories } = await readTarget(backup.target, {});
+  const restored = histories.findLast(
+    ({ origin, newest }) =>
+      origin?.clusterName === name && origin.restoreId === restoreId && newest !== undefined,
+  );
+  if (restored === undefined) return { from, options, restoreId };
+  await write(
+    terminal.err,
+    `this restore has already created cluster ${restored.cluster}: restoring its latest state instead\n`,
+  );
+  const latest = {
+    at: undefined,
+    revision: undefined,
+    keyspace: undefined,
+    keyspaceFrom: undefined,
+  };
+  return {
+    from: backup.target,
+    options: { ...options, ...latest, cluster: restored.cluster },
+    restoreId,
+  };
+}
