@@ -1,5 +1,7 @@
 # The cluster file of compose.yaml. The client addresses are the published ports on the machine that runs the containers.
 cluster: containers
+# The compose file gives the nodes a private network, and publishes their ports only on loopback.
+allowAnonymous: [clients, peers]
 nodes:
   - id: n1
     client: "localhost:2379"

@@ -1,4 +1,5 @@
 # What the image runs without arguments. The peer port stays inside the container.
+# The node serves no clients until it has HOLDFAST_ROOT_PASSWORD, or HOLDFAST_ALLOW_ANONYMOUS=clients.
 cluster: holdfast
 nodes:
   - id: n1

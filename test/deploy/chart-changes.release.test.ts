@@ -95,7 +95,7 @@ test("kubectl applies the rendered chart with 3 nodes, 1 and 3, and then with TL
   const render = (values: string) =>
     release.helm(`template holdfast --set ${VALUES},${values}`, CHART);
   const secrets = new Set<string>();
-  const apply = async (nodes: number, values = "") => {
+  const apply = async (nodes: number, values = "allowAnonymous=true") => {
     await release.apply(await render(`nodes=${nodes},${values}`));
     await release.kubectl("rollout status deployment holdfast-controller --timeout 5m");
     await release.expectState(nodes, "first");
@@ -137,15 +137,22 @@ test.each(["true", "false"])(
 
 test("kubectl upgrades the rendered chart 0.4.0", async () => {
   const release = await Release.prepare("former-rendered");
-  const apply = async (chart: string, tag: string) =>
+  const apply = async (chart: string, tag: string, values = "") =>
     release.apply(
-      await release.helm(`template holdfast --no-hooks --set ${VALUES},image.tag=${tag}`, chart),
+      await release.helm(
+        `template holdfast --no-hooks --set ${VALUES},image.tag=${tag},${values}`,
+        chart,
+      ),
     );
   await apply(FORMER_CHART, "former");
   await release.kubectl("rollout status deployment holdfast-controller --timeout 5m");
   await release.write("default", "shop");
 
+  const pods = await release.pods();
   await apply(CHART, "first");
+  await expect.poll(() => release.progress()).toMatch(/^Blocked:.*allowAnonymous/);
+  expect(await release.pods()).toEqual(pods);
+  await apply(CHART, "first", "allowAnonymous=true");
 
   await release.untilState(3, "first");
   await release.expectNoFailedCall();

@@ -17,6 +17,8 @@ test("a release is installed, tested and upgraded, and no call fails", async () 
   const release = await Release.prepare("install");
   await release.install();
   await release.write("default", "shop");
+  const anonymous = "exec holdfast-0 -- env HOLDFAST_USER= holdfast get a";
+  await expect(release.kubectl(anonymous)).rejects.toThrow("NOT_AUTHENTICATED");
   const stepsOnPods = async () =>
     (await release.events()).match(/Step: .*holdfast-\d/g)?.length ?? 0;
   const before = await stepsOnPods();

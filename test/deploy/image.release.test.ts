@@ -32,7 +32,9 @@ test("image: one durable node serves the host, also through another port", async
   onTestFinished(() => browser.close());
   const errors: string[] = [];
   for (const [earlierRuns, port] of [2379, 12_379].entries()) {
-    const id = await start(`--publish ${port}:2379 --volume data:/data`);
+    const id = await start(
+      `--env HOLDFAST_ALLOW_ANONYMOUS=clients --publish ${port}:2379 --volume data:/data`,
+    );
     const client = `127.0.0.1:${port}`;
     {
       await using store = await connect(client, PATIENT);
@@ -54,6 +56,18 @@ test("image: one durable node serves the host, also through another port", async
     expect(await run(`podman logs ${id}`)).toMatch(/"pid":1,.*"code":"node-stopped"/s);
   }
   expect(errors).toEqual([]);
+});
+
+test("image: a node serves nobody without a password, and only its users with one", async () => {
+  const rejected = { code: "NOT_AUTHENTICATED" };
+  await start("--publish 2379:2379");
+  await expect(connect("127.0.0.1:2379", PATIENT)).rejects.toMatchObject(rejected);
+
+  await start("--env HOLDFAST_ROOT_PASSWORD=secret --publish 12379:2379");
+  await expect(connect("127.0.0.1:12379", PATIENT)).rejects.toMatchObject(rejected);
+  const root = { user: "root", password: "secret" };
+  await using store = await connect("127.0.0.1:12379", { ...PATIENT, ...root });
+  await store.put("a", "1");
 });
 
 test("image: the health check works with TLS, and fails while the node is not responding", async () => {

@@ -79,8 +79,7 @@ export class Release {
 
   /** Runs the command in the first pod. */
   holdfast(line: string): Promise<string> {
-    const user = this.#isSecure ? `--user root:${PASSWORD}` : "";
-    return this.kubectl(`exec holdfast-0 -c holdfast -- holdfast ${line} --timeout 30000 ${user}`);
+    return this.kubectl(`exec holdfast-0 -c holdfast -- holdfast ${line} --timeout 30000`);
   }
 
   install(values = "", flags = "--wait", chart: string = CHART): Promise<string> {
@@ -209,15 +208,17 @@ export class Release {
   async write(...keyspaces: string[]): Promise<void> {
     if (!this.#hasWriter) {
       const program = await readFile(new URL("writer.mjs", import.meta.url), "utf8");
+      const created = await this.get("secret holdfast-password --ignore-not-found", "{.data.*}");
+      const password = this.#isSecure ? PASSWORD : atob(created);
       const env = [
-        { name: "HOLDFAST_CACERT", value: "/tls/ca.crt" },
-        { name: "HOLDFAST_USER", value: "root" },
-        { name: "HOLDFAST_PASSWORD", value: PASSWORD },
+        { name: "HOLDFAST_CACERT", value: this.#isSecure ? "/tls/ca.crt" : "" },
+        { name: "HOLDFAST_USER", value: password && "root" },
+        { name: "HOLDFAST_PASSWORD", value: password },
       ];
       await this.startPod("writer", {
         image: "localhost/holdfast:first",
         command: ["node", "--input-type=module", "--eval", program],
-        env: this.#isSecure ? env : [],
+        env,
       });
       this.#hasWriter = true;
     }

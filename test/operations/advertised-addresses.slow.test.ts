@@ -29,7 +29,7 @@ function portOf(address: string): number {
 }
 
 test("nodes that listen on all interfaces can be reached by their advertised addresses only", async () => {
-  await using cluster = await startCluster({ start: [] });
+  await using cluster = await startCluster({ start: [], allowAnonymous: ["clients", "peers"] });
   await behindForwarders(cluster);
 
   await cluster.start();

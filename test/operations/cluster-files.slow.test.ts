@@ -1,7 +1,6 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { parseClusterConfig } from "@holdfast/config";
 import { temporaryDirectory } from "@holdfast/testkit";
 import { expect, test } from "vitest";
 import { writeClusterFile } from "../cli/cluster-file.ts";
@@ -9,20 +8,13 @@ import { holdfast } from "../support/run-command.ts";
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 
-test.each([
-  ["docs/guides/deploy.md", /```yaml\n(.*?)```/s],
-  ["cluster-configs/container/cluster.yaml", /^(.*)$/s],
-])("the cluster file in %s is valid", async (path, pattern) => {
-  await using directory = await temporaryDirectory();
-  const [, block = ""] = pattern.exec(await readFile(join(ROOT, path), "utf8")) ?? [];
-  const file = join(directory.path, "cluster.yaml");
-  await writeFile(file, block);
+test("the cluster file of the compose file is valid", async () => {
+  const file = join(ROOT, "cluster-configs/container/cluster.yaml");
 
-  const [, , last] = parseClusterConfig(block, path).nodes;
-  const args = ["serve", "--config", file, "--node", last?.id ?? "", "--check"];
-  const { code, stdout } = await holdfast(args);
+  const { code, stdout } = await holdfast(["serve", "--config", file, "--node", "n3", "--check"]);
+
   expect(code).toBe(0);
-  expect(stdout).toContain(`${last?.id}`);
+  expect(stdout).toContain("n3");
 });
 
 test("a check names the line of a mistake, and a certificate that is missing", async () => {

@@ -12,6 +12,6 @@ test("the instructions for a new cluster in docs/guides/deploy.md work as they a
 
   expect(code, stdout + stderr).toBe(0);
   expect(JSON.parse(stdout)).toMatchObject([
-    { verdict: "PASS", found: expect.stringMatching(/\b3\b/) },
+    { verdict: "PASS", found: expect.stringMatching(/\b6\b/) },
   ]);
 });

@@ -26,10 +26,12 @@ tls:
   peer:
     secretName: "" # default: the controller creates a CA and a certificate
 
-# Enables authentication.
+# The password of the user root.
 rootPassword:
-  secretName: ""
+  secretName: "" # default: the controller creates a password in the secret RELEASE-password
   key: password
+# Without rootPassword.secretName: every pod that can connect may read and write all data.
+allowAnonymous: false
 
 backup:
   target: "" # s3://BUCKET/PREFIX

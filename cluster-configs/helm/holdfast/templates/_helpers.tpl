@@ -56,12 +56,27 @@ app.kubernetes.io/component: node
 {{ if .Values.tls.client.issuerRef }}{{ include "holdfast.name" . }}-client{{ else }}{{ .Values.tls.client.secretName }}{{ end }}
 {{- end }}
 
+{{/* The secret with root's password; empty without authentication. */}}
+{{- define "holdfast.passwordSecret" -}}
+{{ .Values.rootPassword.secretName | default (ternary "" (print (include "holdfast.name" .) "-password") (eq (toString .Values.allowAnonymous) "true")) }}
+{{- end }}
+
+{{/* The environment variables with which the CLI logs in as root. */}}
+{{- define "holdfast.login" -}}
+{{- with include "holdfast.passwordSecret" . -}}
+- { name: HOLDFAST_USER, value: root }
+- name: HOLDFAST_PASSWORD
+  valueFrom: { secretKeyRef: { name: {{ quote . }}, key: {{ quote $.Values.rootPassword.key }} } }
+{{- end }}
+{{- end }}
+
 {{/* A node uses only the first HOLDFAST_CLUSTER_SIZE nodes of this file, so a new size restarts no pod. */}}
 {{- define "holdfast.clusterFile" -}}
 {{- $settings := deepCopy .Values.config }}
 {{- $hosts := concat (include "holdfast.serviceNames" . | fromJsonArray) (dig "http" "allowedHosts" list $settings) }}
 {{- $own := dict "cluster" (print (include "holdfast.name" .) "." .Release.Namespace) "http" (dict "allowedHosts" $hosts) }}
 {{- with .Values.backup.target }}{{ $_ := set $own "backup" (dict "target" .) }}{{ end }}
+{{- if .Values.allowAnonymous }}{{ $_ := set $own "allowAnonymous" (list "clients") }}{{ end }}
 {{- mergeOverwrite $settings $own | toYaml }}
 tls:
   peer:
@@ -121,5 +136,5 @@ securityContext: {{ toJson .Values.securityContext }}
 
 {{/* Differs for each state that the values can declare. */}}
 {{- define "holdfast.declaration" -}}
-{{ print .Values.nodes (toJson .Values.rootPassword) (include "holdfast.statefulSet" .) | sha256sum | trunc 16 | quote }}
+{{ print .Values.nodes (include "holdfast.statefulSet" .) | sha256sum | trunc 16 | quote }}
 {{- end }}

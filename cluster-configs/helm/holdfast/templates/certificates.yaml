@@ -7,6 +7,16 @@ metadata:
   name: {{ $name }}-peers
   labels: {{- include "holdfast.labels" . | nindent 4 }}
   annotations: {{ include "holdfast.kept" . }}
+{{- if not (or .Values.rootPassword.secretName .Values.allowAnonymous) }}
+---
+# The controller fills this secret too. It is retained, because the volumes and the backup need this password.
+apiVersion: v1
+kind: Secret
+metadata:
+  name: {{ $name }}-password
+  labels: {{- include "holdfast.labels" . | nindent 4 }}
+  annotations: {{ include "holdfast.kept" . }}
+{{- end }}
 {{- with .Values.tls.client.issuerRef }}
 ---
 apiVersion: cert-manager.io/v1

@@ -2,6 +2,10 @@
 {{- if not (regexMatch "^[a-z][a-z0-9-]{0,45}$" (include "holdfast.name" .)) }}
 {{- fail "pod names must be DNS labels: use a release name of at most 37 characters that starts with a letter and contains no dots" }}
 {{- end }}
+{{- $name := include "holdfast.name" . }}
+{{- if and (not (or .Values.rootPassword.secretName .Values.allowAnonymous)) (lookup "apps/v1" "StatefulSet" .Release.Namespace $name) (not (lookup "v1" "Secret" .Release.Namespace (print $name "-password"))) }}
+{{- fail "a new password would lock out the clients of this release: set rootPassword.secretName, or allowAnonymous=true" }}
+{{- end }}
 {{- with .Values }}
 {{- if and .tls.client.secretName .tls.client.issuerRef }}
 {{- fail "conflicting client certificates: set only one of tls.client.secretName and tls.client.issuerRef" }}

@@ -30,10 +30,10 @@ rules:
     resourceNames: [data-{{ include "holdfast.nodeNames" . | fromJsonArray | join ", data-" }}]
     verbs: [get]
   - { apiGroups: [""], resources: [configmaps], resourceNames: [{{ $name }}-state], verbs: [get, patch] }
-  - { apiGroups: [""], resources: [secrets], resourceNames: [{{ $name }}-peers], verbs: [get, patch] }
+  - { apiGroups: [""], resources: [secrets], resourceNames: [{{ $name }}-peers, {{ $name }}-password], verbs: [get, patch] }
   - apiGroups: [""]
     resources: [secrets]
-    resourceNames: [{{ .Values.tls.peer.secretName | default (print $name "-peers") | quote }}]
+    resourceNames: {{ list (include "holdfast.peerSecret" .) (include "holdfast.passwordSecret" .) | compact | toJson }}
     verbs: [get]
   - { apiGroups: [""], resources: [events], verbs: [create] }
 ---
@@ -84,21 +84,9 @@ spec:
             {{- end }}
           # The controller is ready while the cluster matches the declared state, so `helm --wait` waits for that.
           readinessProbe: { httpGet: { port: 2382 }, periodSeconds: 1, failureThreshold: 1 }
-          {{- $secrets := list }}
-          {{- with include "holdfast.clientSecret" . }}
-          {{- $secrets = append $secrets (dict "volume" "client" "name" . "key" "ca.crt" "path" "/tls/client/ca.crt") }}
-          {{- end }}
-          {{- with .Values.rootPassword.secretName }}
-          {{- $secrets = append $secrets (dict "volume" "root" "name" . "key" $.Values.rootPassword.key "path" "/root-password/password") }}
-          {{- end }}
-      {{- with $secrets }}
-          volumeMounts:
-            {{- range . }}
-            - { name: {{ .volume }}, mountPath: {{ dir .path }}, readOnly: true }
-            {{- end }}
+      {{- with include "holdfast.clientSecret" . }}
+          volumeMounts: [{ name: client, mountPath: /tls/client, readOnly: true }]
       volumes:
-        {{- range . }}
-        - name: {{ .volume }}
-          secret: { secretName: {{ quote .name }}, items: [{ key: {{ quote .key }}, path: {{ base .path }} }] }
-        {{- end }}
+        - name: client
+          secret: { secretName: {{ quote . }}, items: [{ key: ca.crt, path: ca.crt }] }
       {{- end }}

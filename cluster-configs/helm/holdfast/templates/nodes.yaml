@@ -9,6 +9,11 @@ env:
     valueFrom: { configMapKeyRef: { name: {{ include "holdfast.name" . }}-state, key: size } }
   - { name: HOLDFAST_ENDPOINTS, value: "$(POD_NAME).{{ include "holdfast.domain" . }}:2379" }
   {{- include "holdfast.access" . | nindent 2 }}
+  {{- with include "holdfast.passwordSecret" . }}
+  - name: HOLDFAST_ROOT_PASSWORD
+    valueFrom: { secretKeyRef: { name: {{ quote . }}, key: {{ quote $.Values.rootPassword.key }} } }
+  {{- include "holdfast.login" $ | nindent 2 }}
+  {{- end }}
   {{- if not .Values.zones }}
   - name: HOLDFAST_ZONE
     valueFrom: { fieldRef: { fieldPath: "metadata.labels['topology.kubernetes.io/zone']" } }
@@ -93,7 +98,7 @@ volumeMounts:
             failureThreshold: 30
           # No include=degraded: a pod on a slower machine would block every rollout.
           readinessProbe:
-            httpGet: { path: "/readyz{{ if .Values.rootPassword.secretName }}?include=authentication{{ end }}", port: metrics }
+            httpGet: { path: /readyz, port: metrics }
             periodSeconds: 2
             timeoutSeconds: 5
           # The service needs time to stop sending new connections.

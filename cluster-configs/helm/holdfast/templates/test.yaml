@@ -10,11 +10,7 @@ containers:
     env:
       - { name: HOLDFAST_ENDPOINTS, value: "{{ include "holdfast.serviceNames" . | fromJsonArray | last }}:2379" }
       {{- include "holdfast.access" . | nindent 6 }}
-      {{- with .Values.rootPassword.secretName }}
-      - { name: HOLDFAST_USER, value: root }
-      - name: HOLDFAST_PASSWORD
-        valueFrom: { secretKeyRef: { name: {{ quote . }}, key: {{ quote $.Values.rootPassword.key }} } }
-      {{- end }}
+      {{- include "holdfast.login" . | nindent 6 }}
 {{- with include "holdfast.clientSecret" . }}
     volumeMounts: [{ name: client, mountPath: /tls/client, readOnly: true }]
 volumes:

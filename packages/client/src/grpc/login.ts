@@ -263,6 +263,7 @@ export function accessError(
   const isRejected =
     needsLogin(details) ||
     isEtcdError(details, "wrong-password", "no-password") ||
+    cause?.metadata?.get("holdfast-code")[0] === "NOT_AUTHENTICATED" ||
     cause?.metadata?.get(MISLED)[0] !== undefined;
   return isRejected ? rejected("NOT_AUTHENTICATED", plainMessage(details)) : undefined;
 }

@@ -98,7 +98,7 @@ export class Controller {
 async function take(
   step: Exclude<Step, { kind: "wait" | "done" }>,
   { set, pods }: Release,
-  { seen, state, client, password }: Observed,
+  { seen, state, client }: Observed,
 ): Promise<string> {
   switch (step.kind) {
     case "resize": {
@@ -126,9 +126,6 @@ async function take(
       });
       return `replace pod ${name}`;
     }
-    case "enable-authentication":
-      await client?.auth.enableWithRoot(password, CALL);
-      return "enable authentication";
     default:
       assert(
         client !== undefined && seen.cluster !== undefined,

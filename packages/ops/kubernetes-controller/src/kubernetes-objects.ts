@@ -27,9 +27,15 @@ interface ContainerStatus {
   readonly lastState?: { readonly terminated?: { readonly message?: string } };
 }
 
+interface Variable {
+  readonly name: string;
+  readonly valueFrom?: { readonly secretKeyRef?: { readonly name: string; readonly key: string } };
+}
+
 export interface PodTemplate {
   readonly metadata: Metadata;
   readonly spec: {
+    readonly containers?: readonly { readonly env?: readonly Variable[] }[];
     readonly volumes?: readonly {
       readonly name: string;
       readonly secret?: { readonly secretName: string };

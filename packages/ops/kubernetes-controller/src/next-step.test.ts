@@ -23,7 +23,6 @@ function observed(
     size,
     replicas: size,
     isFounded: true,
-    lacksAuthentication: false,
     leaderlessMs: 0,
     pods: names.map((name, at) => ({ ...ready, name, isLeader: name === "c", ...pods[at] })),
     cluster: {

@@ -39,7 +39,6 @@ export interface Observation {
   readonly pods: readonly ObservedPod[];
   /** `undefined` unless a quorum has confirmed it. */
   readonly cluster: MemberState | undefined;
-  readonly lacksAuthentication: boolean;
   /** The time since a pod was last ready or the leader. */
   readonly leaderlessMs: Millis;
 }
@@ -47,7 +46,6 @@ export interface Observation {
 export type Step =
   | MemberStep
   | { readonly kind: "resize"; readonly size: number; readonly replicas: number }
-  | { readonly kind: "enable-authentication" }
   | { readonly kind: "delete-pod" | "evict-pod"; readonly name: string }
   | { readonly kind: "wait"; readonly reason: string }
   | { readonly kind: "done" };
@@ -62,7 +60,6 @@ export function nextStep(seen: Observation): Step {
   const repair = resize(seen) ?? replaceBrokenPod(seen);
   if (repair !== undefined) return repair;
   if (cluster === undefined) return wait("no quorum", ...podProblems(seen));
-  if (seen.lacksAuthentication) return { kind: "enable-authentication" };
   // The leader still counts on a node that is about to stop.
   const stopping = pods.find(
     ({ name, phase }) =>

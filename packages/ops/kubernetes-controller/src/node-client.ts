@@ -1,7 +1,6 @@
 import { messageOf, problemText, withCode } from "@holdfast/base";
 import {
   AdminEndpoint,
-  AuthEndpoint,
   type ClusterMember,
   EtcdEndpoint,
   GrpcKeyspaces,
@@ -22,28 +21,29 @@ export interface NodeReport extends Omit<ObservedPod, "name" | "phase" | "isOutd
 /** The connections to one node. They stay open, because each new client would log in again. */
 export class NodeClient implements Disposable {
   readonly admin: AdminEndpoint;
-  readonly auth: AuthEndpoint;
   readonly keyspaces: GrpcKeyspaces;
   readonly #etcd: EtcdEndpoint;
+  readonly #anonymous: EtcdEndpoint;
 
   /** Without `ca` the client uses no TLS, and without `password` it does not log in as root. */
   constructor(address: string, ca: string | undefined, password: string | undefined) {
     const tls = ca !== undefined && { ca };
     const access = new NodeAccess({ tls, keyspace: false, user: password && "root", password });
     this.admin = new AdminEndpoint(address, access);
-    this.auth = new AuthEndpoint(address, access);
     this.keyspaces = new GrpcKeyspaces({ addresses: () => [address] }, REQUEST_MS, access);
     this.#etcd = new EtcdEndpoint(address, access);
+    this.#anonymous = new EtcdEndpoint(address, new NodeAccess({ tls, keyspace: false, user: "" }));
   }
 
   /** Never rejects. */
   async report(): Promise<NodeReport> {
-    const status = await this.#etcd
-      .status(CALL)
-      .catch((failure: unknown) => ({ kind: "down", reason: messageOf(failure) }) as const);
+    const status = await statusOf(this.#etcd);
+    // Nobody can log in at a node that has not joined.
+    const known = status.kind === "up" ? status : await statusOf(this.#anonymous);
+    if (known.kind === "up" && known.memberId === 0)
+      return { node: "uninitialized", isLeader: false, problem: "it has not joined" };
     if (status.kind === "down") return { node: "silent", isLeader: false, problem: status.reason };
-    const { isLeader, memberId, clusterId } = status;
-    if (memberId === 0) return { node: "uninitialized", isLeader, problem: "it has not joined" };
+    const { isLeader, clusterId } = status;
     try {
       const [members, description] = await Promise.all([
         this.admin.members(CALL),
@@ -64,6 +64,12 @@ export class NodeClient implements Disposable {
   }
 
   [Symbol.dispose](): void {
-    for (const endpoint of [this.admin, this.auth, this.#etcd]) endpoint.close();
+    for (const endpoint of [this.admin, this.#etcd, this.#anonymous]) endpoint.close();
   }
+}
+
+function statusOf(node: EtcdEndpoint) {
+  return node
+    .status(CALL)
+    .catch((failure: unknown) => ({ kind: "down", reason: messageOf(failure) }) as const);
 }

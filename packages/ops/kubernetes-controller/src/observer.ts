@@ -10,11 +10,11 @@ import {
   whyDown,
 } from "./kubernetes-objects.ts";
 import type { Observation } from "./next-step.ts";
-import { CALL, NodeClient } from "./node-client.ts";
+import { NodeClient } from "./node-client.ts";
+import { rootPassword } from "./password-secret.ts";
 
-/** The chart mounts these files from the declared secrets. */
+/** The chart mounts this file from the declared secret. */
 const CLIENT_CA = "/tls/client/ca.crt";
-const ROOT_PASSWORD = "/root-password/password";
 
 /** A point-in-time view of a release's objects. */
 export interface Release {
@@ -30,7 +30,6 @@ export interface Observed {
   readonly state: DataObject;
   /** The node that has confirmed `seen.cluster`. */
   readonly client: NodeClient | undefined;
-  readonly password: string | undefined;
 }
 
 /** Asks all nodes for their state. */
@@ -50,8 +49,8 @@ export class Observer {
     const declaredSize = Number(set.metadata.annotations?.["holdfast/nodes"]);
     if (nodes[declaredSize - 1] === undefined)
       throw new Error(`the annotation holdfast/nodes must be a number from 1 to ${nodes.length}`);
-    const password = await readFile(ROOT_PASSWORD, "utf8").catch(() => undefined);
     const before = await readState(release, declaredSize);
+    const password = await rootPassword(set, before.data?.["founded"] === "true");
     const pods = await this.#askPods(release, before, password);
     const hasMember = pods.some(({ node }) => node === "confirmed" || node === "unconfirmed");
     const state = await updateState(before, hasMember ? { founded: "true" } : {});
@@ -68,10 +67,9 @@ export class Observer {
       isFounded: state.data?.["founded"] === "true",
       pods,
       cluster: client && confirmed && { ...confirmed, ...(await client.keyspaces.placement()) },
-      lacksAuthentication: Boolean(password && client && !(await client.auth.status(CALL)).enabled),
       leaderlessMs: performance.now() - this.#servedAt,
     };
-    return { seen, state, client, password };
+    return { seen, state, client };
   }
 
   async #askPods({ set, pods, nodes }: Release, state: DataObject, password: string | undefined) {

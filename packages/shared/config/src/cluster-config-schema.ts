@@ -101,6 +101,10 @@ export const dataSchema: z.ZodType<string> = path(DATA_EXPECTED);
 export const heartbeatSchema: z.ZodType<number> = milliseconds(HEARTBEAT_MS_MAX);
 export const electionTimeoutSchema: z.ZodType<number> = milliseconds(ELECTION_TIMEOUT_MS_MAX);
 
+const ANONYMOUS_EXPECTED = { error: "a list with clients, peers or both" };
+export const allowAnonymousSchema: z.ZodType<NonNullable<ClusterConfig["allowAnonymous"]>> =
+  z.array(z.enum(["clients", "peers"], ANONYMOUS_EXPECTED), ANONYMOUS_EXPECTED);
+
 const QUOTA_EXPECTED = "a whole number of bytes, 0 for the default, or negative for no quota";
 
 /** Limit for the applied state, in bytes. */
@@ -113,7 +117,7 @@ type Optional<Fields> = { readonly [Name in keyof Fields]?: Fields[Name] | undef
 
 /** The contents of a cluster file. Fields with a default are optional. */
 export interface WrittenConfig
-  extends Pick<ClusterConfig, "cluster" | "logLevel" | "clients" | "http"> {
+  extends Pick<ClusterConfig, "cluster" | "logLevel" | "allowAnonymous" | "clients" | "http"> {
   readonly raft?: Optional<RaftConfig> | undefined;
   readonly limits?: Optional<ClusterLimits> | undefined;
   readonly compaction?: WrittenCompaction | undefined;
@@ -224,6 +228,7 @@ export const clusterConfigSchema: z.ZodType<WrittenConfig> = z.strictObject({
       dialKeyFile: file.optional(),
     }),
   }),
+  allowAnonymous: allowAnonymousSchema.optional(),
   clients: group({
     txnOperationsMax: count(TXN_OPERATIONS_MAX).exactOptional(),
     requestBytesMax: bytes(REQUEST_BYTES_MIN, REQUEST_BYTES_MAX).exactOptional(),
@@ -238,9 +243,7 @@ export const clusterConfigSchema: z.ZodType<WrittenConfig> = z.strictObject({
   audit: z
     .strictObject({ file, include: keyPatterns.optional(), exclude: keyPatterns.optional() })
     .optional(),
-  jwt: z
-    .strictObject({ keysFile: file, issuer: claim.optional(), audience })
-    .optional(),
+  jwt: z.strictObject({ keysFile: file, issuer: claim.optional(), audience }).optional(),
   backup: backupSchema.optional(),
   nodes: z
     .array(

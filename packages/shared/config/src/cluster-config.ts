@@ -341,6 +341,10 @@ export interface ClusterConfig {
   readonly compaction: CompactionConfig;
   readonly healing: HealingConfig;
   readonly tls: TlsPorts;
+  /**
+   * Who needs no certificate and no user at a port that other machines can reach. Default: nobody.
+   */
+  readonly allowAnonymous?: readonly ("clients" | "peers")[] | undefined;
   readonly clients?: ClientsConfig | undefined;
   readonly http?: HttpConfig | undefined;
   /** @default no audit log */

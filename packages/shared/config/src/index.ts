@@ -1,4 +1,10 @@
 export { isLoopbackAddress, isWildcardHost, parseAddress } from "./address.ts";
+export {
+  type AccessSettings,
+  CLIENT_ACCESS_REMEDY,
+  needsUsers,
+  peerAccessProblem,
+} from "./anonymous-access.ts";
 export type { BackupConfig } from "./backup-config.ts";
 export { openSslCipher } from "./cipher-suites.ts";
 export {

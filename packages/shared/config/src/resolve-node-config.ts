@@ -9,6 +9,7 @@ import {
 } from "./cluster-config.ts";
 import {
   addressSchema,
+  allowAnonymousSchema,
   dataSchema,
   electionTimeoutSchema,
   heartbeatSchema,
@@ -48,6 +49,7 @@ export interface NodeFlags {
   readonly quotaBytes?: string | undefined;
   readonly compactionMode?: string | undefined;
   readonly compactionRetention?: string | undefined;
+  readonly allowAnonymous?: string | undefined;
   readonly logLevel?: string | undefined;
 }
 
@@ -97,6 +99,9 @@ export function resolveNodeConfig(given: {
     raft: Object.freeze({ ...config.raft, heartbeatMs, electionTimeoutMs }),
     limits: Object.freeze({ ...config.limits, quotaBytes }),
     compaction: resolveCompaction(config.compaction, flags, env),
+    allowAnonymous:
+      override(flags, env, "allowAnonymous", allowAnonymousSchema, (text) => text.split(",")) ??
+      config.allowAnonymous,
     nodes: Object.freeze(
       config.nodes.flatMap((one, at) => {
         if (one.id === nodeId) return node;

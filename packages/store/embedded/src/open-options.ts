@@ -23,8 +23,8 @@ export interface MemberLogger {
 
 /**
  * The content of a cluster file (docs/reference/configuration.md). Without `nodes`, the store has
- * one member and no peer port, and takes only `cluster`, `limits`, `compaction`, `clients` and
- * `backup`.
+ * one member and no peer port, and takes only `cluster`, `limits`, `compaction`, `clients`,
+ * `allowAnonymous` and `backup`.
  */
 export interface MemberConfig extends Omit<WrittenConfig, "cluster" | "nodes"> {
   /** @default "embedded" */
@@ -41,8 +41,8 @@ export interface MemberOptions {
    */
   readonly data?: string | undefined;
   /**
-   * Opens a client port without TLS at `host:port`, for etcd's clients and the console. Not with
-   * `node`.
+   * Opens a client port without TLS at `host:port`, for etcd's clients and the console. Beyond
+   * loopback, it needs authentication or `config.allowAnonymous`. Not with `node`.
    */
   readonly listen?: string | undefined;
   /** The settings, or the path of a cluster file. The member listens on its node's ports. */
@@ -95,7 +95,7 @@ export interface MemberOptions {
 export type OpenOptions = MemberOptions & Omit<ClientOptions, "timeoutMs"> & AccessOptions;
 
 const NAME = rule("a non-empty string", (value) => typeof value === "string" && value !== "");
-const LONE_SETTINGS = ["cluster", "limits", "compaction", "clients", "backup"];
+const LONE_SETTINGS = ["cluster", "limits", "compaction", "clients", "allowAnonymous", "backup"];
 const LEVELS = ["error", "warn", "info", "debug"];
 const CHECKED_BY_CONNECT = rule("anything", () => true);
 

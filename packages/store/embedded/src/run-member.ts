@@ -135,10 +135,13 @@ async function startNode(
   options: MemberPlan["node"],
   { logger, wallClock }: Run,
 ): Promise<StandaloneNode | RunningNode> {
-  if (!("config" in options)) return runStandaloneNode({ ...options, wallClock }, logger);
+  const rootPassword = process.env["HOLDFAST_ROOT_PASSWORD"];
+  if (!("config" in options))
+    return runStandaloneNode({ ...options, rootPassword, wallClock }, logger);
   const { runNode } = await import("@holdfast/server");
   const running: Promise<RunningNode> = runNode({
     ...options,
+    rootPassword,
     isEmbedded: true,
     logger,
     bootstrap: false,

@@ -12,15 +12,17 @@ import { pinoLogger } from "./telemetry/pino-logger.ts";
  * certificates that expire soon, and of a missing backup directory.
  *
  * @throws CertificateError also if clients or peers would reject the certificates of `node`
+ * @throws ConfigError if strangers could act as members
  * @throws JwtKeysError
  */
 export async function checkFiles(
-  { tls, jwt, backup }: ClusterConfig,
+  config: ClusterConfig,
   node: NodeConfig,
 ): Promise<readonly string[]> {
+  const { jwt, backup } = config;
   const logger = pinoLogger(() => "silent");
   if (jwt !== undefined) await JwtTokens.open(jwt, { logger });
-  const certificates = await NodeCertificates.open(tls, node, logger);
+  const certificates = await NodeCertificates.open(config, node, logger);
   certificates.close();
   const problems = certificates.problems().map(problemText);
   if (problems.length > 0) throw new CertificateError(problems.join("\n"));

@@ -3,6 +3,7 @@ import type { ClientsConfig, NodeConfig } from "@holdfast/config";
 import type { ClientSocket, ServedMethods, SharedLimits } from "@holdfast/grpc-http2";
 import { DEFAULT_OPERATION_LIMITS } from "@holdfast/protocol/commands";
 import { standbyLagSeconds } from "@holdfast/replica-host";
+import type { ClientGate } from "./client-gate.ts";
 import { ClientPort, type ClientPortOptions } from "./client-port/client-port.ts";
 import { createSharedLimits, jsonBytesMax, receiveBytesMax } from "./client-port/shared-limits.ts";
 import type { ClientEdgeDeps } from "./client-services.ts";
@@ -131,6 +132,7 @@ export class ClientEdge {
     );
     const http = await createHttpServers({
       healthOf: (request) => healthOf(request, dispatch, node),
+      isClosed: () => this.gate.isClosed,
       isKeyspacePort: (port) => dispatch.isKeyspacePort(port),
       status: () => node.services.headers.replicaStatus(),
       metrics: this.metrics,
@@ -169,6 +171,7 @@ export class ClientEdge {
     this.#history.start();
     this.#endStallLog = logStalls(logger);
     this.#served.health.isServing = true;
+    this.gate.start();
   }
 
   /**
@@ -184,6 +187,10 @@ export class ClientEdge {
     return this.#served.default.methods;
   }
 
+  get gate(): ClientGate {
+    return this.#served.gate;
+  }
+
   /** Where the port listens, after `start`. */
   get listening(): ClientPort["listening"] | undefined {
     return this.#port?.listening;
@@ -197,6 +204,7 @@ export class ClientEdge {
     // again.
     await this.#starting?.catch(() => undefined);
     this.#served.health.isServing = false;
+    this.gate.stop();
     this.endStreams();
     await this.#port?.drain(graceMs);
     this.#forwarder.stop();

@@ -56,6 +56,8 @@ export interface ClientServices extends KeyspaceServices {
   /** See {@link import("@holdfast/config").ClusterLimits.rangeBytesMax}. */
   readonly rangeBytesMax: number;
   readonly authenticator: Authenticator;
+  /** Whether the node would close its client port if this keyspace disabled authentication. */
+  readonly requiresAuthentication: boolean;
   readonly keepAlives: KeepAliveStreams;
   readonly grpcHealth: GrpcHealth;
   readonly rpcMetrics: RpcMetrics;

@@ -1,9 +1,12 @@
 import { endpointsOf, type Logger, type Problem, urlOf } from "@holdfast/base";
 import { CertificateFiles, type CertificateUse } from "@holdfast/certificates";
 import {
+  type AccessSettings,
+  ConfigError,
   isWildcardHost,
   type NodeConfig,
   openSslCipher,
+  peerAccessProblem,
   type TlsConfig,
   type TlsPorts,
 } from "@holdfast/config";
@@ -29,8 +32,20 @@ export class NodeCertificates {
     this.peer = peer;
   }
 
-  /** @throws CertificateError */
-  static async open(tls: TlsPorts, node: NodeConfig, logger: Logger): Promise<NodeCertificates> {
+  /** @throws CertificateError, ConfigError if strangers could act as members */
+  static async open(
+    settings: AccessSettings,
+    node: NodeConfig,
+    logger: Logger,
+  ): Promise<NodeCertificates> {
+    const certificates = await NodeCertificates.#open(settings.tls, node, logger);
+    const problem = peerAccessProblem(settings, node.listen.peer, certificates.#acceptsClients);
+    if (problem === undefined) return certificates;
+    certificates.close();
+    throw new ConfigError(`node ${node.id}`, [problem]);
+  }
+
+  static async #open(tls: TlsPorts, node: NodeConfig, logger: Logger): Promise<NodeCertificates> {
     const client =
       tls.client && (await openFiles(tls.client, { host: secureHost(node.client) }, logger));
     try {
@@ -96,10 +111,14 @@ export class NodeCertificates {
           daysLeft,
         }),
       );
-    const isShared =
-      !this.#checksPeerNames && this.client && this.peer?.files.trustsCaOf(this.client);
-    const shared = isShared ? [{ code: "shared-ca" } as const] : [];
+    const shared = this.#acceptsClients ? [{ code: "shared-ca" } as const] : [];
     return [...expiring, ...shared, ...this.problems(), ...this.rejections()];
+  }
+
+  /** Whether the peer port accepts the certificates of clients. */
+  get #acceptsClients(): boolean {
+    if (this.#checksPeerNames || this.client === undefined) return false;
+    return this.peer?.files.trustsCaOf(this.client) === true;
   }
 
   /** Looks for changed files now. */

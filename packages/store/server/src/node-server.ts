@@ -11,7 +11,12 @@ import {
   SystemEventLoop,
   SystemRandom,
 } from "@holdfast/base/node";
-import { type ClusterConfig, isLoopbackAddress, type NodeConfig } from "@holdfast/config";
+import {
+  type ClusterConfig,
+  isLoopbackAddress,
+  type NodeConfig,
+  needsUsers,
+} from "@holdfast/config";
 import type { ConfiguredNode } from "@holdfast/replica";
 import { type Joining, Node } from "@holdfast/replica-host";
 import { DirectoryStorage } from "@holdfast/storage";
@@ -19,6 +24,7 @@ import { GrpcPeerNetwork, MEMBERSHIP_CODEC } from "@holdfast/transport";
 import { checkDirectory } from "./check-directory.ts";
 import { abandonedAddresses, checkMove } from "./check-move.ts";
 import { ClientEdge, type ClientEdgeOptions } from "./client-edge.ts";
+import type { GateOptions } from "./client-gate.ts";
 import { CLIENT_PORT_DEFAULTS } from "./client-port/client-port.ts";
 import { clusterFile } from "./cluster-file.ts";
 import { completesWithin } from "./completes-within.ts";
@@ -38,7 +44,7 @@ import { ReplicaMetrics } from "./telemetry/replica-metrics.ts";
 import type { RequestTraces } from "./telemetry/request-traces.ts";
 
 /** How a node starts, besides its configuration. */
-export interface StartOptions extends Joining {
+export interface StartOptions extends Joining, Pick<GateOptions, "rootPassword"> {
   /** Whether clients may inject faults into this node. */
   readonly enableFaults?: boolean | undefined;
   /**
@@ -162,7 +168,10 @@ export class NodeServer {
         stopNode: deps.requestStop,
         clusterFile: () => clusterFile(settings(), node.replicas.default.replica),
       },
-      edgeOptions(settings(), self, connections.client),
+      {
+        ...edgeOptions(settings(), self, connections.client),
+        rootPassword: deps.start.rootPassword,
+      },
     );
     new EventExchange(events, node.links);
     node.outliers.onRoundTrip((peer, ms) => edge.metrics.peers.roundTrip(peer, ms / 1000));
@@ -245,6 +254,8 @@ async function openMachine(
   const memory = new MemoryBudget(config.limits.memoryBytes, start.isEmbedded);
   memory.check(config);
   if (!start.isEmbedded || start.tuneMemory) resources.add(await GarbageLimit.start(memory));
+  // Before the directory, so that a node with a missing setting changes no file.
+  const certificates = resources.add(await NodeCertificates.open(config, self, logger));
   const clock = new SystemClock();
   const random = new SystemRandom();
   const diskFaults = start.enableFaults ? new DiskFaults(clock) : undefined;
@@ -279,7 +290,7 @@ async function openMachine(
     storage,
     audit,
     eventLoop: new SystemEventLoop(),
-    certificates: resources.add(await NodeCertificates.open(config.tls, self, logger)),
+    certificates,
     traces: resources.add(await openTraces(self.id, logger)),
     jwt: config.jwt && (await JwtTokens.open(config.jwt, { logger })),
     backups: nodeBackups(storage, settings, logger, memory),
@@ -319,7 +330,7 @@ function openNode(
 }
 
 function edgeOptions(
-  { limits: { rangeBytesMax }, clients, tls }: ClusterConfig,
+  { limits: { rangeBytesMax }, clients, tls, allowAnonymous }: ClusterConfig,
   self: NodeConfig,
   connectionsMax: number,
 ): ClientEdgeOptions {
@@ -327,6 +338,7 @@ function edgeOptions(
     ...clients,
     self,
     listen: self.listen.client,
+    needsUsers: needsUsers({ tls, allowAnonymous }, self.listen.client),
     metrics: self.listen.metrics,
     certificateUsers: tls.client?.certificateUsers,
     connectionsMax,

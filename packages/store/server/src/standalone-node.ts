@@ -25,6 +25,8 @@ export interface StandaloneOptions {
   readonly data?: string | undefined;
   /** The address of the client port, `host:port`. Default: no port. */
   readonly listen?: string | undefined;
+  /** If the port is open and authentication is off, the node enables it with this password. */
+  readonly rootPassword?: string | undefined;
   /** Its nodes are ignored. Default: {@link STANDALONE_CONFIG}. */
   readonly settings?: ClusterConfig | undefined;
   /** Returns the time in ms since 1970. Default: `Date.now`. */
@@ -102,6 +104,7 @@ async function startNode(
   {
     data,
     listen,
+    rootPassword,
     settings = STANDALONE_CONFIG,
     wallClock = Date.now,
     tuneMemory,
@@ -157,6 +160,7 @@ async function startNode(
   const { ClientEdge } = await import("./client-edge.ts");
   const { clusterFile } = await import("./cluster-file.ts");
   const { NodeCertificates } = await import("./node-certificates.ts");
+  const { ConfigError, needsUsers } = await import("@holdfast/config");
   const edge = new ClientEdge(
     {
       node,
@@ -172,10 +176,17 @@ async function startNode(
       memory,
       clusterFile: () => clusterFile(settings, node.replicas.default.replica),
     },
-    { ...settings.clients, listen },
+    { ...settings.clients, listen, rootPassword, needsUsers: needsUsers(settings, listen) },
   );
   resources.add({ close: () => edge.drain(DRAIN_MS) });
   await edge.start();
+  // The application needs no port, so it would not notice that the port serves nobody.
+  if (edge.gate.isActive && (await node.untilReady()) && edge.gate.lacksSetting) {
+    const expected =
+      'a loopback address (or HOLDFAST_ROOT_PASSWORD, or config: { allowAnonymous: ["clients"] })';
+    const found = `${listen}, where anyone could read and change all data`;
+    throw new ConfigError("open", [{ path: "listen", line: undefined, expected, found }]);
+  }
   return node;
 }
 

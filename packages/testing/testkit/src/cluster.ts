@@ -16,6 +16,7 @@ import {
   formatClusterConfig,
   HEALING_DEFAULT,
   type HealingConfig,
+  isLoopbackAddress,
   type JwtConfig,
   type NodeConfig,
   type NodeRole,
@@ -96,6 +97,8 @@ export interface ClusterOptions {
    * and HOLDFAST_KEY.
    */
   readonly tls?: TlsPorts;
+  /** Default: nobody, but everybody with `hosts` beyond loopback. */
+  readonly allowAnonymous?: ClusterConfig["allowAnonymous"];
   readonly jwt?: JwtConfig;
   /** Default: no audit log. */
   readonly audit?: AuditConfig;
@@ -425,6 +428,7 @@ async function clusterConfig(directory: string, options: ClusterOptions): Promis
     const role = options.roles?.[node.id] ?? "voter";
     return { ...node, zone: options.zones?.[at], region: options.regions?.[at], role } as const;
   });
+  const isLocal = nodes.every(({ peer }) => isLoopbackAddress(peer));
   return {
     cluster: "test",
     raft: { heartbeatMs, electionTimeoutMs, leaderZone: options.leaderZone },
@@ -433,6 +437,7 @@ async function clusterConfig(directory: string, options: ClusterOptions): Promis
     compaction: options.compaction ?? COMPACTION_DEFAULT,
     healing: options.healing ?? HEALING_DEFAULT,
     tls: options.tls ?? {},
+    allowAnonymous: options.allowAnonymous ?? (isLocal ? undefined : ["clients", "peers"]),
     audit: options.audit,
     jwt: options.jwt,
     backup: options.backup,

@@ -6,6 +6,7 @@ import {
   resolveNodeConfig,
 } from "@holdfast/config";
 import { EXIT, exitCodeOf } from "../exit-codes.ts";
+import { checkClientAccess } from "../serve/check-access.ts";
 import { reportFatal, type StoppingNode } from "../serve/report-fatal.ts";
 import { serveNode } from "../serve/serve-node.ts";
 import { type Terminal, write } from "../terminal.ts";
@@ -39,7 +40,8 @@ export async function serve(terminal: Terminal, options: ServeOptions): Promise<
         env: terminal.env,
       });
     const resolved = await readConfig();
-    if (check) return await reportCheck(terminal, resolved);
+    const rootPassword = terminal.env["HOLDFAST_ROOT_PASSWORD"];
+    if (check) return await reportCheck(terminal, resolved, Boolean(rootPassword));
     ending = { node: options.node, logLevel: resolved.logLevel };
     const { bootstrap = false, enableFaults, forceNewCluster, moved, rejoin } = options;
     return await serveNode(resolved, {
@@ -48,6 +50,7 @@ export async function serve(terminal: Terminal, options: ServeOptions): Promise<
       forceNewCluster,
       moved,
       rejoin,
+      rootPassword,
       readConfig,
       report,
     });
@@ -60,10 +63,15 @@ export async function serve(terminal: Terminal, options: ServeOptions): Promise<
 /** Prints what the node would use: the cluster file with all defaults, flags and variables. */
 async function reportCheck(
   terminal: Terminal,
-  { config, node, logLevel }: ResolvedNodeConfig,
+  resolved: ResolvedNodeConfig,
+  hasRootPassword: boolean,
 ): Promise<number> {
+  const { config, node, logLevel } = resolved;
   const { checkFiles } = await import("@holdfast/server");
-  const warnings = (await checkFiles(config, node)).map((warning) => `warning: ${warning}\n`);
+  const warnings = [
+    ...(await checkFiles(config, node)),
+    ...(hasRootPassword ? [] : await checkClientAccess(resolved)),
+  ].map((warning) => `warning: ${warning}\n`);
   const head = `the configuration is valid; ${node.id} would use, with log level ${logLevel}:\n\n`;
   await write(terminal.out, `${warnings.join("")}${head}${formatClusterConfig(config)}`);
   return EXIT.ok;

@@ -18,7 +18,7 @@ export class CriticalNodeError extends HoldfastError {
 }
 
 /** The node would not work after a restart. */
-class RestartUnsafeError extends HoldfastError {
+export class RestartUnsafeError extends HoldfastError {
   readonly code = "RESTART_UNSAFE";
   readonly outcome: Outcome = "not-applied";
 }

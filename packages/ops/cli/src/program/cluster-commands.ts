@@ -171,6 +171,7 @@ function addServe({ program, terminal, action }: Context): void {
     .option("--peer <address>", "advertised peer address; overrides the file")
     .option("--listen-client <address>", "client listen address, such as 0.0.0.0:2379")
     .option("--listen-peer <address>", "peer listen address")
+    .option("--allow-anonymous <list>", "clients, peers or both: admit them without credentials")
     .option("--data <directory>", "data directory; overrides the file")
     .option("--zone <name>", "zone; overrides the file")
     .option("--cluster-size <n>", "use only this node and the first n nodes of the file")

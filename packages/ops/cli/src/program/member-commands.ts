@@ -173,6 +173,7 @@ function addRollingRestart({ cluster, action }: Context): void {
     .command("rolling-restart")
     .description("restart all nodes one at a time, without failing requests")
     .option("--force", "restart critical nodes too, and those with invalid certificate files")
+    .option("--checked", "for an upgrade: holdfast serve --check has passed on every machine")
     .addHelpText(
       "after",
       examples([

@@ -144,6 +144,8 @@ class ClusterFile {
     this.warnings = [...flags.warnings];
     this.#fields.set("cluster", cluster).set("nodes.0.data", dataDirectoryOf(flags));
     this.#fields.set("healing.promoteStandbys", false);
+    // As in etcd, only the flags decide who may connect.
+    this.#fields.set("allowAnonymous", ["clients", "peers"]);
     for (const flag of ETCD_FLAGS) {
       if (flag.use === "mapped") this.#map(flag);
       else if (flags.has(flag.name)) this.#skip(flag);

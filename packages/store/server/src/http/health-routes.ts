@@ -17,7 +17,7 @@ const OPTIONAL_CHECKS: readonly HealthCheck[] = [
 /** Adds `/health`, `/livez` and `/readyz`, with etcd's responses. */
 export function healthRoutes(
   app: FastifyInstance,
-  healthOf: HealthOf,
+  { healthOf, isClosed }: { readonly healthOf: HealthOf; isClosed(): boolean },
   checked: (isHealthy: boolean) => void,
 ): void {
   app.get("/health", async (request, reply) => {
@@ -30,7 +30,15 @@ export function healthRoutes(
   checkRoutes(app, healthOf, "/livez", [
     { name: "serializable_read", find: (health) => health.checkAlive() },
   ]);
-  checkRoutes(app, healthOf, "/readyz", READINESS_CHECKS);
+  checkRoutes(app, healthOf, "/readyz", [
+    ...READINESS_CHECKS,
+    {
+      name: "client_access",
+      isOwn: true,
+      find: () =>
+        isClosed() ? "the node serves no clients until authentication is on" : undefined,
+    },
+  ]);
 }
 
 async function findProblem(health: HealthChecks, request: FastifyRequest): Promise<HealthFinding> {

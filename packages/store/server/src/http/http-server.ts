@@ -50,6 +50,8 @@ const CORS_HEADERS: Readonly<Record<string, string>> = {
 
 export interface HttpDeps extends NodeReportSource {
   readonly healthOf: HealthOf;
+  /** Whether the node rejects all clients until authentication is on. */
+  isClosed(): boolean;
   /** Whether a port serves only one keyspace. */
   isKeyspacePort(port: number | undefined): boolean;
   /** Returns the status of the replica of `default`. */
@@ -113,7 +115,7 @@ export async function createHttpServers(deps: HttpDeps): Promise<HttpServers> {
     );
     return reply.code(500).send({ error: "the request failed unexpectedly; see the node's log" });
   });
-  healthRoutes(app, deps.healthOf, (isHealthy) => deps.metrics.noteHealth(isHealthy));
+  healthRoutes(app, deps, (isHealthy) => deps.metrics.noteHealth(isHealthy));
   if (deps.hasGateway) await app.register(gatewayRoutes, { prefix: "/v3", methods });
   app.get("/version", () => ({
     etcdserver: ETCD_VERSION,

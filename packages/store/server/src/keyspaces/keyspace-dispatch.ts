@@ -167,7 +167,12 @@ export class KeyspaceDispatch implements Overload {
     if (port !== undefined) call.keyspacePort = port.endpoints;
     const scope = scopeOf(method, call);
     const open = router.local(choice, scope);
-    if (open === undefined) return this.#forwarder.forward(choice, method, call, respond);
+    if (open === undefined) {
+      // The other node may listen only on loopback, and so admit everyone.
+      const closed = this.#served.gate.rejection(method.path);
+      if (closed !== undefined) return reject(call, respond, closed);
+      return this.#forwarder.forward(choice, method, call, respond);
+    }
     const served = this.#served.of(open);
     if (!mayRetryCall(kindOf(method, call), "stopped"))
       return served.serve(method.path, call, respond);

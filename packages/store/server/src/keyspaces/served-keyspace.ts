@@ -1,5 +1,6 @@
 import { type CallStatus, type ServedMethods, StreamCall } from "@holdfast/grpc-http2";
 import { endStreams } from "@holdfast/replica-host";
+import type { ClientGate } from "../client-gate.ts";
 import type { ClientServices } from "../client-services.ts";
 import { createGrpcServices } from "../grpc/grpc-server.ts";
 import { HAND_OVER } from "../grpc/handlers/watch-handlers.ts";
@@ -19,11 +20,14 @@ export class ServedKeyspace {
   readonly #streams = new Map<StreamCall, string>();
 
   /** @param access What a named keyspace rejects in addition to its own permissions. */
-  constructor(services: ClientServices, access: KeyspaceAccess | undefined) {
+  constructor(services: ClientServices, access: KeyspaceAccess | undefined, gate: ClientGate) {
     this.services = services;
     this.#access = access;
     this.methods = createGrpcServices(services, (own) =>
-      endingWithTokens(access?.restrict(own) ?? whileRunning(services, own), services.edge.clock),
+      endingWithTokens(
+        gate.restrict(access?.restrict(own) ?? whileRunning(services, own), access === undefined),
+        services.edge.clock,
+      ),
     );
     this.overload = new OverloadedMethods(services.calls.admission, services.rpcMetrics);
   }

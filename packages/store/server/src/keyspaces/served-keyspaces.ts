@@ -2,6 +2,7 @@ import { Authenticator } from "@holdfast/auth";
 import { CLUSTER_LIMITS, type ClientsConfig } from "@holdfast/config";
 import type { ServedMethod, ServedMethods } from "@holdfast/grpc-http2";
 import { droppedError, type OpenReplica } from "@holdfast/replica-host";
+import { ClientGate, type GateOptions } from "../client-gate.ts";
 import type { ClientEdgeDeps, ClientServices } from "../client-services.ts";
 import { GrpcHealth } from "../grpc/grpc-health.ts";
 import { KeepAliveStreams } from "../grpc/keep-alive-streams.ts";
@@ -12,7 +13,7 @@ import { KeyspaceAccess } from "./keyspace-access.ts";
 import { unservedStatus } from "./routed-call.ts";
 import { ServedKeyspace } from "./served-keyspace.ts";
 
-export interface HandlerOptions extends Pick<ClientsConfig, "tokenMs"> {
+export interface HandlerOptions extends GateOptions, Pick<ClientsConfig, "tokenMs"> {
   /** Whether a client's certificate names its user. Default: true. */
   readonly certificateUsers?: boolean | undefined;
   /** See {@link import("@holdfast/config").ClusterLimits.rangeBytesMax}. */
@@ -29,6 +30,7 @@ export class ServedKeyspaces {
   /** Counts the calls of `default`, through all its replicas. */
   readonly rpcMetrics: RpcMetrics;
   readonly health: GrpcHealth = new GrpcHealth();
+  readonly gate: ClientGate;
   readonly #edge: ClientEdgeDeps;
   readonly #traffic: Traffic;
   readonly #options: HandlerOptions;
@@ -37,6 +39,7 @@ export class ServedKeyspaces {
   constructor(edge: ClientEdgeDeps, traffic: Traffic, options: HandlerOptions) {
     const { keyspaces, replicas, router } = edge.node;
     this.rpcMetrics = new RpcMetrics(edge.logger, replicas.services.meter);
+    this.gate = new ClientGate(edge, options);
     this.#edge = edge;
     this.#traffic = traffic;
     this.#options = options;
@@ -113,6 +116,7 @@ export class ServedKeyspaces {
         keyspaceOf: (user) => node.keyspaces.ofUser(user)?.name,
         cluster: keyspace && (() => this.default.services.authenticator),
       }),
+      requiresAuthentication: this.gate.isActive && keyspace === undefined,
       keepAlives: new KeepAliveStreams(replica, lease, headers, calls),
       grpcHealth: this.health,
       rpcMetrics: keyspace ? new RpcMetrics(logger, meter) : this.rpcMetrics,
@@ -126,7 +130,7 @@ export class ServedKeyspaces {
     };
     const access =
       keyspace && new KeyspaceAccess(replica, node.keyspaces, () => this.default.services);
-    const served = new ServedKeyspace(services, access);
+    const served = new ServedKeyspace(services, access, this.gate);
     this.#served.set(open, served);
     return served;
   }

@@ -1,15 +1,15 @@
 import { execFile } from "node:child_process";
-import { readFile } from "node:fs/promises";
+import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { PLATFORM, UnsupportedPlatformError } from "@holdfast/base/node";
-import { type ClusterConfig, parseClusterConfig } from "@holdfast/config";
+import { type ClusterConfig, formatClusterConfig, parseClusterConfig } from "@holdfast/config";
 import { Cluster, freePorts, temporaryDirectory } from "@holdfast/testkit";
 import type { Shown } from "../practice.ts";
 
-/** The path of the cluster file in the instructions. */
-const FILE = "/etc/holdfast/cluster.yaml";
+/** Where the instructions keep the cluster file and the certificates. */
+const DIRECTORY = "/etc/holdfast";
 const COMMAND_MS_MAX = 30_000;
 
 /**
@@ -23,28 +23,40 @@ export async function showDocumentation(page: URL, print: (line: string) => void
     );
   const [, section = ""] = /^## Start\n(.*?)^#/ms.exec(await readFile(page, "utf8")) ?? [];
   const [, file = ""] = /```yaml\n(.*?)```/s.exec(section) ?? [];
-  const commands = section.match(/(?<=^ *)holdfast .+$/gm) ?? [];
   const temporary = await temporaryDirectory();
   const { path: directory } = temporary;
-  const config = await onThisMachine(parseClusterConfig(file, fileURLToPath(page)), directory);
+  const local = (text: string): string => text.replaceAll(DIRECTORY, directory);
+  const config = await onThisMachine(
+    parseClusterConfig(local(file), fileURLToPath(page)),
+    directory,
+  );
   await using cluster = new Cluster(config, { directory, temporary });
-  await cluster.start();
+  await writeFile(cluster.configPath, formatClusterConfig(config));
 
-  const env = {
-    ...process.env,
-    HOLDFAST_ENDPOINTS: cluster.endpoints.join(","),
-    NODE: process.execPath,
-    COMMAND: cluster.nodes[0]?.command,
-  };
+  const prelude = [
+    'holdfast() { "$NODE" "$COMMAND" "$@"; }',
+    ...(section.match(/(?<=^ *)export .+$/gm) ?? []),
+    `export HOLDFAST_ENDPOINTS=${cluster.endpoints.join(",")}`,
+  ];
+  const env = { ...process.env, NODE: process.execPath, COMMAND: cluster.nodes[0]?.command };
+  const run = (command: string) =>
+    promisify(execFile)("sh", ["-c", local([...prelude, command].join("\n"))], {
+      env,
+      timeout: COMMAND_MS_MAX,
+    });
+  const steps = section.match(/(?<=^ *)(holdfast|systemctl) .+$/gm) ?? [];
+  const commands = steps.filter((step) => step.startsWith("holdfast"));
   const failed: string[] = [];
-  for (const command of commands) {
-    print(command);
-    const script = `holdfast() { "$NODE" "$COMMAND" "$@"; }\n${command.replace(FILE, cluster.configPath)}`;
-    const ended = promisify(execFile)("sh", ["-c", script], { env, timeout: COMMAND_MS_MAX });
-    await ended.catch(() => failed.push(command));
+  for (const step of steps) {
+    if (commands.includes(step)) {
+      print(step);
+      await run(step).catch(() => failed.push(step));
+    } else if (step.includes("holdfast@")) {
+      await cluster.start({ start: cluster.nodes.map(({ id }) => id) });
+      for (const node of cluster.nodes) await node.untilLogged({ code: "ready-to-serve-client" });
+    }
   }
-  await using client = await cluster.connect();
-  const greeting = (await client.get("greeting"))?.text();
+  const greeting = (await run("holdfast get greeting").catch(() => undefined))?.stdout.trim();
   return {
     did: "start the cluster described in docs/guides/deploy.md, and run its commands",
     found:

@@ -23,9 +23,14 @@ import { type Auth, isEmptyRange, keyRange } from "@holdfast/state-machine";
 import type { ClientServices } from "../../client-services.ts";
 import { unaryCall } from "../unary-call.ts";
 
-const PASSWORD_BYTES_MAX = 1_024;
-const SECRET_BYTES = 32;
+export const PASSWORD_BYTES_MAX = 1_024;
+export const SECRET_BYTES = 32;
 
+const REQUIRED: WireStatus = {
+  code: status.FAILED_PRECONDITION,
+  details:
+    "holdfast: this node serves no clients without authentication: first restart the nodes with allowAnonymous: [clients], and without HOLDFAST_ROOT_PASSWORD",
+};
 const OPEN_CLUSTER: WireStatus = {
   code: status.FAILED_PRECONDITION,
   details:
@@ -61,7 +66,9 @@ export function authHandlers(
         ? OPEN_CLUSTER
         : { action: "enable", secret: randomBytes(SECRET_BYTES) },
     ),
-    AuthDisable: methods.change("AuthDisable", () => ({ action: "disable" })),
+    AuthDisable: methods.change("AuthDisable", () =>
+      services.requiresAuthentication ? REQUIRED : { action: "disable" },
+    ),
     AuthStatus: methods.read("AuthStatus", ({ isEnabled, revision }) => ({
       enabled: isEnabled,
       authRevision: revision,
@@ -77,7 +84,9 @@ async function isInOpenCluster({ keyspace, replica, edge }: ClientServices): Pro
   const { replica: ofDefault, calls } = edge.node.services;
   // This node may not have applied the latest change yet.
   if (!ofDefault.auth?.isEnabled)
-    await ofDefault.barrier(calls.call({ timeoutMs: Number.POSITIVE_INFINITY, requireLeader: false }));
+    await ofDefault.barrier(
+      calls.call({ timeoutMs: Number.POSITIVE_INFINITY, requireLeader: false }),
+    );
   return !ofDefault.auth?.isEnabled;
 }
 

@@ -1,0 +1,58 @@
+import type { NodeUp } from "@holdfast/client";
+import { RestartUnsafeError } from "./safe-to-stop.ts";
+
+/** These versions start without the settings for anonymous access and for the JWT audience. */
+const PERMISSIVE_VERSION = /^0\.[0-5]\./;
+
+/**
+ * Checks that the running settings of nodes would work with this version. A node of an earlier
+ * version cannot tell whether its file has been corrected, because it rejects the new fields.
+ *
+ * @throws RestartUnsafeError
+ */
+export async function checkUpgrade(
+  nodes: readonly { readonly name: string; readonly node: NodeUp }[],
+  timeoutMs: number,
+): Promise<void> {
+  for (const { name, node } of nodes) {
+    if (!PERMISSIVE_VERSION.test(node.description?.version ?? "")) continue;
+    const problems = await problemsOf(name, node, { timeoutMs });
+    if (problems.length === 0) continue;
+    const lines = problems.map((problem) => `  ${problem}\n`).join("");
+    throw new RestartUnsafeError(
+      `${name} would not work after a restart with its running settings:\n${lines}when holdfast serve --check passes on every machine, add --checked to this command`,
+    );
+  }
+}
+
+async function problemsOf(
+  name: string,
+  { endpoint, description }: NodeUp,
+  call: { readonly timeoutMs: number },
+): Promise<readonly string[]> {
+  const { AdminEndpoint, AuthEndpoint } = await import("@holdfast/client");
+  const { CLIENT_ACCESS_REMEDY, ConfigError, needsUsers, parseClusterConfig, peerAccessProblem } =
+    await import("@holdfast/config");
+  using admin = new AdminEndpoint(endpoint);
+  using auth = new AuthEndpoint(endpoint);
+  const text = await admin.clusterFile(call);
+  try {
+    const config = parseClusterConfig(text, "cluster file");
+    const own = config.nodes.find(({ id }) => id === name);
+    // These are the settings of holdfast-etcd, whose flags keep their meaning.
+    const isEtcd = config.cluster === "etcd" && config.healing.promoteStandbys === false;
+    if (own === undefined || isEtcd) return [];
+    const acceptsClients = description?.warnings.some(({ code }) => code === "shared-ca") === true;
+    const ofPeers = peerAccessProblem(config, own.peer, acceptsClients);
+    const isClosed = needsUsers(config, own.client) && !(await auth.status(call)).enabled;
+    return [
+      ...(ofPeers ? [new ConfigError("cluster file", [ofPeers]).message] : []),
+      ...(isClosed ? [`it would serve no clients: ${CLIENT_ACCESS_REMEDY}`] : []),
+    ];
+  } catch (error) {
+    if (!(error instanceof ConfigError)) throw error;
+    // The line numbers are not those of the operator's file.
+    const problems = error.problems.map((problem) => ({ ...problem, line: undefined }));
+    return problems.map((problem) => new ConfigError("cluster file", [problem]).message);
+  }
+}

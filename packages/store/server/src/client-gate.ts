@@ -1,0 +1,143 @@
+import { randomBytes } from "node:crypto";
+import { Metadata, status } from "@grpc/grpc-js";
+import { hashPassword } from "@holdfast/auth";
+import { type Cancel, type Clock, type Logger, Semaphore } from "@holdfast/base";
+import { CLIENT_ACCESS_REMEDY, ConfigError } from "@holdfast/config";
+import type { Authorization, CallStatus } from "@holdfast/grpc-http2";
+import type { AuthChange } from "@holdfast/protocol/commands";
+import { NoLeaderError } from "@holdfast/replica";
+import type { Node } from "@holdfast/replica-host";
+import { PASSWORD_BYTES_MAX, SECRET_BYTES } from "./grpc/handlers/auth-handlers.ts";
+import { unservedStatus } from "./keyspaces/routed-call.ts";
+
+export interface GateOptions {
+  /** See {@link import("@holdfast/config").needsUsers}. Default: false. */
+  readonly needsUsers?: boolean;
+  /** If authentication is off, the node enables it with this password for `root`. */
+  readonly rootPassword?: string | undefined;
+}
+
+export const CLOSED_REASON: string = `this node serves no clients, because other machines can reach it and authentication is off: ${CLIENT_ACCESS_REMEDY}`;
+/** These methods reveal no more than `/metrics`, and show an operator why the node is closed. */
+const OPEN_METHODS = /^\/grpc\.|\.Auth\/AuthStatus$|\.Maintenance\/Status$/;
+/** The pause between two attempts to enable authentication, in ms. */
+const RETRY_MS = 200;
+const CALL = { timeoutMs: Number.POSITIVE_INFINITY, requireLeader: false };
+
+/** Keeps the client port of a node that needs users closed until authentication is on. */
+export class ClientGate {
+  /** Whether the node serves clients only while authentication is on. */
+  readonly isActive: boolean;
+  readonly #node: Node;
+  readonly #clock: Clock;
+  readonly #logger: Logger;
+  readonly #rootPassword: string | undefined;
+  #cancelRetry: Cancel | undefined;
+  #isStopped = false;
+
+  /** @throws ConfigError if no client could log in with the password */
+  constructor(
+    {
+      node,
+      clock,
+      logger,
+    }: { readonly node: Node; readonly clock: Clock; readonly logger: Logger },
+    { needsUsers = false, rootPassword }: GateOptions,
+  ) {
+    const bytes = Buffer.byteLength(rootPassword ?? "");
+    if (bytes > PASSWORD_BYTES_MAX) {
+      const [expected, found] = [`at most ${PASSWORD_BYTES_MAX} bytes`, String(bytes)];
+      const path = "HOLDFAST_ROOT_PASSWORD";
+      throw new ConfigError("environment", [{ path, line: undefined, expected, found }]);
+    }
+    this.#rootPassword = rootPassword || undefined;
+    this.isActive = needsUsers || this.#rootPassword !== undefined;
+    this.#node = node;
+    this.#clock = clock;
+    this.#logger = logger;
+  }
+
+  /** Whether this node's copy of `default` would admit anonymous clients, and must not. */
+  get isClosed(): boolean {
+    return this.isActive && !this.#node.services.replica.auth?.isEnabled;
+  }
+
+  /** Whether the port stays closed until an operator changes the configuration. */
+  get lacksSetting(): boolean {
+    const { services, keyspaces } = this.#node;
+    if (!this.isClosed || this.#rootPassword !== undefined || keyspaces.hasMissedAuth) return false;
+    const { hasJoined, leader } = services.replica.status();
+    return services.replica.auth !== undefined && hasJoined && leader !== undefined;
+  }
+
+  /** Enables authentication in the background, or logs why the port is closed. */
+  start(): void {
+    if (this.isActive) void this.#node.untilReady().then(() => this.#open());
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    this.#cancelRetry?.();
+  }
+
+  /**
+   * Rejects what `authorize` admits while the port is closed. It asks `authorize` first, because
+   * that catches up with the leader if the client has a token.
+   */
+  restrict(authorize: Authorization, isOfDefault: boolean): Authorization {
+    if (!this.isActive) return authorize;
+    const check = (path: string) => (isOfDefault ? this.#rejection(path) : this.rejection(path));
+    return (path, call) => {
+      const verdict = authorize(path, call);
+      if (!(verdict instanceof Promise)) return verdict ?? check(path);
+      return verdict.then((rejection) => rejection ?? check(path));
+    };
+  }
+
+  /**
+   * For a call that does not rely on this node's copy of `default`. Another node's report that
+   * authentication is on suffices then.
+   */
+  rejection(path: string): CallStatus | undefined {
+    return this.isActive && !this.#node.keyspaces.hasMissedAuth ? this.#rejection(path) : undefined;
+  }
+
+  #rejection(path: string): CallStatus | undefined {
+    if (!this.isClosed || OPEN_METHODS.test(path)) return undefined;
+    if (!this.lacksSetting)
+      return unservedStatus(new NoLeaderError("this node has not loaded the cluster's users yet"));
+    const metadata = new Metadata();
+    metadata.set("holdfast-code", "NOT_AUTHENTICATED");
+    return { code: status.UNAUTHENTICATED, details: `holdfast: ${CLOSED_REASON}`, metadata };
+  }
+
+  async #open(): Promise<void> {
+    if (this.#isStopped || !this.isClosed) return;
+    if (this.#rootPassword === undefined)
+      return this.#logger.error({ code: "client-port-closed" }, CLOSED_REASON);
+    // Other nodes may do the same at the same time, so only the resulting state counts.
+    await Promise.allSettled([this.#enableAuthentication(this.#rootPassword)]);
+    if (!this.isClosed) this.#logger.info({}, "authentication is enabled");
+    else if (!this.#isStopped)
+      this.#cancelRetry = this.#clock.timer(RETRY_MS, () => void this.#open());
+  }
+
+  /** These changes have no user, so they all fail once authentication is on. */
+  async #enableAuthentication(password: string): Promise<void> {
+    const { replica, calls } = this.#node.services;
+    // Anybody could have created this user while authentication was off.
+    const hadRoot = replica.auth?.user("root") !== undefined;
+    const changes: readonly AuthChange[] = [
+      ...(hadRoot ? [{ action: "user-delete", user: "root" } as const] : []),
+      {
+        action: "user-add",
+        user: "root",
+        password: await hashPassword(password, new Semaphore(1)),
+      },
+      { action: "role-add", role: "root" },
+      { action: "user-grant", user: "root", role: "root" },
+      { action: "enable", secret: randomBytes(SECRET_BYTES) },
+    ];
+    for (const change of changes) await replica.propose({ kind: "auth", change }, calls.call(CALL));
+  }
+}
