@@ -1,6 +1,12 @@
 import { execFileSync } from "node:child_process";
 import { buildEtcdTools, etcdTool, pinnedTool } from "../etcd/etcd-tools.ts";
-import { buildRelease, commandOf, RELEASES, toolNameOf } from "../operations/releases/releases.ts";
+import {
+  buildRelease,
+  commandOf,
+  DEVELOPMENT_BUILDS,
+  RELEASES,
+  toolNameOf,
+} from "../operations/releases/releases.ts";
 import { cached } from "./cache.ts";
 
 /** Something besides Node.js that a test needs. */
@@ -100,10 +106,10 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
     needs: "Go",
   },
   ...Object.fromEntries(
-    RELEASES.map((release): [string, Tool] => [
+    [...RELEASES, ...DEVELOPMENT_BUILDS].map((release): [string, Tool] => [
       toolNameOf(release),
       {
-        probe: [process.execPath, commandOf(release), "--version"],
+        probe: [process.execPath, commandOf(release), "--help"],
         build: () => buildRelease(release),
         needs: "the history of this repository",
       },

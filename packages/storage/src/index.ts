@@ -9,7 +9,7 @@ export {
   hasNeverJoined,
   storedIdentity,
 } from "./directory/data-directory.ts";
-export { checkDirectoryFormat, WrongDirectoryError } from "./directory/directory-format.ts";
+export { checkDirectoryFormat, EarlierBuildError, isOfDevelopmentBuild, WrongDirectoryError } from "./directory/directory-format.ts";
 export { DirectoryInUseError, lockDirectory } from "./directory/directory-lock.ts";
 export { DirectoryStorage } from "./directory/directory-storage.ts";
 export { loadNativeCrc32c } from "./directory/native-crc32c.ts";
@@ -34,11 +34,14 @@ export type {
   EngineSnapshot,
   RowChange,
 } from "./engine.ts";
+export { CorruptFileError } from "./files/corrupt-file-error.ts";
 export { explainIfUnusable, FilesUnusableError } from "./files/files-unusable.ts";
 export { nodeFiles } from "./files/node-files.ts";
 export type { Files, OpenOptions, StoreFile } from "./files.ts";
 export { type LevelEngineOptions, openLevelEngine } from "./level/level-engine.ts";
 export { LevelManifest } from "./level/level-manifest.ts";
+export { RawDatabase } from "./level/raw-database.ts";
+export { fromStored } from "./level/stored-values.ts";
 export { MemoryEngine } from "./memory/memory-engine.ts";
 export { MemoryFiles } from "./memory/memory-files.ts";
 export { memoryStorage } from "./memory/memory-storage.ts";

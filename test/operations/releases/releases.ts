@@ -30,6 +30,12 @@ export const COMPATIBLE_RELEASES: readonly Release[] = RELEASES.filter(
 /** The oldest of them. Earlier releases must upgrade to it first. */
 export const PREVIOUS_RELEASE = COMPATIBLE_RELEASES.at(-1) as Release;
 
+/** The two builds before version 0.1.0, whose data `backup restore-cluster` converts. */
+export const DEVELOPMENT_BUILDS: readonly Release[] = [
+  { version: "69c6e134", commit: "69c6e134c7d68790c72057e08b54f0ca7b33f4d4", level: 0 },
+  { version: "9806367", commit: "9806367121512b889c31c77d2e70efa527eaef5c", level: 0 },
+];
+
 const REPOSITORY = fileURLToPath(new URL("../../../", import.meta.url));
 
 /** The name of a release for `requireTool` and `npm run install:tools`. */
@@ -39,8 +45,9 @@ export function toolNameOf({ version }: Release): string {
 
 /** The path of the release's `holdfast` command, after {@link buildRelease}. */
 export function commandOf(release: Release): string {
-  // This link exists in all releases, although the package has moved.
-  return join(cached(toolNameOf(release)), "node_modules/holdfast/bin/holdfast.mjs");
+  // The link exists in all releases, although the package has moved.
+  const folder = DEVELOPMENT_BUILDS.includes(release) ? "packages/cli" : "node_modules/holdfast";
+  return join(cached(toolNameOf(release)), folder, "bin/holdfast.mjs");
 }
 
 /**

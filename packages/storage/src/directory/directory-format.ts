@@ -4,6 +4,7 @@ import { codeOf, HoldfastError } from "@holdfast/base";
 import { explainIfUnusable } from "../files/files-unusable.ts";
 import { nodeFiles } from "../files/node-files.ts";
 import { spaceLimitOf } from "../storage-errors.ts";
+import { segmentNumberOf } from "../wal/segment-files.ts";
 
 /** The file is empty, so that neither a crash nor a corrupted sector can change what it says. */
 const FORMAT_FILE = "format-1";
@@ -23,6 +24,12 @@ export class WrongDirectoryError extends HoldfastError {
   readonly outcome = "not-applied";
 }
 
+/** A development build before version 0.1.0 wrote the data, which cannot be used as is. */
+export class EarlierBuildError extends HoldfastError {
+  readonly code = "EARLIER_BUILD";
+  readonly outcome = "not-applied";
+}
+
 /** etcd wrote the directory. */
 class EtcdDirectoryError extends HoldfastError {
   readonly code = "ETCD_DIRECTORY";
@@ -30,10 +37,10 @@ class EtcdDirectoryError extends HoldfastError {
 }
 
 /**
- * Rejects a data directory that belongs to etcd or another program. It only lists
- * names, because LevelDB changes the files that it opens.
+ * Rejects a data directory that belongs to etcd, a development build or another program. It only
+ * lists names, because LevelDB changes the files that it opens.
  *
- * @throws EtcdDirectoryError, WrongDirectoryError
+ * @throws EarlierBuildError, EtcdDirectoryError, WrongDirectoryError
  */
 export async function checkDirectoryFormat(path: string): Promise<void> {
   const names = await namesIn(path);
@@ -52,6 +59,13 @@ export async function checkDirectoryFormat(path: string): Promise<void> {
     );
   }
   if (names.includes(FORMAT_FILE)) return;
+  if (await isOfDevelopmentBuild(path)) {
+    throw new EarlierBuildError(
+      `${path} has the format of a development build before version 0.1.0, and was left untouched. ` +
+        "To convert it, stop all nodes, move their data directories into a new directory OLD, and run: " +
+        "holdfast backup restore-cluster OLD --config CLUSTER_FILE --bump-revision 0",
+    );
+  }
   for (const part of names.filter((name) => STORE_PARTS.test(name))) {
     // An operator may have prepared the directory as a mount point.
     if ((await namesIn(join(path, part))).every((name) => name === "lost+found")) continue;
@@ -59,6 +73,14 @@ export async function checkDirectoryFormat(path: string): Promise<void> {
       `${join(path, part)} contains files, but ${path} has no file ${FORMAT_FILE}, and was left untouched: give the node a directory of its own`,
     );
   }
+}
+
+/** Whether a directory has a node's identity and WAL, but none of the files that releases add. */
+export async function isOfDevelopmentBuild(path: string): Promise<boolean> {
+  const names = await namesIn(path);
+  if (names.includes(FORMAT_FILE) || names.includes(ETCD_MEMBER)) return false;
+  if (!(await namesIn(join(path, "store"))).includes("CURRENT")) return false;
+  return (await namesIn(join(path, "wal"))).some((name) => segmentNumberOf(name) !== undefined);
 }
 
 /**

@@ -29,7 +29,7 @@ export type { BlockEvent } from "./rows/block.ts";
 export { type ExportedRow, exportedRow } from "./rows/exported-row.ts";
 export { decodeMeta, type StateMeta } from "./rows/meta-row.ts";
 export { restoredRow } from "./rows/restored-row.ts";
-export { CorruptRowError } from "./rows/row-decoder.ts";
+export { CorruptRowError, RowDecoder } from "./rows/row-decoder.ts";
 export {
   isEmptyRange,
   type KeyRange,

@@ -24,15 +24,15 @@ export async function backupStatus(
 ): Promise<number> {
   const { namedHistories } = await import("@holdfast/backup");
   const { noBackupAt, readTarget } = await import("../snapshot/backup-target.ts");
-  const { store, histories, keyspaces } = await readTarget(target, options);
-  const shown = lastWrittenFirst(namedHistories(histories, options.cluster));
+  const { store, histories, earlier, keyspaces } = await readTarget(target, options);
+  const shown = lastWrittenFirst(namedHistories([...histories, ...earlier], options.cluster));
   const [latest, ...others] = shown;
   const named = options.keyspaceFrom === undefined ? await keyspaceBackups(store, latest) : [];
-  const ofKeyspaces = named.map(({ name, histories: [history, ...earlier] }) => ({
+  const ofKeyspaces = named.map(({ name, histories: [history, ...former] }) => ({
     keyspace: name,
     restorable: [],
     ...(history && historyJson(history)),
-    ...(earlier.length > 0 && { others: earlier.map(historyJson) }),
+    ...(former.length > 0 && { others: former.map(historyJson) }),
   }));
   const texts = [
     ...shown.map((each) => historyText(each, options.keyspace)),
@@ -192,7 +192,12 @@ async function drill(
 ): Promise<object> {
   const backup = await import("@holdfast/backup");
   const { noBackupAt, readTarget } = await import("../snapshot/backup-target.ts");
-  const { store, histories } = await readTarget(target, options);
+  const { store, histories, ...others } = await readTarget(target, options);
+  if (histories.length === 0 && others.earlier.length > 0) {
+    throw new UsageError(
+      "a development build before version 0.1.0 wrote this backup: test it with holdfast backup restore-cluster --dry-run",
+    );
+  }
   if (histories.length === 0)
     throw new backup.NotRestorableError(noBackupAt(target, options.keyspace));
   const host = backup.systemHost(store, silentLogger);

@@ -6,13 +6,16 @@ import {
   type ArchivedState,
   chooseInFile,
   findArchivedState,
+  findDirectories,
+  type ReadDirectories,
   type Settings,
   type SourceOptions,
 } from "./restore-source.ts";
 
-/** The state of one keyspace, in a continuous backup or in a file. */
+/** The state of one keyspace, in a continuous backup, a file, or data directories. */
 export interface PlannedState {
   readonly archived: ArchivedState | undefined;
+  readonly directories?: ReadDirectories;
   readonly keyspace: string | undefined;
 }
 
@@ -36,6 +39,9 @@ export async function planRestore(
   from: string,
   options: SourceOptions,
 ): Promise<RestorePlan> {
+  const directories = await findDirectories(from, options);
+  if (directories !== undefined)
+    return { directories, archived: undefined, keyspace: undefined, keyspaces: [], absent: [] };
   const archived = await findArchivedState(terminal, from, options);
   const { index, keyspace = options.keyspace } = await chooseInFile(from, options);
   const isDefault = (keyspace ?? "default") === "default";

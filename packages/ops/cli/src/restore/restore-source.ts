@@ -15,6 +15,11 @@ import {
   systemHost,
   withRestoredState,
 } from "@holdfast/backup";
+import {
+  developmentDirectories,
+  withConvertedBackup,
+  withConvertedDirectories,
+} from "@holdfast/backup/development-builds";
 import { type Logger, messageOf, type Revision, silentLogger } from "@holdfast/base";
 import { noBackupAt, readTarget } from "../snapshot/backup-target.ts";
 import type { Terminal } from "../terminal.ts";
@@ -57,6 +62,12 @@ export interface ArchivedState {
   ): Promise<Result>;
 }
 
+/** Converts directories below `parent`, and calls `use` with the content of a snapshot file. */
+export type ReadDirectories = <Result>(
+  parent: string,
+  use: (content: AsyncIterable<Uint8Array>) => Promise<Result>,
+) => Promise<Result>;
+
 /**
  * Returns `undefined` if `from` is the path of a snapshot file, which has only one state.
  *
@@ -74,7 +85,10 @@ export async function findArchivedState(
       `--revision, --at and --cluster require a continuous backup, such as file:///var/backups/holdfast, not the path ${from}`,
     );
   }
-  const { store, histories, keyspaces } = await readTarget(from, options);
+  const { store, earlier, keyspaces, ...target } = await readTarget(from, options);
+  // A converted cluster may continue in the target of the development build.
+  const mayBeEarlier = target.histories.length === 0 || options.cluster !== undefined;
+  const histories = [...(mayBeEarlier ? earlier : []), ...target.histories];
   const keyspace = sourceKeyspace(from, keyspaces, options);
   if (histories.length === 0) throw new NotRestorableError(noBackupAt(from, options.keyspace));
   const history = chooseHistory(histories, options.cluster, point);
@@ -101,14 +115,36 @@ export async function findArchivedState(
     settings:
       options.keyspace === undefined ? undefined : await readSettings(store, history.cluster),
     inventory: () => readInventory(store, history, point.time ?? endOf(history, histories)),
-    highestRevision: Math.max(...histories.map(({ newest }) => newest?.revision ?? 0)),
+    highestRevision: Math.max(
+      ...[...earlier, ...histories].map(({ newest }) => newest?.revision ?? 0),
+    ),
     read: (directory, use, progress) =>
-      withRestoredState(
-        systemHost(store, logger, { parent: directory }),
-        { history, point, progress },
-        ({ state, time }) => use(snapshotFileOf(state, history), time),
-      ),
+      earlier.includes(history)
+        ? withConvertedBackup({ store, history, point, parent: directory }, use)
+        : withRestoredState(
+            systemHost(store, logger, { parent: directory }),
+            { history, point, progress },
+            ({ state, time }) => use(snapshotFileOf(state, history), time),
+          ),
   };
+}
+
+/**
+ * Returns a function that converts the node directories of a development build; `undefined` if
+ * `from` is something else.
+ *
+ * @throws UsageError
+ */
+export async function findDirectories(
+  from: string,
+  options: SourceOptions,
+): Promise<ReadDirectories | undefined> {
+  const paths = isTarget(from) && !from.includes("://") ? await developmentDirectories(from) : [];
+  if (paths.length === 0) return undefined;
+  if ((options.at ?? options.cluster ?? options.keyspace) !== undefined)
+    throw new UsageError("--at, --cluster and --keyspace do not apply to data directories");
+  const { revision } = restorePoint(options, Date.now());
+  return (parent, use) => withConvertedDirectories({ paths, revision, parent }, use);
 }
 
 /** Whether an argument means a continuous backup. */

@@ -59,8 +59,11 @@ export class StateReader {
 
   /** Checks all rows, and passes them on. Temporary files go below `parent`. */
   readRows(rows: RowListener, parent: string): Promise<SnapshotSummary> {
+    const decode = (content: AsyncIterable<Uint8Array>): Promise<SnapshotSummary> =>
+      decodeSnapshotFile(this.#from, content, rows);
     return (
-      this.#readArchive(parent, (content) => decodeSnapshotFile(this.#from, content, rows)) ??
+      this.state.directories?.(parent, decode) ??
+      this.#readArchive(parent, decode) ??
       this.#withProgress((listener) => readSnapshot(this.#from, { ...listener, rows }, { parent }))
     );
   }

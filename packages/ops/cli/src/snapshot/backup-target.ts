@@ -9,6 +9,7 @@ import {
   openBackupStore,
   readHistories,
 } from "@holdfast/backup";
+import { developmentHistories } from "@holdfast/backup/development-builds";
 import { messageOf } from "@holdfast/base";
 import { UsageError } from "../usage-error.ts";
 
@@ -24,6 +25,8 @@ export async function readTarget(
 ): Promise<{
   readonly store: BackupStore;
   readonly histories: readonly History[];
+  /** The backups of a development build, which only a restore reads. */
+  readonly earlier: readonly History[];
   /** Without `keyspace`: the named keyspaces of which the target has backups too. */
   readonly keyspaces: readonly string[];
 }> {
@@ -31,8 +34,9 @@ export async function readTarget(
   const histories = await readHistories(store);
   const names = await store.list("");
   const keyspaces = archivedKeyspaces(names);
-  if (histories.length === 0 && keyspaces.length === 0) rejectNearMiss(target, names);
-  return { store, histories, keyspaces };
+  const earlier = developmentHistories(names);
+  if (histories.length + earlier.length + keyspaces.length === 0) rejectNearMiss(target, names);
+  return { store, histories, earlier, keyspaces };
 }
 
 export function noBackupAt(target: string, keyspace: string | undefined): string {

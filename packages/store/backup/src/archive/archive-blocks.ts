@@ -27,6 +27,14 @@ const TIME_AT: number = FIRST_AT + 8;
 const SINCE_AT: number = TIME_AT + 8;
 const REVISION_AT: number = SINCE_AT + 8;
 const HEAD_BYTES: number = REVISION_AT + 8;
+
+/** What differs between the blocks of the releases and those of a development build. */
+export interface BlockLayout {
+  readonly magic: Buffer;
+  /** Fields beyond the head are 0. */
+  readonly headBytes: number;
+}
+
 /** Term, kind and length. */
 const ENTRY_HEAD_BYTES = 13;
 /**
@@ -66,29 +74,31 @@ export function encodeBlock({ since, time, revision, entries }: ArchiveBlock): U
 export async function* decodeBlocks(
   name: string,
   content: AsyncIterable<Uint8Array>,
+  { magic, headBytes }: BlockLayout = { magic: MAGIC, headBytes: HEAD_BYTES },
 ): AsyncGenerator<ArchiveBlock> {
   let rest: Buffer = Buffer.alloc(0);
   for await (const piece of content) {
     rest = rest.length === 0 ? Buffer.from(piece) : Buffer.concat([rest, piece]);
-    while (rest.length >= HEAD_BYTES) {
+    while (rest.length >= headBytes) {
       const length = rest.readUInt32BE(LENGTH_AT);
-      const isBlock = rest.subarray(0, MAGIC.length).equals(MAGIC);
-      if (!isBlock || length < HEAD_BYTES || length > ARCHIVE_BLOCK_BYTES_MAX)
+      const isBlock = rest.subarray(0, magic.length).equals(magic);
+      if (!isBlock || length < headBytes || length > ARCHIVE_BLOCK_BYTES_MAX)
         throw corruptionError(name);
       if (rest.length < length) break;
-      yield decodeBlock(name, rest.subarray(0, length));
+      yield decodeBlock(name, rest.subarray(0, length), headBytes);
       rest = rest.subarray(length);
     }
   }
   if (rest.length > 0) throw corruptionError(name);
 }
 
-function decodeBlock(name: string, block: Buffer): ArchiveBlock {
+function decodeBlock(name: string, block: Buffer, headBytes: number): ArchiveBlock {
   if (checksumOf(block) !== block.readUInt32BE(CRC_AT)) throw corruptionError(name);
   const numberAt = (at: number): number => Number(block.readBigUInt64BE(at));
+  const fieldAt = (at: number): number => (at < headBytes ? numberAt(at) : 0);
   let index: LogIndex = numberAt(FIRST_AT);
   const entries: Entry[] = [];
-  for (let at = HEAD_BYTES; at < block.length; index++) {
+  for (let at = headBytes; at < block.length; index++) {
     const payloadAt = at + ENTRY_HEAD_BYTES;
     if (payloadAt > block.length) throw corruptionError(name);
     const end = payloadAt + block.readUInt32BE(at + 9);
@@ -99,9 +109,9 @@ function decodeBlock(name: string, block: Buffer): ArchiveBlock {
     at = end;
   }
   return {
-    since: numberAt(SINCE_AT),
+    since: fieldAt(SINCE_AT),
     time: numberAt(TIME_AT),
-    revision: numberAt(REVISION_AT),
+    revision: fieldAt(REVISION_AT),
     entries,
   };
 }

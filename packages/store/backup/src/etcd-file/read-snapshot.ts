@@ -10,6 +10,7 @@ import { snapshotFileOf } from "../restored-state.ts";
 import {
   contentOf,
   decodeSnapshotFile,
+  isDevelopmentSnapshot,
   type RowListener,
   readSnapshotFile,
   type SnapshotListener,
@@ -62,8 +63,8 @@ export async function readSnapshot(
 }
 
 /**
- * Calls `use` with the bytes of a snapshot file. Converts a snapshot of etcd first, in a temporary
- * directory.
+ * Calls `use` with the bytes of a snapshot file. Converts a snapshot of etcd or of a development
+ * build first, in a temporary directory.
  *
  * @throws like {@link readSnapshot}, but `use` must check the bytes
  */
@@ -72,6 +73,10 @@ export async function withSnapshotContent<Result>(
   listener: Pick<SnapshotListener, "progress" | "keyspace">,
   use: (content: AsyncIterable<Uint8Array>) => Promise<Result>,
 ): Promise<Result> {
+  if (await isDevelopmentSnapshot(path)) {
+    const { withConvertedSnapshot } = await import("../development-builds/snapshot-file.ts");
+    return withConvertedSnapshot(path, contentOf(path, listener), use);
+  }
   if (!(await isEtcdSnapshot(path))) return use(contentOf(path, listener));
   return withFile(path, listener.progress, (file) => {
     checkedHash(file);

@@ -1,8 +1,9 @@
 import { createHash, type Hash } from "node:crypto";
 import { type FileHandle, open } from "node:fs/promises";
 import { crc32c, FIRST_GROUP, messageOf, type Revision, type Row } from "@holdfast/base";
-import { decodeMeta, rowLayout } from "@holdfast/state-machine";
+import { CorruptRowError, decodeMeta, rowLayout } from "@holdfast/state-machine";
 import {
+  EarlierBuildError,
   loadNativeCrc32c,
   RowStreamDecoder,
   SNAPSHOT_LIMITS,
@@ -14,6 +15,7 @@ import {
   decodeEnd,
   decodeHead,
   HASH_BYTES,
+  isDevelopmentHead,
   looksLikeSnapshot,
   NotASnapshotError,
   paddingBytes,
@@ -46,6 +48,11 @@ export interface SnapshotListener {
   progress?(bytes: number, ofBytes: number): void;
 }
 
+/** Translates the rows of a development build. */
+interface RowConversion {
+  convert(rows: readonly Row[]): readonly Row[];
+}
+
 /** Bytes that are read and decoded in one event-loop iteration. */
 const READ_BYTES = 256 * 1024;
 
@@ -56,7 +63,7 @@ const TAIL_BYTES_MAX: number = BLOCK_BYTES + END_BYTES;
 
 /**
  * Reads and checks a snapshot file. `listener` receives rows before the check is complete, so they
- * may still turn out to be corrupted.
+ * may still turn out to be corrupted. It converts the rows of a development build.
  *
  * @throws SnapshotFileCorruptError, NotASnapshotError
  */
@@ -65,21 +72,35 @@ export async function readSnapshotFile(
   listener: SnapshotListener = {},
 ): Promise<SnapshotSummary> {
   await loadNativeCrc32c();
-  return decodeSnapshotFile(path, contentOf(path, listener), listener.rows);
+  const conversion = (await isDevelopmentSnapshot(path))
+    ? new (await import("../development-builds/rows.ts")).RowConverter()
+    : undefined;
+  return decodeSnapshotFile(path, contentOf(path, listener), listener.rows, conversion);
+}
+
+/** Whether a file exists and starts like a snapshot of a development build. */
+export async function isDevelopmentSnapshot(path: string): Promise<boolean> {
+  const file = await open(path).catch(() => undefined);
+  if (file === undefined) return false;
+  return readAt(file, 0)
+    .then(isDevelopmentHead, () => false)
+    .finally(() => file.close());
 }
 
 /**
  * Like {@link readSnapshotFile}, for the content of a file in pieces of any size. The rows may be
  * views of the pieces.
  *
- * @throws SnapshotFileCorruptError with `name`
+ * @param conversion required for the snapshot of a development build, and only for that
+ * @throws SnapshotFileCorruptError with `name`, EarlierBuildError
  */
 export function decodeSnapshotFile(
   name: string,
   content: AsyncIterable<Uint8Array>,
   listener?: RowListener,
+  conversion?: RowConversion,
 ): Promise<SnapshotSummary> {
-  return new SnapshotFileDecoder(name, listener).decode(content);
+  return new SnapshotFileDecoder(name, listener, conversion).decode(content);
 }
 
 /**
@@ -151,6 +172,7 @@ async function readAt(file: FileHandle, position: number): Promise<Buffer> {
 class SnapshotFileDecoder {
   readonly #name: string;
   readonly #listener: RowListener | undefined;
+  readonly #conversion: RowConversion | undefined;
   readonly #hash: Hash = createHash("sha256");
   readonly #layout = rowLayout(FIRST_GROUP);
   readonly #decoder = new RowStreamDecoder(SNAPSHOT_LIMITS.rowBytesMax);
@@ -162,7 +184,12 @@ class SnapshotFileDecoder {
   #keys = 0;
   #hasAuth = false;
 
-  constructor(name: string, listener: RowListener | undefined) {
+  constructor(
+    name: string,
+    listener: RowListener | undefined,
+    conversion: RowConversion | undefined,
+  ) {
+    this.#conversion = conversion;
     this.#name = name;
     this.#listener = listener;
   }
@@ -207,6 +234,11 @@ class SnapshotFileDecoder {
   #headOf(bytes: Buffer): SnapshotFileHeader {
     const head = decodeHead(bytes);
     if (head === undefined) throw this.#corrupted("its first block is not a snapshot header");
+    if (isDevelopmentHead(bytes) && this.#conversion === undefined) {
+      throw new EarlierBuildError(
+        `${this.#name}: a development build before version 0.1.0 wrote it. Restore it with the holdfast backup commands, which convert it`,
+      );
+    }
     if (typeof head !== "number") return head;
     throw this.#corrupted(
       `it uses format version ${head}, but this build reads version ${SNAPSHOT_FILE_VERSION}: use the newer build that wrote it`,
@@ -225,16 +257,17 @@ class SnapshotFileDecoder {
 
   #decoded(piece: Buffer): readonly Row[] {
     try {
-      return this.#decoder.push(piece);
+      const rows = this.#decoder.push(piece);
+      this.#rows += rows.length;
+      return this.#conversion?.convert(rows) ?? rows;
     } catch (error) {
-      if (!(error instanceof SnapshotCorruptError)) throw error;
+      if (!(error instanceof SnapshotCorruptError || error instanceof CorruptRowError)) throw error;
       throw this.#corrupted("its rows cannot be read", error);
     }
   }
 
   #countAndCheck(rows: readonly Row[], head: SnapshotFileHeader): void {
     const { metaKey, currentPrefix, currentEnd, authPrefix, authEnd } = this.#layout;
-    this.#rows += rows.length;
     for (const { key, value } of rows) {
       if (key >= currentPrefix && key < currentEnd) this.#keys++;
       if (key >= authPrefix && key < authEnd) this.#hasAuth = true;

@@ -57,6 +57,7 @@ export interface SnapshotFileFooter {
 }
 
 const HEAD_MAGIC = Buffer.from("\x89HFHEAD\n", "latin1");
+const DEVELOPMENT_HEAD_MAGIC = Buffer.from("\x89HFSNAP\n", "latin1");
 const END_MAGIC = Buffer.from("\x89HFSEND\n", "latin1");
 const NUMBERS_AT = 16;
 const CRC_AT = BLOCK_BYTES - 4;
@@ -71,7 +72,7 @@ export function encodeHead(head: SnapshotFileHeader): Buffer {
  * Returns `undefined` for malformed bytes, and the version number if this build does not know it.
  */
 export function decodeHead(bytes: Buffer): SnapshotFileHeader | number | undefined {
-  const version = versionOf(bytes, HEAD_MAGIC);
+  const version = versionOf(bytes, HEAD_MAGIC) ?? versionOf(bytes, DEVELOPMENT_HEAD_MAGIC);
   if (version !== SNAPSHOT_FILE_VERSION) return version;
   return {
     clusterId: numberAt(bytes, 0),
@@ -84,12 +85,18 @@ export function decodeHead(bytes: Buffer): SnapshotFileHeader | number | undefin
   };
 }
 
+/** Whether a development build wrote the file with this beginning. Its rows need a conversion. */
+export function isDevelopmentHead(start: Buffer): boolean {
+  return start.subarray(0, DEVELOPMENT_HEAD_MAGIC.length).equals(DEVELOPMENT_HEAD_MAGIC);
+}
+
 /**
  * Whether a file with this beginning and end was a snapshot, even if it is corrupted or incomplete.
  */
 export function looksLikeSnapshot(start: Buffer, end: Buffer): boolean {
   const magic = start.subarray(0, HEAD_MAGIC.length);
-  return magic.equals(HEAD_MAGIC.subarray(0, magic.length)) || end.includes(END_MAGIC);
+  const hasHead = magic.equals(HEAD_MAGIC.subarray(0, magic.length)) || isDevelopmentHead(start);
+  return hasHead || end.includes(END_MAGIC);
 }
 
 export function encodeEnd({ rows, bytes, crc }: SnapshotFileFooter): Buffer {

@@ -12,6 +12,7 @@ import { decodeIndex } from "../../src/snapshot-file/cluster-snapshot.ts";
 import { decodeSnapshotFile } from "../../src/snapshot-file/read-snapshot-file.ts";
 import { snapshotFileBytes } from "../../src/snapshot-file/snapshot-bytes.ts";
 import { SnapshotFileCorruptError } from "../../src/snapshot-file/snapshot-format.ts";
+import { DEVELOPMENT_BUILDS_TARGET } from "./development-builds.fuzz.ts";
 import { ETCD_FILE_TARGET } from "./etcd-file.fuzz.ts";
 
 const ENTRY = { index: 4, term: 1, kind: "commands", payload: Uint8Array.of(1, 2, 3) } as const;
@@ -58,6 +59,7 @@ async function snapshotFile(valueBytes: number): Promise<Buffer> {
 }
 
 export const BACKUP_TARGETS: readonly FuzzTarget[] = [
+  DEVELOPMENT_BUILDS_TARGET,
   ETCD_FILE_TARGET,
   {
     name: "backup-blocks",

@@ -2,12 +2,13 @@ import {
   type Clock,
   type EventLoop,
   type Logger,
+  type LogIndex,
   type Millis,
   type Revision,
   type Steps,
   TooLittleMemoryError,
 } from "@holdfast/base";
-import type { HashKv } from "@holdfast/protocol/commands";
+import type { HashKv, OperationResult } from "@holdfast/protocol/commands";
 import { type Entry, resolveRaftOptions } from "@holdfast/raft";
 import {
   hashKvSteps,
@@ -34,6 +35,8 @@ export interface ReplayedStateDeps {
   readonly logger: Logger;
   /** The memory for one write, and that for all leases and sessions. Default: no limit. */
   readonly heldBytesMax?: number;
+  /** Gets the results of each batch. If it throws, the state fails. */
+  readonly applied?: (index: LogIndex, results: readonly OperationResult[]) => void;
 }
 
 /**
@@ -51,7 +54,13 @@ export class ReplayedState {
   /** @param engine Has the rows of a snapshot. The state closes it. */
   static async open(
     engine: Engine,
-    { clock, eventLoop, logger, heldBytesMax = Number.POSITIVE_INFINITY }: ReplayedStateDeps,
+    {
+      clock,
+      eventLoop,
+      logger,
+      applied,
+      heldBytesMax = Number.POSITIVE_INFINITY,
+    }: ReplayedStateDeps,
   ): Promise<ReplayedState> {
     const options = resolveReplicaOptions({
       raft: resolveRaftOptions(),
@@ -93,7 +102,7 @@ export class ReplayedState {
         observe: { logWritten: ignore, stateWritten: ignore, appliedSlowly: ignore },
         core: { enqueue: ignore },
         log: { entries: (from) => self.#entries.filter(({ index }) => index >= from) },
-        proposer: { applied: ignore },
+        proposer: { applied: ({ index, results }) => applied?.(index, results) },
         advanced: (index) => {
           files.machine.checkMemory();
           if (index >= (self.#entries.at(-1)?.index ?? 0)) self.#settle();
@@ -158,7 +167,7 @@ export class ReplayedState {
     return this.#state.files.machine.isCut;
   }
 
-  get tables(): Pick<StateMachine, "leases" | "auth"> {
+  get tables(): Pick<StateMachine, "leases" | "auth" | "alarms" | "hasSession"> {
     return this.#state.files.machine;
   }
 
