@@ -72,9 +72,11 @@ export const PARTS: readonly Part[] = [
   {
     name: "upgrades",
     files: /operations\/(releases\/|former-procedures)/,
-    tools: ["holdfast-0.4.0", "holdfast-0.5.0"],
-    setupSeconds: 80,
-    watches: /golden\/|feature-level/,
+    tools: ["9806367", "69c6e134", "0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"].map(
+      (build) => `holdfast-${build}`,
+    ),
+    setupSeconds: 280,
+    watches: /golden\/|feature-level|development-builds/,
   },
   {
     name: "guides",

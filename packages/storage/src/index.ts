@@ -9,9 +9,15 @@ export {
   hasNeverJoined,
   storedIdentity,
 } from "./directory/data-directory.ts";
-export { checkDirectoryFormat, EarlierBuildError, isOfDevelopmentBuild, WrongDirectoryError } from "./directory/directory-format.ts";
+export {
+  checkDirectoryFormat,
+  EarlierBuildError,
+  isOfDevelopmentBuild,
+  WrongDirectoryError,
+} from "./directory/directory-format.ts";
 export { DirectoryInUseError, lockDirectory } from "./directory/directory-lock.ts";
 export { DirectoryStorage } from "./directory/directory-storage.ts";
+export { fenceDirectory } from "./directory/format-files.ts";
 export { loadNativeCrc32c } from "./directory/native-crc32c.ts";
 export { replaceCorruptStore } from "./directory/replace-corrupt-store.ts";
 export { StoreDisk } from "./directory/store-disk.ts";
@@ -80,7 +86,6 @@ export {
 } from "./storage-errors.ts";
 export { ValueEngine } from "./values/value-engine.ts";
 export { VALUE_LIMITS, type ValueLimits } from "./values/value-options.ts";
-export { readMemberships } from "./wal/read-memberships.ts";
 export {
   LogCompactedError,
   LogCorruptError,

@@ -86,17 +86,9 @@ describe("below the version of the previous release", () => {
     `);
   });
 
-  test("a cluster is rejected, because it may have older members", () => {
-    expect(rejections(member(1, BELOW, false), member(2, BELOW, true))).toMatchInlineSnapshot(`
-      [
-        "the cluster is at cluster version 3, but this build requires 4 or higher. Run Holdfast 0.4.0 on every node, including this one, and remove the members that are lost. Upgrade again after each node has logged "cluster version in effect" with clusterVersion 4, or an embedded store has been open for a few seconds",
-      ]
-    `);
-  });
-
-  test("a member of an upgraded cluster connects while it catches up or opens its state", () => {
-    expect(rejections(member(1, OLDEST_LEVEL, true), member(2, BELOW, true))).toEqual([undefined]);
-    expect(rejections(member(1, BELOW, false), member(2, BELOW, false))).toEqual([undefined]);
+  test("the members of a stopped cluster connect after all have been upgraded", () => {
+    expect(rejections(member(1, 1, true), member(2, 1, true))).toEqual([undefined]);
+    expect(rejections(member(1, OLDEST_LEVEL, true), member(2, 1, true))).toEqual([undefined]);
   });
 });
 

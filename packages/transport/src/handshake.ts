@@ -5,7 +5,6 @@ import {
   newerBuildMessage,
   OLDEST_LEVEL,
   type StoreId,
-  skippedReleaseMessage,
 } from "@holdfast/base";
 import { isReserved, type MemberProfile } from "@holdfast/raft";
 import type { PeerMessage } from "./interface/peer-messages.ts";
@@ -78,14 +77,9 @@ function ownStoreReason({ name, storeId, bootId }: PeerIdentity, caller: PeerIde
 
 /** Why `reader` may not receive data of `writer`'s cluster; `undefined` if it may. */
 function versionProblem(writer: PeerIdentity, reader: PeerIdentity): string | undefined {
-  const written = Math.max(versionOf(writer), versionOf(reader));
   const needed = Math.max(OLDEST_LEVEL, versionOf(writer));
   const reads = reader.readsLevel;
-  if (needed > reads) return `node ${reader.name}: ${newerBuildMessage(reads, needed)}`;
-  // Such a cluster may have older members. A node that is opening its state reports its oldest
-  // membership, but not as committed.
-  const isTooOld = written < OLDEST_LEVEL && writer.membershipCommitted;
-  return isTooOld ? skippedReleaseMessage("the cluster", written) : undefined;
+  return needed > reads ? `node ${reader.name}: ${newerBuildMessage(reads, needed)}` : undefined;
 }
 
 function versionOf({ membership }: PeerIdentity): FeatureLevel {

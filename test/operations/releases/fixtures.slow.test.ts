@@ -6,14 +6,12 @@ import { startCluster, temporaryDirectory } from "@holdfast/testkit";
 import { describe, expect, test } from "vitest";
 import { holdfast } from "../../support/run-command.ts";
 import { FIXTURE, KEYSPACE, keysOf, unpackFixture } from "./fixture.ts";
-import { COMPATIBLE_RELEASES, RELEASES, type Release } from "./releases.ts";
+import { RELEASES, type Release } from "./releases.ts";
 
 const KEYSPACES = ["default", KEYSPACE];
 
 describe.for(RELEASES)("version $version", (release) => {
-  const kinds = ["snapshot", "backup", "directories"] as const;
-  // `skipped-release.slow.test.ts` has the directories of the other releases.
-  test.for(COMPATIBLE_RELEASES.includes(release) ? kinds : kinds.slice(0, 2))(
+  test.for(["snapshot", "backup", "directories"] as const)(
     "a cluster serves the keys, leases, users and keyspaces of its %s",
     async (kind) => {
       await using files = await temporaryDirectory();

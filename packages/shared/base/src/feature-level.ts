@@ -8,12 +8,10 @@ export type FeatureLevel = number;
 /** The level of the formats of version 0.1.0. */
 export const FIRST_LEVEL: FeatureLevel = 1;
 /**
- * The lowest cluster version at which this build runs: that of the previous minor version. All its
- * peers read this level, so it writes the formats up to here without a check.
+ * The level of the previous minor version. This build connects to no older one, and keeps older
+ * ones out of its directory, so it writes the formats up to here without a check.
  */
 export const OLDEST_LEVEL: FeatureLevel = 4;
-/** The release whose newest level is {@link OLDEST_LEVEL}. */
-const PREVIOUS_RELEASE = "0.4.0";
 /** The level of all formats that are new in version 0.5.0. */
 export const FIFTH_LEVEL: FeatureLevel = 5;
 /** The level of all formats that are new in version 0.6.0. */
@@ -24,14 +22,4 @@ export const NEWEST_LEVEL: FeatureLevel = 6;
 /** Tells an operator that a build is too old for the formats of its cluster. */
 export function newerBuildMessage(reads: FeatureLevel, written: FeatureLevel): string {
   return `this build supports cluster versions up to ${reads}, but the cluster is at ${written}: run a newer build`;
-}
-
-/** Tells an operator that `what`, such as "the cluster", is below {@link OLDEST_LEVEL}. */
-export function skippedReleaseMessage(what: string, level: FeatureLevel): string {
-  return (
-    `${what} is at cluster version ${level}, but this build requires ${OLDEST_LEVEL} or higher. ` +
-    `Run Holdfast ${PREVIOUS_RELEASE} on every node, including this one, and remove the members that are lost. ` +
-    `Upgrade again after each node has logged "cluster version in effect" with clusterVersion ${OLDEST_LEVEL}, ` +
-    "or an embedded store has been open for a few seconds"
-  );
 }

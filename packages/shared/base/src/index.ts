@@ -44,7 +44,6 @@ export {
   newerBuildMessage,
   OLDEST_LEVEL,
   SIXTH_LEVEL,
-  skippedReleaseMessage,
 } from "./feature-level.ts";
 export { alternatives, byteCount, countOf, shellWord, type TransferProgress, transferText } from "./format.ts";
 export {

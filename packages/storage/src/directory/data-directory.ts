@@ -44,7 +44,7 @@ export const RESTORING = "restoring";
  * A node's directory, with its lock and the identity of its store.
  *
  * ```
- * format-1       an empty file that marks the directory as a node's
+ * format-1       an empty file that marks the directory as a node's; format-2 after it is fenced
  * member         an empty file, so that etcd rejects the directory
  * holdfast.pid   the process id of the node, used only in messages
  * store/         a small LevelDB: its LOCK file locks the directory (decision 34),

@@ -5,9 +5,8 @@ import { explainIfUnusable } from "../files/files-unusable.ts";
 import { nodeFiles } from "../files/node-files.ts";
 import { spaceLimitOf } from "../storage-errors.ts";
 import { segmentNumberOf } from "../wal/segment-files.ts";
+import { FORMAT_FILE, hasFormatFile } from "./format-files.ts";
 
-/** The file is empty, so that neither a crash nor a corrupted sector can change what it says. */
-const FORMAT_FILE = "format-1";
 /**
  * etcd keeps its data in a directory of this name. A file in that place makes etcd fail, which
  * would otherwise start without keys.
@@ -46,7 +45,7 @@ export async function checkDirectoryFormat(path: string): Promise<void> {
   const names = await namesIn(path);
   const ofMember = names.includes(ETCD_MEMBER) ? await namesIn(join(path, ETCD_MEMBER)) : [];
   const hasEtcd = ofMember.includes("snap") || ofMember.includes("wal");
-  if (hasEtcd && names.includes(FORMAT_FILE)) {
+  if (hasEtcd && hasFormatFile(names)) {
     throw new EtcdDirectoryError(
       `${path} contains both Holdfast and etcd data, and was left untouched. etcd has run here without Holdfast's keys. ` +
         `To continue with Holdfast's data, stop etcd and move ${join(path, ETCD_MEMBER)} aside: it contains only what clients wrote to etcd`,
@@ -58,7 +57,7 @@ export async function checkDirectoryFormat(path: string): Promise<void> {
         "then holdfast backup restore-cluster or holdfast-etcdutl snapshot restore into an empty directory",
     );
   }
-  if (names.includes(FORMAT_FILE)) return;
+  if (hasFormatFile(names)) return;
   if (await isOfDevelopmentBuild(path)) {
     throw new EarlierBuildError(
       `${path} has the format of a development build before version 0.1.0, and was left untouched. ` +
@@ -78,7 +77,7 @@ export async function checkDirectoryFormat(path: string): Promise<void> {
 /** Whether a directory has a node's identity and WAL, but none of the files that releases add. */
 export async function isOfDevelopmentBuild(path: string): Promise<boolean> {
   const names = await namesIn(path);
-  if (names.includes(FORMAT_FILE) || names.includes(ETCD_MEMBER)) return false;
+  if (hasFormatFile(names) || names.includes(ETCD_MEMBER)) return false;
   if (!(await namesIn(join(path, "store"))).includes("CURRENT")) return false;
   return (await namesIn(join(path, "wal"))).some((name) => segmentNumberOf(name) !== undefined);
 }
@@ -88,7 +87,8 @@ export async function isOfDevelopmentBuild(path: string): Promise<boolean> {
  */
 export async function markDirectoryFormat(path: string): Promise<void> {
   const names = await namesIn(path);
-  const missing = [FORMAT_FILE, ETCD_MEMBER].filter((name) => !names.includes(name));
+  const wanted = hasFormatFile(names) ? [ETCD_MEMBER] : [FORMAT_FILE, ETCD_MEMBER];
+  const missing = wanted.filter((name) => !names.includes(name));
   if (missing.length === 0) return;
   for (const name of missing) {
     await writeFile(join(path, name), "", { flush: true }).catch((failure: unknown) => {

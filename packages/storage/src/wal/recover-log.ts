@@ -218,7 +218,7 @@ export function indexWrite(
   }
 }
 
-export function isMembership(entry: WalEntry): boolean {
+function isMembership(entry: WalEntry): boolean {
   return entry.kind === "membership";
 }
 

@@ -1,9 +1,10 @@
 import { RateLimit, serveForwarded } from "@holdfast/api";
-import { assert, type BootId, type Millis, OLDEST_LEVEL, randomBytes, toHex } from "@holdfast/base";
+import { assert, type BootId, type Millis, randomBytes, toHex } from "@holdfast/base";
 import { DEFAULT_KEYSPACE, type Keyspace, type Keyspaces } from "@holdfast/keyspaces";
 import { NodeBudgets, Replica, type ReplicaDeps, type ReplicaOptions } from "@holdfast/replica";
 import type { ReplicaDisk } from "@holdfast/storage";
 import type { PeerNetwork } from "@holdfast/transport/interface";
+import { fenceIfOld } from "./fence-if-old.ts";
 import { NodeServices } from "./keyspace-services.ts";
 import type { Joining, NodeDeps } from "./node-deps.ts";
 import { OpenReplica } from "./open-replica.ts";
@@ -84,8 +85,6 @@ export class LocalReplicas {
         bootstrap: joining.bootstrap,
         mustJoin: joining.mustJoin,
         checkBootstrap: joining.checkBootstrap,
-        // A named keyspace may be at a lower version than `default`, which keeps older builds out.
-        clusterVersionMin: keyspace === undefined ? OLDEST_LEVEL : undefined,
         keepsPeerAddress: joining.keepsPeerAddress,
         rebuildReason: plan.rebuildReason,
         isMovable: keyspace !== undefined,
@@ -108,7 +107,12 @@ export class LocalReplicas {
         recovered: plan.recovered,
         directories: disk.directories,
         diskSpace: disk.space,
-        openEngine: (directory) => plan.recordMember().then(() => disk.openEngine(directory)),
+        openEngine: async (directory) => {
+          // A new store learns its version only now, and corruption may hide that of `default`.
+          await fenceIfOld(disk.log, this.#deps);
+          await plan.recordMember();
+          return disk.openEngine(directory);
+        },
         openStagingEngine: (directory) => disk.openStagingEngine(directory),
       },
       this.budgets,

@@ -11,6 +11,7 @@ import { type Membership, NO_MEMBERSHIP } from "@holdfast/raft";
 import { loggedMemberships, type ReplicaOptions } from "@holdfast/replica";
 import type { NodeNetwork, PeerEndpoint } from "@holdfast/transport/interface";
 import { DefaultKeyspace } from "./default-keyspace.ts";
+import { fenceIfOld } from "./fence-if-old.ts";
 import { GenerationMonitor } from "./generation-monitor.ts";
 import {
   type HealthChecks,
@@ -134,6 +135,7 @@ export class Node {
    */
   async start(network: NodeNetwork, listen?: () => Promise<void>): Promise<void> {
     const { joining } = this.#deps;
+    await fenceIfOld(this.replicas.default.log, this.#deps);
     const membership = this.loggedMembership;
     this.#system.start(this.#generations.guard(network));
     if (this.#closeIfSuperseded()) return listen?.();

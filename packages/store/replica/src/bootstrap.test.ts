@@ -22,8 +22,7 @@ class Nodes {
   readonly waiting = new Map<string, string>();
   /** Addresses that got a `Hello`. */
   readonly requested = new Set<string>();
-  clusterVersionMin: FeatureLevel | undefined;
-  /** The announced feature levels; by default 1. */
+  /** The announced feature levels; by default the newest. */
   readonly levels = new Map<string, FeatureLevel>();
   readonly standbys = new Set<string>();
   readonly #running = new Map<string, Bootstrap>();
@@ -53,14 +52,13 @@ class Nodes {
     if (isKnown === true) return;
     this.joined.delete(name);
     const bootstrap = new Bootstrap({
-      self: { ...this.#configured(name), storeId, readsLevel: this.levels.get(name) ?? 1 },
+      self: { ...this.#configured(name), storeId, readsLevel: this.levels.get(name) ?? NEWEST_LEVEL },
       nodes: this.#names.map((one) => this.#configured(one)),
       network: this.#network(),
       clock: this.time,
       random: new SeededRandom(name.charCodeAt(1)),
       logger: silentLogger,
       bootstrap: options.bootstrap ?? false,
-      clusterVersionMin: this.clusterVersionMin,
       isRebuilt: options.isRebuilt ?? false,
       waiting: (reason) => this.waiting.set(name, reason),
     });
@@ -112,7 +110,7 @@ class Nodes {
       membership: cluster?.membership,
       membershipCommitted: true,
       membershipConfirmed: false,
-      readsLevel: this.levels.get(name) ?? 1,
+      readsLevel: this.levels.get(name) ?? NEWEST_LEVEL,
       isRebuilt: this.#rebuilt.has(name),
       heartbeatMs: 100,
       electionTimeoutMs: 1000,
@@ -309,7 +307,6 @@ test("a node can join although another node has the address of a member that the
 
 test("a node forms no cluster with a build before the previous release", async () => {
   const nodes = new Nodes(names);
-  nodes.clusterVersionMin = OLDEST_LEVEL;
   nodes.levels
     .set("n1", NEWEST_LEVEL)
     .set("n2", OLDEST_LEVEL)
@@ -320,22 +317,5 @@ test("a node forms no cluster with a build before the previous release", async (
   expect(nodes.joined.size).toBe(0);
   expect(nodes.waiting.get("n1")).toMatchInlineSnapshot(
     `"node n3: this build supports cluster versions up to 3, but the cluster is at 4: run a newer build"`,
-  );
-});
-
-test("a node does not join a cluster below the version of the previous release", async () => {
-  const nodes = new Nodes(names);
-  nodes.levels
-    .set("n1", OLDEST_LEVEL - 1)
-    .set("n2", OLDEST_LEVEL)
-    .set("n3", NEWEST_LEVEL);
-  for (const name of ["n1", "n2"]) nodes.start(name);
-  nodes.clusterVersionMin = OLDEST_LEVEL;
-  nodes.start("n3");
-  await nodes.time.advance(500);
-
-  expect([...nodes.joined.keys()]).toEqual(["n1", "n2"]);
-  expect(nodes.waiting.get("n3")).toMatchInlineSnapshot(
-    `"the cluster is at cluster version 3, but this build requires 4 or higher. Run Holdfast 0.4.0 on every node, including this one, and remove the members that are lost. Upgrade again after each node has logged "cluster version in effect" with clusterVersion 4, or an embedded store has been open for a few seconds"`,
   );
 });

@@ -9,10 +9,10 @@ import {
   type Logger,
   type MemberId,
   newerBuildMessage,
+  OLDEST_LEVEL,
   type Random,
   randomWireId,
   type StoreId,
-  skippedReleaseMessage,
 } from "@holdfast/base";
 import type { MemberProfile, Membership } from "@holdfast/raft";
 import type { PeerIdentity, PeerNetwork } from "@holdfast/transport/interface";
@@ -99,8 +99,6 @@ export interface BootstrapDeps {
    * rejects if the cluster must not start empty.
    */
   readonly checkBootstrap?: (() => Promise<string | undefined>) | undefined;
-  /** The node neither creates nor joins a cluster below this version. Default: no minimum. */
-  readonly clusterVersionMin?: FeatureLevel | undefined;
   /**
    * The former store of this node was corrupted. Its cluster must not be replaced by an empty one.
    */
@@ -222,7 +220,7 @@ export class Bootstrap {
   }
 
   #join(members: readonly PeerIdentity[]): JoinedCluster | undefined {
-    const { self, clusterVersionMin = 0 } = this.#deps;
+    const { self } = this.#deps;
     const clusters = new Set(members.map(({ clusterId }) => clusterId));
     if (clusters.size > 1) {
       const found = members
@@ -240,8 +238,6 @@ export class Bootstrap {
     const written = Math.max(...members.map(({ membership }) => membership?.clusterVersion ?? 0));
     const { readsLevel } = self;
     if (written > readsLevel) return this.#keepWaiting(newerBuildMessage(readsLevel, written));
-    if (written < clusterVersionMin)
-      return this.#keepWaiting(skippedReleaseMessage("the cluster", written));
     this.#otherMembers = this.#notInFile(members);
     this.#cluster = first.clusterId;
     const { name, storeId } = self;
@@ -276,7 +272,7 @@ export class Bootstrap {
 
   /** Call this when all nodes that have answered are uninitialized. */
   #create(responses: readonly Answer[], isIncomplete: boolean): JoinedCluster | undefined {
-    const { self, random, logger, isRebuilt, clusterVersionMin = 0 } = this.#deps;
+    const { self, random, logger, isRebuilt } = this.#deps;
     const former = isRebuilt
       ? self.name
       : responses.find(({ identity }) => identity?.isRebuilt)?.node.name;
@@ -300,10 +296,10 @@ export class Bootstrap {
     );
     const founders = [self, ...others].sort((a, b) => (a.name < b.name ? -1 : 1));
     const [first] = founders;
-    const old = founders.find(({ readsLevel }) => readsLevel < clusterVersionMin);
+    const old = founders.find(({ readsLevel }) => readsLevel < OLDEST_LEVEL);
     if (old !== undefined) {
       return this.#keepWaiting(
-        `node ${old.name}: ${newerBuildMessage(old.readsLevel, clusterVersionMin)}`,
+        `node ${old.name}: ${newerBuildMessage(old.readsLevel, OLDEST_LEVEL)}`,
       );
     }
     if (founders.every(({ isStandby }) => isStandby === true)) {

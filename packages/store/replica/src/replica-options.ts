@@ -28,8 +28,6 @@ export interface ReplicaDeps {
   readonly mustJoin?: boolean | undefined;
   /** See {@link import("./bootstrap.ts").BootstrapDeps.checkBootstrap}. */
   readonly checkBootstrap?: (() => Promise<string | undefined>) | undefined;
-  /** See {@link import("./bootstrap.ts").BootstrapDeps.clusterVersionMin}. */
-  readonly clusterVersionMin?: FeatureLevel | undefined;
   /**
    * Whether the peer address of `self` counts only until the node is a member. Then only an
    * operator changes it.

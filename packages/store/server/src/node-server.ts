@@ -21,7 +21,6 @@ import type { ConfiguredNode } from "@holdfast/replica";
 import { type Joining, Node } from "@holdfast/replica-host";
 import { DirectoryStorage } from "@holdfast/storage";
 import { GrpcPeerNetwork, MEMBERSHIP_CODEC } from "@holdfast/transport";
-import { checkDirectory } from "./check-directory.ts";
 import { abandonedAddresses, checkMove } from "./check-move.ts";
 import { ClientEdge, type ClientEdgeOptions } from "./client-edge.ts";
 import type { GateOptions } from "./client-gate.ts";
@@ -261,7 +260,6 @@ async function openMachine(
   const diskFaults = start.enableFaults ? new DiskFaults(clock) : undefined;
   const place = { path: self.data, name: self.id, cluster: config.cluster };
   const reserveBytes = config.limits.diskReserveBytes;
-  await checkDirectory(place.path);
   const storage = resources.add(
     await DirectoryStorage.open({
       place,

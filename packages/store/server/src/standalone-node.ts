@@ -11,7 +11,6 @@ import { Node, type NodeDeps } from "@holdfast/replica-host";
 import { memoryStorage } from "@holdfast/storage";
 import { MEMBERSHIP_CODEC } from "@holdfast/transport";
 import { MemoryPeerHub } from "@holdfast/transport/memory";
-import { checkDirectory } from "./check-directory.ts";
 import { EventLog } from "./events/event-log.ts";
 import { EventLogger } from "./events/event-logger.ts";
 import { ENCODING_BYTES_MAX, WriteResponses } from "./grpc/write-responses.ts";
@@ -199,7 +198,6 @@ async function openStorage(
 ): Promise<Pick<NodeDeps, "storage" | "backups">> {
   if (path === undefined) return { storage: resources.add(memoryStorage(host.clock, host.random)) };
   const { DirectoryStorage } = await import("@holdfast/storage/directory");
-  await checkDirectory(path);
   const place = { path, name: NAME, cluster: settings.cluster };
   const reserveBytes = settings.limits.diskReserveBytes;
   const storage = resources.add(

@@ -11,7 +11,6 @@ import {
   type TranslatedFlags,
   translateFlags,
 } from "@holdfast/config/etcd";
-import { checkDirectory } from "@holdfast/server/check-directory";
 import { storedIdentity } from "@holdfast/storage";
 import { describeFailure } from "../describe-failure.ts";
 import { EXIT } from "../exit-codes.ts";
@@ -49,7 +48,6 @@ async function serve(
   report: (failure: unknown) => Promise<void>,
 ): Promise<number> {
   const flags = await readFlags();
-  await checkDirectory(dataDirectoryOf(flags));
   const identity = await storedIdentity(dataDirectoryOf(flags));
   const isUnnamed = identity?.name === "default" && identity.restoredFrom !== undefined;
   let machine: Machine = { isMember: identity?.born === true, isUnnamed, ...ownNetwork() };

@@ -1,4 +1,4 @@
-import type { FeatureLevel, MemberId } from "@holdfast/base";
+import { type FeatureLevel, type MemberId, OLDEST_LEVEL } from "@holdfast/base";
 import {
   type Membership,
   type MembershipTarget,
@@ -37,6 +37,7 @@ function leader(
       propose: (_basedOn, target) => {
         proposed.push(target);
         const kind = responses.shift() ?? "membership-done";
+        if (kind === "membership-done") membership.clusterVersion = target.clusterVersion ?? 0;
         return Promise.resolve({ kind, token: 1, index: 2, reason: "in-progress" } as never);
       },
     },
@@ -55,7 +56,7 @@ test("a leader raises the version to the level that every member reads, and trie
 });
 
 test.each([
-  ["a member is not connected", { 2: 7 }, {}],
+  ["a member is not connected", { 2: 7 }, { clusterVersion: OLDEST_LEVEL }],
   ["a member reads no newer level", { 2: 7, 3: 9 }, { clusterVersion: 7 }],
 ])("the version remains if %s", async (_, announced, given) => {
   const { time, proposed, version } = leader(announced, given);
@@ -64,6 +65,18 @@ test.each([
   await time.advance(1_000);
 
   expect(proposed).toEqual([]);
+});
+
+test("an absent member holds an old cluster at the level of the previous release, until it connects", async () => {
+  const announced: Record<number, FeatureLevel> = { 2: 8 };
+  const { time, proposed, version } = leader(announced, { clusterVersion: 1 });
+
+  version.check();
+  await time.advance(1_000);
+  announced[3] = 8;
+  version.check();
+
+  expect(proposed.map((one) => one.clusterVersion)).toEqual([OLDEST_LEVEL, OLDEST_LEVEL, 8]);
 });
 
 test("a reserved place does not prevent a newer version", () => {

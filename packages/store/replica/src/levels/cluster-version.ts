@@ -1,22 +1,9 @@
-import type { Cancel, FeatureLevel } from "@holdfast/base";
+import { type Cancel, type FeatureLevel, OLDEST_LEVEL } from "@holdfast/base";
 import { isReserved } from "@holdfast/raft";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { MemberContext } from "../member-context.ts";
 import type { MembershipChanges } from "../membership/membership-changes.ts";
 import type { PeerPresence } from "../peers/peer-presence.ts";
-
-/**
- * The newest level that all nodes read; `undefined` if there is no node, or the level of one is
- * unknown.
- */
-function lowestLevel(levels: readonly (FeatureLevel | undefined)[]): FeatureLevel | undefined {
-  let lowest: FeatureLevel | undefined;
-  for (const level of levels) {
-    if (level === undefined) return undefined;
-    lowest = Math.min(lowest ?? level, level);
-  }
-  return lowest;
-}
 
 /** The pause before a failed or postponed change is tried again, in ms. */
 const RETRY_MS = 50;
@@ -25,7 +12,7 @@ const RETRY_MS = 50;
  * Raises the cluster version, on the leader, as soon as every member reads a newer level than the
  * cluster writes. The version is a part of the membership: it takes effect with the entry that
  * raises it, a new member knows it before its first entry, and no member can be added at the same
- * time (decision 20).
+ * time. An absent member does not hold it below `OLDEST_LEVEL` (decision 20).
  */
 export class ClusterVersion {
   readonly #context: MemberContext;
@@ -51,28 +38,29 @@ export class ClusterVersion {
 
   /** Call this after each leader change, the membership or a connection. */
   check(): void {
-    const { self } = this.#context;
+    const { self, options } = this.#context;
+    const { newest } = options.levels;
     const { role, membership, membershipIndex } = this.#core.status();
     this.#log(membership.clusterVersion);
     if (role !== "leader" || this.#isProposing || this.#isStopped) return;
-    const version = lowestLevel(
-      membership.profiles
+    const readByAll = Math.min(
+      ...membership.profiles
         // A reserved place has no build yet. The leader checks the build of the store that takes
         // it.
         .filter((profile) => !isReserved(profile))
-        .map(({ id }) =>
-          id === self ? this.#context.options.levels.newest : this.#presence.announcedBy(id),
-        ),
+        // An absent member can return only with a build that the handshake accepts.
+        .map(({ id }) => (id === self ? newest : (this.#presence.announcedBy(id) ?? OLDEST_LEVEL))),
     );
-    if (version === undefined || version <= membership.clusterVersion) return;
-    const allowed = this.#context.options.clusterVersionMax?.() ?? version;
-    if (version > allowed) return this.#checkLater();
+    if (readByAll <= membership.clusterVersion) return;
+    const version = Math.min(readByAll, options.clusterVersionMax?.() ?? readByAll);
+    if (version <= membership.clusterVersion) return this.#checkLater();
     this.#isProposing = true;
     const { voters, learners, promotions, profiles } = membership;
     const target = { voters, learners, promotions, profiles, clusterVersion: version };
     void this.#changes.propose(membershipIndex, target).then((outcome) => {
       this.#isProposing = false;
-      if (outcome?.kind !== "membership-done") this.#checkLater();
+      // A member may have connected meanwhile.
+      if (outcome?.kind !== "membership-done" || version < newest) this.#checkLater();
     });
   }
 

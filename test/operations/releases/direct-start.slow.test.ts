@@ -1,0 +1,200 @@
+import { existsSync } from "node:fs";
+import { rename, writeFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { NEWEST_LEVEL, OLDEST_LEVEL } from "@holdfast/base";
+import {
+  type ClusterOptions,
+  eventually,
+  type NodeProcess,
+  Subprocess,
+  startCluster,
+  temporaryDirectory,
+} from "@holdfast/testkit";
+import { open } from "holdfast";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { requireTool } from "../../support/require-tool.ts";
+import { COMMAND_PATH } from "../../support/run-command.ts";
+import { FIXTURE, KEYSPACE } from "./fixture.ts";
+import {
+  clientOf,
+  contentOf,
+  filesIn,
+  ROOT,
+  SHOPPER,
+  startAll,
+  unpackKilled,
+} from "./killed-fixture.ts";
+import { commandOf, RELEASES, type Release, toolNameOf } from "./releases.ts";
+
+const SKIPPED = RELEASES.filter(({ level }) => level < OLDEST_LEVEL);
+const FIRST = RELEASES.at(-1) as Release;
+const LONG = { timeout: 180_000 };
+const WITH_OLD_BUILD = { ...LONG, tags: "release" };
+
+test.for(RELEASES)(
+  "a killed cluster of $version has all its history, leases and users",
+  LONG,
+  async (release) => {
+    const { cluster, content } = await clusterOf(release);
+
+    await startAll(cluster);
+
+    for (const { client } of cluster.nodes)
+      expect(await contentOf([client], release)).toEqual(content);
+    await untilVersion(cluster.nodes, NEWEST_LEVEL);
+    await expectWritable(cluster.endpoints);
+    // The previous release may return until the cluster version has risen.
+    const isFenced = SKIPPED.includes(release);
+    for (const node of cluster.nodes) expect(hasFence(node)).toBe(isFenced);
+  },
+);
+
+test("a cluster starts without a lost member, and replaces it later", LONG, async () => {
+  const { cluster, content } = await clusterOf(FIRST);
+  const lost = cluster.node("n2");
+  const survivors = cluster.others(lost);
+  const endpoints = survivors.map(({ client }) => client);
+  await lost.wipe();
+
+  await Promise.all(survivors.map((node) => node.start()));
+
+  expect(await contentOf(endpoints, FIRST)).toEqual(content);
+  await untilVersion(survivors, OLDEST_LEVEL);
+  await lost.start();
+  await untilVersion(cluster.nodes, NEWEST_LEVEL);
+  expect(await contentOf([lost.client], FIRST)).toEqual(content);
+  await expectWritable(cluster.endpoints);
+});
+
+const STEPS = Array.from({ length: 40 }, (_, at) => String(at + 1));
+
+test.for(["before-fence", "after-fence", ...(process.env["TESTS"] === "release" ? STEPS : [])])(
+  "a crash of the first start at step %s loses nothing",
+  LONG,
+  async (step) => {
+    await using files = await temporaryDirectory();
+    const done = join(files.path, "done");
+    const killer = new URL("kill-at-step.mjs", import.meta.url);
+    killer.search = String(new URLSearchParams({ step, done }));
+    const { cluster, content } = await clusterOf(FIRST, { nodeFlags: ["--import", killer.href] });
+    // Only n1 has the last writes.
+    const nodes = [cluster.node("n1"), cluster.node("n3")];
+    const before = await Promise.all(nodes.map(logsOf));
+
+    await Promise.all(nodes.map((node) => node.start()));
+    await eventually(
+      async () => nodes.some((node) => !node.isRunning) || hasVersion(nodes, OLDEST_LEVEL),
+      { within: 60_000 },
+    );
+    await Promise.all(nodes.map((node) => node.kill()));
+
+    if (step === "before-fence") expect(nodes.some(hasFence)).toBe(false);
+    if (step === "after-fence") expect(nodes.some(hasFence)).toBe(true);
+    for (const [at, node] of nodes.entries())
+      if (!hasFence(node)) expect(await logsOf(node)).toEqual(before[at]);
+    await writeFile(done, "");
+    await Promise.all(nodes.map((node) => node.start()));
+    const endpoints = nodes.map(({ client }) => client);
+    expect(await contentOf(endpoints, FIRST)).toEqual(content);
+    expect(nodes.every(hasFence)).toBe(true);
+  },
+);
+
+describe.for(SKIPPED)("version $version", (release) => {
+  test(
+    "is left out by upgraded nodes, and rejects their directories",
+    WITH_OLD_BUILD,
+    async (context) => {
+      requireTool(toolNameOf(release), context);
+      const { cluster, content } = await clusterOf(release);
+      const forgotten = cluster.node("n3");
+      const upgraded = cluster.others(forgotten);
+      forgotten.command = commandOf(release);
+      await startAll(cluster);
+      await untilVersion(upgraded, OLDEST_LEVEL);
+      await forgotten.untilLogged("run a newer build");
+      expect(await forgotten.logged({ clusterVersion: OLDEST_LEVEL })).toEqual([]);
+      await Promise.all(cluster.nodes.map((node) => node.kill()));
+
+      const node = cluster.node("n1");
+      const before = await filesIn(node.data);
+      node.command = commandOf(release);
+      await node.start();
+      expect((await node.exited()).code).toBeGreaterThan(0);
+      expect(await filesIn(node.data)).toEqual(before);
+
+      for (const each of cluster.nodes) each.command = COMMAND_PATH;
+      await startAll(cluster);
+      expect(await contentOf([forgotten.client], release)).toEqual(content);
+    },
+  );
+
+  test(
+    "cannot open its embedded store again after this build has",
+    WITH_OLD_BUILD,
+    async (context) => {
+      requireTool(toolNameOf(release), context);
+      await using files = await temporaryDirectory();
+      const data = join(files.path, "store");
+      const program = `
+      const store = await (await import("holdfast")).open({ data: process.argv[1] });
+      await Promise.all(Array.from({ length: 100 }, (_, at) => store.put("key-" + at, "old")));
+      process.kill(process.pid, "SIGKILL");`;
+      const runOld = async () => {
+        const command = [process.execPath, "--input-type=module", "-e", program, data];
+        const old = new Subprocess({ command, cwd: join(dirname(commandOf(release)), "../../..") });
+        return { code: await old.exited, signal: old.endedBy };
+      };
+      expect(await runOld()).toMatchObject({ signal: "SIGKILL" });
+
+      {
+        await using store = await open({ data });
+        expect((await store.range({ prefix: "key-" })).entries).toHaveLength(100);
+        await store.put("key-0", "new");
+      }
+
+      const before = await filesIn(data);
+      expect(await runOld()).toMatchObject({ code: 1 });
+      expect(await filesIn(data)).toEqual(before);
+    },
+  );
+});
+
+/** Returns a stopped cluster with the directories of a release, and what they contain. */
+async function clusterOf(release: Release, options: ClusterOptions = {}) {
+  const { path, content } = await unpackKilled(release);
+  const cluster = await startCluster({ ...options, start: [] });
+  onTestFinished(() => cluster.stop());
+  for (const { id, data } of cluster.nodes) await rename(join(path, FIXTURE.directories, id), data);
+  return { cluster, content };
+}
+
+function hasFence({ data }: NodeProcess): boolean {
+  return existsSync(join(data, "format-2")) && !existsSync(join(data, "format-1"));
+}
+
+/** The hashes of the WAL segments of all keyspaces. */
+async function logsOf({ data }: NodeProcess): Promise<readonly string[]> {
+  return (await filesIn(data)).filter((file) => /\d{16}\.wal /.test(file) && !/spare/.test(file));
+}
+
+async function hasVersion(nodes: readonly NodeProcess[], clusterVersion: number) {
+  const lines = nodes.flatMap((node) =>
+    [undefined, KEYSPACE].map((keyspace) => node.logged({ clusterVersion, keyspace })),
+  );
+  return (await Promise.all(lines)).every((found) => found.length > 0);
+}
+
+async function untilVersion(nodes: readonly NodeProcess[], version: number): Promise<void> {
+  const what = `cluster version ${version} in both keyspaces`;
+  await eventually(() => hasVersion(nodes, version), { within: 90_000, what });
+}
+
+async function expectWritable(endpoints: readonly string[]): Promise<void> {
+  for (const user of [ROOT, SHOPPER]) {
+    const client = clientOf(endpoints, user);
+    onTestFinished(() => client.close());
+    await client.put("changed").value("after the upgrade");
+    expect(await client.get("changed").string()).toBe("after the upgrade");
+  }
+}
