@@ -11,7 +11,6 @@ import {
 import { eventually, type NodeProcess, startCluster } from "@holdfast/testkit";
 import { expect, test } from "vitest";
 import { startEtcd } from "../etcd/etcd-cluster.ts";
-import { commandOf, RELEASES, type Release, toolNameOf } from "../operations/releases/releases.ts";
 import { requireTool } from "../support/require-tool.ts";
 import { holdfast } from "../support/run-command.ts";
 import { repair, sharedCluster, untilAllCaughtUp } from "../support/shared-cluster.ts";
@@ -301,22 +300,16 @@ test("a user sees only the keys that it may read", async () => {
   });
 });
 
-test("etcd and a 0.4.0 node say that they cannot measure", async (context) => {
-  const old = RELEASES.find(({ version }) => version === "0.4.0") as Release;
+test("etcd says that it cannot measure", async (context) => {
   requireTool("etcd", context);
-  requireTool(toolNameOf(old), context);
   await using etcd = await startEtcd({ nodes: 1 });
-  await using earlier = await startCluster({ nodes: 1, start: [] });
-  for (const node of earlier.nodes) node.command = commandOf(old);
-  await earlier.start();
+  const address = etcd.endpoints.join();
 
-  for (const address of [...etcd.endpoints, ...earlier.endpoints]) {
-    const { code, stderr } = await holdfast(["kv", "du", `--endpoints=${address}`]);
+  const { code, stderr } = await holdfast(["kv", "du", `--endpoints=${address}`]);
 
-    expect(code).toBe(1);
-    expect(stderr.replace(address, "ADDRESS")).toMatchInlineSnapshot(`
-      "error UNIMPLEMENTED: ADDRESS cannot measure prefixes: it is etcd, or Holdfast before 0.5.0; upgrade it, or use the address of a newer node
-      "
-    `);
-  }
+  expect(code).toBe(1);
+  expect(stderr.replace(address, "ADDRESS")).toMatchInlineSnapshot(`
+    "error UNIMPLEMENTED: ADDRESS cannot measure prefixes: it is not a Holdfast node
+    "
+  `);
 });

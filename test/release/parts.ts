@@ -26,7 +26,7 @@ export const VITEST = "node_modules/.bin/vitest run --config test/vitest.config.
 const ETCD = ["etcd", "etcdctl"];
 const KERNEL = ["netns", "iptables", "faketime"];
 const KUBERNETES = ["podman", "netns", "iptables"];
-const CHART = [...KUBERNETES, "promtool", "rclone", "holdfast-0.4.0"];
+const CHART = [...KUBERNETES, "promtool", "rclone", "holdfast-0.5.0"];
 const SUITES = { tools: ["pinned-etcd", "netns", "curl"] };
 const CLUSTER = /^packages\/(raft|transport|store\/(replica|replica-host|keyspaces))\//;
 

@@ -85,7 +85,6 @@ export { Transaction } from "./core/transactions/transaction.ts";
 export { Change, type ChangeFields } from "./core/watch/change.ts";
 export { Mirror, type MirrorOptions } from "./core/watch/mirror.ts";
 export { CompactedError, Watch, type WatchOptions } from "./core/watch/watch.ts";
-export type * from "./deprecated-aliases.ts";
-export type { LogInOptions, LoginOptions } from "./grpc/login.ts";
+export type { LoginOptions } from "./grpc/login.ts";
 export type { AccessOptions, ClientTls } from "./grpc/node-access.ts";
 export type { ClientOptions } from "./start-client.ts";

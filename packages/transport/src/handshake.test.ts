@@ -81,7 +81,7 @@ describe("below the version of the previous release", () => {
 
     expect(rejections(member(1, BELOW, false), older)).toMatchInlineSnapshot(`
       [
-        "node n2: this build supports cluster versions up to 3, but the cluster is at 4: run a newer build",
+        "node n2: this build supports cluster versions up to 4, but the cluster is at 5: run a newer build",
       ]
     `);
   });

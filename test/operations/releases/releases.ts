@@ -2,7 +2,6 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { OLDEST_LEVEL } from "@holdfast/base";
 import { cached } from "../../support/cache.ts";
 
 /** A published version, whose snapshot files and backups must stay restorable. */
@@ -22,13 +21,8 @@ export const RELEASES: readonly [Release, ...Release[]] = [
   { version: "0.1.0", commit: "366476d9b3ea77dd1f9eaf4a28efc96a5aae650b", level: 1 },
 ];
 
-/** The releases whose directories, peers and clients work with this build (decision 20). */
-export const COMPATIBLE_RELEASES: readonly Release[] = RELEASES.filter(
-  ({ level }) => level >= OLDEST_LEVEL,
-);
-
-/** The oldest of them. Earlier releases must upgrade to it first. */
-export const PREVIOUS_RELEASE = COMPATIBLE_RELEASES.at(-1) as Release;
+/** The only release whose nodes work with those of this build (decision 20). */
+export const PREVIOUS_RELEASE: Release = RELEASES[0];
 
 /** The two builds before version 0.1.0, whose data `backup restore-cluster` converts. */
 export const DEVELOPMENT_BUILDS: readonly Release[] = [

@@ -9,7 +9,7 @@ import { CheckedLoad, caughtUp } from "../../faults/checked-load.ts";
 import { requireTool } from "../../support/require-tool.ts";
 import { COMMAND_PATH, holdfast } from "../../support/run-command.ts";
 import { ExpiringKeys } from "./expiring-keys.ts";
-import { COMPATIBLE_RELEASES, commandOf, toolNameOf } from "./releases.ts";
+import { commandOf, PREVIOUS_RELEASE, toolNameOf } from "./releases.ts";
 import { WatchedWrites } from "./watched-writes.ts";
 
 /** Long enough for six restarts of nodes on a busy machine. */
@@ -18,9 +18,7 @@ const UPGRADED_WITHIN_MS = 240_000;
 const CALL = { timeoutMs: 20_000 };
 
 const ORDERS = ["n2 n3 n1", "n1 n2 n3", "n1 n3 n2", "n2 n1 n3", "n3 n1 n2", "n3 n2 n1"];
-const UPGRADES = ORDERS.flatMap((order) =>
-  COMPATIBLE_RELEASES.map((release) => ({ ...release, order })),
-);
+const UPGRADES = ORDERS.map((order) => ({ ...PREVIOUS_RELEASE, order }));
 
 test.for(process.env["TESTS"] === "release" ? UPGRADES : UPGRADES.slice(0, 1))(
   "a rolling upgrade from $version in the order $order, with one downgrade, causes no errors and no failed writes",

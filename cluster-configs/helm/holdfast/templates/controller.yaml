@@ -1,4 +1,3 @@
-{{- include "holdfast.addNewDefaults" . }}
 {{- $name := include "holdfast.name" . }}
 {{- $metadata := dict "name" (print $name "-controller") "labels" (include "holdfast.labels" . | fromYaml) | toJson }}
 # The controller records here how many nodes may have data.

@@ -1,12 +1,5 @@
 {{- /* Supports releases that were installed with chart 0.2.0. No other template looks up the running release. */ -}}
 
-{{- /* With --reuse-values, Helm uses the defaults of chart 0.2.0 in all later revisions. They include this value. */ -}}
-{{- define "holdfast.addNewDefaults" }}
-{{- if hasKey .Values "restartWhileDegraded" }}
-{{- $_ := pick (.Files.Get "files/defaults.yaml" | fromYaml) "podSecurityContext" "securityContext" "controller" "tests" | merge .Values }}
-{{- end }}
-{{- end }}
-
 {{- /*
 Keeps `replicas` in a manifest that has had it. If `replicas` leaves the manifest, Helm resets it to 1, unless
 Helm uses server-side apply and the controller owns the field too.

@@ -35,7 +35,6 @@ volumeMounts:
 {{- end }}
 
 {{- define "holdfast.statefulSet" }}
-  {{- include "holdfast.addNewDefaults" . }}
   serviceName: {{ include "holdfast.name" . }}-nodes
   # No node is ready until a majority is running.
   podManagementPolicy: Parallel

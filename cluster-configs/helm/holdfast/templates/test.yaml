@@ -19,7 +19,6 @@ volumes:
 {{- end }}
 {{- end }}
 
-{{- include "holdfast.addNewDefaults" . }}
 apiVersion: v1
 kind: Pod
 metadata:

@@ -177,7 +177,7 @@ export class AdminEndpoint implements AdminNode {
   /**
    * Returns the size of the keys by prefix, from this node's replica.
    *
-   * @throws RequestError `UNIMPLEMENTED` from etcd, or from a node before 0.5.0.
+   * @throws RequestError `UNIMPLEMENTED` from etcd.
    */
   async measurePrefixes(options: MeasureOptions): Promise<PrefixSizes> {
     const { prefix = "", depth = 0, limit = 0, signal } = options;
@@ -297,7 +297,7 @@ function isUnimplemented(failure: unknown): boolean {
 function cannotMeasure(address: string, cause: unknown): RequestError {
   return new RequestError({
     code: "UNIMPLEMENTED",
-    message: `${address} cannot measure prefixes: it is etcd, or Holdfast before 0.5.0; upgrade it, or use the address of a newer node`,
+    message: `${address} cannot measure prefixes: it is not a Holdfast node`,
     outcome: "not-applied",
     retryable: false,
     cause,

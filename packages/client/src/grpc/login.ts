@@ -37,9 +37,6 @@ export type LoginOptions = {
   readonly token?: string | (() => string | Promise<string>) | undefined;
 } & ({ readonly token?: undefined } | { readonly user?: undefined; readonly password?: undefined });
 
-/** @deprecated Use {@link LoginOptions}. */
-export type LogInOptions = LoginOptions;
-
 /** A token is renewed when less than this share of its TTL is left. */
 const RENEWED_PART = 0.2;
 const LOG_IN_MS = 10_000;

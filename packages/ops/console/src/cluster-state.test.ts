@@ -82,9 +82,8 @@ const REPORT: NodeReport = {
   isDiskFull: false,
   degradationLevel: 0,
   electionTimeoutMs: 1_000,
-  putsRefused: "",
+  ...coded({}),
   errors: [],
-  warnings: [],
   isSecured: false,
   hasFaults: false,
   members: [],
@@ -163,16 +162,6 @@ test("a node that only this browser cannot reach still works", () => {
   ]);
 });
 
-test("the alarm of a node before 0.5.0 shows that node's text", () => {
-  const putsRefused = "alarm NOSPACE of n1: the data has reached limits.quotaBytes";
-  const cluster = clusterOf({
-    reports: { n1: { putsRefused, errors: ["memberID:1 alarm:NOSPACE"], committed: 10 } },
-  });
-
-  expect(summaryOf(cluster)).toEqual(summaryOf(clusterOf({ reports: { n1: ALARM } })));
-  expect(problemsOf(cluster)).toMatchObject([{ code: "alarm-nospace", cause: putsRefused }]);
-});
-
 test.each<[string, Partial<NodeReport>]>([
   ["limit-leases", { limits: [{ keyspace: "default", limit: "leases", share: 1 }] }],
   ["clock", { clockOffsetSeconds: 3_600 }],
@@ -181,7 +170,6 @@ test.each<[string, Partial<NodeReport>]>([
     { absentKeyspaces: [{ name: "shop", replicas: 3, reason: "not-restored" }] },
   ],
   ["disk-full", { isDiskFull: true, ...coded({ problems: [{ code: "disk-full", reason: "" }] }) }],
-  ["disk-full", { isDiskFull: true, errors: ["NOSPACE: the disk is full"] }],
 ])("the console degrades as status does, and shows the finding %s of doctor", (code, n2) => {
   const cluster = clusterOf({ reports: { n2: { ...n2, committed: 10 } } });
 

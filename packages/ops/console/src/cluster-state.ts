@@ -1,4 +1,4 @@
-import { alternatives, countOf, problemOfStatusError, uncodedProblems } from "@holdfast/base";
+import { alternatives, countOf } from "@holdfast/base";
 import type { EndpointStatus, SnapshotTransferReport } from "@holdfast/client";
 import { isCurrentVoter, type Tolerance, toleranceMembers } from "@holdfast/client/tolerance";
 import {
@@ -139,11 +139,7 @@ function statusOf(node: SeenNode): EndpointStatus {
       endpoint,
       reason: (isUp && report?.errors.join("; ")) || "it is not responding",
     };
-  const { role, term, lastIndex, applied, errors, stateBytes } = report;
-  const coded = report.coded ?? {
-    ...uncodedProblems({ ...report, restartProblems: [] }),
-    problems: errors.map((text) => problemOfStatusError(text, stateBytes)),
-  };
+  const { role, term, lastIndex, applied, coded } = report;
   return {
     ...report,
     kind: "up",

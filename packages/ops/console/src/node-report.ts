@@ -33,12 +33,9 @@ export interface NodeReport
   readonly electionTimeoutMs: number;
   /** The node's disk is nearly full. */
   readonly isDiskFull: boolean;
-  /** Absent from nodes before 0.5.0. Their consoles read the next three texts instead. */
-  readonly coded?: NodeProblems;
-  /** Why an alarm makes the cluster reject puts; empty if it does not. */
-  readonly putsRefused: string;
+  readonly coded: NodeProblems;
+  /** The texts of `coded.problems`. */
   readonly errors: readonly string[];
-  readonly warnings: readonly string[];
   /** Whether authentication is on. */
   readonly isSecured: boolean;
   /** Whether clients may inject faults. */

@@ -18,7 +18,6 @@ export function TopClients() {
   const ask = (node: string): Promise<readonly FrequentClient[]> =>
     get<{ clients: FrequentClient[] }>("/console/clients", { node, timeoutMs: TIMEOUT_MS }).then(
       ({ clients }) => clients,
-      // A node of version 0.4.0 has no such route.
       ({ code }: RequestFailure) => {
         if (code === FORBIDDEN) forbidden.add(node);
         return [];

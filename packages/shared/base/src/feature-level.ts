@@ -11,9 +11,7 @@ export const FIRST_LEVEL: FeatureLevel = 1;
  * The level of the previous minor version. This build connects to no older one, and keeps older
  * ones out of its directory, so it writes the formats up to here without a check.
  */
-export const OLDEST_LEVEL: FeatureLevel = 4;
-/** The level of all formats that are new in version 0.5.0. */
-export const FIFTH_LEVEL: FeatureLevel = 5;
+export const OLDEST_LEVEL: FeatureLevel = 5;
 /** The level of all formats that are new in version 0.6.0. */
 export const SIXTH_LEVEL: FeatureLevel = 6;
 /** The highest level that this build reads. */

@@ -36,9 +36,9 @@ export {
   messageOf,
   type Outcome,
 } from "./error.ts";
+export { problemOfStatusError } from "./etcd-status-errors.ts";
 export {
   type FeatureLevel,
-  FIFTH_LEVEL,
   FIRST_LEVEL,
   NEWEST_LEVEL,
   newerBuildMessage,
@@ -100,4 +100,3 @@ export { type ClusterSafety, clusterSafety, type KeyspaceCopies, lastCopies } fr
 export { Semaphore } from "./semaphore.ts";
 export { dynamicShare, keyspaceShare } from "./shares.ts";
 export { isRevisionJump, startRevision } from "./start-revision.ts";
-export { problemOfStatusError, uncodedProblems } from "./uncoded-problems.ts";

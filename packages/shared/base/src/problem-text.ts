@@ -6,7 +6,7 @@ function alarmOf(alarm: string, members: readonly string[], cause: string): stri
 
 /**
  * Nodes also send these texts as etcd's `Status.errors`. Those that `problemOfStatusError` knows
- * must stay as they are: etcd's clients, or the CLI and the controller of 0.4.0, match them.
+ * must stay as they are: etcd's clients match them.
  */
 const TEXTS: { readonly [Code in Problem["code"]]: (problem: ProblemOf<Code>) => string } = {
   "no-leader": () => "etcdserver: no leader",

@@ -59,7 +59,7 @@ export interface NodeProblems {
   readonly putsRejection?: Problem | undefined;
   /** The keyspaces on this node whose last compaction was forced by a lack of space. */
   readonly forcedCompactions: readonly Problem[];
-  /** Whether an operator has paused healing. Always false before version 0.5.0. */
+  /** Whether an operator has paused healing. */
   readonly isHealingPaused: boolean;
 }
 

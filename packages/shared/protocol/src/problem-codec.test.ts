@@ -54,16 +54,10 @@ test("every problem keeps its code and fields, and older clients get its text", 
     forcedCompactions: ALL.slice(5, 6),
     isHealingPaused: true,
   };
-  const uncoded = (problem: Problem) => ({ code: "uncoded", text: problemText(problem) });
 
   const wire = overTheWire(encodeNodeProblems(node));
 
   expect(decodeNodeProblems(wire)).toEqual(node);
-  expect(decodeNodeProblems({ ...wire, coded: null })).toMatchObject({
-    warnings: node.warnings.map(uncoded),
-    restartProblems: node.restartProblems.map(uncoded),
-    putsRejection: ALL.map(uncoded)[4],
-  });
 });
 
 test.each(["of-a-later-release", "constructor"])("the unknown code %s keeps its text", (code) => {
@@ -76,12 +70,9 @@ test.each([
   ["etcdserver: no leader", "no-leader"],
   ["memberID:7 alarm:NOSPACE", "alarm-nospace"],
   ["memberID:7 alarm:CORRUPT ", "alarm-corrupt"],
-  ["NOSPACE: data/n1 is nearly full", "disk-full"],
-  ["writes are throttled so that n2, n3 can catch up", "write-throttle"],
-  ["the state takes 90% of its 1000-byte quota: delete keys, or raise limits.quotaBytes", "quota"],
   ["this node was removed from its cluster", "uncoded"],
-])("the status error %j of etcd or 0.4.0 is %s", (text, code) => {
-  expect(problemOfStatusError(text, 900).code).toBe(code);
+])("the status error %j of etcd is %s", (text, code) => {
+  expect(problemOfStatusError(text).code).toBe(code);
 });
 
 test("the reference lists every code with its fields", () => {

@@ -1,10 +1,4 @@
-import {
-  type NodeProblems,
-  type Problem,
-  type ProblemOf,
-  problemText,
-  uncodedProblems,
-} from "@holdfast/base";
+import { type NodeProblems, type Problem, type ProblemOf, problemText } from "@holdfast/base";
 import type {
   DescribeNodeReply,
   DescribeNodeReply__Output,
@@ -40,13 +34,10 @@ const FIELDS: { readonly [Code in Problem["code"]]: readonly (keyof ProblemOf<Co
   uncoded: ["text"],
 };
 
-/** Returns the fields of a `DescribeNodeReply`, including the texts for clients before 0.5.0. */
+/** Returns the fields of a `DescribeNodeReply` that report problems. */
 export function encodeNodeProblems(node: NodeProblems): DescribeNodeReply {
   const { putsRejection } = node;
   return {
-    puts_refused: putsRejection === undefined ? "" : problemText(putsRejection),
-    warnings: node.warnings.map(problemText),
-    restart_problems: node.restartProblems.map(problemText),
     coded: {
       problems: node.problems.map(encodeProblem),
       warnings: node.warnings.map(encodeProblem),
@@ -59,22 +50,16 @@ export function encodeNodeProblems(node: NodeProblems): DescribeNodeReply {
 }
 
 /** The fields of a `DescribeNodeReply` that report problems. */
-export type WireNodeProblems = Pick<
-  DescribeNodeReply__Output,
-  "coded" | "puts_refused" | "warnings" | "restart_problems"
->;
+export type WireNodeProblems = Pick<DescribeNodeReply__Output, "coded">;
 
-/** A node before 0.5.0 has its `problems` only in etcd's status, so they are empty here. */
-export function decodeNodeProblems(wire: WireNodeProblems): NodeProblems {
-  const { coded, warnings, restart_problems: restartProblems, puts_refused: putsRefused } = wire;
-  if (!coded) return uncodedProblems({ warnings, restartProblems, putsRefused });
+export function decodeNodeProblems({ coded }: WireNodeProblems): NodeProblems {
   return {
-    problems: coded.problems.map(decodeProblem),
-    warnings: coded.warnings.map(decodeProblem),
-    restartProblems: coded.restart_problems.map(decodeProblem),
-    putsRejection: coded.puts_rejection ? decodeProblem(coded.puts_rejection) : undefined,
-    forcedCompactions: coded.forced_compactions.map(decodeProblem),
-    isHealingPaused: coded.healing_paused,
+    problems: coded?.problems.map(decodeProblem) ?? [],
+    warnings: coded?.warnings.map(decodeProblem) ?? [],
+    restartProblems: coded?.restart_problems.map(decodeProblem) ?? [],
+    putsRejection: coded?.puts_rejection ? decodeProblem(coded.puts_rejection) : undefined,
+    forcedCompactions: coded?.forced_compactions.map(decodeProblem) ?? [],
+    isHealingPaused: coded?.healing_paused ?? false,
   };
 }
 

@@ -180,7 +180,6 @@ export class Authenticator {
     const cluster = this.#options.cluster?.();
     // After etcd's usual response, the client would continue without a token, and so in `default`.
     if (keyspace !== undefined && keyspaceOf?.(given.name) === keyspace.name) {
-      // The SDK of 0.4.0 recognizes this rejection by its first seven words, so they must stay.
       const details = `holdfast: this user is bound to the keyspace "${keyspace.name}", where authentication is disabled: enable it there`;
       return { code: status.FAILED_PRECONDITION, details };
     }

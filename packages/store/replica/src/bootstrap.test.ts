@@ -52,7 +52,11 @@ class Nodes {
     if (isKnown === true) return;
     this.joined.delete(name);
     const bootstrap = new Bootstrap({
-      self: { ...this.#configured(name), storeId, readsLevel: this.levels.get(name) ?? NEWEST_LEVEL },
+      self: {
+        ...this.#configured(name),
+        storeId,
+        readsLevel: this.levels.get(name) ?? NEWEST_LEVEL,
+      },
       nodes: this.#names.map((one) => this.#configured(one)),
       network: this.#network(),
       clock: this.time,
@@ -316,6 +320,6 @@ test("a node forms no cluster with a build before the previous release", async (
 
   expect(nodes.joined.size).toBe(0);
   expect(nodes.waiting.get("n1")).toMatchInlineSnapshot(
-    `"node n3: this build supports cluster versions up to 3, but the cluster is at 4: run a newer build"`,
+    `"node n3: this build supports cluster versions up to 4, but the cluster is at 5: run a newer build"`,
   );
 });

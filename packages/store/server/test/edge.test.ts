@@ -136,8 +136,6 @@ test("a node reports which alarm makes the cluster reject puts, and how to end i
   expect(await rejected()).toBeNull();
   await alarm("ACTIVATE");
   expect(await rejected()).toMatchObject({ code: "raised-by-client", members: ["n1"] });
-  // Clients before 0.5.0 read the text.
-  expect((await admin("DescribeNode", {})).puts_refused).toBe((await rejected()).text);
   await alarm("DEACTIVATE");
   expect(await rejected()).toBeNull();
 });

@@ -213,18 +213,6 @@ test("the late removal of a failed upload does not delete its repetition", async
   await expectNoLossAfter(removal);
 });
 
-test("a merge leaves the newest object, so that version 0.2.0 notices what it cannot read", async () => {
-  const { scenario, history, write } = await start(1, { snapshotEveryMs: 60_000 });
-  await write();
-  await write();
-  const { revision } = await write();
-
-  await scenario.run(20_000);
-
-  expect((await history()).all("log")).not.toEqual([]);
-  expect((await history()).all("recent").at(-1)).toMatchObject({ revision });
-});
-
 test("an append-only target loses no object, and its lists omit merged parts", async () => {
   const changes = { isAppendOnly: true, retentionMs: 15_000 };
   const { scenario, target, history, write, restore } = await start(1, changes);

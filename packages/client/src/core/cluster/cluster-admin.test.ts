@@ -100,18 +100,6 @@ test("a change is sent to the first node that replies, and only to that one", as
   expect([hung.asked, live.asked]).toEqual([[], ["change"]]);
 });
 
-test("a measurement moves on from older nodes, and fails only if no newer one replies", async () => {
-  const old = (address: string) => new FakeNode(address, { code: "UNIMPLEMENTED" });
-  const down = new FakeNode("d:1");
-  down.members = () => Promise.reject(failed({}));
-  const mixed = adminOf(old("a:1"), down, old("b:1"), new FakeNode("c:1")).admin;
-
-  expect(await mixed.measurePrefixes(CALL)).toBe(SIZES);
-  await expect(adminOf(old("a:1"), down).admin.measurePrefixes(CALL)).rejects.toMatchObject({
-    code: "UNIMPLEMENTED",
-  });
-});
-
 test("the timeout includes the search for a node that replies", async () => {
   const node = new FakeNode("a:1");
   const { admin, clock } = adminOf(node);

@@ -129,8 +129,6 @@ const TRANSIENT_ERRORS: ReadonlySet<string> = new Set([
 ]);
 /** The backoff between rounds over the nodes, in ms. */
 const ROUND_MS = 100;
-/** How long a measurement looks for a newer node after an older one has rejected it, in ms. */
-const NEWER_NODE_MS = 5_000;
 
 /**
  * Administers a cluster through any of the given nodes that replies.
@@ -206,24 +204,14 @@ export class ClusterAdmin implements Disposable {
    * Concurrent writes may or may not count. Only keys that the user may read count.
    *
    * @throws RequestError `PERMISSION_DENIED` if the user may read no key with the prefix;
-   * `OVERLOADED` if the node is running too many of these calls; `UNIMPLEMENTED` if only etcd or
-   * nodes before 0.5.0 reply; `INVALID_ARGUMENT`; `ABORTED`; `TIMEOUT`.
+   * `OVERLOADED` if the node is running too many of these calls; `UNIMPLEMENTED` from etcd;
+   * `INVALID_ARGUMENT`; `ABORTED`; `TIMEOUT`.
    */
   async measurePrefixes(options: MeasureOptions): Promise<PrefixSizes> {
     checkFields("the measurePrefixes options", options, MEASURE_FIELDS);
     return this.#retry(options, async (leftMs) => {
-      let node = await this.#measuringNode(leftMs());
-      let untried = this.#nodes;
-      for (;;) {
-        try {
-          return await node.measurePrefixes({ ...options, timeoutMs: leftMs() });
-        } catch (error) {
-          if (!(error instanceof RequestError) || error.code !== "UNIMPLEMENTED") throw error;
-          untried = untried.filter((other) => other !== node);
-          const call = { timeoutMs: Math.min(leftMs(), NEWER_NODE_MS), serializable: true };
-          ({ node } = await this.#firstToList(untried, call).catch(() => Promise.reject(error)));
-        }
-      }
+      const node = await this.#measuringNode(leftMs());
+      return node.measurePrefixes({ ...options, timeoutMs: leftMs() });
     });
   }
 
@@ -253,20 +241,16 @@ export class ClusterAdmin implements Disposable {
     return node;
   }
 
-  async #list(call: Parameters<AdminNode["members"]>[0]): Promise<readonly ClusterMember[]> {
-    return (await this.#firstToList(this.#nodes, call)).members;
-  }
-
   /**
    * Asks the nodes in parallel and uses the first reply, because a connection to a dead node may
    * hang.
    */
-  async #firstToList(nodes: readonly AdminNode[], call: Parameters<AdminNode["members"]>[0]) {
-    const asked = nodes.map(async (node) => ({ node, members: await membersOf(node, call) }));
+  async #list(call: Parameters<AdminNode["members"]>[0]): Promise<readonly ClusterMember[]> {
+    const asked = this.#nodes.map(async (node) => ({ node, members: await membersOf(node, call) }));
     try {
       const first = await Promise.any(asked);
       this.#lastResponding = first.node;
-      return first;
+      return first.members;
     } catch (error) {
       throw error instanceof AggregateError ? combinedError(error.errors) : error;
     }

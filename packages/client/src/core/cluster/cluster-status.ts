@@ -59,7 +59,7 @@ export interface NodeDescription extends NodeProblems {
   readonly clockOffsetSeconds?: number;
   /** The cluster's degraded nodes, as this node sees them. */
   readonly degradedNodes?: readonly DegradedNodeReport[];
-  /** The snapshots that the node is sending to peers or receiving. Empty before version 0.5.0. */
+  /** The snapshots that the node is sending to peers or receiving. */
   readonly snapshotTransfers?: readonly SnapshotTransferReport[];
   /** Whether the cluster has named keyspaces. Reported only by `default`. */
   readonly hasKeyspaces?: boolean;
@@ -87,7 +87,7 @@ export interface SnapshotTransferReport {
   readonly receiver: string;
   /** Transferred so far. */
   readonly bytes: number;
-  /** Absent at the very beginning, and while the cluster has a node before version 0.5.0. */
+  /** Absent at the very beginning. */
   readonly totalBytes?: number | undefined;
   /** The average since the transfer began. Absent in the first second. */
   readonly bytesPerSecond?: number | undefined;

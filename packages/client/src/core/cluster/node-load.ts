@@ -20,7 +20,7 @@ export interface NodeLoad {
   readonly keys: readonly FrequentKey[];
   /** The same for prefixes that end with a slash. */
   readonly prefixes: readonly FrequentKey[];
-  /** The busiest clients of the last 10 seconds, at most 20. A node of version 0.4.0 lists none. */
+  /** The busiest clients of the last 10 seconds, at most 20. */
   readonly clients: readonly FrequentClient[];
 }
 

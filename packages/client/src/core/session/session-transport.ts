@@ -53,8 +53,8 @@ export interface StartedReply {
    * absent without one.
    */
   readonly inFlightMax?: number;
-  /** The node stops reading the stream at this many bytes in flight; 0 or absent if unknown. */
-  readonly inFlightBytesMax?: number;
+  /** The node stops reading the stream at this many bytes in flight; 0 without a limit. */
+  readonly inFlightBytesMax: number;
   /** Client addresses of the members, `host:port`. */
   readonly endpoints: readonly string[];
   /** The zone of each endpoint, or an empty string. */

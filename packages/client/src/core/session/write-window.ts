@@ -169,7 +169,7 @@ export class WriteWindow {
     readonly window: number;
     readonly requestBytesMax: number;
     readonly inFlightMax?: number;
-    readonly inFlightBytesMax?: number;
+    readonly inFlightBytesMax: number;
   }): void {
     this.#inFlightMax = allowed.inFlightMax ?? 0;
     const { window, batchBytesMax, inFlightBytesMax } = this.#limits;

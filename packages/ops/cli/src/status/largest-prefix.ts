@@ -18,7 +18,7 @@ interface LargestPrefix extends Pick<KeysSize, "keys" | "liveBytes" | "historyBy
 
 /**
  * Adds the largest prefix to each finding about a quota. A finding stays as it is if its keyspace
- * cannot be measured, such as on an older node or without the permission.
+ * cannot be measured, such as on etcd or without the permission.
  */
 export async function withLargestPrefixes(
   findings: readonly Finding[],

@@ -200,8 +200,7 @@ export class History {
       next.time >= before.time - JUMP_MS_MIN;
     const runs: ArchiveObject[][] = [];
     const recent = this.#chains.flat().filter(({ kind }) => kind === "recent");
-    // The newest stays. Version 0.2.0 ignores merged objects, and must see a gap when it restores.
-    for (const object of recent.slice(0, -1)) {
+    for (const object of recent) {
       const before = runs.at(-1)?.at(-1);
       if (before !== undefined && continues(before, object)) runs.at(-1)?.push(object);
       else runs.push([object]);

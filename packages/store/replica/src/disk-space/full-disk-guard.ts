@@ -33,7 +33,7 @@ export interface DiskUsage {
   readonly needsOperator?: boolean | undefined;
 }
 
-/** A follower repeats it to the leader while its disk is low on space. New in version 0.4.0. */
+/** A follower repeats it to the leader while its disk is low on space. */
 export const DISK_USAGE: PeerNotification<DiskUsage> = {
   name: "disk-usage",
   request: z.object({

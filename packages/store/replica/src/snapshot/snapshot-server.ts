@@ -4,7 +4,6 @@ import {
   type CorruptStoreError,
   corruptionIn,
   type EventLoop,
-  FIFTH_LEVEL,
   type Logger,
   type LogIndex,
   type MemberId,
@@ -95,13 +94,12 @@ export class SnapshotServer {
    * yet are missing, but the log still has them: it is compacted only up to the durable state.
    */
   wanted(wanted: SnapshotWanted): void {
-    const { core, engine } = this.#deps;
+    const { engine } = this.#deps;
     this.#end(wanted.peer);
     this.#opening.delete(wanted.peer);
     // The core asks again later.
     if (!this.#makeRoom() || engine().isReopening === true) return this.#opened(wanted, undefined);
-    const sendsFiles =
-      core.status().membership.clusterVersion >= FIFTH_LEVEL && engine() !== this.#corrupt?.engine;
+    const sendsFiles = engine() !== this.#corrupt?.engine;
     const taking = sendsFiles ? engine().checkpoint?.() : undefined;
     if (taking === undefined) return this.#offerRows(wanted);
     this.#opening.set(wanted.peer, wanted);

@@ -37,9 +37,7 @@ export function nodeReport(
     degradationLevel: maintenance.degradationLevel(),
     electionTimeoutMs: status.electionTimeoutMs,
     coded,
-    putsRefused: coded.putsRejection === undefined ? "" : problemText(coded.putsRejection),
     errors: coded.problems.map(problemText),
-    warnings: coded.warnings.map(problemText),
     limits: node.replicas.all
       .flatMap((open) => limitsInUse(open.services))
       .filter(({ share }) => share >= WARNING_SHARE),

@@ -34,7 +34,7 @@ export function bootStorage(
   const boot = store.disk.boot();
   const openEngine = async (directory: string, logger: Logger): Promise<Engine> => {
     const rows = withSlowScans(await boot.openEngine(directory), clock, dice);
-    // Some leaders send the row stream, as those of version 0.4.0 do.
+    // Some leaders send the row stream, as those without a usable checkpoint do.
     const sendsRows = (store.slot ?? 0) % 2 === 1;
     if (limits === undefined)
       return sendsRows ? { ...rows, checkpoint: async () => undefined } : rows;
