@@ -375,7 +375,7 @@ function statusOf(endpoint: string, wire: WireStatus): EndpointStatus {
     raftIndex: Number(wire.raftIndex),
     raftAppliedIndex: Number(wire.raftAppliedIndex),
     stateBytes: Number(wire.dbSize),
-    problems: wire.errors.map((text) => problemOfStatusError(text, Number(wire.dbSize))),
+    problems: wire.errors.map(problemOfStatusError),
     errors: wire.errors,
   };
 }

@@ -92,7 +92,6 @@ test.each(
     ["--timeout", "2s", "ls"],
     ["import", "keys.jsonl"],
     ["rolling-restart"],
-    ["demo"],
     ["snapshot", "restore", "backup.snap"],
     ["cluster", "import", "keys.jsonl"],
     ["kv", "import", "no-such.jsonl"],

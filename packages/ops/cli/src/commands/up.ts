@@ -10,7 +10,7 @@ import {
   NODE_VARIABLES,
   resolveNodeConfig,
 } from "@holdfast/config";
-import { checkDirectory } from "@holdfast/server/check-directory";
+import { checkDirectoryFormat } from "@holdfast/storage";
 import { EXIT } from "../exit-codes.ts";
 import { COMMAND_PATH } from "../locations.ts";
 import { watchStopSignals } from "../stop-signals.ts";
@@ -47,7 +47,7 @@ export async function up(
   const path = file ?? defaultFile();
   const config = await checkedConfig(path, terminal.env, options);
   // Before anything is written, such as certificates and the logs of the nodes.
-  for (const { data } of config.nodes) await checkDirectory(data);
+  for (const { data } of config.nodes) await checkDirectoryFormat(data);
   await checkPorts(listenAddresses(config.nodes));
   await createCertificates(terminal, config);
 

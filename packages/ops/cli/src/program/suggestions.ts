@@ -9,7 +9,6 @@ const SYNONYMS: Readonly<Record<string, readonly string[]>> = {
   "kv export FILE": ["export", "dump"],
   "member list": ["members", "nodes"],
   status: ["health", "endpoint", "info"],
-  "chaos run": ["demo"],
   "backup restore-cluster, restore-keyspace or restore-keys": ["snapshot restore"],
 };
 

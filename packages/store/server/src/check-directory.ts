@@ -1,1 +1,0 @@
-export { checkDirectoryFormat as checkDirectory } from "@holdfast/storage";
