@@ -78,7 +78,9 @@ describe.each(KINDS)("a backup in %s", { timeout: TEST_MS }, (kind) => {
     const node = await BackedUpNode.start(context, newTarget(kind, context));
     await node.putAndArchive("a", "b");
 
-    const [abandonCluster] = (await readHistories(openBackupStore(node.target))).map((one) => one.cluster);
+    const [abandonCluster] = (await readHistories(openBackupStore(node.target))).map(
+      (one) => one.cluster,
+    );
 
     await node.restart(async () => {
       await node.process.wipe();

@@ -41,7 +41,11 @@ async function expectProductionUnchanged() {
   await using store = await cluster().connect(PATIENT);
   expect((await store.get("price"))?.text()).toBe("production");
   const recorded = (await members(cluster())).map(({ peerAddress }) => peerAddress);
-  expect(recorded.sort()).toEqual(cluster().nodes.map(({ peer }) => peer).sort());
+  expect(recorded.sort()).toEqual(
+    cluster()
+      .nodes.map(({ peer }) => peer)
+      .sort(),
+  );
 }
 
 test.for([1, 3])("a copy with a file of %i other nodes does not start", async (count) => {

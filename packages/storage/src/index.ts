@@ -4,9 +4,9 @@ export { CheckpointVerifier } from "./checkpoint/checkpoint-verifier.ts";
 export type { StagedCheckpoint } from "./checkpoint/staged-checkpoint.ts";
 export {
   DataDirectory,
+  hasNeverJoined,
   makeDirectory,
   RESTORING,
-  hasNeverJoined,
   storedIdentity,
 } from "./directory/data-directory.ts";
 export {

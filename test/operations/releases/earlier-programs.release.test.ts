@@ -108,13 +108,14 @@ async function writePrograms(target: string): Promise<void> {
   await writeFile(join(target, "exports.mts"), await importAllExports());
 }
 
-/** Returns a module that imports each name in the release's API reference. */
+/** Returns a module that imports each name in the release's API reference, unless deprecated. */
 async function importAllExports(): Promise<string> {
   const [, ...sections] = (await read("docs/reference/api.md")).split(/^## Exports of /m);
   expect(sections).not.toEqual([]);
   const lines = sections.map((section, at) => {
     // Two types may have the same name, if only one of them is exported.
-    const headings = new Set(section.match(/(?<=^### )\w+$/gm));
+    const current = section.split(/^(?=### )/m).filter((one) => !/^@deprecated/m.test(one));
+    const headings = new Set(current.join("").match(/(?<=^### )\w+$/gm));
     const names = Array.from(headings, (one) => `${one} as ${one}${at}`);
     return `import { ${names.join(", ")} } from "${section.split("\n")[0]}";\n`;
   });

@@ -45,7 +45,14 @@ export {
   OLDEST_LEVEL,
   SIXTH_LEVEL,
 } from "./feature-level.ts";
-export { alternatives, byteCount, countOf, shellWord, type TransferProgress, transferText } from "./format.ts";
+export {
+  alternatives,
+  byteCount,
+  countOf,
+  shellWord,
+  type TransferProgress,
+  transferText,
+} from "./format.ts";
 export {
   type BootId,
   type ClusterId,

@@ -115,7 +115,10 @@ export class DataDirectory {
 
   /** Resolves when the record is durable. */
   record(
-    facts: Pick<StoreIdentity, "restoredFrom" | "restoreId" | "backupDirectory" | "formerAddresses">,
+    facts: Pick<
+      StoreIdentity,
+      "restoredFrom" | "restoreId" | "backupDirectory" | "formerAddresses"
+    >,
   ): Promise<void> {
     return this.#update(facts);
   }

@@ -1,4 +1,12 @@
-import { type ClusterId, HoldfastError, hexId, type Logger, messageOf, RepeatedTask, type Revision } from "@holdfast/base";
+import {
+  type ClusterId,
+  HoldfastError,
+  hexId,
+  type Logger,
+  messageOf,
+  RepeatedTask,
+  type Revision,
+} from "@holdfast/base";
 import { decodeCatalogue, type Keyspace, SETTINGS } from "@holdfast/keyspaces";
 import type { Replica } from "@holdfast/replica";
 import { writeInventory } from "./archive/archived-inventory.ts";

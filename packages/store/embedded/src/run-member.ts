@@ -73,7 +73,8 @@ export async function runMember(plan: MemberPlan, port: MessagePort): Promise<vo
     });
     stopping.abort();
     await running.stop().finally(() => {
-      if (problem !== undefined) throw startFailure ?? new Error(`the member has stopped: ${problem}`);
+      if (problem !== undefined)
+        throw startFailure ?? new Error(`the member has stopped: ${problem}`);
     });
     post({ kind: "stopped" });
   } catch (error) {

@@ -16,7 +16,8 @@ export interface NodeDeps extends KeyspaceHost {
 }
 
 /** How a node finds its cluster. */
-export interface Joining extends Pick<ReplicaDeps, "bootstrap" | "mustJoin" | "keepsPeerAddress" | "checkBootstrap"> {
+export interface Joining
+  extends Pick<ReplicaDeps, "bootstrap" | "mustJoin" | "keepsPeerAddress" | "checkBootstrap"> {
   /** Whether the node declares all other members lost when it starts. */
   readonly forceNewCluster?: boolean | undefined;
   /**

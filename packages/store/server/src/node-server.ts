@@ -180,7 +180,13 @@ export class NodeServer {
     this.memory = machine.memory;
     this.#network = network;
     this.#checkMove = () =>
-      checkMove(node.loggedMembership, { self: configured(self), nodes, start: deps.start, storage, network });
+      checkMove(node.loggedMembership, {
+        self: configured(self),
+        nodes,
+        start: deps.start,
+        storage,
+        network,
+      });
     this.#edge = edge;
     this.#faults = faults;
     this.#resources = resources;
