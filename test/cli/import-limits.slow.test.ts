@@ -36,3 +36,10 @@ test.for([
   expect((await store.range({ prefix: "k/" })).count).toBe(7);
   expect((await store.get("k/large"))?.text()).toBe(largest);
 });
+
+test("an export without keys can be imported", async () => {
+  const file = join(cluster().directory, "nothing.jsonl");
+  await run(`kv export ${file} --prefix nothing/`);
+
+  expect(await run(`kv import ${file}`)).toMatchObject({ code: 0 });
+});

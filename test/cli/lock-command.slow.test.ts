@@ -114,3 +114,10 @@ test("the command gets the caller's umask and environment, and no password from 
   expect(holder.stdout).toContain("OWN=kept\n");
   expect(holder.stdout).not.toMatch(/hunter2|HOLDFAST_USER|GRPC_VERBOSITY|AWS_SDK_JS/);
 });
+
+test("the command gets the keyspace of its lock", async () => {
+  await using holder = start(["--keyspace", "default", "lock", "keyspace", "--", "env"]);
+
+  expect(await holder.exited).toBe(0);
+  expect(holder.stdout).toContain("HOLDFAST_KEYSPACE=default\n");
+});

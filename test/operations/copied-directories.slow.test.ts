@@ -59,8 +59,35 @@ test.for([1, 3])("a copy with a file of %i other nodes does not start", async (c
 test("a copy with production's file does not start while the original is running", async () => {
   await using copy = await serve(cluster().config.nodes.with(0, copies[0] as NodeConfig), "n1");
 
-  await copy.prints(/is a copy of the directory of n1, which is running at/, within);
+  await copy.prints(/is a copy of the directory of n1, which has run at/, within);
   await expectProductionUnchanged();
+});
+
+test("a copy that was refused does not take over while the original is stopped", async () => {
+  const original = cluster().node("n1");
+  await original.stop();
+
+  await using copy = await serve(cluster().config.nodes.with(0, copies[0] as NodeConfig), "n1");
+
+  await copy.prints(/is a copy of the directory of n1/, within);
+  await original.start();
+  await cluster().leader(within);
+  await expectProductionUnchanged();
+});
+
+test("a copy cannot be forced while production has a quorum", async () => {
+  await using copy = await serve(copies.slice(0, 1), "n1", "--force-new-cluster");
+
+  await copy.prints(/the cluster of n1 has a quorum/, within);
+});
+
+test("holdfast up does not start copies at other addresses", async () => {
+  const path = join(cluster().directory, "staging.yaml");
+  await writeFile(path, formatClusterConfig({ ...cluster().config, nodes: copies }));
+
+  await using up = new RunningCommand(["up", path]);
+
+  await up.prints(/the cluster file has none of these addresses/, within);
 });
 
 test("a copy that advertises the original's address does not disconnect it", async () => {

@@ -117,7 +117,7 @@ export class DataDirectory {
   record(
     facts: Pick<
       StoreIdentity,
-      "restoredFrom" | "restoreId" | "backupDirectory" | "formerAddresses"
+      "restoredFrom" | "restoreId" | "backupDirectory" | "formerAddresses" | "isCopy"
     >,
   ): Promise<void> {
     return this.#update(facts);

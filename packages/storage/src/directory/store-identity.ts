@@ -53,6 +53,8 @@ export interface StoreIdentity {
   readonly backupDirectory?: { readonly target: string; readonly isMountPoint: boolean };
   /** The peer addresses from which all nodes have moved at once. The node does not dial them. */
   readonly formerAddresses?: readonly string[];
+  /** Whether the node has found the same store running at its former address. */
+  readonly isCopy?: boolean;
 }
 
 /** A directory, and the node whose store belongs there. */

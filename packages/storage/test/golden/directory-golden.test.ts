@@ -17,7 +17,7 @@ import {
 } from "../../src/directory/store-identity.ts";
 import { DataDirectory, MemoryEngine, StoreDisk } from "../../src/index.ts";
 
-const IDENTITY: Required<Omit<StoreIdentity, "restoreId">> = {
+const IDENTITY: Required<Omit<StoreIdentity, "restoreId" | "formerAddresses" | "isCopy">> = {
   name: "n1",
   storeId: "a".repeat(32) as StoreId,
   cluster: "shop",

@@ -39,17 +39,21 @@ export async function checkMove(membership: Membership, deps: MoveDeps): Promise
 
   const formerAddresses = addressesOf(members);
   const listed = addressesOf(nodes);
-  if (start.mustJoin || formerAddresses.some((address) => listed.includes(address))) {
+  if (formerAddresses.some((address) => listed.includes(address))) {
     const original = await network.hello(own.peerAddress, HELLO_MS).catch(() => undefined);
-    if (original?.storeId !== own.storeId) return;
+    // A supervisor restarts the copy, which would otherwise take over when the original stops.
+    if (original?.storeId === own.storeId) await directory.record({ isCopy: true });
+    if (directory.identity.isCopy !== true) return;
     throw new CopiedDirectoryError(
-      `${storage.path} is a copy of the directory of ${own.name}, which is running at ${own.peerAddress}. To move that node, stop it, and then copy its directory again. ${FOR_A_COPY}`,
+      `${storage.path} is a copy of the directory of ${own.name}, which has run at ${own.peerAddress} since. To move that node, stop it, and then copy its directory again. ${FOR_A_COPY}`,
     );
   }
-  if (start.moved || start.forceNewCluster) return directory.record({ formerAddresses });
+  if (start.moved) return directory.record({ formerAddresses });
+  // A forced start asks the members whether they have a quorum, and drops them all if not.
+  if (start.forceNewCluster) return;
   const recorded = members.map(({ name, peerAddress }) => `${name} at ${peerAddress}`).sort();
   throw new CopiedDirectoryError(
-    `${storage.path} belongs to a cluster with ${recorded.join(", ")}, but the cluster file has none of these addresses. If only ${own.name} has moved, list the other nodes in the file. If all have moved, start each once with --moved, or with the option moved of open(). ${FOR_A_COPY}`,
+    `${storage.path} belongs to a cluster with ${recorded.join(", ")}, but the cluster file has none of these addresses. If only ${own.name} has moved, list the other nodes in the file. If all have moved, or to rescue the data of this directory, start once with --moved, or with the option moved of open(). ${FOR_A_COPY}`,
   );
 }
 

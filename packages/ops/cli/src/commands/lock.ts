@@ -81,6 +81,8 @@ async function runCommand(
   const caller = terminal.caller ?? { env: terminal.env };
   const env = {
     ...caller.env,
+    // A nested `holdfast` would otherwise change the keys of another keyspace.
+    HOLDFAST_KEYSPACE: terminal.env["HOLDFAST_KEYSPACE"],
     HOLDFAST_LOCK_KEY: printable(key),
     HOLDFAST_LOCK_KEY_HEX: toHex(key),
     HOLDFAST_LOCK_TOKEN: String(token),

@@ -23,6 +23,7 @@ import { FIRST_CLIENT, upScreen } from "../up/up-screen.ts";
 export interface UpOptions {
   readonly logLevel?: string | undefined;
   readonly enableFaults?: boolean | undefined;
+  readonly moved?: boolean | undefined;
 }
 
 const VALID_DAYS = 365;
@@ -124,10 +125,13 @@ function defaultFile(): string {
 }
 
 function launchOf(path: string, env: NodeJS.ProcessEnv, options: UpOptions): Launch {
-  const { logLevel, enableFaults = false } = options;
+  const { logLevel, enableFaults = false, moved = false } = options;
   const level = logLevel === undefined ? [] : ["--log-level", logLevel];
-  // All nodes start together here, so a file with other ports moves the whole cluster.
-  const more = ["--moved", ...level, ...(enableFaults ? ["--enable-faults"] : [])];
+  const more = [
+    ...level,
+    ...(enableFaults ? ["--enable-faults"] : []),
+    ...(moved ? ["--moved"] : []),
+  ];
   return {
     command: process.execPath,
     argumentsOf: (nodeId) => [COMMAND_PATH, "serve", "--config", path, "--node", nodeId, ...more],

@@ -99,6 +99,8 @@ async function streamKeys(
         ).length;
       bar.update(summary.keys + summary.skipped, count);
     }
+    // An import takes an empty file for the output of a failed export.
+    if (summary.keys === 0) await sink("[]\n");
     return summary;
   } finally {
     bar.stop();

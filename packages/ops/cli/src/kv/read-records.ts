@@ -46,8 +46,7 @@ export async function* readRecords(chunks: Chunks): AsyncGenerator<NumberedRecor
     isEmpty = false;
     yield record;
   }
-  if (isEmpty)
-    throw new MalformedFileError("the file", "empty; the export has failed, or matched no key");
+  if (isEmpty) throw new MalformedFileError("the file", "empty; its export has probably failed");
 }
 
 async function* concat(...parts: readonly Chunks[]): AsyncGenerator<Uint8Array, undefined> {

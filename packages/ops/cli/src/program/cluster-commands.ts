@@ -125,10 +125,13 @@ function addCompact({ cluster, action }: Context): void {
     .action(action(compact));
 }
 
+const MOVED = "all nodes have new addresses: never dial the former ones again";
+
 function addUp({ program, action }: Context): void {
   program
     .command("up [file]")
     .description("run all nodes in a cluster file on this machine, until Ctrl-C")
+    .option("--moved", MOVED)
     .addOption(logLevelOption())
     .addOption(enableFaultsOption())
     .addHelpText(
@@ -165,7 +168,7 @@ function addServe({ program, terminal, action }: Context): void {
       "bootstrap the cluster without waiting for all nodes in the cluster file",
     )
     .option("--force-new-cluster", "after quorum loss: drop all other members, and keep the data")
-    .option("--moved", "all nodes have new addresses: never dial the former ones again")
+    .option("--moved", MOVED)
     .option("--rejoin", "if this node was removed and re-added: replace its store, and exit")
     .option("--client <address>", "advertised client address; overrides the file")
     .option("--peer <address>", "advertised peer address; overrides the file")
