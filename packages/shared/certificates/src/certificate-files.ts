@@ -1,5 +1,10 @@
 import { readFile } from "node:fs/promises";
-import type { DetailedPeerCertificate, PeerCertificate, SecureContextOptions } from "node:tls";
+import type {
+  DetailedPeerCertificate,
+  PeerCertificate,
+  SecureContextOptions,
+  TLSSocket,
+} from "node:tls";
 import { isDeepStrictEqual } from "node:util";
 import { HoldfastError, type Logger, messageOf, Semaphore } from "@holdfast/base";
 import { type CertificateUse, findProblems } from "./find-problems.ts";
@@ -55,6 +60,7 @@ export class CertificateFiles {
   readonly #paths: CertificatePaths;
   readonly #logger: Logger;
   readonly #listeners: ((options: SecureContextOptions) => void)[] = [];
+  readonly #connections = new Map<TLSSocket, readonly bigint[]>();
   readonly #timer: NodeJS.Timeout;
   readonly #use: CertificateUse;
   #used: PortCertificates;
@@ -113,13 +119,15 @@ export class CertificateFiles {
     if (!hasAllowedName(certificate, this.#use.allowedNames)) {
       return "a certificate without an allowed name";
     }
-    // A root is its own issuer, so the set stops growing there.
-    const chain = new Set<Partial<DetailedPeerCertificate>>([certificate]);
-    for (const { serialNumber = "0", issuerCertificate } of chain) {
-      if (this.#used.revoked.has(serialOf(serialNumber))) return "a revoked certificate";
-      if (issuerCertificate !== undefined) chain.add(issuerCertificate);
-    }
-    return undefined;
+    const isRevoked = serialsOf(certificate).some((serial) => this.#used.revoked.has(serial));
+    return isRevoked ? "a revoked certificate" : undefined;
+  }
+
+  /** Closes a connection as soon as a revocation list has a serial number of its peer's chain. */
+  closeOnRevocation(socket: TLSSocket, certificate: PeerCertificate): void {
+    if (this.#paths.crlFile === undefined) return;
+    this.#connections.set(socket, serialsOf(certificate));
+    socket.once("close", () => this.#connections.delete(socket));
   }
 
   /**
@@ -215,7 +223,18 @@ export class CertificateFiles {
       "reloaded the certificate files",
     );
     for (const listener of this.#listeners) listener(this.options);
+    for (const [socket, serials] of this.#connections) {
+      if (serials.some((serial) => changed.listed.has(serial))) socket.destroy();
+    }
   }
+}
+
+/** Returns the serial numbers of a certificate and of its issuers. */
+function serialsOf(certificate: PeerCertificate): readonly bigint[] {
+  // A root is its own issuer, so the set stops growing there.
+  const chain = new Set<Partial<DetailedPeerCertificate>>([certificate]);
+  for (const { issuerCertificate } of chain) if (issuerCertificate) chain.add(issuerCertificate);
+  return [...chain].map(({ serialNumber = "0" }) => serialOf(serialNumber));
 }
 
 async function readTexts(paths: CertificatePaths): Promise<CertificateTexts> {

@@ -24,6 +24,8 @@ export interface PortCertificates {
   readonly options: SecureContextOptions;
   /** For the connections that the node opens. */
   readonly dialOptions: SecureContextOptions;
+  /** The serial numbers in the revocation lists. */
+  readonly listed: ReadonlySet<bigint>;
   /** The serial numbers to reject, if OpenSSL does not check the revocation lists. */
   readonly revoked: ReadonlySet<bigint>;
   readonly own: X509Certificate;
@@ -51,7 +53,6 @@ export function parseCertificates(
   }
   const lists = crl === undefined ? undefined : revocationListsIn(crl);
   const isStrict = lists !== undefined && crlMode === "strict";
-  const revoked = new Set(isStrict ? [] : lists?.map(derOf).flatMap(revokedSerials));
   const options: SecureContextOptions = {
     cert,
     key,
@@ -66,6 +67,9 @@ export function parseCertificates(
   const dialOptions = { ...options, cert: dialCert, key: dialKey };
   createSecureContext(options);
   createSecureContext(dialOptions);
+  const listed = new Set(lists?.map(derOf).flatMap(revokedSerials));
+  // OpenSSL also compares the issuer, because two CAs may use the same serial number.
+  const revoked = isStrict ? new Set<bigint>() : listed;
   const own = new X509Certificate(cert);
   const sent = certificatesIn(cert);
   const trusted = certificatesIn(ca ?? "");
@@ -79,7 +83,8 @@ export function parseCertificates(
     (first, one) => (endOf(one) < endOf(first) ? one : first),
     own,
   );
-  return { options, dialOptions, revoked, own, top: chain.at(-1) ?? own, trusted, firstToExpire };
+  const top = chain.at(-1) ?? own;
+  return { options, dialOptions, listed, revoked, own, top, trusted, firstToExpire };
 }
 
 /** Returns when a certificate expires, in ms since the epoch. */

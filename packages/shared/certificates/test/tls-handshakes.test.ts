@@ -219,6 +219,19 @@ test("a revoked certificate is rejected, also after a change of the list, and in
   expect(await received(dial(credentials(await issue("carol"))))).toBe("welcome");
 });
 
+test("a revocation closes the open connections of that certificate, and no others", async () => {
+  const [alice, bob] = [await issue("alice"), await issue("bob")];
+  const revocationList = await createRevocationList(authority, [], inDays(1));
+  const { dial, paths, sockets } = await openPort({ revocationList });
+  const [revoked, kept] = [dial(credentials(alice)), dial(credentials(bob))];
+  expect(await Promise.all([revoked, kept].map(received))).toEqual(["welcome", "welcome"]);
+
+  await writeFile(paths.crlFile ?? "", await createRevocationList(authority, [alice], inDays(1)));
+
+  await expect.poll(() => revoked.destroyed).toBe(true);
+  expect([...sockets].map(({ remotePort }) => remotePort)).toEqual([kept.localPort]);
+});
+
 test("a trusted intermediate CA counts, but not its root, and not after its end", async () => {
   const parent = await createAuthority({ name: "root", notAfter: inDays(90), pathLength: 1 });
   const below = (name: string, days: number) =>

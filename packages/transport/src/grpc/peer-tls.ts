@@ -1,4 +1,4 @@
-import { checkServerIdentity, connect } from "node:tls";
+import { checkServerIdentity, connect, type TLSSocket } from "node:tls";
 import { lookUpName } from "@holdfast/base/node";
 import type { CertificateFiles } from "@holdfast/certificates";
 import { parsePeerAddress } from "../peer-address.ts";
@@ -23,7 +23,7 @@ export function dialWithTls(
 ): Dial {
   return (address) => {
     const endpoint = parsePeerAddress(address);
-    return connect({
+    const socket: TLSSocket = connect({
       ...files.dialOptions,
       ...endpoint,
       lookup: lookUpName,
@@ -33,10 +33,12 @@ export function dialWithTls(
       // The names are checked here, so that a peer with another name gets none of the requests that
       // wait for the handshake.
       checkServerIdentity: (name, certificate) => {
+        files.closeOnRevocation(socket, certificate);
         const rejection = files.whyRejected(certificate);
         if (rejection === undefined) return checkServerIdentity(name, certificate);
         return new Error(`the peer presented ${rejection}`);
       },
     });
+    return socket;
   };
 }
