@@ -21,7 +21,11 @@ describe.for(RELEASES)("version $version", (release) => {
       await using cluster = await startCluster({ start: [] });
 
       if (kind === "directories") {
-        for (const { id, data } of cluster.nodes) await rename(join(path, id), data);
+        for (const node of cluster.nodes) {
+          await rename(join(path, node.id), node.data);
+          // The directories record the addresses at which they were written.
+          node.flags = ["--moved"];
+        }
       } else {
         const from = kind === "backup" ? pathToFileURL(path).href : path;
         const restored = await holdfast([
