@@ -93,7 +93,7 @@ function waitForSurplusPod(
   return surplus && wait(`${surplus.name} is terminating`);
 }
 
-/** The leader checks only that the remaining voters are connected. */
+/** The leader checks only that the remaining voters are connected and need no snapshot. */
 function areFewerVotersSafe(
   names: readonly string[],
   { members }: MemberState,

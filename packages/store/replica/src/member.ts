@@ -28,6 +28,7 @@ import { type DiskSpace, isDiskTight } from "./disk-space/disk-space.ts";
 import { DiskStallDetector } from "./disk-space/disk-stall-detector.ts";
 import { FullDiskGuard } from "./disk-space/full-disk-guard.ts";
 import type { AbortScope } from "./disk-space/space-remedies.ts";
+import { LeaveRequests, MAY_LEAVE } from "./healing/leave-requests.ts";
 import { MemberLeases } from "./leases/member-leases.ts";
 import { MemberLevels } from "./levels/member-levels.ts";
 import { LimitsKeeper } from "./limits/limits-keeper.ts";
@@ -274,6 +275,8 @@ export class Member {
     const { membershipIndex: index, membership } = this.core.status();
     this.#peers.changed({ index, membership });
     this.#deps.budgets.add(this);
+    const leaves = new LeaveRequests({ ...this.context, core: this.core, disks: this.diskSpace });
+    this.#deps.requests.handle(MAY_LEAVE, ({ index }, call) => leaves.decide(index, call));
     this.core.start();
     this.diskSpace.start();
     this.#corruptionCheck.start();

@@ -549,11 +549,14 @@ export class Replica implements ReplicaApi {
   #deferRebuild(failure: unknown): boolean {
     const member = this.#member;
     if (member === undefined || this.#corruptReason !== undefined) return member !== undefined;
-    const isConnected = (id: MemberId): boolean => this.isConnected(id);
-    const rebuild = new DeferredRebuild(member, isConnected, () => this.#stopByFailure(failure));
-    if (!rebuild.isNeeded) return false;
+    const { logger } = this.#deps;
     const fields = { code: "voting-only", event: "failure", failure: messageOf(failure) };
-    this.#deps.logger.error(fields, "the state is corrupted; voting until the quorum can spare it");
+    const rebuild = new DeferredRebuild(member, this.requests, {
+      stays: () =>
+        logger.error(fields, "the state is corrupted; voting until the quorum can spare it"),
+      rebuild: () => this.#stopByFailure(failure),
+    });
+    if (!rebuild.mayBeNeeded) return false;
     this.#corruptReason = `it only votes until it can be rebuilt: ${messageOf(failure)}`;
     for (const task of this.#tasks) task.stop();
     this.#tasks = [rebuild];

@@ -160,6 +160,12 @@ export class FullDiskGuard {
     return this.#deps.diskSpace.diskFullReason;
   }
 
+  /** Whether the disk of this member, or of a follower of it, is known to be full. */
+  isFull(id: MemberId): boolean {
+    if (id === this.#deps.self) return this.diskFullReason !== undefined;
+    return this.#hasSpace(id) === false;
+  }
+
   /** A voter whose full disk makes this leader reject puts. */
   get fullVoter(): MemberId | undefined {
     if (this.proposalPolicy !== "reject") return undefined;
@@ -202,8 +208,7 @@ export class FullDiskGuard {
     const usage = this.#usages.get(id);
     if (usage !== undefined && this.#deps.clock.now() - usage.at <= REPORT_VALID_MS) return usage;
     // The two reports are separate messages, and either may be lost.
-    const isFull = this.#hasSpace(id) === false;
-    return { share: isFull ? SPACE_LEVELS.full : 0 };
+    return { share: this.isFull(id) ? SPACE_LEVELS.full : 0 };
   }
 
   get #isLeader(): boolean {

@@ -186,7 +186,9 @@ export class MembershipChanges {
     return {
       isAt: (id, address) =>
         (id === self ? this.#peerAddress : this.#presence.addressOf(id)) === address,
-      isConnected: (id) => id === self || this.#presence.isConnected(id),
+      isConnected: (id) =>
+        (id === self || this.#presence.isConnected(id)) &&
+        !peers.some((peer) => peer.id === id && peer.state === "snapshot"),
       isInSync: (id) => {
         const peer = peers.find((each) => each.id === id);
         if (peer?.state !== "replicate" || peer.match < lastIndex * IN_SYNC_SHARE) return false;

@@ -57,7 +57,7 @@ export interface ClusterView {
    * its own address.
    */
   isAt(id: MemberId, peerAddress: string): boolean;
-  /** Whether the member is connected. True for the leader itself. */
+  /** Whether the member is connected, and waits for no snapshot. True for the leader itself. */
   isConnected(id: MemberId): boolean;
   /** Whether the learner has almost the whole log. */
   isInSync(id: MemberId): boolean;
@@ -272,7 +272,7 @@ function requireQuorumWithOneMore(current: Membership, view: ClusterView): void 
   // A single voter needs a second one for the new quorum, which is not connected yet. It may add
   // one anyway: the new member starts as a learner, which blocks no writes.
   if (connected >= needed || current.voters.length === 1) return;
-  const message = `with one more voter, a quorum requires ${needed} voters, but only ${connected} are connected`;
+  const message = `with one more voter, a quorum requires ${needed} voters, but only ${connected} are connected and need no snapshot`;
   throw new MembershipRejectedError("QUORUM_NOT_CONNECTED", message);
 }
 
@@ -281,7 +281,7 @@ function requireConnected(staying: readonly MemberId[], view: ClusterView): void
   const connected = staying.filter((id) => view.isConnected(id)).length;
   const needed = majority(staying.length);
   if (connected >= needed) return;
-  const message = `a quorum of the ${staying.length} remaining voters requires ${needed}, but only ${connected} are connected`;
+  const message = `a quorum of the ${staying.length} remaining voters requires ${needed}, but only ${connected} are connected and need no snapshot`;
   throw new MembershipRejectedError("QUORUM_NOT_CONNECTED", message);
 }
 

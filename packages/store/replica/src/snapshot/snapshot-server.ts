@@ -15,7 +15,7 @@ import type { Checkpoint, Engine, EngineSnapshot } from "@holdfast/storage";
 import type { SnapshotReply, SnapshotRequest } from "@holdfast/transport/interface";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { AbortScope } from "../disk-space/space-remedies.ts";
-import { isCritical } from "../membership/critical-node.ts";
+import { acknowledgingPeers, isCritical } from "../membership/critical-node.ts";
 import type { SnapshotObserver, SnapshotProgress } from "../observers.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
 import { ServedSnapshot, type ServedSnapshotDeps } from "./served-snapshot.ts";
@@ -282,8 +282,8 @@ export class SnapshotServer {
     const { self, core } = this.#deps;
     const { membership, peers, leader } = core.status();
     if (leader !== undefined && leader !== self) return false;
-    const isLive = (member: MemberId) => peers.some((peer) => peer.id === member && peer.isLive);
-    return isCritical(self, membership, isLive);
+    const others = acknowledgingPeers(peers, 0);
+    return isCritical(self, membership, (id) => others.includes(id));
   }
 
   #reportCorruptionIfSpared(): void {

@@ -58,8 +58,16 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
   {
     name: "transfer-a-corrupted-sender-stops-before-the-quorum-can-spare-it",
     file: "store/replica/dist/replica.js",
-    code: "if (!rebuild.isNeeded)",
+    code: "if (!rebuild.mayBeNeeded)",
     instead: "if (true)",
+    focus: CORRUPT_SENDER,
+    seenBy: ["liveness"],
+  },
+  {
+    name: "transfer-the-leader-lets-a-needed-member-leave",
+    file: "store/replica/dist/healing/leave-requests.js",
+    code: "return !isCritical(member, membership, (id) => staying.includes(id));",
+    instead: "return true;",
     focus: CORRUPT_SENDER,
     seenBy: ["liveness"],
   },
