@@ -43,7 +43,7 @@ export interface ReplicaDisk {
   readonly recovered: ReadonlyMap<GroupId, WalRecovered>;
   readonly directories: StateDirectories;
   readonly space: Pick<DiskSpaceMonitor, "diskFullReason" | "onChange"> &
-    Partial<Pick<DiskSpaceMonitor, "roomBytes" | "usedShare" | "isSmallKeyspace">>;
+    Partial<Pick<DiskSpaceMonitor, "roomBytes" | "workingBytes" | "usedShare" | "isSmallKeyspace">>;
   openEngine(directory: string): Promise<Engine>;
   openStagingEngine(directory: string): Promise<Engine>;
   close(): Promise<void>;

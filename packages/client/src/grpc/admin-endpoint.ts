@@ -140,6 +140,7 @@ export class AdminEndpoint implements AdminNode {
         bytes: Number(transfer.bytes),
         totalBytes: Number(transfer.total_bytes) || undefined,
         bytesPerSecond: Number(transfer.bytes_per_second) || undefined,
+        missingBytes: Number(transfer.missing_bytes) || undefined,
       })),
       hasKeyspaces: wire.has_keyspaces,
       keyspace: wire.keyspace || undefined,
@@ -322,6 +323,7 @@ interface WireNodeDescription extends WireNodeProblems {
     readonly bytes: string;
     readonly total_bytes: string;
     readonly bytes_per_second: string;
+    readonly missing_bytes: string;
   }[];
   readonly has_keyspaces: boolean;
   readonly keyspace: string;

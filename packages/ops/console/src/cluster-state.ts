@@ -317,7 +317,7 @@ export function problemsOf(cluster: ClusterState): readonly Finding[] {
   );
   return [
     ...unexplained.flatMap(connectionProblems),
-    ...transfers.map(transferFinding),
+    ...transfers.filter(({ missingBytes }) => missingBytes === undefined).map(transferFinding),
     ...mergeKeyspaces(found),
   ].toSorted((a, b) => a.severity.localeCompare(b.severity));
 }

@@ -363,7 +363,9 @@ function problemsOf(
     .map((node) => {
       const name = nameAt(node.endpoint, node.memberId, known);
       if (isFull(node)) return `; ${name} has a full disk`;
-      if (transferTo(name, answering) !== undefined) return `; ${name} is receiving a snapshot`;
+      const transfer = transferTo(name, answering);
+      if (transfer?.missingBytes !== undefined) return `; ${name} has no room for its snapshot`;
+      if (transfer !== undefined) return `; ${name} is receiving a snapshot`;
       return behind.has(node.memberId) && !isDegraded(answering, name)
         ? `; ${name} is not catching up`
         : "";

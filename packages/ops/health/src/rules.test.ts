@@ -345,6 +345,25 @@ test.each([
   ]);
 });
 
+test.each([
+  ["default", "n1"],
+  ["default", "n2"],
+  ["shop", "n1"],
+])("a snapshot of %s that does not fit is an error if only %s says so", (keyspace, witness) => {
+  const transfer = { keyspace, sender: "n1", receiver: "n2", bytes: 0, totalBytes: 4 * GIB };
+  const reporting = (name: string) =>
+    described({
+      snapshotTransfers: [{ ...transfer, missingBytes: name === witness ? GIB : undefined }],
+    });
+  const nodes = [node(1, {}, reporting("n1")), node(2, {}, reporting("n2")), node(3)];
+  const { view, ...others } = observation({ nodes });
+  const behind = new Set(keyspace === "default" ? [2] : []);
+
+  const findings = findingsOf({ ...others, view: { ...view, behind } });
+
+  expect(findings).toMatchObject([{ code: "snapshot-does-not-fit", severity: "error" }]);
+});
+
 function seeing(cause: string | undefined, status: Partial<NodeUp> = {}, degradationLevel = 0) {
   const degradedNodes =
     cause === undefined ? [] : [{ name: "n2", cause, detail: "the measurement", peer: "n1" }];

@@ -21,7 +21,7 @@ import { keyspaceFindings } from "./keyspace-rules.ts";
 import { limitWarnings } from "./limit-warnings.ts";
 import { nodeFindings } from "./node-rules.ts";
 import type { ClusterEvent, Finding, NodeObservation, Observation } from "./observation.ts";
-import { transferTo } from "./snapshot-transfers.ts";
+import { snapshotTransfers, transferTo } from "./snapshot-transfers.ts";
 
 type Rule = (observation: Observation) => readonly Finding[];
 
@@ -189,8 +189,10 @@ function behind({ view, nodes }: Observation): readonly Finding[] {
     .filter(
       ({ name, status }) => view.behind?.has(status.memberId) && !isDegraded(view.nodes, name),
     )
-    .map(({ name }): Finding => {
+    .flatMap(({ name }): Finding | [] => {
       const transfer = transferTo(name, view.nodes);
+      // `snapshotsTooLarge` reports it.
+      if (transfer?.missingBytes !== undefined) return [];
       if (transfer !== undefined) return transferFinding(transfer);
       return {
         code: "behind",
@@ -201,6 +203,19 @@ function behind({ view, nodes }: Observation): readonly Finding[] {
         next: "run holdfast status to see its lag, and check its disk, CPU and network",
       };
     });
+}
+
+/** Covers all keyspaces, and receivers that do not respond, because the senders report it too. */
+function snapshotsTooLarge({ view }: Observation): readonly Finding[] {
+  return snapshotTransfers(view.nodes)
+    .filter(({ missingBytes }) => missingBytes !== undefined)
+    .map(({ receiver, keyspace, ...progress }) => ({
+      code: "snapshot-does-not-fit",
+      severity: "error",
+      problem: `the snapshot of keyspace ${keyspace} does not fit on the disk of ${receiver}`,
+      cause: `${transferText(progress)}, including the working room`,
+      next: `add or free disk space on ${receiver}, or delete keys and run holdfast cluster compact: docs/guides/members.md#a-snapshot-does-not-fit`,
+    }));
 }
 
 /** Explains why the receiver of a snapshot is behind. */
@@ -518,6 +533,7 @@ const KEYSPACE_RULES: readonly Rule[] = [
   degraded,
   starved,
   behind,
+  snapshotsTooLarge,
   limits,
   forcedCompactions,
   layout,
@@ -531,6 +547,7 @@ const RULES: readonly Rule[] = [
   starved,
   links,
   behind,
+  snapshotsTooLarge,
   quota,
   limits,
   forcedCompactions,

@@ -8,9 +8,10 @@ export function snapshotTransfers(
   nodes: readonly EndpointStatus[],
 ): readonly SnapshotTransferReport[] {
   // The sender also counts bytes that have not arrived, so the lower count replaces the higher.
+  // One end may not know yet that the snapshot does not fit.
   const reports = nodes
     .flatMap((node) => (node.kind === "up" ? (node.description?.snapshotTransfers ?? []) : []))
-    .toSorted((a, b) => b.bytes - a.bytes);
+    .toSorted((a, b) => b.bytes - a.bytes || (a.missingBytes ?? 0) - (b.missingBytes ?? 0));
   return [...new Map(reports.map((one) => [transferKey(one), one])).values()].sort((a, b) =>
     transferKey(a).localeCompare(transferKey(b)),
   );

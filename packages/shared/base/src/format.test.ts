@@ -18,3 +18,9 @@ test.each([
 ])("%s of %s bytes at %s per second", (bytes, totalBytes, bytesPerSecond) => {
   expect(transferText({ bytes, totalBytes, bytesPerSecond })).toMatchSnapshot();
 });
+
+test.each([130 * MIB, undefined])("a transfer of %s bytes that does not fit", (totalBytes) => {
+  const progress = { bytes: 0, totalBytes, bytesPerSecond: 10, missingBytes: 90 * MIB };
+
+  expect(transferText(progress)).toMatchSnapshot();
+});

@@ -18,13 +18,20 @@ export interface TransferProgress {
   readonly totalBytes?: number | undefined;
   /** Absent until it has been measured. */
   readonly bytesPerSecond?: number | undefined;
+  /** Set if it does not fit: the receiver needs at least this much more disk space. */
+  readonly missingBytes?: number | undefined;
 }
 
 /**
  * Formats the progress of a transfer, such as `412.0 MiB of 1.1 GiB, 160.0 MiB/s, 5 s left`. Omits
  * what is unknown, and a total that the transfer has exceeded.
  */
-export function transferText({ bytes, totalBytes = 0, bytesPerSecond }: TransferProgress): string {
+export function transferText(progress: TransferProgress): string {
+  const { bytes, totalBytes = 0, bytesPerSecond, missingBytes } = progress;
+  if (missingBytes !== undefined) {
+    const what = totalBytes > 0 ? byteCount(totalBytes) : "it";
+    return `${what} does not fit: at least ${byteCount(missingBytes)} more disk space is required`;
+  }
   const hasTotal = totalBytes > 0 && totalBytes >= bytes;
   const parts = [hasTotal ? `${byteCount(bytes)} of ${byteCount(totalBytes)}` : byteCount(bytes)];
   if (bytesPerSecond !== undefined) {

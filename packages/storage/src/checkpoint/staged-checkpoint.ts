@@ -3,7 +3,6 @@ import type { EngineSnapshot } from "../engine.ts";
 import type { Files, StoreFile } from "../files.ts";
 import { ChunkSequence } from "../snapshot/chunk-sequence.ts";
 import { type SnapshotChunk, SnapshotCorruptError } from "../snapshot/snapshot-chunk.ts";
-import { DiskFullError } from "../storage-errors.ts";
 import { decodeHeader, type ListedFile } from "./checkpoint-format.ts";
 import { CheckpointVerifier } from "./checkpoint-verifier.ts";
 
@@ -17,6 +16,8 @@ export interface StagedCheckpointDeps {
   /** Limits the jobs in the thread pool. */
   readonly gate: Pick<Semaphore, "run">;
   readonly eventLoop: Pick<EventLoop, "next">;
+  /** Called when the size is known, before anything is written. Throws to reject the checkpoint. */
+  readonly admit?: (() => Promise<void>) | undefined;
 }
 
 interface OpenFile {
@@ -102,12 +103,7 @@ export class StagedCheckpoint {
     this.#header = header === undefined ? start : Buffer.alloc(0);
     if (header === undefined) return new Uint8Array(0);
     this.totalBytes = header.files.reduce((sum, file) => sum + file.bytes, header.end);
-    // Filling the disk first would stop the WAL and the other keyspaces too.
-    const freeBytes = (await files.freeBytes()) ?? Number.POSITIVE_INFINITY;
-    if (freeBytes < this.totalBytes) {
-      const what = `a snapshot of ${this.totalBytes} bytes (${freeBytes} bytes free)`;
-      throw new DiskFullError(what, { cause: undefined });
-    }
+    await this.#deps.admit?.();
     await files.makeDirectory(directory);
     this.#waiting = header.files.toReversed();
     await this.#openNext();

@@ -47,6 +47,7 @@ const MIB = 1024 * 1024;
  * in-flight writes, and the new tables of a compaction.
  */
 const MARGIN_BYTES_MAX = 96 * MIB;
+const SMALL_MARGIN_SHARE = 1 / 2;
 /** Usage of a larger volume is computed as if it had this size, so warnings begin at 1 GiB. */
 const WARNED_BYTES_MAX = 5 * 1024 * MIB;
 
@@ -129,10 +130,18 @@ export class DiskSpaceMonitor {
     return Math.max(0, 1 - this.roomBytes / usable);
   }
 
+  /** The free space at which puts stop in every keyspace. Deletions and compactions need it. */
+  get workingBytes(): number {
+    return this.#reserveWith(SMALL_MARGIN_SHARE);
+  }
+
   get #reserveBytes(): number {
+    return this.#reserveWith(this.isSmallKeyspace ? SMALL_MARGIN_SHARE : 1);
+  }
+
+  #reserveWith(marginShare: number): number {
     const { reserveBytes = DISK_RESERVE_BYTES, volumeBytes = 0 } = this.#deps;
-    const margin = Math.min(MARGIN_BYTES_MAX, volumeBytes / 4);
-    return reserveBytes + Math.floor(this.isSmallKeyspace ? margin / 2 : margin);
+    return reserveBytes + Math.floor(marginShare * Math.min(MARGIN_BYTES_MAX, volumeBytes / 4));
   }
 
   /** Registers a listener for each transition between full and not full. */

@@ -1,5 +1,5 @@
 import { assert, type EventLoop, Semaphore } from "@holdfast/base";
-import { StagedCheckpoint } from "../checkpoint/staged-checkpoint.ts";
+import { StagedCheckpoint, type StagedCheckpointDeps } from "../checkpoint/staged-checkpoint.ts";
 import type { Files } from "../files.ts";
 import { RevisionTimes } from "../revision-times.ts";
 
@@ -48,8 +48,18 @@ export class StateDirectories {
   }
 
   /** Returns the receiver of a checkpoint, for a name from {@link next}. */
-  stage(directory: string, eventLoop: Pick<EventLoop, "next">): StagedCheckpoint {
-    return new StagedCheckpoint({ files: this.#files, directory, gate: this.#gate, eventLoop });
+  stage(
+    directory: string,
+    eventLoop: Pick<EventLoop, "next">,
+    admit?: StagedCheckpointDeps["admit"],
+  ): StagedCheckpoint {
+    const gate = this.#gate;
+    return new StagedCheckpoint({ files: this.#files, directory, gate, eventLoop, admit });
+  }
+
+  /** The free space for new states now; `undefined` if the system does not report it. */
+  freeBytes(): Promise<number | undefined> {
+    return this.#files.freeBytes();
   }
 
   /** Makes the name of a new state durable. */

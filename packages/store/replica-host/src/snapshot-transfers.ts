@@ -17,15 +17,14 @@ export function snapshotTransfers({
   keyspace,
   replica,
 }: KeyspaceServices): readonly ReportedTransfer[] {
-  return replica.snapshotProgress().map(({ direction, peer, bytes, totalBytes, seconds }) => {
+  return replica.snapshotProgress().map(({ direction, peer, seconds, ...sizes }) => {
     const self = replica.status().name;
     return {
       keyspace: keyspace?.().name ?? DEFAULT_KEYSPACE,
       sender: direction === "sent" ? self : peer,
       receiver: direction === "sent" ? peer : self,
-      bytes,
-      totalBytes,
-      bytesPerSecond: seconds < RATE_AFTER_SECONDS ? undefined : Math.round(bytes / seconds),
+      ...sizes,
+      bytesPerSecond: seconds < RATE_AFTER_SECONDS ? undefined : Math.round(sizes.bytes / seconds),
     };
   });
 }

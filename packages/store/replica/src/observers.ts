@@ -29,6 +29,8 @@ export interface SnapshotProgress
   readonly peer: string;
   /** `undefined` until the first chunk, and for the row stream of a cluster below version 0.5.0. */
   readonly totalBytes: number | undefined;
+  /** Set while the snapshot does not fit: the receiver needs at least this much more disk space. */
+  readonly missingBytes?: number;
 }
 
 /** Receives measurements of snapshot transfers. */

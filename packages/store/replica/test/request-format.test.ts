@@ -3,10 +3,12 @@ import { expect, test } from "vitest";
 import { z } from "zod";
 import { HASHES, VERDICT } from "../src/corruption-check.ts";
 import { DISK_USAGE } from "../src/disk-space/full-disk-guard.ts";
+import { MAY_LEAVE } from "../src/healing/leave-requests.ts";
 import { RENEW_LEASES } from "../src/leases/leader-renewals.ts";
 import { LEASE_TIMES } from "../src/leases/ttl-requests.ts";
 import { LEADER_REQUEST } from "../src/membership/leader-request.ts";
 import { MEMBER_REPORT } from "../src/peers/member-reports.ts";
+import { SNAPSHOT_SHORTAGE } from "../src/snapshot/snapshot-shortages.ts";
 
 test("the names and fields of the requests between members never change", async () => {
   const lines = [
@@ -17,6 +19,8 @@ test("the names and fields of the requests between members never change", async 
     MEMBER_REPORT,
     DISK_USAGE,
     RENEW_LEASES,
+    MAY_LEAVE,
+    SNAPSHOT_SHORTAGE,
   ].flatMap((declared) =>
     Object.entries(declared).flatMap(([part, schema]) => {
       if (!(schema instanceof z.ZodType)) return [];

@@ -6,6 +6,7 @@ import type { OpenState } from "../src/apply/applied-state.ts";
 import type { SnapshotTransfer } from "../src/observers.ts";
 import { SnapshotFetcher } from "../src/snapshot/snapshot-fetcher.ts";
 import { SnapshotServer } from "../src/snapshot/snapshot-server.ts";
+import type { Shortage } from "../src/snapshot/snapshot-shortages.ts";
 import { madeState, putEntries } from "./made-state.ts";
 import { ManualTime } from "./manual-time.ts";
 import { MemoryDisk } from "./memory-disk.ts";
@@ -39,6 +40,7 @@ export class SnapshotFixture {
   readonly staged: SnapshotMeta[] = [];
   readonly givenUp: SnapshotMeta[] = [];
   readonly transfers: SnapshotTransfer[] = [];
+  readonly shortages: Shortage[] = [];
   /** Failures that stopped the leader. */
   readonly failures: unknown[] = [];
   /** The reported number of snapshots that are being received. */
@@ -102,6 +104,9 @@ export class SnapshotFixture {
       ...shared,
       self: FOLLOWER,
       directories: this.directories,
+      diskSpace: {},
+      stateBytes: () => 0,
+      lacksRoom: (_, shortage) => this.shortages.push(shortage),
       openEngine: (directory) => {
         return this.disk.openEngine(directory);
       },

@@ -91,6 +91,8 @@ export interface SnapshotTransferReport {
   readonly totalBytes?: number | undefined;
   /** The average since the transfer began. Absent in the first second. */
   readonly bytesPerSecond?: number | undefined;
+  /** Set if the snapshot does not fit: the receiver needs at least this much more disk space. */
+  readonly missingBytes?: number | undefined;
 }
 
 export interface NodeDown {

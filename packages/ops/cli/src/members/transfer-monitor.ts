@@ -54,5 +54,6 @@ export class TransferMonitor {
 function transferLine(transfer: SnapshotTransferReport): string {
   const { keyspace, sender, receiver } = transfer;
   const what = keyspace === "default" ? "a snapshot" : `a snapshot of ${keyspace}`;
-  return `${receiver} is receiving ${what} from ${sender}: ${transferText(transfer)}`;
+  const verb = transfer.missingBytes === undefined ? "is receiving" : "cannot receive";
+  return `${receiver} ${verb} ${what} from ${sender}: ${transferText(transfer)}`;
 }

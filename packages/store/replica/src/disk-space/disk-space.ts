@@ -7,6 +7,8 @@ export interface DiskSpace {
   readonly diskFullReason: string | undefined;
   /** The space that is left for puts, in bytes. Default: infinite. */
   readonly roomBytes?: number;
+  /** The free space that a member needs to follow the log and collect garbage. Default: 0. */
+  readonly workingBytes?: number;
   /** How many bytes a full disk must free. Default: 0. */
   readonly deficitBytes?: number;
   /** From 0 to 1, which means that there is no room. Default: 0. */

@@ -21,6 +21,7 @@ import {
   type StagedCheckpoint,
   StagedState,
   type StateDirectories,
+  spaceLimitOf,
 } from "@holdfast/storage";
 import type {
   PeerNetwork,
@@ -32,9 +33,16 @@ import { separateValues } from "../apply/value-separation.ts";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { SnapshotObserver, SnapshotProgress } from "../observers.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
+import {
+  checkRoom,
+  type ReceivedSize,
+  SnapshotDoesNotFitError,
+  type SnapshotRoomDeps,
+} from "./snapshot-room.ts";
+import type { Shortage } from "./snapshot-shortages.ts";
 import { readApplied } from "./state-meta.ts";
 
-export interface SnapshotFetcherDeps {
+export interface SnapshotFetcherDeps extends SnapshotRoomDeps {
   readonly self: MemberId;
   readonly options: Pick<ReplicaOptions, "quotaBytes">;
   readonly clock: Clock;
@@ -50,6 +58,8 @@ export interface SnapshotFetcherDeps {
   nameOf(peer: MemberId): string;
   /** Called with the size of each chunk. */
   transferred?(bytes: number): void;
+  /** Called repeatedly while the snapshots of `sender` do not fit, and once when one does. */
+  lacksRoom(sender: MemberId, shortage: Shortage): void;
 }
 
 /** The pause after a failed fetch before the core may request another one, in ms. */
@@ -71,6 +81,8 @@ export class SnapshotFetcher {
   #isStopped = false;
   /** Whether the last transfer failed. Its sender may keep fewer chunks for repeated requests. */
   #hasFailed = false;
+  /** Why the last attempts have failed, if they lacked disk space. */
+  #shortage: (FoundShortage & { readonly at: Millis }) | undefined;
   #cancelReport: Cancel = () => undefined;
 
   constructor(deps: SnapshotFetcherDeps) {
@@ -85,6 +97,7 @@ export class SnapshotFetcher {
     const transfer = new Transfer(wanted, {
       ...this.#deps,
       chunksMax: this.#hasFailed ? CHUNKS_MIN : this.#deps.chunksMax,
+      fits: (size) => this.#fits(wanted.from, size),
     });
     this.#transfer = transfer;
     this.#deps.observe.snapshotsInFlight("received", 1);
@@ -142,6 +155,7 @@ export class SnapshotFetcher {
     try {
       await transfer.run(directory);
       isComplete = true;
+      this.#setShortage(from, undefined);
       this.#staged.set(keyOf(meta), directory);
       const { bytes } = transfer;
       logger.info({ bytes, seconds: (clock.now() - startedAt) / 1000 }, "snapshot received");
@@ -149,6 +163,7 @@ export class SnapshotFetcher {
       const why = messageOf(error);
       if (error instanceof TransferAborted) logger.info({ why }, "snapshot fetch abandoned");
       else logger.warn({ why }, "snapshot fetch failed");
+      if (spaceLimitOf(error) !== undefined) this.#setShortage(from, shortageOf(transfer, error));
       await this.#remove(directory);
     }
     const seconds = (clock.now() - startedAt) / 1000;
@@ -164,6 +179,23 @@ export class SnapshotFetcher {
     this.#hasFailed = !isComplete;
     if (isComplete) core.enqueue({ kind: "snapshot-staged", meta });
     else this.#reportGivenUpLater(meta);
+  }
+
+  /** An attempt may end like the last one, unless its size is known to fit or it gets further. */
+  #fits(sender: MemberId, { bytes, totalBytes }: ReceivedSize): void {
+    const last = this.#shortage;
+    if (last === undefined) return;
+    const isOld = this.#deps.clock.now() - last.at > FETCH_IDLE_TIMEOUT_MS;
+    const isOver =
+      isOld || bytes > last.failsBy || (totalBytes !== undefined && last.isPredictable);
+    this.#setShortage(sender, isOver ? undefined : last);
+  }
+
+  #setShortage(sender: MemberId, shortage: FoundShortage | undefined): void {
+    if (shortage === undefined && this.#shortage === undefined) return;
+    this.#shortage = shortage && { ...shortage, at: this.#deps.clock.now() };
+    const { missingBytes = 0, totalBytes } = shortage ?? {};
+    this.#deps.lacksRoom(sender, { missingBytes, totalBytes });
   }
 
   #reportGivenUpLater(meta: SnapshotMeta): void {
@@ -192,6 +224,20 @@ function keyOf({ last }: SnapshotMeta): string {
   return `${last.term}/${last.index}`;
 }
 
+interface FoundShortage extends Shortage {
+  /** An attempt that receives more than this has found more space. */
+  readonly failsBy: number;
+  /** Whether the free space shows it. It does not show a disk quota or a file size limit. */
+  readonly isPredictable: boolean;
+}
+
+function shortageOf({ bytes, totalBytes }: ReceivedSize, failure: unknown): FoundShortage {
+  const isPredictable = failure instanceof SnapshotDoesNotFitError;
+  const restBytes = Math.max(SNAPSHOT_LIMITS.chunkBytes, (totalBytes ?? 0) - bytes);
+  const missingBytes = isPredictable ? failure.missingBytes : restBytes;
+  return { missingBytes, totalBytes, isPredictable, failsBy: bytes + ROOM_CHECK_BYTES };
+}
+
 /** A transfer ended early, but not because of a failure of this member. */
 class TransferAborted extends HoldfastError {
   readonly code = "SNAPSHOT_GIVEN_UP";
@@ -218,6 +264,16 @@ const QUEUE_MS = 50;
  * collections, and cause full ones.
  */
 const UNWRITTEN_CHUNKS_MAX = 4;
+/**
+ * The free space is checked again after this many bytes, because other transfers and programs use
+ * the disk too, and because a row stream has no known size.
+ */
+const ROOM_CHECK_BYTES = 2 * 1024 * 1024;
+
+interface TransferDeps extends SnapshotFetcherDeps {
+  /** Called after each successful check of the free space. */
+  fits(size: ReceivedSize): void;
+}
 
 /**
  * One attempt to fetch one snapshot. It requests as many chunks ahead as keep the link busy. If the
@@ -226,7 +282,7 @@ const UNWRITTEN_CHUNKS_MAX = 4;
 class Transfer {
   readonly wanted: SnapshotFetch;
   readonly startedAt: Millis;
-  readonly #deps: SnapshotFetcherDeps;
+  readonly #deps: TransferDeps;
   #source: SnapshotSource | undefined;
   #staged: StagedCheckpoint | StagedState | undefined;
   /** Why the transfer was given up. */
@@ -238,8 +294,9 @@ class Transfer {
   /** The sequence of the last chunk that has arrived. */
   #arrived = 0;
   #fastestMs = Number.POSITIVE_INFINITY;
+  #roomCheck = { bytes: 0, at: Number.NEGATIVE_INFINITY };
 
-  constructor(wanted: SnapshotFetch, deps: SnapshotFetcherDeps) {
+  constructor(wanted: SnapshotFetch, deps: TransferDeps) {
     this.wanted = wanted;
     this.startedAt = deps.clock.now();
     this.#deps = deps;
@@ -272,6 +329,7 @@ class Transfer {
    *
    * @throws {TransferAborted}
    * @throws {SnapshotCorruptError}
+   * @throws {SnapshotDoesNotFitError}
    */
   async run(directory: string): Promise<void> {
     this.#checkGivenUp();
@@ -281,6 +339,7 @@ class Transfer {
       const first = await this.#firstChunk();
       if (isCheckpointStream(first.bytes)) await this.#receiveFiles(directory, first);
       else await this.#receiveRows(directory, first);
+      await this.#checkRoom(this.bytes);
       this.#checkGivenUp();
     } finally {
       // If a chunk could not be written, the request for the next one is still open.
@@ -304,7 +363,8 @@ class Transfer {
 
   async #receiveFiles(directory: string, first: SnapshotChunk): Promise<void> {
     const { openEngine, directories, eventLoop } = this.#deps;
-    const staged = directories.stage(directory, eventLoop);
+    // Filling the disk first would stop the WAL and the other keyspaces too.
+    const staged = directories.stage(directory, eventLoop, () => this.#checkRoom(0));
     try {
       await this.#receive(staged, first).finally(() => staged.close());
       this.#checkGivenUp();
@@ -330,6 +390,7 @@ class Transfer {
 
   async #receiveRows(directory: string, first: SnapshotChunk): Promise<void> {
     const { openEngine, eventLoop, chunksMax } = this.#deps;
+    await this.#checkRoom(0);
     const engine = await openEngine(directory);
     try {
       separateValues(engine);
@@ -366,7 +427,21 @@ class Transfer {
         if (!mayRetryCall || ++corrupt > CORRUPT_MAX) throw error;
         open.unshift(this.#requestAhead(sequence));
       }
+      if (this.#isRoomCheckDue) await this.#checkRoom(this.bytes);
     }
+  }
+
+  get #isRoomCheckDue(): boolean {
+    const { bytes, at } = this.#roomCheck;
+    return this.bytes - bytes >= ROOM_CHECK_BYTES || this.#deps.clock.now() - at >= REFETCH_MS;
+  }
+
+  /** @param bytes How much of the snapshot is on the disk. */
+  async #checkRoom(bytes: number): Promise<void> {
+    const size = { bytes, totalBytes: this.totalBytes };
+    this.#roomCheck = { bytes, at: this.#deps.clock.now() };
+    await checkRoom(this.#deps, size);
+    this.#deps.fits(size);
   }
 
   /** Nobody awaits the result if the snapshot ends, or the transfer fails, before this chunk. */

@@ -335,11 +335,12 @@ export class SnapshotServer {
     return oldest !== undefined;
   }
 
-  /** A peer that starts again may have lacked disk space, and a newer snapshot may be smaller. */
+  /**
+   * A peer that starts again may have lacked disk space, and a newer snapshot may be smaller.
+   * Garbage collection shrinks it without a new entry.
+   */
   #isOutdated({ snapshot, startedAt = Number.POSITIVE_INFINITY }: Transfer): boolean {
-    const { clock, core } = this.#deps;
-    if (snapshot.isVerifying || clock.now() - startedAt < REOFFER_MS) return false;
-    return core.status().commit > snapshot.last.index;
+    return !snapshot.isVerifying && this.#deps.clock.now() - startedAt >= REOFFER_MS;
   }
 
   #noteStart(transfer: Transfer): void {

@@ -6,11 +6,14 @@ import type { ActiveState } from "../apply/applied-state.ts";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { AbortScope } from "../disk-space/space-remedies.ts";
 import type { SnapshotObserver, SnapshotProgress } from "../observers.ts";
+import type { PeerRequests } from "../peers/peer-requests.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
 import { SnapshotFetcher } from "./snapshot-fetcher.ts";
+import type { SnapshotRoomDeps } from "./snapshot-room.ts";
 import { SnapshotServer, type SnapshotServerDeps } from "./snapshot-server.ts";
+import { SNAPSHOT_SHORTAGE, SnapshotShortages } from "./snapshot-shortages.ts";
 
-export interface SnapshotsDeps {
+export interface SnapshotsDeps extends SnapshotRoomDeps {
   readonly self: MemberId;
   readonly clock: Clock;
   readonly eventLoop: EventLoop;
@@ -18,6 +21,7 @@ export interface SnapshotsDeps {
   readonly core: CoreLoop;
   readonly state: ActiveState;
   readonly network: PeerNetwork;
+  readonly requests: Pick<PeerRequests, "listen" | "notify">;
   readonly directories: StateDirectories;
   readonly options: ReplicaOptions;
   readonly pace: SnapshotServerDeps["pace"];
@@ -34,6 +38,8 @@ export class Snapshots {
   readonly #core: CoreLoop;
   readonly #server: SnapshotServer;
   readonly #fetcher: SnapshotFetcher;
+  readonly #ofPeers: SnapshotShortages;
+  readonly #own: SnapshotShortages;
 
   constructor(deps: SnapshotsDeps) {
     const nameOf = (peer: MemberId): string => this.#nameOf(peer);
@@ -45,7 +51,20 @@ export class Snapshots {
       // The store reports its failures itself.
       flush: () => void deps.state.files.store.flush().catch(() => undefined),
     });
-    this.#fetcher = new SnapshotFetcher({ ...deps, nameOf });
+    this.#ofPeers = new SnapshotShortages("sent", deps.clock, nameOf);
+    this.#own = new SnapshotShortages("received", deps.clock, nameOf);
+    this.#fetcher = new SnapshotFetcher({
+      ...deps,
+      nameOf,
+      lacksRoom: (sender, shortage) => {
+        this.#own.clear();
+        this.#own.set(sender, shortage);
+        deps.requests.notify(sender, SNAPSHOT_SHORTAGE, shortage);
+      },
+    });
+    deps.requests.listen(SNAPSHOT_SHORTAGE, (shortage, from) => {
+      if (deps.core.isLeader) this.#ofPeers.set(from, shortage);
+    });
   }
 
   executeEffects({ snapshotsWanted, snapshotDropped, snapshotFetch }: Effects): void {
@@ -62,7 +81,8 @@ export class Snapshots {
   }
 
   progress(): readonly SnapshotProgress[] {
-    return this.#server.progress().concat(this.#fetcher.progress());
+    const sent = this.#ofPeers.overlay(this.#server.progress());
+    return sent.concat(this.#own.overlay(this.#fetcher.progress()));
   }
 
   isSendingTo(peer: MemberId): boolean {
@@ -77,6 +97,7 @@ export class Snapshots {
   /** Call this when this member no longer leads. */
   leadershipLost(): void {
     this.#server.endAll();
+    this.#ofPeers.clear();
   }
 
   /** The directory of a snapshot that the core installs. */

@@ -136,10 +136,11 @@ function describeNode(services: ClientServices, isRoot: boolean) {
       .map((one) => ({ ...one, peer: one.peer ?? "" })),
     snapshot_transfers: replicas
       .flatMap((open) => snapshotTransfers(open.services))
-      .map(({ totalBytes = 0, bytesPerSecond = 0, ...transfer }) => ({
+      .map(({ totalBytes = 0, bytesPerSecond = 0, missingBytes = 0, ...transfer }) => ({
         ...transfer,
         total_bytes: totalBytes,
         bytes_per_second: bytesPerSecond,
+        missing_bytes: missingBytes,
       })),
     clock_offset_seconds: (replica.clusterClock?.offsetMs() ?? 0) / 1000,
     ...(keyspace === undefined && {
