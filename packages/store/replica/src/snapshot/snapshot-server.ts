@@ -42,6 +42,8 @@ export interface SnapshotServerDeps {
   nameOf(peer: MemberId): string;
   /** Called with the size of each chunk. */
   transferred?(bytes: number): void;
+  /** Whether the peer has reported that its snapshot does not fit. */
+  lacksRoom?(peer: MemberId): boolean;
   /** Called when the state is corrupted. */
   fail(failure: unknown): void;
 }
@@ -339,8 +341,10 @@ export class SnapshotServer {
    * A peer that starts again may have lacked disk space, and a newer snapshot may be smaller.
    * Garbage collection shrinks it without a new entry.
    */
-  #isOutdated({ snapshot, startedAt = Number.POSITIVE_INFINITY }: Transfer): boolean {
-    return !snapshot.isVerifying && this.#deps.clock.now() - startedAt >= REOFFER_MS;
+  #isOutdated({ peer, snapshot, startedAt = Number.POSITIVE_INFINITY }: Transfer): boolean {
+    const { clock, core, lacksRoom } = this.#deps;
+    if (snapshot.isVerifying || clock.now() - startedAt < REOFFER_MS) return false;
+    return core.status().commit > snapshot.last.index || lacksRoom?.(peer) === true;
   }
 
   #noteStart(transfer: Transfer): void {

@@ -44,6 +44,11 @@ export class SnapshotShortages {
     else this.#latest.set(peer, { ...shortage, at: this.#clock.now() });
   }
 
+  has(peer: MemberId): boolean {
+    this.#expire();
+    return this.#latest.has(peer);
+  }
+
   clear(): void {
     this.#latest.clear();
   }

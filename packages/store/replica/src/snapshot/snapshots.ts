@@ -47,6 +47,7 @@ export class Snapshots {
     this.#server = new SnapshotServer({
       ...deps,
       nameOf,
+      lacksRoom: (peer) => this.#ofPeers.has(peer),
       engine: () => deps.state.files.engine,
       // The store reports its failures itself.
       flush: () => void deps.state.files.store.flush().catch(() => undefined),
