@@ -148,8 +148,8 @@ async function wipeFollower(cluster: Scenario, extraBytes: number): Promise<Mach
 }
 
 test("a wiped member without working room stays out until a deletion makes room", async () => {
-  // The snapshot shrinks long after the last entry.
-  const values = { ...VALUE_FILES, collectionDelayMs: 15_000 };
+  // The leader has no reason of its own to collect the garbage.
+  const values = { ...VALUE_FILES, garbageBytes: 1_000_000 };
   const { cluster, client } = await start({ values });
   const receiver = await wipeFollower(cluster, WORKING_BYTES - 10_000);
   await cluster.run(5_000);
@@ -159,6 +159,8 @@ test("a wiped member without working room stays out until a deletion makes room"
   await cluster.call(client.delete({ prefix: "key/1/" }));
   const { revision } = await cluster.call(client.put("last", ""));
   await cluster.operate((replica, call) => replica.propose({ kind: "compact", revision }, call));
+  // The snapshot shrinks long after the last entry.
+  cluster.leader.disk.slowDown(400, 15_000);
 
   await cluster.until(() => cluster.voters.includes(receiver));
   await cluster.untilSettled();

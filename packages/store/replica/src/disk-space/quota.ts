@@ -53,6 +53,8 @@ export interface QuotaMonitorDeps {
   planCompaction(share: number, upTo: Revision): Promise<CompactionEstimate | undefined>;
   /** Returns the number of aborted snapshots. */
   abortSnapshots(scope: AbortScope): number;
+  /** Whether a snapshot of this member does not fit on the disk of a peer. */
+  isSnapshotTooLarge?(): boolean;
 }
 
 export const QUOTA_CHECK_MS: Millis = 500;
@@ -146,7 +148,8 @@ export class QuotaMonitor {
     diskSpace.isSmallKeyspace = bytes < budgets.meanStateBytes;
     this.#warn(usedQuota);
     const highest = Math.max(share, this.#checkDisk());
-    this.#reclaimIfDue(highest);
+    // A checkpoint includes the garbage that a roomy disk tolerates.
+    this.#reclaimIfDue(Math.max(highest, this.#deps.isSnapshotTooLarge?.() ? SPACE_LEVELS.low : 0));
     if (core.isLeader) {
       this.#checkAlarm();
       this.#compactIfDue(share);

@@ -37,6 +37,8 @@ export class Maintenance {
       disks,
       budgets,
       abortSnapshots: (scope) => member.abortSnapshots(scope),
+      isSnapshotTooLarge: () =>
+        core.isLeader && member.snapshotProgress().some((one) => one.missingBytes !== undefined),
       planCompaction: async (share, upTo) => {
         const range = { after: state.machine.compactRevision, upTo };
         const survey = new HistorySurvey(rowLayout(FIRST_GROUP), context.random, range);
