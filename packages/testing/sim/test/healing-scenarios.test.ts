@@ -18,9 +18,9 @@ const VALUE_FILES = {
 };
 
 /** A cluster whose log no longer has the first entries. */
-async function start(changes: Partial<Plan> = {}) {
+async function start(changes: Partial<Plan> = { values: VALUE_FILES }) {
   const cluster = await Scenario.start({
-    ...{ flushDelayMs: 50, diskBytes: DISK_BYTES, segmentBytes: 64 * 1024, values: VALUE_FILES },
+    ...{ flushDelayMs: 50, diskBytes: DISK_BYTES, segmentBytes: 64 * 1024 },
     raft: resolveRaftOptions({ trailingBytes: 500, retainBytesMax: 2_000 }),
     ...changes,
   });
@@ -195,7 +195,7 @@ test("a receiver gives a snapshot up if something else takes its working room me
 });
 
 test("a row stream needs working room too", async () => {
-  const { cluster } = await start({ values: undefined });
+  const { cluster } = await start({});
   const sender = statusOf(cluster.machines[1] as Machine)?.memberId;
   await cluster.operate((replica, call) => replica.transferLeadership(sender, call));
   await cluster.untilSettled();
