@@ -63,7 +63,7 @@ test("a copy with production's file does not start while the original is running
   await expectProductionUnchanged();
 });
 
-test("a copy that was refused does not take over while the original is stopped", async () => {
+test("a copy that was rejected does not take over while the original is stopped", async () => {
   const original = cluster().node("n1");
   await original.stop();
 
