@@ -5,7 +5,7 @@ import { measureGray } from "./gray/measure-gray.ts";
 import { measureGrowth } from "./growth.ts";
 import { measureIdleKeyspaces, measureIsolation, measureScaling } from "./keyspaces.ts";
 import { measureDu } from "./large/measure-du.ts";
-import { LARGE_BASELINE, measureLargeStores } from "./large/measure-large.ts";
+import { measureLargeStores } from "./large/measure-large.ts";
 import { measureSizing } from "./large/measure-sizing.ts";
 import { measureLargeData } from "./large-data.ts";
 import { measureCore, measureHostileClients, measureLimits } from "./limits.ts";
@@ -65,9 +65,9 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
     run: measureLargeData,
   },
   large: {
-    about: "replace, restart, save, restore and load a store of 2 GB, versus 0.4.0 and etcd",
+    about: "replace, restart, save, restore and load a store of 2 GB, versus 0.5.0, 0.4.0 and etcd",
     options: ["only", "store", "keys", "rounds", "seconds", "tls"],
-    baseline: () => LARGE_BASELINE,
+    baseline: () => "baseline",
     run: measureLargeStores,
   },
   sizing: {

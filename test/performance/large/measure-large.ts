@@ -22,8 +22,7 @@ import {
   warmUp,
 } from "./steps.ts";
 
-export const LARGE_BASELINE = "0.4.0";
-const STORES = ["holdfast", LARGE_BASELINE, "etcd"];
+const STORES = ["holdfast", "0.5.0", "0.4.0", "etcd"];
 const CASES = ["replace", "replace-idle", "restore", "save", "load", "restart", "rss"];
 const KEYS_DEFAULT = 1_000_000;
 const VALUES = { valueBytes: 2048, isHalfRandom: true };
@@ -34,36 +33,41 @@ const SMALL_KEYS_FACTOR = 3;
 const REPEATED_SECONDS_MAX = 60;
 /** Each probe costs the new member some CPU time. */
 const REPLACEMENT_PROBES = { pauseMsMax: 100 };
-const P99_FACTOR_MAX = 2;
+const P99_MS_MAX = 50;
+
+/** For each store, the least factor by which Holdfast's figure must be lower. */
+type Factors = Readonly<Record<string, number>>;
 
 interface Line {
   readonly title: string;
-  /** The least factor by which the figure must be lower than that of the baseline. */
-  readonly required?: number;
-  /** Such factors for each store. They do not affect the exit status. */
-  readonly goals?: Readonly<Record<string, number>>;
+  readonly required?: Factors;
+  /** They do not affect the exit status. */
+  readonly goals?: Factors;
 }
 
 const LINES = {
   replace: {
     title: `replace a member beside ${PUTS_PER_SECOND} puts/s, s`,
-    required: 10,
-    goals: { [LARGE_BASELINE]: 25, etcd: 3 },
+    required: { "0.5.0": 1.5, "0.4.0": 10 },
+    goals: { "0.4.0": 25, etcd: 1 },
   },
   p99Before: { title: "put p99 before the replacement, ms" },
   p99During: { title: "put p99 during the replacement, ms" },
-  p99Factor: { title: "put p99 during the replacement, as a multiple of that before" },
   replaceIdle: {
     title: "replace a member while idle, small values, s",
-    required: 4,
-    goals: { [LARGE_BASELINE]: 8 },
+    required: { "0.4.0": 4 },
+    goals: { "0.4.0": 8 },
   },
-  restore: { title: "restore until serving, s", required: 2, goals: { etcd: 1 } },
-  save: { title: "`etcdctl snapshot save`, s", required: 1.3, goals: { etcd: 1 } },
-  load: { title: "load in transactions of 100 puts, s", required: 1.3, goals: { etcd: 1 } },
+  restore: { title: "restore until serving, s", required: { "0.4.0": 2 }, goals: { etcd: 1 } },
+  save: { title: "`etcdctl snapshot save`, s", required: { "0.4.0": 1.3 }, goals: { etcd: 1 } },
+  load: {
+    title: "load in transactions of 100 puts, s",
+    required: { "0.4.0": 1.3 },
+    goals: { etcd: 1 },
+  },
   loadSmall: { title: "load in transactions of 100 puts, small values, s" },
-  restart: { title: "restart after `kill -9`, s", required: 1 },
-  rss: { title: "RSS after the load, MiB", required: 1 },
+  restart: { title: "restart after `kill -9`, s", required: { "0.4.0": 1 } },
+  rss: { title: "RSS after the load, MiB", required: { "0.4.0": 1 } },
 } as const satisfies Record<string, Line>;
 
 const IDLE_REPLACEMENT_MS_MAX = 180_000;
@@ -196,7 +200,6 @@ async function replaceBesidePuts(cluster: Deployment, run: Run): Promise<void> {
   }
   results.add("p99Before", p99Of(before));
   results.add("p99During", p99Of(during));
-  results.add("p99Factor", p99Of(during) / p99Of(before));
 }
 
 async function secondsUntilVoting(
@@ -226,42 +229,46 @@ async function restore(source: Deployment, run: Run): Promise<void> {
 }
 
 function sideBySide(all: ReadonlyMap<string, Results>): string {
-  const others = [LARGE_BASELINE, "etcd"];
-  const body = linesOf(all).map(([name, { title, required, goals = {} }]) => {
+  const stores = [...all.keys()];
+  const others = stores.filter((store) => store !== "holdfast");
+  const body = linesOf(all).map(([name, { title, required = {}, goals = {} }]) => {
     const factorTo = (store: string): number | undefined => {
       const [ours, theirs] = [all.get("holdfast")?.of(name), all.get(store)?.of(name)];
       return ours && theirs && median(theirs) / median(ours);
     };
-    const judge = ([store, least]: readonly [string, number]): string => {
+    const judge = ([store, least]: readonly [string, number]): readonly string[] => {
       const factor = factorTo(store);
-      const verdict = factor === undefined ? "" : factor >= least ? ": met" : ": missed";
-      return `${least}× vs ${store}${verdict}`;
+      if (factor === undefined) return [];
+      return [`${least}× vs ${store}: ${factor >= least ? "met" : "missed"}`];
     };
     return [
       title,
-      ...STORES.map((store) => summary(all.get(store)?.of(name))),
+      ...stores.map((store) => summary(all.get(store)?.of(name))),
       ...others.map((store) => factorTo(store)?.toFixed(2).concat("×") ?? ""),
-      required === undefined ? "" : judge([LARGE_BASELINE, required]),
-      Object.entries(goals).map(judge).join("; "),
+      ...[required, goals].map((factors) => Object.entries(factors).flatMap(judge).join("; ")),
     ];
   });
   const factors = others.map((store) => `${store} / holdfast`);
-  return tableOf(["case", ...STORES, ...factors, "required", "goal"], body);
+  return tableOf(["case", ...stores, ...factors, "required", "goal"], body);
 }
 
 function requiredRows(all: ReadonlyMap<string, Results>): readonly Row[] {
   const ours = all.get("holdfast");
-  return linesOf(all).flatMap(([name, { title, required }]): Row[] => {
-    const [measured, against] = [ours?.of(name), all.get(LARGE_BASELINE)?.of(name)];
+  return linesOf(all).flatMap(([name, { title, required = {} }]): Row[] => {
+    const measured = ours?.of(name);
     if (ours === undefined || measured === undefined) return [];
-    if (name === "p99Factor") {
+    if (name === "p99During") {
       const failed = { measured: ours.failedPuts };
-      return [{ title, measured, failed, target: { atMost: P99_FACTOR_MAX } }];
+      return [{ title, measured, failed, target: { atMost: P99_MS_MAX } }];
     }
-    if (required === undefined || against === undefined) return [];
-    // The stores run one after the other, so their rounds do not form pairs.
-    const medians = { measured: [median(measured)], against: [median(against)] };
-    return [{ title, ...medians, target: { atMost: Number((1 / required).toFixed(3)) } }];
+    return Object.entries(required).flatMap(([store, factor]) => {
+      const against = all.get(store)?.of(name);
+      if (against === undefined) return [];
+      // The stores run one after the other, so their rounds do not form pairs.
+      const medians = { measured: [median(measured)], against: [median(against)] };
+      const target = { atMost: Number((1 / factor).toFixed(3)) };
+      return [{ title: `${title}, versus ${store}`, ...medians, target }];
+    });
   });
 }
 
