@@ -236,6 +236,7 @@ export class SimulatedCluster {
     const limits = {
       ...{ raft, batchOperationsMax, readBytesMax, sessionIdleMs, state, levels },
       ...memoryOf(machine.slot, this.plan),
+      snapshotBytesPerSecond: this.plan.snapshotBytesPerSecond ?? 0,
       ...bystanderOptions(this.plan),
       keyIndex: { ...KEY_INDEX_LIMITS, ...KEY_INDEXES[machine.slot % KEY_INDEXES.length] },
       healing: {

@@ -1,4 +1,10 @@
-import { type CorruptStoreError, corruptionIn, type EventLoop, type Millis } from "@holdfast/base";
+import {
+  type CorruptStoreError,
+  corruptionIn,
+  type EventLoop,
+  type Millis,
+  Semaphore,
+} from "@holdfast/base";
 import type { EntryId, Epoch } from "@holdfast/raft";
 import {
   type Checkpoint,
@@ -32,10 +38,16 @@ export class ServedSnapshot {
   readonly last: EntryId;
   /** When the snapshot was opened, or a chunk was last requested or returned. */
   usedAt: Millis;
+  /** The size of all chunks that the peer's current attempt has been sent. */
+  bytes = 0;
   isVerifying = false;
   readonly #deps: ServedSnapshotDeps;
   readonly #reader: CheckpointReader | RepeatingRowReader;
-  #reading: Promise<unknown> = Promise.resolve();
+  readonly #reading = new Semaphore(1);
+  /** Only one chunk waits for the shared rate, so that all transfers get equal parts of it. */
+  readonly #pacing = new Semaphore(1);
+  /** The chunks that the peer has requested in its current attempt, by sequence. */
+  #requested = new Map<number, Promise<SnapshotChunk | undefined> | "sent">();
   #verifying: Promise<CorruptStoreError | undefined> | undefined;
   #isClosed = false;
 
@@ -50,11 +62,6 @@ export class ServedSnapshot {
       : new RepeatingRowReader(deps);
   }
 
-  /** The size of all chunks so far. */
-  get bytes(): number {
-    return this.#reader.bytes;
-  }
-
   /** `undefined` for rows, whose size is unknown until their end. */
   get totalBytes(): number | undefined {
     return this.#reader instanceof CheckpointReader ? this.#reader.totalBytes : undefined;
@@ -63,17 +70,30 @@ export class ServedSnapshot {
   /**
    * Returns `undefined` if the chunk is no longer in memory or too far ahead, or if the snapshot is
    * closed.
+   *
+   * A chunk may wait longer than the peer's timeout. A repeated request therefore keeps the place
+   * of the first one, and is not paced again: it would use up the rate and cause more timeouts.
    */
   chunk(sequence: number): Promise<SnapshotChunk | undefined> {
-    const { chunksMax, pace, afterRead } = this.#deps;
-    return this.#inTurn(async () => {
-      if (this.#isClosed || sequence >= this.#reader.next + chunksMax) return undefined;
-      const chunk = await this.#reader.read(sequence);
-      if (chunk !== undefined) await pace(chunk.bytes.length);
+    // A peer requests no other chunk until it has the first, so it has started again.
+    if (sequence === 0 && this.#requested.size > 1) this.#requested = new Map();
+    const requested = this.#requested;
+    const earlier = requested.get(sequence);
+    if (earlier !== undefined) return earlier === "sent" ? this.#read(sequence) : earlier;
+    const sending = this.#pacing.run(async () => {
+      const chunk = await this.#read(sequence);
+      if (chunk === undefined) requested.delete(sequence);
+      if (chunk === undefined || requested !== this.#requested) return chunk;
+      const { bytes } = this.#reader;
+      await this.#deps.pace(chunk.bytes.length);
       if (this.#isClosed) return undefined;
-      afterRead(this.bytes);
+      requested.set(sequence, "sent");
+      this.bytes = bytes;
+      this.#deps.afterRead(bytes);
       return chunk;
     });
+    requested.set(sequence, sending);
+    return sending;
   }
 
   /**
@@ -84,27 +104,29 @@ export class ServedSnapshot {
    */
   verify(): Promise<CorruptStoreError | undefined> {
     this.isVerifying ||= this.#verifying === undefined;
-    this.#verifying ??= this.#inTurn(async () => {
-      const { checkpoint, pace, eventLoop } = this.#deps;
-      if (checkpoint === undefined || this.#isClosed) return undefined;
-      const verifier = new CheckpointVerifier(checkpoint.path, async (bytes) => {
-        await pace(bytes);
-        await eventLoop.next();
-        if (this.#isClosed) throw new Error("the snapshot was closed");
+    this.#verifying ??= this.#reading
+      .run(async () => {
+        const { checkpoint, pace, eventLoop } = this.#deps;
+        if (checkpoint === undefined || this.#isClosed) return undefined;
+        const verifier = new CheckpointVerifier(checkpoint.path, async (bytes) => {
+          await pace(bytes);
+          await eventLoop.next();
+          if (this.#isClosed) throw new Error("the snapshot was closed");
+        });
+        try {
+          for (const file of checkpoint.files) await verifier.verifyFile(file);
+          await verifier.verifyPointers(checkpoint.snapshot);
+          return undefined;
+        } catch (error) {
+          const corruption = corruptionIn(error);
+          if (corruption === undefined) throw error;
+          await verifier.verifyTableBlocks(checkpoint.files);
+          return corruption;
+        }
+      })
+      .finally(() => {
+        this.isVerifying = false;
       });
-      try {
-        for (const file of checkpoint.files) await verifier.verifyFile(file);
-        await verifier.verifyPointers(checkpoint.snapshot);
-        return undefined;
-      } catch (error) {
-        const corruption = corruptionIn(error);
-        if (corruption === undefined) throw error;
-        await verifier.verifyTableBlocks(checkpoint.files);
-        return corruption;
-      }
-    }).finally(() => {
-      this.isVerifying = false;
-    });
     return this.#verifying;
   }
 
@@ -112,14 +134,15 @@ export class ServedSnapshot {
   async close(): Promise<void> {
     if (this.#isClosed) return;
     this.#isClosed = true;
-    await this.#reading;
+    await this.#reading.run(async () => undefined);
     if (this.#reader instanceof RepeatingRowReader) await this.#reader.close();
     await this.#deps.snapshot.close();
   }
 
-  #inTurn<Result>(read: () => Promise<Result>): Promise<Result> {
-    const done = this.#reading.then(read);
-    this.#reading = done.catch(() => undefined);
-    return done;
+  #read(sequence: number): Promise<SnapshotChunk | undefined> {
+    return this.#reading.run(async () => {
+      const isInReach = sequence < this.#reader.next + this.#deps.chunksMax;
+      return isInReach && !this.#isClosed ? this.#reader.read(sequence) : undefined;
+    });
   }
 }

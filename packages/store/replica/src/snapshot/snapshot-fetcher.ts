@@ -293,6 +293,7 @@ class Transfer {
   #ahead = 1;
   /** The sequence of the last chunk that has arrived. */
   #arrived = 0;
+  #arrivedAt: Millis = Number.NEGATIVE_INFINITY;
   #fastestMs = Number.POSITIVE_INFINITY;
   #roomCheck = { bytes: 0, at: Number.NEGATIVE_INFINITY };
 
@@ -452,7 +453,8 @@ class Transfer {
     request.then(
       () => {
         this.#arrived = sequence;
-        const ms = clock.now() - since;
+        this.#arrivedAt = clock.now();
+        const ms = this.#arrivedAt - since;
         this.#fastestMs = Math.min(this.#fastestMs, ms);
         const step = ms > 2 * this.#fastestMs + QUEUE_MS ? -1 : 1;
         this.#ahead = Math.max(1, Math.min(this.#ahead + step, chunksMax - 1));
@@ -462,11 +464,14 @@ class Transfer {
     return request;
   }
 
-  /** Repeats the request until there is a response, or for {@link FETCH_IDLE_TIMEOUT_MS}. */
+  /**
+   * Repeats the request until there is a response, or no chunk has arrived for
+   * {@link FETCH_IDLE_TIMEOUT_MS}. At a low rate, the earlier chunks may take longer than that.
+   */
   async #request(sequence: number): Promise<SnapshotChunk> {
     const { clock } = this.#deps;
     const request = this.#requestFor(sequence);
-    const until = clock.now() + FETCH_IDLE_TIMEOUT_MS;
+    const since = clock.now();
     for (let retries = 0; ; retries++) {
       this.#checkGivenUp();
       let response: SnapshotReply | undefined;
@@ -480,7 +485,7 @@ class Transfer {
       if (response?.kind === "chunk") return response.chunk;
       if (response?.kind === "gone")
         throw new TransferAborted(`the leader rejected the request: ${response.reason}`);
-      if (clock.now() >= until)
+      if (clock.now() - Math.max(since, this.#arrivedAt) >= FETCH_IDLE_TIMEOUT_MS)
         throw new TransferAborted(`the leader is not responding: ${failed}`);
       await this.#pause(backoffMs(retries, RETRY_MS, RETRY_MS_MAX));
     }

@@ -112,6 +112,8 @@ export interface Plan {
   readonly segmentBytes: number;
   /** Absent if the states have no value files. */
   readonly values?: ValueLimits;
+  /** A fixed rate for the snapshots of each node. No seed draws it. */
+  readonly snapshotBytesPerSecond?: number;
   /** The time from applying an entry to writing its rows. A crash loses these rows. */
   readonly flushDelayMs: Millis;
   readonly watchLimits: Pick<
