@@ -38,7 +38,8 @@ test("a member receives a store of 1 GiB while clients write", async () => {
   show("writes", { quiet: quiet.count, sending: sent.count });
   expect(metrics.get("etcd_network_snapshot_receive_success")).toBe(1);
   expect(mib).toBeGreaterThan(1024);
-  reportFigure("p99 of writes during a snapshot, ratio", sent.p99Ms / quiet.p99Ms, { below: 2 });
+  const below = Math.max(50, 2 * quiet.p99Ms);
+  reportFigure("p99 of writes during a snapshot, ms", sent.p99Ms, { below });
   await untilAllCaughtUp(cluster());
 });
 

@@ -41,8 +41,8 @@ export interface ClusterLimits {
    * Limit for the total rate at which a leader sends snapshots to members, in bytes per second, and
    * for the rate at which a node sends backups.
    *
-   * @default 0: no limit on an idle node. While clients are active, snapshots go to members as
-   * fast as the clients' latency allows, and to backups at 12 MiB/s (decision 11)
+   * @default 0: no limit on an idle node. While clients are active, backups get 12 MiB/s, and
+   * transfers to members slow down only while the p99 latency is high (decision 11)
    */
   readonly snapshotBytesPerSecond: number;
   /**

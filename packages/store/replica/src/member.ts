@@ -416,7 +416,7 @@ export class Member {
     this.state.applyTo(effects.applyTo);
   }
 
-  /** Checkpoints are paced by the latency of reads and commits (decision 11). */
+  /** Snapshot transfers are paced by the latency of reads and commits (decision 11). */
   readonly #readConfirmed = (ms: Millis, now: Millis): void => {
     if (this.core.isLeader) this.#deps.budgets.snapshotRate.measured("read", ms, now);
   };

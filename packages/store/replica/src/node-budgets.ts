@@ -41,7 +41,7 @@ export class NodeBudgets {
   /** The slices in which entries wait, and those in which reads wait. */
   readonly applying: Set<TimeSlicer> = new Set();
   readonly reading: Set<TimeSlicer> = new Set();
-  readonly snapshots: { readonly checkpoints: RateLimiter; readonly rows: RateLimiter };
+  readonly snapshots: RateLimiter;
   readonly backups: RateLimiter;
   readonly tableChecks: RateLimiter;
   /** Hashes that must skip garbage take turns, because each keeps up to 32 MiB of its keys. */
@@ -62,11 +62,8 @@ export class NodeBudgets {
     this.#options = options;
     this.chunks = new ChunkPool(options.state.overlayBytesMax);
     this.snapshotRate = new SnapshotRate(clock, options);
-    this.snapshots = {
-      checkpoints: new RateLimiter(clock, () => this.snapshotRate.checkpointBytesPerSecond()),
-      rows: new RateLimiter(clock, () => this.snapshotRate.rowBytesPerSecond()),
-    };
-    this.backups = new RateLimiter(clock, () => this.snapshotRate.rowBytesPerSecond());
+    this.snapshots = new RateLimiter(clock, () => this.snapshotRate.transferBytesPerSecond());
+    this.backups = new RateLimiter(clock, () => this.snapshotRate.backupBytesPerSecond());
     this.tableChecks = new RateLimiter(clock, TABLE_CHECK_BYTES_PER_SECOND);
     this.#task = new RepeatedTask(clock, () => this.#divide());
   }

@@ -36,6 +36,9 @@ export class SnapshotFixture {
   /** The bytes that the server has reported to the core. */
   readonly progress: number[] = [];
   readonly options = { snapshotBytesPerSecond: 0 };
+  /** The rate that all transfers of the leader's node share. */
+  readonly pace: RateLimiter;
+  bytesPerSecond: number = 64 * 1024 * 1024;
   readonly closed: string[] = [];
   readonly staged: SnapshotMeta[] = [];
   readonly givenUp: SnapshotMeta[] = [];
@@ -68,14 +71,14 @@ export class SnapshotFixture {
       },
       snapshotEnded: (transfer: SnapshotTransfer) => this.transfers.push(transfer),
     };
-    const pace = new RateLimiter(time, 64 * 1024 * 1024);
+    this.pace = new RateLimiter(time, () => this.bytesPerSecond);
     const shared = { clock: time, eventLoop: time, logger: silentLogger, observe, nameOf: String };
     this.server = new SnapshotServer({
       ...shared,
       self: LEADER,
       chunksMax: 4,
       options: this.options,
-      pace: { checkpoints: pace, rows: pace },
+      pace: this.pace,
       engine: () => leader.engine,
       flush: () => undefined,
       core: {

@@ -301,6 +301,48 @@ test("snapshots are sent within the speed limit", async () => {
   expect(bytes / seconds).toBeLessThan(64 * 1024 * 1024 * 1.5);
 });
 
+test.for([5.02, 7, 25])(
+  "a transfer keeps a rate that falls to one chunk in %d s, although its requests time out",
+  async (secondsPerChunk) => {
+    const fixture = await SnapshotFixture.open();
+    const { time, progress, transfers } = fixture;
+    fixture.fetcher.fetch(fixture.offer());
+    while (progress.length < 3) await time.advance(1);
+    fixture.bytesPerSecond = SNAPSHOT_LIMITS.chunkBytes / secondsPerChunk;
+
+    while (fixture.arriving > 0) await time.advance(10);
+
+    const { isComplete, bytes = 0, seconds } = transfers.at(-1) ?? {};
+    expect(isComplete).toBe(true);
+    expect(seconds).toBeLessThan(bytes / fixture.bytesPerSecond - 2 * secondsPerChunk);
+  },
+);
+
+test("a snapshot is not replaced by a newer one while its first chunk waits for other transfers", async () => {
+  const fixture = await SnapshotFixture.open();
+  await fixture.pace.pass(30 * fixture.bytesPerSecond);
+  fixture.fetcher.fetch(fixture.offer());
+  fixture.configuredAt = 601;
+
+  await fixture.settle();
+
+  expect(fixture.staged).toHaveLength(1);
+});
+
+test("a follower that starts again is paced again", async () => {
+  const fixture = await SnapshotFixture.open();
+  const offer = fixture.offer();
+  for (let attempt = 0; attempt < 2; attempt++) {
+    fixture.fetcher.fetch(offer);
+    await fixture.settle();
+  }
+
+  const received = fixture.transfers.filter(({ direction }) => direction === "received");
+  expect(received.map(({ isComplete }) => isComplete)).toEqual([true, true]);
+  for (const { bytes, seconds } of received)
+    expect(bytes / seconds).toBeLessThan(1.5 * fixture.bytesPerSecond);
+});
+
 test.for([
   ["does not yield if it is urgent", FOLLOWER, 0, false],
   ["yields if only that of another peer is urgent", OTHER, 0, true],

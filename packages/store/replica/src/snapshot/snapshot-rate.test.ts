@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { ManualTime } from "../../test/manual-time.ts";
 import { SnapshotRate, YIELDING_BYTES_PER_SECOND } from "./snapshot-rate.ts";
 
-test("snapshots yield only while clients are active, and a configured rate always applies", async () => {
+test("backups yield only while clients are active, and a configured rate always applies", async () => {
   const time = new ManualTime();
   const options = { snapshotBytesPerSecond: 0 };
   const rate = new SnapshotRate(time, options);
@@ -11,95 +11,101 @@ test("snapshots yield only while clients are active, and a configured rate alway
   for (const requests of [1000, 1, 50, 0]) {
     rate.requests += requests;
     await time.advance(300);
-    rates.push(rate.rowBytesPerSecond());
+    rates.push(rate.backupBytesPerSecond());
   }
   options.snapshotBytesPerSecond = 7;
 
   expect(rates).toEqual([Infinity, Infinity, YIELDING_BYTES_PER_SECOND, Infinity]);
-  expect(rate.rowBytesPerSecond()).toBe(7);
+  expect(rate.backupBytesPerSecond()).toBe(7);
+  expect(rate.transferBytesPerSecond()).toBe(7);
 });
 
-test("checkpoints go as fast as the usual p99 of commits allows", async () => {
+/** A leader with active clients, which has measured commits of `usualMs` before a transfer. */
+async function leaderWith(usualMs: number) {
   const time = new ManualTime();
   const rate = new SnapshotRate(time, { snapshotBytesPerSecond: 0 });
-  /** Commits at 50 per second. Returns the mean rate, as a multiple of the lowest one. */
-  const run = async (latencyAt: (factor: number) => number, isSending = true) => {
-    let sum = 0;
-    for (let commits = 0; commits < 1_000; commits++) {
+  rate.measured("commit", usualMs, time.now());
+  rate.backupBytesPerSecond();
+  /** Commits at 50 per second. Returns the rate before each, as a multiple of the lowest one. */
+  const commit = async (count: number, latencyAt: (factor: number) => number, reads = 0) => {
+    const factors: number[] = [];
+    while (factors.length < count) {
       rate.requests += 5;
-      const factor = isSending ? rate.checkpointBytesPerSecond() / YIELDING_BYTES_PER_SECOND : 0;
+      const factor = rate.transferBytesPerSecond() / YIELDING_BYTES_PER_SECOND;
+      factors.push(factor);
       rate.measured("commit", latencyAt(factor), time.now());
-      sum += factor;
+      for (let left = reads; left > 0; left--) rate.measured("read", 1, time.now());
       await time.advance(20);
     }
-    return sum / 1_000;
+    return factors;
   };
-  await run(() => 40, false);
+  return { time, rate, commit };
+}
 
-  expect(await run(() => 50)).toBeGreaterThan(30);
-  expect(await run((factor) => (factor > 8 ? 90 : 50))).toBeCloseTo(6, 0);
-  expect(await run(() => 90)).toBeCloseTo(1, 1);
+test.for([
+  { usualMs: 5, ms: 50, factor: Infinity },
+  { usualMs: 5, ms: 51, factor: 1 },
+  { usualMs: 40, ms: 80, factor: Infinity },
+  { usualMs: 40, ms: 81, factor: 1 },
+])(
+  "a transfer starts at full speed, and goes on at $factor times the lowest rate if commits take $ms ms instead of $usualMs",
+  async ({ usualMs, ms, factor }) => {
+    const { commit } = await leaderWith(usualMs);
+
+    const factors = await commit(10, () => ms);
+
+    expect([factors[0], factors.at(-1)]).toEqual([Infinity, factor]);
+  },
+);
+
+test("fewer than one slow commit in 100 do not slow a transfer", async () => {
+  const { commit } = await leaderWith(5);
+  let commits = 0;
+
+  const factors = await commit(1_000, () => (commits++ % 101 === 0 ? 900 : 5));
+
+  expect(new Set(factors)).toEqual(new Set([Infinity]));
 });
 
-test("at most one commit in 100 is slow, from the start of a transfer", async () => {
-  const time = new ManualTime();
-  const rate = new SnapshotRate(time, { snapshotBytesPerSecond: 0 });
-  rate.rowBytesPerSecond();
-  rate.measured("commit", 5, time.now());
-  let slow = 0;
-  for (let commits = 1; commits <= 1_000; commits++) {
-    rate.requests += 5;
-    const isSlow = rate.checkpointBytesPerSecond() >= 2 * YIELDING_BYTES_PER_SECOND;
-    rate.measured("commit", isSlow ? 90 : 5, time.now());
-    await time.advance(20);
-    slow += Number(isSlow);
-    expect(slow).toBeLessThanOrEqual(commits / 100);
+test.for([0, 120])(
+  "a transfer finds the rate at which one commit in 100 is slow, beside %i fast reads for each",
+  async (reads) => {
+    const { commit } = await leaderWith(5);
+    const latencyAt = (factor: number): number => (factor > 8 ? 90 : 5);
+    await commit(10, latencyAt, reads);
+
+    const factors = await commit(1_000, latencyAt, reads);
+
+    expect(factors.filter((factor) => factor > 8)).toHaveLength(10);
+    expect(Math.min(...factors)).toBeGreaterThan(3.9);
+  },
+);
+
+test("a transfer returns to full speed after a stall, however long", async () => {
+  const { commit } = await leaderWith(5);
+  await commit(100, () => 900);
+
+  const factors = await commit(600, () => 5);
+
+  expect([factors[0], factors.at(-1)]).toEqual([1, Infinity]);
+});
+
+test("old latencies do not hold the rate down", async () => {
+  const { time, commit } = await leaderWith(5);
+  await commit(10, () => 900);
+
+  await time.advance(2_000);
+
+  expect(await commit(2, () => 5)).toEqual([Infinity, Infinity]);
+});
+
+test("slow probes do not slow a transfer", async () => {
+  const { time, rate } = await leaderWith(5);
+
+  for (let probes = 0; probes < 10; probes++) {
+    expect(rate.transferBytesPerSecond()).toBe(Infinity);
+    rate.requests++;
+    rate.measured("read", 90, time.now());
+    await time.advance(300);
   }
-  expect(slow).toBeGreaterThan(5);
-});
-
-test("a stall that delays several commits keeps the rate low until they are one in 100", async () => {
-  const time = new ManualTime();
-  const rate = new SnapshotRate(time, { snapshotBytesPerSecond: 0 });
-  const commit = async (count: number, ms: number): Promise<number> => {
-    for (let left = count; left > 0; left--) {
-      rate.requests += 5;
-      rate.checkpointBytesPerSecond();
-      rate.measured("commit", ms, time.now());
-      await time.advance(20);
-    }
-    return rate.checkpointBytesPerSecond() / YIELDING_BYTES_PER_SECOND;
-  };
-  await commit(3, 90);
-
-  expect(await commit(290, 5)).toBe(1);
-  expect(await commit(110, 5)).toBeGreaterThan(2);
-});
-
-test("many fast reads do not hide slow commits", async () => {
-  const time = new ManualTime();
-  const rate = new SnapshotRate(time, { snapshotBytesPerSecond: 0 });
-  rate.rowBytesPerSecond();
-  let slow = 0;
-  for (let commits = 0; commits < 1_000; commits++) {
-    rate.requests += 121;
-    const isSlow = commits > 0 && rate.checkpointBytesPerSecond() > 2 * YIELDING_BYTES_PER_SECOND;
-    slow += Number(isSlow);
-    rate.measured("commit", isSlow ? 200 : 5, time.now());
-    for (let reads = 0; reads < 120; reads++) rate.measured("read", 1, time.now());
-    await time.advance(100);
-  }
-
-  expect(slow).toBeLessThanOrEqual(10);
-});
-
-test("requests without a measured latency do not hold the rate down, nor does a probe", async () => {
-  const time = new ManualTime();
-  const rate = new SnapshotRate(time, { snapshotBytesPerSecond: 0 });
-  rate.checkpointBytesPerSecond();
-  rate.measured("read", 90, time.now());
-  rate.requests += 30;
-  await time.advance(300);
-
-  expect(rate.checkpointBytesPerSecond()).toBe(16 * YIELDING_BYTES_PER_SECOND);
 });

@@ -2,8 +2,8 @@ import type { Clock, Millis } from "@holdfast/base";
 import type { ReplicaOptions } from "../replica-options.ts";
 
 /**
- * The rate of row streams while clients are active, and the lowest rate of checkpoints, in bytes
- * per second (decision 11).
+ * The rate of backups while clients are active, and the lowest rate of transfers, in bytes per
+ * second.
  */
 export const YIELDING_BYTES_PER_SECOND: number = 12 * 1024 * 1024;
 /**
@@ -11,22 +11,17 @@ export const YIELDING_BYTES_PER_SECOND: number = 12 * 1024 * 1024;
  */
 const ACTIVE_REQUESTS_MIN = 5;
 const PERIOD_MS = 250;
-/**
- * How often the rate of checkpoints is doubled from the lowest one. Below 0, the rate stays at the
- * lowest one until enough fast requests have made up for the slow ones. `unmeasured` applies if
- * clients send only requests without a measured latency, such as serializable reads.
- */
-const DOUBLINGS = { min: -10, max: 6, unmeasured: 4 };
-/** A slow request halves the rate, and this many others double it, so one in 100 may be slow. */
-const REQUESTS_PER_DOUBLING = 99;
-/** A request is slow if it takes this many times the usual p99. */
-const SLOWDOWN_MAX = 2;
-/** A transfer counts as running for this long after a chunk, in ms. */
-const RUNNING_MS = 2_000;
+/** A request is slow if it takes longer than both `ms` and `factor` times the usual p99. */
+const SLOW = { ms: 50, factor: 2 };
+/** This many fast requests make up for a slow one, so one in 100 may be slow. */
+const FAST_PER_SLOW = 99;
+/** Transfers have their lowest rate at this many slow requests, and twice that at one fewer. */
+const SLOW_REQUESTS_MAX = 7;
+/** A transfer counts as running for this long after a chunk, and a latency as current, in ms. */
+const RECENT_MS = 2_000;
 
 /**
- * Lets the snapshots of a node use all of its link and disk, unless clients need them. Checkpoints
- * then go as fast as the latency of clients allows (decision 11).
+ * Lets the snapshots of a node use all of its link and disk, unless clients suffer (decision 11).
  */
 export class SnapshotRate {
   /** The replicas count their reads and entries here. */
@@ -45,34 +40,27 @@ export class SnapshotRate {
   }
 
   /** Call this when a leader has committed an entry or confirmed a read, `ms` after its start. */
-  measured(kind: "commit" | "read", ms: Millis, now: Millis): void {
-    const requests = this.#kinds[kind];
-    requests.measuredAt = now;
-    if (now >= this.#runningUntil) return requests.usual.add(ms, now);
-    const step = ms > SLOWDOWN_MAX * requests.usual.p99 ? -1 : 1 / REQUESTS_PER_DOUBLING;
-    requests.doublings = Math.min(
-      DOUBLINGS.max,
-      Math.max(DOUBLINGS.min, requests.doublings + step),
-    );
+  measured(name: "commit" | "read", ms: Millis, now: Millis): void {
+    const kind = this.#kinds[name];
+    if (now >= this.#runningUntil) return kind.usual.add(ms, now);
+    const isSlow = ms > SLOW.ms && ms > SLOW.factor * kind.usual.p99;
+    const slow = slowRequestsOf(kind, now) + (isSlow ? 1 : -1 / FAST_PER_SLOW);
+    kind.slow = Math.max(0, Math.min(SLOW_REQUESTS_MAX, slow));
+    kind.measuredAt = now;
   }
 
-  /** Call this for each chunk of a checkpoint. */
-  checkpointBytesPerSecond(): number {
+  /** Call this for each chunk that is sent to a member. */
+  transferBytesPerSecond(): number {
     const now = this.#clock.now();
-    const kinds = Object.values(this.#kinds);
-    if (now >= this.#runningUntil) for (const kind of kinds) kind.doublings = 0;
-    this.#runningUntil = now + RUNNING_MS;
-    const active = kinds.filter(({ measuredAt }) => now - measuredAt < PERIOD_MS);
-    const doublings =
-      active.length === 0
-        ? DOUBLINGS.unmeasured
-        : Math.min(...active.map((kind) => kind.doublings));
-    const factor = 2 ** Math.max(0, doublings);
-    return this.#options.snapshotBytesPerSecond || this.rowBytesPerSecond() * factor;
+    this.#runningUntil = now + RECENT_MS;
+    const { commit, read } = this.#kinds;
+    const slow = Math.max(slowRequestsOf(commit, now), slowRequestsOf(read, now));
+    const factor = slow > 1 ? 2 ** (SLOW_REQUESTS_MAX - slow) : Number.POSITIVE_INFINITY;
+    return this.#options.snapshotBytesPerSecond || this.backupBytesPerSecond() * factor;
   }
 
-  /** Rows are decoded on the event loop, which no latency of a leader shows on other nodes. */
-  rowBytesPerSecond(): number {
+  /** Any member serves backups, but only a leader can measure what they cost its clients. */
+  backupBytesPerSecond(): number {
     const { snapshotBytesPerSecond } = this.#options;
     if (snapshotBytesPerSecond > 0) return snapshotBytesPerSecond;
     const now = this.#clock.now();
@@ -87,16 +75,25 @@ export class SnapshotRate {
   }
 }
 
-function requestKind(): { readonly usual: UsualLatency; doublings: number; measuredAt: Millis } {
-  return { usual: new UsualLatency(), doublings: 0, measuredAt: Number.NEGATIVE_INFINITY };
+interface RequestKind {
+  readonly usual: UsualLatency;
+  /** The slow requests during transfers that fast ones have not made up for. */
+  slow: number;
+  measuredAt: Millis;
+}
+
+function requestKind(): RequestKind {
+  return { usual: new UsualLatency(), slow: 0, measuredAt: Number.NEGATIVE_INFINITY };
+}
+
+function slowRequestsOf({ slow, measuredAt }: RequestKind, now: Millis): number {
+  return now - measuredAt < RECENT_MS ? slow : 0;
 }
 
 /** The samples are at least 10 ms apart, so they cover 10 s or more. */
 const SAMPLES = { count: 1_000, gapMs: 10 };
-/** The p99 of a node without samples, and the lowest that its timers can tell, in ms. */
-const P99_MS = { unknown: 10, min: 2 };
 
-/** The latency of requests while no checkpoint is being sent. */
+/** The latency of requests while no snapshot is being sent to a member. */
 class UsualLatency {
   readonly #samples: Millis[] = [];
   #added = 0;
@@ -112,7 +109,7 @@ class UsualLatency {
 
   get p99(): Millis {
     const at = Math.floor(0.99 * this.#samples.length);
-    this.#p99 ??= this.#samples.toSorted((a, b) => a - b)[at] ?? P99_MS.unknown;
-    return Math.max(P99_MS.min, this.#p99);
+    this.#p99 ??= this.#samples.toSorted((a, b) => a - b)[at] ?? 0;
+    return this.#p99;
   }
 }

@@ -38,7 +38,7 @@ test("no snapshot is opened while the engine is being reopened", async () => {
     logger: silentLogger,
     chunksMax: 4,
     options: { snapshotBytesPerSecond: 0 },
-    pace: { checkpoints: new RateLimiter(time, 1), rows: new RateLimiter(time, 1) },
+    pace: new RateLimiter(time, 1),
     observe: { snapshotsInFlight: () => undefined, snapshotEnded: () => undefined },
     engine: () => engine,
     flush: () => undefined,

@@ -28,7 +28,7 @@ export interface SnapshotServerDeps {
   readonly logger: Logger;
   readonly options: Pick<ReplicaOptions, "snapshotBytesPerSecond">;
   /** The maximum speed of all transfers together. */
-  readonly pace: { readonly checkpoints: RateLimiter; readonly rows: RateLimiter };
+  readonly pace: RateLimiter;
   /** The number of chunks that a peer may request ahead. */
   readonly chunksMax: number;
   readonly observe: SnapshotObserver;
@@ -70,6 +70,8 @@ interface Transfer {
   readonly logger: Logger;
   /** When the first chunk was requested. */
   startedAt: number | undefined;
+  /** When it was returned. Until then, a request for it is a repetition, not another attempt. */
+  firstSentAt: number | undefined;
   isSent: boolean;
 }
 
@@ -146,7 +148,7 @@ export class SnapshotServer {
     wanted: SnapshotWanted,
     state: { snapshot: EngineSnapshot; checkpoint: Checkpoint | undefined; last: EntryId },
   ): void {
-    const { core, clock, eventLoop, logger, nameOf, chunksMax, pace } = this.#deps;
+    const { core, clock, eventLoop, logger, nameOf, chunksMax } = this.#deps;
     const { peer, epoch } = wanted;
     const { index } = state.last;
     if (index === 0 || index < minSnapshotIndexFor(core.status(), peer)) {
@@ -156,7 +158,7 @@ export class SnapshotServer {
     }
     const served: ServedSnapshotDeps = {
       ...{ ...state, epoch, eventLoop, chunksMax },
-      pace: (bytes) => this.#pass(peer, state.checkpoint ? pace.checkpoints : pace.rows, bytes),
+      pace: (bytes) => this.#pass(peer, bytes),
       afterRead: (bytes) => core.enqueue({ kind: "snapshot-progress", peer, epoch, bytes }),
     };
     this.#transfers.set(peer, {
@@ -164,6 +166,7 @@ export class SnapshotServer {
       snapshot: new ServedSnapshot(served, clock.now()),
       logger: logger.child({ peer: nameOf(peer), index }),
       startedAt: undefined,
+      firstSentAt: undefined,
       isSent: false,
     });
     this.#observeCount();
@@ -195,6 +198,7 @@ export class SnapshotServer {
       const chunk = await snapshot.chunk(sequence);
       if (chunk === undefined) return gone(`chunk ${sequence} is not in memory`);
       snapshot.usedAt = this.#deps.clock.now();
+      transfer.firstSentAt ??= snapshot.usedAt;
       this.#deps.transferred?.(chunk.bytes.length);
       if (chunk.end !== undefined) this.#noteSent(transfer, chunk.end.bytes);
       return { kind: "chunk", chunk };
@@ -247,8 +251,8 @@ export class SnapshotServer {
    * Waits until a chunk for the peer may be sent. An urgent snapshot does not yield to clients,
    * because they would otherwise have to wait for it (decision 11).
    */
-  async #pass(peer: MemberId, pace: RateLimiter, bytes: number): Promise<void> {
-    const { core, options } = this.#deps;
+  async #pass(peer: MemberId, bytes: number): Promise<void> {
+    const { core, options, pace } = this.#deps;
     const isUrgent = core.status().peers.some((one) => one.id === peer && one.isSnapshotUrgent);
     const hasFixedRate = options.snapshotBytesPerSecond > 0;
     if (hasFixedRate || !isUrgent) await pace.pass(bytes);
@@ -341,9 +345,9 @@ export class SnapshotServer {
    * A peer that starts again may have lacked disk space, and a newer snapshot may be smaller.
    * Garbage collection shrinks it without a new entry.
    */
-  #isOutdated({ peer, snapshot, startedAt = Number.POSITIVE_INFINITY }: Transfer): boolean {
+  #isOutdated({ peer, snapshot, firstSentAt = Number.POSITIVE_INFINITY }: Transfer): boolean {
     const { clock, core, lacksRoom } = this.#deps;
-    if (snapshot.isVerifying || clock.now() - startedAt < REOFFER_MS) return false;
+    if (snapshot.isVerifying || clock.now() - firstSentAt < REOFFER_MS) return false;
     return core.status().commit > snapshot.last.index || lacksRoom?.(peer) === true;
   }
 
