@@ -1,7 +1,7 @@
 import { createHmac, randomBytes, timingSafeEqual } from "node:crypto";
 import { type Metadata, status } from "@grpc/grpc-js";
 import type { CallContext, Identity, ReplicaCalls } from "@holdfast/api";
-import { type Clock, type Logger, silentLogger, toByteString } from "@holdfast/base";
+import { type Clock, type Logger, type MemberId, silentLogger, toByteString } from "@holdfast/base";
 import type { AuthorizedCall } from "@holdfast/grpc-http2";
 import { invalid, precondition, type WireStatus } from "@holdfast/protocol";
 import { AUTH_NAME_BYTES_MAX, TOKEN_KEYS_LEVEL, type UserName } from "@holdfast/protocol/commands";
@@ -53,6 +53,8 @@ export interface AuthenticatorOptions {
    * on.
    */
   readonly cluster?: (() => Authenticator) | undefined;
+  /** Passes this node's public key to {@link Authenticator.trustKey} on the connected members. */
+  readonly shareKey?: ((publicKey: Uint8Array) => void) | undefined;
 }
 
 interface Credentials {
@@ -74,6 +76,8 @@ export class Authenticator {
    */
   readonly #known = new Map<UserName, { readonly user: User; readonly mac: Buffer }>();
   readonly #key: Buffer = randomBytes(32);
+  /** The latest key of each member that could not add it to the replicated state. */
+  readonly #sharedKeys = new Map<MemberId, Buffer>();
   #announcing: Promise<void> | undefined;
   #signsWithSecret = true;
 
@@ -124,13 +128,15 @@ export class Authenticator {
 
   /**
    * Adds this node's public key to the replicated state if it is missing. Never rejects: without a
-   * quorum, this node's tokens are valid only here, and a client logs in again on another node.
+   * quorum, this node's tokens are valid only on the members that it can reach.
    */
   async announceKey(): Promise<void> {
     const { auth } = this.#replica;
     const { publicKey } = this.#tokens;
     if (!auth?.isEnabled || auth.hasTokenKey(publicKey)) return;
-    if (this.#keysOf(auth).signsWithSecret || this.#replica.status().lacksQuorum) return;
+    if (this.#keysOf(auth).signsWithSecret) return;
+    this.#options.shareKey?.(publicKey);
+    if (this.#replica.status().lacksQuorum) return;
     this.#announcing ??= Promise.allSettled([
       this.#replica.propose(
         { kind: "auth", change: { action: "token-key", publicKey } },
@@ -142,12 +148,19 @@ export class Authenticator {
     await this.#announcing;
   }
 
+  /** Accepts the tokens of another member, until this process ends. */
+  trustKey(member: MemberId, publicKey: Uint8Array): void {
+    this.#sharedKeys.set(member, Buffer.from(publicKey));
+  }
+
   #keysOf(auth: Auth): TokenKeys {
     this.#signsWithSecret &&= this.#replica.status().membership.clusterVersion < TOKEN_KEYS_LEVEL;
     return {
       secret: auth.secret,
       signsWithSecret: this.#signsWithSecret,
-      hasTokenKey: (publicKey) => auth.hasTokenKey(publicKey),
+      hasTokenKey: (publicKey) =>
+        auth.hasTokenKey(publicKey) ||
+        [...this.#sharedKeys.values()].some((key) => key.equals(publicKey)),
     };
   }
 

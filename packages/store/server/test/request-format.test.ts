@@ -4,19 +4,21 @@ import { z } from "zod";
 import { EVENTS, SUBSCRIBE } from "../src/events/event-exchange.ts";
 import { EVENT } from "../src/events/event-log.ts";
 import { NOT_HERE, type Origin, originOf } from "../src/keyspaces/forwarded-headers.ts";
+import { TOKEN_KEY } from "../src/keyspaces/token-key.ts";
 
-test("the names and fields of the events between nodes never change", async () => {
+test("the names and fields of the notifications between nodes never change", async () => {
   // Version 0.5.0 has added two optional fields.
   const uncoded = (EVENT as unknown as z.ZodObject).omit({ code: true, fields: true });
-  const lines = [{ ...EVENTS, request: z.array(uncoded) }, SUBSCRIBE, EVENTS].flatMap((declared) =>
-    Object.entries(declared).flatMap(([part, schema]) => {
-      if (!(schema instanceof z.ZodType)) return [];
-      const { $schema: _, ...shape } = z.toJSONSchema(schema, {
-        io: "input",
-        unrepresentable: "any",
-      });
-      return `${declared.name} ${part} ${JSON.stringify(shape)}\n`;
-    }),
+  const lines = [{ ...EVENTS, request: z.array(uncoded) }, SUBSCRIBE, EVENTS, TOKEN_KEY].flatMap(
+    (declared) =>
+      Object.entries(declared).flatMap(([part, schema]) => {
+        if (!(schema instanceof z.ZodType)) return [];
+        const { $schema: _, ...shape } = z.toJSONSchema(schema, {
+          io: "input",
+          unrepresentable: "any",
+        });
+        return `${declared.name} ${part} ${JSON.stringify(shape)}\n`;
+      }),
   );
 
   await expect(lines.join("")).toMatchFileSnapshot("golden/requests-1.txt");

@@ -12,6 +12,7 @@ import { NodeLoad } from "../telemetry/node-load.ts";
 import { KeyspaceAccess } from "./keyspace-access.ts";
 import { unservedStatus } from "./routed-call.ts";
 import { ServedKeyspace } from "./served-keyspace.ts";
+import { TOKEN_KEY } from "./token-key.ts";
 
 export interface HandlerOptions extends GateOptions, Pick<ClientsConfig, "tokenMs"> {
   /** Whether a client's certificate names its user. Default: true. */
@@ -53,6 +54,9 @@ export class ServedKeyspaces {
       });
     edge.node.onStatus(() => replicas.all.forEach(announceKey));
     replicas.onOpen((open) => {
+      open.replica.requests.listen(TOKEN_KEY, (publicKey, from) =>
+        this.of(open).services.authenticator.trustKey(from, publicKey),
+      );
       open.replica.onRevisions(({ isAuthChanged }) => {
         if (!isAuthChanged) return;
         checkStreams();
@@ -115,6 +119,11 @@ export class ServedKeyspaces {
         keyspace: keyspace?.(),
         keyspaceOf: (user) => node.keyspaces.ofUser(user)?.name,
         cluster: keyspace && (() => this.default.services.authenticator),
+        shareKey: (publicKey) => {
+          const { membership, memberId } = replica.status();
+          for (const { id } of membership.profiles)
+            if (id !== memberId) open.replica.requests.notify(id, TOKEN_KEY, publicKey);
+        },
       }),
       requiresAuthentication: this.gate.isActive && keyspace === undefined,
       keepAlives: new KeepAliveStreams(replica, lease, headers, calls),
