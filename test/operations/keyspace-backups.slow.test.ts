@@ -136,9 +136,9 @@ test("a corrupted file, a broken transfer and a name in use leave nothing behind
   }
   const options = { replicas: 3, bumpRevision: 0, highestRevision: 0, history: "" };
 
-  expect(await run(`backup restore-keyspace ${at("corrupted.db")} --keyspace copy`, 3)).toContain(
-    "SNAPSHOT_DAMAGED",
-  );
+  expect(
+    await run(`backup restore-keyspace ${at("corrupted.db")} --keyspace copy --allow-anonymous`, 3),
+  ).toContain("SNAPSHOT_DAMAGED");
   expect(await run(`backup restore-keyspace ${at("shop.db")} --keyspace shop`, 3)).toContain(
     "KEYSPACE_EXISTS",
   );
@@ -204,7 +204,7 @@ test("a snapshot of etcd becomes a keyspace", async () => {
   await writeFile(at("etcd.db"), gunzipSync(await readFile(ETCD_SNAPSHOT)));
 
   const { revision, restored } = JSON.parse(
-    await run(`backup restore-keyspace ${at("etcd.db")} --keyspace etcd -o json`),
+    await run(`backup restore-keyspace ${at("etcd.db")} --keyspace etcd --allow-anonymous -o json`),
   );
 
   expect(restored.keys).toBeGreaterThan(0);
@@ -254,7 +254,7 @@ test("after the loss of all nodes, the backup and the last replica bring back ke
     `backup restore-cluster ${target} --config ${cluster.configPath} -o json`,
   );
   await cluster.start();
-  await run(`backup restore-keyspace ${at("last.db")} --keyspace saved`);
+  await run(`backup restore-keyspace ${at("last.db")} --keyspace saved --allow-anonymous`);
 
   expect(JSON.parse(printed.split("\n")[0] ?? "").keyspaces).toMatchObject([
     { keyspace: "shop" },

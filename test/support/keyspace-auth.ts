@@ -13,7 +13,7 @@ export async function enableAuthOnlyIn(keyspace: string, address: string): Promi
   using anonymous = new AuthEndpoint(address, new NodeAccess({ keyspace: "default" }));
   await anonymous.enableWithRoot(ROOT.password, CALL);
   await named.enable(CALL);
-  await ofDefault.disable(CALL);
+  await ofDefault.disable({ ...CALL, allowAnonymous: true });
   await ofDefault.deleteUser(ROOT.user, CALL);
   await ofDefault.deleteRole("root", CALL);
 }

@@ -1,4 +1,4 @@
-import type { ServiceError } from "@grpc/grpc-js";
+import { Metadata, type ServiceError } from "@grpc/grpc-js";
 import { endLater } from "@holdfast/protocol";
 import { type KeySelector, toKeyRange } from "../core/keys/key-selector.ts";
 import { type EndpointCall, requestErrorOf } from "./etcd-endpoint.ts";
@@ -43,6 +43,7 @@ interface Response {
 
 type Method = (
   request: Request,
+  metadata: Metadata,
   options: { readonly deadline: number },
   settle: (error: ServiceError | null, response?: Response) => void,
 ) => void;
@@ -95,8 +96,13 @@ export class AuthEndpoint {
     await this.enable(call);
   }
 
-  async disable(call: EndpointCall): Promise<void> {
-    await this.#ask("AuthDisable", {}, call);
+  /** In `default`, this needs `allowAnonymous` while a named keyspace has authentication on. */
+  async disable(
+    call: EndpointCall & { readonly allowAnonymous?: boolean | undefined },
+  ): Promise<void> {
+    const metadata = new Metadata();
+    if (call.allowAnonymous) metadata.set("holdfast-allow-anonymous", "true");
+    await this.#ask("AuthDisable", {}, call, metadata);
   }
 
   async status(
@@ -185,12 +191,22 @@ export class AuthEndpoint {
     this.close();
   }
 
-  #ask(method: string, request: Request, { timeoutMs }: EndpointCall): Promise<Response> {
+  #ask(
+    method: string,
+    request: Request,
+    { timeoutMs }: EndpointCall,
+    metadata: Metadata = new Metadata(),
+  ): Promise<Response> {
     return new Promise((resolve, reject) => {
-      this.#client[method]?.(request, { deadline: Date.now() + timeoutMs }, (error, response) => {
-        if (error === null && response !== undefined) resolve(response);
-        else reject(requestErrorOf(this.address, error ?? undefined, this.#user));
-      });
+      this.#client[method]?.(
+        request,
+        metadata,
+        { deadline: Date.now() + timeoutMs },
+        (error, response) => {
+          if (error === null && response !== undefined) resolve(response);
+          else reject(requestErrorOf(this.address, error ?? undefined, this.#user));
+        },
+      );
     });
   }
 }

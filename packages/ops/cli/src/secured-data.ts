@@ -7,15 +7,16 @@ export interface AnonymousOption {
   readonly allowAnonymous?: boolean | undefined;
 }
 
-/** Whether the chosen keyspace has authentication. */
+/** Whether a keyspace, by default the chosen one, has authentication. */
 export async function hasAuthentication(
   terminal: Terminal,
   options: GlobalOptions,
+  keyspace?: string,
 ): Promise<boolean> {
-  const { AuthEndpoint, RequestError } = await import("@holdfast/client");
+  const { AuthEndpoint, NodeAccess, RequestError } = await import("@holdfast/client");
   let lastFailure: unknown;
   for (const address of endpointsOf(options, terminal)) {
-    using node = new AuthEndpoint(address);
+    using node = new AuthEndpoint(address, new NodeAccess({ keyspace }));
     try {
       return (await node.status({ timeoutMs: timeoutOf(options) })).enabled;
     } catch (error) {

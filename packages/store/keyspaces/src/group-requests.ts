@@ -86,3 +86,15 @@ export async function listStores(replica: Replica, deadline: Millis): Promise<re
     throw new NoLeaderError("a membership change is in progress in the keyspace");
   return status.membership.profiles.map(({ storeId }) => storeId);
 }
+
+/** Asks whether a keyspace has authentication on, with all changes that were committed before. */
+export const HAS_AUTH: PeerRequest<ClusterId, boolean> = {
+  name: "keyspace-has-auth",
+  request: KEYSPACE_ID,
+  response: z.boolean(),
+};
+
+export async function hasAuth(replica: Replica, deadline: Millis): Promise<boolean> {
+  await replica.barrier({ deadline });
+  return replica.auth?.isEnabled !== false;
+}

@@ -18,7 +18,14 @@ export {
 } from "./catalogue.ts";
 export { changeCatalogue, checkName, checkSettings } from "./change-catalogue.ts";
 export { GroupNetwork, HELLO } from "./group-network.ts";
-export { CHANGE_GROUP, changeGroup, LIST_STORES, listStores } from "./group-requests.ts";
+export {
+  CHANGE_GROUP,
+  changeGroup,
+  HAS_AUTH,
+  hasAuth,
+  LIST_STORES,
+  listStores,
+} from "./group-requests.ts";
 export { KeyspaceFiles, pathOf, type Store } from "./keyspace-files.ts";
 export type { KeyspaceHost } from "./keyspace-host.ts";
 export type { KeyspaceState } from "./keyspace-state.ts";

@@ -29,6 +29,7 @@ import {
   checkName,
   checkSettings,
 } from "./change-catalogue.ts";
+import { HAS_AUTH } from "./group-requests.ts";
 import { KeyspaceFiles } from "./keyspace-files.ts";
 import type { KeyspaceHost } from "./keyspace-host.ts";
 import { type KeyspaceState, keyspaceState } from "./keyspace-state.ts";
@@ -235,6 +236,19 @@ export class Keyspaces {
       if (!(await this.#pause(call)))
         throw new NoLeaderError("the last catalogue change is not committed");
     }
+  }
+
+  /** Asks each keyspace whether it has authentication on; `undefined` if it does not respond. */
+  async authStates(call: ReplicaCall): Promise<ReadonlyMap<string, boolean | undefined>> {
+    await this.refresh(call);
+    // The caller needs time to respond.
+    const timeoutMs = (call.deadline - this.#host.clock.now()) / 2;
+    const states = this.#catalogue.current.keyspaces.map(async ({ name, id }) => {
+      const [node] = this.route(name);
+      const asked = node && this.#links.request(node.name, HAS_AUTH, id, timeoutMs);
+      return [name, await asked?.catch(() => undefined)] as const;
+    });
+    return new Map(await Promise.all(states));
   }
 
   /** Finds a keyspace, also one that was created a moment ago through another node. */

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { z } from "zod";
 import { CHANGE_CATALOGUE, RELEASE_NAME } from "../src/change-catalogue.ts";
 import { HELLO } from "../src/group-network.ts";
-import { CHANGE_GROUP, LIST_STORES } from "../src/group-requests.ts";
+import { CHANGE_GROUP, HAS_AUTH, LIST_STORES } from "../src/group-requests.ts";
 import { PROBE } from "../src/probe.ts";
 import { FORCE, SURVEY } from "../src/recovery/recovery-requests.ts";
 import { AUTH_ENABLED, REPORT, START_PROGRESS } from "../src/reports.ts";
@@ -21,6 +21,7 @@ test("the names and fields of the reports and requests about keyspaces never cha
     SURVEY,
     FORCE,
     PROBE,
+    HAS_AUTH,
   ].flatMap((declared) =>
     Object.entries(declared).flatMap(([part, schema]) => {
       if (!(schema instanceof z.ZodType)) return [];

@@ -9,7 +9,9 @@ import {
   CHANGE_GROUP,
   changeGroup,
   type GroupNetwork,
+  HAS_AUTH,
   HELLO,
+  hasAuth,
   isPlacedOn,
   KeyspaceFiles,
   type KeyspaceHost,
@@ -80,6 +82,9 @@ export class NamedKeyspaces implements Hosting {
     );
     requests.handle(CHANGE_GROUP, (request) =>
       changeGroup(this.#require(request.keyspace).replica, request),
+    );
+    requests.handle(HAS_AUTH, (keyspace, { deadline }) =>
+      hasAuth(this.#require(keyspace).replica, deadline),
     );
     requests.handle(LIST_STORES, (keyspace, { deadline }) =>
       listStores(this.#require(keyspace).replica, deadline),

@@ -1,4 +1,3 @@
-import { codeOf } from "@holdfast/base";
 import type { AuthEndpoint, PermissionType, RolePermission } from "@holdfast/client";
 import { EXIT } from "../exit-codes.ts";
 import { endpointsOf, type GlobalOptions, splitUser, timeoutOf } from "../global-options.ts";
@@ -9,6 +8,7 @@ import {
   selectKeys,
 } from "../key-arguments.ts";
 import { printable as printableBytes } from "../output/printable.ts";
+import type { AnonymousOption } from "../secured-data.ts";
 import { promptNewPassword, type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
 
@@ -78,39 +78,14 @@ export function authEnable(
   });
 }
 
-/** Turns authentication off, unless a named keyspace relies on it. */
-export function authDisable(terminal: Terminal, options: GlobalOptions): Promise<number> {
+export function authDisable(
+  terminal: Terminal,
+  options: GlobalOptions & AnonymousOption,
+): Promise<number> {
   return withAuth(terminal, options, async (auth, call) => {
-    const secured = await securedKeyspaces(auth.address, call);
-    if (secured.length > 0) {
-      throw new UsageError(
-        `any client could then drop the keyspaces that have their own users: first run holdfast auth disable --keyspace NAME for ${secured.join(", ")}`,
-      );
-    }
-    await auth.disable(call);
+    await auth.disable({ ...call, allowAnonymous: options.allowAnonymous });
     return "authentication is disabled";
   });
-}
-
-/** The named keyspaces that have authentication on. None if the command is for a named keyspace. */
-async function securedKeyspaces(address: string, call: Call): Promise<readonly string[]> {
-  const { AuthEndpoint, GrpcKeyspaces, NodeAccess } = await import("@holdfast/client");
-  const access = new NodeAccess();
-  const { authorization = "" } = (await access.forHttp(address)).headers;
-  // The token of a user who is bound to a keyspace begins with its name and a tilde.
-  if ((access.keyspace ?? "default") !== "default" || authorization.includes("~")) return [];
-  const keyspaces = new GrpcKeyspaces({ addresses: () => [address] }, call.timeoutMs, access);
-  const secured: string[] = [];
-  for (const { name } of await keyspaces.list()) {
-    using auth = new AuthEndpoint(address, new NodeAccess({ keyspace: name, user: "" }));
-    // A keyspace without its own authentication responds only to the cluster's root.
-    const { enabled } = await auth.status(call).catch((failure: unknown) => {
-      if (!["NOT_AUTHENTICATED", "PERMISSION_DENIED"].includes(codeOf(failure))) throw failure;
-      return { enabled: false };
-    });
-    if (enabled) secured.push(name);
-  }
-  return secured;
 }
 
 /** Adds a user. As in etcdctl, the argument may be `NAME:PASSWORD`. */

@@ -34,9 +34,9 @@ function addSwitches({ program, action }: Context): void {
   add(auth, "enable", "require authentication for all requests")
     .option("--add-root", "if auth is disabled, first add root with the given password")
     .action(action(authEnable));
-  add(auth, "disable", "permit all requests, and invalidate all tokens").action(
-    action(authDisable),
-  );
+  add(auth, "disable", "permit all requests, and invalidate all tokens")
+    .option("--allow-anonymous", "even if any client could then drop keyspaces that have users")
+    .action(action(authDisable));
   const status = authCommand(async (node, call) => {
     const { enabled, authRevision } = await node.status(call);
     return `authentication is ${enabled ? "on" : "off"}, auth revision ${authRevision}`;

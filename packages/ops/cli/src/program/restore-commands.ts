@@ -60,6 +60,10 @@ export function addRestoreCommands(backup: Command, { action }: Context): void {
   )
     .description("create a keyspace in the running cluster")
     .option("--into <name>", "name of the new keyspace (default: same as --keyspace)")
+    .option(
+      "--allow-anonymous",
+      "restore a keyspace with users although default has no authentication",
+    )
     .option("--replace", "replace a keyspace that has lost all its replicas");
   addSettings(addNewStoreOptions(ofKeyspace));
   const ofCluster = add(

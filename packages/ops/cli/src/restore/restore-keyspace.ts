@@ -1,8 +1,10 @@
+import { tmpdir } from "node:os";
 import { hasOtherKeyspaces } from "@holdfast/backup";
 import { hexId } from "@holdfast/base";
 import { type KeyspaceDescription, RequestError } from "@holdfast/client";
 import { EXIT } from "../exit-codes.ts";
 import { endpointsOf, timeoutOf } from "../global-options.ts";
+import { hasAuthentication } from "../secured-data.ts";
 import { type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
 import { keyspacesAt } from "../with-client.ts";
@@ -42,6 +44,7 @@ export async function restoreKeyspace(
     history: archived?.history.id ?? "",
   };
   const reader = new StateReader(terminal, from, { archived, keyspace });
+  await checkProtection(terminal, reader, options);
   if (options.dryRun === true) {
     checkIsFree(name, existing, options);
     await showDryRun(terminal, new Map([[name, reader]]), options);
@@ -56,6 +59,19 @@ export async function restoreKeyspace(
       : reader.describe(`keyspace ${name}`, revision, restored);
   await write(terminal.out, `${text}\n`);
   return EXIT.ok;
+}
+
+/** @throws UsageError if any client could drop a keyspace that has its own users */
+async function checkProtection(
+  terminal: Terminal,
+  reader: StateReader,
+  options: RestoreOptions,
+): Promise<void> {
+  if (options.allowAnonymous || (await hasAuthentication(terminal, options, "default"))) return;
+  if (!(await reader.readRows(async () => undefined, tmpdir())).hasAuth) return;
+  throw new UsageError(
+    "the keyspace has users, but default has no authentication, so any client could drop it; run holdfast auth enable first, or add --allow-anonymous",
+  );
 }
 
 function newName(options: RestoreOptions): string {

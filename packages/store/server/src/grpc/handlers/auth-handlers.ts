@@ -26,6 +26,9 @@ import { unaryCall } from "../unary-call.ts";
 export const PASSWORD_BYTES_MAX = 1_024;
 export const SECRET_BYTES = 32;
 
+/** With this metadata, `default` disables its authentication whatever the keyspaces have. */
+const ALLOW_ANONYMOUS_HEADER = "holdfast-allow-anonymous";
+
 const REQUIRED: WireStatus = {
   code: status.FAILED_PRECONDITION,
   details:
@@ -66,9 +69,13 @@ export function authHandlers(
         ? OPEN_CLUSTER
         : { action: "enable", secret: randomBytes(SECRET_BYTES) },
     ),
-    AuthDisable: methods.change("AuthDisable", () =>
-      services.requiresAuthentication ? REQUIRED : { action: "disable" },
-    ),
+    AuthDisable: (call, respond) =>
+      methods.change("AuthDisable", async (_, context) => {
+        if (services.requiresAuthentication) return REQUIRED;
+        const isConfirmed = call.metadata.get(ALLOW_ANONYMOUS_HEADER)[0] === "true";
+        const rejection = isConfirmed ? undefined : await neededByKeyspaces(services, context);
+        return rejection ?? { action: "disable" };
+      })(call, respond),
     AuthStatus: methods.read("AuthStatus", ({ isEnabled, revision }) => ({
       enabled: isEnabled,
       authRevision: revision,
@@ -88,6 +95,26 @@ async function isInOpenCluster({ keyspace, replica, edge }: ClientServices): Pro
       calls.call({ timeoutMs: Number.POSITIVE_INFINITY, requireLeader: false }),
     );
   return !ofDefault.auth?.isEnabled;
+}
+
+/** Why `default` must keep its authentication; `undefined` if it need not, or this is another. */
+async function neededByKeyspaces(
+  { keyspace, replica, calls, edge }: ClientServices,
+  context: CallContext,
+): Promise<WireStatus | undefined> {
+  if (keyspace !== undefined || !replica.auth?.isEnabled) return undefined;
+  const states = [...(await edge.node.keyspaces.authStates(calls.call(context)))];
+  const namesWith = (state: boolean | undefined): string =>
+    states.flatMap(([name, found]) => (found === state ? name : [])).join(", ");
+  const [secured, silent] = [namesWith(true), namesWith(undefined)];
+  if (secured === "" && silent === "") return undefined;
+  const remedy = secured
+    ? `first disable authentication in ${secured}`
+    : `try again when these can report their authentication: ${silent}`;
+  return {
+    code: status.FAILED_PRECONDITION,
+    details: `holdfast: any client could then drop the keyspaces that have their own users: ${remedy}, or run holdfast auth disable --allow-anonymous`,
+  };
 }
 
 function userHandlers(methods: AuthMethods) {
@@ -243,11 +270,14 @@ class AuthMethods {
   /** For a method that changes users or roles. */
   change<Request>(
     method: keyof AuthHandlers & string,
-    changeOf: (request: Request) => AuthChange | WireStatus | Promise<AuthChange | WireStatus>,
+    changeOf: (
+      request: Request,
+      context: CallContext,
+    ) => AuthChange | WireStatus | Promise<AuthChange | WireStatus>,
   ) {
     const { replica, calls } = this.#services;
     return this.handler<Request, object>(method, async (request, context) => {
-      const change = await changeOf(request);
+      const change = await changeOf(request, context);
       if ("details" in change) return change;
       return replica.propose({ kind: "auth", change }, calls.call(context));
     });
