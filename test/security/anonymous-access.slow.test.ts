@@ -1,5 +1,6 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { AuthEndpoint, NodeAccess } from "@holdfast/client";
 import { type Cluster, type ClusterOptions, freePorts, startCluster } from "@holdfast/testkit";
 import { connect, open } from "holdfast";
 import { afterEach, expect, test, vi } from "vitest";
@@ -7,6 +8,7 @@ import { masked } from "../support/masked.ts";
 import { holdfast } from "../support/run-command.ts";
 
 const LONG = { timeout: 180_000 };
+const BRIEF = { timeout: 30_000 };
 const PATIENT = { timeoutMs: 60_000, callTimeoutMs: 60_000 };
 const ROOT = { user: "root", password: "secret" };
 const REJECTED = { code: "NOT_AUTHENTICATED" };
@@ -64,8 +66,13 @@ test("a client port beyond loopback serves nobody without authentication", LONG,
     expect(await response.text(), path).toContain("allowAnonymous");
   }
   const statusOf = async (path: string) => (await fetch(`http://${client}/${path}`)).status;
-  const paths = ["events", "console/node", "readyz", "livez"];
-  expect(await Promise.all(paths.map(statusOf))).toEqual([401, 401, 503, 200]);
+  const paths = ["events", "console/node", "readyz", "health", "livez"];
+  expect(await Promise.all(paths.map(statusOf))).toEqual([401, 401, 503, 503, 200]);
+  for (const command of ["status", "doctor"]) {
+    const result = await holdfast([command, "--endpoints", client, "--timeout=30000"]);
+    expect(result.stdout + result.stderr, command).toContain("allowAnonymous");
+    expect(result.code, command).not.toBe(0);
+  }
 });
 
 test("a closed node forwards no call to an open one", LONG, async () => {
@@ -80,6 +87,26 @@ test("a closed node forwards no call to an open one", LONG, async () => {
   const connecting = connect(cluster.node("n4").client, { ...PATIENT, keyspace: "shop" });
 
   await expect(connecting).rejects.toMatchObject(REJECTED);
+});
+
+test("a node that closes ends its streams", LONG, async () => {
+  await using cluster = await stopped({ nodes: 2 });
+  await expose(cluster, "client", ["n2"]);
+  await cluster.start({ start: ["n1", "n2"] });
+  const [call, { client }] = [{ timeoutMs: PATIENT.timeoutMs }, cluster.node("n2")];
+  await cluster.node("n2").untilLogged({ code: "client-port-closed" });
+  using auth = new AuthEndpoint(cluster.node("n1").client, new NodeAccess(ROOT));
+  using anonymous = new AuthEndpoint(auth.address);
+  await anonymous.enableWithRoot(ROOT.password, call);
+  await using store = await connect(client, { ...PATIENT, ...ROOT, discover: false });
+  const watch = store.watch("a");
+  await watch.startRevision;
+
+  // A node on loopback accepts this.
+  await auth.disable(call);
+
+  await expect.poll(() => store.get("a").catch((error) => error), BRIEF).toMatchObject(REJECTED);
+  await expect(watch.next()).rejects.toMatchObject(REJECTED);
 });
 
 test("nodes with a root password admit no anonymous request, from the first", LONG, async () => {
@@ -136,6 +163,8 @@ test("a peer port beyond loopback needs certificates that no client has", LONG, 
     "error CONFIG_INVALID: node n1: tls.peer: expected a CA other than that of the clients, or allowedNames (or allowAnonymous: [peers] on a trusted network), found that every client could act as a member at ADDRESS, and read and change all data
       next: correct the configuration; docs/reference/configuration.md describes every field"
   `);
+  // This admits every certificate that names the machine from which it connects.
+  expect(await checkWith({ ...files("node", "ca"), checkHost: true })).toMatchObject({ code: 1 });
   for (const peer of [{ ...files("node", "ca"), allowedNames: ["node"] }, files("peer", "peer-ca")])
     expect(await checkWith(peer)).toMatchObject({ code: 0 });
 });

@@ -18,8 +18,10 @@ export interface GateOptions {
 }
 
 export const CLOSED_REASON: string = `this node serves no clients, because other machines can reach it and authentication is off: ${CLIENT_ACCESS_REMEDY}`;
-/** These methods reveal no more than `/metrics`, and show an operator why the node is closed. */
-const OPEN_METHODS = /^\/grpc\.|\.Auth\/AuthStatus$|\.Maintenance\/Status$/;
+/** These methods reveal no more than `/metrics`. */
+const OPEN_METHODS = /^\/grpc\.|\.Auth\/AuthStatus$/;
+/** Shows why a node waits for its cluster. A node that lacks a setting would seem healthy in it. */
+const STATUS = "/etcdserverpb.Maintenance/Status";
 /** The pause between two attempts to enable authentication, in ms. */
 const RETRY_MS = 200;
 const CALL = { timeoutMs: Number.POSITIVE_INFINITY, requireLeader: false };
@@ -104,8 +106,10 @@ export class ClientGate {
 
   #rejection(path: string): CallStatus | undefined {
     if (!this.isClosed || OPEN_METHODS.test(path)) return undefined;
-    if (!this.lacksSetting)
+    if (!this.lacksSetting) {
+      if (path === STATUS) return undefined;
       return unservedStatus(new NoLeaderError("this node has not loaded the cluster's users yet"));
+    }
     const metadata = new Metadata();
     metadata.set("holdfast-code", "NOT_AUTHENTICATED");
     return { code: status.UNAUTHENTICATED, details: `holdfast: ${CLOSED_REASON}`, metadata };

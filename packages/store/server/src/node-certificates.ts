@@ -39,7 +39,9 @@ export class NodeCertificates {
     logger: Logger,
   ): Promise<NodeCertificates> {
     const certificates = await NodeCertificates.#open(settings.tls, node, logger);
-    const problem = peerAccessProblem(settings, node.listen.peer, certificates.#acceptsClients);
+    // `checkHost` is not enough: it admits a client whose certificate names its own machine.
+    const acceptsClients = certificates.#sharesCa && settings.tls.peer?.allowedNames === undefined;
+    const problem = peerAccessProblem(settings, node.listen.peer, acceptsClients);
     if (problem === undefined) return certificates;
     certificates.close();
     throw new ConfigError(`node ${node.id}`, [problem]);
@@ -111,14 +113,13 @@ export class NodeCertificates {
           daysLeft,
         }),
       );
-    const shared = this.#acceptsClients ? [{ code: "shared-ca" } as const] : [];
+    const shared = this.#sharesCa && !this.#checksPeerNames ? [{ code: "shared-ca" } as const] : [];
     return [...expiring, ...shared, ...this.problems(), ...this.rejections()];
   }
 
-  /** Whether the peer port accepts the certificates of clients. */
-  get #acceptsClients(): boolean {
-    if (this.#checksPeerNames || this.client === undefined) return false;
-    return this.peer?.files.trustsCaOf(this.client) === true;
+  /** Whether the peer port trusts a CA of the clients. */
+  get #sharesCa(): boolean {
+    return this.client !== undefined && this.peer?.files.trustsCaOf(this.client) === true;
   }
 
   /** Looks for changed files now. */

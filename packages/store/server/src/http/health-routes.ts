@@ -20,8 +20,10 @@ export function healthRoutes(
   { healthOf, isClosed }: { readonly healthOf: HealthOf; isClosed(): boolean },
   checked: (isHealthy: boolean) => void,
 ): void {
+  const checkAccess = (): HealthFinding =>
+    isClosed() ? "the node serves no clients until authentication is on" : undefined;
   app.get("/health", async (request, reply) => {
-    const finding = await findProblem(await healthOf(request), request);
+    const finding = (await findProblem(await healthOf(request), request)) ?? checkAccess();
     checked(finding === undefined);
     return reply
       .code(finding === undefined ? 200 : 503)
@@ -32,12 +34,7 @@ export function healthRoutes(
   ]);
   checkRoutes(app, healthOf, "/readyz", [
     ...READINESS_CHECKS,
-    {
-      name: "client_access",
-      isOwn: true,
-      find: () =>
-        isClosed() ? "the node serves no clients until authentication is on" : undefined,
-    },
+    { name: "client_access", isOwn: true, find: checkAccess },
   ]);
 }
 

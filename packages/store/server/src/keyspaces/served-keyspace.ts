@@ -16,6 +16,7 @@ export class ServedKeyspace {
   readonly methods: ServedMethods;
   readonly overload: OverloadedMethods;
   readonly #access: KeyspaceAccess | undefined;
+  readonly #gate: ClientGate;
   /** The open streams, with the paths of their methods. */
   readonly #streams = new Map<StreamCall, string>();
 
@@ -23,6 +24,7 @@ export class ServedKeyspace {
   constructor(services: ClientServices, access: KeyspaceAccess | undefined, gate: ClientGate) {
     this.services = services;
     this.#access = access;
+    this.#gate = gate;
     this.methods = createGrpcServices(services, (own) =>
       endingWithTokens(
         gate.restrict(access?.restrict(own) ?? whileRunning(services, own), access === undefined),
@@ -59,9 +61,10 @@ export class ServedKeyspace {
 
   /** Ends the streams that have lost their access with a change of authentication. */
   checkStreams(): void {
-    if (this.#access === undefined) return;
-    for (const call of this.#streams.keys()) {
-      const rejection = this.#access.checkSetUp(call);
+    const isClosed = this.#gate.lacksSetting;
+    if (this.#access === undefined && !isClosed) return;
+    for (const [call, path] of this.#streams) {
+      const rejection = isClosed ? this.#gate.rejection(path) : this.#access?.checkSetUp(call);
       if (rejection !== undefined) call.fail(rejection);
     }
   }
