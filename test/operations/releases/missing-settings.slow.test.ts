@@ -55,3 +55,23 @@ test("an upgrade finds missing settings before a node stops", {
     .poll(async () => (await restart("--force")).stderr, { timeout: 60_000 })
     .toMatch(/RESTART_UNSAFE.*jwt\.audience/s);
 });
+
+test("an upgrade does not trust a loopback client address among other machines", {
+  timeout: 180_000,
+}, async (context) => {
+  requireTool(toolNameOf(OLD), context);
+  await using cluster = await startCluster({ nodes: 1, start: [] });
+  // As in a container with a published port.
+  await cluster.configure((node) => ({
+    ...node,
+    peer: node.peer.replace("127.0.0.1", "127.1"),
+    listen: { ...node.listen, client: node.client.replace("127.0.0.1", "0.0.0.0") },
+  }));
+  cluster.node("n1").command = commandOf(OLD);
+  await cluster.start();
+
+  const flags = [`--endpoints=${cluster.endpoints}`, "--timeout=30000"];
+  const { stderr } = await holdfast(["cluster", "rolling-restart", ...flags]);
+
+  expect(stderr).toMatch(/RESTART_UNSAFE.*allowAnonymous: \[clients\]/s);
+});

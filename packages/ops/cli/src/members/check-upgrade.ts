@@ -31,8 +31,14 @@ async function problemsOf(
   call: { readonly timeoutMs: number },
 ): Promise<readonly string[]> {
   const { AdminEndpoint, AuthEndpoint } = await import("@holdfast/client");
-  const { CLIENT_ACCESS_REMEDY, ConfigError, needsUsers, parseClusterConfig, peerAccessProblem } =
-    await import("@holdfast/config");
+  const {
+    CLIENT_ACCESS_REMEDY,
+    ConfigError,
+    isLoopbackAddress,
+    needsUsers,
+    parseClusterConfig,
+    peerAccessProblem,
+  } = await import("@holdfast/config");
   using admin = new AdminEndpoint(endpoint);
   using auth = new AuthEndpoint(endpoint);
   const text = await admin.clusterFile(call);
@@ -42,9 +48,17 @@ async function problemsOf(
     // These are the settings of holdfast-etcd, whose flags keep their meaning.
     const isEtcd = config.cluster === "etcd" && config.healing.promoteStandbys === false;
     if (own === undefined || isEtcd) return [];
-    const acceptsClients = description?.warnings.some(({ code }) => code === "shared-ca") === true;
+    const { client, peer } = config.tls;
+    // With `checkHost`, a node does not warn of a shared CA.
+    const acceptsClients =
+      peer?.checkHost && peer.allowedNames === undefined
+        ? client?.trustedCaFile === peer.trustedCaFile
+        : description?.warnings.some(({ code }) => code === "shared-ca") === true;
     const ofPeers = peerAccessProblem(config, own.peer, acceptsClients);
-    const isClosed = needsUsers(config, own.client) && !(await auth.status(call)).enabled;
+    // The file has only the advertised addresses. A node that other machines reach may listen for
+    // clients on all interfaces, such as in a container that publishes its port on `localhost`.
+    const mayListen = isLoopbackAddress(own.client) ? own.peer : own.client;
+    const isClosed = needsUsers(config, mayListen) && !(await auth.status(call)).enabled;
     return [
       ...(ofPeers ? [new ConfigError("cluster file", [ofPeers]).message] : []),
       ...(isClosed ? [`it would serve no clients: ${CLIENT_ACCESS_REMEDY}`] : []),
