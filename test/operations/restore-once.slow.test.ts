@@ -44,3 +44,20 @@ test("the time of a restore at the first start applies once", { timeout: 240_000
   expect(await valueAfterLoss(source, `--at=${late}`)).toBe("after the restore");
   expect(await valueAfterLoss(source, `--at=${early}`)).toBe("first");
 });
+
+test("a first-start restore needs no backup at the new cluster's target", {
+  timeout: 180_000,
+}, async () => {
+  await using directory = await temporaryDirectory();
+  const file = `${directory.path}/saved.db`;
+  const target = pathToFileURL(`${directory.path}/not-created-yet`).href;
+  const backup = { target, snapshotEveryMs: DAY_MS, retentionMs: DAY_MS, drillEveryMs: DAY_MS };
+  await using source = await startCluster({ nodes: 1 });
+  await holdfast(["snapshot", "save", file, `--endpoints=${source.endpoints}`, "--timeout=30000"]);
+  await using cluster = await startCluster({ nodes: 1, backup, start: [] });
+
+  const restore = ["backup", "restore-cluster", file, "--config", cluster.configPath];
+  const { code, stderr } = await holdfast([...restore, "--first-start", "n1"]);
+
+  expect(code, stderr).toBe(0);
+});

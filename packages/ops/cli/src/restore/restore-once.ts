@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
+import { type History, openBackupStore, readHistories } from "@holdfast/backup";
+import { codeOf } from "@holdfast/base";
 import type { ClusterConfig } from "@holdfast/config";
-import { readTarget } from "../snapshot/backup-target.ts";
 import { type Terminal, write } from "../terminal.ts";
 import type { RestoreOptions } from "./restore-options.ts";
 
@@ -26,7 +27,7 @@ export async function restoreOnce(
   if (from === backup.target && (at ?? revision ?? cluster) === undefined) return { from, options };
   const given = JSON.stringify([from, at, revision, cluster, options.keyspace]);
   const restoreId = createHash("sha256").update(given).digest("hex");
-  const { histories } = await readTarget(backup.target, {});
+  const histories = await historiesAt(backup.target);
   const restored = histories.findLast(
     ({ origin, newest }) =>
       origin?.clusterName === name && origin.restoreId === restoreId && newest !== undefined,
@@ -47,4 +48,12 @@ export async function restoreOnce(
     options: { ...options, ...latest, cluster: restored.cluster },
     restoreId,
   };
+}
+
+/** A new cluster's directory may not exist yet: its first node creates it. */
+function historiesAt(target: string): Promise<readonly History[]> {
+  return readHistories(openBackupStore(target)).catch((failure: unknown) => {
+    if (failure instanceof Error && codeOf(failure.cause) === "ENOENT") return [];
+    throw failure;
+  });
 }
