@@ -98,6 +98,12 @@ export const PARTS: readonly Part[] = [
     tools: ["podman", "netns", "iptables", "etcdctl", "chromium"],
   },
   {
+    name: "chart-guard",
+    files: /deploy\/chart-guard/,
+    tools: ["helm", "kube-apiserver", "holdfast-0.5.0"],
+    watches: /^cluster-configs\/helm\//,
+  },
+  {
     name: "chart",
     files: /deploy\/chart-install/,
     command: "bash scripts/test/test-chart.sh chart-install",

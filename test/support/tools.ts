@@ -95,6 +95,7 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
   garage: conda("garage"),
   rclone: conda("rclone"),
   minio: conda("minio", "minio-server"),
+  helm: conda("helm", "kubernetes-helm", "version"),
   "kube-apiserver": conda("kube-apiserver", "kubernetes-server"),
   kine: {
     probe: ["kine", "--version"],
