@@ -1,7 +1,7 @@
 import { cp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { type Cluster, startCluster } from "@holdfast/testkit";
+import { type Cluster, startCluster, temporaryDirectory } from "@holdfast/testkit";
 import { open } from "holdfast";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { requireTool } from "../../support/require-tool.ts";
@@ -134,10 +134,10 @@ describe.for(DEVELOPMENT_BUILDS)("the build $version", (release) => {
     const converted = cluster.node("n1").data;
     const data = () => Promise.all(["wal", "state.1"].map((one) => filesIn(join(converted, one))));
     const before = await data();
-    // 9806367 exits. 69c6e134 reports a corrupted store, and serves nobody.
+    // A node that took the store for corrupted would replace it as soon as its old peers respond.
     await serve(converted);
-    await running.untilLogged(/STATE_DAMAGED|WRONG_DIRECTORY/);
-    await running.kill();
+    expect(await running.untilLogged(/STATE_DAMAGED|WRONG_DIRECTORY/)).toContain("WRONG_DIRECTORY");
+    expect((await running.exited()).code).toBeGreaterThan(0);
     expect(await data()).toEqual(before);
   });
 });
@@ -192,6 +192,18 @@ test("the backup of a development build restores an earlier time, but no state a
 
   expect(earlier, earlier.stderr).toMatchObject({ code: 0, revision: Number(revision) });
   expect(afterGap.stderr).toContain("NOT_RESTORABLE");
+});
+
+test("the directory of a release that has lost its empty files is not converted", async () => {
+  await using root = await temporaryDirectory();
+  const data = join(root.path, "store");
+  await (await open({ data })).close();
+  for (const name of ["format-1", "member"]) await rm(join(data, name));
+
+  const { stderr } = await dryRun(data);
+
+  expect(stderr).toContain("EARLIER_BUILD");
+  expect(stderr).toContain(join(data, "format-1"));
 });
 
 test("the directories of two clusters are not mixed", async () => {

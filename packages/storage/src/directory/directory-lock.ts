@@ -32,8 +32,13 @@ export async function lockDirectory(path: string): Promise<Engine> {
   }
 }
 
+/**
+ * The development build 69c6e134 takes a placeholder row for corruption, and replaces the node's
+ * data with that of its peers. Without one, it cannot read the identity, and exits.
+ */
 function openStore(path: string): Promise<Engine> {
-  return openLevelEngine(join(path, "store"), { cacheSize: MIB, writeBufferSize: MIB });
+  const options = { cacheSize: MIB, writeBufferSize: MIB, isScanned: false };
+  return openLevelEngine(join(path, "store"), options);
 }
 
 export async function inUse(path: string, cause: unknown): Promise<DirectoryInUseError> {

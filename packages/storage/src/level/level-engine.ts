@@ -43,6 +43,10 @@ export interface LevelEngineOptions {
    * @default true
    */
   readonly compression?: boolean;
+  /**
+   * Whether the caller may scan rows. If not, the directory needs no placeholder. Default: true.
+   */
+  readonly isScanned?: boolean;
   /** LevelDB keeps the index of each open table in memory. Default: 1000. */
   readonly openFilesMax?: number;
   /** @default INDEX_BYTES_MAX */
@@ -120,7 +124,7 @@ export async function openLevelEngine(
     // LevelDB syncs neither its rename of `CURRENT` nor the directory that it has created.
     await syncParentDirectory(join(directory, "CURRENT"));
     await syncParentDirectory(directory);
-    if ((await database.get(PLACEHOLDER)) === undefined) {
+    if (options.isScanned !== false && (await database.get(PLACEHOLDER)) === undefined) {
       await database.put(PLACEHOLDER, PLACEHOLDER, { sync: true });
     }
     const { jobs = new LevelJobs(JOBS_MAX), gate = jobs.createGate() } = options;

@@ -12,11 +12,9 @@ import {
   WriteAheadLog,
 } from "@holdfast/storage";
 
-/**
- * If a database has a row with this key, all other rows end with a checksum. Its value is empty in
- * the databases of the releases, and only there.
- */
+/** If a state has a row with this key, all other rows end with a checksum. */
 const MARKER_KEY = Buffer.alloc(0);
+const IDENTITY_KEY = Buffer.from("identity");
 
 /**
  * Reads the directory of a stopped node of a development build. It opens copies, because LevelDB
@@ -49,12 +47,13 @@ export class NodeCopy {
       await copyPart(path, copy, "store");
       await shareLock(path, copy);
       identity = await RawDatabase.open(join(copy, "store"));
-      if ((await identity.get(MARKER_KEY))?.length === 0) {
+      const row = await identity.get(IDENTITY_KEY);
+      if (row !== undefined && isOfRelease(row)) {
         throw new EarlierBuildError(
           `${path} needs no conversion: a release wrote it. Create the empty file ${join(path, "format-1")}, which it has lost, and start the node`,
         );
       }
-      const { storeId } = JSON.parse(String((await identity.get(Buffer.from("identity"))) ?? "{}"));
+      const { storeId } = JSON.parse(String(row ?? "{}"));
       await copyPart(path, copy, "wal");
       const files = nodeFiles(copy);
       const { log } = await WriteAheadLog.open({ files, directory: "wal", logger: silentLogger });
@@ -100,6 +99,16 @@ export function corruptDirectory(path: string, why: string, cause?: unknown): Er
     `${path} is corrupted (${why}): move it aside, and convert the directories of the other nodes`,
     { cause },
   );
+}
+
+/** Only the releases store the identity with a checksum. */
+function isOfRelease(identity: Buffer): boolean {
+  try {
+    fromStored(IDENTITY_KEY, identity);
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 function explained(error: unknown, path: string): unknown {
