@@ -1,7 +1,7 @@
-import { cp, readdir, readFile, rm, writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { appendFile, cp, readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { type Cluster, startCluster, temporaryDirectory } from "@holdfast/testkit";
+import { type Cluster, eventually, startCluster, temporaryDirectory } from "@holdfast/testkit";
 import { open } from "holdfast";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { requireTool } from "../../support/require-tool.ts";
@@ -194,6 +194,50 @@ test("the backup of a development build restores an earlier time, but no state a
   expect(afterGap.stderr).toContain("NOT_RESTORABLE");
 });
 
+test("no cluster starts empty on the backup of a development build, or hides it", async () => {
+  const { path, content } = await unpackKilled(WITH_BACKUP);
+  const target = urlOf(join(path, FIXTURE.backup));
+  const [id = ""] = await readdir(join(path, FIXTURE.backup));
+  const data = join(path, "empty");
+
+  await expect(open({ data, config: { backup: { target } } })).rejects.toMatchObject({
+    code: "BACKUP_EXISTS",
+  });
+  {
+    await using _ = await open({ data, config: { backup: { target, abandonCluster: id } } });
+    await untilBackups(target, 2);
+  }
+
+  expect((await dryRun(target)).stderr).toContain("CLUSTER_NOT_CHOSEN");
+  expect(await dryRun(target, "--cluster", id)).toMatchObject({ revision: content.revision });
+});
+
+test("open reports that the backup of a development build needs a conversion", async () => {
+  const { path } = await unpackKilled(WITH_BACKUP);
+  const restoreFrom = urlOf(join(path, FIXTURE.backup));
+
+  await expect(open({ data: join(path, "empty"), restoreFrom })).rejects.toMatchObject({
+    code: "EARLIER_BUILD",
+  });
+});
+
+test("a converted cluster supersedes the backup of its development build", async () => {
+  const { path, content } = await unpackKilled(WITH_BACKUP);
+  const target = urlOf(join(path, FIXTURE.backup));
+  const [id = ""] = await readdir(join(path, FIXTURE.backup));
+  const { cluster, restore } = await newCluster(1);
+  await appendFile(cluster.configPath, `backup: ${JSON.stringify({ target })}\n`);
+  await restore(join(path, FIXTURE.directories), "--bump-revision", "100");
+  await startAll(cluster);
+  await untilBackups(target, 2);
+
+  const latest = await dryRun(target);
+  const earlier = await dryRun(target, "--revision", `${content.revision}`);
+
+  expect(latest).toMatchObject({ code: 0, revision: content.revision + 100 });
+  expect(earlier.stderr).toContain(`--cluster ${id}`);
+});
+
 test("the directory of a release that has lost its empty files is not converted", async () => {
   await using root = await temporaryDirectory();
   const data = join(root.path, "store");
@@ -218,6 +262,15 @@ test("the directories of two clusters are not mixed", async () => {
 
 function urlOf(path: string): string {
   return pathToFileURL(path).href;
+}
+
+/** Waits until that many clusters have a snapshot in the target. */
+async function untilBackups(target: string, clusters: number): Promise<void> {
+  await eventually(async () => {
+    const names = await readdir(new URL(target), { recursive: true });
+    const snapshots = names.filter((name) => /snapshots.\d.*Z(\.v1)?$/.test(name));
+    return new Set(snapshots.map((name) => dirname(name))).size === clusters;
+  });
 }
 
 async function newCluster(nodes: number) {

@@ -14,6 +14,7 @@ export {
   namedHistories,
 } from "./archive/choose-history.ts";
 export { marksOf } from "./archive/clock-marks.ts";
+export { developmentHistories } from "./archive/development-names.ts";
 export { History, NotRestorableError, type RestorePoint } from "./archive/history.ts";
 export {
   type ArchivedSettings,

@@ -10,6 +10,7 @@ import {
 import { decodeCatalogue, type Keyspace, SETTINGS } from "@holdfast/keyspaces";
 import type { Replica } from "@holdfast/replica";
 import { writeInventory } from "./archive/archived-inventory.ts";
+import { developmentHistories } from "./archive/development-names.ts";
 import { keyspaceStore, writeSettings } from "./archive/keyspace-archive.ts";
 import { readHistories, readOwnHistories } from "./archive/read-histories.ts";
 import type { BackupHost, BackupSettings } from "./backup-host.ts";
@@ -129,7 +130,10 @@ export class KeyspaceBackups {
   readonly checkBootstrap = async (): Promise<string | undefined> => {
     const { target, clusterName, abandonCluster } = this.#settings();
     try {
-      const former = (await readHistories(this.#host.store)).findLast(
+      const { store } = this.#host;
+      const histories = await readHistories(store);
+      const earlier = developmentHistories(await store.list(""), histories);
+      const former = [...earlier, ...histories].findLast(
         ({ origin, newest }) => newest && (origin?.clusterName ?? clusterName) === clusterName,
       );
       if (former === undefined || former.cluster === abandonCluster) return undefined;

@@ -1,6 +1,7 @@
 import {
   chooseHistory,
   decodeSnapshotFile,
+  developmentHistories,
   openBackupStore,
   type RowListener,
   readHistories,
@@ -18,6 +19,7 @@ import { MemoryBudget, SystemRandom } from "@holdfast/base/node";
 import { invalidArgument } from "@holdfast/client/core";
 import type { ClusterConfig } from "@holdfast/config";
 import { STANDALONE_CONFIG, STANDALONE_NODE } from "@holdfast/server/standalone";
+import { EarlierBuildError } from "@holdfast/storage";
 import type { NodePlan } from "./messages.ts";
 
 /**
@@ -90,12 +92,18 @@ async function fileAt(path: string, memory: MemoryBudget) {
 
 async function archiveAt(target: string, logger: Logger, memory: MemoryBudget) {
   const store = openBackupStore(target);
-  const histories = await readHistories(store);
+  const later = await readHistories(store);
+  const earlier = developmentHistories(await store.list(""), later);
+  const histories = [...earlier, ...later];
   if (histories.length === 0)
     throw invalidArgument(
       `${target} contains no continuous backup: check restoreFrom against backup.target, and specify a snapshot file without file://`,
     );
   const history = chooseHistory(histories);
+  if (earlier.includes(history))
+    throw new EarlierBuildError(
+      `a development build before version 0.1.0 wrote ${target}: convert it with holdfast backup restore-cluster`,
+    );
   return {
     history: history.id,
     highestRevision: Math.max(...histories.map(({ newest }) => newest?.revision ?? 0)),

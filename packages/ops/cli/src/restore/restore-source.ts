@@ -86,9 +86,7 @@ export async function findArchivedState(
     );
   }
   const { store, earlier, keyspaces, ...target } = await readTarget(from, options);
-  // A converted cluster may continue in the target of the development build.
-  const mayBeEarlier = target.histories.length === 0 || options.cluster !== undefined;
-  const histories = [...(mayBeEarlier ? earlier : []), ...target.histories];
+  const histories = [...earlier, ...target.histories];
   const keyspace = sourceKeyspace(from, keyspaces, options);
   if (histories.length === 0) throw new NotRestorableError(noBackupAt(from, options.keyspace));
   const history = chooseHistory(histories, options.cluster, point);
@@ -115,9 +113,7 @@ export async function findArchivedState(
     settings:
       options.keyspace === undefined ? undefined : await readSettings(store, history.cluster),
     inventory: () => readInventory(store, history, point.time ?? endOf(history, histories)),
-    highestRevision: Math.max(
-      ...[...earlier, ...histories].map(({ newest }) => newest?.revision ?? 0),
-    ),
+    highestRevision: Math.max(...histories.map(({ newest }) => newest?.revision ?? 0)),
     read: (directory, use, progress) =>
       earlier.includes(history)
         ? withConvertedBackup({ store, history, point, parent: directory }, use)

@@ -3,13 +3,13 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import {
   archivedKeyspaces,
   type BackupStore,
+  developmentHistories,
   type History,
   keyspaceStore,
   objectOf,
   openBackupStore,
   readHistories,
 } from "@holdfast/backup";
-import { developmentHistories } from "@holdfast/backup/development-builds";
 import { messageOf } from "@holdfast/base";
 import { UsageError } from "../usage-error.ts";
 
@@ -34,7 +34,7 @@ export async function readTarget(
   const histories = await readHistories(store);
   const names = await store.list("");
   const keyspaces = archivedKeyspaces(names);
-  const earlier = developmentHistories(names);
+  const earlier = developmentHistories(names, histories);
   if (histories.length + earlier.length + keyspaces.length === 0) rejectNearMiss(target, names);
   return { store, histories, earlier, keyspaces };
 }

@@ -2,37 +2,21 @@ import type { LogIndex } from "@holdfast/base";
 import type { Entry } from "@holdfast/raft";
 import type { ReplayedState } from "@holdfast/replica";
 import { type BlockLayout, corruptionError, decodeBlocks } from "../archive/archive-blocks.ts";
-import { type ArchiveObject, nameOf, objectsOf } from "../archive/archive-objects.ts";
-import { History, type RestorePoint } from "../archive/history.ts";
+import type { ArchiveObject } from "../archive/archive-objects.ts";
+import { developmentNameOf } from "../archive/development-names.ts";
+import type { History, RestorePoint } from "../archive/history.ts";
 import { snapshotFileOf } from "../restored-state.ts";
 import { decodeSnapshotFile } from "../snapshot-file/read-snapshot-file.ts";
 import { SnapshotFileCorruptError } from "../snapshot-file/snapshot-format.ts";
 import type { BackupStore } from "../store/backup-store.ts";
 import { type LogConverter, withConvertedState } from "./converted-state.ts";
 
-/** The names lack the two rolling hashes and the suffix. */
-const NAME = /^([0-9a-f]+\/[a-z]+\/\d{16}-\d{16}-\d{16}-)(\d{4}-[\dT.-]+Z)$/;
-const NO_HASHES = "00000000-00000000-";
-const SUFFIX = ".v1";
 /** The head of a block ends after its time. */
 const BLOCKS: BlockLayout = { magic: Buffer.from("\x89HFLOG\n\x01", "latin1"), headBytes: 32 };
 
-/** Returns the backups that a development build has written, given all names in a target. */
-export function developmentHistories(names: readonly string[]): readonly History[] {
-  const objects = objectsOf(
-    names
-      .filter((name) => NAME.test(name))
-      .map((name) => name.replace(NAME, `$1${NO_HASHES}$2${SUFFIX}`)),
-  );
-  return [...new Set(objects.map(({ history }) => history))].map((id) => {
-    const own = objects.filter(({ history }) => history === id);
-    return new History(id, own);
-  });
-}
-
 export interface BackupRequest {
   readonly store: BackupStore;
-  /** One of {@link developmentHistories}. */
+  /** From `developmentHistories`. */
   readonly history: History;
   readonly point: RestorePoint;
   /** Where the temporary state gets a directory. */
@@ -53,7 +37,7 @@ export async function withConvertedBackup<Result>(
   const snapshots = history.snapshotsFor(point);
   for (let at = 0; ; at++) {
     const snapshot = snapshots[at] as ArchiveObject;
-    const name = storedName(snapshot);
+    const name = developmentNameOf(snapshot);
     try {
       return await withConvertedState(
         request,
@@ -82,7 +66,7 @@ async function replay(
   let reached = snapshot.time;
   if (state.point.revision >= revision) return reached;
   for (const object of history.after(snapshot.last)) {
-    const name = storedName(object);
+    const name = developmentNameOf(object);
     for await (const entry of entriesAfter(state.applied, name, store.read(name))) {
       if (entry.time > time) return reached;
       await log.apply(entry, point.revision);
@@ -110,8 +94,4 @@ async function* entriesAfter(
       yield { ...entry, time };
     }
   }
-}
-
-function storedName(object: ArchiveObject): string {
-  return nameOf(object).replace(`-${NO_HASHES}`, "-").slice(0, -SUFFIX.length);
 }
