@@ -55,6 +55,7 @@ describe.for(DEVELOPMENT_BUILDS)("the build $version", (release) => {
 
     for (const args of [
       ["serve", "--config", cluster.configPath, "--node", "n1"],
+      ["serve", "--config", cluster.configPath, "--node", "n1", "--check"],
       ["up", cluster.configPath],
       ["etcd", "--name", "n1", "--data-dir", data],
     ]) {

@@ -68,6 +68,11 @@ async function reportCheck(
 ): Promise<number> {
   const { config, node, logLevel } = resolved;
   const { checkFiles } = await import("@holdfast/server");
+  const { checkDirectoryFormat, FilesUnusableError } = await import("@holdfast/storage");
+  await checkDirectoryFormat(node.data).catch((failure: unknown) => {
+    // The user who checks need not be the one who runs the node.
+    if (!(failure instanceof FilesUnusableError)) throw failure;
+  });
   const warnings = [
     ...(await checkFiles(config, node)),
     ...(hasRootPassword ? [] : await checkClientAccess(resolved)),
