@@ -11,9 +11,9 @@ import {
   temporaryDirectory,
 } from "@holdfast/testkit";
 import { open } from "holdfast";
-import { describe, expect, onTestFinished, test } from "vitest";
+import { describe, expect, onTestFinished, type TestContext, test } from "vitest";
 import { requireTool } from "../../support/require-tool.ts";
-import { COMMAND_PATH } from "../../support/run-command.ts";
+import { COMMAND_PATH, holdfast } from "../../support/run-command.ts";
 import { FIXTURE, KEYSPACE } from "./fixture.ts";
 import {
   clientOf,
@@ -158,6 +158,29 @@ describe.for(SKIPPED)("version $version", (release) => {
       expect(await filesIn(data)).toEqual(before);
     },
   );
+});
+
+describe("a rolling upgrade that skips a release", () => {
+  const release = SKIPPED[0] as Release;
+  async function oldCluster(context: TestContext) {
+    requireTool(toolNameOf(release), context);
+    const cluster = await startCluster({ start: [] });
+    onTestFinished(() => cluster.stop());
+    for (const node of cluster.nodes) node.command = commandOf(release);
+    await cluster.start();
+    return { cluster, endpoints: `--endpoints=${cluster.endpoints.join()}` };
+  }
+
+  test("is rejected before a node stops", WITH_OLD_BUILD, async (context) => {
+    const { cluster, endpoints } = await oldCluster(context);
+
+    for (const flags of [[], ["--checked", "--force"]]) {
+      const { stderr } = await holdfast(["cluster", "rolling-restart", endpoints, ...flags]);
+      expect(stderr).toContain("EARLIER_BUILD");
+    }
+
+    expect(cluster.nodes.every((node) => node.isRunning)).toBe(true);
+  });
 });
 
 /** Returns a stopped cluster with the directories of a release, and what they contain. */

@@ -23,7 +23,7 @@ export class WrongDirectoryError extends HoldfastError {
   readonly outcome = "not-applied";
 }
 
-/** A development build before version 0.1.0 wrote the data, which cannot be used as is. */
+/** The data or the nodes of an earlier build need another step of the upgrade guide first. */
 export class EarlierBuildError extends HoldfastError {
   readonly code = "EARLIER_BUILD";
   readonly outcome = "not-applied";

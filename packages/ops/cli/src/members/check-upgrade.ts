@@ -4,6 +4,28 @@ import { RestartUnsafeError } from "./safe-to-stop.ts";
 /** These versions start without the settings for anonymous access and for the JWT audience. */
 const PERMISSIVE_VERSION = /^0\.[0-5]\./;
 
+/** This version does not connect to these (decision 20). */
+const SKIPPED_VERSION = /^0\.[0-4]\./;
+
+/**
+ * Checks that a node of this version could rejoin the running ones. Otherwise the first node that
+ * restarts would be isolated, and its earlier version would reject its directory.
+ *
+ * @throws EarlierBuildError
+ */
+export async function checkNoReleaseIsSkipped(
+  nodes: readonly { readonly name: string; readonly node: NodeUp }[],
+): Promise<void> {
+  for (const { name, node } of nodes) {
+    const version = node.description?.version ?? "";
+    if (!SKIPPED_VERSION.test(version)) continue;
+    const { EarlierBuildError } = await import("@holdfast/storage");
+    throw new EarlierBuildError(
+      `${name} runs version ${version}, to which this version does not connect, so no node was restarted. Stop all nodes and then start them, or upgrade one minor version at a time`,
+    );
+  }
+}
+
 /**
  * Checks that the running settings of nodes would work with this version. A node of an earlier
  * version cannot tell whether its file has been corrected, because it rejects the new fields.

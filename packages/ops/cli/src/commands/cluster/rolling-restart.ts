@@ -3,7 +3,7 @@ import type { ClusterMember, NodeUp } from "@holdfast/client";
 import type { ClusterView } from "@holdfast/health";
 import { EXIT } from "../../exit-codes.ts";
 import { endpointsOf, type GlobalOptions, timeoutOf } from "../../global-options.ts";
-import { checkUpgrade } from "../../members/check-upgrade.ts";
+import { checkNoReleaseIsSkipped, checkUpgrade } from "../../members/check-upgrade.ts";
 import { nameOf } from "../../members/find-member.ts";
 import { NodesNotReadyError, untilReady, untilSafeToStop } from "../../members/safe-to-stop.ts";
 import { TransferMonitor } from "../../members/transfer-monitor.ts";
@@ -48,6 +48,7 @@ export async function rollingRestart(
   const done = new Set<number>();
   let view = await askAll();
   let plan = planRestarts(view, done);
+  await checkNoReleaseIsSkipped(plan.waiting);
   if (!options.checked) await checkUpgrade(plan.waiting, timeoutMs);
   while (plan.waiting[0] !== undefined) {
     const { name, node } = plan.waiting[0];
