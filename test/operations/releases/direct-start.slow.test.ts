@@ -181,6 +181,28 @@ describe("a rolling upgrade that skips a release", () => {
 
     expect(cluster.nodes.every((node) => node.isRunning)).toBe(true);
   });
+
+  test(
+    "leaves an idle cluster degraded if it is begun by hand",
+    WITH_OLD_BUILD,
+    async (context) => {
+      const { cluster, endpoints } = await oldCluster(context);
+      const leader = await cluster.leader();
+      const [node] = cluster.others(leader) as [NodeProcess];
+      const appliedBy = async (one: NodeProcess) => {
+        const status = await one.status();
+        return status.kind === "up" ? status.raftAppliedIndex : Number.NaN;
+      };
+      await node.untilLogged({ clusterVersion: release.level });
+
+      await node.stop();
+      node.command = COMMAND_PATH;
+      await node.start();
+
+      await eventually(async () => (await appliedBy(node)) === (await appliedBy(leader)));
+      expect((await holdfast(["status", endpoints])).stdout).toMatch(/^DEGRADED/);
+    },
+  );
 });
 
 /** Returns a stopped cluster with the directories of a release, and what they contain. */
