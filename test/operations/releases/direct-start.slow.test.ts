@@ -110,6 +110,7 @@ describe.for(SKIPPED)("version $version", (release) => {
       const forgotten = cluster.node("n3");
       const upgraded = cluster.others(forgotten);
       forgotten.command = commandOf(release);
+      forgotten.flags = [];
       await startAll(cluster);
       await untilVersion(upgraded, OLDEST_LEVEL);
       await forgotten.untilLogged("run a newer build");
@@ -119,11 +120,13 @@ describe.for(SKIPPED)("version $version", (release) => {
       const node = cluster.node("n1");
       const before = await filesIn(node.data);
       node.command = commandOf(release);
+      node.flags = [];
       await node.start();
       expect((await node.exited()).code).toBeGreaterThan(0);
       expect(await filesIn(node.data)).toEqual(before);
 
       for (const each of cluster.nodes) each.command = COMMAND_PATH;
+      forgotten.flags = ["--moved"];
       await startAll(cluster);
       expect(await contentOf([forgotten.client], release)).toEqual(content);
     },
@@ -211,6 +214,8 @@ async function clusterOf(release: Release, options: ClusterOptions = {}) {
   const cluster = await startCluster({ ...options, start: [] });
   onTestFinished(() => cluster.stop());
   for (const { id, data } of cluster.nodes) await rename(join(path, FIXTURE.directories, id), data);
+  // The fixture's cluster had other ports.
+  for (const node of cluster.nodes) node.flags = ["--moved"];
   return { cluster, content };
 }
 
