@@ -3,7 +3,6 @@ import { type FuzzTarget, mutateBytes } from "@holdfast/base/fuzz";
 import { CorruptRowError } from "@holdfast/state-machine";
 import { packPeerData } from "@holdfast/transport";
 import { developmentHistories } from "../../src/archive/development-names.ts";
-import { developmentHistories } from "../../src/development-builds/continuous-backup.ts";
 import { membersOf } from "../../src/development-builds/membership.ts";
 import { RowConverter } from "../../src/development-builds/rows.ts";
 
