@@ -182,6 +182,7 @@ export class NaiveStore {
 /** One operation, executed on a copy of the state. */
 class Trial {
   readonly writes: Write[] = [];
+  readonly #stems: ByteString[] = [];
   readonly #store: NaiveStore;
   readonly #before: ReadonlyMap<ByteString, KeyValue>;
   readonly #state: Map<ByteString, KeyValue>;
@@ -194,6 +195,7 @@ class Trial {
 
   run(operation: PutOperation | TxnOperation | Exclude<TxnBranchOperation, { kind: "range" }>) {
     const failure =
+      this.#checkIntegers(operation) ??
       (operation.kind === "put" ? this.#checkLease(operation) : undefined) ??
       this.#check(operation, "put") ??
       this.#check(operation, "range") ??
@@ -242,15 +244,39 @@ class Trial {
     return current === lease ? undefined : { reason: "lease-full" };
   }
 
-  #checkSums(operation: TxnBranchOperation): ApplyFailure | undefined {
-    if (operation.kind === "txn") {
-      return this.#branch(operation)
-        .map((inner) => this.#checkSums(inner))
-        .find(Boolean);
-    }
-    if (operation.kind !== "put" || operation.amount === undefined) return undefined;
-    const sum = added(this.#before.get(toByteString(operation.key)), operation.amount);
-    return typeof sum === "number" ? undefined : { reason: sum };
+  #checkIntegers(operation: TxnBranchOperation): ApplyFailure | undefined {
+    if (operation.kind !== "txn") return undefined;
+    const outcome = operation.compares
+      .map((one) => holds(one, this.#before))
+      .find((one) => one !== true);
+    if (outcome === "not-an-integer") return { reason: outcome };
+    return this.#branch(operation)
+      .map((inner) => this.#checkIntegers(inner))
+      .find(Boolean);
+  }
+
+  #checkSums(whole: TxnBranchOperation): ApplyFailure | undefined {
+    const chosen = this.#chosen(whole);
+    const failureOf = (operation: TxnBranchOperation, at: number): ApplyFailure | undefined => {
+      if (operation.kind !== "put" || operation.amount === undefined) return undefined;
+      const { amount, bounds } = operation;
+      const key = toByteString(operation.key);
+      const doomed = chosen
+        .slice(0, at)
+        .filter((one) => one.kind === "delete-range" && toByteString(one.rangeEnd) === "\0")
+        .flatMap((one) => this.#doomed(one));
+      const sum = added(bounds && doomed.includes(key) ? undefined : this.#before.get(key), amount);
+      if (typeof sum !== "number") return { reason: sum };
+      if (bounds === undefined || (sum >= bounds.min && sum <= bounds.max)) return undefined;
+      const position = putsIn(whole).indexOf(operation);
+      return { reason: "out-of-bounds", position, value: sum - amount };
+    };
+    return chosen.map(failureOf).find(Boolean);
+  }
+
+  #chosen(operation: TxnBranchOperation): readonly TxnBranchOperation[] {
+    if (operation.kind !== "txn") return [operation];
+    return this.#branch(operation).flatMap((inner) => this.#chosen(inner));
   }
 
   #checkDeletions(operation: TxnBranchOperation): ApplyFailure | undefined {
@@ -268,12 +294,15 @@ class Trial {
   }
 
   #branch(txn: TxnOperation): readonly TxnBranchOperation[] {
-    return txn.compares.every((one) => holds(one, this.#before)) ? txn.success : txn.failure;
+    return txn.compares.every((one) => holds(one, this.#before) === true)
+      ? txn.success
+      : txn.failure;
   }
 
   #do(operation: TxnBranchOperation): TxnResult["responses"][number] {
     switch (operation.kind) {
       case "put":
+        if (operation.isAppend) return this.#append(operation);
         return operation.amount === undefined
           ? this.#put(operation)
           : this.#add(operation, operation.amount);
@@ -299,10 +328,19 @@ class Trial {
       case "txn": {
         const branch = this.#branch(operation);
         const responses = branch.map((inner) => this.#do(inner));
-        const succeeded = operation.compares.every((one) => holds(one, this.#before));
+        const succeeded = operation.compares.every((one) => holds(one, this.#before) === true);
         return { kind: "txn", revision: this.#now, succeeded, responses };
       }
     }
+  }
+
+  #append(put: PutOperation): PutResult {
+    const stem = toByteString(put.key);
+    const earlier = this.#stems.filter((one) => one === stem).length;
+    this.#stems.push(stem);
+    const number = `${this.#store.revision + 1}`.padStart(16, "0") + `${earlier}`.padStart(4, "0");
+    const key = fromByteString(stem + number);
+    return { ...this.#put({ ...put, key }), key };
   }
 
   #add(put: PutOperation, amount: number): PutResult {
@@ -336,6 +374,11 @@ function added(pair: KeyValue | undefined, amount: number) {
   if (`${Number.parseInt(text, 10)}` !== text) return "not-an-integer";
   const sum = BigInt(text) + BigInt(amount);
   return sum >= 2n ** 53n || sum <= -(2n ** 53n) ? "overflow" : Number(sum);
+}
+
+function putsIn(operation: TxnBranchOperation): readonly TxnBranchOperation[] {
+  if (operation.kind === "txn") return [...operation.success, ...operation.failure].flatMap(putsIn);
+  return operation.kind === "put" ? [operation] : [];
 }
 
 function isOfLeases(operation: Operation): operation is LeaseOperation {
@@ -384,12 +427,20 @@ function rangeOver(
   return { revision, kvs, more, count };
 }
 
-function holds(compare: Compare, state: ReadonlyMap<ByteString, KeyValue>): boolean {
+function holds(compare: Compare, state: ReadonlyMap<ByteString, KeyValue>) {
   const found = inRange(state, compare);
   if (compare.target === "count")
     return test(BigInt(found.length), compare.operand, compare.result);
   if (found.length === 0) {
     return compare.target !== "value" && test(0n, compare.operand, compare.result);
+  }
+  if (compare.target === "integer") {
+    const outcomes = found.map((kv) =>
+      added(kv, 0) === "not-an-integer"
+        ? ("not-an-integer" as const)
+        : test(BigInt(toByteString(kv.value)), compare.operand, compare.result),
+    );
+    return outcomes.find((one) => one !== true) ?? true;
   }
   return found.every((kv) => {
     if (compare.target === "value") {

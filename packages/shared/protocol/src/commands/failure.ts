@@ -16,7 +16,17 @@ export type ApplyFailure =
   | { readonly reason: "compacted"; readonly compactRevision: Revision }
   /** `user` is set if the caller has used up its own share of the leases. */
   | { readonly reason: "too-many-leases"; readonly user?: ByteString }
-  | { readonly reason: Exclude<(typeof FAILURE_REASONS)[number], "compacted" | "too-many-leases"> };
+  /**
+   * `position` is that of the addition in the operation's `putsOf`, because its key may be too long
+   * for a session to store. `value` is what the key has.
+   */
+  | { readonly reason: "out-of-bounds"; readonly position: number; readonly value: number }
+  | {
+      readonly reason: Exclude<
+        (typeof FAILURE_REASONS)[number],
+        "compacted" | "too-many-leases" | "out-of-bounds"
+      >;
+    };
 
 /** Encoded as the position in this list, so new reasons are added at the end. */
 export const FAILURE_REASONS = [
@@ -70,12 +80,16 @@ export const FAILURE_REASONS = [
   "too-many-names",
   /** The batch's session belongs to another user, or to a node. */
   "foreign-session",
-  /** An addition names a key whose value is not a decimal integer. */
+  /** An addition or a numeric comparison names a key whose value is not a decimal integer. */
   "not-an-integer",
   /** The value or the sum of an addition is beyond ±(2^53 - 1). */
   "overflow",
   /** Puts with `ignoreValue` would copy more bytes than one revision may. */
   "too-many-copies",
+  /** The sum of an addition is outside its bounds. */
+  "out-of-bounds",
+  /** The prefix of an append has a key with the highest possible number. */
+  "no-later-key",
 ] as const;
 
 /** Why an operation is not permitted, or a change of users and roles is invalid. */

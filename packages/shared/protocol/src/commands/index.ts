@@ -1,7 +1,8 @@
 // The commands and results that clients and nodes share. The pure packages import them, so this
 // folder compiles without Node's types.
 
-export { sumOf } from "./addition.ts";
+export { type Bounds, integerOf, sumOf } from "./addition.ts";
+export { APPEND_DIGITS, appendSpan, appendStem } from "./append.ts";
 export { claimId, isClaimId } from "./claim-ids.ts";
 export { decodeBatchHeader, SESSION_ID_BYTES } from "./codec/batch-header.ts";
 export { decodeBatch, encodeBatch } from "./codec/command-codec.ts";
@@ -67,6 +68,7 @@ export type {
   TxnOperation,
   TxnResult,
 } from "./operations/txn.ts";
+export { isInRange, needsSixthLevel, putsOf, sumInByteOrder } from "./operations/txn-parts.ts";
 export {
   type HashKv,
   type KeyEvent,

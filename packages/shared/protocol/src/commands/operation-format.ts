@@ -35,8 +35,8 @@ export interface OperationFormat<Request, Result> {
 /** An encoded result has two to four fields. Its tag is independent of the operation's tag. */
 export interface ResultFormat<Result> {
   readonly tag: number;
-  /** The tag of a second form that `decode` reads. */
-  readonly otherTag?: number;
+  /** The tags of other forms that `decode` reads. */
+  readonly otherTags?: readonly number[];
   encode(tag: number, result: Result): MessageField[];
   /** @throws MalformedCommandError */
   decode(fields: Fields): Result;
@@ -46,10 +46,11 @@ export interface ResultFormat<Result> {
 
 export const RESULT_OVERHEAD_BYTES = 16;
 
-/** The key prefix of a namespace. `key` and `range` add it, and `pair` removes it. */
+/** The key prefix of a namespace. `key` and `range` add it, and `inner` and `pair` remove it. */
 export interface Prefix {
   key(key: Uint8Array): Uint8Array;
   range<Range extends Pick<RangeQuery, "key" | "rangeEnd">>(range: Range): Range;
+  inner(key: Uint8Array): Uint8Array;
   pair(kv: KeyValue): KeyValue;
 }
 
@@ -81,13 +82,15 @@ export function revisionResult<Kind extends string>(
 
 /** Returns a function that decodes fields with the format that their tag names. */
 export function decoderOf<Value>(
-  formats: readonly Pick<ResultFormat<Value>, "tag" | "otherTag" | "decode">[],
+  formats: readonly Pick<ResultFormat<Value>, "tag" | "otherTags" | "decode">[],
   unknownTag: string,
 ): (fields: Fields) => Value {
   const decoders: ((fields: Fields) => Value)[] = [];
-  for (const { tag, otherTag = tag, decode } of formats) {
-    assert(!(tag in decoders || otherTag in decoders), `two formats have the tag ${tag}`);
-    decoders[tag] = decoders[otherTag] = decode;
+  for (const { tag, otherTags = [], decode } of formats) {
+    for (const one of [tag, ...otherTags]) {
+      assert(!(one in decoders), `two formats have the tag ${one}`);
+      decoders[one] = decode;
+    }
   }
   return (fields) => {
     const tag = fields[0];

@@ -28,6 +28,7 @@ export type RequestRejectionReason =
   | "value-provided"
   | "lease-provided"
   | "addition"
+  | "append"
   | "time-provided"
   | "too-many-operations"
   | "duplicate-key"
@@ -70,6 +71,7 @@ const REQUEST_TEXTS: Readonly<Record<RequestRejectionReason, string>> = {
   "lease-provided": "etcdserver: lease is provided",
   "time-provided": "holdfast: only a node may set a put's timestamp",
   addition: "holdfast: an addition must have neither a value nor flags",
+  append: "holdfast: an append must have neither an amount nor other flags",
   "too-many-operations": "etcdserver: too many operations in txn request",
   "duplicate-key": "etcdserver: duplicate key given in txn request",
   "invalid-sort-option": "etcdserver: invalid sort option",
@@ -118,6 +120,8 @@ const FAILURES: Readonly<Record<ApplyFailure["reason"], readonly [RejectionCode,
   "lease-not-found": ["NOT_FOUND", "etcdserver: requested lease not found"],
   "key-not-found": ["INVALID_ARGUMENT", "etcdserver: key not found"],
   "not-an-integer": ["FAILED_PRECONDITION", "holdfast: the key's value is not a decimal integer"],
+  "out-of-bounds": ["FAILED_PRECONDITION", "holdfast: the sum would be outside its bounds"],
+  "no-later-key": ["OUT_OF_RANGE", "holdfast: the prefix has a key that no append can follow"],
   overflow: ["OUT_OF_RANGE", "holdfast: the value or the sum exceeds ±(2^53 - 1)"],
   compacted: ["OUT_OF_RANGE", COMPACTED_TEXT],
   "future-revision": ["OUT_OF_RANGE", FUTURE_TEXT],

@@ -107,6 +107,10 @@ const puts = fc.oneof(
   fc
     .tuple(keys, fc.record({ ttlSeconds, amount }, { requiredKeys: [] }))
     .map(([key, options]) => put(key, "", options)),
+  fc
+    .tuple(keys, fc.record({ amount, bounds: fc.record({ min: amount, max: amount }) }))
+    .map(([key, options]) => put(key, "", options)),
+  fc.tuple(keys, values).map(([key, value]) => put(key, value, { isAppend: true })),
 );
 
 export const deletes: fc.Arbitrary<DeleteRangeOperation> = fc
@@ -133,6 +137,7 @@ export const compares: fc.Arbitrary<Compare> = fc
           "mod" as const,
           "lease" as const,
           "count" as const,
+          "integer" as const,
         ),
         operand: fc.oneof(
           fc.bigInt({ min: -1n, max: 12n }),

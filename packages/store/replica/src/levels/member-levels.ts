@@ -1,5 +1,5 @@
-import type { FeatureLevel, MemberId } from "@holdfast/base";
-import { decodeBatch, type Operation } from "@holdfast/protocol/commands";
+import { type FeatureLevel, type MemberId, SIXTH_LEVEL } from "@holdfast/base";
+import { decodeBatch, needsSixthLevel, type Operation } from "@holdfast/protocol/commands";
 import { isReserved } from "@holdfast/raft";
 import type { PeerMessage, PeerNetwork } from "@holdfast/transport/interface";
 import type { CoreLoop } from "../consensus/core-loop.ts";
@@ -27,8 +27,9 @@ export class MemberLevels {
    * The error for an operation that needs a higher cluster version; `undefined` if members may
    * write it.
    */
-  rejection({ kind }: Operation): ClusterVersionError | undefined {
-    const needed = this.#build.operations[kind];
+  rejection(operation: Operation): ClusterVersionError | undefined {
+    const isTooNew = this.#clusterVersion < SIXTH_LEVEL && needsSixthLevel(operation);
+    const needed = isTooNew ? SIXTH_LEVEL : this.#build.operations[operation.kind];
     if (needed === undefined || needed <= this.#clusterVersion) return undefined;
     const { membership } = this.#core.status();
     const older = membership.profiles
@@ -42,7 +43,7 @@ export class MemberLevels {
    * during an upgrade.
    */
   rejectionOfBatch(bytes: Uint8Array): ClusterVersionError | undefined {
-    const levels = Object.values(this.#build.operations);
+    const levels = [SIXTH_LEVEL, ...Object.values(this.#build.operations)];
     if (levels.every((level) => level <= this.#clusterVersion)) return undefined;
     for (const operation of decodeBatch(bytes).operations) {
       const rejection = this.rejection(operation);

@@ -22,7 +22,7 @@ import type { KeyIndex } from "../key-index/key-index.ts";
 import type { LeaseTable } from "../leases/lease-table.ts";
 import type { LimitsTable } from "../limits/limits-table.ts";
 import { deletionBytes, VALUE_COPIES } from "../limits/revision-memory.ts";
-import { compareSteps } from "../read/compare-steps.ts";
+import { type CompareOutcome, compareSteps } from "../read/compare-steps.ts";
 import { type FetchedRecords, fetchedRecord, fetchRecords } from "../read/current-rows.ts";
 import { loadPair } from "../read/load-events.ts";
 import { ResultBudget } from "../read/response-budget.ts";
@@ -153,6 +153,11 @@ export class RevisionWriter implements RowSource {
     return this.#fetched.has(key);
   }
 
+  /** Loads a key that a scan has shown to be missing. */
+  loadMissing(key: ByteString): void {
+    this.#records?.set(key, undefined);
+  }
+
   /** The latest version of a loaded key. Records may lack the value, so use {@link read}. */
   find(key: ByteString): Omit<CurrentRecord, "value"> | undefined {
     return fetchedRecord(this.#fetched, key);
@@ -165,7 +170,7 @@ export class RevisionWriter implements RowSource {
   }
 
   /** Whether all comparisons hold. Their single keys must be loaded. */
-  compare(compares: readonly Compare[]): Steps<boolean> {
+  compare(compares: readonly Compare[]): Steps<CompareOutcome> {
     return compareSteps(compares, this.#fetched, this);
   }
 

@@ -1,11 +1,14 @@
 import { emptyBytes, fromByteString, type Steps, toByteString } from "@holdfast/base";
 import {
   type ApplyFailure,
+  appendSpan,
+  integerOf,
   type PutOperation,
   type PutResult,
   REVISION_COPIED_BYTES_MAX,
   sumOf,
 } from "@holdfast/protocol/commands";
+import { AppendedKeys } from "../apply/appended-keys.ts";
 import type { RevisionWriter } from "../apply/revision-writer.ts";
 import { rangeOfKey } from "../auth/access.ts";
 import { endBytes } from "../leases/lease-table.ts";
@@ -15,19 +18,21 @@ import type { OperationRules } from "../operation-rules.ts";
 export const PUT: OperationRules<"put"> = {
   keys: (put, keys) => keys.add(toByteString(put.key)),
   access(put, access) {
-    access.writes.push(rangeOfKey(put.key));
+    access.writes.push(put.isAppend ? appendSpan(put.key) : rangeOfKey(put.key));
     if (put.prevKv || put.amount !== undefined) access.reads.push(rangeOfKey(put.key));
     // Otherwise the user could attach keys to a lease that it may not revoke.
     if (put.lease !== 0n) access.writtenLeases.push(put.lease);
   },
   needsNoUser: () => false,
   rejectedBy: () => ["corrupt", "nospace"],
-  *apply(put, { writer }) {
+  *apply(given, { writer }) {
+    const put = given.isAppend ? yield* new AppendedKeys(writer).place(given) : given;
+    if ("reason" in put) return writer.failed(put);
     const failure =
       leaseFailure(put, writer) ??
       keyFailure(put, writer) ??
       (put.ignoreValue ? yield* copyFailure([put], writer) : undefined) ??
-      (put.amount === undefined ? undefined : yield* additionFailure(put, writer));
+      (put.amount === undefined ? undefined : additionFailure(put, yield* readValue(put, writer)));
     if (failure !== undefined) return writer.failed(failure);
     return yield* writePut(put, writer);
   },
@@ -46,13 +51,16 @@ export function putFailure(
   return keyFailure(put, writer) ?? leaseFailure(put, writer, attached);
 }
 
-/** Why a put cannot add its amount to the key's value. */
-export function* additionFailure(
-  put: PutOperation,
-  writer: RevisionWriter,
-): Steps<ApplyFailure | undefined> {
-  const sum = yield* readSum(put, writer);
-  return typeof sum === "number" ? undefined : { reason: sum };
+/** Why a put cannot add its amount to a value. It counts as the operation's first put. */
+export function additionFailure(
+  { amount = 0, bounds }: PutOperation,
+  value: Uint8Array | undefined,
+): ApplyFailure | undefined {
+  const reason = sumOf(value, amount, bounds);
+  if (typeof reason === "number") return undefined;
+  return reason === "out-of-bounds"
+    ? { reason, position: 0, value: integerOf(value) ?? 0 }
+    : { reason };
 }
 
 /**
@@ -87,12 +95,13 @@ export function* writePut(put: PutOperation, writer: RevisionWriter): Steps<PutR
   const value = put.ignoreValue ? (before?.value ?? emptyBytes()) : put.value;
   const lease = put.ignoreLease ? "keep" : newLease(put, writer);
   writer.put(key, { key: put.key, value, lease, copiedBytes: put.ignoreValue ? value.length : 0 });
-  return { kind: "put", revision: writer.revision, prevKv };
+  const result = { kind: "put", revision: writer.revision, prevKv } as const;
+  return put.isAppend ? { ...result, key: put.key } : result;
 }
 
 function* writeSum(put: PutOperation, writer: RevisionWriter): Steps<PutResult> {
   const key = toByteString(put.key);
-  const sum = yield* readSum(put, writer);
+  const sum = sumOf(yield* readValue(put, writer), put.amount ?? 0);
   // Only a transaction that puts the key twice gets here without a sum, and nodes propose none.
   if (typeof sum !== "number") return { kind: "put", revision: writer.revision, prevKv: undefined };
   const lease = keepsLease(put, writer) ? "keep" : newLease(put, writer);
@@ -100,8 +109,11 @@ function* writeSum(put: PutOperation, writer: RevisionWriter): Steps<PutResult> 
   return { kind: "put", revision: writer.revision, prevKv: undefined, sum };
 }
 
-function* readSum(put: PutOperation, writer: RevisionWriter): Steps<ReturnType<typeof sumOf>> {
-  return sumOf((yield* writer.read(toByteString(put.key)))?.value, put.amount ?? 0);
+export function* readValue(
+  put: PutOperation,
+  writer: RevisionWriter,
+): Steps<Uint8Array | undefined> {
+  return (yield* writer.read(toByteString(put.key)))?.value;
 }
 
 /** Whether a put is an addition that leaves the key's lease as it is. */

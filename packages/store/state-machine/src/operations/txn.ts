@@ -1,15 +1,18 @@
 import { assert, pause, type Steps } from "@holdfast/base";
-import type {
-  ApplyFailure,
-  DeleteRangeOperation,
-  FailedResult,
-  PutOperation,
-  RangeOperation,
-  ReadRejection,
-  TxnBranchOperation,
-  TxnOperation,
-  TxnResult,
+import {
+  type ApplyFailure,
+  type DeleteRangeOperation,
+  type FailedResult,
+  isInRange,
+  type PutOperation,
+  putsOf,
+  type RangeOperation,
+  type ReadRejection,
+  type TxnBranchOperation,
+  type TxnOperation,
+  type TxnResult,
 } from "@holdfast/protocol/commands";
+import { AppendedKeys } from "../apply/appended-keys.ts";
 import { exceedsDeletionLimit } from "../apply/revision-deletions.ts";
 import type { RevisionWriter } from "../apply/revision-writer.ts";
 import { VALUE_COPIES } from "../limits/revision-memory.ts";
@@ -19,7 +22,7 @@ import { readRange } from "../read/range-steps.ts";
 import { type Revisions, txnRevisionRejection } from "../read/state-point.ts";
 import { keyRange } from "../rows/row-layout.ts";
 import { DELETE_RANGE, deleteRange } from "./delete-range.ts";
-import { additionFailure, copyFailure, PUT, putFailure, writePut } from "./put.ts";
+import { additionFailure, copyFailure, PUT, putFailure, readValue, writePut } from "./put.ts";
 
 /** Both branches count at every depth, as in etcd, because only `apply` chooses one. */
 export const TXN: OperationRules<"txn"> = {
@@ -81,7 +84,8 @@ type BranchResult = TxnResult["responses"][number];
  * number of deletions. Only then does it write.
  */
 function* applyTxn(txn: TxnOperation, writer: RevisionWriter): Steps<TxnResult | FailedResult> {
-  const decided = yield* decideBranches(txn, writer);
+  const decided = yield* decideBranches(txn, writer, new AppendedKeys(writer));
+  if ("reason" in decided) return writer.failed(decided);
   const operations = operationsOf(decided);
   const copies = operations.filter(
     (one): one is PutOperation => one.kind === "put" && one.ignoreValue,
@@ -94,11 +98,8 @@ function* applyTxn(txn: TxnOperation, writer: RevisionWriter): Steps<TxnResult |
     failureOf(operations, (operation) => rangeFailureOf(operation, writer)) ??
     (copies.length > 0 ? yield* copyFailure(copies, writer) : undefined);
   if (failure !== undefined) return writer.failed(failure);
-  for (const operation of operations) {
-    if (operation.kind !== "put" || operation.amount === undefined) continue;
-    const rejected = yield* additionFailure(operation, writer);
-    if (rejected !== undefined) return writer.failed(rejected);
-  }
+  const rejected = yield* additionsFailure(txn, operations, writer);
+  if (rejected !== undefined) return writer.failed(rejected);
   const deletions = operations.filter((operation) => operation.kind === "delete-range");
   if (yield* exceedsDeletionLimit(deletions, writer)) {
     return writer.failed({ reason: "too-many-deletions" });
@@ -106,15 +107,49 @@ function* applyTxn(txn: TxnOperation, writer: RevisionWriter): Steps<TxnResult |
   return yield* execute(decided, writer);
 }
 
-function* decideBranches(txn: TxnOperation, writer: RevisionWriter): Steps<DecidedTxn> {
+function* decideBranches(
+  txn: TxnOperation,
+  writer: RevisionWriter,
+  appended: AppendedKeys,
+): Steps<DecidedTxn | ApplyFailure> {
   const succeeded = yield* writer.compare(txn.compares);
+  if (typeof succeeded !== "boolean") return { reason: succeeded };
   const operations: DecidedTxn["operations"][number][] = [];
   for (const operation of succeeded ? txn.success : txn.failure) {
-    operations.push(
-      operation.kind === "txn" ? yield* decideBranches(operation, writer) : operation,
-    );
+    let decided: (typeof operations)[number] | ApplyFailure;
+    if (operation.kind === "txn") decided = yield* decideBranches(operation, writer, appended);
+    else if (operation.kind === "put" && operation.isAppend)
+      decided = yield* appended.place(operation);
+    else decided = operation;
+    if ("reason" in decided) return decided;
+    operations.push(decided);
   }
   return { kind: "decided", succeeded, operations };
+}
+
+function* additionsFailure(
+  txn: TxnOperation,
+  operations: readonly DecidedOperation[],
+  writer: RevisionWriter,
+): Steps<ApplyFailure | undefined> {
+  // As in etcd, a deletion without an end may precede a put of one of its keys.
+  const endless: DeleteRangeOperation[] = [];
+  for (const operation of operations) {
+    if (isEndlessDeletion(operation)) endless.push(operation);
+    if (operation.kind !== "put" || operation.amount === undefined) continue;
+    // Additions without bounds are checked on the earlier value, as in all logs before level 6.
+    const isDeleted = operation.bounds && endless.some((range) => isInRange(range, operation.key));
+    const value = isDeleted ? undefined : yield* readValue(operation, writer);
+    const failure = additionFailure(operation, value);
+    if (failure?.reason === "out-of-bounds")
+      return { ...failure, position: putsOf(txn).indexOf(operation) };
+    if (failure !== undefined) return failure;
+  }
+  return undefined;
+}
+
+function isEndlessDeletion(operation: DecidedOperation): operation is DeleteRangeOperation {
+  return operation.kind === "delete-range" && keyRange(operation).to === undefined;
 }
 
 type DecidedOperation = Exclude<DecidedTxn["operations"][number], DecidedTxn>;

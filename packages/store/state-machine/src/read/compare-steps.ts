@@ -1,5 +1,5 @@
 import { type ByteString, compareBytes, type Steps, toByteString } from "@holdfast/base";
-import type { Compare, CompareResult } from "@holdfast/protocol/commands";
+import { type Compare, type CompareResult, integerOf } from "@holdfast/protocol/commands";
 import { type CurrentRecord, decodeCurrent } from "../rows/current-row.ts";
 import { keyRange } from "../rows/row-layout.ts";
 import { type FetchedRecords, fetchedRecord, scanCurrent } from "./current-rows.ts";
@@ -10,6 +10,9 @@ import { countKeys } from "./versions-at.ts";
 
 /** A comparison that each key must match. */
 type KeyCompare = Exclude<Compare, { readonly target: "count" }>;
+
+/** Whether comparisons hold, or why that has no answer. */
+export type CompareOutcome = boolean | "not-an-integer";
 
 /** Adds the single keys that {@link compareSteps} will look up. */
 export function addCompareKeys(compares: readonly Compare[], keys: Set<ByteString>): void {
@@ -23,13 +26,13 @@ export function* compareSteps(
   compares: readonly Compare[],
   records: FetchedRecords,
   source: RowSource,
-): Steps<boolean> {
+): Steps<CompareOutcome> {
   for (const compare of compares) {
-    let holds: boolean;
+    let holds: CompareOutcome;
     if (compare.target === "count") holds = yield* holdsForCount(compare, source);
     else if (compare.rangeEnd.length === 0) holds = yield* holdsForKey(compare, records, source);
     else holds = yield* holdsForRange(compare, source);
-    if (!holds) return false;
+    if (holds !== true) return holds;
   }
   return true;
 }
@@ -43,7 +46,7 @@ function* holdsForKey(
   compare: KeyCompare,
   records: FetchedRecords,
   source: RowSource,
-): Steps<boolean> {
+): Steps<CompareOutcome> {
   const key = toByteString(compare.key);
   const record = fetchedRecord(records, key);
   return record === undefined
@@ -51,13 +54,15 @@ function* holdsForKey(
     : yield* holdsForRecord(compare, record, source);
 }
 
-function* holdsForRange(compare: KeyCompare, source: RowSource): Steps<boolean> {
-  const scan = { limit: PAGE_ROWS, reverse: false, withValues: compare.target === "value" };
+function* holdsForRange(compare: KeyCompare, source: RowSource): Steps<CompareOutcome> {
+  const withValues = compare.target === "value" || compare.target === "integer";
+  const scan = { limit: PAGE_ROWS, reverse: false, withValues };
   let page = yield* scanCurrent(source, keyRange(compare), scan);
   if (page.rows.length === 0) return holdsForMissing(compare);
   while (true) {
     for (const { value } of page.rows) {
-      if (!(yield* holdsForRecord(compare, decodeCurrent(value), source))) return false;
+      const holds = yield* holdsForRecord(compare, decodeCurrent(value), source);
+      if (holds !== true) return holds;
     }
     if (page.rest === undefined) return true;
     page = yield* scanCurrent(source, page.rest, scan);
@@ -65,8 +70,8 @@ function* holdsForRange(compare: KeyCompare, source: RowSource): Steps<boolean> 
 }
 
 /**
- * A missing key has 0 as version, create revision, mod revision and lease. Comparisons of its value
- * always fail.
+ * A missing key has 0 as version, create revision, mod revision, lease and integer. Comparisons of
+ * its bytes always fail.
  */
 function holdsForMissing(compare: Compare): boolean {
   return compare.target === "value" ? false : matches(compare.result, order(0n, compare.operand));
@@ -76,7 +81,12 @@ function* holdsForRecord(
   compare: KeyCompare,
   record: CurrentRecord,
   source: RowSource,
-): Steps<boolean> {
+): Steps<CompareOutcome> {
+  if (compare.target === "integer") {
+    const integer = integerOf(yield* loadValue(record, source));
+    if (integer === undefined) return "not-an-integer";
+    return matches(compare.result, order(BigInt(integer), compare.operand));
+  }
   if (compare.target !== "value") {
     return matches(compare.result, order(numberOf(compare.target, record), compare.operand));
   }

@@ -1,4 +1,4 @@
-import type { ByteString, Steps } from "@holdfast/base";
+import { assert, type ByteString, type Steps } from "@holdfast/base";
 import type {
   RangeOperation,
   RangeOperationResult,
@@ -20,9 +20,12 @@ export interface ReadOnlyTxn extends TxnOperation {
   readonly failure: readonly RangeOperation[];
 }
 
-/** As in etcd, a nested transaction counts as a write. */
+/**
+ * As in etcd, a nested transaction counts as a write. So does a numeric comparison, which can fail.
+ */
 export function isReadOnlyTxn(txn: TxnOperation): txn is ReadOnlyTxn {
-  return txn.success.every(isRange) && txn.failure.every(isRange);
+  const isNumeric = txn.compares.some(({ target }) => target === "integer");
+  return !isNumeric && txn.success.every(isRange) && txn.failure.every(isRange);
 }
 
 /**
@@ -41,6 +44,7 @@ export function* readOnlyTxnSteps(
   addCompareKeys(txn.compares, keys);
   const records = yield* fetchRecords([...keys], source);
   const succeeded = yield* compareSteps(txn.compares, records, source);
+  assert(typeof succeeded === "boolean", "a read-only transaction has no numeric comparison");
   const branch = succeeded ? txn.success : txn.failure;
   for (const { query } of branch) {
     const rejection = txnRevisionRejection(query, point);

@@ -38,6 +38,8 @@ const FAILED: ResultFormat<FailedResult> = {
     if (failure.reason === "compacted") fields.push(wholeNumber(failure.compactRevision));
     if (failure.reason === "too-many-leases" && failure.user !== undefined)
       fields.push(fromByteString(failure.user));
+    if (failure.reason === "out-of-bounds")
+      fields.push([wholeNumber(failure.position), wholeNumber(failure.value)]);
     return fields;
   },
   decode: (fields) => ({
@@ -117,6 +119,14 @@ function readFailure(fields: Fields): ApplyFailure {
   const reason = choiceAt(fields, 2, "reason", FAILURE_REASONS);
   if (reason === "too-many-leases")
     return { reason, ...(fields.length > 3 && { user: toByteString(bytesAt(fields, 3, "user")) }) };
+  if (reason === "out-of-bounds") {
+    const details = fieldsOf(fields[3], "addition", 2);
+    return {
+      reason,
+      position: countAt(details, 0, "position"),
+      value: integerAt(details, 1, "value"),
+    };
+  }
   return reason === "compacted"
     ? { reason, compactRevision: integerAt(fields, 3, "compact revision") }
     : { reason };

@@ -1,4 +1,5 @@
 import type { Revision } from "@holdfast/base";
+import type { Bounds } from "../addition.ts";
 import {
   MalformedCommandError,
   type MessageField,
@@ -9,6 +10,7 @@ import {
   bigintAt,
   bytesAt,
   countAt,
+  type Fields,
   fieldsOf,
   flagsAt,
   integerAt,
@@ -46,6 +48,13 @@ export interface PutOperation {
    * `value`. A key that has a lease or a TTL keeps it.
    */
   readonly amount?: number;
+  /** Makes an addition fail if its sum is outside. From feature level 6 on. */
+  readonly bounds?: Bounds;
+  /**
+   * Makes the put an append: it creates a key that consists of `key` and a number in commit order.
+   * From feature level 6 on.
+   */
+  readonly isAppend?: true;
 }
 
 export interface PutResult {
@@ -54,14 +63,19 @@ export interface PutResult {
   readonly prevKv: KeyValue | undefined;
   /** The value that an addition has written. */
   readonly sum?: number;
+  /** The key that an append has created. */
+  readonly key?: Uint8Array;
 }
 
 const PUT_PREV_KV = 1;
 const PUT_IGNORE_VALUE = 2;
 const PUT_IGNORE_LEASE = 4;
-const PUT_FLAGS: number = PUT_PREV_KV | PUT_IGNORE_VALUE | PUT_IGNORE_LEASE;
+const PUT_APPEND = 8;
+const PUT_FLAGS: number = PUT_PREV_KV | PUT_IGNORE_VALUE | PUT_IGNORE_LEASE | PUT_APPEND;
 /** The tag of the result of an addition. */
 const SUM = 16;
+/** The tag of the result of an append. */
+const APPENDED = 19;
 
 export const PUT: OperationFormat<PutOperation, PutResult> = {
   level: 1,
@@ -70,7 +84,8 @@ export const PUT: OperationFormat<PutOperation, PutResult> = {
     const flags =
       (put.prevKv ? PUT_PREV_KV : 0) |
       (put.ignoreValue ? PUT_IGNORE_VALUE : 0) |
-      (put.ignoreLease ? PUT_IGNORE_LEASE : 0);
+      (put.ignoreLease ? PUT_IGNORE_LEASE : 0) |
+      (put.isAppend ? PUT_APPEND : 0);
     if (put.ttlSeconds !== undefined || put.amount !== undefined)
       return [tag, put.key, put.value, flags, wholeBigint(put.lease), ...lastFields(put)];
     if (put.lease !== 0n) return [tag, put.key, put.value, flags, wholeBigint(put.lease)];
@@ -79,7 +94,7 @@ export const PUT: OperationFormat<PutOperation, PutResult> = {
   decode(fields) {
     fieldsOf(fields, "put", 3, 9);
     const flags = fields.length > 3 ? flagsAt(fields, 3, "flags", PUT_FLAGS) : 0;
-    const put: PutOperation = {
+    const plain: PutOperation = {
       kind: "put",
       key: bytesAt(fields, 1, "key"),
       value: bytesAt(fields, 2, "value"),
@@ -88,31 +103,33 @@ export const PUT: OperationFormat<PutOperation, PutResult> = {
       ignoreValue: (flags & PUT_IGNORE_VALUE) !== 0,
       ignoreLease: (flags & PUT_IGNORE_LEASE) !== 0,
     };
+    const put: PutOperation = (flags & PUT_APPEND) === 0 ? plain : { ...plain, isAppend: true };
     if (fields.length <= 5) return put;
     const ttlSeconds = countAt(fields, 5, "TTL");
     const timed = ttlSeconds === 0 ? put : { ...put, ttlSeconds };
     if (fields.length === 6) return timed;
-    if (fields.length === 7) return { ...timed, amount: integerAt(fields, 6, "amount") };
+    if (fields.length === 7) return { ...timed, ...readAmount(fields) };
     if (ttlSeconds === 0) throw new MalformedCommandError("time: the put has no TTL");
     const writtenAtMs = countAt(fields, 7, "time");
     const dated =
       fields.length === 8
         ? { ...timed, writtenAtMs }
         : { ...timed, writtenAtMs, clockOffsetMs: integerAt(fields, 8, "clock offset") };
-    return fields[6] === false ? dated : { ...dated, amount: integerAt(fields, 6, "amount") };
+    return fields[6] === false ? dated : { ...dated, ...readAmount(fields) };
   },
   validate(put) {
     if (put.key.length === 0) return "key-not-provided";
     if (put.ignoreValue && put.value.length > 0) return "value-provided";
     if (put.ignoreLease && put.lease !== 0n) return "lease-provided";
     if (put.writtenAtMs !== undefined) return "time-provided";
-    return additionRejection(put) ?? ttlRejection(put);
+    return additionRejection(put) ?? appendRejection(put) ?? ttlRejection(put);
   },
   bytes: ({ key, value }) => key.length + value.length,
   result: {
     tag: 0,
-    otherTag: SUM,
-    encode(tag, { revision, prevKv, sum }) {
+    otherTags: [SUM, APPENDED],
+    encode(tag, { revision, prevKv, sum, key }) {
+      if (key !== undefined) return [APPENDED, wholeNumber(revision), key];
       if (sum !== undefined) return [SUM, wholeNumber(revision), wholeNumber(sum)];
       if (prevKv === undefined) return [tag, wholeNumber(revision)];
       return [tag, wholeNumber(revision), keyValueFields(prevKv)];
@@ -122,32 +139,59 @@ export const PUT: OperationFormat<PutOperation, PutResult> = {
       if (fields[0] === SUM) {
         return { kind: "put", revision, prevKv: undefined, sum: integerAt(fields, 2, "sum") };
       }
+      if (fields[0] === APPENDED) {
+        return { kind: "put", revision, prevKv: undefined, key: bytesAt(fields, 2, "key") };
+      }
       const prevKv = fields.length > 2 ? readKeyValue(fields[2]) : undefined;
       return { kind: "put", revision, prevKv };
     },
-    bytes: ({ prevKv }) => (prevKv === undefined ? 0 : pairBytes(prevKv)),
+    bytes: ({ prevKv, key }) => (prevKv === undefined ? (key?.length ?? 0) : pairBytes(prevKv)),
   },
   namespace: {
     addPrefix: (put, prefix) => ({ ...put, key: prefix.key(put.key) }),
-    removePrefix: (put, prefix) => ({ ...put, prevKv: put.prevKv && prefix.pair(put.prevKv) }),
+    removePrefix: (put, prefix) =>
+      put.key === undefined
+        ? { ...put, prevKv: put.prevKv && prefix.pair(put.prevKv) }
+        : { ...put, key: prefix.inner(put.key) },
   },
 };
 
 /** Whether a put has no lease and no options, as most puts. */
 export function isPlainPut(put: PutOperation): boolean {
-  const hasFlags = put.prevKv || put.ignoreValue || put.ignoreLease;
+  const hasFlags = put.prevKv || put.ignoreValue || put.ignoreLease || put.isAppend;
   return put.lease === 0n && !hasFlags && put.ttlSeconds === undefined && put.amount === undefined;
 }
 
 function lastFields(put: PutOperation): MessageField[] {
-  const { ttlSeconds = 0, amount, writtenAtMs, clockOffsetMs } = put;
+  const { ttlSeconds = 0, amount, bounds, writtenAtMs, clockOffsetMs } = put;
   const ttl = wholeNumber(ttlSeconds);
-  const added = amount === undefined ? false : wholeNumber(amount);
+  const added = amount === undefined ? false : amountField(amount, bounds);
   if (writtenAtMs === undefined) return amount === undefined ? [ttl] : [ttl, added];
   const time = wholeNumber(writtenAtMs);
   return clockOffsetMs === undefined
     ? [ttl, added, time]
     : [ttl, added, time, wholeNumber(clockOffsetMs)];
+}
+
+function amountField(amount: number, bounds: Bounds | undefined): MessageField {
+  return bounds === undefined
+    ? wholeNumber(amount)
+    : [amount, bounds.min, bounds.max].map(wholeNumber);
+}
+
+function readAmount(fields: Fields): Pick<PutOperation, "amount" | "bounds"> {
+  if (!Array.isArray(fields[6])) return { amount: integerAt(fields, 6, "amount") };
+  const bounded = fieldsOf(fields[6], "bounded amount", 3);
+  return {
+    amount: integerAt(bounded, 0, "amount"),
+    bounds: { min: integerAt(bounded, 1, "minimum"), max: integerAt(bounded, 2, "maximum") },
+  };
+}
+
+function appendRejection(put: PutOperation): RequestRejectionReason | undefined {
+  if (put.isAppend !== true) return undefined;
+  const needsKey = put.prevKv || put.ignoreValue || put.ignoreLease || put.amount !== undefined;
+  return needsKey ? "append" : undefined;
 }
 
 function additionRejection(put: PutOperation): RequestRejectionReason | undefined {

@@ -59,6 +59,8 @@ export type Compare = {
    * deleted.
    */
   | { readonly target: "count"; readonly operand: bigint }
+  /** The value, as an addition reads it. From feature level 6 on. */
+  | { readonly target: "integer"; readonly operand: bigint }
 );
 
 export interface TxnResult {
@@ -70,8 +72,8 @@ export interface TxnResult {
 
 type BranchResult = TxnResult["responses"][number];
 
-/** The positions are the numbers in etcd's API, which has no `count`. */
-const COMPARE_TARGETS = ["version", "create", "mod", "value", "lease", "count"] as const;
+/** The positions are the numbers in etcd's API, which has neither `count` nor `integer`. */
+const COMPARE_TARGETS = ["version", "create", "mod", "value", "lease", "count", "integer"] as const;
 const COMPARE_RESULTS: readonly CompareResult[] = ["equal", "greater", "less", "not-equal"];
 
 const NO_BYTES: Uint8Array = emptyBytes();

@@ -49,7 +49,7 @@ function touchedBy(operations: Branch): Touched | ByteString {
     if (duplicate !== undefined) return duplicate;
   }
   for (const operation of operations) {
-    if (operation.kind !== "put") continue;
+    if (operation.kind !== "put" || operation.isAppend) continue;
     const key = toByteString(operation.key);
     if (touched.puts.has(key) || isDeleted(touched, key)) return key;
     touched.puts.add(key);
