@@ -11,6 +11,7 @@ export type {
 export type { ConnectOptions } from "./connect.ts";
 export type {
   AddOptions,
+  AppendOptions,
   CallOptions,
   DeleteOptions,
   GetOptions,
@@ -58,6 +59,7 @@ export type { BytesLike, DeleteSelector, KeySelector } from "./core/keys/key-sel
 export { type Holder, type LeadOptions, Namespace } from "./core/keys/namespace.ts";
 export type {
   AddResponse,
+  AppendResponse,
   CompactResponse,
   DeleteResponse,
   PutIfAbsentResponse,
@@ -68,6 +70,7 @@ export type {
 } from "./core/keys/operation-response.ts";
 export type {
   AddSettings,
+  AppendSettings,
   Comparison,
   Lifetime,
   PutSettings,
@@ -75,6 +78,7 @@ export type {
   TxnRequest,
   TxnRequestOperation,
 } from "./core/keys/operations.ts";
+export { OutOfBoundsError } from "./core/keys/out-of-bounds-error.ts";
 export type { Page, PageOptions } from "./core/keys/page.ts";
 export type { TypedTxnRequest, TypedTxnResponse } from "./core/keys/typed-txn.ts";
 export { Lease, type LeaseOptions } from "./core/lease.ts";

@@ -16,26 +16,37 @@ export interface ClientFixture {
   readonly cluster: MemoryCluster;
   readonly client: Holdfast;
   readonly session: SessionClient;
+  /** Connects another client to the same cluster. Call it inside {@link running}. */
+  connect(): Promise<Holdfast>;
 }
 
 /** A client that is connected to a cluster of three nodes in memory and has not written yet. */
 export async function connected(limits: Partial<ClientLimits> = {}): Promise<ClientFixture> {
   const time = new ManualTime();
   const cluster = new MemoryCluster(time, [N1, N2, N3]);
-  const session = new SessionClient(
-    {
-      clock: time.clock,
-      eventLoop: time.eventLoop,
-      random: new SeededRandom(7),
-      transport: cluster,
-    },
-    { addresses: [N1], limits: { ...CLIENT_LIMITS, ...limits } },
-  );
+  let seed = 7;
+  const newSession = () =>
+    new SessionClient(
+      {
+        clock: time.clock,
+        eventLoop: time.eventLoop,
+        random: new SeededRandom(seed++),
+        transport: cluster,
+      },
+      { addresses: [N1], limits: { ...CLIENT_LIMITS, ...limits } },
+    );
+  const nodes = { status: () => Promise.reject(new Error("status is not used in this test")) };
+  const clientOf = (one: SessionClient) => new Holdfast(one, nodes, { timeoutMs: 5000 });
+  const connect = async () => {
+    const other = newSession();
+    await other.open({ timeoutMs: 5000 });
+    return clientOf(other);
+  };
+  const session = newSession();
   const opened = session.open({ timeoutMs: 5000 });
   await time.settle();
   await opened;
-  const nodes = { status: () => Promise.reject(new Error("status is not used in this test")) };
-  return { time, cluster, session, client: new Holdfast(session, nodes, { timeoutMs: 5000 }) };
+  return { time, cluster, session, client: clientOf(session), connect };
 }
 
 /**
@@ -60,7 +71,8 @@ export async function running(run: (fixture: ClientFixture) => Promise<void>): P
   const ended = track(Promise.allSettled([done]));
   while (ended.value === undefined) {
     await new Promise(setImmediate);
-    if (!fixture.time.eventLoop.run()) await fixture.time.pass(10);
+    const { eventLoop, clock } = fixture.time;
+    if (!eventLoop.run()) clock.step(clock.now() + 10);
   }
   await done;
 }

@@ -3,6 +3,8 @@ import { BOOLEAN, COUNT, type Fields, oneOf, SIGNAL } from "./fields.ts";
 import {
   ADD_SETTINGS_FIELDS,
   type AddSettings,
+  APPEND_SETTINGS_FIELDS,
+  type AppendSettings,
   PUT_SETTINGS_FIELDS,
   type PutSettings,
   type RangeSelection,
@@ -59,6 +61,7 @@ export type PutOptions = CallOptions &
   };
 export type PutIfAbsentOptions = PutOptions & { readonly ifAbsent: true };
 export interface AddOptions extends CallOptions, AddSettings {}
+export type AppendOptions = CallOptions & AppendSettings;
 export interface DeleteOptions extends CallOptions {
   /** Returns the deleted entries. */
   readonly previous?: boolean | undefined;
@@ -108,6 +111,7 @@ export const DELETE_FIELDS: Fields<DeleteOptions> = {
   ...CALL_FIELDS,
 };
 export const ADD_FIELDS: Fields<AddOptions> = { ...ADD_SETTINGS_FIELDS, ...CALL_FIELDS };
+export const APPEND_FIELDS: Fields<AppendOptions> = { ...APPEND_SETTINGS_FIELDS, ...CALL_FIELDS };
 export const LIST_SETTINGS_FIELDS: Fields<ListSettings> = { reverse: BOOLEAN, limit: COUNT };
 export const LIST_FIELDS: Fields<ListOptions> = {
   ...LIST_SETTINGS_FIELDS,

@@ -51,6 +51,7 @@ export function rangesOfOperation(operation: Operation): readonly KeyRange[] {
       ranges.push(range);
       return range;
     },
+    inner: (key) => key,
     pair: (pair) => pair,
   });
   return ranges;

@@ -36,6 +36,11 @@ export class Deadline {
     this.#at = clock.now() + (options.timeoutMs ?? Number.POSITIVE_INFINITY);
   }
 
+  get hasPassed(): boolean {
+    // Timers may fire a millisecond early.
+    return this.#clock.now() + 1 >= this.#at;
+  }
+
   /**
    * Returns the options of the next request.
    *

@@ -84,7 +84,11 @@ export class KeyPrefix implements Prefix {
     return { ...range, key, rangeEnd: isEndless ? this.#end : this.key(rangeEnd) };
   }
 
+  inner(key: Uint8Array): Uint8Array {
+    return key.subarray(this.text.length);
+  }
+
   pair(kv: KeyValue): KeyValue {
-    return { ...kv, key: kv.key.subarray(this.text.length) };
+    return { ...kv, key: this.inner(kv.key) };
   }
 }

@@ -218,6 +218,14 @@ export function spanOf({ key, rangeEnd }: KeyRange): KeySpan {
   return { from, to: to === "\0" ? NO_END : to };
 }
 
+export function spanOfKey(key: ByteString): KeySpan {
+  return { from: key, to: `${key}\0` };
+}
+
+export function isKey({ from, to }: KeySpan): boolean {
+  return to.length === from.length + 1 && to === `${from}\0`;
+}
+
 /** The span must not be empty. */
 export function rangeOf({ from, to }: KeySpan): KeyRange {
   const key = fromByteString(from);

@@ -5,6 +5,8 @@ import { onAbort } from "../abort-signals.ts";
 import {
   ADD_FIELDS,
   type AddOptions,
+  APPEND_FIELDS,
+  type AppendOptions,
   CALL_FIELDS,
   type CallOptions,
   DELETE_FIELDS,
@@ -40,7 +42,7 @@ import {
 } from "../claims/run-with-claim.ts";
 import { Collection } from "../collections/collection.ts";
 import { type CollectionOptions, RecordFormat } from "../collections/record-format.ts";
-import { BYTES, checkFields, SIGNAL } from "../fields.ts";
+import { BYTES, checkFields, INTEGER, SIGNAL } from "../fields.ts";
 import { LEASE_FIELDS, type Lease, type LeaseOptions, toTtlSeconds } from "../lease.ts";
 import { hasCode, invalidArgument } from "../request-error.ts";
 import { Backoff } from "../resilience/backoff.ts";
@@ -69,7 +71,9 @@ import {
 } from "./key-selector.ts";
 import {
   type AddResponse,
+  type AppendResponse,
   addResponse,
+  appendResponse,
   type DeleteResponse,
   entryOf,
   type PutIfAbsentResponse,
@@ -85,12 +89,14 @@ import {
 import {
   type TxnRequest,
   toAdd,
+  toAppend,
   toPointQuery,
   toPut,
   toPutIfAbsent,
   toQuery,
   toTxn,
 } from "./operations.ts";
+import { checkBounds } from "./out-of-bounds-error.ts";
 import { type Page, type PageOptions, readPage } from "./page.ts";
 import type { PrefixedKeys } from "./prefixed-keys.ts";
 import { Snapshot } from "./snapshot.ts";
@@ -191,7 +197,7 @@ export class Namespace {
     key: BytesLike,
     options: CallOptions & { readonly ttlSeconds: number },
   ): Promise<boolean> {
-    checkFields("the expire options", options, ADD_FIELDS);
+    checkFields("the expire options", options, { ttlSeconds: INTEGER, ...CALL_FIELDS });
     const put = toPut(key, "", { ttlSeconds: toTtlSeconds(options.ttlSeconds) });
     return this.#keys.write({ ...put, ignoreValue: true }, options, putResponse).then(
       () => true,
@@ -224,6 +230,11 @@ export class Namespace {
    * Adds an integer, which may be negative, to a key's value, exactly once. The value is a
    * decimal integer string, and a missing key counts as 0.
    *
+   * ```ts
+   * const { value } = await client.add("stock/42", -1, { min: 0 });
+   * ```
+   *
+   * @throws OutOfBoundsError if the new value would pass `min` or `max`
    * @throws RequestError `NOT_AN_INTEGER` for any other value; `OVERFLOW` beyond ±(2^53 - 1). The
    * key is unchanged.
    */
@@ -233,7 +244,29 @@ export class Namespace {
     options: AddOptions = NO_OPTIONS,
   ): Promise<AddResponse> {
     checkFields("the add options", options, ADD_FIELDS);
-    return this.#keys.write(toAdd(key, amount, options), options, addResponse);
+    const addition = toAdd(key, amount, options);
+    return this.#keys.write(addition, options, (result) =>
+      addResponse(checkBounds(result, addition, this.#keys.prefix)),
+    );
+  }
+
+  /**
+   * Creates a key that begins with `prefix` and sorts after all keys that were appended to that
+   * prefix before, exactly once. Appends never conflict, and a reader that continues after its last
+   * key misses none.
+   *
+   * ```ts
+   * const { key } = await client.append("ledger/", "ann pays 30");
+   * ```
+   */
+  async append(
+    prefix: BytesLike,
+    value: BytesLike,
+    options: AppendOptions = NO_OPTIONS,
+  ): Promise<AppendResponse> {
+    checkFields("the append options", options, APPEND_FIELDS);
+    const append = toAppend(prefix, value, options, this.#keys.prefixText);
+    return this.#keys.write(append, options, appendResponse);
   }
 
   /**
@@ -262,7 +295,9 @@ export class Namespace {
   async txn(request: TxnRequest, options: CallOptions = {}): Promise<TxnResponse> {
     checkFields("the txn options", options, CALL_FIELDS);
     const operation = toTxn(request, this.#keys.prefixText);
-    return this.#keys.write(operation, options, txnResponse);
+    return this.#keys.write(operation, options, (result) =>
+      txnResponse(checkBounds(result, operation, this.#keys.prefix)),
+    );
   }
 
   /**
@@ -277,8 +312,8 @@ export class Namespace {
    * });
    * ```
    *
-   * @throws RequestError `CONFLICT` after `attemptsMax` runs, or earlier if faster writers starve
-   * the function. If the outcome is
+   * @throws RequestError `CONFLICT` if other writers keep it from committing for `callTimeoutMs`,
+   * or for `attemptsMax` runs. If the outcome is
    * `unknown`, the last run's writes take effect at most once.
    */
   async transaction<Result>(

@@ -20,7 +20,7 @@ import {
   withRemedy,
 } from "../request-error.ts";
 import type { ReadResponse } from "../session/read-queue.ts";
-import { Entry } from "./entry.ts";
+import { Entry, textOf } from "./entry.ts";
 
 export interface PutResponse {
   readonly kind: "put";
@@ -43,6 +43,14 @@ export interface AddResponse {
   readonly revision: Revision;
   /** The key's value after the addition. */
   readonly value: number;
+}
+
+export interface AppendResponse {
+  readonly kind: "append";
+  readonly revision: Revision;
+  /** The new key as a UTF-8 string. Use `keyBytes` for a binary prefix. */
+  readonly key: string;
+  readonly keyBytes: Uint8Array;
 }
 
 export interface DeleteResponse {
@@ -88,6 +96,7 @@ export interface TxnResponse {
 export type TxnBranchResponse =
   | PutResponse
   | AddResponse
+  | AppendResponse
   | DeleteResponse
   | RangeResponse
   | TxnResponse;
@@ -119,6 +128,13 @@ export function putIfAbsentResponse(result: OperationResult): PutIfAbsentRespons
 export function addResponse(result: OperationResult): AddResponse {
   if (result.kind !== "put" || result.sum === undefined) throw resultError(result, "sum");
   return { kind: "add", revision: result.revision, value: result.sum };
+}
+
+/** @throws RequestError if the cluster rejected the append, or does not have its result. */
+export function appendResponse(result: OperationResult): AppendResponse {
+  if (result.kind !== "put" || result.key === undefined) throw resultError(result, "key");
+  const { revision, key } = result;
+  return { kind: "append", revision, key: textOf(key), keyBytes: key };
 }
 
 /** @throws RequestError if the cluster rejected the operation or does not have its result. */
@@ -172,6 +188,7 @@ function fromBranch(
 ): TxnBranchResponse {
   switch (response.kind) {
     case "put":
+      if (response.key !== undefined) return appendResponse(response);
       return response.sum === undefined ? fromPut(response) : addResponse(response);
     case "delete-range":
       return fromDelete(response);
@@ -209,7 +226,12 @@ const REJECTIONS = {
   ),
   "not-an-integer": rejected(
     "NOT_AN_INTEGER",
-    "cannot add: the key's value is not a decimal integer; write an integer first, or use another key",
+    "cannot add or compare a number: the key's value is not a decimal integer; write an integer first, or use another key",
+  ),
+  "out-of-bounds": rejected("OUT_OF_BOUNDS", "an addition would pass its min or max"),
+  "no-later-key": rejected(
+    "OVERFLOW",
+    "cannot append: the prefix has a key with the highest number; delete that key, or use another prefix",
   ),
   overflow: rejected(
     "OVERFLOW",

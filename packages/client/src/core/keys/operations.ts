@@ -1,4 +1,5 @@
 import {
+  appendStem,
   type CompactOperation,
   type Compare,
   type CompareResult,
@@ -10,6 +11,7 @@ import {
   pointQuery,
   RAISED_REVISION_MAX,
   type RangeQuery,
+  sumInByteOrder,
   type TxnBranchOperation,
   type TxnOperation,
   validateOperation,
@@ -27,6 +29,7 @@ import {
   type FieldsByKind,
   INTEGER,
   oneOf,
+  rule,
   TEXT,
 } from "../fields.ts";
 import { toLeaseId, toTtlSeconds } from "../lease.ts";
@@ -92,11 +95,25 @@ export interface AddSettings {
    * other key keeps what it has.
    */
   readonly ttlSeconds?: number | undefined;
+  /** Rejects the addition, and its transaction, if the new value would be less than this. */
+  readonly min?: number | undefined;
+  /** Rejects the addition, and its transaction, if the new value would be greater than this. */
+  readonly max?: number | undefined;
 }
+
+/** How long an appended key lives. See {@link Lifetime}. */
+export type AppendSettings =
+  | { readonly lease?: bigint | undefined; readonly ttlSeconds?: undefined }
+  | { readonly ttlSeconds?: number | undefined; readonly lease?: undefined };
 
 /** What a comparison can check. */
 interface Operands {
-  readonly value: BytesLike;
+  /**
+   * Strings and bytes compare in byte order, and never match a missing key. A number compares with
+   * the integer that `add` reads: a missing key counts as 0, and any other value fails with
+   * `NOT_AN_INTEGER`.
+   */
+  readonly value: BytesLike | number;
   /** 0: the key does not exist. */
   readonly version: number;
   readonly createRevision: number;
@@ -120,6 +137,11 @@ export type Comparison = {
 export type TxnRequestOperation =
   | ({ readonly kind: "put"; readonly key: BytesLike; readonly value: BytesLike } & PutSettings)
   | ({ readonly kind: "add"; readonly key: BytesLike; readonly amount: number } & AddSettings)
+  | ({
+      readonly kind: "append";
+      readonly prefix: BytesLike;
+      readonly value: BytesLike;
+    } & AppendSettings)
   | { readonly kind: "delete"; readonly keys: DeleteSelector; readonly previous?: boolean }
   | { readonly kind: "get"; readonly key: BytesLike }
   | ({ readonly kind: "range"; readonly keys: KeySelector } & RangeSelection)
@@ -150,9 +172,20 @@ export const LIFETIME_FIELDS: Fields<Lifetime> = {
   ttlSeconds: INTEGER,
 };
 export const PUT_SETTINGS_FIELDS: Fields<PutSettings> = { ...LIFETIME_FIELDS, previous: BOOLEAN };
-export const ADD_SETTINGS_FIELDS: Fields<AddSettings> = { ttlSeconds: INTEGER };
+export const ADD_SETTINGS_FIELDS: Fields<AddSettings> = {
+  ttlSeconds: INTEGER,
+  min: INTEGER,
+  max: INTEGER,
+};
+export const APPEND_SETTINGS_FIELDS: Fields<AppendSettings> = {
+  lease: BIGINT,
+  ttlSeconds: INTEGER,
+};
 const OPERAND_FIELDS: Fields<Operands> = {
-  value: BYTES,
+  value: rule(
+    "a string, a Uint8Array or an integer",
+    (value) => BYTES.accepts(value) || INTEGER.accepts(value),
+  ),
   version: INTEGER,
   createRevision: INTEGER,
   modRevision: INTEGER,
@@ -168,6 +201,7 @@ const TXN_FIELDS: Fields<TxnRequest> = { compare: ARRAY, then: ARRAY, else: ARRA
 const OPERATION_FIELDS: FieldsByKind<TxnRequestOperation> = {
   put: { kind: TEXT, key: BYTES, value: BYTES, ...PUT_SETTINGS_FIELDS },
   add: { kind: TEXT, key: BYTES, amount: INTEGER, ...ADD_SETTINGS_FIELDS },
+  append: { kind: TEXT, prefix: BYTES, value: BYTES, ...APPEND_SETTINGS_FIELDS },
   delete: { kind: TEXT, keys: SELECTOR, previous: BOOLEAN },
   get: { kind: TEXT, key: BYTES },
   range: { kind: TEXT, keys: SELECTOR, ...SELECTION_FIELDS },
@@ -219,7 +253,27 @@ export function toAdd(key: BytesLike, amount: number, settings: AddSettings): Pu
   if (!Number.isSafeInteger(amount))
     throw invalidArgument("the amount to add must be a safe integer, within ±(2^53 - 1)");
   // The format has no -0.
-  return { ...toPut(key, "", settings), amount: amount + 0 };
+  const put = { ...toPut(key, "", settings), amount: amount + 0 };
+  if (settings.min === undefined && settings.max === undefined) return put;
+  const { min = Number.MIN_SAFE_INTEGER, max = Number.MAX_SAFE_INTEGER } = settings;
+  if (min > max) throw invalidArgument("`min` in an addition must not be greater than `max`");
+  return { ...put, bounds: { min: min + 0, max: max + 0 } };
+}
+
+/**
+ * @param namespace the prefix that the caller adds
+ * @throws RequestError `INVALID_ARGUMENT`
+ */
+export function toAppend(
+  prefix: BytesLike,
+  value: BytesLike,
+  settings: AppendSettings,
+  namespace: ByteString,
+): PutOperation {
+  const bytes = toBytes(prefix);
+  if (bytes.length === 0 && namespace === "")
+    throw invalidArgument('the prefix of an append must not be empty; use one such as "ledger/"');
+  return { ...toPut(appendStem(bytes), value, settings), isAppend: true };
 }
 
 /** @throws RequestError `INVALID_ARGUMENT` */
@@ -303,6 +357,11 @@ export function onlyBelow(prefix: ByteString, guard: Comparison): Comparison {
 export function toTxn(request: TxnRequest, prefix: ByteString): TxnOperation {
   checkFields("a transaction", request, TXN_FIELDS);
   const txn = toNestedTxn(request, 1, prefix);
+  const sum = sumInByteOrder(txn);
+  if (sum !== undefined)
+    throw invalidArgument(
+      `the txn adds to ${JSON.stringify(textOf(sum))}, but orders its value as text, where "5" is greater than "29"; compare it with a number, or give the addition a min or max`,
+    );
   const rejection = validateOperation(txn, NODE_DECIDES);
   if (rejection === undefined) return txn;
   const duplicate = duplicateKeyOf(txn);
@@ -341,6 +400,8 @@ function toBranchOperation(
       return toPut(operation.key, operation.value, operation);
     case "add":
       return toAdd(operation.key, operation.amount, operation);
+    case "append":
+      return toAppend(operation.prefix, operation.value, operation, prefix);
     case "delete":
       return toDelete(operation.keys, operation.previous ?? false, prefix);
     case "get":
@@ -375,7 +436,8 @@ export function toCompares(comparison: Comparison): readonly Compare[] {
   const add = (target: Exclude<Compare["target"], "value">, operand: bigint): void => {
     compares.push({ target, operand, result, ...range });
   };
-  if (value !== undefined)
+  if (typeof value === "number") add("integer", BigInt(value));
+  else if (value !== undefined)
     compares.push({ target: "value", operand: toBytes(value), result, ...range });
   if (version !== undefined) add("version", BigInt(version));
   if (createRevision !== undefined) add("create", BigInt(createRevision));

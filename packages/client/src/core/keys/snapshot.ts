@@ -21,7 +21,7 @@ const PAGE_KEYS_MAX = 2000;
 /** The target page size, estimated from the previous page. */
 const PAGE_BYTES: number = 1024 * 1024;
 
-type SnapshotSource = Pick<PrefixedKeys, "connection" | "read">;
+export type SnapshotSource = Pick<PrefixedKeys, "connection" | "read">;
 
 /** Reads at a single revision in a single cluster. */
 export class Snapshot {

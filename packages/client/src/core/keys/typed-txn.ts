@@ -1,5 +1,6 @@
 import type {
   AddResponse,
+  AppendResponse,
   DeleteResponse,
   PutResponse,
   RangeResponse,
@@ -11,6 +12,7 @@ import type { TxnRequest, TxnRequestOperation } from "./operations.ts";
 export interface ResponseByKind {
   readonly put: PutResponse;
   readonly add: AddResponse;
+  readonly append: AppendResponse;
   readonly delete: DeleteResponse;
   readonly get: RangeResponse;
   readonly range: RangeResponse;

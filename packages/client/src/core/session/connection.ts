@@ -5,7 +5,7 @@ import {
   type PointQuery,
   type RangeQuery,
 } from "@holdfast/protocol/commands";
-import type { Priority } from "@holdfast/protocol/runtime";
+import type { EventLoop, Priority } from "@holdfast/protocol/runtime";
 import type { CallOptions, ReadOptions } from "../call-options.ts";
 import { localClaimId } from "../claims/claim-key.ts";
 import type { ClientLimits } from "../client-limits.ts";
@@ -33,7 +33,6 @@ import {
   outsideTransactionError,
   type RunningFunction,
 } from "../running-function.ts";
-import { RetryQueue } from "../transactions/retry-queue.ts";
 import type { ChangeSink } from "../watch/watch.ts";
 import { Watch, type WatchDeps, type WatchOptions } from "../watch/watch.ts";
 import { WatchBudget } from "../watch/watch-budget.ts";
@@ -82,6 +81,7 @@ export function callNameOf(operation: Operation): string {
   if (operation.kind === "delete-range") return "delete";
   if (operation.kind !== "put") return operation.kind;
   if (operation.amount !== undefined) return "add";
+  if (operation.isAppend) return "append";
   return operation.ignoreValue ? "expire" : "put";
 }
 
@@ -93,7 +93,7 @@ export const NO_OPTIONS: Readonly<Record<never, never>> = Object.freeze({});
 export class Connection {
   readonly deps: BackoffDeps;
   readonly reads: ReadBalancer;
-  readonly retries: RetryQueue;
+  readonly eventLoop: EventLoop;
   readonly functions: FunctionTracker;
   readonly mirrors: Set<{ close(): void }> = new Set();
   /**
@@ -124,7 +124,7 @@ export class Connection {
     this.functions = options.functions ?? NO_TRACKER;
     this.#isLocal = options.isLocal ?? false;
     this.#session = session;
-    this.retries = new RetryQueue(session.deps.clock);
+    this.eventLoop = session.deps.eventLoop;
     this.timeoutMs = options.timeoutMs;
     this.#priority = options.priority ?? "normal";
     this.#defaultTerms = this.#terms({});

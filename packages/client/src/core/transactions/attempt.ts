@@ -1,4 +1,10 @@
-import { type Compare, type KeyValue, pointQuery } from "@holdfast/protocol/commands";
+import {
+  type Compare,
+  type KeyValue,
+  type OperationResult,
+  type PutOperation,
+  pointQuery,
+} from "@holdfast/protocol/commands";
 import {
   type ByteString,
   fromByteString,
@@ -7,21 +13,26 @@ import {
 } from "@holdfast/protocol/runtime";
 import type { CallOptions, ListSettings } from "../call-options.ts";
 import { isData } from "../claims/claim-key.ts";
-import { contains, divide, type KeySpan } from "../keys/key-selector.ts";
+import type { Entry } from "../keys/entry.ts";
+import type { KeyPrefix } from "../keys/key-prefix.ts";
+import { contains, divide, isKey, type KeySpan, spanOfKey } from "../keys/key-selector.ts";
+import { appendResponse, resultError } from "../keys/operation-response.ts";
 import type { PrefixedKeys } from "../keys/prefixed-keys.ts";
-import { Snapshot } from "../keys/snapshot.ts";
 import { invalidArgument } from "../request-error.ts";
 import { isSameClient } from "../running-function.ts";
+import type { KeyUses } from "./key-users.ts";
 import { OpenCalls } from "./open-calls.ts";
 import { OuterReads, unchangedKey, unchangedRange } from "./outer-reads.ts";
-import { WriteSet } from "./write-set.ts";
+import { PendingAppend } from "./pending-append.ts";
+import { APPLIED_FIELDS, PendingReads } from "./pending-reads.ts";
+import type { PendingView, PendingWrites } from "./pending-writes.ts";
+import { CachedSnapshot, ReadCache } from "./read-cache.ts";
+import { added, WriteSet } from "./write-set.ts";
 
 /** The part of a range that the function has seen, and how many keys the cluster had in it. */
 interface SeenRange {
   span: KeySpan;
   count: number;
-  /** The sum of their versions. */
-  versions: number;
 }
 
 /**
@@ -29,24 +40,36 @@ interface SeenRange {
  * their namespace's prefix.
  */
 export class Attempt {
-  readonly snapshot: Snapshot;
+  readonly snapshot: CachedSnapshot;
+  /** Set in a round. */
+  readonly view: PendingView | undefined;
+  readonly pending: PendingReads | undefined;
   readonly writes: WriteSet = new WriteSet();
   readonly calls: OpenCalls = new OpenCalls();
   readonly outerReads: OuterReads = new OuterReads(this.writes);
   hasEnded = false;
+  /** Whether the commit was rejected in a way that a run on committed data may not be. */
+  wasRejected = false;
   /** All keys, with the fences of each handle that the function has used. */
   root: PrefixedKeys;
   /** The mod revision of each key that was read; 0 if it was missing. */
   readonly #keys = new Map<ByteString, Revision>();
-  readonly #versions = new Map<ByteString, number>();
   readonly #ranges = new Set<SeenRange>();
+  readonly #appends: { readonly result: PendingAppend; readonly prefix: KeyPrefix | undefined }[] =
+    [];
+  /** The ranges as the function has asked for them. */
+  readonly #listed: KeySpan[] = [];
+  #uses: KeyUses | undefined;
 
   /** @param options returns the options of the next read */
-  constructor(root: PrefixedKeys, options: () => CallOptions) {
+  constructor(root: PrefixedKeys, options: () => CallOptions, view: PendingView | undefined) {
     this.root = root;
+    this.view = view;
+    this.pending = view && new PendingReads(view);
     const read: PrefixedKeys["read"] = (query, terms, toResult) =>
       root.read(query, terms, toResult, this.outerReads);
-    this.snapshot = new Snapshot({ connection: root.connection, read }, options);
+    const cache = view?.writes.base ?? new ReadCache();
+    this.snapshot = new CachedSnapshot({ connection: root.connection, read }, options, cache);
   }
 
   /** @throws RequestError `INVALID_ARGUMENT` for a handle of another client */
@@ -58,37 +81,57 @@ export class Attempt {
     this.root = this.root.withFences(fences);
   }
 
-  get hasRead(): boolean {
-    return this.#keys.size + this.#ranges.size > 0;
+  /** Whether the function has lost its revision, or was interrupted. */
+  get isVoid(): boolean {
+    return (this.snapshot.loss ?? this.pending?.interruption) !== undefined;
   }
 
-  /** For each key and range that was read, a number that each write to it changes. */
-  get versions(): ReadonlyMap<ByteString, number> {
-    const ranges = Array.from(this.#ranges, (seen) => [seen.span.from, seen.versions] as const);
-    return new Map([...this.#versions, ...ranges]);
+  get hasReadPending(): boolean {
+    return this.pending?.isEmpty === false;
   }
 
-  /**
-   * For each key that was read, whether it is written too. A range is represented by its first key.
-   */
-  uses(): ReadonlyMap<ByteString, "read" | "write"> {
-    const spans = [
-      ...Array.from(this.#keys.keys(), (key) => ({ from: key, to: `${key}\0` })),
-      ...Array.from(this.#ranges, ({ span }) => span),
-    ];
-    return new Map(spans.map((span) => [span.from, this.writes.touches(span) ? "write" : "read"]));
+  /** Read this only after the function has ended. */
+  get uses(): KeyUses {
+    if (this.#uses !== undefined) return this.#uses;
+    const spans = [...this.#readSpans, ...this.outerReads.written.map(({ span }) => span)];
+    const uses = new Map<ByteString, "read" | "write">();
+    for (const span of spans)
+      if (uses.get(span.from) !== "write")
+        uses.set(span.from, this.writes.touches(span) ? "write" : "read");
+    this.#uses = uses;
+    return uses;
   }
 
-  async get(key: ByteString): Promise<KeyValue | undefined> {
+  async get(key: ByteString, toEntry: (kv: KeyValue) => Entry): Promise<Entry | undefined> {
     // A read must not see the writes that follow it while it waits.
     const writes = new WriteSet(this.writes);
-    let stored: KeyValue | undefined;
-    if (writes.needsStored(key) || writes.keepsLease(key)) {
-      [stored] = (await this.snapshot.read(pointQuery(fromByteString(key)))).kvs;
-      this.#keys.set(key, stored?.modRevision ?? 0);
-      this.#versions.set(key, stored?.version ?? 0);
-    }
-    return writes.over(key, stored);
+    const needsStored = writes.needsStored(key) || writes.keepsLease(key);
+    const stored = needsStored ? await this.#stored(key) : undefined;
+    const kv = writes.over(key, stored);
+    const entry = kv && toEntry(kv);
+    // Only an uncommitted write has no revision.
+    if (entry !== undefined && stored?.modRevision === 0)
+      this.pending?.defer(entry, key, kv === stored ? APPLIED_FIELDS : ["lease"]);
+    return entry;
+  }
+
+  add(addition: PutOperation): void {
+    this.writes.add(addition);
+    // A round needs the value to tell whether the commit will succeed.
+    if (addition.bounds !== undefined) this.snapshot.expect(pointQuery(addition.key));
+  }
+
+  append(append: PutOperation, prefix: KeyPrefix | undefined): PendingAppend {
+    const result = new PendingAppend();
+    this.writes.append(append);
+    this.#appends.push({ result, prefix });
+    return result;
+  }
+
+  /** The commit does not contain these additions, so their keys must be read. */
+  async checkReplacedBounds(): Promise<void> {
+    for (const addition of this.writes.replacedBounds)
+      added((await this.#stored(toByteString(addition.key)))?.value, addition);
   }
 
   async *list(
@@ -96,7 +139,10 @@ export class Attempt {
     { reverse = false, limit = 0 }: ListSettings,
   ): AsyncGenerator<KeyValue, void> {
     const writes = new WriteSet(this.writes);
-    const seen: SeenRange = { span, count: 0, versions: 0 };
+    this.writes.checkAppends(span);
+    this.pending?.checkRange(span);
+    this.#listed.push(span);
+    const seen: SeenRange = { span, count: 0 };
     let yielded = 0;
     // The commit compares the number of all keys, including those of locks.
     const pages = this.snapshot.pages(span, { reverse }, () => true);
@@ -104,7 +150,6 @@ export class Attempt {
       // The function may stop here, and then depends on no later key.
       seen.span = divide(span, key, reverse).passed;
       if (stored !== undefined) seen.count++;
-      seen.versions += stored?.version ?? 0;
       this.#ranges.add(seen);
       const kv = writes.over(key, stored);
       if (kv === undefined || !isData(kv)) continue;
@@ -118,8 +163,8 @@ export class Attempt {
   /**
    * Whether the comparison of a key that `tx` has read also covers its read at another revision.
    */
-  covers({ from, to }: KeySpan, revision: Revision): boolean {
-    const modRevision = to === `${from}\0` ? this.#keys.get(from) : undefined;
+  covers(span: KeySpan, revision: Revision): boolean {
+    const modRevision = isKey(span) ? this.#keys.get(span.from) : undefined;
     if (modRevision === undefined) return false;
     return revision >= (modRevision || this.snapshot.revision);
   }
@@ -127,14 +172,70 @@ export class Attempt {
   /** Returns comparisons that match as long as all reads would give the same results. */
   compares(): Compare[] {
     const ranges = [...this.#ranges];
-    const compares: Compare[] = [];
+    const compares = this.pending?.compares() ?? [];
     for (const [key, revision] of this.#keys) {
       if (ranges.some(({ span }) => contains(span, key))) continue;
-      compares.push(unchangedKey({ from: key, to: `${key}\0` }, revision));
+      compares.push(unchangedKey(spanOfKey(key), revision));
     }
     for (const { span, count } of ranges)
       compares.push(...unchangedRange(span, count, this.snapshot.revision));
     return compares;
+  }
+
+  /** Call this with the result of a successful commit. */
+  committed(result: OperationResult): void {
+    const responses = result.kind === "txn" ? result.responses : [];
+    this.pending?.committed(responses);
+    if (this.#appends.length === 0) return;
+    const appended = responses.filter((one) => one.kind === "put").slice(-this.#appends.length);
+    for (const [at, { result: own, prefix }] of this.#appends.entries()) {
+      const put = appended[at];
+      own.settle(put ? appendResponse(prefix?.result(put) ?? put) : resultError(result, "key"));
+    }
+  }
+
+  /** Whether a run with the same reads can follow these writes. */
+  canFollow(writes: PendingWrites): boolean {
+    const spans = [...this.#listed, ...this.outerReads.written.map(({ span }) => span)];
+    return (
+      !spans.some((span) => writes.touches(span)) &&
+      this.#readKeys.every((key) => writes.find(key, writes.position)?.value !== "unknown")
+    );
+  }
+
+  /** Shows this run's writes to the later functions of a round, unless another has overtaken it. */
+  addTo(writes: PendingWrites): void {
+    const { view } = this;
+    if (view === undefined || this.outerReads.written.length > 0) writes.addUnknown(this.writes);
+    else if (!this.#readSpans.some((span) => writes.touches(span, view.position)))
+      writes.add(this.writes);
+  }
+
+  /** Returns a key for which this run has seen another write than an earlier run. */
+  changedKey(earlier: Attempt): ByteString | undefined {
+    const isChanged = (key: ByteString, own = this.#keys.get(key)): boolean =>
+      own === undefined || (earlier.#keys.get(key) ?? own) !== own;
+    return this.#readKeys.find((key) => isChanged(key));
+  }
+
+  get #readKeys(): readonly ByteString[] {
+    return [...this.#keys.keys(), ...(this.pending?.keys ?? [])];
+  }
+
+  get #readSpans(): readonly KeySpan[] {
+    return [...this.#readKeys.map(spanOfKey), ...Array.from(this.#ranges, ({ span }) => span)];
+  }
+
+  async #stored(key: ByteString): Promise<KeyValue | undefined> {
+    const query = pointQuery(fromByteString(key));
+    const pending = this.pending?.get(key);
+    if (pending !== undefined) {
+      this.snapshot.expect(query);
+      return pending.kv;
+    }
+    const [stored] = (await this.snapshot.read(query)).kvs;
+    this.#keys.set(key, stored?.modRevision ?? 0);
+    return stored;
   }
 }
 

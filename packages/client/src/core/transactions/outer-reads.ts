@@ -25,6 +25,7 @@ export class OuterReads {
 
   /** @throws RequestError `INVALID_ARGUMENT` if the read would miss a write of the transaction */
   check(span: KeySpan): void {
+    this.#writes.checkAppends(span);
     if (!this.#writes.touches(span)) return;
     throw invalidArgument(
       "this read is inside a transaction function, but does not use its tx, so it would miss what the transaction has written; read through tx, tx.collection(collection) or tx.namespace(namespace)",

@@ -1,31 +1,26 @@
-import type { OperationResult, RangeQuery, TxnOperation } from "@holdfast/protocol/commands";
-import { backoffMs, below } from "@holdfast/protocol/runtime";
 import { CALL_FIELDS, type CallOptions } from "../call-options.ts";
 import { type Fields, POSITIVE } from "../fields.ts";
-import { txnResponse } from "../keys/operation-response.ts";
-import { revisionCheck } from "../keys/operations.ts";
 import type { PrefixedKeys } from "../keys/prefixed-keys.ts";
-import { detailsOf, hasCode, RequestError, rejected } from "../request-error.ts";
-import { same } from "../session/call.ts";
+import type { Connection } from "../session/connection.ts";
 import { Deadline } from "../waiting.ts";
 import { Attempt } from "./attempt.ts";
-import { unchangedSince } from "./outer-reads.ts";
-import type { Turn } from "./retry-queue.ts";
-import { Starvation } from "./starvation.ts";
+import { Chain } from "./chain.ts";
+import { commit } from "./commit.ts";
+import { Contender } from "./contender.ts";
+import type { KeyUses } from "./key-users.ts";
 import { Transaction } from "./transaction.ts";
 
 export interface TransactionOptions extends CallOptions {
   /**
    * The timeout across all attempts, in ms. It does not interrupt the function.
    *
-   * @default none, but each request has the `callTimeoutMs` of the client
+   * @default the `callTimeoutMs` of the client for each request, and for all retries together
    */
   readonly timeoutMs?: number | undefined;
   /**
-   * How many times the function may run. Without this option and `timeoutMs`, the call also gives
-   * up after about two seconds if others write much faster than the function runs.
+   * How many times the function may run. It replaces the default timeout of the retries.
    *
-   * @default 100
+   * @default no limit
    */
   readonly attemptsMax?: number | undefined;
 }
@@ -35,52 +30,45 @@ export const TRANSACTION_FIELDS: Fields<TransactionOptions> = {
   ...CALL_FIELDS,
 };
 
-const ATTEMPTS_MAX = 100;
-/** The retry backoff is random, below a bound that doubles up to this, in ms. */
-const PAUSE_MS_MAX = 250;
+type Outcome<Result> = { readonly result: Result } | { readonly error: unknown };
+
+const CHAINS = new WeakMap<Connection, Chain>();
 
 /** Runs the function until its writes are committed on the state that it has read (decision 61). */
 export async function runTransaction<Result>(
   keys: PrefixedKeys,
   run: (tx: Transaction) => Result | Promise<Result>,
-  { attemptsMax: givenMax, ...options }: TransactionOptions,
+  { attemptsMax, ...options }: TransactionOptions,
 ): Promise<Result> {
-  const { deps, retries } = keys.connection;
-  const deadline = new Deadline(deps.clock, options);
-  const { root } = keys;
-  const attemptsMax = givenMax ?? ATTEMPTS_MAX;
-  const starvation = (givenMax ?? options.timeoutMs) === undefined ? new Starvation() : undefined;
-  let turn: Turn | undefined;
+  const { clock } = keys.connection.deps;
+  const call = new TransactionCall(keys, options, attemptsMax);
+  let outcome: Outcome<Result> | undefined;
   try {
-    for (let attempts = 1; ; attempts++) {
-      const attempt = new Attempt(root, () => deadline.remaining());
-      const startedAt = deps.clock.now();
-      const ran = await runOnce(attempt, () => run(new Transaction(attempt, keys.prefix)));
-      const ranMs = deps.clock.now() - startedAt;
-      // New transactions would otherwise overtake the waiting ones repeatedly.
-      const givesWay =
-        turn === undefined &&
-        attempts < attemptsMax &&
-        attempt.hasRead &&
-        attempt.writes.keys.some((key) => retries.isTaken(key));
-      if (ran !== undefined && !givesWay && (await commit(attempt, deadline))) return ran.result;
-      const why = starvation?.conflict(attempt.versions, { startedAt, ranMs });
-      throwIfLast({ attempts, attemptsMax, why }, attempt.snapshot.loss);
-      if (turn === undefined) {
-        turn = retries.take(attempt.uses());
-        await deadline.wait(Number.POSITIVE_INFINITY, turn.begun);
-      } else await deadline.wait(below(deps.random, backoffMs(attempts, 1, PAUSE_MS_MAX)));
+    while (outcome === undefined) {
+      const attempt = call.begin();
+      const startedAt = clock.now();
+      outcome = await runOnce(attempt, () => run(new Transaction(attempt, keys.prefix)));
+      const ranMs = clock.now() - startedAt;
+      if (outcome !== undefined && (await call.settle(attempt, "result" in outcome))) break;
+      outcome = undefined;
+      await call.retry(attempt, ranMs);
     }
+    if ("error" in outcome) throw outcome.error;
+    return outcome.result;
+  } catch (error) {
+    throw call.explain(error);
   } finally {
-    turn?.end();
+    call.end();
   }
 }
 
-/** Returns `undefined` if the function has lost its revision, even if it has caught that error. */
+/**
+ * Returns `undefined` if the run is void, even if the function has caught the error that says so.
+ */
 async function runOnce<Result>(
   attempt: Attempt,
   start: () => Result | Promise<Result>,
-): Promise<{ readonly result: Result } | undefined> {
+): Promise<Outcome<Result> | undefined> {
   const { root, outerReads } = attempt;
   const { connection } = root;
   try {
@@ -89,65 +77,88 @@ async function runOnce<Result>(
       start,
     );
     attempt.calls.check();
-    if (attempt.snapshot.loss === undefined) return { result };
+    attempt.hasEnded = true;
+    if (attempt.writes.replacedBounds.length > 0) await attempt.checkReplacedBounds();
+    return attempt.isVoid ? undefined : { result };
   } catch (error) {
-    if (attempt.snapshot.loss === undefined) throw error;
+    return attempt.isVoid ? undefined : { error };
   } finally {
     attempt.hasEnded = true;
   }
-  return undefined;
 }
 
-/** Returns false after a conflict. */
-async function commit(attempt: Attempt, deadline: Deadline): Promise<boolean> {
-  const writes = attempt.writes.operations();
-  // Without writes, the transaction took effect at the revision of its reads.
-  if (writes.length === 0) return true;
-  const compares = attempt.compares();
-  // The comparisons cannot detect a key that a recovery has taken back to an older revision.
-  const check = compares
-    .slice(0, 1)
-    .map(({ key }) => revisionCheck(key, attempt.snapshot.revision));
-  const { root } = attempt;
-  try {
-    const read = (query: RangeQuery) => root.read(query, deadline.remaining(), same);
-    const outer = attempt.outerReads.written.filter(
-      ({ span, revision }) => !attempt.covers(span, revision),
-    );
-    if (outer.length > 0)
-      compares.push(...(await Promise.all(outer.map((one) => unchangedSince(one, read)))).flat());
-    const txn: TxnOperation = {
-      kind: "txn",
-      compares,
-      success: [...writes, ...check],
-      failure: [],
-    };
-    return await root.write(txn, deadline.remaining(), hasSucceeded);
-  } catch (error) {
-    if (hasCode(error, "COMPACTED", "FUTURE_REVISION")) return false;
-    if (!hasCode(error, "TOO_MANY_OPERATIONS")) throw error;
-    const details = detailsOf(error as RequestError);
-    const added = root.fences.flatMap((fence) => fence.compares).length;
-    const fence = added === 0 ? "" : `, and its locks add ${added}`;
-    const message = `the function has ${compares.length} reads (a range counts twice) and ${writes.length} writes${fence}: ${details.message}`;
-    throw new RequestError({ ...details, message });
+/** What a call does between the runs of its function. */
+class TransactionCall {
+  readonly #root: PrefixedKeys;
+  readonly #chain: Chain;
+  readonly #deadline: Deadline;
+  readonly #timeoutMs: number | undefined;
+  readonly #attemptsMax: number | undefined;
+  #attempts = 0;
+  #uses: KeyUses | undefined;
+  #contender: Contender | undefined;
+  #hasLost = false;
+
+  constructor({ root, connection }: PrefixedKeys, options: CallOptions, attemptsMax?: number) {
+    this.#root = root;
+    this.#chain = CHAINS.get(connection) ?? new Chain(connection);
+    CHAINS.set(connection, this.#chain);
+    this.#deadline = new Deadline(connection.deps.clock, options);
+    this.#timeoutMs = options.timeoutMs;
+    this.#attemptsMax = attemptsMax;
   }
-}
 
-/** The result of a conflict is so small that a session always stores it. */
-function hasSucceeded(result: OperationResult): boolean {
-  return result.kind === "answer-gone" || txnResponse(result).succeeded;
-}
+  begin(): Attempt {
+    this.#attempts++;
+    return new Attempt(this.#root, () => this.#deadline.remaining(), this.#contender?.turn?.view);
+  }
 
-function throwIfLast(
-  {
-    attempts,
-    attemptsMax,
-    why,
-  }: { attempts: number; attemptsMax: number; why: string | undefined },
-  cause: RequestError | undefined,
-): void {
-  if (attempts < attemptsMax && why === undefined) return;
-  const message = `the transaction conflicted in all ${attempts} attempts${why === undefined ? "" : `: ${why}`}; move slow work out of the function, read fewer keys, use add for counters, serialize the writers with withLock, or raise attemptsMax`;
-  throw new RequestError({ ...rejected("CONFLICT", message), retryable: true, cause });
+  /** Returns whether the caller may get the run's result or error. */
+  async settle(attempt: Attempt, hasReturned: boolean): Promise<boolean> {
+    const isWriting = hasReturned && !attempt.writes.isEmpty;
+    // Without writes, the transaction took effect at the revision of its reads.
+    if (!isWriting && !attempt.hasReadPending) return true;
+    if (this.#uses === undefined && attempt.uses.size > 0) {
+      this.#uses = attempt.uses;
+      this.#chain.users.add(this.#uses);
+      if (this.#attempts === 1 && this.#attemptsMax !== 1) {
+        // The commit would leave at this point anyway, and the first of several can join the
+        // others.
+        await this.#chain.iterationEnd();
+        if (attempt.isVoid || this.#chain.users.contendedKey(this.#uses) !== undefined)
+          return false;
+      }
+    }
+    const verdict = commit(attempt, isWriting, this.#deadline.remaining());
+    this.#chain.sent(verdict, attempt);
+    this.#contender?.endTurn(isWriting ? attempt : undefined);
+    const { succeeded, ...failure } = await verdict;
+    if ("error" in failure) throw failure.error;
+    this.#hasLost = !succeeded;
+    return succeeded;
+  }
+
+  /** Waits until the function may run again. */
+  async retry(attempt: Attempt, ranMs: number): Promise<void> {
+    const hasOwnLimit = (this.#attemptsMax ?? this.#timeoutMs) !== undefined;
+    this.#contender ??= new Contender(this.#chain, attempt, hasOwnLimit);
+    const contender = this.#contender;
+    contender.endTurn();
+    contender.failed(attempt, ranMs);
+    contender.hasLost = this.#hasLost;
+    if (this.#attempts === this.#attemptsMax)
+      throw contender.conflict("in its attempts", "attemptsMax");
+    await contender.wait(this.#deadline);
+  }
+
+  explain(failure: unknown): unknown {
+    if (this.#contender === undefined || this.#timeoutMs === undefined) return failure;
+    if (!this.#deadline.hasPassed) return failure;
+    return this.#contender.explain(failure, this.#timeoutMs);
+  }
+
+  end(): void {
+    this.#contender?.endTurn();
+    if (this.#uses !== undefined) this.#chain.users.remove(this.#uses);
+  }
 }

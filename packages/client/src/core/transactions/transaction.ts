@@ -20,14 +20,18 @@ import {
   toListedRange,
   toNamespacePrefix,
 } from "../keys/key-selector.ts";
+import type { AppendResponse } from "../keys/operation-response.ts";
 import {
   ADD_SETTINGS_FIELDS,
   type AddSettings,
+  APPEND_SETTINGS_FIELDS,
+  type AppendSettings,
   LIFETIME_FIELDS,
   type Lifetime,
   type RangeSelection,
   SELECTION_FIELDS,
   toAdd,
+  toAppend,
   toPut,
 } from "../keys/operations.ts";
 import { invalidArgument } from "../request-error.ts";
@@ -57,10 +61,8 @@ export class Transaction {
 
   /** Reads one key. */
   get(key: BytesLike): Promise<Entry | undefined> {
-    const read = async () => {
-      const kv = await this.#running.get(this.#prefixText + toByteString(toKey(key)));
-      return kv && this.#entryOf(kv);
-    };
+    const read = async () =>
+      this.#running.get(this.#prefixText + toByteString(toKey(key)), (kv) => this.#entryOf(kv));
     return this.#attempt.calls.track(read());
   }
 
@@ -98,12 +100,22 @@ export class Transaction {
   }
 
   /**
-   * Adds to a key's value without reading it, so it causes no conflict. If it is rejected, the
-   * transaction fails.
+   * Adds to a key's value without reading it, so it causes no conflict. If it is rejected, as
+   * by `min` or `max`, the transaction fails and writes nothing.
    */
   add(key: BytesLike, amount: number, options: AddSettings = {}): void {
     checkFields("the add options in a transaction", options, ADD_SETTINGS_FIELDS);
-    this.#running.writes.add(this.#whole(toAdd(key, amount, options)));
+    this.#running.add(this.#whole(toAdd(key, amount, options)));
+  }
+
+  /**
+   * Creates a key in commit order, as {@link Namespace.append} does. It causes no conflict. The
+   * fields of the result can be read once the transaction has committed.
+   */
+  append(prefix: BytesLike, value: BytesLike, options: AppendSettings = {}): AppendResponse {
+    checkFields("the append options in a transaction", options, APPEND_SETTINGS_FIELDS);
+    const append = toAppend(prefix, value, options, this.#prefixText);
+    return this.#running.append(this.#whole(append), this.#prefix);
   }
 
   /** Deletes one key, or all selected keys. */

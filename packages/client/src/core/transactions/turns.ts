@@ -1,24 +1,17 @@
-import type { ByteString, Clock } from "@holdfast/protocol/runtime";
+import type { ByteString, Clock, Millis } from "@holdfast/protocol/runtime";
 import { within } from "../waiting.ts";
-
-/**
- * After this time the next transaction runs too, in ms. The one before it may be waiting for its
- * result.
- */
-const TURN_MS_MAX = 1000;
+import type { KeyUses } from "./key-users.ts";
 
 export interface Turn {
   readonly begun: Promise<unknown>;
+  /** Resolves at the end of the turn, or at its time limit. */
+  readonly over: Promise<unknown>;
   /** May be called before the turn has begun. */
   end(): void;
 }
 
-/**
- * Serializes one client's conflicting transactions per key.
- * Otherwise only one of them would succeed in each round. This only saves attempts: the cluster
- * checks every commit.
- */
-export class RetryQueue {
+/** Serializes transactions per key. This only saves attempts: the cluster checks every commit. */
+export class Turns {
   readonly #clock: Clock;
   /** For each key, the end of the last turn that writes it, and the end of all its turns. */
   readonly #last = new Map<
@@ -30,30 +23,27 @@ export class RetryQueue {
     this.#clock = clock;
   }
 
-  isTaken(key: ByteString): boolean {
-    return this.#last.has(key);
-  }
-
   /**
    * Joins the queues of all keys atomically, so that no two turns wait for each other. Turns that
    * only read a key run together.
+   *
+   * @param limitMs after this time, the next turn begins too
    */
-  take(keys: ReadonlyMap<ByteString, "read" | "write">): Turn {
+  take(uses: KeyUses, limitMs: Millis): Turn {
     const begun = Promise.all(
-      Array.from(keys, ([key, use]) => this.#last.get(key)?.[use === "read" ? "writer" : "all"]),
+      Array.from(uses, ([key, use]) => this.#last.get(key)?.[use === "read" ? "writer" : "all"]),
     );
     let end = (): void => undefined;
     const ended = new Promise<void>((resolve) => {
       end = resolve;
     });
-    const over = begun.then(() => within(this.#clock, TURN_MS_MAX, ended));
-    for (const [key, use] of keys) {
+    const over = begun.then(() => within(this.#clock, limitMs, ended));
+    for (const [key, use] of uses) {
       const { writer, all: earlier } = this.#last.get(key) ?? {};
-      const all: Promise<void> = Promise.all([earlier, over]).then(() => {
-        if (this.#last.get(key)?.all === all) this.#last.delete(key);
-      });
+      const all = use === "write" ? over : Promise.all([earlier, over]);
       this.#last.set(key, { writer: use === "write" ? over : writer, all });
+      void all.then(() => this.#last.get(key)?.all === all && this.#last.delete(key));
     }
-    return { begun, end };
+    return { begun, over, end };
   }
 }

@@ -1,12 +1,24 @@
 import {
+  appendSpan,
+  type Bounds,
+  integerOf,
   type KeyValue,
   type PutOperation,
   sumOf,
   type TxnBranchOperation,
 } from "@holdfast/protocol/commands";
 import { type ByteString, emptyBytes, toByteString } from "@holdfast/protocol/runtime";
-import { contains, type KeySpan, rangeOf, toBytes } from "../keys/key-selector.ts";
+import {
+  contains,
+  isKey,
+  type KeySpan,
+  rangeOf,
+  spanOfKey,
+  toBytes,
+} from "../keys/key-selector.ts";
 import { failureError } from "../keys/operation-response.ts";
+import { OutOfBoundsError } from "../keys/out-of-bounds-error.ts";
+import { invalidArgument } from "../request-error.ts";
 
 /** With `ignoreLease`, its `ttlSeconds` is from an addition, for a key that has no lease. */
 interface Put extends PutOperation {
@@ -22,26 +34,54 @@ export class WriteSet {
   /** These follow the deletions. Only keys that were not deleted have additions. */
   readonly #puts: Map<ByteString, Put>;
   readonly #deletions: KeySpan[];
+  /** These follow all other writes. */
+  readonly #appends: PutOperation[] = [];
+  /** Bounded additions whose key was put or deleted afterwards. Their bounds still apply. */
+  readonly replacedBounds: PutOperation[] = [];
 
+  /** A copy serves only to read: it has no appends, and no replaced bounds. */
   constructor(copied?: WriteSet) {
     this.#puts = new Map(copied === undefined ? [] : copied.#puts);
     this.#deletions = copied === undefined ? [] : [...copied.#deletions];
   }
 
-  /** The keys of the puts, and the first key of each deletion. */
-  get keys(): readonly ByteString[] {
-    return [...this.#puts.keys(), ...this.#deletions.map(({ from }) => from)];
+  get isEmpty(): boolean {
+    return this.#puts.size + this.#deletions.length + this.#appends.length === 0;
+  }
+
+  get puts(): ReadonlyMap<ByteString, PutOperation> {
+    return this.#puts;
+  }
+
+  get deletions(): readonly KeySpan[] {
+    return this.#deletions;
+  }
+
+  get appendSpans(): readonly KeySpan[] {
+    return this.#appends.map(({ key }) => appendSpan(key));
   }
 
   /** Each put's key, and each deletion. */
   get spans(): readonly KeySpan[] {
-    const puts = Array.from(this.#puts.keys(), (key) => ({ from: key, to: `${key}\0` }));
-    return [...puts, ...this.#deletions];
+    return [...Array.from(this.#puts.keys(), spanOfKey), ...this.#deletions];
+  }
+
+  append(append: PutOperation): void {
+    this.#appends.push(append);
+  }
+
+  /** @throws RequestError `INVALID_ARGUMENT` if a range includes the keys of the appends */
+  checkAppends({ from, to }: KeySpan): void {
+    if (!this.appendSpans.some((span) => from < span.to && span.to <= to)) return;
+    throw invalidArgument(
+      "this range includes a key that the transaction has appended, which does not exist before the commit; read or delete the range before the append",
+    );
   }
 
   put(put: PutOperation): void {
     const key = toByteString(put.key);
     const earlier = this.#puts.get(key);
+    if (earlier?.bounds !== undefined) this.replacedBounds.push(earlier);
     if (put.ignoreLease && earlier?.amount !== undefined) {
       this.#puts.set(key, { ...withTtlOf(put, earlier), mayCreate: true });
     } else if (put.ignoreLease && !this.needsStored(key)) {
@@ -51,25 +91,32 @@ export class WriteSet {
   }
 
   add(addition: PutOperation): void {
-    const { amount = 0, ...put } = addition;
+    const { amount = 0, bounds: _, ...put } = addition;
     const key = toByteString(put.key);
     const earlier = this.#puts.get(key);
     const merged = earlier === undefined ? put : withTtlOf(earlier, put);
     if (this.needsStored(key)) {
       const total = (earlier?.amount ?? 0) + amount;
       if (!Number.isSafeInteger(total)) throw failureError({ reason: "overflow" });
-      this.#puts.set(key, { ...merged, amount: total });
-    } else this.#puts.set(key, { ...merged, value: added(earlier?.value, amount) });
+      const bounds = boundsOfBoth(earlier?.bounds, addition);
+      this.#puts.set(key, { ...merged, amount: total, ...(bounds && { bounds }) });
+    } else this.#puts.set(key, { ...merged, value: added(earlier?.value, addition) });
   }
 
   delete(span: KeySpan): void {
-    for (const key of this.putsIn(span)) this.#puts.delete(key);
+    this.checkAppends(span);
+    for (const key of this.putsIn(span)) {
+      const earlier = this.#puts.get(key);
+      if (earlier?.bounds !== undefined) this.replacedBounds.push(earlier);
+      this.#puts.delete(key);
+    }
     const isKnown = this.#deletions.some(({ from, to }) => from <= span.from && span.to <= to);
     if (!isKnown) this.#deletions.push(span);
   }
 
   /** The keys in a span that have a put or an addition, in order. */
   putsIn(span: KeySpan): ByteString[] {
+    if (isKey(span)) return this.#puts.has(span.from) ? [span.from] : [];
     return [...this.#puts.keys()].filter((key) => contains(span, key)).sort();
   }
 
@@ -97,7 +144,7 @@ export class WriteSet {
   over(key: ByteString, stored: KeyValue | undefined): KeyValue | undefined {
     const put = this.#puts.get(key);
     if (put === undefined) return this.needsStored(key) ? stored : undefined;
-    const value = put.amount === undefined ? toBytes(put.value) : added(stored?.value, put.amount);
+    const value = put.amount === undefined ? toBytes(put.value) : added(stored?.value, put);
     return {
       key: toBytes(put.key),
       value,
@@ -112,7 +159,7 @@ export class WriteSet {
     const deletions = this.#deletions
       .flatMap((span) => this.#betweenPuts(span))
       .map((span) => ({ kind: "delete-range", ...rangeOf(span), prevKv: false }) as const);
-    return [...deletions, ...Array.from(this.#puts.values(), operationOf)];
+    return [...deletions, ...Array.from(this.#puts.values(), operationOf), ...this.#appends];
   }
 
   #betweenPuts(span: KeySpan): readonly KeySpan[] {
@@ -143,8 +190,21 @@ function operationOf({ mayCreate, ...put }: Put): TxnBranchOperation {
   };
 }
 
-function added(value: Uint8Array | undefined, amount: number): Uint8Array {
-  const sum = sumOf(value, amount);
+/** The bounds of a total that hold exactly if those after each of its two additions do. */
+function boundsOfBoth(first: Bounds | undefined, second: PutOperation): Bounds | undefined {
+  if (first === undefined) return second.bounds;
+  const { MIN_SAFE_INTEGER: lowest, MAX_SAFE_INTEGER: highest } = Number;
+  const { amount = 0, bounds: { min, max } = { min: lowest, max: highest } } = second;
+  // Where the first addition has no bound, the total needs none.
+  const shifted = (bound: number): number =>
+    Math.abs(bound) === highest ? bound : Math.min(Math.max(bound + amount, lowest), highest);
+  return { min: Math.max(shifted(first.min), min), max: Math.min(shifted(first.max), max) };
+}
+
+/** @throws RequestError as the cluster would for this addition */
+export function added(value: Uint8Array | undefined, addition: PutOperation): Uint8Array {
+  const sum = sumOf(value, addition.amount ?? 0, addition.bounds);
+  if (sum === "out-of-bounds") throw new OutOfBoundsError(addition, integerOf(value) ?? 0);
   if (typeof sum !== "number") throw failureError({ reason: sum });
   return toBytes(String(sum));
 }

@@ -37,6 +37,7 @@ function branchLines(response: TxnBranchResponse): string {
   switch (response.kind) {
     case "put":
     case "add":
+    case "append":
       return `OK, revision ${response.revision}\n`;
     case "delete":
       return `deleted ${response.deleted}\n`;

@@ -1,0 +1,53 @@
+import {
+  type Operation,
+  type OperationResult,
+  type Prefix,
+  type PutOperation,
+  putsOf,
+} from "@holdfast/protocol/commands";
+import { recognizeCopies } from "../recognize-copies.ts";
+import { RequestError, rejected } from "../request-error.ts";
+import { textOf } from "./entry.ts";
+
+/**
+ * An addition would have passed its `min` or `max`, so the call or the transaction wrote nothing.
+ * The code is `OUT_OF_BOUNDS`.
+ */
+export class OutOfBoundsError extends RequestError {
+  static {
+    recognizeCopies(OutOfBoundsError, "OutOfBoundsError");
+  }
+
+  /** Includes the prefix of its namespace. */
+  readonly key: string;
+  /** The key's value before the addition. */
+  readonly value: number;
+
+  /** @internal */
+  constructor({ key, amount = 0, bounds }: PutOperation, value: number) {
+    const side = value + amount < (bounds?.min ?? 0) ? "below its min" : "above its max";
+    const message = `${JSON.stringify(textOf(key))} is ${value}, and the addition would leave it ${side}; nothing was written`;
+    super(rejected("OUT_OF_BOUNDS", message));
+    this.key = textOf(key);
+    this.value = value;
+  }
+}
+
+/**
+ * Returns the result of an operation.
+ *
+ * @throws OutOfBoundsError
+ */
+export function checkBounds(
+  result: OperationResult,
+  operation: Operation,
+  prefix?: Prefix,
+): OperationResult {
+  if (result.kind !== "failed" || result.failure.reason !== "out-of-bounds") return result;
+  const put = putsOf(operation)[result.failure.position];
+  if (put === undefined) return result;
+  throw new OutOfBoundsError(
+    { ...put, key: prefix?.key(put.key) ?? put.key },
+    result.failure.value,
+  );
+}

@@ -1,0 +1,212 @@
+import type { OperationResult, TxnOperation } from "@holdfast/protocol/commands";
+import { backoffMs, below, type Millis, type Revision } from "@holdfast/protocol/runtime";
+import { same } from "../session/call.ts";
+import { type Connection, NO_OPTIONS } from "../session/connection.ts";
+import { within } from "../waiting.ts";
+import type { Attempt } from "./attempt.ts";
+import { KeyUsers, type KeyUses } from "./key-users.ts";
+import { PendingWrites } from "./pending-writes.ts";
+import { CachedSnapshot, type Queries, ReadCache } from "./read-cache.ts";
+import { type Member, Round } from "./round.ts";
+import { type Turn, Turns } from "./turns.ts";
+
+/** The transactions in a round. It has twice as many as the previous one has committed. */
+const ROUND_SIZE = { min: 16, max: 256 } as const;
+/** A client pauses after this many consecutive rounds without a commit. */
+const LOSSES_PER_PAUSE = 4;
+/** The pause is random, below a bound that grows up to this, in ms. */
+const PAUSE_MS_MAX = 250;
+/** The largest base that a round reads again in the log. */
+const PROBE = { queriesMax: 64, bytesMax: 1024 * 1024 } as const;
+/** After this time the next slow function on the same keys runs too, in ms. */
+const SLOW_TURN_MS_MAX = 1000;
+/** Slow functions may hold up a round only once in this many times their duration. */
+const SLOW_SHARE = 5;
+/** After this time without a response, in ms, the cluster is why transactions wait. */
+const STALLED_MS = 1000;
+
+/** The response to a commit. `revision` is infinite if the cluster has reported none. */
+export interface Verdict {
+  readonly succeeded: boolean;
+  readonly revision: Revision;
+}
+
+/**
+ * Runs the conflicting transactions of one client in rounds (decision 61). It only schedules them:
+ * the cluster validates every commit.
+ */
+export class Chain {
+  readonly users: KeyUsers = new KeyUsers();
+  readonly #connection: Connection;
+  readonly #slowTurns: Turns;
+  readonly #commits = new Set<Promise<void>>();
+  #waiting = new Set<Member>();
+  #isRunning = false;
+  #iterationEnd: Promise<void> | undefined;
+  /** A round on an older revision than this would conflict. */
+  #floor: Revision = 0;
+  /** The successes and conflicts since the last round began. */
+  #score = { wins: 0, losses: 0 };
+  #slowTurnAt: Millis = 0;
+  #askedAt: Millis | undefined;
+
+  constructor(connection: Connection) {
+    this.#connection = connection;
+    this.#slowTurns = new Turns(connection.deps.clock);
+  }
+
+  /** Whether the rounds are waiting for the cluster, as opposed to other transactions. */
+  get isStalled(): boolean {
+    return this.#connection.deps.clock.now() - (this.#askedAt ?? Number.NaN) > STALLED_MS;
+  }
+
+  /** Resolves when the functions that finish in this event-loop iteration have done so. */
+  iterationEnd(): Promise<void> {
+    this.#iterationEnd ??= this.#connection.eventLoop.next().then(() => {
+      this.#iterationEnd = undefined;
+    });
+    return this.#iterationEnd;
+  }
+
+  /** Slow functions outlast their turns in a round, so they join one at a time for each key. */
+  slowTurn(uses: KeyUses): Turn {
+    return this.#slowTurns.take(uses, SLOW_TURN_MS_MAX);
+  }
+
+  join(member: Member): void {
+    this.#waiting.add(member);
+    if (!this.#isRunning) void this.#run();
+  }
+
+  leave(member: Member): void {
+    this.#waiting.delete(member);
+  }
+
+  /** Call this if the revision of a function's reads is gone. */
+  forgetReads(): void {
+    this.#floor = Number.POSITIVE_INFINITY;
+  }
+
+  /** Makes the next round wait for a commit. */
+  sent(verdict: Promise<Verdict>, { uses, view }: Pick<Attempt, "uses" | "view">): void {
+    const commit = verdict.then(({ succeeded, revision }) => {
+      this.#commits.delete(commit);
+      const isChained = view !== undefined;
+      if (isChained) this.#score[succeeded ? "wins" : "losses"]++;
+      if (isChained || !succeeded || this.users.contendedKey(uses) !== undefined)
+        this.#floor = Math.max(this.#floor, revision);
+    });
+    this.#commits.add(commit);
+  }
+
+  async #run(): Promise<void> {
+    this.#isRunning = true;
+    const { clock, random } = this.#connection.deps;
+    let size: number = ROUND_SIZE.max;
+    let lostRounds = 0;
+    let probe: Promise<ReadCache | undefined> | undefined;
+    for (this.#score = { wins: 0, losses: 0 }; ; ) {
+      let [probed] = await this.#ask(Promise.all([probe, Promise.all(this.#commits)]));
+      await this.iterationEnd();
+      if (this.#waiting.size === 0) break;
+      const { wins, losses } = this.#score;
+      if (wins + losses > 0) size = Math.min(Math.max(2 * wins, ROUND_SIZE.min), ROUND_SIZE.max);
+      lostRounds = wins === 0 && losses > 0 ? lostRounds + 1 : 0;
+      if (lostRounds > 0 && lostRounds % LOSSES_PER_PAUSE === 0) {
+        await within(clock, below(random, backoffMs(lostRounds / 2, 1, PAUSE_MS_MAX)));
+        probed = undefined;
+      }
+      const { group, base } = await this.#prepare(size, probed);
+      this.#score = { wins: 0, losses: 0 };
+      const mayLose = lostRounds > 0 || group.some(({ hasLost }) => hasLost);
+      probe = mayLose ? this.#probe(queriesOf(group), base) : undefined;
+      await this.#play(group, base);
+    }
+    this.#isRunning = false;
+  }
+
+  /** Takes the members of the next round, and fetches what they have read at one revision. */
+  async #prepare(
+    size: number,
+    probed: ReadCache | undefined,
+  ): Promise<{ readonly group: readonly Member[]; readonly base: ReadCache }> {
+    let base = this.#newest(probed ?? new ReadCache(), this.#first(size));
+    if (base.revision < this.#floor) {
+      this.#floor = 0;
+      base = await this.#fetch(new ReadCache(), this.#first(size));
+      // The callers of the last round have been reading too, and can join this one.
+      await this.iterationEnd();
+    }
+    const group = this.#first(size);
+    for (const member of group) this.#waiting.delete(member);
+    // No function may see an older state than before: its call may have begun after that state.
+    base = this.#newest(base, group);
+    for (const cache of new Set(group.map(({ last }) => last.snapshot.cache))) base.absorb(cache);
+    return { group, base: await this.#fetch(base, group) };
+  }
+
+  async #play(group: readonly Member[], base: ReadCache): Promise<void> {
+    const { clock } = this.#connection.deps;
+    const startedAt = clock.now();
+    const round = new Round(this.#connection, new PendingWrites(base));
+    const { postponed, hasWaited } = await round.play(group, startedAt >= this.#slowTurnAt);
+    if (hasWaited) this.#slowTurnAt = startedAt + SLOW_SHARE * (clock.now() - startedAt);
+    if (postponed.length > 0) this.#waiting = new Set([...postponed, ...this.#waiting]);
+  }
+
+  #first(count: number): readonly Member[] {
+    const first: Member[] = [];
+    for (const member of this.#waiting) if (first.push(member) === count) break;
+    return first;
+  }
+
+  #newest(other: ReadCache, members: readonly Member[]): ReadCache {
+    return [other, ...members.map(({ last }) => last.snapshot.cache)]
+      .filter(({ clusterChange }) => clusterChange === this.#connection.lastClusterChange)
+      .reduce((newest, one) => (one.revision > newest.revision ? one : newest), new ReadCache());
+  }
+
+  /** A read that fails here fails again in its function, which reports the error. */
+  async #fetch(cache: ReadCache, members: readonly Member[]): Promise<ReadCache> {
+    const connection = this.#connection;
+    const missing = [...queriesOf(members)].filter(([id]) => cache.find(id) === undefined);
+    const source = { connection, read: connection.read.bind(connection) };
+    const snapshot = new CachedSnapshot(source, () => NO_OPTIONS, cache);
+    await this.#ask(Promise.allSettled(missing.map(([, query]) => snapshot.read(query))));
+    return cache;
+  }
+
+  /**
+   * Reads the keys of a round in the log, just before its commits. If they fail, the next round
+   * starts a round trip ahead of the client that has won, so clients take turns. The commits cannot
+   * return these values: a session must be able to store the result of a conflict.
+   */
+  async #probe(queries: Queries, base: ReadCache): Promise<ReadCache | undefined> {
+    if (queries.size > PROBE.queriesMax || base.bytes > PROBE.bytesMax) return undefined;
+    const success = Array.from(queries.values(), (query) => ({ kind: "range", query }) as const);
+    const txn: TxnOperation = { kind: "txn", compares: [], success, failure: [] };
+    const result: OperationResult | undefined = await this.#connection
+      .write(txn, NO_OPTIONS, same)
+      .catch(() => undefined);
+    if (result?.kind !== "txn") return undefined;
+    const cache = new ReadCache();
+    cache.revision = result.revision;
+    cache.clusterChange = this.#connection.lastClusterChange;
+    for (const [at, id] of [...queries.keys()].entries()) {
+      const response = result.responses[at];
+      if (response?.kind === "range") cache.add(id, response.range);
+    }
+    return cache;
+  }
+
+  async #ask<Result>(response: Promise<Result>): Promise<Result> {
+    this.#askedAt = this.#connection.deps.clock.now();
+    return response.finally(() => {
+      this.#askedAt = undefined;
+    });
+  }
+}
+
+function queriesOf(members: readonly Member[]): Queries {
+  return new Map(members.flatMap(({ last }) => [...last.snapshot.queries]));
+}

@@ -1,0 +1,86 @@
+import type { OperationResult, RangeQuery, TxnOperation } from "@holdfast/protocol/commands";
+import type { CallOptions } from "../call-options.ts";
+import { resultError } from "../keys/operation-response.ts";
+import { revisionCheck } from "../keys/operations.ts";
+import { checkBounds } from "../keys/out-of-bounds-error.ts";
+import type { PrefixedKeys } from "../keys/prefixed-keys.ts";
+import { detailsOf, hasCode, RequestError } from "../request-error.ts";
+import { same } from "../session/call.ts";
+import type { Attempt } from "./attempt.ts";
+import type { Verdict } from "./chain.ts";
+import { unchangedSince } from "./outer-reads.ts";
+
+const NO_REVISION: number = Number.POSITIVE_INFINITY;
+
+/** The cluster reports these before it validates the reads, which may have been wrong. */
+const UNVALIDATED = [
+  "INVALID_ARGUMENT",
+  "PERMISSION_DENIED",
+  "REQUEST_TOO_LARGE",
+  "TOO_MANY_OPERATIONS",
+] as const;
+
+/**
+ * Validates the reads of a run, and applies its writes if `isWriting`. Resolves with an error
+ * unless the result is a success or a conflict.
+ */
+export async function commit(
+  attempt: Attempt,
+  isWriting: boolean,
+  options: CallOptions,
+): Promise<Verdict & { readonly error?: unknown }> {
+  const { root, pending } = attempt;
+  const writes = isWriting ? attempt.writes.operations() : [];
+  const compares = attempt.compares();
+  // The comparisons cannot detect a key that a recovery has taken back to an older revision.
+  const check = compares
+    .slice(0, 1)
+    .map(({ key }) => revisionCheck(key, attempt.snapshot.revision));
+  try {
+    const read = (query: RangeQuery) => root.read(query, options, same);
+    const outer = attempt.outerReads.written.filter(
+      ({ span, revision }) => isWriting && !attempt.covers(span, revision),
+    );
+    if (outer.length > 0)
+      compares.push(...(await Promise.all(outer.map((one) => unchangedSince(one, read)))).flat());
+    const success = [...(pending?.operations() ?? []), ...writes, ...check];
+    const txn: TxnOperation = { kind: "txn", compares, success, failure: [] };
+    // Reads need no fence.
+    const result = await (isWriting ? root : root.connection).write(txn, options, same);
+    return verdictOf(attempt, checkBounds(result, txn));
+  } catch (error) {
+    const lost = { succeeded: false, revision: NO_REVISION };
+    if (hasCode(error, "COMPACTED", "FUTURE_REVISION")) return lost;
+    if (attempt.hasReadPending && hasCode(error, ...UNVALIDATED)) {
+      attempt.wasRejected = true;
+      return lost;
+    }
+    if (!(error instanceof RequestError)) return { ...lost, error };
+    if (error.code === "TOO_MANY_OPERATIONS")
+      return { ...lost, error: withCounts(error, root, compares.length, writes.length) };
+    if (isWriting) return { ...lost, error };
+    return { ...lost, error: new RequestError({ ...detailsOf(error), outcome: "not-applied" }) };
+  }
+}
+
+function withCounts(
+  error: RequestError,
+  { fences }: PrefixedKeys,
+  reads: number,
+  writes: number,
+): RequestError {
+  const added = fences.flatMap((fence) => fence.compares).length;
+  const fence = added === 0 ? "" : `, and its locks add ${added}`;
+  const message = `the function has ${reads} reads (a range counts twice) and ${writes} writes${fence}: ${error.message}`;
+  return new RequestError({ ...detailsOf(error), message });
+}
+
+function verdictOf(attempt: Attempt, result: OperationResult): Verdict {
+  const { revision } = result;
+  // The result of a conflict is so small that a session always stores it.
+  if (result.kind === "answer-gone") attempt.committed(result);
+  else if (result.kind !== "txn") throw resultError(result, "txn");
+  else if (result.succeeded) attempt.committed(result);
+  else return { succeeded: false, revision };
+  return { succeeded: true, revision };
+}

@@ -1,0 +1,96 @@
+import type { KeyValue, RangeQuery, RangeResult } from "@holdfast/protocol/commands";
+import { type Revision, toByteString } from "@holdfast/protocol/runtime";
+import type { CallOptions } from "../call-options.ts";
+import { FIRST_PAGE_KEYS, Snapshot, type SnapshotSource } from "../keys/snapshot.ts";
+import type { RequestError } from "../request-error.ts";
+
+/** A cache ignores further results, in bytes. A function then reads them from the cluster. */
+const CACHE_BYTES_MAX: number = 4 * 1024 * 1024;
+const PAIR_OVERHEAD_BYTES = 256;
+/** How many queries of one run are fetched ahead of the next. */
+const QUERIES_MAX = 128;
+
+/** Queries by {@link idOf}. */
+export type Queries = ReadonlyMap<string, RangeQuery>;
+
+/** The results of queries at one revision. */
+export class ReadCache {
+  /** 0 until the first read. */
+  revision: Revision = 0;
+  /** The connection's `lastClusterChange` at that read. */
+  clusterChange: RequestError | undefined;
+  bytes = 0;
+  readonly #results = new Map<string, RangeResult>();
+
+  find(id: string): RangeResult | undefined {
+    return this.#results.get(id);
+  }
+
+  /** Returns false if the result is not kept. */
+  add(id: string, range: RangeResult): boolean {
+    if (this.#results.has(id) || range.kvs.length > FIRST_PAGE_KEYS) return false;
+    const bytes = range.kvs.reduce(
+      (sum, { key, value }) => sum + key.length + value.length + PAIR_OVERHEAD_BYTES,
+      id.length + PAIR_OVERHEAD_BYTES,
+    );
+    if (this.bytes + bytes > CACHE_BYTES_MAX) return false;
+    this.bytes += bytes;
+    this.#results.set(id, range);
+    return true;
+  }
+
+  /** Adds the results of another cache, if it has the same revision. */
+  absorb(other: ReadCache): void {
+    if (other === this || other.revision !== this.revision) return;
+    if (other.clusterChange !== this.clusterChange) return;
+    for (const [id, range] of other.#results) this.add(id, range);
+  }
+}
+
+/** A snapshot that reads through a cache, and records its queries. */
+export class CachedSnapshot extends Snapshot {
+  readonly cache: ReadCache;
+  readonly queries: Map<string, RangeQuery> = new Map();
+  readonly #source: SnapshotSource;
+
+  constructor(source: SnapshotSource, options: () => CallOptions, cache: ReadCache) {
+    super(source, options, cache.revision);
+    this.#source = source;
+    this.cache = cache;
+  }
+
+  /** Records a query that the next run will probably need, and returns its ID. */
+  expect(query: RangeQuery): string {
+    const id = idOf(query);
+    if (query.limit <= FIRST_PAGE_KEYS && this.queries.size < QUERIES_MAX)
+      this.queries.set(id, query);
+    return id;
+  }
+
+  override async read(query: RangeQuery): Promise<RangeResult> {
+    const id = this.expect(query);
+    const known = this.cache.find(id);
+    if (known !== undefined) return copyOf(known);
+    const range = await super.read(query);
+    this.cache.revision = this.revision;
+    this.cache.clusterChange = this.#source.connection.lastClusterChange;
+    return this.cache.add(id, range) ? copyOf(range) : range;
+  }
+}
+
+/** The queries of a transaction differ only in these fields. */
+export function idOf({ key, rangeEnd, limit, sortOrder }: RangeQuery): string {
+  if (rangeEnd.length === 0) return `=${toByteString(key)}`;
+  return `${sortOrder} ${limit} ${key.length} ${toByteString(key)}${toByteString(rangeEnd)}`;
+}
+
+/** A function may change the bytes that it has read, and other functions must not see that. */
+function copyOf(range: RangeResult): RangeResult {
+  const copy = (kv: KeyValue) => ({ ...kv, key: copyBytes(kv.key), value: copyBytes(kv.value) });
+  return { ...range, kvs: range.kvs.map(copy) };
+}
+
+/** The copy of a `Buffer` is a `Buffer`, but its own `slice` would share the memory. */
+function copyBytes(bytes: Uint8Array): Uint8Array {
+  return Uint8Array.prototype.slice.call(bytes);
+}

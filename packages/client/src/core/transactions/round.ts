@@ -1,0 +1,85 @@
+import type { Millis } from "@holdfast/protocol/runtime";
+import type { Connection } from "../session/connection.ts";
+import type { Attempt } from "./attempt.ts";
+import type { PendingView, PendingWrites } from "./pending-writes.ts";
+import { Turns } from "./turns.ts";
+
+/** A function that takes longer is slow, and the next one begins without it, in ms. */
+const TURN_MS = 3;
+/** Now and then a round waits this long for slow functions, so that they can commit too, in ms. */
+const LONG_TURN_MS = 100;
+
+/** A transaction that waits for a round. */
+export interface Member {
+  /** Its last complete run, which predicts the keys of the next. */
+  readonly last: Attempt;
+  readonly lastMs: Millis;
+  /** Whether the cluster has reported a conflict. */
+  readonly hasLost: boolean;
+  /** Whether it cannot run on uncommitted writes. */
+  readonly goesFirst: boolean;
+  readonly isWaiting: boolean;
+  isSlow: boolean;
+  start(turn: RoundTurn): void;
+}
+
+export interface RoundTurn {
+  /** `undefined` if the round has no base, so that the function must read for itself. */
+  readonly view: PendingView | undefined;
+  /** @param sent the run, if its writes are on their way to the cluster */
+  end(sent?: Attempt): void;
+}
+
+/** Runs functions in turn, each on the uncommitted writes of those before it. */
+export class Round {
+  readonly #connection: Connection;
+  readonly #writes: PendingWrites;
+  readonly #turns: Turns;
+
+  constructor(connection: Connection, writes: PendingWrites) {
+    this.#connection = connection;
+    this.#writes = writes;
+    this.#turns = new Turns(connection.deps.clock);
+  }
+
+  /** Resolves when all turns are over, with the members that must wait for the next round. */
+  async play(
+    group: readonly Member[],
+    mayWait: boolean,
+  ): Promise<{ readonly postponed: readonly Member[]; readonly hasWaited: boolean }> {
+    const isLong = group.map(({ isSlow, lastMs }) => mayWait && isSlow && lastMs < LONG_TURN_MS);
+    const played = await Promise.all(
+      group.map((member, at) => this.#play(member, isLong[at] ? LONG_TURN_MS : TURN_MS)),
+    );
+    const postponed = group.filter(({ isWaiting }, at) => isWaiting && !played[at]);
+    return { postponed, hasWaited: isLong.includes(true) };
+  }
+
+  async #play(member: Member, limitMs: Millis): Promise<boolean> {
+    const turn = this.#turns.take(member.last.uses, limitMs);
+    await turn.begun;
+    const writes = this.#writes;
+    const { base, position } = writes;
+    // Without an earlier read, nothing shows that the base is not older than the member's call.
+    const hasBase =
+      Math.min(base.revision, member.last.snapshot.revision) > 0 &&
+      base.clusterChange === this.#connection.lastClusterChange;
+    const mayFollow = hasBase && !member.goesFirst && member.last.canFollow(writes);
+    if (!member.isWaiting || (position > 0 && !mayFollow)) {
+      turn.end();
+      return false;
+    }
+    let hasEnded = false;
+    member.start({
+      view: hasBase ? { writes, position } : undefined,
+      end(sent) {
+        hasEnded = true;
+        sent?.addTo(writes);
+        turn.end();
+      },
+    });
+    await turn.over;
+    member.isSlow ||= !hasEnded;
+    return true;
+  }
+}
