@@ -74,24 +74,27 @@ test("a mirror drops the writes that a recovery has lost", async () => {
   expect(mirror.get("balance")?.text()).toBe("0");
 });
 
-test("a slow transaction among fast ones fails early with the remedy, and the fast ones commit", async () => {
+test("a slow transaction among fast ones fails at its deadline with the key, and the fast ones commit", async () => {
   const cluster = await Scenario.start({ nodes: 1, writeMs: 5 });
   let isOver = false;
-  const increment = (client: Holdfast, waitMs: number) =>
-    client.transaction(async (tx) => {
-      const count = (await tx.get("n"))?.json<number>() ?? 0;
-      if (waitMs > 0) await cluster.timeline.pause(waitMs);
-      tx.put("n", `${count + 1}`);
-    });
+  const increment = (client: Holdfast, waitMs: number, timeoutMs?: number) =>
+    client.transaction(
+      async (tx) => {
+        const count = (await tx.get("n"))?.json<number>() ?? 0;
+        if (waitMs > 0) await cluster.timeline.pause(waitMs);
+        tx.put("n", `${count + 1}`);
+      },
+      { timeoutMs },
+    );
   const fast = Array.from({ length: 9 }, async () => {
     const client = cluster.connect();
     while (!isOver) await increment(client, 0);
   });
   const since = cluster.timeline.now;
 
-  await expect(cluster.call(increment(cluster.connect(), 50))).rejects.toMatchObject({
-    code: "CONFLICT",
-    message: expect.stringContaining("withLock"),
+  await expect(cluster.call(increment(cluster.connect(), 50, 3000))).rejects.toMatchObject({
+    code: "TIMEOUT",
+    message: expect.stringContaining('"n"'),
   });
 
   expect(cluster.timeline.now - since).toBeLessThan(4000);

@@ -1,12 +1,14 @@
 import type { Holdfast, Mirror } from "@holdfast/client/core";
 import type { Dice } from "../dice.ts";
 import { Bank } from "../invariants/bank.ts";
+import { Shop } from "../invariants/shop.ts";
 import { ProcessTime } from "../machine/process-time.ts";
 import { ensure, Violation } from "../violation.ts";
 import { CallLoops } from "./call-loop.ts";
 import { connectClient, type Workload } from "./workload.ts";
 
 const PREFIX = "bank/";
+const SHOP = "shop/";
 const EXPIRING = "expiring/";
 /** The keys with a TTL are gone after this time, in ms, even with clocks that drift. */
 const EXPIRED_MS = 20_000;
@@ -17,12 +19,14 @@ const CALLS_AT_ONCE = 4;
 
 /**
  * SDK clients that use a {@link Bank} through a namespace, mirror it, and write keys with a TTL.
+ * They also sell in a {@link Shop}.
  */
 export class BankClients {
   readonly #workload: Workload;
   readonly #dice: Dice;
   readonly #loops: CallLoops;
   readonly #bank: Bank;
+  readonly #shop: Shop;
   readonly #clients: Holdfast[] = [];
 
   constructor(workload: Workload, dice: Dice) {
@@ -30,6 +34,7 @@ export class BankClients {
     this.#dice = dice;
     this.#loops = new CallLoops(workload, dice);
     this.#bank = new Bank(dice.random);
+    this.#shop = new Shop(dice.random);
   }
 
   get openCalls(): number {
@@ -46,13 +51,15 @@ export class BankClients {
 
   /** Call this after the faults. It closes the clients. */
   async check(): Promise<void> {
-    const store = this.#clients[0]?.namespace(PREFIX);
-    if (store === undefined) return;
+    const [client] = this.#clients;
+    if (client === undefined) return;
+    const store = client.namespace(PREFIX);
+    await this.#shop.check(client.namespace(SHOP), LAST_CALL);
     await this.#bank.check(store, LAST_CALL);
     await this.#workload.timeline.pause(EXPIRED_MS);
     const { count } = await store.range({ prefix: EXPIRING }, LAST_CALL);
     ensure(count === 0, "I22", () => `${count} keys have outlived their TTL`);
-    await Promise.all(this.#clients.map((client) => client.close()));
+    await Promise.all(this.#clients.map((one) => one.close()));
   }
 
   #begin(number: number): void {
@@ -60,6 +67,7 @@ export class BankClients {
     const client = connectClient(this.#workload, this.#dice, new ProcessTime(timeline), CALL_MS);
     this.#clients.push(client);
     const store = client.namespace(PREFIX);
+    const shop = client.namespace(SHOP);
     let mirror: Mirror | undefined;
     this.#loops.begin({
       nameOf: () => `bank ${number}`,
@@ -69,6 +77,7 @@ export class BankClients {
         const expiring = { ttlSeconds: this.#dice.between(1, 3), ...options };
         const results = await Promise.allSettled([
           ...Array.from({ length: CALLS_AT_ONCE }, () => this.#bank.act(store, options)),
+          ...Array.from({ length: CALLS_AT_ONCE }, () => this.#shop.act(shop, options)),
           this.#bank.checkMirror(store, mirror, options),
           store.put(`${EXPIRING}${this.#dice.below(3)}`, "", expiring),
         ]);

@@ -61,7 +61,7 @@ export const BANK_MUTANTS: readonly Mutant[] = [
     file: "client/dist/core/transactions/attempt.js",
     code: "ranges.some(({ span }) => contains(span, key))",
     instead: "true",
-    seenBy: ["I36"],
+    seenBy: ["I36", "I72", "I73"],
     ...BUSY_BANK,
   },
   {
@@ -92,9 +92,37 @@ export const BANK_MUTANTS: readonly Mutant[] = [
   {
     name: "an-unknown-commit-counts-as-a-conflict",
     file: "client/dist/core/transactions/run-transaction.js",
-    code: "deadline.remaining(), hasSucceeded)",
-    instead: "deadline.remaining(), hasSucceeded).catch(() => false)",
+    code: "throw failure.error;",
+    instead: '{ if (failure.error.outcome === "unknown") return false; throw failure.error; }',
     seenBy: ["I37"],
+    ...BUSY_BANK,
+  },
+  {
+    name: "a-chained-commit-skips-its-validation",
+    from: "decision 61",
+    file: "client/dist/core/transactions/attempt.js",
+    code: "this.pending?.compares() ?? []",
+    instead: "[]",
+    seenBy: ["I36", "I72", "I73"],
+    ...BUSY_BANK,
+  },
+  {
+    name: "a-chained-result-is-released-early",
+    from: "decision 61",
+    file: "client/dist/core/transactions/run-transaction.js",
+    code: "!isWriting && !attempt.hasReadPending",
+    instead: "!isWriting",
+    seenBy: ["I72"],
+    ...BUSY_BANK,
+  },
+  {
+    name: "a-bound-is-checked-after-the-write",
+    from: "decision 61",
+    file: "store/state-machine/dist/operations/txn.js",
+    code: "return writer.failed(rejected);",
+    instead:
+      'return { kind: "failed", revision: (yield* execute(decided, writer)).revision, failure: rejected };',
+    seenBy: ["I72", "I73"],
     ...BUSY_BANK,
   },
   {
