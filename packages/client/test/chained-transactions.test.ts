@@ -166,6 +166,26 @@ test("transactions that take the first key of a range each get another, in two a
     expect(taken).toEqual(Array.from({ length: 20 }, (_, at) => at));
   }));
 
+test("a backlog on one key does not hold up the transactions on another", () =>
+  running(async (fixture) => {
+    const { client, time } = fixture;
+    await times(100, (at) => client.append("jobs/", `${at}`));
+    delay(fixture, 10);
+    const backlog = times(100, () =>
+      client.transaction(async (tx) => {
+        for await (const job of tx.list({ prefix: "jobs/" }, { limit: 1 })) tx.delete(job.key);
+      }),
+    );
+    await pause(fixture, 50);
+    const startedAt = time.clock.now();
+
+    await times(2, () => client.transaction(increment));
+
+    expect(time.clock.now() - startedAt).toBeLessThan(100);
+    await backlog;
+    expect(await texts(client)).toEqual(["n=2"]);
+  }));
+
 test("a function that hangs, throws or is aborted in its turn holds up no other", () =>
   running(async ({ client, time }) => {
     const controller = new AbortController();

@@ -4,6 +4,7 @@ import { same } from "../session/call.ts";
 import { type Connection, NO_OPTIONS } from "../session/connection.ts";
 import { within } from "../waiting.ts";
 import type { Attempt } from "./attempt.ts";
+import { Backlog } from "./backlog.ts";
 import { KeyUsers, type KeyUses } from "./key-users.ts";
 import { PendingWrites } from "./pending-writes.ts";
 import { CachedSnapshot, type Queries, ReadCache } from "./read-cache.ts";
@@ -40,7 +41,7 @@ export class Chain {
   readonly #connection: Connection;
   readonly #slowTurns: Turns;
   readonly #commits = new Set<Promise<void>>();
-  #waiting = new Set<Member>();
+  readonly #waiting = new Backlog();
   #isRunning = false;
   #iterationEnd: Promise<void> | undefined;
   /** A round on an older revision than this would conflict. */
@@ -74,7 +75,7 @@ export class Chain {
   }
 
   join(member: Member): void {
-    this.#waiting.add(member);
+    this.#waiting.add(member, this.users.contendedKey(member.last.uses));
     if (!this.#isRunning) void this.#run();
   }
 
@@ -108,7 +109,7 @@ export class Chain {
     for (this.#score = { wins: 0, losses: 0 }; ; ) {
       let [probed] = await this.#ask(Promise.all([probe, Promise.all(this.#commits)]));
       await this.iterationEnd();
-      if (this.#waiting.size === 0) break;
+      if (this.#waiting.isEmpty) break;
       const { wins, losses } = this.#score;
       if (wins + losses > 0) size = Math.min(Math.max(2 * wins, ROUND_SIZE.min), ROUND_SIZE.max);
       lostRounds = wins === 0 && losses > 0 ? lostRounds + 1 : 0;
@@ -125,20 +126,19 @@ export class Chain {
     this.#isRunning = false;
   }
 
-  /** Takes the members of the next round, and fetches what they have read at one revision. */
+  /** Chooses the members of the next round, and fetches what they have read at one revision. */
   async #prepare(
     size: number,
     probed: ReadCache | undefined,
   ): Promise<{ readonly group: readonly Member[]; readonly base: ReadCache }> {
-    let base = this.#newest(probed ?? new ReadCache(), this.#first(size));
+    let base = this.#newest(probed ?? new ReadCache(), this.#waiting.first(size));
     if (base.revision < this.#floor) {
       this.#floor = 0;
-      base = await this.#fetch(new ReadCache(), this.#first(size));
+      base = await this.#fetch(new ReadCache(), this.#waiting.first(size));
       // The callers of the last round have been reading too, and can join this one.
       await this.iterationEnd();
     }
-    const group = this.#first(size);
-    for (const member of group) this.#waiting.delete(member);
+    const group = this.#waiting.first(size);
     // No function may see an older state than before: its call may have begun after that state.
     base = this.#newest(base, group);
     for (const cache of new Set(group.map(({ last }) => last.snapshot.cache))) base.absorb(cache);
@@ -149,15 +149,8 @@ export class Chain {
     const { clock } = this.#connection.deps;
     const startedAt = clock.now();
     const round = new Round(this.#connection, new PendingWrites(base));
-    const { postponed, hasWaited } = await round.play(group, startedAt >= this.#slowTurnAt);
+    const { hasWaited } = await round.play(group, startedAt >= this.#slowTurnAt);
     if (hasWaited) this.#slowTurnAt = startedAt + SLOW_SHARE * (clock.now() - startedAt);
-    if (postponed.length > 0) this.#waiting = new Set([...postponed, ...this.#waiting]);
-  }
-
-  #first(count: number): readonly Member[] {
-    const first: Member[] = [];
-    for (const member of this.#waiting) if (first.push(member) === count) break;
-    return first;
   }
 
   #newest(other: ReadCache, members: readonly Member[]): ReadCache {

@@ -74,6 +74,7 @@ export class Contender implements Member {
 
   start(turn: RoundTurn): void {
     this.isWaiting = false;
+    this.#chain.leave(this);
     this.turn = turn;
     this.#started();
   }

@@ -42,20 +42,16 @@ export class Round {
     this.#turns = new Turns(connection.deps.clock);
   }
 
-  /** Resolves when all turns are over, with the members that must wait for the next round. */
-  async play(
-    group: readonly Member[],
-    mayWait: boolean,
-  ): Promise<{ readonly postponed: readonly Member[]; readonly hasWaited: boolean }> {
+  /** Resolves when all turns are over. A member that has not started keeps waiting. */
+  async play(group: readonly Member[], mayWait: boolean): Promise<{ readonly hasWaited: boolean }> {
     const isLong = group.map(({ isSlow, lastMs }) => mayWait && isSlow && lastMs < LONG_TURN_MS);
-    const played = await Promise.all(
+    await Promise.all(
       group.map((member, at) => this.#play(member, isLong[at] ? LONG_TURN_MS : TURN_MS)),
     );
-    const postponed = group.filter(({ isWaiting }, at) => isWaiting && !played[at]);
-    return { postponed, hasWaited: isLong.includes(true) };
+    return { hasWaited: isLong.includes(true) };
   }
 
-  async #play(member: Member, limitMs: Millis): Promise<boolean> {
+  async #play(member: Member, limitMs: Millis): Promise<void> {
     const turn = this.#turns.take(member.last.uses, limitMs);
     await turn.begun;
     const writes = this.#writes;
@@ -67,7 +63,7 @@ export class Round {
     const mayFollow = hasBase && !member.goesFirst && member.last.canFollow(writes);
     if (!member.isWaiting || (position > 0 && !mayFollow)) {
       turn.end();
-      return false;
+      return;
     }
     let hasEnded = false;
     member.start({
@@ -80,6 +76,5 @@ export class Round {
     });
     await turn.over;
     member.isSlow ||= !hasEnded;
-    return true;
   }
 }
