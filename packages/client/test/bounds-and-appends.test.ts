@@ -128,6 +128,16 @@ test("appended keys sort in commit order, after the other keys of their prefix",
     expect(entries[1]?.lease).not.toBe(0n);
   }));
 
+test("the result of an append in a transaction has its key in JSON, and in a copy", () =>
+  running(async ({ client }) => {
+    const line = await client.transaction((tx) => tx.append("log/", ""));
+
+    const [entry] = await collect(client.list({ prefix: "log/" }));
+    const expected = { kind: "append", key: entry?.key, revision: entry?.modRevision };
+    expect(JSON.parse(JSON.stringify(line))).toMatchObject(expected);
+    expect({ ...line }).toEqual({ ...expected, keyBytes: entry?.keyBytes });
+  }));
+
 test.each(["~00000001000000000007", "~5x", "~00000001000000000007/note"])(
   "appends follow the key %s, as after an import from another store",
   (imported) =>
@@ -150,6 +160,7 @@ test("an append fails if no key can follow, or if its prefix is empty", () =>
 
 test.each<[string, (tx: Transaction, line: { key: string }) => unknown]>([
   ["use its key", (tx, line) => tx.put("last", line.key)],
+  ["store its result", (tx, line) => tx.put("last", JSON.stringify(line))],
   ["list its prefix", (tx) => tx.range({ prefix: "log/" })],
   ["delete its prefix", (tx) => tx.delete({ prefix: "log/" })],
 ])("a function that has appended cannot %s", (_, act) =>

@@ -16,7 +16,7 @@ import { isData } from "../claims/claim-key.ts";
 import type { Entry } from "../keys/entry.ts";
 import type { KeyPrefix } from "../keys/key-prefix.ts";
 import { contains, divide, isKey, type KeySpan, spanOfKey } from "../keys/key-selector.ts";
-import { appendResponse, resultError } from "../keys/operation-response.ts";
+import { type AppendResponse, appendResponse, resultError } from "../keys/operation-response.ts";
 import type { PrefixedKeys } from "../keys/prefixed-keys.ts";
 import { invalidArgument } from "../request-error.ts";
 import { isSameClient } from "../running-function.ts";
@@ -121,11 +121,11 @@ export class Attempt {
     if (addition.bounds !== undefined) this.snapshot.expect(pointQuery(addition.key));
   }
 
-  append(append: PutOperation, prefix: KeyPrefix | undefined): PendingAppend {
+  append(append: PutOperation, prefix: KeyPrefix | undefined): AppendResponse {
     const result = new PendingAppend();
     this.writes.append(append);
     this.#appends.push({ result, prefix });
-    return result;
+    return result.response;
   }
 
   /** The commit does not contain these additions, so their keys must be read. */

@@ -1,35 +1,32 @@
-import type { Revision } from "@holdfast/protocol/runtime";
 import type { AppendResponse } from "../keys/operation-response.ts";
-import { invalidArgument, type RequestError } from "../request-error.ts";
+import { invalidArgument, RequestError } from "../request-error.ts";
 
-/** The response to an append in a transaction function. The commit fills it in. */
-export class PendingAppend implements AppendResponse {
-  readonly kind = "append";
-  #outcome: AppendResponse | RequestError | undefined;
+const FIELDS = ["revision", "key", "keyBytes"] as const;
 
-  get key(): string {
-    return this.#response.key;
-  }
+/** An append in a transaction function. The commit fills in its response. */
+export class PendingAppend {
+  /** Its fields are enumerable, so that a copy or JSON cannot omit them silently. */
+  readonly response: AppendResponse = { kind: "append" } as AppendResponse;
 
-  get keyBytes(): Uint8Array {
-    return this.#response.keyBytes;
-  }
-
-  get revision(): Revision {
-    return this.#response.revision;
+  constructor() {
+    this.#withhold(() =>
+      invalidArgument(
+        "an appended key does not exist before its commit; return the result of tx.append from the function, and read its key afterwards",
+      ),
+    );
   }
 
   settle(outcome: AppendResponse | RequestError): void {
-    this.#outcome = outcome;
+    if (outcome instanceof RequestError) return this.#withhold(() => outcome);
+    for (const field of FIELDS)
+      Object.defineProperty(this.response, field, { value: outcome[field] });
   }
 
-  get #response(): AppendResponse {
-    if (this.#outcome !== undefined && "kind" in this.#outcome) return this.#outcome;
-    throw (
-      this.#outcome ??
-      invalidArgument(
-        "an appended key does not exist before its commit; return the result of tx.append from the function, and read its key afterwards",
-      )
-    );
+  #withhold(error: () => RequestError): void {
+    const get = (): never => {
+      throw error();
+    };
+    for (const field of FIELDS)
+      Object.defineProperty(this.response, field, { get, enumerable: true, configurable: true });
   }
 }
