@@ -137,6 +137,37 @@ test.each([
   }),
 );
 
+test.each(["n", "unwritten"])(
+  "an entry of %s is complete after a commit whose large result was lost",
+  (key) =>
+    running(async (fixture) => {
+      const { client, cluster } = fixture;
+      let runs = 0;
+      const first = client.transaction(async (tx) => {
+        await increment(tx);
+        tx.put("unwritten", "");
+      });
+      const second = client.transaction(async (tx) => {
+        const [entry] = await Promise.all([tx.get(key), increment(tx)]);
+        for (let at = 0; at < 100; at++) tx.put(`lines/${at}`, "");
+        if (++runs === 2) {
+          cluster.set({ kind: "silent" });
+          void pause(fixture, 5).then(() => {
+            cluster.set({ kind: "healthy" });
+            cluster.breakStreams();
+          });
+        }
+        return entry;
+      });
+
+      const [, entry] = await Promise.all([first, second]);
+
+      const revision = (await client.get("unwritten"))?.modRevision;
+      expect(runs).toBe(2);
+      expect(entry?.toJSON()).toEqual((await client.get(key, { revision }))?.toJSON());
+    }),
+);
+
 test("a function that changes the bytes of an entry affects no other", () =>
   running(async ({ client }) => {
     await Promise.all([client.put("step", Uint8Array.of(1)), client.put("n", "0")]);

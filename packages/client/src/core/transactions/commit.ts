@@ -1,5 +1,12 @@
-import type { OperationResult, RangeQuery, TxnOperation } from "@holdfast/protocol/commands";
+import {
+  type OperationResult,
+  pointQuery,
+  type RangeQuery,
+  type TxnOperation,
+} from "@holdfast/protocol/commands";
+import { type ByteString, fromByteString } from "@holdfast/protocol/runtime";
 import type { CallOptions } from "../call-options.ts";
+import { spanOfKey } from "../keys/key-selector.ts";
 import { resultError } from "../keys/operation-response.ts";
 import { revisionCheck } from "../keys/operations.ts";
 import { checkBounds } from "../keys/out-of-bounds-error.ts";
@@ -47,6 +54,7 @@ export async function commit(
     const txn: TxnOperation = { kind: "txn", compares, success, failure: [] };
     // Reads need no fence.
     const result = await (isWriting ? root : root.connection).write(txn, options, same);
+    if (result.kind === "answer-gone") await reread(attempt, isWriting, result, options);
     return verdictOf(attempt, checkBounds(result, txn));
   } catch (error) {
     const lost = { succeeded: false, revision: NO_REVISION };
@@ -61,6 +69,24 @@ export async function commit(
     if (isWriting) return { ...lost, error };
     return { ...lost, error: new RequestError({ ...detailsOf(error), outcome: "not-applied" }) };
   }
+}
+
+/** Completes the entries of pending writes from the history. It never fails. */
+async function reread(
+  { root, pending, writes }: Attempt,
+  isWriting: boolean,
+  result: OperationResult,
+  options: CallOptions,
+): Promise<void> {
+  const { lastClusterChange } = root.connection;
+  const read = async (key: ByteString) => {
+    // A commit that writes an existing key has its own revision.
+    const revision = result.revision - (isWriting && writes.touches(spanOfKey(key)) ? 1 : 0);
+    const query = { ...pointQuery(fromByteString(key)), keysOnly: true, revision };
+    const { kvs } = await root.read(query, options, same);
+    return root.connection.lastClusterChange === lastClusterChange ? kvs[0] : undefined;
+  };
+  await pending?.reread(read, resultError(result, "txn"));
 }
 
 function withCounts(

@@ -32,6 +32,8 @@ export class PendingReads {
   /** `undefined` for a deleted key. */
   readonly #values = new Map<ByteString, Uint8Array | undefined>();
   readonly #applied = new Map<ByteString, KeyValue>();
+  /** Set if the commit has succeeded, but has not returned what it has read. */
+  #lostResult: RequestError | undefined;
 
   constructor(view: PendingView) {
     this.#view = view;
@@ -66,7 +68,7 @@ export class PendingReads {
     for (const field of fields) {
       const get = () => {
         const kv = this.#applied.get(key);
-        if (kv === undefined) throw this.#interrupt();
+        if (kv === undefined) throw this.#lostResult ?? this.#interrupt();
         return kv[field];
       };
       Object.defineProperty(entry, field, { get });
@@ -94,6 +96,24 @@ export class PendingReads {
       const kv = response.kind === "range" ? response.range.kvs[0] : undefined;
       if (kv !== undefined) this.#applied.set(toByteString(kv.key), kv);
     }
+  }
+
+  /**
+   * Reads again what the operations of a successful commit have read.
+   *
+   * @param lostResult what a field throws if its read fails too
+   */
+  async reread(
+    read: (key: ByteString) => Promise<KeyValue | undefined>,
+    lostResult: RequestError,
+  ): Promise<void> {
+    this.#lostResult = lostResult;
+    await Promise.allSettled(
+      Array.from(this.#values, async ([key, value]) => {
+        const kv = value && (await read(key));
+        if (kv !== undefined) this.#applied.set(key, kv);
+      }),
+    );
   }
 
   #interrupt(): RequestError {
