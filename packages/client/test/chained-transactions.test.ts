@@ -217,6 +217,15 @@ test("a backlog on one key does not hold up the transactions on another", () =>
     expect(await texts(client)).toEqual(["n=2"]);
   }));
 
+test("a function that needs committed data gets it in its last attempt", () =>
+  running(async ({ client }) => {
+    const count = async (tx: Transaction) => tx.put("n", `${(await tx.get("n"))?.version ?? 0}`);
+
+    await times(10, () => client.transaction(count, { attemptsMax: 2 }));
+
+    expect(await texts(client)).toEqual(["n=9"]);
+  }));
+
 test("a function that hangs, throws or is aborted in its turn holds up no other", () =>
   running(async ({ client, time }) => {
     const controller = new AbortController();
@@ -238,9 +247,15 @@ test("a function that hangs, throws or is aborted in its turn holds up no other"
       second(() => Promise.reject(new Error("own"))),
       second(() => controller.abort(), controller.signal),
     ]);
+    let runs = 0;
+    const counted = (tx: Transaction) => {
+      runs++;
+      return increment(tx);
+    };
 
-    await times(20, () => client.transaction(increment, { attemptsMax: 2 }));
+    await times(20, () => client.transaction(counted));
 
+    expect(runs).toBeLessThanOrEqual(2 * 20);
     expect(time.clock.now() - startedAt).toBeLessThanOrEqual(20);
     open();
     expect(await odd).toEqual([undefined, "own", "ABORTED"]);

@@ -148,6 +148,8 @@ class TransactionCall {
     contender.hasLost = this.#hasLost;
     if (this.#attempts === this.#attemptsMax)
       throw contender.conflict("in its attempts", "attemptsMax");
+    // A run on uncommitted writes may be interrupted, which the last one cannot afford.
+    contender.goesFirst ||= this.#attempts + 1 === this.#attemptsMax;
     await contender.wait(this.#deadline);
   }
 
