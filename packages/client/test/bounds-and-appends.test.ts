@@ -49,6 +49,18 @@ test("a bound applies to what an earlier deletion in the txn has left", () =>
     await expect(client.txn({ then })).rejects.toMatchObject({ code: "OUT_OF_BOUNDS", value: 0 });
   }));
 
+test("a transaction writes nothing even if its function catches the error of a bound", () =>
+  running(async ({ client }) => {
+    const failing = client.transaction((tx) => {
+      tx.put("n", "5");
+      expect(() => tx.add("n", -30, { min: 0 })).toThrow(OutOfBoundsError);
+      tx.put("receipt", "");
+    });
+
+    await expect(failing).rejects.toMatchObject({ code: "OUT_OF_BOUNDS", key: "n", value: 5 });
+    expect(await texts(client)).toEqual([]);
+  }));
+
 test("a transaction passes its bounds exactly if the same calls outside it all do", () => {
   const small = fc.integer({ min: -3, max: 3 });
   const bounds = fc.oneof(fc.record({}), fc.record({ min: small }), fc.record({ max: small }));

@@ -17,6 +17,7 @@ import type { Entry } from "../keys/entry.ts";
 import type { KeyPrefix } from "../keys/key-prefix.ts";
 import { contains, divide, isKey, type KeySpan, spanOfKey } from "../keys/key-selector.ts";
 import { type AppendResponse, appendResponse, resultError } from "../keys/operation-response.ts";
+import { OutOfBoundsError } from "../keys/out-of-bounds-error.ts";
 import type { PrefixedKeys } from "../keys/prefixed-keys.ts";
 import { invalidArgument } from "../request-error.ts";
 import { isSameClient } from "../running-function.ts";
@@ -48,6 +49,8 @@ export class Attempt {
   readonly calls: OpenCalls = new OpenCalls();
   readonly outerReads: OuterReads = new OuterReads(this.writes);
   hasEnded = false;
+  /** An addition to the function's own write has failed. Catching the error does not undo that. */
+  outOfBounds: OutOfBoundsError | undefined;
   /** Whether the commit was rejected in a way that a run on committed data may not be. */
   wasRejected = false;
   /** All keys, with the fences of each handle that the function has used. */
@@ -116,7 +119,12 @@ export class Attempt {
   }
 
   add(addition: PutOperation): void {
-    this.writes.add(addition);
+    try {
+      this.writes.add(addition);
+    } catch (error) {
+      if (error instanceof OutOfBoundsError) this.outOfBounds ??= error;
+      throw error;
+    }
     // A round needs the value to tell whether the commit will succeed.
     if (addition.bounds !== undefined) this.snapshot.expect(pointQuery(addition.key));
   }

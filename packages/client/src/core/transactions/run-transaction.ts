@@ -77,6 +77,7 @@ async function runOnce<Result>(
       start,
     );
     attempt.calls.check();
+    if (attempt.outOfBounds !== undefined) throw attempt.outOfBounds;
     attempt.hasEnded = true;
     if (attempt.writes.replacedBounds.length > 0) await attempt.checkReplacedBounds();
     return attempt.isVoid ? undefined : { result };
