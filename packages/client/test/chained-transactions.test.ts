@@ -128,7 +128,9 @@ test.each([
       }),
     );
 
-    const seen = results.flatMap(({ entry, fields }) => fields ?? fieldsOf(entry) ?? []);
+    const seen = results
+      .map(({ entry, fields }) => fields ?? fieldsOf(entry))
+      .filter((one) => one !== undefined);
     const stored = await Promise.all(
       seen.map(({ modRevision }) => client.get("n", { revision: modRevision as number })),
     );
