@@ -336,6 +336,23 @@ test.each([
     }),
 );
 
+test("a function whose own reads are slow commits among a stream of fast ones", () =>
+  running(async (fixture) => {
+    const { client } = fixture;
+    delay(fixture, 60);
+    const stops = Array.from({ length: 4 }, () => repeat(() => client.transaction(increment)));
+
+    const outcome = await client
+      .transaction(async (tx) => {
+        const number = await increment(tx);
+        for (const prefix of ["orders/", "invoices/"]) await tx.get(`${prefix}${number}`);
+      })
+      .catch(codeOf);
+
+    await Promise.all(stops.map((stop) => stop()));
+    expect(outcome).toBeUndefined();
+  }));
+
 test("purchases go on while another client restocks 65 times a second", () =>
   running(async (fixture) => {
     const other = await fixture.connect();

@@ -1,5 +1,5 @@
 import type { KeyValue, RangeQuery, RangeResult } from "@holdfast/protocol/commands";
-import { type Revision, toByteString } from "@holdfast/protocol/runtime";
+import { type Millis, type Revision, toByteString } from "@holdfast/protocol/runtime";
 import type { CallOptions } from "../call-options.ts";
 import { FIRST_PAGE_KEYS, Snapshot, type SnapshotSource } from "../keys/snapshot.ts";
 import type { RequestError } from "../request-error.ts";
@@ -51,6 +51,9 @@ export class ReadCache {
 export class CachedSnapshot extends Snapshot {
   readonly cache: ReadCache;
   readonly queries: Map<string, RangeQuery> = new Map();
+  /** The time during which reads were waiting for the cluster. */
+  waitedMs: Millis = 0;
+  #waitedUntil: Millis = 0;
   readonly #source: SnapshotSource;
 
   constructor(source: SnapshotSource, options: () => CallOptions, cache: ReadCache) {
@@ -71,7 +74,12 @@ export class CachedSnapshot extends Snapshot {
     const id = this.expect(query);
     const known = this.cache.find(id);
     if (known !== undefined) return copyOf(known);
+    const { clock } = this.#source.connection.deps;
+    const askedAt = clock.now();
     const range = await super.read(query);
+    const now = clock.now();
+    this.waitedMs += now - Math.max(askedAt, this.#waitedUntil);
+    this.#waitedUntil = now;
     this.cache.revision = this.revision;
     this.cache.clusterChange = this.#source.connection.lastClusterChange;
     return this.cache.add(id, range) ? copyOf(range) : range;

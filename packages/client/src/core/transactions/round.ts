@@ -8,6 +8,8 @@ import { Turns } from "./turns.ts";
 const TURN_MS = 3;
 /** Now and then a round waits this long for slow functions, so that they can commit too, in ms. */
 const LONG_TURN_MS = 100;
+/** A long turn also allows for the function's own reads, up to this time, in ms. */
+const READS_MS_MAX = 1000;
 
 /** A transaction that waits for a round. */
 export interface Member {
@@ -44,11 +46,9 @@ export class Round {
 
   /** Resolves when all turns are over. A member that has not started keeps waiting. */
   async play(group: readonly Member[], mayWait: boolean): Promise<{ readonly hasWaited: boolean }> {
-    const isLong = group.map(({ isSlow, lastMs }) => mayWait && isSlow && lastMs < LONG_TURN_MS);
-    await Promise.all(
-      group.map((member, at) => this.#play(member, isLong[at] ? LONG_TURN_MS : TURN_MS)),
-    );
-    return { hasWaited: isLong.includes(true) };
+    const turns = group.map((member) => ({ member, ms: mayWait ? turnOf(member) : TURN_MS }));
+    await Promise.all(turns.map(({ member, ms }) => this.#play(member, ms)));
+    return { hasWaited: turns.some(({ ms }) => ms > TURN_MS) };
   }
 
   async #play(member: Member, limitMs: Millis): Promise<void> {
@@ -77,4 +77,9 @@ export class Round {
     await turn.over;
     member.isSlow ||= !hasEnded;
   }
+}
+
+function turnOf({ isSlow, lastMs, last: { snapshot } }: Member): Millis {
+  if (!isSlow || lastMs - snapshot.waitedMs >= LONG_TURN_MS) return TURN_MS;
+  return LONG_TURN_MS + Math.min(2 * snapshot.waitedMs, READS_MS_MAX);
 }
