@@ -9,6 +9,7 @@ import { measureLargeStores } from "./large/measure-large.ts";
 import { measureSizing } from "./large/measure-sizing.ts";
 import { measureLargeData } from "./large-data.ts";
 import { measureCore, measureHostileClients, measureLimits } from "./limits.ts";
+import { measureNode } from "./node/measure-node.ts";
 import { type BenchFlags, checkNumbers, OPTIONS, parse, UsageError } from "./options.ts";
 import { measureOverload } from "./overload/measure-overload.ts";
 import { measureResumes } from "./pauses/pause-nodes.ts";
@@ -106,6 +107,12 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
     options: ["seconds"],
     baseline: () => "retry loop",
     run: measureSharedReads,
+  },
+  node: {
+    about: "hot keys from Node, versus 0.5.0, etcd, ZooKeeper, NATS and Valkey",
+    options: ["only", "store", "rounds", "seconds"],
+    baseline: () => "baseline",
+    run: measureNode,
   },
   tracking: {
     about: "what it costs the SDK to track transaction and lock functions, versus 0.5.0",

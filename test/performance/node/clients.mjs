@@ -1,0 +1,137 @@
+// The same calls for each store, through its usual Node client. `take` lowers a stock by one unless
+// it is empty, and writes an order.
+import { createRequire } from "node:module";
+import { setTimeout as pause } from "node:timers/promises";
+import { pathToFileURL } from "node:url";
+import { promisify } from "node:util";
+
+const ATTEMPTS_MAX = 100;
+
+/** Compare-and-swap with random backoff, as a careful application does it. */
+async function untilSwapped(attempt) {
+  for (let attempts = 1; !(await attempt()); attempts++) {
+    if (attempts === ATTEMPTS_MAX) throw new Error("too many conflicts");
+    await pause(Math.random() * Math.min(250, 2 ** attempts));
+  }
+}
+
+const libraryIn = (directory, name) => createRequire(`${directory}/`)(name);
+/** A large value is a number with trailing spaces. */
+const plus = (entry, amount) => `${Number(entry.text()) + amount}`.padEnd(entry.value.length);
+
+export const CLIENTS = {
+  async holdfast(directory, addresses, isDistant) {
+    const sdk = await import(pathToFileURL(`${directory}/packages/holdfast/bundle/index.js`));
+    const store = await sdk.connect(addresses, { discover: !isDistant });
+    const take = (key, order) =>
+      store.transaction(async (tx) => {
+        const stock = await tx.get(key);
+        if (Number(stock.text()) === 0) return;
+        tx.put(key, plus(stock, -1));
+        tx.put(order, "1");
+      });
+    const takeBounded = (key, order) =>
+      store.transaction((tx) => {
+        tx.add(key, -1, { min: 0 });
+        tx.put(order, "1");
+      });
+    return {
+      put: (key, value) => store.put(key, value),
+      get: async (key) => (await store.get(key)).text(),
+      take,
+      // The baseline has no bounds.
+      takeBounded: "append" in store ? takeBounded : take,
+      transfer: (from, to) =>
+        store.transaction(async (tx) => {
+          const [payer, payee] = await Promise.all([tx.get(from), tx.get(to)]);
+          tx.put(from, plus(payer, -1));
+          tx.put(to, plus(payee, 1));
+        }),
+    };
+  },
+
+  async etcd(directory, hosts) {
+    const store = new (libraryIn(directory, "etcd3").Etcd3)({ hosts });
+    await store.get("ready");
+    return {
+      put: (key, value) => store.put(key).value(value).exec(),
+      get: (key) => store.get(key).string(),
+      take: (key, order) =>
+        untilSwapped(async () => {
+          const [{ value, mod_revision }] = (await store.get(key).exec()).kvs;
+          const writes = [store.put(key).value(value - 1), store.put(order).value("1")];
+          const unchanged = store.if(key, "Mod", "==", mod_revision);
+          return (await unchanged.then(...writes).commit()).succeeded;
+        }),
+    };
+  },
+
+  async zookeeper(directory, addresses) {
+    const store = libraryIn(directory, "node-zookeeper-client").createClient(addresses.join());
+    await new Promise((resolve) => store.once("connected", resolve).connect());
+    const call = (method, ...args) => promisify(store[method]).apply(store, args);
+    const read = (key) =>
+      new Promise((resolve, reject) =>
+        store.getData(`/${key}`, (error, data, stat) =>
+          error ? reject(error) : resolve({ data, version: stat.version }),
+        ),
+      );
+    return {
+      put: (key, value) =>
+        call("create", `/${key}`, Buffer.from(value)).catch(() =>
+          call("setData", `/${key}`, Buffer.from(value)),
+        ),
+      get: async (key) => `${(await read(key)).data}`,
+      take: (key, order) =>
+        untilSwapped(async () => {
+          const { data, version } = await read(key);
+          const writes = store
+            .transaction()
+            .setData(`/${key}`, Buffer.from(`${data - 1}`), version)
+            .create(`/${order}`, Buffer.from("1"));
+          return new Promise((resolve) => writes.commit((error) => resolve(!error)));
+        }),
+    };
+  },
+
+  async nats(directory, servers) {
+    const connection = await libraryIn(directory, "@nats-io/transport-node").connect({ servers });
+    const buckets = new (libraryIn(directory, "@nats-io/kv").Kvm)(connection);
+    const store = await buckets.create("bench", { replicas: 3 });
+    return {
+      put: (key, value) => store.put(key, value),
+      get: async (key) => (await store.get(key)).string(),
+      // It has no transactions, so it writes no order.
+      take: (key) =>
+        untilSwapped(async () => {
+          const stock = await store.get(key);
+          return store.update(key, `${stock.string() - 1}`, stock.revision).catch(() => false);
+        }),
+    };
+  },
+
+  async valkey(directory, [primary]) {
+    const store = new (libraryIn(directory, "ioredis").Redis)(primary, {
+      enableAutoPipelining: true,
+    });
+    store.on("error", () => undefined);
+    store.defineCommand("take", {
+      numberOfKeys: 2,
+      lua: "if tonumber(redis.call('get', KEYS[1])) > 0 then redis.call('decr', KEYS[1]) redis.call('set', KEYS[2], '1') end",
+    });
+    // The writes of one event-loop iteration share the wait for a replica's disk.
+    let synced;
+    const durable = (reply) => {
+      synced ??= new Promise(setImmediate).then(() => {
+        synced = undefined;
+        return store.call("WAITAOF", 1, 1, 0);
+      });
+      return Promise.all([reply, synced]);
+    };
+    return {
+      put: (key, value) => durable(store.set(key, value)),
+      get: (key) => store.get(key),
+      take: (key, order) => durable(store.take(key, order)),
+    };
+  },
+};

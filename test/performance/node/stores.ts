@@ -1,0 +1,145 @@
+// Starts three replicas of each store. A write returns once a majority has synced it.
+import { execFileSync, spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdirSync, writeFileSync } from "node:fs";
+import { type AddressInfo, connect, createServer, type Socket } from "node:net";
+import { join } from "node:path";
+import { freePorts, startCluster, temporaryDirectory } from "@holdfast/testkit";
+import { etcdTool } from "../../etcd/etcd-tools.ts";
+import { cached, useCachedPrograms } from "../../support/cache.ts";
+import { checkoutOf } from "../gray/testbed.ts";
+import { UsageError } from "../options.ts";
+
+export const BASELINE = "0.5.0";
+export const PEERS: readonly string[] = ["etcd", "zookeeper", "nats", "valkey"];
+const CLIENTS = [
+  "etcd3@1.1.2",
+  "ioredis@6.1.0",
+  "@nats-io/kv@3.4.0",
+  "@nats-io/transport-node@3.4.0",
+  "node-zookeeper-client@1.1.3",
+];
+const ONE_WAY_MS = 10;
+const HOST = "127.0.0.1";
+
+export interface RunningStore {
+  /** What `load.mjs` needs. `directory` contains the client library. */
+  readonly client: {
+    readonly kind: string;
+    readonly directory: string;
+    readonly addresses: readonly string[];
+    readonly distant?: readonly string[];
+  };
+  stop(): Promise<unknown>;
+}
+
+interface Replica {
+  readonly number: number;
+  readonly directory: string;
+  readonly client: number;
+  readonly peer: number;
+  readonly election: number;
+}
+
+type Command = (own: Replica, all: readonly Replica[]) => readonly [string, ...string[]];
+
+const COMMANDS: Readonly<Record<string, Command>> = {
+  etcd: ({ number, directory, client, peer }, all) => [
+    etcdTool("etcd"),
+    `--name=m${number}`,
+    `--data-dir=${directory}/data`,
+    `--listen-client-urls=http://${HOST}:${client}`,
+    `--advertise-client-urls=http://${HOST}:${client}`,
+    `--listen-peer-urls=http://${HOST}:${peer}`,
+    `--initial-advertise-peer-urls=http://${HOST}:${peer}`,
+    `--initial-cluster=${all.map((one) => `m${one.number}=http://${HOST}:${one.peer}`)}`,
+  ],
+  zookeeper({ number, directory, client }, all) {
+    writeFileSync(join(directory, "myid"), `${number}`);
+    const settings = [
+      "tickTime=500\ninitLimit=60\nsyncLimit=20\nmaxSessionTimeout=60000\nadmin.enableServer=false",
+      `dataDir=${directory}\nclientPort=${client}\nclientPortAddress=${HOST}`,
+      ...all.map((one) => `server.${one.number}=${HOST}:${one.peer}:${one.election}`),
+    ];
+    writeFileSync(join(directory, "zoo.cfg"), settings.join("\n"));
+    const main = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
+    return ["java", "-cp", "/usr/share/java/zookeeper.jar", main, join(directory, "zoo.cfg")];
+  },
+  nats({ number, directory, client, peer }, all) {
+    const routes = all.map((one) => `nats://${HOST}:${one.peer}`);
+    const settings = {
+      server_name: `n${number}`,
+      listen: `${HOST}:${client}`,
+      jetstream: { store_dir: directory, sync_interval: "always" },
+      cluster: { name: "bench", listen: `${HOST}:${peer}`, routes },
+    };
+    writeFileSync(join(directory, "nats.conf"), JSON.stringify(settings));
+    return ["nats-server", "--config", join(directory, "nats.conf")];
+  },
+  valkey: ({ number, directory, client }, [first]) => [
+    "valkey-server",
+    ...["--bind", HOST, "--port", `${client}`, "--dir", directory, "--save", ""],
+    ...["--appendonly", "yes", "--appendfsync", "always", "--repl-diskless-sync-delay", "0"],
+    ...(number === 1 ? [] : ["--replicaof", HOST, `${first?.client}`]),
+  ],
+};
+
+export async function startStore(name: string): Promise<RunningStore> {
+  if (name === "holdfast" || name === BASELINE) return startHoldfast(checkoutOf(name));
+  const command = COMMANDS[name];
+  if (command === undefined) throw new UsageError(`--store takes holdfast, ${PEERS.join(", ")}`);
+  useCachedPrograms();
+  const libraries = cached("node-clients");
+  execFileSync("npm", ["install", "--ignore-scripts", `--prefix=${libraries}`, ...CLIENTS]);
+  const files = await temporaryDirectory();
+  const ports = await freePorts(9);
+  const replicas = [1, 2, 3].map((number): Replica => {
+    const directory = join(files.path, `${number}`);
+    mkdirSync(directory);
+    const [client = 0, peer = 0, election = 0] = ports.slice(3 * number - 3);
+    return { number, directory, client, peer, election };
+  });
+  const servers = replicas.map((own) => {
+    const [program, ...args] = command(own, replicas);
+    return spawn(program, args, { stdio: "ignore" });
+  });
+  await Promise.all(servers.map((server) => once(server, "spawn"))).catch((cause: unknown) => {
+    const tool = name === "etcd" ? "pinned-etcd" : name;
+    throw new UsageError(`cannot start ${name}; run npm run install:tools -- ${tool}`, { cause });
+  });
+  const addresses = replicas.map(({ client }) => `${HOST}:${client}`);
+  return {
+    client: { kind: name, directory: libraries, addresses },
+    async stop() {
+      await Promise.all(servers.map((server) => server.kill("SIGKILL") && once(server, "exit")));
+      await files[Symbol.asyncDispose]();
+    },
+  };
+}
+
+async function startHoldfast(directory: string): Promise<RunningStore> {
+  const cluster = await startCluster({ start: [] });
+  for (const node of cluster.nodes)
+    node.command = join(directory, "packages/holdfast/bin/holdfast.mjs");
+  await cluster.start();
+  const distant = await Promise.all(cluster.endpoints.map(startDelay));
+  return {
+    client: { kind: "holdfast", directory, addresses: cluster.endpoints, distant },
+    stop: () => cluster.stop(),
+  };
+}
+
+/** Returns the address of a relay that delays both directions. */
+async function startDelay(address: string): Promise<string> {
+  const forward = (from: Socket, to: Socket): void => {
+    from.setNoDelay().on("data", (bytes) => setTimeout(() => to.write(bytes), ONE_WAY_MS));
+    from.on("error", () => undefined).on("close", () => to.destroy());
+  };
+  const relay = createServer((client) => {
+    const node = connect(Number(address.split(":")[1]), HOST);
+    forward(client, node);
+    forward(node, client);
+  });
+  await once(relay.listen(0, HOST).unref(), "listening");
+  return `${HOST}:${(relay.address() as AddressInfo).port}`;
+}
