@@ -1,4 +1,4 @@
-import type { Holdfast } from "@holdfast/client";
+import { type Holdfast, OutOfBoundsError } from "@holdfast/client";
 import { startCluster } from "@holdfast/testkit";
 import { count, type Shown } from "../practice.ts";
 import { killLeadersDuring } from "./faults-meanwhile.ts";
@@ -49,39 +49,36 @@ export async function ledger(print: (line: string) => void): Promise<Shown> {
   const differing = expected.filter(
     (balance, account) => Number(balances[account]?.text()) !== balance,
   );
+  const { count: lines } = await client.range({ prefix: "ledger/" }, { countOnly: true });
   return {
     did: `${TELLERS} tellers transfer money while ${killed} leaders are killed`,
-    found: `${count(transfers)} transfers; ${wrongSums} of ${count(audits)} audits found an incorrect total; ${differing.length} of ${ACCOUNTS} balances differ from the confirmed transfers`,
+    found: `${count(transfers)} transfers in ${count(lines)} ledger lines; ${wrongSums} of ${count(audits)} audits found an incorrect total; ${differing.length} of ${ACCOUNTS} balances differ from the confirmed transfers`,
     isCorrect:
-      killed > 0 && transfers > 0 && audits > 0 && wrongSums === 0 && differing.length === 0,
+      Math.min(killed, transfers, audits) > 0 &&
+      lines === transfers &&
+      wrongSums === 0 &&
+      differing.length === 0,
     budgets: [],
     outcomes: [],
   };
 }
 
-/**
- * Returns whether the money was moved: not if another teller has changed an account meanwhile, or
- * the balance is too low.
- */
+/** Returns whether the money was moved: not if the balance is too low. */
 async function transfer(
   client: Holdfast,
   { from, to, amount }: { readonly from: number; readonly to: number; readonly amount: number },
 ): Promise<boolean> {
-  const [payer, payee] = await Promise.all([client.get(key(from)), client.get(key(to))]);
-  if (payer === undefined || payee === undefined) throw new Error("an account is missing");
-  const [left, right] = [Number(payer.text()) - amount, Number(payee.text()) + amount];
-  if (left < 0) return false;
-  const { succeeded } = await client.txn({
-    compare: [
-      { key: key(from), modRevision: payer.modRevision },
-      { key: key(to), modRevision: payee.modRevision },
-    ],
-    then: [
-      { kind: "put", key: key(from), value: String(left) },
-      { kind: "put", key: key(to), value: String(right) },
-    ],
-  });
-  return succeeded;
+  try {
+    await client.transaction((tx) => {
+      tx.add(key(from), -amount, { min: 0 });
+      tx.add(key(to), amount);
+      tx.append("ledger/", `${from} pays ${amount} to ${to}`);
+    });
+    return true;
+  } catch (error) {
+    if (error instanceof OutOfBoundsError) return false;
+    throw error;
+  }
 }
 
 function twoAccounts(): readonly [number, number] {
