@@ -63,7 +63,7 @@ test("top shows the rates of all nodes and the most requested keys, of etcd's cl
     .map((table) => table.split("\n", 1)[0]?.replace(/ {2,}/g, " | "));
   expect(heads).toMatchInlineSnapshot(`
     [
-      "NODE | ROLE | READS/S | P50 | P99 | WRITES/S | P50 | P99 | FAILED/S | IN/S | OUT/S | CPU | LOOP P99 | CONNS | WATCHES | EVENTS/S",
+      "NODE | ROLE | READS/S | P50 | P99 | WRITES/S | P50 | P99 | FAILED/S | CONFLICTS/S | IN/S | OUT/S | CPU | LOOP P99 | CONNS | WATCHES | EVENTS/S",
       "CLIENTS OF THE LAST 10 S | USER | HOST | READS/S | WRITES/S | BUSIEST PORTS",
       "KEYS OF THE LAST MINUTE | READS/S | WRITES/S",
       "PREFIXES OF THE LAST MINUTE | READS/S | WRITES/S",

@@ -4,10 +4,12 @@ import { readFileSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { temporaryDirectory } from "@holdfast/testkit";
+import { startCluster, temporaryDirectory } from "@holdfast/testkit";
 import { expect, test } from "vitest";
+import { TrialCertificates } from "../security/trial-certificates.ts";
 import { cached } from "../support/cache.ts";
 import { requireTool } from "../support/require-tool.ts";
+import { holdfastProcess } from "../support/run-command.ts";
 import { sharedCluster } from "../support/shared-cluster.ts";
 
 const GUIDE = readFileSync(new URL("../../docs/guides/grpc.md", import.meta.url), "utf8");
@@ -16,10 +18,10 @@ const CHANGES = "PUT new\nPUT taken\nPUT leased\nDELETE \n";
 const PATIENT = { timeout: 600_000 };
 const cluster = sharedCluster({ nodes: 1 });
 
-function programIn(language: string): string {
-  const [, code = ""] = new RegExp(`\`\`\`${language}\n(.*?)\`\`\``, "s").exec(GUIDE) ?? [];
-  return code
-    .replace("127.0.0.1:2379", cluster().node("n1").client)
+function programIn(language: string, at = 0, address = cluster().node("n1").client): string {
+  const blocks = [...GUIDE.matchAll(new RegExp(`\`\`\`${language}\n(.*?)\`\`\``, "gs"))];
+  return (blocks[at]?.[1] ?? "")
+    .replace("127.0.0.1:2379", address)
     .replace("node_modules/holdfast/", "");
 }
 
@@ -57,9 +59,26 @@ test("Python", PATIENT, async (context) => {
     context.skip(`needs a download: ${message}`),
   );
 
-  expect(await run("env", `PYTHONPATH=${target}`, "python3", "-c", programIn("python"))).toBe(
-    CHANGES,
-  );
+  const python = (program: string, ...env: readonly string[]) =>
+    run("env", `PYTHONPATH=${target}`, ...env, "python3", "-c", program);
+  expect(await python(programIn("python"))).toBe(CHANGES);
+
+  const certificates = await TrialCertificates.create();
+  await using secured = await startCluster({
+    nodes: 1,
+    start: [],
+    tls: { client: await certificates.issue("node") },
+  });
+  const node = secured.node("n1");
+  await node.start();
+  await node.untilLogged({ code: "ready-to-serve-client" });
+  const access = [`--endpoints=${node.client}`, `--cacert=${certificates.caFile}`];
+  await holdfastProcess(["user", "add", "root:secret", ...access]);
+  expect(await holdfastProcess(["auth", "enable", ...access])).toMatchObject({ code: 0 });
+  const env = ["USER=root", "PASSWORD=secret", `CACERT=${certificates.caFile}`];
+  expect(
+    await python(programIn("python", 1, node.client), ...env.map((one) => `HOLDFAST_${one}`)),
+  ).toBe("bought\nrepeated\nsold out\n['orders/a']\n");
 });
 
 test("Go", PATIENT, async (context) => {

@@ -163,6 +163,7 @@ export class AdminEndpoint implements AdminNode {
       cpuSeconds: reply.cpu_seconds,
       reads: reply.reads ?? NO_OPERATIONS,
       writes: reply.writes ?? NO_OPERATIONS,
+      conflicts: reply.conflicts,
       receivedBytes: reply.received_bytes,
       sentBytes: reply.sent_bytes,
       connections: reply.connections,

@@ -119,3 +119,5 @@ export type { LeaderKey__Output as WireLeaderKey } from "./generated/v3electionp
 export type { LeaderResponse as WireLeaderResponse } from "./generated/v3electionpb/LeaderResponse.ts";
 export type { LockHandlers } from "./generated/v3lockpb/Lock.ts";
 export { decodeNodeProblems, encodeNodeProblems, type WireNodeProblems } from "./problem-codec.ts";
+export type { KVHandlers as TxnCallHandlers } from "./generated/holdfast/v1/KV.ts";
+export { decodeTxnCall, encodeTxnReply, statusOfBounds } from "./txn-call-codec.ts";

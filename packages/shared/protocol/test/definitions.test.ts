@@ -27,6 +27,7 @@ const FILES = [
   ["etcd/v3election.proto", CLIENT_DEFINITION],
   ["holdfast/v1/admin.proto", CLIENT_DEFINITION],
   ["holdfast/v1/keyspaces.proto", CLIENT_DEFINITION],
+  ["holdfast/v1/kv.proto", CLIENT_DEFINITION],
   ["holdfast/v1/session.proto", CLIENT_DEFINITION],
   ["holdfast/v1/peer.proto", PEER_DEFINITION],
 ] as const;
@@ -108,7 +109,9 @@ test.each(FILES)(
 );
 
 test("the methods and fields of the services for SDKs and operators never change", async () => {
-  const files = ["admin", "keyspaces", "session"].map((name) => load(`holdfast/v1/${name}.proto`));
+  const files = ["admin", "keyspaces", "session", "kv"].map((name) =>
+    load(`holdfast/v1/${name}.proto`),
+  );
   const lines = files
     .flatMap((file) => Object.entries(file))
     .flatMap(([name, entry]) => {

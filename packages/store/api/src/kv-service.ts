@@ -26,11 +26,14 @@ import {
 import type { CallContext, ReadContext, ReplicaCalls } from "./call-context.ts";
 import { userInLog } from "./identity.ts";
 import { type RangeChunk, rangeChunks } from "./range-stream.ts";
+import type { RequestMeter } from "./request-meter.ts";
+import { hasTtl, withTime } from "./session/dated-puts.ts";
 
 export interface KvDeps {
   readonly replica: ReplicaApi;
   readonly calls: ReplicaCalls;
   readonly limits: OperationLimits;
+  readonly meter?: RequestMeter | undefined;
   /** The layout of the replica's rows. */
   readonly layout: RowLayout;
   /**
@@ -54,6 +57,7 @@ export class KvService {
   readonly #replica: ReplicaApi;
   readonly #calls: ReplicaCalls;
   readonly #limits: OperationLimits;
+  readonly #meter: RequestMeter | undefined;
   readonly #layout: RowLayout;
   readonly #replyBytesMax: number | undefined;
 
@@ -61,6 +65,7 @@ export class KvService {
     this.#replica = deps.replica;
     this.#calls = deps.calls;
     this.#limits = deps.limits;
+    this.#meter = deps.meter;
     this.#layout = deps.layout;
     this.#replyBytesMax = deps.replyBytesMax;
   }
@@ -97,7 +102,7 @@ export class KvService {
     operation: TxnOperation,
     context: ReadContext,
   ): RequestRejection | Promise<OperationResult | ReadRejection> {
-    if (!isReadOnlyTxn(operation)) return this.#propose(operation, context);
+    if (!isReadOnlyTxn(operation)) return this.#proposeTxn(operation, context);
     return (
       validateOperation(operation, this.#limits) ??
       this.#read(context, operation, (point, budget) =>
@@ -141,6 +146,20 @@ export class KvService {
         return compute(point, budget);
       };
       return calls.admit(context, call, () => calls.readKeys(steps, call));
+    });
+  }
+
+  #proposeTxn(
+    txn: TxnOperation,
+    context: CallContext,
+  ): RequestRejection | Promise<OperationResult> {
+    const rejection = validateOperation(txn, this.#limits);
+    if (rejection !== undefined) return rejection;
+    const time = hasTtl(txn) ? this.#replica.leases.putTime() : undefined;
+    const proposed = this.#calls.propose(time === undefined ? txn : withTime(txn, time), context);
+    return proposed.then((result) => {
+      this.#meter?.countConflicts([result]);
+      return result;
     });
   }
 

@@ -1,4 +1,5 @@
 import type { Clock, Logger, Millis, Random } from "@holdfast/base";
+import type { OperationResult } from "@holdfast/protocol/commands";
 import type { RequestDescription, RequestTimes } from "./measured-request.ts";
 import { RequestSamples } from "./request-samples.ts";
 import { SlowRequests } from "./slow-requests.ts";
@@ -69,6 +70,8 @@ export class RequestMeter {
   readonly reads: OperationCounts = new OperationCounts();
   /** Transactions count as writes. */
   readonly writes: OperationCounts = new OperationCounts();
+  /** The transactions that could have written, but whose comparisons failed. */
+  conflicts = 0;
   readonly samples: RequestSamples;
   readonly slow: SlowRequests;
   /** `undefined`: the node exports no traces. */
@@ -113,6 +116,11 @@ export class RequestMeter {
       this.ofNode?.slow.countOfKeyspace();
     }
     this.trace?.(times, now, failure, describe);
+  }
+
+  countConflicts(results: readonly OperationResult[]): void {
+    for (const result of results) if (result.kind === "txn" && !result.succeeded) this.conflicts++;
+    this.ofNode?.countConflicts(results);
   }
 
   /** Counts a read for its client only, because its duration says nothing about the node. */

@@ -19,6 +19,7 @@ export type Rule = "anyone" | "guest" | "user" | "watcher" | "root";
 /** The rule of each method. A method that is missing here is rejected. */
 export const RULES: Readonly<Record<string, Rule>> = {
   ...all("user", "etcdserverpb.KV", "Range RangeStream Put DeleteRange Txn Compact"),
+  ...all("user", "holdfast.v1.KV", "Txn"),
   ...all("watcher", "etcdserverpb.Watch", "Watch"),
   ...all(
     "user",

@@ -4,6 +4,7 @@ import {
   decodePut,
   decodeRange,
   decodeTxn,
+  decodeTxnCall,
   type WireLeaderKey,
 } from "@holdfast/protocol";
 import type { Operation } from "@holdfast/protocol/commands";
@@ -20,6 +21,7 @@ const REQUESTS = {
   "/etcdserverpb.KV/Put": decodePut,
   "/etcdserverpb.KV/DeleteRange": decodeDeleteRange,
   "/etcdserverpb.KV/Txn": decodeTxn,
+  "/holdfast.v1.KV/Txn": decodeTxnCall,
   "/etcdserverpb.Lease/LeaseRevoke": (request: { readonly ID: string }): Operation => ({
     kind: "lease-revoke",
     id: decodeLeaseId(request),

@@ -143,7 +143,7 @@ export class NodeServices {
       limits: watchLimits,
       memory: this.#watchMemory,
     });
-    const kv = new KvService({ replica, calls, limits, layout, replyBytesMax });
+    const kv = new KvService({ replica, calls, limits, layout, replyBytesMax, meter });
     const lease = new LeaseService({ replica, calls, random, limits, layout });
     const queue = new LockQueue({ kv, watches, lease, calls });
     const cluster = new ClusterService(replica, calls, zones, addressesOf);

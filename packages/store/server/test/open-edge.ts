@@ -118,6 +118,7 @@ export async function openEdge(
     target,
     url: `http://${target}`,
     kv: callerOf(clientOf(target, "etcdserverpb", "KV")),
+    ownKv: callerOf(clientOf(target, "holdfast", "v1", "KV")),
     cluster: callerOf(clientOf(target, "etcdserverpb", "Cluster")),
     maintenance: callerOf(clientOf(target, "etcdserverpb", "Maintenance")),
     lease: callerOf(clientOf(target, "etcdserverpb", "Lease")),

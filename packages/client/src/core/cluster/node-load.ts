@@ -8,6 +8,8 @@ export interface NodeLoad {
   readonly reads: OperationCounts;
   /** Includes transactions. */
   readonly writes: OperationCounts;
+  /** Transactions whose comparisons failed. */
+  readonly conflicts: number;
   readonly receivedBytes: number;
   readonly sentBytes: number;
   readonly connections: number;

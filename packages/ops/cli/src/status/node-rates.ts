@@ -4,6 +4,7 @@ import type { FrequentKey, NodeLoad, OperationCounts } from "@holdfast/client";
 export interface NodeRates {
   readonly reads: OperationRates;
   readonly writes: OperationRates;
+  readonly conflictsPerSecond: number;
   readonly receivedBytesPerSecond: number;
   readonly sentBytesPerSecond: number;
   readonly eventsPerSecond: number;
@@ -26,11 +27,13 @@ const FIRST_BOUND_MS = 0.125;
 export function ratesOf(before: NodeLoad, after: NodeLoad): NodeRates | undefined {
   const seconds = after.uptimeSeconds - before.uptimeSeconds;
   if (seconds <= 0) return undefined;
-  const rate = (name: "receivedBytes" | "sentBytes" | "events" | "cpuSeconds"): number =>
-    (after[name] - before[name]) / seconds;
+  const rate = (
+    name: "conflicts" | "receivedBytes" | "sentBytes" | "events" | "cpuSeconds",
+  ): number => (after[name] - before[name]) / seconds;
   return {
     reads: operationRates(before.reads, after.reads, seconds),
     writes: operationRates(before.writes, after.writes, seconds),
+    conflictsPerSecond: rate("conflicts"),
     receivedBytesPerSecond: rate("receivedBytes"),
     sentBytesPerSecond: rate("sentBytes"),
     eventsPerSecond: rate("events"),

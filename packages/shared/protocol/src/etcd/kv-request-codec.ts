@@ -22,7 +22,7 @@ import { bigintOf, lowerBoundOf, revisionOf, upperBoundOf, wholeNumberOf } from 
 
 const NO_BYTES = new Uint8Array(0);
 
-const COMPARE_RESULTS: Readonly<Record<string, CompareResult>> = {
+export const COMPARE_RESULTS: Readonly<Record<string, CompareResult>> = {
   EQUAL: "equal",
   GREATER: "greater",
   LESS: "less",

@@ -12,6 +12,8 @@ import { BinaryWriter, WireType } from "@bufbuild/protobuf/wire";
 import { NESTED_MESSAGES_MAX } from "../method-definition.ts";
 
 const FROM_JSON = { ignoreUnknownFields: true };
+/** Its messages reject unknown fields and enum names: a misspelt bound must not be dropped. */
+const STRICT_FILE = "holdfast/v1/kv";
 
 /** The work of one step, about half a millisecond. A character of a string counts as 1. */
 const STEP_COST = 128 * 1024;
@@ -54,6 +56,7 @@ export class JsonEncoder {
     }
     // The library throws the error for other values.
     if (!isObject(json)) return void fromJson(message, json, FROM_JSON);
+    if (message.file.name === STRICT_FILE) checkNames(message, json);
     const own: JsonObject = {};
     const nested: [DescField, JsonValue][] = [];
     // Not the keys of the JSON, which may have very many unknown ones.
@@ -67,7 +70,7 @@ export class JsonEncoder {
       // With the empty form, the library still finds a field or a oneof that is set twice.
       own[name] = empty ?? value;
     }
-    const converted = fromJson(message, own, FROM_JSON);
+    const converted = fromJson(message, own, message.file.name === STRICT_FILE ? {} : FROM_JSON);
     for (const [field] of nested) clearField(converted, field);
     const bytes = toBinary(message, converted);
     this.#add(bytes);
@@ -151,6 +154,17 @@ const NO_BYTES = new Uint8Array(0);
 
 function isObject(json: JsonValue): json is JsonObject {
   return typeof json === "object" && json !== null && !Array.isArray(json);
+}
+
+function checkNames(message: DescMessage, json: JsonObject): void {
+  const names = namesOf(message);
+  for (const name in json) {
+    if (names.has(name)) continue;
+    const known = message.fields.map((field) => field.name).join(", ");
+    throw new Error(
+      `${message} has no field ${JSON.stringify(name.slice(0, NUMBER_LENGTH_MAX))}, only ${known}`,
+    );
+  }
 }
 
 function isLong(text: string): boolean {

@@ -15,7 +15,7 @@ import { jsonPieces } from "./json-pieces.ts";
 export interface JsonMessage {
   /**
    * Encodes a message in steps. Fields may have their names from the `.proto` file or in camel
-   * case; unknown fields are ignored. Returns `undefined` as soon as it finds more than
+   * case; etcd's messages ignore unknown fields. Returns `undefined` as soon as it finds more than
    * `messagesMax` messages inside it.
    *
    * @throws Error that names the invalid field

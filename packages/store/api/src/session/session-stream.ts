@@ -74,7 +74,7 @@ export interface SessionDeps {
   readonly limits: SessionLimits;
   readonly layout: RowLayout;
   /** Optional: without it, requests are not measured. */
-  readonly meter?: Pick<RequestMeter, "ended">;
+  readonly meter?: Pick<RequestMeter, "ended" | "countConflicts">;
   /**
    * Encodes the results of a batch. Returns a promise if that takes several event-loop iterations.
    *
@@ -285,6 +285,7 @@ export class SessionStream {
         const rejection = foreignSessionError(results);
         if (rejection !== undefined) return failed(rejection);
         if (renewed === undefined) this.#renewals.logged();
+        this.#deps.meter?.countConflicts(results);
         const encoding = encode(results);
         const encoded = encoding instanceof Promise ? await encoding : encoding;
         if (this.#canReply()) this.#sink.results(firstSequence, encoded);

@@ -53,6 +53,7 @@ export const GATEWAY_PATHS: Readonly<Record<string, readonly string[]>> = {
   "/v3electionpb.Election/Observe": ["/election/observe"],
   "/v3electionpb.Election/Resign": ["/election/resign"],
   "/holdfast.v1.Admin/MeasurePrefixes": ["/holdfast/prefixes"],
+  "/holdfast.v1.KV/Txn": ["/holdfast/txn"],
 };
 
 /** The prefixes that etcd clients 3.2 and 3.3 use. */

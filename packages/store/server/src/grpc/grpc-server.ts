@@ -14,6 +14,7 @@ import { kvHandlers } from "./handlers/kv-handlers.ts";
 import { LARGE_LEASE_RESPONSES, leaseHandlers } from "./handlers/lease-handlers.ts";
 import { maintenanceHandlers } from "./handlers/maintenance-handlers.ts";
 import { sessionHandlers, withoutLargeCopies } from "./handlers/session-handlers.ts";
+import { txnCallHandlers } from "./handlers/txn-call-handlers.ts";
 import { watchHandlers } from "./handlers/watch-handlers.ts";
 import { LARGE_KV_RESPONSES } from "./large-kv-responses.ts";
 import { decodingLargeTransactions } from "./large-transactions.ts";
@@ -54,6 +55,7 @@ export function createGrpcServices(
   );
   methods.addService(service("etcdserverpb.Auth"), authHandlers(services));
   methods.addService(service("holdfast.v1.Admin"), adminHandlers(services));
+  methods.addService(service("holdfast.v1.KV"), txnCallHandlers(services));
   methods.addService(service("holdfast.v1.Keyspaces"), keyspaceHandlers(services));
   methods.addService(
     withoutLargeCopies(service("holdfast.v1.Session")),

@@ -25,7 +25,8 @@ const RECONNECT_MS_MAX = 1_000;
 const WATCH_PATIENCE_MS = 7_000;
 
 /** The SDK's sessions and the admin API report a lost quorum themselves. */
-const DATA_SERVICES = /^\/(etcdserverpb\.(KV|Lease)|v3lockpb\.Lock|v3electionpb\.Election)\//;
+const DATA_SERVICES =
+  /^\/(etcdserverpb\.(KV|Lease)|holdfast\.v1\.KV|v3lockpb\.Lock|v3electionpb\.Election)\//;
 const WATCH = "/etcdserverpb.Watch/Watch";
 const KEEP_ALIVE = "/etcdserverpb.Lease/LeaseKeepAlive";
 

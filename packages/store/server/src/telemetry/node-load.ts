@@ -37,6 +37,7 @@ export class NodeLoad {
       cpu_seconds: (user + system) / MICROS,
       reads: wireCounts(meter.reads),
       writes: wireCounts(meter.writes),
+      conflicts: meter.conflicts,
       received_bytes: received,
       sent_bytes: sent,
       connections: connections(),

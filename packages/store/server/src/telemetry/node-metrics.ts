@@ -355,6 +355,11 @@ export class NodeMetrics {
       "Requests that took longer than limits.slowRequestMs.",
       () => meter.slow.count,
     );
+    this.#total(
+      "holdfast_conflicts_total",
+      "Transactions whose comparisons failed.",
+      () => meter.conflicts,
+    );
   }
 
   #callsInFlight(rpcMetrics: RpcMetrics): void {

@@ -100,6 +100,7 @@ const METHODS: readonly Row[] = [
     "-ooooo",
     { start: { protocol: 1, session_id: new Uint8Array(16) } },
   ],
+  ["holdfast.v1.KV/Txn", "-ddooo", { success: [{ append: { prefix: A.key } }] }],
   ["holdfast.v1.Admin/ListMembers", "-ooooo", {}],
   ["holdfast.v1.Admin/ExplainHealing", "-ooooo", {}],
   ["holdfast.v1.Admin/DescribeNode", "-ooooo", {}],

@@ -1,0 +1,34 @@
+import type { UntypedServiceImplementation } from "@grpc/grpc-js";
+import { assert } from "@holdfast/base";
+import {
+  decodeTxnCall,
+  encodeTxnReply,
+  statusOfBounds,
+  statusOfResult,
+  type TxnCallHandlers,
+} from "@holdfast/protocol";
+import type { ClientServices } from "../../client-services.ts";
+import { unaryCall } from "../unary-call.ts";
+
+/** holdfast.v1.KV. */
+export function txnCallHandlers({
+  kv,
+  rpcMetrics,
+}: ClientServices): TxnCallHandlers & UntypedServiceImplementation {
+  return {
+    Txn: unaryCall({
+      calls: rpcMetrics.method({ service: "holdfast.v1.KV", method: "Txn", type: "unary" }),
+      serve: async (request, context) => {
+        const txn = decodeTxnCall(request);
+        return { txn, result: await kv.txn(txn, { ...context, serializable: false }) };
+      },
+      rejection: ({ txn, result }) =>
+        (result.kind === "failed" ? statusOfBounds(result, txn) : undefined) ??
+        statusOfResult(result),
+      encode: ({ result }) => {
+        assert(result.kind === "txn", "the result of a transaction is a transaction");
+        return encodeTxnReply(result);
+      },
+    }),
+  };
+}
