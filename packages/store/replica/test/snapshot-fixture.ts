@@ -109,6 +109,7 @@ export class SnapshotFixture {
       directories: this.directories,
       diskSpace: {},
       stateBytes: () => 0,
+      isNeededBy: async () => false,
       lacksRoom: (_, shortage) => this.shortages.push(shortage),
       openEngine: (directory) => {
         return this.disk.openEngine(directory);

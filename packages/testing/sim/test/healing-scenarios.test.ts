@@ -226,3 +226,17 @@ test("a voter on a full disk accepts a snapshot that is smaller than its state",
   await cluster.until(() => progressOf(lagging) !== undefined);
   await cluster.untilSettled();
 });
+
+test("a voter accepts a snapshot without working room once the quorum needs it", async () => {
+  const { cluster, client, fill } = await start();
+  const [lagging, other] = cluster.followers;
+  cluster.turnOff(lagging, false);
+  await fill("missed");
+  leaveFree(lagging, WORKING_BYTES / 2);
+  cluster.start(lagging);
+  await cluster.until(() => progressOf(lagging)?.missingBytes !== undefined);
+
+  cluster.turnOff(other, false);
+
+  await cluster.call(client.delete({ prefix: "key/" }));
+});

@@ -60,6 +60,8 @@ export interface SnapshotFetcherDeps extends SnapshotRoomDeps {
   transferred?(bytes: number): void;
   /** Called repeatedly while the snapshots of `sender` do not fit, and once when one does. */
   lacksRoom(sender: MemberId, shortage: Shortage): void;
+  /** Asks the leader whether nothing commits without this member. */
+  isNeededBy(leader: MemberId): Promise<boolean>;
 }
 
 /** The pause after a failed fetch before the core may request another one, in ms. */
@@ -296,6 +298,7 @@ class Transfer {
   #arrivedAt: Millis = Number.NEGATIVE_INFINITY;
   #fastestMs = Number.POSITIVE_INFINITY;
   #roomCheck = { bytes: 0, at: Number.NEGATIVE_INFINITY };
+  #need = { isNeeded: false, at: Number.NEGATIVE_INFINITY };
 
   constructor(wanted: SnapshotFetch, deps: TransferDeps) {
     this.wanted = wanted;
@@ -441,8 +444,18 @@ class Transfer {
   async #checkRoom(bytes: number): Promise<void> {
     const size = { bytes, totalBytes: this.totalBytes };
     this.#roomCheck = { bytes, at: this.#deps.clock.now() };
-    await checkRoom(this.#deps, size);
+    await checkRoom(this.#deps, size, () => this.#isNeeded());
     this.#deps.fits(size);
+  }
+
+  /** Asks repeatedly, because another voter may return. Without a response, the last one holds. */
+  async #isNeeded(): Promise<boolean> {
+    const { clock, isNeededBy } = this.#deps;
+    if (clock.now() - this.#need.at >= REFETCH_MS) {
+      const isNeeded = await isNeededBy(this.wanted.from).catch(() => this.#need.isNeeded);
+      this.#need = { isNeeded, at: clock.now() };
+    }
+    return this.#need.isNeeded;
   }
 
   /** Nobody awaits the result if the snapshot ends, or the transfer fails, before this chunk. */

@@ -38,9 +38,15 @@ export class SnapshotDoesNotFitError extends DiskFullError {
  * Checks that the rest of a snapshot fits, and that the member can then still write its log and
  * collect garbage. Otherwise not even a deletion could reach it (decision 7).
  *
+ * @param isNeeded Whether nothing commits without this member. It then needs no working room,
+ * because a rejection would prolong the outage, and no deletion could make the snapshot smaller.
  * @throws {SnapshotDoesNotFitError}
  */
-export async function checkRoom(deps: SnapshotRoomDeps, size: ReceivedSize): Promise<void> {
+export async function checkRoom(
+  deps: SnapshotRoomDeps,
+  size: ReceivedSize,
+  isNeeded: () => Promise<boolean>,
+): Promise<void> {
   const { bytes, totalBytes = bytes } = size;
   const isAdmitted = size.totalBytes !== undefined && bytes > 0;
   const workingBytes = (deps.diskSpace.workingBytes ?? 0) * (isAdmitted ? ADMITTED_SHARE : 1);
@@ -49,5 +55,6 @@ export async function checkRoom(deps: SnapshotRoomDeps, size: ReceivedSize): Pro
   const roomBytes = totalBytes <= replacedBytes ? 0 : Math.max(0, workingBytes - replacedBytes);
   const freeBytes = (await deps.directories.freeBytes()) ?? Number.POSITIVE_INFINITY;
   const missingBytes = Math.max(0, totalBytes - bytes) + roomBytes - freeBytes;
-  if (missingBytes > 0) throw new SnapshotDoesNotFitError(Math.ceil(missingBytes));
+  if (missingBytes <= 0 || (missingBytes <= roomBytes && (await isNeeded()))) return;
+  throw new SnapshotDoesNotFitError(Math.ceil(missingBytes));
 }

@@ -1,7 +1,7 @@
 import type { Clock, MemberId, Millis } from "@holdfast/base";
 import { z } from "zod";
 import type { SnapshotProgress } from "../observers.ts";
-import { COUNT, type PeerNotification } from "../peers/request-declaration.ts";
+import { COUNT, type PeerNotification, type PeerRequest } from "../peers/request-declaration.ts";
 
 export interface Shortage {
   /** How much more disk space the receiver needs; 0 once it has enough. */
@@ -16,6 +16,14 @@ export interface Shortage {
 export const SNAPSHOT_SHORTAGE: PeerNotification<Shortage> = {
   name: "snapshot-shortage",
   request: z.object({ missingBytes: COUNT, totalBytes: COUNT.optional() }),
+};
+
+/** Asks the leader whether the sender is a voter without which no entry can commit. */
+export const IS_NEEDED: PeerRequest<Record<string, never>, boolean> = {
+  name: "is-needed",
+  request: z.object({}),
+  response: z.boolean(),
+  repeatMs: 500,
 };
 
 /** The receiver tries again every few seconds, as long as it needs a snapshot. In ms. */

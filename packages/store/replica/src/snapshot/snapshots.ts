@@ -1,17 +1,18 @@
 import { assert, type Clock, type EventLoop, type Logger, type MemberId } from "@holdfast/base";
-import type { Effects, SnapshotMeta } from "@holdfast/raft";
+import { type Effects, isVoter, type SnapshotMeta } from "@holdfast/raft";
 import type { Engine, StateDirectories } from "@holdfast/storage";
 import type { PeerNetwork, SnapshotReply, SnapshotRequest } from "@holdfast/transport/interface";
 import type { ActiveState } from "../apply/applied-state.ts";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { AbortScope } from "../disk-space/space-remedies.ts";
+import { isCritical } from "../membership/critical-node.ts";
 import type { SnapshotObserver, SnapshotProgress } from "../observers.ts";
 import type { PeerRequests } from "../peers/peer-requests.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
-import { SnapshotFetcher } from "./snapshot-fetcher.ts";
+import { REFETCH_MS, SnapshotFetcher } from "./snapshot-fetcher.ts";
 import type { SnapshotRoomDeps } from "./snapshot-room.ts";
 import { SnapshotServer, type SnapshotServerDeps } from "./snapshot-server.ts";
-import { SNAPSHOT_SHORTAGE, SnapshotShortages } from "./snapshot-shortages.ts";
+import { IS_NEEDED, SNAPSHOT_SHORTAGE, SnapshotShortages } from "./snapshot-shortages.ts";
 
 export interface SnapshotsDeps extends SnapshotRoomDeps {
   readonly self: MemberId;
@@ -21,7 +22,7 @@ export interface SnapshotsDeps extends SnapshotRoomDeps {
   readonly core: CoreLoop;
   readonly state: ActiveState;
   readonly network: PeerNetwork;
-  readonly requests: Pick<PeerRequests, "listen" | "notify">;
+  readonly requests: Pick<PeerRequests, "handle" | "listen" | "notify" | "request">;
   readonly directories: StateDirectories;
   readonly options: ReplicaOptions;
   readonly pace: SnapshotServerDeps["pace"];
@@ -62,7 +63,9 @@ export class Snapshots {
         this.#own.set(sender, shortage);
         deps.requests.notify(sender, SNAPSHOT_SHORTAGE, shortage);
       },
+      isNeededBy: (leader) => deps.requests.request(leader, IS_NEEDED, {}, REFETCH_MS),
     });
+    deps.requests.handle(IS_NEEDED, (_, { from }) => this.#needs(from));
     deps.requests.listen(SNAPSHOT_SHORTAGE, (shortage, from) => {
       if (deps.core.isLeader) this.#ofPeers.set(from, shortage);
     });
@@ -115,6 +118,14 @@ export class Snapshots {
   /** Resolves when all transfers have ended. */
   async stop(): Promise<void> {
     await Promise.all([this.#server.stop(), this.#fetcher.stop()]);
+  }
+
+  /** Whether this member leads, and has no quorum without the peer. */
+  #needs(peer: MemberId): boolean {
+    const { id: self, role, membership, peers } = this.#core.status();
+    const counts = (id: MemberId): boolean =>
+      id === self || peers.some((one) => one.id === id && one.isLive && one.state !== "snapshot");
+    return role === "leader" && isVoter(membership, peer) && isCritical(peer, membership, counts);
   }
 
   #nameOf(peer: MemberId): string {
