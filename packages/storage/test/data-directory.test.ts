@@ -18,8 +18,10 @@ import {
   SeededRandom,
   silentLogger,
 } from "@holdfast/base";
+import { SystemClock } from "@holdfast/base/node";
 import { expect, onTestFinished, test } from "vitest";
 import { DataDirectory } from "../src/directory/data-directory.ts";
+import { DirectoryStorage } from "../src/directory/directory-storage.ts";
 import { replaceCorruptStore } from "../src/directory/replace-corrupt-store.ts";
 import type { NodePlace } from "../src/directory/store-identity.ts";
 
@@ -169,6 +171,19 @@ test("without space for two stores, the node keeps one that may be the last copy
   await replaceStore(place, true);
 
   expect((await stat(join(place.path, "damaged", "wal", "1"))).size).toBe(2 * bavail * bsize);
+});
+
+test("a corrupted store is removed if a second one would leave no working room", async () => {
+  const place = await freshPlace();
+  await liveStore(place);
+  const { bavail, bsize } = await statfs(place.path);
+  const deps = { place, random, clock: new SystemClock(), logger: silentLogger };
+  const storage = await DirectoryStorage.open({ ...deps, reserveBytes: 2 * bavail * bsize });
+  onTestFinished(() => storage.close());
+
+  await storage.replaceDefault({ why: "rot", committed: 9, isIntact: false });
+
+  await expect(stat(join(place.path, "damaged", "wal", "1"))).rejects.toThrow("ENOENT");
 });
 
 test("a store without an identity is corrupted and can be replaced", async () => {

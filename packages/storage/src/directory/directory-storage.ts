@@ -155,7 +155,7 @@ export class DirectoryStorage implements NodeStorage {
     this.#checkWriter();
     // The files of the open identity may be deleted too, so it must be opened again.
     await this.#unlock();
-    await replaceCorruptStore(place, corruption, random, logger);
+    await replaceCorruptStore(place, corruption, random, logger, this.space.workingBytes);
     this.#directory = await DataDirectory.open(place, random);
   }
 

@@ -37,12 +37,15 @@ export interface StoreCorruption {
  * It removes a store that was itself being rebuilt, because that has never voted. It also removes a
  * store if there is no disk space for both, unless it may be the last copy: the caller has checked
  * that a majority of the other members has all committed entries.
+ *
+ * @param workingBytes The free space that the new store's snapshot must leave.
  */
 export async function replaceCorruptStore(
   place: NodePlace,
   corruption: StoreCorruption,
   random: Random,
   logger: Logger,
+  workingBytes = 0,
 ): Promise<void> {
   const { path, name, cluster } = place;
   const { why, committed, isIntact } = corruption;
@@ -57,7 +60,7 @@ export async function replaceCorruptStore(
         ? (await files.list(CORRUPT_STORE)).includes("wal")
         : former.rebuild !== undefined;
     if (!wasRebuilding && former !== undefined) await clearCorrupt(files);
-    const hasSpace = await hasSpaceForBoth(path, files);
+    const hasSpace = await hasSpaceForBoth(path, files, workingBytes);
     const isMoved = !wasRebuilding && (isIntact || hasSpace);
     const known = Math.max(committed, former?.rebuild?.committed ?? 0);
     const isKept = isIntact || former?.rebuild?.isKept === true;
@@ -141,14 +144,14 @@ async function removeStore(files: Files): Promise<void> {
   }
 }
 
-async function hasSpaceForBoth(path: string, files: Files): Promise<boolean> {
+async function hasSpaceForBoth(path: string, files: Files, workingBytes: number): Promise<boolean> {
   const free = await files.freeBytes();
   if (free === undefined) return true;
   let bytes = 0;
   for (const name of (await files.list("")).filter((found) => STORE_PARTS.test(found))) {
     bytes += await bytesBelow(join(path, name));
   }
-  return free > bytes;
+  return free > bytes + workingBytes;
 }
 
 async function bytesBelow(directory: string): Promise<number> {
