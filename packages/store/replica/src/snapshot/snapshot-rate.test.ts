@@ -109,3 +109,22 @@ test("slow probes do not slow a transfer", async () => {
     await time.advance(300);
   }
 });
+
+test.for([60, 400])(
+  "a transfer slows down for a single client whose requests it delays to %i ms each",
+  async (ms) => {
+    const { time, rate } = await leaderWith(5);
+    const rates = [];
+
+    for (let requests = 0; requests < 20; requests++) {
+      for (let waited = 0; waited < ms; waited += 20) {
+        rates.push(rate.transferBytesPerSecond());
+        await time.advance(20);
+      }
+      rate.requests++;
+      rate.measured("commit", ms, time.now());
+    }
+
+    expect(new Set(rates.slice(rates.length / 2))).toEqual(new Set([YIELDING_BYTES_PER_SECOND]));
+  },
+);

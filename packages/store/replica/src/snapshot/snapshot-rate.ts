@@ -11,6 +11,11 @@ export const YIELDING_BYTES_PER_SECOND: number = 12 * 1024 * 1024;
  */
 const ACTIVE_REQUESTS_MIN = 5;
 const PERIOD_MS = 250;
+/**
+ * A client that waits for each slow response sends fewer, so it is active if as many requests each
+ * begin this soon after the previous one has ended, in ms.
+ */
+const PAUSE_MS_MAX = PERIOD_MS / ACTIVE_REQUESTS_MIN;
 /** A request is slow if it takes longer than both `ms` and `factor` times the usual p99. */
 const SLOW = { ms: 50, factor: 2 };
 /** This many fast requests make up for a slow one, so one in 100 may be slow. */
@@ -33,6 +38,8 @@ export class SnapshotRate {
   #since: Millis = Number.NEGATIVE_INFINITY;
   #wasActive = false;
   #runningUntil: Millis = Number.NEGATIVE_INFINITY;
+  /** The number of requests that were measured since the last pause. */
+  #inSuccession = 0;
 
   constructor(clock: Clock, options: Pick<ReplicaOptions, "snapshotBytesPerSecond">) {
     this.#clock = clock;
@@ -43,6 +50,8 @@ export class SnapshotRate {
   measured(name: "commit" | "read", ms: Millis, now: Millis): void {
     const kind = this.#kinds[name];
     if (now >= this.#runningUntil) return kind.usual.add(ms, now);
+    const lastAt = Math.max(this.#kinds.commit.measuredAt, this.#kinds.read.measuredAt);
+    this.#inSuccession = now - ms - lastAt <= PAUSE_MS_MAX ? this.#inSuccession + 1 : 1;
     const isSlow = ms > SLOW.ms && ms > SLOW.factor * kind.usual.p99;
     const slow = slowRequestsOf(kind, now) + (isSlow ? 1 : -1 / FAST_PER_SLOW);
     kind.slow = Math.max(0, Math.min(SLOW_REQUESTS_MAX, slow));
@@ -56,7 +65,10 @@ export class SnapshotRate {
     const { commit, read } = this.#kinds;
     const slow = Math.max(slowRequestsOf(commit, now), slowRequestsOf(read, now));
     const factor = slow > 1 ? 2 ** (SLOW_REQUESTS_MAX - slow) : Number.POSITIVE_INFINITY;
-    return this.#options.snapshotBytesPerSecond || this.backupBytesPerSecond() * factor;
+    const ofBackups = this.backupBytesPerSecond();
+    const lowest =
+      this.#inSuccession >= ACTIVE_REQUESTS_MIN ? YIELDING_BYTES_PER_SECOND : ofBackups;
+    return this.#options.snapshotBytesPerSecond || lowest * factor;
   }
 
   /** Any member serves backups, but only a leader can measure what they cost its clients. */
