@@ -101,6 +101,23 @@ test.for<[string, (machine: Machine) => void]>([
   await untilRebuilt(cluster, corrupted);
 });
 
+test.for(["voter", "standby"])(
+  "a corrupted %s leaves if full disks stop the puts with it too",
+  async (role) => {
+    const { cluster } = await start({ values: VALUE_FILES, standbys: 1 });
+    const { voters, machines, followers } = cluster;
+    const standby = machines.find((one) => !voters.includes(one)) as Machine;
+    const corrupted = role === "voter" ? followers[0] : standby;
+    for (const voter of voters) leaveFree(voter, WORKING_BYTES + 500_000);
+    await cluster.run(3_000);
+
+    await corruptValues(cluster, corrupted);
+    await cluster.run(1_000);
+
+    expect(isVotingOnly(corrupted)).toBe(false);
+  },
+);
+
 test("a voter cannot be removed while the quorum would wait for a snapshot without it", async () => {
   const { cluster, fill } = await start();
   const [absent, other] = cluster.followers;

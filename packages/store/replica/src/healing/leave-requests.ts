@@ -52,10 +52,13 @@ export class LeaveRequests {
     const { role, membership, membershipIndex, commit, peers } = core.status();
     if (role !== "leader" || membershipIndex > commit) return false;
     for (const [id, until] of this.#leaving) if (clock.now() >= until) this.#leaving.delete(id);
-    // The leader rejects puts if every quorum needs a full disk.
     const staying = [self, ...acknowledgingPeers(peers, index)].filter(
-      (id) => !this.#leaving.has(id) && !disks.isFull(id),
+      (id) => !this.#leaving.has(id),
     );
+    // The leader rejects puts if every quorum needs a full disk. The member may not prevent that.
+    const hasRoom = (id: MemberId) => (id === member || staying.includes(id)) && !disks.isFull(id);
+    const allowsPuts = !isCritical(undefined, membership, hasRoom);
+    if (allowsPuts && isCritical(member, membership, hasRoom)) return false;
     return !isCritical(member, membership, (id) => staying.includes(id));
   }
 }

@@ -66,8 +66,8 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
   {
     name: "transfer-the-leader-lets-a-needed-member-leave",
     file: "store/replica/dist/healing/leave-requests.js",
-    code: "return !isCritical(member, membership, (id) => staying.includes(id));",
-    instead: "return true;",
+    code: "if (!this.#canSpare(from, index))",
+    instead: "if (false)",
     focus: CORRUPT_SENDER,
     seenBy: ["liveness"],
   },
