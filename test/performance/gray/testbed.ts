@@ -79,6 +79,7 @@ export class Testbed implements AsyncDisposable {
       ? startEtcd(options)
       : startCluster({
           ...options,
+          ...((await this.#knowsAllowAnonymous()) ? {} : { allowAnonymous: [] }),
           launcher: ({ id }) => this.#holdfast("serve", "--config", config, "--node", id),
         }));
   }
@@ -139,6 +140,13 @@ export class Testbed implements AsyncDisposable {
     const parts = [this.cluster, ...this.#machines, ...this.#routers];
     await Promise.all(parts.map((part) => part?.[Symbol.asyncDispose]()));
     await this.network?.[Symbol.asyncDispose]();
+  }
+
+  /** Releases up to 0.5.0 admit everyone, and reject the setting. */
+  async #knowsAllowAnonymous(): Promise<boolean> {
+    const help = new Subprocess(this.#holdfast("serve", "--help"));
+    await help.exited;
+    return help.stdout.includes("--allow-anonymous");
   }
 
   #holdfast(...args: readonly string[]) {

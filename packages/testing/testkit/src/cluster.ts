@@ -429,6 +429,7 @@ async function clusterConfig(directory: string, options: ClusterOptions): Promis
     return { ...node, zone: options.zones?.[at], region: options.regions?.[at], role } as const;
   });
   const isLocal = nodes.every(({ peer }) => isLoopbackAddress(peer));
+  const { allowAnonymous = isLocal ? [] : ["clients", "peers"] } = options;
   return {
     cluster: "test",
     raft: { heartbeatMs, electionTimeoutMs, leaderZone: options.leaderZone },
@@ -437,7 +438,8 @@ async function clusterConfig(directory: string, options: ClusterOptions): Promis
     compaction: options.compaction ?? COMPACTION_DEFAULT,
     healing: options.healing ?? HEALING_DEFAULT,
     tls: options.tls ?? {},
-    allowAnonymous: options.allowAnonymous ?? (isLocal ? undefined : ["clients", "peers"]),
+    // Version 0.5.0 rejects the field, even if it is empty.
+    allowAnonymous: allowAnonymous.length > 0 ? allowAnonymous : undefined,
     audit: options.audit,
     jwt: options.jwt,
     backup: options.backup,
