@@ -16,8 +16,9 @@ import type { PeerLimits } from "../peer-limits.ts";
 import { newPeerCounters, type PeerCounters, type PeerStats } from "../peer-stats.ts";
 import { encodeIdentity } from "./identity-codec.ts";
 import { actionAfterProbe, type DialReport, dialReport } from "./link-policy.ts";
-import { type ConnectionEnd, PeerConnection } from "./peer-connection.ts";
+import { type ConnectionEnd, PeerConnection, type PeerConnectionDeps } from "./peer-connection.ts";
 import { RedialTimer } from "./redial-timer.ts";
+import { SideConnection, usesSideConnection } from "./side-connection.ts";
 import { type Dial, type ProbeResponse, probe, probeTimeoutReason } from "./tcp-probe.ts";
 
 export interface PeerLinkDeps {
@@ -65,6 +66,7 @@ export class PeerLink {
   #connection: PeerConnection | undefined;
   /** Set once the connection has completed its handshake. */
   #handshake: { readonly peer: PeerIdentity; readonly at: number } | undefined;
+  readonly #side = new SideConnection();
   #probing = false;
   readonly #redial: RedialTimer;
   /** The number of TCP probes that have checked the current attempt. */
@@ -152,7 +154,18 @@ export class PeerLink {
   }
 
   send(messages: readonly PeerMessage[]): void {
-    const connection = this.#connected ? this.#connection : undefined;
+    const main = this.#connected ? this.#connection : undefined;
+    if (!messages.some(usesSideConnection)) return this.#sendOn(main, messages);
+    if (main && this.#handshake)
+      this.#side.open(this.#handshake.peer, () => this.#connectionDeps());
+    this.#sendOn(this.#side.ready ?? main, messages.filter(usesSideConnection));
+    this.#sendOn(
+      main,
+      messages.filter((message) => !usesSideConnection(message)),
+    );
+  }
+
+  #sendOn(connection: PeerConnection | undefined, messages: readonly PeerMessage[]): void {
     const dropped = connection?.send(messages) ?? messages.length;
     if (dropped === 0) return;
     this.#counters.messagesDropped += dropped;
@@ -203,6 +216,7 @@ export class PeerLink {
   /** Closes the link. Messages of this event-loop iteration are still sent. */
   close(): Promise<void> {
     this.#closed = true;
+    this.#side.close();
     if (this.#connected) this.#reportDisconnected("no longer a peer");
     this.#redial.stop();
     const connection = this.#connection;
@@ -255,24 +269,18 @@ export class PeerLink {
     }
   }
 
+  #connectionDeps(): PeerConnectionDeps {
+    const { address } = this;
+    const identity = encodeIdentity(this.#deps.identity());
+    return { ...this.#deps, address, identity, counters: this.#counters };
+  }
+
   #connect(): void {
-    const { identity, limits, clock, logger, connect } = this.#deps;
-    const connection = new PeerConnection(
-      {
-        address: this.address,
-        identity: encodeIdentity(identity()),
-        limits,
-        clock,
-        logger,
-        counters: this.#counters,
-        connect,
-      },
-      {
-        answered: (peer) => this.#answered(peer),
-        ready: (peer) => this.#ready(peer),
-        closed: (end) => this.#lost(end),
-      },
-    );
+    const connection = new PeerConnection(this.#connectionDeps(), {
+      answered: (peer) => this.#answered(peer),
+      ready: (peer) => this.#ready(peer),
+      closed: (end) => this.#lost(end),
+    });
     this.#connection = connection;
     this.#probes = 0;
     connection.open();
@@ -342,6 +350,7 @@ export class PeerLink {
 
   /** Closes a connection that is no longer useful. */
   #drop(reason: string): void {
+    this.#side.close();
     this.#connection?.close();
     this.#connection = undefined;
     if (!this.#connected) return;
@@ -372,6 +381,7 @@ export class PeerLink {
    * returns true.
    */
   #failed(reason: string): boolean {
+    this.#side.close();
     this.#failures = [...this.#failures, `${this.address}: ${reason}`];
     if (!this.#addresses.fail()) return false;
     this.#logOnce(this.#failures.join("; "));
@@ -409,6 +419,7 @@ export class PeerLink {
   #reportGone(): void {
     if (this.#process === undefined || this.#process.isReportedGone) return;
     this.#process.isReportedGone = true;
+    this.#side.close();
     this.#deps.logger.info({ bootId: this.#process.bootId }, "peer process has exited");
     this.#deps.events.gone(this.#profile.id);
   }

@@ -62,6 +62,8 @@ export interface RequestMessage {
   /** How long the sender waits for the response, in ms. */
   readonly timeoutMs: Millis;
   readonly body: unknown;
+  /** Sends it on the side connection, which carries no large messages. Not sent on the wire. */
+  readonly usesSideConnection?: boolean | undefined;
 }
 
 export interface ResponseMessage {
@@ -71,6 +73,8 @@ export interface ResponseMessage {
   readonly body: unknown;
   /** `undefined` if the request succeeded. */
   readonly failure: RequestFailure | undefined;
+  /** See {@link RequestMessage.usesSideConnection}. */
+  readonly usesSideConnection?: boolean | undefined;
 }
 
 /** The fields of the `HoldfastError` with which a request failed. */

@@ -35,6 +35,8 @@ export const FORWARD_RENEWAL: PeerRequest<Origin & { readonly id: bigint }, numb
   name: "forward-renewal",
   request: ORIGIN.extend({ id: z.bigint() }),
   response: COUNT,
+  repeatMs: 250,
+  usesSideConnection: true,
 };
 
 /** A transaction of a lock or an election, and its result, in the encoding of the log. */

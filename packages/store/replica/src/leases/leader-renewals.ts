@@ -22,6 +22,8 @@ export const RENEW_LEASES: PeerRequest<RenewalRequest, Ttls> = {
   name: "renew-leases",
   request: z.object({ term: COUNT, ids: z.array(z.bigint()).max(LEASE_IDS_MAX) }),
   response: z.array(COUNT).max(LEASE_IDS_MAX),
+  repeatMs: 250,
+  usesSideConnection: true,
 };
 
 const NOT_RENEWED: Ttls = [];

@@ -95,6 +95,17 @@ test("a broken connection and a stop leave the outcome unknown; a stopped node s
   expect(time.timers).toBe(0);
 });
 
+test("a request on the side connection outlasts a disconnect", async () => {
+  const { net, time, a, ask } = createFixture();
+  net.carry = () => undefined;
+  const result = ask(1, { ...REPEATED, usesSideConnection: true });
+
+  a.disconnected(B);
+  net.carry = (arrive) => arrive();
+
+  expect(await time.until(result)).toBe(2);
+});
+
 test("the sender gets the error of a handler, and the receiver logs an unexpected one", async () => {
   const { ask, logged } = createFixture((value) => {
     throw value === 1 ? new NoLeaderError("none") : new TypeError("a bug");

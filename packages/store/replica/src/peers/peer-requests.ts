@@ -49,6 +49,7 @@ interface PendingRequest {
 interface Handler {
   /** The senders and ids of the requests that are being handled. */
   readonly running: Set<string>;
+  readonly usesSideConnection: boolean | undefined;
   run(body: unknown, call: PeerCall): unknown;
 }
 
@@ -80,7 +81,7 @@ export class PeerRequests {
    * same fields.
    */
   handle<Request, Response>(
-    { name, request }: PeerRequest<Request, Response>,
+    { name, request, usesSideConnection }: PeerRequest<Request, Response>,
     handler: (request: Request, call: PeerCall) => NoInfer<Response | Promise<Response>>,
   ): void {
     assert(!this.#handlers.has(name), `only one type of request has the name ${name}`);
@@ -90,7 +91,7 @@ export class PeerRequests {
         `the member cannot decode the "${name}" request: it may be running a different version`,
       );
     };
-    this.#handlers.set(name, { running: new Set(), run });
+    this.#handlers.set(name, { running: new Set(), usesSideConnection, run });
   }
 
   /** Whether a message is a request for one of the handlers here. */
@@ -113,7 +114,7 @@ export class PeerRequests {
     body: NoInfer<Request>,
     timeoutMs: Millis,
   ): Promise<Response> {
-    const { name, response, pendingMax = PENDING_REQUESTS_MAX } = type;
+    const { name, response, usesSideConnection, pendingMax = PENDING_REQUESTS_MAX } = type;
     if (this.#isStopped) throw new ReplicaStoppedError(STOPPING, "not-applied");
     const count = (): number => this.#pendingCounts.get(name) ?? 0;
     if (count() >= pendingMax) {
@@ -121,7 +122,7 @@ export class PeerRequests {
     }
     // With the boot id, a late response to an earlier process matches no request of this one.
     const id = `${this.#sender.bootId}-${++this.#sequence}`;
-    const request = { id, name, body, timeoutMs };
+    const request = { id, name, body, timeoutMs, usesSideConnection };
     const responded = new Promise((resolve, reject) =>
       this.#pending.set(id, { to, request, resolve, reject }),
     );
@@ -172,8 +173,9 @@ export class PeerRequests {
   }
 
   disconnected(peer: MemberId): void {
-    for (const { to, reject } of this.#pending.values()) {
-      if (to === peer) reject(unknownOutcome("lost the connection to the other member"));
+    for (const { to, request, reject } of this.#pending.values()) {
+      if (to === peer && !request.usesSideConnection)
+        reject(unknownOutcome("lost the connection to the other member"));
     }
   }
 
@@ -217,6 +219,11 @@ export class PeerRequests {
     const key = `${to} ${id}`;
     // The response to the first copy also answers a repetition.
     if (handler?.running.has(key)) return;
+    const response = {
+      kind: "response",
+      id,
+      usesSideConnection: handler?.usesSideConnection,
+    } as const;
     try {
       if (handler === undefined) {
         throw notServed(
@@ -231,11 +238,11 @@ export class PeerRequests {
       handler.running.add(key);
       const deadline = this.#clock.now() + Math.min(timeoutMs, REQUEST_MS_MAX);
       const body = await handler.run(request.body, { from: to, deadline });
-      this.#send(to, (from) => ({ kind: "response", from, id, body, failure: undefined }));
+      this.#send(to, (from) => ({ ...response, from, body, failure: undefined }));
     } catch (thrown) {
       const { code, message, outcome, retryable } = this.#errorOf(thrown, request);
       const failure = { code, message, outcome, retryable };
-      this.#send(to, (from) => ({ kind: "response", from, id, body: undefined, failure }));
+      this.#send(to, (from) => ({ ...response, from, body: undefined, failure }));
     } finally {
       handler?.running.delete(key);
     }

@@ -26,6 +26,11 @@ export interface PeerRequest<Request, Response> extends PeerNotification<Request
    * The maximum number of these requests that wait for a response. @default PENDING_REQUESTS_MAX
    */
   readonly pendingMax?: number;
+  /**
+   * Whether the request and its response avoid the connection that carries the log (decision 32).
+   * Both must be small. Such a request outlasts a disconnect, so it needs `repeatMs`.
+   */
+  readonly usesSideConnection?: boolean;
 }
 
 /** What a handler knows about a request besides its body. */
