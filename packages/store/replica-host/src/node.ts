@@ -181,7 +181,8 @@ export class Node {
 
   /** The degraded nodes, for operators. An isolated node knows only about itself. */
   get degradedNodes(): readonly ReportedNode[] {
-    if (!this.router.isIsolated(DEFAULT_KEYSPACE)) return this.outliers.degraded;
+    const { degraded, own } = this.outliers;
+    if (!this.router.isIsolated(DEFAULT_KEYSPACE) || own?.cause === "cpu") return degraded;
     const detail = "it cannot reach a quorum, or a peer that can serve its clients";
     return [{ name: this.#deps.self.name, cause: "isolated", detail }];
   }

@@ -25,10 +25,14 @@ const PAUSE_MS = { first: 10, max: 250 };
 const REPEATS_MAX = 8;
 /** Isolation sheds clients, so its reason must outlast delayed peer reports and reconnects. */
 const ISOLATE_AFTER_MS: Millis = 500;
+/** A stall that shows a lack of CPU time, in election timeouts. */
+const STARVED_STALL = 0.5;
+/** Stalls that are closer together than this belong to one shortage. */
+const SHORTAGE_GAP_MS: Millis = 10_000;
 const MODE_MESSAGES: Record<ServingMode, string> = {
   local: "serving clients from the local replica again",
   forwarding: "forwarding clients to a peer: the local replica cannot serve promptly",
-  isolated: "this node is isolated from the quorum",
+  isolated: "this node is isolated from the quorum, or starved of CPU time",
 };
 
 /** A keyspace whose name is created again is another destination. */
@@ -124,6 +128,8 @@ export class Router {
   readonly #isolatedSince = new WeakMap<OpenReplica, Millis>();
   readonly #moveListeners: ((open: OpenReplica) => void)[] = [];
   readonly #isolationListeners: ((open: OpenReplica) => void)[] = [];
+  readonly #starvationListeners: ((open: OpenReplica) => void)[] = [];
+  readonly #starvedAt = new WeakMap<OpenReplica, Millis>();
   /** The number of each replica's members that have gone silent. */
   readonly #silent = new WeakMap<OpenReplica, number>();
   readonly #routes = new Map<string, readonly string[]>();
@@ -142,6 +148,7 @@ export class Router {
     deps.outliers.onChange(() => this.#routes.clear());
     deps.outliers.onReview((statuses) => {
       for (const [open, status] of statuses) {
+        this.#reviewStarvation(open, status);
         this.#reviewMode(open, status);
         this.#directServices(open, status);
       }
@@ -220,6 +227,14 @@ export class Router {
     this.#isolationListeners.push(listener);
   }
 
+  /**
+   * Calls `listener` at the first long stall of a follower. A
+   * starved process reaches a verdict or a new mode only after short leases have expired.
+   */
+  onStarved(listener: (open: OpenReplica) => void): void {
+    this.#starvationListeners.push(listener);
+  }
+
   /** Calls `listener` when the streams of a replica should continue on another node. */
   onMove(listener: (open: OpenReplica) => void): void {
     this.#moveListeners.push(listener);
@@ -284,6 +299,20 @@ export class Router {
     return open?.replica.isServing ? this.#modes.get(open) : undefined;
   }
 
+  /** No peer could serve the clients of a starved leader any faster. */
+  #isStarved({ role }: ReplicaStatus): boolean {
+    return role !== "leader" && this.#deps.outliers.stall > STARVED_STALL;
+  }
+
+  #reviewStarvation(open: OpenReplica, status: ReplicaStatus): void {
+    if (!this.#isStarved(status) || !open.replica.isServing) return;
+    const now = this.#host.clock.now();
+    const before = this.#starvedAt.get(open) ?? Number.NEGATIVE_INFINITY;
+    this.#starvedAt.set(open, now);
+    if (now - before < SHORTAGE_GAP_MS) return;
+    for (const listener of this.#starvationListeners) listener(open);
+  }
+
   #reviewMode(open: OpenReplica, status: ReplicaStatus): void {
     const current = this.#modes.get(open) ?? "local";
     const next = open.replica.isServing ? this.#nextMode(current, open.name, status) : "local";
@@ -337,6 +366,7 @@ export class Router {
     return servingMode(current, {
       staleness,
       isSlow: role !== "leader" && (cause === "disk" || cause === "apply" || isLinkToLeader),
+      isStarved: this.#isStarved(status),
       hasTarget: this.#targets(name).length > 0,
       mayBeInMinority: 2 * silent.length > voters.length,
     });

@@ -35,6 +35,11 @@ export class NodeMeter {
   #cpuMs: Millis = 0;
   #lastStallMs: Millis = 0;
 
+  /** The latest sample. A starved process takes too long to collect a sustained value. */
+  get lastStallMs(): Millis {
+    return this.#lastStallMs;
+  }
+
   /**
    * Records how late a timer fired, and returns the part that counts as a stall.
    *

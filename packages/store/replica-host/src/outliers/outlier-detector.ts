@@ -90,6 +90,12 @@ export class OutlierDetector {
     return this.degraded.find(({ name }) => name === this.#host.self.name);
   }
 
+  /** How long this process has just stalled, in the unit of {@link stalenessOf}. */
+  get stall(): number {
+    const { electionTimeoutMs } = this.#deps.replicas.options.raft;
+    return this.#meter.lastStallMs / Math.max(electionTimeoutMs, SAMPLE_MS);
+  }
+
   /** Whether a node is an outlier at this moment, confirmed or not. */
   isOutlier(node: string): boolean {
     return this.#outliers.some(({ name }) => name === node);

@@ -1,6 +1,7 @@
 /**
  * What a node does with the calls for one of its replicas: it serves them, forwards them to a
- * peer, or lets them wait because no peer is reachable. An isolated node sheds some clients.
+ * peer, or lets them wait because no peer is reachable or the node is starved. An isolated node
+ * sheds some clients.
  */
 export type ServingMode = "local" | "forwarding" | "isolated";
 
@@ -12,6 +13,8 @@ export interface ServingConditions {
   readonly staleness: number;
   /** Whether the node is degraded in a way that a forwarded call avoids. */
   readonly isSlow: boolean;
+  /** Whether the process lacks the CPU time to serve a call, and so to forward it. */
+  readonly isStarved: boolean;
   /** Whether a connected peer has an up-to-date replica. */
   readonly hasTarget: boolean;
   /** Whether the voters that this node cannot reach may have a quorum of their own. */
@@ -26,9 +29,10 @@ export function isStale(staleness: number): boolean {
 /** Chooses the mode of a replica (decision 86). If no replica can serve, calls wait locally. */
 export function servingMode(
   current: ServingMode,
-  { staleness, isSlow, hasTarget, mayBeInMinority }: ServingConditions,
+  { staleness, isSlow, isStarved, hasTarget, mayBeInMinority }: ServingConditions,
 ): ServingMode {
   const staleAbove = current === "local" ? STALENESS.forwarding : STALENESS.recovered;
-  if (hasTarget && (isSlow || staleness > staleAbove)) return "forwarding";
+  const isBehind = staleness > staleAbove;
+  if (hasTarget && (isSlow || isBehind)) return isStarved && isBehind ? "isolated" : "forwarding";
   return mayBeInMinority && staleness > STALENESS.isolated ? "isolated" : "local";
 }

@@ -37,8 +37,9 @@ const NO_CONNECTION: CallStatus = {
 };
 
 /**
- * Sends the `clientv3` clients of an isolated replica to their other endpoints (decision 86). No
- * other library recovers from that with a single endpoint, so their calls wait, as on etcd.
+ * Sends the `clientv3` clients of an isolated or starved replica to their other endpoints
+ * (decision 86). No other library recovers from that with a single endpoint, so their calls wait,
+ * as on etcd.
  */
 export class ClientShedder {
   readonly #node: Node;
@@ -54,6 +55,7 @@ export class ClientShedder {
     this.#node = node;
     this.#served = served;
     node.router.onIsolated((open) => this.#isolated(open));
+    node.router.onStarved((open) => this.#endStreams(open, (_, path) => path === KEEP_ALIVE));
   }
 
   /** Call this once for each new gRPC connection. */
