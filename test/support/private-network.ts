@@ -14,6 +14,8 @@ export interface LinkFault {
   readonly loss?: number;
   /** Whether only new TCP connections fail, as behind a full connection table. */
   readonly isSynOnly?: boolean;
+  /** Drops only the packets above this size, as a path with a wrong MTU does. In bytes. */
+  readonly aboveBytes?: number;
 }
 
 /** The id of a node, or {@link CLIENTS}. */
@@ -117,9 +119,10 @@ export class PrivateNetwork implements AsyncDisposable {
 
   /** Replaces all current faults atomically. */
   async setFaults(faults: readonly LinkFault[]): Promise<void> {
-    const rules = faults.map(({ from, to, loss = 1, isSynOnly }) => {
+    const rules = faults.map(({ from, to, loss = 1, isSynOnly, aboveBytes }) => {
+      const size = aboveBytes === undefined ? "" : ` -m length ! --length 0:${aboveBytes}`;
       const share = loss < 1 ? ` -m statistic --mode random --probability ${loss}` : "";
-      return `-A FORWARD -s ${this.address(from)} -d ${this.address(to)}${isSynOnly ? " -p tcp --syn" : ""}${share} -j DROP`;
+      return `-A FORWARD -s ${this.address(from)} -d ${this.address(to)}${isSynOnly ? " -p tcp --syn" : ""}${size}${share} -j DROP`;
     });
     const table = ["*filter", ":FORWARD ACCEPT [0:0]", ...rules, "COMMIT", ""].join("\n");
     await this.#router.run(["iptables-restore", "-w", TABLE_LOCK_WAIT_S], table);

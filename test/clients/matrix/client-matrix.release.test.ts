@@ -6,7 +6,7 @@ import { join, resolve } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { requireTool } from "../../support/require-tool.ts";
 import { CELLS, cellsNamed } from "./cells.ts";
-import { type CellResult, judgeCell } from "./judge-cell.ts";
+import { type CellResult, judgeCell, judgedPairs } from "./judge-cell.ts";
 import { buildPrograms, LIBRARIES, librariesNamed } from "./libraries.ts";
 import { formatTables } from "./tables.ts";
 import { regressionsOf } from "./verdict.ts";
@@ -25,7 +25,7 @@ for (const cell of cells) {
     requireTool("pinned-etcd", context);
     requireTool("netns", context);
     requireTool("iptables", context);
-    if (cell.fault.isOnDisk) requireTool("loop", context);
+    if (cell.fault.needsMachines) requireTool("loop", context);
     for (const tool of libraries.flatMap(({ tools }) => tools)) requireTool(tool, context);
     building ??= buildPrograms(libraries);
     await building;
@@ -34,7 +34,7 @@ for (const cell of cells) {
     results.push(result);
     await writeFile(join(directory, "results.json"), JSON.stringify(results, undefined, 2));
 
-    const regressions = result.pairs.flatMap(regressionsOf);
+    const regressions = judgedPairs(cell, result.pairs).flatMap(regressionsOf);
     expect(regressions.length, `worse than etcd:\n${regressions.join("\n")}\n`).toBe(0);
   });
 }

@@ -20,6 +20,7 @@ const RUNS_MAX = 3;
 export async function judgeCell(cell: Cell, options: CellOptions): Promise<CellResult> {
   const runs: RunResult[] = [];
   let pairs: readonly Pair[] = [];
+  const has = (isWorse: (pair: Pair) => boolean) => judgedPairs(cell, pairs).some(isWorse);
   do {
     const name = `${cell.name.replaceAll("/", "-")}-${runs.length + 1}`;
     const run = await runCell(cell, { ...options, directory: join(options.directory, name) });
@@ -30,8 +31,12 @@ export async function judgeCell(cell: Cell, options: CellOptions): Promise<CellR
         ? pair
         : earlier;
     });
-  } while (runs.length < RUNS_MAX && pairs.some(hasWorsePuts) && !pairs.some(hasWorseStreams));
+  } while (runs.length < RUNS_MAX && has(hasWorsePuts) && !has(hasWorseStreams));
   return { cell: cell.name, pairs, runs };
+}
+
+export function judgedPairs({ fault }: Cell, pairs: readonly Pair[]): readonly Pair[] {
+  return pairs.filter(({ holdfast }) => fault.judges?.(holdfast) ?? true);
 }
 
 const hasWorsePuts = (pair: Pair): boolean => putRegressions(pair).length > 0;

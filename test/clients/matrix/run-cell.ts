@@ -39,10 +39,11 @@ const DELIVERY_MS_MAX = 20_000;
 const IN_FLIGHT_MS = 1000;
 
 /**
- * A lease is renewed after a third of its TTL. The rest must outlast the fault and a reconnect, or
- * chance would decide whether it expires.
+ * A lease is renewed after a third of its TTL. If a fault prevents renewals, the rest must outlast
+ * it and a reconnect, or chance would decide whether the lease expires.
  */
-const ttlSecondsFor = ({ seconds }: Cell): number => Math.max(30, 2.5 * seconds);
+const ttlSecondsFor = ({ fault, seconds }: Cell): number =>
+  fault.allowsRenewals ? 10 : Math.max(30, 2.5 * seconds);
 
 /**
  * Runs a cell on new clusters of Holdfast and etcd. Both take each step at the same time, so that

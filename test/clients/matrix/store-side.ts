@@ -33,7 +33,7 @@ export class StoreSide implements AsyncDisposable {
   constructor(store: Store, cell: Cell, libraries: readonly Library[], checkout: string) {
     this.store = store;
     this.#cell = cell;
-    this.#bed = new Testbed(store, { checkout, hasMachines: cell.fault.isOnDisk ?? false });
+    this.#bed = new Testbed(store, { checkout, hasMachines: cell.fault.needsMachines ?? false });
     this.clients = libraries
       .filter(({ baseline }) => store === "holdfast" || baseline === undefined)
       .flatMap((library) => [

@@ -65,10 +65,11 @@ export class Machine implements AsyncDisposable {
     ]);
   }
 
-  /** @param share Of one CPU. */
-  async limitCpu(share: number): Promise<void> {
-    const file = IS_V2 ? "cpu.max" : "cpu.cfs_quota_us";
-    await writeFile(join(this.#cpu, file), String(Math.round(share * CPU_PERIOD_US)));
+  /** @param share Of one CPU. `undefined` removes the limit. */
+  async limitCpu(share: number | undefined): Promise<void> {
+    const [file, none] = IS_V2 ? ["cpu.max", "max"] : ["cpu.cfs_quota_us", "-1"];
+    const quota = share === undefined ? none : String(Math.round(share * CPU_PERIOD_US));
+    await writeFile(join(this.#cpu, file), quota);
   }
 
   /** @param iops `undefined` removes the limit. */
