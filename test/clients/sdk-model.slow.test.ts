@@ -245,6 +245,8 @@ async function run(store: Namespace, call: TxnRequestOperation): Promise<Answer>
       const { kind: _, keys, ...options } = call;
       return answerOf(await store.range(keys, options));
     }
+    default:
+      throw new Error(`the model has no ${call.kind}`);
   }
 }
 

@@ -37,6 +37,16 @@ const conda = (program: string, name = program, argument = "--version"): Tool =>
   conda: name,
 });
 
+const goProgram = (program: string, module: string): Tool => ({
+  probe: [program, "--version"],
+  build: () =>
+    execFileSync("go", ["install", module], {
+      env: { ...process.env, GOBIN: cached("bin") },
+      stdio: "pipe",
+    }),
+  needs: "Go",
+});
+
 export const TOOLS: Readonly<Record<string, Tool>> = {
   etcd: { probe: [etcdTool("etcd"), "--version"], debian: ["etcd-server"] },
   etcdctl: { probe: [etcdTool("etcdctl"), "version"], debian: ["etcd-client"] },
@@ -92,7 +102,7 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
   grpcurl: conda("grpcurl"),
   weed: conda("weed", "seaweedfs", "version"),
   consul: conda("consul", "consul", "version"),
-  nats: conda("nats-server"),
+  nats: goProgram("nats-server", "github.com/nats-io/nats-server/v2@v2.15.3"),
   valkey: conda("valkey-server"),
   zookeeper: { probe: ["ls", "/usr/share/java/zookeeper.jar"], debian: ["zookeeper"] },
   garage: conda("garage"),
@@ -100,15 +110,7 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
   minio: conda("minio", "minio-server"),
   helm: conda("helm", "kubernetes-helm", "version"),
   "kube-apiserver": conda("kube-apiserver", "kubernetes-server"),
-  kine: {
-    probe: ["kine", "--version"],
-    build: () =>
-      execFileSync("go", ["install", "github.com/k3s-io/kine@v0.17.8"], {
-        env: { ...process.env, GOBIN: cached("bin") },
-        stdio: "pipe",
-      }),
-    needs: "Go",
-  },
+  kine: goProgram("kine", "github.com/k3s-io/kine@v0.17.8"),
   ...Object.fromEntries(
     [...RELEASES, ...DEVELOPMENT_BUILDS].map((release): [string, Tool] => [
       toolNameOf(release),

@@ -145,7 +145,7 @@ test("the result of an append in a transaction has its key in JSON, and in a cop
     const line = await client.transaction((tx) => tx.append("log/", ""));
 
     const [entry] = await collect(client.list({ prefix: "log/" }));
-    const expected = { kind: "append", key: entry?.key, revision: entry?.modRevision };
+    const expected = { kind: "put", key: entry?.key, revision: entry?.modRevision };
     expect(JSON.parse(JSON.stringify(line))).toMatchObject(expected);
     expect({ ...line }).toEqual({ ...expected, keyBytes: entry?.keyBytes });
   }));

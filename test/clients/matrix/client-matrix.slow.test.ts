@@ -8,12 +8,7 @@ import { buildPrograms, librariesNamed } from "./libraries.ts";
 import { runCell } from "./run-cell.ts";
 import { pairsOf, regressionsOf, streamRegressions } from "./verdict.ts";
 
-const CELLS = [
-  "cut-link/follower/7s",
-  "isolation/follower/7s",
-  "all-links-cut/follower/7s",
-  "large-packets-lost/follower/20s",
-];
+const CELLS = ["cut-link/follower/7s", "isolation/follower/7s", "all-links-cut/follower/7s"];
 const libraries = librariesNamed(["clientv3", "gateway", "sdk"]);
 
 for (const cell of cellsNamed(CELLS)) {

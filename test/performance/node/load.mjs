@@ -1,6 +1,7 @@
 // node test/performance/node/load.mjs CLIENT
 //
-// Reads a workload from each line of standard input, runs it with 64 callers, and prints the result.
+// Reads a workload from each line of standard input, runs it with 64 callers, and prints the
+// result.
 import { createInterface } from "node:readline";
 import { setTimeout as pause } from "node:timers/promises";
 import { CLIENTS } from "./clients.mjs";

@@ -45,9 +45,8 @@ export interface AddResponse {
   readonly value: number;
 }
 
-export interface AppendResponse {
-  readonly kind: "append";
-  readonly revision: Revision;
+/** An append is a put whose key the cluster chooses. */
+export interface AppendResponse extends PutResponse {
   /** The new key as a UTF-8 string. Use `keyBytes` for a binary prefix. */
   readonly key: string;
   readonly keyBytes: Uint8Array;
@@ -96,7 +95,6 @@ export interface TxnResponse {
 export type TxnBranchResponse =
   | PutResponse
   | AddResponse
-  | AppendResponse
   | DeleteResponse
   | RangeResponse
   | TxnResponse;
@@ -134,7 +132,7 @@ export function addResponse(result: OperationResult): AddResponse {
 export function appendResponse(result: OperationResult): AppendResponse {
   if (result.kind !== "put" || result.key === undefined) throw resultError(result, "key");
   const { revision, key } = result;
-  return { kind: "append", revision, key: textOf(key), keyBytes: key };
+  return { kind: "put", revision, previous: undefined, key: textOf(key), keyBytes: key };
 }
 
 /** @throws RequestError if the cluster rejected the operation or does not have its result. */

@@ -6,7 +6,7 @@ const FIELDS = ["revision", "key", "keyBytes"] as const;
 /** An append in a transaction function. The commit fills in its response. */
 export class PendingAppend {
   /** Its fields are enumerable, so that a copy or JSON cannot omit them silently. */
-  readonly response: AppendResponse = { kind: "append" } as AppendResponse;
+  readonly response: AppendResponse = { kind: "put", previous: undefined } as AppendResponse;
 
   constructor() {
     this.#withhold(() =>

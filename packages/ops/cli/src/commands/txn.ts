@@ -37,7 +37,6 @@ function branchLines(response: TxnBranchResponse): string {
   switch (response.kind) {
     case "put":
     case "add":
-    case "append":
       return `OK, revision ${response.revision}\n`;
     case "delete":
       return `deleted ${response.deleted}\n`;

@@ -96,7 +96,6 @@ function responseJson(response: TxnBranchResponse): Json {
     case "put":
       return { response_put: putJson(response) };
     case "add":
-    case "append":
       return { response_put: putJson({ ...response, kind: "put", previous: undefined }) };
     case "delete":
       return { response_delete_range: deleteJson(response) };
