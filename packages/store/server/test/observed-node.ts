@@ -16,13 +16,13 @@ import { ConnectionBudget, type ServedMethods } from "@holdfast/grpc-http2";
 import { CLIENT_DEFINITION } from "@holdfast/protocol";
 import { onTestFinished } from "vitest";
 import { RECEIVE_BYTES_MAX } from "../src/client-port/shared-limits.ts";
-import { type Answer, openEdge } from "./open-edge.ts";
+import { type Answer, openEdge, shortNameOf } from "./open-edge.ts";
 
 /** All methods of the client port, by names such as `KV/Put`. */
 const METHODS = new Map<string, MethodDefinition<object, object>>(
   Object.values(CLIENT_DEFINITION)
     .flatMap((definition) => ("format" in definition ? [] : Object.values(definition)))
-    .map((method) => [method.path.replace(/.*\./, ""), method]),
+    .map((method) => [shortNameOf(method.path), method]),
 );
 
 /** Headers that describe the server, not the call. */

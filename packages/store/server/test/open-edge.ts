@@ -140,6 +140,11 @@ export function clientOf(target: string, ...path: readonly string[]): Client {
   return client;
 }
 
+/** Returns a name such as `KV/Put`. Two packages have a service `KV`, so ours is `OwnKV`. */
+export function shortNameOf(path: string): string {
+  return path.replace("holdfast.v1.KV", "OwnKV").replace(/.*\.|^\//, "");
+}
+
 type Unary = (
   request: object,
   metadata: Metadata,

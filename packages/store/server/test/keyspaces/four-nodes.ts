@@ -15,7 +15,7 @@ import { eventually, freePorts, temporaryDirectory } from "@holdfast/testkit";
 import { afterAll, onTestFinished } from "vitest";
 import { EventLog } from "../../src/events/event-log.ts";
 import { NodeServer } from "../../src/node-server.ts";
-import { type Answer, bytes, callerOf } from "../open-edge.ts";
+import { type Answer, bytes, callerOf, shortNameOf } from "../open-edge.ts";
 
 export const patiently = () => ({ deadline: performance.now() + 30_000 });
 
@@ -97,7 +97,7 @@ export function clientAt(
   const methods = Object.values(CLIENT_DEFINITION)
     .flatMap((service) => Object.values(service as ServiceDefinition))
     .filter((method) => method?.path !== undefined)
-    .map((method) => [method.path.split(".").at(-1), method]);
+    .map((method) => [shortNameOf(method.path), method]);
   const Client = makeGenericClientConstructor(Object.fromEntries(methods), "all");
   const client = new Client(target, secure, {
     "grpc.use_local_subchannel_pool": 1,
