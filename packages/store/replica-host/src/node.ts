@@ -183,8 +183,12 @@ export class Node {
   get degradedNodes(): readonly ReportedNode[] {
     const { degraded, own } = this.outliers;
     if (!this.router.isIsolated(DEFAULT_KEYSPACE) || own?.cause === "cpu") return degraded;
+    const { name } = this.#deps.self;
+    // A starved node sheds its clients several stalls before its verdict.
+    if (this.router.hasStalled)
+      return [{ name, cause: "cpu", detail: "its event loop is stalling" }];
     const detail = "it cannot reach a quorum, or a peer that can serve its clients";
-    return [{ name: this.#deps.self.name, cause: "isolated", detail }];
+    return [{ name, cause: "isolated", detail }];
   }
 
   /** Names this node and the root cause while it is degraded or isolated. */

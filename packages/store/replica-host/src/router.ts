@@ -190,6 +190,11 @@ export class Router {
     return this.#modeOf(name) === "isolated";
   }
 
+  /** Whether this process has just stalled for lack of CPU time. */
+  get hasStalled(): boolean {
+    return this.#deps.outliers.stall > STARVED_STALL;
+  }
+
   /**
    * Returns the replica for a call that another node has forwarded; `undefined` if it stays
    * unserved.
@@ -301,7 +306,7 @@ export class Router {
 
   /** No peer could serve the clients of a starved leader any faster. */
   #isStarved({ role }: ReplicaStatus): boolean {
-    return role !== "leader" && this.#deps.outliers.stall > STARVED_STALL;
+    return role !== "leader" && this.hasStalled;
   }
 
   #reviewStarvation(open: OpenReplica, status: ReplicaStatus): void {

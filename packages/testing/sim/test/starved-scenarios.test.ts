@@ -36,6 +36,16 @@ test("a starved follower gives up its keep-alives at the first stall, and then i
   expect(sick.process?.node?.router.isIsolated("default")).toBe(false);
 });
 
+test("a node that sheds calls before its verdict blames the CPU, not the network", async () => {
+  const cluster = await Scenario.start();
+  const [sick] = cluster.followers;
+  await cluster.run(15_000);
+
+  expect((await starve(cluster, sick, 2)).calls).toEqual([2]);
+
+  expect(sick.process?.node?.degradedNodes).toMatchObject([{ name: sick.name, cause: "cpu" }]);
+});
+
 test("a single pause sheds no calls, and a later one moves the keep-alives again", async () => {
   const cluster = await Scenario.start();
   const [sick] = cluster.followers;
