@@ -41,7 +41,7 @@ export {
 } from "./etcd/maintenance-codec.ts";
 export { RejectedRequestError } from "./etcd/rejected-request.ts";
 export { checkParts, MessageForms } from "./etcd/request-parts.ts";
-export { responseRevision } from "./etcd/response-revision.ts";
+export { responseRevision, txnReplyRevision } from "./etcd/response-revision.ts";
 export { wholeNumberOf } from "./etcd/safe-integer.ts";
 export {
   invalid,

@@ -3,6 +3,7 @@ import { bytesField, numberField } from "./message-fields.ts";
 
 const HEADER = bytesField(1);
 const REVISION = numberField(3);
+const REPLY_REVISION = numberField(1);
 
 /**
  * Returns `header.revision` of an encoded etcd response, without decoding its other fields; 0 if it
@@ -11,11 +12,24 @@ const REVISION = numberField(3);
 export function responseRevision(response: Uint8Array): number {
   try {
     const header = find(response, HEADER)?.bytes();
-    const revision = Number(header && find(header, REVISION)?.int64().toString());
-    return Number.isSafeInteger(revision) && revision > 0 ? revision : 0;
+    return header === undefined ? 0 : revisionIn(header, REVISION);
   } catch {
     return 0;
   }
+}
+
+/** Like {@link responseRevision}, for a `holdfast.v1.TxnReply`. */
+export function txnReplyRevision(reply: Uint8Array): number {
+  try {
+    return revisionIn(reply, REPLY_REVISION);
+  } catch {
+    return 0;
+  }
+}
+
+function revisionIn(message: Uint8Array, tag: number): number {
+  const revision = Number(find(message, tag)?.int64().toString());
+  return Number.isSafeInteger(revision) && revision > 0 ? revision : 0;
 }
 
 /** Returns a reader at the value of the first field with this tag. */

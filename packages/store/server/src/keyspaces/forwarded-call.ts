@@ -9,7 +9,7 @@ import {
   StreamedResponse,
   type UnaryCall,
 } from "@holdfast/grpc-http2";
-import { responseRevision } from "@holdfast/protocol";
+import { responseRevision, txnReplyRevision } from "@holdfast/protocol";
 import type { Attempt, Hop } from "@holdfast/replica-host";
 import { TOO_MANY_REQUESTS } from "../grpc/too-many-requests.ts";
 import { CONNECTION_LOST, ForwardingAttempt } from "./forwarding-attempt.ts";
@@ -35,6 +35,7 @@ const WATCH = "/etcdserverpb.Watch/Watch";
 const PROGRESS_REQUEST = Buffer.of(0x1a, 0);
 const PROGRESS_MS = 100;
 const SESSION = "/holdfast.v1.Session/Open";
+const OWN_TXN = "/holdfast.v1.KV/Txn";
 /** Their responses do not begin with etcd's header. */
 const OWN_SERVICES = "/holdfast.";
 
@@ -142,7 +143,8 @@ export class ForwardedCall {
     if (end.details === STOPPED.details) return "stopped";
     if (end.code === status.OK) {
       const response = Buffer.concat(parts).subarray(PREFIX_BYTES);
-      if (!this.path.startsWith(OWN_SERVICES)) this.#shown?.(responseRevision(response));
+      if (this.path === OWN_TXN) this.#shown?.(txnReplyRevision(response));
+      else if (!this.path.startsWith(OWN_SERVICES)) this.#shown?.(responseRevision(response));
       this.respond?.(null, response);
     } else this.fail(end);
     return "ended";

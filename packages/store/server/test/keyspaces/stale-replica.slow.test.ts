@@ -76,6 +76,10 @@ test.each(["default", "shop"])(
     const read = async (serializable: boolean) =>
       (await client.call("KV/Range", { key: bytes("key"), serializable })).kvs[0].version;
     expect([await read(false), await read(true)]).toEqual(["3", "3"]);
+    const { revision } = await client.call("OwnKV/Txn", {
+      success: [{ add: { key: bytes("sum"), amount: 1 } }],
+    });
+    expect(router?.usable(keyspace)?.services.calls.floor.revision).toBe(Number(revision));
     keepAlive.stream.write({ ID });
     expect((await keepAlive.next()).TTL).toBe("600");
     await other.call("Lock/Unlock", { key: held.key });
