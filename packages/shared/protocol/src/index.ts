@@ -120,4 +120,4 @@ export type { LeaderResponse as WireLeaderResponse } from "./generated/v3electio
 export type { LockHandlers } from "./generated/v3lockpb/Lock.ts";
 export { decodeNodeProblems, encodeNodeProblems, type WireNodeProblems } from "./problem-codec.ts";
 export type { KVHandlers as TxnCallHandlers } from "./generated/holdfast/v1/KV.ts";
-export { decodeTxnCall, encodeTxnReply, statusOfBounds } from "./txn-call-codec.ts";
+export { checkSums, decodeTxnCall, encodeTxnReply, statusOfBounds } from "./txn-call-codec.ts";

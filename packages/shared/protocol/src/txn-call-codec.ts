@@ -43,14 +43,23 @@ class InvalidCallError extends HoldfastError {
 
 /** @throws HoldfastError `INVALID_ARGUMENT` */
 export function decodeTxnCall({ compare, success, failure }: TxnCall__Output): TxnOperation {
-  const txn: TxnOperation = {
+  return {
     kind: "txn",
     compares: compare.map(decodeComparison),
     success: success.map(decodeWrite),
     failure: failure.map(decodeWrite),
   };
+}
+
+/**
+ * Call this only for a transaction within the limits: it matches each addition with each
+ * comparison.
+ *
+ * @throws HoldfastError `INVALID_ARGUMENT`
+ */
+export function checkSums(txn: TxnOperation): void {
   const sum = sumInByteOrder(txn);
-  if (sum === undefined) return txn;
+  if (sum === undefined) return;
   throw new InvalidCallError(
     `the call adds to ${quoted(sum)}, but orders its value as bytes, where "5" is greater than "29": compare its integer, or give the addition a min or max`,
   );

@@ -111,6 +111,11 @@ export class KvService {
     );
   }
 
+  /** Whether {@link txn} would accept a transaction. */
+  isValid(operation: TxnOperation): boolean {
+    return validateOperation(operation, this.#limits) === undefined;
+  }
+
   /** Compacts the history before a revision, on all members. */
   async compact(
     operation: CompactOperation,

@@ -55,7 +55,16 @@ test.each<[string, object]>([
   await expect(ownKv("Txn", call)).rejects.toMatchObject({ code: status.INVALID_ARGUMENT });
 });
 
-test("the gateway serves the call, and rejects a misspelt bound", async () => {
+test("the size of a call is checked before each addition is matched with each comparison", async () => {
+  const { ownKv } = await openEdge();
+  const compare = Array(129).fill({ key, result: "GREATER", value: bytes("29") });
+
+  await expect(ownKv("Txn", { compare, success: [pay(30)] })).rejects.toThrow(
+    "too many operations",
+  );
+});
+
+test("the gateway serves the call, and rejects a misspelt or null bound", async () => {
   const { url } = await openEdge();
   const add = (bound: object) =>
     fetch(`${url}/v3/holdfast/txn`, {
@@ -65,6 +74,8 @@ test("the gateway serves the call, and rejects a misspelt bound", async () => {
 
   expect(await (await add({ min: 0 })).json()).toMatchObject({ code: status.OUT_OF_RANGE });
   expect(await (await add({ minimum: 0 })).json()).toMatchObject({ code: status.INVALID_ARGUMENT });
+  for (const unset of [{ min: null }, { amount: Number.NaN }])
+    expect(await (await add(unset)).json()).toMatchObject({ code: status.INVALID_ARGUMENT });
   expect(await (await add({ min: -1 })).json()).toEqual({
     revision: "2",
     succeeded: true,

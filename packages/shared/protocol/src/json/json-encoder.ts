@@ -56,7 +56,7 @@ export class JsonEncoder {
     }
     // The library throws the error for other values.
     if (!isObject(json)) return void fromJson(message, json, FROM_JSON);
-    if (message.file.name === STRICT_FILE) checkNames(message, json);
+    if (message.file.name === STRICT_FILE) checkFields(message, json);
     const own: JsonObject = {};
     const nested: [DescField, JsonValue][] = [];
     // Not the keys of the JSON, which may have very many unknown ones.
@@ -156,11 +156,15 @@ function isObject(json: JsonValue): json is JsonObject {
   return typeof json === "object" && json !== null && !Array.isArray(json);
 }
 
-function checkNames(message: DescMessage, json: JsonObject): void {
+function checkFields(message: DescMessage, json: JsonObject): void {
   const names = namesOf(message);
   for (const name in json) {
-    if (names.has(name)) continue;
-    const known = message.fields.map((field) => field.name).join(", ");
+    const field = names.get(name);
+    // An unset variable and NaN both become null, which the library takes for a missing field.
+    if (field?.scalar === ScalarType.INT64 && json[name] === null)
+      throw new Error(`${field} is null: give a number, or omit the field`);
+    if (field !== undefined) continue;
+    const known = message.fields.map((one) => one.name).join(", ");
     throw new Error(
       `${message} has no field ${JSON.stringify(name.slice(0, NUMBER_LENGTH_MAX))}, only ${known}`,
     );

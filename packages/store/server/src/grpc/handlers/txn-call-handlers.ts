@@ -1,6 +1,7 @@
 import type { UntypedServiceImplementation } from "@grpc/grpc-js";
 import { assert } from "@holdfast/base";
 import {
+  checkSums,
   decodeTxnCall,
   encodeTxnReply,
   statusOfBounds,
@@ -20,6 +21,7 @@ export function txnCallHandlers({
       calls: rpcMetrics.method({ service: "holdfast.v1.KV", method: "Txn", type: "unary" }),
       serve: async (request, context) => {
         const txn = decodeTxnCall(request);
+        if (kv.isValid(txn)) checkSums(txn);
         return { txn, result: await kv.txn(txn, { ...context, serializable: false }) };
       },
       rejection: ({ txn, result }) =>
