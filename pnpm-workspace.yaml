@@ -11,7 +11,8 @@ publicHoistPattern:
   - "@holdfast/*"
   - "@keyv/test-suite"
   - "@opentelemetry/api"
-  - "@opentelemetry/sdk-trace-node"
+  - "@opentelemetry/context-async-hooks"
+  - "@opentelemetry/sdk-trace"
   - "@types/node"
   - cross-env
   - cross-spawn
@@ -34,46 +35,43 @@ publicHoistPattern:
   - vitest
   - zod
 catalog:
-  "@aws-sdk/client-s3": 3.1193.0
+  "@aws-sdk/client-s3": 3.1203.0
   "@bufbuild/protobuf": 2.17.0
   "@grpc/grpc-js": 1.14.7
   "@grpc/proto-loader": 0.8.1
-  # The newest lines that run on Node 20: 3.x and 0.300 need Node 22.
-  "@opentelemetry/api": 1.9.1
-  "@opentelemetry/core": 2.12.2
-  "@opentelemetry/exporter-trace-otlp-http": 0.223.3
-  "@opentelemetry/resources": 2.12.2
-  "@opentelemetry/sdk-trace-base": 2.12.2
-  "@opentelemetry/sdk-trace-node": 2.12.2
-  "@peculiar/x509": 3.1.0
+  "@opentelemetry/api": 1.10.0
+  "@opentelemetry/core": 3.2.0
+  "@opentelemetry/exporter-trace-otlp-http": 0.303.0
+  "@opentelemetry/resources": 3.2.0
+  "@opentelemetry/sdk-trace": 3.2.0
+  "@peculiar/x509": 3.1.1
   "@preact/signals": 2.12.0
   "@types/cli-progress": 3.11.6
-  "@types/cross-spawn": 6.0.6
   "@types/ws": 8.18.2
   bcryptjs: 3.0.3
   cli-progress: 3.12.0
   cli-table3: 0.6.5
-  commander: 14.0.3
-  cross-spawn: 7.0.6
-  fastify: 5.12.8
+  commander: 15.1.0
+  cross-spawn: 8.0.0
+  fastify: 5.12.10
   grpc-health-check: 2.1.0
-  hysnappy: 1.1.1
-  jose: 6.3.1
+  hysnappy: 1.1.2
+  jose: 6.3.3
   level: 10.0.0
   leven: 4.1.0
-  msgpackr: 2.1.3
+  msgpackr: 2.1.6
   picocolors: 1.1.1
   pino: 10.4.0
   preact: 11.3.0
   prom-client: 15.1.3
-  protobufjs: 7.6.6
+  protobufjs: 7.6.6 # the major version that @grpc/proto-loader uses
   reflect-metadata: 0.2.2
-  rolldown: 1.2.19
+  rolldown: 1.6.0
   uplot: 1.6.32
-  vitest: 4.1.12
-  ws: 8.23.0
+  vitest: 5.1.2
+  ws: 8.23.4
   yaml: 2.9.1
-  zod: 4.6.7
+  zod: 4.7.3
 # All ship prebuilt binaries or need none; running their install scripts would only invite a compiler.
 allowBuilds:
   {
@@ -84,13 +82,12 @@ allowBuilds:
     protobufjs: false,
   }
 strictDepBuilds: true
-confirmModulesPurge: false # without a terminal pnpm 10 otherwise stops and asks
 verifyDepsBeforeRun: false
-# rolldown-plugin-dts only bundles declarations here, without the TypeScript compiler.
-peerDependencyRules: { allowedVersions: { typescript: "7" } }
 overrides:
   # Keyv's test suite lists these, but imports neither.
   "@keyv/test-suite>sqlite3": "-"
   "@keyv/test-suite>@vitest/coverage-v8": "-"
+  # It must register its tests with the Vitest that runs them.
+  "@keyv/test-suite>vitest": "catalog:"
   # The root manifest accepts any version from an application. The tests need a single one.
   "holdfast>@opentelemetry/api": "catalog:"

@@ -15,17 +15,13 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-24.04]
-        node: [20, 22, 24, 26]
-        include:
-          - { os: windows-2025, node: 22 }
-          - { os: macos-15, node: 22 }
+        os: [ubuntu-24.04, windows-2025, macos-15]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
-        with: { node-version: "${{ matrix.node }}", package-manager-cache: false }
+        with: { node-version: 26, package-manager-cache: false }
       - run: npm test
       - if: runner.os == 'Linux'
         run: npx vitest run --config test/vitest.config.ts test/operations/packages.release.test.ts redis-guide

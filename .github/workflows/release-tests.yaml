@@ -13,6 +13,8 @@ jobs:
     outputs: { names: "${{ steps.list.outputs.names }}" }
     steps:
       - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with: { node-version: 26, package-manager-cache: false }
       - run: node scripts/build/install.mjs
       - id: list
         run: echo "names=$(npm run --silent test:release -- --list)" >>"$GITHUB_OUTPUT"
@@ -28,7 +30,7 @@ jobs:
     runs-on: ubuntu-24.04
     # The tests need root, namespaces and Debian's packages. Podman cannot store images on an overlay.
     container:
-      { image: "node:20-bookworm", options: --privileged --init --cgroupns=host, volumes: [/tmp] }
+      { image: "node:26-bookworm", options: --privileged --init --cgroupns=host, volumes: [/tmp] }
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v5
@@ -42,6 +44,9 @@ jobs:
       - if: startsWith(matrix.part, 'client')
         uses: dtolnay/rust-toolchain@stable
       - if: startsWith(matrix.part, 'client')
-        run: apt-get update -qq && apt-get install -y -qq default-jdk-headless maven python3-pip
+        uses: actions/setup-java@v5
+        with: { distribution: temurin, java-version: 25 }
+      - if: startsWith(matrix.part, 'client')
+        run: apt-get update -qq && apt-get install -y -qq maven python3-pip
       - run: node scripts/build/install.mjs
       - run: npm run test:release -- ${{ matrix.part }}

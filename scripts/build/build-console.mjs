@@ -48,7 +48,7 @@ async function buildConsole() {
     // The content security policy allows no `data:` scripts, and the page needs no polyfill.
     build: {
       write: false,
-      target: "es2023",
+      target: "es2025",
       assetsInlineLimit: 0,
       modulePreload: false,
       rolldownOptions: { checks: { pluginTimings: false } },

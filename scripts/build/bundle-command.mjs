@@ -145,6 +145,8 @@ const bundle = await rolldown({
   // packages/shared/base/src/build.ts reads it.
   transform: { define: { HOLDFAST_BUILD: JSON.stringify(build) } },
   plugins: [filesOfPackages, applicationsTraces],
+  // The packages' index files form cycles of chunks, which rule out this optimization.
+  experimental: { chunkOptimization: { avoidRedundantChunkLoads: false } },
 });
 const { output } = await bundle.write({
   dir: DIRECTORY,

@@ -18,8 +18,10 @@ export async function bundleTypes(input) {
     cwd: root,
     input,
     platform: "node",
-    external: [/^node:/, "@grpc/grpc-js"],
-    plugins: [dts({ dtsInput: true, emitDtsOnly: true, tsconfig: false })],
+    // No public type refers to these libraries, so their imports are dropped.
+    external: [/^node:/, /^@grpc\//, /^protobufjs/, "zod"],
+    treeshake: { moduleSideEffects: false },
+    plugins: [dts({ generator: "oxc", dtsOnly: true, tsconfig: false })],
     checks: { pluginTimings: false },
   });
   const { output } = await build.generate({ format: "es" });

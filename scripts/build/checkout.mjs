@@ -29,7 +29,8 @@ const env = Object.fromEntries(
 /** Whether the packages of the lockfile are installed. */
 export function isInstalled() {
   if (has(NPM_STATE) || !has(NPM_LOCKFILE) || !has(PNPM_STATE)) return false;
-  return read(PNPM_STATE) === read("pnpm-lock.yaml");
+  // The lockfile starts with a document about pnpm itself, which the copy lacks.
+  return read("pnpm-lock.yaml").endsWith(read(PNPM_STATE));
 }
 
 /** Whether a build has reached its last step. */
@@ -45,7 +46,7 @@ export function install() {
   if (!has(NPM_LOCKFILE))
     writeFileSync(join(root, NPM_LOCKFILE), '{ "lockfileVersion": 3, "packages": {} }\n');
   // Without `--ignore-scripts`, pnpm would run `prepare`, which leads back here.
-  const flags = "--frozen-lockfile --prefer-offline --prod=false --ignore-scripts";
+  const flags = "--frozen-lockfile --prefer-offline --ignore-scripts";
   run(`npx --yes ${packageManager} install ${flags}`);
 }
 

@@ -29,11 +29,15 @@ async function describeEntry([entry, path]) {
   const source = { code, comments };
   const exported = program.body
     .filter(({ type }) => type === "ExportNamedDeclaration")
-    .flatMap(({ specifiers }) => specifiers.map(({ local }) => local.name));
+    .flatMap(({ declaration, specifiers }) =>
+      declaration ? [nameOf(declaration)] : specifiers.map(({ local }) => local.name),
+    );
+  // A docstring stands before the keyword `export`.
+  const body = program.body.map((node) => ({ ...(node.declaration ?? node), start: node.start }));
   const isExported = (node) => exported.includes(nameOf(node));
-  const bases = program.body.filter(isExported).flatMap(({ superClass }) => superClass?.name ?? []);
+  const bases = body.filter(isExported).flatMap(({ superClass }) => superClass?.name ?? []);
   const rank = ({ type }) => (KINDS.includes(type) ? KINDS.indexOf(type) : KINDS.length);
-  const nodes = program.body
+  const nodes = body
     .filter((node) => isExported(node) || bases.includes(nameOf(node)))
     .sort((a, b) => rank(a) - rank(b) || nameOf(a).localeCompare(nameOf(b), "en"));
   const index = nodes.map(nameOf).map((name) => `[${name}](#${name.toLowerCase()})`);
@@ -56,7 +60,7 @@ function describe(node, source) {
   const textOf = ({ start, end }) =>
     source.code
       .slice(start, end)
-      .replace(/\bdeclare |^readonly |^get |\$\d\b|;$/g, "")
+      .replace(/^export |\bdeclare |^readonly |^get |\$\d\b|;$/g, "")
       .trim();
   const signature = (part) => `\`\`\`ts\n${textOf(part)}\n\`\`\``;
   const members = (node.body?.body ?? []).filter(

@@ -5,7 +5,7 @@
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import spawn from "cross-spawn";
+import { spawnSync } from "cross-spawn";
 import { rolldown } from "rolldown";
 import { writeTypes } from "../build/bundle-types.mjs";
 import { bundlerCheck } from "../build/bundler-check.mjs";
@@ -137,7 +137,7 @@ async function bundle(input, directory) {
 /** Runs `npm pack` in `directory`, and returns its report. */
 function npmPack(directory, ...flags) {
   const args = ["pack", "--json", "--silent", "--ignore-scripts", ...flags];
-  const { status, stdout, stderr, error } = spawn.sync("npm", args, {
+  const { status, stdout, stderr, error } = spawnSync("npm", args, {
     cwd: directory,
     encoding: "utf8",
   });

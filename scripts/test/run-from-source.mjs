@@ -13,8 +13,6 @@ export function sourceServer() {
     logLevel: "error",
     server: { middlewareMode: true, watch: null, ws: false },
     optimizeDeps: { noDiscovery: true, include: [] },
-    // `await using` is not in Node 20.
-    oxc: { target: "es2023" },
     resolve: { conditions },
     ssr: { resolve: { conditions } },
   });

@@ -21,7 +21,7 @@ const cluster = workerCluster({ nodes: 1 });
 
 function valuesOf(message: Uint8Array, field: number): Uint8Array[] {
   const values: Uint8Array[] = [];
-  for (const reader = new BinaryReader(message); reader.pos < reader.len; ) {
+  for (const reader = new BinaryReader(message); reader.pos < reader.len;) {
     const [number, type] = reader.tag();
     if (number === field) values.push(reader.bytes());
     else reader.skip(type);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { open } from "holdfast";
 import * as v from "valibot";
 import { afterAll, describe, expect, test } from "vitest";
@@ -106,7 +106,7 @@ describe("any update", () => {
   describe.for(Object.entries(SCHEMAS))("with %s", ([, schema]) => {
     test("keeps the stored bytes if it returns its argument or a spread of it", () =>
       fc.assert(
-        fc.asyncProperty(documents, fc.nat(2), async (document, indent) => {
+        fc.property(documents, fc.nat(2), async (document, indent) => {
           const text = toText(document, indent);
 
           expect(await updated(schema, text, (value) => value)).toBe(text);
@@ -123,7 +123,7 @@ describe("any update", () => {
       });
       const rejected: Any[] = [];
       await fc.assert(
-        fc.asyncProperty(documents, steps, async (document, steps) => {
+        fc.property(documents, steps, async (document, steps) => {
           const run = (first: Any, copyIn: (value: Any) => Copy) =>
             steps.reduce((value, step) => step(value, copyIn(value)), first);
 

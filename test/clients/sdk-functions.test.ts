@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { inspect } from "node:util";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { type Holder, type Namespace, open, type RequestError, type Transaction } from "holdfast";
 import { afterAll, describe, expect, test } from "vitest";
 import { z } from "zod";
@@ -271,7 +271,7 @@ test("a cursor outlives a compaction, and no text leads outside the selector", a
     .stringMatching(/^[auz]\/?.?$/)
     .map((key) => Buffer.from(key).toString("base64url"));
   await fc.assert(
-    fc.asyncProperty(fc.oneof(fc.string(), forged), fc.boolean(), (cursor, reverse) =>
+    fc.property(fc.oneof(fc.string(), forged), fc.boolean(), (cursor, reverse) =>
       store.page({ prefix: "u/" }, { cursor, reverse }).then(
         ({ entries }) => entries.every(({ key }) => key === "u/2"),
         ({ code }) => code === "INVALID_ARGUMENT",

@@ -7,7 +7,7 @@ import type {
   TxnBranchResponse,
   TxnRequestOperation,
 } from "@holdfast/client";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { sharedCluster } from "../support/shared-cluster.ts";
 import { type Answer, hexOf, type Row, StoreModel, selects } from "./store-model.ts";
@@ -101,7 +101,7 @@ test.each([
     let store: Namespace = client;
     for (const hex of prefixes)
       store = lend(Buffer.from(hex, "hex"), (lent) => store.namespace(lent));
-    const property = fc.asyncProperty(calls, keys, async (sequence, watched) => {
+    const property = fc.property(calls, keys, async (sequence, watched) => {
       const model = new StoreModel((await store.delete({ all: true })).revision);
       await using watch = lend(watched, (lent) => store.watch(lent));
 
@@ -132,7 +132,7 @@ test("fenced calls, pages and expiries give the results of the model", async () 
   const paging = fc.record({ limit: fc.integer({ min: 1, max: 3 }), reverse: fc.boolean() });
   const check = ({ store: fenced }: Holder) =>
     fc.assert(
-      fc.asyncProperty(calls, keys, paging, key, async (sequence, paged, options, expiring) => {
+      fc.property(calls, keys, paging, key, async (sequence, paged, options, expiring) => {
         const store = fenced.namespace("fenced/");
         const model = new StoreModel((await store.delete({ all: true })).revision);
         for (const call of sequence)
@@ -172,7 +172,7 @@ async function allPages(
 test("an unknown field at any depth of a generated call is rejected", async () => {
   await using store = await cluster().connect();
   const anyCall = fc.oneof(put, add, deletion, get, range, txn, txn);
-  const property = fc.asyncProperty(anyCall, fc.nat(), async (call, at) => {
+  const property = fc.property(anyCall, fc.nat(), async (call, at) => {
     const copy = structuredClone(call);
     const objects = partsOf(copy).filter((part) => !(Symbol.iterator in part));
     Object.assign(objects[at % objects.length] ?? {}, { surplus: true });

@@ -1,4 +1,5 @@
 import {
+  type AppendResponse,
   Change,
   type Entry,
   type Namespace,
@@ -177,7 +178,7 @@ test("the types follow the values", async () => {
   expect((await store.txn(untyped)).answers[0]?.kind).toBe("range");
   const operations: TxnRequestOperation[] = [];
   expectTypeOf((await store.txn({ else: operations })).answers[0]).toEqualTypeOf<
-    TxnBranchResponse | undefined
+    TxnBranchResponse | AppendResponse | undefined
   >();
   // @ts-expect-error: a misspelt field is still an error.
   await expect(store.txn({ then: [{ kind: "get", key: "k", limt: 1 }] })).rejects.toThrow();

@@ -67,7 +67,7 @@ test("concurrent increments by transactions are applied exactly once although th
 
 /** Increments the counter. Tries again if another client has written in between. */
 async function increment(one: Holdfast): Promise<void> {
-  for (let held = false; !held; ) {
+  for (let held = false; !held;) {
     const entry = await one.get("counter");
     const value = String(Number(entry?.text() ?? 0) + 1);
     const { succeeded } = await one.txn({

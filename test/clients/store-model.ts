@@ -120,7 +120,8 @@ export class StoreModel {
     const rows = this.#select(key);
     // A missing key has no value, and all its numbers are 0.
     if (rows.length === 0 && value !== undefined) return false;
-    const operands = value === undefined ? numbers : { ...numbers, value: hexOf(value as BytesLike) };
+    const operands =
+      value === undefined ? numbers : { ...numbers, value: hexOf(value as BytesLike) };
     return (rows.length === 0 ? [MISSING] : rows).every((row) =>
       Object.entries(operands).every(([field, operand]) =>
         SIGNS[is].includes(sign(row[field as keyof Row], operand)),

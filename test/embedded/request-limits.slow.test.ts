@@ -3,7 +3,7 @@ import { join } from "node:path";
 import type { Holdfast } from "@holdfast/client";
 import { OPERATION_OVERHEAD_BYTES } from "@holdfast/protocol/commands";
 import { freePorts, temporaryDirectory } from "@holdfast/testkit";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { type MemberConfig, type OpenOptions, open } from "holdfast";
 import { describe, expect, test } from "vitest";
 
@@ -123,8 +123,10 @@ describe.for(Object.entries(KINDS))("a member %s", ([, optionsOf]) => {
     }),
   );
 
-  test("rejects its settings, or serves the largest request", { timeout: 600_000 }, async () => {
-    const property = fc.asyncProperty(SETTINGS, (settings) =>
+  test("rejects its settings, or serves the largest request", {
+    timeout: 600_000,
+  }, async () => {
+    const property = fc.property(SETTINGS, (settings) =>
       withPlace(async (place) => {
         const opening = openWith(settings, place);
         const [result] = await Promise.allSettled([opening]);

@@ -1,6 +1,6 @@
 import type { Change, Namespace } from "@holdfast/client";
 import { eventually, startCluster } from "@holdfast/testkit";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 
 const KEYS = ["a", "b", "c", "d", "e", "f"];
@@ -59,10 +59,10 @@ test("a watch that stops after any change and resumes from its cursor sees each 
   let runs = 0;
 
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       TRANSACTIONS,
       TRANSACTIONS,
-      fc.infiniteStream(fc.integer({ min: 1, max: 4 })),
+      fc.iterator(fc.integer({ min: 1, max: 4 }), { minLength: Infinity }),
       async (before, after, stops) => {
         const store = client.namespace(`${++runs}/`);
         await using first = store.watch({ prefix: "" });

@@ -6,7 +6,7 @@ import { promisify } from "node:util";
 import { type TemporaryDirectory, temporaryDirectory } from "@holdfast/testkit";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { writeClusterFile } from "../cli/cluster-file.ts";
-import { compile, install, installNode, NODE_VERSIONS, pack } from "../support/packed.ts";
+import { compile, install, pack } from "../support/packed.ts";
 import { holdfast, RunningCommand } from "../support/run-command.ts";
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
@@ -130,38 +130,27 @@ test("the packages and the examples in the READMEs work in an empty directory", 
   expect(example.stdout).toBe("hello\n");
 });
 
-/**
- * Each half of the examples' tests takes about 20 s, so only `npm run test:release` repeats them.
- */
+/** Each half of the examples' tests takes about 20 s, so each loader runs only one. */
 const FIRST_HALF = { files: ["single-job", "failover.test"], count: 3 };
 const SECOND_HALF = { files: ["work-queue", "cron"], count: 2 };
-const RUNS = (
-  [
-    ["this", "import", SECOND_HALF],
-    ["newest", "require", FIRST_HALF],
-    ["this", "require", FIRST_HALF],
-    ["newest", "import", SECOND_HALF],
-  ] as const
-).slice(0, IS_RELEASE ? 4 : 2);
+const RUNS = [
+  ["import", SECOND_HALF],
+  ["require", FIRST_HALF],
+] as const;
 
 test.for(RUNS)(
-  "the examples work on %s Node with %s",
+  "the examples work with %s",
   { timeout: 10 * MINUTES },
-  async ([version, loader, { files, count }], { skip }) => {
-    const cwd = join(project, `${version}-${loader}`);
+  async ([loader, { files, count }]) => {
+    const cwd = join(project, loader);
     await mkdir(join(cwd, "node_modules"), { recursive: true });
-    let node = process.execPath;
-    if (version === "newest") {
-      skip(process.platform !== "linux", "needs Linux");
-      node = await installNode(cwd, NODE_VERSIONS[26]);
-    }
     await symlink(join(ROOT, "node_modules/vitest"), join(cwd, "node_modules/vitest"));
     await cp(join(project, "node_modules/holdfast/examples"), join(cwd, "examples"), {
       recursive: true,
     });
     if (loader === "require") await rewriteToRequire(join(cwd, "examples"));
     const env = { ...process.env, NO_COLOR: "1" };
-    const run = (...args: string[]) => promisify(execFile)(node, args, { cwd, env });
+    const run = (...args: string[]) => promisify(execFile)(process.execPath, args, { cwd, env });
 
     expect(await run("examples/feature-flags.mjs")).toEqual({
       stdout: "customers see the old checkout\ncustomers see the new checkout\n",

@@ -5,11 +5,12 @@ import type { AddressInfo } from "node:net";
 import { json } from "node:stream/consumers";
 import { eventually, Subprocess } from "@holdfast/testkit";
 import { context, trace } from "@opentelemetry/api";
+import { AsyncLocalStorageContextManager } from "@opentelemetry/context-async-hooks";
 import {
   InMemorySpanExporter,
-  NodeTracerProvider,
   SimpleSpanProcessor,
-} from "@opentelemetry/sdk-trace-node";
+  TracerProvider,
+} from "@opentelemetry/sdk-trace";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { grpcCall } from "../support/grpc-call.ts";
 import { sharedCluster } from "../support/shared-cluster.ts";
@@ -127,8 +128,11 @@ test("the spans of a request keep its tracestate, also if that has several heade
 
 test("a call of the SDK is a child of the application's span, and the parent of the node's spans", async () => {
   const exporter = new InMemorySpanExporter();
-  const provider = new NodeTracerProvider({ spanProcessors: [new SimpleSpanProcessor(exporter)] });
-  provider.register();
+  const provider = new TracerProvider({
+    spanProcessors: [new SimpleSpanProcessor({ exporter })],
+  });
+  trace.setGlobalTracerProvider(provider);
+  context.setGlobalContextManager(new AsyncLocalStorageContextManager());
   await using client = await cluster().connect();
   await client.put("outside", "of any trace");
 
@@ -165,10 +169,12 @@ test("the bundled SDK uses a provider that is registered after its import, and n
   const program = `
     import { connect } from "holdfast";
     const store = await connect("${cluster().endpoints[0]}");
-    const { trace } = await import("@opentelemetry/api");
-    const sdk = await import("@opentelemetry/sdk-trace-node");
+    const { context, trace } = await import("@opentelemetry/api");
+    const { AsyncLocalStorageContextManager } = await import("@opentelemetry/context-async-hooks");
+    const sdk = await import("@opentelemetry/sdk-trace");
     const exporter = new sdk.InMemorySpanExporter();
-    new sdk.NodeTracerProvider({ spanProcessors: [new sdk.SimpleSpanProcessor(exporter)] }).register();
+    trace.setGlobalTracerProvider(new sdk.TracerProvider({ spanProcessors: [new sdk.SimpleSpanProcessor({ exporter })] }));
+    context.setGlobalContextManager(new AsyncLocalStorageContextManager());
     await trace.getTracer("test").startActiveSpan("order", async (order) => {
       await store.withLock("lock", ({ store }) => store.add("sum", 1));
       await store.transaction(async (tx) => tx.put("text", String(await tx.get("sum"))));

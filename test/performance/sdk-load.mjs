@@ -28,7 +28,7 @@ async function load(run, forSeconds) {
   const start = performance.now();
   const end = start + forSeconds * 1000;
   const repeat = async () => {
-    for (let sentAt = start; sentAt < end; ) {
+    for (let sentAt = start; sentAt < end;) {
       const key = `load/${String(Math.floor(Math.random() * KEYS)).padStart(8, "0")}`;
       try {
         await request(key);

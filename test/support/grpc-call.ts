@@ -57,7 +57,7 @@ export function framed(message: Uint8Array): Buffer {
 
 export function messagesIn(bytes: Buffer): readonly Buffer[] {
   const messages: Buffer[] = [];
-  for (let at = 0; at + PREFIX_BYTES <= bytes.length; ) {
+  for (let at = 0; at + PREFIX_BYTES <= bytes.length;) {
     const end = at + PREFIX_BYTES + bytes.readUInt32BE(at + 1);
     messages.push(bytes.subarray(at + PREFIX_BYTES, end));
     at = end;

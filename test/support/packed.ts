@@ -8,9 +8,6 @@ import { promisify } from "node:util";
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 const run = promisify(execFile);
 
-/** The tested release of each major version of Node. The first is the oldest supported one. */
-export const NODE_VERSIONS = { 20: "20.19.0", 24: "24.24.0", 26: "26.15.1" } as const;
-
 /** The paths of the tarballs from `npm run pack`. */
 export interface Tarballs {
   readonly holdfast: string;
@@ -38,13 +35,6 @@ export async function install(directory: string, packages: readonly string[]): P
   await run("npm", ["install", ...options, ...packages]);
 }
 
-/** Installs a release of Node for Linux in a directory, and returns the path of its executable. */
-export async function installNode(directory: string, version: string): Promise<string> {
-  const name = `node-linux-${process.arch}`;
-  await install(directory, [`${name}@${version}`]);
-  return join(directory, "node_modules", name, "bin/node");
-}
-
 /**
  * Compiles the programs in a directory with strict TypeScript, and writes their JavaScript beside
  * them. Returns the first line of each error.
@@ -58,8 +48,8 @@ export async function compile(
 ): Promise<readonly string[]> {
   const compilerOptions = {
     module: "nodenext",
-    target: "es2023",
-    lib: ["es2023", "esnext.disposable"],
+    target: "es2025",
+    lib: ["es2025", "esnext.disposable"],
     types: ["node"],
     strict: true,
     exactOptionalPropertyTypes: true,

@@ -29,8 +29,7 @@ export const FUNCTION_TRACKER: FunctionTracker = {
       return await storage.run([...slots(), slot], start);
     } finally {
       slot.running = undefined;
-      // Before Node 24, an enabled `AsyncLocalStorage` slows all promises in the process.
-      if (--runningCount === 0) storage.disable();
+      runningCount--;
     }
   },
   bind(listener) {

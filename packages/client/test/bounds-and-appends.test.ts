@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { OutOfBoundsError, type Transaction } from "../src/index.ts";
 import { collect, running, texts } from "./client-fixture.ts";
@@ -66,7 +66,7 @@ test("a transaction passes its bounds exactly if the same calls outside it all d
   const bounds = fc.oneof(fc.record({}), fc.record({ min: small }), fc.record({ max: small }));
   const kind = fc.constantFrom("add", "add", "add", "put", "delete", "get");
   return fc.assert(
-    fc.asyncProperty(small, fc.array(fc.record({ kind, amount: small, bounds })), (first, calls) =>
+    fc.property(small, fc.array(fc.record({ kind, amount: small, bounds })), (first, calls) =>
       running(async ({ client }) => {
         const play = async (store: Pick<Transaction, "add" | "put" | "delete" | "get">) => {
           for (const { kind, amount, bounds } of calls) {

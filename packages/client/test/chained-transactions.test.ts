@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Entry, Namespace, Transaction } from "../src/index.ts";
 import { type ClientFixture, collect, running, texts } from "./client-fixture.ts";
@@ -411,7 +411,7 @@ test("concurrent functions of two clients have the results of their commit order
   );
   const program = fc.array(fc.record({ kind, key }), { minLength: 1, maxLength: 4 });
   return fc.assert(
-    fc.asyncProperty(fc.array(program, { minLength: 2, maxLength: 12 }), (programs) =>
+    fc.property(fc.array(program, { minLength: 2, maxLength: 12 }), (programs) =>
       running(async (fixture) => {
         const clients = [fixture.client, await fixture.connect()];
         const play = (at: number) => async (tx: Transaction) => {

@@ -66,7 +66,7 @@ export class ManualTime {
 
   /** Runs iterations until no task is left. */
   async settle(): Promise<void> {
-    for (let quiet = 0; quiet < 3; ) {
+    for (let quiet = 0; quiet < 3;) {
       await drainMicrotasks();
       quiet = this.eventLoop.run() || this.clock.step(this.clock.now()) ? 0 : quiet + 1;
     }

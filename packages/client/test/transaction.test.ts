@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Entry, KeySelector, Namespace, Transaction } from "../src/index.ts";
 import { collect, running, texts } from "./client-fixture.ts";
@@ -111,7 +111,7 @@ test("calls in a transaction have the same results and effects as outside", () =
   const kind = fc.constantFrom("put", "add", "delete", "get", "list");
   const calls = fc.array(fc.record({ kind, key, keys, limit: fc.nat(3), reverse: fc.boolean() }));
   return fc.assert(
-    fc.asyncProperty(calls, calls, (before, during) =>
+    fc.property(calls, calls, (before, during) =>
       running(async ({ client }) => {
         const play = async (store: Namespace | Transaction, some: typeof before) => {
           const seen: (Entry | undefined)[] = [];

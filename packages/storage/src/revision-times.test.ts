@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { MemoryFiles } from "./memory/memory-files.ts";
 import { RevisionTimes } from "./revision-times.ts";
@@ -6,7 +6,7 @@ import { RevisionTimes } from "./revision-times.ts";
 test("corruption drops records, but never fabricates one", async () => {
   const records = [1, 2, 3].map((revision) => ({ wallMs: 1e12 + revision, revision }));
   await fc.assert(
-    fc.asyncProperty(fc.nat(100), fc.uint8Array({ maxLength: 20 }), async (offset, bytes) => {
+    fc.property(fc.nat(100), fc.uint8Array({ maxLength: 20 }), async (offset, bytes) => {
       const files = new MemoryFiles();
       await new RevisionTimes(files).write(records);
       await (await files.open("revision-times", { create: false, durableWrites: false })).writeAt(

@@ -1,15 +1,15 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { SortedKeys } from "./sorted-keys.ts";
 
 const key = fc.string({ unit: fc.constantFrom("a", "b", "c", "\xff"), maxLength: 8 });
 
-test("a cursor returns the keys in order from any position in both directions, after any changes", () => {
+test("a cursor returns the keys in order from any position in both directions, after any changes", async () => {
   const given = fc.array(fc.record({ key, remove: fc.boolean() }), {
     maxLength: 3_000,
     minLength: 500,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(given, key, key, (changes, from, to) => {
       const keys = new SortedKeys();
       const model = new Set<string>();

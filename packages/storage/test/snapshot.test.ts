@@ -1,5 +1,5 @@
 import { crc32c, type EventLoop, type Row, toByteString } from "@holdfast/base";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { MemoryEngine } from "../src/memory/memory-engine.ts";
 import type { SnapshotChunk } from "../src/snapshot/snapshot-chunk.ts";
@@ -29,7 +29,7 @@ const rowsOfAnySize = fc
 
 test("any rows survive a transfer in chunks of equal size", async () => {
   await fc.assert(
-    fc.asyncProperty(rowsOfAnySize, async (rows) => {
+    fc.property(rowsOfAnySize, async (rows) => {
       const chunks = await chunksOf(rows);
       const engine = new MemoryEngine();
       const staged = new StagedState({ eventLoop, engine, limits: LIMITS });

@@ -1,6 +1,6 @@
 import { type MemberId, toHex } from "@holdfast/base";
 import { NO_MEMBERSHIP } from "@holdfast/raft";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { PEER_MESSAGES } from "../test/fuzz/peer-examples.ts";
 import { packPeerData } from "./codec/peer-data.ts";
@@ -168,8 +168,8 @@ describe("an invalid frame is rejected with a reason", () => {
     expect(() => decodePeerFrame(bytes)).toThrowErrorMatchingSnapshot();
   });
 
-  test("any bytes at all", () => {
-    fc.assert(
+  test("any bytes at all", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), fc.boolean(), (bytes, versioned) => {
         if (versioned) bytes[0] = 1;
         try {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import {
   packPeerData,
@@ -28,8 +28,8 @@ const { fields } = fc.letrec<{ fields: unknown[] }>((tie) => ({
   ),
 }));
 
-test("encoding and decoding round-trip", () => {
-  fc.assert(
+test("encoding and decoding round-trip", async () => {
+  await fc.assert(
     fc.property(fields, (value) => {
       expect(unpackPeerData(packPeerData(value))).toEqual(value);
     }),
@@ -61,8 +61,8 @@ test("the data of a frame follows its version", () => {
   expect(unpackPeerData(frame, 1)).toEqual([1, "two"]);
 });
 
-test("a node rejects truncated data, at any position", () => {
-  fc.assert(
+test("a node rejects truncated data, at any position", async () => {
+  await fc.assert(
     fc.property(fields, fc.nat(), (value, cut) => {
       const bytes = packPeerData(value);
       const start = bytes.subarray(0, cut % bytes.length);

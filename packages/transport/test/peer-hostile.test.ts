@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { decodeMembership, encodeMembership } from "../src/codec/membership-codec.ts";
 import { packPeerData, unpackPeerData } from "../src/codec/peer-data.ts";
@@ -18,8 +18,8 @@ function rejectsOrReads(decode: () => unknown): void {
 const frames = MESSAGES.map((message) => packPeerData(encodeMessage(message)));
 
 describe("rejects hostile peer data without a crash", () => {
-  test("any bytes", () => {
-    fc.assert(
+  test("any bytes", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         rejectsOrReads(() => decodeMessage(unpackPeerData(bytes)));
         rejectsOrReads(() => decodeMembership(Uint8Array.of(1, ...bytes)));
@@ -27,16 +27,16 @@ describe("rejects hostile peer data without a crash", () => {
     );
   });
 
-  test("an arbitrary value in place of a message", () => {
-    fc.assert(
+  test("an arbitrary value in place of a message", async () => {
+    await fc.assert(
       fc.property(fc.anything({ withBigInt: true, withTypedArray: true }), (value) => {
         rejectsOrReads(() => decodeMessage(value));
       }),
     );
   });
 
-  test("a message with one changed field", () => {
-    fc.assert(
+  test("a message with one changed field", async () => {
+    await fc.assert(
       fc.property(
         fc.constantFrom(...MESSAGES),
         fc.nat({ max: 12 }),

@@ -122,7 +122,9 @@ describe.each(STORES)("%s", (store) => {
       return new Promise<boolean>((resolve) => {
         session.on("remoteSettings", () => resolve(true));
         // The peer port of etcd responds in HTTP/1.1.
-        session.on("error", ({ code }) => resolve(code === "ERR_HTTP2_ERROR"));
+        session.on("error", ({ code }: NodeJS.ErrnoException) =>
+          resolve(code === "ERR_HTTP2_ERROR"),
+        );
         session.on("close", () => resolve(false));
       }).finally(() => session.destroy());
     };

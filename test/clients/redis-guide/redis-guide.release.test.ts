@@ -3,14 +3,7 @@ import { copyFile, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { Subprocess, type TemporaryDirectory, temporaryDirectory } from "@holdfast/testkit";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import {
-  compile,
-  install,
-  installNode,
-  NODE_VERSIONS,
-  pack,
-  type Tarballs,
-} from "../../support/packed.ts";
+import { compile, install, pack, type Tarballs } from "../../support/packed.ts";
 import { sharedCluster } from "../../support/shared-cluster.ts";
 
 const GUIDE = await readFile(new URL("../../../docs/guides/redis.md", import.meta.url), "utf8");
@@ -18,15 +11,13 @@ const LIBRARIES = [
   "@fastify/cookie@11.1.6",
   "@fastify/session@11.2.2",
   "@types/express-session@1.19.0",
-  "@types/node@20.19.43",
+  "@types/node@26.6.13",
   "eventsource@4.1.0",
   "express@5.3.0",
   "express-session@1.19.0",
-  "fastify@5.12.8",
-  "zod@4.6.7",
+  "fastify@5.12.10",
+  "zod@4.7.3",
 ];
-const VERSIONS =
-  process.env["TESTS"] === "release" ? Object.values(NODE_VERSIONS) : [process.versions.node];
 
 const cluster = sharedCluster({ nodes: 1 });
 let directory: TemporaryDirectory;
@@ -54,7 +45,7 @@ describe.for([
       await writeFile(join(cwd, file), code.replaceAll('from "holdfast"', `from "${name}"`));
     await copyFile(new URL("checks.mjs", import.meta.url), join(cwd, "checks.mjs"));
     errors = await compile(cwd, ["*.ts"], {
-      lib: ["es2023", "esnext.disposable", "dom"],
+      lib: ["es2025", "esnext.disposable", "dom"],
       noImplicitOverride: true,
       noUncheckedIndexedAccess: true,
       verbatimModuleSyntax: true,
@@ -65,14 +56,10 @@ describe.for([
     expect(errors).toEqual([]);
   });
 
-  test.for(VERSIONS)("the recipes work on Node %s", async (version) => {
-    const node =
-      version === process.versions.node
-        ? process.execPath
-        : await installNode(join(directory.path, version), version);
+  test("the recipes work", async () => {
     const env = { HOLDFAST_ENDPOINTS: `http://${cluster().node("n1").client}` };
 
-    const command = [node, "--test-reporter=tap", "checks.mjs"];
+    const command = [process.execPath, "--test-reporter=tap", "checks.mjs"];
     await using checks = new Subprocess({ command, cwd, env });
     const code = await checks.exited;
 

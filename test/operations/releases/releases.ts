@@ -63,7 +63,7 @@ export function buildRelease(release: Release): void {
     npm run build`;
   execFileSync("sh", ["-ec", `exec >&2${script}`, release.commit, directory], {
     cwd: REPOSITORY,
-    // Under `npx --package node@24`, the inner npx would look for pnpm in that package.
+    // Under `npx --package node@26`, the inner npx would look for pnpm in that package.
     env: { ...process.env, npm_config_package: undefined },
     stdio: "pipe",
   });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { parseConnectionString } from "./connection-string.ts";
 
@@ -37,8 +37,8 @@ test.for([
   expect(() => parseConnectionString(text)).toThrow(INVALID);
 });
 
-test("any encoded password is read back", () => {
-  fc.assert(
+test("any encoded password is read back", async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: "grapheme" }), (password) => {
       const text = `https://ann:${encodeURIComponent(password)}@a:1,b:2/shop`;
       expect(parseConnectionString(text)).toMatchObject({ password, keyspace: "shop" });
@@ -46,8 +46,10 @@ test("any encoded password is read back", () => {
   );
 });
 
-test("no error contains the password, however the URL is mangled", () => {
-  const noise = fc.array(fc.constantFrom(..."@:/,%?#[] a1", "://", "http://"), { maxLength: 3 });
+test("no error contains the password, however the URL is mangled", async () => {
+  const noise = fc.array(fc.constantFrom(..."@:/,%?#[] a1", "://", "http://"), {
+    maxLength: 3,
+  });
   const part = (usual: string) =>
     fc.oneof(
       fc.constant(usual),
@@ -62,7 +64,7 @@ test("no error contains the password, however the URL is mangled", () => {
     part("a:1"),
     part(""),
   ];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.tuple(...parts), (all) => {
       try {
         parseConnectionString(all.join(""));

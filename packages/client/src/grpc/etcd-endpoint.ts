@@ -384,8 +384,7 @@ type Settle<Response> = (error: ServiceError | null, response?: Response) => voi
 
 /** The result of a call. `error` is `undefined` if the node sent an empty reply. */
 type Answer<Response> =
-  | { readonly response: Response }
-  | { readonly error: ServiceError | undefined };
+  { readonly response: Response } | { readonly error: ServiceError | undefined };
 
 function unary<Response>(start: (settle: Settle<Response>) => unknown): Promise<Answer<Response>> {
   return new Promise((resolve) => {

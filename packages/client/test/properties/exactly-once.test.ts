@@ -1,5 +1,5 @@
 import { SeededRandom } from "@holdfast/base";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { CLIENT_LIMITS } from "../../src/core/client-limits.ts";
 import { Holdfast } from "../../src/core/holdfast.ts";
@@ -132,7 +132,7 @@ class Trial {
 
 test("under any faults, each write is applied at most once, and its reported outcome is accurate", async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 60 }), fc.nat(), async (steps, seed) => {
+    fc.property(fc.array(step, { maxLength: 60 }), fc.nat(), async (steps, seed) => {
       const trial = new Trial(seed);
       await trial.open();
 

@@ -14,8 +14,6 @@ if (shown !== args.join(" ")) process.title = `holdfast ${shown}`;
 // has no option for that.
 const umask = process.umask(0o077);
 const caller = { env: { ...process.env }, umask };
-// The SDK for S3 would warn on standard error of the end of its support for Node.js 20.
-process.env["AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED"] ??= "true";
 
 // Ignores write errors: if the reader of a pipe exits, such as `head` or the supervisor, a node
 // must still close its files.

@@ -191,7 +191,7 @@ export class BytePool {
     if (this.#isGranting || this.#waiting.size === 0) return;
     this.#isGranting = true;
     try {
-      for (let hasChanged = true; hasChanged; ) hasChanged = this.#grantOrEvict();
+      for (let hasChanged = true; hasChanged;) hasChanged = this.#grantOrEvict();
     } finally {
       this.#isGranting = false;
     }

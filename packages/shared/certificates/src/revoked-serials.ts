@@ -41,7 +41,7 @@ export function serialOf(hex: string): bigint {
 function valuesIn(sequence: DerValue | undefined): readonly DerValue[] {
   if (sequence?.tag !== SEQUENCE) throw new Error(NOT_A_LIST);
   const values: DerValue[] = [];
-  for (let rest = sequence.bytes; rest.length > 0; ) {
+  for (let rest = sequence.bytes; rest.length > 0;) {
     // The second byte is the length, or from 128 on tells how many bytes the length has.
     const [tag = 0, first = 0] = rest;
     const start = 2 + Math.max(0, first - 128);

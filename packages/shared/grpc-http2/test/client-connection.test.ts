@@ -346,7 +346,7 @@ describe("a client that breaks the protocol gets a GOAWAY with the reason, and i
     const socket = connect(port, HOST);
     onTestFinished(() => void socket.destroy());
     const received: Buffer[] = [];
-    socket.on("data", (chunk) => received.push(chunk));
+    socket.on("data", (chunk: Buffer) => received.push(chunk));
     socket.write(Buffer.concat([PREFACE, Buffer.from(hex.replaceAll(" ", ""), "hex")]));
     await once(socket, "end");
 

@@ -29,7 +29,7 @@ export class RawClient {
       this.received.push(frame);
       onFrame(frame);
     });
-    this.#socket.on("data", (chunk) => {
+    this.#socket.on("data", (chunk: Buffer) => {
       reader.push(chunk);
       this.#arrived();
     });

@@ -1,6 +1,11 @@
 // Requirements of HTTP/2 and gRPC that h2spec does not test, and that common clients never need.
 import { once } from "node:events";
-import { type ClientHttp2Stream, connect as connectHttp2, createServer } from "node:http2";
+import {
+  type ClientHttp2Stream,
+  connect as connectHttp2,
+  createServer,
+  type ServerHttp2Stream,
+} from "node:http2";
 import { type AddressInfo, connect } from "node:net";
 import { status } from "@grpc/grpc-js";
 import { expect, onTestFinished, test } from "vitest";
@@ -35,7 +40,9 @@ test.each([0, 4_095])("a client with a header table of %d bytes is served", asyn
 
 test("a server without a header table can be called", async () => {
   const server = createServer({ settings: { headerTableSize: 0 } });
-  server.on("stream", (stream) => stream.respond({ "grpc-status": 0 }, { endStream: true }));
+  server.on("stream", (stream: ServerHttp2Stream) =>
+    stream.respond({ "grpc-status": 0 }, { endStream: true }),
+  );
   await once(server.listen(0, HOST), "listening");
   const socket = connect((server.address() as AddressInfo).port, HOST);
   const options = { authority: HOST, streamWindowBytes: 65_535, messageBytesMax: 100 };

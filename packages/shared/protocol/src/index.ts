@@ -103,6 +103,7 @@ export type {
   KeyspaceSettings__Output as WireKeyspaceSettingsRead,
 } from "./generated/holdfast/v1/KeyspaceSettings.ts";
 export type { KeyspacesClient, KeyspacesHandlers } from "./generated/holdfast/v1/Keyspaces.ts";
+export type { KVHandlers as TxnCallHandlers } from "./generated/holdfast/v1/KV.ts";
 export type { ListKeyspacesReply__Output as WireKeyspaceList } from "./generated/holdfast/v1/ListKeyspacesReply.ts";
 export type { MeasurePrefixesReply__Output } from "./generated/holdfast/v1/MeasurePrefixesReply.ts";
 export type { RecoveryPlan__Output as WireRecoveryPlan } from "./generated/holdfast/v1/RecoveryPlan.ts";
@@ -119,5 +120,4 @@ export type { LeaderKey__Output as WireLeaderKey } from "./generated/v3electionp
 export type { LeaderResponse as WireLeaderResponse } from "./generated/v3electionpb/LeaderResponse.ts";
 export type { LockHandlers } from "./generated/v3lockpb/Lock.ts";
 export { decodeNodeProblems, encodeNodeProblems, type WireNodeProblems } from "./problem-codec.ts";
-export type { KVHandlers as TxnCallHandlers } from "./generated/holdfast/v1/KV.ts";
 export { checkSums, decodeTxnCall, encodeTxnReply, statusOfBounds } from "./txn-call-codec.ts";

@@ -105,7 +105,7 @@ export class Reflection {
 /** Returns those fields of a message that have a length, as text, by their numbers. */
 function textsOf(message: Uint8Array): ReadonlyMap<number, string> {
   const texts = new Map<number, string>();
-  for (const reader = new BinaryReader(message); reader.pos < reader.len; ) {
+  for (const reader = new BinaryReader(message); reader.pos < reader.len;) {
     const [number, type] = reader.tag();
     if (type === WireType.LengthDelimited)
       texts.set(number, Buffer.from(reader.bytes()).toString());

@@ -47,7 +47,7 @@ export function decodeHeader(
   if (start.length < end) return undefined;
   const files = new Map<string, ListedFile>();
   let hasRows = false;
-  for (let at = HEADER_BYTES; at < end; ) {
+  for (let at = HEADER_BYTES; at < end;) {
     const sizeAt = at + 1 + (start[at] as number);
     if (sizeAt + SIZE_BYTES > end) throw new SnapshotCorruptError("the file list is truncated");
     const name = start.toString("latin1", at + 1, sizeAt);

@@ -82,7 +82,7 @@ export class CheckpointVerifier {
 
   async #verifyValues(file: CheckpointFile): Promise<void> {
     const fingerprints: number[] = [];
-    for (let offset = 0, stepBytes = STEP_BYTES; offset < file.bytes; ) {
+    for (let offset = 0, stepBytes = STEP_BYTES; offset < file.bytes;) {
       const length = Math.min(stepBytes, file.bytes - offset);
       const step = await file.read(offset, length, this.#scratch.ofLength(length));
       let at = 0;

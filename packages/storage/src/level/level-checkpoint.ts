@@ -121,7 +121,7 @@ export class LevelCheckpoint {
   async #read(name: string, offset: number, length: number): Promise<Uint8Array> {
     const file = await (this.#handles.get(name) ?? this.#openTable(name));
     const bytes = Buffer.allocUnsafeSlow(length);
-    for (let filled = 0; filled < length; ) {
+    for (let filled = 0; filled < length;) {
       const { bytesRead } = await file.read(bytes, filled, length - filled, offset + filled);
       if (bytesRead === 0)
         throw new CorruptFileError("truncated", "unexpected end of file", {

@@ -89,7 +89,7 @@ export async function* intactRecords(
 
 /** Passes the rows that a batch writes to `visit`, without its deletions. */
 export function forEachBatchRow(batch: Uint8Array, visit: RowVisitor): void {
-  for (const rows = new LevelBytes(batch, BATCH_HEADER_BYTES); !rows.isAtEnd; ) {
+  for (const rows = new LevelBytes(batch, BATCH_HEADER_BYTES); !rows.isAtEnd;) {
     const type = rows.byte();
     const key = rows.string();
     if (type === PUT) visit(key, rows.string());

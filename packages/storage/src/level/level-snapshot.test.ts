@@ -2,7 +2,7 @@ import { mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Row, toByteString } from "@holdfast/base";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, onTestFinished, test } from "vitest";
 import type { Engine, EngineSnapshot } from "../engine.ts";
 import { MemoryEngine } from "../memory/memory-engine.ts";
@@ -58,7 +58,7 @@ test("concurrent reads of a snapshot find the same rows before, while and after 
   const engines = [await openEngine(), new MemoryEngine()];
   const batches = fc.array(batch, { minLength: 4, maxLength: 4 });
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       batches,
       fc.array(key),
       fc.array(scan, { minLength: 20 }),

@@ -261,7 +261,7 @@ export class LevelSnapshot implements EngineSnapshot {
 
   async #readBytes(iterator: LevelIterator, bytesMin: number): Promise<readonly StoredRow[]> {
     const rows: StoredRow[] = [];
-    for (let bytes = 0; bytes < bytesMin && rows.length < CURSOR_STEP_ROWS_MAX; ) {
+    for (let bytes = 0; bytes < bytesMin && rows.length < CURSOR_STEP_ROWS_MAX;) {
       const step = await this.#next(iterator, CURSOR_STEP_ROWS_MAX - rows.length);
       if (step.length === 0) break;
       for (const [key, stored] of step) bytes += key.length + stored.length;

@@ -38,7 +38,7 @@ export async function checkLevelTable(path: string, pace: TableThrottle): Promis
   try {
     const read = async (offset: number, length: number): Promise<Uint8Array> => {
       const bytes = Buffer.allocUnsafe(length);
-      for (let filled = 0; filled < length; ) {
+      for (let filled = 0; filled < length;) {
         const { bytesRead } = await file.read(bytes, filled, length - filled, offset + filled);
         if (bytesRead === 0)
           throw new CorruptFileError("truncated", "the table has a truncated block", {
@@ -98,7 +98,7 @@ class TableCheck {
 
   /** Reads adjacent blocks together, up to the step size. */
   async #checkAll(blocks: readonly BlockHandle[], dataEnd: number): Promise<void> {
-    for (let first = 0; first < blocks.length; ) {
+    for (let first = 0; first < blocks.length;) {
       const from = blocks[first]?.offset ?? 0;
       let last = first;
       while (last + 1 < blocks.length && endOf(blocks[last + 1]) - from <= STEP_BYTES) last++;
@@ -178,14 +178,14 @@ function forEachBlockRow(block: Uint8Array, visit: RowVisitor): void {
   const entries = new LevelBytes(block.subarray(0, entriesEnd(block)));
   // No key is longer than its block.
   const key = block.length <= KEY.length ? KEY : new Uint8Array(block.length);
-  for (let length = 0; !entries.isAtEnd; ) {
+  for (let length = 0; !entries.isAtEnd;) {
     const shared = entries.varint();
     const ownBytes = entries.varint();
     const valueBytes = entries.varint();
     if (shared > length || shared + ownBytes < KEY_TRAILER_BYTES)
       throw new CorruptFileError("malformed", "a table has an invalid key");
     length = shared;
-    for (let at = entries.skip(ownBytes); at < entries.at; ) key[length++] = block[at++] as number;
+    for (let at = entries.skip(ownBytes); at < entries.at;) key[length++] = block[at++] as number;
     const stored = entries.take(valueBytes);
     const keyBytes = length - KEY_TRAILER_BYTES;
     if (key[keyBytes] === PUT) visit(key.subarray(0, keyBytes), stored);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { OpenSequences } from "../open-sequences.ts";
 import { ChunkPool } from "./chunk-pool.ts";
@@ -9,13 +9,13 @@ import { GenerationRows, SORTING_GENERATIONS, UNSORTED_KEYS_MAX } from "./genera
 const FIRST_SEQUENCE = 2 ** 40;
 const KEYS = ["a", "b", "c"];
 
-test("each reader sees the last write at or below its sequence, for small values, large values and deletions", () => {
+test("each reader sees the last write at or below its sequence, for small values, large values and deletions", async () => {
   const write = fc.record({
     key: fc.constantFrom(...KEYS),
     length: fc.constantFrom(undefined, 0, 5, 2_048, 2_049),
     after: fc.constantFrom("nothing", "publish", "publish and read"),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(write, { maxLength: 30 }), (writes) => {
       const rows = new GenerationRows(new ChunkPool());
       const readers = new OpenSequences();

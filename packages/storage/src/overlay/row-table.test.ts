@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { CHUNK_WORDS, ChunkPool, FREE_CHUNKS_BYTES_MAX } from "./chunk-pool.ts";
 import { RowKey } from "./row-key.ts";
@@ -15,9 +15,12 @@ const lengths = fc.constantFrom(undefined, 0, 1, 3, 4, 300, 32_744, 32_768, 70_0
 test.each([
   ["their own hashes", (key: string) => KEY.set(key)],
   ["equal hashes", (key: string) => Object.assign(KEY.set(key), { hash: -1 })],
-])("finds the last value of each key, for keys with %s", (_, rowKey) => {
-  const rows = fc.array(fc.tuple(keys, lengths), { minLength: 50, maxLength: 200 });
-  fc.assert(
+])("finds the last value of each key, for keys with %s", async (_, rowKey) => {
+  const rows = fc.array(fc.tuple(keys, lengths), {
+    minLength: 50,
+    maxLength: 200,
+  });
+  await fc.assert(
     fc.property(rows, fc.array(keys), keys, (added, others, bound) => {
       const table = new RowTable(new ChunkPool());
       const model = new Map<string, Buffer | undefined>();

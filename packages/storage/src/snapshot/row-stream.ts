@@ -47,7 +47,7 @@ export class RowStreamEncoder {
   }
 
   #put(bytes: Uint8Array): void {
-    for (let from = 0; from < bytes.length; ) {
+    for (let from = 0; from < bytes.length;) {
       const to = Math.min(bytes.length, from + this.#pieceBytes - this.#filled);
       this.#piece.set(
         from === 0 && to === bytes.length ? bytes : bytes.subarray(from, to),
@@ -88,7 +88,7 @@ export class RowStreamDecoder {
    */
   push(piece: Uint8Array): readonly Row[] {
     const rows: Row[] = [];
-    for (let rest = piece; rest.length > 0; ) {
+    for (let rest = piece; rest.length > 0;) {
       // Only a row that spans pieces is copied.
       const part = this.isBetweenRows
         ? rest

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { PointerCache } from "./pointer-cache.ts";
 import type { ValuePointer } from "./value-pointer.ts";
@@ -15,11 +15,13 @@ function pointerTo(file: number): ValuePointer {
   };
 }
 
-test("a lookup returns the latest pointer of its own key, or nothing", () => {
+test("a lookup returns the latest pointer of its own key, or nothing", async () => {
   const key = fc.string({ unit: fc.constantFrom("\0", "\xff"), maxLength: 4 });
   const long = key.map((end) => "k".repeat(21) + end);
-  const changes = fc.array(fc.tuple(fc.oneof(key, long), fc.option(fc.nat())), { size: "large" });
-  fc.assert(
+  const changes = fc.array(fc.tuple(fc.oneof(key, long), fc.option(fc.nat())), {
+    size: "large",
+  });
+  await fc.assert(
     fc.property(fc.constantFrom(0, 1_000, 1_000_000), changes, (bytesMax, batches) => {
       const cache = new PointerCache(bytesMax);
       const model = new Map<string, ValuePointer | undefined>();

@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { snappyUncompress } from "../level/snappy.ts";
 import { snappyBytesMax, snappyInto } from "./snappy-compress.ts";
@@ -19,8 +19,8 @@ const inputs = fc
   )
   .map((runs) => Buffer.concat(runs.map(([part, length]) => Buffer.alloc(length, part))));
 
-test("another Snappy implementation reads what it writes", () => {
-  fc.assert(
+test("another Snappy implementation reads what it writes", async () => {
+  await fc.assert(
     fc.property(
       inputs,
       (input) => input.length === 0 || input.equals(snappyUncompress(compress(input))),

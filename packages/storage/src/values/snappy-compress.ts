@@ -37,7 +37,7 @@ function putFragment(input: Uint8Array, out: Uint8Array, at: number): number {
   let end = at;
   let written = 0;
   let misses = MISSES_PER_STEP;
-  for (let next = 1; next + MATCH_BYTES_MIN <= length; ) {
+  for (let next = 1; next + MATCH_BYTES_MIN <= length;) {
     const word = view.getInt32(next, true);
     const hash = Math.imul(word, 0x1e35a7bd) >>> shift;
     const earlier = POSITIONS[hash] as number;

@@ -197,7 +197,7 @@ export class ValueCollector {
 
   async #empty(file: number): Promise<void> {
     await this.#writer.seal(file);
-    for (let offset = 0; !this.#isStopped; ) {
+    for (let offset = 0; !this.#isStopped;) {
       const use = this.#listed.get(file);
       if (use === undefined) return;
       if (offset >= use.bytes)

@@ -185,7 +185,7 @@ export class ValueWriter {
     const records = [...rowsByRecord(rows)];
     const allBytes = records.reduce((sum, record) => sum + recordBytesMax(record), 0);
     let buffer = Buffer.allocUnsafe(Math.min(stepBytes, allBytes));
-    for (let next = 0; next < records.length; ) {
+    for (let next = 0; next < records.length;) {
       const file = await this.#fileWithRoom(files, fullBytes);
       let { bytes, liveBytes } = files.get(file) ?? { bytes: 0, liveBytes: 0 };
       while (next < records.length && bytes < fullBytes) {

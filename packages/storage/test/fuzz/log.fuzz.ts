@@ -125,7 +125,7 @@ function withoutMarkers(frame: Uint8Array): Uint8Array {
 
 function framesIn(bytes: Uint8Array): readonly number[] {
   const places: number[] = [];
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const header = readFrameHeader(bytes.subarray(at));
     if (header === undefined) break;
     places.push(at);

@@ -2,7 +2,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type RowScan, silentLogger, toByteString } from "@holdfast/base";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Engine } from "../../src/engine.ts";
 import { openLevelEngine } from "../../src/level/level-engine.ts";
@@ -62,14 +62,14 @@ const actions = fc.array(action, { minLength: 5, maxLength: 120 });
 
 test("the store behaves like a map with snapshots, over an in-memory engine", async () => {
   await fc.assert(
-    fc.asyncProperty(actions, async (given) => runOn(new MemoryEngine(), given)),
+    fc.property(actions, async (given) => runOn(new MemoryEngine(), given)),
     { numRuns: 300 },
   );
 });
 
 test("the store behaves like a map with snapshots, over LevelDB", async () => {
   await fc.assert(
-    fc.asyncProperty(actions, async (given) => {
+    fc.property(actions, async (given) => {
       const directory = await mkdtemp(join(tmpdir(), "holdfast-state-"));
       try {
         await runOn(await openLevelEngine(directory), given);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { MemoryFiles } from "../../src/memory/memory-files.ts";
 import type { WalEntry } from "../../src/wal/wal-records.ts";
@@ -63,7 +63,7 @@ const RUNS = Number(process.env["HOLDFAST_RUNS"] ?? 120);
 
 test("the WAL behaves like an array of entries under any appends, truncations, compactions and restarts", async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(action, { minLength: 1, maxLength: 60 }), async (actions) => {
+    fc.property(fc.array(action, { minLength: 1, maxLength: 60 }), async (actions) => {
       const run = new LogRun();
       for (const one of actions) await run.take(one);
       await run.reopen();

@@ -58,7 +58,7 @@ async function transfer({ files }: Checkpoint): Promise<readonly Row[]> {
   const root = await newRoot();
   const staged = new StateDirectories(nodeFiles(root)).stage(DIRECTORY, realEventLoop);
   try {
-    for (const reader = new CheckpointReader(files, 10_000); !staged.isComplete; )
+    for (const reader = new CheckpointReader(files, 10_000); !staged.isComplete;)
       await staged.take((await reader.read(staged.next)) as SnapshotChunk);
   } finally {
     await staged.close();

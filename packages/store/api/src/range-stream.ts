@@ -74,7 +74,7 @@ export async function* rangeChunks(
     return;
   }
   let sent = 0;
-  for (let rest: Rest = query; ; ) {
+  for (let rest: Rest = query; ;) {
     const chunk = await chunkOf(rest, pages, sent);
     yield chunk;
     if (isRejected(chunk) || chunk.end !== undefined) return;

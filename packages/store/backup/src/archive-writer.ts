@@ -298,7 +298,7 @@ export class ArchiveWriter {
     { time, offsetMs }: WallReading,
   ): AsyncGenerator<Uint8Array> {
     const hasJumped = Math.abs(offsetMs - this.#caughtUpAt.offsetMs) > JUMP_MS_MIN;
-    for (let next = first; next <= index; ) {
+    for (let next = first; next <= index;) {
       const entries = await this.#replica.entries(next, index);
       // This leader does not know when an earlier one committed its entries.
       const since = entries[0]?.term === term && !hasJumped ? this.#caughtUpAt.time : 0;

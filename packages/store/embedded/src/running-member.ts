@@ -115,7 +115,7 @@ export class RunningMember extends EventEmitter<MemberEvents> implements Embedde
   }
 
   #post(message: ToMember): void {
-    this.#port.postMessage(message);
+    this.#port.postMessage(message, []);
   }
 
   #received(message: FromMember): void {
@@ -178,13 +178,12 @@ function runHere(plan: MemberPlan): MessagePort {
 
 function runInThread(plan: MemberPlan): Worker {
   // The application's flags and preloaded modules are not meant for this thread.
-  const env = {
-    ...process.env,
-    NODE_OPTIONS: "",
-    // The S3 SDK would warn on stderr that its Node.js 20 support is ending.
-    AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED: "true",
-  };
-  return new Worker(repositoryUrl(THREAD), { workerData: plan, execArgv: [], env });
+  const env = { ...process.env, NODE_OPTIONS: "" };
+  return new Worker(repositoryUrl(THREAD), {
+    workerData: plan,
+    execArgv: [],
+    env,
+  });
 }
 
 export function failed(code: string, message: string, cause?: unknown): RequestError {

@@ -17,11 +17,7 @@ const STORE_NAME = /^([0-9a-f]{1,16})-([0-9a-f]{32})(?:\.(temporary|prepared|dam
 
 /** A small file that the node replaces as a whole. */
 export type RecordName =
-  | "catalogue"
-  | "generation"
-  | "superseded"
-  | "forced"
-  | `left-out-${string}`;
+  "catalogue" | "generation" | "superseded" | "forced" | `left-out-${string}`;
 
 /** The directory of a replica. Its name is its identity. */
 export interface Store {

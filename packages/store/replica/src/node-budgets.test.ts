@@ -76,7 +76,7 @@ describe("four replicas on a node with memory for 320 leases or deleted keys", (
   test("one uses the leases that the others leave idle, and each keeps a minimum", async () => {
     const { time, all } = await startAll();
     const exhaust = async (one: Started): Promise<number> => {
-      for (const all = grants(320); all.length > 0; ) await one.propose(all.splice(0, 20));
+      for (const all = grants(320); all.length > 0;) await one.propose(all.splice(0, 20));
       await time.advance(1_000);
       return leasesOf(one);
     };

@@ -239,13 +239,7 @@ export interface ReplicaApi {
 export type Responder = Pick<ReplicaStatus, "clusterId" | "memberId" | "term">;
 
 export type ReplicaRole =
-  | "uninitialized"
-  | "follower"
-  | "pre-candidate"
-  | "candidate"
-  | "leader"
-  | "learner"
-  | "stopped";
+  "uninitialized" | "follower" | "pre-candidate" | "candidate" | "leader" | "learner" | "stopped";
 
 export interface ReplicaStatus {
   readonly role: ReplicaRole;

@@ -2,7 +2,7 @@ import { FIRST_GROUP, fromByteString } from "@holdfast/base";
 import { encodeBatch, type Operation } from "@holdfast/protocol/commands";
 import type { Entry } from "@holdfast/raft";
 import { StateMachine } from "@holdfast/state-machine";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { Applier } from "../src/apply/applier.ts";
 import { PrefetchedRows } from "../src/apply/prefetched-rows.ts";
@@ -27,7 +27,7 @@ test("prefetched rows are never outdated", {
   timeout: 30_000,
 }, async () => {
   await fc.assert(
-    fc.asyncProperty(puts, fc.nat(30), async (batches, asyncReadIterations) => {
+    fc.property(puts, fc.nat(30), async (batches, asyncReadIterations) => {
       const direct = await replayed(batches, {
         syncReadMs: 0,
         asyncReadIterations: 0,
@@ -37,7 +37,7 @@ test("prefetched rows are never outdated", {
 
       expect(ahead.rows).toEqual(direct.rows);
     }),
-    { numRuns: 30, interruptAfterTimeLimit: 20_000 },
+    { numRuns: 30, plugins: [fc.interruptAfterTimeLimit(20_000)] },
   );
 });
 

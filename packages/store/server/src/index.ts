@@ -5,5 +5,5 @@ export { findPortHolder } from "./client-port/port-holder.ts";
 export type { NodeSupervisor } from "./faults/fault-service.ts";
 export type { StartOptions } from "./node-server.ts";
 export { type RunningNode, runNode } from "./run-node.ts";
-export { keepBytecode, optimizeEarlier, raiseHeapGrowth } from "./runtime/v8-flags.ts";
+export { keepBytecode, raiseHeapGrowth } from "./runtime/v8-flags.ts";
 export { pinoLogger } from "./telemetry/pino-logger.ts";

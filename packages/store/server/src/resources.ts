@@ -2,7 +2,7 @@ interface Resource {
   close(): void | Promise<void>;
 }
 
-/** What a process has opened. Node 20 has no `AsyncDisposableStack`. */
+/** What a process has opened. `AsyncDisposableStack` would hide failures in a `SuppressedError`. */
 export class Resources {
   readonly #open: Resource[] = [];
 

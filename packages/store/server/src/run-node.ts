@@ -36,8 +36,6 @@ export interface RunningNode {
   readonly logger: Logger;
   /** Calls `listener` with the current status, then after each change. */
   onStatus(listener: (status: NodeStatus) => void): void;
-  /** Calls `listener` each time the node has applied one or more entries with new revisions. */
-  onApplied(listener: () => void): void;
 }
 
 export interface RunOptions extends ResolvedNodeConfig, StartOptions {
@@ -162,10 +160,6 @@ class NodeRun implements RunningNode {
 
   onStatus(listener: (status: NodeStatus) => void): void {
     this.#server.node.onStatus(listener);
-  }
-
-  onApplied(listener: () => void): void {
-    onDefault(this.#server.node, (replica) => replica.onRevisions(listener));
   }
 
   stop(): Promise<void> {

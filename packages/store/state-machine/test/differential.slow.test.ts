@@ -18,7 +18,7 @@ import {
   sessionId,
   txns,
 } from "@holdfast/protocol/samples";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { attachedKeysSteps, ResponseBudget, rangeSteps } from "../src/index.ts";
 import { decodeCurrent, encodeCurrent } from "../src/rows/current-row.ts";
@@ -290,8 +290,8 @@ test.each([
   ["deadlines", fc.oneof({ weight: 4, arbitrary: deadlineActions }, randomActions)],
 ])(
   "the state machine returns the same results as the naive model: %s",
-  (_, actions) => {
-    fc.assert(
+  async (_, actions) => {
+    await fc.assert(
       fc.property(
         fc.array(actions, { minLength: 1, maxLength: 40, size: "medium" }),
         inlineLimits,
@@ -315,9 +315,14 @@ test.each([
   120_000,
 );
 
-test("the results are also the same with operations on many keys and a low limit of deletions", () => {
-  const next = { kind: "batch", session: 1, shift: 0, acknowledges: 0 } as const;
-  fc.assert(
+test("the results are also the same with operations on many keys and a low limit of deletions", async () => {
+  const next = {
+    kind: "batch",
+    session: 1,
+    shift: 0,
+    acknowledges: 0,
+  } as const;
+  await fc.assert(
     fc.property(
       fc.array(fc.tuple(fills, fc.oneof(deletes, txns, txns)), { minLength: 1, maxLength: 6 }),
       fc.integer({ min: 1, max: 4 }),
@@ -341,10 +346,15 @@ test("the results are also the same with operations on many keys and a low limit
   );
 }, 120_000);
 
-test("the results are also the same if revisions are skipped", () => {
-  const next = { kind: "batch", session: 1, shift: 0, acknowledges: 0 } as const;
+test("the results are also the same if revisions are skipped", async () => {
+  const next = {
+    kind: "batch",
+    session: 1,
+    shift: 0,
+    acknowledges: 0,
+  } as const;
   const steps = fc.tuple(randomActions, txns, fc.integer({ min: -1, max: 6 }), txns);
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(steps, { minLength: 1, maxLength: 8 }),
       partLimits,
@@ -369,8 +379,8 @@ test("the results are also the same if revisions are skipped", () => {
   );
 }, 120_000);
 
-test("equal logs give equal rows and hashes, wherever a machine restarts", () => {
-  fc.assert(
+test("equal logs give equal rows and hashes, wherever a machine restarts", async () => {
+  await fc.assert(
     fc.property(
       fc.array(fc.array(operations, { minLength: 1, maxLength: 3 }), {
         minLength: 1,

@@ -6,7 +6,7 @@ import {
   type RangeQuery,
 } from "@holdfast/protocol/commands";
 import { keys, leaseIds, operations, put, queries } from "@holdfast/protocol/samples";
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 /** The next step for both stores. */
 export type RandomAction =

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { median, percentile } from "./percentiles.ts";
 
@@ -17,8 +17,8 @@ test("the 99th percentile of twenty values is the greatest", () => {
   expect(percentile(values, 99)).toBe(19);
 });
 
-test("at least the given share of the values is at or below the percentile, and less than that share is below it", () => {
-  fc.assert(
+test("at least the given share of the values is at or below the percentile, and less than that share is below it", async () => {
+  await fc.assert(
     fc.property(
       fc.array(fc.integer(), { minLength: 1 }),
       fc.integer({ min: 1, max: 100 }),

@@ -124,7 +124,7 @@ export async function lostWrites(
 
 async function* entriesUnder(client: Holdfast, prefix: string): AsyncGenerator<Entry> {
   const to = `${prefix.slice(0, -1)}${String.fromCharCode(prefix.charCodeAt(prefix.length - 1) + 1)}`;
-  for (let from = prefix; ; ) {
+  for (let from = prefix; ;) {
     const { entries, more } = await client.range({ from, to }, { limit: PAGE, timeoutMs: 30_000 });
     yield* entries;
     const last = entries.at(-1);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { ConfigurationSet } from "./configuration-set.ts";
 
@@ -7,8 +7,8 @@ const sequence = fc
   .array(fc.constantFrom(0, 1, -1, 2 ** 31 - 1), { minLength: 1, maxLength: 4 })
   .map((words) => [words.length, ...words]);
 
-test("behaves like a set of strings", () => {
-  fc.assert(
+test("behaves like a set of strings", async () => {
+  await fc.assert(
     fc.property(fc.array(sequence, { maxLength: 400, size: "max" }), (sequences) => {
       const set = new ConfigurationSet(0);
       const strings = new Set<string>();
@@ -38,10 +38,10 @@ test("distinguishes sequences with equal hashes and uses little memory", () => {
   expect(set.bytes).toBeLessThan(50 * 300_000);
 });
 
-test("rejects sequences that a known one covers", () => {
+test("rejects sequences that a known one covers", async () => {
   const head = [7, 7];
   const used = fc.integer({ min: 0, max: 15 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(used, used), { maxLength: 60 }), (pairs) => {
       const set = new ConfigurationSet(2);
       const known: (readonly [number, number])[] = [];

@@ -6,7 +6,7 @@ import {
   keyValueModel,
   type Model,
 } from "@holdfast/checker";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { isLinearizable } from "./brute-force.ts";
 import {
@@ -42,12 +42,12 @@ interface Subject<State, Input extends { readonly kind: string }, Output> {
   readonly service: (shows: readonly boolean[]) => SequentialService<Input, Output>;
 }
 
-function agreesWithBruteForce<State, Input extends { readonly kind: string }, Output>(
+async function agreesWithBruteForce<State, Input extends { readonly kind: string }, Output>(
   subject: Subject<State, Input, Output>,
-): void {
+): Promise<void> {
   const { model, input, service } = subject;
   const seen = { legal: 0, illegal: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(
       scripts(input, { minLength: 4, maxLength: SMALL, reach: 1 }),
       fc.array(fc.boolean(), { minLength: 1, maxLength: 7 }),
@@ -89,22 +89,34 @@ function withResponseOf<Input extends { readonly kind: string }, Output>(
 }
 
 describe("gives the same verdict as brute force, for legal and changed histories", () => {
-  test("of a register", () => {
-    agreesWithBruteForce({ model: registerModel, input: registerInput, service: registerService });
+  test("of a register", async () => {
+    await agreesWithBruteForce({
+      model: registerModel,
+      input: registerInput,
+      service: registerService,
+    });
   });
 
-  test("of a text store", () => {
-    agreesWithBruteForce({ model: textStoreModel, input: textInput, service: textService });
+  test("of a text store", async () => {
+    await agreesWithBruteForce({
+      model: textStoreModel,
+      input: textInput,
+      service: textService,
+    });
   });
 
-  test("of keys with revisions", () => {
-    agreesWithBruteForce({ model: keyValueModel, input: keyValueInput, service: keyValueService });
+  test("of keys with revisions", async () => {
+    await agreesWithBruteForce({
+      model: keyValueModel,
+      input: keyValueInput,
+      service: keyValueService,
+    });
   });
 });
 
 describe("accepts every sequential run, with any overlap and lost responses", () => {
-  test("of a register", () => {
-    fc.assert(
+  test("of a register", async () => {
+    await fc.assert(
       fc.property(scripts(registerInput, LONG), (script) => {
         const verdict = checkLinearizable(registerModel, historyOf(registerService(), script));
         expect(verdict.kind, explain(verdict)).toBe("legal");
@@ -112,8 +124,8 @@ describe("accepts every sequential run, with any overlap and lost responses", ()
     );
   });
 
-  test("of a text store", () => {
-    fc.assert(
+  test("of a text store", async () => {
+    await fc.assert(
       fc.property(scripts(textInput, LONG), (script) => {
         const verdict = checkLinearizable(textStoreModel, historyOf(textService(), script));
         expect(verdict.kind, explain(verdict)).toBe("legal");
@@ -121,9 +133,9 @@ describe("accepts every sequential run, with any overlap and lost responses", ()
     );
   });
 
-  test("of keys, whichever revisions are shown", () => {
+  test("of keys, whichever revisions are shown", async () => {
     const shows = fc.array(fc.boolean(), { minLength: 1, maxLength: 7 });
-    fc.assert(
+    await fc.assert(
       fc.property(scripts(keyValueInput, LONG), shows, (script, shown) => {
         const history = historyOf(keyValueService(shown), script);
         const { kind, text } = checkKeyValueHistory(history);
@@ -133,9 +145,9 @@ describe("accepts every sequential run, with any overlap and lost responses", ()
   });
 });
 
-test("finds a read of a value that nobody wrote in a long history", () => {
+test("finds a read of a value that nobody wrote in a long history", async () => {
   const place = fc.nat({ max: 99 });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(fc.tuple(registerInput, circumstances(3)), { minLength: 100, maxLength: 100 }),
       place,

@@ -5,7 +5,7 @@ import type {
   KeyValueOutput,
   Operation,
 } from "@holdfast/checker";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { RegisterInput, RegisterOutput, RegisterValue } from "./register-model.ts";
 import type { TextInput, TextOutput } from "./text-store-model.ts";
 

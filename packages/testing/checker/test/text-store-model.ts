@@ -7,8 +7,7 @@ export type TextInput = { readonly key: string } & (
 
 /** Only a get has a value. */
 export type TextOutput =
-  | { readonly kind: "get"; readonly value: string }
-  | { readonly kind: "put" | "append" };
+  { readonly kind: "get"; readonly value: string } | { readonly kind: "put" | "append" };
 
 /** Keys with text values, and put, append and get. A missing key has the empty text. */
 export const textStoreModel: Model<string, TextInput, TextOutput> = {

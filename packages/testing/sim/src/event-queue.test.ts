@@ -1,9 +1,9 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { EventQueue } from "./event-queue.ts";
 
-test("events run in the order of their times, and of their planning if the times are equal", () => {
-  fc.assert(
+test("events run in the order of their times, and of their planning if the times are equal", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(20)), (times) => {
       const queue = new EventQueue();
       for (const at of times) queue.plan(at, () => undefined);

@@ -43,7 +43,7 @@ export class HeldSocket extends Duplex {
     this.#socket = accepted ?? new Socket();
     this.#socket.setNoDelay(true);
     this.#socket.on("connect", () => this.#received.add(() => this.emit("connect")));
-    this.#socket.on("data", (chunk) => this.#arrived(chunk));
+    this.#socket.on("data", (chunk: Buffer) => this.#arrived(chunk));
     this.#socket.on("end", () => this.#received.add(() => this.push(null)));
     this.#socket.on("error", (failure) => this.#received.add(() => this.destroy(failure)));
     this.#socket.on("close", closed);

@@ -68,8 +68,7 @@ export interface WireFrame {
 
 /** A {@link WireFrame} whose messages are still in parts. */
 export type SentFrame =
-  | { readonly identity: WireIdentity }
-  | { readonly messages: readonly Uint8Array[] };
+  { readonly identity: WireIdentity } | { readonly messages: readonly Uint8Array[] };
 
 export interface WireSnapshotRequest {
   readonly cluster_id: string;

@@ -3,6 +3,9 @@
   <groupId>holdfast.test</groupId>
   <artifactId>call</artifactId>
   <version>0</version>
+  <properties>
+    <maven.compiler.release>25</maven.compiler.release>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>io.grpc</groupId>

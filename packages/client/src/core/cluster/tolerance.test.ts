@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { ClusterMember } from "./cluster-admin.ts";
 import {
@@ -80,8 +80,8 @@ function survivesInTurn(voters: readonly boolean[], standbys: number): number {
   return 1 + Math.min(...next);
 }
 
-test(`the tolerance equals a search over all subsets of failures, for ${CLUSTERS} clusters`, () => {
-  fc.assert(
+test(`the tolerance equals a search over all subsets of failures, for ${CLUSTERS} clusters`, async () => {
+  await fc.assert(
     fc.property(ANY_CLUSTER, (members) => {
       const {
         standbys: _,

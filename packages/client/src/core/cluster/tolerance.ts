@@ -10,13 +10,7 @@ import type { ClusterMember } from "./cluster-admin.ts";
  * - `replaced`: a voter that leaves when its successor becomes a voter.
  */
 export type QuorumRole =
-  | "voter"
-  | "learner"
-  | "read-replica"
-  | "joining"
-  | "leaving"
-  | "promoted"
-  | "replaced";
+  "voter" | "learner" | "read-replica" | "joining" | "leaving" | "promoted" | "replaced";
 
 /** A member for {@link faultTolerance}. */
 export interface ToleranceMember {

@@ -30,7 +30,7 @@ export class RawJson {
     this.repeatsName = this.members.size < members.length;
   }
 
-  /** Splits valid JSON. Before Node 22, `JSON.parse` does not reveal the text of a value. */
+  /** Splits valid JSON. `JSON.parse` reveals the text of scalars only. */
   static split(json: string): RawJson {
     const tokens = /"[^"\\]*(?:\\.[^"\\]*)*"|[[\]{}]|[^\s,:[\]{}]+/g;
     const next = () => tokens.exec(json) as RegExpExecArray;

@@ -163,7 +163,8 @@ export function toDeletedRange(selector: DeleteSelector, prefix: ByteString): Ke
 /** @throws RequestError `INVALID_ARGUMENT` for a string that would match longer names too */
 export function toPrefix(prefix: BytesLike): Uint8Array {
   const bytes = toBytes(prefix);
-  if (typeof prefix !== "string" || !/[\p{L}\p{M}\p{N}]$/u.test(prefix)) return bytes;
+  // With the flag `u`, V8 14.6 would miss a last letter that is a surrogate pair.
+  if (typeof prefix !== "string" || !/[\p{L}\p{M}\p{N}]$/v.test(prefix)) return bytes;
   const [given, longer, ended] = ["", "0", "/"].map((end) => JSON.stringify(prefix + end));
   throw invalidArgument(
     `the prefix ${given} would also include the keys of ${longer}; end it with a separator, as in ${ended}, or use namespace(Buffer.from(${given})) for existing keys without one`,

@@ -93,11 +93,7 @@ export interface TxnResponse {
 }
 
 export type TxnBranchResponse =
-  | PutResponse
-  | AddResponse
-  | DeleteResponse
-  | RangeResponse
-  | TxnResponse;
+  PutResponse | AddResponse | DeleteResponse | RangeResponse | TxnResponse;
 
 /** @throws RequestError if the cluster rejected the put. */
 export function putResponse(result: OperationResult): PutResponse {

@@ -28,8 +28,7 @@ export type Branch = readonly TxnRequestOperation[];
  * through the other one.
  */
 export type Checked<Operations extends Branch> =
-  | (Operations & TxnRequestOperation[])
-  | (Operations & NoInfer<Branch>);
+  (Operations & TxnRequestOperation[]) | (Operations & NoInfer<Branch>);
 
 /** The responses to the operations of a branch, by position. */
 export type AnswersOf<Operations extends Branch> = {

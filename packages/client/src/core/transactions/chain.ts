@@ -106,7 +106,7 @@ export class Chain {
     let size: number = ROUND_SIZE.max;
     let lostRounds = 0;
     let probe: Promise<ReadCache | undefined> | undefined;
-    for (this.#score = { wins: 0, losses: 0 }; ; ) {
+    for (this.#score = { wins: 0, losses: 0 }; ;) {
       let [probed] = await this.#ask(Promise.all([probe, Promise.all(this.#commits)]));
       await this.iterationEnd();
       if (this.#waiting.isEmpty) break;

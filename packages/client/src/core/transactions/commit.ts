@@ -63,12 +63,19 @@ export async function commit(
       attempt.wasRejected = true;
       return lost;
     }
-    if (!(error instanceof RequestError)) return { ...lost, error };
-    if (error.code === "TOO_MANY_OPERATIONS")
-      return { ...lost, error: withCounts(error, root, compares.length, writes.length) };
-    if (isWriting) return { ...lost, error };
-    return { ...lost, error: new RequestError({ ...detailsOf(error), outcome: "not-applied" }) };
+    if (error instanceof RequestError && error.code === "TOO_MANY_OPERATIONS")
+      return {
+        ...lost,
+        error: withCounts(error, root, compares.length, writes.length),
+      };
+    return { ...lost, error: withOutcome(error, isWriting) };
   }
+}
+
+/** A failed validation has written nothing, even if its response was lost. */
+function withOutcome(error: unknown, isWriting: boolean): unknown {
+  if (isWriting || !(error instanceof RequestError)) return error;
+  return new RequestError({ ...detailsOf(error), outcome: "not-applied" });
 }
 
 /** Completes the entries of pending writes from the history. It never fails. */

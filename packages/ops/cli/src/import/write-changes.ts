@@ -79,7 +79,7 @@ function namingKey(key: Uint8Array): (error: unknown) => never {
 export function* transactionsOf<Change extends CopiedChange>(
   changes: readonly Change[],
 ): Generator<readonly Change[]> {
-  for (let at = 0; at < changes.length; ) {
+  for (let at = 0; at < changes.length;) {
     const length = transactionLength(changes.slice(at, at + OPERATIONS_MAX + 1));
     yield changes.slice(at, at + length);
     at += length;

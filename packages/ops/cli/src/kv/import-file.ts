@@ -184,7 +184,7 @@ async function withSeekable<Result>(
 }
 
 async function* chunksOf(file: FileHandle, path: string): AsyncGenerator<Uint8Array> {
-  for (let position = 0; ; ) {
+  for (let position = 0; ;) {
     const buffer = Buffer.allocUnsafe(CHUNK_BYTES);
     const { bytesRead } = await onDisk(path, () => file.read(buffer, 0, CHUNK_BYTES, position));
     if (bytesRead === 0) return;

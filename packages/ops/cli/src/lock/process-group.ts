@@ -4,7 +4,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { codeOf, messageOf } from "@holdfast/base";
 import { PLATFORM } from "@holdfast/base/node";
 // Unlike Node's own, it starts `.cmd` scripts such as `npm` on Windows.
-import spawn from "cross-spawn";
+import { spawn, spawnSync } from "cross-spawn";
 import { statusAfterSignal } from "../exit-codes.ts";
 import type { Caller } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
@@ -72,7 +72,7 @@ export class ProcessGroup implements Disposable {
   /** Sends SIGTERM to all processes, and SIGKILL to those that remain when `isLate` is true. */
   async end(isLate: () => boolean): Promise<void> {
     if (!PLATFORM.isPosix) {
-      spawn.sync("taskkill", ["/pid", String(this.#command.pid), "/t", "/f"]);
+      spawnSync("taskkill", ["/pid", String(this.#command.pid), "/t", "/f"]);
       return void this.#command.kill();
     }
     this.#signal("SIGTERM");

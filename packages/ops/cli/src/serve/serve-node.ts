@@ -85,9 +85,7 @@ export async function serveNode(
 
   try {
     // Loaded here, because client commands start faster without the server.
-    const { keepBytecode, raiseHeapGrowth, optimizeEarlier, runNode } = await import(
-      "@holdfast/server"
-    );
+    const { keepBytecode, raiseHeapGrowth, runNode } = await import("@holdfast/server");
     keepBytecode();
     const { config, node, logLevel } = resolved;
     const running = await runNode({
@@ -97,7 +95,6 @@ export async function serveNode(
       requestStop,
       onMemoryBudget: ({ scale }) => raiseHeapGrowth(scale),
     });
-    optimizeEarlier(running);
     reload = () => void running.reload();
     // The signal may have arrived after the node had read its configuration.
     if (isReloadRequested) reload();
@@ -119,7 +116,7 @@ export async function serveNode(
     send({ kind: "failed", message: messageOf(error) });
     throw error;
   } finally {
-    if (process.connected) process.disconnect();
+    if (process.connected) process.disconnect?.();
   }
 }
 

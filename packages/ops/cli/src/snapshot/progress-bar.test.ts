@@ -18,7 +18,7 @@ function shown(isTTY: boolean): string {
   bar.update(20 * MIB, 100 * MIB);
   vi.advanceTimersByTime(2_100);
   bar.stop();
-  return String(err.read() ?? "");
+  return String(err.read(err.readableLength) ?? "");
 }
 
 test("a terminal shows bytes, rate and time remaining, also while the transfer stalls", () => {

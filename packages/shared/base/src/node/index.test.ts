@@ -68,7 +68,7 @@ test("a cancelled timer does not fire, even if it is due", async () => {
     }, 1);
   });
   // Both are due in the same event-loop iteration.
-  for (const since = performance.now(); performance.now() - since < 5; );
+  for (const since = performance.now(); performance.now() - since < 5;);
 
   await sibling;
   await immediate();

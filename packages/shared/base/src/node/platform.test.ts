@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { assertRuntimeRunsNodes } from "./platform.ts";
 
 test.for([
-  { node: "20.19.0" },
+  { node: "26.0.0" },
   { bun: "1.4.0" },
   { bun: "1.10.2" },
   { bun: "2.0.0" },

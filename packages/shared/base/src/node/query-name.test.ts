@@ -1,5 +1,5 @@
 import { isIP } from "node:net";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { inHostsFile, rewrittenName, searchedNames } from "./query-name.ts";
 
@@ -22,7 +22,7 @@ test.each([
   expect(searchedNames(text, name)).toEqual(names);
 });
 
-test("no text gives an invalid address, or a search without the name itself", () => {
+test("no text gives an invalid address, or a search without the name itself", async () => {
   const word = fc.oneof(
     fc.constantFrom(
       "\n",
@@ -41,7 +41,7 @@ test("no text gives an invalid address, or a search without the name itself", ()
   );
   const texts = fc.array(word, { size: "medium" }).map((words) => words.join(" "));
 
-  fc.assert(
+  await fc.assert(
     fc.property(texts, (text) => {
       for (const { address, family } of inHostsFile(text, "db"))
         expect([family, family > 0]).toEqual([isIP(address), true]);

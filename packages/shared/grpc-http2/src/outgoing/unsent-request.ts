@@ -31,7 +31,7 @@ export class UnsentRequest {
     for (let left = length, at = 0; left > 0; left -= PAYLOAD_BYTES) {
       const bytes = Math.min(PAYLOAD_BYTES, left);
       at = writeFrameHeader(frames, at, { type: DATA, flags: 0, streamId, length: bytes });
-      for (const end = at + bytes; at < end; ) {
+      for (const end = at + bytes; at < end;) {
         const part = this.#take(end - at);
         frames.set(part, at);
         at += part.length;

@@ -1,5 +1,5 @@
 import type { MethodDefinition, ServiceDefinition } from "@grpc/grpc-js";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { CLIENT_DEFINITION } from "../generated/definitions.ts";
 import { withCommonKvMessages } from "./common-kv-messages.ts";
@@ -43,25 +43,28 @@ const corruption = fc.record(
   { requiredKeys: [] },
 );
 
-test.each(["Put", "Range"] as const)("%s reads all bytes like the generated code", (method) => {
-  fc.assert(
-    fc.property(
-      REQUESTS[method] as fc.Arbitrary<object>,
-      corruption,
-      (request, { cut, changed }) => {
-        const valid = generated[method].requestSerialize(request);
-        const sent = Buffer.from(valid.subarray(0, Math.max(0, valid.length - (cut ?? 0))));
-        if (changed !== undefined) sent[changed[0]] = changed[1];
+test.each(["Put", "Range"] as const)(
+  "%s reads all bytes like the generated code",
+  async (method) => {
+    await fc.assert(
+      fc.property(
+        REQUESTS[method] as fc.Arbitrary<object>,
+        corruption,
+        (request, { cut, changed }) => {
+          const valid = generated[method].requestSerialize(request);
+          const sent = Buffer.from(valid.subarray(0, Math.max(0, valid.length - (cut ?? 0))));
+          if (changed !== undefined) sent[changed[0]] = changed[1];
 
-        expect(decoded(fast[method], sent)).toBe(decoded(generated[method], sent));
-      },
-    ),
-    RUNS,
-  );
-});
+          expect(decoded(fast[method], sent)).toBe(decoded(generated[method], sent));
+        },
+      ),
+      RUNS,
+    );
+  },
+);
 
-test("the response to a put has the bytes of the generated code", () => {
-  fc.assert(
+test("the response to a put has the bytes of the generated code", async () => {
+  await fc.assert(
     fc.property(header, fc.option(pair, { nil: undefined, freq: 2 }), (fields, prevKv) => {
       const result = { kind: "put", revision: fields.revision, prevKv } as const;
       expectSameBytes("Put", encodePut(encodeHeader(fields), result));
@@ -70,9 +73,9 @@ test("the response to a put has the bytes of the generated code", () => {
   );
 });
 
-test("the response to a range has the bytes of the generated code", () => {
+test("the response to a range has the bytes of the generated code", async () => {
   const kvs = fc.array(pair, { maxLength: 2 });
-  fc.assert(
+  await fc.assert(
     fc.property(header, kvs, fc.boolean(), fc.nat(1), (fields, found, more, uncounted) => {
       const range = { revision: 1, kvs: found, more, count: found.length + uncounted };
       expectSameBytes("Range", encodeRange(encodeHeader(fields), range));

@@ -1,5 +1,5 @@
 import type { MethodDefinition, ServiceDefinition } from "@grpc/grpc-js";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { CLIENT_DEFINITION } from "../generated/definitions.ts";
 import { encodeHeader, encodeKeyValue } from "./kv-response-codec.ts";
@@ -37,8 +37,8 @@ const response = fc.record({
   changes: fc.array(change, { maxLength: 3 }),
 });
 
-test("the head and the events together are the whole response", () => {
-  fc.assert(
+test("the head and the events together are the whole response", async () => {
+  await fc.assert(
     fc.property(response, ({ header, watchId, fragment, changes }) => {
       const expected = generated.responseSerialize({
         header: encodeHeader(header),

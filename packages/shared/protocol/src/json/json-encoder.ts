@@ -70,7 +70,7 @@ export class JsonEncoder {
       // With the empty form, the library still finds a field or a oneof that is set twice.
       own[name] = empty ?? value;
     }
-    const converted = fromJson(message, own, message.file.name === STRICT_FILE ? {} : FROM_JSON);
+    const converted = fromJson(message, own, optionsFor(message));
     for (const [field] of nested) clearField(converted, field);
     const bytes = toBinary(message, converted);
     this.#add(bytes);
@@ -199,4 +199,8 @@ function namesOf(message: DescMessage): ReadonlyMap<string, DescField> {
   for (const field of message.fields) names.set(field.name, field).set(field.jsonName, field);
   NAMES.set(message, names);
   return names;
+}
+
+function optionsFor(message: DescMessage): Partial<typeof FROM_JSON> {
+  return message.file.name === STRICT_FILE ? {} : FROM_JSON;
 }

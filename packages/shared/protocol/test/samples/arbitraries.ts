@@ -8,7 +8,7 @@ import type {
   TxnBranchOperation,
   TxnOperation,
 } from "@holdfast/protocol/commands";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { bytes, del, put, queryOf } from "./builders.ts";
 
 /** Few keys, so that operations overlap. With zero and high bytes, to test the order. */

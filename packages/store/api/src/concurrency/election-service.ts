@@ -81,7 +81,7 @@ export class ElectionService {
     const read = () => this.#queue.first(name, context);
     let reported: KeyValue | undefined;
     // Before its first response, the client loses nothing by trying another node.
-    for (let first = await read(); !signal.aborted; ) {
+    for (let first = await read(); !signal.aborted;) {
       const { kvs, revision } = first;
       const [kv] = kvs;
       if (kv !== undefined && !isSameVersion(kv, reported)) yield { kv, revision };

@@ -127,7 +127,7 @@ export async function* contentOf(
     ) {
       throw new NotASnapshotError(`${path} is not a Holdfast snapshot file`);
     }
-    for (let at = 0; at < size; ) {
+    for (let at = 0; at < size;) {
       const piece = (await readAt(file, start + at)).subarray(0, size - at);
       if (piece.length === 0) break;
       progress?.(at, size);

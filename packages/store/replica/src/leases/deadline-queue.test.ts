@@ -1,11 +1,11 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { DeadlineQueue } from "./deadline-queue.ts";
 
 const ids = fc.bigInt({ min: 1n, max: 12n });
 const times = fc.integer({ min: 0, max: 20 });
 
-test("returns due ids in the order of their deadlines, also after changes and removals", () => {
+test("returns due ids in the order of their deadlines, also after changes and removals", async () => {
   const steps = fc.array(
     fc.oneof(
       fc.record({ kind: fc.constant("set" as const), id: ids, at: times }),
@@ -13,7 +13,7 @@ test("returns due ids in the order of their deadlines, also after changes and re
       fc.record({ kind: fc.constant("take" as const), now: times }),
     ),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(steps, (list) => {
       const queue = new DeadlineQueue();
       const plain = new Map<bigint, number>();

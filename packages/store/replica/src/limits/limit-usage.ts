@@ -5,14 +5,7 @@ import type { ReplicaDeps } from "../replica-options.ts";
 
 /** The limits whose use a node reports (docs/reference/limits.md#warnings). */
 export type LimitName =
-  | "quota"
-  | "disk"
-  | "long-keys"
-  | "leases"
-  | "user-leases"
-  | "lease-keys"
-  | "sessions"
-  | "watches";
+  "quota" | "disk" | "long-keys" | "leases" | "user-leases" | "lease-keys" | "sessions" | "watches";
 
 /** The used share of each limit. From 1 on, the limit rejects requests. */
 export type LimitUsage = Readonly<Partial<Record<LimitName, number>>>;

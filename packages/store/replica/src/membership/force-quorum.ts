@@ -93,7 +93,7 @@ async function loggedAlarms(
 ): Promise<readonly AlarmOperation[]> {
   const { head, lastIndex } = log.outline(FIRST_GROUP);
   const changes: AlarmOperation[] = [];
-  for (let next = Math.max(applied, head.compacted.index) + 1; next <= lastIndex; ) {
+  for (let next = Math.max(applied, head.compacted.index) + 1; next <= lastIndex;) {
     const entries = await log.read(FIRST_GROUP, next, lastIndex, READ_BYTES);
     for (const { payload } of entries.filter(({ kind }) => kind === "commands"))
       changes.push(...decodeBatch(payload).operations.filter((one) => one.kind === "alarm"));

@@ -61,7 +61,7 @@ export class JsonSequence {
    */
   *push(piece: string): Generator<string, void, undefined> {
     let start = 0;
-    for (let at = 0; at < piece.length; ) {
+    for (let at = 0; at < piece.length;) {
       if (this.#inString) {
         at = this.#skipString(piece, at);
         continue;

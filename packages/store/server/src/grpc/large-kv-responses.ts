@@ -123,7 +123,7 @@ export class LargeKvResponse {
     kvs: readonly KeyValue[],
   ): Promise<readonly Buffer[]> {
     const parts: Buffer[] = [];
-    for (let at = 0; at < kvs.length; ) {
+    for (let at = 0; at < kvs.length;) {
       await SLICES.pause();
       const end = sliceEnd(kvs, at);
       parts.push(this.#encode(method, { [field]: kvs.slice(at, end).map(encodeKeyValue) }));

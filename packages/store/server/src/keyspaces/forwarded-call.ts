@@ -141,13 +141,15 @@ export class ForwardedCall {
     if (isUnserved) return "unserved";
     if (end === CONNECTION_LOST) return "lost";
     if (end.details === STOPPED.details) return "stopped";
-    if (end.code === status.OK) {
-      const response = Buffer.concat(parts).subarray(PREFIX_BYTES);
-      if (this.path === OWN_TXN) this.#shown?.(txnReplyRevision(response));
-      else if (!this.path.startsWith(OWN_SERVICES)) this.#shown?.(responseRevision(response));
-      this.respond?.(null, response);
-    } else this.fail(end);
+    if (end.code === status.OK) this.#relay(Buffer.concat(parts).subarray(PREFIX_BYTES));
+    else this.fail(end);
     return "ended";
+  }
+
+  #relay(response: Buffer): void {
+    if (this.path === OWN_TXN) this.#shown?.(txnReplyRevision(response));
+    else if (!this.path.startsWith(OWN_SERVICES)) this.#shown?.(responseRevision(response));
+    this.respond?.(null, response);
   }
 
   async #stream(

@@ -11,7 +11,7 @@ import {
   type Tracer,
   trace,
 } from "@opentelemetry/api";
-import { parseTraceParent, TraceState } from "@opentelemetry/core";
+import { getNumberFromEnv, parseTraceParent, TraceState } from "@opentelemetry/core";
 import { OTLPTraceExporter } from "@opentelemetry/exporter-trace-otlp-http";
 import {
   defaultResource,
@@ -21,25 +21,28 @@ import {
 } from "@opentelemetry/resources";
 import {
   AlwaysOffSampler,
-  BasicTracerProvider,
   BatchSpanProcessor,
   ParentBasedSampler,
-} from "@opentelemetry/sdk-trace-base";
+  TracerProvider,
+} from "@opentelemetry/sdk-trace";
+import { configuredSampler } from "./trace-sampler.ts";
 
 /** How long a stopping node tries to export the last spans, in ms. */
 const CLOSE_MS_MAX = 500;
 /** Spans that wait for their export. Beyond it, spans are discarded. */
 const SPANS_MAX = 2_048;
+/** The default of `OTEL_BSP_SCHEDULE_DELAY`. */
+const EXPORT_INTERVAL_MS = 5_000;
 
 /**
  * Exports the spans of requests: one for the request, and one for each of its phases. They are
  * created when the request has ended, from the times that the node measures anyway.
  */
 export class RequestTraces {
-  readonly #provider: BasicTracerProvider;
+  readonly #provider: TracerProvider;
   readonly #tracer: Tracer;
   /** Whether the node may begin a trace, if the client has not. */
-  readonly #beginsTraces = Boolean(process.env["OTEL_TRACES_SAMPLER"]);
+  readonly #beginsTraces: boolean;
 
   constructor(node: string, logger: Logger) {
     const report = (why: string): void =>
@@ -49,17 +52,21 @@ export class RequestTraces {
       { error: report, warn: report, info: ignore, debug: ignore, verbose: ignore },
       { logLevel: DiagLogLevel.WARN, suppressOverrideMessage: true },
     );
+    const sampler = configuredSampler();
+    this.#beginsTraces = sampler !== undefined;
+    const processor = new BatchSpanProcessor({
+      exporter: createExporter(),
+      maxQueueSize: SPANS_MAX,
+      scheduledDelayMillis: getNumberFromEnv("OTEL_BSP_SCHEDULE_DELAY") ?? EXPORT_INTERVAL_MS,
+    });
     const names = { "service.name": "holdfast", "service.instance.id": node };
-    this.#provider = new BasicTracerProvider({
+    this.#provider = new TracerProvider({
       // Later resources override earlier ones, so the variables win.
       resource: defaultResource()
         .merge(resourceFromAttributes(names))
         .merge(detectResources({ detectors: [envDetector] })),
-      spanProcessors: [new BatchSpanProcessor(createExporter(), { maxQueueSize: SPANS_MAX })],
-      // Without a sampler, the provider reads the variable.
-      ...(this.#beginsTraces
-        ? {}
-        : { sampler: new ParentBasedSampler({ root: new AlwaysOffSampler() }) }),
+      spanProcessors: [processor],
+      sampler: sampler ?? new ParentBasedSampler({ root: new AlwaysOffSampler() }),
     });
     this.#tracer = this.#provider.getTracer("holdfast");
   }

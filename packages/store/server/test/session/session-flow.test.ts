@@ -85,7 +85,7 @@ function service(limits: Partial<typeof SESSION_LIMITS> = {}, logger: Logger = s
 
 /** Resolves when the replica has applied all proposals. */
 function settled(): Promise<void> {
-  return new Promise(setImmediate);
+  return new Promise((resolve) => setImmediate(resolve));
 }
 
 function deletion(firstSequence: number) {

@@ -1,5 +1,5 @@
 import type { WatchCreateRequest } from "@holdfast/api";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { bytes } from "../open-edge.ts";
 import { eventLoop, type OpenClient, settle, WatchFixture, watch } from "./watch-fixture.ts";
@@ -147,26 +147,22 @@ function expectExactProgress({ client: { answers } }: OpenClient): void {
 
 test("every watch receives each event of its range once, in order, with whole revisions in one response", async () => {
   await fc.assert(
-    fc.asyncProperty(
-      fc.array(acts, { minLength: 5, maxLength: 60 }),
-      limits,
-      async (all, given) => {
-        const play = new Play(given);
-        for (const act of all) await play.act(act);
-        await settle(play.clients);
-        for (const open of play.clients) expectExactProgress(open);
-        for (const { client, id, from, request } of play.watched) {
-          const received = client.received(id);
-          expect(sharedRevisions(received)).toEqual([]);
-          // A compaction may remove the previous pair.
-          const seen = (line: string) => (play.hasCompacted ? line.replace(/\S+$/, "") : line);
-          const lines = received.flat().map(seen);
-          const due = play.fixture.expected(request, from).map(seen);
-          expect(lines).toEqual(client.wasCompacted(id) ? due.slice(0, lines.length) : due);
-        }
-        expect(play.fixture.watches.hub.watchersBehind).toBe(0);
-      },
-    ),
+    fc.property(fc.array(acts, { minLength: 5, maxLength: 60 }), limits, async (all, given) => {
+      const play = new Play(given);
+      for (const act of all) await play.act(act);
+      await settle(play.clients);
+      for (const open of play.clients) expectExactProgress(open);
+      for (const { client, id, from, request } of play.watched) {
+        const received = client.received(id);
+        expect(sharedRevisions(received)).toEqual([]);
+        // A compaction may remove the previous pair.
+        const seen = (line: string) => (play.hasCompacted ? line.replace(/\S+$/, "") : line);
+        const lines = received.flat().map(seen);
+        const due = play.fixture.expected(request, from).map(seen);
+        expect(lines).toEqual(client.wasCompacted(id) ? due.slice(0, lines.length) : due);
+      }
+      expect(play.fixture.watches.hub.watchersBehind).toBe(0);
+    }),
     { numRuns: 150 },
   );
 }, 60_000);

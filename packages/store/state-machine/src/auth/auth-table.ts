@@ -364,7 +364,7 @@ export class AuthTable {
   /** A key that is attached to the lease but not in the set; `undefined` if there is none. */
   *#foreignKey(lease: bigint, keys: KeySet): Steps<ByteString | undefined> {
     if (keys.isEverything) return undefined;
-    for (let page = yield* attachedPage(this.#layout, lease); ; ) {
+    for (let page = yield* attachedPage(this.#layout, lease); ;) {
       const foreign = page.keys.find((key) => !keys.covers({ from: key, to: `${key}\0` }));
       if (foreign !== undefined || !page.more) return foreign;
       page = yield* attachedPage(this.#layout, lease, page);

@@ -1,7 +1,7 @@
 import { type ByteString, type RowNeed, type Steps, toByteString } from "@holdfast/base";
 import { encodeBatch, type Operation, type RangeResult } from "@holdfast/protocol/commands";
 import { del, put, queryOf } from "@holdfast/protocol/samples";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { answerOf, drive, type SortedRows } from "../../test/memory-rows.ts";
 import { TestStore } from "../../test/test-store.ts";
@@ -136,8 +136,8 @@ function isIn(key: ByteString, from: ByteString, to = ""): boolean {
   return to === "" ? key === from : key >= from && (to === "\0" || key < to);
 }
 
-test("lists and counts equal those of a sorted array, while writes, loads and restarts happen", () => {
-  fc.assert(
+test("lists and counts equal those of a sorted array, while writes, loads and restarts happen", async () => {
+  await fc.assert(
     fc.property(fc.array(actions, { maxLength: 120, size: "max" }), limits, (list, given) => {
       const model = new Model(given);
       for (const action of list) {

@@ -215,7 +215,7 @@ export class KeyIndex {
   ): Steps<{ readonly last: ByteString; readonly next: ByteString } | undefined> {
     const rows = new PackedRows();
     into.rows = rows;
-    for (let { from, to } = currentBounds(this.#layout, range); ; ) {
+    for (let { from, to } = currentBounds(this.#layout, range); ;) {
       const scan = { from, to, limit: LOAD_SCAN_ROWS, bytesMax: PAGE_BYTES_MAX };
       const read = yield* needScan(scan);
       for (const row of read) {

@@ -239,7 +239,7 @@ export class PageTable {
 }
 
 function* eachRow(scan: Omit<RowScan, "limit">, visit: (row: Row) => void): Steps<void> {
-  for (let { from } = scan; ; ) {
+  for (let { from } = scan; ;) {
     const rows = yield* needScan({ ...scan, from, limit: SCAN_ROWS });
     for (const row of rows) visit(row);
     if (rows.length < SCAN_ROWS) return;

@@ -451,7 +451,7 @@ export function* attachedKeysSteps(
   budget: ResponseBudget,
 ): Steps<readonly Uint8Array[]> {
   const keys: Uint8Array[] = [];
-  for (let page: AttachedKeys | undefined; page?.more !== false; ) {
+  for (let page: AttachedKeys | undefined; page?.more !== false;) {
     if (page !== undefined) yield* pause();
     page = yield* attachedPage(layout, id, page);
     for (const key of page.keys) {

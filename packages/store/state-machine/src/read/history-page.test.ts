@@ -1,5 +1,5 @@
 import { bytes, del, operations, plain, put } from "@holdfast/protocol/samples";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { TestStore } from "../../test/test-store.ts";
 import type { AppliedEvent, PublishedRevisions } from "../apply/publication.ts";
@@ -51,8 +51,8 @@ const limits = fc.record({
   bytes: fc.integer({ min: 1, max: 100 }),
 });
 
-test("reads the same changes that were published, from any revision that is not compacted", () => {
-  fc.assert(
+test("reads the same changes that were published, from any revision that is not compacted", async () => {
+  await fc.assert(
     fc.property(
       fc.array(fc.array(operations, { minLength: 1, maxLength: 4 }), { maxLength: 20 }),
       fc.nat(),

@@ -6,7 +6,7 @@ import {
   pointQuery,
 } from "@holdfast/protocol/commands";
 import { bytes, keys, operations, put } from "@holdfast/protocol/samples";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { TestStore } from "../../test/test-store.ts";
 import { pointReadsSteps, ResponseBudget, ResponseTooLargeError, rangeSteps } from "../index.ts";
@@ -17,8 +17,8 @@ function storeWith(written: readonly Operation[]): TestStore {
   return store;
 }
 
-test("responds with the same results as reads of ranges, within the same budget", () => {
-  fc.assert(
+test("responds with the same results as reads of ranges, within the same budget", async () => {
+  await fc.assert(
     fc.property(
       fc.array(operations, { maxLength: 12 }),
       fc.array(keys, { maxLength: 20 }),

@@ -13,7 +13,7 @@ import {
   range,
   txn,
 } from "@holdfast/protocol/samples";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { drive } from "../../test/memory-rows.ts";
 import { TestStore } from "../../test/test-store.ts";
@@ -270,8 +270,8 @@ test.each([400, 2_000, 50_000])(
   },
 );
 
-test("a query for one key has the same result as one for a range with only this key", () => {
-  fc.assert(
+test("a query for one key has the same result as one for a range with only this key", async () => {
+  await fc.assert(
     fc.property(
       fc.array(operations, { maxLength: 12 }),
       keys,

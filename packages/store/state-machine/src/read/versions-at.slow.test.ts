@@ -1,7 +1,7 @@
 import { deepStrictEqual } from "node:assert";
 import type { Operation } from "@holdfast/protocol/commands";
 import { del, plain, put, range, txn } from "@holdfast/protocol/samples";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { TestStore } from "../../test/test-store.ts";
 import { PAGE_ROWS } from "./range-plan.ts";
@@ -140,7 +140,7 @@ test("a hash counts a version once, although a list and a garbage row name it", 
   expect(store.hashKv(0, 10)).toEqual(expected);
 });
 
-test("any changes of one key, also in one revision, give the same reads and garbage as without lists", () => {
+test("any changes of one key, also in one revision, give the same reads and garbage as without lists", async () => {
   const change = fc.constantFrom(put("a"), put("a", "", { lease: 1n }), del("a"), del("a", "\0"));
   const step = fc.oneof(
     { weight: 6, arbitrary: change },
@@ -148,7 +148,7 @@ test("any changes of one key, also in one revision, give the same reads and garb
     fc.constantFrom<Operation>(LEASE, { kind: "lease-revoke", id: 1n, expiry: undefined }),
     fc.nat({ max: 4 }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { size: "+1" }), fc.constantFrom(0, 8, 64), (steps, bytesMax) => {
       const { lists, rows, send } = stores(bytesMax);
       send([LEASE]);

@@ -82,7 +82,7 @@ export function* countKeys(source: RowSource, range: KeyRange, revision: Revisio
   yield* pauseIfDue();
   const scan = { limit: PAGE_ROWS, reverse: false, withValues: false };
   for (const part of uncounted) {
-    for (let rest: KeyRange | undefined = part; rest !== undefined; ) {
+    for (let rest: KeyRange | undefined = part; rest !== undefined;) {
       const page: VersionsPage = yield* versionsAt(source, rest, revision, scan);
       count += page.versions.length;
       rest = page.rest;
@@ -137,7 +137,7 @@ function* readHistory(
 ): Steps<History> {
   const { reverse } = scan;
   const history = new HistoryBuilder(scan);
-  for (let { from, to } = historyBounds(layout, range); ; ) {
+  for (let { from, to } = historyBounds(layout, range); ;) {
     const page = { from, to, limit: PAGE_ROWS, reverse, bytesMax: KEY_SCAN_BYTES };
     const rows = yield* needScan(page);
     for (const row of rows) {

@@ -72,7 +72,7 @@ export function shortCurrentRow(row: Uint8Array): Uint8Array {
   if ((flags & INLINE) === 0) return row;
   // Each put calls this, and a decoded record would cost more than the rest.
   const decoder = new RowDecoder(row, "current", FLAGS_AT + 1);
-  for (let field = 0; field < VARINT_FIELDS; ) if (decoder.byte() < 0x80) field++;
+  for (let field = 0; field < VARINT_FIELDS;) if (decoder.byte() < 0x80) field++;
   if ((flags & LEASED) !== 0) decoder.skip(8);
   if ((flags & LISTS_EARLIER) !== 0) decoder.skip(decoder.varint());
   const end = decoder.position;

@@ -1,6 +1,6 @@
 import { type ByteString, type RowNeed, type Steps, toByteString } from "@holdfast/base";
 import { del, put } from "@holdfast/protocol/samples";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { answerOf } from "../../test/memory-rows.ts";
 import { TestStore } from "../../test/test-store.ts";
@@ -25,7 +25,7 @@ function measure(store: TestStore, query = ALL, exactBytesMax?: number) {
     });
   };
   const run = (steps: Steps<void>): void => {
-    for (let step = steps.next(); !step.done; ) step = steps.next(respond(step.value));
+    for (let step = steps.next(); !step.done;) step = steps.next(respond(step.value));
   };
   const scan = new PrefixScan(store.machine.layout, query, exactBytesMax);
   for (const page of scan.pages({ from: "", to: undefined }))
@@ -44,7 +44,7 @@ function tally(
   return made.finish();
 }
 
-test("counts exactly the events that a garbage collection keeps, before and after it", () => {
+test("counts exactly the events that a garbage collection keeps, before and after it", async () => {
   const key = fc.constantFrom("a", "a/", "a/1", "a/2", "a\0/b", "b/c/d", "\xff");
   const value = fc.constantFrom(0, 9, 300, 2_000).map((length) => "v".repeat(length));
   const operation = fc.oneof(
@@ -53,7 +53,7 @@ test("counts exactly the events that a garbage collection keeps, before and afte
     key.map((k) => del(k)),
   );
   const operations = fc.array(operation, { maxLength: 700, size: "max" });
-  fc.assert(
+  await fc.assert(
     fc.property(operations, fc.integer({ min: 1, max: 9 }), fc.nat(), (all, perEntry, back) => {
       const store = TestStore.withSession();
       store.do({ kind: "lease-grant", id: 7n, ttlSeconds: 60 });

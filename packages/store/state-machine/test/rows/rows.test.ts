@@ -1,6 +1,6 @@
 import { toByteString } from "@holdfast/base";
 import { bytes } from "@holdfast/protocol/samples";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import {
   type BlockEvent,
@@ -29,8 +29,8 @@ const byteStrings = fc
   .map((list) => toByteString(Uint8Array.from(list)));
 const revisions = fc.oneof(fc.nat({ max: 600 }), fc.maxSafeNat());
 
-test("history rows sort by key, then by revision", () => {
-  fc.assert(
+test("history rows sort by key, then by revision", async () => {
+  await fc.assert(
     fc.property(byteStrings, revisions, byteStrings, revisions, (key, at, otherKey, otherAt) => {
       const expected = key === otherKey ? at < otherAt : key < otherKey;
 
@@ -43,8 +43,8 @@ test("history rows sort by key, then by revision", () => {
   );
 });
 
-test("the history bounds of a range contain only its keys", () => {
-  fc.assert(
+test("the history bounds of a range contain only its keys", async () => {
+  await fc.assert(
     fc.property(byteStrings, byteStrings, byteStrings, revisions, (key, from, to, revision) => {
       const row = historyKey(layout, key, revision);
 
@@ -71,8 +71,8 @@ test("the key of an answers row contains its run", () => {
   expect(partsOfResponses(layout, resultsKey(layout, run))).toEqual(run);
 });
 
-test("a row can store numbers up to 2^53", () => {
-  fc.assert(
+test("a row can store numbers up to 2^53", async () => {
+  await fc.assert(
     fc.property(
       fc.maxSafeNat(),
       fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }),
@@ -146,13 +146,13 @@ test("each event of a block can be read alone", () => {
   }
 });
 
-test("detects any corruption to a row", () => {
+test("detects any corruption to a row", async () => {
   const id = { blockRevision: 10, blockSub: 0 };
   const block = encodeBlock(new RowEncoder(), id, [
     tombstone({ key: bytes("k"), modRevision: 10, sub: 0 }),
   ]);
 
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(), fc.nat({ max: 255 }), fc.nat(), (at, value, cut) => {
       const corrupted = Uint8Array.from(block);
       corrupted[at % corrupted.length] = value;

@@ -54,7 +54,7 @@ export async function flipBytes(path: string, random: Random): Promise<readonly 
 async function writtenBytes(file: FileHandle): Promise<number> {
   const { size } = await file.stat();
   const step = Buffer.alloc(STEP_BYTES);
-  for (let from = size; from > 0; ) {
+  for (let from = size; from > 0;) {
     const length = Math.min(STEP_BYTES, from);
     from -= length;
     const { bytesRead } = await file.read(step, 0, length, from);

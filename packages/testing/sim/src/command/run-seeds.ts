@@ -127,7 +127,7 @@ export async function runWorker(json: string): Promise<boolean> {
     reportedAt = performance.now();
   }
   send({ kind: "figures", figures });
-  process.disconnect();
+  process.disconnect?.();
   return true;
 }
 

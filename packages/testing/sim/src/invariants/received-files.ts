@@ -15,7 +15,7 @@ export function checkReceivedFiles(machine: Machine): void {
   for (const path of valueFilesOn(machine)) {
     const file = machine.disk.read(path);
     const fields = new DataView(file.buffer, file.byteOffset, file.length);
-    for (let at = 0; at < file.length; ) {
+    for (let at = 0; at < file.length;) {
       const end = at + 8 < file.length ? at + fields.getUint32(at + 4) : at;
       const isIntact =
         end > at && end <= file.length && fields.getUint32(at) === crc32c(file, at + 4, end);

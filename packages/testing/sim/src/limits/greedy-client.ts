@@ -91,7 +91,7 @@ export class GreedyClient {
    */
   async cleanUp(): Promise<void> {
     const range = { ...pointQuery(fromByteString(PREFIX)), rangeEnd: fromByteString("greedy0") };
-    for (let limit = 64; ; ) {
+    for (let limit = 64; ;) {
       const page = await this.#call("read", (kv, _, context) =>
         kv.range({ ...range, limit, keysOnly: true }, { ...context, serializable: false }),
       );

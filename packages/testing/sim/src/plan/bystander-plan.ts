@@ -11,11 +11,7 @@ export const BULK_LOAD = { keys: 192, valueBytes: 16_384, writers: 8, everyMs: 2
 
 /** Resource pressure that leaves a quorum healthy. */
 export type Pressure =
-  | "slow-reader"
-  | "slow-learner"
-  | "slow-rebuild"
-  | "filling-disk"
-  | "small-disks";
+  "slow-reader" | "slow-learner" | "slow-rebuild" | "filling-disk" | "small-disks";
 
 /** Each of these takes away the cluster's spare voter or its spare space, so a run has one. */
 const EXCLUSIVE: readonly Pressure[] = ["slow-rebuild", "filling-disk", "small-disks"];

@@ -91,7 +91,7 @@ class Shrinking {
   async #simplify(otherSeeds: number): Promise<boolean> {
     const before = this.#applied.length;
     for (const { name, apply } of SIMPLIFICATIONS) {
-      for (let plan = apply(this.#smallest.plan); plan !== undefined; ) {
+      for (let plan = apply(this.#smallest.plan); plan !== undefined;) {
         if (!(await this.#keepIfAnyFails({ ...this.#smallest, plan }, otherSeeds))) break;
         this.#applied.push(name);
         await this.#dropLaterFaults();

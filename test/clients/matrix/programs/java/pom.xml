@@ -3,6 +3,9 @@
   <groupId>holdfast.test</groupId>
   <artifactId>matrix</artifactId>
   <version>0</version>
+  <properties>
+    <maven.compiler.release>25</maven.compiler.release>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>io.etcd</groupId>

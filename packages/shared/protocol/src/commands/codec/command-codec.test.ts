@@ -15,7 +15,7 @@ import {
   sessionId,
   txn,
 } from "@holdfast/protocol/samples";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { FORMATS } from "../command.ts";
 
@@ -26,8 +26,8 @@ const batches: fc.Arbitrary<CommandBatch> = fc.record({
   operations: fc.array(operations, { maxLength: 5 }),
 });
 
-test("decodes what it encoded", () => {
-  fc.assert(
+test("decodes what it encoded", async () => {
+  await fc.assert(
     fc.property(batches, (batch) => {
       expect(plain(decodeBatch(encodeBatch(batch)))).toEqual(plain(batch));
     }),
@@ -44,8 +44,8 @@ test("each operation and its result have a sample with pinned bytes", () => {
   expect(new Set(results.map(({ kind }) => kind))).toEqual(kinds.add("failed").add("answer-gone"));
 });
 
-test("keeps all 64 bits of leases and operands", () => {
-  fc.assert(
+test("keeps all 64 bits of leases and operands", async () => {
+  await fc.assert(
     fc.property(fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }), (lease) => {
       const batch = { ...emptyBatch(), operations: [put("k", "v", { lease })] };
 
@@ -54,8 +54,8 @@ test("keeps all 64 bits of leases and operands", () => {
   );
 });
 
-test("decodes any bytes or throws a MalformedCommandError", () => {
-  fc.assert(
+test("decodes any bytes or throws a MalformedCommandError", async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
       rejectedOrDecoded(Uint8Array.of(1, ...bytes));
       rejectedOrDecoded(bytes);
@@ -64,8 +64,8 @@ test("decodes any bytes or throws a MalformedCommandError", () => {
   );
 });
 
-test("decodes a batch with changed, missing or extra bytes or throws a MalformedCommandError", () => {
-  fc.assert(
+test("decodes a batch with changed, missing or extra bytes or throws a MalformedCommandError", async () => {
+  await fc.assert(
     fc.property(
       batches,
       fc.array(fc.tuple(fc.nat(), fc.nat({ max: 255 })), { maxLength: 4 }),

@@ -1,5 +1,5 @@
 import { fromByteString, fromHex, toHex } from "@holdfast/base";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { pointQuery } from "../query.ts";
 import { encodeMessage, MalformedCommandError, type MessageField } from "./message-codec.ts";
@@ -15,8 +15,8 @@ const RECORD = fromHex(
   "000000010000000240000000000000004008000000000000401000000000000000000000000000056b6162",
 ) as Uint8Array;
 
-test("reads of single keys get the short form, as texts and as queries", () => {
-  fc.assert(
+test("reads of single keys get the short form, as texts and as queries", async () => {
+  await fc.assert(
     fc.property(fc.array(keys, { minLength: 1, maxLength: 20 }), (wanted) => {
       const encoded = encodeQueries(wanted);
 
@@ -46,7 +46,7 @@ test.each([
   expect(decodeQueries(encodeQueries(["ab", query]))).toEqual([pointQuery(AB), query]);
 });
 
-test("decodes the results of single keys, also in the middle of a buffer", () => {
+test("decodes the results of single keys, also in the middle of a buffer", async () => {
   const pair = fc.record({
     key: keys,
     value: fc.uint8Array(),
@@ -55,7 +55,7 @@ test("decodes the results of single keys, also in the middle of a buffer", () =>
     version: fc.maxSafeNat(),
     lease: fc.constantFrom(0n, 7n, -(2n ** 63n), 2n ** 63n - 1n),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.maxSafeNat(),
       fc.array(fc.option(pair, { nil: undefined })),

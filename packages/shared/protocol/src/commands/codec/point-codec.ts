@@ -94,7 +94,7 @@ export function readPointResults(message: Fields): RangeResult[] {
   const revision = countAt(message, 1, "revision");
   const view = new DataView(buffer, byteOffset, length);
   const results: RangeResult[] = [];
-  for (let at = 0; at < length; ) {
+  for (let at = 0; at < length;) {
     requireBytes(at + VALUE_LENGTH, length);
     const keyLength = view.getUint32(at);
     if (keyLength === 0) {

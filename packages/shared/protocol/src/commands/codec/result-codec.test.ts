@@ -13,11 +13,11 @@ import {
   type RangeResult,
 } from "@holdfast/protocol/commands";
 import { plain, queries, queryOf } from "@holdfast/protocol/samples";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 
-test("decodes queries as they were encoded", () => {
-  fc.assert(
+test("decodes queries as they were encoded", async () => {
+  await fc.assert(
     fc.property(fc.array(queries, { maxLength: 4 }), (some) => {
       // With a range among them, the message has the long form.
       const list = [...some, queryOf({ from: "a", to: "b" })];
@@ -59,8 +59,8 @@ test("a step encodes at most 1,024 pairs of a write's result, or about 1 MiB", (
   expect(stepsFor({ pairs: 40, bytes: 300_000 })).toBe(20);
 });
 
-test("encoding in slices gives the same bytes, and no slice is long", () => {
-  fc.assert(
+test("encoding in slices gives the same bytes, and no slice is long", async () => {
+  await fc.assert(
     fc.property(shapes, (list) => {
       const responses = [futureRejection(), ...list.map(rangeOf)];
       const steps = encodeRangeResultsSteps(responses);
@@ -81,8 +81,8 @@ test.each([
   ["results", decodeResults],
   ["range results", decodeRangeResults],
   ["queries", decodeQueries],
-])("decodes any bytes as %s or throws a MalformedCommandError", (_, decode) => {
-  fc.assert(
+])("decodes any bytes as %s or throws a MalformedCommandError", async (_, decode) => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 60 }), fc.boolean(), (bytes, framed) => {
       const input = framed ? Uint8Array.of(1, 0x91, ...bytes) : bytes;
       try {

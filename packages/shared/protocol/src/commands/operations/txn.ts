@@ -38,10 +38,7 @@ export interface TxnOperation {
 
 /** An operation in a branch of a transaction. */
 export type TxnBranchOperation =
-  | PutOperation
-  | DeleteRangeOperation
-  | RangeOperation
-  | TxnOperation;
+  PutOperation | DeleteRangeOperation | RangeOperation | TxnOperation;
 
 export type CompareResult = "equal" | "greater" | "less" | "not-equal";
 
