@@ -24,7 +24,7 @@ test("save and restore show their progress only if standard error is a terminal"
     const env = { HOLDFAST_ENDPOINTS: cluster.endpoints.join() };
     const terminal = { ...processTerminal(), out: new PassThrough(), err, env };
     expect(await run(line.split(" "), terminal), line).toBe(0);
-    return String(err.read() ?? "");
+    return String(err.read(err.readableLength) ?? "");
   };
   const dryRun = `backup restore-cluster ${target} --config ${path} --dry-run`;
   await stderrOf("put a 1", false);

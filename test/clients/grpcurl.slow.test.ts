@@ -16,6 +16,7 @@ const CALLS: readonly (readonly [string, object, string])[] = [
   ["etcdserverpb.Watch/Watch", { create_request: { key: "aw==", start_revision: 1 } }, '"aw=="'],
   ["grpc.health.v1.Health/List", {}, '"SERVING"'],
   ["holdfast.v1.Admin/ListMembers", {}, '"name": "n1"'],
+  ["holdfast.v1.KV/Txn", {}, '"succeeded": true'],
   ["holdfast.v1.Keyspaces/ListKeyspaces", {}, '"confirmed": true'],
   [
     "holdfast.v1.Session/Open",

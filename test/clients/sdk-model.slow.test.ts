@@ -81,7 +81,15 @@ function txnOf<Write>(write: fc.Arbitrary<Write>) {
   const compare = fc.array(comparison, { maxLength: 2 });
   return fc.record({ kind: fc.constant("txn"), compare, then: branch, else: branch });
 }
-const txn = txnOf(fc.oneof(put, add, deletion, txnOf(put)));
+/** The SDK rejects a `txn` that adds to a key and also orders its value as text. */
+const txn = txnOf(fc.oneof(put, add, deletion, txnOf(put))).filter(({ compare, ...branches }) => {
+  const writes = [branches.then[0], branches.else[0]];
+  const nested = writes.flatMap((write) => ("compare" in write ? write.compare : []));
+  const ordersText = [...compare, ...nested].some(
+    (one) => "value" in one && (one.is === "less" || one.is === "greater"),
+  );
+  return !(ordersText && writes.some(({ kind }) => kind === "add"));
+});
 const calls = fc.array(fc.oneof(put, put, put, add, deletion, get, range, txn, txn), {
   maxLength: 25,
   size: "max",

@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { rm, writeFile } from "node:fs/promises";
+import { rename, rm, writeFile } from "node:fs/promises";
 import { type AddressInfo, createServer } from "node:net";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -16,15 +16,12 @@ const TEST_MS = 180_000;
 const HOUR_MS = 3_600_000;
 const BUMP = 1_000_000_000;
 
-/** @param prepare is called with the path of the target before the nodes start */
-async function backedUp(
-  options: { readonly nodes: number },
-  prepare?: (path: string) => Promise<void>,
-): Promise<{ cluster: Cluster; target: string }> {
+async function backedUp(options: {
+  readonly nodes: number;
+}): Promise<{ cluster: Cluster; target: string }> {
   const directory = await temporaryDirectory();
   onTestFinished(() => directory.remove());
   const target = pathToFileURL(join(directory.path, "backup")).href;
-  await prepare?.(fileURLToPath(target));
   const backup = { target, snapshotEveryMs: HOUR_MS, retentionMs: HOUR_MS, drillEveryMs: HOUR_MS };
   return { cluster: await startCluster({ ...options, backup }), target };
 }
@@ -84,8 +81,14 @@ test(
 test(
   "the events say when the backup stops, and when it continues",
   async () => {
-    const { cluster: made, target } = await backedUp({ nodes: 1 }, (path) => writeFile(path, ""));
+    const { cluster: made, target } = await backedUp({ nodes: 1 });
     await using cluster = made;
+    await untilArchived(target, 1);
+    const path = fileURLToPath(target);
+    await cluster.node("n1").kill();
+    await rename(path, `${path}.away`);
+    await writeFile(path, "");
+    await cluster.start();
     const untilEvent = (code: string) =>
       eventually(
         async () => {
@@ -102,7 +105,8 @@ test(
       );
 
     await untilEvent("backup-stalled");
-    await rm(fileURLToPath(target));
+    await rm(path);
+    await rename(`${path}.away`, path);
     await untilEvent("backup-resumed");
   },
   TEST_MS,

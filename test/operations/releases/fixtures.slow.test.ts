@@ -19,6 +19,7 @@ describe.for(RELEASES)("version $version", (release) => {
       const path = join(files.path, FIXTURE[kind]);
       const written = JSON.parse(await readFile(join(files.path, FIXTURE.content), "utf8"));
       await using cluster = await startCluster({ start: [] });
+      const hasOnlyDefault = release.version === "0.1.0" && kind === "snapshot";
 
       if (kind === "directories") {
         for (const node of cluster.nodes) {
@@ -34,14 +35,14 @@ describe.for(RELEASES)("version $version", (release) => {
           from,
           "--config",
           cluster.configPath,
+          ...(hasOnlyDefault ? ["--keyspace", "default"] : []),
         ]);
         expect(restored.code, restored.stderr).toBe(0);
       }
       await cluster.start();
 
       await using client = await cluster.connect({ callTimeoutMs: 30_000 });
-      // A snapshot of version 0.1.0 has only one keyspace.
-      const names = release.version === "0.1.0" && kind === "snapshot" ? ["default"] : KEYSPACES;
+      const names = hasOnlyDefault ? ["default"] : KEYSPACES;
       for (const name of names) {
         expect(await keysOf(client, name)).toEqual(written[name]);
         expect(written[name].length).toBeGreaterThan(4);

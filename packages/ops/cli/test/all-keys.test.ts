@@ -18,7 +18,7 @@ async function errorOf(line: string): Promise<string> {
     ],
     { ...processTerminal(), out: err, err, input },
   );
-  return String(err.read());
+  return String(err.read(err.readableLength));
 }
 
 test.for([
