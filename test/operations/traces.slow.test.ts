@@ -88,7 +88,8 @@ test("a request of an etcd client becomes a child of the client's span, with a s
   }, WITHIN);
 
   const request = spans.find(({ name }) => name === "etcdserverpb.KV/Put");
-  expect(request).toMatchObject({ parentSpanId: "b".repeat(16), kind: 2, status: { code: 0 } });
+  expect(request).toMatchObject({ parentSpanId: "b".repeat(16), kind: 2 });
+  expect(request).not.toHaveProperty("status.code");
   const phases = spans.filter(({ parentSpanId }) => parentSpanId === request?.spanId);
   expect(phases.map(({ name }) => name)).toEqual(
     expect.arrayContaining(["consensus", "disk", "apply", "response"]),
