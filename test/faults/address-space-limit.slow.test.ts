@@ -2,25 +2,23 @@ import { LOOPBACK_HOST, startCluster } from "@holdfast/testkit";
 import { expect, test } from "vitest";
 import { requireTool } from "../support/require-tool.ts";
 
-/** Enough for Node.js, but less than V8 reserves for WebAssembly. */
+/** Enough for Node.js, but less than V8 would like to reserve for WebAssembly. */
 const ADDRESS_SPACE_BYTES = 8 * 1024 ** 3;
-const FLAG = "--disable-wasm-trap-handler";
 const hosts = [{ ...LOOPBACK_HOST, enter: ["prlimit", `--as=${ADDRESS_SPACE_BYTES}`] }];
 
-test("a node with too little address space rejects its first start, and says what to do", async (context) => {
-  requireTool("prlimit", context);
-  await using cluster = await startCluster({ nodes: 1, hosts, start: [] });
+test("a node without WebAssembly rejects its first start, and says what to do", async () => {
+  await using cluster = await startCluster({ nodes: 1, nodeFlags: ["--jitless"], start: [] });
   const node = cluster.node("n1");
 
   await node.start();
 
-  expect(await node.untilLogged({ code: "NO_WEBASSEMBLY" })).toContain(FLAG);
+  expect(await node.untilLogged({ code: "NO_WEBASSEMBLY" })).toContain("--jitless");
   expect(await node.exited()).toMatchObject({ code: 1 });
 });
 
-test("with the flag that the error names, such a node reads its compressed tables", async (context) => {
+test("a node with little address space reads its compressed tables", async (context) => {
   requireTool("prlimit", context);
-  await using cluster = await startCluster({ nodes: 1, hosts, nodeFlags: [FLAG] });
+  await using cluster = await startCluster({ nodes: 1, hosts });
   await using client = await cluster.connect();
   await client.put("key", "x".repeat(3_000));
 

@@ -17,7 +17,7 @@ class NoWebAssemblyError extends HoldfastError {
 /**
  * Loads the decompressor once.
  *
- * @throws {NoWebAssemblyError} if the process lacks the address space for it.
+ * @throws {NoWebAssemblyError} if the process cannot run it.
  */
 export function loadSnappy(): Uncompress {
   if (loaded !== undefined) return loaded;
@@ -31,8 +31,7 @@ export function loadSnappy(): Uncompress {
     return loaded;
   } catch (cause) {
     throw new NoWebAssemblyError(
-      `Holdfast requires WebAssembly to read its data, and Node.js reserves 10 GiB of address space for it (${messageOf(cause)}): ` +
-        "raise ulimit -v (LimitAS in a unit file), or set NODE_OPTIONS=--disable-wasm-trap-handler",
+      `Holdfast requires WebAssembly to read its data (${messageOf(cause)}): start Node.js without --jitless, or raise ulimit -v`,
       { cause },
     );
   }
