@@ -77,10 +77,11 @@ export const CLIENTS = {
         ),
       );
     return {
+      // The library takes version 0 for "any version", so a key is also written after its creation.
       put: (key, value) =>
-        call("create", `/${key}`, Buffer.from(value)).catch(() =>
-          call("setData", `/${key}`, Buffer.from(value)),
-        ),
+        call("create", `/${key}`)
+          .catch(() => undefined)
+          .then(() => call("setData", `/${key}`, Buffer.from(value))),
       get: async (key) => `${(await read(key)).data}`,
       take: (key, order) =>
         untilSwapped(async () => {
