@@ -7,7 +7,7 @@ import { type Row, show } from "../report.ts";
 import { BASELINE, PEERS, type RunningStore, startStore } from "./stores.ts";
 
 const LOAD = fileURLToPath(new URL("load.mjs", import.meta.url));
-const WARM_UP_SECONDS = 2;
+const WARM_UP_SECONDS = 5;
 
 /** What `load.mjs` runs. */
 interface Workload {

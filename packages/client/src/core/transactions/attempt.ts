@@ -30,6 +30,8 @@ import type { PendingView, PendingWrites } from "./pending-writes.ts";
 import { CachedSnapshot, ReadCache } from "./read-cache.ts";
 import { added, WriteSet } from "./write-set.ts";
 
+const NO_WRITES = new WriteSet();
+
 /** The part of a range that the function has seen, and how many keys the cluster had in it. */
 interface SeenRange {
   span: KeySpan;
@@ -96,7 +98,8 @@ export class Attempt {
   /** Read this only after the function has ended. */
   get uses(): KeyUses {
     if (this.#uses !== undefined) return this.#uses;
-    const spans = [...this.#readSpans, ...this.outerReads.written.map(({ span }) => span)];
+    const spans = this.#readSpans;
+    for (const { span } of this.outerReads.written) spans.push(span);
     const uses = new Map<ByteString, "read" | "write">();
     for (const span of spans)
       if (uses.get(span.from) !== "write")
@@ -107,7 +110,7 @@ export class Attempt {
 
   async get(key: ByteString, toEntry: (kv: KeyValue) => Entry): Promise<Entry | undefined> {
     // A read must not see the writes that follow it while it waits.
-    const writes = new WriteSet(this.writes);
+    const writes = this.writes.isEmpty ? NO_WRITES : new WriteSet(this.writes);
     const needsStored = writes.needsStored(key) || writes.keepsLease(key);
     const stored = needsStored ? await this.#stored(key) : undefined;
     const kv = writes.over(key, stored);
@@ -227,11 +230,15 @@ export class Attempt {
   }
 
   get #readKeys(): readonly ByteString[] {
-    return [...this.#keys.keys(), ...(this.pending?.keys ?? [])];
+    const keys = [...this.#keys.keys()];
+    for (const key of this.pending?.keys ?? []) keys.push(key);
+    return keys;
   }
 
-  get #readSpans(): readonly KeySpan[] {
-    return [...this.#readKeys.map(spanOfKey), ...Array.from(this.#ranges, ({ span }) => span)];
+  get #readSpans(): KeySpan[] {
+    const spans = this.#readKeys.map(spanOfKey);
+    for (const { span } of this.#ranges) spans.push(span);
+    return spans;
   }
 
   async #stored(key: ByteString): Promise<KeyValue | undefined> {

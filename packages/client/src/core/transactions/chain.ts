@@ -44,7 +44,7 @@ export class Chain {
   readonly #waiting = new Backlog();
   #isRunning = false;
   #iterationEnd: Promise<void> | undefined;
-  /** A round on an older revision than this would conflict. */
+  /** A round on an older revision than this may conflict. */
   #floor: Revision = 0;
   /** The successes and conflicts since the last round began. */
   #score = { wins: 0, losses: 0 };
@@ -89,13 +89,16 @@ export class Chain {
   }
 
   /** Makes the next round wait for a commit. */
-  sent(verdict: Promise<Verdict>, { uses, view }: Pick<Attempt, "uses" | "view">): void {
+  sent(verdict: Promise<Verdict>, { view }: Pick<Attempt, "view">): void {
     const commit = verdict.then(({ succeeded, revision }) => {
       this.#commits.delete(commit);
-      const isChained = view !== undefined;
-      if (isChained) this.#score[succeeded ? "wins" : "losses"]++;
-      if (isChained || !succeeded || this.users.contendedKey(uses) !== undefined)
-        this.#floor = Math.max(this.#floor, revision);
+      if (view !== undefined) this.#score[succeeded ? "wins" : "losses"]++;
+      // Also after an unrelated commit: the round then reads and writes in step with the client's
+      // other transactions, and shares their log entries.
+      this.#floor = Math.max(this.#floor, revision);
+      // This precedes the send that the caller's next call schedules, so the next round's reads
+      // leave in the same message.
+      if (this.#isRunning) void this.iterationEnd();
     });
     this.#commits.add(commit);
   }

@@ -4,6 +4,8 @@ import { invalidArgument } from "../request-error.ts";
 
 /** Tracks whether it is awaited: `await` calls `then` of a promise of another class. */
 class ObservedPromise<Value> extends Promise<Value> {
+  /** The promises that `then` returns need no tracking, and plain ones are faster. */
+  static override readonly [Symbol.species] = Promise;
   isObserved = false;
 
   override then<Fulfilled = Value, Rejected = never>(
@@ -25,17 +27,22 @@ export class OpenCalls {
   track<Value>(call: Promise<Value>): Promise<Value> {
     // After the end, only the call itself can report its failure.
     if (this.#isChecked) return call;
-    const tracked = new ObservedPromise<Value>((resolve) => resolve(call));
     this.#running++;
-    // The transaction reports a failure that nobody handles, so the process need not exit.
-    tracked.then(
-      () => this.#running--,
-      (failure) => {
-        this.#running--;
-        this.#failures.set(tracked, failure);
-      },
-    );
-    tracked.isObserved = false;
+    const tracked: ObservedPromise<Value> = new ObservedPromise((resolve, reject) => {
+      call.then(
+        (value) => {
+          this.#running--;
+          resolve(value);
+        },
+        (failure) => {
+          this.#running--;
+          this.#failures.set(tracked, failure);
+          // The transaction reports a failure that nobody handles, so the process need not exit.
+          void Promise.prototype.then.call(tracked, undefined, () => undefined);
+          reject(failure);
+        },
+      );
+    });
     return tracked;
   }
 

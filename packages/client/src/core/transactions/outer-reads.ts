@@ -61,7 +61,8 @@ export async function unchangedSince(
 }
 
 export function unchangedKey(span: KeySpan, modRevision: Revision): Compare {
-  return { ...rangeOf(span), target: "mod", result: "equal", operand: BigInt(modRevision) };
+  const { key, rangeEnd } = rangeOf(span);
+  return { key, rangeEnd, target: "mod", result: "equal", operand: BigInt(modRevision) };
 }
 
 /** If no key is new or changed, the same count means that none was deleted. */

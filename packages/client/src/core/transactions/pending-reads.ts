@@ -54,8 +54,17 @@ export class PendingReads {
     const { value } = found;
     if (value === "unknown") throw this.#interrupt();
     this.#values.set(key, value);
-    const numbers = { createRevision: 0, modRevision: 0, version: 0, lease: 0n };
-    return { kv: value && { key: fromByteString(key), value: toBytes(value), ...numbers } };
+    if (value === undefined) return { kv: undefined };
+    return {
+      kv: {
+        key: fromByteString(key),
+        value: toBytes(value),
+        createRevision: 0,
+        modRevision: 0,
+        version: 0,
+        lease: 0n,
+      },
+    };
   }
 
   /** Call this before the function lists a range. */
@@ -76,7 +85,7 @@ export class PendingReads {
   }
 
   compares(): Compare[] {
-    return Array.from(this.#values, ([text, operand]) => {
+    return [...this.#values].map(([text, operand]) => {
       if (operand === undefined) return unchangedKey(spanOfKey(text), 0);
       const key = fromByteString(text);
       return { key, rangeEnd: emptyBytes(), target: "value", result: "equal", operand };
@@ -85,7 +94,7 @@ export class PendingReads {
 
   /** The first operations of the commit. Pass their results to {@link committed}. */
   operations(): TxnBranchOperation[] {
-    return Array.from(this.#values.keys(), (key) => ({
+    return [...this.#values.keys()].map((key) => ({
       kind: "range",
       query: { ...pointQuery(fromByteString(key)), keysOnly: true },
     }));

@@ -133,10 +133,10 @@ class TransactionCall {
     const verdict = commit(attempt, isWriting, this.#deadline.remaining());
     this.#chain.sent(verdict, attempt);
     this.#contender?.endTurn(isWriting ? attempt : undefined);
-    const { succeeded, ...failure } = await verdict;
-    if ("error" in failure) throw failure.error;
-    this.#hasLost = !succeeded;
-    return succeeded;
+    const result = await verdict;
+    if ("error" in result) throw result.error;
+    this.#hasLost = !result.succeeded;
+    return result.succeeded;
   }
 
   /** Waits until the function may run again. */

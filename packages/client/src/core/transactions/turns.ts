@@ -31,7 +31,7 @@ export class Turns {
    */
   take(uses: KeyUses, limitMs: Millis): Turn {
     const begun = Promise.all(
-      Array.from(uses, ([key, use]) => this.#last.get(key)?.[use === "read" ? "writer" : "all"]),
+      [...uses].map(([key, use]) => this.#last.get(key)?.[use === "read" ? "writer" : "all"]),
     );
     let end = (): void => undefined;
     const ended = new Promise<void>((resolve) => {

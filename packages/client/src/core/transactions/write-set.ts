@@ -41,7 +41,7 @@ export class WriteSet {
 
   /** A copy serves only to read: it has no appends, and no replaced bounds. */
   constructor(copied?: WriteSet) {
-    this.#puts = new Map(copied === undefined ? [] : copied.#puts);
+    this.#puts = copied === undefined ? new Map() : new Map(copied.#puts);
     this.#deletions = copied === undefined ? [] : [...copied.#deletions];
   }
 
@@ -91,9 +91,10 @@ export class WriteSet {
   }
 
   add(addition: PutOperation): void {
-    const { amount = 0, bounds: _, ...put } = addition;
-    const key = toByteString(put.key);
+    const key = toByteString(addition.key);
     const earlier = this.#puts.get(key);
+    if (earlier === undefined && this.needsStored(key)) return void this.#puts.set(key, addition);
+    const { amount = 0, bounds: _, ...put } = addition;
     const merged = earlier === undefined ? put : withTtlOf(earlier, put);
     if (this.needsStored(key)) {
       const total = (earlier?.amount ?? 0) + amount;
@@ -156,10 +157,13 @@ export class WriteSet {
   }
 
   operations(): readonly TxnBranchOperation[] {
-    const deletions = this.#deletions
-      .flatMap((span) => this.#betweenPuts(span))
-      .map((span) => ({ kind: "delete-range", ...rangeOf(span), prevKv: false }) as const);
-    return [...deletions, ...Array.from(this.#puts.values(), operationOf), ...this.#appends];
+    const operations: TxnBranchOperation[] = [];
+    for (const deletion of this.#deletions)
+      for (const span of this.#betweenPuts(deletion))
+        operations.push({ kind: "delete-range", ...rangeOf(span), prevKv: false });
+    for (const put of this.#puts.values()) operations.push(operationOf(put));
+    for (const append of this.#appends) operations.push(append);
+    return operations;
   }
 
   #betweenPuts(span: KeySpan): readonly KeySpan[] {
@@ -176,9 +180,11 @@ function withTtlOf(put: Put, { ttlSeconds }: PutOperation): Put {
   return hasLifetime || ttlSeconds === undefined ? put : { ...put, ttlSeconds };
 }
 
-function operationOf({ mayCreate, ...put }: Put): TxnBranchOperation {
+function operationOf(merged: Put): TxnBranchOperation {
+  if (!merged.ignoreLease) return merged;
+  const { mayCreate, ...put } = merged;
   const { ttlSeconds, ...keeping } = put;
-  if (!put.ignoreLease || (!mayCreate && ttlSeconds === undefined)) return put;
+  if (!mayCreate && ttlSeconds === undefined) return put;
   const ofKey = { key: put.key, rangeEnd: emptyBytes(), operand: 0n } as const;
   const hasNoLease = { ...ofKey, target: "lease", result: "equal" } as const;
   const exists = { ...ofKey, target: "version", result: "greater" } as const;
