@@ -51,6 +51,8 @@ for program in "$(node -p process.execPath)" /bin/sh /bin/ln /usr/bin/{env,insta
   cp "$program" "$base/usr/bin"
   ldd "$program" | grep -o '/[^ ]*' | xargs cp --parents --target-directory "$base"
 done
+# The loader needs this for libraries outside its default directories.
+cp --parents /etc/ld.so.cache "$base"
 cp -r "$(dirname "$(readlink -f "$(command -v npm)")")/.." "$base/npm"
 ln -s /npm/bin/npm-cli.js "$base/usr/bin/npm"
 tar -C "$base" -cf "$base.tar" .
