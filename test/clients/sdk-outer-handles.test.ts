@@ -70,6 +70,23 @@ describe("inside a transaction function", () => {
     expect((await store.range({ prefix: "" })).entries).toMatchObject([{ modRevision: revision }]);
   });
 
+  test("an async function that does not await its callbacks writes nothing", async () => {
+    const { store } = fresh();
+    const callbacks: Promise<unknown>[] = [];
+
+    const transaction = store.transaction(async (tx) => {
+      const order = async (id: string) => {
+        await tx.collection("orders/").put(id, { n: 1 });
+        tx.add("stock", -1);
+      };
+      for (const id of ["a", "b"]) callbacks.push(order(id).catch(() => undefined));
+    });
+
+    expect(await outcomeOf(transaction)).toBe("INVALID_ARGUMENT not-applied");
+    await Promise.all(callbacks);
+    expect((await store.range({ prefix: "" })).entries).toEqual([]);
+  });
+
   test("the error names the remedy", async () => {
     await expect(
       client.transaction(() => client.put("k", "")),

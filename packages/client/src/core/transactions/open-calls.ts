@@ -27,22 +27,17 @@ export class OpenCalls {
   track<Value>(call: Promise<Value>): Promise<Value> {
     // After the end, only the call itself can report its failure.
     if (this.#isChecked) return call;
+    const tracked = new ObservedPromise<Value>((resolve) => resolve(call));
     this.#running++;
-    const tracked: ObservedPromise<Value> = new ObservedPromise((resolve, reject) => {
-      call.then(
-        (value) => {
-          this.#running--;
-          resolve(value);
-        },
-        (failure) => {
-          this.#running--;
-          this.#failures.set(tracked, failure);
-          // The transaction reports a failure that nobody handles, so the process need not exit.
-          void Promise.prototype.then.call(tracked, undefined, () => undefined);
-          reject(failure);
-        },
-      );
-    });
+    // The transaction reports a failure that nobody handles, so the process need not exit.
+    tracked.then(
+      () => this.#running--,
+      (failure) => {
+        this.#running--;
+        this.#failures.set(tracked, failure);
+      },
+    );
+    tracked.isObserved = false;
     return tracked;
   }
 
