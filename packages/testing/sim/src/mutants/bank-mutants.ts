@@ -92,8 +92,8 @@ export const BANK_MUTANTS: readonly Mutant[] = [
   {
     name: "an-unknown-commit-counts-as-a-conflict",
     file: "client/dist/core/transactions/run-transaction.js",
-    code: "throw failure.error;",
-    instead: '{ if (failure.error.outcome === "unknown") return false; throw failure.error; }',
+    code: "throw result.error;",
+    instead: '{ if (result.error.outcome === "unknown") return false; throw result.error; }',
     seenBy: ["I37"],
     ...BUSY_BANK,
   },
