@@ -8,7 +8,12 @@ import { holdfast } from "../../support/run-command.ts";
 import { FIXTURE, KEYSPACE, keysOf, unpackFixture } from "./fixture.ts";
 import { RELEASES, type Release } from "./releases.ts";
 
-const KEYSPACES = ["default", KEYSPACE];
+/** A snapshot of version 0.1.0 has only one keyspace, and its restore must name it. */
+function keyspacesOf({ version }: Release, kind: string) {
+  return version === "0.1.0" && kind === "snapshot"
+    ? { names: ["default"], flags: ["--keyspace", "default"] }
+    : { names: ["default", KEYSPACE], flags: [] };
+}
 
 describe.for(RELEASES)("version $version", (release) => {
   test.for(["snapshot", "backup", "directories"] as const)(
@@ -19,7 +24,7 @@ describe.for(RELEASES)("version $version", (release) => {
       const path = join(files.path, FIXTURE[kind]);
       const written = JSON.parse(await readFile(join(files.path, FIXTURE.content), "utf8"));
       await using cluster = await startCluster({ start: [] });
-      const hasOnlyDefault = release.version === "0.1.0" && kind === "snapshot";
+      const { names, flags } = keyspacesOf(release, kind);
 
       if (kind === "directories") {
         for (const node of cluster.nodes) {
@@ -35,14 +40,13 @@ describe.for(RELEASES)("version $version", (release) => {
           from,
           "--config",
           cluster.configPath,
-          ...(hasOnlyDefault ? ["--keyspace", "default"] : []),
+          ...flags,
         ]);
         expect(restored.code, restored.stderr).toBe(0);
       }
       await cluster.start();
 
       await using client = await cluster.connect({ callTimeoutMs: 30_000 });
-      const names = hasOnlyDefault ? ["default"] : KEYSPACES;
       for (const name of names) {
         expect(await keysOf(client, name)).toEqual(written[name]);
         expect(written[name].length).toBeGreaterThan(4);

@@ -5,6 +5,8 @@ import { ensure } from "../violation.ts";
 const TICKET = "ticket";
 const STOCK = "stock";
 const LEDGER = "ledger/";
+/** The lease clients count their IDs up from 1, so none of them grants this one. */
+const MISSING_LEASE = 2n ** 62n;
 
 interface CallLimit {
   readonly timeoutMs: number;
@@ -48,7 +50,7 @@ export class Shop {
   async #sell(store: Namespace, options: CallLimit): Promise<void> {
     // Some callers only write in their first run, and some commits fail on a missing lease.
     const runsMax = below(this.#random, 3) === 0 ? 1 : Number.POSITIVE_INFINITY;
-    const lease = below(this.#random, 4) === 0 ? 7n : 0n;
+    const lease = below(this.#random, 4) === 0 ? MISSING_LEASE : 0n;
     const min = this.#reported;
     let runs = 0;
     const run = async (tx: Transaction): Promise<number> => {
