@@ -165,7 +165,7 @@ export class Namespace {
     checkFields("the list options", options, LIST_FIELDS);
     const given = { ...options };
     const snapshot = new Snapshot(this.#keys, () => given, given.revision);
-    return entriesOf(snapshot.pages(spanOf(toListedRange(keys)), given));
+    return entriesOf(snapshot.pages(spanOf(toListedRange(keys)), { ...given, readsAhead: true }));
   }
 
   /**

@@ -21,6 +21,14 @@ const PAGE_KEYS_MAX = 2000;
 /** The target page size, estimated from the previous page. */
 const PAGE_BYTES: number = 1024 * 1024;
 
+interface PageSettings extends Pick<ListOptions, "reverse" | "limit" | "keysOnly"> {
+  /**
+   * Reads one page while the caller works on the one before. It begins with the third page, because
+   * many callers stop in the first.
+   */
+  readonly readsAhead?: boolean;
+}
+
 export type SnapshotSource = Pick<PrefixedKeys, "connection" | "read">;
 
 /** Reads at a single revision in a single cluster. */
@@ -53,10 +61,10 @@ export class Snapshot {
     return lastClusterChange === this.#clusterChange ? this.#compaction : lastClusterChange;
   }
 
-  async read(query: RangeQuery): Promise<RangeResult> {
+  async read(query: RangeQuery, options: CallOptions = this.#options()): Promise<RangeResult> {
     const revision = this.#revision;
     const range = await this.#keys
-      .read({ ...query, revision }, this.#options(), same)
+      .read({ ...query, revision }, options, same)
       .catch((failure: unknown) => {
         if (hasCode(failure, "COMPACTED")) this.#compaction = compactedError(revision, failure);
         throw this.loss ?? failure;
@@ -71,7 +79,7 @@ export class Snapshot {
   /** @param isListed the other keys are omitted, and do not count towards the limit */
   async *pages(
     span: KeySpan,
-    { reverse = false, limit = 0, keysOnly = false }: ListOptions,
+    { reverse = false, limit = 0, keysOnly = false, readsAhead = false }: PageSettings,
     isListed: (kv: KeyValue) => boolean = isData,
   ): AsyncGenerator<readonly KeyValue[], void> {
     const settings = {
@@ -80,30 +88,64 @@ export class Snapshot {
       skipsCount: true,
     } as const;
     let left = limit || Number.POSITIVE_INFINITY;
-    let pageKeys = FIRST_PAGE_KEYS;
     let rest = span;
-    while (left > 0) {
+    const nextQuery = (pageKeys: number): RangeQuery => {
       const { key, rangeEnd } = rangeOf(rest);
-      const query = { ...pointQuery(key), rangeEnd, ...settings };
-      const { kvs, more } = await this.#page(query, Math.min(left, pageKeys));
+      return { ...pointQuery(key), rangeEnd, ...settings, limit: Math.min(left, pageKeys) };
+    };
+    let page = await this.#page(nextQuery(FIRST_PAGE_KEYS));
+    for (let isFirst = true; ; isFirst = false) {
+      const { kvs, more } = page;
       const last = kvs.at(-1);
       if (last === undefined) return;
+      const listed = kvs.filter(isListed);
+      left -= listed.length;
+      if (!more || left <= 0) return yield listed;
       // Before the `yield`, because the caller may change the bytes.
       rest = divide(rest, toByteString(last.key), reverse).rest;
-      const listed = kvs.filter(isListed);
+      const query = nextQuery(keysAfterPage(kvs));
+      const takeAhead = readsAhead && !isFirst ? await this.#readAhead(query) : undefined;
       yield listed;
-      if (!more) return;
-      left -= listed.length;
-      pageKeys = keysAfterPage(kvs);
+      page = await (takeAhead?.() ?? this.#page(query));
     }
   }
 
-  async #page(query: RangeQuery, limit: number): Promise<RangeResult> {
+  /**
+   * Starts a read, and returns the function that waits for it. The caller must notice only that it
+   * is faster, so a failure counts only from the call of that function, as does the timeout.
+   */
+  async #readAhead(query: RangeQuery): Promise<() => Promise<RangeResult>> {
+    const { connection } = this.#keys;
+    const { clock } = connection.deps;
+    const page = this.#page(query);
+    let hasFailed = false;
+    page.catch(() => {
+      hasFailed = true;
+    });
+    // A caller that awaits nothing but entries would keep the request from being sent.
+    await connection.eventLoop.next();
+    return () => {
+      const options = this.#options();
+      if (hasFailed || options.signal?.aborted === true || this.loss !== undefined)
+        return this.#page(query);
+      const endsAt = clock.now() + (options.timeoutMs ?? connection.timeoutMs);
+      return page.catch(async (failure: unknown) => {
+        const timeoutMs = Math.floor(endsAt - clock.now());
+        if (!hasCode(failure, "TIMEOUT") || timeoutMs <= 0) throw failure;
+        return this.#page(query, { ...options, timeoutMs }).catch((next: unknown) => {
+          // The first error names the caller's timeout.
+          throw hasCode(next, "TIMEOUT") ? failure : next;
+        });
+      });
+    };
+  }
+
+  async #page(query: RangeQuery, options?: CallOptions): Promise<RangeResult> {
     try {
-      return await this.read({ ...query, limit });
+      return await this.read(query, options);
     } catch (error) {
-      if (limit === 1 || !hasCode(error, "ANSWER_TOO_LARGE")) throw error;
-      return this.#page(query, Math.ceil(limit / FIRST_PAGE_KEYS));
+      if (query.limit === 1 || !hasCode(error, "ANSWER_TOO_LARGE")) throw error;
+      return this.#page({ ...query, limit: Math.ceil(query.limit / FIRST_PAGE_KEYS) }, options);
     }
   }
 }

@@ -272,7 +272,7 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
     const snapshot = new Snapshot(this.#keys, () => options);
     const pairs = new Map<ByteString, KeyValue>();
     let bytes = 0;
-    for await (const page of snapshot.pages(spanOf(this.#range), {})) {
+    for await (const page of snapshot.pages(spanOf(this.#range), { readsAhead: true })) {
       for (const kv of page) {
         pairs.set(toByteString(kv.key), copyOf(kv));
         bytes += bytesOf(kv);
