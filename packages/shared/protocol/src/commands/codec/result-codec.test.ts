@@ -77,6 +77,27 @@ test("encoding in slices gives the same bytes, and no slice is long", async () =
   );
 });
 
+test("encoding in slices gives the same bytes for numbers and lengths of each size", () => {
+  const edges = [0, 5, 6, 7, 8, 15, 16, 31, 32, 52].flatMap((bits) => [2 ** bits - 1, 2 ** bits]);
+  const leases = [...edges.map(BigInt), 2n ** 63n - 1n].flatMap((id) => [id, -id, -id - 1n]);
+  const kvs = Array.from({ length: 1100 }, (_, at) => {
+    const edge = (offset: number): number => edges[(at + offset) % edges.length] as number;
+    const ofSize = (size: number) => new Uint8Array(at < 40 && size < 1e5 ? size : 1).fill(at);
+    return {
+      ...{ key: ofSize(edge(0)), value: ofSize(edge(1)) },
+      ...{ createRevision: edge(2), modRevision: edge(3), version: edge(4) },
+      lease: leases[at % leases.length] as bigint,
+    };
+  });
+  const responses = [{ revision: 2, count: 0, more: true, kvs }];
+  const steps = encodeRangeResultsSteps(responses);
+
+  let step = steps.next();
+  while (step.done !== true) step = steps.next();
+
+  expect(Buffer.compare(step.value, encodeRangeResults(responses))).toBe(0);
+});
+
 test.each([
   ["results", decodeResults],
   ["range results", decodeRangeResults],

@@ -7,7 +7,7 @@ import { RANGE, type RangeOperationResult } from "../operations/range.ts";
 import { TXN } from "../operations/txn.ts";
 import type { KeyValue, RangeResult } from "../query.ts";
 import { encodeMessage, FORMAT_VERSION, type MessageField, wholeNumber } from "./message-codec.ts";
-import { keyValueFields } from "./pair-codec.ts";
+import { encodePairs } from "./pair-codec.ts";
 import { encodePointResults, type PointPair } from "./point-codec.ts";
 import {
   isReadRejection,
@@ -127,9 +127,14 @@ class LargeMessage {
 
   *#pairs(pairs: readonly KeyValue[]): Steps<void> {
     this.#array(pairs.length);
-    for (const pair of pairs) {
-      this.#values.push(keyValueFields(pair));
-      if (this.#endsStep(pair.key.length + pair.value.length)) yield* pause();
+    let first = 0;
+    for (let at = 0; at < pairs.length; at++) {
+      const { key, value } = pairs[at] as KeyValue;
+      const endsStep = this.#endsStep(key.length + value.length);
+      if (!endsStep && at + 1 < pairs.length) continue;
+      this.#pieces.push(encodePairs(pairs.slice(first, at + 1)));
+      first = at + 1;
+      if (endsStep) yield* pause();
     }
   }
 
