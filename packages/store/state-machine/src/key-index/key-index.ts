@@ -22,10 +22,15 @@ import { boundBetween, PAGE_BYTES_MAX, Page } from "./page.ts";
 import { PageTable } from "./page-table.ts";
 
 /**
- * Only a read of at most this many keys makes pages load their values. A longer one gains little,
- * and would displace others.
+ * A read of at most this many keys makes pages load their values at once. A longer one must repeat,
+ * because a single export would displace all others.
  */
 export const HOT_RANGE_KEYS_MAX = 256;
+/**
+ * Long reads repeat if they have read this many times the keys of a page. The scans of a single
+ * list overlap by a key.
+ */
+const REPEATED_SHARE = 1.5;
 /** A load is abandoned if more keys of its page change meanwhile. */
 export const CHANGES_IN_LOAD_MAX = 4096;
 const LOAD_SCAN_ROWS = 256;
@@ -63,6 +68,8 @@ export class KeyIndex {
   readonly #requested = new Map<Page, boolean>();
   #onRequest: () => void = () => undefined;
   #uses = 0;
+  /** The memory that the rows of all long reads of values would take, in bytes. */
+  #listedBytes = 0;
 
   constructor(rows: RowWriter, layout: RowLayout, limits: KeyIndexLimits) {
     this.#layout = layout;
@@ -152,6 +159,29 @@ export class KeyIndex {
     return found;
   }
 
+  /**
+   * Records that a scan with values found these rows in a range. A page loads its values if long
+   * scans read them again so soon that they would still be in memory. So a list that is too large
+   * to stay in memory loads nothing.
+   */
+  noteValuesRead(range: KeyRange, rows: readonly Row[], isMiss: boolean): void {
+    if (rows.length <= HOT_RANGE_KEYS_MAX) return;
+    const { first, last } = this.#pages.positionsOf(range);
+    if (isMiss) for (let at = first; at <= last; at++) this.#noteMiss(at, rows);
+    this.#listedBytes += PackedRows.memoryOf(rows);
+  }
+
+  #noteMiss(position: number, rows: readonly Row[]): void {
+    const page = this.#pages.at(position);
+    if (page.hasValues) return;
+    if (this.#listedBytes - page.listedAt > this.#limits.valueBytesMax) page.listedKeys = 0;
+    page.listedAt = this.#listedBytes;
+    const { from, to } = this.#pages.rangeOf(position);
+    for (const { key } of rows)
+      if (key >= from && (to === undefined || key < to)) page.listedKeys++;
+    if (page.listedKeys > REPEATED_SHARE * page.count) this.#request(page, true);
+  }
+
   /** Counts the keys of a range that is not empty, at a revision. */
   count(range: KeyRange, revision: Revision): PartialCount {
     const { counted, count, changedAt } = this.#countLatest(range);
@@ -201,6 +231,8 @@ export class KeyIndex {
     page.isIndivisible = cut !== undefined && bound === undefined;
     if (page.isIndivisible) return;
     for (const [key, row] of changes) if (bound === undefined || key < bound) loaded.set(key, row);
+    // The buffer has grown in steps, and its spare room would displace values.
+    if (withValues) loaded.rows = loaded.rows?.slice(0, loaded.rows.size);
     this.#pages.load(this.#pages.positionOf(page.from), loaded, bound);
     if (bound !== undefined) this.#use(this.#pages.positionOf(bound));
   }

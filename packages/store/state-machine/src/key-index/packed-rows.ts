@@ -1,4 +1,4 @@
-import { type ByteString, sliceByteString } from "@holdfast/base";
+import { type ByteString, type Row, scannedBytes, sliceByteString } from "@holdfast/base";
 import { RowEncoder } from "../rows/row-encoder.ts";
 
 /**
@@ -33,6 +33,12 @@ export class PackedRows {
   size = 0;
   /** The size of the live entries. */
   liveBytes = 0;
+
+  /** The {@link memory} of a {@link slice} with these rows. */
+  static memoryOf(rows: readonly Row[]): number {
+    const entries = scannedBytes(rows) + HEADER_BYTES * rows.length;
+    return ROOM_MIN * entries + Int32Array.BYTES_PER_ELEMENT * rows.length;
+  }
 
   /** The allocated memory, in bytes. */
   get memory(): number {

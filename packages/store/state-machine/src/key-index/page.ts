@@ -34,6 +34,10 @@ export class Page {
   isIndivisible = false;
   /** A higher number means a later use. */
   usedAt = 0;
+  /** The bytes that all long reads of values had passed when one last missed this page. */
+  listedAt = 0;
+  /** The keys of the page that such reads have recently taken from the rows. */
+  listedKeys = 0;
 
   constructor(from: ByteString, count: number, revision: Revision) {
     this.from = from;

@@ -46,13 +46,26 @@ export function* scanCurrent(
   const { limit, reverse } = scan;
   let rows = keyIndex.scan(range, revision, scan);
   let last = rows?.[limit - 1];
+  const isMiss = rows === undefined;
   if (rows === undefined) {
     const page = { ...currentBounds(layout, range), limit, reverse, bytesMax: KEY_SCAN_BYTES };
     const stored = yield* needScan(page);
     rows = stored.map(({ key, value }) => ({ key: keyOfCurrent(layout, key), value }));
     if (isFullScan(page, stored)) last = rows.at(-1);
   } else yield* pauseIfDue();
-  return { rows, rest: last && rangeAfter(range, last.key, reverse) };
+  const rest = last && rangeAfter(range, last.key, reverse);
+  if (scan.withValues) keyIndex.noteValuesRead(partBefore(rest, range, scan), rows, isMiss);
+  return { rows, rest };
+}
+
+/** The part of a range that a scan has read when `rest` is left. */
+export function partBefore(
+  rest: KeyRange | undefined,
+  range: KeyRange,
+  { reverse }: KeyScan,
+): KeyRange {
+  if (rest === undefined) return range;
+  return reverse ? { ...range, from: rest.to as ByteString } : { ...range, to: rest.from };
 }
 
 /** The part of a range that a scan reads after a key; `undefined` if it is empty. */

@@ -21,8 +21,9 @@ export function* findKeys(
   let rest: KeyRange | undefined = range;
   let count = 0;
   for (let pages = 0; rest !== undefined && found.length < plan.take; pages++) {
-    // Filters and later creations leave pages short, so further pages grow.
-    const limit = Math.min(PAGE_ROWS, (plan.take - found.length) * 4 ** pages);
+    // Filters and later creations leave pages short, so further pages grow. The key after a round
+    // limit is not worth a scan of its own.
+    const limit = Math.min(PAGE_ROWS + 1, (plan.take - found.length) * 4 ** pages);
     const scan = { limit, reverse: plan.descendingKeys, withValues };
     const page: VersionsPage = yield* versionsAt(source, rest, revision, scan);
     count += page.versions.length;

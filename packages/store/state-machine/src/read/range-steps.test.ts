@@ -295,3 +295,38 @@ test("a query for one key has the same result as one for a range with only this 
     ),
   );
 });
+
+test.each([
+  { valueBytesMax: 1e6, reverse: false, scanned: [true, true, false, false] },
+  { valueBytesMax: 1e6, reverse: true, scanned: [true, true, false, false] },
+  { valueBytesMax: 3e5, reverse: false, scanned: [true, true, true, true] },
+])("a repeated list comes from memory if it fits: %j", ({ valueBytesMax, reverse, scanned }) => {
+  const store = TestStore.withSession({ keyIndexLimits: { valueBytesMax, pageKeysMax: 64 } });
+  const names = Array.from({ length: 4000 }, (_, at) => `k${1000 + at}`);
+  for (let at = 0; at < names.length; at += 500)
+    store.send(names.slice(at, at + 500).map((name) => put(name, name.repeat(20))));
+  const query = queryOf({
+    from: "\0",
+    to: "\0",
+    limit: 4000,
+    sortOrder: reverse ? "descend" : "none",
+  });
+  const expected = (reverse ? names.toReversed() : names).map((name) => name.repeat(20));
+  let loads = 0;
+
+  const lists = scanned.map(() => {
+    const { point, layout, keyIndex } = store.machine;
+    let hasScanned = false;
+    const found = drive(rangeSteps(query, point, layout), store.rows.published, (need) => {
+      hasScanned ||= need.kind === "scan";
+    });
+    if ("kind" in found) throw new Error(found.message);
+    expect(found.kvs.map(({ value }) => Buffer.from(value).toString())).toEqual(expected);
+    if (keyIndex.hasRequests) loads++;
+    store.loadPages();
+    return hasScanned;
+  });
+
+  expect(lists).toEqual(scanned);
+  expect(loads).toBe(scanned.includes(false) ? 1 : 0);
+});

@@ -86,7 +86,7 @@ describe("a response", () => {
     const steps = rangeSteps(all, machine.point, machine.layout, new ResponseBudget(1000));
 
     expect(() => rows.read(steps)).toThrow(ResponseTooLargeError);
-    expect(rows.published.scanned).toBe(PAGE_ROWS);
+    expect(rows.published.scanned).toBe(PAGE_ROWS + 1);
   });
 });
 

@@ -20,7 +20,7 @@ import {
   partsOfHistory,
   type RowLayout,
 } from "../rows/row-layout.ts";
-import { rangeAfter, readCurrent, scanCurrent } from "./current-rows.ts";
+import { partBefore, rangeAfter, readCurrent, scanCurrent } from "./current-rows.ts";
 import { PAGE_ROWS } from "./range-plan.ts";
 import type { RowSource } from "./state-point.ts";
 
@@ -113,12 +113,6 @@ function* versionAt(
     if (found !== undefined) return found === DELETED ? undefined : found;
   }
   return undefined;
-}
-
-/** The part of a range that a scan has read when `rest` is left. */
-function partBefore(rest: KeyRange | undefined, range: KeyRange, { reverse }: KeyScan): KeyRange {
-  if (rest === undefined) return range;
-  return reverse ? { ...range, from: rest.to as ByteString } : { ...range, to: rest.from };
 }
 
 /**
