@@ -32,7 +32,9 @@ export function formatRecord({ key, value, ttlSeconds, expiresAt }: KeyRecord): 
     ttlSeconds,
     expiresAt: expiresAt === undefined ? undefined : new Date(expiresAt),
   };
-  return `${escapeControls(JSON.stringify(fields))}\n`;
+  const json = JSON.stringify(fields);
+  // The search for control characters is slow, and most lines are plain ASCII.
+  return `${/[^ -~]/.test(json) ? escapeControls(json) : json}\n`;
 }
 
 /**
