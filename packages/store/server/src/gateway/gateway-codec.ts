@@ -21,11 +21,13 @@ export interface MethodCodec {
    */
   request(text: string): object | Promise<object>;
   /**
-   * Returns the JSON text of a response in pieces. Other calls run between them. `onEncoded` gets
-   * its size in memory, in bytes.
+   * Returns the JSON text of a response; of a large one in pieces, between which other calls run.
+   * `onEncoded` gets its size in memory, in bytes.
    */
-  response(message: object, onEncoded?: (bytes: number) => void): AsyncGenerator<string, void>;
+  response(message: object, onEncoded?: (bytes: number) => void): ResponseText;
 }
+
+export type ResponseText = string | AsyncGenerator<string, void>;
 
 export type GatewayCodec = (method: MethodDefinition<object, object>) => MethodCodec;
 
@@ -38,25 +40,34 @@ export async function gatewayCodec(): Promise<GatewayCodec> {
   const methods = jsonMethods(registryOf(CLIENT_DEFINITION));
   return (method) => {
     const json = methods.get(method.path) as JsonMethod;
-    function* steps(text: string): Generator<void, object> {
-      // Parsing a long text is a step of its own.
-      const isLong = text.length > SHORT_JSON_LENGTH_MAX;
-      if (isLong) yield;
-      const parsed = parse(text);
-      if (isLong) yield;
-      const bytes = yield* json.request.encode(parsed, MESSAGES_MAX);
-      return method.requestDeserialize(bytes ?? encodeTooManyParts(method));
-    }
     return {
-      request: (text) => decodeInSteps(steps(text), text.length),
+      request: (text) => decodeInSteps(requestSteps(text, json, method), text.length),
       response: (message, onEncoded) => {
         const encoded = method.responseSerialize(message) as Buffer | Buffer[];
         const bytes = Array.isArray(encoded) ? Buffer.concat(encoded) : encoded;
         onEncoded?.(bytes.length);
-        return paced(json.response.piecesOf(bytes), bytes.length > SMALL_RESPONSE_BYTES);
+        const pieces = json.response.piecesOf(bytes);
+        return bytes.length > SMALL_RESPONSE_BYTES ? paced(pieces) : [...pieces].join("");
       },
     };
   };
+}
+
+/**
+ * Not a closure, because each generator function has its own prototype, which is slow to create.
+ */
+function* requestSteps(
+  text: string,
+  json: JsonMethod,
+  method: MethodDefinition<object, object>,
+): Generator<void, object> {
+  // Parsing a long text is a step of its own.
+  const isLong = text.length > SHORT_JSON_LENGTH_MAX;
+  if (isLong) yield;
+  const parsed = parse(text);
+  if (isLong) yield;
+  const bytes = yield* json.request.encode(parsed, MESSAGES_MAX);
+  return method.requestDeserialize(bytes ?? encodeTooManyParts(method));
 }
 
 type Json = Parameters<JsonMethod["request"]["encode"]>[0];
@@ -79,15 +90,16 @@ const SMALL_RESPONSE_BYTES = 16 * 1024;
  * Waits before the first piece too, because the handler of a large response has used this iteration
  * already.
  */
-async function* paced(pieces: Iterable<string>, isLarge: boolean): AsyncGenerator<string, void> {
-  if (isLarge) await SLICES.pause();
+async function* paced(pieces: Iterable<string>): AsyncGenerator<string, void> {
+  await SLICES.pause();
   for (const piece of pieces) {
     yield piece;
-    if (isLarge) await SLICES.pause();
+    await SLICES.pause();
   }
 }
 
-export async function wholeText(pieces: AsyncIterable<string>): Promise<string> {
+export async function wholeText(pieces: ResponseText): Promise<string> {
+  if (typeof pieces === "string") return pieces;
   let text = "";
   for await (const piece of pieces) text += piece;
   return text;
@@ -117,7 +129,8 @@ export function metadataOf(headers: Readonly<Record<string, unknown>>): Metadata
     if (!isMetadata(key, value) || key.endsWith("-bin")) throw new InvalidHeaderError(key);
     metadata.set(key, value);
   };
-  for (const [name, value] of Object.entries(headers)) {
+  for (const name in headers) {
+    const value = headers[name];
     const keepsName = name === "authorization" || name === KEYSPACE_HEADER;
     const key = keepsName ? name : name.slice(METADATA_PREFIX.length);
     const isWanted = keepsName || name.startsWith(METADATA_PREFIX);

@@ -18,7 +18,7 @@ import {
   httpStatusOf,
   statusOfUnread,
 } from "./gateway-calls.ts";
-import { type MethodCodec, metadataOf } from "./gateway-codec.ts";
+import { type MethodCodec, metadataOf, type ResponseText } from "./gateway-codec.ts";
 import { JsonSequence, SCANNED_BYTES_MAX } from "./json-sequence.ts";
 
 /**
@@ -90,10 +90,9 @@ export function reject(
  * for a slow client. Sends bytes, because fastify would add a charset to the content type of a
  * string, and etcd has none.
  */
-async function send(
-  reply: FastifyReply,
-  pieces: AsyncGenerator<string, void>,
-): Promise<FastifyReply> {
+async function send(reply: FastifyReply, pieces: ResponseText): Promise<FastifyReply> {
+  if (typeof pieces === "string")
+    return reply.header("content-type", JSON_TYPE).send(Buffer.from(pieces));
   const first = await pieces.next();
   const second = await pieces.next();
   reply.header("content-type", JSON_TYPE);

@@ -161,17 +161,19 @@ function withoutSchemas(): never {
  * requests.
  */
 function rejectForeignPages(app: FastifyInstance, access: WebAccess): void {
-  app.addHook("onRequest", async ({ raw, url, method, headers, is404 }, reply) => {
+  app.addHook("onRequest", ({ raw, url, method, headers, is404 }, reply, next) => {
     const isForAnyHost = is404 || ROUTES_FOR_ANY_HOST.test(url);
     const details = access.checkOrigin(raw) ?? (isForAnyHost ? undefined : access.checkHost(raw));
     if (details !== undefined) {
       const failure = { code: status.PERMISSION_DENIED, details };
-      return reply.code(403).send(isOfGateway(url) ? failureBody(failure) : { error: details });
+      return void reply
+        .code(403)
+        .send(isOfGateway(url) ? failureBody(failure) : { error: details });
     }
     if (headers.origin !== undefined) {
       reply.headers(CORS_HEADERS).header("access-control-allow-origin", headers.origin);
     }
-    return method === "OPTIONS" ? reply.code(200).send() : undefined;
+    return method === "OPTIONS" ? void reply.code(200).send() : next();
   });
 }
 
@@ -208,7 +210,8 @@ function isOfGateway(url: string): boolean {
  * on a new one.
  */
 function closeLateUpgrades(app: FastifyInstance): void {
-  app.addHook("onRequest", async (request, reply) => {
+  app.addHook("onRequest", (request, reply, next) => {
     if (request.headers.upgrade?.toLowerCase() === "websocket") reply.header("connection", "close");
+    next();
   });
 }
