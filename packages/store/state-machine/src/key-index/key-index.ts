@@ -177,8 +177,7 @@ export class KeyIndex {
     if (this.#listedBytes - page.listedAt > this.#limits.valueBytesMax) page.listedKeys = 0;
     page.listedAt = this.#listedBytes;
     const { from, to } = this.#pages.rangeOf(position);
-    for (const { key } of rows)
-      if (key >= from && (to === undefined || key < to)) page.listedKeys++;
+    page.listedKeys += countBelow(rows, to) - countBelow(rows, from);
     if (page.listedKeys > REPEATED_SHARE * page.count) this.#request(page, true);
   }
 
@@ -323,6 +322,20 @@ export class KeyIndex {
     this.#requested.set(page, withValues);
     this.#onRequest();
   }
+}
+
+/** Counts the keys below a bound among the rows of a scan in either direction. */
+function countBelow(rows: readonly Row[], bound: ByteString | undefined): number {
+  if (bound === undefined) return rows.length;
+  const keyAt = (at: number): ByteString => (rows.at(at) as Row).key;
+  const isReverse = keyAt(0) > keyAt(-1);
+  let low = 0;
+  for (let high = rows.length; low < high;) {
+    const middle = (low + high) >>> 1;
+    if (keyAt(isReverse ? ~middle : middle) < bound) low = middle + 1;
+    else high = middle;
+  }
+  return low;
 }
 
 /**

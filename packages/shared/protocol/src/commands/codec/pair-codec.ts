@@ -28,8 +28,8 @@ export function keyValueFields(kv: KeyValue): MessageField[] {
 const PAIR_FIELDS_BYTES_MAX: number = 1 + 2 * 5 + 4 * 9;
 
 /**
- * The MessagePack of each pair's {@link keyValueFields}, joined. msgpackr would be the largest cost of
- * a list from memory, because it searches for the type of each byte string.
+ * The MessagePack of each pair's {@link keyValueFields}, joined. msgpackr would be the largest cost
+ * of a list from memory, because it searches for the type of each byte string.
  */
 export function encodePairs(pairs: readonly KeyValue[]): Uint8Array {
   let bytesMax = 0;
