@@ -127,3 +127,62 @@ test("a transaction depends on no key after the one at which it leaves a list", 
 
     expect(runs).toBe(1);
   }));
+
+test.each([4000, 5500])("a list without a timeout outlasts an outage in a pause of %i ms", (ms) =>
+  running(async (fixture) => {
+    const { cluster, time } = fixture;
+    const list = await begun(fixture, {}, () => cluster.set({ kind: "paused" }));
+    time.clock.timer(6000, () => {
+      cluster.set({ kind: "healthy" });
+      cluster.breakStreams();
+    });
+
+    await pause(fixture, ms);
+
+    expect(await keysOf(list)).toEqual(KEYS.slice(TWO_PAGES));
+  }),
+);
+
+test("a page that nobody waits for does not make other calls fail fast", () =>
+  running(async (fixture) => {
+    const { client, cluster, time } = fixture;
+    const list = await begun(fixture, {}, () => cluster.set({ kind: "paused" }));
+    await list.return();
+    time.clock.timer(6000, () => {
+      cluster.set({ kind: "healthy" });
+      cluster.breakStreams();
+    });
+    await pause(fixture, 4000);
+
+    await expect(client.put("other", "1")).resolves.toBeDefined();
+  }));
+
+test("a list without a timeout fails as soon as the nodes report no quorum", () =>
+  running(async (fixture) => {
+    const { cluster, time } = fixture;
+    const list = await begun(fixture, {}, () => cluster.set({ kind: "paused" }));
+    time.clock.timer(5100, () => {
+      cluster.set({ kind: "rejects-requests", code: "NO_QUORUM", retryable: true });
+      cluster.breakStreams();
+    });
+    await pause(fixture, 4900);
+
+    await expect(list.next()).rejects.toMatchObject({ code: "NO_QUORUM" });
+  }));
+
+test("a page that times out just before the caller needs it is read again", () =>
+  running(async (fixture) => {
+    const { cluster, time } = fixture;
+    const list = await begun(fixture, { timeoutMs: 1000 }, () => cluster.set({ kind: "paused" }));
+    time.clock.timer(1050, () => {
+      cluster.set({ kind: "healthy" });
+      cluster.breakStreams();
+    });
+
+    // Both reads end in the same event-loop iteration.
+    const next = fixture.session
+      .read("other", { timeoutMs: 1000 }, () => undefined)
+      .catch(() => list.next());
+
+    await expect(next).resolves.toMatchObject({ value: { key: KEYS[TWO_PAGES] } });
+  }));

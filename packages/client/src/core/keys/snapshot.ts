@@ -4,11 +4,12 @@ import {
   type RangeQuery,
   type RangeResult,
 } from "@holdfast/protocol/commands";
-import { type Revision, toByteString } from "@holdfast/protocol/runtime";
+import { type Millis, type Revision, toByteString } from "@holdfast/protocol/runtime";
 import type { CallOptions, ListOptions } from "../call-options.ts";
 import { isData } from "../claims/claim-key.ts";
 import { hasCode, RequestError, rejected } from "../request-error.ts";
 import { same } from "../session/call.ts";
+import type { AheadOptions } from "../session/connection.ts";
 import { divide, type KeySpan, rangeOf } from "./key-selector.ts";
 import type { PrefixedKeys } from "./prefixed-keys.ts";
 
@@ -61,7 +62,7 @@ export class Snapshot {
     return lastClusterChange === this.#clusterChange ? this.#compaction : lastClusterChange;
   }
 
-  async read(query: RangeQuery, options: CallOptions = this.#options()): Promise<RangeResult> {
+  async read(query: RangeQuery, options: AheadOptions = this.#options()): Promise<RangeResult> {
     const revision = this.#revision;
     const range = await this.#keys
       .read({ ...query, revision }, options, same)
@@ -117,7 +118,9 @@ export class Snapshot {
   async #readAhead(query: RangeQuery): Promise<() => Promise<RangeResult>> {
     const { connection } = this.#keys;
     const { clock } = connection.deps;
-    const page = this.#page(query);
+    const options = this.#options();
+    let neededAt: Millis | undefined;
+    const page = this.#page(query, { ...options, neededAt: () => neededAt });
     let hasFailed = false;
     page.catch(() => {
       hasFailed = true;
@@ -125,22 +128,19 @@ export class Snapshot {
     // A caller that awaits nothing but entries would keep the request from being sent.
     await connection.eventLoop.next();
     return () => {
-      const options = this.#options();
       if (hasFailed || options.signal?.aborted === true || this.loss !== undefined)
         return this.#page(query);
-      const endsAt = clock.now() + (options.timeoutMs ?? connection.timeoutMs);
-      return page.catch(async (failure: unknown) => {
-        const timeoutMs = Math.floor(endsAt - clock.now());
-        if (!hasCode(failure, "TIMEOUT") || timeoutMs <= 0) throw failure;
-        return this.#page(query, { ...options, timeoutMs }).catch((next: unknown) => {
-          // The first error names the caller's timeout.
-          throw hasCode(next, "TIMEOUT") ? failure : next;
-        });
+      neededAt = clock.now();
+      const endsAt = neededAt + (options.timeoutMs ?? connection.timeoutMs);
+      // The read may have timed out in this iteration, before `hasFailed` shows it.
+      return page.catch((failure: unknown) => {
+        if (!hasCode(failure, "TIMEOUT") || clock.now() >= endsAt) throw failure;
+        return this.#page(query);
       });
     };
   }
 
-  async #page(query: RangeQuery, options?: CallOptions): Promise<RangeResult> {
+  async #page(query: RangeQuery, options?: AheadOptions): Promise<RangeResult> {
     try {
       return await this.read(query, options);
     } catch (error) {

@@ -26,6 +26,11 @@ export interface CallConstraints {
    * @default false: retries until the timeout
    */
   readonly needsQuorum?: boolean;
+  /**
+   * For a read ahead: returns since when its caller waits, or `undefined` if it does not yet. The
+   * timeout restarts at that time. A failure before it does not count toward the circuit breaker.
+   */
+  readonly neededAt?: (() => Millis | undefined) | undefined;
   /** @default "normal" */
   readonly priority?: Priority;
   /**
@@ -48,11 +53,11 @@ export class Call<Kind extends string, Request, Answer> {
   /** The approximate size, for the limits of queues and batches. */
   readonly bytes: number;
   readonly terms: CallConstraints;
-  readonly deadline: Millis;
   /** Fulfilled with what `toResult` returns. */
   readonly promise: Promise<unknown>;
   /** The last rejection after which the client has retried the call. */
   rejection: RequestError | undefined;
+  readonly #madeAt: Millis;
   readonly #toResult: (response: Answer) => unknown;
   #resolve: (result: unknown) => void = ignore;
   #reject: (error: unknown) => void = ignore;
@@ -78,12 +83,18 @@ export class Call<Kind extends string, Request, Answer> {
     this.request = request;
     this.bytes = bytes;
     this.terms = terms;
-    this.deadline = now + timeoutMs;
+    this.#madeAt = now;
     this.#toResult = toResult;
     this.promise = new Promise((resolve, reject) => {
       this.#resolve = resolve;
       this.#reject = reject;
     });
+  }
+
+  /** It may move to a later time, see {@link CallConstraints.neededAt}. */
+  get deadline(): Millis {
+    const { neededAt, timeoutMs } = this.terms;
+    return Math.max(this.#madeAt, neededAt?.() ?? this.#madeAt) + timeoutMs;
   }
 
   get settled(): boolean {

@@ -85,6 +85,9 @@ export function callNameOf(operation: Operation): string {
   return operation.ignoreValue ? "expire" : "put";
 }
 
+/** The options of a read that may start before its caller needs it. */
+export type AheadOptions = CallOptions & Pick<CallConstraints, "neededAt">;
+
 export const NO_OPTIONS: Readonly<Record<never, never>> = Object.freeze({});
 
 /**
@@ -285,11 +288,12 @@ export class Connection {
     await closed;
   }
 
-  #terms(options: CallOptions): CallConstraints {
+  #terms(options: AheadOptions): CallConstraints {
     if (options === NO_OPTIONS) return this.#defaultTerms;
-    const { signal, timeoutMs, priority = this.#priority } = options;
+    const { signal, timeoutMs, priority = this.#priority, neededAt } = options;
     return {
       signal,
+      neededAt,
       timeoutMs: timeoutMs ?? this.timeoutMs,
       needsQuorum: timeoutMs === undefined,
       priority,

@@ -364,6 +364,7 @@ export class SessionClient {
         (call) =>
           call.kind === "write" || (call.kind === "read" && call.terms.serializable !== true),
       )
+      .filter(({ terms }) => terms.neededAt === undefined || terms.neededAt() !== undefined)
       .map(({ deadline, terms }) => deadline - terms.timeoutMs);
     if (starts.length === 0 || !this.#breaker.failed(Math.min(...starts), reason)) return;
     this.#failCalls(this.#breaker.error ?? reason, needsQuorum);
