@@ -20,15 +20,16 @@ export function* findKeys(
   const withValues = wantsAllValues(plan);
   let rest: KeyRange | undefined = range;
   let count = 0;
-  for (let pages = 0; rest !== undefined && found.length < plan.take; pages++) {
-    // Filters and later creations leave pages short, so further pages grow. The key after a round
-    // limit is not worth a scan of its own.
-    const limit = Math.min(PAGE_ROWS + 1, (plan.take - found.length) * 4 ** pages);
+  for (let growth = 1; rest !== undefined && found.length < plan.take;) {
+    const limit = pageRows((plan.take - found.length) * growth);
+    const expected = found.length + limit;
     const scan = { limit, reverse: plan.descendingKeys, withValues };
     const page: VersionsPage = yield* versionsAt(source, rest, revision, scan);
     count += page.versions.length;
     rest = page.rest;
     yield* take(source, page.versions, plan, found);
+    // Filters and later creations leave pages short, so further pages grow.
+    if (found.length < expected) growth *= 4;
     yield* keepFirst(found, plan);
     if (source.budget.isExceeded) return { found: [], count };
   }
@@ -36,6 +37,17 @@ export function* findKeys(
   if (!plan.countsAll) return { found, count: 0 };
   if (rest !== undefined) count += yield* countKeys(source, rest, revision);
   return { found, count };
+}
+
+/**
+ * The size of the next page when this many rows are wanted. The pages are equal, because the key
+ * index would load values for a short last page, and for rows that the next read scans again. The
+ * key after a round limit is not worth a scan of its own.
+ */
+function pageRows(wanted: number): number {
+  const rowsMax = PAGE_ROWS + 1;
+  if (wanted > Number.MAX_SAFE_INTEGER) return rowsMax;
+  return Math.ceil(wanted / Math.ceil(wanted / rowsMax));
 }
 
 /**

@@ -18,6 +18,7 @@ import { expect, test } from "vitest";
 import { drive } from "../../test/memory-rows.ts";
 import { TestStore } from "../../test/test-store.ts";
 import { isReadOnlyTxn, ResponseBudget, rangeSteps, readOnlyTxnSteps } from "../index.ts";
+import type { KeyIndexLimits } from "../key-index/key-index-limits.ts";
 import { BLOCK_BYTES_MAX } from "../rows/block.ts";
 
 /** Keys a to e with values in the opposite order. e is the oldest key and has the most versions. */
@@ -330,3 +331,32 @@ test.each([
   expect(lists).toEqual(scanned);
   expect(loads).toBe(scanned.includes(false) ? 1 : 0);
 });
+
+/** A store with 6,000 inline values, which take about 1 MB in the key index. */
+function listedStore(keyIndexLimits: Partial<KeyIndexLimits>): TestStore {
+  const store = TestStore.withSession({ keyIndexLimits: { pageKeysMax: 256, ...keyIndexLimits } });
+  const names = Array.from({ length: 6000 }, (_, at) => `k${1000 + at}`);
+  for (let at = 0; at < names.length; at += 500)
+    store.send(names.slice(at, at + 500).map((name) => put(name, name.repeat(20))));
+  return store;
+}
+
+/** Lists the keys of a {@link listedStore}. Returns whether the key index has requested a load. */
+function listLoads(store: TestStore, limit: number): boolean {
+  const { point, layout, keyIndex } = store.machine;
+  let hasRequested = false;
+  for (let first = 1000; first < 7000; first += limit) {
+    const query = queryOf({ from: `k${first}`, to: "\0", limit });
+    store.rows.read(rangeSteps(query, point, layout));
+    hasRequested ||= keyIndex.hasRequests;
+    store.loadPages();
+  }
+  return hasRequested;
+}
+
+test.each([500, 1000, 1100, 1250, 1500, 2000, 2100])(
+  "a single list with pages of %i keys loads no values",
+  (limit) => {
+    expect(listLoads(listedStore({}), limit)).toBe(false);
+  },
+);
