@@ -174,7 +174,7 @@ export class KeyIndex {
   #noteMiss(position: number, rows: readonly Row[]): void {
     const page = this.#pages.at(position);
     if (page.hasValues) return;
-    if (this.#listedBytes - page.listedAt > this.#limits.valueBytesMax) page.listedKeys = 0;
+    if (this.#listedBytes - page.listedAt > this.#pages.valueBytesMax) page.listedKeys = 0;
     page.listedAt = this.#listedBytes;
     const { from, to } = this.#pages.rangeOf(position);
     page.listedKeys += countBelow(rows, to) - countBelow(rows, from);

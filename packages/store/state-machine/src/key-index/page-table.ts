@@ -196,6 +196,11 @@ export class PageTable {
     return true;
   }
 
+  /** The most memory that pages with values can have, in bytes. */
+  get valueBytesMax(): number {
+    return Math.min(this.#limits.valueBytesMax, this.#limits.loadedBytesMax);
+  }
+
   /** Replaces `loadedBytesMax`. */
   limitLoaded(loadedBytesMax: number): void {
     this.#limits = { ...this.#limits, loadedBytesMax };

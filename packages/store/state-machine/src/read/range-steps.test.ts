@@ -360,3 +360,14 @@ test.each([500, 1000, 1100, 1250, 1500, 2000, 2100])(
     expect(listLoads(listedStore({}), limit)).toBe(false);
   },
 );
+
+test("a repeated list loads no values if the whole key index is too small for them", () => {
+  const store = listedStore({});
+  const { keyIndex } = store.machine;
+  keyIndex.limitLoaded(keyIndex.loadedBytes + 100_000);
+
+  const loads = [1, 2, 3, 4].map(() => listLoads(store, 2000));
+
+  expect(loads).toEqual([false, false, false, false]);
+  expect(keyIndex.evictions).toBe(0);
+});
