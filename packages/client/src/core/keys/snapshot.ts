@@ -4,11 +4,12 @@ import {
   type RangeQuery,
   type RangeResult,
 } from "@holdfast/protocol/commands";
-import { type Revision, toByteString } from "@holdfast/protocol/runtime";
+import { type Millis, type Revision, toByteString } from "@holdfast/protocol/runtime";
 import type { CallOptions, ListOptions } from "../call-options.ts";
 import { isData } from "../claims/claim-key.ts";
 import { hasCode, RequestError, rejected } from "../request-error.ts";
 import { same } from "../session/call.ts";
+import type { AheadOptions } from "../session/connection.ts";
 import { divide, type KeySpan, rangeOf } from "./key-selector.ts";
 import type { PrefixedKeys } from "./prefixed-keys.ts";
 
@@ -20,6 +21,14 @@ export const FIRST_PAGE_KEYS = 32;
 const PAGE_KEYS_MAX = 2000;
 /** The target page size, estimated from the previous page. */
 const PAGE_BYTES: number = 1024 * 1024;
+
+interface PageSettings extends Pick<ListOptions, "reverse" | "limit" | "keysOnly"> {
+  /**
+   * Reads one page while the caller works on the one before. It begins with the third page, because
+   * many callers stop in the first.
+   */
+  readonly readsAhead?: boolean;
+}
 
 export type SnapshotSource = Pick<PrefixedKeys, "connection" | "read">;
 
@@ -53,10 +62,10 @@ export class Snapshot {
     return lastClusterChange === this.#clusterChange ? this.#compaction : lastClusterChange;
   }
 
-  async read(query: RangeQuery): Promise<RangeResult> {
+  async read(query: RangeQuery, options: AheadOptions = this.#options()): Promise<RangeResult> {
     const revision = this.#revision;
     const range = await this.#keys
-      .read({ ...query, revision }, this.#options(), same)
+      .read({ ...query, revision }, options, same)
       .catch((failure: unknown) => {
         if (hasCode(failure, "COMPACTED")) this.#compaction = compactedError(revision, failure);
         throw this.loss ?? failure;
@@ -71,7 +80,7 @@ export class Snapshot {
   /** @param isListed the other keys are omitted, and do not count towards the limit */
   async *pages(
     span: KeySpan,
-    { reverse = false, limit = 0, keysOnly = false }: ListOptions,
+    { reverse = false, limit = 0, keysOnly = false, readsAhead = false }: PageSettings,
     isListed: (kv: KeyValue) => boolean = isData,
   ): AsyncGenerator<readonly KeyValue[], void> {
     const settings = {
@@ -80,30 +89,63 @@ export class Snapshot {
       skipsCount: true,
     } as const;
     let left = limit || Number.POSITIVE_INFINITY;
-    let pageKeys = FIRST_PAGE_KEYS;
     let rest = span;
-    while (left > 0) {
+    const nextQuery = (pageKeys: number): RangeQuery => {
       const { key, rangeEnd } = rangeOf(rest);
-      const query = { ...pointQuery(key), rangeEnd, ...settings };
-      const { kvs, more } = await this.#page(query, Math.min(left, pageKeys));
+      return { ...pointQuery(key), rangeEnd, ...settings, limit: Math.min(left, pageKeys) };
+    };
+    let page = await this.#page(nextQuery(FIRST_PAGE_KEYS));
+    for (let isFirst = true; ; isFirst = false) {
+      const { kvs, more } = page;
       const last = kvs.at(-1);
       if (last === undefined) return;
+      const listed = kvs.filter(isListed);
+      left -= listed.length;
+      if (!more || left <= 0) return yield listed;
       // Before the `yield`, because the caller may change the bytes.
       rest = divide(rest, toByteString(last.key), reverse).rest;
-      const listed = kvs.filter(isListed);
+      const query = nextQuery(keysAfterPage(kvs));
+      const takeAhead = readsAhead && !isFirst ? await this.#readAhead(query) : undefined;
       yield listed;
-      if (!more) return;
-      left -= listed.length;
-      pageKeys = keysAfterPage(kvs);
+      page = await (takeAhead?.() ?? this.#page(query));
     }
   }
 
-  async #page(query: RangeQuery, limit: number): Promise<RangeResult> {
+  /**
+   * Starts a read, and returns the function that waits for it. The caller must notice only that it
+   * is faster, so a failure counts only from the call of that function, as does the timeout.
+   */
+  async #readAhead(query: RangeQuery): Promise<() => Promise<RangeResult>> {
+    const { connection } = this.#keys;
+    const { clock } = connection.deps;
+    const options = this.#options();
+    let neededAt: Millis | undefined;
+    const page = this.#page(query, { ...options, neededAt: () => neededAt });
+    let hasFailed = false;
+    page.catch(() => {
+      hasFailed = true;
+    });
+    // A caller that awaits nothing but entries would keep the request from being sent.
+    await connection.eventLoop.next();
+    return () => {
+      if (hasFailed || options.signal?.aborted === true || this.loss !== undefined)
+        return this.#page(query);
+      neededAt = clock.now();
+      const endsAt = neededAt + (options.timeoutMs ?? connection.timeoutMs);
+      // The read may have timed out in this iteration, before `hasFailed` shows it.
+      return page.catch((failure: unknown) => {
+        if (!hasCode(failure, "TIMEOUT") || clock.now() >= endsAt) throw failure;
+        return this.#page(query);
+      });
+    };
+  }
+
+  async #page(query: RangeQuery, options?: AheadOptions): Promise<RangeResult> {
     try {
-      return await this.read({ ...query, limit });
+      return await this.read(query, options);
     } catch (error) {
-      if (limit === 1 || !hasCode(error, "ANSWER_TOO_LARGE")) throw error;
-      return this.#page(query, Math.ceil(limit / FIRST_PAGE_KEYS));
+      if (query.limit === 1 || !hasCode(error, "ANSWER_TOO_LARGE")) throw error;
+      return this.#page({ ...query, limit: Math.ceil(query.limit / FIRST_PAGE_KEYS) }, options);
     }
   }
 }
