@@ -34,6 +34,31 @@ describe("withLock", () => {
     expect(await keysOf(store)).toEqual(["n"]);
   });
 
+  test.for([
+    { waiters: 8, otherKeys: 0 },
+    { waiters: 80, otherKeys: 0 },
+    { waiters: 8, otherKeys: 3 },
+    { waiters: 8, otherKeys: 40 },
+  ])(
+    "serves $waiters waiters in order, among $otherKeys other keys",
+    async ({ waiters, otherKeys }) => {
+      const store = fresh();
+      await Promise.all(Array.from({ length: otherKeys }, (_, at) => store.put(`l/k${at}`, "")));
+      const tokens: number[] = [];
+      const hold = async ({ store, token }: Holder) => {
+        tokens.push(token);
+        await store.put("l/data", "");
+        tokens.push(token);
+      };
+      const twice = () => store.withLock("l", hold).then(() => store.withLock("l", hold));
+
+      await Promise.all(Array.from({ length: waiters }, twice));
+
+      expect(tokens).toHaveLength(4 * waiters);
+      expect(tokens).toEqual(tokens.toSorted((a, b) => a - b));
+    },
+  );
+
   test.for<[string, (store: Namespace) => Promise<unknown>]>([
     ["put", (store) => store.put("k", "2")],
     ["add", (store) => store.add("k", 1)],

@@ -1,6 +1,7 @@
 import { SeededRandom } from "@holdfast/base";
+import { decodeBatch, type KeyValue } from "@holdfast/protocol/commands";
 import { expect, test } from "vitest";
-import { CLIENT_LIMITS } from "../src/core/client-limits.ts";
+import { CLIENT_LIMITS, type ClientLimits } from "../src/core/client-limits.ts";
 import { Holdfast } from "../src/core/holdfast.ts";
 import { toQuery } from "../src/core/keys/operations.ts";
 import type {
@@ -8,7 +9,13 @@ import type {
   WatchListener,
   WatchTransport,
 } from "../src/core/watch/watch-transport.ts";
-import { type ClientFixture, connected, connectedWithSession, track } from "./client-fixture.ts";
+import {
+  type ClientFixture,
+  connected,
+  connectedWithSession,
+  N1,
+  track,
+} from "./client-fixture.ts";
 
 const SETTLES_WITHIN_MS = 250;
 
@@ -85,7 +92,7 @@ test.each([
   expect(await places(client, time)).toBe(1);
 
   cluster.set({ kind: "rejects-requests", code: "NO_QUORUM", retryable: true });
-  reportDeletion(listeners);
+  reportCompaction(listeners);
   await time.pass(7_000);
   expect(second).toEqual({ value: undefined, error: undefined });
 
@@ -105,7 +112,7 @@ test("a queued claim keeps its place while the nodes have no memory for its read
   await time.settle();
 
   cluster.set({ kind: "rejects-requests", code: "NO_MEMORY", retryable: false });
-  reportDeletion(listeners);
+  reportCompaction(listeners);
   await time.pass(2_000);
   cluster.set({ kind: "healthy" });
   await time.pass(2_000);
@@ -148,7 +155,171 @@ test("close() takes a second at most if no node confirms the release of a lock",
   expect(cluster.streams).toBe(0);
 });
 
-/** Reports a deletion to every watch, so that the queued claims check their place. */
+test("withLock sends one message to take a free lock, and one to release it", async () => {
+  const { time, cluster, client } = await watching();
+
+  const result = track(client.withLock("m", () => "done"));
+  await time.settle();
+
+  expect(result.value).toBe("done");
+  expect(sent(cluster)).toEqual([["lease-grant", "put", "txn"], ["lease-revoke"]]);
+});
+
+test("waiters share one watch, and take over in order without a request", async () => {
+  const { time, cluster, client, listeners, queue, report } = await watching();
+  const locks = [];
+  for (let count = 0; count < 3; count++) {
+    locks.push(track(client.lock("m")));
+    await time.settle();
+  }
+  const [first, second, third] = queue() as [KeyValue, KeyValue, KeyValue];
+  expect(sent(cluster).at(-1)).toEqual(["lease-grant", "put"]);
+  cluster.seen.length = 0;
+
+  await report("put", third, third.createRevision);
+  expect(locks.map(({ value }) => value?.token)).toEqual([
+    first.createRevision,
+    undefined,
+    undefined,
+  ]);
+  await report("delete", first, third.createRevision + 1);
+  expect(locks.map(({ value }) => value !== undefined)).toEqual([true, true, false]);
+  await report("delete", second, third.createRevision + 2);
+
+  expect(locks[2]?.value?.token).toBe(third.createRevision);
+  expect(sent(cluster)).toEqual([]);
+  expect(listeners).toHaveLength(1);
+});
+
+test("a waiter keeps waiting if the claim before it leaves and the holder stays", async () => {
+  const { time, client, queue, report } = await watching();
+  const [, , last] = [1, 2, 3].map(() => track(client.lock("m")));
+  await time.settle();
+  const [, second, third] = queue() as [KeyValue, KeyValue, KeyValue];
+
+  await report("put", third, third.createRevision);
+  await report("delete", second, third.createRevision + 1);
+
+  expect(last).toEqual({ value: undefined, error: undefined });
+});
+
+test("a waiter fails as soon as its own key is deleted", async () => {
+  const { time, client, queue, report } = await watching();
+  const [, waiter] = [1, 2].map(() => track(client.lock("m")));
+  await time.settle();
+  const [, own] = queue() as [KeyValue, KeyValue];
+
+  await report("delete", own, own.createRevision + 1);
+
+  expect(waiter?.error).toMatchObject({ code: "LEASE_LOST" });
+});
+
+test("a waiter that learns of its turn after a pause longer than its lease does not get the lock", async () => {
+  const { time, client, queue, report } = await watching();
+  const [, waiter] = [1, 2].map(() => track(client.lock("m")));
+  await time.settle();
+  const [holder, own] = queue() as [KeyValue, KeyValue];
+
+  time.clock.skip(10_000);
+  await report("delete", holder, own.createRevision + 1);
+
+  expect(waiter?.error).toMatchObject({ code: "LEASE_LOST" });
+});
+
+test("the watch of a queue ends a second after its last waiter", async () => {
+  const { time, client, watches } = await watching();
+  // Unlike a holder of this client, it has no watch.
+  track(client.lease({ id: 1n }).then(({ id }) => client.put("m/1", "", { lease: id })));
+  await time.settle();
+  const giveUp = new AbortController();
+  track(client.lock("m", { signal: giveUp.signal }));
+  await time.settle();
+
+  giveUp.abort();
+  await time.pass(999);
+  expect(watches.size).toBeGreaterThan(0);
+  await time.pass(1);
+
+  expect(watches.size).toBe(0);
+});
+
+test.each<[string, (client: Holdfast, giveUp: AbortController) => unknown]>([
+  ["its signal fires", (_, giveUp) => giveUp.abort()],
+  ["its client closes", (client) => client.close()],
+])("a claim leaves the queue if %s before the reply to its first write", async (_, end) => {
+  const { time, cluster, client, queue } = await watching();
+  cluster.delaysMs.set(N1, 50);
+  const giveUp = new AbortController();
+  const lock = track(client.lock("m", { signal: giveUp.signal }));
+  await time.pass(10);
+  expect(queue()).toHaveLength(1);
+
+  end(client, giveUp);
+  await time.pass(SETTLES_WITHIN_MS);
+
+  expect(lock.error).toMatchObject({ outcome: "unknown" });
+  expect(queue()).toEqual([]);
+});
+
+test("a claim is taken even if its requests do not share a batch", async () => {
+  const { time, client } = await watching({ batchOperationsMax: 1 });
+
+  const result = track(client.withLock("m", () => "done"));
+  await time.settle();
+
+  expect(result.value).toBe("done");
+});
+
+test("withLock fails if only its release shows that the key was deleted", async () => {
+  const { time, client, connect } = await watching();
+  const other = track(connect());
+  await time.settle();
+
+  const result = track(client.withLock("m", () => other.value?.delete({ prefix: "m/" })));
+  await time.settle();
+
+  expect(result.error).toMatchObject({ code: "LEASE_LOST", outcome: "unknown" });
+});
+
+test("withLock does not take another key of its lease for the deleted one", async () => {
+  const { time, client, connect, queue } = await watching();
+  const other = track(connect());
+  await time.settle();
+
+  const result = track(
+    client.withLock("m", async ({ store }) => {
+      await store.put("mine", "", { lease: queue()[0]?.lease });
+      await other.value?.delete({ prefix: "m/" });
+    }),
+  );
+  await time.settle();
+
+  expect(result.error).toMatchObject({ code: "LEASE_LOST", outcome: "unknown" });
+});
+
+test("the release does not overtake a write that the function has not awaited", async () => {
+  const { time, cluster, client } = await watching();
+
+  track(client.withLock("m", ({ store }) => void track(store.put("k", "v"))));
+  await time.settle();
+
+  expect(cluster.machine.versionOf("k")).toBe(1);
+});
+
+/** The operations of each message to the cluster, and "read" for its queries. */
+function sent({ requests }: ClientFixture["cluster"]): readonly (readonly string[])[] {
+  return requests.map(({ commands, queries }) => [
+    ...(commands.length > 0 ? decodeBatch(commands).operations.map(({ kind }) => kind) : []),
+    ...(queries.length > 0 ? ["read"] : []),
+  ]);
+}
+
+/** Ends every watch, so that the queued claims read their place. */
+function reportCompaction(listeners: readonly WatchListener[]): void {
+  for (const listener of [...listeners]) listener.compacted(9);
+}
+
+/** Reports a deletion to every watch, so that an observer reads the leader. */
 function reportDeletion(listeners: readonly WatchListener[]): void {
   const kv = {
     key: new TextEncoder().encode("m/"),
@@ -171,19 +342,26 @@ async function places(client: Holdfast, time: ClientFixture["time"]): Promise<nu
 }
 
 /** A client whose watches report only what the test sends to their listeners. */
-async function watching(): Promise<
-  ClientFixture & { readonly listeners: readonly WatchListener[] }
-> {
-  const fixture = await connectedWithSession();
-  const silent: OpenWatch = {
-    requestProgress: () => {},
-    close: () => {},
-  };
-  const { time, session } = fixture;
+async function watching(limits: Partial<ClientLimits> = {}) {
+  const fixture = await connectedWithSession(limits);
+  const { time, session, cluster } = fixture;
   const listeners: WatchListener[] = [];
+  const watches = new Set<OpenWatch>();
   const open: WatchTransport["open"] = (_address, _request, listener) => {
+    const silent = { requestProgress: () => {}, close: () => void watches.delete(silent) };
     listeners.push(listener);
+    watches.add(silent);
     return silent;
+  };
+  /** The keys of the lock "m", oldest first. */
+  const queue = (): readonly KeyValue[] => {
+    const [read] = cluster.machine.read([toQuery({ prefix: "m/" }, { sortBy: "create" })]);
+    return read !== undefined && "kvs" in read ? read.kvs : [];
+  };
+  /** Reports a change to the first watch. */
+  const report = async (kind: "put" | "delete", kv: KeyValue, modRevision: number) => {
+    listeners[0]?.changed([{ kind, kv: { ...kv, modRevision }, previous: undefined }], modRevision);
+    await time.settle();
   };
   const deps = {
     transport: { open, close: () => {} },
@@ -195,5 +373,5 @@ async function watching(): Promise<
     { status: () => Promise.reject(new Error("status is not used in this test")) },
     { timeoutMs: 5_000, watching: { deps, limits: CLIENT_LIMITS } },
   );
-  return { ...fixture, client, listeners };
+  return { ...fixture, client, listeners, watches, queue, report };
 }

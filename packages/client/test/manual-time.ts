@@ -24,6 +24,11 @@ export class ManualClock implements Clock {
     };
   }
 
+  /** Advances without firing a timer, as in a paused process. */
+  skip(ms: number): void {
+    this.#now += ms;
+  }
+
   /**
    * Fires the next timer that is due by `until`, or advances to `until`; returns whether a timer
    * fired.

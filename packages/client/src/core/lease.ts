@@ -50,12 +50,15 @@ export interface LeaseDeps {
   closed(lease: Lease): void;
 }
 
+type LeaseRevokeResult = Extract<OperationResult, { readonly kind: "lease-revoke" }>;
+
 export const LEASE_TTL_SECONDS = 10;
 /** Renewals per TTL. */
 const RENEWALS_PER_TTL = 3;
 /** The backoff after a failed renewal, in ms. */
 const RETRY_MS = 250;
 const REVOKE_TIMEOUT_MS = 5000;
+const NOT_RENEWED = "the lease could not be renewed in time";
 
 /**
  * A lease that is renewed until it is revoked. When it ends, the cluster deletes the keys attached
@@ -79,6 +82,7 @@ export class Lease implements AsyncDisposable {
   /** `revoke` was called, and the cluster has not confirmed it. */
   #isToRevoke = false;
   #revoking: Promise<void> | undefined;
+  #revoked: LeaseRevokeResult | undefined;
 
   constructor(
     granted: { readonly id: bigint; readonly ttlSeconds: number; readonly requestedAt: Millis },
@@ -104,6 +108,25 @@ export class Lease implements AsyncDisposable {
     checkFields("the revoke options", options, { timeoutMs: TIMEOUT });
     this.#deps.checkWrite();
     await this.#revokeOnce("the lease was revoked", options.timeoutMs);
+  }
+
+  /**
+   * Like {@link revoke}. Returns `undefined` if the lease had ended before.
+   *
+   * @internal
+   */
+  async revokeAndCount(): Promise<LeaseRevokeResult | undefined> {
+    await this.revoke();
+    return this.#revoked;
+  }
+
+  /**
+   * Fires {@link lost} if its timer is overdue, as after a pause of the process.
+   *
+   * @internal
+   */
+  checkTime(): void {
+    if (this.#deps.clock.now() >= this.#livesUntil) this.#end(NOT_RENEWED);
   }
 
   async #revokeOnce(why: string, timeoutMs: Millis = REVOKE_TIMEOUT_MS): Promise<void> {
@@ -145,6 +168,7 @@ export class Lease implements AsyncDisposable {
     const result = await this.#deps.write(toRevoke(this.id), timeoutMs);
     const hasFailed = result.kind === "failed" && result.failure.reason !== "lease-not-found";
     if (hasFailed) throw failureError(result.failure);
+    if (result.kind === "lease-revoke") this.#revoked = result;
     this.#isToRevoke = false;
   }
 
@@ -191,9 +215,7 @@ export class Lease implements AsyncDisposable {
   #expectEnd(): void {
     this.#cancelEnd?.();
     const leftMs = Math.max(0, this.#livesUntil - this.#deps.clock.now());
-    this.#cancelEnd = this.#deps.clock.timer(leftMs, () =>
-      this.#end("the lease could not be renewed in time"),
-    );
+    this.#cancelEnd = this.#deps.clock.timer(leftMs, () => this.#end(NOT_RENEWED));
   }
 
   #end(why: string): void {

@@ -64,6 +64,19 @@ test.for<[string, (store: Namespace, recovered: Promise<void>) => Promise<unknow
   expect((await cluster.call(client.get("balance")))?.text()).toBe("0");
 });
 
+test("a waiter whose place a recovery has lost joins the queue again", async () => {
+  const { cluster, client, loseLaterWrites, recover } = await startBeforeRecovery();
+  const holder = await cluster.call(client.lock("l", { ttlSeconds: 600 }));
+  await cluster.call(loseLaterWrites());
+  const waiter = client.withLock("l", ({ token }) => token, { ttlSeconds: 600 });
+  await cluster.call(cluster.timeline.pause(500));
+  const { revision: lastLost } = await cluster.call(client.put("balance", "101"));
+
+  await cluster.call(recover().then(() => holder.release()));
+
+  expect(await cluster.call(waiter)).toBeGreaterThan(lastLost);
+});
+
 test("a mirror drops the writes that a recovery has lost", async () => {
   const { cluster, client, loseLaterWrites, recover } = await startBeforeRecovery();
   const mirror = await cluster.call(client.mirror("balance"));

@@ -1,4 +1,10 @@
-import type { ByteString, Revision } from "@holdfast/protocol/runtime";
+import {
+  type ByteString,
+  type Cancel,
+  type Millis,
+  type Revision,
+  toByteString,
+} from "@holdfast/protocol/runtime";
 import { linkSignals, onAbort } from "../abort-signals.ts";
 import type { CallOptions, PutOptions, RangeOptions } from "../call-options.ts";
 import { type Fields, INTEGER, SIGNAL } from "../fields.ts";
@@ -6,15 +12,16 @@ import type { Entry } from "../keys/entry.ts";
 import { type BytesLike, type KeySelector, toBytes } from "../keys/key-selector.ts";
 import type { PutResponse, RangeResponse, TxnResponse } from "../keys/operation-response.ts";
 import type { Comparison, TxnRequest, TxnRequestOperation } from "../keys/operations.ts";
-import type { Lease, LeaseOptions } from "../lease.ts";
+import { LEASE_TTL_SECONDS, type Lease, type LeaseOptions, toTtlSeconds } from "../lease.ts";
 import { abortedError, hasCode, isTemporary, RequestError, rejected } from "../request-error.ts";
 import { Backoff, type BackoffDeps } from "../resilience/backoff.ts";
 import { TIMEOUT, TIMEOUT_MS_MAX } from "../session/call.ts";
 import { within } from "../waiting.ts";
-import type { Watch, WatchOptions } from "../watch/watch.ts";
+import type { ChangeSink, Watch, WatchOptions } from "../watch/watch.ts";
 import { isLocalClaimId } from "./claim-key.ts";
 import { ClaimQueue } from "./claim-queue.ts";
-import { KnownRevision } from "./known-revision.ts";
+import { KnownRevision, type RevisionBefore } from "./known-revision.ts";
+import { type QueueState, QueueWatch } from "./queue-watch.ts";
 
 /** The methods of `Holdfast` that locks and elections use. */
 export interface ClaimClient {
@@ -63,7 +70,7 @@ export interface Claim {
 /** A claim that is still waiting in the queue. */
 type QueuedClaim = Omit<Claim, "known" | "prefix"> & { readonly queue: ClaimQueue };
 
-interface ClaimRequest extends ClaimOptions {
+export interface ClaimRequest extends ClaimOptions {
   readonly name: BytesLike;
   readonly value: BytesLike;
   readonly prefix: ByteString;
@@ -71,10 +78,27 @@ interface ClaimRequest extends ClaimOptions {
   readonly isTry?: boolean | undefined;
   /** Ends the wait when the claim of an enclosing function is lost. */
   readonly outerLost?: AbortSignal | undefined;
-  /** Grants the claim's lease. */
+  /** The id of the claim's lease. */
+  readonly id: bigint;
   grant(options: LeaseOptions): Promise<Lease>;
+  readonly watches: Map<string, QueueWatch>;
+  watch(keys: KeySelector, options: WatchOptions, sink: ChangeSink): Watch;
 }
 
+/** What a new claim knows of its queue. */
+interface Joined {
+  readonly askedAt: Millis;
+  /** Missing if the read was not needed, has failed, or has found too many keys. */
+  readonly state: QueueState | undefined;
+  /** The watch on which other claims of this client were waiting. */
+  readonly busy: QueueWatch | undefined;
+}
+
+/**
+ * A new claim reads this many keys. In a longer queue a waiter watches only the claim before it,
+ * because each change would otherwise go to all waiting clients.
+ */
+const QUEUE_KEYS_MAX = 32;
 /** How long a failed claim waits for the deletion of its key, in ms. */
 const REVOKE_WAIT_MS = 200;
 /** A holder begins to watch its key after this time, in ms. Shorter locks need no watch. */
@@ -94,31 +118,70 @@ export async function claim(
   deps: BackoffDeps,
   asked: ClaimRequest,
 ): Promise<Claim> {
-  const { ttlSeconds, signal } = asked;
+  const { id, signal } = asked;
   const queue = new ClaimQueue(asked.name);
-  const value = toBytes(asked.value);
-  const options = signal === undefined ? {} : { signal };
-  const lease = await asked.grant(ttlSeconds === undefined ? options : { ...options, ttlSeconds });
-  const lose = (): void => lease.lose("the enclosing lock or leadership is no longer held");
-  const stopListening = onAbort(asked.outerLost, lose);
+  const [key, value] = [queue.keyOf(id), toBytes(asked.value)];
+  const ttlSeconds = toTtlSeconds(asked.ttlSeconds ?? LEASE_TTL_SECONDS);
+  if (asked.signal?.aborted) throw abortedError("not-applied", signal?.reason);
+  // These three share a batch, and so a log entry (decision 89). The grant has no signal: its
+  // revocation must follow it, or the key could stay in the queue.
+  const askedAt = deps.clock.now();
+  const granting = asked.grant({ id, ttlSeconds });
+  const put = () => client.put(key, value, { signal, lease: id });
+  const putting = put();
+  const busy = asked.isTry ? undefined : busyWatch(queue, asked);
+  const reading = busy === undefined ? readQueue(client, queue, signal) : undefined;
+  let stopListening: Cancel | undefined;
   try {
-    const key = queue.keyOf(lease.id);
-    const { revision } = await client.put(key, value, { ...options, lease: lease.id });
-    const known = await waitUntilFirst(client, deps, { lease, key, revision, queue }, asked);
+    await within(
+      deps.clock,
+      Number.POSITIVE_INFINITY,
+      Promise.allSettled([granting, putting]),
+      signal,
+    );
+    // The put's own error says whether it was sent.
+    if (signal?.aborted) throw await putting.then(() => abortedError("not-applied", signal.reason));
+    const lease = await granting;
+    const lose = (): void => lease.lose("the enclosing lock or leadership is no longer held");
+    stopListening = onAbort(asked.outerLost, lose);
+    // A session may reorder its calls, so the put may have preceded the grant.
+    const { revision } = await putting.catch((failure: unknown) =>
+      hasCode(failure, "LEASE_NOT_FOUND") ? put() : Promise.reject(failure),
+    );
+    if (asked.outerLost?.aborted === true) lose();
+    const joined = { askedAt, state: await reading, busy };
+    const known = await waitUntilFirst(
+      client,
+      deps,
+      { lease, key, revision, queue },
+      joined,
+      asked,
+    );
     const own = { lease, key, revision, known, prefix: asked.prefix };
     void loseWithKey(client, deps, own);
     return own;
   } catch (error) {
-    await within(
-      deps.clock,
-      REVOKE_WAIT_MS,
-      // If the revocation fails, the lease expires.
-      lease.revoke().catch(() => undefined),
-    );
+    // If the revocation fails, the lease expires.
+    const revoked = granting.then((lease) => lease.revoke()).catch(() => undefined);
+    await within(deps.clock, REVOKE_WAIT_MS, revoked);
     throw error;
   } finally {
-    stopListening();
+    stopListening?.();
   }
+}
+
+/** Reads in a transaction, because a plain read does not wait for the writes of its message. */
+async function readQueue(
+  client: ClaimClient,
+  queue: ClaimQueue,
+  signal: AbortSignal | undefined,
+): Promise<QueueState | undefined> {
+  const all = { kind: "range", keys: queue.keys, keysOnly: true, limit: QUEUE_KEYS_MAX } as const;
+  const response = await client.txn({ then: [all] }, { signal }).catch(() => undefined);
+  const [page] = response?.answers ?? [];
+  if (response === undefined || page?.kind !== "range" || page.more) return undefined;
+  const claims = page.entries.filter((entry) => queue.has(entry));
+  return { claims, revision: response.revision };
 }
 
 /** Returns a comparison that matches as long as the claim exists. */
@@ -137,15 +200,40 @@ export async function confirmClaim(
   const before = known.beforeRequest();
   const read = await client.range(key, options);
   const [entry] = read.entries;
-  const isCompacted = (): Promise<boolean> =>
-    client.range(key, { ...options, revision: before.revision }).then(
-      () => false,
-      (failure: unknown) => hasCode(failure, "COMPACTED") || Promise.reject(failure),
-    );
   if (entry?.createRevision !== revision || entry.lease !== lease.id) lease.lose(CLAIM_LOST);
-  else if (before.jumpsTo(read.revision) && (await isCompacted())) lease.lose(CLAIM_RECOVERED);
+  else if (await wasRecovered(client, key, { before, now: read.revision }, options))
+    lease.lose(CLAIM_RECOVERED);
   else before.continuesTo(read.revision);
   return read.revision;
+}
+
+/**
+ * Releases a claim, and returns why it was lost before that, if it was. The lease must have no
+ * other key than the claim's.
+ */
+export async function releaseClaim(
+  client: ClaimClient,
+  { key, lease, known }: Claim,
+): Promise<RequestError | undefined> {
+  const before = known.beforeRequest();
+  const revoked = await lease.revokeAndCount();
+  if (revoked === undefined || revoked.deleted === 0) return lostError(CLAIM_LOST);
+  const isRecovered = await wasRecovered(client, key, { before, now: revoked.revision }, {});
+  return isRecovered ? lostError(CLAIM_RECOVERED) : undefined;
+}
+
+/** Asks the cluster only if the revision has jumped. */
+async function wasRecovered(
+  client: ClaimClient,
+  key: Uint8Array,
+  { before, now }: { readonly before: RevisionBefore; readonly now: Revision },
+  options: CallOptions,
+): Promise<boolean> {
+  if (!before.jumpsTo(now)) return false;
+  return client.range(key, { ...options, revision: before.revision }).then(
+    () => false,
+    (failure: unknown) => hasCode(failure, "COMPACTED") || Promise.reject(failure),
+  );
 }
 
 /** Ends a claim as soon as its key is gone, because the next claim then holds the lock. */
@@ -176,10 +264,62 @@ async function waitUntilFirst(
   client: ClaimClient,
   deps: BackoffDeps,
   own: QueuedClaim,
+  { askedAt, state, busy }: Joined,
+  asked: ClaimRequest,
+): Promise<KnownRevision> {
+  const { signal, isTry } = asked;
+  const isFirst = state !== undefined && oldestOf(state) === own.revision;
+  // No read follows here, so none would notice that a pause has outlasted the lease.
+  const holdsAt = (revision: Revision): KnownRevision => {
+    own.lease.checkTime();
+    if (own.lease.lost.aborted || signal?.aborted === true) throw abortReason(own, signal);
+    return new KnownRevision(deps.clock, revision, askedAt);
+  };
+  if (isFirst) return holdsAt(state.revision);
+  using either = linkSignals(own.lease.lost, signal);
+  const waits = !isTry && !either.signal.aborted;
+  const shared = waits ? (busy ?? watchOf(deps, own, state, asked)) : undefined;
+  const turn = await shared?.turnOf(own.key, own.revision, either.signal);
+  if (turn?.kind === "first") return holdsAt(turn.revision);
+  if (turn?.kind === "gone") throw lostError(CLAIM_LOST);
+  return await readUntilFirst(client, deps, own, either.signal, asked);
+}
+
+function oldestOf({ claims }: QueueState): Revision {
+  return Math.min(...claims.map(({ createRevision }) => createRevision));
+}
+
+/** Returns the client's watch of a short queue, or one that other waiters need anyway. */
+function watchOf(
+  { clock }: BackoffDeps,
+  { queue }: QueuedClaim,
+  state: QueueState | undefined,
+  asked: ClaimRequest,
+): QueueWatch | undefined {
+  if (state === undefined) return busyWatch(queue, asked);
+  const [watches, name] = [asked.watches, watchName(queue, asked)];
+  const watch = (from: Revision, sink: ChangeSink) => asked.watch(queue.keys, { from }, sink);
+  return watches.get(name) ?? new QueueWatch({ clock, watches, name, watch }, queue, state);
+}
+
+function busyWatch(queue: ClaimQueue, asked: ClaimRequest): QueueWatch | undefined {
+  const running = asked.watches.get(watchName(queue, asked));
+  return running?.hasWaiters === true ? running : undefined;
+}
+
+/** Namespaces share no watch, because it reports keys without their prefix. */
+function watchName({ keys }: ClaimQueue, { prefix }: ClaimRequest): string {
+  return `${prefix.length} ${prefix}${toByteString(keys.from)}`;
+}
+
+/** Waits in any queue and through any failure, at the cost of a read and a watch for each step. */
+async function readUntilFirst(
+  client: ClaimClient,
+  deps: BackoffDeps,
+  own: QueuedClaim,
+  either: AbortSignal,
   { signal, isTry }: ClaimRequest,
 ): Promise<KnownRevision> {
-  using linked = linkSignals(own.lease.lost, signal);
-  const either = linked.signal;
   const backoff = new Backoff(deps, "the lock wait");
   const read = () => previousClaim(client, own, either);
   const check = isTry ? read : () => backoff.outlast(read, either);

@@ -25,6 +25,8 @@ export class Fence {
   readonly key: Uint8Array;
   readonly compares: readonly Compare[];
   readonly #clusterId: number;
+  #openWrites = 0;
+  #sharesLease = false;
 
   constructor(
     claim: Claim,
@@ -40,12 +42,32 @@ export class Fence {
       outer === undefined ? claim.lease.lost : linkSignals(outer.lost, claim.lease.lost).signal;
   }
 
+  /**
+   * Whether the holder must read its key before the release. The release would overtake a write
+   * that the function has not awaited, and it cannot tell the claim's key from others of its lease.
+   */
+  get needsRead(): boolean {
+    return this.#openWrites > 0 || this.#sharesLease;
+  }
+
+  noteWrite(operation: Operation, sent: Promise<unknown>): void {
+    this.#sharesLease ||= attachesTo(this.claim.lease.id, operation);
+    this.#openWrites++;
+    const end = (): void => void this.#openWrites--;
+    sent.then(end, end);
+  }
+
   /** Whether the claim is still held, and has this full name. */
   holds(clusterId: number, name: ByteString): boolean {
     const key = toByteString(this.key);
     const own = key.slice(0, key.lastIndexOf("/"));
     return !this.lost.aborted && clusterId === this.#clusterId && own === name;
   }
+}
+
+function attachesTo(lease: bigint, operation: Operation | TxnBranchOperation): boolean {
+  if (operation.kind !== "txn") return operation.kind === "put" && operation.lease === lease;
+  return [...operation.success, ...operation.failure].some((inner) => attachesTo(lease, inner));
 }
 
 /** Returns each fence once, with the newest claim last. */
@@ -82,13 +104,18 @@ export async function writeFenced(
   const { claim, key } = fences.at(-1) as Fence;
   const { lease, known } = claim;
   const compares = fences.flatMap((fence) => fence.compares);
+  const sendGuarded = (success: readonly TxnBranchOperation[]): Promise<OperationResult> => {
+    const sent = send({ kind: "txn", compares, success, failure: [] });
+    for (const fence of fences) fence.noteWrite(operation, sent);
+    return sent;
+  };
   checkDeletions(fences, operation);
   for (let sends = 1; ; sends++) {
     const lost = fences.find((fence) => fence.lost.aborted)?.lost;
     if (lost !== undefined) throw fencedError(lost.reason);
     const before = known.beforeRequest();
     const success = [operation as TxnBranchOperation, revisionCheck(key, before.revision)];
-    const result = await send({ kind: "txn", compares, success, failure: [] });
+    const result = await sendGuarded(success);
     if (result.kind === "txn" && result.succeeded) {
       before.continuesTo(result.revision);
       return result.responses[0] as OperationResult;

@@ -1,7 +1,7 @@
 import { type Clock, isRevisionJump, type Millis, type Revision } from "@holdfast/protocol/runtime";
 
 /** What a holder knew when it sent a request. */
-interface RevisionBefore {
+export interface RevisionBefore {
   readonly revision: Revision;
   /** Whether writes do not explain the revision of the response. */
   jumpsTo(revision: Revision): boolean;

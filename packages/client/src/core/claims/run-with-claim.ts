@@ -13,6 +13,8 @@ export interface ClaimedWork<Result> {
   claim(options: ClaimOptions): Promise<Claim>;
   /** Asks the cluster whether the claim exists, and ends it if not. */
   confirm(claim: Claim): Promise<unknown>;
+  /** Releases the claim, and returns why it was lost before that, if it was. */
+  release(claim: Claim): Promise<RequestError | undefined>;
   run(fenced: PrefixedKeys, signal: AbortSignal, claim: Claim): Result | Promise<Result>;
 }
 
@@ -22,19 +24,24 @@ const CAUSES_MAX = 8;
 /** Runs the work once, and always releases the claim. */
 export async function runWithLock<Result>(work: ClaimedWork<Result>): Promise<Result> {
   const { keys, options } = work;
+  let isReleased = false;
   const run: typeof work.run = async (fenced, signal, claim) => {
     const fence = fenced.fences.at(-1) as Fence;
     const result = await work.run(fenced, signal, claim);
-    const isHeld = (): boolean => !fence.lost.aborted;
     // Without a response, the holder's own clock has decided.
-    if (isHeld() && (await work.confirm(claim).then(isHeld, () => true))) return result;
-    const cause = fence.lost.reason as RequestError;
+    const ignore = (): undefined => undefined;
+    if (fence.needsRead && !fence.lost.aborted) await work.confirm(claim).catch(ignore);
+    isReleased = !fence.lost.aborted;
+    const cause = isReleased
+      ? await work.release(claim).catch(ignore)
+      : (fence.lost.reason as RequestError);
+    if (cause === undefined) return result;
     const message = `the lock was lost before its function returned (${cause.message}), so another holder may have run concurrently; check the function's effects, and set ttlSeconds higher than the longest pause`;
     const details = { code: "LEASE_LOST", outcome: "unknown", retryable: false } as const;
     throw new RequestError({ ...details, message, cause });
   };
   const claim = await limitWait(keys, options, (limited) => untilFirst(work, limited));
-  return runWith(claim, { ...work, run });
+  return runWith(claim, { ...work, run }, () => isReleased);
 }
 
 /** Turns the `waitMs` option into a signal that ends with the wait. */
@@ -115,6 +122,7 @@ function lostOuter({ keys }: ClaimedWork<unknown>): AbortSignal | undefined {
 async function runWith<Result>(
   claim: Claim,
   { keys, options: { signal }, run }: ClaimedWork<Result>,
+  isReleased: () => boolean = () => false,
 ): Promise<Result> {
   const fenced = keys.fencedBy(claim);
   using stop = linkSignals(fenced.fences.at(-1)?.lost, signal);
@@ -122,7 +130,7 @@ async function runWith<Result>(
     return await run(fenced, stop.signal, claim);
   } finally {
     // If the revocation fails, the lease expires. That must not hide the outcome of the work.
-    await claim.lease.revoke().catch(() => undefined);
+    if (!isReleased()) await claim.lease.revoke().catch(() => undefined);
   }
 }
 

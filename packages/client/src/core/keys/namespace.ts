@@ -25,10 +25,12 @@ import {
   CLAIM_FIELDS,
   type Claim,
   type ClaimOptions,
+  type ClaimRequest,
   claim,
   confirmClaim,
   LOCK_FIELDS,
   type LockOptions,
+  releaseClaim,
 } from "../claims/claim.ts";
 import { ClaimQueue } from "../claims/claim-queue.ts";
 import { Leadership, leaderOf, observeLeaders } from "../claims/election.ts";
@@ -491,6 +493,7 @@ export class Namespace {
       options,
       claim: (own) => this.#claim(ownName, ownValue, own),
       confirm: (held) => confirmClaim(this, held, {}),
+      release: (held) => releaseClaim(this, held),
       run: (fenced, signal, { revision: token }) => {
         const { connection, fences } = fenced;
         const { functions } = connection;
@@ -542,8 +545,17 @@ export class Namespace {
       throw invalidArgument(
         "this call would deadlock: it runs inside a function that already holds the same lock; acquire the lock only once",
       );
-    const grant = (asked: LeaseOptions) => connection.grant(asked, "revoke");
-    const request = { name, value, prefix, grant, outerLost: fences.at(-1)?.lost, ...options };
+    const request: ClaimRequest = {
+      name,
+      value,
+      prefix,
+      id: connection.newClaimId(),
+      grant: (asked) => connection.grant(asked, "revoke"),
+      watches: connection.queueWatches,
+      watch: (...given) => this.#keys.watch(...given),
+      outerLost: fences.at(-1)?.lost,
+      ...options,
+    };
     return connection.traced("lock", () => claim(this, connection.deps, request));
   }
 

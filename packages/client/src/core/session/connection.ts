@@ -8,6 +8,7 @@ import {
 import type { EventLoop, Priority } from "@holdfast/protocol/runtime";
 import type { CallOptions, ReadOptions } from "../call-options.ts";
 import { localClaimId } from "../claims/claim-key.ts";
+import type { QueueWatch } from "../claims/queue-watch.ts";
 import type { ClientLimits } from "../client-limits.ts";
 import type { StatusSource } from "../cluster/cluster-status.ts";
 import type { KeyPrefix } from "../keys/key-prefix.ts";
@@ -16,6 +17,7 @@ import { resultError } from "../keys/operation-response.ts";
 import {
   LEASE_TTL_SECONDS,
   Lease,
+  type LeaseDeps,
   type LeaseOptions,
   randomLeaseId,
   toRevoke,
@@ -96,6 +98,7 @@ export class Connection {
   readonly eventLoop: EventLoop;
   readonly functions: FunctionTracker;
   readonly mirrors: Set<{ close(): void }> = new Set();
+  readonly queueWatches: Map<string, QueueWatch> = new Map();
   /**
    * The error of the latest move to another cluster. Revisions from before it mean nothing after
    * it.
@@ -116,6 +119,8 @@ export class Connection {
   #watchBudget: WatchBudget | undefined;
   /** Each with the action that {@link close} runs. */
   readonly #leases = new Map<Lease, "abandon" | "revoke">();
+  /** The lease ids of claims whose grant has no result yet. */
+  readonly #pendingClaims = new Set<bigint>();
   #isClosed = false;
 
   constructor(session: SessionClient, nodes: StatusSource, options: HoldfastOptions) {
@@ -240,29 +245,42 @@ export class Connection {
     return watch;
   }
 
+  newClaimId(): bigint {
+    return (this.#isLocal ? localClaimId : claimId)(this.deps.random);
+  }
+
   async grant(options: LeaseOptions, atClose: "abandon" | "revoke"): Promise<Lease> {
     const { clock, random } = this.deps;
-    const newClaimId = this.#isLocal ? localClaimId : claimId;
     const ttlSeconds = toTtlSeconds(options.ttlSeconds ?? LEASE_TTL_SECONDS);
     const id =
-      options.id === undefined
-        ? (atClose === "revoke" ? newClaimId : randomLeaseId)(random)
-        : toUnsharedLeaseId(options.id, "grant");
+      options.id === undefined ? randomLeaseId(random) : toUnsharedLeaseId(options.id, "grant");
     const requestedAt = clock.now();
     const { signal } = options;
     const terms = signal === undefined ? {} : { signal };
-    const granted = await this.write({ kind: "lease-grant", id, ttlSeconds }, terms, same);
+    const session = this.#session;
+    // Renewals continue after the trace in which the lease was granted, so they have no spans.
+    const write: LeaseDeps["write"] = (operation, timeoutMs) =>
+      session.write(operation, this.#terms({ timeoutMs, priority: "critical" }), same);
+    let granted: OperationResult;
+    try {
+      if (atClose === "revoke") this.#pendingClaims.add(id);
+      granted = await this.write({ kind: "lease-grant", id, ttlSeconds }, terms, same);
+    } catch (error) {
+      // The claim's key may be in its queue. If the revocation fails too, the lease expires.
+      if (atClose === "revoke" && (error as RequestError).outcome !== "not-applied")
+        write(toRevoke(id), this.timeoutMs).catch(() => undefined);
+      throw error;
+    } finally {
+      this.#pendingClaims.delete(id);
+    }
     if (granted.kind !== "lease-grant") throw resultError(granted, "lease-grant");
     // The client was closed while the reply was in flight: nobody would stop the renewals.
     if (this.#isClosed) throw closedError("applied");
-    const session = this.#session;
     const lease: Lease = new Lease(
       { id, ttlSeconds, requestedAt },
       {
         clock,
-        // Renewals continue after the trace in which the lease was granted, so they have no spans.
-        write: (operation, timeoutMs) =>
-          session.write(operation, this.#terms({ timeoutMs, priority: "critical" }), same),
+        write,
         checkWrite: () => this.checkWrite(),
         closed: (ended) => void this.#leases.delete(ended),
       },
@@ -274,8 +292,9 @@ export class Connection {
   async close(): Promise<void> {
     this.#isClosed = true;
     const claims = [...this.#leases].filter(([, atClose]) => atClose === "revoke");
+    const ids = [...claims.map(([{ id }]) => id), ...this.#pendingClaims];
     // The session sends at the end of the event-loop iteration, so the `lost` signals fire first.
-    const closed = this.#session.close(claims.map(([{ id }]) => toRevoke(id)));
+    const closed = this.#session.close(ids.map(toRevoke));
     for (const mirror of [...this.mirrors]) mirror.close();
     for (const watch of [...this.#watches]) watch.close();
     for (const lease of [...this.#leases.keys()]) lease.abandon("the client was closed");
