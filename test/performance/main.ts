@@ -109,7 +109,8 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
     run: measureSharedReads,
   },
   node: {
-    about: "hot keys from Node, versus 0.5.0, etcd, ZooKeeper, NATS and Valkey",
+    about:
+      "puts, hot keys, locks and lists from Node, versus 0.5.0, etcd, ZooKeeper, NATS and Valkey",
     options: ["only", "store", "rounds", "seconds"],
     baseline: () => "baseline",
     run: measureNode,

@@ -1,11 +1,13 @@
 // The same calls for each store, through its usual Node client. `take` lowers a stock by one unless
-// it is empty, and writes an order.
+// it is empty, and writes an order. `list` reads all keys with a prefix at one revision, and counts them.
 import { createRequire } from "node:module";
 import { setTimeout as pause } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 
 const ATTEMPTS_MAX = 100;
+/** The keys in one response of etcd's list. */
+const PAGE_KEYS = 10_000;
 
 /** Compare-and-swap with random backoff, as a careful application does it. */
 async function untilSwapped(attempt) {
@@ -38,6 +40,12 @@ export const CLIENTS = {
     return {
       put: (key, value) => store.put(key, value),
       get: async (key) => (await store.get(key)).text(),
+      withLock: (name, run) => store.withLock(name, run),
+      async list(prefix) {
+        let count = 0;
+        for await (const _ of store.list({ prefix })) count++;
+        return count;
+      },
       take,
       // The baseline has no bounds.
       takeBounded: "append" in store ? takeBounded : take,
@@ -51,11 +59,31 @@ export const CLIENTS = {
   },
 
   async etcd(directory, hosts) {
-    const store = new (libraryIn(directory, "etcd3").Etcd3)({ hosts });
+    const { Etcd3, Range } = libraryIn(directory, "etcd3");
+    const store = new Etcd3({ hosts });
     await store.get("ready");
     return {
       put: (key, value) => store.put(key).value(value).exec(),
       get: (key) => store.get(key).string(),
+      // The library's `lock` fails if the lock is held. Its election waits in a queue.
+      async withLock(name, run, isContended) {
+        if (!isContended) return store.lock(name).do(run);
+        const campaign = store.election(name).campaign("");
+        await campaign.wait();
+        await run();
+        await campaign.resign();
+      },
+      async list(prefix) {
+        const { start, end } = Range.prefix(prefix);
+        const request = { key: start, range_end: end, limit: PAGE_KEYS };
+        for (let count = 0; ;) {
+          const { kvs, more, header } = await store.kv.range(request);
+          count += kvs.length;
+          if (!more) return count;
+          request.key = Buffer.concat([kvs.at(-1).key, Buffer.of(0)]);
+          request.revision ??= header.revision;
+        }
+      },
       take: (key, order) =>
         untilSwapped(async () => {
           const [{ value, mod_revision }] = (await store.get(key).exec()).kvs;

@@ -1,4 +1,4 @@
-// The case `node` of the benchmark: hot keys through the Node clients of several stores.
+// The case `node` of the benchmark: hot keys, single puts, locks and lists through the Node clients of several stores.
 import { spawn } from "node:child_process";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
@@ -11,8 +11,10 @@ const WARM_UP_SECONDS = 5;
 
 /** What `load.mjs` runs. */
 interface Workload {
-  readonly call: "take" | "takeBounded" | "transfer";
+  readonly call: "take" | "takeBounded" | "transfer" | "put" | "withLock" | "list";
   readonly applications: number;
+  /** Of all applications together. Default: 64. */
+  readonly callers?: number;
   readonly keys: number;
   readonly valueBytes?: number;
   readonly isDistant?: true;
@@ -23,7 +25,10 @@ interface Case extends Workload {
   readonly title: string;
   /** The lowest ratio to the baseline. */
   readonly atLeast: number;
-  readonly hasPeers?: true;
+  /** The other stores that run it. */
+  readonly peers?: readonly string[];
+  /** Default: {@link WARM_UP_SECONDS}. */
+  readonly warmUpSeconds?: number;
 }
 
 interface Turn {
@@ -36,12 +41,26 @@ interface Turn {
 const ONE = { call: "take", applications: 1, keys: 1 } as const;
 const FOUR = { ...ONE, applications: 4 } as const;
 const BOUNDED = { call: "takeBounded", atLeast: 20 } as const;
+const LOCK = { call: "withLock", peers: ["etcd"] } as const;
+const ALONE = { applications: 1, callers: 1, valueBytes: 100 } as const;
+const LIST = { ...ALONE, call: "list", atLeast: 2, peers: ["etcd"] } as const;
 const CASES: readonly Case[] = [
-  { ...ONE, name: "hot", title: "one application", atLeast: 10, hasPeers: true },
-  { ...FOUR, name: "hot-4", title: "four applications", atLeast: 4, hasPeers: true },
+  // A store with few writes stays cold for long, so this case comes first and has no warm-up.
+  {
+    ...ALONE,
+    name: "put",
+    title: "one put at a time, from a cold start",
+    call: "put",
+    keys: 1000,
+    atLeast: 1.5,
+    peers: PEERS,
+    warmUpSeconds: 0,
+  },
+  { ...ONE, name: "hot", title: "one application", atLeast: 10, peers: PEERS },
+  { ...FOUR, name: "hot-4", title: "four applications", atLeast: 4, peers: PEERS },
   { ...ONE, ...BOUNDED, name: "bounded", title: "bounded add, one application" },
   { ...FOUR, ...BOUNDED, name: "bounded-4", title: "bounded add, four applications" },
-  { ...ONE, name: "spread", title: "2,000 keys", keys: 2000, atLeast: 1, hasPeers: true },
+  { ...ONE, name: "spread", title: "2,000 keys", keys: 2000, atLeast: 1, peers: PEERS },
   {
     ...FOUR,
     name: "skew",
@@ -52,6 +71,18 @@ const CASES: readonly Case[] = [
   },
   { ...ONE, name: "large", title: "a value of 10 KB", valueBytes: 10_000, atLeast: 1 },
   { ...FOUR, name: "distant", title: "four applications, 20 ms away", isDistant: true, atLeast: 1 },
+  { ...LOCK, name: "locks", title: "64 uncontended locks", applications: 1, keys: 64, atLeast: 2 },
+  {
+    ...LOCK,
+    name: "lock-16",
+    title: "one lock, 16 waiters in four applications",
+    applications: 4,
+    callers: 16,
+    keys: 1,
+    atLeast: 3,
+  },
+  { ...LIST, name: "list-10k", title: "a list of 10,000 keys", keys: 10_000 },
+  { ...LIST, name: "list-200k", title: "a list of 200,000 keys", keys: 200_000 },
 ];
 
 /** All stores run at once, and take turns in each round. */
@@ -62,15 +93,20 @@ export async function measureNode(flags: BenchFlags): Promise<readonly Row[]> {
     throw new UsageError(`--only takes one of ${CASES.map(({ name }) => name).join(", ")}`);
   const stores = new Map<string, RunningStore & { readonly load: Load }>();
   try {
-    for (const name of new Set([BASELINE, "holdfast", ...peers])) {
+    const isNeeded = (name: string) =>
+      !PEERS.includes(name) || cases.some((one) => one.peers?.includes(name));
+    for (const name of new Set([BASELINE, "holdfast", ...peers.filter(isNeeded)])) {
       const store = await startStore(name);
       stores.set(name, { ...store, load: startLoad(store) });
     }
     const rows: Row[] = [];
     for (const one of cases) {
-      const loads = [...stores].filter(([name]) => one.hasPeers || !PEERS.includes(name));
+      const loads = [...stores].filter(
+        ([name]) => one.peers?.includes(name) || !PEERS.includes(name),
+      );
       const turns = new Map(loads.map(([name]) => [name, [] as Turn[]]));
-      for (const [, { load }] of loads) await load.run(one, WARM_UP_SECONDS);
+      const { warmUpSeconds = WARM_UP_SECONDS } = one;
+      for (const [, { load }] of loads) await load.run(one, warmUpSeconds);
       for (let round = 0; round < Number(rounds); round++)
         for (const [name, { load }] of loads)
           turns.get(name)?.push(await load.run(one, Number(seconds)));
