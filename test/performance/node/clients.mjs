@@ -1,5 +1,5 @@
 // The same calls for each store, through its usual Node client. `take` lowers a stock by one unless
-// it is empty, and writes an order. `list` reads all keys with a prefix at one revision, and counts them.
+// it is empty, and writes an order. `list` counts the keys with a prefix as it reads them.
 import { createRequire } from "node:module";
 import { setTimeout as pause } from "node:timers/promises";
 import { pathToFileURL } from "node:url";

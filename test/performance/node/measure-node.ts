@@ -1,4 +1,4 @@
-// The case `node` of the benchmark: hot keys, single puts, locks and lists through the Node clients of several stores.
+// The case `node` of the benchmark: puts, hot keys, locks and lists through several Node clients.
 import { spawn } from "node:child_process";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
