@@ -281,6 +281,75 @@ test("withLock fails if only its release shows that the key was deleted", async 
   expect(result.error).toMatchObject({ code: "LEASE_LOST", outcome: "unknown" });
 });
 
+test.each<[string, (cluster: ClientFixture["cluster"]) => void]>([
+  ["its session has expired", (cluster) => cluster.machine.expireSessions()],
+  [
+    "another cluster has replaced its own",
+    (cluster) => {
+      for (const address of cluster.addresses) cluster.clusterIds.set(address, 2);
+      cluster.breakStreams();
+    },
+  ],
+])("withLock notices a deleted key although the release fails because %s", async (_, fail) => {
+  const { time, cluster, client, connect } = await watching();
+  const other = track(connect());
+  await time.settle();
+
+  const result = track(
+    client.withLock("m", async () => {
+      await other.value?.delete({ prefix: "m/" });
+      fail(cluster);
+    }),
+  );
+  await time.pass(10_000);
+
+  expect(result.error).toMatchObject({ code: "LEASE_LOST", outcome: "unknown" });
+});
+
+test("withLock returns the result if the release fails and the key still exists", async () => {
+  const { time, cluster, client } = await watching();
+
+  const result = track(
+    client.withLock("m", () => {
+      cluster.machine.expireSessions();
+      return "done";
+    }),
+  );
+  await time.settle();
+
+  expect(result.value).toBe("done");
+});
+
+test("withLock returns the result if only the reply to its release is lost", async () => {
+  const { time, cluster, client, queue } = await watching();
+
+  const result = track(
+    client.withLock("m", () => {
+      cluster.set({ kind: "silent" });
+      return "done";
+    }),
+  );
+  await time.pass(5_000);
+
+  expect(queue()).toEqual([]);
+  expect(result.value).toBe("done");
+});
+
+test("withLock fails if its function blocks for longer than the lease, and no node replies", async () => {
+  const { time, cluster, client } = await watching();
+
+  const result = track(
+    client.withLock("m", () => {
+      time.clock.skip(10_000);
+      cluster.set({ kind: "paused" });
+    }),
+  );
+  await time.settle();
+  await time.pass(10_000);
+
+  expect(result.error).toMatchObject({ code: "LEASE_LOST", outcome: "unknown" });
+});
+
 test("withLock does not take another key of its lease for the deleted one", async () => {
   const { time, client, connect, queue } = await watching();
   const other = track(connect());

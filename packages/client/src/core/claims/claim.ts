@@ -194,13 +194,13 @@ export function guardOf({ key, revision, lease }: Omit<Claim, "known" | "prefix"
  */
 export async function confirmClaim(
   client: ClaimClient,
-  { key, lease, revision, known }: Claim,
+  own: Claim,
   options: CallOptions,
 ): Promise<Revision> {
+  const { key, lease, known } = own;
   const before = known.beforeRequest();
-  const read = await client.range(key, options);
-  const [entry] = read.entries;
-  if (entry?.createRevision !== revision || entry.lease !== lease.id) lease.lose(CLAIM_LOST);
+  const read = await readClaim(client, own, options);
+  if (!read.wasHeld) lease.lose(CLAIM_LOST);
   else if (await wasRecovered(client, key, { before, now: read.revision }, options))
     lease.lose(CLAIM_RECOVERED);
   else before.continuesTo(read.revision);
@@ -213,13 +213,39 @@ export async function confirmClaim(
  */
 export async function releaseClaim(
   client: ClaimClient,
-  { key, lease, known }: Claim,
+  own: Claim,
 ): Promise<RequestError | undefined> {
-  const before = known.beforeRequest();
-  const revoked = await lease.revokeAndCount();
-  if (revoked === undefined || revoked.deleted === 0) return lostError(CLAIM_LOST);
-  const isRecovered = await wasRecovered(client, key, { before, now: revoked.revision }, {});
+  const before = own.known.beforeRequest();
+  const { wasHeld, revision } = await own.lease.revokeAndCount().then(
+    (revoked) => ({ wasHeld: (revoked?.deleted ?? 0) > 0, revision: revoked?.revision ?? 0 }),
+    (failure: RequestError) =>
+      canReadInstead(failure) ? readClaim(client, own, {}) : Promise.reject(failure),
+  );
+  if (!wasHeld) return lostError(CLAIM_LOST);
+  const isRecovered = await wasRecovered(client, own.key, { before, now: revision }, {});
   return isRecovered ? lostError(CLAIM_RECOVERED) : undefined;
+}
+
+/**
+ * Whether a missing key counts as a loss after this failure of a release. A release that only lacks
+ * its reply has probably deleted the key itself. A session or a cluster is more likely to have
+ * ended before the release, in a pause, a recovery or a restore.
+ */
+function canReadInstead(failure: RequestError): boolean {
+  return (
+    failure.outcome === "not-applied" || hasCode(failure, "SESSION_EXPIRED", "CLUSTER_CHANGED")
+  );
+}
+
+async function readClaim(
+  client: ClaimClient,
+  { key, lease, revision }: Claim,
+  options: CallOptions,
+): Promise<{ readonly wasHeld: boolean; readonly revision: Revision }> {
+  const read = await client.range(key, options);
+  const [entry] = read.entries;
+  const wasHeld = entry?.createRevision === revision && entry.lease === lease.id;
+  return { wasHeld, revision: read.revision };
 }
 
 /** Asks the cluster only if the revision has jumped. */

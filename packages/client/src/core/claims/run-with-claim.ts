@@ -31,6 +31,8 @@ export async function runWithLock<Result>(work: ClaimedWork<Result>): Promise<Re
     // Without a response, the holder's own clock has decided.
     const ignore = (): undefined => undefined;
     if (fence.needsRead && !fence.lost.aborted) await work.confirm(claim).catch(ignore);
+    // The release stops the lease's timer, which is overdue if the function has blocked for long.
+    claim.lease.checkTime();
     isReleased = !fence.lost.aborted;
     const cause = isReleased
       ? await work.release(claim).catch(ignore)
