@@ -102,6 +102,20 @@ describe("withLock", () => {
     });
   });
 
+  test.for<[string, (store: Namespace) => Promise<unknown>]>([
+    ["a collection", (store) => store.collection("", User).put("k", { name: "Ada" })],
+    ["a transaction", (store) => store.transaction((tx) => tx.put("k", "1"))],
+  ])("does not overtake a write by %s that the function has not awaited", async ([, write]) => {
+    const store = fresh();
+
+    const { written } = await store.withLock("l", ({ store }) => ({
+      written: Promise.allSettled([write(store)]),
+    }));
+
+    expect(await written).toMatchObject([{ status: "fulfilled" }]);
+    expect(await keysOf(store)).toEqual(["k"]);
+  });
+
   test("keeps its lock through a compaction", async () => {
     const written = await fresh().withLock("l", async ({ store }) => {
       await client.compact((await client.put("elsewhere", "")).revision);

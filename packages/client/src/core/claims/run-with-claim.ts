@@ -28,6 +28,8 @@ export async function runWithLock<Result>(work: ClaimedWork<Result>): Promise<Re
   const run: typeof work.run = async (fenced, signal, claim) => {
     const fence = fenced.fences.at(-1) as Fence;
     const result = await work.run(fenced, signal, claim);
+    // A write that the function has not awaited may still be on its way to the session.
+    await keys.connection.eventLoop.next();
     // Without a response, the holder's own clock has decided.
     const ignore = (): undefined => undefined;
     if (fence.needsRead && !fence.lost.aborted) await work.confirm(claim).catch(ignore);
