@@ -216,14 +216,45 @@ test("a waiter fails as soon as its own key is deleted", async () => {
 
 test("a waiter that learns of its turn after a pause longer than its lease does not get the lock", async () => {
   const { time, client, queue, report } = await watching();
-  const [, waiter] = [1, 2].map(() => track(client.lock("m")));
+  const [, waiter] = [1, 2].map(() => track(client.lock("m", { ttlSeconds: 1 })));
   await time.settle();
   const [holder, own] = queue() as [KeyValue, KeyValue];
 
-  time.clock.skip(10_000);
+  time.clock.skip(1_000);
   await report("delete", holder, own.createRevision + 1);
 
   expect(waiter?.error).toMatchObject({ code: "LEASE_LOST" });
+});
+
+test("a waiter whose key is gone does not get the lock from a watch that lags", async () => {
+  const { time, client, queue, report } = await watching();
+  const [, waiter] = [1, 2].map(() => track(client.lock("m")));
+  await time.settle();
+  const [holder, own] = queue() as [KeyValue, KeyValue];
+  track(client.delete(holder.key).then(() => client.delete(own.key)));
+
+  await time.pass(1_001);
+  await report("delete", holder, own.createRevision + 1);
+
+  expect(waiter).toMatchObject({ value: undefined, error: { code: "LEASE_LOST" } });
+});
+
+test("after a long wait, one read confirms the turns of the next second", async () => {
+  const { time, cluster, client, queue, report } = await watching();
+  const locks = [1, 2, 3].map(() => track(client.lock("m")));
+  await time.pass(2_000);
+  const [first, second, third] = queue() as [KeyValue, KeyValue, KeyValue];
+  await report("put", third, third.createRevision);
+  cluster.seen.length = 0;
+
+  for (const [at, holder] of [first, second].entries()) {
+    track(locks[at]?.value?.release() ?? Promise.reject(new Error("not locked")));
+    await time.settle();
+    await report("delete", holder, third.createRevision + 1 + at);
+  }
+
+  expect(locks[2]?.value).toBeDefined();
+  expect(sent(cluster)).toEqual([["lease-revoke"], ["txn"], ["lease-revoke"]]);
 });
 
 test("the watch of a queue ends a second after its last waiter", async () => {

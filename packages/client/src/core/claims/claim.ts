@@ -99,6 +99,8 @@ interface Joined {
  * because each change would otherwise go to all waiting clients.
  */
 const QUEUE_KEYS_MAX = 32;
+/** A waiter confirms its turn with a read if the turn may be older than this, in ms. */
+const TURN_AGE_MS_MAX = 1000;
 /** How long a failed claim waits for the deletion of its key, in ms. */
 const REVOKE_WAIT_MS = 200;
 /** A holder begins to watch its key after this time, in ms. Shorter locks need no watch. */
@@ -305,10 +307,17 @@ async function waitUntilFirst(
   using either = linkSignals(own.lease.lost, signal);
   const waits = !isTry && !either.signal.aborted;
   const shared = waits ? (busy ?? watchOf(deps, own, state, asked)) : undefined;
-  const turn = await shared?.turnOf(own.key, own.revision, either.signal);
-  if (turn?.kind === "first") return holdsAt(turn.revision);
-  if (turn?.kind === "gone") throw lostError(CLAIM_LOST);
-  return await readUntilFirst(client, deps, own, either.signal, asked);
+  const read = () => readUntilFirst(client, deps, own, either.signal, asked);
+  if (shared === undefined) return await read();
+  const turn = await shared.turnOf(own.key, own.revision, either.signal);
+  if (turn.kind === "unknown") return await read();
+  if (turn.kind === "gone") throw lostError(CLAIM_LOST);
+  // A watch may lag, so the claim may have ended since its turn. That turn came after both times.
+  const now = deps.clock.now();
+  if (now - Math.max(askedAt, shared.confirmedAt) <= TURN_AGE_MS_MAX) return holdsAt(turn.revision);
+  const known = await read();
+  shared.confirmedAt = now;
+  return known;
 }
 
 function oldestOf({ claims }: QueueState): Revision {

@@ -2,6 +2,7 @@ import {
   type ByteString,
   type Cancel,
   type Clock,
+  type Millis,
   type Revision,
   toByteString,
 } from "@holdfast/protocol/runtime";
@@ -44,6 +45,8 @@ interface Waiter {
  * is exact at its revision, so it does not matter whether a claim or its event arrives first.
  */
 export class QueueWatch {
+  /** When a read began that confirmed a turn. The turns of the remaining waiters come later. */
+  confirmedAt: Millis = Number.NEGATIVE_INFINITY;
   readonly #deps: QueueWatchDeps;
   readonly #queue: ClaimQueue;
   readonly #watch: Watch;
