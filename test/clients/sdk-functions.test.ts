@@ -34,6 +34,31 @@ describe("withLock", () => {
     expect(await keysOf(store)).toEqual(["n"]);
   });
 
+  test.for([
+    { waiters: 8, otherKeys: 0 },
+    { waiters: 80, otherKeys: 0 },
+    { waiters: 8, otherKeys: 3 },
+    { waiters: 8, otherKeys: 40 },
+  ])(
+    "serves $waiters waiters in order, among $otherKeys other keys",
+    async ({ waiters, otherKeys }) => {
+      const store = fresh();
+      await Promise.all(Array.from({ length: otherKeys }, (_, at) => store.put(`l/k${at}`, "")));
+      const tokens: number[] = [];
+      const hold = async ({ store, token }: Holder) => {
+        tokens.push(token);
+        await store.put("l/data", "");
+        tokens.push(token);
+      };
+      const twice = () => store.withLock("l", hold).then(() => store.withLock("l", hold));
+
+      await Promise.all(Array.from({ length: waiters }, twice));
+
+      expect(tokens).toHaveLength(4 * waiters);
+      expect(tokens).toEqual(tokens.toSorted((a, b) => a - b));
+    },
+  );
+
   test.for<[string, (store: Namespace) => Promise<unknown>]>([
     ["put", (store) => store.put("k", "2")],
     ["add", (store) => store.add("k", 1)],
@@ -75,6 +100,20 @@ describe("withLock", () => {
     ).rejects.toMatchObject({
       code: "LEASE_LOST",
     });
+  });
+
+  test.for<[string, (store: Namespace) => Promise<unknown>]>([
+    ["a collection", (store) => store.collection("", User).put("k", { name: "Ada" })],
+    ["a transaction", (store) => store.transaction((tx) => tx.put("k", "1"))],
+  ])("does not overtake a write by %s that the function has not awaited", async ([, write]) => {
+    const store = fresh();
+
+    const { written } = await store.withLock("l", ({ store }) => ({
+      written: Promise.allSettled([write(store)]),
+    }));
+
+    expect(await written).toMatchObject([{ status: "fulfilled" }]);
+    expect(await keysOf(store)).toEqual(["k"]);
   });
 
   test("keeps its lock through a compaction", async () => {
