@@ -81,8 +81,8 @@ const CASES: readonly Case[] = [
     keys: 1,
     atLeast: 3,
   },
-  { ...LIST, name: "list-10k", title: "a list of 10,000 keys", keys: 10_000 },
-  { ...LIST, name: "list-200k", title: "a list of 200,000 keys", keys: 200_000 },
+  { ...LIST, name: "list-10k", title: "a repeated list of 10,000 keys", keys: 10_000 },
+  { ...LIST, name: "list-200k", title: "a repeated list of 200,000 keys", keys: 200_000 },
 ];
 
 /** All stores run at once, and take turns in each round. */
