@@ -3,7 +3,7 @@ const SLICES = 16;
 /** For fewer bytes, a `DataView` costs more than it saves. */
 const VIEWED_BYTES_MIN = 128;
 /** For fewer bytes, a call of native code costs more than it saves. */
-const NATIVE_BYTES_MIN = 1024;
+const NATIVE_BYTES_MIN = 256;
 const tables = makeTables();
 
 type Crc32c = (bytes: Uint8Array, previous: number) => number;
