@@ -1,6 +1,6 @@
 // Lists the hand-written source files for the check scripts.
 import { execFileSync } from "node:child_process";
-import { existsSync, readdirSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 
@@ -34,6 +34,25 @@ export function repositoryFiles() {
   return execFileSync("git", ["ls-files", ...flags], { cwd: root, encoding: "utf8" })
     .split("\n")
     .filter((path) => path !== "" && existsSync(join(root, path)));
+}
+
+/**
+ * The packages of this repository that a file imports: the whole text of the import, and the name
+ * of the package.
+ */
+export function importsOf(path) {
+  // Comments may contain examples of imports.
+  const code = readFileSync(join(root, path), "utf8").replace(
+    /^\s*(\/\*[\s\S]*?\*\/|\/\/.*$)/gm,
+    "",
+  );
+  const imports = code.matchAll(/\b(?:from|import)\b[\s(]*"(@holdfast\/([\w-]+)[^"]*)"/g);
+  return Array.from(imports, ([, target, name]) => [target, name]);
+}
+
+/** Reads a file whose path is relative to the root. */
+export function readJson(path) {
+  return JSON.parse(readFileSync(join(root, path), "utf8"));
 }
 
 /** Bundlers and `readdir` return backslashes on Windows. */

@@ -3,7 +3,7 @@
 // for each entry point, and its tests in the right place.
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { packageDirectories, root, sourceFiles } from "../source-files.mjs";
+import { importsOf, packageDirectories, readJson, root, sourceFiles } from "../source-files.mjs";
 
 // The packages from the lowest to the highest, and what the source of each may import.
 const MAY_IMPORT = {
@@ -194,20 +194,6 @@ function referencesOf(directory, project) {
 }
 
 /**
- * The packages of this repository that a file imports: the whole text of the import, and the name
- * of the package.
- */
-function importsOf(path) {
-  // Comments may contain examples of imports.
-  const code = readFileSync(join(root, path), "utf8").replace(
-    /^\s*(\/\*[\s\S]*?\*\/|\/\/.*$)/gm,
-    "",
-  );
-  const imports = code.matchAll(/\b(?:from|import)\b[\s(]*"(@holdfast\/([\w-]+)[^"]*)"/g);
-  return Array.from(imports, ([, target, name]) => [target, name]);
-}
-
-/**
  * An incremental build does not notice a deleted entry point, because its old output stays in
  * dist/.
  */
@@ -249,8 +235,4 @@ function packagesIn(dependencies = {}) {
 function beyond(names, expected, describe) {
   const known = new Set(expected);
   return [...names].filter((name) => !known.has(name)).map(describe);
-}
-
-function readJson(path) {
-  return JSON.parse(readFileSync(join(root, path), "utf8"));
 }
