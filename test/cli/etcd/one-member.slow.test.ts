@@ -4,6 +4,7 @@ import { mkdir, readdir, readFile, rm, stat, writeFile } from "node:fs/promises"
 import { connect } from "node:http2";
 import { get, type RequestOptions } from "node:https";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { createRevocationList, type IssuedCertificate } from "@holdfast/certificates/create";
 import { eventually, freePorts } from "@holdfast/testkit";
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
@@ -267,4 +268,23 @@ test("the first responses of a member are right, in a new directory and after a 
   expect(await first("range", { serializable: true })).toMatchObject({
     kvs: [{ mod_revision: "50" }],
   });
+});
+
+test("a member starts with a file in YAML 1.1, and logs to a file URL", async () => {
+  const members = await EtcdMembers.open();
+  const log = join(members.path, "member 1.log");
+  await writeFile(
+    join(members.path, "etcd.yml"),
+    `listen-client-urls: http://127.0.0.1:0
+listen-peer-urls: http://127.0.0.1:0
+enable-pprof: no
+log-level: INFO
+log-outputs: ["${pathToFileURL(log)}", stderr]
+---
+`,
+  );
+
+  await ready(members.start("--config-file etcd.yml"));
+
+  expect(await readFile(log, "utf8")).toContain('"code":"ready-to-serve-client"');
 });

@@ -24,7 +24,10 @@ export function isLoopbackAddress(list: string): boolean {
   return list
     .split(",")
     .map(parseEndpoint)
-    .every((one) => one && ("path" in one || /^(localhost|::1|127(\.\d+){3})$/i.test(one.host)));
+    .every(
+      (one) =>
+        one && ("path" in one || /^(localhost|::1|127(\.\d+){3})$/.test(canonicalHost(one.host))),
+    );
 }
 
 /**
@@ -34,8 +37,13 @@ export function isLoopbackAddress(list: string): boolean {
 export function addressIdentity(endpoint: Endpoint): string {
   if ("path" in endpoint) return addressOf(endpoint);
   const { host, port } = endpoint;
-  const lower = host.toLowerCase();
-  return `${lower === "localhost" || lower === "::1" ? "127.0.0.1" : lower}:${port}`;
+  const name = canonicalHost(host);
+  return `${name === "localhost" || name === "::1" ? "127.0.0.1" : name}:${port}`;
+}
+
+/** An IPv6 address has many spellings, and a URL has the shortest. */
+function canonicalHost(host: string): string {
+  return URL.parse(`http://[${host}]`)?.hostname.slice(1, -1) ?? host.toLowerCase();
 }
 
 /** Whether a machine cannot listen on both endpoints. */

@@ -1,6 +1,14 @@
 import { type FileHandle, open } from "node:fs/promises";
 import { codeOf, messageOf } from "@holdfast/base";
-import { type Document, LineCounter, parseDocument, stringify } from "yaml";
+import {
+  type Document,
+  type DocumentOptions,
+  LineCounter,
+  type ParseOptions,
+  parseDocument,
+  type SchemaOptions,
+  stringify,
+} from "yaml";
 import { z } from "zod";
 import { readBackupConfig } from "./backup-config.ts";
 import { type BrokenRule, checkClusterConfig, formatPath } from "./check-cluster-config.ts";
@@ -71,6 +79,8 @@ export function clusterConfigOf(written: object, name: string): ClusterConfig {
   }
 }
 
+export type YamlOptions = ParseOptions & DocumentOptions & SchemaOptions;
+
 /**
  * Parses YAML or JSON and checks it with a schema. `path` is used only in errors.
  *
@@ -80,9 +90,10 @@ export function parseChecked<Data>(
   text: string,
   path: string,
   schema: z.ZodType<Data>,
+  options: YamlOptions = {},
 ): { readonly source: Source; readonly data: Data } {
   const lines = new LineCounter();
-  const document = parseDocument(text, { lineCounter: lines, prettyErrors: false });
+  const document = parseDocument(text, { ...options, lineCounter: lines, prettyErrors: false });
   if (document.errors.length > 0) {
     const problems = document.errors.map((error) => ({
       path: "",

@@ -93,7 +93,7 @@ function openLog(output: string): number {
   // systemd connects standard error to its journal.
   if (["default", "stderr", "systemd/journal"].includes(output)) return process.stderr.fd;
   try {
-    return openSync(output, "a");
+    return openSync(output.startsWith("file:") ? new URL(output) : output, "a");
   } catch (error) {
     throw new FlagError(`--log-outputs: ${messageOf(error)}`);
   }

@@ -34,6 +34,8 @@ export interface EtcdFlag {
   readonly convert?: (value: never) => unknown;
   /** A number outside this range becomes the nearest one inside, with a warning. */
   readonly range?: readonly [number, number];
+  /** Whether etcd 3.7 no longer has this mapped flag, and so ignores its variable and its key. */
+  readonly isObsolete?: true;
 }
 
 type Details = Omit<EtcdFlag, "name" | "type" | "use" | "note">;
@@ -60,7 +62,11 @@ function flags(
 const prefixed = (prefix: string) => (names: readonly string[]) =>
   names.map((name) => prefix + name);
 const tlsVersion = (version: string) => version.replace(/^TLS(?=1\.[23]$)/, "TLSv");
-const logLevel = (level: string) => (/^(d?panic|fatal)$/.test(level) ? "error" : level);
+const logLevel = (level: string) =>
+  level
+    .toLowerCase()
+    .replace(/^warning$/, "warn")
+    .replace(/^(d?panic|fatal)$/, "error");
 const zeroIsNever = (ms: number) => (ms > 0 ? Math.min(ms, INTERVAL_MS_MAX) : INTERVAL_MS_MAX);
 const CLIENT_URL = { default: "http://localhost:2379" };
 const PEER_URL = { default: "http://localhost:2380" };
@@ -131,8 +137,8 @@ export const ETCD_FLAGS: readonly EtcdFlag[] = [
   mapped("holdfast-backup-drill-every", "text", "Interval between restore drills.", to("backup.drillEvery")),
   mapped("holdfast-backup-abandon-cluster", "text", "Start empty, although this cluster has a backup.", to("backup.abandonCluster")),
   mapped("log-level", "text", "Log level: debug, info, warn, error, panic or fatal.", to("logLevel", { default: "info", convert: logLevel })),
-  mapped("debug", "boolean", "Enable debug-level logging.", to("logLevel", { convert: (isOn: boolean) => (isOn ? "debug" : "") })),
-  mapped("log-outputs", "list", "List of log outputs: stderr, stdout or file paths.", { default: "default" }),
+  mapped("debug", "boolean", "Enable debug-level logging.", to("logLevel", { isObsolete: true, convert: (isOn: boolean) => (isOn ? "debug" : "") })),
+  mapped("log-outputs", "list", "List of log outputs: stderr, stdout, file paths or file URLs.", { default: "default" }),
   mapped("warning-unary-request-duration", "duration", "Duration after which a request is logged as slow.", to("limits.slowRequestMs", { default: "300ms", range: [1, SLOW_REQUEST_MS_MAX] })),
 
   ...flags("no effect", "Holdfast always fsyncs its WAL.", { boolean: "unsafe-no-fsync" }),

@@ -1,9 +1,10 @@
 import { assert, ENDPOINTS_LENGTH_MAX, HoldfastError, parseEndpoint } from "@holdfast/base";
+import { isScalar, parseAllDocuments, parseDocument } from "yaml";
 import { z } from "zod";
 import { durationMs } from "../duration.ts";
 import type { Environment } from "../environment.ts";
 import { nearest } from "../nearest.ts";
-import { parseChecked, readText } from "../parse-cluster-config.ts";
+import { parseChecked, readText, type YamlOptions } from "../parse-cluster-config.ts";
 import {
   ETCD_FLAGS,
   type EtcdFlag,
@@ -34,6 +35,8 @@ const EXPECTED: Readonly<Record<FlagType, string>> = {
   boolean: "true or false",
 };
 
+const TEXT_TYPES: readonly FlagType[] = ["text", "list", "urls"];
+
 /** The groups of etcd's file, and the prefixes with which their keys become flags. */
 const GROUPS: ReadonlyMap<string, readonly string[]> = new Map([
   ["client-transport-security", ["", "client-", "client-cert-"]],
@@ -43,6 +46,18 @@ const GROUPS: ReadonlyMap<string, readonly string[]> = new Map([
 ]);
 
 const FILE = z.record(z.string(), z.unknown(), { error: "settings such as name: m1" }).nullable();
+
+/**
+ * Like etcd's parser, these options accept a repeated key and stop after the first document.
+ * Scalars stay text, because only the flag says whether `no` is a name or a boolean.
+ */
+const YAML: YamlOptions = {
+  schema: "failsafe",
+  customTags: ["null"],
+  merge: true,
+  uniqueKeys: false,
+  logLevel: "silent",
+};
 
 /** The values of etcd's flags, from the command line and the variables, or from a file. */
 export class ParsedFlags {
@@ -87,11 +102,14 @@ export class ParsedFlags {
    */
   static ofFile(text: string, path: string): ParsedFlags {
     const given = new ParsedFlags(true);
-    for (const [key, value] of Object.entries(parseChecked(text, path, FILE).data ?? {})) {
+    for (const [key, value] of settingsIn(parseChecked(text, path, FILE, YAML).data)) {
       const prefixes = GROUPS.get(key);
       if (prefixes === undefined) given.#setKey(findFlag(key), value, `${path}: ${key}`);
       else given.#setGroup(prefixes, value, `${path}: ${key}`);
     }
+    const [, ...others] = parseAllDocuments(text, YAML);
+    if (others.some((document) => document.toJS() !== null))
+      given.warnings.push(`only the first YAML document of ${path} applies, as in etcd`);
     return given;
   }
 
@@ -147,35 +165,55 @@ export class ParsedFlags {
     // Images set ETCD_VERSION to the number of their release.
     if (flag === undefined || flag.name === "version") {
       this.warnings.push(`ignoring unknown variable ${variable}`);
-    } else if (flags.has(flag.name)) {
+    } else if (flags.has(flag.name) && flag.use !== "no effect") {
       throw new FlagError(`--${flag.name} and ${variable} are both set: remove one of them`);
-    } else if (text) this.#set(flag, text, variable, 1);
+    } else if (text) this.#setOrIgnore(flag, text, variable);
   }
 
   #setGroup(prefixes: readonly string[], group: unknown, source: string): void {
     if (typeof group !== "object" || Array.isArray(group)) {
       throw new FlagError(`${source}: expected a group of settings`);
     }
-    for (const [key, value] of Object.entries(group ?? {})) {
+    const settings = new Map(settingsIn(group));
+    for (const [written, value] of settings) {
+      const key = intendedKey(written);
       const flag = prefixes.map((prefix) => findFlag(prefix + key)).find(Boolean);
+      const at = `${source}.${written}`;
       // An unknown key in these groups may be a restriction on which the operator relies.
-      if (flag === undefined && value && source.endsWith("-security")) {
-        throw new FlagError(`${source}.${key} is not supported: correct or remove it`);
+      if (flag === undefined && typedValue(value) && source.endsWith("-security")) {
+        throw new FlagError(`${at} is not supported: correct or remove it`);
       }
-      this.#setKey(flag, value, `${source}.${key}`);
+      if (key !== written && settings.has(key)) {
+        this.warnings.push(`${at} has no effect, because ${key} is set`);
+        continue;
+      }
+      if (key !== written && flag !== undefined)
+        this.warnings.push(`${at} counts as ${key}, although etcd ignores it`);
+      this.#setKey(flag, value, at);
     }
   }
 
   #setKey(flag: EtcdFlag | undefined, value: unknown, source: string): void {
-    if (value === null || value === "") return;
     if (flag === undefined) {
       this.warnings.push(`${source} is an unknown setting; ignoring it`);
-    } else if ([value].flat().some((item) => typeof item === "object")) {
+      return;
+    }
+    const isGroup = [value].flat().some((item) => typeof item === "object");
+    if (isGroup && flag.use !== "no effect")
       throw new FlagError(`${source}: expected ${EXPECTED[flag.type]}, found a group of settings`);
-    } else if (flag.type === "duration" && Number.isInteger(value)) {
-      // The file has nanoseconds.
-      this.#values.set(flag.name, Math.ceil(Number(value) / 1e6));
-    } else this.#set(flag, String(value), source, 1);
+    const typed = TEXT_TYPES.includes(flag.type) ? value : typedValue(value);
+    // The file has nanoseconds.
+    if (flag.type === "duration" && Number.isInteger(typed))
+      this.#values.set(flag.name, Math.ceil(Number(typed) / 1e6));
+    else this.#setOrIgnore(flag, String(typed), source);
+  }
+
+  /** A value that nothing would use must not stop a start. */
+  #setOrIgnore(flag: EtcdFlag, text: string, source: string): void {
+    const isDispensable = flag.use === "no effect" || flag.isObsolete;
+    if (isDispensable && parseValue(flag.type, text) === undefined)
+      this.warnings.push(`${source} is not ${EXPECTED[flag.type]}; ignoring it`);
+    else this.#set(flag, text, source, 1);
   }
 
   #set({ name, type }: EtcdFlag, text: string, source: string, exitStatus: 1 | 2): void {
@@ -188,6 +226,26 @@ export class ParsedFlags {
     }
     this.#values.set(name, value);
   }
+}
+
+/** The keys that have a value, in lowercase, because etcd ignores their case. */
+function settingsIn(group: object | null): readonly (readonly [string, unknown])[] {
+  return Object.entries(group ?? {})
+    .filter(([, value]) => value !== null && value !== "")
+    .map(([key, value]) => [key.toLowerCase(), value]);
+}
+
+/** Published files have the flag's name in the peer group, and the `ca-file` of etcd 3.3. */
+function intendedKey(key: string): string {
+  return key.replace(/^peer-/, "").replace(/^ca-file$/, "trusted-ca-file");
+}
+
+/** A scalar's number or boolean in YAML 1.1, which etcd reads; otherwise the value itself. */
+function typedValue(value: unknown): unknown {
+  if (typeof value !== "string") return value;
+  const { contents } = parseDocument(value, { version: "1.1" });
+  const typed = isScalar(contents) ? contents.value : undefined;
+  return typeof typed === "number" || typeof typed === "boolean" ? typed : value;
 }
 
 function unknownFlag(name: string): FlagError {

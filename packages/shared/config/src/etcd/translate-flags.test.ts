@@ -156,3 +156,73 @@ peer-transport-security: { cert-file: c, key-file: k, trusted-ca-file: a, allowe
     `[FlagError: f: client-transport-security.trusted-ca is not supported: correct or remove it]`,
   );
 });
+
+const ofFile = (text: string) => translateFlags(ParsedFlags.ofFile(text, "f"), MACHINE);
+const peerFile = (keys: string) => `
+listen-peer-urls: https://0.0.0.0:2
+peer-transport-security: { cert-file: c, key-file: k, ${keys} }`;
+
+test.each([
+  ["ca-file: a", "a"],
+  ["trusted-ca-file: a, peer-client-cert-auth: true", "a"],
+  ["peer-trusted-ca-file: a", "a"],
+  ["ca-file: old, trusted-ca-file: a", "a"],
+  ["trusted-ca-file: a, ca-file: old", "a"],
+  ["trusted-ca-file: '', ca-file: old", "old"],
+])("peers are verified with %s, which etcd ignores in part", (keys, trustedCaFile) => {
+  const { config, warnings } = ofFile(peerFile(keys));
+
+  expect(config.tls.peer).toMatchObject({ trustedCaFile, checkHost: true });
+  expect(config.tls.peer?.verify).toBeUndefined();
+  expect(warnings).toHaveLength(1);
+});
+
+test("a file that asks for peer certificates is rejected without a CA", () => {
+  expect(() => ofFile(peerFile("peer-client-cert-auth: yes"))).toThrowErrorMatchingInlineSnapshot(
+    `[FlagError: --peer-client-cert-auth requires --peer-trusted-ca-file: the trusted CAs for peers]`,
+  );
+});
+
+test.each([
+  ["enable-pprof: no\nenable-grpc-gateway: Off", { clients: { gateway: false } }],
+  ["quota-backend-bytes: 4_294_967_296", { limits: { quotaBytes: 2 ** 32 } }],
+  ["heartbeat-interval: 0100", { raft: { heartbeatMs: 64 } }],
+  ["corrupt-check-time: 3_600_000_000_000", { limits: { hashCheckMs: 3_600_000 } }],
+  ["name: a\nname: b", { nodes: [{ id: "b" }] }],
+  ["---\nname: a\n---\n", { nodes: [{ id: "a" }] }],
+  ["\uFEFFName: a\r\n\r\ndata-dir: ~\r\n", { nodes: [{ id: "a", data: "a.etcd" }] }],
+  ["shared: &shared { name: a }\n<<: *shared", { nodes: [{ id: "a" }] }],
+  ["name: no\ndata-dir: 2024-01-01\nproxy: off", { nodes: [{ id: "no", data: "2024-01-01" }] }],
+  ["snapshot-count: many\nlog-rotation-config-json: { maxsize: 1 }", { cluster: "etcd" }],
+  ["client-transport-security: { unknown: no }", { cluster: "etcd" }],
+  ["log-level: INFO", { logLevel: "info" }],
+  ["log-level: warning", { logLevel: "warn" }],
+  ["log-level: FATAL", { logLevel: "error" }],
+])("the file %j is read as etcd's users mean it", (text, config) => {
+  expect(ofFile(text).config).toMatchObject(config);
+});
+
+test("only the first YAML document applies, as in etcd", () => {
+  expect(ofFile("name: a\n---\nname: b")).toMatchObject({
+    node: { id: "a" },
+    warnings: [expect.any(String)],
+  });
+});
+
+test.each([
+  { ETCD_DEBUG: "no" },
+  { ETCD_SNAPSHOT: "nightly.db" },
+  { ETCD_SNAPSHOT_COUNT: "many" },
+  { ETCD_ENABLE_PPROF: "true" },
+])("the variable %j does not stop a start", async (env) => {
+  expect((await translated("--enable-pprof", env)).logLevel).toBe("info");
+});
+
+test.each(["2001:db8:0:0:0:0:0:1", "2001:0DB8::0001"])(
+  "the IPv6 address %s matches its short form",
+  async (long) => {
+    const line = `--initial-advertise-peer-urls http://[2001:db8::1]:2 --initial-cluster default=http://[${long}]:2`;
+
+    expect((await translated(line)).node.peer).toBe("[2001:db8::1]:2");
+  },
+);
