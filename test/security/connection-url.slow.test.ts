@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { connect } from "@holdfast/client";
-import { Subprocess, startCluster } from "@holdfast/testkit";
+import { eventually, STARTS_WITHIN_MS, Subprocess, startCluster } from "@holdfast/testkit";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { holdfastProcess } from "../support/run-command.ts";
 import { TrialCertificates } from "./trial-certificates.ts";
@@ -80,6 +80,10 @@ test("a watch warns if its client's CA is outdated", async () => {
   for (const one of cluster.nodes) {
     await one.kill();
     await one.start();
+    // If all nodes were down at once, the warning could list only refused connections.
+    await eventually(async () => (await one.logged({ code: "node-started" })).length > 1, {
+      within: STARTS_WITHIN_MS,
+    });
   }
 
   expect((await warned).message).toMatch(/certificate/);
