@@ -58,6 +58,20 @@ test("a single pause sheds no calls, and a later one moves the keep-alives again
   }
 });
 
+test("a stall that begins while the node samples itself moves the keep-alives too", async () => {
+  const cluster = await Scenario.start();
+  const [{ process }] = cluster.followers;
+  await cluster.run(15_000);
+  const stalls = [STALL_MS];
+  let moves = 0;
+  process?.node?.router.onStarved(() => moves++);
+  process?.node?.outliers.onReview(() => process.time.skip(stalls.pop() ?? 0));
+
+  await cluster.run(15_000);
+
+  expect({ stalls, moves }).toEqual({ stalls: [], moves: 1 });
+});
+
 test("a starved node without peers keeps its clients", async () => {
   const cluster = await Scenario.start({ nodes: 1 });
 

@@ -178,16 +178,16 @@ export class OutlierDetector {
     this.#probeFastUntil(this.#suspiciousUntil);
   }
 
-  #probeFastUntil(until: Millis): void {
+  #probeFastUntil(until: Millis, from: Millis = this.#host.clock.now()): void {
     this.#fastUntil = Math.max(this.#fastUntil, until);
     const { heartbeatMs } = this.#deps.replicas.options.raft;
     const intervalMs = Math.max(PROBE_MS.fast * Math.max(1, this.#peers.size / 4), heartbeatMs);
     // At exactly 100 ms, the timer would lock onto the period of a CPU quota and never be late.
-    this.#schedule(Math.round(1.17 * intervalMs));
+    this.#schedule(Math.round(1.17 * intervalMs), from);
   }
 
-  #schedule(withinMs: Millis): void {
-    this.#dueAt = Math.min(this.#dueAt, pauseDeadline(this.#host.clock.now(), withinMs));
+  #schedule(withinMs: Millis, from: Millis = this.#host.clock.now()): void {
+    this.#dueAt = Math.min(this.#dueAt, pauseDeadline(from, withinMs));
     this.#task.wakeAt(this.#dueAt);
   }
 
@@ -210,8 +210,9 @@ export class OutlierDetector {
     const isDue = this.#frames >= this.#framesPerRound || now - this.#probedAt >= PROBE_MS.idle;
     const isUnsettled = hasStale || this.degraded.length > 0 || this.#ownStale > 0;
     if (isFast || isDue || isUnsettled) this.#review(statuses, now);
-    if (isFast) this.#probeFastUntil(now);
-    else if (isUnsettled || this.#deps.links.addresses.length > 1) this.#schedule(SAMPLE_MS);
+    // The next tick is due from the start of this one, so that it also notices a stall in here.
+    if (isFast) this.#probeFastUntil(now, now);
+    else if (isUnsettled || this.#deps.links.addresses.length > 1) this.#schedule(SAMPLE_MS, now);
   }
 
   #probeDiskIfIdle(now: Millis): void {

@@ -19,6 +19,7 @@ export class ProcessTime implements Clock, EventLoop {
   #isPaused = false;
   #pausedUntil: Millis = 0;
   #hasEnded = false;
+  #skippedMs: Millis = 0;
 
   constructor(timeline: Timeline, clock: LocalClock = new LocalClock(0, 1)) {
     this.#timeline = timeline;
@@ -34,7 +35,7 @@ export class ProcessTime implements Clock, EventLoop {
   }
 
   now(): Millis {
-    return this.#clock.at(this.#timeline.now);
+    return this.#clock.at(this.#timeline.now) + this.#skippedMs;
   }
 
   timer(delayMs: number, fire: () => void): Cancel {
@@ -45,7 +46,7 @@ export class ProcessTime implements Clock, EventLoop {
       this.firedTimers++;
       fire();
     };
-    const at = this.#clock.simulatedTimeOf(this.now() + Math.max(0, delayMs));
+    const at = this.#clock.simulatedTimeOf(this.now() - this.#skippedMs + Math.max(0, delayMs));
     const event = this.#timeline.at(at, () => {
       if (this.#isPaused) this.#dueTimers.push(once);
       else once();
@@ -79,6 +80,11 @@ export class ProcessTime implements Clock, EventLoop {
     this.#timeline.after(forMs, () => {
       if (this.#timeline.now >= this.#pausedUntil) this.resume();
     });
+  }
+
+  /** Advances only this clock, as the process sees a stall in the middle of a task. */
+  skip(ms: Millis): void {
+    this.#skippedMs += ms;
   }
 
   resume(): void {
