@@ -4,8 +4,6 @@ import { expect, onTestFinished, test } from "vitest";
 import { GatewayClient, valuesOf } from "./gateway-client.ts";
 import { roles } from "./networked-cluster.ts";
 
-const FORWARDING = { mode: "forwarding" };
-const LOCAL = { mode: "local" };
 const SOON = { within: 30_000 };
 
 /** A verdict outlasts its fault, so each test needs a cluster of its own. */
@@ -17,12 +15,17 @@ async function start() {
   return { cluster, leader, follower, sick, healthy };
 }
 
+/** On a busy machine, a node may also forward for a moment while the cluster starts. */
+async function modeChanges(node: NodeProcess): Promise<unknown[]> {
+  return (await node.logged()).flatMap(({ mode }) => mode ?? []);
+}
+
 /** The detector needs writes to compare the disks. */
 async function writeUntilForwarding(client: GatewayClient, node: NodeProcess): Promise<number> {
   let revision = 0;
   await eventually(async () => {
     revision = await client.put("other");
-    return (await node.logged(FORWARDING)).length > 0;
+    return (await modeChanges(node)).at(-1) === "forwarding";
   }, SOON);
   return revision;
 }
@@ -51,6 +54,7 @@ test("a slow disk ends no call, and its replica still serves serializable reads"
 
   await follower.injectFaults({ disk: { delayMs: 60 } });
   await writeUntilForwarding(healthy, follower);
+  const modes = await modeChanges(follower);
   const revision = await sick.put("quiet", "changed");
   const header = await sick.staleHeader();
   await healthy.call("election/resign", { leader });
@@ -60,7 +64,7 @@ test("a slow disk ends no call, and its replica still serves serializable reads"
   await expect.poll(() => valuesOf(observed)).toEqual(["first", "second"]);
   await second;
   await expect.poll(async () => (await sick.staleHeader()).member).toBe(member);
-  expect(await follower.logged(LOCAL)).toEqual([]);
+  expect(await modeChanges(follower)).toEqual(modes);
 });
 
 test("Observe reports each of two candidates that one transaction has written", async () => {
@@ -90,8 +94,9 @@ test("a hung disk fails the member's health checks, and hides no write", async (
   await sick.put("key");
   await using sdk = await connect(follower.client, { limits: { addressesMax: 1 } });
   const { revision } = await sdk.put("key", "");
+  const { length } = await modeChanges(follower);
   cluster.pause(leader);
-  await follower.untilLogged(LOCAL);
+  await eventually(async () => (await modeChanges(follower)).includes("local", length), SOON);
   expect((await sick.staleHeader()).revision).toBeGreaterThanOrEqual(revision);
 
   await cluster.resume(leader);

@@ -50,8 +50,11 @@ test("invalid connections to a busy leader's peer port cause no election and no 
   for (const socket of held) socket?.destroy();
   await writes.stop();
 
-  await using client = await cluster().connect();
-  expect(await writes.lost(client)).toEqual([]);
+  // The check for leaked connections below allows for only one client.
+  {
+    await using client = await cluster().connect();
+    expect(await writes.lost(client)).toEqual([]);
+  }
   expect(writes.failed).toEqual([]);
   expect(await leadership()).toEqual(undisturbed);
   await expectUnharmed(cluster(), leader, baseline);
