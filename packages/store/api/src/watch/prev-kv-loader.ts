@@ -1,4 +1,4 @@
-import { type Clock, HoldfastError, Semaphore } from "@holdfast/base";
+import { type Clock, HoldfastError, type Revision, Semaphore } from "@holdfast/base";
 import type { KeyValue } from "@holdfast/protocol/commands";
 import { createsKey, type EventWithPrevious } from "@holdfast/state-machine";
 import type { PendingEvent } from "./pending-events.ts";
@@ -32,6 +32,7 @@ export class PrevKvLoader {
   /** The load of each event whose pair is being loaded. */
   readonly #loads = new WeakMap<EventWithPrevious, Promise<PrevKvs>>();
   readonly #semaphore = new Semaphore(READS_MAX);
+  #compactRevision: Revision = 0;
 
   constructor(history: WatchHistory, clock: Clock) {
     this.#history = history;
@@ -40,6 +41,12 @@ export class PrevKvLoader {
 
   get known(): PrevKvs {
     return this.#known;
+  }
+
+  /** Forgets the compacted pairs, so that no watch gets one only because another has loaded it. */
+  compacted(revision: Revision): void {
+    this.#compactRevision = revision;
+    for (const event of this.#known.keys()) if (this.#isCompacted(event)) this.#forget(event);
   }
 
   /**
@@ -54,7 +61,8 @@ export class PrevKvLoader {
     add(this.#known);
     const loads = new Set<Promise<PrevKvs>>();
     const missing = events.filter((event) => {
-      const load = this.#loads.get(event);
+      // A load may have started before the compaction.
+      const load = this.#isCompacted(event) ? undefined : this.#loads.get(event);
       if (load !== undefined) loads.add(load);
       return load === undefined && !loaded.has(event);
     });
@@ -89,15 +97,24 @@ export class PrevKvLoader {
 
   #keep(loaded: PrevKvs): void {
     for (const [event, previous] of loaded) {
-      if (this.#known.has(event)) continue;
+      if (this.#known.has(event) || this.#isCompacted(event)) continue;
       this.#known.set(event, previous);
       this.#knownBytes += weightOf(event, previous);
     }
-    for (const [event, previous] of this.#known) {
+    for (const event of this.#known.keys()) {
       if (this.#knownBytes <= KNOWN_BYTES_MAX) return;
-      this.#known.delete(event);
-      this.#knownBytes -= weightOf(event, previous);
+      this.#forget(event);
     }
+  }
+
+  #forget(event: EventWithPrevious): void {
+    this.#knownBytes -= weightOf(event, this.#known.get(event));
+    this.#known.delete(event);
+  }
+
+  /** Whether the revision before the event is compacted. */
+  #isCompacted({ modRevision }: EventWithPrevious): boolean {
+    return modRevision <= this.#compactRevision;
   }
 }
 

@@ -61,9 +61,11 @@ export class WatchService {
     const { clock, replica } = deps;
     const history = new WatchHistory({ ...deps, limits: this.#limits });
     this.history = history;
+    this.#prevKvs = new PrevKvLoader(history, clock);
     this.hub = new WatchHub({
       ...{ ...deps, history, limits: this.#limits },
       compacted: (revision) => {
+        this.#prevKvs.compacted(revision);
         for (const stream of this.#streams.keys()) stream.historyCompacted(revision);
       },
     });
@@ -73,7 +75,6 @@ export class WatchService {
         for (const stream of [...this.#streams.keys()]) stream.delayed();
       },
     });
-    this.#prevKvs = new PrevKvLoader(history, clock);
     this.#leaderMonitor = new LeaderMonitor(
       clock,
       () => replica.status().electionTimeoutMs,

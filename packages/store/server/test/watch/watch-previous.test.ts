@@ -116,3 +116,19 @@ test("a previous value that the node keeps for watches does not keep the buffer 
   expect(open.client.received(0n).flat().at(-1)).toBe("3 put a v2 v1");
   expect(events.at(-1)?.previous?.value.buffer.byteLength).toBe("v1".length);
 });
+
+test("a compacted previous pair is not sent, although an earlier watch has loaded it", async () => {
+  const { replica, fixture, clients } = opened(1);
+  replica.readsMax = 1;
+  await fixture.put("a");
+  await fixture.put("a");
+  await fixture.put("a");
+  await settle(clients);
+  await fixture.compact(3);
+
+  const later = fixture.open();
+  later.stream.create(watch("a", { prevKv: true, startRevision: 3 }));
+  await settle([later]);
+
+  expect(later.client.received(0n).flat()).toEqual(["3 put a v2 -", "4 put a v3 v2"]);
+});
