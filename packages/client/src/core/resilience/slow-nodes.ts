@@ -1,4 +1,5 @@
 import { backoffMs, below, type Millis } from "@holdfast/protocol/runtime";
+import { type AddressRecords, NodeSpeed } from "../session/address-records.ts";
 import { type ComparisonResult, isMuchSlower, NodeComparison } from "./node-comparison.ts";
 import type { ProbeDeps } from "./node-probe.ts";
 
@@ -21,21 +22,6 @@ const RESPONSES_MAX = 16;
  */
 const RECOVERY_MS = { min: 15_000, max: 30_000 } as const;
 
-class NodeRecord {
-  averageMs: Millis | undefined;
-  /** A latency at which the peers have proved no faster. */
-  expectedMs: Millis = 0;
-  servedAt: Millis = Number.NEGATIVE_INFINITY;
-  slowResponseAt: Millis = Number.NEGATIVE_INFINITY;
-  comparedAt: Millis = Number.NEGATIVE_INFINITY;
-  nextComparisonAt: Millis = Number.NEGATIVE_INFINITY;
-  comparison: NodeComparison | undefined;
-  isSlow = false;
-  rechecks = 0;
-  /** Consecutive comparisons without a result. */
-  failures = 0;
-}
-
 /**
  * The nodes that a client avoids: those that the cluster reports as degraded, and those that are
  * slow from this client. Slow responses only raise a suspicion, because the load may be the cause.
@@ -44,7 +30,9 @@ class NodeRecord {
 export class SlowNodes {
   readonly #deps: ProbeDeps;
   readonly #changed: () => void;
-  readonly #records = new Map<string, NodeRecord>();
+  readonly #records: AddressRecords;
+  /** The connected node's view of the cluster. */
+  #serving: readonly string[] = [];
   #degraded: readonly string[] = [];
   #leader = "";
   /** The times of the latest responses and watch events, oldest first. */
@@ -52,47 +40,50 @@ export class SlowNodes {
   #recoveredAt: Millis = Number.NEGATIVE_INFINITY;
 
   /** `changed` is called when probes have marked or cleared a node. */
-  constructor(deps: ProbeDeps, changed: () => void) {
+  constructor(deps: ProbeDeps, records: AddressRecords, changed: () => void) {
     this.#deps = deps;
+    this.#records = records;
     this.#changed = changed;
   }
 
   /** The nodes that are not avoided. */
   get preferred(): readonly string[] {
-    return [...this.#records.keys()].filter((address) => !this.isAvoided(address));
+    return this.#serving.filter((address) => !this.isAvoided(address));
   }
 
   /** Whether there is another node to move to. */
   get hasChoice(): boolean {
-    return this.#records.size > 1;
+    return this.#serving.length > 1;
   }
 
   /** Whether a better node exists. Never true for all nodes. */
   isAvoided(address: string): boolean {
     const penalty = this.#penalty(address);
-    return penalty > 0 && [...this.#records.keys()].some((one) => this.#penalty(one) < penalty);
+    return penalty > 0 && this.#serving.some((one) => this.#penalty(one) < penalty);
   }
 
   /** Whether a node has responded to a call that needs a quorum within the last `ms`. */
   hasServedCall(address: string, ms: Millis): boolean {
-    const record = this.#records.get(address);
-    return record !== undefined && this.#deps.clock.now() - record.servedAt < ms;
+    const speed = this.#speedOf(address);
+    return speed !== undefined && this.#deps.clock.now() - speed.servedAt < ms;
   }
 
   /** Adopts the connected node's view of the cluster. */
   update(addresses: readonly string[], leader: string, degraded: readonly string[]): void {
-    for (const [address, record] of this.#records) {
-      // A slow leader makes all nodes look alike, so a new one voids earlier comparisons.
-      if (leader !== this.#leader) {
-        record.expectedMs = 0;
-        record.nextComparisonAt = Number.NEGATIVE_INFINITY;
-      }
+    for (const [address, record] of this.#records.all) {
       if (addresses.includes(address)) continue;
-      record.comparison?.stop();
-      this.#records.delete(address);
+      record.speed?.comparison?.stop();
+      record.speed = undefined;
     }
-    for (const address of addresses)
-      if (!this.#records.has(address)) this.#records.set(address, new NodeRecord());
+    for (const address of addresses) {
+      const record = this.#records.of(address);
+      record.speed ??= new NodeSpeed();
+      // A slow leader makes all nodes look alike, so a new one voids earlier comparisons.
+      if (leader === this.#leader) continue;
+      record.speed.expectedMs = 0;
+      record.speed.nextComparisonAt = Number.NEGATIVE_INFINITY;
+    }
+    this.#serving = addresses;
     this.#leader = leader;
     this.#degraded = degraded;
   }
@@ -100,8 +91,8 @@ export class SlowNodes {
   /** Records the response time of a user call. */
   noteCall(address: string, ms: Millis, isSerializable: boolean): void {
     this.noteResponse();
-    const record = this.#records.get(address);
-    if (record !== undefined && !isSerializable) record.servedAt = this.#deps.clock.now();
+    const speed = this.#speedOf(address);
+    if (speed !== undefined && !isSerializable) speed.servedAt = this.#deps.clock.now();
     this.observe(address, ms);
   }
 
@@ -116,26 +107,27 @@ export class SlowNodes {
     const { clock, random } = this.#deps;
     const { min, max } = RECOVERY_MS;
     this.#recoveredAt = clock.now() + min + below(random, max - min);
-    for (const record of this.#records.values()) {
-      record.comparison?.stop();
-      record.comparison = undefined;
+    for (const { speed } of this.#records.all.values()) {
+      if (speed === undefined) continue;
+      speed.comparison?.stop();
+      speed.comparison = undefined;
     }
   }
 
   /** Records a response time. Returns true if one more slow response would start a comparison. */
   observe(address: string, ms: Millis): boolean {
-    const record = this.#records.get(address);
+    const speed = this.#speedOf(address);
     const now = this.#deps.clock.now();
-    if (record === undefined || now < this.#recoveredAt) return false;
+    if (speed === undefined || now < this.#recoveredAt) return false;
     // Without a timer, so that an idle client sends nothing.
-    for (const [other, { isSlow }] of this.#records) if (isSlow) this.suspect(other);
-    const { averageMs = ms, slowResponseAt } = record;
-    record.averageMs = averageMs + LATENCY_WEIGHT * (ms - averageMs);
-    record.expectedMs =
-      now - record.comparedAt > MEMORY_MS ? 0 : Math.min(record.expectedMs, record.averageMs);
+    for (const [other, record] of this.#records.all) if (record.speed?.isSlow) this.suspect(other);
+    const { averageMs = ms, slowResponseAt } = speed;
+    speed.averageMs = averageMs + LATENCY_WEIGHT * (ms - averageMs);
+    speed.expectedMs =
+      now - speed.comparedAt > MEMORY_MS ? 0 : Math.min(speed.expectedMs, speed.averageMs);
     // One hiccup delays all requests in flight, and counts once.
-    if (!isMuchSlower(ms, record.expectedMs) || now - ms < slowResponseAt) return false;
-    record.slowResponseAt = now;
+    if (!isMuchSlower(ms, speed.expectedMs) || now - ms < slowResponseAt) return false;
+    speed.slowResponseAt = now;
     if (now - slowResponseAt > SUSPICION_MS) return true;
     this.suspect(address);
     return false;
@@ -143,17 +135,17 @@ export class SlowNodes {
 
   /** Compares a node with its peers, unless that was done recently. */
   suspect(address: string): void {
-    const record = this.#records.get(address);
-    if (record === undefined || record.comparison !== undefined || !this.hasChoice) return;
-    if (this.#deps.clock.now() < Math.max(record.nextComparisonAt, this.#recoveredAt)) return;
+    const speed = this.#speedOf(address);
+    if (speed === undefined || speed.comparison !== undefined || !this.hasChoice) return;
+    if (this.#deps.clock.now() < Math.max(speed.nextComparisonAt, this.#recoveredAt)) return;
     const peers = this.preferred.filter((peer) => peer !== address);
     const first = below(this.#deps.random, Math.max(1, peers.length));
-    record.comparison = new NodeComparison(this.#deps, {
+    speed.comparison = new NodeComparison(this.#deps, {
       address,
       peers: [...peers.slice(first), ...peers.slice(0, first)],
-      wasSlow: record.isSlow,
+      wasSlow: speed.isSlow,
       responseIntervalMs: () => this.#responseIntervalMs(),
-      done: (result, referenceMs) => this.#compared(record, result, referenceMs),
+      done: (result, referenceMs) => this.#compared(speed, result, referenceMs),
     });
   }
 
@@ -162,23 +154,23 @@ export class SlowNodes {
     this.update([], "", []);
   }
 
-  #compared(record: NodeRecord, result: ComparisonResult, referenceMs: Millis): void {
+  #compared(speed: NodeSpeed, result: ComparisonResult, referenceMs: Millis): void {
     const now = this.#deps.clock.now();
-    const wasSlow = record.isSlow;
-    if (now - record.comparedAt > MEMORY_MS) record.rechecks = 0;
-    if (result !== "unknown") record.isSlow = result === "slow";
-    if (record.isSlow) record.averageMs = undefined;
-    if (result !== "unknown") record.expectedMs = record.averageMs ?? 0;
-    record.comparison = undefined;
-    record.comparedAt = now;
+    const wasSlow = speed.isSlow;
+    if (now - speed.comparedAt > MEMORY_MS) speed.rechecks = 0;
+    if (result !== "unknown") speed.isSlow = result === "slow";
+    if (speed.isSlow) speed.averageMs = undefined;
+    if (result !== "unknown") speed.expectedMs = speed.averageMs ?? 0;
+    speed.comparison = undefined;
+    speed.comparedAt = now;
     // Peers may be unreachable permanently, as behind a tunnel.
-    record.failures = result === "unknown" ? record.failures + 1 : 0;
+    speed.failures = result === "unknown" ? speed.failures + 1 : 0;
     const cooldownMs = Math.max(COOLDOWN.min, COOLDOWN.roundTrips * referenceMs);
-    const pauseMs = record.isSlow
-      ? backoffMs(record.rechecks++, RECHECK_MS.min, RECHECK_MS.max)
-      : backoffMs(Math.max(0, record.failures - 1), cooldownMs, COOLDOWN.max);
-    record.nextComparisonAt = now + pauseMs;
-    if (record.isSlow !== wasSlow) this.#changed();
+    const pauseMs = speed.isSlow
+      ? backoffMs(speed.rechecks++, RECHECK_MS.min, RECHECK_MS.max)
+      : backoffMs(Math.max(0, speed.failures - 1), cooldownMs, COOLDOWN.max);
+    speed.nextComparisonAt = now + pauseMs;
+    if (speed.isSlow !== wasSlow) this.#changed();
   }
 
   #responseIntervalMs(): Millis {
@@ -188,6 +180,10 @@ export class SlowNodes {
 
   #penalty(address: string): number {
     if (this.#degraded.includes(address)) return 2;
-    return this.#records.get(address)?.isSlow ? 1 : 0;
+    return this.#speedOf(address)?.isSlow ? 1 : 0;
+  }
+
+  #speedOf(address: string): NodeSpeed | undefined {
+    return this.#records.all.get(address)?.speed;
   }
 }

@@ -235,7 +235,7 @@ export class Connection {
       limits,
       sink,
       budget: this.#watchBudget,
-      paths: this.#session.paths,
+      paths: this.#session.records,
       clusterId: () => this.clusterId,
       monitor: this.#session.watchMonitor,
       knownAddresses: () => this.#session.addresses,

@@ -6,7 +6,7 @@ import {
   pointQuery,
   type RangeQuery,
 } from "@holdfast/protocol/commands";
-import { type Outcome, type Revision, randomBytes } from "@holdfast/protocol/runtime";
+import { below, type Outcome, type Revision, randomBytes } from "@holdfast/protocol/runtime";
 import type { ClientLimits } from "../client-limits.ts";
 import {
   abortedError,
@@ -17,15 +17,15 @@ import {
   tooLargeError,
 } from "../request-error.ts";
 import { Backoff, type BackoffDeps } from "../resilience/backoff.ts";
-import { NodeHealth } from "../resilience/node-health.ts";
 import { QuorumBreaker } from "../resilience/quorum-breaker.ts";
 import type { Resilience } from "../resilience/resilience.ts";
 import { RetryBudget } from "../resilience/retry-budget.ts";
 import { SlowNodes } from "../resilience/slow-nodes.ts";
 import { WatchMonitor } from "../resilience/watch-monitor.ts";
+import { AddressBook } from "./address-book.ts";
+import { AddressRecords } from "./address-records.ts";
 import { Call, type CallConstraints, DeadlineTimer, same, TIMEOUT_MS_MAX } from "./call.ts";
 import { ClusterIdentity } from "./cluster-identity.ts";
-import type { NetworkPaths } from "./network-paths.ts";
 import { ReadCall, ReadQueue, type ReadResponse } from "./read-queue.ts";
 import { RequestDispatcher } from "./request-dispatcher.ts";
 import {
@@ -85,6 +85,7 @@ export class SessionClient {
   readonly deps: SessionDeps & BackoffDeps;
   readonly limits: ClientLimits;
   readonly cluster: ClusterIdentity;
+  readonly records: AddressRecords;
   readonly slowNodes: SlowNodes;
   readonly watchMonitor: WatchMonitor;
   /**
@@ -98,7 +99,6 @@ export class SessionClient {
   readonly #dispatcher: RequestDispatcher;
   readonly #deadlines: DeadlineTimer;
   readonly #breaker: QuorumBreaker;
-  readonly #health: NodeHealth;
   readonly #connecting = new Set<ConnectCall>();
   readonly #hasKeyspace: boolean;
   /** The size limit of the latest node. */
@@ -117,24 +117,23 @@ export class SessionClient {
     this.#writes = new WriteWindow(randomBytes(deps.random, SESSION_ID_BYTES), limits);
     this.#reads = new ReadQueue(limits);
     this.#deadlines = new DeadlineTimer(deps.clock, (now) => this.#expireCalls(now));
-    this.#health = new NodeHealth(deps.clock, deps.random);
+    const start = below(deps.random, addresses.length);
+    const book = new AddressBook(addresses, { max: limits.addressesMax, start });
+    this.records = new AddressRecords(deps.clock, deps.random, book);
     const budget = new RetryBudget(deps.clock, deps.random, limits);
     const probeDeps = { ...deps, cluster: this.cluster };
-    this.slowNodes = new SlowNodes(probeDeps, () => {
+    this.slowNodes = new SlowNodes(probeDeps, this.records, () => {
       this.#link.reviewNode();
       this.watchMonitor.review();
     });
     this.watchMonitor = new WatchMonitor(probeDeps, this.slowNodes, {
       address: () => this.address,
-      lastFailure: () => this.#link.lastFailure?.message,
+      lastFailure: () => this.records.lastFailure?.message,
       warn: (message) => options.warn?.(message),
     });
-    this.#link = new SessionLink(deps, addresses, limits, {
-      health: this.#health,
-      slowNodes: this.slowNodes,
-      budget,
-      cluster: this.cluster,
-      route: options.route,
+    const { records, slowNodes, cluster } = this;
+    const parts = { book, records, slowNodes, budget, cluster, route: options.route };
+    this.#link = new SessionLink(deps, limits, parts, {
       keyspaceMissing: (error) => {
         this.#failCalls(error, () => true);
         if (!ownsCluster) return;
@@ -154,7 +153,7 @@ export class SessionClient {
       },
       disconnected: () => {
         this.#dispatcher.disconnected();
-        const { lastFailure } = this.#link;
+        const { lastFailure } = this.records;
         if (!repeatsCalls && lastFailure !== undefined)
           this.#failCalls(lastFailure, ({ kind }) => kind !== "connect");
       },
@@ -177,10 +176,6 @@ export class SessionClient {
    */
   get addresses(): readonly string[] {
     return this.#link.addresses;
-  }
-
-  get paths(): NetworkPaths {
-    return this.#link.paths;
   }
 
   /** The address of the connected node. */
@@ -220,7 +215,7 @@ export class SessionClient {
   get resilience(): Resilience {
     const nodes = this.addresses.map((address) => ({
       address,
-      breaker: this.slowNodes.isAvoided(address) ? "open" : this.#health.breaker(address),
+      breaker: this.slowNodes.isAvoided(address) ? "open" : this.records.breaker(address),
       reads: 0,
       readMs: undefined,
     }));
@@ -481,7 +476,7 @@ export class SessionClient {
       else if (deadline < earliest) earliest = deadline;
     }
     const lastFailure =
-      this.#dispatcher.lastRejection ?? (this.#link.isReady ? undefined : this.#link.lastFailure);
+      this.#dispatcher.lastRejection ?? (this.#link.isReady ? undefined : this.records.lastFailure);
     for (const call of expired) {
       this.#end(call, (outcome) =>
         timeoutError(call.terms.timeoutMs, outcome, lastFailure ?? call.rejection),

@@ -9,16 +9,14 @@ import {
 } from "@holdfast/protocol/runtime";
 import type { ClientLimits } from "../client-limits.ts";
 import { RequestError, withKnownCode } from "../request-error.ts";
-import type { NodeHealth } from "../resilience/node-health.ts";
 import type { RetryBudget } from "../resilience/retry-budget.ts";
 import type { SlowNodes } from "../resilience/slow-nodes.ts";
-import { AddressBook } from "./address-book.ts";
-import { AddressFailures } from "./address-failures.ts";
+import type { AddressBook } from "./address-book.ts";
 import { HEDGE_MS } from "./address-policy.ts";
+import type { AddressRecords } from "./address-records.ts";
 import { Attempt, unavailable } from "./attempt.ts";
 import type { ClusterIdentity } from "./cluster-identity.ts";
 import type { LinkEvents } from "./link-events.ts";
-import { NetworkPaths } from "./network-paths.ts";
 import { SecondStream } from "./second-stream.ts";
 import {
   AT_ONCE_MS,
@@ -62,6 +60,15 @@ export interface KeyspaceRoute {
   entry(): string | undefined;
 }
 
+interface LinkParts {
+  readonly book: AddressBook;
+  readonly records: AddressRecords;
+  readonly slowNodes: SlowNodes;
+  readonly budget: RetryBudget;
+  readonly cluster: ClusterIdentity;
+  readonly route: KeyspaceRoute | undefined;
+}
+
 /**
  * Keeps one stream to one node, and connects to another node when it breaks.
  *
@@ -76,17 +83,15 @@ export interface KeyspaceRoute {
  *   calls fail, because a retry would fail too.
  */
 export class SessionLink {
-  readonly paths: NetworkPaths;
   readonly #deps: SessionDeps;
   readonly #limits: ClientLimits;
   readonly #events: LinkEvents;
   readonly #book: AddressBook;
-  readonly #health: NodeHealth;
+  readonly #records: AddressRecords;
   readonly #slowNodes: SlowNodes;
   readonly #budget: RetryBudget;
   readonly #cluster: ClusterIdentity;
   readonly #route: KeyspaceRoute | undefined;
-  readonly #failures: AddressFailures;
   /** What the node reported last. */
   #members: readonly SessionMember[] = [];
   #attempt: Attempt | undefined;
@@ -109,42 +114,21 @@ export class SessionLink {
   /** Resolves the promise of {@link endSession}. */
   #sessionEnded: () => void = noop;
 
-  constructor(
-    deps: SessionDeps,
-    addresses: readonly string[],
-    limits: ClientLimits,
-    {
-      health,
-      slowNodes,
-      budget,
-      cluster,
-      route,
-      ...events
-    }: LinkEvents & {
-      readonly health: NodeHealth;
-      readonly slowNodes: SlowNodes;
-      readonly budget: RetryBudget;
-      readonly cluster: ClusterIdentity;
-      readonly route?: KeyspaceRoute | undefined;
-    },
-  ) {
+  constructor(deps: SessionDeps, limits: ClientLimits, parts: LinkParts, events: LinkEvents) {
     this.#deps = deps;
-    this.#health = health;
-    this.#slowNodes = slowNodes;
-    this.#budget = budget;
-    this.#cluster = cluster;
     this.#limits = limits;
+    this.#book = parts.book;
+    this.#records = parts.records;
+    this.#slowNodes = parts.slowNodes;
+    this.#budget = parts.budget;
+    this.#cluster = parts.cluster;
+    this.#route = parts.route;
     this.#events = events;
-    const start = below(deps.random, addresses.length);
-    this.#book = new AddressBook(addresses, { max: limits.addressesMax, start });
-    this.#failures = new AddressFailures(deps.clock, this.#book);
-    this.paths = new NetworkPaths(addresses);
     this.#second = new SecondStream(deps.clock, {
       connect: (address) => this.#connect(address),
       isIdle: () => events.isIdle(),
       switchTo: (attempt, reply) => this.#switchTo(attempt, reply),
     });
-    this.#route = route;
     this.#chooseEntry();
     this.#home = this.#book.current;
   }
@@ -171,23 +155,16 @@ export class SessionLink {
     return this.#attempt?.degradationLevel;
   }
 
-  /**
-   * Why no node could be reached: the last failure of each address since the last accepted stream.
-   */
-  get lastFailure(): RequestError | undefined {
-    return this.#failures.summary;
-  }
-
   /** Connects, and reconnects until {@link close}. */
   open(): void {
     this.#attempt = this.#connect(this.#book.current);
-    if (this.paths.of(this.#book.current) !== "proven") this.#hedge();
+    if (this.#records.reachability(this.#book.current) !== "proven") this.#hedge();
   }
 
   /** The delay grows, so that a useless node that accepts streams cannot always beat a far one. */
   #hedge(): void {
     const delayMs = backoffMs(Math.max(0, this.#abandoned - 1), HEDGE_MS, this.#limits.openMs);
-    const choose = () => this.paths.anyProven(this.#deps.random);
+    const choose = () => this.#records.anyProven();
     this.#second.openAfter(Math.max(delayMs, this.#pauseMs()), choose, { waitsForReplies: false });
   }
 
@@ -203,7 +180,7 @@ export class SessionLink {
     const entry = this.#route?.entry();
     if (entry === undefined) return;
     this.updateAddresses();
-    this.paths.worked(entry);
+    this.#records.worked(entry);
     this.#book.choose(entry);
   }
 
@@ -222,7 +199,7 @@ export class SessionLink {
           else if (from === this.#second.attempt) this.#secondReceived(address, reply);
         },
         failed: (from, why) => {
-          this.#health.failed(address);
+          this.#records.openBreaker(address);
           if (from === this.#second.attempt) this.#secondFailed(address);
           else this.#lose(from, why, "broken");
         },
@@ -259,7 +236,7 @@ export class SessionLink {
   /** Leaves a node that keeps its connection open but does not reply. */
   stalled(silentMs: Millis): void {
     if (this.#attempt === undefined) return;
-    this.#health.failed(this.#attempt.address);
+    this.#records.openBreaker(this.#attempt.address);
     this.#slowNodes.suspect(this.#attempt.address);
     this.move(`no response for ${silentMs} ms`);
   }
@@ -273,7 +250,7 @@ export class SessionLink {
     const attempt = this.#attempt;
     if (attempt === undefined) return;
     this.#noteUnavailable(attempt.address, rejection);
-    const next = this.#book.all.find((address) => !this.#failures.isUnavailable(address));
+    const next = this.#book.all.find((address) => !this.#records.isUnavailable(address));
     if (next === undefined || this.#second.attempt !== undefined) return;
     // The requests in flight may never complete on this node.
     this.#second.open(next, { waitsForReplies: false });
@@ -281,11 +258,12 @@ export class SessionLink {
 
   /** Also reports an outage and the loss of the quorum, if no known node is available. */
   #noteUnavailable(address: string, rejection?: RequestError): void {
-    this.#failures.unavailable(address, rejection);
-    const why = this.#failures.noQuorum;
-    const isNoneAvailable = this.#book.all.every((one) => this.#failures.isUnavailable(one));
+    const at = this.#deps.clock.now();
+    this.#records.noteFailure(address, { unavailable: { at, noQuorum: rejection } });
+    const why = this.#records.noQuorum;
+    const isNoneAvailable = this.#book.all.every((one) => this.#records.isUnavailable(one));
     // A round over many silent nodes takes longer than each counts as unavailable.
-    if (isNoneAvailable || this.#failures.isLast(address)) this.#slowNodes.noteOutage();
+    if (isNoneAvailable || this.#records.isLast(address)) this.#slowNodes.noteOutage();
     if (isNoneAvailable && why !== undefined) this.#events.noQuorum(why);
   }
 
@@ -314,7 +292,7 @@ export class SessionLink {
   confirm(): void {
     this.#failedAttempts = 0;
     this.#abandoned = 0;
-    this.#failures.forgetRejections();
+    this.#records.forgetRejections();
     this.#second.switchIfIdle();
   }
 
@@ -370,9 +348,8 @@ export class SessionLink {
     const followMs = wasOnLeader ? FOLLOW_TRANSFER_MS : TO_LEADER_MS;
     const toLeaderMs = isDetour ? AT_ONCE_MS : followMs;
     const hasNewLeader = this.#learn(reply) || isDetour;
-    this.#health.keepOnly(this.#book.all);
-    this.paths.worked(attempt.address);
-    this.paths.keepOnly(this.#book.all);
+    this.#records.worked(attempt.address);
+    this.#records.prune();
     attempt.degradationLevel = reply.degradationLevel;
     // Nodes send `started` again when the members, the leader, the degradation level or the rate
     // limit have changed.
@@ -384,8 +361,7 @@ export class SessionLink {
       return;
     }
     attempt.startedAt = this.#deps.clock.now();
-    this.#health.succeeded(attempt.address);
-    this.#failures.started(attempt.address);
+    this.#records.started(attempt.address);
     this.#scheduleMove(hasNewLeader ? toLeaderMs : RETURN_HOME_MS);
     this.#events.started(reply);
   }
@@ -398,11 +374,11 @@ export class SessionLink {
     const { address } = attempt;
     const { clusterChanged } = this.#events;
     const mayIntroduce = clusterId !== 0 && !this.isReady && this.isTrusted(address);
-    if (clusterChanged !== undefined && mayIntroduce && this.#failures.isLast(address)) {
-      this.#failures.clear();
+    if (clusterChanged !== undefined && mayIntroduce && this.#records.isLast(address)) {
+      this.#records.forgetFailures();
       clusterChanged(address, clusterId);
     } else {
-      this.#health.failed(address);
+      this.#records.openBreaker(address);
       this.#lose(attempt, unavailable(address, rejection));
     }
   }
@@ -447,10 +423,10 @@ export class SessionLink {
         attempt,
         new RequestError({ ...withKnownCode(reply), outcome: "not-applied" }),
       );
-    this.#failures.rejected(attempt.address, !reply.retryable);
+    this.#records.noteFailure(attempt.address, { isRejected: !reply.retryable });
     this.#lose(attempt, error);
-    if (this.#failures.isRejectedByAll) {
-      this.#failures.forgetRejections();
+    if (this.#records.isRejectedByAll) {
+      this.#records.forgetRejections();
       this.#events.rejectedByAll(error);
     }
   }
@@ -462,7 +438,7 @@ export class SessionLink {
   #knowsKeyspaces(address: string): boolean {
     return (
       this.isReady ||
-      (this.isTrusted(address) && (this.#cluster.id === 0 || this.#failures.isLast(address)))
+      (this.isTrusted(address) && (this.#cluster.id === 0 || this.#records.isLast(address)))
     );
   }
 
@@ -471,7 +447,7 @@ export class SessionLink {
     this.#isSuspended = true;
     this.#members = [];
     this.#failedAttempts = 0;
-    this.#failures.clear();
+    this.#records.forgetFailures();
     this.#book.forget();
     this.#events.disconnected();
     this.#events.keyspaceMissing(why);
@@ -481,7 +457,8 @@ export class SessionLink {
     if (this.#attempt !== attempt) return;
     if (this.#isClosed) return this.close();
     const { startedAt } = attempt;
-    this.#failures.lost(attempt.address, why, startedAt !== undefined);
+    const failure = startedAt === undefined ? { error: why, hasNotStarted: true } : { error: why };
+    this.#records.noteFailure(attempt.address, failure);
     if (startedAt !== undefined && this.#deps.clock.now() - startedAt >= STEADY_MS)
       this.#failedAttempts = 0;
     this.#drop(attempt);
@@ -494,9 +471,9 @@ export class SessionLink {
     const mayChoose = this.#failedAttempts < this.#book.size;
     this.#book.advance({
       isAvoided: (address) =>
-        (this.#health.breaker(address) === "open" && !(mayRetry && address === attempt.address)) ||
+        (this.#records.breaker(address) === "open" && !(mayRetry && address === attempt.address)) ||
         (mayChoose && this.#slowNodes.isAvoided(address)),
-      reachabilityOf: (address) => this.paths.of(address),
+      reachabilityOf: (address) => this.#records.reachability(address),
     });
     this.#failedAttempts += 1;
     this.#events.disconnected();
@@ -516,7 +493,7 @@ export class SessionLink {
     if (this.#plan === "stay") return;
     const { min, max } = this.#plan === "leave" ? leaveMs : returnMs;
     const delayMs = min + below(this.#deps.random, max - min);
-    const isUnavailable = (address: string) => this.#failures.isUnavailable(address);
+    const isUnavailable = (address: string) => this.#records.isUnavailable(address);
     const choose = (): string =>
       this.#plan === "leave"
         ? betterNode(this.#slowNodes, this.#home, isUnavailable, this.#deps.random)
@@ -540,7 +517,7 @@ export class SessionLink {
   }
 
   #switchTo(attempt: Attempt, reply: StartedReply): void {
-    this.paths.wasOutrun(this.#book.current);
+    this.#records.wasOutrun(this.#book.current);
     if (this.#attempt !== undefined) this.#drop(this.#attempt);
     this.#events.disconnected();
     this.#book.choose(attempt.address);

@@ -17,8 +17,8 @@ import { RetryTimer } from "../resilience/retry-timer.ts";
 import type { MonitoredWatch, WatchMonitor } from "../resilience/watch-monitor.ts";
 import type { AddressBook } from "../session/address-book.ts";
 import { type AddressFacts, HEDGE_MS } from "../session/address-policy.ts";
+import type { AddressRecords } from "../session/address-records.ts";
 import { clusterChangedError } from "../session/cluster-identity.ts";
-import type { NetworkPaths } from "../session/network-paths.ts";
 import { type Change, toChanges } from "./change.ts";
 import { DeliveryQueue } from "./delivery-queue.ts";
 import { openSuccessor } from "./successor-stream.ts";
@@ -131,7 +131,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   readonly #addresses: AddressBook;
   readonly #knownAddresses: () => readonly string[];
   readonly #preferredAddresses: (() => readonly string[]) | undefined;
-  readonly #paths: NetworkPaths | undefined;
+  readonly #paths: AddressRecords | undefined;
   readonly #currentClusterId: () => number;
   /** The cluster that has first accepted the watch. The client may move to another one. */
   #clusterId: number | undefined;
@@ -193,7 +193,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
       /** The cluster that `acceptsCluster` accepts. */
       readonly clusterId?: () => number;
       /** Default: all addresses are reachable. */
-      readonly paths?: NetworkPaths;
+      readonly paths?: AddressRecords;
       /** Receives the changes instead of `next`'s callers. */
       readonly sink?: ChangeSink | undefined;
       /** Default: the watch leaves only a node that fails. */
@@ -357,11 +357,11 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
 
   #hedge(address: string): void {
     const paths = this.#paths;
-    if (paths === undefined || paths.of(address) === "proven") return;
+    if (paths === undefined || paths.reachability(address) === "proven") return;
     this.#cancelMove = this.#deps.clock.timer(HEDGE_MS, () => {
       this.#cancelMove = undefined;
-      if (paths.of(address) === "proven") return;
-      this.#openSuccessor(paths.anyProven(this.#deps.random), {
+      if (paths.reachability(address) === "proven") return;
+      this.#openSuccessor(paths.anyProven(), {
         caughtUp: () => paths.wasOutrun(address),
         failed: () => this.#hedge(address),
       });
@@ -417,7 +417,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   get #facts(): AddressFacts {
     return {
       isAvoided: (address) => this.#monitor?.isAvoided(address) === true,
-      reachabilityOf: (address) => this.#paths?.of(address) ?? "proven",
+      reachabilityOf: (address) => this.#paths?.reachability(address) ?? "proven",
       replicas: this.#preferredAddresses?.() ?? [],
     };
   }

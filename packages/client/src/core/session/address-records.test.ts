@@ -2,22 +2,24 @@ import { SeededRandom } from "@holdfast/base";
 import { expect, test } from "vitest";
 import { connectedWithSession, N1, N2, N3, track } from "../../../test/client-fixture.ts";
 import { ManualClock } from "../../../test/manual-time.ts";
-import { NodeHealth } from "./node-health.ts";
+import { AddressBook } from "./address-book.ts";
+import { AddressRecords } from "./address-records.ts";
 
 test("a node that fails is avoided for at most 4 s, then tried again, and used after a success", () => {
   const clock = new ManualClock();
-  const health = new NodeHealth(clock, new SeededRandom(1));
-  expect(health.breaker(N1)).toBe("closed");
+  const book = new AddressBook([N1], { max: 1, start: 0 });
+  const records = new AddressRecords(clock, new SeededRandom(1), book);
+  expect(records.breaker(N1)).toBe("closed");
 
   for (let failures = 1; failures <= 20; failures++) {
-    health.failed(N1);
-    expect(health.breaker(N1)).toBe("open");
+    records.openBreaker(N1);
+    expect(records.breaker(N1)).toBe("open");
     clock.step(clock.now() + 4_000);
-    expect(health.breaker(N1)).toBe("half-open");
+    expect(records.breaker(N1)).toBe("half-open");
   }
 
-  health.succeeded(N1);
-  expect(health.breaker(N1)).toBe("closed");
+  records.started(N1);
+  expect(records.breaker(N1)).toBe("closed");
 });
 
 test("a client that loses its node does not wait for one that did not reply a moment ago", async () => {
