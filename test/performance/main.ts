@@ -110,7 +110,7 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
   },
   node: {
     about:
-      "puts, hot keys, locks and lists from Node, versus 0.5.0, etcd, ZooKeeper, NATS and Valkey",
+      "each feature and interface from Node, versus 0.5.0 and other stores; try --only targets",
     options: ["only", "store", "rounds", "seconds"],
     baseline: () => "baseline",
     run: measureNode,

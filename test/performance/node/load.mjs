@@ -4,131 +4,54 @@
 import { createInterface } from "node:readline";
 import { setTimeout as pause } from "node:timers/promises";
 import { CLIENTS } from "./clients.mjs";
+import { WORKLOADS } from "./workloads.mjs";
 
-const CALLERS = 64;
-/** The puts in flight while the keys of a list are written. */
-const FILLERS = 512;
-const STOCK = 1_000_000_000;
 const STARTS_WITHIN_MS = 60_000;
-/** Some stores read from a replica that may lag. */
-const CATCH_UP_MS = 200;
 
-const { kind, directory, addresses, distant } = JSON.parse(process.argv[2]);
-const clients = new Map();
-const filled = new Set();
-let orders = 0;
+const store = JSON.parse(process.argv[2]);
+/** The connected clients, by their kind and distance. */
+const connected = new Map();
 
-async function connect(isDistant) {
+async function connect(kind, isDistant) {
+  const addresses = isDistant ? store.distant : store.addresses;
   for (const startedAt = performance.now(); ; await pause(500)) {
     try {
-      return await CLIENTS[kind](directory, isDistant ? distant : addresses, isDistant);
+      return await CLIENTS[kind]({ ...store, addresses, isDistant });
     } catch (error) {
       if (performance.now() - startedAt > STARTS_WITHIN_MS) throw error;
     }
   }
 }
 
-async function forAll(items, call, callers = CALLERS) {
-  const rest = items.values();
-  const work = async () => {
-    for (const item of rest) await call(item);
-  };
-  await Promise.all(Array.from({ length: callers }, work));
+async function clientsOf(kind, count, isDistant = false) {
+  const clients = connected.getOrInsert(`${kind} ${isDistant}`, []);
+  while (clients.length < count) clients.push(await connect(kind, isDistant));
+  return clients;
 }
-
-function argumentsOf(call, keys) {
-  if (call !== "transfer")
-    return [keys[Math.floor(Math.random() * keys.length)], `order.${orders++}`];
-  // The popularity of an account is about inversely proportional to its rank.
-  const popular = () => keys[Math.floor(keys.length ** Math.random()) - 1];
-  const [from, to] = [popular(), popular()];
-  return from === to ? argumentsOf(call, keys) : [from, to];
-}
-
-/** Each returns the call to repeat, and may return a check of the calls' effects. */
-const WORKLOADS = {
-  async stock(first, { call, keys: count, valueBytes = 0 }) {
-    const keys = Array.from({ length: count }, (_, at) => `stock.${at}`);
-    await forAll(keys, (key) => first.put(key, `${STOCK}`.padEnd(valueBytes)));
-    await pause(CATCH_UP_MS);
-    const check = async (done, failed) => {
-      await pause(CATCH_UP_MS);
-      let taken = 0;
-      await forAll(keys, async (key) => {
-        const left = Number(await first.get(key));
-        taken += STOCK - left;
-      });
-      const [min, max] = call === "transfer" ? [0, 0] : [done, done + failed];
-      if (taken < min || taken > max)
-        throw new Error(`${done} calls of ${kind} have taken ${taken}`);
-    };
-    return { once: (client) => client[call](...argumentsOf(call, keys)), check };
-  },
-
-  put: (_, { keys, valueBytes }) => ({
-    once: (client) => client.put(`put.${orders++ % keys}`, "v".repeat(valueBytes)),
-  }),
-
-  withLock(_, { keys, callers = CALLERS }) {
-    const held = new Set();
-    let overlaps = 0;
-    const hold = async (name) => {
-      if (held.has(name)) overlaps++;
-      held.add(name);
-      await new Promise(setImmediate);
-      held.delete(name);
-    };
-    return {
-      once(client, caller) {
-        const name = `locks/${keys}.${caller % keys}`;
-        return client.withLock(name, () => hold(name), callers > keys);
-      },
-      check() {
-        if (overlaps > 0) throw new Error(`a lock of ${kind} had two holders ${overlaps} times`);
-      },
-    };
-  },
-
-  async list(first, { keys: count, valueBytes }) {
-    const prefix = `list.${count}.`;
-    if (!filled.has(prefix)) {
-      const keys = Array.from({ length: count }, (_, at) => prefix + at);
-      await forAll(keys, (key) => first.put(key, "v".repeat(valueBytes)), FILLERS);
-      filled.add(prefix);
-    }
-    let short = 0;
-    return {
-      async once(client) {
-        if ((await client.list(prefix)) !== count) short++;
-      },
-      check() {
-        if (short > 0) throw new Error(`${short} lists of ${kind} had the wrong length`);
-      },
-    };
-  },
-};
 
 async function run(workload) {
-  const { call, applications, callers = CALLERS, isDistant, seconds } = workload;
-  if (!clients.has(isDistant)) clients.set(isDistant, []);
-  const own = clients.get(isDistant);
-  while (own.length < applications) own.push(await connect(isDistant));
-  const { once, check } = await (WORKLOADS[call] ?? WORKLOADS.stock)(own[0], workload);
+  const { call, via = store.kind, applications = 1, callers, isDistant, calls, seconds } = workload;
+  const clients = await clientsOf(via, applications, isDistant);
+  // The usual client writes the keys of a workload, unless they belong in another store.
+  const [usual] = via === "memory" ? clients : await clientsOf(store.kind, 1);
+  const setting = { usual, first: clients[0], connect: () => connect(via) };
+  const { once, check } = await WORKLOADS[call](workload, setting);
   const counted = new Array(applications).fill(0);
   let [done, failed] = [0, 0];
   const startedAt = performance.now();
   const endsAt = startedAt + 1000 * seconds;
+  const isOver = () => (calls > 0 ? done + failed >= calls : performance.now() >= endsAt);
   // A single call may take a large part of the turn, so a lone caller's last one counts too.
   const isAlone = callers === 1;
   const repeat = async (_, caller) => {
-    while (performance.now() < endsAt) {
-      await once(own[caller % applications], caller).then(
-        () => {
-          done++;
-          if (isAlone || performance.now() < endsAt) counted[caller % applications]++;
-        },
-        () => failed++,
-      );
+    while (!isOver()) {
+      try {
+        await once(clients[caller % applications], caller);
+        done++;
+        if (isAlone || !isOver()) counted[caller % applications]++;
+      } catch (error) {
+        if (failed++ === 0) process.stderr.write(`${call} of ${store.kind} failed: ${error}\n`);
+      }
     }
   };
   await Promise.all(Array.from({ length: callers }, repeat));
@@ -140,3 +63,4 @@ async function run(workload) {
 
 for await (const line of createInterface({ input: process.stdin }))
   process.stdout.write(`${JSON.stringify(await run(JSON.parse(line)))}\n`);
+process.exit();

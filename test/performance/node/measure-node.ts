@@ -1,161 +1,162 @@
-// The case `node` of the benchmark: puts, hot keys, locks and lists through several Node clients.
+// The case `node` of the benchmark: each feature through each interface, from Node.
 import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { type BenchFlags, UsageError } from "../options.ts";
 import { type Row, show } from "../report.ts";
-import { BASELINE, PEERS, type RunningStore, startStore } from "./stores.ts";
+import { CASES, type Case, type Workload } from "./cases.ts";
+import { BASELINE, prepareEmbedded, type RunningStore, startStore } from "./stores.ts";
 
 const LOAD = fileURLToPath(new URL("load.mjs", import.meta.url));
-const WARM_UP_SECONDS = 5;
-
-/** What `load.mjs` runs. */
-interface Workload {
-  readonly call: "take" | "takeBounded" | "transfer" | "put" | "withLock" | "list";
-  readonly applications: number;
-  /** Of all applications together. Default: 64. */
-  readonly callers?: number;
-  readonly keys: number;
-  readonly valueBytes?: number;
-  readonly isDistant?: true;
-}
-
-interface Case extends Workload {
-  readonly name: string;
-  readonly title: string;
-  /** The lowest ratio to the baseline. */
-  readonly atLeast: number;
-  /** The other stores that run it. */
-  readonly peers?: readonly string[];
-  /** Default: {@link WARM_UP_SECONDS}. */
-  readonly warmUpSeconds?: number;
-}
+const HOLDFASTS: readonly string[] = [BASELINE, "holdfast"];
+const TURN_SECONDS = 1;
+const WARM_UP_SECONDS = 2;
+/** A warm-up for a first list reads this many keys, again and again. */
+const WARM_UP_KEYS = 5_000;
 
 interface Turn {
+  /** Calls per second. */
   readonly rate: number;
   readonly failed: number;
   /** The rate of the slowest application, as a part of a fair share. */
   readonly share: number;
 }
 
-const ONE = { call: "take", applications: 1, keys: 1 } as const;
-const FOUR = { ...ONE, applications: 4 } as const;
-const BOUNDED = { call: "takeBounded", atLeast: 20 } as const;
-const LOCK = { call: "withLock", peers: ["etcd"] } as const;
-const ALONE = { applications: 1, callers: 1, valueBytes: 100 } as const;
-const LIST = { ...ALONE, call: "list", atLeast: 2, peers: ["etcd"] } as const;
-const CASES: readonly Case[] = [
-  // A store with few writes stays cold for long, so this case comes first and has no warm-up.
-  {
-    ...ALONE,
-    name: "put",
-    title: "one put at a time, from a cold start",
-    call: "put",
-    keys: 1000,
-    atLeast: 1.5,
-    peers: PEERS,
-    warmUpSeconds: 0,
-  },
-  { ...ONE, name: "hot", title: "one application", atLeast: 10, peers: PEERS },
-  { ...FOUR, name: "hot-4", title: "four applications", atLeast: 4, peers: PEERS },
-  { ...ONE, ...BOUNDED, name: "bounded", title: "bounded add, one application" },
-  { ...FOUR, ...BOUNDED, name: "bounded-4", title: "bounded add, four applications" },
-  { ...ONE, name: "spread", title: "2,000 keys", keys: 2000, atLeast: 1, peers: PEERS },
-  {
-    ...FOUR,
-    name: "skew",
-    title: "transfers among 1,000 skewed accounts",
-    call: "transfer",
-    keys: 1000,
-    atLeast: 1,
-  },
-  { ...ONE, name: "large", title: "a value of 10 KB", valueBytes: 10_000, atLeast: 1 },
-  { ...FOUR, name: "distant", title: "four applications, 20 ms away", isDistant: true, atLeast: 1 },
-  { ...LOCK, name: "locks", title: "64 uncontended locks", applications: 1, keys: 64, atLeast: 2 },
-  {
-    ...LOCK,
-    name: "lock-16",
-    title: "one lock, 16 waiters in four applications",
-    applications: 4,
-    callers: 16,
-    keys: 1,
-    atLeast: 3,
-  },
-  { ...LIST, name: "list-10k", title: "a repeated list of 10,000 keys", keys: 10_000 },
-  { ...LIST, name: "list-200k", title: "a repeated list of 200,000 keys", keys: 200_000 },
-];
+/** A store and its workload. */
+interface Contender {
+  readonly name: string;
+  readonly store: string;
+  readonly workload: Workload;
+  readonly turns: Turn[];
+}
 
-/** All stores run at once, and take turns in each round. */
+/** The stores of a case run at once, and take turns in each round. */
 export async function measureNode(flags: BenchFlags): Promise<readonly Row[]> {
-  const { only, store: peers = [...PEERS], rounds = "3", seconds = "2" } = flags;
-  const cases = CASES.filter(({ name }) => only?.includes(name) ?? true);
-  if (cases.length === 0)
-    throw new UsageError(`--only takes one of ${CASES.map(({ name }) => name).join(", ")}`);
-  const stores = new Map<string, RunningStore & { readonly load: Load }>();
-  try {
-    const isNeeded = (name: string) =>
-      !PEERS.includes(name) || cases.some((one) => one.peers?.includes(name));
-    for (const name of new Set([BASELINE, "holdfast", ...peers.filter(isNeeded)])) {
-      const store = await startStore(name);
-      stores.set(name, { ...store, load: startLoad(store) });
+  const others = new Set(CASES.flatMap(({ peers = [] }) => peers));
+  if (flags.store?.some((name) => !HOLDFASTS.includes(name) && !others.has(name)))
+    throw new UsageError(`--store takes holdfast, ${[...others].join(", ")}`);
+  const rounds = Number(flags.rounds ?? 3);
+  await using loads = new Loads();
+  const rows: Row[] = [];
+  for (const one of selectedCases(flags.only)) {
+    const startedAt = performance.now();
+    const contenders = contendersOf(one, rounds, flags);
+    await loads.prepare(one, contenders);
+    for (const contender of contenders) await warmUp(loads, one, contender);
+    for (let round = 0; round < rounds; round++)
+      for (const { store, workload, turns } of contenders)
+        turns.push(await loads.run(store, workload));
+    show(`measured in ${Math.round((performance.now() - startedAt) / 1000)} s: ${one.title}`);
+    rows.push(...rowsOf(one, contenders));
+  }
+  return rows;
+}
+
+async function warmUp(loads: Loads, one: Case, { store, workload }: Contender): Promise<void> {
+  const { warmUpSeconds: seconds = WARM_UP_SECONDS } = one;
+  const keys = one.isFirst ? WARM_UP_KEYS : one.keys;
+  if (seconds > 0) await loads.run(store, { ...workload, keys, isFirst: false, calls: 0, seconds });
+}
+
+function selectedCases(only: readonly string[] | undefined): readonly Case[] {
+  const groups = new Set(CASES.flatMap((one) => one.groups));
+  const names = CASES.map(({ name }) => name);
+  if (only?.some((name) => !groups.has(name) && !names.includes(name)))
+    throw new UsageError(
+      `--only takes a group (${[...groups].join(", ")}) or a case (${names.join(", ")})`,
+    );
+  return CASES.filter(
+    (one) => only?.some((name) => name === one.name || one.groups.includes(name)) ?? true,
+  );
+}
+
+function contendersOf(one: Case, rounds: number, flags: BenchFlags): readonly Contender[] {
+  const seconds = Number(flags.seconds ?? one.seconds ?? TURN_SECONDS);
+  const calls = one.calls ?? Math.ceil((one.coldCalls ?? 0) / rounds);
+  const contender = (name: string, store: string, changes?: Partial<Workload>): Contender => ({
+    name,
+    store,
+    workload: { ...one, seconds, calls, ...changes },
+    turns: [],
+  });
+  const peers = one.peers?.filter((name) => flags.store?.includes(name) ?? true) ?? [];
+  return [
+    ...HOLDFASTS.map((name) => contender(name, name)),
+    // No peer keeps lists in memory, so writing new keys for each turn would only take time.
+    ...peers.map((name) => contender(name, name, { isFirst: false })),
+    ...(one.plain ? [contender(`a plain ${one.plain}`, "holdfast", { call: one.plain })] : []),
+  ];
+}
+
+function rowsOf(one: Case, contenders: readonly Contender[]): readonly Row[] {
+  const { title, unit, keys, speedup, applications = 1 } = one;
+  const own = contenders.find(({ name }) => name === "holdfast")?.turns ?? [];
+  const failures = (some: readonly Turn[]) => some.reduce((sum, { failed }) => sum + failed, 0);
+  const figure = ({ rate }: Turn) => (unit === "ms" ? 1000 / rate : rate * (unit ? keys : 1));
+  const targetOf = (times: number) => (unit === "ms" ? { atMost: 1 / times } : { atLeast: times });
+  const rows = contenders
+    .filter(({ name }) => name !== "holdfast")
+    .map(({ name, turns }) => ({
+      title: `${title}: ${unit ?? "calls/s"}, versus ${name}`,
+      measured: own.map(figure),
+      against: turns.map(figure),
+      failed: { measured: failures(own), against: failures(turns) },
+      target: name === BASELINE && speedup !== undefined ? targetOf(speedup) : undefined,
+    }));
+  if (applications === 1) return rows;
+  const measured = own.map(({ share }) => share);
+  return [...rows, { title: `${title}: smallest share`, measured, target: { atLeast: 0.5 } }];
+}
+
+/** The running stores, each with its load program. Consecutive cases share them if they can. */
+class Loads implements AsyncDisposable {
+  readonly #loads = new Map<string, Load>();
+  #isEmbedded = false;
+
+  async prepare({ isEmbedded, coldCalls }: Case, contenders: readonly Contender[]): Promise<void> {
+    if (coldCalls !== undefined || this.#isEmbedded !== (isEmbedded ?? false))
+      await this[Symbol.asyncDispose]();
+    this.#isEmbedded = isEmbedded ?? false;
+    for (const { store } of contenders) {
+      if (this.#loads.has(store)) continue;
+      this.#loads.set(store, startLoad(await (isEmbedded ? prepareEmbedded : startStore)(store)));
     }
-    const rows: Row[] = [];
-    for (const one of cases) {
-      const loads = [...stores].filter(
-        ([name]) => one.peers?.includes(name) || !PEERS.includes(name),
-      );
-      const turns = new Map(loads.map(([name]) => [name, [] as Turn[]]));
-      const { warmUpSeconds = WARM_UP_SECONDS } = one;
-      for (const [, { load }] of loads) await load.run(one, warmUpSeconds);
-      for (let round = 0; round < Number(rounds); round++)
-        for (const [name, { load }] of loads)
-          turns.get(name)?.push(await load.run(one, Number(seconds)));
-      show(`measured: ${one.title}`);
-      rows.push(...rowsOf(one, turns));
-    }
-    return rows;
-  } finally {
-    for (const { load, stop } of stores.values()) {
-      load.stop();
-      await stop();
-    }
+  }
+
+  run(store: string, workload: Workload): Promise<Turn> {
+    return (this.#loads.get(store) as Load).run(workload);
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await Promise.all(this.#loads.values().map((load) => load.stop()));
+    this.#loads.clear();
   }
 }
 
-function rowsOf(one: Case, turns: ReadonlyMap<string, readonly Turn[]>): readonly Row[] {
-  const own = turns.get("holdfast") ?? [];
-  const failures = (some: readonly Turn[]) => some.reduce((sum, { failed }) => sum + failed, 0);
-  const rows = [...turns]
-    .filter(([name]) => name !== "holdfast")
-    .map(([name, others]) => ({
-      title: `${one.title}: calls/s, versus ${name}`,
-      measured: own.map(({ rate }) => rate),
-      against: others.map(({ rate }) => rate),
-      failed: { measured: failures(own), against: failures(others) },
-      target: name === BASELINE ? { atLeast: one.atLeast } : undefined,
-    }));
-  if (one.applications === 1) return rows;
-  const measured = own.map(({ share }) => share);
-  return [...rows, { title: `${one.title}: smallest share`, measured, target: { atLeast: 0.5 } }];
-}
-
 interface Load {
-  run(workload: Workload, seconds: number): Promise<Turn>;
-  stop(): void;
+  run(workload: Workload): Promise<Turn>;
+  /** Also stops the store. */
+  stop(): Promise<void>;
 }
 
-function startLoad({ client }: RunningStore): Load {
+function startLoad({ client, stop }: RunningStore): Load {
   const child = spawn(process.execPath, [LOAD, JSON.stringify(client)], {
     stdio: ["pipe", "pipe", "inherit"],
   });
+  const exited = once(child, "exit");
   const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
   return {
-    async run(workload, seconds) {
-      child.stdin.write(`${JSON.stringify({ ...workload, seconds })}\n`);
+    async run(workload) {
+      child.stdin.write(`${JSON.stringify(workload)}\n`);
       const { value, done } = await lines.next();
       if (done === true) throw new Error(`the load program of ${client.kind} has ended`);
       return JSON.parse(value);
     },
-    stop: () => void child.kill(),
+    async stop() {
+      child.kill("SIGKILL");
+      await exited;
+      await stop();
+    },
   };
 }

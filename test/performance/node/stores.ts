@@ -8,12 +8,12 @@ import { freePorts, startCluster, temporaryDirectory } from "@holdfast/testkit";
 import { etcdTool } from "../../etcd/etcd-tools.ts";
 import { cached, useCachedPrograms } from "../../support/cache.ts";
 import { checkoutOf } from "../gray/testbed.ts";
+import { THIS_CHECKOUT } from "../load-process.ts";
 import { UsageError } from "../options.ts";
 
 export const BASELINE = "0.5.0";
 export const PEERS: readonly string[] = ["etcd", "zookeeper", "nats", "valkey"];
 const CLIENTS = [
-  "etcd3@1.1.2",
   "ioredis@6.1.0",
   "@nats-io/kv@3.4.0",
   "@nats-io/transport-node@3.4.0",
@@ -27,8 +27,12 @@ export interface RunningStore {
   readonly client: {
     readonly kind: string;
     readonly directory: string;
-    readonly addresses: readonly string[];
+    /** A directory for the client's files. */
+    readonly scratch: string;
+    readonly addresses?: readonly string[];
     readonly distant?: readonly string[];
+    /** The store's command-line client. */
+    readonly command?: readonly string[];
   };
   stop(): Promise<unknown>;
 }
@@ -86,11 +90,12 @@ const COMMANDS: Readonly<Record<string, Command>> = {
 
 export async function startStore(name: string): Promise<RunningStore> {
   if (name === "holdfast" || name === BASELINE) return startHoldfast(checkoutOf(name));
-  const command = COMMANDS[name];
-  if (command === undefined) throw new UsageError(`--store takes holdfast, ${PEERS.join(", ")}`);
+  const command = COMMANDS[name] as Command;
   useCachedPrograms();
   const libraries = cached("node-clients");
-  execFileSync("npm", ["install", "--ignore-scripts", `--prefix=${libraries}`, ...CLIENTS]);
+  // The tests depend on etcd's client anyway.
+  if (name !== "etcd")
+    execFileSync("npm", ["install", "--ignore-scripts", `--prefix=${libraries}`, ...CLIENTS]);
   const files = await temporaryDirectory();
   const ports = await freePorts(9);
   const replicas = [1, 2, 3].map((number): Replica => {
@@ -109,7 +114,13 @@ export async function startStore(name: string): Promise<RunningStore> {
   });
   const addresses = replicas.map(({ client }) => `${HOST}:${client}`);
   return {
-    client: { kind: name, directory: libraries, addresses },
+    client: {
+      kind: name,
+      directory: libraries,
+      scratch: files.path,
+      addresses,
+      command: [etcdTool("etcdctl")],
+    },
     async stop() {
       await Promise.all(servers.map((server) => server.kill("SIGKILL") && once(server, "exit")));
       await files[Symbol.asyncDispose]();
@@ -117,15 +128,33 @@ export async function startStore(name: string): Promise<RunningStore> {
   };
 }
 
+/** Holdfast or `level` inside the load program, which opens it. */
+export async function prepareEmbedded(name: string): Promise<RunningStore> {
+  const files = await temporaryDirectory();
+  const library =
+    name === "level"
+      ? { kind: name, directory: join(THIS_CHECKOUT, "packages/storage") }
+      : { kind: "embedded", directory: checkoutOf(name) };
+  return { client: { ...library, scratch: files.path }, stop: () => files.remove() };
+}
+
 async function startHoldfast(directory: string): Promise<RunningStore> {
+  const program = join(directory, "packages/holdfast/bin/holdfast.mjs");
+  const files = await temporaryDirectory();
   const cluster = await startCluster({ start: [] });
-  for (const node of cluster.nodes)
-    node.command = join(directory, "packages/holdfast/bin/holdfast.mjs");
+  for (const node of cluster.nodes) node.command = program;
   await cluster.start();
   const distant = await Promise.all(cluster.endpoints.map(startDelay));
   return {
-    client: { kind: "holdfast", directory, addresses: cluster.endpoints, distant },
-    stop: () => cluster.stop(),
+    client: {
+      kind: "holdfast",
+      directory,
+      scratch: files.path,
+      addresses: cluster.endpoints,
+      distant,
+      command: [process.execPath, program],
+    },
+    stop: () => Promise.all([cluster.stop(), files.remove()]),
   };
 }
 

@@ -1,0 +1,252 @@
+// The cases of `npm run bench -- node`, in the order in which they run.
+import { PEERS } from "./stores.ts";
+
+/** What `load.mjs` runs in one turn. */
+export interface Workload {
+  /** One of `workloads.mjs`. */
+  readonly call: string;
+  /** One of `clients.mjs`. Default: the store's usual client. */
+  readonly via?: "etcd" | "gateway" | "command" | "memory";
+  /** Default: 1. */
+  readonly applications?: number;
+  /** Of all applications together. */
+  readonly callers: number;
+  readonly keys: number;
+  readonly valueBytes?: number;
+  readonly isDistant?: true;
+  /** Each turn gets keys that nobody has read yet. */
+  readonly isFirst?: boolean;
+  /** A turn ends after this many calls, instead of after `seconds`. */
+  readonly calls?: number;
+  readonly seconds?: number;
+}
+
+export interface Case extends Workload {
+  readonly name: string;
+  readonly title: string;
+  /** Further names for `--only`. */
+  readonly groups: readonly string[];
+  /** Default: calls/s. A call of a case with keys/s handles all of its keys. */
+  readonly unit?: "keys/s" | "ms";
+  /** How many times as fast as the baseline Holdfast must be. */
+  readonly speedup?: number | undefined;
+  /** The other stores that run it. */
+  readonly peers?: readonly string[];
+  /** Holdfast also runs this call with the same callers, to show what the feature adds. */
+  readonly plain?: string;
+  /** The stores run inside the application, instead of as clusters. */
+  readonly isEmbedded?: true;
+  /** The rounds share this many calls on new clusters. */
+  readonly coldCalls?: number;
+  /** 0: no warm-up. */
+  readonly warmUpSeconds?: number;
+}
+
+type Template = Omit<Case, "name" | "title" | "keys">;
+
+/** The group of the cases with the project's targets for single calls, locks and lists. */
+const TARGETS = "targets";
+const LIST_SIZES = [10_000, 200_000];
+const BULK_SIZES = [20_000, 200_000];
+const POINT_SIZES = [5_000, 50_000];
+const RANGE_SIZES = [1_000, 10_000];
+
+/** The name of each case ends with its size, such as `-10k`. `name` itself becomes a group. */
+function sized(name: string, title: string, sizes: readonly number[], template: Template): Case[] {
+  return sizes.map((keys) => ({
+    ...template,
+    name: `${name}-${keys / 1000}k`,
+    title: `${title}, ${keys.toLocaleString("en")} keys`,
+    groups: [name, ...template.groups],
+    keys,
+  }));
+}
+
+/** Only the smaller size has a target, because both take the same path. */
+function withTarget(speedup: number, cases: readonly Case[]): Case[] {
+  return cases.map((one, at) =>
+    at === 0 ? { ...one, speedup, groups: [...one.groups, TARGETS] } : one,
+  );
+}
+
+const COLD = {
+  groups: ["cold", TARGETS],
+  call: "put",
+  callers: 1,
+  keys: 1000,
+  coldCalls: 5000,
+  warmUpSeconds: 0,
+  speedup: 1.5,
+} as const;
+const COLD_PUTS: readonly Case[] = [
+  {
+    ...COLD,
+    name: "etcd-put",
+    title: "the first 5,000 puts, one at a time, by etcd's client",
+    via: "etcd",
+    peers: ["etcd"],
+  },
+  { ...COLD, name: "put", title: "the first 5,000 puts, one at a time", peers: PEERS },
+];
+
+const ONE = {
+  groups: ["purchases"],
+  call: "take",
+  callers: 64,
+  keys: 1,
+  seconds: 2,
+  warmUpSeconds: 5,
+  speedup: 1,
+} as const;
+const FOUR = { ...ONE, applications: 4 } as const;
+const BOUNDED = { call: "takeBounded", speedup: 20 } as const;
+const PURCHASES: readonly Case[] = [
+  { ...ONE, name: "hot", title: "one application", speedup: 10, peers: PEERS },
+  { ...FOUR, name: "hot-4", title: "four applications", speedup: 4, peers: PEERS },
+  { ...ONE, ...BOUNDED, name: "bounded", title: "bounded add, one application" },
+  { ...FOUR, ...BOUNDED, name: "bounded-4", title: "bounded add, four applications" },
+  { ...ONE, name: "spread", title: "2,000 keys", keys: 2000, peers: PEERS },
+  {
+    ...FOUR,
+    name: "skew",
+    title: "transfers among 1,000 skewed accounts",
+    call: "transfer",
+    keys: 1000,
+  },
+  { ...ONE, name: "large", title: "a value of 10 KB", valueBytes: 10_000 },
+  { ...FOUR, name: "distant", title: "four applications, 20 ms away", isDistant: true },
+];
+
+const LOCK = { groups: ["lock", TARGETS], call: "withLock", peers: ["etcd"] } as const;
+const LOCKS: readonly Case[] = [
+  { ...LOCK, name: "locks", title: "64 uncontended locks", callers: 64, keys: 64, speedup: 2 },
+  {
+    ...LOCK,
+    name: "lock-16",
+    title: "one lock, 16 waiters in four applications",
+    applications: 4,
+    callers: 16,
+    keys: 1,
+    speedup: 3,
+  },
+];
+
+const BUSY = { groups: ["in-flight"], callers: 256, peers: ["etcd"] } as const;
+const IN_FLIGHT = ["put", "get"].flatMap((call) =>
+  withTarget(1, sized(`${call}-256`, `256 ${call}s in flight`, POINT_SIZES, { ...BUSY, call })),
+);
+
+const FEATURES = Object.entries({
+  ttl: ["putWithTtl", "256 puts with a TTL in flight"],
+  add: ["add", "256 adds to one counter in flight"],
+  update: ["update", "256 updates of a collection in flight"],
+  lease: ["lease", "256 leases in flight, each granted and revoked"],
+} as const).flatMap(([name, [call, title]]) =>
+  sized(name, title, POINT_SIZES, { groups: ["features"], callers: 256, call, plain: "put" }),
+);
+
+const GATEWAY = { groups: ["json"], via: "gateway", callers: 32, peers: ["etcd"] } as const;
+const JSON_CALLS = [
+  ...["put", "get"].flatMap((call) => {
+    const title = `JSON gateway, 32 ${call}s in flight`;
+    return withTarget(1.5, sized(`json-${call}`, title, POINT_SIZES, { ...GATEWAY, call }));
+  }),
+  ...sized("json-list", "JSON gateway, a range", RANGE_SIZES, {
+    ...GATEWAY,
+    call: "list",
+    callers: 1,
+    unit: "keys/s",
+  }),
+];
+
+const TIMED = { callers: 1, unit: "ms", warmUpSeconds: 0.5 } as const;
+const COMMAND = { ...TIMED, groups: ["cli"], via: "command", peers: ["etcd"] } as const;
+const COMMANDS = [
+  ...sized("cli-get", "the command get, for one key", POINT_SIZES, { ...COMMAND, call: "get" }),
+  ...sized("cli-list", "the command get --prefix", RANGE_SIZES, { ...COMMAND, call: "list" }),
+];
+
+const ONCE = { callers: 1, calls: 1, unit: "keys/s", warmUpSeconds: 0 } as const;
+const BULK_CALL = { ...ONCE, groups: ["bulk"] } as const;
+const BULK_COMMAND = { ...ONCE, groups: ["bulk", "cli"], via: "command" } as const;
+const BULK = (
+  [
+    ["mirror", "a new mirror", { ...BULK_CALL, call: "mirror", plain: "list" }],
+    ["collection", "a list of a collection", { ...BULK_CALL, call: "collection", plain: "list" }],
+    ["replay", "a watch of past puts", { ...BULK_CALL, call: "replay", peers: ["etcd"] }],
+    ["export", "kv export", { ...BULK_COMMAND, call: "export", peers: ["etcd"] }],
+    ["import", "kv import", { ...BULK_COMMAND, call: "import" }],
+    ["delete", "a deletion of a prefix", { ...BULK_CALL, call: "delete", peers: ["etcd"] }],
+  ] as const
+).flatMap(([name, title, template]) => sized(name, title, BULK_SIZES, template));
+
+/** Holdfast serves a repeated list from memory, so a first one is a case of its own. */
+function lists(prefix: string, kind: string, more: Partial<Template>): Case[] {
+  const groups = [`${prefix}lists`, TARGETS, ...(more.groups ?? [])];
+  const list = { ...more, groups, call: "list", callers: 1, unit: "keys/s", speedup: 2 } as const;
+  const first = { ...list, ...ONCE, isFirst: true, warmUpSeconds: 1 } as const;
+  return [
+    ...sized(`${prefix}first-list`, `a first ${kind}`, LIST_SIZES, first),
+    ...sized(`${prefix}list`, `a repeated ${kind}`, LIST_SIZES, { ...list, seconds: 0.5 }),
+  ];
+}
+
+const EMBEDDED = { groups: ["embedded"], isEmbedded: true, peers: ["level"] } as const;
+const EMBEDDED_CALLS = ["put", "get"].flatMap((call) => [
+  ...[1, 256].flatMap((callers) => {
+    const title = `embedded ${call}s, ${callers} in flight`;
+    return sized(`embedded-${call}-${callers}`, title, POINT_SIZES, { ...EMBEDDED, call, callers });
+  }),
+  ...sized(`memory-${call}`, `${call}s in memory, one at a time`, POINT_SIZES, {
+    ...EMBEDDED,
+    via: "memory",
+    peers: [],
+    call,
+    callers: 1,
+  }),
+]);
+
+const START = { ...TIMED, groups: ["start"], keys: 0 } as const;
+const CONNECT: Case = {
+  ...START,
+  name: "connect",
+  title: "connect, put and close",
+  call: "reconnect",
+  peers: ["etcd"],
+};
+const EMBEDDED_START = { ...EMBEDDED, ...START } as const;
+const EMBEDDED_STARTS: readonly Case[] = [
+  { ...EMBEDDED_START, name: "load", title: "a process that loads the library", call: "load" },
+  {
+    ...EMBEDDED_START,
+    name: "open-memory",
+    title: "open in memory, put and close",
+    call: "reconnect",
+    via: "memory",
+    peers: [],
+  },
+  { ...EMBEDDED_START, name: "open", title: "open a directory, put and close", call: "reconnect" },
+  {
+    ...EMBEDDED_START,
+    name: "start-cluster",
+    title: "start and stop a test cluster of three nodes",
+    call: "startCluster",
+    peers: [],
+  },
+];
+
+export const CASES: readonly Case[] = [
+  ...COLD_PUTS,
+  ...PURCHASES,
+  ...LOCKS,
+  ...IN_FLIGHT,
+  ...FEATURES,
+  ...JSON_CALLS,
+  ...COMMANDS,
+  CONNECT,
+  ...lists("", "list", { peers: ["etcd"] }),
+  ...BULK,
+  ...EMBEDDED_STARTS,
+  ...EMBEDDED_CALLS,
+  ...lists("embedded-", "embedded list", EMBEDDED),
+];
