@@ -1,10 +1,19 @@
+import type { IncomingMessage, ServerResponse } from "node:http";
 import { status } from "@grpc/grpc-js";
 import { excerpt, fullStatus } from "@holdfast/grpc-http2";
 import type { WireStatus } from "@holdfast/protocol";
 import { OverloadedError } from "@holdfast/replica";
-import type { FastifyReply } from "fastify";
 import { messageWithoutPassword } from "../decoder-texts.ts";
 import { TOO_MANY_REQUESTS } from "../grpc/too-many-requests.ts";
+
+/** etcd sends no charset. */
+export const JSON_TYPE = "application/json";
+
+/** A call over HTTP. */
+export interface Exchange {
+  readonly request: IncomingMessage;
+  readonly response: ServerResponse;
+}
 
 /** The HTTP status for each gRPC code, as in etcd's gateway. */
 const HTTP_STATUSES: ReadonlyMap<status, number> = new Map([
@@ -47,6 +56,19 @@ export function failureBody(failure: WireStatus): {
   return { code, message: details, details: [] };
 }
 
-export function hasClientDisconnected(reply: FastifyReply): boolean {
-  return reply.raw.destroyed || reply.request.raw.socket.destroyed;
+export function sendJson(response: ServerResponse, httpStatus: number, text: string): void {
+  const headers = { "content-type": JSON_TYPE, "content-length": Buffer.byteLength(text) };
+  response.writeHead(httpStatus, headers).end(text);
+}
+
+export function reject(
+  response: ServerResponse,
+  failure: WireStatus,
+  httpStatus: number = httpStatusOf(failure.code),
+): void {
+  sendJson(response, httpStatus, JSON.stringify(failureBody(failure)));
+}
+
+export function hasClientDisconnected({ request, response }: Exchange): boolean {
+  return response.destroyed || request.socket.destroyed;
 }

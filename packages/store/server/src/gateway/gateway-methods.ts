@@ -3,7 +3,7 @@ import { createSharedLimits, RECEIVE_BYTES_MAX } from "../client-port/shared-lim
 import type { GatewayCodec } from "./gateway-codec.ts";
 
 /** The HTTP paths of each method, below `/v3`. A method that is not listed has no JSON form. */
-export const GATEWAY_PATHS: Readonly<Record<string, readonly string[]>> = {
+const GATEWAY_PATHS: Readonly<Record<string, readonly string[]>> = {
   "/etcdserverpb.KV/Range": ["/kv/range"],
   "/etcdserverpb.KV/Put": ["/kv/put"],
   "/etcdserverpb.KV/DeleteRange": ["/kv/deleterange"],
@@ -56,12 +56,20 @@ export const GATEWAY_PATHS: Readonly<Record<string, readonly string[]>> = {
   "/holdfast.v1.KV/Txn": ["/holdfast/txn"],
 };
 
-/** The prefixes that etcd clients 3.2 and 3.3 use. */
-const OLDER_PREFIX = /^\/v3(alpha|beta)\//;
+const METHOD_PATHS: ReadonlyMap<string, string> = new Map(
+  Object.entries(GATEWAY_PATHS).flatMap(([path, urls]) => urls.map((url) => [url, path])),
+);
 
-/** Replaces the prefix of an older etcd client. */
-export function currentPath(url: string): string {
-  return url.replace(OLDER_PREFIX, "/v3/");
+/** A proxy may send the host too. etcd clients 3.2 and 3.3 use `/v3alpha` and `/v3beta`. */
+const GATEWAY_URL = /^(?:https?:\/\/[^/]*)?\/v3(?:alpha|beta)?(\/[^?]*)/;
+
+export function isOfGateway(url = ""): boolean {
+  return GATEWAY_URL.test(url);
+}
+
+/** Returns the full gRPC path of the method at a URL. */
+export function methodPathOf(url = ""): string | undefined {
+  return METHOD_PATHS.get(GATEWAY_URL.exec(url)?.[1] ?? "");
 }
 
 /** The methods of the JSON gateway, over HTTP and WebSockets. */
@@ -87,10 +95,5 @@ export class GatewayMethods {
   /** Finds a method by its full gRPC path, such as `/etcdserverpb.KV/Range`. */
   get(path: string): ServedMethod | undefined {
     return this.#methods.get(path);
-  }
-
-  /** Whether the method returns a stream of responses. */
-  isStream(path: string): boolean {
-    return this.get(path)?.definition.responseStream === true;
   }
 }

@@ -16,7 +16,7 @@ import { TOO_MANY_REQUESTS } from "../grpc/too-many-requests.ts";
 import type { WebAccess } from "../http/web-access.ts";
 import { failureBody, statusOfUnread } from "./gateway-calls.ts";
 import { type MethodCodec, metadataOf, wholeText } from "./gateway-codec.ts";
-import { currentPath, GATEWAY_PATHS, type GatewayMethods } from "./gateway-methods.ts";
+import { type GatewayMethods, methodPathOf } from "./gateway-methods.ts";
 import { JsonSequence, RequestPacer } from "./json-sequence.ts";
 
 /**
@@ -62,15 +62,12 @@ function reject(connection: Duplex, status = "404 Not Found", text = ""): void {
 
 /** Returns the path of the streaming method that a WebSocket request names. */
 function requestedMethod(
-  { url = "/", headers }: IncomingMessage,
+  { url, headers }: IncomingMessage,
   methods: GatewayMethods,
 ): string | undefined {
   if (headers.upgrade?.toLowerCase() !== "websocket") return undefined;
-  const requested = currentPath(url).split("?")[0];
-  const found = Object.entries(GATEWAY_PATHS).find(
-    ([path, urls]) => methods.isStream(path) && urls.some((one) => `/v3${one}` === requested),
-  );
-  return found?.[0];
+  const path = methodPathOf(url);
+  return path !== undefined && methods.get(path)?.definition.responseStream ? path : undefined;
 }
 
 interface Upgrade {

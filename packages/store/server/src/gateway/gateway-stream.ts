@@ -5,33 +5,22 @@ import {
   ConnectionBudget,
   describeConnection,
   type ResponseWriter,
-  type SharedLimits,
   StreamCall,
 } from "@holdfast/grpc-http2";
 import type { WireStatus } from "@holdfast/protocol";
-import type { FastifyReply, FastifyRequest } from "fastify";
 import { TOO_MANY_REQUESTS } from "../grpc/too-many-requests.ts";
 import {
+  type Exchange,
   failureBody,
   hasClientDisconnected,
   httpStatusOf,
+  JSON_TYPE,
   statusOfUnread,
 } from "./gateway-calls.ts";
 import { type MethodCodec, metadataOf, wholeText } from "./gateway-codec.ts";
-import { JSON_TYPE, oneObject } from "./gateway-unary.ts";
+import { oneObject } from "./gateway-unary.ts";
 import { JsonSequence, RequestPacer } from "./json-sequence.ts";
-import { wholeBody } from "./whole-body.ts";
-
-interface StreamLimits {
-  /** The size limit of one request, in bytes. */
-  readonly requestBytesMax: number;
-  readonly shared: SharedLimits;
-}
-
-interface Exchange {
-  readonly request: FastifyRequest;
-  readonly reply: FastifyReply;
-}
+import { type BodyLimits, wholeBody } from "./whole-body.ts";
 
 /**
  * Runs the gRPC handler of a streaming method for a JSON request. Each response is a line of JSON.
@@ -40,33 +29,25 @@ interface Exchange {
 export async function serveStream(
   handler: UntypedHandleCall,
   codec: MethodCodec,
-  {
-    request,
-    reply,
-    requestStream,
-    requestBytesMax,
-    shared,
-  }: Exchange & StreamLimits & { readonly requestStream: boolean },
+  exchange: Exchange,
+  { requestStream, ...limits }: BodyLimits & { readonly requestStream: boolean },
 ): Promise<void> {
   // The handlers use only those members of a gRPC call that a StreamCall has.
   const serve = handler as unknown as (call: StreamCall) => void;
-  reply.hijack();
-  const writer = new LineWriter(reply, codec);
-  const body = request.body as IncomingMessage | undefined;
+  const { request, response } = exchange;
+  const writer = new LineWriter(response, codec);
   try {
     const metadata = metadataOf(request.headers);
     const connection = describeConnection(request.socket);
     const first = requestStream
       ? undefined
-      : await codec.request(
-          await oneObject(body && (await wholeBody(body, shared, requestBytesMax))),
-        );
+      : await codec.request(await oneObject(await wholeBody(request, limits)));
     // The client may have left while its request arrived. No later event would report that.
-    if (hasClientDisconnected(reply)) return;
+    if (hasClientDisconnected(exchange)) return;
     const call = new StreamCall(first, writer, { metadata, connection });
-    reply.raw.once("close", () => call.cancel());
+    response.once("close", () => call.cancel());
     serve(call);
-    if (requestStream) await readRequests(call, body, { codec, writer, requestBytesMax, shared });
+    if (requestStream) await readRequests(call, request, { codec, writer, ...limits });
   } catch (error) {
     writer.end(statusOfUnread(error));
   }
@@ -78,13 +59,13 @@ export async function serveStream(
  */
 async function readRequests(
   call: StreamCall,
-  body: IncomingMessage | undefined,
+  body: IncomingMessage,
   {
     codec,
     writer,
     requestBytesMax,
     shared,
-  }: StreamLimits & { readonly codec: MethodCodec; readonly writer: LineWriter },
+  }: BodyLimits & { readonly codec: MethodCodec; readonly writer: LineWriter },
 ): Promise<void> {
   const sequence = new JsonSequence(requestBytesMax);
   const decoder = new TextDecoder();
@@ -95,11 +76,11 @@ async function readRequests(
     shared.requests.open(() => {
       writer.end(TOO_MANY_REQUESTS);
       call.cancel();
-      body?.destroy();
+      body.destroy();
     }),
   );
   try {
-    for await (const piece of body ?? []) {
+    for await (const piece of body) {
       await pacer.step((piece as Buffer).length);
       if (call.isOver) continue;
       for await (const json of sequence.read(piece as Buffer, decode)) {
@@ -126,17 +107,11 @@ async function readRequests(
  */
 class LineWriter implements ResponseWriter {
   readonly #response: ServerResponse;
-  readonly #headers: Record<string, string>;
   readonly #codec: MethodCodec;
   #isOver = false;
 
-  constructor(reply: FastifyReply, codec: MethodCodec) {
-    this.#response = reply.raw;
-    // Fastify does not send the headers of a hijacked reply.
-    this.#headers = {
-      ...(reply.getHeaders() as Record<string, string>),
-      "content-type": JSON_TYPE,
-    };
+  constructor(response: ServerResponse, codec: MethodCodec) {
+    this.#response = response;
     this.#codec = codec;
   }
 
@@ -167,6 +142,7 @@ class LineWriter implements ResponseWriter {
   }
 
   #begin(httpStatus: number): void {
-    if (!this.#response.headersSent) this.#response.writeHead(httpStatus, this.#headers);
+    if (this.#response.headersSent) return;
+    this.#response.writeHead(httpStatus, { "content-type": JSON_TYPE });
   }
 }

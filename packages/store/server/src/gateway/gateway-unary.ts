@@ -1,25 +1,27 @@
-import { Readable } from "node:stream";
+import type { ServerResponse } from "node:http";
+import { pipeline } from "node:stream/promises";
 import { StringDecoder } from "node:string_decoder";
-import type { sendUnaryData, UntypedHandleCall } from "@grpc/grpc-js";
+import { type sendUnaryData, status, type UntypedHandleCall } from "@grpc/grpc-js";
 import {
   ConnectionBudget,
   type Delivery,
   describeConnection,
   fullStatus,
-  type SharedLimits,
   UnaryCall,
 } from "@holdfast/grpc-http2";
 import { statusOfError, unexpectedStatus, type WireStatus } from "@holdfast/protocol";
-import type { FastifyReply, FastifyRequest } from "fastify";
 import { decodeInSteps } from "../requests/decode-in-steps.ts";
 import {
-  failureBody,
+  type Exchange,
   hasClientDisconnected,
-  httpStatusOf,
+  JSON_TYPE,
+  reject,
+  sendJson,
   statusOfUnread,
 } from "./gateway-calls.ts";
-import { type MethodCodec, metadataOf, type ResponseText } from "./gateway-codec.ts";
+import { type MethodCodec, metadataOf } from "./gateway-codec.ts";
 import { JsonSequence, SCANNED_BYTES_MAX } from "./json-sequence.ts";
+import { type BodyLimits, BodyTooLargeError, wholeBody } from "./whole-body.ts";
 
 /**
  * A gRPC handler that is called with a UnaryCall. This has all members of grpc-js's own call that
@@ -27,91 +29,75 @@ import { JsonSequence, SCANNED_BYTES_MAX } from "./json-sequence.ts";
  */
 type Handler = (call: UnaryCall, callback: sendUnaryData<object>) => void;
 
-interface Exchange {
-  readonly request: FastifyRequest;
-  readonly reply: FastifyReply;
-  readonly shared: SharedLimits;
-}
-
 /** Runs the gRPC handler of a unary method for a JSON request. */
 export async function serveUnary(
   handler: UntypedHandleCall,
   codec: MethodCodec,
-  { request, reply, shared }: Exchange,
-): Promise<FastifyReply> {
-  const held = ConnectionBudget.of(request.socket).open();
-  held.resize((request.body as Buffer | undefined)?.length ?? 0);
-  reply.raw.once("close", held.release);
+  exchange: Exchange,
+  limits: BodyLimits,
+): Promise<void> {
+  const { request, response } = exchange;
   let call: UnaryCall;
   try {
-    const decoded = await codec.request(await oneObject(request.body as Buffer | undefined));
-    request.body = undefined;
+    const decoded = await readRequest(codec, exchange, limits);
     // The client may have left while its request was parsed. No later event would report that.
-    if (hasClientDisconnected(reply)) return reply.hijack();
+    if (hasClientDisconnected(exchange)) return;
     const metadata = metadataOf(request.headers);
     const connection = describeConnection(request.socket);
     call = new UnaryCall(decoded, { metadata, connection });
   } catch (error) {
-    return reject(reply, statusOfUnread(error));
+    if (!(error instanceof BodyTooLargeError)) return reject(response, statusOfUnread(error));
+    return reject(response, { code: status.RESOURCE_EXHAUSTED, details: error.message }, 413);
   }
   const abort = (): void => void request.socket.destroy();
-  const unread = call.connection.budget.open(shared.responses.open(abort));
+  const unread = call.connection.budget.open(limits.shared.responses.open(abort));
   const ended = new Promise<void>((resolve) => {
-    reply.raw.once("close", () => {
+    response.on("close", () => {
       unread.release();
       resolve();
-      if (!reply.raw.writableFinished) call.cancel();
+      if (!response.writableFinished) call.cancel();
     });
   });
   try {
-    const response = await answerOf(handler as unknown as Handler, call, { ended, abort });
-    return await send(reply, codec.response(response, unread.resize));
+    const message = await answerOf(handler as unknown as Handler, call, { ended, abort });
+    const text = codec.response(message, unread.resize);
+    return typeof text === "string" ? sendJson(response, 200, text) : sendPieces(response, text);
   } catch (error) {
-    if (error instanceof CallFailure) return reject(reply, error.status);
-    return reject(reply, statusOfError(error) ?? unexpectedStatus(error));
+    if (error instanceof CallFailure) return reject(response, error.status);
+    return reject(response, statusOfError(error) ?? unexpectedStatus(error));
   }
 }
 
-export const JSON_TYPE = "application/json";
-
-export function reject(
-  reply: FastifyReply,
-  rejected: WireStatus,
-  httpStatus: number = httpStatusOf(rejected.code),
-): FastifyReply {
-  return reply
-    .code(httpStatus)
-    .type(JSON_TYPE)
-    .send(JSON.stringify(failureBody(rejected)));
+/** The request counts in its connection's budget until the response has been sent. */
+async function readRequest(
+  codec: MethodCodec,
+  { request, response }: Exchange,
+  limits: BodyLimits,
+): Promise<object> {
+  const body = await wholeBody(request, limits).catch((failure: unknown) => {
+    // The client may still be sending.
+    response.setHeader("connection", "close");
+    throw failure;
+  });
+  const held = ConnectionBudget.of(request.socket).open();
+  held.resize(body.length);
+  response.on("close", held.release);
+  return codec.request(await oneObject(body));
 }
 
 /**
  * Encodes the response while sending it, so that the node does not hold all of its JSON in memory
- * for a slow client. Sends bytes, because fastify would add a charset to the content type of a
- * string, and etcd has none.
+ * for a slow client. After a failure, it can only close the connection.
  */
-async function send(reply: FastifyReply, pieces: ResponseText): Promise<FastifyReply> {
-  if (typeof pieces === "string")
-    return reply.header("content-type", JSON_TYPE).send(Buffer.from(pieces));
-  const first = await pieces.next();
-  const second = await pieces.next();
-  reply.header("content-type", JSON_TYPE);
-  if (second.done === true) return reply.send(Buffer.from(first.value ?? ""));
-  return reply.send(Readable.from(bytesOf([first.value ?? "", second.value], pieces)));
-}
-
-async function* bytesOf(
-  begun: readonly string[],
-  pieces: AsyncIterable<string>,
-): AsyncGenerator<Buffer, void> {
-  for (const piece of begun) yield Buffer.from(piece);
-  for await (const piece of pieces) yield Buffer.from(piece);
+function sendPieces(response: ServerResponse, pieces: AsyncIterable<string>): Promise<void> {
+  response.setHeader("content-type", JSON_TYPE);
+  return pipeline(pieces, response).catch(() => void response.destroy());
 }
 
 /**
  * Reads a body with one object, see {@link JsonSequence.push}. An empty body is an empty request.
  */
-export async function oneObject(body: Buffer = Buffer.alloc(0)): Promise<string> {
+export async function oneObject(body: Buffer): Promise<string> {
   return decodeInSteps(scanSteps(body), body.length);
 }
 

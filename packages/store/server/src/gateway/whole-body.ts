@@ -12,10 +12,13 @@ const UNKNOWN_SIZE_SHARE = 1 / 4;
  */
 const LOOSE_PIECES_MAX = 1_024;
 
-class BodyTooLargeError extends Error {
-  /** Fastify reads this field. */
-  readonly statusCode = 413;
+export interface BodyLimits {
+  /** The size limit of one request, in bytes. */
+  readonly requestBytesMax: number;
+  readonly shared: SharedLimits;
+}
 
+export class BodyTooLargeError extends Error {
   constructor(bytesMax: number) {
     super(`the request exceeds ${bytesMax} bytes`);
   }
@@ -28,8 +31,7 @@ class BodyTooLargeError extends Error {
  */
 export function wholeBody(
   body: IncomingMessage,
-  { requests, reads, large }: SharedLimits,
-  bytesMax: number,
+  { shared: { requests, reads, large }, requestBytesMax: bytesMax }: BodyLimits,
 ): Promise<Buffer> {
   if (Number(body.headers["content-length"]) > bytesMax) {
     return Promise.reject(new BodyTooLargeError(bytesMax));

@@ -1,4 +1,4 @@
-import type { Server } from "node:http";
+import type { RequestListener, Server } from "node:http";
 import { status } from "@grpc/grpc-js";
 import { ETCD_CLUSTER_VERSION, type FrequentClient } from "@holdfast/api";
 import { ETCD_VERSION, type Logger } from "@holdfast/base";
@@ -7,10 +7,10 @@ import type { ReplicaStatus } from "@holdfast/replica";
 import { type FastifyInstance, type FastifyReply, fastify } from "fastify";
 import type { EventLog } from "../events/event-log.ts";
 import type { FaultService } from "../faults/fault-service.ts";
-import { failureBody } from "../gateway/gateway-calls.ts";
+import { type Exchange, failureBody, sendJson } from "../gateway/gateway-calls.ts";
 import { gatewayCodec } from "../gateway/gateway-codec.ts";
-import { currentPath, GatewayMethods } from "../gateway/gateway-methods.ts";
-import { gatewayRoutes } from "../gateway/gateway-routes.ts";
+import { GatewayMethods, isOfGateway } from "../gateway/gateway-methods.ts";
+import { serveGateway } from "../gateway/gateway-routes.ts";
 import { gatewaySocketServer } from "../gateway/gateway-sockets.ts";
 import type { NodeMetrics } from "../telemetry/node-metrics.ts";
 import {
@@ -42,11 +42,11 @@ const ROUTES_FOR_ANY_HOST = /^\/(health|livez|readyz|metrics|version)\b/;
  */
 const ROUTES_OF_A_KEYSPACE = /^\/(health|livez|readyz|version)\b/;
 
-const CORS_HEADERS: Readonly<Record<string, string>> = {
-  "access-control-allow-headers": "accept, content-type, authorization, holdfast-keyspace",
-  "access-control-allow-methods": "POST, GET, OPTIONS, PUT, DELETE",
-  vary: "origin",
-};
+const CORS_HEADERS = new Map([
+  ["access-control-allow-headers", "accept, content-type, authorization, holdfast-keyspace"],
+  ["access-control-allow-methods", "POST, GET, OPTIONS, PUT, DELETE"],
+  ["vary", "origin"],
+]);
 
 export interface HttpDeps extends NodeReportSource {
   readonly healthOf: HealthOf;
@@ -99,10 +99,12 @@ export async function createHttpServers(deps: HttpDeps): Promise<HttpServers> {
     // The default response repeats the whole URL.
     frameworkErrors: (_failure, _request, reply: FastifyReply) =>
       reply.code(400).send({ error: "the URL is not valid" }),
-    rewriteUrl: ({ url = "/" }) => currentPath(url),
   });
-  closeLateUpgrades(app);
-  rejectForeignPages(app, deps.access);
+  app.addHook("onRequest", ({ raw: request, url, is404 }, reply, next) => {
+    const isForAnyHost = is404 || ROUTES_FOR_ANY_HOST.test(url);
+    if (admit({ request, response: reply.raw }, deps.access, isForAnyHost)) next();
+    else reply.hijack();
+  });
   rejectUnknownPaths(app, deps);
   app.setErrorHandler((failure, request, reply) => {
     const { statusCode } = failure as { readonly statusCode?: number };
@@ -116,7 +118,6 @@ export async function createHttpServers(deps: HttpDeps): Promise<HttpServers> {
     return reply.code(500).send({ error: "the request failed unexpectedly; see the node's log" });
   });
   healthRoutes(app, deps, (isHealthy) => deps.metrics.noteHealth(isHealthy));
-  if (deps.hasGateway) await app.register(gatewayRoutes, { prefix: "/v3", methods });
   app.get("/version", () => ({
     etcdserver: ETCD_VERSION,
     etcdcluster: deps.status().clusterId === undefined ? "not_decided" : ETCD_CLUSTER_VERSION,
@@ -139,6 +140,7 @@ export async function createHttpServers(deps: HttpDeps): Promise<HttpServers> {
     await app.register((scope) => faultRoutes(scope, faults, deps.access, authorize));
   }
   await app.ready();
+  if (deps.hasGateway) addGateway(app.server, methods, deps);
   const servers = {
     http: app.server,
     sockets: gatewaySocketServer(app.server, methods, deps.access),
@@ -157,24 +159,42 @@ function withoutSchemas(): never {
 }
 
 /**
- * Rejects foreign web pages. Other pages get the CORS headers, and answers to their preflight
- * requests.
+ * The gateway gets its requests before fastify, whose routing and body parsing it does not need.
  */
-function rejectForeignPages(app: FastifyInstance, access: WebAccess): void {
-  app.addHook("onRequest", ({ raw, url, method, headers, is404 }, reply, next) => {
-    const isForAnyHost = is404 || ROUTES_FOR_ANY_HOST.test(url);
-    const details = access.checkOrigin(raw) ?? (isForAnyHost ? undefined : access.checkHost(raw));
-    if (details !== undefined) {
-      const failure = { code: status.PERMISSION_DENIED, details };
-      return void reply
-        .code(403)
-        .send(isOfGateway(url) ? failureBody(failure) : { error: details });
-    }
-    if (headers.origin !== undefined) {
-      reply.headers(CORS_HEADERS).header("access-control-allow-origin", headers.origin);
-    }
-    return method === "OPTIONS" ? void reply.code(200).send() : next();
+function addGateway(server: Server, methods: GatewayMethods, { access, logger }: HttpDeps): void {
+  const [route] = server.listeners("request") as [RequestListener];
+  server.off("request", route).on("request", (request, response) => {
+    if (!isOfGateway(request.url)) return route(request, response);
+    const exchange = { request, response };
+    if (!admit(exchange, access, request.method === "OPTIONS")) return;
+    serveGateway(methods, exchange).catch((failure: unknown) => {
+      logger.error({ failure, route: "/v3/*" }, "an HTTP request failed unexpectedly");
+      response.destroy();
+    });
   });
+}
+
+/**
+ * Rejects foreign web pages. Other pages get the CORS headers, and answers to their preflight
+ * requests. Returns false if it has responded.
+ */
+function admit({ request, response }: Exchange, access: WebAccess, isForAnyHost: boolean): boolean {
+  const { url, method, headers } = request;
+  // Only the first request of a connection can open a WebSocket (see `peekProtocol`). After this
+  // header, a proxy that reuses its connections tries again on a new one.
+  if (headers.upgrade?.toLowerCase() === "websocket") response.setHeader("connection", "close");
+  const details =
+    access.checkOrigin(request) ?? (isForAnyHost ? undefined : access.checkHost(request));
+  if (details !== undefined) {
+    const failure = { code: status.PERMISSION_DENIED, details };
+    const body = isOfGateway(url) ? failureBody(failure) : { error: details };
+    sendJson(response, 403, JSON.stringify(body));
+    return false;
+  }
+  if (headers.origin !== undefined)
+    response.setHeaders(CORS_HEADERS).setHeader("access-control-allow-origin", headers.origin);
+  if (method === "OPTIONS") response.end();
+  return method !== "OPTIONS";
 }
 
 /**
@@ -188,7 +208,7 @@ function rejectUnknownPaths(app: FastifyInstance, { logger, isKeyspacePort }: Ht
   let hasWarned = false;
   app.addHook("onRequest", ({ is404, url, socket }, reply, next) => {
     const isHidden = isKeyspacePort(socket.localPort) && !ROUTES_OF_A_KEYSPACE.test(url);
-    if (!(is404 || isHidden) || isOfGateway(url)) return next();
+    if (!(is404 || isHidden)) return next();
     if (!hasWarned && url.startsWith("/v2/")) {
       hasWarned = true;
       logger.warn(
@@ -197,21 +217,5 @@ function rejectUnknownPaths(app: FastifyInstance, { logger, isKeyspacePort }: Ht
       );
     }
     void reply.code(404).send("404 page not found\n");
-  });
-}
-
-function isOfGateway(url: string): boolean {
-  return url.startsWith("/v3/");
-}
-
-/**
- * Only the first request of a connection can open a WebSocket (see `peekProtocol`). If a later one
- * asks for it, the server closes the connection. So a proxy that reuses its connections tries again
- * on a new one.
- */
-function closeLateUpgrades(app: FastifyInstance): void {
-  app.addHook("onRequest", (request, reply, next) => {
-    if (request.headers.upgrade?.toLowerCase() === "websocket") reply.header("connection", "close");
-    next();
   });
 }

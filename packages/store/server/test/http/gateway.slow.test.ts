@@ -1,3 +1,4 @@
+import { once } from "node:events";
 import { request } from "node:http";
 import { connect } from "node:net";
 import { expect, test } from "vitest";
@@ -142,12 +143,23 @@ test("the paths of older clients work too", async () => {
   }
 });
 
+test("a URL may have a query, and a host as from a proxy", async () => {
+  const { url } = await opened();
+
+  for (const path of ["/v3/kv/range?pretty", `${url}/v3/kv/range`]) {
+    const sent = request(url, { method: "POST", path }).end(JSON.stringify({ key: KEY }));
+    const [response] = await once(sent, "response");
+    expect.soft(response.resume().statusCode, path).toBe(200);
+  }
+});
+
 test("a body above the size limit is rejected", async () => {
   const { post } = await opened();
 
   const rejected = await post("/v3/kv/put", { key: KEY, value: "A".repeat(2_100_000) });
 
   expect(rejected).toMatchObject({ status: 413, json: { code: 8 } });
+  expect(rejected.headers.get("connection")).toBe("close");
 });
 
 test("ids above 2^53 are not rounded when they are JSON numbers", async () => {
