@@ -1,3 +1,4 @@
+import { toByteString } from "@holdfast/base";
 import { type Holdfast, RequestError } from "@holdfast/client";
 import { hasCode, KeyTooLargeError } from "./import-errors.ts";
 
@@ -78,9 +79,10 @@ function namingKey(key: Uint8Array): (error: unknown) => never {
 /** Divides changes into transactions, in order. */
 export function* transactionsOf<Change extends CopiedChange>(
   changes: readonly Change[],
+  lengthMax: number = OPERATIONS_MAX,
 ): Generator<readonly Change[]> {
   for (let at = 0; at < changes.length;) {
-    const length = transactionLength(changes.slice(at, at + OPERATIONS_MAX + 1));
+    const length = transactionLength(changes.slice(at, at + lengthMax + 1), lengthMax);
     yield changes.slice(at, at + length);
     at += length;
   }
@@ -95,10 +97,10 @@ export async function writeTransaction(
   target: Holdfast,
   changes: readonly CopiedChange[],
 ): Promise<number | undefined> {
-  const then = changes.map(({ key, value, ...rest }) =>
+  const then = changes.map(({ key, value, lease, ttlSeconds }) =>
     value === undefined
       ? ({ kind: "delete", keys: key } as const)
-      : ({ kind: "put", key, value, ...lifetimeOf(rest) } as const),
+      : ({ kind: "put", key, value, ...lifetimeOf(lease, ttlSeconds) } as const),
   );
   try {
     return await revisionAfter(target.txn({ then }));
@@ -106,15 +108,17 @@ export async function writeTransaction(
     if (!hasCode(error, "REQUEST_TOO_LARGE") && !hasCode(error, "TOO_MANY_OPERATIONS")) throw error;
   }
   let revision: number | undefined;
-  for (const { key, value, ...rest } of changes) {
+  for (const { key, value, lease, ttlSeconds } of changes) {
     const write =
-      value === undefined ? target.delete(key) : target.put(key, value, lifetimeOf(rest));
+      value === undefined
+        ? target.delete(key)
+        : target.put(key, value, lifetimeOf(lease, ttlSeconds));
     revision = await revisionAfter(write).catch(namingKey(key));
   }
   return revision;
 }
 
-function lifetimeOf({ lease, ttlSeconds }: Pick<CopiedChange, "lease" | "ttlSeconds">) {
+function lifetimeOf(lease: bigint, ttlSeconds: number | undefined) {
   return ttlSeconds ? { ttlSeconds } : { lease };
 }
 
@@ -138,16 +142,19 @@ export function bytesOf({ key, value }: CopiedChange): number {
  * Returns how many of the first changes fit in one transaction, which must not change a key twice.
  * Changes with the same revision stay together, unless a transaction cannot hold them.
  */
-export function transactionLength(changes: readonly CopiedChange[]): number {
+export function transactionLength(
+  changes: readonly CopiedChange[],
+  lengthMax: number = OPERATIONS_MAX,
+): number {
   const keys = new Set<string>();
   let bytes = 0;
   let complete = 0;
   for (const [at, change] of changes.entries()) {
     const { key, revision } = change;
     if (changes[at - 1]?.revision !== revision) complete = at;
-    const name = Buffer.from(key).toString("latin1");
+    const name = toByteString(key);
     bytes += bytesOf(change);
-    const isFull = at === OPERATIONS_MAX || bytes > TRANSACTION_BYTES_MAX || keys.has(name);
+    const isFull = at === lengthMax || bytes > TRANSACTION_BYTES_MAX || keys.has(name);
     if (isFull && at > 0) return complete || at;
     keys.add(name);
   }

@@ -11,8 +11,10 @@ import { keyProgress } from "../snapshot/progress-bar.ts";
 import { type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
 import { withStore } from "../with-client.ts";
-import { batchesOf } from "./batches.ts";
 import { formatRecord } from "./key-record.ts";
+
+const BATCH_KEYS_MAX = 1024;
+const BATCH_BYTES_MAX = 1024 * 1024;
 
 export interface ExportOptions extends GlobalOptions, Confirmation {
   readonly prefix?: string | undefined;
@@ -77,10 +79,7 @@ async function streamKeys(
   using leases = new LeaseDeadlines(store, timeoutOf(options));
   const bar = keyProgress(screen, "exporting");
   try {
-    for await (const entries of batchesOf(
-      store.list(keys, { revision }),
-      (entry) => entry.keyBytes,
-    )) {
+    for await (const entries of batchesOf(store.list(keys, { revision }))) {
       const deadlines = options.skipLeased ? new Map<bigint, number>() : await leases.of(entries);
       // A lock or a registration from the past must not return without its owner.
       const isLive = (entry: Entry) =>
@@ -105,6 +104,19 @@ async function streamKeys(
   } finally {
     bar.stop();
   }
+}
+
+/** Bounds the memory of an export. */
+async function* batchesOf(entries: AsyncIterable<Entry>): AsyncGenerator<readonly Entry[]> {
+  const batch: Entry[] = [];
+  let bytes = 0;
+  for await (const entry of entries) {
+    bytes += entry.keyBytes.length + entry.value.length;
+    if (batch.push(entry) < BATCH_KEYS_MAX && bytes < BATCH_BYTES_MAX) continue;
+    yield batch.splice(0);
+    bytes = 0;
+  }
+  if (batch.length > 0) yield batch;
 }
 
 /** Asks by lease ID, because a key may have been rewritten since the exported revision. */

@@ -6,15 +6,19 @@ import { countOf, equalBytes } from "@holdfast/base";
 import type { Holdfast } from "@holdfast/client";
 import { EXIT } from "../exit-codes.ts";
 import type { GlobalOptions } from "../global-options.ts";
-import { transactionsOf, writeIfUnchanged, writeTransaction } from "../import/write-changes.ts";
+import {
+  type ConditionalPut,
+  transactionsOf,
+  writeIfUnchanged,
+  writeTransaction,
+} from "../import/write-changes.ts";
 import { type Confirmation, confirmPrefixes } from "../key-arguments.ts";
 import { onDisk } from "../snapshot/local-file.ts";
 import { keyProgress } from "../snapshot/progress-bar.ts";
 import { type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
 import { withStore } from "../with-client.ts";
-import { batchesOf } from "./batches.ts";
-import { type NumberedRecord, readRecords } from "./read-records.ts";
+import { type Batch, type NumberedRecord, readRecords } from "./read-records.ts";
 
 export interface ImportFileOptions extends GlobalOptions, Confirmation {
   readonly ifAbsent?: boolean | undefined;
@@ -38,9 +42,11 @@ interface LeftOut {
   expired: number;
 }
 
-const CHUNK_BYTES = 64 * 1024;
+const CHUNK_BYTES = 512 * 1024;
+/** The number of keys in flight. */
+const ROUND_KEYS_MAX = 2048;
 
-/** Validates a whole key export, and then writes its keys in file order. `-` is standard input. */
+/** Validates a whole key export, and then writes its keys. `-` is standard input. */
 export async function importFile(
   terminal: Terminal,
   path: string,
@@ -51,17 +57,19 @@ export async function importFile(
   confirmPrefixes(options);
   const counts: Counts = { keys: 0 };
   await withSeekable(terminal, path, async (file) => {
-    const records = () => selected(readRecords(chunksOf(file, path)), options);
+    const batches = () => selected(readRecords(chunksOf(file, path)), options);
     let left: LeftOut = { existing: 0, expired: 0 };
-    for await (const record of records()) {
-      add(counts, record.isLeased ? "leased" : "keys", 1);
-      add(counts, "withFlags", record.hadFlags ? 1 : 0);
-      if (hasExpired(withTtl(record))) left.expired += 1;
+    for await (const batch of batches()) {
+      const leased = batch.filter(({ isLeased }) => isLeased).length;
+      add(counts, "keys", batch.length - leased);
+      add(counts, "leased", leased);
+      add(counts, "withFlags", batch.filter(({ hadFlags }) => hadFlags).length);
+      left.expired += batch.map(putOf).filter(hasExpired).length;
     }
     checkLeased(counts, options);
     if (options.dryRun !== true) {
       left = await withStore(terminal, options, (store) =>
-        writeRecords(terminal, store, records(), { ...options, total: counts.keys }),
+        writeRecords(terminal, store, batches(), { ...options, total: counts.keys }),
       );
     }
     add(counts, "existing", left.existing);
@@ -101,53 +109,58 @@ function describe(
 
 /** Yields the records with the prefix, which it replaces. */
 async function* selected(
-  records: AsyncIterable<NumberedRecord>,
+  batches: AsyncIterable<Batch>,
   { prefix = "", into = prefix }: ImportFileOptions,
-): AsyncGenerator<NumberedRecord> {
+): AsyncGenerator<Batch> {
   const [from, to] = [Buffer.from(prefix), Buffer.from(into)];
-  for await (const record of records) {
-    if (!equalBytes(record.key.subarray(0, from.length), from)) continue;
+  const renamed = (record: NumberedRecord): NumberedRecord => {
     const key = Buffer.concat([to, record.key.subarray(from.length)]);
     if (key.length === 0)
       throw new UsageError("the file has a key that equals --prefix, so --into must not be empty");
-    yield { ...record, key };
-  }
+    return { ...record, key };
+  };
+  for await (const batch of batches)
+    yield batch.filter(({ key }) => equalBytes(key.subarray(0, from.length), from)).map(renamed);
 }
 
-/** Converts a deadline into the TTL that remains now. */
-function withTtl(record: NumberedRecord): NumberedRecord {
-  if (record.expiresAt === undefined) return record;
-  return { ...record, ttlSeconds: Math.ceil((record.expiresAt - Date.now()) / 1000) };
+/** Converts a deadline into the TTL that remains now. The line takes the place of a revision. */
+function putOf({ key, value, line, expiresAt, ttlSeconds }: NumberedRecord): ConditionalPut {
+  const left = expiresAt === undefined ? ttlSeconds : Math.ceil((expiresAt - Date.now()) / 1000);
+  return { key, value, revision: line, lease: 0n, ttlSeconds: left };
 }
 
-function hasExpired({ ttlSeconds }: NumberedRecord): boolean {
+function hasExpired({ ttlSeconds }: ConditionalPut): boolean {
   return ttlSeconds !== undefined && ttlSeconds <= 0;
 }
 
 async function writeRecords(
   terminal: Terminal,
   store: Holdfast,
-  records: AsyncIterable<NumberedRecord>,
+  batches: AsyncIterable<Batch>,
   { total, ifAbsent }: ImportFileOptions & { readonly total: number },
 ): Promise<LeftOut> {
   const bar = keyProgress(terminal, "importing");
   let [written, line, existing, expired] = [0, 0, 0, 0];
+  const send = async (transaction: readonly ConditionalPut[]): Promise<number> => {
+    if (ifAbsent === true) {
+      const areNew = await writeIfUnchanged(store, transaction);
+      existing += areNew.filter((isNew) => !isNew).length;
+    } else await writeTransaction(store, transaction);
+    written += transaction.length;
+    bar.update(written + expired, total);
+    return transaction.at(-1)?.revision ?? line;
+  };
   try {
-    for await (const batch of batchesOf(records, ({ key }) => key)) {
+    for await (const batch of batches) {
       // Without its lease, a lock or a service registration would never end.
-      const timed = batch.filter(({ isLeased }) => !isLeased).map(withTtl);
-      expired += timed.filter(hasExpired).length;
-      const puts = timed
-        .filter((record) => !hasExpired(record))
-        .map((record) => ({ ...record, revision: record.line, lease: 0n }));
-      // One transaction at a time, so that the last line of a duplicate key wins.
-      for (const transaction of transactionsOf(puts)) {
-        if (ifAbsent === true)
-          existing += (await writeIfUnchanged(store, transaction)).filter((isNew) => !isNew).length;
-        else await writeTransaction(store, transaction);
-        written += transaction.length;
-        line = transaction.at(-1)?.revision ?? line;
-        bar.update(written + expired, total);
+      const puts = batch.filter(({ isLeased }) => !isLeased).map(putOf);
+      const live = puts.filter((put) => !hasExpired(put));
+      expired += puts.length - live.length;
+      // The transactions of a round run in any order. It has no key twice, so the last line wins.
+      for (const round of transactionsOf(live, ROUND_KEYS_MAX)) {
+        const sent = Array.from(transactionsOf(round), send);
+        await Promise.allSettled(sent);
+        for (const lastLine of sent) line = await lastLine;
       }
     }
     return { existing, expired };
@@ -156,7 +169,7 @@ async function writeRecords(
     if (written > 0 && written + expired < total)
       await write(
         terminal.err,
-        `imported ${written} of ${total} keys, up to line ${line}; the import is safe to retry\n`,
+        `imported ${written} of ${total} keys, including all before line ${line + 1}; the import is safe to retry\n`,
       );
   }
 }

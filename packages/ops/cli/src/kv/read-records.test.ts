@@ -3,8 +3,9 @@ import { readRecords } from "./read-records.ts";
 
 async function read(...chunks: readonly (string | Buffer)[]) {
   const records = [];
-  for await (const { key, value, ...rest } of readRecords(chunks.map((one) => Buffer.from(one))))
-    records.push({ key: [...key], value: [...value], ...rest });
+  for await (const batch of readRecords(chunks.map((one) => Buffer.from(one))))
+    for (const { key, value, ...rest } of batch)
+      records.push({ key: [...key], value: [...value], ...rest });
   return records;
 }
 

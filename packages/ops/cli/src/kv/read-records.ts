@@ -9,6 +9,8 @@ export const LINE_BYTES_MAX: number = 64 * 1024 * 1024;
 export const DOCUMENT_BYTES_MAX: number = 256 * 1024 * 1024;
 /** The start of a file that shows its format. */
 const START_BYTES = 256;
+/** The number of a document's entries in one batch. */
+const BATCH_ENTRIES = 1024;
 const NEWLINE = 0x0a;
 
 type Chunks = AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
@@ -17,6 +19,9 @@ export interface NumberedRecord extends KeyRecord {
   /** Starts at 1. In a JSON document, this counts the entries. */
   readonly line: number;
 }
+
+/** Consecutive records. Passing each through the generators would take longer than parsing it. */
+export type Batch = readonly NumberedRecord[];
 
 class MalformedFileError extends HoldfastError {
   readonly code = "MALFORMED_FILE";
@@ -32,7 +37,7 @@ class MalformedFileError extends HoldfastError {
  *
  * @throws HoldfastError `MALFORMED_FILE`, with the number of the line or the entry
  */
-export async function* readRecords(chunks: Chunks): AsyncGenerator<NumberedRecord> {
+export async function* readRecords(chunks: Chunks): AsyncGenerator<Batch> {
   const rest = concat(chunks);
   let start: Uint8Array = Buffer.alloc(0);
   while (start.length < START_BYTES) {
@@ -42,9 +47,10 @@ export async function* readRecords(chunks: Chunks): AsyncGenerator<NumberedRecor
   }
   const isForeign = isForeignExport(Buffer.from(start.subarray(0, START_BYTES)).toString());
   let isEmpty = !isForeign;
-  for await (const record of (isForeign ? readDocument : readLines)(concat([start], rest))) {
+  for await (const batch of (isForeign ? readDocument : readLines)(concat([start], rest))) {
+    if (batch.length === 0) continue;
     isEmpty = false;
-    yield record;
+    yield batch;
   }
   if (isEmpty) throw new MalformedFileError("the file", "empty; its export has probably failed");
 }
@@ -53,7 +59,7 @@ async function* concat(...parts: readonly Chunks[]): AsyncGenerator<Uint8Array, 
   for (const part of parts) yield* part;
 }
 
-async function* readDocument(chunks: Chunks): AsyncGenerator<NumberedRecord> {
+async function* readDocument(chunks: Chunks): AsyncGenerator<Batch> {
   const pieces: Uint8Array[] = [];
   let bytes = 0;
   for await (const chunk of chunks) {
@@ -67,12 +73,14 @@ async function* readDocument(chunks: Chunks): AsyncGenerator<NumberedRecord> {
   }
   const text = asText(Buffer.concat(pieces))?.trim();
   if (text === undefined) throw new MalformedFileError("the file", "not UTF-8");
+  const batch: NumberedRecord[] = [];
   for (const [index, parse] of at("the file", () => parseForeignExport(text)).entries())
-    yield* numbered("entry", index + 1, parse);
+    if (batch.push(...numbered("entry", index + 1, parse)) === BATCH_ENTRIES) yield batch.splice(0);
+  yield batch;
 }
 
-/** Holds one line in memory at a time. */
-async function* readLines(chunks: Chunks): AsyncGenerator<NumberedRecord> {
+/** Yields the lines that end in each chunk. */
+async function* readLines(chunks: Chunks): AsyncGenerator<Batch> {
   const pieces: Uint8Array[] = [];
   let [line, lineBytes] = [1, 0];
   const append = (piece: Uint8Array): void => {
@@ -82,30 +90,28 @@ async function* readLines(chunks: Chunks): AsyncGenerator<NumberedRecord> {
     pieces.push(piece);
   };
   for await (const chunk of chunks) {
+    const batch: NumberedRecord[] = [];
     let start = 0;
     for (let end = chunk.indexOf(NEWLINE); end >= 0; end = chunk.indexOf(NEWLINE, start)) {
       append(chunk.subarray(start, end));
-      yield* parseLine(Buffer.concat(pieces.splice(0)), line);
+      batch.push(...parseLine(Buffer.concat(pieces.splice(0)), line));
       [start, line, lineBytes] = [end + 1, line + 1, 0];
     }
     append(chunk.subarray(start));
+    yield batch;
   }
-  yield* parseLine(Buffer.concat(pieces), line);
+  yield parseLine(Buffer.concat(pieces), line);
 }
 
-function parseLine(bytes: Uint8Array, line: number): readonly NumberedRecord[] {
+function parseLine(bytes: Uint8Array, line: number): Batch {
   return numbered("line", line, () => parseRecord(bytes));
 }
 
-function numbered(
-  unit: string,
-  line: number,
-  parse: () => KeyRecord | undefined,
-): readonly NumberedRecord[] {
+function numbered(unit: string, line: number, parse: () => KeyRecord | undefined): Batch {
   const place = `${unit} ${line}`;
   const record = at(place, parse);
   if (record?.key.length === 0) throw new MalformedFileError(place, '"key" must not be empty');
-  return record === undefined ? [] : [{ ...record, line }];
+  return record === undefined ? [] : [Object.assign(record, { line })];
 }
 
 function at<Result>(place: string, parse: () => Result): Result {

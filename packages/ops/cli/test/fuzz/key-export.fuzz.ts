@@ -33,6 +33,6 @@ export const KEY_EXPORT_TARGETS: readonly FuzzTarget[] = [
 
 async function linesOf(chunks: readonly Uint8Array[]): Promise<readonly string[]> {
   const lines: string[] = [];
-  for await (const record of readRecords(chunks)) lines.push(formatRecord(record));
+  for await (const batch of readRecords(chunks)) lines.push(...batch.map(formatRecord));
   return lines;
 }
