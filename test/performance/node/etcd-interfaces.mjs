@@ -1,4 +1,5 @@
-// The interfaces that Holdfast shares with etcd, besides gRPC: the JSON gateway and the command line.
+// The interfaces that Holdfast shares with etcd, besides gRPC: the JSON gateway and the command
+// line.
 import { execFile } from "node:child_process";
 import { once } from "node:events";
 import { writeFile } from "node:fs/promises";

@@ -1,5 +1,5 @@
-// Each workload prepares a turn, which is not timed. It returns the call to repeat, and may return a
-// check of the calls' effects.
+// Each workload prepares a turn, which is not timed. It returns the call to repeat, and may return
+// a check of the calls' effects.
 import { setTimeout as pause } from "node:timers/promises";
 
 const CALLERS = 64;
