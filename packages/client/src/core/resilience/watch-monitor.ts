@@ -54,10 +54,6 @@ export class WatchMonitor {
     this.#session = session;
   }
 
-  isAvoided(address: string): boolean {
-    return this.#slowNodes.isAvoided(address);
-  }
-
   /** Call this when a node has not accepted a watch. If it is silent, later watches avoid it. */
   failedToOpen(address: string, reason: string): void {
     this.#failures.set(address, `${address}: ${reason}`);
@@ -104,9 +100,9 @@ export class WatchMonitor {
   /** Moves the watches off avoided nodes, once the session proves a better node reachable. */
   review(): void {
     const connected = this.#session.address();
-    if (connected === undefined || this.isAvoided(connected)) return;
+    if (connected === undefined || this.#slowNodes.isAvoided(connected)) return;
     for (const [address, { watches }] of this.#nodes)
-      if (this.isAvoided(address)) for (const watch of watches) watch.move();
+      if (this.#slowNodes.isAvoided(address)) for (const watch of watches) watch.move();
   }
 }
 

@@ -5,6 +5,7 @@ import type {
   SessionReply,
   SessionStream,
   SessionTransport,
+  StartedReply,
 } from "./session-transport.ts";
 
 export interface AttemptEvents {
@@ -18,7 +19,8 @@ export class Attempt {
   readonly address: string;
   /** When the stream came into use. */
   startedAt: Millis | undefined;
-  degradationLevel: number | undefined;
+  /** The node's latest `started`. */
+  report: StartedReply | undefined;
   readonly #stream: SessionStream;
   readonly #cancelTimeout: Cancel;
 
@@ -35,7 +37,10 @@ export class Attempt {
     );
     this.#stream = transport.open(address, {
       received: (reply) => {
-        if (reply.kind === "started") this.#cancelTimeout();
+        if (reply.kind === "started") {
+          this.#cancelTimeout();
+          this.report = reply;
+        }
         events.received(this, reply);
       },
       ended: failed,

@@ -228,20 +228,15 @@ export class Connection {
       start: deps.random.uint32(),
     });
     this.#watchBudget ??= new WatchBudget(limits.watchBytesMax);
-    const transport = prefix?.watches(deps.transport) ?? deps.transport;
-    const watch = new Watch({ ...deps, transport, warn: this.deps.warn }, keys, {
+    const watch = new Watch({ ...deps, warn: this.deps.warn }, keys, {
       options,
       addresses,
       limits,
       sink,
       budget: this.#watchBudget,
-      paths: this.#session.records,
-      clusterId: () => this.clusterId,
-      monitor: this.#session.watchMonitor,
+      prefix,
+      session: this.#session,
       knownAddresses: () => this.#session.addresses,
-      preferredAddresses: () => this.#session.replicaAddresses,
-      acceptsCluster: (address, id) => this.#session.cluster.check(address, id) === undefined,
-      revisionNow: (key, signal) => this.#session.revisionNow(prefix?.key(key) ?? key, signal),
       closed: (ended) => void this.#watches.delete(ended),
     });
     this.#watches.add(watch);

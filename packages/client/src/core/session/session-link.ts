@@ -17,12 +17,12 @@ import type { AddressRecords } from "./address-records.ts";
 import { Attempt, unavailable } from "./attempt.ts";
 import type { ClusterIdentity } from "./cluster-identity.ts";
 import type { LinkEvents } from "./link-events.ts";
-import { SecondStream } from "./second-stream.ts";
 import {
   AT_ONCE_MS,
   betterNode,
   type DelayRange,
   FOLLOW_TRANSFER_MS,
+  IDLE_WAIT_MS,
   LEAVE_MS,
   LEAVE_RETRY_MS,
   type Move,
@@ -37,6 +37,7 @@ import type {
   SessionTransport,
   StartedReply,
 } from "./session-transport.ts";
+import { StreamSwitcher } from "./stream-switcher.ts";
 
 export interface SessionDeps {
   readonly clock: Clock;
@@ -105,7 +106,7 @@ export class SessionLink {
    */
   #home: string;
   /** To the home node, to a node that may have a quorum, or to a proven address. */
-  readonly #second: SecondStream;
+  readonly #switcher: StreamSwitcher<Attempt>;
   /** What {@link planMove} returned when the next move was scheduled. */
   #plan: Move = "stay";
   #isClosed = false;
@@ -124,10 +125,9 @@ export class SessionLink {
     this.#cluster = parts.cluster;
     this.#route = parts.route;
     this.#events = events;
-    this.#second = new SecondStream(deps.clock, {
+    this.#switcher = new StreamSwitcher(deps.clock, parts.records, {
       connect: (address) => this.#connect(address),
-      isIdle: () => events.isIdle(),
-      switchTo: (attempt, reply) => this.#switchTo(attempt, reply),
+      switchTo: (attempt) => this.#switchTo(attempt),
     });
     this.#chooseEntry();
     this.#home = this.#book.current;
@@ -152,20 +152,19 @@ export class SessionLink {
 
   /** What the connected node rejects. */
   get degradationLevel(): number | undefined {
-    return this.#attempt?.degradationLevel;
+    return this.#attempt?.report?.degradationLevel;
   }
 
   /** Connects, and reconnects until {@link close}. */
   open(): void {
     this.#attempt = this.#connect(this.#book.current);
-    if (this.#records.reachability(this.#book.current) !== "proven") this.#hedge();
+    this.#hedge(this.#attempt);
   }
 
   /** The delay grows, so that a useless node that accepts streams cannot always beat a far one. */
-  #hedge(): void {
+  #hedge({ address }: Attempt): void {
     const delayMs = backoffMs(Math.max(0, this.#abandoned - 1), HEDGE_MS, this.#limits.openMs);
-    const choose = () => this.#records.anyProven();
-    this.#second.openAfter(Math.max(delayMs, this.#pauseMs()), choose, { waitsForReplies: false });
+    this.#switcher.hedge(address, () => Math.max(delayMs, this.#pauseMs()));
   }
 
   /** Call this for each new call: its keyspace may have been created meanwhile. */
@@ -196,11 +195,11 @@ export class SessionLink {
       {
         received: (from, reply) => {
           if (from === this.#attempt) this.#received(from, reply);
-          else if (from === this.#second.attempt) this.#secondReceived(address, reply);
+          else if (from === this.#switcher.candidate) this.#candidateReceived(address, reply);
         },
         failed: (from, why) => {
           this.#records.openBreaker(address);
-          if (from === this.#second.attempt) this.#secondFailed(address);
+          if (from === this.#switcher.candidate) this.#candidateFailed(address);
           else this.#lose(from, why, "broken");
         },
       },
@@ -251,9 +250,8 @@ export class SessionLink {
     if (attempt === undefined) return;
     this.#noteUnavailable(attempt.address, rejection);
     const next = this.#book.all.find((address) => !this.#records.isUnavailable(address));
-    if (next === undefined || this.#second.attempt !== undefined) return;
-    // The requests in flight may never complete on this node.
-    this.#second.open(next, { waitsForReplies: false });
+    if (next === undefined || this.#switcher.candidate !== undefined) return;
+    this.#switcher.open(next, "escape");
   }
 
   /** Also reports an outage and the loss of the quorum, if no known node is available. */
@@ -282,7 +280,7 @@ export class SessionLink {
 
   /** The node closes the stream when it has ended the session. */
   #endAndForget(attempt: Attempt): void {
-    this.#second.cancel();
+    this.#switcher.cancel();
     attempt.send({ kind: "end" });
     this.#deps.clock.timer(END_SESSION_MS, () => attempt.close());
     this.#attempt = undefined;
@@ -293,12 +291,12 @@ export class SessionLink {
     this.#failedAttempts = 0;
     this.#abandoned = 0;
     this.#records.forgetRejections();
-    this.#second.switchIfIdle();
+    this.#switchIfIdle();
   }
 
   close(): void {
     this.#isClosed = true;
-    this.#second.cancel();
+    this.#switcher.cancel();
     this.#cancelPause?.();
     if (this.#attempt !== undefined) this.#drop(this.#attempt);
     this.#sessionEnded();
@@ -314,7 +312,7 @@ export class SessionLink {
       return Promise.resolve();
     }
     this.#isClosed = true;
-    this.#second.cancel();
+    this.#switcher.cancel();
     this.#attempt?.send({ kind: "end" });
     return new Promise((resolve) => {
       const cancel = this.#deps.clock.timer(waitMs, () => this.close());
@@ -350,7 +348,6 @@ export class SessionLink {
     const hasNewLeader = this.#learn(reply) || isDetour;
     this.#records.worked(attempt.address);
     this.#records.prune();
-    attempt.degradationLevel = reply.degradationLevel;
     // Nodes send `started` again when the members, the leader, the degradation level or the rate
     // limit have changed.
     if (attempt.startedAt !== undefined) {
@@ -486,7 +483,7 @@ export class SessionLink {
 
   /** The delay is random, so that the clients of a failed node do not all return at once. */
   #scheduleMove(returnMs: DelayRange, leaveMs: DelayRange = LEAVE_MS): void {
-    this.#second.cancel();
+    this.#switcher.cancel();
     const { current, all } = this.#book;
     if (!all.includes(this.#home)) this.#home = current;
     this.#plan = planMove(this.#book.current, this.#home, this.#slowNodes);
@@ -498,35 +495,41 @@ export class SessionLink {
       this.#plan === "leave"
         ? betterNode(this.#slowNodes, this.#home, isUnavailable, this.#deps.random)
         : this.#home;
-    this.#second.openAfter(delayMs, choose, { waitsForReplies: true });
+    this.#switcher.handOverAfter(delayMs, choose);
   }
 
-  #secondReceived(address: string, reply: SessionReply): void {
+  #candidateReceived(address: string, reply: SessionReply): void {
     if (reply.kind !== "started" || this.#cluster.check(address, reply.clusterId) !== undefined)
-      this.#secondFailed(address);
+      return this.#candidateFailed(address);
     // Nodes with different views must not send the client back and forth.
-    else if (this.#second.waitsForReplies && reply.degradedEndpoints?.includes(address))
-      this.#scheduleMove(RETURN_HOME_MS, LEAVE_RETRY_MS);
-    else this.#second.accepted(reply);
+    if (this.#switcher.purpose === "handover" && reply.degradedEndpoints?.includes(address))
+      return this.#scheduleMove(RETURN_HOME_MS, LEAVE_RETRY_MS);
+    this.#switcher.accepted(IDLE_WAIT_MS);
+    this.#switchIfIdle();
   }
 
-  #secondFailed(address: string): void {
+  #candidateFailed(address: string): void {
     if (this.isReady) this.#scheduleMove(RETURN_HOME_MS, LEAVE_RETRY_MS);
-    else this.#hedge();
+    else if (this.#attempt !== undefined) this.#hedge(this.#attempt);
     this.#noteUnavailable(address);
   }
 
-  #switchTo(attempt: Attempt, reply: StartedReply): void {
-    this.#records.wasOutrun(this.#book.current);
+  /** A handover waits for the outstanding replies, so that no request is sent twice. */
+  #switchIfIdle(): void {
+    if (this.#switcher.state === "handing-over" && this.#events.isIdle()) this.#switcher.complete();
+  }
+
+  /** The requests in flight are sent again on the new stream. */
+  #switchTo(attempt: Attempt): void {
     if (this.#attempt !== undefined) this.#drop(this.#attempt);
     this.#events.disconnected();
     this.#book.choose(attempt.address);
     this.#attempt = attempt;
-    this.#received(attempt, reply);
+    if (attempt.report !== undefined) this.#received(attempt, attempt.report);
   }
 
   #drop(attempt: Attempt): void {
-    this.#second.cancel();
+    this.#switcher.cancel();
     attempt.close();
     this.#attempt = undefined;
   }

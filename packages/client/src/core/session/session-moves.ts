@@ -20,6 +20,8 @@ export const FOLLOW_TRANSFER_MS = { min: 100, max: 1000 } as const;
 export const LEAVE_MS = { min: 0, max: 250 } as const;
 export const LEAVE_RETRY_MS = { min: 500, max: 2000 } as const;
 export const AT_ONCE_MS = { min: 0, max: 1 } as const;
+/** After this time, in ms, a handover completes even if replies are outstanding. */
+export const IDLE_WAIT_MS = 1000;
 
 /** Decides whether a healthy session should switch nodes. */
 export function planMove(current: string, home: string, slowNodes: SlowNodes): Move {

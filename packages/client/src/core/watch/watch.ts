@@ -1,27 +1,14 @@
-import { below, type Cancel, type Revision } from "@holdfast/protocol/runtime";
+import type { Cancel, Revision } from "@holdfast/protocol/runtime";
 import { onAbort } from "../abort-signals.ts";
-import type { ClientLimits } from "../client-limits.ts";
 import { BOOLEAN, COUNT, type Fields, oneOf, SIGNAL, TEXT } from "../fields.ts";
+import type { KeyPrefix } from "../keys/key-prefix.ts";
 import { type KeySelector, toKeyRange } from "../keys/key-selector.ts";
 import { recognizeCopies } from "../recognize-copies.ts";
-import {
-  abortedError,
-  closedError,
-  invalidArgument,
-  isTemporary,
-  RequestError,
-} from "../request-error.ts";
-import { Backoff, type BackoffDeps } from "../resilience/backoff.ts";
-import { RetryBudget } from "../resilience/retry-budget.ts";
-import { RetryTimer } from "../resilience/retry-timer.ts";
-import type { MonitoredWatch, WatchMonitor } from "../resilience/watch-monitor.ts";
-import type { AddressBook } from "../session/address-book.ts";
-import { type AddressFacts, HEDGE_MS } from "../session/address-policy.ts";
-import type { AddressRecords } from "../session/address-records.ts";
+import { abortedError, closedError, invalidArgument, RequestError } from "../request-error.ts";
+import type { BackoffDeps } from "../resilience/backoff.ts";
 import { clusterChangedError } from "../session/cluster-identity.ts";
 import { type Change, toChanges } from "./change.ts";
 import { DeliveryQueue } from "./delivery-queue.ts";
-import { openSuccessor } from "./successor-stream.ts";
 import { WatchBudget } from "./watch-budget.ts";
 import {
   countBefore,
@@ -30,13 +17,8 @@ import {
   parseCursor,
   type WatchPosition,
 } from "./watch-cursor.ts";
-import type {
-  OpenWatch,
-  ReportedChange,
-  WatchListener,
-  WatchRequest,
-  WatchTransport,
-} from "./watch-transport.ts";
+import { type RouterParts, WatchRouter } from "./watch-router.ts";
+import type { ReportedChange, WatchTransport } from "./watch-transport.ts";
 
 /**
  * The next changes were compacted. Read the keys again, and watch from the revision after that
@@ -110,8 +92,16 @@ export interface WatchDeps extends BackoffDeps {
  */
 export type ChangeSink = (changes: readonly ReportedChange[], revision: Revision) => void;
 
-/** How long a watch waits for a progress notification before it leaves a slow node, in ms. */
-const PROGRESS_WAIT_MS = 500;
+interface WatchParts extends RouterParts {
+  readonly options: WatchOptions;
+  /** The namespace of the keys. */
+  readonly prefix?: KeyPrefix | undefined;
+  /** Receives the changes instead of `next`'s callers. */
+  readonly sink?: ChangeSink | undefined;
+  /** Default: the watch has `limits.watchBytesMax` to itself. */
+  readonly budget?: WatchBudget;
+  closed(watch: Watch): void;
+}
 
 /**
  * Changes to the selected keys, exactly once and in order. Ends with `break` or `close`.
@@ -127,124 +117,63 @@ const PROGRESS_WAIT_MS = 500;
  * rest from the cluster's history when you get to them.
  */
 export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
-  readonly #deps: WatchDeps;
-  readonly #addresses: AddressBook;
-  readonly #knownAddresses: () => readonly string[];
-  readonly #preferredAddresses: (() => readonly string[]) | undefined;
-  readonly #paths: AddressRecords | undefined;
-  readonly #currentClusterId: () => number;
-  /** The cluster that has first accepted the watch. The client may move to another one. */
-  #clusterId: number | undefined;
+  readonly #parts: WatchParts;
+  readonly #router: WatchRouter;
+  readonly #queue: DeliveryQueue;
   /** The `after` option, and its position. */
   readonly #startCursor: string | undefined;
   readonly #after: WatchPosition | undefined;
-  readonly #request: Omit<WatchRequest, "startRevision">;
-  readonly #retry: RetryTimer;
-  readonly #backoff: Backoff;
-  readonly #closed: (watch: Watch) => void;
-  readonly #acceptsCluster: (address: string, clusterId: number) => boolean;
-  readonly #sink: ChangeSink | undefined;
-  readonly #stopListening: Cancel;
   /** The first revision not received yet; 0 before the first node has replied. */
   #nextRevision: Revision;
-  readonly #queue: DeliveryQueue;
-  #stream: OpenWatch | undefined;
-  readonly #monitor: WatchMonitor | undefined;
-  #monitored: MonitoredWatch | undefined;
-  /** Set while the watch is leaving a slow node, or hedging an unproven address. */
-  #cancelMove: Cancel | undefined;
-  /** Nodes that rejected the watch for lack of capacity or of a login, in this round. */
-  #rejections = 0;
-  #cancelBackoff: Cancel | undefined;
+  /** The cluster that has first accepted the watch. The client may move to another one. */
+  #clusterId: number | undefined;
+  /** The first cluster that has responded to a watch without a session. */
   #firstClusterId: number | undefined;
   /** Set from an eviction until a consumer needs the evicted changes. There is no stream then. */
   #isSuspended = false;
-  readonly #ended = new AbortController();
-  /** The result of `revisionNow`. */
+  /** The result of `SessionClient.revisionNow`. */
   #createdAt: Revision | undefined;
-  readonly #startRevision: Promise<Revision>;
-  #started: (revision: Revision) => void = () => undefined;
-  #notStarted: (failure: RequestError) => void = () => undefined;
+  readonly #started = Promise.withResolvers<Revision>();
+  readonly #ended = new AbortController();
+  readonly #stopListening: Cancel;
 
-  constructor(
-    deps: WatchDeps,
-    keys: KeySelector,
-    parts: {
-      readonly options: WatchOptions;
-      readonly addresses: AddressBook;
-      readonly limits: ClientLimits;
-      /**
-       * The addresses that the client knows now. A watch may outlive all nodes that existed when it
-       * began.
-       */
-      knownAddresses(): readonly string[];
-      /** The nodes to try first, because all others would forward the watch to them. */
-      readonly preferredAddresses?: () => readonly string[];
-      /**
-       * Fixes the start of a watch without `from`. Default: the revision of the first node that
-       * accepts the watch.
-       */
-      revisionNow?(key: Uint8Array, signal: AbortSignal): Promise<Revision>;
-      /**
-       * Whether the watch may use a node of this cluster. Default: it fails if a second cluster
-       * responds.
-       */
-      readonly acceptsCluster?: (address: string, clusterId: number) => boolean;
-      /** The cluster that `acceptsCluster` accepts. */
-      readonly clusterId?: () => number;
-      /** Default: all addresses are reachable. */
-      readonly paths?: AddressRecords;
-      /** Receives the changes instead of `next`'s callers. */
-      readonly sink?: ChangeSink | undefined;
-      /** Default: the watch leaves only a node that fails. */
-      readonly monitor?: WatchMonitor;
-      /** Default: the watch has `limits.watchBytesMax` to itself. */
-      readonly budget?: WatchBudget;
-      closed(watch: Watch): void;
-    },
-  ) {
-    const { options, addresses, limits } = parts;
-    this.#deps = deps;
-    this.#backoff = new Backoff(deps, "a watch");
-    this.#sink = parts.sink;
-    const budget = parts.budget ?? new WatchBudget(limits.watchBytesMax);
+  constructor(deps: WatchDeps, keys: KeySelector, parts: WatchParts) {
+    const { options, session, prefix } = parts;
+    this.#parts = parts;
+    const budget = parts.budget ?? new WatchBudget(parts.limits.watchBytesMax);
     this.#queue = new DeliveryQueue(budget, (from) => this.#suspend(from));
-    this.#monitor = parts.monitor;
-    this.#addresses = addresses;
-    this.#knownAddresses = () => parts.knownAddresses();
-    this.#preferredAddresses = parts.preferredAddresses;
-    this.#closed = (watch) => parts.closed(watch);
-    this.#acceptsCluster =
-      parts.acceptsCluster ?? ((address, id) => this.#keepsCluster(address, id));
-    this.#paths = parts.paths;
-    this.#currentClusterId = parts.clusterId ?? (() => this.#firstClusterId ?? 0);
     this.#startCursor = options.after;
     this.#after = positionOf(options);
     const { revision = -1, key } = this.#after ?? {};
     this.#nextRevision = options.from ?? (key === undefined ? revision + 1 : revision);
-    this.#request = {
+    const request = {
       ...toKeyRange(keys),
       previous: options.previous ?? false,
       puts: options.only !== "deletions",
       deletions: options.only !== "puts",
     };
-    this.#retry = new RetryTimer(deps.clock, new RetryBudget(deps.clock, deps.random, limits), () =>
-      this.#open(),
-    );
-    this.#startRevision = new Promise((resolve, reject) => {
-      this.#started = resolve;
-      this.#notStarted = reject;
+    const transport = prefix?.watches(deps.transport) ?? deps.transport;
+    this.#router = new WatchRouter(deps, parts, {
+      open: (address, listener) =>
+        transport.open(address, { ...request, startRevision: this.#nextRevision }, listener),
+      acceptsCluster: (address, clusterId) => this.#acceptsCluster(address, clusterId),
+      created: (revision) => this.#created(revision),
+      changed: (changes, revision) => this.#changed(changes, revision),
+      compacted: (revision) => this.fail(new CompactedError(revision)),
+      rejected: (rejection) =>
+        this.fail(typeof rejection === "string" ? rejectedError(rejection) : rejection),
     });
     // A caller that does not use `startRevision` gets the failure from `next`.
-    this.#startRevision.catch(() => undefined);
-    this.#chooseFirstAddress();
-    this.#monitor?.connecting(this);
+    this.#started.promise.catch(() => undefined);
     const { signal } = options;
     const abort = (): void => this.fail(abortedError("not-applied", signal?.reason));
     this.#stopListening = onAbort(signal, abort);
     if (signal?.aborted === true) abort();
-    else if (this.#nextRevision > 0 || parts.revisionNow === undefined) this.#open();
-    else this.#openAfter(parts.revisionNow(this.#request.key, this.#ended.signal));
+    else if (this.#nextRevision > 0 || session === undefined) this.#router.start();
+    else {
+      const firstKey = prefix?.key(request.key) ?? request.key;
+      this.#startAfter(session.revisionNow(firstKey, this.#ended.signal));
+    }
   }
 
   /**
@@ -253,7 +182,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
    * client to write.
    */
   get startRevision(): Promise<Revision> {
-    return this.#startRevision;
+    return this.#started.promise;
   }
 
   /**
@@ -274,8 +203,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     const next = this.#queue.next();
     if (this.#isSuspended && this.#queue.hasConsumers) {
       this.#isSuspended = false;
-      this.#monitor?.connecting(this);
-      this.#open();
+      this.#router.start();
     }
     return next;
   }
@@ -287,7 +215,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
 
   /** Asks the node for its revision, so that the watch advances even if its keys do not change. */
   requestProgress(): void {
-    this.#stream?.requestProgress();
+    this.#router.requestProgress();
   }
 
   /** Closes the watch. Callers waiting for a change get `done`. */
@@ -303,9 +231,9 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     if (this.#isOver) return;
     this.#ended.abort("the watch was closed");
     this.#stopListening();
-    this.#disconnect();
-    this.#closed(this);
-    this.#notStarted(error ?? closedError("not-applied"));
+    this.#router.stop();
+    this.#parts.closed(this);
+    this.#started.reject(error ?? closedError("not-applied"));
     this.#queue.end(error);
   }
 
@@ -316,16 +244,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   #suspend(from: Revision): void {
     this.#nextRevision = from;
     this.#isSuspended = true;
-    this.#disconnect();
-  }
-
-  #disconnect(): void {
-    this.#retry.stop();
-    this.#cancelBackoff?.();
-    this.#stream?.close();
-    this.#stream = undefined;
-    this.#stopMonitoring();
-    this.#monitor?.connected(this);
+    this.#router.stop();
   }
 
   [Symbol.asyncIterator](): this {
@@ -336,202 +255,42 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     this.close();
   }
 
-  #openAfter(now: Promise<Revision>): void {
+  #startAfter(now: Promise<Revision>): void {
     now.then(
       (revision) => {
         this.#createdAt = revision;
         this.#nextRevision = revision + 1;
-        if (!this.#isOver) this.#open();
+        if (!this.#isOver) this.#router.start();
       },
       (failure: RequestError) => this.fail(failure),
     );
   }
 
-  #open(): void {
-    const address = this.#addresses.current;
-    this.#addresses.noteTried();
-    this.#monitored = this.#monitor?.add(address, { move: () => this.#move() });
-    this.#stream = this.#openOn(address, this.#listenerFor(address));
-    this.#hedge(address);
-  }
-
-  #hedge(address: string): void {
-    const paths = this.#paths;
-    if (paths === undefined || paths.reachability(address) === "proven") return;
-    this.#cancelMove = this.#deps.clock.timer(HEDGE_MS, () => {
-      this.#cancelMove = undefined;
-      if (paths.reachability(address) === "proven") return;
-      this.#openSuccessor(paths.anyProven(), {
-        caughtUp: () => paths.wasOutrun(address),
-        failed: () => this.#hedge(address),
-      });
-    });
-  }
-
-  #openOn(address: string, listener: WatchListener): OpenWatch {
-    const request = { ...this.#request, startRevision: this.#nextRevision };
-    return this.#deps.transport.open(address, request, listener);
-  }
-
-  #listenerFor(address: string): WatchListener {
-    let isAccepted = false;
-    return {
-      acceptsCluster: (clusterId) => this.#acceptsCluster(address, clusterId),
-      created: (revision) => {
-        isAccepted = true;
-        this.#paths?.worked(address);
-        this.#created(revision);
-      },
-      changed: (changes, revision) => this.#changed(changes, revision),
-      compacted: (revision) => this.fail(new CompactedError(revision)),
-      rejected: (rejection) =>
-        this.fail(typeof rejection === "string" ? rejectedError(rejection) : rejection),
-      ended: (reason) => {
-        if (!isAccepted) this.#monitor?.failedToOpen(address, reason);
-        this.#monitor?.connecting(this);
-        this.#retryOnNextNode();
-      },
-      // The node may belong to another cluster, with other users.
-      notLoggedIn: (rejection) => this.#rejectedByNode(rejection),
-      overloaded: (reason) => this.#rejectedByNode(overloadedError(reason)),
-    };
-  }
-
-  #created(revision: Revision): void {
-    const clusterId = this.#clusterId ?? this.#currentClusterId();
-    if (this.#after !== undefined && this.#after.clusterId !== clusterId)
-      return this.fail(foreignCursorError());
-    if (this.#nextRevision === 0) this.#nextRevision = revision + 1;
-    // A proxy may end each quiet stream before its first progress notification. Only a session's
-    // watch asks: etcd before 3.5.13 may report progress ahead of the events.
-    if (this.#clusterId !== undefined && this.#monitor !== undefined) this.requestProgress();
-    this.#clusterId = clusterId;
-    this.#rejections = 0;
-    this.#addresses.startRound();
-    this.#addresses.noteTried();
-    this.#retry.succeeded();
-    this.#monitor?.connected(this);
-    this.#started(this.#createdAt ?? revision);
-  }
-
-  get #facts(): AddressFacts {
-    return {
-      isAvoided: (address) => this.#monitor?.isAvoided(address) === true,
-      reachabilityOf: (address) => this.#paths?.reachability(address) ?? "proven",
-      replicas: this.#preferredAddresses?.() ?? [],
-    };
-  }
-
-  /** New watches spread over all nodes that may be reachable. */
-  #chooseFirstAddress(): void {
-    const facts = this.#facts;
-    const { replicas = [] } = facts;
-    if (replicas.length > 0)
-      this.#addresses.choose(replicas[below(this.#deps.random, replicas.length)] as string);
-    this.#addresses.chooseBest({
-      ...facts,
-      reachabilityOf: (one) => (facts.reachabilityOf(one) === "silent" ? "silent" : "proven"),
-    });
-  }
-
-  #chooseNextAddress(): void {
-    this.#addresses.adopt(this.#knownAddresses());
-    this.#addresses.advance(this.#facts);
-  }
-
-  #move(): void {
-    if (this.#cancelMove !== undefined) return;
-    // The last change of a quiet watch may be compacted, so it needs a recent revision to resume.
-    this.requestProgress();
-    this.#cancelMove = this.#deps.clock.timer(PROGRESS_WAIT_MS, () => {
-      this.#cancelMove = undefined;
-      this.#chooseNextAddress();
-      if (this.#nextRevision > 0) return this.#openSuccessor(this.#addresses.current);
-      this.#stream?.close();
-      this.#stopMonitoring();
-      this.#open();
-    });
-  }
-
-  /** Keeps the slow stream until another has caught up. The monitor repeats a failed move. */
-  #openSuccessor(address: string, then?: { caughtUp(): void; failed(): void }): void {
-    const monitored = this.#monitor?.add(address, { move: () => this.#stopMove() });
-    const open = (listener: WatchListener) => this.#openOn(address, listener);
-    const successor = openSuccessor(open, this.#listenerFor(address), {
-      // A hedged stream has not started, so there is nothing to catch up with.
-      isReadyAtOnce: then !== undefined,
-      caughtUp: (stream) => {
-        this.#cancelMove = undefined;
-        this.#stream?.close();
-        this.#stopMonitoring();
-        monitored?.close();
-        this.#stream = stream;
-        this.#addresses.choose(address);
-        this.#monitored = this.#monitor?.add(address, { move: () => this.#move() });
-        then?.caughtUp();
-      },
-      failed: () => {
-        this.#stopMove();
-        then?.failed();
-      },
-    });
-    this.#cancelMove = () => {
-      successor.close();
-      monitored?.close();
-    };
-  }
-
-  #stopMonitoring(): void {
-    this.#monitored?.close();
-    this.#monitored = undefined;
-    this.#stopMove();
-  }
-
-  #stopMove(): void {
-    this.#cancelMove?.();
-    this.#cancelMove = undefined;
-  }
-
-  #keepsCluster(address: string, clusterId: number): boolean {
+  #acceptsCluster(address: string, clusterId: number): boolean {
+    const { session } = this.#parts;
+    if (session !== undefined) return session.cluster.check(address, clusterId) === undefined;
     this.#firstClusterId ??= clusterId;
     if (clusterId !== this.#firstClusterId) this.fail(clusterChangedError(address));
     return !this.#isOver;
   }
 
-  #rejectedByNode(rejection: RequestError): void {
-    this.#stopMonitoring();
-    this.#monitor?.connected(this);
-    // One node may be full or have stale users, so a rejection counts only after a whole round.
-    this.#rejections = (this.#rejections + 1) % this.#addresses.size;
-    if (this.#rejections > 0) this.#retryOnNextNode();
-    else if (!isTemporary(rejection)) this.fail(rejection);
-    else void this.#backOff(rejection);
-  }
-
-  async #backOff(rejection: RequestError): Promise<void> {
-    const canceled = new AbortController();
-    this.#cancelBackoff = () => canceled.abort();
-    await this.#backoff.after(rejection, canceled.signal);
-    if (!canceled.signal.aborted) this.#retryOnNextNode();
-  }
-
-  #retryOnNextNode(): void {
-    this.#stopMonitoring();
-    if (this.#isOver) return;
-    this.#chooseNextAddress();
-    this.#retry.schedule();
+  #created(revision: Revision): void {
+    const clusterId =
+      this.#clusterId ?? this.#parts.session?.cluster.id ?? this.#firstClusterId ?? 0;
+    if (this.#after !== undefined && this.#after.clusterId !== clusterId)
+      return this.fail(foreignCursorError());
+    if (this.#nextRevision === 0) this.#nextRevision = revision + 1;
+    this.#clusterId = clusterId;
+    this.#started.resolve(this.#createdAt ?? revision);
   }
 
   #changed(reported: readonly ReportedChange[], revision: Revision): void {
     if (this.#isOver) return;
-    // During a move, two nodes report the same revisions.
+    // During a handover, two nodes report the same revisions.
     const changes = reported.filter(({ kv }) => kv.modRevision >= this.#nextRevision);
-    this.#monitored?.received();
-    // A proxy may end a stream that has worked, and accept the next one.
-    this.#addresses.startRound();
     const last = reported.at(-1)?.kv.modRevision ?? revision;
     this.#nextRevision = Math.max(this.#nextRevision, last + 1);
-    if (this.#sink !== undefined) return this.#sink(changes, this.#nextRevision - 1);
+    if (this.#parts.sink !== undefined) return this.#parts.sink(changes, this.#nextRevision - 1);
     const seen = this.#after === undefined ? 0 : countBefore(changes, this.#after);
     this.#queue.add(toChanges(changes, this.#clusterId ?? 0).slice(seen));
   }
@@ -554,14 +313,5 @@ function rejectedError(reason: string): RequestError {
     message: reason,
     outcome: "not-applied",
     retryable: false,
-  });
-}
-
-function overloadedError(reason: string): RequestError {
-  return new RequestError({
-    code: "OVERLOADED",
-    message: `all nodes have reached their watch limit: ${reason}`,
-    outcome: "not-applied",
-    retryable: true,
   });
 }

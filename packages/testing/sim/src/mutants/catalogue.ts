@@ -348,7 +348,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: "a-watch-reconnects-only-to-the-same-node",
-    file: "client/dist/core/watch/watch.js",
+    file: "client/dist/core/watch/watch-router.js",
     code: "this.#addresses.advance(this.#facts);",
     instead: "",
     seenBy: ["liveness", "I23"],
