@@ -8,27 +8,25 @@ export function encodeFrame(frame: SessionFrame): WireFrame {
     return { start: { protocol: frame.protocol, session_id: frame.sessionId } };
   }
   if (frame.kind === "end") return { end: {} };
-  return {
-    request: {
-      commands: frame.commands,
-      read_id: frame.readId,
-      queries: frame.queries,
-      timeout_ms: frame.timeoutMs,
-      serializable: frame.serializable,
-      // Protobuf omits an empty string, so the usual priority takes no space.
-      priority: frame.priority === "normal" ? "" : frame.priority,
-      command_traces: [...frame.commandTraces],
-      query_traces: [...frame.queryTraces],
-    },
-  };
+  const { commands, readId, queries, priority, commandTraces, queryTraces } = frame;
+  // protobufjs writes each field that is present, even with its default value.
+  const request: NonNullable<WireFrame["request"]> = { timeout_ms: frame.timeoutMs };
+  if (commands.length > 0) request.commands = commands;
+  if (readId !== 0) request.read_id = readId;
+  if (queries.length > 0) request.queries = queries;
+  if (frame.serializable) request.serializable = true;
+  if (priority !== "normal") request.priority = priority;
+  if (commandTraces.length > 0) request.command_traces = [...commandTraces];
+  if (queryTraces.length > 0) request.query_traces = [...queryTraces];
+  return { request };
 }
 
 /** Decodes a reply; `undefined` if its kind is unknown or a number is above 2^53. */
 export function decodeReply(wire: SessionReply__Output): SessionReply | undefined {
   const reply = decodeKnown(wire);
-  if (reply === undefined) return undefined;
-  const numbers = Object.values(reply).filter((value) => typeof value === "number");
-  return numbers.every((value) => Number.isSafeInteger(value)) ? reply : undefined;
+  for (const value of Object.values(reply ?? {}))
+    if (typeof value === "number" && !Number.isSafeInteger(value)) return undefined;
+  return reply;
 }
 
 function decodeKnown({

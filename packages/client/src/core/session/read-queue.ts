@@ -89,6 +89,7 @@ export class ReadQueue {
   take(kind: "linearizable" | "serializable"): ReadGroup | undefined {
     const { batchOperationsMax, batchBytesMax, window, inFlightBytesMax } = this.#limits;
     const waiting = this.#waiting[kind];
+    if (waiting.size === 0) return undefined;
     const room = Math.min(batchOperationsMax, Math.min(window, this.inFlightMax) - this.#inFlight);
     const calls: ReadCall[] = [];
     let bytes = 0;

@@ -40,7 +40,7 @@ interface DispatcherDeps {
   readonly writes: WriteWindow;
   readonly reads: ReadQueue;
   /** Called when a node has served a request that needs a quorum. */
-  quorumResponded(): void;
+  readonly quorumResponded: () => void;
 }
 
 /**
@@ -104,7 +104,7 @@ export class RequestDispatcher {
     this.#link = session.link;
     this.#writes = session.writes;
     this.#reads = session.reads;
-    this.#quorumResponded = () => session.quorumResponded();
+    this.#quorumResponded = session.quorumResponded;
     this.#stall = new StallDetector(deps.clock, limits.stallMs, {
       awaitsReply: () => this.awaitsReply,
       writeBytes: () => this.#writes.inFlightBytes,
@@ -226,14 +226,14 @@ export class RequestDispatcher {
 
   #sendQueued(): void {
     if (this.#hasBacklog) this.#resend();
-    for (;;) {
+    while (this.#writes.hasWaiting || this.#reads.waitingCount > 0) {
       const hasRoom = !this.#hasBacklog && this.#hasRoom(0);
       const batch = this.#writes.take(hasRoom ? "any" : "urgent");
       const group = hasRoom ? this.#reads.take("linearizable") : undefined;
       if (batch === undefined && group === undefined) break;
       this.#sendTogether(batch, group);
     }
-    while (this.#hasRoom(0)) {
+    while (this.#reads.waitingCount > 0 && this.#hasRoom(0)) {
       const group = this.#reads.take("serializable");
       if (group === undefined) break;
       this.#sendFrame(undefined, group);

@@ -39,6 +39,9 @@ export class WriteBatch {
   readonly firstSequence: number;
   readonly bytes: Uint8Array;
   readonly calls: readonly WriteCall[];
+  readonly isOpening: boolean;
+  /** The number of its sequences, and of the results in its reply. */
+  readonly operations: number;
   /** The number of calls that are not settled yet. */
   openCallCount: number;
   /** A node has a copy and has not replied. */
@@ -52,16 +55,9 @@ export class WriteBatch {
     this.firstSequence = firstSequence;
     this.bytes = bytes;
     this.calls = calls;
+    this.isOpening = firstSequence === OPENING_SEQUENCE;
+    this.operations = this.isOpening ? 1 : calls.length;
     this.openCallCount = calls.length;
-  }
-
-  get isOpening(): boolean {
-    return this.firstSequence === OPENING_SEQUENCE;
-  }
-
-  /** The number of its sequences, and of the results in its reply. */
-  get operations(): number {
-    return this.isOpening ? 1 : this.calls.length;
   }
 
   /** The outcome for a caller that gives up now. */
@@ -208,6 +204,7 @@ export class WriteWindow {
 
   /** Encodes the next batch if the window has room for it. The batch is in flight from then on. */
   take(which: "any" | "urgent" = "any"): WriteBatch | undefined {
+    if (!this.hasWaiting) return undefined;
     if (!this.#isOpen) return this.#takeOpening();
     for (;;) {
       const calls = this.#takeNextCalls(which);
@@ -336,7 +333,7 @@ export class WriteWindow {
   }
 
   #takeOpening(): WriteBatch | undefined {
-    if (!this.hasWaiting || this.#isRejected || this.#batches.size > 0) return undefined;
+    if (this.#isRejected || this.#batches.size > 0) return undefined;
     return this.#launch(NO_CALLS, [{ kind: "session-open" }]);
   }
 
