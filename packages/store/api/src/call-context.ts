@@ -1,12 +1,5 @@
 import type { Clock, Millis, Steps } from "@holdfast/base";
-import { type Operation, type OperationResult, operationBytes } from "@holdfast/protocol/commands";
-import {
-  isUrgent,
-  type ReadCall,
-  type ReadPoint,
-  type ReplicaApi,
-  type ReplicaCall,
-} from "@holdfast/replica";
+import type { ReadCall, ReadPoint, ReplicaApi, ReplicaCall } from "@holdfast/replica";
 import { Admission, type Caller } from "./admission/admission.ts";
 import type { AdmissionLimits } from "./admission/admission-limits.ts";
 import type { KeyspaceShare } from "./admission/keyspace-share.ts";
@@ -45,10 +38,7 @@ export function requestLimitMs(electionTimeoutMs: number): number {
   return REQUEST_MS + 2 * electionTimeoutMs;
 }
 
-/**
- * Sets the deadlines of the services' calls to the replica, and decides when the node admits a
- * request.
- */
+/** Sets the deadlines of the services' calls to the replica, and holds the limits that they share. */
 export class ReplicaCalls {
   readonly admission: Admission;
   readonly answers: ResponseMemoryLimiter;
@@ -81,33 +71,11 @@ export class ReplicaCalls {
     this.streamedResponses = deps.streamedResponses ?? new ResponseMemoryLimiter(clock);
   }
 
-  /**
-   * Runs a read when the node admits it (decision 22). See {@link Admission.run}.
-   */
-  admit<Answer>(
-    { caller }: CallContext,
-    { deadline }: ReplicaCall,
-    work: () => Promise<Answer>,
-  ): Promise<Answer> {
-    return caller === undefined ? work() : this.admission.run(caller, { deadline, bytes: 0 }, work);
-  }
-
-  /** Proposes an operation when the node admits it. */
-  propose(operation: Operation, context: CallContext): Promise<OperationResult> {
-    const call = this.call(context);
-    const work = () => this.#replica.propose(operation, call);
-    if (context.caller === undefined) return work();
-    const terms = { deadline: call.deadline, bytes: operationBytes(operation) };
-    const { admission } = this;
-    const lane = isUrgent(operation, this.#replica.leases) ? admission.urgent : admission;
-    return lane.run(context.caller, terms, work);
-  }
-
   call(context: CallContext): ReplicaCall {
     return {
       deadline: this.deadline(context.timeoutMs),
       requireLeader: context.requireLeader,
-      signal: context.caller?.signal,
+      signal: context.caller?.interrupt,
       user: context.identity?.name,
       progress: context.caller,
     };
@@ -122,7 +90,7 @@ export class ReplicaCalls {
     return {
       deadline: this.deadline(context.timeoutMs),
       requireLeader: context.requireLeader,
-      signal: context.caller?.signal,
+      signal: context.caller?.interrupt,
       user: context.identity?.name,
       progress: context.caller,
       linearizable,
@@ -136,6 +104,12 @@ export class ReplicaCalls {
     return this.floor.untilApplied(call.deadline).then(() => this.#replica.read(compute, call));
   }
 
+  /** Rejects if the user of a call lacks a permission for a request. */
+  async checkPermission(request: ReadCall["request"], call: ReplicaCall): Promise<void> {
+    if (this.#replica.auth?.isEnabled !== true) return;
+    await this.#replica.read(noSteps, { ...call, linearizable: false, request });
+  }
+
   /** A call without the server's limit: only the caller's timeout ends it. */
   withoutLimit(context: CallContext): ReplicaCall {
     const deadline = this.clock.now() + context.timeoutMs;
@@ -146,3 +120,6 @@ export class ReplicaCalls {
     return this.clock.now() + Math.min(timeoutMs, this.#limitMs);
   }
 }
+
+/** A read of no rows. It succeeds if the node can serve reads. */
+export function* noSteps(): Steps<void> {}

@@ -1,6 +1,6 @@
-import { HoldfastError, type Steps } from "@holdfast/base";
+import { HoldfastError } from "@holdfast/base";
 import type { ReplicaApi } from "@holdfast/replica";
-import type { ReplicaCalls } from "./call-context.ts";
+import { noSteps, type ReplicaCalls } from "./call-context.ts";
 import { alarmsKnownTo } from "./maintenance-service.ts";
 
 /** A description of the problem; `undefined` if there is none. */
@@ -85,6 +85,3 @@ export class HealthService {
     }
   }
 }
-
-/** A read of no rows. It succeeds if the node can serve reads. */
-function* noSteps(): Steps<void> {}

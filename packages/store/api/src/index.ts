@@ -14,13 +14,13 @@ export { type ElectedLeader, ElectionService } from "./concurrency/election-serv
 export { LockQueue, RecipeRejectedError } from "./concurrency/lock-queue.ts";
 export { LockService } from "./concurrency/lock-service.ts";
 export { type DegradationLevel, degradationLevel } from "./degradation-level.ts";
+export { Executor } from "./executor/executor.ts";
 export type { RevisionFloor } from "./forwarding/revision-floor.ts";
 export { serveForwarded } from "./forwarding/serve-forwarded.ts";
 export { type FrequentClient, frequentClients } from "./frequent-clients.ts";
 export { type FrequentKey, frequentKeys } from "./frequent-keys.ts";
 export { type HealthFinding, HealthService } from "./health-service.ts";
 export { confirmRoot, type Identity, identityProblem, rootProblem } from "./identity.ts";
-export { KvService } from "./kv-service.ts";
 export { LeaseService } from "./lease-service.ts";
 export {
   AlarmService,

@@ -1,30 +1,22 @@
-import type { Millis, Random, Steps } from "@holdfast/base";
+import type { Millis, Random } from "@holdfast/base";
 import {
   type FailedResult,
   isClaimId,
   isDeadlineId,
   isSharedLeaseId,
-  type Operation,
-  type OperationLimits,
   type OperationResult,
   type RequestRejection,
-  validateOperation,
 } from "@holdfast/protocol/commands";
 import type { ReplicaApi } from "@holdfast/replica";
-import {
-  attachedKeysSteps,
-  type Read,
-  ResponseBudget,
-  type RowLayout,
-} from "@holdfast/state-machine";
+import { attachedKeysSteps, ResponseBudget, type RowLayout } from "@holdfast/state-machine";
 import type { CallContext, ReplicaCalls } from "./call-context.ts";
-import { FORWARD_RENEWAL, originOf } from "./forwarding/forwarded-requests.ts";
+import type { Executor } from "./executor/executor.ts";
 
 export interface LeaseDeps {
   readonly replica: ReplicaApi;
   readonly calls: ReplicaCalls;
   readonly random: Random;
-  readonly limits: OperationLimits;
+  readonly executor: Executor;
   /** The layout of the replica's rows. */
   readonly layout: RowLayout;
 }
@@ -59,7 +51,7 @@ export class LeaseService {
   readonly #replica: ReplicaApi;
   readonly #calls: ReplicaCalls;
   readonly #random: Random;
-  readonly #limits: OperationLimits;
+  readonly #executor: Executor;
   readonly #layout: RowLayout;
   /** A shorter lease could expire during an election, when nobody can renew it. */
   readonly #ttlSecondsMin: number;
@@ -68,7 +60,7 @@ export class LeaseService {
     this.#replica = deps.replica;
     this.#calls = deps.calls;
     this.#random = deps.random;
-    this.#limits = deps.limits;
+    this.#executor = deps.executor;
     this.#layout = deps.layout;
     const { electionTimeoutMs } = deps.replica.status();
     this.#ttlSecondsMin = Math.ceil((1.5 * electionTimeoutMs) / 1000);
@@ -81,36 +73,23 @@ export class LeaseService {
   ): RequestRejection | Promise<LeaseGranted | OperationResult> {
     const id = request.id === 0n ? randomLeaseId(this.#random) : request.id;
     const ttlSeconds = Math.max(request.ttlSeconds, this.#ttlSecondsMin);
-    const operation = { kind: "lease-grant", id, ttlSeconds } as const;
-    const rejection = validateOperation(operation, this.#limits);
-    if (rejection !== undefined) return rejection;
-    return this.#calls.propose(operation, context).then((result) => {
+    const granted = this.#executor.run({ kind: "lease-grant", id, ttlSeconds }, context);
+    if (!(granted instanceof Promise)) return granted;
+    return granted.then((result) => {
       const { revision } = result;
       return result.kind === "lease-grant" ? { kind: "granted", id, ttlSeconds, revision } : result;
     });
   }
 
   /** Ends a lease and deletes its keys. */
-  async revoke(id: bigint, context: CallContext): Promise<OperationResult> {
+  async revoke(id: bigint, context: CallContext): Promise<OperationResult | RequestRejection> {
     if (id === 0n) return this.#notFound();
-    const operation = { kind: "lease-revoke", id, expiry: undefined } as const;
-    return await this.#calls.propose(operation, context);
+    return await this.#executor.run({ kind: "lease-revoke", id, expiry: undefined }, context);
   }
 
   /** Resolves with the new TTL in seconds; 0 if the lease does not exist. */
   renew(id: bigint, context: CallContext): Promise<number> {
-    return this.#calls.forwarder.idempotent({
-      type: FORWARD_RENEWAL,
-      body: () => ({ id, ...originOf(context) }),
-      resultOf: (ttlSeconds) => ttlSeconds,
-      runHere: () => this.#renew(id, context),
-    });
-  }
-
-  async #renew(id: bigint, context: CallContext): Promise<number> {
-    // Renewals of many users share an operation, which has no user.
-    await this.#checkPermission({ kind: "lease-renew", ids: [id] }, context);
-    return this.#replica.leases.renew(id, this.#calls.call(context));
+    return this.#executor.step({ kind: "renewal", id }, context);
   }
 
   async timeToLive(
@@ -121,7 +100,7 @@ export class LeaseService {
     const { leases } = this.#replica;
     const call = this.#calls.call(context);
     await this.#replica.barrier(call);
-    if (request.keys) await this.#checkPermission({ kind: "lease-keys", ids: [id] }, context);
+    if (request.keys) await this.#calls.checkPermission({ kind: "lease-keys", ids: [id] }, call);
     const lease = leases.find(id);
     if (lease === undefined && !isDeadlineId(id)) return NO_LEASE;
     const remainingMs: Millis | undefined = await leases.remainingMs(id, call);
@@ -135,16 +114,11 @@ export class LeaseService {
 
   /** See {@link import("@holdfast/replica").ReplicaLeases.all}. */
   async leases(context: CallContext): Promise<readonly bigint[]> {
-    await this.#replica.untilStarted(this.#calls.call(context));
+    const call = this.#calls.call(context);
+    await this.#replica.untilStarted(call);
     const ids = this.#replica.leases.all();
-    await this.#checkPermission({ kind: "lease-keys", ids }, context);
+    await this.#calls.checkPermission({ kind: "lease-keys", ids }, call);
     return ids;
-  }
-
-  /** Rejects if the user lacks a permission for a key of a lease. */
-  async #checkPermission(request: Operation | Read, context: CallContext): Promise<void> {
-    if (this.#replica.auth?.isEnabled !== true) return;
-    await this.#replica.read(noSteps, this.#calls.read(context, false, request));
   }
 
   /** A serializable read is sufficient, because `timeToLive` has caught up with the leader. */
@@ -160,8 +134,6 @@ export class LeaseService {
     return { kind: "failed", revision, failure: { reason: "lease-not-found" } };
   }
 }
-
-function* noSteps(): Steps<void> {}
 
 /** etcd's clients expect a positive 63-bit number. It must not be in a reserved range. */
 function randomLeaseId(random: Random): bigint {

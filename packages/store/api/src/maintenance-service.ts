@@ -26,6 +26,7 @@ import {
 import { alarmFailure, hashKvSteps, hashStateSteps, type RowLayout } from "@holdfast/state-machine";
 import type { CallContext, ReplicaCalls } from "./call-context.ts";
 import { type DegradationLevel, degradationLevel } from "./degradation-level.ts";
+import type { Executor } from "./executor/executor.ts";
 import { confirmRoot, rootProblem } from "./identity.ts";
 import type { Headers } from "./response-header.ts";
 
@@ -48,7 +49,6 @@ const PUT: Operation = {
   ignoreLease: false,
 };
 
-const NO_CHANGE: Operation = { kind: "txn", compares: [], success: [], failure: [] };
 const WAL_POLL_MS: Millis = 5;
 
 export interface MemberStatus {
@@ -226,10 +226,12 @@ export function alarmsKnownTo({
 export class AlarmService {
   readonly #replica: ReplicaApi;
   readonly #calls: ReplicaCalls;
+  readonly #executor: Executor;
 
-  constructor(replica: ReplicaApi, calls: ReplicaCalls) {
+  constructor(replica: ReplicaApi, calls: ReplicaCalls, executor: Executor) {
     this.#replica = replica;
     this.#calls = calls;
+    this.#executor = executor;
   }
 
   /**
@@ -241,7 +243,7 @@ export class AlarmService {
     const call = this.#calls.call(context);
     // An alarm fails that check anyway, and must be listed even if the log takes no entries.
     if (alarmsKnownTo(this.#replica.status()).length === 0) {
-      await this.#calls.propose(NO_CHANGE, context);
+      await this.#executor.run({ kind: "empty-write" }, context);
       await this.#untilWalSynced(call.deadline);
     } else await this.#replica.barrier(call);
     const alarms = alarmsKnownTo(this.#replica.status());

@@ -15,6 +15,7 @@ import {
   type RowLayout,
 } from "@holdfast/state-machine";
 import type { CallContext, ReplicaCalls } from "./call-context.ts";
+import type { Executor } from "./executor/executor.ts";
 import { rootProblem } from "./identity.ts";
 
 /** Concurrent measurements of one replica. Other users cannot use up those of `root`. */
@@ -50,15 +51,17 @@ class InvalidMeasurementError extends HoldfastError {
 export class PrefixSizeService {
   readonly #replica: ReplicaApi;
   readonly #calls: ReplicaCalls;
+  readonly #executor: Executor;
   readonly #layout: RowLayout;
   /** Measurements take turns by page, so several cost other clients no more than one. */
   readonly #turns = new Semaphore(1);
   /** The user of each running measurement; `undefined` for `root`, or without authentication. */
   readonly #running: (string | undefined)[] = [];
 
-  constructor(replica: ReplicaApi, calls: ReplicaCalls, layout: RowLayout) {
+  constructor(replica: ReplicaApi, calls: ReplicaCalls, executor: Executor, layout: RowLayout) {
     this.#replica = replica;
     this.#calls = calls;
+    this.#executor = executor;
     this.#layout = layout;
   }
 
@@ -75,14 +78,8 @@ export class PrefixSizeService {
     this.#running.push(user);
     try {
       // Only the start is admitted: admission would take a long scan for a sign of overload.
-      const call = this.#calls.call(context);
-      // The barrier makes the caller's earlier writes and new permissions count.
-      const isStale = await this.#calls.admit(context, call, () =>
-        this.#replica.barrier({ ...call, requireLeader: true }).then(
-          () => false,
-          () => true,
-        ),
-      );
+      // Catching up makes the caller's earlier writes and new permissions count.
+      const isStale = !(await this.#executor.run({ kind: "catch-up" }, context));
       return { ...(await this.#measure(query, context)), isStale };
     } finally {
       this.#running.splice(this.#running.indexOf(user), 1);

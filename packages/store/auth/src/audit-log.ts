@@ -164,7 +164,7 @@ export class AuditLog {
 
   /** Returns the log for the requests of a session stream. */
   session(call: AuthorizedCall): RequestAudit {
-    return (requests) => (results, failed) => {
+    return (requests, results, failed) => {
       const failure =
         failed === undefined ? undefined : (statusOfError(failed) ?? unexpectedStatus(failed));
       for (const [at, request] of requests.entries()) {

@@ -111,7 +111,7 @@ export class Authenticator {
       user: name,
       address,
       fingerprint: Buffer.concat([mac, user?.password ?? Buffer.alloc(0)]).toString("base64"),
-      signal: context.caller?.signal,
+      signal: context.caller?.interrupt,
       isRemembered: () => this.#isRemembered(userName, user, mac),
       isRight: () => this.#matches({ name: userName, user }, { password, mac }, address),
     });

@@ -4,10 +4,10 @@ import {
   AlarmService,
   ClusterService,
   ElectionService,
+  Executor,
   Headers,
   HealthService,
   KeyspaceShare,
-  KvService,
   LeaseService,
   LockQueue,
   LockService,
@@ -71,7 +71,7 @@ export interface KeyspaceServices extends ServedReplica {
   readonly meter: RequestMeter;
   readonly calls: ReplicaCalls;
   readonly headers: Headers;
-  readonly kv: KvService;
+  readonly executor: Executor;
   readonly watches: WatchService;
   readonly lease: LeaseService;
   readonly locks: LockService;
@@ -143,9 +143,9 @@ export class NodeServices {
       limits: watchLimits,
       memory: this.#watchMemory,
     });
-    const kv = new KvService({ replica, calls, limits, layout, replyBytesMax, meter });
-    const lease = new LeaseService({ replica, calls, random, limits, layout });
-    const queue = new LockQueue({ kv, watches, lease, calls });
+    const executor = new Executor({ replica, calls, limits, layout, replyBytesMax, meter });
+    const lease = new LeaseService({ replica, calls, executor, random, layout });
+    const queue = new LockQueue({ executor, watches, lease, calls });
     const cluster = new ClusterService(replica, calls, zones, addressesOf);
     cluster.hasStarted = (node) => this.#keyspaces.hasStarted(node);
     return {
@@ -155,17 +155,17 @@ export class NodeServices {
       meter,
       calls,
       headers,
-      kv,
+      executor,
       watches,
       lease,
-      locks: new LockService(kv, queue),
+      locks: new LockService(executor, queue),
       elections: new ElectionService(queue, watches),
       sessions: new SessionService({
         replica,
         calls,
+        executor,
         clock,
         logger,
-        layout,
         meter,
         zones,
         addressesOf,
@@ -176,8 +176,8 @@ export class NodeServices {
       }),
       cluster,
       maintenance: new MaintenanceService(replica, calls, headers, layout),
-      prefixSizes: new PrefixSizeService(replica, calls, layout),
-      alarms: new AlarmService(replica, calls),
+      prefixSizes: new PrefixSizeService(replica, calls, executor, layout),
+      alarms: new AlarmService(replica, calls, executor),
       health: new HealthService(replica, calls),
     };
   }

@@ -1,6 +1,6 @@
 import {
   ElectionService,
-  KvService,
+  Executor,
   LeaseService,
   LockQueue,
   LockService,
@@ -26,7 +26,7 @@ const eventLoop = new SystemEventLoop();
 export class NodeLocks {
   readonly watches: WatchService;
   readonly elections: ElectionService;
-  readonly #kv: KvService;
+  readonly #executor: Executor;
   readonly #lease: LeaseService;
   readonly #locks: LockService;
 
@@ -37,10 +37,15 @@ export class NodeLocks {
     const limits = DEFAULT_OPERATION_LIMITS;
     const watching = { replica, calls, clock, eventLoop, random, layout, logger: silentLogger };
     this.watches = new WatchService({ ...watching, limits: watchLimits });
-    this.#kv = new KvService({ replica, calls, limits, layout });
-    this.#lease = new LeaseService({ replica, calls, random, limits, layout });
-    const queue = new LockQueue({ kv: this.#kv, lease: this.#lease, watches: this.watches, calls });
-    this.#locks = new LockService(this.#kv, queue);
+    this.#executor = new Executor({ replica, calls, limits, layout });
+    this.#lease = new LeaseService({ replica, calls, executor: this.#executor, random, layout });
+    const queue = new LockQueue({
+      executor: this.#executor,
+      lease: this.#lease,
+      watches: this.watches,
+      calls,
+    });
+    this.#locks = new LockService(this.#executor, queue);
     this.elections = new ElectionService(queue, this.watches);
   }
 
@@ -69,7 +74,10 @@ export class NodeLocks {
    */
   async claimOf(lease: bigint): Promise<{ readonly version: number } | undefined> {
     const query = pointQuery(bytes(`m/${lease.toString(16)}`));
-    const found = await this.#kv.range(query, { ...CALL, serializable: true });
+    const found = await this.#executor.run(
+      { kind: "range", query },
+      { ...CALL, serializable: true },
+    );
     return "kvs" in found ? found.kvs[0] : undefined;
   }
 

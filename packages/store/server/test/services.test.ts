@@ -1,8 +1,8 @@
 import {
   ClusterService,
+  Executor,
   Headers,
   HealthService,
-  KvService,
   LeaseService,
   ReplicaCalls,
 } from "@holdfast/api";
@@ -51,18 +51,18 @@ test("an invalid request is rejected at once and not proposed", () => {
   const replica = new SingleReplica();
   const calls = new ReplicaCalls({ clock, replica });
   const { layout } = replica;
-  const kv = new KvService({ replica, calls, layout, limits: DEFAULT_OPERATION_LIMITS });
+  const executor = new Executor({ replica, calls, layout, limits: DEFAULT_OPERATION_LIMITS });
   const before = { ...replica.counts };
 
-  const range = kv.range(pointQuery(bytes("")), { ...ANY, serializable: false });
-  const txn = kv.txn(
+  const range = executor.run({ kind: "range", query: pointQuery(bytes("")) }, ANY);
+  const txn = executor.run(
     {
       kind: "txn",
       compares: [],
       success: [{ kind: "range", query: pointQuery(bytes("")) }],
       failure: [],
     },
-    { ...ANY, serializable: false },
+    ANY,
   );
 
   expect(range).toMatchObject({ kind: "rejection", reason: "key-not-provided" });
@@ -77,8 +77,8 @@ test("a node that has not joined the cluster refuses to list members and leases"
   const calls = new ReplicaCalls({ clock, replica });
   const { layout } = replica;
   const cluster = new ClusterService(replica, calls, new Map());
-  const limits = DEFAULT_OPERATION_LIMITS;
-  const lease = new LeaseService({ replica, calls, random: new SystemRandom(), layout, limits });
+  const executor = new Executor({ replica, calls, layout, limits: DEFAULT_OPERATION_LIMITS });
+  const lease = new LeaseService({ replica, calls, executor, random: new SystemRandom(), layout });
 
   await expect(cluster.members({ ...ANY, linearizable: false })).rejects.toThrow(NoLeaderError);
   await expect(lease.leases(ANY)).rejects.toThrow(NoLeaderError);

@@ -14,8 +14,8 @@ const TIMEOUT_MS = 10_000;
 /** Puts through a node's router, and resolves with the revision. */
 async function put(cluster: Scenario, on: Machine, value: string, user?: string): Promise<number> {
   const flags = { lease: 0n, prevKv: false, ignoreValue: false, ignoreLease: false };
-  const result = await cluster.unary.call(on, TIMEOUT_MS, async (kv, _, caller) =>
-    kv.put(
+  const result = await cluster.unary.call(on, TIMEOUT_MS, async (executor, _, caller) =>
+    executor.run(
       { kind: "put", key: KEY, value: fromByteString(value), ...flags },
       { timeoutMs: TIMEOUT_MS, requireLeader: false, caller, identity: on.process?.logIn(user) },
     ),

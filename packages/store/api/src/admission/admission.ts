@@ -15,16 +15,13 @@ export interface Caller extends RequestProgress {
   /** The connection or the session that sends the requests. */
   readonly client: string;
   readonly priority: Priority;
-  /** Aborted when the caller no longer waits for the response. */
-  readonly signal: AbortSignalLike;
+  /** Aborted when the caller no longer waits for the response. Its request then does not start. */
+  readonly signal: Pick<AbortSignalLike, "aborted">;
+  /** Also ends a request that has started. Default: it runs to its end. */
+  readonly interrupt?: AbortSignalLike;
   /** When the node began to serve the request. Admission sets it. */
   admittedAt?: Millis | undefined;
 }
-
-/** The part of a {@link Caller} that admission needs. */
-type QueuedCaller = Pick<Caller, "client" | "priority" | "admittedAt"> & {
-  readonly signal: Pick<AbortSignalLike, "aborted">;
-};
 
 // Created once, because recording a stack trace costs more than the rest of a rejection.
 const TOO_MANY_WAIT = new OverloadedError(
@@ -164,7 +161,7 @@ export class Admission {
    * `not-applied`.
    */
   run<Answer>(
-    caller: QueuedCaller,
+    caller: Caller,
     terms: RequestConstraints,
     work: () => Promise<Answer>,
   ): Promise<Answer> {
@@ -216,7 +213,7 @@ export class Admission {
 
   #start<Answer>(
     work: () => Promise<Answer>,
-    caller: QueuedCaller,
+    caller: Caller,
     terms: RequestConstraints,
   ): Promise<Answer> {
     this.#share?.started(terms);

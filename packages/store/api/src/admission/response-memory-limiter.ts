@@ -51,7 +51,7 @@ export interface ResponseReceiver {
    * Takes over the reservation of a large response. Without this method, the reservation ends with
    * the read.
    */
-  keep?(reservation: ResponseReservation): void;
+  readonly keep?: ((reservation: ResponseReservation) => void) | undefined;
   /** Whether the client can receive one response in parts. */
   readonly takesParts?: boolean;
 }

@@ -1,8 +1,6 @@
 import { type AbortSignalLike, assert, HoldfastError, type Revision } from "@holdfast/base";
 import {
-  decodeResults,
   describeFailure,
-  encodeBatch,
   type KeyValue,
   type OperationResult,
   type PutOperation,
@@ -12,17 +10,14 @@ import {
   type ReadRejection,
   type RejectionCode,
   type RequestRejection,
-  SESSION_ID_BYTES,
   type TxnBranchOperation,
   type TxnOperation,
   type TxnResult,
 } from "@holdfast/protocol/commands";
 import { CallAbortedError } from "@holdfast/replica";
-import { isReadOnlyTxn } from "@holdfast/state-machine";
 import type { CallContext, ReplicaCalls } from "../call-context.ts";
-import { FORWARD_TXN, originOf } from "../forwarding/forwarded-requests.ts";
+import type { Executor } from "../executor/executor.ts";
 import type { Identity } from "../identity.ts";
-import type { KvService } from "../kv-service.ts";
 import type { LeaseService } from "../lease-service.ts";
 import { isTemporary, pauseBeforeRetry } from "../watch/prev-kv-loader.ts";
 import type { WatchService } from "../watch/watch-service.ts";
@@ -90,11 +85,8 @@ const EMPTY: Uint8Array = new Uint8Array(0);
 /** The caller's timeout for each step of a call: none, so that only the server's limit applies. */
 const STEP_MS = Number.POSITIVE_INFINITY;
 
-/** A forwarded transaction runs in the session of the peer. */
-const NO_SESSION = { session: new Uint8Array(SESSION_ID_BYTES), firstSequence: 0, ackedBelow: 0 };
-
 interface LockQueueDeps {
-  readonly kv: KvService;
+  readonly executor: Executor;
   readonly watches: WatchService;
   readonly lease: LeaseService;
   readonly calls: ReplicaCalls;
@@ -105,14 +97,14 @@ interface LockQueueDeps {
  * `<name>/<lease in hex>`, and the claims are ordered by create revision.
  */
 export class LockQueue {
-  readonly #kv: KvService;
+  readonly #executor: Executor;
   readonly #watches: WatchService;
   readonly #lease: LeaseService;
   readonly #calls: ReplicaCalls;
 
-  constructor({ kv, watches, lease, calls }: LockQueueDeps) {
+  constructor({ executor, watches, lease, calls }: LockQueueDeps) {
     this.#calls = calls;
-    this.#kv = kv;
+    this.#executor = executor;
     this.#watches = watches;
     this.#lease = lease;
   }
@@ -303,25 +295,7 @@ export class LockQueue {
   }
 
   #txn(txn: Omit<TxnOperation, "kind">, context: CallContext): Promise<TxnResult> {
-    const operation: TxnOperation = { kind: "txn", ...txn };
-    const { forwarder, floor, clock } = this.#calls;
-    const step = {
-      type: FORWARD_TXN,
-      body: () => ({
-        batch: encodeBatch({ ...NO_SESSION, operations: [operation] }),
-        ...originOf(context),
-      }),
-      resultOf: (bytes: Uint8Array): OperationResult => {
-        const [result] = decodeResults(bytes);
-        assert(result !== undefined, "a transaction has a result");
-        floor.raise(result.revision);
-        return result;
-      },
-      runHere: async () => this.#kv.txn(operation, { ...context, serializable: false }),
-    };
-    if (isReadOnlyTxn(operation)) return txnResult(forwarder.idempotent(step));
-    const timeoutMs = this.#calls.deadline(context.timeoutMs) - clock.now();
-    return txnResult(forwarder.atMostOnce(step, timeoutMs));
+    return txnResult(this.#executor.step({ kind: "txn", ...txn }, context));
   }
 }
 

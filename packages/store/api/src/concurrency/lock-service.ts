@@ -1,6 +1,6 @@
 import type { Revision } from "@holdfast/base";
 import type { CallContext } from "../call-context.ts";
-import type { KvService } from "../kv-service.ts";
+import type { Executor } from "../executor/executor.ts";
 import { type LockQueue, type NoDeadlineContext, txnResult } from "./lock-queue.ts";
 
 /** A lock. It is held while `key` exists. */
@@ -17,11 +17,11 @@ const EMPTY = new Uint8Array(0);
  * the end of its lease.
  */
 export class LockService {
-  readonly #kv: KvService;
+  readonly #executor: Executor;
   readonly #queue: LockQueue;
 
-  constructor(kv: KvService, queue: LockQueue) {
-    this.#kv = kv;
+  constructor(executor: Executor, queue: LockQueue) {
+    this.#executor = executor;
     this.#queue = queue;
   }
 
@@ -46,6 +46,6 @@ export class LockService {
   async unlock(key: Uint8Array, context: CallContext): Promise<Revision> {
     const remove = { kind: "delete-range", key, rangeEnd: EMPTY, prevKv: false } as const;
     const txn = { kind: "txn", compares: [], success: [remove], failure: [] } as const;
-    return (await txnResult(this.#kv.txn(txn, { ...context, serializable: false }))).revision;
+    return (await txnResult(this.#executor.run(txn, context))).revision;
   }
 }

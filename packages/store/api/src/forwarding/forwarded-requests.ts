@@ -1,11 +1,20 @@
 // The steps of long-running calls that a member sends to a peer (decision 86). Members before
 // version 0.5.0 do not serve them, so the sender falls back to its own replica.
-import type { Revision } from "@holdfast/base";
-import type { KeyValue } from "@holdfast/protocol/commands";
+import { assert, type Revision } from "@holdfast/base";
+import {
+  decodeResults,
+  encodeBatch,
+  type KeyValue,
+  SESSION_ID_BYTES,
+  type TxnOperation,
+} from "@holdfast/protocol/commands";
 import { COUNT, type PeerRequest } from "@holdfast/replica";
 import type { Auth, BlockEvent } from "@holdfast/state-machine";
 import { z } from "zod";
 import type { CallContext } from "../call-context.ts";
+import type { RenewalRequest } from "../executor/store-request.ts";
+import type { Step } from "./request-forwarder.ts";
+import type { RevisionFloor } from "./revision-floor.ts";
 
 /** The client on whose behalf a step runs. The peer checks its permissions. */
 interface Origin {
@@ -79,8 +88,32 @@ export const READ_PREV_KVS: PeerRequest<readonly BlockEvent[], readonly (KeyValu
     response: z.array(PAIR.optional()),
   };
 
-export function originOf({ requireLeader, identity }: CallContext): Origin {
-  return { requireLeader, user: identity?.name, since: identity?.since };
+/** A forwarded transaction runs in the session of the peer. */
+const NO_SESSION = { session: new Uint8Array(SESSION_ID_BYTES), firstSequence: 0, ackedBelow: 0 };
+
+/** Returns the step that sends a request to a peer. The revision of its result raises `floor`. */
+export function stepOf(
+  request: RenewalRequest | TxnOperation,
+  { requireLeader, identity }: CallContext,
+  floor: RevisionFloor,
+  runHere: () => Promise<unknown>,
+): Step<Origin, unknown, unknown> {
+  const origin = { requireLeader, user: identity?.name, since: identity?.since };
+  if (request.kind === "renewal") {
+    const body = () => ({ id: request.id, ...origin });
+    return { type: FORWARD_RENEWAL, body, resultOf: (ttlSeconds) => ttlSeconds, runHere };
+  }
+  return {
+    type: FORWARD_TXN,
+    body: () => ({ batch: encodeBatch({ ...NO_SESSION, operations: [request] }), ...origin }),
+    resultOf: (bytes: Uint8Array) => {
+      const [result] = decodeResults(bytes);
+      assert(result !== undefined, "a transaction has a result");
+      floor.raise(result.revision);
+      return result;
+    },
+    runHere,
+  };
 }
 
 export function contextOf({ requireLeader, user, since }: Origin, timeoutMs: number): CallContext {

@@ -7,9 +7,8 @@ import {
   type ReplicaApi,
 } from "@holdfast/replica";
 import type { CallContext, ReplicaCalls } from "../call-context.ts";
+import type { Executor } from "../executor/executor.ts";
 import { identityProblem } from "../identity.ts";
-import type { KvService } from "../kv-service.ts";
-import type { LeaseService } from "../lease-service.ts";
 import type { WatchService } from "../watch/watch-service.ts";
 import {
   contextOf,
@@ -22,14 +21,13 @@ import {
 interface Services {
   readonly replica: ReplicaApi;
   readonly calls: ReplicaCalls;
-  readonly kv: KvService;
-  readonly lease: LeaseService;
+  readonly executor: Executor;
   readonly watches: WatchService;
 }
 
 /** Runs the steps that the {@link ReplicaCalls.forwarder} of another member sends. */
 export function serveForwarded(requests: PeerRequests, clock: Clock, services: Services): void {
-  const { replica, calls, kv, lease, watches } = services;
+  const { replica, calls, executor, watches } = services;
   const serve = <Request, Response>(
     type: PeerRequest<Request, Response>,
     run: (request: Request, timeoutMs: Millis) => Promise<Response>,
@@ -46,12 +44,12 @@ export function serveForwarded(requests: PeerRequests, clock: Clock, services: S
   };
 
   serve(FORWARD_RENEWAL, ({ id, ...origin }, timeoutMs) =>
-    lease.renew(id, checked(contextOf(origin, timeoutMs))),
+    executor.step({ kind: "renewal", id }, checked(contextOf(origin, timeoutMs))),
   );
   serve(FORWARD_TXN, async ({ batch, ...origin }, timeoutMs) => {
     const [txn] = decodeBatch(batch, { arraysMax: BATCH_ARRAYS_MAX }).operations;
-    const context = { ...checked(contextOf(origin, timeoutMs)), serializable: false };
-    const result = txn?.kind === "txn" ? await kv.txn(txn, context) : undefined;
+    const context = checked(contextOf(origin, timeoutMs));
+    const result = txn?.kind === "txn" ? await executor.run(txn, context) : undefined;
     // The sender's own replica rejects an invalid request with the details.
     if (result === undefined || result.kind === "rejection")
       throw new NoLeaderError("this member rejects the transaction");

@@ -78,13 +78,14 @@ export interface SessionFailureReply {
 }
 
 /**
- * Called with the operations or the query of each request, for the audit log. Returns a function
- * that is called at the end, with the results of the operations, or with the failure of the whole
- * request.
+ * Called at the end of each request, for the audit log: with its operations or its queries, and
+ * with the results of the operations or the failure of the whole request.
  */
 export type RequestAudit = (
   requests: readonly (Operation | Read)[],
-) => (results: readonly OperationResult[], failure?: unknown) => void;
+  results: readonly OperationResult[],
+  failure?: unknown,
+) => void;
 
 /** Sends replies to the client of a session stream. No method is called after `ended`. */
 export interface SessionSink {

@@ -1,47 +1,29 @@
 import {
   type Clock,
-  equalBytes,
   HoldfastError,
   type Logger,
+  type Millis,
   messageOf,
   toHex,
 } from "@holdfast/base";
 import {
-  BATCH_ARRAYS_MAX,
-  type CommandBatch,
-  decodeBatch,
   decodeBatchHeader,
   describeFailure,
-  encodeBatch,
   encodeRangeResults,
   encodeResults,
-  type Operation,
   type OperationLimits,
   type OperationResult,
   SESSION_ID_BYTES,
   SESSION_WINDOW,
-  type UserName,
-  validateBatch,
 } from "@holdfast/protocol/commands";
-import {
-  areUrgent,
-  type ReplicaApi,
-  ReplicaStoppedError,
-  type SessionBatch,
-} from "@holdfast/replica";
-import {
-  accessOf,
-  isNodeSession,
-  needsNoUser,
-  type Read,
-  type ResponseBudget,
-  type RowLayout,
-} from "@holdfast/state-machine";
-import type { Caller } from "../admission/admission.ts";
+import { type ReplicaApi, ReplicaStoppedError } from "@holdfast/replica";
+import { accessOf, isNodeSession } from "@holdfast/state-machine";
 import type { ResponseReservation } from "../admission/response-memory-limiter.ts";
 import type { ReplicaCalls } from "../call-context.ts";
 import { degradationLevel } from "../degradation-level.ts";
-import { type Identity, identityProblem, userInLog } from "../identity.ts";
+import type { Executor } from "../executor/executor.ts";
+import type { BatchRequest, QueriesRequest } from "../executor/store-request.ts";
+import { type Identity, identityProblem } from "../identity.ts";
 import {
   firstKey,
   type RequestClient,
@@ -49,9 +31,8 @@ import {
   type RequestTimes,
 } from "../measured-request.ts";
 import type { RequestMeter } from "../request-meter.ts";
-import { hasTtl, withTime } from "./dated-puts.ts";
+import { checkedBatch, checkedQueries, renewedLeases } from "./decode-request.ts";
 import {
-  invalidBatchError,
   NoQuorumError,
   type RequestAudit,
   SESSION_PROTOCOL,
@@ -62,19 +43,17 @@ import {
   type SessionSink,
   type SessionStartRequest,
 } from "./session-messages.ts";
-import { prepareQueries } from "./session-queries.ts";
-import { SessionRenewals } from "./session-renewals.ts";
 
 export interface SessionDeps {
   readonly clock: Clock;
   readonly replica: ReplicaApi;
   readonly calls: ReplicaCalls;
+  readonly executor: Executor;
   readonly logger: Logger;
   readonly operationLimits: OperationLimits;
   readonly limits: SessionLimits;
-  readonly layout: RowLayout;
   /** Optional: without it, requests are not measured. */
-  readonly meter?: Pick<RequestMeter, "ended" | "countConflicts">;
+  readonly meter?: RequestMeter;
   /**
    * Encodes the results of a batch. Returns a promise if that takes several event-loop iterations.
    *
@@ -104,8 +83,17 @@ interface Part {
 
 const WHOLE_STREAM: Part = { firstSequence: 0, readId: 0 };
 
-/** The sequence number of the operation that opens a session. */
-const OPENING_SEQUENCE = 1;
+/** A request of which at least one part has no reply yet. */
+interface InFlight {
+  readonly bytes: number;
+  parts: number;
+}
+
+/**
+ * A session that only renews leases still logs a batch at this interval, in ms. Otherwise the
+ * cluster would expire it as idle (decision 29).
+ */
+const SESSION_REFRESH_MS: Millis = 300_000;
 
 /**
  * The server side of one stream of holdfast.v1.Session (docs/reference/formats/sessions.md).
@@ -118,7 +106,6 @@ export class SessionStream {
   readonly #deps: SessionDeps;
   readonly #sink: SessionSink;
   readonly #owner: StreamOwner;
-  readonly #renewals: SessionRenewals;
   #state: "waiting" | "open" | "draining" | "ended" = "waiting";
   #session: Uint8Array = new Uint8Array(0);
   #name = "";
@@ -131,12 +118,13 @@ export class SessionStream {
   #paused = false;
   /** The client has ended the stream and closed its session. */
   #hasClientEnded = false;
+  /** When the latest batch arrived that went through the log. */
+  #loggedAt: Millis = Number.NEGATIVE_INFINITY;
 
   constructor(deps: SessionDeps, sink: SessionSink, owner: StreamOwner) {
     this.#deps = deps;
     this.#sink = sink;
     this.#owner = owner;
-    this.#renewals = new SessionRenewals(deps, owner.identity);
   }
 
   /** Handles the first message of the client. */
@@ -200,10 +188,10 @@ export class SessionStream {
     const parts = (request.commands.length > 0 ? 1 : 0) + (request.queries.length > 0 ? 1 : 0);
     if (parts === 0) return;
     const bytes = request.commands.length + request.queries.length;
-    const inFlight = new RequestInFlight(parts, bytes);
+    const inFlight = { parts, bytes };
     this.#parts += parts;
     this.#requests += 1;
-    this.#bytes += inFlight.bytes;
+    this.#bytes += bytes;
     this.#updateFlow();
     if (request.commands.length > 0) this.#write(request, inFlight);
     if (request.queries.length > 0) this.#read(request, inFlight);
@@ -245,168 +233,59 @@ export class SessionStream {
     return undefined;
   }
 
-  #write(request: SessionRequest, inFlight: RequestInFlight): void {
-    // The header may be readable even if the operations are not. Then only this batch is rejected,
-    // not the stream.
-    const firstSequence = decodeBatchHeader(request.commands)?.firstSequence ?? 0;
-    const part = firstSequence === 0 ? WHOLE_STREAM : { firstSequence, readId: 0 };
+  #write(message: SessionRequest, inFlight: InFlight): void {
+    const { executor, operationLimits, encode = encodeResults } = this.#deps;
+    const bytes = message.commands;
     try {
-      const batch = decodeBatch(request.commands, { arraysMax: BATCH_ARRAYS_MAX });
-      this.#check(batch);
+      const batch = checkedBatch(bytes, this.#session, operationLimits);
       this.#checkQuorum();
-      const count = batch.operations.length;
-      const opens = firstSequence === OPENING_SEQUENCE;
-      const user = this.#owner.identity?.name;
-      const complete = (): Uint8Array => this.#completed(batch, user, request.commands);
-      const bytes = opens ? this.#fencedOpening(batch, user) : complete();
-      const audited = this.#owner.audit?.(batch.operations);
-      const caller = this.#callerOf(request, request.commandTraces);
-      const describeBatch = describerOf(batch, request.commands, this.#owner.client);
-      const ended = (why: string | undefined): void =>
-        this.#deps.meter?.ended(caller, "write", count, why, describeBatch);
-      const { encode = encodeResults } = this.#deps;
+      const context = this.#contextOf(message, message.commandTraces);
+      const { caller } = context;
+      const mayBypassLog = caller.since - this.#loggedAt < SESSION_REFRESH_MS;
+      const renewed = mayBypassLog ? renewedLeases(batch.operations) : undefined;
+      const request = { kind: "batch", batch, bytes, renewed } as const;
       const failed = (failure: unknown): void => {
-        this.#settleFailed(inFlight, part, failure);
-        audited?.([], failure);
-        ended(messageOf(failure));
+        this.#settleFailed(inFlight, partOfCommands(bytes), failure);
+        this.#record(request, caller, [], failure);
       };
-      const { leases } = this.#deps.replica;
-      const proposed = {
-        bytes,
-        redate: batch.operations.some(hasTtl) ? complete : undefined,
-        session: this.#session,
-        firstSequence,
-        count,
-        user,
-        isUrgent: areUrgent(batch.operations, leases),
-      };
-      const renewed = this.#renewals.leasesOf(batch.operations);
-      this.#propose(proposed, renewed, request, caller).then(async (results) => {
+      executor.run(request, context).then((results) => {
         const rejection = foreignSessionError(results);
         if (rejection !== undefined) return failed(rejection);
-        if (renewed === undefined) this.#renewals.logged();
-        this.#deps.meter?.countConflicts(results);
+        if (renewed === undefined) this.#loggedAt = caller.since;
+        const reply = (encoded: Uint8Array): void => {
+          if (this.#state !== "ended") this.#sink.results(batch.firstSequence, encoded);
+          this.#settle(inFlight);
+          this.#record(request, caller, results);
+        };
         const encoding = encode(results);
-        const encoded = encoding instanceof Promise ? await encoding : encoding;
-        if (this.#canReply()) this.#sink.results(firstSequence, encoded);
-        this.#settle(inFlight);
-        audited?.(results);
-        ended(undefined);
+        return encoding instanceof Promise ? encoding.then(reply) : reply(encoding);
       }, failed);
     } catch (error) {
-      this.#settleFailed(inFlight, part, error);
+      this.#settleFailed(inFlight, partOfCommands(bytes), error);
     }
   }
 
-  /** Adds users and times. Without authentication, the bytes of most batches stay as they are. */
-  #completed(batch: CommandBatch, user: UserName | undefined, bytes: Uint8Array): Uint8Array {
-    const { identity } = this.#owner;
-    const { replica } = this.#deps;
-    const time = batch.operations.some(hasTtl) ? replica.leases.putTime() : undefined;
-    const isDated = time !== undefined;
-    if (identity === undefined && !isDated && !batch.operations.some(needsNoUser)) return bytes;
-    const operations = batch.operations.map((operation) => ({
-      ...(isDated ? withTime(operation, time) : operation),
-      user: userInLog(operation, identity),
-    }));
-    return encodeBatch({ ...batch, user, operations });
-  }
-
-  /** Adds the applied index, so that a late copy cannot reopen an ended session (decision 18). */
-  #fencedOpening(batch: CommandBatch, user: UserName | undefined): Uint8Array {
-    const { applied: appliedIndex } = this.#deps.replica.status();
-    return encodeBatch({ ...batch, user, operations: [{ kind: "session-open", appliedIndex }] });
-  }
-
-  /** @throws {SessionRejectedError} if the batch may not be proposed on this stream. */
-  #check(batch: CommandBatch): void {
-    if (batch.firstSequence === 0) {
-      throw new SessionRejectedError(
-        "SESSION_PROTOCOL",
-        "session sequence numbers must start at 1",
-      );
-    }
-    if (!equalBytes(batch.session, this.#session)) {
-      throw new SessionRejectedError(
-        "SESSION_MISMATCH",
-        "the batch belongs to a different session than the stream",
-      );
-    }
-    if (batch.user !== undefined || batch.operations.some(({ user }) => user !== undefined)) {
-      throw new SessionRejectedError("INVALID_REQUEST", "only a node may set the user");
-    }
-    const rejection = validateBatch(batch, this.#deps.operationLimits);
-    if (rejection !== undefined) {
-      throw invalidBatchError(rejection, this.#deps.operationLimits);
-    }
-    const opens = batch.operations[0]?.kind === "session-open";
-    if (opens !== (batch.firstSequence === OPENING_SEQUENCE)) {
-      throw new SessionRejectedError(
-        "INVALID_REQUEST",
-        "sequence 1 must open the session, and no other sequence may",
-      );
-    }
-  }
-
-  /** @throws {NoQuorumError} */
-  #checkQuorum(): void {
-    const { lacksQuorum, notServingReason } = this.#deps.replica.status();
-    if (lacksQuorum) throw new NoQuorumError(notServingReason ?? "quorum is unreachable");
-  }
-
-  #read(request: SessionRequest, inFlight: RequestInFlight): void {
-    const part = { firstSequence: 0, readId: request.readId };
-    const { limits, layout, replica, calls } = this.#deps;
+  #read(message: SessionRequest, inFlight: InFlight): void {
+    const { readId, serializable } = message;
+    const part = { firstSequence: 0, readId };
     try {
-      const { read, answer } = prepareQueries(request.queries, layout, limits);
-      if (!request.serializable) this.#checkQuorum();
-      if (!request.serializable && countOf(read) === 0) return this.#probe(request, inFlight);
-      const caller = this.#callerOf(request, request.queryTraces);
-      const audited = this.#owner.audit?.([read]);
-      let ageMs = 0;
-      const ended = (why: string | undefined): void =>
-        this.#deps.meter?.ended(caller, "read", countOf(read), why, () =>
-          describeRead(read, this.#owner.client),
-        );
+      const request = checkedQueries(message.queries, this.#deps.limits);
+      if (!serializable) this.#checkQuorum();
+      if (!serializable && request.count === 0) return this.#probe(message, inFlight);
       let reservation: ResponseReservation | undefined;
-      const keep = (kept: ResponseReservation): void => {
+      const context = this.#contextOf(message, message.queryTraces, (kept) => {
         reservation = kept;
-      };
-      const terms = {
-        timeoutMs: request.timeoutMs || Number.POSITIVE_INFINITY,
-        bytesMax: limits.answerBytesMax,
-        receiver: { signal: this.#signal, keep },
-      };
-      const attempt = (budget: ResponseBudget, timeoutMs: number): Promise<Uint8Array> => {
-        const context = { timeoutMs, requireLeader: false, identity: this.#owner.identity };
-        const call = { ...calls.read(context, !request.serializable, read), progress: caller };
-        const size = {
-          deadline: call.deadline,
-          bytes: request.queries.length,
-          operations: Math.max(1, countOf(read)),
-        };
-        return calls.admission.run(caller, size, () =>
-          calls.readKeys((point) => {
-            if (request.serializable) ageMs = knownAge(replica.status().stateAgeMs);
-            // The replica may begin a read again.
-            budget.reset();
-            return answer(point, budget);
-          }, call),
-        );
-      };
-      calls.answers.read(terms, attempt).then(
-        (responses) => {
-          if (this.#canReply())
-            this.#sink.readResults(request.readId, responses, ageMs, reservation);
-          else reservation?.release();
+      });
+      this.#deps.executor.run(request, context).then(
+        ({ encoded, ageMs }) => {
+          if (this.#state === "ended") reservation?.release();
+          else this.#sink.readResults(readId, encoded, knownAge(ageMs), reservation);
           this.#settle(inFlight);
-          audited?.([]);
-          ended(undefined);
+          this.#record(request, context.caller, []);
         },
         (failure: unknown) => {
           this.#settleFailed(inFlight, part, failure);
-          audited?.([], failure);
-          ended(messageOf(failure));
+          this.#record(request, context.caller, [], failure);
         },
       );
     } catch (error) {
@@ -418,49 +297,60 @@ export class SessionStream {
    * Responds to a latency probe. It skips admission: a queue would send the clients of a busy
    * leader to followers, which only forward their load.
    */
-  #probe({ readId, timeoutMs }: SessionRequest, inFlight: RequestInFlight): void {
+  #probe({ readId, timeoutMs }: SessionRequest, inFlight: InFlight): void {
     const { replica, calls } = this.#deps;
     replica.barrier({ deadline: calls.deadline(timeoutMs || Number.POSITIVE_INFINITY) }).then(
       () => {
-        if (this.#canReply()) this.#sink.readResults(readId, encodeRangeResults([]), 0);
+        if (this.#state !== "ended") this.#sink.readResults(readId, encodeRangeResults([]), 0);
         this.#settle(inFlight);
       },
       (error: unknown) => this.#settleFailed(inFlight, { firstSequence: 0, readId }, error),
     );
   }
 
-  #callerOf(
-    { priority = "normal" }: SessionRequest,
+  /** @throws {NoQuorumError} */
+  #checkQuorum(): void {
+    const { lacksQuorum, notServingReason } = this.#deps.replica.status();
+    if (lacksQuorum) throw new NoQuorumError(notServingReason ?? "quorum is unreachable");
+  }
+
+  /** The caller has no `interrupt`: a request that has started outlives its stream. */
+  #contextOf(
+    { timeoutMs, serializable, priority = "normal" }: SessionRequest,
     traces: readonly string[] = [],
-  ): RequestCaller {
+    keep?: (reservation: ResponseReservation) => void,
+  ) {
     const { clock, limits } = this.#deps;
     const traceParents =
       traces.length > limits.tracesMax ? traces.slice(0, limits.tracesMax) : traces;
     const since = clock.now();
-    return { client: this.#name, priority, signal: this.#signal, since, traceParents };
+    return {
+      timeoutMs: timeoutMs || Number.POSITIVE_INFINITY,
+      requireLeader: false,
+      serializable,
+      identity: this.#owner.identity,
+      caller: { client: this.#name, priority, signal: this.#signal, since, traceParents, keep },
+    };
   }
 
-  #propose(
-    batch: SessionBatch,
-    renewed: readonly bigint[] | undefined,
-    { timeoutMs }: SessionRequest,
-    caller: RequestCaller,
-  ) {
-    const { replica, calls } = this.#deps;
-    const deadline = calls.deadline(timeoutMs || Number.POSITIVE_INFINITY);
-    const call = { deadline, progress: caller };
-    const terms = { deadline, bytes: batch.bytes.length, operations: batch.count };
-    const lane = batch.isUrgent ? calls.admission.urgent : calls.admission;
-    const submit = () => replica.submit(batch, call);
-    if (renewed === undefined) return lane.run(caller, terms, submit);
-    return lane.run(
-      caller,
-      terms,
-      async () => (await this.#renewals.renew(renewed, call)) ?? submit(),
+  /** Audits and meters a request that has its reply. */
+  #record(
+    request: BatchRequest | QueriesRequest,
+    times: RequestTimes,
+    results: readonly OperationResult[],
+    failure?: unknown,
+  ): void {
+    const { audit, client } = this.#owner;
+    const isWrite = request.kind === "batch";
+    audit?.(isWrite ? request.batch.operations : [request.read], results, failure);
+    const count = isWrite ? request.batch.operations.length : request.count;
+    const why = failure === undefined ? undefined : messageOf(failure);
+    this.#deps.meter?.ended(times, isWrite ? "write" : "read", count, why, () =>
+      describeRequest(request, client),
     );
   }
 
-  #settleFailed(inFlight: RequestInFlight, part: Part, failure: unknown): void {
+  #settleFailed(inFlight: InFlight, part: Part, failure: unknown): void {
     this.#fail(part, failure);
     // The batch has no readable sequence number for a reply, so the stream must end.
     if (part === WHOLE_STREAM) this.#end();
@@ -468,7 +358,7 @@ export class SessionStream {
   }
 
   /** Call this when a part of a request has been answered. */
-  #settle(inFlight: RequestInFlight): void {
+  #settle(inFlight: InFlight): void {
     this.#parts -= 1;
     inFlight.parts -= 1;
     if (inFlight.parts === 0) {
@@ -488,19 +378,12 @@ export class SessionStream {
     if (!(failure instanceof HoldfastError)) {
       this.#deps.logger.error({ failure }, "a session request failed unexpectedly");
     }
-    if (!this.#canReply()) return;
-    this.#sink.failed({ ...part, ...describe(failure) });
-  }
-
-  #canReply(): boolean {
-    return this.#state !== "ended";
+    if (this.#state !== "ended") this.#sink.failed({ ...part, ...describe(failure) });
   }
 
   #end(): void {
     if (this.#state === "ended") return;
-    this.#state = "ended";
-    this.#signal.aborted = true;
-    this.#owner.ended(this);
+    this.disconnected();
     this.#sink.ended(this.#hasClientEnded);
   }
 
@@ -528,61 +411,31 @@ function knownAge(ageMs: number): number {
   return Number.isFinite(ageMs) ? Math.max(1, Math.ceil(ageMs)) : 0;
 }
 
-/** A request of which at least one part has no reply yet. */
-class RequestInFlight {
-  readonly bytes: number;
-  parts: number;
-
-  constructor(parts: number, bytes: number) {
-    this.parts = parts;
-    this.bytes = bytes;
-  }
-}
-
-/** The client of one part of a request, with the times of that part. */
-type RequestCaller = RequestTimes &
-  Pick<Caller, "client" | "priority" | "admittedAt"> & {
-    readonly signal: { readonly aborted: boolean };
-  };
-
 /**
- * The result does not keep the decoded batch in memory. It decodes it again, unless a large
- * transaction could make that slow.
+ * The header may be readable even if the operations are not. Then only this batch is rejected, not
+ * the stream.
  */
-function describerOf(
-  batch: CommandBatch,
-  commands: Uint8Array,
+function partOfCommands(commands: Uint8Array): Part {
+  const firstSequence = decodeBatchHeader(commands)?.firstSequence ?? 0;
+  return firstSequence === 0 ? WHOLE_STREAM : { firstSequence, readId: 0 };
+}
+
+function describeRequest(
+  request: BatchRequest | QueriesRequest,
   client: RequestClient,
-): () => RequestDescription {
-  const method = `holdfast.v1.Session/${batch.operations[0]?.kind}`;
-  const count = batch.operations.length;
-  const keys = batch.operations.some(isTxn) ? batch.operations.map(firstKey) : undefined;
-  return () => {
-    if (keys !== undefined) return { method, client, operations: count, keyOf: (at) => keys[at] };
-    const { operations } = decodeBatch(commands);
-    return {
-      method,
-      client,
-      operations: count,
-      keyOf: (at) => operations[at] && firstKey(operations[at]),
-    };
+): RequestDescription {
+  if (request.kind === "queries") {
+    const { reads } = accessOf(request.read);
+    const method = "holdfast.v1.Session/range";
+    return { method, client, operations: reads.length, keyOf: (at) => reads[at]?.from };
+  }
+  const { operations } = request.batch;
+  return {
+    method: `holdfast.v1.Session/${operations[0]?.kind}`,
+    client,
+    operations: operations.length,
+    keyOf: (at) => operations[at] && firstKey(operations[at]),
   };
-}
-
-function isTxn({ kind }: Operation): boolean {
-  return kind === "txn";
-}
-
-function describeRead(read: Read, client: RequestClient): RequestDescription {
-  const { reads } = accessOf(read);
-  const method = "holdfast.v1.Session/range";
-  return { method, client, operations: reads.length, keyOf: (at) => reads[at]?.from };
-}
-
-/** The number of queries in a read. */
-function countOf(read: Read): number {
-  if ("kind" in read) return read.kind === "keys" ? read.keys.length : 1;
-  return "key" in read ? 1 : read.length;
 }
 
 function describe(failure: unknown) {

@@ -90,7 +90,7 @@ export class StreamedRanges {
     query: RangeQuery,
     context: ReadContext,
   ): AsyncGenerator<EncodedChunk | ReadRejection> {
-    const chunks = this.#services.kv.rangeStream(query, context);
+    const chunks = this.#services.executor.stream(query, context);
     assert(!("kind" in chunks), "the first read has validated the query");
     for await (const chunk of chunks) {
       await SLICES.pause();

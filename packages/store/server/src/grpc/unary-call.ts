@@ -92,6 +92,9 @@ type GrpcCall = Pick<
  * connection to a node.
  */
 class GrpcCaller implements Caller, MeasuredCall, AbortSignalLike {
+  /** Both are the object itself, to save an allocation for each call. */
+  readonly signal: AbortSignalLike = this;
+  readonly interrupt: AbortSignalLike = this;
   readonly since: Millis;
   admittedAt: Millis | undefined;
   phases: RequestPhases | undefined;
@@ -121,11 +124,6 @@ class GrpcCaller implements Caller, MeasuredCall, AbortSignalLike {
 
   get priority(): Priority {
     return requestPriority(this.#call.metadata);
-  }
-
-  /** Returns the object itself, to save an allocation for each call. */
-  get signal(): AbortSignalLike {
-    return this;
   }
 
   get aborted(): boolean {

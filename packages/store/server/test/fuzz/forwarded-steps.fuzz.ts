@@ -1,5 +1,5 @@
 import { deepEqual } from "node:assert";
-import { KvService, LeaseService, ReplicaCalls, serveForwarded, WatchService } from "@holdfast/api";
+import { Executor, ReplicaCalls, serveForwarded, WatchService } from "@holdfast/api";
 import { type BootId, HoldfastError, silentLogger } from "@holdfast/base";
 import { editValue, type FuzzTarget, mutateBytes, pick, scenarioTarget } from "@holdfast/base/fuzz";
 import { SystemClock, SystemEventLoop } from "@holdfast/base/node";
@@ -47,7 +47,7 @@ export const STEP_TARGETS: readonly FuzzTarget[] = [
       const requests = new PeerRequests(sender, clock, logger);
       serveForwarded(requests, clock, {
         ...{ replica, calls, watches: new WatchService(deps) },
-        ...{ kv: new KvService({ ...deps, limits }), lease: new LeaseService({ ...deps, limits }) },
+        executor: new Executor({ ...deps, limits }),
       });
       for (let count = 0; count < 2; count++) await replica.propose(PUT, { deadline: Infinity });
       for (let count = 0; count < 40; count++) {

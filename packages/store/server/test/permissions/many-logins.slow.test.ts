@@ -22,7 +22,7 @@ async function openNode(clock: Clock = new SystemClock()) {
       {
         timeoutMs: Number.POSITIVE_INFINITY,
         requireLeader: false,
-        caller: { client: `${address}:1`, priority: "normal", signal },
+        caller: { client: `${address}:1`, priority: "normal", signal, interrupt: signal },
       },
     );
   return { logIn, callers };

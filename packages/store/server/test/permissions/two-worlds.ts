@@ -1,4 +1,4 @@
-import { type Identity, KvService, LeaseService, ReplicaCalls, WatchService } from "@holdfast/api";
+import { Executor, type Identity, LeaseService, ReplicaCalls, WatchService } from "@holdfast/api";
 import { below, SeededRandom, silentLogger, toByteString } from "@holdfast/base";
 import { SystemClock, SystemEventLoop } from "@holdfast/base/node";
 import {
@@ -52,7 +52,7 @@ interface Asked {
 /** One cluster. What Alice may neither read nor write has other names and values in each world. */
 class World {
   readonly replica = new SingleReplica();
-  readonly kv: KvService;
+  readonly executor: Executor;
   readonly lease: LeaseService;
   readonly watches: WatchService;
   readonly client = new WatchClient();
@@ -64,8 +64,8 @@ class World {
     const random = new SeededRandom(1);
     const calls = new ReplicaCalls({ clock, replica });
     const limits = DEFAULT_OPERATION_LIMITS;
-    this.kv = new KvService({ replica, calls, limits, layout });
-    this.lease = new LeaseService({ replica, calls, random, limits, layout });
+    this.executor = new Executor({ replica, calls, limits, layout });
+    this.lease = new LeaseService({ replica, calls, executor: this.executor, random, layout });
     this.watches = new WatchService({
       replica,
       calls,
@@ -92,7 +92,7 @@ class World {
     const call = this.#calls.read(CALL, false, undefined);
     const found = await this.replica.read((point) => rangeSteps(query, point, layout), call);
     if ("kind" in found) throw new Error(found.message);
-    return new Map(found.kvs.map((kv) => [toByteString(kv.key), textOf(kv)]));
+    return new Map(found.kvs.map((executor) => [toByteString(executor.key), textOf(executor)]));
   }
 
   async keysOf(lease: bigint): Promise<readonly string[]> {
@@ -209,7 +209,7 @@ async function writeAsRoot(
     const key = place < 0 ? written : (hidden[(place + at) % hidden.length] ?? written);
     const value = mayRead(written) ? `v${step}` : `v${step} of world ${at}`;
     const put = { ...putOf(key, value), lease };
-    await world.kv.put(put, { ...CALL, identity: ROOT });
+    await world.executor.run(put, { ...CALL, identity: ROOT });
   }
 }
 
@@ -312,7 +312,7 @@ class Dice {
       default: {
         const needs: RequiredPermission[] = [];
         const txn = this.#txn(needs, 0);
-        return { needs, run: async ({ kv }) => kv.txn(txn, ALICE) };
+        return { needs, run: async ({ executor }) => executor.run(txn, ALICE) };
       }
     }
   }

@@ -1,4 +1,5 @@
 import {
+  Executor,
   ReplicaCalls,
   SESSION_LIMITS,
   SessionService,
@@ -71,14 +72,16 @@ class Transcript implements SessionSink {
 function service(limits: Partial<typeof SESSION_LIMITS> = {}, logger: Logger = silentLogger) {
   const replica = new SingleReplica();
   const clock = new ManualClock();
+  const calls = new ReplicaCalls({ clock: new SystemClock(), replica });
+  const { layout } = replica;
   const sessions = new SessionService({
     clock,
     replica,
-    calls: new ReplicaCalls({ clock: new SystemClock(), replica }),
+    calls,
+    executor: new Executor({ replica, calls, layout, limits: DEFAULT_OPERATION_LIMITS }),
     logger,
     operationLimits: DEFAULT_OPERATION_LIMITS,
     limits: { ...SESSION_LIMITS, ...limits },
-    layout: replica.layout,
   });
   return { replica, sessions, clock };
 }

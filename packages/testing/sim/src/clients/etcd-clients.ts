@@ -1,4 +1,4 @@
-import type { CallContext, KvService } from "@holdfast/api";
+import type { CallContext, Executor } from "@holdfast/api";
 import { fromByteString, HoldfastError, hexId, type Millis, type Revision } from "@holdfast/base";
 import type { ObservedKey } from "@holdfast/checker";
 import {
@@ -97,8 +97,8 @@ export class EtcdClients {
   }
 
   async range(query: RangeQuery, timeoutMs: Millis): Promise<RangeResult> {
-    const response = await this.#call("read", timeoutMs, async (kv, context) =>
-      kv.range(query, { ...context, serializable: false }),
+    const response = await this.#call("read", timeoutMs, async (executor, context) =>
+      executor.run({ kind: "range", query }, context),
     );
     if (!("kvs" in response)) throw new Error("a read failed permanently");
     return response;
@@ -122,7 +122,7 @@ export class EtcdClients {
     const response = await this.#call(
       "write",
       timeoutMs,
-      async (kv, context) => kv.put(operation, context),
+      async (executor, context) => executor.run(operation, context),
       patientlyOn,
     );
     if (!("kind" in response)) throw new Error("a put failed permanently");
@@ -138,7 +138,7 @@ export class EtcdClients {
   #call<Answer>(
     kind: CallKind,
     timeoutMs: Millis,
-    act: (kv: KvService, context: CallContext) => Promise<Answer>,
+    act: (executor: Executor, context: CallContext) => Promise<Answer>,
     patientlyOn?: Machine,
   ): Promise<Answer> {
     const { machines, unary } = this.#workload;
@@ -147,7 +147,7 @@ export class EtcdClients {
     return unary.call(
       patientlyOn ?? (this.#dice.pick(machines) as Machine),
       timeoutMs,
-      (kv, _lease, caller) => act(kv, { timeoutMs, requireLeader, caller, identity }),
+      (executor, _lease, caller) => act(executor, { timeoutMs, requireLeader, caller, identity }),
       { keyspace: this.#target, kind },
     );
   }

@@ -75,8 +75,8 @@ export class FinalRequests {
     const key = fromByteString(keyOf(node.name));
     const put = { kind: "put", key, value: key, lease: 0n } as const;
     const options = { prevKv: false, ignoreValue: false, ignoreLease: false } as const;
-    const response = await this.#workload.unary.call(node, CALL_MS, async (kv) =>
-      kv.put({ ...put, ...options }, this.#context),
+    const response = await this.#workload.unary.call(node, CALL_MS, async (executor) =>
+      executor.run({ ...put, ...options }, this.#context),
     );
     requireKind("put", response);
   }

@@ -1,4 +1,4 @@
-import type { CallContext, KvService, LeaseService } from "@holdfast/api";
+import type { CallContext, Executor, LeaseService } from "@holdfast/api";
 import { fromByteString, HoldfastError, type Millis } from "@holdfast/base";
 import { pointQuery } from "@holdfast/protocol/commands";
 import type { Dice } from "../dice.ts";
@@ -8,7 +8,7 @@ import { ensure } from "../violation.ts";
 import type { Workload } from "./workload.ts";
 
 interface Services {
-  readonly kv: KvService;
+  readonly executor: Executor;
   readonly lease: LeaseService;
 }
 
@@ -70,8 +70,8 @@ export class LeaseClients {
     // Repeated, because a random node may not be a member, and then it does not respond.
     while (keysLeft === undefined) {
       await this.#trying(0, async () => {
-        const { answer } = await this.#call(({ kv }, context) =>
-          settled(kv.range(query, { ...context, serializable: false })),
+        const { answer } = await this.#call(({ executor }, context) =>
+          settled(executor.run({ kind: "range", query }, context)),
         );
         if ("count" in answer) keysLeft = answer.count;
       });
@@ -133,8 +133,8 @@ export class LeaseClients {
     const key = keyOf(held);
     const put = { kind: "put", key, value: key, lease: held.id } as const;
     const options = { prevKv: false, ignoreValue: false, ignoreLease: false } as const;
-    const { answer, ...asked } = await this.#call(({ kv }, context) =>
-      settled(kv.put({ ...put, ...options }, context)),
+    const { answer, ...asked } = await this.#call(({ executor }, context) =>
+      settled(executor.run({ ...put, ...options }, context)),
     );
     if (answer.kind === "failed" && answer.failure.reason === "lease-not-found") {
       return this.#gone(held, asked, "was not found by a put");
@@ -147,8 +147,8 @@ export class LeaseClients {
   /** The key must exist as long as the lease. */
   async #look(held: Held): Promise<void> {
     if (!held.hasKey) return this.#requestTtl(held);
-    const { answer, ...asked } = await this.#call(({ kv }, context) =>
-      settled(kv.range(pointQuery(keyOf(held)), { ...context, serializable: false })),
+    const { answer, ...asked } = await this.#call(({ executor }, context) =>
+      settled(executor.run({ kind: "range", query: pointQuery(keyOf(held)) }, context)),
     );
     if (!("count" in answer)) return;
     if (answer.count === 0) return this.#gone(held, asked, "had lost its key");
@@ -208,8 +208,8 @@ export class LeaseClients {
       const answer = await unary.call(
         this.#dice.pick(machines) as Machine,
         timeoutMs,
-        (kv, lease) =>
-          act({ kv, lease }, { timeoutMs, requireLeader: false, identity: unary.identity }),
+        (executor, lease) =>
+          act({ executor, lease }, { timeoutMs, requireLeader: false, identity: unary.identity }),
       );
       return { calledAt, respondedAt: timeline.now, answer };
     } finally {

@@ -66,7 +66,8 @@ export class ListClient {
       const response = await unary.call(
         this.#dice.pick(machines) as Machine,
         TIMEOUT_MS,
-        async (kv) => kv.range(query, { ...context, serializable: true }),
+        async (executor) =>
+          executor.run({ kind: "range", query }, { ...context, serializable: true }),
       );
       if (!("count" in response)) return undefined;
       marks.hit("list at an earlier revision");

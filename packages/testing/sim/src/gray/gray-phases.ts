@@ -154,10 +154,15 @@ export class GrayPhases {
     const { process } = machine;
     const context = { timeoutMs, requireLeader: false, serializable: true };
     this.#cluster.unary
-      .call(machine, timeoutMs, async (kv) => kv.range(pointQuery(KEY), context), {
-        kind: "read",
-        scope: "serializable",
-      })
+      .call(
+        machine,
+        timeoutMs,
+        async (executor) => executor.run({ kind: "range", query: pointQuery(KEY) }, context),
+        {
+          kind: "read",
+          scope: "serializable",
+        },
+      )
       .then(
         (found) => {
           if (machine.process !== process || "kind" in found || found.revision >= acknowledged)
@@ -178,8 +183,8 @@ export class GrayPhases {
     return this.#cluster.unary.call(
       machine,
       timeoutMs,
-      async (kv, _, caller) =>
-        kv.put(
+      async (executor, _, caller) =>
+        executor.run(
           { kind: "put", key: KEY, value: KEY, ...flags },
           { timeoutMs, requireLeader: false, caller },
         ),

@@ -1,4 +1,4 @@
-import type { CallContext, KvService, LeaseService } from "@holdfast/api";
+import type { CallContext, Executor, LeaseService } from "@holdfast/api";
 import { fromByteString, type Millis, messageOf, type Revision } from "@holdfast/base";
 import type { OperationResult } from "@holdfast/protocol/commands";
 import { statusOf } from "../cluster-status.ts";
@@ -12,7 +12,11 @@ const TTL_SECONDS = 5;
 const LEASES = 300;
 const NO_BYTES = new Uint8Array(0);
 
-type Request<Response> = (kv: KvService, lease: LeaseService, context: CallContext) => Response;
+type Request<Response> = (
+  executor: Executor,
+  lease: LeaseService,
+  context: CallContext,
+) => Response;
 
 /** An etcd client within all limits. Any harm to it violates I64. */
 export class Bystander {
@@ -59,15 +63,15 @@ export class Bystander {
     const name = `lock/${lease.toString(16)}`;
     await this.put(name, NO_BYTES, lease);
     const range = { key: fromByteString(name), rangeEnd: NO_BYTES, prevKv: false };
-    await this.#write("lock release", (kv, _, context) =>
-      kv.deleteRange({ kind: "delete-range", ...range }, context),
+    await this.#write("lock release", (executor, _, context) =>
+      executor.run({ kind: "delete-range", ...range }, context),
     );
   }
 
   put(key: string, value: Uint8Array, lease = 0n): Promise<void> {
     const flags = { prevKv: false, ignoreValue: false, ignoreLease: false };
-    return this.#write(`put of ${key}`, (kv, _, context) =>
-      kv.put({ kind: "put", key: fromByteString(key), value, lease, ...flags }, context),
+    return this.#write(`put of ${key}`, (executor, _, context) =>
+      executor.run({ kind: "put", key: fromByteString(key), value, lease, ...flags }, context),
     );
   }
 
@@ -81,8 +85,8 @@ export class Bystander {
     this.#lastSeen = current;
     if (revision <= this.#retainedFrom) return;
     this.#retainedFrom = revision;
-    await this.#write("compaction", (kv, _, context) =>
-      kv.compact({ kind: "compact", revision }, { ...context, physical: false }),
+    await this.#write("compaction", (executor, _, context) =>
+      executor.run({ kind: "compact", revision }, context),
     );
   }
 
@@ -94,12 +98,15 @@ export class Bystander {
 
   async #call<Response>(name: string, request: Request<Response>): Promise<Awaited<Response>> {
     try {
-      return await this.#cluster.unary.call(this.#endpoint, CALL_MS, async (kv, lease, caller) =>
-        request(kv, lease, {
-          timeoutMs: CALL_MS,
-          requireLeader: false,
-          caller: { ...caller, priority: "normal" },
-        }),
+      return await this.#cluster.unary.call(
+        this.#endpoint,
+        CALL_MS,
+        async (executor, lease, caller) =>
+          request(executor, lease, {
+            timeoutMs: CALL_MS,
+            requireLeader: false,
+            caller: { ...caller, priority: "normal" },
+          }),
       );
     } catch (error) {
       throw new Violation("I64", `${name} failed: ${messageOf(error)}`);

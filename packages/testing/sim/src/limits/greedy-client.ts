@@ -1,4 +1,4 @@
-import type { CallContext, KvService, LeaseService } from "@holdfast/api";
+import type { CallContext, Executor, LeaseService } from "@holdfast/api";
 import { fromByteString, HoldfastError, type Millis, toByteString } from "@holdfast/base";
 import { type OperationResult, pointQuery } from "@holdfast/protocol/commands";
 import type { Destination } from "@holdfast/replica-host";
@@ -21,7 +21,7 @@ const MARKS: Readonly<Record<string, Situation>> = {
   NO_SPACE: "put rejected by the leader",
 };
 
-type Act<Answer> = (kv: KvService, lease: LeaseService, context: CallContext) => Answer;
+type Act<Answer> = (executor: Executor, lease: LeaseService, context: CallContext) => Answer;
 
 /** Sends valid requests that run into all limits of a keyspace, and deletes its data in the end. */
 export class GreedyClient {
@@ -69,7 +69,7 @@ export class GreedyClient {
     const key = fromByteString(name.padEnd(dice.pick([0, 0, 100, 500]) ?? 0, "k"));
     const flags = { prevKv: false, ignoreValue: false, ignoreLease: false };
     const put = { kind: "put", key, value: new Uint8Array(valueBytes), lease, ...flags } as const;
-    const reason = await this.#write((kv, _, context) => kv.put(put, context));
+    const reason = await this.#write((executor, _, context) => executor.run(put, context));
     if (reason === "lease-not-found") this.#granted = this.#granted.filter((id) => id !== lease);
     if (reason !== undefined) throw new CallLostError(reason, "not-applied");
   }
@@ -92,8 +92,8 @@ export class GreedyClient {
   async cleanUp(): Promise<void> {
     const range = { ...pointQuery(fromByteString(PREFIX)), rangeEnd: fromByteString("greedy0") };
     for (let limit = 64; ;) {
-      const page = await this.#call("read", (kv, _, context) =>
-        kv.range({ ...range, limit, keysOnly: true }, { ...context, serializable: false }),
+      const page = await this.#call("read", (executor, _, context) =>
+        executor.run({ kind: "range", query: { ...range, limit, keysOnly: true } }, context),
       );
       const last = "kvs" in page ? page.kvs.at(-1) : undefined;
       if (last === undefined) break;
@@ -109,7 +109,7 @@ export class GreedyClient {
   #delete(from: string, to: string): Promise<string | undefined> {
     const [key, rangeEnd] = [fromByteString(from), fromByteString(to)];
     const deletion = { kind: "delete-range", key, rangeEnd, prevKv: false } as const;
-    return this.#write((kv, _, context) => kv.deleteRange(deletion, context));
+    return this.#write((executor, _, context) => executor.run(deletion, context));
   }
 
   /** Resolves with the reason if the state machine has rejected the write. */
@@ -125,8 +125,8 @@ export class GreedyClient {
     return unary.call(
       this.#dice.pick(machines) as Machine,
       CALL_MS,
-      async (kv, lease, caller): Promise<Awaited<Answer>> =>
-        await act(kv, lease, { timeoutMs: CALL_MS, requireLeader: false, caller }),
+      async (executor, lease, caller): Promise<Awaited<Answer>> =>
+        await act(executor, lease, { timeoutMs: CALL_MS, requireLeader: false, caller }),
       { keyspace: this.#keyspace, kind },
     );
   }

@@ -79,10 +79,15 @@ export class Ledger {
       value: new Uint8Array(0),
       ...options,
     } as const;
-    const response = await unary.call(machine, CALL_MS, async (kv) => kv.put(put, CALL), {
-      keyspace: this.#keyspace,
-      kind: "write",
-    });
+    const response = await unary.call(
+      machine,
+      CALL_MS,
+      async (executor) => executor.run(put, CALL),
+      {
+        keyspace: this.#keyspace,
+        kind: "write",
+      },
+    );
     ensure(
       "kind" in response && response.kind === "put",
       "liveness",
@@ -105,7 +110,7 @@ export class Ledger {
     const response = await this.#cluster.unary.call(
       machine,
       CALL_MS,
-      async (kv) => kv.range(all, { ...CALL, serializable: false }),
+      async (executor) => executor.run({ kind: "range", query: all }, CALL),
       { keyspace: this.#keyspace, kind: "read" },
     );
     const found = new Map(

@@ -1,8 +1,8 @@
 import {
   type Admission,
   type Caller,
+  type Executor,
   type Identity,
-  type KvService,
   type LeaseService,
   QUEUE_FULL_ERRORS,
 } from "@holdfast/api";
@@ -51,7 +51,7 @@ export class CallLostError extends HoldfastError {
 
 /** Runs on `server`, which is not the dialed node if the call was forwarded. */
 type Act<Answer> = (
-  kv: KvService,
+  executor: Executor,
   lease: LeaseService,
   caller: Caller,
   server: Machine,
@@ -140,7 +140,12 @@ export class UnaryWire {
     const gone = new AbortController();
     // Each call belongs to another client.
     const priority = PRIORITIES[this.#calls % PRIORITIES.length] as Priority;
-    const caller = { client: `call ${this.#calls}`, priority, signal: gone.signal };
+    const caller = {
+      client: `call ${this.#calls}`,
+      priority,
+      signal: gone.signal,
+      interrupt: gone.signal,
+    };
     return new Promise((resolve, reject) => {
       const late = this.#timeline.after(timeoutMs, () => {
         const { process } = machine;
@@ -156,8 +161,8 @@ export class UnaryWire {
             settle();
           },
         });
-      const run: OpenCall["run"] = ({ services: { kv, lease, calls } }, server) =>
-        act(kv, lease, caller, server).then(
+      const run: OpenCall["run"] = ({ services: { executor, lease, calls } }, server) =>
+        act(executor, lease, caller, server).then(
           (answer) => ({
             response: () => resolve(answer),
             revision: (answer as Pick<Served, "revision"> | undefined)?.revision,

@@ -55,7 +55,7 @@ export function kvHandlers(
   services: ClientServices,
   service: ServiceDefinition,
 ): Served & UntypedServiceImplementation {
-  const { kv, headers, rpcMetrics } = services;
+  const { executor, headers, rpcMetrics } = services;
   const header = (revision: number): WireHeader => encodeHeader(headers.at(revision));
   const { encodeReadsIfLarge, encodeResultIfLarge } = encodersOfLarge(
     service,
@@ -67,7 +67,7 @@ export function kvHandlers(
     RangeStream: rangeStreamCall(services),
     Put: unaryCall({
       calls: kvMethod(rpcMetrics, "Put"),
-      serve: (request, context) => kv.put(decodePut(request), context),
+      serve: (request, context) => executor.run(decodePut(request), context),
       rejection: statusOfResult,
       encode: (result) => {
         assert(result.kind === "put", "the result of a put is a put");
@@ -77,7 +77,7 @@ export function kvHandlers(
     DeleteRange: unaryCall({
       calls: kvMethod(rpcMetrics, "DeleteRange"),
       serve: (request, context) => {
-        const result = kv.deleteRange(decodeDeleteRange(request), context);
+        const result = executor.run(decodeDeleteRange(request), context);
         return result instanceof Promise
           ? result.then<OperationResult | Buffer>(encodeResultIfLarge)
           : result;
@@ -94,7 +94,7 @@ export function kvHandlers(
       serve: (request, context) => {
         const serializable = isSerializableTxn(request);
         const txn = decodeTxn(request);
-        const result = kv.txn(txn, { ...context, serializable });
+        const result = executor.run(txn, { ...context, serializable });
         const encode = isReadOnlyTxn(txn) ? encodeReadsIfLarge : encodeResultIfLarge;
         return result instanceof Promise
           ? result.then<OperationResult | ReadRejection | Buffer>(encode)
@@ -109,10 +109,8 @@ export function kvHandlers(
     }),
     Compact: unaryCall({
       calls: kvMethod(rpcMetrics, "Compact"),
-      serve: (request, context) => {
-        const { physical } = request;
-        return kv.compact(decodeCompaction(request), { ...context, physical });
-      },
+      serve: (request, context) =>
+        executor.run({ ...decodeCompaction(request), physical: request.physical }, context),
       rejection: statusOfResult,
       encode: (result) => {
         assert(result.kind === "compact", "the result of a compaction is a compaction");
@@ -127,7 +125,7 @@ export function kvHandlers(
  * memory while it is sent.
  */
 function rangeCall(services: ClientServices, service: ServiceDefinition): Served["Range"] {
-  const { kv, headers, rpcMetrics } = services;
+  const { executor, headers, rpcMetrics } = services;
   const large = new LargeKvResponse(service);
   const streamed = new StreamedRanges(services, service);
   const encodeIfLarge = (answer: RangeOutcome): RangeOutcome | Promise<Buffer> =>
@@ -139,7 +137,7 @@ function rangeCall(services: ClientServices, service: ServiceDefinition): Served
     serve: (request, context) => {
       const query = decodeRange(request);
       const read = { ...context, serializable: request.serializable };
-      const found = kv.range(query, read);
+      const found = executor.run({ kind: "range", query }, read);
       if (!(found instanceof Promise)) return found;
       return found.then<RangeOutcome | Buffer, StreamedResponse | ReadRejection>(
         encodeIfLarge,
@@ -194,7 +192,7 @@ function encodersOfLarge(
  * so that all chunks together are the response of Range.
  */
 function rangeStreamCall({
-  kv,
+  executor,
   headers,
   rpcMetrics,
 }: ClientServices): handleServerStreamingCall<WireRangeRequest, WireRangeStreamResponse> {
@@ -211,7 +209,7 @@ function rangeStreamCall({
         throw new RejectedCallError({ code: status.UNIMPLEMENTED, details: reason });
       }
       const { serializable } = request;
-      const chunks = kv.rangeStream(query, { ...context, serializable });
+      const chunks = executor.stream(query, { ...context, serializable });
       if ("kind" in chunks) throw new RejectedCallError(statusOfRejection(chunks));
       for await (const chunk of chunks) {
         if ("kind" in chunk) throw new RejectedCallError(statusOfRejection(chunk));

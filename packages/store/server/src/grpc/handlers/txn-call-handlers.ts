@@ -13,7 +13,7 @@ import { unaryCall } from "../unary-call.ts";
 
 /** holdfast.v1.KV. */
 export function txnCallHandlers({
-  kv,
+  executor,
   rpcMetrics,
 }: ClientServices): TxnCallHandlers & UntypedServiceImplementation {
   return {
@@ -21,8 +21,8 @@ export function txnCallHandlers({
       calls: rpcMetrics.method({ service: "holdfast.v1.KV", method: "Txn", type: "unary" }),
       serve: async (request, context) => {
         const txn = decodeTxnCall(request);
-        if (kv.isValid(txn)) checkSums(txn);
-        return { txn, result: await kv.txn(txn, { ...context, serializable: false }) };
+        if (executor.rejectionOf(txn) === undefined) checkSums(txn);
+        return { txn, result: await executor.run(txn, context) };
       },
       rejection: ({ txn, result }) =>
         (result.kind === "failed" ? statusOfBounds(result, txn) : undefined) ??
