@@ -20,12 +20,16 @@ import {
   type Priority,
   priorityOf,
 } from "@holdfast/base";
-import type { UnaryCall } from "@holdfast/grpc-http2";
+import { StreamedResponse, type UnaryCall } from "@holdfast/grpc-http2";
 import { statusOfError, type WireStatus } from "@holdfast/protocol";
 import { OverloadedError, type RequestPhases } from "@holdfast/replica";
 import { clientOf } from "../requests/request-client.ts";
 import type { MeasuredCall, MethodCalls } from "../requests/rpc-metrics.ts";
 import { TOO_MANY_REQUESTS } from "./too-many-requests.ts";
+
+/** The server sends such a response as it is, if the method's serializer has `acceptEncoded`. */
+type Encoded = Buffer | StreamedResponse;
+type Plain<Served> = Exclude<Awaited<Served>, Encoded>;
 
 /** How a unary method runs a request and encodes the result. */
 export interface UnaryMethod<Request, Served, Response> {
@@ -36,8 +40,8 @@ export interface UnaryMethod<Request, Served, Response> {
    */
   serve(request: Request, context: CallContext, signal: () => AbortSignal): Served;
   /** Returns the status of a result that is a rejection; otherwise `undefined`. */
-  rejection?(result: NoInfer<Awaited<Served>>): WireStatus | undefined;
-  encode(result: Awaited<Served>): Response;
+  rejection?(result: NoInfer<Plain<Served>>): WireStatus | undefined;
+  encode(result: Plain<Served>): Response;
   /** Maps an error to a status of its own. Without this function the client gets etcd's status. */
   failed?(failure: HoldfastError, usualStatus: WireStatus): Partial<StatusObject>;
 }
@@ -193,12 +197,13 @@ function answer<Request, Served, Response>(
 ): void {
   let response: Response;
   try {
-    const rejected = method.rejection?.(result);
+    const isEncoded = result instanceof Buffer || result instanceof StreamedResponse;
+    const rejected = isEncoded ? undefined : method.rejection?.(result as Plain<Served>);
     if (rejected !== undefined) {
       reject(method, callback, rejected, caller);
       return;
     }
-    response = method.encode(result);
+    response = isEncoded ? (result as Response) : method.encode(result as Plain<Served>);
   } catch (error) {
     fail(method, callback, error, caller);
     return;

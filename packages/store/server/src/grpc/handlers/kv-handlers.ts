@@ -6,7 +6,7 @@ import {
 } from "@grpc/grpc-js";
 import { rangeStreamRejection } from "@holdfast/api";
 import { assert } from "@holdfast/base";
-import { StreamedResponse } from "@holdfast/grpc-http2";
+import type { StreamedResponse } from "@holdfast/grpc-http2";
 import {
   decodeCompaction,
   decodeDeleteRange,
@@ -42,9 +42,6 @@ import { StreamedRanges } from "../streamed-ranges.ts";
 import { unaryCall } from "../unary-call.ts";
 import type { WriteResponses } from "../write-responses.ts";
 
-type RangeResponse = ReturnType<typeof encodeRange>;
-type DeleteRangeResponse = ReturnType<typeof encodeDeleteRange>;
-type TxnResponse = ReturnType<typeof encodeTxn>;
 type Served = Pick<KVHandlers, "Range" | "RangeStream" | "Put" | "DeleteRange" | "Txn" | "Compact">;
 
 /**
@@ -82,9 +79,8 @@ export function kvHandlers(
           ? result.then<OperationResult | Buffer>(encodeResultIfLarge)
           : result;
       },
-      rejection: (result) => (Buffer.isBuffer(result) ? undefined : statusOfResult(result)),
+      rejection: statusOfResult,
       encode: (result) => {
-        if (Buffer.isBuffer(result)) return result as unknown as DeleteRangeResponse;
         assert(result.kind === "delete-range", "the result of a deletion is a deletion");
         return encodeDeleteRange(header(result.revision), result);
       },
@@ -100,9 +96,8 @@ export function kvHandlers(
           ? result.then<OperationResult | ReadRejection | Buffer>(encode)
           : result;
       },
-      rejection: (result) => (Buffer.isBuffer(result) ? undefined : statusOfResult(result)),
+      rejection: statusOfResult,
       encode: (result) => {
-        if (Buffer.isBuffer(result)) return result as unknown as TxnResponse;
         assert(result.kind === "txn", "the result of a transaction is a transaction");
         return encodeTxn(header(result.revision), result);
       },
@@ -144,21 +139,12 @@ function rangeCall(services: ClientServices, service: ServiceDefinition): Served
         (failure) => streamed.insteadOf(failure, query, read),
       );
     },
-    rejection: (range) => (isEncoded(range) ? undefined : statusOfResult(range)),
+    rejection: statusOfResult,
     encode: (range) => {
-      if (isEncoded(range)) return range as unknown as RangeResponse;
       assert(!("kind" in range), "the result of a range is a range");
       return encodeRange(encodeHeader(headers.at(range.revision)), range);
     },
   });
-}
-
-/**
- * Whether the server sends a response as it is. `acceptEncoded` makes the serializer return a
- * buffer unchanged.
- */
-function isEncoded(response: object): response is Buffer | StreamedResponse {
-  return Buffer.isBuffer(response) || response instanceof StreamedResponse;
 }
 
 /** Returns functions that encode a large result in parts, and return a small one unchanged. */

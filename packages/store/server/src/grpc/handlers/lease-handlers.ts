@@ -67,10 +67,7 @@ export function leaseHandlers(
         );
         return encodeInSlices(slices, { service, method: "LeaseTimeToLive" });
       },
-      encode: (found) =>
-        Buffer.isBuffer(found)
-          ? asEncoded<TimeToLiveResponse>(found)
-          : encodeLeaseTimeToLive(headerNow(), found),
+      encode: (found) => encodeLeaseTimeToLive(headerNow(), found),
     }),
     LeaseLeases: unaryCall({
       calls: leaseMethod(rpcMetrics, "LeaseLeases"),
@@ -84,8 +81,7 @@ export function leaseHandlers(
         );
         return encodeInSlices(slices, { service, method: "LeaseLeases" });
       },
-      encode: (ids) =>
-        Buffer.isBuffer(ids) ? asEncoded<LeasesResponse>(ids) : encodeLeases(headerNow(), ids),
+      encode: (ids) => encodeLeases(headerNow(), ids),
     }),
     LeaseKeepAlive: (call) => {
       keepAliveCalls.streamStarted(call);
@@ -107,14 +103,6 @@ function* inSlices<Item>(
     yield withItems(items.slice(at, at + ITEMS_PER_ITERATION));
   }
   yield withoutItems();
-}
-
-type TimeToLiveResponse = ReturnType<typeof encodeLeaseTimeToLive>;
-type LeasesResponse = ReturnType<typeof encodeLeases>;
-
-/** `acceptEncoded` makes the method's serializer return the bytes unchanged. */
-function asEncoded<Response>(bytes: Buffer): Response {
-  return bytes as Response;
 }
 
 function leaseMethod(rpcMetrics: RpcMetrics, method: string): MethodCalls {
