@@ -58,12 +58,6 @@ export function unservedStatus(failure: unknown): CallStatus {
 
 export const NO_LEADER: CallStatus = unservedStatus(new NoLeaderError("no leader is reachable"));
 
-const READS =
-  /\/(Range|LeaseTimeToLive|LeaseLeases|MemberList|ListMembers|MeasurePrefixes|Status|Leader|Authenticate|AuthStatus|(User|Role)(Get|List))$/;
-const CLAIMS = /\/(Lock|Campaign)$/;
-const OF_THIS_MEMBER =
-  /\/(Status|Alarm|Hash|HashKV|Snapshot|Defragment|MoveLeader|Describe(Node|Load)|MeasurePrefixes|ExplainHealing|StopNode)$/;
-const STREAMS = /\/(Watch|LeaseKeepAlive|Observe)$/;
 const TXN = "/etcdserverpb.KV/Txn";
 
 /** What the router must know about a gRPC method. See `ClientCall`. */
@@ -73,10 +67,21 @@ export interface RoutedMethod {
   readonly scope: CallScope;
 }
 
+/** The methods, by name, that are not writes which need a quorum. */
+const ROUTES: readonly (readonly [CallKind, CallScope, string])[] = [
+  ["read", "quorum", "Range LeaseTimeToLive LeaseLeases MemberList ListMembers Leader"],
+  ["read", "quorum", "Authenticate AuthStatus UserGet UserList RoleGet RoleList"],
+  ["read", "member", "Status MeasurePrefixes"],
+  ["claim", "quorum", "Lock Campaign"],
+  ["write", "stream", "Watch LeaseKeepAlive Observe"],
+  ["write", "member", "Alarm Hash HashKV Snapshot Defragment MoveLeader"],
+  ["write", "member", "DescribeNode DescribeLoad ExplainHealing StopNode"],
+];
+
 export function routedMethod(path: string): RoutedMethod {
-  const kind = READS.test(path) ? "read" : CLAIMS.test(path) ? "claim" : "write";
-  const scope = OF_THIS_MEMBER.test(path) ? "member" : STREAMS.test(path) ? "stream" : "quorum";
-  return { path, kind, scope };
+  const name = path.slice(path.lastIndexOf("/") + 1);
+  const route = ROUTES.find(([, , names]) => names.split(" ").includes(name));
+  return { path, kind: route?.[0] ?? "write", scope: route?.[1] ?? "quorum" };
 }
 
 /** A second claim takes the first one over only if both name the same lease. */
