@@ -132,19 +132,10 @@ export class NodeServices {
       keyspace && ((name: string) => this.#keyspaces.nodes().find((one) => one.name === name));
     const headers = new Headers(replica, eventLoop);
     const calls = this.#calls(replica, keyspace !== undefined, rate);
-    const watches = new WatchService({
-      replica,
-      calls,
-      clock,
-      eventLoop,
-      random,
-      logger,
-      layout,
-      limits: watchLimits,
-      memory: this.#watchMemory,
-    });
-    const executor = new Executor({ replica, calls, limits, layout, replyBytesMax, meter });
-    const lease = new LeaseService({ replica, calls, executor, random, layout });
+    const deps = { replica, calls, clock, eventLoop, random, logger, layout, meter };
+    const watches = new WatchService({ ...deps, limits: watchLimits, memory: this.#watchMemory });
+    const executor = new Executor({ ...deps, limits, replyBytesMax });
+    const lease = new LeaseService({ ...deps, executor });
     const queue = new LockQueue({ executor, watches, lease, calls });
     const cluster = new ClusterService(replica, calls, zones, addressesOf);
     cluster.hasStarted = (node) => this.#keyspaces.hasStarted(node);
@@ -161,12 +152,8 @@ export class NodeServices {
       locks: new LockService(executor, queue),
       elections: new ElectionService(queue, watches),
       sessions: new SessionService({
-        replica,
-        calls,
+        ...deps,
         executor,
-        clock,
-        logger,
-        meter,
         zones,
         addressesOf,
         encode,

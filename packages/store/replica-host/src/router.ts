@@ -301,7 +301,8 @@ export class Router {
 
   #modeOf(name: string): ServingMode | undefined {
     const open = this.local(name, "member");
-    return open?.replica.isServing ? this.#modes.get(open) : undefined;
+    const mode = open && this.#modes.get(open);
+    return mode && open?.replica.isServing ? mode : undefined;
   }
 
   /** No peer could serve the clients of a starved leader any faster. */

@@ -165,8 +165,9 @@ export class Admission {
     terms: RequestConstraints,
     work: () => Promise<Answer>,
   ): Promise<Answer> {
-    const { client, priority, signal } = caller;
+    const { priority } = caller;
     if (this.#startsNow(priority)) return this.#start(work, caller, terms);
+    const { client, signal } = caller;
     if (!this.#canServe("normal")) this.#concurrency.reached();
     // Otherwise the end of another request starts this one.
     if (this.#canServe(priority)) this.#share?.retryLater(this.#retry);
@@ -189,7 +190,7 @@ export class Admission {
    * The node serves some critical requests beyond its limit, so that they need not wait for slow
    * requests to end.
    */
-  #canServe(priority: Priority | undefined): boolean {
+  #canServe(priority: Priority): boolean {
     if (this.#inFlight < this.#concurrency.value && this.#hasMemory) return true;
     const { inFlightMin, inFlightMax } = this.#limits;
     if (this.#isStalled && this.#inFlight < inFlightMax && this.#hasMemory) return true;
@@ -330,10 +331,9 @@ export class Admission {
   readonly #retry = (): void => this.#startNext(this.#deps.clock.now());
 
   #startNext(now: Millis): void {
-    while (this.#canServe(this.#queue.nextPriority) || this.#canServeBurst) {
-      if (this.#queue.requests > 0 && this.#share?.isUsedUp)
-        return this.#share.retryLater(this.#retry);
-      const priority = this.#queue.nextPriority ?? "normal";
+    for (let priority = this.#queue.nextPriority; priority; priority = this.#queue.nextPriority) {
+      if (!this.#canServe(priority) && !this.#canServeBurst) return;
+      if (this.#share?.isUsedUp) return this.#share.retryLater(this.#retry);
       const next = this.#queue.takeFirst();
       if (next === undefined) return;
       if (next.signal.aborted) {
