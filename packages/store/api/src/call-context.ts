@@ -38,7 +38,9 @@ export function requestLimitMs(electionTimeoutMs: number): number {
   return REQUEST_MS + 2 * electionTimeoutMs;
 }
 
-/** Sets the deadlines of the services' calls to the replica, and holds the limits that they share. */
+/**
+ * Sets the deadlines of the services' calls to the replica, and holds the limits that they share.
+ */
 export class ReplicaCalls {
   readonly admission: Admission;
   readonly answers: ResponseMemoryLimiter;
