@@ -13,6 +13,23 @@ export interface MessagePackLimits {
   readonly allowsObjects?: boolean;
 }
 
+/** What the first byte of a value says about it. */
+interface Format {
+  /** The number of further bytes that every such value has. */
+  readonly size: number;
+  /** Whether those bytes are the length of a string, which follows them. */
+  readonly hasString: boolean;
+  /** 1 for an array, 2 for a map, otherwise 0. A short one has its length in the first byte. */
+  readonly elementsEach: number;
+  /** Whether it needs {@link MessagePackLimits.allowsObjects}. */
+  readonly isObject: boolean;
+}
+
+/** msgpackr writes `undefined` as an extension: this byte, and two zeros. */
+const UNDEFINED = 0xd4;
+/** The supported formats, by their first byte. */
+const FORMATS: readonly (Format | undefined)[] = makeFormats();
+
 /**
  * Checks that the bytes from `start` on are one MessagePack value of arrays, byte strings, booleans
  * and integers.
@@ -40,9 +57,11 @@ export function checkMessagePack(
   let left = 1;
   while (left > 0) {
     left -= 1;
-    const elements = elementCount(bytes, at);
+    const from = at;
     at = afterToken(bytes, at, allowsObjects);
-    if (elements >= 0) {
+    const format = FORMATS[bytes[from] as number] as Format;
+    if (format.elementsEach > 0) {
+      const elements = elementCount(bytes, from, format);
       arrays += 1;
       allElements += elements;
       if (arrays > arraysMax) throw malformed(at, `more than ${arraysMax} arrays`);
@@ -58,73 +77,49 @@ export function checkMessagePack(
 
 /** The position after the value that starts at `at`; for an array, that of its first element. */
 function afterToken(bytes: Uint8Array, at: number, allowsObjects: boolean): number {
-  const next =
-    at < bytes.length ? at + tokenBytes(bytes, at, allowsObjects) : Number.POSITIVE_INFINITY;
+  const first = bytes[at] ?? 0;
+  const format = FORMATS[first];
+  const isSupported = format !== undefined && (allowsObjects || !format.isObject);
+  if (!isSupported || (first === UNDEFINED && unsigned(bytes, at + 1, 2) !== 0))
+    throw malformed(at, "unsupported type");
+  const next = at + 1 + format.size + (format.hasString ? unsigned(bytes, at + 1, format.size) : 0);
   if (next > bytes.length) throw malformed(bytes.length, "unexpected end of input");
   return next;
 }
 
 /** The number of elements of the array that starts at `at`; -1 if it is not an array. */
 export function arrayLength(bytes: Uint8Array, at: number): number {
-  const token = bytes[at] ?? 0;
-  if (token >= 0x90 && token <= 0x9f) return token & 0x0f;
-  if (token === 0xdc) return unsigned(bytes, at + 1, 2);
-  if (token === 0xdd) return unsigned(bytes, at + 1, 4);
-  return -1;
+  const format = FORMATS[bytes[at] ?? 0];
+  return format?.elementsEach === 1 ? elementCount(bytes, at, format) : -1;
 }
 
-/** Like {@link arrayLength}, but also counts the keys and values of a map. */
-function elementCount(bytes: Uint8Array, at: number): number {
-  const token = bytes[at] ?? 0;
-  if (token >= 0x80 && token <= 0x8f) return 2 * (token & 0x0f);
-  return token === 0xde ? 2 * unsigned(bytes, at + 1, 2) : arrayLength(bytes, at);
+function elementCount(bytes: Uint8Array, at: number, { size, elementsEach }: Format): number {
+  return elementsEach * (size === 0 ? (bytes[at] as number) & 0x0f : unsigned(bytes, at + 1, size));
 }
 
-/** The size of the value that starts at `at`; for an array, without its elements. */
-function tokenBytes(bytes: Uint8Array, at: number, allowsObjects: boolean): number {
-  const token = bytes[at] as number;
-  if (token < 0x80 || token >= 0xe0 || (token >= 0x90 && token <= 0x9f)) return 1;
-  switch (token) {
-    case 0xc2: // false
-    case 0xc3: // true
-      return 1;
-    case 0xc4: // bytes
-      return 2 + unsigned(bytes, at + 1, 1);
-    case 0xc5:
-      return 3 + unsigned(bytes, at + 1, 2);
-    case 0xc6:
-      return 5 + unsigned(bytes, at + 1, 4);
-    case 0xcc: // integers
-    case 0xd0:
-      return 2;
-    case 0xcd:
-    case 0xd1:
-    case 0xdc: // array
-      return 3;
-    case 0xce:
-    case 0xd2:
-    case 0xdd: // array
-      return 5;
-    case 0xcf:
-    case 0xd3:
-      return 9;
-    default:
-      if (allowsObjects) return objectTokenBytes(bytes, at, token);
-      throw malformed(at, "unsupported type");
-  }
-}
-
-function objectTokenBytes(bytes: Uint8Array, at: number, token: number): number {
-  if (token === 0xcb) return 9; // float
-  if (token <= 0x8f || token === 0xc0) return 1; // short map, nil
-  if (token === 0xde) return 3; // map
-  if (token <= 0xbf) return 1 + (token & 0x1f); // strings
-  if (token === 0xd9) return 2 + unsigned(bytes, at + 1, 1);
-  if (token === 0xda) return 3 + unsigned(bytes, at + 1, 2);
-  if (token === 0xdb) return 5 + unsigned(bytes, at + 1, 4);
-  // msgpackr writes `undefined` as an extension.
-  if (token === 0xd4 && unsigned(bytes, at + 1, 2) === 0) return 3;
-  throw malformed(at, "unsupported type");
+function makeFormats(): readonly (Format | undefined)[] {
+  const formats = new Array<Format | undefined>(256).fill(undefined);
+  /** Defines one format for each size, with consecutive first bytes. */
+  const define = (first: number, sizes: readonly number[], traits: Partial<Format> = {}): void => {
+    for (const [at, size] of sizes.entries())
+      formats[first + at] = { size, hasString: false, elementsEach: 0, isObject: false, ...traits };
+  };
+  const zeros = (count: number): number[] => new Array<number>(count).fill(0);
+  define(0x00, zeros(128)); // small integers
+  define(0x80, zeros(16), { elementsEach: 2, isObject: true }); // short maps
+  define(0x90, zeros(16), { elementsEach: 1 }); // short arrays
+  define(0xa0, [...zeros(32).keys()], { isObject: true }); // short strings
+  define(0xc0, [0], { isObject: true }); // nil
+  define(0xc2, [0, 0]); // booleans
+  define(0xc4, [1, 2, 4], { hasString: true }); // byte strings
+  define(0xcb, [8], { isObject: true }); // floats
+  define(0xcc, [1, 2, 4, 8, 1, 2, 4, 8]); // unsigned and signed integers
+  define(UNDEFINED, [2], { isObject: true });
+  define(0xd9, [1, 2, 4], { hasString: true, isObject: true }); // strings
+  define(0xdc, [2, 4], { elementsEach: 1 }); // arrays
+  define(0xde, [2], { elementsEach: 2, isObject: true }); // maps
+  define(0xe0, zeros(32)); // small negative integers
+  return formats;
 }
 
 function unsigned(bytes: Uint8Array, at: number, length: number): number {

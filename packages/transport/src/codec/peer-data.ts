@@ -39,9 +39,10 @@ export function packPeerDataInParts(version: number, value: readonly unknown[]):
 }
 
 function hasLargeBytes(value: unknown): value is Uint8Array | readonly unknown[] {
-  if (typeof value !== "object") return false;
-  if (Array.isArray(value)) return value.some(hasLargeBytes);
-  return value instanceof Uint8Array && value.length >= LARGE_BYTES;
+  if (!Array.isArray(value)) return value instanceof Uint8Array && value.length >= LARGE_BYTES;
+  for (const element of value)
+    if (typeof element === "object" && hasLargeBytes(element)) return true;
+  return false;
 }
 
 function partsOf(value: unknown): readonly Uint8Array[] {
