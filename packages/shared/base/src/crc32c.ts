@@ -3,7 +3,7 @@ const SLICES = 16;
 /** For fewer bytes, a `DataView` costs more than it saves. */
 const VIEWED_BYTES_MIN = 128;
 /** For fewer bytes, a call of native code costs more than it saves. */
-const NATIVE_BYTES_MIN = 256;
+const NATIVE_BYTES_MIN = 64;
 const tables = makeTables();
 
 type Crc32c = (bytes: Uint8Array, previous: number) => number;
@@ -23,28 +23,21 @@ export function crc32c(
 ): number {
   if (native !== undefined && end - start >= NATIVE_BYTES_MIN)
     return native(bytes.subarray(start, end), previous);
-  if (end - start >= VIEWED_BYTES_MIN) {
-    const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-    return crc32cOfView(view, start, end, previous);
-  }
-  let crc = ~previous;
-  for (let at = start; at < end; at++) crc = withByte(crc, bytes[at] as number);
-  return ~crc >>> 0;
-}
-
-/** Like {@link crc32c}. Processes 16 bytes per step with 16 tables ("slicing by 16"). */
-export function crc32cOfView(view: DataView, start: number, end: number, previous: number): number {
   let crc = ~previous;
   let at = start;
-  for (; at + SLICES <= end; at += SLICES) {
-    crc =
-      ofWord(12, view.getInt32(at, true) ^ crc) ^
-      ofWord(8, view.getInt32(at + 4, true)) ^
-      ofWord(4, view.getInt32(at + 8, true)) ^
-      ofWord(0, view.getInt32(at + 12, true));
+  if (end - start >= VIEWED_BYTES_MIN) {
+    // Each step processes 16 bytes with 16 tables ("slicing by 16").
+    const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+    for (; at + SLICES <= end; at += SLICES) {
+      crc =
+        ofWord(12, view.getInt32(at, true) ^ crc) ^
+        ofWord(8, view.getInt32(at + 4, true)) ^
+        ofWord(4, view.getInt32(at + 8, true)) ^
+        ofWord(0, view.getInt32(at + 12, true));
+    }
   }
-  for (; at + 4 <= end; at += 4) crc = ofWord(0, view.getInt32(at, true) ^ crc);
-  for (; at < end; at++) crc = withByte(crc, view.getUint8(at));
+  for (; at < end; at++)
+    crc = (tables[(crc ^ (bytes[at] as number)) & 255] as number) ^ (crc >>> 8);
   return ~crc >>> 0;
 }
 
@@ -56,10 +49,6 @@ function ofWord(after: number, word: number): number {
     table(after + 1, (word >>> 16) & 255) ^
     table(after, word >>> 24)
   );
-}
-
-function withByte(crc: number, byte: number): number {
-  return table(0, (crc ^ byte) & 255) ^ (crc >>> 8);
 }
 
 function table(slice: number, byte: number): number {

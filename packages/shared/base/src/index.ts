@@ -16,7 +16,7 @@ export {
   toText,
 } from "./bytes.ts";
 export type { Cancel, Clock, EventLoop } from "./clock.ts";
-export { accelerateCrc32c, crc32c, crc32cOfView } from "./crc32c.ts";
+export { accelerateCrc32c, crc32c } from "./crc32c.ts";
 export {
   addressList,
   addressOf,

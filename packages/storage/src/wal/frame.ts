@@ -1,4 +1,4 @@
-import { crc32c, crc32cOfView } from "@holdfast/base";
+import { crc32c } from "@holdfast/base";
 import { markerOf, SECTOR_BYTES, SECTOR_PAYLOAD_BYTES } from "./sectors.ts";
 
 /** The frame and payload format version. */
@@ -61,7 +61,7 @@ export function sealFrame(frame: Uint8Array, header: Omit<FrameHeader, "crc" | "
   view.setUint32(AT.payloadBytes, header.payloadBytes, true);
   view.setUint32(AT.previousCrc, header.previousCrc, true);
   const sectors = frame.length / SECTOR_BYTES;
-  const ofHeader = crc32cOfView(view, AT.version, AT.crc, 0);
+  const ofHeader = crc32c(frame, AT.version, AT.crc);
   const crc = crc32c(frame, FRAME_HEADER_BYTES, 1 + sectors * SECTOR_PAYLOAD_BYTES, ofHeader);
   const marker = markerOf(header.segmentNumber);
   for (let sector = sectors - 1; sector > 0; sector--) {
@@ -101,9 +101,8 @@ export function readFrameHeader(sector: Uint8Array): FrameHeader | undefined {
  * nothing more.
  */
 export function frameCrc(frame: Uint8Array): number {
-  const view = new DataView(frame.buffer, frame.byteOffset, frame.byteLength);
-  let crc = crc32cOfView(view, AT.version, AT.crc, 0);
-  crc = crc32cOfView(view, FRAME_HEADER_BYTES, SECTOR_BYTES, crc);
+  let crc = crc32c(frame, AT.version, AT.crc);
+  crc = crc32c(frame, FRAME_HEADER_BYTES, SECTOR_BYTES, crc);
   for (let from = SECTOR_BYTES; from < frame.length; from += UNMARKED.length) {
     const part = frame.subarray(from, from + UNMARKED.length);
     UNMARKED.set(part);

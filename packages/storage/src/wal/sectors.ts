@@ -23,10 +23,12 @@ export function sameMarker(segments: { readonly one: number; readonly other: num
 /** Writes little-endian values into a frame, before its sectors get their markers. */
 export class PayloadWriter {
   readonly #bytes: Uint8Array;
+  readonly #view: DataView;
   #at: number;
 
   constructor(bytes: Uint8Array, at: number) {
     this.#bytes = bytes;
+    this.#view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
     this.#at = at;
   }
 
@@ -39,15 +41,13 @@ export class PayloadWriter {
   }
 
   u16(value: number): void {
-    this.u8(value & 255);
-    this.u8(value >>> 8);
+    this.#view.setUint16(this.#at, value, true);
+    this.#at += 2;
   }
 
   u32(value: number): void {
-    this.u8(value & 255);
-    this.u8((value >>> 8) & 255);
-    this.u8((value >>> 16) & 255);
-    this.u8(value >>> 24);
+    this.#view.setUint32(this.#at, value, true);
+    this.#at += 4;
   }
 
   u64(value: number): void {
