@@ -1,4 +1,4 @@
-import { assert } from "@holdfast/base";
+import { assert, type LogIndex } from "@holdfast/base";
 import type { LeaderRole } from "./leader/leader-role.ts";
 import { partsProblem } from "./membership/membership-problem.ts";
 import { isJoint } from "./membership/plan-change.ts";
@@ -12,23 +12,24 @@ import { membersOf } from "./types/membership.ts";
  */
 export function checkInvariants(state: RaftState): void {
   const { log, role, memberships, outbox } = state;
-  assert(log.compacted.index <= log.commit, "compacted ≤ commit");
-  assert(log.compacted.index <= log.durable, "compacted ≤ durable");
-  assert(log.commit <= log.last.index, "commit ≤ last");
-  assert(log.durable <= log.last.index, "durable ≤ last");
-  assert(log.last.term <= state.term, "no entry has a later term than the member");
-  assert(memberships.effectiveIndex <= log.last.index, "the effective membership is in the log");
+  const { compacted, commit, durable, last } = log;
+  assert(compacted.index <= commit, "compacted ≤ commit");
+  assert(compacted.index <= durable, "compacted ≤ durable");
+  assert(commit <= last.index, "commit ≤ last");
+  assert(durable <= last.index, "durable ≤ last");
+  assert(last.term <= state.term, "no entry has a later term than the member");
+  assert(memberships.effectiveIndex <= last.index, "the effective membership is in the log");
   assert(log.applicable >= state.lastApplyTo, "applyTo never decreases");
   if (role.kind !== "leader") return;
   assert(outbox.install === undefined, "a leader's log is never replaced");
   assert(role.uncommitted.bytes >= 0, "the quota is never negative");
-  for (const peer of role.peers) checkPeer(state, peer);
+  for (const peer of role.peers) checkPeer(peer, last.index);
 }
 
-function checkPeer({ log }: RaftState, peer: PeerProgress): void {
+function checkPeer(peer: PeerProgress, lastIndex: LogIndex): void {
   assert(peer.match < peer.next, "match < next");
-  assert(peer.match <= log.last.index, "match is within the leader's log");
-  assert(peer.next <= log.last.index + 1, "next is at most one after the leader's log");
+  assert(peer.match <= lastIndex, "match is within the leader's log");
+  assert(peer.next <= lastIndex + 1, "next is at most one after the leader's log");
   assert(
     peer.offered === undefined || peer.state === "snapshot",
     "a snapshot is offered only in snapshot state",
