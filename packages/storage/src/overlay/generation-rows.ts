@@ -192,9 +192,10 @@ export class GenerationRows {
     const end = Math.min(this.#checked + FREED_PER_WRITE, this.#replacing.length);
     for (; this.#checked < end; this.#checked++) {
       const newer = this.#replacing[this.#checked] as RecordId;
-      if (this.#sequenceOf(newer) >= sequence) break;
+      const replacedAt = this.#sequenceOf(newer);
+      if (replacedAt >= sequence) break;
       const older = table.field(newer, PREVIOUS);
-      if (readers.readsBetween(this.#sequenceOf(older), this.#sequenceOf(newer))) continue;
+      if (readers.readsBetween(this.#sequenceOf(older), replacedAt)) continue;
       table.setField(newer, PREVIOUS, table.field(older, PREVIOUS));
       if (table.isWithoutValue(older)) {
         this.#largeBytes -= this.#large.get(older)?.length ?? 0;

@@ -85,11 +85,19 @@ export class RowTable {
 
   /** Copies a row into a record, which hides earlier records of the key. */
   add(key: RowKey, value: Uint8Array | undefined): RecordId {
-    const record = this.#newRecord(key, wordsOf(value?.length ?? 0));
+    const keyWords = wordsOf(key.length);
+    const usedWords = HEADER_WORDS + keyWords + wordsOf(value?.length ?? 0);
+    const size = (usedWords + SIZE_STEP - 1) & -SIZE_STEP;
+    const record = this.#reuse(size) ?? this.#append(size);
     const { words, bytes } = this.#chunkOf(record);
     const at = offsetOf(record);
+    const keyAt = at + HEADER_WORDS;
+    words[at + HASH] = key.hash;
+    words[at + KEY_LENGTH] = key.length;
     words[at + VALUE_LENGTH] = value === undefined ? -1 : value.length;
-    if (value !== undefined) bytes.set(value, 4 * valueStart(words, at));
+    words[at + SIZE] = size;
+    for (let word = 0; word < keyWords; word++) words[keyAt + word] = key.words[word] as number;
+    if (value !== undefined) bytes.set(value, 4 * (keyAt + keyWords));
 
     const part = key.hash >>> (32 - PART_BITS);
     const slots = this.#slotsWithRoom(part);
@@ -203,20 +211,11 @@ export class RowTable {
     return this.#chunkOf(record).words[offsetOf(record) + word] as number;
   }
 
-  /** Returns a record with a key, and room for a value of `valueWords`. */
-  #newRecord(key: RowKey, valueWords: number): RecordId {
-    const keyWords = wordsOf(key.length);
-    const size = (HEADER_WORDS + keyWords + valueWords + SIZE_STEP - 1) & -SIZE_STEP;
-    let record = size > FREE_SIZE_MAX ? NO_RECORD : (this.#free[size / SIZE_STEP] as RecordId);
-    if (record === NO_RECORD) record = this.#append(size);
-    else this.#free[size / SIZE_STEP] = this.field(record, 0);
-    const { words } = this.#chunkOf(record);
-    const at = offsetOf(record);
-    words[at + HASH] = key.hash;
-    words[at + KEY_LENGTH] = key.length;
-    words[at + SIZE] = size;
-    const keyAt = at + HEADER_WORDS;
-    for (let word = 0; word < keyWords; word++) words[keyAt + word] = key.words[word] as number;
+  /** Takes a free record of this size, if there is one. */
+  #reuse(size: number): RecordId | undefined {
+    const record = size > FREE_SIZE_MAX ? NO_RECORD : (this.#free[size / SIZE_STEP] as RecordId);
+    if (record === NO_RECORD) return undefined;
+    this.#free[size / SIZE_STEP] = this.field(record, 0);
     return record;
   }
 
