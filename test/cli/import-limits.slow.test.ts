@@ -1,4 +1,6 @@
+import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { startCluster } from "@holdfast/testkit";
 import { expect, test } from "vitest";
 import { holdfast } from "../support/run-command.ts";
 import { sharedCluster } from "../support/shared-cluster.ts";
@@ -42,4 +44,17 @@ test("an export without keys can be imported", async () => {
   await run(`kv export ${file} --prefix nothing/`);
 
   expect(await run(`kv import ${file}`)).toMatchObject({ code: 0 });
+});
+
+test("--if-absent stays within a keyspace's rate limit", async () => {
+  await using three = await startCluster();
+  await using store = await three.connect();
+  await store.keyspaces.create("limited", { requestsPerSecond: 200 });
+  const file = join(three.directory, "many.jsonl");
+  const records = Array.from({ length: 1400 }, (_, at) => `{"key":"k/${at}","value":""}\n`);
+  await writeFile(file, records.join(""));
+
+  const options = ["--if-absent", "--keyspace=limited", `--endpoints=${three.endpoints}`];
+
+  expect(await holdfast(["kv", "import", file, ...options])).toMatchObject({ code: 0 });
 });

@@ -43,8 +43,11 @@ interface LeftOut {
 }
 
 const CHUNK_BYTES = 512 * 1024;
-/** The number of keys in flight. */
-const ROUND_KEYS_MAX = 2048;
+/**
+ * The number of keys in flight. With `--if-absent` each key is an operation, and all must pass a
+ * rate limit within one timeout.
+ */
+const ROUND_KEYS_MAX = { overwriting: 2048, ifAbsent: 128 };
 
 /** Validates a whole key export, and then writes its keys. `-` is standard input. */
 export async function importFile(
@@ -140,6 +143,7 @@ async function writeRecords(
   { total, ifAbsent }: ImportFileOptions & { readonly total: number },
 ): Promise<LeftOut> {
   const bar = keyProgress(terminal, "importing");
+  const roundKeysMax = ROUND_KEYS_MAX[ifAbsent === true ? "ifAbsent" : "overwriting"];
   let [written, line, existing, expired] = [0, 0, 0, 0];
   const send = async (transaction: readonly ConditionalPut[]): Promise<number> => {
     if (ifAbsent === true) {
@@ -157,7 +161,7 @@ async function writeRecords(
       const live = puts.filter((put) => !hasExpired(put));
       expired += puts.length - live.length;
       // The transactions of a round run in any order. It has no key twice, so the last line wins.
-      for (const round of transactionsOf(live, ROUND_KEYS_MAX)) {
+      for (const round of transactionsOf(live, roundKeysMax)) {
         const sent = Array.from(transactionsOf(round), send);
         await Promise.allSettled(sent);
         for (const lastLine of sent) line = await lastLine;
