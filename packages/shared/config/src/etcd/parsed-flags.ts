@@ -1,5 +1,5 @@
 import { assert, ENDPOINTS_LENGTH_MAX, HoldfastError, parseEndpoint } from "@holdfast/base";
-import { isScalar, parseAllDocuments, parseDocument } from "yaml";
+import { isCollection, isScalar, parseAllDocuments, parseDocument } from "yaml";
 import { z } from "zod";
 import { durationMs } from "../duration.ts";
 import type { Environment } from "../environment.ts";
@@ -34,6 +34,9 @@ const EXPECTED: Readonly<Record<FlagType, string>> = {
   duration: "a duration such as 500ms, 5s or 1h30m",
   boolean: "true or false",
 };
+
+/** Only arguments count for these. Images set ETCD_VERSION to the number of their release. */
+const COMMANDS = ["help", "version"];
 
 const TEXT_TYPES: readonly FlagType[] = ["text", "list", "urls"];
 
@@ -108,7 +111,7 @@ export class ParsedFlags {
       else given.#setGroup(prefixes, value, `${path}: ${key}`);
     }
     const [, ...others] = parseAllDocuments(text, YAML);
-    if (others.some((document) => document.toJS() !== null))
+    if (others.some((document) => isCollection(document.contents)))
       given.warnings.push(`only the first YAML document of ${path} applies, as in etcd`);
     return given;
   }
@@ -162,8 +165,7 @@ export class ParsedFlags {
 
   #setVariable(variable: string, text: string | undefined, flags: ReadonlySet<string>): void {
     const flag = findFlag(variable.slice("ETCD_".length).toLowerCase().replaceAll("_", "-"));
-    // Images set ETCD_VERSION to the number of their release.
-    if (flag === undefined || flag.name === "version") {
+    if (flag === undefined || COMMANDS.includes(flag.name)) {
       this.warnings.push(`ignoring unknown variable ${variable}`);
     } else if (flags.has(flag.name) && flag.use !== "no effect") {
       throw new FlagError(`--${flag.name} and ${variable} are both set: remove one of them`);
@@ -176,7 +178,7 @@ export class ParsedFlags {
     }
     const settings = new Map(settingsIn(group));
     for (const [written, value] of settings) {
-      const key = intendedKey(written);
+      const key = intendedKey(written, prefixes.includes("peer-"));
       const flag = prefixes.map((prefix) => findFlag(prefix + key)).find(Boolean);
       const at = `${source}.${written}`;
       // An unknown key in these groups may be a restriction on which the operator relies.
@@ -194,7 +196,7 @@ export class ParsedFlags {
   }
 
   #setKey(flag: EtcdFlag | undefined, value: unknown, source: string): void {
-    if (flag === undefined) {
+    if (flag === undefined || COMMANDS.includes(flag.name)) {
       this.warnings.push(`${source} is an unknown setting; ignoring it`);
       return;
     }
@@ -210,7 +212,9 @@ export class ParsedFlags {
 
   /** A value that nothing would use must not stop a start. */
   #setOrIgnore(flag: EtcdFlag, text: string, source: string): void {
-    const isDispensable = flag.use === "no effect" || flag.isObsolete;
+    // etcd 3.7 ignores the names with this prefix.
+    const isFormerName = /(^ETCD_|: )experimental[-_][\w-]+$/i.test(source);
+    const isDispensable = flag.use === "no effect" || flag.isObsolete || isFormerName;
     if (isDispensable && parseValue(flag.type, text) === undefined)
       this.warnings.push(`${source} is not ${EXPECTED[flag.type]}; ignoring it`);
     else this.#set(flag, text, source, 1);
@@ -235,15 +239,20 @@ function settingsIn(group: object | null): readonly (readonly [string, unknown])
     .map(([key, value]) => [key.toLowerCase(), value]);
 }
 
-/** Published files have the flag's name in the peer group, and the `ca-file` of etcd 3.3. */
-function intendedKey(key: string): string {
-  return key.replace(/^peer-/, "").replace(/^ca-file$/, "trusted-ca-file");
+/**
+ * Published files have the `ca-file` of etcd 3.3, and flag names in the peer group. etcd ignores
+ * both, so they count only if they add a protection.
+ */
+function intendedKey(key: string, isOfPeers: boolean): string {
+  const bare = isOfPeers ? key.replace(/^peer-(?=client-cert-auth$|(trusted-)?ca-file$)/, "") : key;
+  return bare === "ca-file" ? "trusted-ca-file" : bare;
 }
 
 /** A scalar's number or boolean in YAML 1.1, which etcd reads; otherwise the value itself. */
 function typedValue(value: unknown): unknown {
   if (typeof value !== "string") return value;
-  const { contents } = parseDocument(value, { version: "1.1" });
+  // Go also accepts the octal numbers of YAML 1.2.
+  const { contents } = parseDocument(value, { version: value.startsWith("0o") ? "1.2" : "1.1" });
   const typed = isScalar(contents) ? contents.value : undefined;
   return typeof typed === "number" || typeof typed === "boolean" ? typed : value;
 }

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Environment } from "../environment.ts";
-import { ParsedFlags } from "./parsed-flags.ts";
+import { FlagError, ParsedFlags } from "./parsed-flags.ts";
 import { translateFlags } from "./translate-flags.ts";
 
 const MACHINE = { isMember: false, host: "10.0.0.7", hasIpv6: false };
@@ -177,6 +177,21 @@ test.each([
   expect(warnings).toHaveLength(1);
 });
 
+test.each(["peer-skip-client-san-verification", "peer-auto-tls"])(
+  "%s, which etcd ignores in the peer group, removes no protection",
+  (key) => {
+    expect(() => ofFile(peerFile(`trusted-ca-file: a, ${key}: true`))).toThrow(FlagError);
+  },
+);
+
+test("the peers' CA does not verify clients, even if it is in their group", () => {
+  const { config } = ofFile(`
+listen-client-urls: https://0.0.0.0:1
+client-transport-security: { cert-file: c, key-file: k, peer-trusted-ca-file: a }`);
+
+  expect(config.tls.client?.trustedCaFile).toBeUndefined();
+});
+
 test("a file that asks for peer certificates is rejected without a CA", () => {
   expect(() => ofFile(peerFile("peer-client-cert-auth: yes"))).toThrowErrorMatchingInlineSnapshot(
     `[FlagError: --peer-client-cert-auth requires --peer-trusted-ca-file: the trusted CAs for peers]`,
@@ -195,6 +210,10 @@ test.each([
   ["name: no\ndata-dir: 2024-01-01\nproxy: off", { nodes: [{ id: "no", data: "2024-01-01" }] }],
   ["snapshot-count: many\nlog-rotation-config-json: { maxsize: 1 }", { cluster: "etcd" }],
   ["client-transport-security: { unknown: no }", { cluster: "etcd" }],
+  ["quota-backend-bytes: 0o10000000000", { limits: { quotaBytes: 2 ** 30 } }],
+  ["name: a\n---\nname: *unknown", { nodes: [{ id: "a" }] }],
+  ["version: 3.5\nexperimental-corrupt-check-time: soon", { cluster: "etcd" }],
+  ["feature-gates: InitialCorruptCheck=1", { cluster: "etcd" }],
   ["log-level: INFO", { logLevel: "info" }],
   ["log-level: warning", { logLevel: "warn" }],
   ["log-level: FATAL", { logLevel: "error" }],
@@ -211,6 +230,8 @@ test("only the first YAML document applies, as in etcd", () => {
 
 test.each([
   { ETCD_DEBUG: "no" },
+  { ETCD_HELP: "text" },
+  { ETCD_EXPERIMENTAL_WATCH_PROGRESS_NOTIFY_INTERVAL: "5" },
   { ETCD_SNAPSHOT: "nightly.db" },
   { ETCD_SNAPSHOT_COUNT: "many" },
   { ETCD_ENABLE_PPROF: "true" },

@@ -21,7 +21,7 @@ export interface TranslatedFlags extends ResolvedNodeConfig {
 
 const HEARTBEATS_PER_ELECTION = 5;
 const FEATURE_GATE =
-  /^(AllAlpha|AllBeta|CompactHashCheck|FastLeaseKeepAlive|InitialCorruptCheck|LeaseCheckpoint(Persist)?|PriorityRequest|SetMemberLocalAddr|StopGRPCServiceOnDefrag|TxnModeWriteWithSharedBuffer) *= *(true|false)$/i;
+  /^(AllAlpha|AllBeta|CompactHashCheck|FastLeaseKeepAlive|InitialCorruptCheck|LeaseCheckpoint(Persist)?|PriorityRequest|SetMemberLocalAddr|StopGRPCServiceOnDefrag|TxnModeWriteWithSharedBuffer) *= *(1|t|true|0|f|false)$/i;
 
 export function dataDirectoryOf(flags: ParsedFlags): string {
   return flags.text("data-dir") || `${flags.text("name")}.etcd`;
