@@ -1,3 +1,4 @@
+import { unescape as decodePercents } from "node:querystring";
 import type { ServedMethod, ServedMethods, SharedLimits } from "@holdfast/grpc-http2";
 import { createSharedLimits, RECEIVE_BYTES_MAX } from "../client-port/shared-limits.ts";
 import type { GatewayCodec } from "./gateway-codec.ts";
@@ -61,7 +62,7 @@ const METHOD_PATHS: ReadonlyMap<string, string> = new Map(
 );
 
 /** A proxy may send the host too. etcd clients 3.2 and 3.3 use `/v3alpha` and `/v3beta`. */
-const GATEWAY_URL = /^(?:https?:\/\/[^/]*)?\/v3(?:alpha|beta)?(\/[^?]*)/;
+const GATEWAY_URL = /^(?i:https?:\/\/[^/]*)?\/v3(?:alpha|beta)?(\/[^?]*)/;
 
 export function isOfGateway(url = ""): boolean {
   return GATEWAY_URL.test(url);
@@ -69,7 +70,7 @@ export function isOfGateway(url = ""): boolean {
 
 /** Returns the full gRPC path of the method at a URL. */
 export function methodPathOf(url = ""): string | undefined {
-  return METHOD_PATHS.get(GATEWAY_URL.exec(url)?.[1] ?? "");
+  return METHOD_PATHS.get(decodePercents(GATEWAY_URL.exec(url)?.[1] ?? ""));
 }
 
 /** The methods of the JSON gateway, over HTTP and WebSockets. */

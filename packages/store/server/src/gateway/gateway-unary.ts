@@ -19,7 +19,7 @@ import {
   sendJson,
   statusOfUnread,
 } from "./gateway-calls.ts";
-import { type MethodCodec, metadataOf } from "./gateway-codec.ts";
+import { type MethodCodec, metadataOf, type ResponseText } from "./gateway-codec.ts";
 import { JsonSequence, SCANNED_BYTES_MAX } from "./json-sequence.ts";
 import { type BodyLimits, BodyTooLargeError, wholeBody } from "./whole-body.ts";
 
@@ -61,7 +61,8 @@ export async function serveUnary(
   try {
     const message = await answerOf(handler as unknown as Handler, call, { ended, abort });
     const text = codec.response(message, unread.resize);
-    return typeof text === "string" ? sendJson(response, 200, text) : sendPieces(response, text);
+    if (typeof text === "string") sendJson(response, 200, text);
+    else await sendPieces(response, text);
   } catch (error) {
     if (error instanceof CallFailure) return reject(response, error.status);
     return reject(response, statusOfError(error) ?? unexpectedStatus(error));
@@ -87,11 +88,17 @@ async function readRequest(
 
 /**
  * Encodes the response while sending it, so that the node does not hold all of its JSON in memory
- * for a slow client. After a failure, it can only close the connection.
+ * for a slow client. After the first piece has been sent, a failure can only close the connection.
  */
-function sendPieces(response: ServerResponse, pieces: AsyncIterable<string>): Promise<void> {
-  response.setHeader("content-type", JSON_TYPE);
-  return pipeline(pieces, response).catch(() => void response.destroy());
+async function sendPieces(
+  response: ServerResponse,
+  pieces: Exclude<ResponseText, string>,
+): Promise<void> {
+  const { value: first = "" } = await pieces.next();
+  const second = await pieces.next();
+  if (second.done === true) return sendJson(response, 200, first);
+  response.setHeader("content-type", JSON_TYPE).write(first + second.value);
+  await pipeline(pieces, response).catch(() => response.destroy());
 }
 
 /**

@@ -163,11 +163,13 @@ function withoutSchemas(): never {
  */
 function addGateway(server: Server, methods: GatewayMethods, { access, logger }: HttpDeps): void {
   const [route] = server.listeners("request") as [RequestListener];
+  const serve = async (exchange: Exchange): Promise<void> => {
+    if (admit(exchange, access, exchange.request.method === "OPTIONS"))
+      await serveGateway(methods, exchange);
+  };
   server.off("request", route).on("request", (request, response) => {
     if (!isOfGateway(request.url)) return route(request, response);
-    const exchange = { request, response };
-    if (!admit(exchange, access, request.method === "OPTIONS")) return;
-    serveGateway(methods, exchange).catch((failure: unknown) => {
+    serve({ request, response }).catch((failure: unknown) => {
       logger.error({ failure, route: "/v3/*" }, "an HTTP request failed unexpectedly");
       response.destroy();
     });

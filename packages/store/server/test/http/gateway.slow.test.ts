@@ -143,14 +143,25 @@ test("the paths of older clients work too", async () => {
   }
 });
 
-test("a URL may have a query, and a host as from a proxy", async () => {
+test("a URL may have a query, escapes, and a host as from a proxy", async () => {
   const { url } = await opened();
 
-  for (const path of ["/v3/kv/range?pretty", `${url}/v3/kv/range`]) {
+  const absolute = [url, url.toUpperCase()].map((origin) => `${origin}/v3/kv/range`);
+
+  for (const path of ["/v3/kv/range?pretty", "/v3/kv%2Fr%61nge", ...absolute]) {
     const sent = request(url, { method: "POST", path }).end(JSON.stringify({ key: KEY }));
     const [response] = await once(sent, "response");
     expect.soft(response.resume().statusCode, path).toBe(200);
   }
+});
+
+test("a response of one piece has a length", async () => {
+  const { post } = await opened();
+  await post("/v3/kv/put", { key: KEY, value: Buffer.alloc(17_000).toString("base64") });
+
+  const { headers } = await post("/v3/kv/range", { key: KEY });
+
+  expect(Number(headers.get("content-length"))).toBeGreaterThan(17_000);
 });
 
 test("a body above the size limit is rejected", async () => {
