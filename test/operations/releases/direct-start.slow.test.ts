@@ -196,13 +196,17 @@ describe("a rolling upgrade that skips a release", () => {
         const status = await one.status();
         return status.kind === "up" ? status.raftAppliedIndex : Number.NaN;
       };
+      const isCaughtUp = async () => (await appliedBy(node)) === (await appliedBy(leader));
+      // The cluster is idle once the node has applied the entries of its start.
       await node.untilLogged({ clusterVersion: release.level });
+      await node.untilLogged(/"ready to serve client requests"/);
+      await eventually(isCaughtUp);
 
       await node.stop();
       node.command = COMMAND_PATH;
       await node.start();
 
-      await eventually(async () => (await appliedBy(node)) === (await appliedBy(leader)));
+      await eventually(isCaughtUp);
       expect((await holdfast(["status", endpoints])).stdout).toMatch(/^DEGRADED/);
     },
   );
