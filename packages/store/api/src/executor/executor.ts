@@ -50,7 +50,7 @@ interface ExecutorDeps {
   readonly meter?: RequestMeter | undefined;
   /** The layout of the replica's rows. */
   readonly layout: RowLayout;
-  /** The maximum size of the result of a range or a transaction. Default: REPLY_BYTES_MAX. */
+  /** The result size limit for ranges and transactions. Default: REPLY_BYTES_MAX. */
   readonly replyBytesMax?: number;
 }
 
