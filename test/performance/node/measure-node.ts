@@ -113,11 +113,15 @@ function rowsOf(one: Case, contenders: readonly Contender[]): readonly Row[] {
 class Loads implements AsyncDisposable {
   readonly #loads = new Map<string, Load>();
   #isEmbedded = false;
+  #hadFirstLists = false;
 
-  async prepare({ isEmbedded, coldCalls }: Case, contenders: readonly Contender[]): Promise<void> {
-    if (coldCalls !== undefined || this.#isEmbedded !== (isEmbedded ?? false))
-      await this[Symbol.asyncDispose]();
-    this.#isEmbedded = isEmbedded ?? false;
+  async prepare(one: Case, contenders: readonly Contender[]): Promise<void> {
+    const { isEmbedded = false, isFirst = false, coldCalls } = one;
+    // The keys of first lists would keep the stores busy with compactions in the next case.
+    const isUnfit = this.#isEmbedded !== isEmbedded || (this.#hadFirstLists && !isFirst);
+    if (coldCalls !== undefined || isUnfit) await this[Symbol.asyncDispose]();
+    this.#isEmbedded = isEmbedded;
+    this.#hadFirstLists = isFirst;
     for (const { store } of contenders) {
       if (this.#loads.has(store)) continue;
       this.#loads.set(store, startLoad(await (isEmbedded ? prepareEmbedded : startStore)(store)));

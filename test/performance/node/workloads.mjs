@@ -9,6 +9,11 @@ const CATCH_UP_MS = 200;
 /** Fewer than the default limit of 128 operations. */
 const PUTS_PER_TRANSACTION = 100;
 const TRANSACTIONS_IN_FLIGHT = 16;
+/**
+ * This many unread keys follow each prefix. Otherwise the next prefix would begin in a page of
+ * Holdfast's key index that caches its values, and even its first list would come from memory.
+ */
+const GAP_KEYS = 2500;
 /** 100 bytes that a collection accepts too. */
 const VALUE = JSON.stringify({ name: "v".repeat(78), visits: 1 });
 
@@ -26,11 +31,12 @@ async function forAll(items, call, callers = CALLERS) {
 
 /** Writes keys under a new prefix. `from` is a revision before the first of them. */
 async function fill(client, count) {
-  const prefix = `keys.${serial++}.`;
+  const name = `keys.${`${serial++}`.padStart(12, "0")}`;
+  const prefix = `${name}.`;
   const from = await client.putAll([`before.${prefix}`], VALUE);
-  const parts = Map.groupBy(
-    Array.from({ length: count }, (_, at) => prefix + at),
-    (_, at) => Math.floor(at / PUTS_PER_TRANSACTION),
+  const keysOf = (start, length) => Array.from({ length }, (_, at) => start + at);
+  const parts = Map.groupBy([...keysOf(prefix, count), ...keysOf(`${name}~`, GAP_KEYS)], (_, at) =>
+    Math.floor(at / PUTS_PER_TRANSACTION),
   );
   await forAll(parts, (keys) => client.putAll(keys, VALUE), TRANSACTIONS_IN_FLIGHT);
   return { prefix, from, count };
