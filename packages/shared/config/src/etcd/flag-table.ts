@@ -36,6 +36,8 @@ export interface EtcdFlag {
   readonly range?: readonly [number, number];
   /** Whether etcd 3.7 no longer has this mapped flag, and so ignores its variable and its key. */
   readonly isObsolete?: true;
+  /** The values, in lowercase, for which ignoring a flag would drop a protection. */
+  readonly rejectedValues?: readonly string[];
 }
 
 type Details = Omit<EtcdFlag, "name" | "type" | "use" | "note">;
@@ -162,13 +164,13 @@ export const ETCD_FLAGS: readonly EtcdFlag[] = [
   ...flags("no effect", "Holdfast always serves all its metrics, and has no Go pprof endpoints.", { text: "metrics", boolean: "enable-pprof" }),
   ...flags("no effect", "Set OTEL_EXPORTER_OTLP_ENDPOINT to export traces.", { boolean: "enable-distributed-tracing", text: "distributed-tracing-address distributed-tracing-service-name distributed-tracing-instance-id", integer: "distributed-tracing-sampling-rate" }),
   ...flags("no effect", "Holdfast does not serve API v2.", { boolean: "enable-v2", text: "v2-deprecation enable-v2v3", integer: "proxy-failure-wait proxy-refresh-interval proxy-dial-timeout proxy-write-timeout proxy-read-timeout" }),
+  { name: "proxy", type: "text", use: "no effect", note: "Holdfast has no v2 proxy mode. It rejects on, true and readonly, because the node would serve a store of its own, without the cluster's users.", rejectedValues: ["on", "true", "readonly"] },
   ...flags("no effect", "Holdfast has no such timer.", { duration: "downgrade-check-time wait-cluster-ready-timeout" }),
   ...flags("no effect", "Discovery uses fixed timeouts and does not support a proxy.", { text: "discovery-fallback discovery-proxy discovery-srv-name", duration: "discovery-dial-timeout discovery-request-timeout discovery-keepalive-time discovery-keepalive-timeout" }),
   ...flags("no effect", "It has no effect in etcd either.", { boolean: "force snapshot v vv", text: "config cluster-active-size cluster-remove-delay cluster-sync-interval max-result-buffer max-retry-attempts peer-heartbeat-interval peer-election-timeout retry-interval" }),
 
   ...flags("rejected", "Holdfast does not support DNS or v2 discovery: use --initial-cluster or --discovery-token.", { text: "discovery discovery-srv" }),
   { name: "discovery-insecure-skip-tls-verify", type: "boolean", use: "rejected", note: "The discovery service determines the members: pass its CA with --discovery-cacert.", default: "false" },
-  { name: "proxy", type: "text", use: "rejected", note: "Holdfast does not support v2 proxy mode.", default: "off" },
 ];
 
 const BY_NAME = new Map(ETCD_FLAGS.map((flag) => [flag.name, flag]));

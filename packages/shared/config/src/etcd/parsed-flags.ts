@@ -169,7 +169,7 @@ export class ParsedFlags {
       this.warnings.push(`ignoring unknown variable ${variable}`);
     } else if (flags.has(flag.name) && flag.use !== "no effect") {
       throw new FlagError(`--${flag.name} and ${variable} are both set: remove one of them`);
-    } else if (text) this.#setOrIgnore(flag, text, variable);
+    } else if (text && !flags.has(flag.name)) this.#setOrIgnore(flag, text, variable);
   }
 
   #setGroup(prefixes: readonly string[], group: unknown, source: string): void {

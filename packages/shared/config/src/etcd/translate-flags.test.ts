@@ -208,6 +208,8 @@ test.each([
   ["\uFEFFName: a\r\n\r\ndata-dir: ~\r\n", { nodes: [{ id: "a", data: "a.etcd" }] }],
   ["shared: &shared { name: a }\n<<: *shared", { nodes: [{ id: "a" }] }],
   ["name: no\ndata-dir: 2024-01-01\nproxy: off", { nodes: [{ id: "no", data: "2024-01-01" }] }],
+  ["proxy: false", { cluster: "etcd" }],
+  ["proxy: { http: 'http://proxy:3128' }", { cluster: "etcd" }],
   ["snapshot-count: many\nlog-rotation-config-json: { maxsize: 1 }", { cluster: "etcd" }],
   ["client-transport-security: { unknown: no }", { cluster: "etcd" }],
   ["quota-backend-bytes: 0o10000000000", { limits: { quotaBytes: 2 ** 30 } }],
@@ -235,9 +237,19 @@ test.each([
   { ETCD_SNAPSHOT: "nightly.db" },
   { ETCD_SNAPSHOT_COUNT: "many" },
   { ETCD_ENABLE_PPROF: "true" },
+  { ETCD_PROXY: "http://proxy:3128" },
 ])("the variable %j does not stop a start", async (env) => {
   expect((await translated("--enable-pprof", env)).logLevel).toBe("info");
 });
+
+test.each(["on", "True", "readonly"])(
+  "a node with the proxy mode %s does not start as a store of its own",
+  async (mode) => {
+    expect(() => ofFile(`proxy: ${mode}`)).toThrow(FlagError);
+    await expect(translated("--name a", { ETCD_PROXY: mode })).rejects.toThrow(FlagError);
+    await expect(translated(`--proxy ${mode}`, { ETCD_PROXY: "off" })).rejects.toThrow(FlagError);
+  },
+);
 
 test.each(["2001:db8:0:0:0:0:0:1", "2001:0DB8::0001"])(
   "the IPv6 address %s matches its short form",

@@ -233,10 +233,11 @@ class ClusterFile {
     for (const field of fields) this.#fields.set(field, value);
   }
 
-  #skip({ name, use, note, default: harmless }: EtcdFlag): void {
-    if (use === "no effect") this.warnings.push(`--${name} has no effect. ${note}`);
-    else if (this.#flags.text(name) !== harmless)
+  #skip({ name, use, note, default: harmless, rejectedValues = [] }: EtcdFlag): void {
+    const text = this.#flags.text(name);
+    if (use === "rejected" ? text !== harmless : rejectedValues.includes(text.toLowerCase()))
       throw new FlagError(`--${name} is rejected. ${note}`);
+    if (use === "no effect") this.warnings.push(`--${name} has no effect. ${note}`);
   }
 
   /** Allowed names are the operator's own list of the peers. */
