@@ -39,9 +39,9 @@ test("nodes that start one after the other log no warning, until one of them die
   const serve = (id: string) => new RunningCommand(["serve", "--config", path, "--node", id]);
 
   await using n1 = serve("n1");
-  await untilLogged(n1, { code: "uninitialized-waiting" });
+  await untilLogged(n1, { code: "waiting-for-cluster" });
   await using n2 = serve("n2");
-  await untilLogged(n2, { code: "uninitialized-waiting" });
+  await untilLogged(n2, { code: "waiting-for-cluster" });
   await using n3 = serve("n3");
   for (const node of [n1, n2, n3]) {
     await node.prints(/"peer-connected".*"peer-connected"/s, SOON);

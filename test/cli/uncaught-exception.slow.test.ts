@@ -15,10 +15,10 @@ test("an exception that nothing catches ends a node with a line in its log", asy
     env: { NODE_OPTIONS: `--import=${THROWING}` },
   });
   // The node logs nothing later by itself. A line that is still being written could come last.
-  const ready = await untilLogged(node, { code: "ready-to-serve-client" });
+  const ready = await untilLogged(node, { code: "node-ready" });
   // Programs that start etcd wait for these words.
   expect(ready["msg"]).toMatchInlineSnapshot(`"ready to serve client requests"`);
-  await untilLogged(node, { code: "keyspace-limits-determined-by" });
+  await untilLogged(node, { code: "keyspace-limits-set" });
 
   node.signal("SIGUSR2");
 

@@ -71,7 +71,7 @@ test("Python", PATIENT, async (context) => {
   });
   const node = secured.node("n1");
   await node.start();
-  await node.untilLogged({ code: "ready-to-serve-client" });
+  await node.untilLogged({ code: "node-ready" });
   const access = [`--endpoints=${node.client}`, `--cacert=${certificates.caFile}`];
   await holdfastProcess(["user", "add", "root:secret", ...access]);
   expect(await holdfastProcess(["auth", "enable", ...access])).toMatchObject({ code: 0 });

@@ -17,7 +17,7 @@ test("under a quota, too large an installation shrinks, with the platform's sett
   // Two nodes wait for the third, for which the quota has no room.
   await expect
     .poll(() => release.kubectl(`logs ${NODES} --tail=-1`))
-    .toContain("uninitialized-waiting");
+    .toContain("waiting-for-cluster");
   await expect.poll(() => release.progress()).toMatch(/^Waiting:.*holdfast-\d.*holdfast-\d/);
   await expect.poll(() => release.pods()).toHaveLength(2);
 

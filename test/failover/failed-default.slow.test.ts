@@ -61,7 +61,7 @@ test(
 
     // Each write needs the vote of the corrupted node now.
     // The reason contains the number of voters that have responded.
-    await corrupted.untilLogged(/"waiting-for-other-members","reason":"[^"]*\b1\b/);
+    await corrupted.untilLogged(/"rebuild-postponed","reason":"[^"]*\b1\b/);
     for (const name of NAMES) await eventually(() => putThrough(corrupted, name), PATIENT);
     using shop = new Tenant(store.keyspace("shop"));
     using mail = new Tenant(store.keyspace("mail"));

@@ -53,7 +53,7 @@ test("a directory that the node cannot delete does not keep the replica from ret
   await store.keyspaces.drain("n4", { undo: true });
   await store.keyspaces.drain("n3");
   await until("healthy n1 n2 n4");
-  await cluster.node("n3").untilLogged({ code: "failed-to-delete-former" });
+  await cluster.node("n3").untilLogged({ code: "replica-deletion-failed" });
   // The controller avoids a node on which the replica has failed.
   expect.soft(await cluster.node("n3").logged({ code: "replica-failed" })).toEqual([]);
 
@@ -70,7 +70,7 @@ test("a node deletes a dropped keyspace as soon as it can, and the name is free 
   await store.keyspaces.create("shop");
   await until("healthy n1 n2 n3");
   expect(await store.keyspace("shop").get("kept")).toBeUndefined();
-  await cluster.node("n3").untilLogged({ code: "failed-to-delete-former" });
+  await cluster.node("n3").untilLogged({ code: "replica-deletion-failed" });
 
   await allowDeletion();
 

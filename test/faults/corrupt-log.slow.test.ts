@@ -52,7 +52,7 @@ test("an incomplete last write is removed, and all writes before it remain", asy
   await node.start();
   await cluster().leader();
 
-  await node.untilLogged({ code: "truncated-torn-write-at" });
+  await node.untilLogged({ code: "torn-write-truncated" });
   await using client = await cluster().connect();
   const { entries } = await client.range({ prefix: "key/" });
   expect(entries.map((entry) => entry.text())).toEqual(
@@ -84,7 +84,7 @@ test("a write whose first sector never reached the disk is removed as incomplete
   await node.start();
   await cluster().leader();
 
-  await node.untilLogged({ code: "truncated-torn-write-at" });
+  await node.untilLogged({ code: "torn-write-truncated" });
   await using client = await cluster().connect();
   expect((await client.get("last"))?.text()).toBe(LONG_VALUE);
 });

@@ -90,7 +90,7 @@ test("the only voter sends its rows if a deleted value is corrupted", async () =
   await node.start();
 
   await node.untilLogged({ code: "state-installed" });
-  await leader.untilLogged({ code: "file-corrupted-sending-rows" });
+  await leader.untilLogged({ code: "snapshot-source-corrupt" });
   await store.put("afterwards", "");
 });
 
@@ -106,7 +106,7 @@ test("a leader that had to send rows is rebuilt when the quorum can spare it", a
 
   await follower.start();
 
-  await leader.untilLogged({ code: "file-corrupted-sending-rows" });
+  await leader.untilLogged({ code: "snapshot-source-corrupt" });
   await leader.untilLogged({ code: "replica-stopped" });
   await untilAllCaughtUp(cluster);
 });

@@ -32,7 +32,7 @@ test("a node that has lost its log does not take part, and keeps its store while
   await n2.start();
 
   // The reason contains the number of voters that have responded.
-  await n2.untilLogged(/"waiting-for-other-members","reason":"[^"]*\b1\b/);
+  await n2.untilLogged(/"rebuild-postponed","reason":"[^"]*\b1\b/);
   await n2.untilLogged({ code: "store-corrupt", error: "LOG_LOST" });
   expect(await readdir(n2.data)).not.toContain("damaged");
 });

@@ -37,7 +37,7 @@ const FIRST_FILES = [
 
 /** A log line about a corrupted store, whether the node stops, waits or is rebuilt. */
 const CORRUPTION =
-  /"event":"(data|failure|rebuild)"|"level":"error".*"code":"[A-Z_]+"|"file-corrupted-sending-rows"/;
+  /"event":"(data|failure|rebuild)"|"level":"error".*"code":"[A-Z_]+"|"snapshot-source-corrupt"/;
 
 let disk: PowerCutDisk;
 

@@ -59,7 +59,7 @@ test("two wiped nodes name the third one, which does not respond, in their statu
   );
 
   await stayUninitialized(wiped);
-  for (const node of wiped) await node.untilLogged({ code: "uninitialized-waiting" });
+  for (const node of wiped) await node.untilLogged({ code: "waiting-for-cluster" });
 });
 
 test("wiped nodes do not mistake a restarted survivor for an uninitialized node", async () => {

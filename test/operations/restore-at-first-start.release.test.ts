@@ -54,7 +54,7 @@ test("a first start restores only when all other nodes respond that they are emp
   await cluster.node("n3").start();
   expect(await restoring.exited, restoring.stderr).toBe(0);
   await cluster.node("n1").start();
-  await cluster.node("n1").untilLogged({ code: "ready-to-serve-client" });
+  await cluster.node("n1").untilLogged({ code: "node-ready" });
   options.env.HOLDFAST_ENDPOINTS = cluster.node("n1").client;
 
   const members = async () => (await run("member list")).match(/\bn\d\b/g)?.toSorted();

@@ -22,7 +22,7 @@ const run = (endpoints: string, ...args: string[]) =>
 
 beforeAll(async () => {
   await Promise.all(cluster.nodes.map((one) => one.start()));
-  for (const one of cluster.nodes) await one.untilLogged({ code: "ready-to-serve-client" });
+  for (const one of cluster.nodes) await one.untilLogged({ code: "node-ready" });
   for (const args of [
     ["keyspace", "create", "shop", "--timeout=30s"],
     ["user", "add", `root:${PASSWORD}`],

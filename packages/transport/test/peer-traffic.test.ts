@@ -100,7 +100,7 @@ test("a peer that reads nothing uses no more memory than the queue limit and is 
   expect(stats?.connected).toBe(true);
   expect(stats?.messagesDropped).toBeGreaterThan(600);
   expect(stats?.queuedBytes).toBeLessThan(MEBIBYTE + 3 * 64 * 1024);
-  const warnings = lines.filter(({ fields }) => fields["code"] === "peer-queue-full-messages");
+  const warnings = lines.filter(({ fields }) => fields["code"] === "peer-queue-full");
   expect(warnings.length).toBeGreaterThanOrEqual(1);
   expect(warnings.length).toBeLessThanOrEqual(3);
 });

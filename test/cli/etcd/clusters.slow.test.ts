@@ -175,7 +175,7 @@ test("members of an existing cluster never form a new one", { tags: "release" },
       --initial-cluster a=unix://a,b=unix://b --initial-cluster-state existing`);
 
   await untilLogged(start("b"), { event: "start" });
-  const { reason } = await untilLogged(start("a"), { code: "uninitialized-waiting" });
+  const { reason } = await untilLogged(start("a"), { code: "waiting-for-cluster" });
   expect(reason).toMatchInlineSnapshot(`"no member of the existing cluster is responding"`);
 });
 

@@ -110,8 +110,7 @@ export function logged(member: Subprocess, text: string | RegExp): Promise<strin
 /** Waits until the member is ready, and returns its client addresses. */
 export async function ready(member: Subprocess): Promise<readonly string[]> {
   // The line of etcd has no code.
-  return JSON.parse(await logged(member, /"ready-to-serve-client"|ready to serve client requests/))
-    .addresses;
+  return JSON.parse(await logged(member, /"node-ready"|ready to serve client requests/)).addresses;
 }
 
 /** Expects the member to exit with this status and one line outside its log. Returns it, masked. */

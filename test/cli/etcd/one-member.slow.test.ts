@@ -286,5 +286,5 @@ log-outputs: ["${pathToFileURL(log)}", stderr]
 
   await ready(members.start("--config-file etcd.yml"));
 
-  expect(await readFile(log, "utf8")).toContain('"code":"ready-to-serve-client"');
+  expect(await readFile(log, "utf8")).toContain('"code":"node-ready"');
 });

@@ -172,7 +172,7 @@ test("the backup of a development build restores an earlier revision", async () 
   expect(JSON.parse(status.stdout).restorable).toMatchObject([
     { to: { revision: content.revision } },
   ]);
-  await cluster.node("n1").untilLogged({ code: "ready-to-serve-client" });
+  await cluster.node("n1").untilLogged({ code: "node-ready" });
   const client = clientOf(cluster.endpoints, ROOT);
   onTestFinished(() => client.close());
   const { kvs } = await client.kv.range(ALL_KEYS);

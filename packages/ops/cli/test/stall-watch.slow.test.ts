@@ -16,7 +16,7 @@ test("a process with a blocked event loop logs its stack and ends", async () => 
   expect(entry).toMatchObject({
     level: "error",
     node: "n1",
-    code: "event-loop-blocked-exiting",
+    code: "event-loop-blocked",
     stack: expect.arrayContaining([expect.stringContaining("blockTheLoop")]),
   });
 });

@@ -119,7 +119,7 @@ class Recovery {
     if (end.torn.length === 0) return;
     for (const [from, to] of end.torn) await writeZeros(segment.file, { from, to });
     this.#torn = { file: segment.file.name, offset: end.offset };
-    const fields = { code: "truncated-torn-write-at", ...this.#torn };
+    const fields = { code: "torn-write-truncated", ...this.#torn };
     this.#logger.warn(fields, "truncated a torn write at the WAL tail");
   }
 

@@ -287,7 +287,7 @@ export class DefaultKeyspace extends HostedKeyspace {
       `the store is corrupted (${why}); it is kept in ${path} until the other members can rebuild it: ${obstacle}. If they are lost, copy that directory: it may hold the last copy`;
     if (obstacle === undefined || this.waitReason === before) return;
     logger.warn(
-      { code: "waiting-for-other-members", reason: obstacle, path },
+      { code: "rebuild-postponed", reason: obstacle, path },
       "waiting for the other members before replacing the corrupted store",
     );
     this.changed();

@@ -282,7 +282,7 @@ export class NamedKeyspace extends HostedKeyspace<GroupNetwork> {
         throw error;
       if (store.storeId !== this.#undeleted)
         this.#logger.warn(
-          { code: "failed-to-delete-former", path, why: messageOf(error) },
+          { code: "replica-deletion-failed", path, why: messageOf(error) },
           "failed to delete a former replica",
         );
       this.#undeleted = store.storeId;

@@ -325,7 +325,7 @@ export class Bootstrap {
   #keepWaiting(reason: string): undefined {
     if (reason === this.#reason) return;
     this.#reason = reason;
-    this.#deps.logger.info({ code: "uninitialized-waiting", reason }, "uninitialized: waiting");
+    this.#deps.logger.info({ code: "waiting-for-cluster", reason }, "uninitialized: waiting");
     this.#deps.waiting(reason);
   }
 

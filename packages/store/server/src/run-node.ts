@@ -146,7 +146,7 @@ class NodeRun implements RunningNode {
         if (!isReady) return;
         // Programs that start etcd wait for these words.
         logger.info(
-          { code: "ready-to-serve-client", addresses: server.clientAddresses },
+          { code: "node-ready", addresses: server.clientAddresses },
           "ready to serve client requests",
         );
         resolve();

@@ -175,7 +175,7 @@ export class PeerLink {
     this.#dropLogAt = now + DROP_LOG_MS;
     const { messagesDropped } = this.#counters;
     this.#deps.logger.warn(
-      { code: "peer-queue-full-messages", dropped, messagesDropped },
+      { code: "peer-queue-full", dropped, messagesDropped },
       "peer queue full; messages dropped",
     );
   }

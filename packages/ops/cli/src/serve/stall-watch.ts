@@ -129,7 +129,7 @@ function watch(): void {
       cpuMs: Math.round((user + system) / 1_000),
       memoryBytes: process.memoryUsage.rss(),
       stack,
-      code: "event-loop-blocked-exiting",
+      code: "event-loop-blocked",
       msg: "event loop blocked; exiting",
     });
     if (logFd !== undefined) write(logFd, `${line}\n`);

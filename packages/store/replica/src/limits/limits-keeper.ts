@@ -109,7 +109,7 @@ export class LimitsKeeper {
       return;
     }
     logger[level](
-      { code: "keyspace-limits-determined-by", ...limits },
+      { code: "keyspace-limits-set", ...limits },
       "keyspace limits are determined by the smallest member",
     );
     reports.askAll();

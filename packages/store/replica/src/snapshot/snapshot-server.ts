@@ -277,7 +277,7 @@ export class SnapshotServer {
   /** The live rows may be intact, and a cluster that needs this member may have no other copy. */
   #foundCorruption(transfer: Transfer, corruption: CorruptStoreError): void {
     if (!this.#isNeeded) return this.#failed(transfer, corruption);
-    const fields = { code: "file-corrupted-sending-rows", failure: corruption.message };
+    const fields = { code: "snapshot-source-corrupt", failure: corruption.message };
     transfer.logger.error(fields, "a file is corrupted; sending rows");
     this.#corrupt = { engine: this.#deps.engine(), error: corruption };
     if (this.#transfers.get(transfer.peer) === transfer) this.#end(transfer.peer);

@@ -214,7 +214,7 @@ function rejectUnknownPaths(app: FastifyInstance, { logger, isKeyspacePort }: Ht
     if (!hasWarned && url.startsWith("/v2/")) {
       hasWarned = true;
       logger.warn(
-        { code: "client-using-etcds-api", from: socket.remoteAddress },
+        { code: "etcd-v2-request", from: socket.remoteAddress },
         "a client is using etcd's API v2, which Holdfast does not support: migrate the client to API v3",
       );
     }

@@ -162,7 +162,7 @@ test("with authentication, a node accepts every host name, but not every origin"
 
 test("a client of API v2 gets etcd's plain text, and the node logs it once", async () => {
   const { send, warnings } = await opened();
-  const logged = () => warnings.filter((line) => line.includes("client-using-etcds-api"));
+  const logged = () => warnings.filter((line) => line.includes("etcd-v2-request"));
   const notFound = { status: 404, body: "404 page not found\n" };
 
   expect(await send("GET /unknown")).toMatchObject(notFound);

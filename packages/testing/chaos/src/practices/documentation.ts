@@ -53,7 +53,7 @@ export async function showDocumentation(page: URL, print: (line: string) => void
       await run(step).catch(() => failed.push(step));
     } else if (step.includes("holdfast@")) {
       await cluster.start({ start: cluster.nodes.map(({ id }) => id) });
-      for (const node of cluster.nodes) await node.untilLogged({ code: "ready-to-serve-client" });
+      for (const node of cluster.nodes) await node.untilLogged({ code: "node-ready" });
     }
   }
   const greeting = (await run("holdfast get greeting").catch(() => undefined))?.stdout.trim();
