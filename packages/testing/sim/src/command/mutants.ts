@@ -11,13 +11,11 @@ import {
   type Plan,
   runSeed,
 } from "../index.ts";
+import type { Patch } from "../mutants/mutant.ts";
 import { settle } from "./settle.ts";
 import { UsageError } from "./usage.ts";
 
-/**
- * The environment variable that names the mutant of a process. `mutant-hooks.ts` inserts the
- * bug.
- */
+/** The environment variable with the patch of a process, which `mutant-hooks.ts` inserts. */
 const VARIABLE = "HOLDFAST_SIM_MUTANT";
 /** Mutants patch the compiled files. */
 const COMMAND_PATH = fileURLToPath(new URL("../../dist/command/main.js", import.meta.url));
@@ -107,7 +105,7 @@ export async function detectMutant(name: string): Promise<boolean> {
 
 /** Whether this process has the mutant. */
 export function isInjected(name: string): boolean {
-  return process.env[VARIABLE] === name;
+  return process.env[VARIABLE] === patchOf(name);
 }
 
 /**
@@ -115,7 +113,6 @@ export function isInjected(name: string): boolean {
  * is 0.
  */
 export async function repeatWithMutant(name: string): Promise<boolean> {
-  mutantNamed(name);
   const [code] = await once(start(name, process.argv.slice(2), "inherit"), "close");
   return code === 0;
 }
@@ -123,8 +120,13 @@ export async function repeatWithMutant(name: string): Promise<boolean> {
 function start(mutant: string, args: readonly string[], output: "pipe" | "inherit"): ChildProcess {
   return spawn(process.execPath, ["--import", HOOKS, COMMAND_PATH, ...args], {
     stdio: ["ignore", output, "inherit"],
-    env: { ...process.env, [VARIABLE]: mutant },
+    env: { ...process.env, [VARIABLE]: patchOf(mutant) },
   });
+}
+
+function patchOf(name: string): string {
+  const { file, code, instead } = mutantNamed(name);
+  return JSON.stringify({ name, file, code, instead } satisfies Patch);
 }
 
 function mutantNamed(name: string): Mutant {

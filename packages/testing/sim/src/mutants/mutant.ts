@@ -28,6 +28,9 @@ export interface Mutant {
   readonly quick?: boolean;
 }
 
+/** What a process needs to insert a mutant. */
+export type Patch = Pick<Mutant, "name" | "file" | "code" | "instead">;
+
 /** How long faults occur in each run with a mutant, in simulated ms. */
 export const MUTANT_FAULTS_MS = 20_000;
 
@@ -48,7 +51,7 @@ export interface MutantResult {
  *
  * @throws if the code does not occur exactly once, because the catalogue is outdated.
  */
-export function mutated(source: string, { name, file, code, instead }: Mutant): string {
+export function mutated(source: string, { name, file, code, instead }: Patch): string {
   const [before, after, ...more] = source.split(code);
   if (before === undefined || after === undefined || more.length > 0) {
     const found = source.split(code).length - 1;
