@@ -1,6 +1,7 @@
 export type { AbortSignalLike } from "./abort.ts";
 export { assert, assertNever, InvariantViolation } from "./assert.ts";
 export { backoffMs } from "./backoff.ts";
+export { BoundedMap } from "./bounded-map.ts";
 export { BUILD, buildName, ETCD_VERSION } from "./build.ts";
 export { BytePool, type Grant, type PoolOwner, type Reservation } from "./byte-pool.ts";
 export {
@@ -107,3 +108,4 @@ export { type ClusterSafety, clusterSafety, type KeyspaceCopies, lastCopies } fr
 export { Semaphore } from "./semaphore.ts";
 export { dynamicShare, keyspaceShare } from "./shares.ts";
 export { isRevisionJump, startRevision } from "./start-revision.ts";
+export { TokenBucket, type TokenRate } from "./token-bucket.ts";

@@ -1,5 +1,5 @@
 import type { Clock } from "./clock.ts";
-import type { Millis } from "./ids.ts";
+import { TokenBucket } from "./token-bucket.ts";
 
 /**
  * Limits a rate, such as bytes or operations per second, evenly. Unused capacity does not
@@ -8,7 +8,7 @@ import type { Millis } from "./ids.ts";
 export class RateLimiter {
   readonly #clock: Clock;
   readonly #perSecond: () => number;
-  #freeAt: Millis = 0;
+  readonly #bucket = new TokenBucket();
 
   /**
    * @param perSecond The limit, or a function that returns the current one; `Infinity` for none.
@@ -21,8 +21,9 @@ export class RateLimiter {
   /** Reserves time for `amount`. Resolves when the time of all earlier amounts has passed. */
   async pass(amount: number): Promise<void> {
     const now = this.#clock.now();
-    const at = Math.max(now, this.#freeAt);
-    this.#freeAt = at + (1000 * amount) / this.#perSecond();
-    if (at > now) await new Promise<void>((go) => this.#clock.timer(at - now, go));
+    const rate = { perSecond: this.#perSecond(), savedMs: 0 };
+    const waitMs = this.#bucket.waitMs(0, rate, now);
+    this.#bucket.take(amount, rate, now);
+    if (waitMs > 0) await new Promise<void>((go) => this.#clock.timer(waitMs, go));
   }
 }

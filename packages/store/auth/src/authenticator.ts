@@ -1,7 +1,14 @@
 import { createHmac, randomBytes, timingSafeEqual } from "node:crypto";
 import { type Metadata, status } from "@grpc/grpc-js";
 import type { CallContext, Identity, ReplicaCalls } from "@holdfast/api";
-import { type Clock, type Logger, type MemberId, silentLogger, toByteString } from "@holdfast/base";
+import {
+  BoundedMap,
+  type Clock,
+  type Logger,
+  type MemberId,
+  silentLogger,
+  toByteString,
+} from "@holdfast/base";
 import type { AuthorizedCall } from "@holdfast/grpc-http2";
 import { invalid, precondition, type WireStatus } from "@holdfast/protocol";
 import { AUTH_NAME_BYTES_MAX, TOKEN_KEYS_LEVEL, type UserName } from "@holdfast/protocol/commands";
@@ -74,7 +81,9 @@ export class Authenticator {
    * An HMAC of the last correct password of each user. clientv3 logs in for every stream that it
    * opens, and a comparison with the hash would take 50 ms each time.
    */
-  readonly #known = new Map<UserName, { readonly user: User; readonly mac: Buffer }>();
+  readonly #known = new BoundedMap<UserName, { readonly user: User; readonly mac: Buffer }>(
+    REMEMBERED_MAX,
+  );
   readonly #key: Buffer = randomBytes(32);
   /** The latest key of each member that could not add it to the replicated state. */
   readonly #sharedKeys = new Map<MemberId, Buffer>();
@@ -275,8 +284,6 @@ export class Authenticator {
       return compareDummyHash(password, address);
     if (this.#isRemembered(name, user, mac)) return true;
     if (!(await matchesHash(password, user.password, address))) return false;
-    const [oldest] = this.#known.keys();
-    if (this.#known.size >= REMEMBERED_MAX && oldest !== undefined) this.#known.delete(oldest);
     this.#known.set(name, { user, mac });
     return true;
   }

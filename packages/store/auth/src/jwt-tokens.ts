@@ -1,6 +1,6 @@
 import { createPublicKey } from "node:crypto";
 import { readFile } from "node:fs/promises";
-import { codeOf, HoldfastError, type Logger, messageOf } from "@holdfast/base";
+import { BoundedMap, codeOf, HoldfastError, type Logger, messageOf } from "@holdfast/base";
 import type { JwtConfig } from "@holdfast/config";
 import {
   createLocalJWKSet,
@@ -41,7 +41,7 @@ export class JwtTokens {
   readonly #options: JWTVerifyOptions;
   readonly #logger: Logger;
   readonly #checkMs: number;
-  readonly #verified = new Map<string, Verified>();
+  readonly #verified = new BoundedMap<string, Verified>(REMEMBERED_MAX);
   #text: string;
   #keys: JWTVerifyGetKey;
   #readAt = performance.now();
@@ -107,9 +107,6 @@ export class JwtTokens {
     const { username, exp = 0 } = claims ?? {};
     this.#verified.delete(token);
     if (typeof username !== "string") return;
-    const [oldest] = this.#verified.keys();
-    if (this.#verified.size >= REMEMBERED_MAX && oldest !== undefined)
-      this.#verified.delete(oldest);
     const verifiedAt = performance.now();
     this.#verified.set(token, { user: username, expiresAt: exp * 1000, verifiedAt });
   }

@@ -1,9 +1,12 @@
 import {
   type AbortSignalLike,
+  BoundedMap,
   type Clock,
   type Logger,
   type Millis,
   Semaphore,
+  TokenBucket,
+  type TokenRate,
 } from "@holdfast/base";
 import { CallAbortedError, OverloadedError } from "@holdfast/replica";
 
@@ -59,7 +62,7 @@ export class LoginThrottle {
   readonly #logger: Logger;
   readonly #ofUsers = new GuessBudgets(USER_GUESSES_MAX, USER_INTERVAL_MS);
   readonly #ofAddresses = new GuessBudgets(ADDRESS_GUESSES_MAX, ADDRESS_INTERVAL_MS);
-  readonly #wrong = new Set<string>();
+  readonly #wrong = new BoundedMap<string, true>(REMEMBERED_MAX);
   readonly #queues = new Map<string, AddressQueue>();
   #logins = 0;
   #warnedAt: Millis = Number.NEGATIVE_INFINITY;
@@ -125,13 +128,13 @@ export class LoginThrottle {
     // password.
     if (isKnownGuess) {
       spend();
-      forgetOldest(this.#wrong.add(guess));
+      this.#wrong.set(guess, true);
     }
     let isRight = false;
     try {
       isRight = await check();
       if (isRight) this.#wrong.delete(guess);
-      else forgetOldest(this.#wrong.add(guess));
+      else this.#wrong.set(guess, true);
       return isRight ? "right" : "wrong";
     } finally {
       if (!isRight && !isKnownGuess) spend();
@@ -152,29 +155,20 @@ export class LoginThrottle {
 
 /** A token bucket for each key. */
 class GuessBudgets {
-  readonly #guessesMax: number;
-  readonly #intervalMs: Millis;
-  /** When each bucket is full again. */
-  readonly #fullAt = new Map<string, Millis>();
+  readonly #rate: TokenRate;
+  readonly #buckets = new BoundedMap<string, TokenBucket>(REMEMBERED_MAX);
 
   constructor(guessesMax: number, intervalMs: Millis) {
-    this.#guessesMax = guessesMax;
-    this.#intervalMs = intervalMs;
+    this.#rate = { perSecond: 1000 / intervalMs, savedMs: guessesMax * intervalMs };
   }
 
   isSpent(key: string, now: Millis): boolean {
-    return (this.#fullAt.get(key) ?? now) - now > (this.#guessesMax - 1) * this.#intervalMs;
+    return (this.#buckets.get(key)?.waitMs(1, this.#rate, now) ?? 0) > 0;
   }
 
   spend(key: string, now: Millis): void {
-    const fullAt = Math.max(this.#fullAt.get(key) ?? now, now) + this.#intervalMs;
-    // The map keeps the order of insertion, so the oldest key is first.
-    this.#fullAt.delete(key);
-    forgetOldest(this.#fullAt.set(key, fullAt));
+    const bucket = this.#buckets.get(key) ?? new TokenBucket();
+    bucket.take(1, this.#rate, now);
+    this.#buckets.set(key, bucket);
   }
-}
-
-function forgetOldest(remembered: Set<string> | Map<string, unknown>): void {
-  const [oldest] = remembered.keys();
-  if (remembered.size > REMEMBERED_MAX && oldest !== undefined) remembered.delete(oldest);
 }

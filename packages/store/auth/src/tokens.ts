@@ -7,6 +7,7 @@ import {
   verify,
 } from "node:crypto";
 import type { Identity } from "@holdfast/api";
+import { BoundedMap } from "@holdfast/base";
 
 /** How long a token is valid by default. */
 const TOKEN_SECONDS = 3_600;
@@ -44,7 +45,7 @@ export class Tokens {
   readonly #pair = generateKeyPairSync("ed25519");
   readonly #now: () => number;
   readonly #prefix: string;
-  readonly #verified = new Map<string, Claims>();
+  readonly #verified = new BoundedMap<string, Claims>(REMEMBERED_MAX);
   #keys: TokenKeys | undefined;
 
   /** @param now the wall-clock time in ms since the epoch */
@@ -92,9 +93,6 @@ export class Tokens {
     if (token !== `${text}.${proof.toString("base64url")}` || !this.#proves(proof, text, keys))
       return undefined;
     const claims = JSON.parse(Buffer.from(json, "base64url").toString()) as Claims;
-    const [oldest] = this.#verified.keys();
-    if (this.#verified.size >= REMEMBERED_MAX && oldest !== undefined)
-      this.#verified.delete(oldest);
     this.#verified.set(token, claims);
     return claims;
   }

@@ -2,6 +2,7 @@ import type { LookupAddress } from "node:dns";
 import type { LookupFunction } from "node:net";
 import { performance } from "node:perf_hooks";
 import * as timers from "node:timers";
+import { BoundedMap } from "../bounded-map.ts";
 import { codeOf } from "../error.ts";
 import type { Problem } from "../problem.ts";
 import { problemText } from "../problem-text.ts";
@@ -66,8 +67,7 @@ class HostName {
   }
 }
 
-/** The name that was used last comes last. */
-const names = new Map<string, HostName>();
+const names = new BoundedMap<string, HostName>(NAMES_MAX);
 
 /**
  * Returns at least one address of a host name. Each name has one look-up in flight, which delays
@@ -78,10 +78,7 @@ const names = new Map<string, HostName>();
 export function addressesOfName(host: string): Promise<Addresses> {
   const key = host.toLowerCase();
   const name = names.get(key) ?? new HostName(key);
-  names.delete(key);
   names.set(key, name);
-  const [oldest = ""] = names.keys();
-  if (names.size > NAMES_MAX) names.delete(oldest);
   return name.addresses();
 }
 

@@ -1,5 +1,5 @@
 import type { Duplex } from "node:stream";
-import type { BytePool, Reservation } from "@holdfast/base";
+import { type BytePool, type Reservation, TokenBucket, type TokenRate } from "@holdfast/base";
 import type { TransferBudget } from "./transfer-budget.ts";
 
 /**
@@ -21,6 +21,10 @@ const REPORT_BYTES = 64 * 1024;
 /** The rationed work that a connection may cause in one second, and at once after a rest. */
 const WORK_BYTES_PER_SECOND = 256 * 1024;
 const WORK_BURST_BYTES = 2 * 1024 * 1024;
+const WORK_RATE: TokenRate = {
+  perSecond: WORK_BYTES_PER_SECOND,
+  savedMs: (1000 * WORK_BURST_BYTES) / WORK_BYTES_PER_SECOND,
+};
 /**
  * Input that no correct client sends counts this many times, because it leaves garbage faster than
  * V8 collects it.
@@ -72,11 +76,9 @@ export class ConnectionBudget {
   #hasLoggedIn = false;
   #heldBytes = 0;
   #reportedBytes = 0;
-  /**
-   * The rationed work that was left at `#rationAt`. Negative if the connection has caused too much.
-   */
-  #ration = WORK_BURST_BYTES;
-  #rationAt = performance.now();
+  #ration = new TokenBucket();
+  /** Whether the last rationed work was too much. It saves {@link mustWait} reading the clock. */
+  #isInDebt = false;
   #turnBytes = 0;
   #timer: NodeJS.Timeout | undefined;
 
@@ -123,14 +125,15 @@ export class ConnectionBudget {
 
   /** Whether the server must {@link wait} before it does more for the connection. */
   get mustWait(): boolean {
-    return this.#turnBytes >= TURN_BYTES || this.#ration < 0;
+    return this.#turnBytes >= TURN_BYTES || this.#isInDebt;
   }
 
   /** Call this when a call has shown valid credentials. */
   logIn(): void {
     if (this.#hasLoggedIn) return;
     this.#hasLoggedIn = true;
-    this.#ration = WORK_BURST_BYTES;
+    this.#ration = new TokenBucket();
+    this.#isInDebt = false;
     this.#report();
   }
 
@@ -195,9 +198,8 @@ export class ConnectionBudget {
    */
   ration(bytes: number): void {
     const now = performance.now();
-    const earned = ((now - this.#rationAt) * WORK_BYTES_PER_SECOND) / 1000;
-    this.#ration = Math.min(WORK_BURST_BYTES, this.#ration + earned) - bytes;
-    this.#rationAt = now;
+    this.#ration.take(bytes, WORK_RATE, now);
+    this.#isInDebt = this.#ration.waitMs(0, WORK_RATE, now) > 0;
     this.#turnBytes += bytes;
   }
 
@@ -229,9 +231,9 @@ export class ConnectionBudget {
   }
 
   #schedule(): void {
-    if (this.#ration < 0) {
+    if (this.#isInDebt) {
       // The connection earns part of a turn meanwhile. Otherwise each frame would need a timer.
-      const waitMs = ((TURN_BYTES / 2 - this.#ration) * 1000) / WORK_BYTES_PER_SECOND;
+      const waitMs = this.#ration.waitMs(TURN_BYTES / 2, WORK_RATE, performance.now());
       this.#timer = setTimeout(() => {
         this.ration(0);
         this.#schedule();

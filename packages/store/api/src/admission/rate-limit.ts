@@ -1,4 +1,4 @@
-import type { Clock, Millis } from "@holdfast/base";
+import { type Clock, type Millis, TokenBucket, type TokenRate } from "@holdfast/base";
 import { COUNT, type PeerNotification, type Replica } from "@holdfast/replica";
 
 /**
@@ -27,8 +27,7 @@ export class RateLimit {
   readonly #clock: Clock;
   readonly #replica: Pick<Replica, "requests" | "status">;
   readonly #perSecond: () => number | undefined;
-  /** When the bucket had, or will have, exactly no tokens. */
-  #emptyAt: Millis = Number.NEGATIVE_INFINITY;
+  readonly #bucket = new TokenBucket();
   #unreported = 0;
 
   /** @param perSecond Returns the current limit in operations per second; `undefined` for none. */
@@ -53,7 +52,7 @@ export class RateLimit {
   get waitMs(): Millis {
     const { perSecond } = this;
     if (perSecond === undefined) return 0;
-    return Math.max(0, this.#emptyAt + 1000 / perSecond - this.#clock.now());
+    return this.#bucket.waitMs(1, rateOf(perSecond), this.#clock.now());
   }
 
   /** Call this when a request starts. It may take more tokens than there are. */
@@ -65,10 +64,7 @@ export class RateLimit {
   }
 
   #takeTokens(operations: number): void {
-    const { perSecond = Number.POSITIVE_INFINITY } = this;
-    const now = this.#clock.now();
-    const from = Math.max(this.#emptyAt, now - Math.max(SAVED_MS_MAX, 1000 / perSecond));
-    this.#emptyAt = Math.min(from + (1000 * operations) / perSecond, now + DEBT_MS_MAX);
+    this.#bucket.take(operations, rateOf(this.perSecond), this.#clock.now());
   }
 
   #report(): void {
@@ -78,4 +74,8 @@ export class RateLimit {
     }
     this.#unreported = 0;
   }
+}
+
+function rateOf(perSecond = Number.POSITIVE_INFINITY): TokenRate {
+  return { perSecond, savedMs: Math.max(SAVED_MS_MAX, 1000 / perSecond), debtMsMax: DEBT_MS_MAX };
 }
